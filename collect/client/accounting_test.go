@@ -87,7 +87,7 @@ func checkTotals(t *testing.T, rows []map[string]string, totals Totals) {
 		if _, met := overall[id]; !met {
 			overall[id] = Dropped
 		}
-		overall[id] = combined(overall[id], Outcome(row["outcome"]))
+		overall[id] = combineOutcomes(overall[id], Outcome(row["outcome"]))
 		if row["final"] == "1" {
 			finals++
 		}

@@ -9,28 +9,28 @@ import (
 // does.
 type batches struct {
 	mu      sync.Mutex
-	waiting []waiting
+	waiting []queuedWrite
 	sending bool
 }
 
-type waiting struct {
+type queuedWrite struct {
 	ctx   context.Context
 	op    *Operation
 	reply chan Reply
 }
 
-// batched adds a write to the next batch and waits for its answer. It waits even after the deadline of the write,
-// because a write cannot leave a batch.
-func (e *Executor) batched(ctx context.Context, op *Operation) Reply {
-	mine := waiting{ctx, op, make(chan Reply, 1)}
+// sendInBatch adds a write to the next batch and waits for its answer. It waits even after the deadline of the write,
+// because a write cannot be removed from its batch.
+func (e *Executor) sendInBatch(ctx context.Context, op *Operation) Reply {
+	write := queuedWrite{ctx, op, make(chan Reply, 1)}
 	e.batches.mu.Lock()
-	e.batches.waiting = append(e.batches.waiting, mine)
+	e.batches.waiting = append(e.batches.waiting, write)
 	if !e.batches.sending {
 		e.batches.sending = true
 		go e.sendBatches()
 	}
 	e.batches.mu.Unlock()
-	return <-mine.reply
+	return <-write.reply
 }
 
 func (e *Executor) sendBatches() {
@@ -50,14 +50,14 @@ func (e *Executor) sendBatches() {
 
 // sendBatch sends several writes in one transaction. Only timeouts.attempt_ms limits this transaction. If a write has
 // already passed its own deadline, the whole batch fails. A single write is sent with its own deadline.
-func (e *Executor) sendBatch(batch []waiting) []Reply {
+func (e *Executor) sendBatch(batch []queuedWrite) []Reply {
 	if len(batch) == 1 {
 		return e.send(batch[0].ctx, batch[0].op)
 	}
 	ops := make([]*Operation, len(batch))
 	for i, one := range batch {
 		if one.ctx.Err() != nil {
-			return same(Reply{Reason: Unconnected, Error: "a write in the same batch had passed its deadline"}, len(batch))
+			return repeatReply(Reply{Reason: Unconnected, Error: "a write in the same batch had passed its deadline"}, len(batch))
 		}
 		ops[i] = one.op
 	}

@@ -5,4 +5,4 @@ set -eu
 case $1 in /*) out=$1 ;; *) out=$PWD/$1 ;; esac
 here=$(cd "$(dirname "$0")" && pwd)
 . "$here/gopath.sh"
-go build -trimpath -tags "$tags" -ldflags "-X main.goDqlite=$version" -o "$out" dqlite-client
+go build -trimpath -tags "$tags" -ldflags "-X main.libraryVersion=$version" -o "$out" dqlite-client

@@ -7,21 +7,21 @@ import (
 )
 
 // chooser picks a random index. The weights say how likely each index is.
-type chooser struct{ cumulated []float64 }
+type chooser struct{ cumulativeWeights []float64 }
 
-func chooserOf(weights []float64) chooser {
-	c := chooser{cumulated: make([]float64, len(weights))}
+func newChooser(weights []float64) chooser {
+	c := chooser{cumulativeWeights: make([]float64, len(weights))}
 	sum := 0.0
 	for i, weight := range weights {
 		sum += weight
-		c.cumulated[i] = sum
+		c.cumulativeWeights[i] = sum
 	}
 	return c
 }
 
 func (c chooser) choose(random *rand.Rand) int {
-	at := random.Float64() * c.cumulated[len(c.cumulated)-1]
-	return sort.Search(len(c.cumulated)-1, func(i int) bool { return c.cumulated[i] > at })
+	at := random.Float64() * c.cumulativeWeights[len(c.cumulativeWeights)-1]
+	return sort.Search(len(c.cumulativeWeights)-1, func(i int) bool { return c.cumulativeWeights[i] > at })
 }
 
 // keyChooser returns a chooser of keys. With Zipf's law, the k-th key has the weight 1/k^exponent. Otherwise all keys
@@ -34,5 +34,5 @@ func keyChooser(keys KeysConfig) chooser {
 			weights[i] = math.Pow(float64(i+1), -keys.Exponent)
 		}
 	}
-	return chooserOf(weights)
+	return newChooser(weights)
 }

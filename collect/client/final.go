@@ -5,14 +5,14 @@ import "sync"
 // runFinal reads every register and list of the load once more, to find acknowledged writes that were lost.
 func runFinal(config Config, clock *Clock, generator *Generator, executor *Executor) *sync.WaitGroup {
 	running := &sync.WaitGroup{}
-	keys := generator.finalReads()
+	nextRead := generator.finalReads()
 	for worker := 0; worker < config.Connections; worker++ {
 		running.Add(1)
 		go func(worker int) {
 			defer running.Done()
-			for op := keys(clock.Now); op != nil; op = keys(clock.Now) {
+			for op := nextRead(clock.Now); op != nil; op = nextRead(clock.Now) {
 				executor.recorder.CountOffered()
-				// hanging operations of the load may still use smaller client numbers
+				// starts above the load's client numbers, which hanging operations may still be using
 				executor.Run(op, config.Arrivals.InFlight+config.Arrivals.Workers+worker)
 			}
 		}(worker)
@@ -23,13 +23,13 @@ func runFinal(config Config, clock *Clock, generator *Generator, executor *Execu
 // finalReads returns an iterator, which makes one read for each register and list, and then returns nil.
 func (g *Generator) finalReads() func(intended func() int64) *Operation {
 	var next, end int64
-	if mix := g.config.Mix; mix.Read+mix.Write+mix.Cas == 0 {
+	if !g.config.Mix.usesRegisters() {
 		next = int64(g.config.Keys.Count)
 	}
-	if mix := g.config.Mix; mix.Append+mix.ReadList+mix.Txn == 0 {
+	if !g.config.Mix.usesLists() {
 		end = int64(g.config.Keys.Count)
 	} else {
-		end = g.fresh
+		end = g.nextListKey
 	}
 	return func(intended func() int64) *Operation {
 		g.mu.Lock()

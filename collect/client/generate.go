@@ -11,31 +11,30 @@ import (
 type Generator struct {
 	config Config
 
-	mu     sync.Mutex
-	random *rand.Rand
-	kinds  chooser
-	keys   chooser
-	next   Operation // has the ID and the Value for the next operation
-	lists  []listPlace
-	// fresh is the key of the next new list
-	fresh int64
+	mu          sync.Mutex
+	random      *rand.Rand
+	kinds       chooser
+	keys        chooser
+	next        Operation // has the ID and the Value for the next operation
+	lists       []activeList
+	nextListKey int64
 }
 
-// listPlace has a list in use. When this list is full, an empty list takes its place, so that reading stays fast.
-type listPlace struct{ key, appends int64 }
+// activeList is a list that operations append to. A full list is replaced by an empty one, so that reads stay fast.
+type activeList struct{ key, appends int64 }
 
 // NewGenerator returns a generator whose first operation has the ID 0. Registers have the keys 0 to keys.count-1. Lists
 // have the keys from keys.count on.
 func NewGenerator(config Config) *Generator {
 	shares := config.Mix.shares()
 	g := &Generator{
-		config: config,
-		random: rand.New(rand.NewSource(config.Seed)),
-		kinds:  chooserOf(shares[:]),
-		keys:   keyChooser(config.Keys),
-		next:   Operation{Value: config.FirstValue},
-		lists:  make([]listPlace, config.Keys.Count),
-		fresh:  int64(2 * config.Keys.Count),
+		config:      config,
+		random:      rand.New(rand.NewSource(config.Seed)),
+		kinds:       newChooser(shares[:]),
+		keys:        keyChooser(config.Keys),
+		next:        Operation{Value: config.FirstValue},
+		lists:       make([]activeList, config.Keys.Count),
+		nextListKey: int64(2 * config.Keys.Count),
 	}
 	for i := range g.lists {
 		g.lists[i].key = int64(config.Keys.Count + i)
@@ -50,11 +49,11 @@ func (g *Generator) Next(intended func() int64) *Operation {
 	defer g.mu.Unlock()
 	op := &Operation{ID: g.next.ID, Kind: Kind(g.kinds.choose(g.random)), IntendedNs: intended()}
 	g.next.ID++
-	op.Padding = g.within(g.config.ValueBytes)
+	op.Padding = g.randomIn(g.config.ValueBytes)
 	switch op.Kind {
 	case Txn:
 		op.Begin = "BEGIN " + strings.ToUpper(g.config.Transaction.Begin)
-		op.Steps = make([]Step, g.within(g.config.Transaction.Operations))
+		op.Steps = make([]Step, g.randomIn(g.config.Transaction.Operations))
 		for i := range op.Steps {
 			op.Steps[i] = g.step()
 		}
@@ -66,25 +65,25 @@ func (g *Generator) Next(intended func() int64) *Operation {
 	default:
 		op.Key = int64(g.keys.choose(g.random))
 	}
-	if op.writes() {
+	if op.isWrite() {
 		op.Value = g.value()
 	}
 	return op
 }
 
 func (g *Generator) step() Step {
-	place := g.keys.choose(g.random)
+	slot := g.keys.choose(g.random)
 	if g.random.Float64() >= g.config.Transaction.AppendShare {
-		return Step{Key: g.lists[place].key}
+		return Step{Key: g.lists[slot].key}
 	}
-	return Step{Append: true, Key: g.appendTo(place), Value: g.value()}
+	return Step{Append: true, Key: g.appendTo(slot), Value: g.value()}
 }
 
-func (g *Generator) appendTo(place int) int64 {
-	list := &g.lists[place]
+func (g *Generator) appendTo(slot int) int64 {
+	list := &g.lists[slot]
 	if list.appends == g.config.ListLength {
-		*list = listPlace{key: g.fresh}
-		g.fresh++
+		*list = activeList{key: g.nextListKey}
+		g.nextListKey++
 	}
 	list.appends++
 	return list.key
@@ -96,4 +95,4 @@ func (g *Generator) value() int64 {
 	return value
 }
 
-func (g *Generator) within(r RangeConfig) int { return r.Min + g.random.Intn(r.Max-r.Min+1) }
+func (g *Generator) randomIn(r RangeConfig) int { return r.Min + g.random.Intn(r.Max-r.Min+1) }

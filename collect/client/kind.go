@@ -18,13 +18,13 @@ var kindNames = [...]string{"read", "write", "cas", "append", "read-list", "txn"
 
 func (k Kind) String() string { return kindNames[k] }
 
-func (k Kind) onList() bool { return k >= Append }
+func (k Kind) isOnList() bool { return k >= Append }
 
 // shares returns the shares in the order of the kinds.
 func (m MixConfig) shares() [len(kindNames)]float64 {
 	return [...]float64{m.Read, m.Write, m.Cas, m.Append, m.ReadList, m.Txn}
 }
 
-func (m MixConfig) registers() bool { return m.Read+m.Write+m.Cas > 0 }
+func (m MixConfig) usesRegisters() bool { return m.Read+m.Write+m.Cas > 0 }
 
-func (m MixConfig) lists() bool { return m.Append+m.ReadList+m.Txn > 0 }
+func (m MixConfig) usesLists() bool { return m.Append+m.ReadList+m.Txn > 0 }

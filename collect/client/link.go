@@ -36,14 +36,14 @@ func (r Reply) outcome() Outcome {
 	switch {
 	case r.Reason == "":
 		return OK
-	case r.Reason.certain():
+	case r.Reason.provesNoEffect():
 		return Fail
 	default:
 		return Unknown
 	}
 }
 
-func same(reply Reply, times int) []Reply {
+func repeatReply(reply Reply, times int) []Reply {
 	replies := make([]Reply, times)
 	for i := range replies {
 		replies[i] = reply

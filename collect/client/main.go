@@ -44,7 +44,7 @@ func load(arguments []string) error {
 	if err := flags.Parse(arguments); err != nil {
 		return err
 	}
-	if err := firstError([]error{needed("--config", *path), needed("--out", *out), nothingElse(flags)}); err != nil {
+	if err := firstError([]error{checkRequired("--config", *path), checkRequired("--out", *out), checkNoArguments(flags)}); err != nil {
 		return err
 	}
 	config, err := ReadConfig(*path)
@@ -52,7 +52,7 @@ func load(arguments []string) error {
 		return err
 	}
 	clock, stop := StartClock(), make(chan struct{})
-	signals := terminations()
+	signals := terminationSignals()
 	go func() {
 		<-signals
 		close(stop)
@@ -60,20 +60,20 @@ func load(arguments []string) error {
 	return RunLoad(config, clock, NewCluster(config, clock), *out, os.Stdout, stop)
 }
 
-func terminations() <-chan os.Signal {
+func terminationSignals() <-chan os.Signal {
 	signals := make(chan os.Signal, 1)
 	signal.Notify(signals, syscall.SIGTERM, syscall.SIGINT)
 	return signals
 }
 
-func needed(option, value string) error {
+func checkRequired(option, value string) error {
 	if value == "" {
 		return fmt.Errorf("%s: expected a value, received none", option)
 	}
 	return nil
 }
 
-func nothingElse(flags *flag.FlagSet) error {
+func checkNoArguments(flags *flag.FlagSet) error {
 	if flags.NArg() > 0 {
 		return fmt.Errorf("expected options, received %q", flags.Arg(0))
 	}

@@ -7,28 +7,28 @@ import (
 	"strings"
 )
 
-// member has the options of a node of etcd or PostgreSQL.
-type member struct {
-	dir, address       string
-	nodes              []string
-	synchronous, short bool
+// memberFlags has the options of a node of etcd or PostgreSQL.
+type memberFlags struct {
+	dir, address               string
+	nodes                      []string
+	synchronous, shortTimeouts bool
 }
 
-func parseMember(arguments []string) (*member, error) {
-	m, nodes := &member{}, ""
+func parseMemberFlags(arguments []string) (*memberFlags, error) {
+	m, nodes := &memberFlags{}, ""
 	flags := flag.NewFlagSet("dqlite-client node", flag.ContinueOnError)
 	flags.StringVar(&m.dir, "dir", "", "`folder` for the node's data")
 	flags.StringVar(&m.address, "address", "", "the node's own address, `host:port`")
 	flags.StringVar(&nodes, "nodes", "", "`addresses` of all nodes that form the cluster, separated by commas")
 	flags.BoolVar(&m.synchronous, "synchronous", false, "only for PostgreSQL: a write also waits for a standby")
-	flags.BoolVar(&m.short, "short-timeouts", false, "short time-outs, which the documentation of the database allows")
+	flags.BoolVar(&m.shortTimeouts, "short-timeouts", false, "short time-outs, which the documentation of the database allows")
 	if err := flags.Parse(arguments); err != nil {
 		return nil, err
 	}
 	m.nodes = strings.Split(nodes, ",")
 	return m, firstError([]error{
-		nothingElse(flags),
-		needed("--dir", m.dir),
+		checkNoArguments(flags),
+		checkRequired("--dir", m.dir),
 		checkAddress("--address", m.address),
 		checkAddresses("--nodes", m.nodes),
 	})
@@ -36,7 +36,7 @@ func parseMember(arguments []string) (*member, error) {
 
 // etcdOptions returns the options for a member of etcd. Nodes of PostgreSQL also run etcd, because Patroni needs etcd
 // to choose their leader.
-func (m *member) etcdOptions(dir, clientPort, peerPort string) []string {
+func (m *memberFlags) etcdOptions(dir, clientPort, peerPort string) []string {
 	host := hostOf(m.address)
 	members := make([]string, len(m.nodes))
 	for i, one := range m.nodes {

@@ -27,13 +27,13 @@ func runOpen(config Config, clock *Clock, startNs int64, generator *Generator, e
 		go func() {
 			defer running.Done()
 			executor.Run(op, slot)
-			slots.give(slot)
+			slots.release(slot)
 		}()
 	}
 }
 
-// waitUntil waits until the clock shows the time due. It returns false if stop is closed first. timer may have any
-// duration, because waitUntil resets the timer.
+// waitUntil waits until the clock shows the time due. It returns false if stop is closed first. The caller passes a timer
+// only so that it can be reused: waitUntil resets it.
 func waitUntil(clock *Clock, due int64, timer *time.Timer, stop <-chan struct{}) bool {
 	if wait := due - clock.Now(); wait > 0 {
 		if !timer.Stop() {
@@ -84,7 +84,7 @@ func (s *slots) take() (int, bool) {
 	return s.used - 1, true
 }
 
-func (s *slots) give(slot int) {
+func (s *slots) release(slot int) {
 	s.mu.Lock()
 	s.freed = append(s.freed, slot)
 	s.mu.Unlock()

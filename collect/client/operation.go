@@ -30,9 +30,9 @@ type Step struct {
 	Value  int64
 }
 
-// writes returns whether the operation counts as a write. Every transaction counts, even if it only reads, because
+// isWrite returns whether the operation counts as a write. Every transaction counts, even if it only reads, because
 // BEGIN IMMEDIATE, the default, keeps other writes out.
-func (o *Operation) writes() bool {
+func (o *Operation) isWrite() bool {
 	return o.Kind == Write || o.Kind == Cas || o.Kind == Append || o.Kind == Txn
 }
 

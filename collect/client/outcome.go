@@ -1,6 +1,6 @@
 package main
 
-// Outcome is the outcome of an attempt, or of an operation.
+// Outcome says whether an attempt or an operation took effect.
 type Outcome string
 
 const (
@@ -39,12 +39,12 @@ func reasonNames() []string {
 	return []string{string(Busy), string(NotLeader), string(Unconnected), string(Unsent), string(Refused), string(Lost), string(ServerError)}
 }
 
-// certain returns whether this reason proves that the attempt had no effect.
-func (r Reason) certain() bool { return r != Lost && r != ServerError }
+// provesNoEffect returns whether this reason proves that the attempt had no effect.
+func (r Reason) provesNoEffect() bool { return r != Lost && r != ServerError }
 
-// combined returns the outcome of an operation from the outcomes of two attempts. If one attempt succeeded, so did the
-// operation. Otherwise, if one attempt may have happened, so may the operation.
-func combined(a, b Outcome) Outcome {
+// combineOutcomes returns the outcome of an operation from the outcomes of two attempts. If one attempt succeeded, so did the
+// operation. Otherwise, if the outcome of one attempt is unknown, so is that of the operation.
+func combineOutcomes(a, b Outcome) Outcome {
 	for _, o := range []Outcome{OK, Unknown, Fail} {
 		if a == o || b == o {
 			return o

@@ -76,9 +76,9 @@ var policies = map[string]Policy{
 	},
 }
 
-// formerNames says what kine and lxd mean in the plans of older campaigns. Today, kine in a scenario means kine-2025.
+// legacyNames says what kine and lxd mean in the plans of older campaigns. Today, kine in a scenario means kine-2025.
 // New plans never have the short names, because collect/load/settings.ts replaces them by the full names.
-var formerNames = map[string]string{"kine": "kine-2023", "lxd": "lxd-2022"}
+var legacyNames = map[string]string{"kine": "kine-2023", "lxd": "lxd-2022"}
 
 // UnmarshalJSON takes the preset with the given name. The other fields then replace values of this preset.
 func (p *Policy) UnmarshalJSON(text []byte) error {
@@ -91,7 +91,7 @@ func (p *Policy) UnmarshalJSON(text []byte) error {
 	if named.Name == "" {
 		named.Name = defaultPolicy
 	}
-	if today, former := formerNames[named.Name]; former {
+	if today, former := legacyNames[named.Name]; former {
 		named.Name = today
 	}
 	preset, known := policies[named.Name]
@@ -119,15 +119,15 @@ func (p *Policy) validate() error {
 	}
 	return firstError([]error{
 		oneOf("policy.one_writer", p.OneWriter, "none", "attempt", "operation", "batch"),
-		within("policy.attempts", float64(p.Attempts), 1, math.MaxInt32),
-		within("policy.pause_ms", p.PauseMs, 0, 3_600_000),
-		within("policy.growth", p.Growth, 1, 10),
-		within("policy.cap_ms", p.CapMs, 0, 3_600_000),
-		within("policy.jitter", p.Jitter, 0, 1),
+		checkBetween("policy.attempts", float64(p.Attempts), 1, math.MaxInt32),
+		checkBetween("policy.pause_ms", p.PauseMs, 0, 3_600_000),
+		checkBetween("policy.growth", p.Growth, 1, 10),
+		checkBetween("policy.cap_ms", p.CapMs, 0, 3_600_000),
+		checkBetween("policy.jitter", p.Jitter, 0, 1),
 	})
 }
 
-func (p *Policy) retries(attempt int, reason Reason, outcome Outcome, writes bool) bool {
+func (p *Policy) shouldRetry(attempt int, reason Reason, outcome Outcome, writes bool) bool {
 	if attempt >= p.Attempts || (outcome == Unknown && writes && !p.RetryUnknownWrites) {
 		return false
 	}

@@ -19,13 +19,13 @@ func TestThePoliciesRepeatAttemptsThatFailedForTheirReasons(t *testing.T) {
 		policy := policies[name]
 		for _, reason := range all {
 			outcome := Reply{Reason: reason}.outcome()
-			if received := policy.retries(1, reason, outcome, false); received != has(expected.reads, reason) {
+			if received := policy.shouldRetry(1, reason, outcome, false); received != has(expected.reads, reason) {
 				t.Errorf("%s, a read, %s: received %v", name, reason, received)
 			}
-			if received := policy.retries(1, reason, outcome, true); received != has(expected.writes, reason) {
+			if received := policy.shouldRetry(1, reason, outcome, true); received != has(expected.writes, reason) {
 				t.Errorf("%s, a write, %s: received %v", name, reason, received)
 			}
-			if policy.retries(policy.Attempts, reason, outcome, false) {
+			if policy.shouldRetry(policy.Attempts, reason, outcome, false) {
 				t.Errorf("%s: expected no more than %d attempts", name, policy.Attempts)
 			}
 		}
@@ -68,7 +68,7 @@ func TestTheOutcomeOfAnOperationFollowsFromThoseOfItsAttempts(t *testing.T) {
 	for _, c := range [][3]Outcome{
 		{Dropped, OK, OK}, {Fail, OK, OK}, {Unknown, OK, OK}, {Fail, Unknown, Unknown}, {Unknown, Fail, Unknown}, {Dropped, Fail, Fail},
 	} {
-		if received := combined(c[0], c[1]); received != c[2] {
+		if received := combineOutcomes(c[0], c[1]); received != c[2] {
 			t.Errorf("%s and %s: expected %s, received %s", c[0], c[1], c[2], received)
 		}
 	}

@@ -10,8 +10,8 @@ import (
 )
 
 // runPrograms runs the programs of a node until a signal asks the node to end, or until one of the programs ends. Then
-// it ends the programs one after the other, beginning with the last. SIGUSR1 asks the node to transfer its role before
-// it ends. The code is the same as for other signals, because etcd and Patroni always transfer the role.
+// it ends the programs one after the other, beginning with the last. SIGUSR1 asks the node to hand over leadership
+// first. It needs no code of its own, because etcd and Patroni hand over on every shutdown.
 func runPrograms(programs ...*exec.Cmd) error {
 	signals := make(chan os.Signal, 1)
 	signal.Notify(signals, syscall.SIGTERM, syscall.SIGINT, syscall.SIGUSR1)
@@ -23,21 +23,21 @@ func runPrograms(programs ...*exec.Cmd) error {
 			return err
 		}
 		running[i] = make(chan struct{})
-		go func(program *exec.Cmd, over chan struct{}) {
+		go func(program *exec.Cmd, done chan struct{}) {
 			program.Wait()
 			ended <- filepath.Base(program.Path) + " ended: " + program.ProcessState.String()
-			close(over)
+			close(done)
 		}(program, running[i])
 	}
-	var problem error
+	var exitErr error
 	select {
 	case <-signals:
-	case what := <-ended:
-		problem = fmt.Errorf("%s", what)
+	case message := <-ended:
+		exitErr = fmt.Errorf("%s", message)
 	}
 	for i := len(programs) - 1; i >= 0; i-- {
 		programs[i].Process.Signal(syscall.SIGTERM)
 		<-running[i]
 	}
-	return problem
+	return exitErr
 }

@@ -7,8 +7,9 @@ import (
 	"time"
 )
 
-// flushEvery is the time between two writes to the file. It leaves a margin: a killed client may lose at most 100 ms.
-const flushEvery = 40 * time.Millisecond
+// flushInterval is the time between two writes to the file. It is well below 100 ms, the longest stretch of
+// attempts that a killed client is allowed to lose.
+const flushInterval = 40 * time.Millisecond
 
 // Totals counts operations by their outcome. Offered is the number of all operations that were due so far.
 type Totals struct {
@@ -21,17 +22,17 @@ type Totals struct {
 
 // Recorder writes attempts to a file. Recording an attempt never waits for the file.
 type Recorder struct {
-	clock *Clock
-	file  io.Writer
-	stop  chan struct{}
-	gone  chan struct{}
+	clock      *Clock
+	file       io.Writer
+	stop       chan struct{}
+	writerDone chan struct{}
 
 	mu       sync.Mutex
 	rows     []Row
 	totals   Totals
 	finished int64
 
-	err error // only the goroutine that writes may use it, until gone is closed
+	err error // belongs to the writing goroutine until writerDone is closed
 }
 
 // NewRecorder writes the header of the file, and starts the goroutine that writes the rest.
@@ -39,7 +40,7 @@ func NewRecorder(clock *Clock, file io.Writer) (*Recorder, error) {
 	if _, err := io.WriteString(file, attemptsHeader); err != nil {
 		return nil, err
 	}
-	r := &Recorder{clock: clock, file: file, stop: make(chan struct{}), gone: make(chan struct{})}
+	r := &Recorder{clock: clock, file: file, stop: make(chan struct{}), writerDone: make(chan struct{})}
 	go r.write()
 	return r, nil
 }
@@ -70,7 +71,7 @@ func (r *Recorder) Drop(op *Operation) {
 // Close writes the remaining rows, and returns the first error that occurred while writing.
 func (r *Recorder) Close() (Totals, error) {
 	close(r.stop)
-	<-r.gone
+	<-r.writerDone
 	return r.totals, r.err
 }
 
@@ -88,8 +89,8 @@ func (t *Totals) count(outcome Outcome) {
 }
 
 func (r *Recorder) write() {
-	defer close(r.gone)
-	ticker := time.NewTicker(flushEvery)
+	defer close(r.writerDone)
+	ticker := time.NewTicker(flushInterval)
 	defer ticker.Stop()
 	var rows []Row
 	var text []byte
@@ -101,7 +102,7 @@ func (r *Recorder) write() {
 		}
 		r.mu.Lock()
 		rows, r.rows = r.rows, rows[:0]
-		reading, offered, finished := r.clock.Now(), r.totals.Offered, r.finished
+		nowNs, offered, finished := r.clock.Now(), r.totals.Offered, r.finished
 		r.mu.Unlock()
 		text = text[:0]
 		for i := range rows {
@@ -109,7 +110,7 @@ func (r *Recorder) write() {
 			rows[i] = Row{}
 		}
 		text = append(text, "#flushed,"...)
-		text = appendInt(text, reading, true)
+		text = appendInt(text, nowNs, true)
 		text = appendInt(text, offered, true)
 		text = append(strconv.AppendInt(text, finished, 10), '\n')
 		if _, err := r.file.Write(text); err != nil && r.err == nil {

@@ -7,9 +7,9 @@ import (
 	"time"
 )
 
-// goDqlite is the version of the Go package through which this program uses the database, such as go-dqlite or pgx.
+// libraryVersion is the version of the Go package through which this program uses the database, such as go-dqlite or pgx.
 // build.sh sets it.
-var goDqlite = "unknown"
+var libraryVersion = "unknown"
 
 // Report is the content of client.json. If it has no totals, the load is still running, or failed.
 type Report struct {
@@ -24,17 +24,17 @@ type Report struct {
 	AnchorEnd *Anchor `json:"anchor_end,omitempty"`
 }
 
-// startLead is the time between the report and the first operation. It is long enough to write the report to its file.
-const startLead = 20 * time.Millisecond
+// startDelay postpones the first operation, so that client.json is written before the load begins.
+const startDelay = 20 * time.Millisecond
 
 func newReport(config Config, clock *Clock) *Report {
 	return &Report{
 		Format:    1,
 		Program:   "dqlite-client",
-		GoDqlite:  goDqlite,
+		GoDqlite:  libraryVersion,
 		Config:    config,
 		Anchor:    clock.Anchor(),
-		StartedNs: clock.Now() + int64(startLead),
+		StartedNs: clock.Now() + int64(startDelay),
 	}
 }
 

@@ -98,7 +98,7 @@ func TestAFullListIsReplacedAndNoListHasTheKeyOfARegister(t *testing.T) {
 	for i := 0; i < 5000; i++ {
 		op := generator.Next(func() int64 { return 0 })
 		list := op.Key >= int64(config.Keys.Count)
-		if op.Kind != Txn && list != op.Kind.onList() {
+		if op.Kind != Txn && list != op.Kind.isOnList() {
 			t.Fatalf("%s of key %d", op.Kind, op.Key)
 		}
 		if op.Kind == Append {

@@ -75,7 +75,7 @@ func (l *stubLink) one(ctx context.Context, op *Operation) Reply {
 	answer := time.NewTimer(time.Duration(until - reply.SentNs))
 	defer answer.Stop()
 	answered := answer.C
-	if s.silent && op.writes() {
+	if s.silent && op.isWrite() {
 		answered = nil
 	}
 	var late <-chan time.Time // like go-dqlite, the stub obeys deadlines (except for COMMIT), but no cancelled context

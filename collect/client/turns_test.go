@@ -23,7 +23,7 @@ func TestWritesThatWaitAreSentTogether(t *testing.T) {
 func TestAWriteThatIsPastItsDeadlineFailsItsBatch(t *testing.T) {
 	ctx, cancel := context.WithCancel(context.Background())
 	cancel()
-	batch := []waiting{{ctx: context.Background(), op: &Operation{}}, {ctx: ctx, op: &Operation{}}}
+	batch := []queuedWrite{{ctx: context.Background(), op: &Operation{}}, {ctx: ctx, op: &Operation{}}}
 	for _, reply := range (&Executor{}).sendBatch(batch) {
 		if reply.Reason != Unconnected {
 			t.Errorf("received %+v", reply)
@@ -46,7 +46,7 @@ func TestACommitThatHangsBlocksOtherWritesUntilItsDeadline(t *testing.T) {
 		close(hung)
 	}()
 	time.Sleep(150 * time.Millisecond)
-	if err := executor.takeTurn(context.Background()); err != nil {
+	if err := executor.lockWrites(context.Background()); err != nil {
 		t.Fatal(err)
 	}
 	select {

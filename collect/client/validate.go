@@ -17,36 +17,36 @@ func (c *Config) Validate() error {
 	}
 	checks := []error{
 		notEmpty("database", c.Database),
-		within("duration_ms", float64(c.DurationMs), 1, math.MaxInt32),
-		within("drain_ms", float64(c.DrainMs), 0, math.MaxInt32),
-		within("setup.timeout_ms", float64(c.Setup.TimeoutMs), 1, math.MaxInt32),
+		checkBetween("duration_ms", float64(c.DurationMs), 1, math.MaxInt32),
+		checkBetween("drain_ms", float64(c.DrainMs), 0, math.MaxInt32),
+		checkBetween("setup.timeout_ms", float64(c.Setup.TimeoutMs), 1, math.MaxInt32),
 		oneOf("arrivals.kind", c.Arrivals.Kind, "open", "closed"),
-		within("connections", float64(c.Connections), 1, 10_000),
+		checkBetween("connections", float64(c.Connections), 1, 10_000),
 		// later values then stay below 2^53, so that any JSON parser reads them exactly
-		within("first_value", float64(c.FirstValue), 1, 1<<52),
-		within("keys.count", float64(c.Keys.Count), 1, 1_000_000),
+		checkBetween("first_value", float64(c.FirstValue), 1, 1<<52),
+		checkBetween("keys.count", float64(c.Keys.Count), 1, 1_000_000),
 		oneOf("keys.distribution", c.Keys.Distribution, "uniform", "zipf"),
-		within("keys.exponent", c.Keys.Exponent, 0, 10),
+		checkBetween("keys.exponent", c.Keys.Exponent, 0, 10),
 		checkShares(c.Mix),
 		checkRange("value_bytes", c.ValueBytes, 0, maxPadding),
-		within("list_length", float64(c.ListLength), 1, 1_000_000),
+		checkBetween("list_length", float64(c.ListLength), 1, 1_000_000),
 		checkRange("transaction.operations", c.Transaction.Operations, 1, 100),
-		within("transaction.append_share", c.Transaction.AppendShare, 0, 1),
+		checkBetween("transaction.append_share", c.Transaction.AppendShare, 0, 1),
 		oneOf("transaction.begin", c.Transaction.Begin, "deferred", "immediate", "exclusive"),
 		c.Policy.validate(),
-		within("timeouts.dial_ms", float64(c.Timeouts.DialMs), 0, math.MaxInt32),
-		within("timeouts.tcp_user_ms", float64(c.Timeouts.TCPUserMs), 0, math.MaxInt32),
-		within("timeouts.probe_ms", float64(c.Timeouts.ProbeMs), 0, math.MaxInt32),
-		within("timeouts.attempt_ms", float64(c.Timeouts.AttemptMs), 0, math.MaxInt32),
-		within("timeouts.operation_ms", float64(c.Timeouts.OperationMs), 0, math.MaxInt32),
+		checkBetween("timeouts.dial_ms", float64(c.Timeouts.DialMs), 0, math.MaxInt32),
+		checkBetween("timeouts.tcp_user_ms", float64(c.Timeouts.TCPUserMs), 0, math.MaxInt32),
+		checkBetween("timeouts.probe_ms", float64(c.Timeouts.ProbeMs), 0, math.MaxInt32),
+		checkBetween("timeouts.attempt_ms", float64(c.Timeouts.AttemptMs), 0, math.MaxInt32),
+		checkBetween("timeouts.operation_ms", float64(c.Timeouts.OperationMs), 0, math.MaxInt32),
 	}
 	if c.Arrivals.Kind == "open" {
 		checks = append(checks,
-			within("arrivals.rate_per_s", c.Arrivals.RatePerS, 0.001, 1_000_000),
+			checkBetween("arrivals.rate_per_s", c.Arrivals.RatePerS, 0.001, 1_000_000),
 			oneOf("arrivals.spacing", c.Arrivals.Spacing, "uniform", "poisson"),
-			within("arrivals.in_flight", float64(c.Arrivals.InFlight), 1, 1_000_000))
+			checkBetween("arrivals.in_flight", float64(c.Arrivals.InFlight), 1, 1_000_000))
 	} else {
-		checks = append(checks, within("arrivals.workers", float64(c.Arrivals.Workers), 1, 10_000))
+		checks = append(checks, checkBetween("arrivals.workers", float64(c.Arrivals.Workers), 1, 10_000))
 	}
 	return firstError(checks)
 }
@@ -82,10 +82,10 @@ func checkShares(mix MixConfig) error {
 }
 
 func checkRange(field string, r RangeConfig, min, max int) error {
-	if err := within(field+".min", float64(r.Min), float64(min), float64(max)); err != nil {
+	if err := checkBetween(field+".min", float64(r.Min), float64(min), float64(max)); err != nil {
 		return err
 	}
-	return within(field+".max", float64(r.Max), float64(r.Min), float64(max))
+	return checkBetween(field+".max", float64(r.Max), float64(r.Min), float64(max))
 }
 
 func notEmpty(field, value string) error {
@@ -95,7 +95,7 @@ func notEmpty(field, value string) error {
 	return nil
 }
 
-func within(field string, value, min, max float64) error {
+func checkBetween(field string, value, min, max float64) error {
 	if value >= min && value <= max {
 		return nil
 	}

@@ -6,10 +6,10 @@ import (
 	"time"
 )
 
-var errTurn = errors.New("this write waited for other writes until its deadline")
+var errWriteLockTimeout = errors.New("this write waited for other writes until its deadline")
 
-// remains returns whether the context outlasts a pause.
-func remains(ctx context.Context, pause time.Duration) bool {
+// outlasts returns whether the context outlasts a pause.
+func outlasts(ctx context.Context, pause time.Duration) bool {
 	deadline, bounded := ctx.Deadline()
 	return ctx.Err() == nil && (!bounded || time.Until(deadline) > pause)
 }

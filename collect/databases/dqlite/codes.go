@@ -16,24 +16,24 @@ const (
 	raftNotLeader = 7
 )
 
-// reasonOfFailure returns the reason for a node's error. Reason.certain then tells whether the statement
+// reasonOfFailure returns the reason for a node's error. Reason.provesNoEffect then tells whether the statement
 // certainly did not happen.
 //
-// A statement certainly did not happen if it failed before raft had its entry. Causes are a node that does not lead, a
-// lock, a checkpoint, and a refusal by SQLite or raft. Once raft has the entry, the statement may happen despite the
-// error. Examples are lost leadership (10506), an I/O error, a shutdown, and no space. See exec_failure in dqlite's
-// gateway.c, and leader.c.
+// A statement certainly did not happen if it failed before it was appended to the Raft log. Causes are a node that does
+// not lead, a lock, a checkpoint, and a refusal by SQLite or raft. Once it is in the log, the statement may happen
+// despite the error. Examples are lost leadership (10506), an I/O error, a shutdown, and a full disk. See
+// exec_failure in dqlite's gateway.c, and leader.c.
 //
-// After error 1, the statement may have happened. SQLite refuses statements with this code, but older versions of
-// dqlite also return it when raft fails. The message "no such table" is an exception, because then nothing was run.
-func reasonOfFailure(told failure) Reason {
-	code := told.code
+// After code 1 (SQLITE_ERROR), the statement may have happened: SQLite refuses statements with this code, but older
+// versions of dqlite also return it when raft fails. The message "no such table" is an exception, because then nothing was run.
+func reasonOfFailure(reported failure) Reason {
+	code := reported.code
 	switch {
 	case code == sqliteNotLeader || code == sqliteNotLeaderLegacy:
 		return NotLeader
-	case code == raftNotLeader && told.message != "out of memory":
+	case code == raftNotLeader && reported.message != "out of memory":
 		return NotLeader
-	case strings.HasPrefix(told.message, "no such table: "):
+	case strings.HasPrefix(reported.message, "no such table: "):
 		return Refused
 	case code == sqliteNotFound: // the node has forgotten the database or statement, because it had lost leadership
 		return NotLeader

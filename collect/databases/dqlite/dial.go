@@ -25,12 +25,12 @@ type Cluster struct {
 	// dial connects to a node. Tests replace it.
 	dial func(ctx context.Context, address string) (net.Conn, error)
 
-	mu        sync.Mutex
-	connector sqldriver.Connector
-	wires     map[*wire]bool
-	cut       bool
-	leader    string
-	problem   string
+	mu          sync.Mutex
+	connector   sqldriver.Connector
+	wires       map[*wire]bool
+	cut         bool
+	leader      string
+	lastProblem string
 }
 
 // NewCluster returns a cluster that is reached over TCP.
@@ -50,11 +50,11 @@ func setUserTimeout(conn *net.TCPConn, ms int64) error {
 	if err != nil {
 		return err
 	}
-	var refused error
+	var sockoptErr error
 	err = raw.Control(func(socket uintptr) {
-		refused = syscall.SetsockoptInt(int(socket), syscall.IPPROTO_TCP, unix.TCP_USER_TIMEOUT, int(ms))
+		sockoptErr = syscall.SetsockoptInt(int(socket), syscall.IPPROTO_TCP, unix.TCP_USER_TIMEOUT, int(ms))
 	})
-	return firstError([]error{err, refused})
+	return firstError([]error{err, sockoptErr})
 }
 
 // search is the state of one search for the leader. It is stored in the context, which go-dqlite passes on to Get and
@@ -70,7 +70,7 @@ type searchKey struct{}
 
 // Connect finds the leader and opens the database on it.
 func (c *Cluster) Connect(ctx context.Context) (sqldriver.Conn, error) {
-	connector, s, err := c.begin()
+	connector, s, err := c.beginSearch()
 	if err != nil {
 		return nil, err
 	}
@@ -92,7 +92,7 @@ func (c *Cluster) Connect(ctx context.Context) (sqldriver.Conn, error) {
 	return nil, errors.New("go-dqlite connected without dialling")
 }
 
-func (c *Cluster) begin() (sqldriver.Connector, *search, error) {
+func (c *Cluster) beginSearch() (sqldriver.Connector, *search, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	s, remember := &search{}, c.config.RememberLeader
@@ -106,19 +106,19 @@ func (c *Cluster) begin() (sqldriver.Connector, *search, error) {
 	if c.config.Timeouts.ProbeMs > 0 {
 		options = append(options, driver.WithAttemptTimeout(time.Duration(c.config.Timeouts.ProbeMs)*time.Millisecond))
 	}
-	made, err := driver.New(c, options...)
+	dqliteDriver, err := driver.New(c, options...)
 	if err != nil {
 		return nil, nil, err
 	}
-	c.connector, err = made.OpenConnector(c.config.Database)
+	c.connector, err = dqliteDriver.OpenConnector(c.config.Database)
 	return c.connector, s, err
 }
 
 // Driver is required by the interface, and never used.
 func (c *Cluster) Driver() sqldriver.Driver { return nil }
 
-// Get tells go-dqlite the addresses of the nodes. go-dqlite asks voters first. If search.first is set, the first call
-// of Get therefore presents all other nodes as standbys.
+// Get tells go-dqlite the addresses of the nodes. go-dqlite asks voters before standbys. So that it begins with the
+// node in search.first, the first call of Get presents all other nodes as standbys.
 func (c *Cluster) Get(ctx context.Context) ([]client.NodeInfo, error) {
 	s, infos := ctx.Value(searchKey{}).(*search), make([]client.NodeInfo, len(c.config.Addresses))
 	for i, address := range c.config.Addresses {
@@ -140,7 +140,7 @@ func (c *Cluster) dialNode(ctx context.Context, address string) (net.Conn, error
 		return nil, err
 	}
 	w := &wire{Conn: conn, address: address, clock: c.clock}
-	w.forget = func() {
+	w.onClose = func() {
 		c.mu.Lock()
 		delete(c.wires, w)
 		c.mu.Unlock()
@@ -173,16 +173,16 @@ func (c *Cluster) Cut() {
 func (c *Cluster) Problem() string {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.problem == "" {
+	if c.lastProblem == "" {
 		return "no node has answered yet"
 	}
-	return c.problem
+	return c.lastProblem
 }
 
 func (c *Cluster) noteProblem(level client.LogLevel, format string, arguments ...interface{}) {
 	if level >= client.LogWarn {
 		c.mu.Lock()
-		c.problem = fmt.Sprintf(format, arguments...)
+		c.lastProblem = fmt.Sprintf(format, arguments...)
 		c.mu.Unlock()
 	}
 }

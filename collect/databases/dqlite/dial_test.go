@@ -15,7 +15,7 @@ import (
 func TestANewConnectionAsksTheLastLeaderFirstIfTheReleaseOrTheConfigurationSaysSo(t *testing.T) {
 	node, gone := startNode(t), freeAddress(t)
 	yes, no := true, false
-	for remember, expected := range map[*bool]bool{&yes: true, &no: false, nil: !strings.HasPrefix(goDqlite, "1.")} {
+	for remember, expected := range map[*bool]bool{&yes: true, &no: false, nil: !strings.HasPrefix(libraryVersion, "1.")} {
 		cluster := NewCluster(stubConfig(func(c *Config) { c.Addresses, c.RememberLeader = []string{gone, node}, remember }), StartClock())
 		var mu sync.Mutex
 		var asked []string

@@ -20,18 +20,18 @@ type dqliteLink struct {
 // Do sends the statements of one or several operations, without any retry.
 func (l *dqliteLink) Do(ctx context.Context, ops ...*Operation) []Reply {
 	if len(ops) > 1 {
-		return l.together(ctx, ops)
+		return l.doBatch(ctx, ops)
 	}
-	return []Reply{l.one(ctx, ops[0])}
+	return []Reply{l.doOperation(ctx, ops[0])}
 }
 
-func (l *dqliteLink) one(ctx context.Context, op *Operation) Reply {
+func (l *dqliteLink) doOperation(ctx context.Context, op *Operation) Reply {
 	l.wire.sentNs = 0
 	var reply Reply
 	if op.Kind == Txn {
 		reply = l.transaction(ctx, op)
 	} else {
-		reply = l.single(ctx, op)
+		reply = l.doStatement(ctx, op)
 	}
 	reply.Node, reply.SentNs = l.wire.address, l.wire.sentNs
 	return reply
@@ -40,7 +40,7 @@ func (l *dqliteLink) one(ctx context.Context, op *Operation) Reply {
 // Close closes the connection, even if an operation is in progress.
 func (l *dqliteLink) Close() error { return l.wire.Close() }
 
-func (l *dqliteLink) single(ctx context.Context, op *Operation) Reply {
+func (l *dqliteLink) doStatement(ctx context.Context, op *Operation) Reply {
 	switch op.Kind {
 	case Read:
 		rows, reply := l.query(ctx, readRegister, op.Key)
@@ -67,7 +67,7 @@ func (l *dqliteLink) single(ctx context.Context, op *Operation) Reply {
 	case Append:
 		return l.append(ctx, op, op.Key, op.Value)
 	default:
-		changed, reply := l.exec(ctx, casRegister, op.Value, padding(op), op.Key, expected(op))
+		changed, reply := l.exec(ctx, casRegister, op.Value, padding(op), op.Key, expectedValue(op))
 		if reply.Reason == "" {
 			reply.Result = strconv.FormatBool(changed > 0)
 		}
@@ -93,20 +93,20 @@ func (l *dqliteLink) list(ctx context.Context, key int64) ([]int64, Reply) {
 
 func (l *dqliteLink) exec(ctx context.Context, statement string, arguments ...interface{}) (int64, Reply) {
 	l.wire.clearErrors()
-	result, err := l.Conn.ExecContext(ctx, statement, named(arguments))
+	result, err := l.Conn.ExecContext(ctx, statement, namedValues(arguments))
 	if err != nil {
-		return 0, l.wire.replyTo(err)
+		return 0, l.wire.replyForError(err)
 	}
 	changed, err := result.RowsAffected()
-	return changed, l.wire.replyTo(err)
+	return changed, l.wire.replyForError(err)
 }
 
 // query runs a query and returns the first column of its rows.
 func (l *dqliteLink) query(ctx context.Context, statement string, arguments ...interface{}) ([]*int64, Reply) {
 	l.wire.clearErrors()
-	rows, err := l.Conn.QueryContext(ctx, statement, named(arguments))
+	rows, err := l.Conn.QueryContext(ctx, statement, namedValues(arguments))
 	if err != nil {
-		return nil, l.wire.replyTo(err)
+		return nil, l.wire.replyForError(err)
 	}
 	var first []*int64
 	columns := make([]sqldriver.Value, len(rows.Columns()))
@@ -114,15 +114,15 @@ func (l *dqliteLink) query(ctx context.Context, statement string, arguments ...i
 		if err = rows.Next(columns); err != nil {
 			break
 		}
-		value, number := columns[0].(int64)
-		if number {
+		value, isInteger := columns[0].(int64)
+		if isInteger {
 			first = append(first, &value)
 		} else {
 			first = append(first, nil)
 		}
 	}
 	if err != io.EOF || l.wire.readErr != nil {
-		reply := l.wire.replyTo(err)
+		reply := l.wire.replyForError(err)
 		reply.Broken = true
 		return nil, reply
 	}
@@ -130,7 +130,7 @@ func (l *dqliteLink) query(ctx context.Context, statement string, arguments ...i
 	return first, Reply{}
 }
 
-func named(arguments []interface{}) []sqldriver.NamedValue {
+func namedValues(arguments []interface{}) []sqldriver.NamedValue {
 	values := make([]sqldriver.NamedValue, len(arguments))
 	for i, argument := range arguments {
 		values[i] = sqldriver.NamedValue{Ordinal: i + 1, Value: argument}

@@ -129,7 +129,7 @@ func (p *probe) outcomeSince(before Totals) Outcome {
 func (p *probe) happened(t *testing.T, op *Operation) int {
 	t.Helper()
 	statement, key := readList, int64(5)
-	if !op.Kind.onList() {
+	if !op.Kind.isOnList() {
 		statement, key = readRegister, 3
 	}
 	rows, reply := p.direct.query(context.Background(), statement, key)

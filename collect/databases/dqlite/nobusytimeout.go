@@ -9,5 +9,5 @@ import (
 )
 
 func withBusyTimeout(int) (app.Option, error) {
-	return nil, fmt.Errorf("--busy-timeout-ms: go-dqlite %s does not have this setting; use the go-dqlite of Debian sid", goDqlite)
+	return nil, fmt.Errorf("--busy-timeout-ms: go-dqlite %s does not have this setting; use the go-dqlite of Debian sid", libraryVersion)
 }

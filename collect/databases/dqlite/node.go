@@ -13,8 +13,8 @@ import (
 	"github.com/canonical/go-dqlite/client"
 )
 
-// handoverWithin limits how long an ending node tries to transfer its role. After this time, the node ends anyway.
-const handoverWithin = 10 * time.Second
+// handoverTimeout limits how long an ending node tries to transfer its role. After this time, the node ends anyway.
+const handoverTimeout = 10 * time.Second
 
 // node runs a node of a cluster until a signal ends it.
 func node(arguments []string) error {
@@ -29,7 +29,7 @@ func node(arguments []string) error {
 	if err := os.MkdirAll(flags.dir, 0o755); err != nil {
 		return err
 	}
-	signals := endings()
+	signals := shutdownSignals()
 	member, err := app.New(flags.dir, append(options, app.WithLogFunc(logToStderr))...)
 	if err != nil {
 		return err
@@ -38,7 +38,7 @@ func node(arguments []string) error {
 	defer cancel()
 	ready := make(chan error, 1)
 	go func() { ready <- member.Ready(ctx) }()
-	var ending os.Signal
+	var received os.Signal
 	select {
 	case err := <-ready:
 		if err != nil {
@@ -47,20 +47,20 @@ func node(arguments []string) error {
 		}
 		line, _ := json.Marshal(map[string]interface{}{"event": "ready", "id": member.ID(), "address": member.Address(), "dqlite_version": dqliteVersion()})
 		fmt.Println(string(line))
-		ending = <-signals
-	case ending = <-signals:
+		received = <-signals
+	case received = <-signals:
 	}
-	return leave(member, flags.endOn(ending))
+	return shutDown(member, flags.shutdownMode(received))
 }
 
-func endings() <-chan os.Signal {
+func shutdownSignals() <-chan os.Signal {
 	signals := make(chan os.Signal, 1)
 	signal.Notify(signals, syscall.SIGTERM, syscall.SIGINT, syscall.SIGHUP, syscall.SIGUSR1)
 	return signals
 }
 
-func (f *nodeFlags) endOn(ending os.Signal) string {
-	switch ending {
+func (f *nodeFlags) shutdownMode(received os.Signal) string {
+	switch received {
 	case syscall.SIGUSR1:
 		return "handover"
 	case syscall.SIGHUP:
@@ -69,12 +69,12 @@ func (f *nodeFlags) endOn(ending os.Signal) string {
 	return f.onTerm
 }
 
-func leave(member *app.App, how string) error {
-	switch how {
+func shutDown(member *app.App, mode string) error {
+	switch mode {
 	case "kill":
 		os.Exit(0)
 	case "handover":
-		ctx, cancel := context.WithTimeout(context.Background(), handoverWithin)
+		ctx, cancel := context.WithTimeout(context.Background(), handoverTimeout)
 		defer cancel()
 		if err := member.Handover(ctx); err != nil {
 			fmt.Fprintf(os.Stderr, "handover: %v\n", err)

@@ -34,7 +34,7 @@ func TestTheSignalDecidesHowANodeEnds(t *testing.T) {
 		syscall.SIGTERM: "kill", syscall.SIGINT: "kill", syscall.SIGHUP: "close", syscall.SIGUSR1: "handover",
 	} {
 		flags := &nodeFlags{onTerm: "kill"}
-		if how := flags.endOn(ending); how != expected {
+		if how := flags.shutdownMode(ending); how != expected {
 			t.Errorf("%s: expected %s, received %s", ending, expected, how)
 		}
 	}

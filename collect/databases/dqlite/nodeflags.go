@@ -37,16 +37,16 @@ func parseNodeFlags(arguments []string) (*nodeFlags, error) {
 	}
 	flags.Visit(func(given *flag.Flag) { f.given[given.Name] = true })
 	return f, firstError([]error{
-		nothingElse(flags),
-		needed("--dir", f.dir),
-		needed("--address", f.address),
+		checkNoArguments(flags),
+		checkRequired("--dir", f.dir),
+		checkRequired("--address", f.address),
 		checkAddress("--address", f.address),
 		checkAddresses("--join", f.members()),
 		oneOf("--on-term", f.onTerm, "handover", "close", "kill"),
-		within("--network-latency-ms", float64(f.networkLatencyMs), 0, 60_000),
-		within("--busy-timeout-ms", float64(f.busyTimeoutMs), 0, 3_600_000),
+		checkBetween("--network-latency-ms", float64(f.networkLatencyMs), 0, 60_000),
+		checkBetween("--busy-timeout-ms", float64(f.busyTimeoutMs), 0, 3_600_000),
 		oneOf("--voters", strconv.Itoa(f.voters), "3", "5", "7", "9"),
-		within("--standbys", float64(f.standbys), 0, 99),
+		checkBetween("--standbys", float64(f.standbys), 0, 99),
 	})
 }
 

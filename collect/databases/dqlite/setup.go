@@ -5,8 +5,8 @@ import (
 	"fmt"
 )
 
-// fillAtOnce is the number of registers that one statement creates.
-const fillAtOnce = 10_000
+// registersPerStatement is the number of registers that one statement creates.
+const registersPerStatement = 10_000
 
 // Setup creates the tables. Each register gets a row without a value, because casRegister only changes existing rows.
 func (c *Cluster) Setup(ctx context.Context, config Config) error {
@@ -30,11 +30,11 @@ func makeTables(ctx context.Context, link *dqliteLink, config Config) error {
 			return err
 		}
 	}
-	if !config.Mix.registers() {
+	if !config.Mix.usesRegisters() {
 		return nil
 	}
-	for from := 0; from < config.Keys.Count; from += fillAtOnce {
-		to := from + fillAtOnce
+	for from := 0; from < config.Keys.Count; from += registersPerStatement {
+		to := from + registersPerStatement
 		if to > config.Keys.Count {
 			to = config.Keys.Count
 		}

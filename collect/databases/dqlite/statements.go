@@ -21,7 +21,7 @@ var setupStatements = []string{
 const fillRegisters = "WITH RECURSIVE number (key) AS (SELECT ?1 UNION ALL SELECT key + 1 FROM number WHERE key + 1 < ?2) " +
 	"INSERT OR IGNORE INTO register (key) SELECT key FROM number"
 
-func expected(op *Operation) interface{} {
+func expectedValue(op *Operation) interface{} {
 	if op.Expect == nil {
 		return nil
 	}

@@ -1,9 +1,9 @@
 package main
 
 const (
-	// takesOneWriter is true, because dqlite refuses a write while another write runs. The client therefore follows
+	// allowsOnlyOneWriter is true, because dqlite refuses a write while another write runs. The client therefore follows
 	// Policy.OneWriter.
-	takesOneWriter = true
+	allowsOnlyOneWriter = true
 	// multiplexes is false, because a connection carries one request at a time.
 	multiplexes = false
 )

@@ -23,12 +23,12 @@ func (l *dqliteLink) transaction(ctx context.Context, op *Operation) Reply {
 	return reply
 }
 
-// together runs several operations in one transaction. If one of them fails, all operations get its error.
-func (l *dqliteLink) together(ctx context.Context, ops []*Operation) []Reply {
+// doBatch runs several operations in one transaction. If one of them fails, all operations get its error.
+func (l *dqliteLink) doBatch(ctx context.Context, ops []*Operation) []Reply {
 	replies := make([]Reply, len(ops))
 	end := l.transact(ctx, "BEGIN", func() Reply {
 		for i, op := range ops {
-			if replies[i] = l.one(ctx, op); replies[i].Reason != "" {
+			if replies[i] = l.doOperation(ctx, op); replies[i].Reason != "" {
 				return replies[i]
 			}
 		}
@@ -38,7 +38,7 @@ func (l *dqliteLink) together(ctx context.Context, ops []*Operation) []Reply {
 		return replies
 	}
 	end.Node = l.wire.address
-	failed := same(end, len(ops))
+	failed := repeatReply(end, len(ops))
 	for i := range failed {
 		failed[i].SentNs = replies[i].SentNs
 	}
@@ -49,24 +49,24 @@ func (l *dqliteLink) together(ctx context.Context, ops []*Operation) []Reply {
 // sends COMMIT or ROLLBACK without a deadline.
 func (l *dqliteLink) transact(ctx context.Context, begin string, steps func() Reply) Reply {
 	if _, reply := l.exec(ctx, begin); reply.Reason != "" {
-		return uncommitted(reply)
+		return asUncommitted(reply)
 	}
 	reply := steps()
 	if reply.Reason == "" && ctx.Err() != nil {
 		reply = Reply{Reason: Lost, Error: ctx.Err().Error()}
 	}
 	if reply.Reason != "" {
-		return l.undone(uncommitted(reply))
+		return l.rollBack(asUncommitted(reply))
 	}
 	if _, reply = l.exec(context.Background(), "COMMIT"); reply.Reason != "" {
-		return l.undone(reply)
+		return l.rollBack(reply)
 	}
 	return reply
 }
 
-// uncommitted corrects the reason of a failure before the COMMIT. The transaction certainly did not happen, but Lost
+// asUncommitted corrects the reason of a failure before the COMMIT. The transaction certainly did not happen, but Lost
 // and ServerError would say that it may have happened.
-func uncommitted(reply Reply) Reply {
+func asUncommitted(reply Reply) Reply {
 	switch reply.Reason {
 	case Lost:
 		reply.Reason, reply.TimedOut = Unsent, false
@@ -79,8 +79,8 @@ func uncommitted(reply Reply) Reply {
 	return reply
 }
 
-// undone rolls a failed transaction back, if its connection still works.
-func (l *dqliteLink) undone(reply Reply) Reply {
+// rollBack rolls a failed transaction back, if its connection still works.
+func (l *dqliteLink) rollBack(reply Reply) Reply {
 	if !reply.Broken {
 		_, rollback := l.exec(context.Background(), "ROLLBACK")
 		reply.Broken = rollback.Reason != ""

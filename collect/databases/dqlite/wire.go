@@ -8,24 +8,23 @@ import (
 )
 
 // wire is a connection to a node. It records what go-dqlite's errors can omit: the code of a failure, and whether a
-// request was sent completely. go-dqlite writes and reads the header and the body of each message separately. wire
-// combines them, which halves the number of system calls.
+// request was sent completely. It also halves the number of system calls: go-dqlite transfers the header
+// and the body of each message separately, and wire transfers them together.
 type wire struct {
 	net.Conn
 	address string
 	clock   *Clock
-	// forget is called when the connection is closed.
-	forget func()
-	frames frames
-	// greeted is set after the first write, which sends the version of the protocol without a header.
-	greeted bool
+	onClose func()
+	frames  frames
+	// versionSent is set after the first write, which sends the version of the protocol without a header.
+	versionSent bool
 	// header is kept here until go-dqlite writes the body of the same message.
 	header []byte
-	// rest is the number of bytes of the current body that go-dqlite has yet to write.
-	rest int
-	// answers has bytes from the node that go-dqlite has not read yet.
-	answers []byte
-	buffer  [readAtOnce]byte
+	// bodyLeft is the number of bytes of the current body that go-dqlite has yet to write.
+	bodyLeft int
+	// unread has bytes from the node that go-dqlite has not read yet.
+	unread []byte
+	buffer [readBufferBytes]byte
 	// opened is set once the node has opened the database. Connections that only search for the leader never open the
 	// database.
 	opened bool
@@ -40,31 +39,31 @@ type wire struct {
 }
 
 func (w *wire) Close() error {
-	w.forget()
+	w.onClose()
 	return w.Conn.Close()
 }
 
 func (w *wire) clearErrors() { w.failure, w.writeErr, w.readErr = nil, nil, nil }
 
 const (
-	wordBytes   = 8
-	headerBytes = 8
-	readAtOnce  = 4096
+	wordBytes       = 8
+	headerBytes     = 8
+	readBufferBytes = 4096
 )
 
 // Write keeps a header until its body comes, and sends both together. It records errors, and when the first byte was
 // sent.
 func (w *wire) Write(bytes []byte) (int, error) {
-	if w.greeted && w.rest == 0 && len(w.header) == 0 && len(bytes) == headerBytes {
-		if w.rest = int(binary.LittleEndian.Uint32(bytes)) * wordBytes; w.rest > 0 {
+	if w.versionSent && w.bodyLeft == 0 && len(w.header) == 0 && len(bytes) == headerBytes {
+		if w.bodyLeft = int(binary.LittleEndian.Uint32(bytes)) * wordBytes; w.bodyLeft > 0 {
 			w.header = append(w.header, bytes...)
 			return len(bytes), nil
 		}
-	} else if w.greeted {
-		w.rest -= len(bytes)
+	} else if w.versionSent {
+		w.bodyLeft -= len(bytes)
 	}
-	w.greeted = true
-	waited := len(w.header)
+	w.versionSent = true
+	heldBytes := len(w.header)
 	message := append(w.header, bytes...)
 	w.header = message[:0]
 	now := w.clock.Now()
@@ -76,7 +75,7 @@ func (w *wire) Write(bytes []byte) (int, error) {
 		w.writeErr = err
 	}
 	// the header was already reported as written
-	if n -= waited; n < 0 {
+	if n -= heldBytes; n < 0 {
 		n = 0
 	}
 	return n, err
@@ -84,14 +83,14 @@ func (w *wire) Write(bytes []byte) (int, error) {
 
 // Read records failures that the node reports, and errors of the connection.
 func (w *wire) Read(bytes []byte) (int, error) {
-	if len(w.answers) == 0 {
+	if len(w.unread) == 0 {
 		n, err := w.Conn.Read(w.buffer[:])
-		w.answers = w.buffer[:n]
-		w.frames.feed(w.answers, func(kind byte, body []byte) {
+		w.unread = w.buffer[:n]
+		w.frames.feed(w.unread, func(kind byte, body []byte) {
 			switch kind {
 			case answerFailure:
-				told := decodeFailure(body)
-				w.failure = &told
+				reported := decodeFailure(body)
+				w.failure = &reported
 			case answerDatabase:
 				w.opened = true
 			}
@@ -103,13 +102,13 @@ func (w *wire) Read(bytes []byte) (int, error) {
 			return 0, err
 		}
 	}
-	n := copy(bytes, w.answers)
-	w.answers = w.answers[n:]
+	n := copy(bytes, w.unread)
+	w.unread = w.unread[n:]
 	return n, nil
 }
 
-// replyTo turns an error of the current call into a Reply.
-func (w *wire) replyTo(err error) Reply {
+// replyForError turns an error of the current call into a Reply.
+func (w *wire) replyForError(err error) Reply {
 	switch {
 	case err == nil:
 		return Reply{}

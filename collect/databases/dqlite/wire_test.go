@@ -48,7 +48,7 @@ func TestTheReplyToACallFollowsFromItsError(t *testing.T) {
 		"waited for in vain":      {wire{readErr: timeout}, Lost, Unknown, true, true},
 		"answered, but not known": {wire{}, Lost, Unknown, false, true},
 	} {
-		reply := c.wire.replyTo(errors.New("driver: bad connection"))
+		reply := c.wire.replyForError(errors.New("driver: bad connection"))
 		if reply.Reason != c.reason || reply.outcome() != c.outcome || reply.TimedOut != c.silent || reply.Broken != c.broken || reply.Error == "" {
 			t.Errorf("%s: received %+v", name, reply)
 		}
@@ -57,7 +57,7 @@ func TestTheReplyToACallFollowsFromItsError(t *testing.T) {
 
 func TestATransactionThatFailsBeforeItsCommitHasNotHappened(t *testing.T) {
 	for reason, expected := range map[Reason]Reason{Lost: Unsent, ServerError: Refused, Busy: Busy, NotLeader: NotLeader} {
-		if reply := uncommitted(Reply{Reason: reason, Broken: true}); reply.Reason != expected || !reply.Broken {
+		if reply := asUncommitted(Reply{Reason: reason, Broken: true}); reply.Reason != expected || !reply.Broken {
 			t.Errorf("%s: received %+v", reason, reply)
 		}
 	}
@@ -162,7 +162,7 @@ func TestAHeaderCountsAsSentOnlyWithItsBody(t *testing.T) {
 		t.Error("nothing of the message was sent yet")
 	}
 	conn.fails = true
-	if n, err := w.Write(whole[8:]); n != 8 || err == nil || w.sentNs == 0 || w.replyTo(err).Reason != Unsent {
+	if n, err := w.Write(whole[8:]); n != 8 || err == nil || w.sentNs == 0 || w.replyForError(err).Reason != Unsent {
 		t.Errorf("expected 16 of 32 bytes to be taken, 8 of them of the body, received %d, %v", n, err)
 	}
 }

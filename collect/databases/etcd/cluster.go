@@ -14,9 +14,9 @@ import (
 type Cluster struct {
 	clock  *Clock
 	client *clientv3.Client
-	// failed says why there is no client.
-	failed error
-	cut    context.CancelFunc
+	// clientErr says why there is no client.
+	clientErr error
+	cut       context.CancelFunc
 }
 
 // The time-outs of Kubernetes' API server, which is the most common client of etcd
@@ -42,12 +42,12 @@ func NewCluster(config Config, clock *Clock) *Cluster {
 		settings.DialKeepAliveTime, settings.DialKeepAliveTimeout = probe, probe
 	}
 	client, err := clientv3.New(settings)
-	return &Cluster{clock: clock, client: client, failed: err, cut: cut}
+	return &Cluster{clock: clock, client: client, clientErr: err, cut: cut}
 }
 
 // Connect returns a link that uses the client, which connects by itself.
 func (c *Cluster) Connect(context.Context) (sqldriver.Conn, error) {
-	return &link{Cluster: c}, c.failed
+	return &link{Cluster: c}, c.clientErr
 }
 
 // Driver is required by the interface, and never used.
@@ -58,12 +58,12 @@ func (c *Cluster) Cut() { c.cut() }
 
 // Setup removes the keys of an earlier load.
 func (c *Cluster) Setup(ctx context.Context, _ Config) error {
-	if c.failed != nil {
-		return c.failed
+	if c.clientErr != nil {
+		return c.clientErr
 	}
-	within, cancel := context.WithTimeout(ctx, 2*time.Second)
+	setupCtx, cancel := context.WithTimeout(ctx, 2*time.Second)
 	defer cancel()
-	_, err := c.client.Txn(within).Then(
-		clientv3.OpDelete(registers, clientv3.WithPrefix()), clientv3.OpDelete(lists, clientv3.WithPrefix())).Commit()
+	_, err := c.client.Txn(setupCtx).Then(
+		clientv3.OpDelete(registerPrefix, clientv3.WithPrefix()), clientv3.OpDelete(listPrefix, clientv3.WithPrefix())).Commit()
 	return err
 }

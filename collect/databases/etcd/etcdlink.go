@@ -13,12 +13,12 @@ import (
 )
 
 // Register 3 is the key register/3. The value 17 in list 3 is a key such as list/3/17/5042, which ends with
-// the time of the attempt. etcd knows the order in which keys were created.
+// the time of the attempt. The order of a list is the order in which etcd created its keys.
 const (
-	registers = "register/"
-	lists     = "list/"
-	// afterNumber separates the number in a value from its padding.
-	afterNumber = "\x00"
+	registerPrefix = "register/"
+	listPrefix     = "list/"
+	// paddingSeparator separates the number in a value from its padding.
+	paddingSeparator = "\x00"
 )
 
 type link struct{ *Cluster }
@@ -28,7 +28,7 @@ func (l *link) Do(ctx context.Context, ops ...*Operation) []Reply {
 	replies := make([]Reply, len(ops))
 	for i, op := range ops {
 		sent := l.clock.Now()
-		replies[i] = l.one(ctx, op)
+		replies[i] = l.doOperation(ctx, op)
 		if replies[i].Reason != Unsent {
 			replies[i].SentNs = sent
 		}
@@ -36,38 +36,38 @@ func (l *link) Do(ctx context.Context, ops ...*Operation) []Reply {
 	return replies
 }
 
-func (l *link) one(ctx context.Context, op *Operation) Reply {
+func (l *link) doOperation(ctx context.Context, op *Operation) Reply {
 	switch op.Kind {
 	case Read:
-		got, err := l.client.Get(ctx, register(op.Key))
+		response, err := l.client.Get(ctx, registerKey(op.Key))
 		if err != nil {
-			return replyTo(err)
+			return replyForError(err)
 		}
 		reply := Reply{}
-		if len(got.Kvs) == 1 {
-			value := number(string(got.Kvs[0].Value))
+		if len(response.Kvs) == 1 {
+			value := decodeValue(string(response.Kvs[0].Value))
 			reply.Value = &value
 		}
 		reply.Result = jsonInt(reply.Value)
 		return reply
 	case Write:
-		_, err := l.client.Put(ctx, register(op.Key), value(op, op.Value))
-		return replyTo(err)
+		_, err := l.client.Put(ctx, registerKey(op.Key), encodeValue(op, op.Value))
+		return replyForError(err)
 	case Cas:
-		done, err := l.client.Txn(ctx).If(holds(op)...).Then(clientv3.OpPut(register(op.Key), value(op, op.Value))).Commit()
+		response, err := l.client.Txn(ctx).If(expectedValueConditions(op)...).Then(clientv3.OpPut(registerKey(op.Key), encodeValue(op, op.Value))).Commit()
 		if err != nil {
-			return replyTo(err)
+			return replyForError(err)
 		}
-		return Reply{Result: strconv.FormatBool(done.Succeeded)}
+		return Reply{Result: strconv.FormatBool(response.Succeeded)}
 	case Append:
-		_, err := l.client.Put(ctx, l.element(op.Key, op.Value), value(op, op.Value))
-		return replyTo(err)
+		_, err := l.client.Put(ctx, l.elementKey(op.Key, op.Value), encodeValue(op, op.Value))
+		return replyForError(err)
 	case ReadList:
-		got, err := l.client.Get(ctx, list(op.Key), clientv3.WithPrefix())
+		response, err := l.client.Get(ctx, listKey(op.Key), clientv3.WithPrefix())
 		if err != nil {
-			return replyTo(err)
+			return replyForError(err)
 		}
-		return Reply{Result: listJSON(elements(got.Kvs))}
+		return Reply{Result: listJSON(elements(response.Kvs))}
 	default:
 		return l.transaction(ctx, op)
 	}
@@ -78,17 +78,17 @@ func (l *link) transaction(ctx context.Context, op *Operation) Reply {
 	steps := make([]clientv3.Op, len(op.Steps))
 	for i, step := range op.Steps {
 		if step.Append {
-			steps[i] = clientv3.OpPut(l.element(step.Key, step.Value), value(op, step.Value))
+			steps[i] = clientv3.OpPut(l.elementKey(step.Key, step.Value), encodeValue(op, step.Value))
 		} else {
-			steps[i] = clientv3.OpGet(list(step.Key), clientv3.WithPrefix())
+			steps[i] = clientv3.OpGet(listKey(step.Key), clientv3.WithPrefix())
 		}
 	}
-	done, err := l.client.Txn(ctx).Then(steps...).Commit()
+	response, err := l.client.Txn(ctx).Then(steps...).Commit()
 	if err != nil {
-		return replyTo(err)
+		return replyForError(err)
 	}
 	reads := make([][]int64, len(op.Steps))
-	for i, answer := range done.Responses {
+	for i, answer := range response.Responses {
 		if read := answer.GetResponseRange(); read != nil {
 			reads[i] = elements(read.Kvs)
 		}
@@ -96,9 +96,9 @@ func (l *link) transaction(ctx context.Context, op *Operation) Reply {
 	return Reply{Result: stepsJSON(op.Steps, reads)}
 }
 
-// holds returns conditions that are true if the register has the expected number, with any padding.
-func holds(op *Operation) []clientv3.Cmp {
-	key := register(op.Key)
+// expectedValueConditions returns conditions that are true if the register has the expected number, with any padding.
+func expectedValueConditions(op *Operation) []clientv3.Cmp {
+	key := registerKey(op.Key)
 	if op.Expect == nil {
 		return []clientv3.Cmp{clientv3.Compare(clientv3.CreateRevision(key), "=", 0)}
 	}
@@ -109,21 +109,21 @@ func holds(op *Operation) []clientv3.Cmp {
 	}
 }
 
-func register(key int64) string { return registers + strconv.FormatInt(key, 10) }
-func list(key int64) string     { return lists + strconv.FormatInt(key, 10) + "/" }
+func registerKey(key int64) string { return registerPrefix + strconv.FormatInt(key, 10) }
+func listKey(key int64) string     { return listPrefix + strconv.FormatInt(key, 10) + "/" }
 
-// element returns a new key for each attempt, so that a repeated append adds a second element, as in other databases.
+// elementKey returns a new key for each attempt, so that a repeated append adds a second element, as in other databases.
 // With the same key, etcd would keep only one element, and the checker could call the second append lost.
-func (l *link) element(key, value int64) string {
-	return fmt.Sprintf("%s%d/%d", list(key), value, l.clock.Now())
+func (l *link) elementKey(key, value int64) string {
+	return fmt.Sprintf("%s%d/%d", listKey(key), value, l.clock.Now())
 }
 
-func value(op *Operation, number int64) string {
-	return strconv.FormatInt(number, 10) + afterNumber + string(filler[:op.Padding])
+func encodeValue(op *Operation, number int64) string {
+	return strconv.FormatInt(number, 10) + paddingSeparator + string(filler[:op.Padding])
 }
 
-func number(value string) int64 {
-	text, _, _ := strings.Cut(value, afterNumber)
+func decodeValue(value string) int64 {
+	text, _, _ := strings.Cut(value, paddingSeparator)
 	n, _ := strconv.ParseInt(text, 10, 64)
 	return n
 }
@@ -135,11 +135,11 @@ func elements(kvs []*mvccpb.KeyValue) []int64 {
 		if kvs[a].CreateRevision != kvs[b].CreateRevision {
 			return kvs[a].CreateRevision < kvs[b].CreateRevision
 		}
-		return number(string(kvs[a].Value)) < number(string(kvs[b].Value))
+		return decodeValue(string(kvs[a].Value)) < decodeValue(string(kvs[b].Value))
 	})
 	values := make([]int64, len(kvs))
 	for i, kv := range kvs {
-		values[i] = number(string(kv.Value))
+		values[i] = decodeValue(string(kv.Value))
 	}
 	return values
 }

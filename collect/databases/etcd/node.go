@@ -13,13 +13,13 @@ var shortTimeouts = []string{"--heartbeat-interval", "10", "--election-timeout",
 
 // node runs etcd with its default settings, or with short time-outs (--short-timeouts).
 func node(arguments []string) error {
-	m, err := parseMember(arguments)
+	m, err := parseMemberFlags(arguments)
 	if err != nil {
 		return err
 	}
 	_, port, _ := net.SplitHostPort(m.address)
 	options := m.etcdOptions(m.dir, port, peerPort)
-	if m.short {
+	if m.shortTimeouts {
 		options = append(options, shortTimeouts...)
 	}
 	return runPrograms(exec.Command("etcd", options...))

@@ -10,24 +10,24 @@ import (
 	"google.golang.org/grpc/status"
 )
 
-// replyTo returns what an error means for a request. While etcd has no leader, it proposes no write. After most other
+// replyForError returns what an error means for a request. While etcd has no leader, it proposes no write. After most other
 // errors, such as a time-out or a lost leader, the write may still be committed. The write that exceeds the quota
 // happens, although etcd answers ErrNoSpace
 // (https://github.com/etcd-io/etcd/blob/v3.5.16/server/etcdserver/apply.go, quotaApplierV3).
-func replyTo(err error) Reply {
+func replyForError(err error) Reply {
 	if err == nil {
 		return Reply{}
 	}
 	reply := Reply{Reason: Lost, Error: err.Error()}
-	known, code := rpctypes.Error(err), status.Code(err)
+	etcdErr, code := rpctypes.Error(err), status.Code(err)
 	switch {
 	case errors.Is(err, context.DeadlineExceeded) || errors.Is(err, context.Canceled) || code == codes.DeadlineExceeded || code == codes.Canceled:
 		reply.TimedOut = true
-	case known == rpctypes.ErrNoLeader || known == rpctypes.ErrNotLeader:
+	case etcdErr == rpctypes.ErrNoLeader || etcdErr == rpctypes.ErrNotLeader:
 		reply.Reason = NotLeader
-	case known == rpctypes.ErrNoSpace:
+	case etcdErr == rpctypes.ErrNoSpace:
 		reply.Reason = ServerError
-	case known == rpctypes.ErrTooManyRequests || code == codes.InvalidArgument:
+	case etcdErr == rpctypes.ErrTooManyRequests || code == codes.InvalidArgument:
 		reply.Reason = Refused
 	case code == codes.Unavailable && strings.Contains(err.Error(), "while dialing"):
 		reply.Reason = Unsent

@@ -32,19 +32,19 @@ func NewCluster(config Config, clock *Clock) *Cluster {
 
 // Connect finds the primary.
 func (c *Cluster) Connect(ctx context.Context) (sqldriver.Conn, error) {
-	within := connectTimeout
+	timeout := connectTimeout
 	if c.config.Timeouts.DialMs > 0 {
-		within = time.Duration(c.config.Timeouts.DialMs) * time.Millisecond
+		timeout = time.Duration(c.config.Timeouts.DialMs) * time.Millisecond
 	}
 	settings, err := pgx.ParseConfig(fmt.Sprintf(
 		"postgres://postgres:postgres@%s/postgres?target_session_attrs=read-write&sslmode=disable&connect_timeout=%d",
-		strings.Join(c.config.Addresses, ","), int(within.Seconds()+0.999)))
+		strings.Join(c.config.Addresses, ","), int(timeout.Seconds()+0.999)))
 	if err != nil {
 		return nil, err
 	}
-	settings.ConnectTimeout = within // the text above only takes whole seconds
-	if c.config.Mix.lists() {
-		// transactions are only serializable if all others are, too, even those of a single statement
+	settings.ConnectTimeout = timeout // the URL only takes whole seconds
+	if c.config.Mix.usesLists() {
+		// PostgreSQL guarantees serializability only if every transaction uses this level, including single statements
 		settings.RuntimeParams["default_transaction_isolation"] = "serializable"
 	}
 	conn, err := pgx.ConnectConfig(ctx, settings)
@@ -63,11 +63,11 @@ func (c *Cluster) Cut() {}
 
 // Setup creates the tables. Each register gets a row without a value, because casRegister only changes existing rows.
 func (c *Cluster) Setup(ctx context.Context, config Config) error {
-	made, err := c.Connect(ctx)
+	conn, err := c.Connect(ctx)
 	if err != nil {
 		return err
 	}
-	defer made.Close()
-	_, err = made.(*link).Exec(ctx, fmt.Sprintf(tables, config.Keys.Count-1))
+	defer conn.Close()
+	_, err = conn.(*link).Exec(ctx, fmt.Sprintf(createTables, config.Keys.Count-1))
 	return err
 }

@@ -58,7 +58,7 @@ const (
 
 // node runs Patroni and a member of etcd. Patroni runs PostgreSQL, and stores in etcd which node leads.
 func node(arguments []string) error {
-	m, err := parseMember(arguments)
+	m, err := parseMemberFlags(arguments)
 	if err != nil {
 		return err
 	}
@@ -83,14 +83,14 @@ func node(arguments []string) error {
 	return runPrograms(programs...)
 }
 
-func (m *member) configurePatroni() (string, error) {
+func (m *memberFlags) configurePatroni() (string, error) {
 	host, port, _ := net.SplitHostPort(m.address)
 	var stores []string
 	for _, one := range m.nodes {
 		stores = append(stores, fmt.Sprintf("%q", hostOf(one)+":"+storePort))
 	}
 	timeouts := defaultTimeouts
-	if m.short {
+	if m.shortTimeouts {
 		timeouts = shortTimeouts
 	}
 	programs, _ := filepath.Glob("/usr/lib/postgresql/*/bin")

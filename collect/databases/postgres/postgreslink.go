@@ -11,7 +11,7 @@ import (
 )
 
 const (
-	tables = `DROP TABLE IF EXISTS register, list;
+	createTables = `DROP TABLE IF EXISTS register, list;
 		CREATE TABLE register (key bigint PRIMARY KEY, value bigint, padding bytea);
 		CREATE TABLE list (key bigint PRIMARY KEY, elements bigint[] NOT NULL, padding bytea);
 		INSERT INTO register (key) SELECT generate_series(0, %d)`
@@ -42,8 +42,8 @@ func (l *link) Do(ctx context.Context, ops ...*Operation) []Reply {
 	replies := make([]Reply, len(ops))
 	for i, op := range ops {
 		sent := l.clock.Now()
-		result, value, err := l.one(ctx, op)
-		replies[i] = replyTo(err)
+		result, value, err := l.doOperation(ctx, op)
+		replies[i] = replyForError(err)
 		replies[i].Node, replies[i].Value, replies[i].Broken = l.address, value, l.Conn.IsClosed()
 		if err == nil {
 			replies[i].Result = result
@@ -55,7 +55,7 @@ func (l *link) Do(ctx context.Context, ops ...*Operation) []Reply {
 	return replies
 }
 
-func (l *link) one(ctx context.Context, op *Operation) (result string, value *int64, err error) {
+func (l *link) doOperation(ctx context.Context, op *Operation) (result string, value *int64, err error) {
 	switch op.Kind {
 	case Read:
 		var stored []byte
@@ -64,14 +64,14 @@ func (l *link) one(ctx context.Context, op *Operation) (result string, value *in
 	case Write:
 		_, err = l.Exec(ctx, writeRegister, op.Key, op.Value, padding(op))
 	case Cas:
-		var done pgconn.CommandTag
-		done, err = l.Exec(ctx, casRegister, op.Value, padding(op), op.Key, op.Expect)
-		result = strconv.FormatBool(done.RowsAffected() > 0)
+		var tag pgconn.CommandTag
+		tag, err = l.Exec(ctx, casRegister, op.Value, padding(op), op.Key, op.Expect)
+		result = strconv.FormatBool(tag.RowsAffected() > 0)
 	case Append:
 		_, err = l.Exec(ctx, appendToList, op.Key, op.Value, padding(op))
 	case ReadList:
 		var read []int64
-		read, err = elements(ctx, l, op.Key)
+		read, err = readElements(ctx, l, op.Key)
 		result = listJSON(read)
 	default:
 		result, err = l.transaction(ctx, op)
@@ -81,12 +81,12 @@ func (l *link) one(ctx context.Context, op *Operation) (result string, value *in
 
 func (l *link) transaction(ctx context.Context, op *Operation) (string, error) {
 	reads := make([][]int64, len(op.Steps))
-	err := l.BeginTxFunc(ctx, pgx.TxOptions{IsoLevel: pgx.Serializable}, func(open pgx.Tx) (err error) {
+	err := l.BeginTxFunc(ctx, pgx.TxOptions{IsoLevel: pgx.Serializable}, func(tx pgx.Tx) (err error) {
 		for i, step := range op.Steps {
 			if step.Append {
-				_, err = open.Exec(ctx, appendToList, step.Key, step.Value, padding(op))
+				_, err = tx.Exec(ctx, appendToList, step.Key, step.Value, padding(op))
 			} else {
-				reads[i], err = elements(ctx, open, step.Key)
+				reads[i], err = readElements(ctx, tx, step.Key)
 			}
 			if err != nil {
 				return err
@@ -97,30 +97,30 @@ func (l *link) transaction(ctx context.Context, op *Operation) (string, error) {
 	return stepsJSON(op.Steps, reads), err
 }
 
-func elements(ctx context.Context, on runner, key int64) ([]int64, error) {
+func readElements(ctx context.Context, db runner, key int64) ([]int64, error) {
 	read := []int64{}
-	err := on.QueryRow(ctx, readList, key).Scan(&read)
+	err := db.QueryRow(ctx, readList, key).Scan(&read)
 	if errors.Is(err, pgx.ErrNoRows) {
 		return read, nil
 	}
 	return read, err
 }
 
-// replyTo returns why an operation failed. PostgreSQL undoes a statement that it answers with an error. If the
+// replyForError returns why an operation failed. PostgreSQL undoes a statement that it answers with an error. If the
 // connection ends instead, the statement may have been committed.
-func replyTo(err error) Reply {
+func replyForError(err error) Reply {
 	if err == nil {
 		return Reply{}
 	}
 	reply := Reply{Reason: Lost, Error: err.Error(), TimedOut: pgconn.Timeout(err)}
-	var told *pgconn.PgError
-	if !errors.As(err, &told) {
+	var serverErr *pgconn.PgError
+	if !errors.As(err, &serverErr) {
 		if pgconn.SafeToRetry(err) {
 			reply.Reason, reply.TimedOut = Unsent, false
 		}
 		return reply
 	}
-	switch told.Code {
+	switch serverErr.Code {
 	case "40001", "40P01", "55P03": // serialization failure, deadlock, lock not available
 		reply.Reason = Busy
 	case "25006": // read-only transaction: the node has become a standby

@@ -1,9 +1,9 @@
 package main
 
 const (
-	// takesOneWriter is false: PostgreSQL runs writes to different rows at the same time, and makes writes to the same
+	// allowsOnlyOneWriter is false: PostgreSQL runs writes to different rows at the same time, and makes writes to the same
 	// row wait.
-	takesOneWriter = false
+	allowsOnlyOneWriter = false
 	// multiplexes is false: a connection carries one request at a time.
 	multiplexes = false
 )

@@ -2,23 +2,23 @@ package main
 
 import "sync"
 
-// seen has, for each register, the last value that was read or written with success. The next compare-and-set of the
+// lastValues has, for each register, the last value that was read or written with success. The next compare-and-set of the
 // register expects this value.
-type seen struct {
+type lastValues struct {
 	mu     sync.Mutex
 	values map[int64]*int64
 }
 
-func newSeen() *seen { return &seen{values: map[int64]*int64{}} }
+func newLastValues() *lastValues { return &lastValues{values: map[int64]*int64{}} }
 
-func (s *seen) value(key int64) *int64 {
+func (s *lastValues) value(key int64) *int64 {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.values[key]
 }
 
-func (s *seen) learn(op *Operation, reply Reply) {
-	if reply.Reason != "" || op.Kind.onList() {
+func (s *lastValues) update(op *Operation, reply Reply) {
+	if reply.Reason != "" || op.Kind.isOnList() {
 		return
 	}
 	value := reply.Value
