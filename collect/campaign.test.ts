@@ -204,7 +204,7 @@ test('an uncertain calibration is repeated at once, for twice as long', async (t
   const disturbed = { ...steady, others: 0.61 };
 
   const mended = await make(t, [disturbed, unsteady, steady], { campaign });
-  assert.deepEqual((await mended.work).unsure, []);
+  assert.deepEqual((await mended.work).uncertain, []);
   assert.deepEqual(
     mended.runtime.clusters.map(({ spec }) => spec.durationS),
     [10, 20, 40, 10],
@@ -215,9 +215,9 @@ test('an uncertain calibration is repeated at once, for twice as long', async (t
   assert.deepEqual([capacity_per_s, offered_per_s], [100, 50]);
 
   const never = await make(t, [disturbed], { campaign });
-  const [unsure] = (await never.work).unsure;
-  assert.equal(unsure!.run_id, 'calibration-registers-t1');
-  assert.match((await manifestOf(never.folder, unsure!.run_id)).run.status_reason!, / 61 %/);
+  const [uncertain] = (await never.work).uncertain;
+  assert.equal(uncertain!.run_id, 'calibration-registers-t1');
+  assert.match((await manifestOf(never.folder, uncertain!.run_id)).run.status_reason!, / 61 %/);
 });
 
 test('a fault without evidence is reported, and its run is not repeated', async (t) => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { refusals } from './capabilities.js';
+import { runtimeObstacles } from './capabilities.js';
 import { planCampaign } from './plan.js';
 import { loadScenario } from './read-scenario.js';
 import type { Runtime } from './runtimes/parts/runtime.js';
@@ -17,7 +17,7 @@ test('TCP settings of nodes and clients are refused if the runtime cannot set th
   const cut = loadScenario('network-cut-leader');
   const set = { ...cut.client!, tcp_retries2: 5 };
   const refused = (scenario: typeof cut) =>
-    refusals(planCampaign({ ...options, scenarios: [scenario] }), without('tcp-settings'));
+    runtimeObstacles(planCampaign({ ...options, scenarios: [scenario] }), without('tcp-settings'));
   assert.deepEqual(await refused(cut), []);
   const expected = ['  "tcp_retries2" needs tcp-settings: nodes share the host’s kernel'];
   assert.deepEqual(await refused({ ...cut, client: set }), expected);
@@ -28,7 +28,7 @@ test('a scenario with more nodes than hosts is refused before the first run', as
   const lacks = async () => undefined;
   const lacksNodes = (count: number) => (count > 3 ? 'the hosts file has 3' : undefined);
   const refused = (name: string) =>
-    refusals(planCampaign({ ...options, scenarios: [loadScenario(name)] }), {
+    runtimeObstacles(planCampaign({ ...options, scenarios: [loadScenario(name)] }), {
       lacks,
       lacksNodes,
     } as unknown as Runtime);
@@ -40,7 +40,7 @@ test('address: goes is refused if nodes share the address of their host, and add
   const crash = loadScenario('crash-leader');
   const refused = (address: 'stays' | 'goes') => {
     const scenarios = [{ ...crash, nodes: { address } }];
-    return refusals(planCampaign({ ...options, scenarios }), without('own-address'));
+    return runtimeObstacles(planCampaign({ ...options, scenarios }), without('own-address'));
   };
   assert.deepEqual(await refused('stays'), []);
   assert.deepEqual(await refused('goes'), [
@@ -50,7 +50,10 @@ test('address: goes is refused if nodes share the address of their host, and add
 
 test('what only dqlite can do is refused for another database, which is named', async () => {
   const refused = (name: string, releases = ['etcd']) =>
-    refusals(planCampaign({ ...options, releases, scenarios: [loadScenario(name)] }), without('nothing'));
+    runtimeObstacles(
+      planCampaign({ ...options, releases, scenarios: [loadScenario(name)] }),
+      without('nothing'),
+    );
   assert.deepEqual(await refused('lost-leader/killed'), []);
   assert.deepEqual(await refused('lost-leader/handed-over'), []);
   assert.deepEqual(await refused('transfer', ['cowsql']), []);

@@ -6,43 +6,40 @@ import { interruptible } from '../src/common/interrupt.js';
 import { say } from '../src/common/say.js';
 import { DEFAULT_RUNTIME } from '../src/vocabulary/runtimes.js';
 import {
-  beginCampaign,
   type Campaign,
   type CampaignNeeds,
   campaignPaths,
   needsOf,
-  onDebian,
   readCampaign,
+  withDebianReleases,
+  writeCampaign,
 } from './campaign.js';
-import { obstaclesOf, refusals } from './capabilities.js';
-import { earlierRuns } from './earlier-runs.js';
+import { obstaclesOf, runtimeObstacles } from './capabilities.js';
+import { readEarlierRuns } from './earlier-runs.js';
 import { ownBuilds } from './image/own-build.js';
 import { lockCampaign } from './lock.js';
 import { missingPlots } from './missing-plots.js';
 import { type Part, partName, takePart } from './part.js';
 import { describePlan, planCampaign } from './plan.js';
-import { expectedS, progressOn } from './progress.js';
-import { doubtsOf, loadScenario, type TypedSettings } from './read-scenario.js';
+import { createProgressReporter, expectedDurationS } from './progress.js';
+import { loadScenario, type RawClientSettings, scenarioWarnings } from './read-scenario.js';
 import { runCampaign } from './run-campaign.js';
 import { RUNTIME_KINDS } from './runtimes/index.js';
 import type { Runtime } from './runtimes/parts/runtime.js';
-import { requireComparison, untilOf } from './until.js';
-import { everyFault, type Variation, variantsOf } from './variants.js';
+import { requireComparison, type Until, untilOf } from './until.js';
+import { everyFaultScenarios, type Variation, variantsOf } from './variants.js';
 
 export interface CollectOptions extends Variation {
   scenarios: readonly string[];
-  /** Adds the scenarios for all faults that this machine can make. */
+  /** Adds the scenarios for all faults that this machine can inject. */
   everyFault?: boolean | undefined;
   out: string;
   name: string;
   /** The releases that nodes run. Default: the default release of the runtime, and all `builds`. */
   releases?: readonly string[] | undefined;
   trials: number;
-  /**
-   * Adds blocks until the half width of every interval is at most `reach`, or until there are `most` blocks. A `reach` of 0.1 is 10 % of
-   * the baseline. Default: exactly `trials` blocks.
-   */
-  until?: { reach: number; most: number } | undefined;
+  /** Adds blocks until all confidence intervals are narrow enough. Default: exactly `trials` blocks. */
+  until?: Pick<Until, 'reach' | 'most'> | undefined;
   halfWidths?: Parameters<typeof runCampaign>[2]['halfWidths'];
   /** Folders with earlier runs of the campaign: datasets, or folders that `collect` wrote. New runs are numbered after the earlier runs. */
   after?: readonly string[] | undefined;
@@ -56,12 +53,12 @@ export interface CollectOptions extends Variation {
   runtime?: Runtime['name'] | undefined;
   /** The path of the hosts file, for the runtime `hosts`. */
   hosts?: string | undefined;
-  /** The range of addresses that the nodes get, such as 198.18.0.0/16. Default: see `docker/subnet.ts`. */
+  /** The address range of the nodes, such as 198.18.0.0/16. Default: see `docker/subnet.ts`. */
   network?: string | undefined;
   /** The folders of the user's own builds of dqlite. Each key is a build's name in `releases`. */
   builds?: Readonly<Record<string, string>> | undefined;
   /** Settings of the client. They override the scenarios' settings. */
-  client?: TypedSettings | undefined;
+  client?: RawClientSettings | undefined;
   resume: boolean;
   dryRun: boolean;
   /** Installs what the campaign needs. It is called before the first file is written. */
@@ -77,39 +74,39 @@ export async function collect(options: CollectOptions): Promise<string> {
   }
   const folder = resolve(options.out);
   const { captures, plan } = campaignPaths(folder);
-  const campaign = options.resume ? await continued(folder, options) : await planned(options);
+  const campaign = options.resume ? await resumeCampaign(folder, options) : await createCampaign(options);
   if (options.dryRun) {
     const missing = missingPlots(campaign.runs).map((line) => `  ${line}\n`);
-    const figures = missing.length > 0 ? `These figures will be missing:\n${missing.join('')}` : '';
-    const seconds = campaign.runs.reduce((sum, run) => sum + expectedS(run), 0);
-    const length = `${campaign.until ? 'at most ' : ''}${counted(campaign.runs.length, 'run')}, about ${Math.ceil(seconds / 60)} min, seed ${campaign.seed}`;
-    process.stdout.write(`${describePlan(campaign.runs)}\n${length}\n${figures}`);
+    const figuresNote = missing.length > 0 ? `These figures will be missing:\n${missing.join('')}` : '';
+    const seconds = campaign.runs.reduce((sum, run) => sum + expectedDurationS(run), 0);
+    const totals = `${campaign.until ? 'at most ' : ''}${counted(campaign.runs.length, 'run')}, about ${Math.ceil(seconds / 60)} min, seed ${campaign.seed}`;
+    process.stdout.write(`${describePlan(campaign.runs)}\n${totals}\n${figuresNote}`);
     return captures;
   }
   if (!options.resume && existsSync(plan))
     throw new UserError(
       `${folder} already has a campaign: continue it with --resume, or choose another --out`,
     );
-  await options.setUp(onDebian(needsOf(campaign), campaign.builds));
+  await options.setUp(withDebianReleases(needsOf(campaign), campaign.builds));
   const { part } = campaign;
   // each part has its own lock and containers, because several parts may run on one machine
   const name = part ? `${campaign.name}-${part.number}of${part.of}` : campaign.name;
   const unlock = lockCampaign(name);
-  const progress = progressOn(process.stderr);
-  const place = { hosts: options.hosts, network: options.network, builds: campaign.builds };
-  const runtime = RUNTIME_KINDS[campaign.runtime].open(name, progress.note, place);
+  const progress = createProgressReporter(process.stderr);
+  const runtimeOptions = { hosts: options.hosts, network: options.network, builds: campaign.builds };
+  const runtime = RUNTIME_KINDS[campaign.runtime].open(name, progress.note, runtimeOptions);
   try {
     const summary = await interruptible((signal) => {
       signal.addEventListener('abort', () => {
-        const how = existsSync(plan) ? '. If the command is collect, add --resume' : '';
-        progress.note(`stopping the cluster. To continue a campaign, type the same command again${how}`);
+        const hint = existsSync(plan) ? '. If the command is collect, add --resume' : '';
+        progress.note(`stopping the cluster. To continue a campaign, type the same command again${hint}`);
       });
       const { retries, repeatDisturbed, halfWidths, resume } = options;
-      const beforeFirstRun = resume ? undefined : () => beginCampaign(campaign, folder);
-      const how = { runtime, retries, repeatDisturbed, halfWidths, progress, signal, beforeFirstRun };
-      return runCampaign(campaign, folder, how);
+      const beforeFirstRun = resume ? undefined : () => writeCampaign(campaign, folder);
+      const runOptions = { runtime, retries, repeatDisturbed, halfWidths, progress, signal, beforeFirstRun };
+      return runCampaign(campaign, folder, runOptions);
     });
-    report(summary);
+    printSummary(summary);
   } finally {
     progress.end();
     await runtime.close?.();
@@ -118,7 +115,7 @@ export async function collect(options: CollectOptions): Promise<string> {
   return captures;
 }
 
-async function planned(options: CollectOptions): Promise<Campaign> {
+async function createCampaign(options: CollectOptions): Promise<Campaign> {
   const { name, part, dryRun, runtime = DEFAULT_RUNTIME } = options;
   if (part && options.after) {
     throw new UserError(
@@ -130,26 +127,26 @@ async function planned(options: CollectOptions): Promise<Campaign> {
       '--until needs all runs of the campaign in one folder: leave out --until, or leave out --part and --after',
     );
   }
-  const after = await Promise.all((options.after ?? []).map((one) => earlierRuns(resolve(one), name)));
-  // runs with the same campaign and seed count as one session, so trials that are added later need another seed
+  const after = await Promise.all((options.after ?? []).map((one) => readEarlierRuns(resolve(one), name)));
+  // runs with the same campaign and seed count as one session, so trials that are added with --after get another seed
   const seed = options.seed + Math.max(0, ...after.flat().map(({ block }) => block));
   const until = options.until && untilOf(options.until.reach, options.trials, options.until.most);
   const builds = await ownBuilds(options.builds, runtime);
-  const debian = RUNTIME_KINDS[runtime].releases(options.releases?.filter((one) => !(one in builds)));
-  const releases = options.releases ?? [...debian, ...Object.keys(builds)];
+  const debianReleases = RUNTIME_KINDS[runtime].releases(options.releases?.filter((one) => !(one in builds)));
+  const releases = options.releases ?? [...debianReleases, ...Object.keys(builds)];
   let names = options.scenarios;
   if (options.everyFault) {
     const workloads = new Set(options.workloads ?? (['registers'] as const));
-    // install what `playable` needs to try out the machine, but nothing in a dry run
-    if (!dryRun) await options.setUp(onDebian({ runtime, releases, workloads }, builds));
-    const { scenarios, refused } = await playable(everyFault(), runtime, options.hosts);
-    for (const why of refused) say(`Left out: ${why}`);
+    // `runnableScenarios` probes the machine, so the programs that it needs are installed first
+    if (!dryRun) await options.setUp(withDebianReleases({ runtime, releases, workloads }, builds));
+    const { scenarios, refused } = await playable(everyFaultScenarios(), runtime, options.hosts);
+    for (const reason of refused) say(`Left out: ${reason}`);
     names = [...new Set([...names, ...scenarios])];
   }
   const scenarios = names.map((one) => loadScenario(one, options.client));
-  for (const doubt of scenarios.flatMap(doubtsOf)) say(`Note: ${doubt}`);
+  for (const warning of scenarios.flatMap(scenarioWarnings)) say(`Note: ${warning}`);
   const hardest = options.hardest || options.everyFault;
-  const all = planCampaign({
+  const allRuns = planCampaign({
     ...options,
     durationS: options.withinS ?? options.durationS,
     trials: until?.most ?? options.trials,
@@ -158,11 +155,11 @@ async function planned(options: CollectOptions): Promise<Campaign> {
     releases,
     scenarios: scenarios.flatMap((one) => variantsOf(one, { ...options, hardest })),
   });
-  if (until) requireComparison(all);
-  // leave out what a release cannot do, such as an upgrade of sid, or the removal of a node of etcd
-  const reasons = options.everyFault ? all.flatMap((run) => [...obstaclesOf(run)]) : [];
-  for (const why of new Set(reasons)) say(`Left out: ${why.trim()}`);
-  const runs = options.everyFault ? all.filter((run) => [...obstaclesOf(run)].length === 0) : all;
+  if (until) requireComparison(allRuns);
+  // --every-fault skips the runs that a release does not support, such as an upgrade of sid or the removal of an etcd node
+  const reasons = options.everyFault ? allRuns.flatMap((run) => [...obstaclesOf(run)]) : [];
+  for (const reason of new Set(reasons)) say(`Left out: ${reason.trim()}`);
+  const runs = options.everyFault ? allRuns.filter((run) => [...obstaclesOf(run)].length === 0) : allRuns;
   return {
     name,
     seed,
@@ -174,28 +171,28 @@ async function planned(options: CollectOptions): Promise<Campaign> {
   };
 }
 
-/** Reads the campaign that --resume continues. @throws UserError if other options do not fit it */
-async function continued(folder: string, options: CollectOptions): Promise<Campaign> {
+/** Reads the campaign that --resume continues. @throws UserError if the options contradict its plan */
+async function resumeCampaign(folder: string, options: CollectOptions): Promise<Campaign> {
   const { runtime, part, scenarios, trials, until } = options;
   const campaign = await readCampaign(folder);
-  const known = new Set(campaign.runs.map(({ scenario }) => scenario));
-  const more = scenarios.find((name) => !known.has(loadScenario(name).name));
-  if (more !== undefined) {
+  const plannedScenarios = new Set(campaign.runs.map(({ scenario }) => scenario));
+  const newScenario = scenarios.find((name) => !plannedScenarios.has(loadScenario(name).name));
+  if (newScenario !== undefined) {
     throw new UserError(
-      `the campaign in ${folder} was planned without the scenario ${more}: start a new campaign with another --out (in reproduce, with --fresh)`,
+      `the campaign in ${folder} was planned without the scenario ${newScenario}: start a new campaign with another --out (in reproduce, with --fresh)`,
     );
   }
-  const release = options.releases?.find((name) => !campaign.runs.some((run) => run.release === name));
-  if (release !== undefined) {
+  const newRelease = options.releases?.find((name) => !campaign.runs.some((run) => run.release === name));
+  if (newRelease !== undefined) {
     throw new UserError(
-      `the campaign in ${folder} was planned without the release ${release}: start a new campaign with another --out`,
+      `the campaign in ${folder} was planned without the release ${newRelease}: start a new campaign with another --out`,
     );
   }
-  // --trials is the number of blocks. The last trial may have a higher number, due to perBlock or --after
-  const planned = new Set(campaign.runs.map(({ block }) => block)).size;
-  if (!campaign.part && trials > planned) {
+  // --trials is compared with the number of blocks, because per_block and --after can make trial numbers higher than that
+  const plannedBlocks = new Set(campaign.runs.map(({ block }) => block)).size;
+  if (!campaign.part && trials > plannedBlocks) {
     throw new UserError(
-      `--trials ${trials}: the campaign in ${folder} was planned with ${planned}. Choose another --out. To add to the old trials, also replace --resume by --after ${folder} (only in collect)`,
+      `--trials ${trials}: the campaign in ${folder} was planned with ${plannedBlocks}. Choose another --out. To add to the old trials, also replace --resume by --after ${folder} (only in collect)`,
     );
   }
   if (until && (until.reach !== campaign.until?.reach || until.most !== campaign.until?.most)) {
@@ -203,10 +200,10 @@ async function continued(folder: string, options: CollectOptions): Promise<Campa
       `--until: the campaign in ${folder} was planned with another --until or --max-trials: leave out --until and --max-trials, or choose another --out`,
     );
   }
-  const begun = campaign.part ? `part ${partName(campaign.part)}` : 'a whole campaign';
-  if (part && begun !== `part ${partName(part)}`) {
+  const plannedPart = campaign.part ? `part ${partName(campaign.part)}` : 'a whole campaign';
+  if (part && plannedPart !== `part ${partName(part)}`) {
     throw new UserError(
-      `--part ${partName(part)}: ${folder} has ${begun}: leave --part out to continue it, or choose another --out`,
+      `--part ${partName(part)}: ${folder} has ${plannedPart}: leave --part out to continue it, or choose another --out`,
     );
   }
   if (!runtime || runtime === campaign.runtime) return campaign;
@@ -217,25 +214,26 @@ async function continued(folder: string, options: CollectOptions): Promise<Campa
 
 /** Returns the scenarios that a runtime can run on this machine. `refused` says why each other scenario cannot run. */
 export async function playable(scenarios: readonly string[], runtime: Runtime['name'], hosts?: string) {
-  const opened = RUNTIME_KINDS[runtime].open(`trial-${process.pid}`, () => {}, { hosts });
-  const trial = { releases: RUNTIME_KINDS[runtime].releases(undefined), trials: 1, durationS: 60, seed: 0 };
-  const found = { scenarios: [] as string[], refused: [] as string[] };
+  const instance = RUNTIME_KINDS[runtime].open(`trial-${process.pid}`, () => {}, { hosts });
+  const sample = { releases: RUNTIME_KINDS[runtime].releases(undefined), trials: 1, durationS: 60, seed: 0 };
+  const result = { scenarios: [] as string[], refused: [] as string[] };
   for (const name of scenarios) {
-    const reasons = await refusals(planCampaign({ ...trial, scenarios: [loadScenario(name)] }), opened);
-    if (reasons.length === 0) found.scenarios.push(name);
-    else found.refused.push(`${name}: ${reasons.map((reason) => reason.trim()).join('; ')}`);
+    const runs = planCampaign({ ...sample, scenarios: [loadScenario(name)] });
+    const reasons = await runtimeObstacles(runs, instance);
+    if (reasons.length === 0) result.scenarios.push(name);
+    else result.refused.push(`${name}: ${reasons.map((reason) => reason.trim()).join('; ')}`);
   }
-  return found;
+  return result;
 }
 
-function report(summary: Awaited<ReturnType<typeof runCampaign>>): void {
-  const { made, skipped, failed, disturbed, unconfirmed, unsure } = summary;
+function printSummary(summary: Awaited<ReturnType<typeof runCampaign>>): void {
+  const { made, skipped, failed, disturbed, unconfirmed, uncertain } = summary;
   say(`${counted(made, 'run')} made${skipped ? `, ${skipped} already there` : ''}, ${failed.length} failed`);
   for (const { run_id, status_reason } of failed) say(`  FAILED ${run_id}: ${status_reason}`);
   for (const { run_id } of unconfirmed)
     say(`  NOT TESTED ${run_id}: no measurement shows that its fault took effect`);
-  for (const { run_id, status_reason: why } of unsure)
-    say(`  UNCERTAIN ${run_id}: ${why}. The next runs take their request rates from this capacity`);
-  for (const { run_id, other_cpu_fraction: other } of disturbed)
-    say(`  DISTURBED ${run_id}: other programs used ${(100 * other!).toFixed(0)} % of the host's CPU`);
+  for (const { run_id, status_reason: reason } of uncertain)
+    say(`  UNCERTAIN ${run_id}: ${reason}. The next runs take their request rates from this capacity`);
+  for (const { run_id, other_cpu_fraction: fraction } of disturbed)
+    say(`  DISTURBED ${run_id}: other programs used ${(100 * fraction!).toFixed(0)} % of the host's CPU`);
 }

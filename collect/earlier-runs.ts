@@ -7,24 +7,24 @@ import { campaignPaths, readCampaign } from './campaign.js';
 import type { EarlierRun } from './planned.js';
 
 /** Reads the runs of a campaign from its folder, or from a dataset. @throws UserError if there are none */
-export async function earlierRuns(folder: string, campaign: string): Promise<EarlierRun[]> {
-  const runs = await runsIn(folder);
-  const ours = runs.filter((run) => run.campaign === campaign);
-  if (ours.length > 0) return ours;
+export async function readEarlierRuns(folder: string, campaign: string): Promise<EarlierRun[]> {
+  const runs = await readRuns(folder);
+  const campaignRuns = runs.filter((run) => run.campaign === campaign);
+  if (campaignRuns.length > 0) return campaignRuns;
   if (runs.length === 0) throw new UserError(`--after: there are no runs in ${folder}`);
   const names = [...new Set(runs.map((run) => run.campaign))].join(' or ');
   throw new UserError(`--after: ${folder} has no runs of the campaign ${campaign}: set --name to ${names}`);
 }
 
-async function runsIn(folder: string): Promise<(EarlierRun & { campaign: string })[]> {
-  const table = join(folder, TABLES.runs.file);
-  if (!existsSync(table) || existsSync(campaignPaths(folder).plan)) {
+async function readRuns(folder: string): Promise<(EarlierRun & { campaign: string })[]> {
+  const tablePath = join(folder, TABLES.runs.file);
+  if (!existsSync(tablePath) || existsSync(campaignPaths(folder).plan)) {
     const { name, runs } = await readCampaign(folder);
     return runs.map((run) => ({ ...run, campaign: name }));
   }
-  const rows = readTable(table, ['run_id', 'campaign', 'trial', 'block']);
+  const rows = readTable(tablePath, ['run_id', 'campaign', 'trial', 'block']);
   return rows.map(({ fields: { run_id, campaign, trial, block } }) => {
-    const name = run_id!.split('/').at(-1)!; // a merge of datasets may have put a prefix before the name, as in faults/a-t1
+    const name = run_id!.split('/').at(-1)!; // drop the prefix that a merge of datasets can add, as in faults/a-t1
     return { run_id: name, campaign: campaign!, trial: Number(trial), block: Number(block) };
   });
 }

@@ -6,7 +6,7 @@ import { MECHANICS } from './faults/index.js';
 import { loadScenario, scenarioNames } from './read-scenario.js';
 import { RUNTIME_KINDS } from './runtimes/index.js';
 
-/** Printed below the list of faults, because users may look for a fault that changes the clock. */
+/** This note follows the list of faults, because users may search the list for a fault that changes the clock. */
 export const CANNOT_BE_HAD =
   'No fault sets the clock of a single node, because all nodes on a machine share the clock of its kernel. Two tools do not help. Time namespaces only change the clocks that count from the start of the machine. libfaketime has no effect on Go programs, because they do not ask the C library for the time.';
 
@@ -15,18 +15,18 @@ const INDENT = '    ';
 
 /** Describes every kind of fault, its needs, and whether this machine can inject it. */
 export async function listFaults(runtime: RuntimeName, width = Number.POSITIVE_INFINITY): Promise<string> {
-  const opened = RUNTIME_KINDS[runtime].open(`list-${process.pid}`, () => {});
+  const instance = RUNTIME_KINDS[runtime].open(`list-${process.pid}`, () => {});
   const scenarios = scenarioNames().map((one) => loadScenario(one));
   let text = '';
   for (const kind of FAULT_KINDS) {
     const { about, unit } = FAULTS[kind];
     const { needs, needsClientNodes } = MECHANICS[kind];
-    const ofKind = scenarios.flatMap(({ faults }) => faults).filter((fault) => fault.kind === kind);
-    const severities = new Set(ofKind.flatMap(({ severity }) => severity ?? []));
+    const faultsOfKind = scenarios.flatMap(({ faults }) => faults).filter((fault) => fault.kind === kind);
+    const severities = new Set(faultsOfKind.flatMap(({ severity }) => severity ?? []));
     const list = [...severities].sort((a, b) => a - b).join(', ');
-    const lacks: string[] = [];
-    for (const capability of needs) lacks.push((await opened.lacks(capability)) ?? '');
-    const reasons = lacks.filter(Boolean).join('; ');
+    const obstacles: string[] = [];
+    for (const capability of needs) obstacles.push((await instance.lacks(capability)) ?? '');
+    const reasons = obstacles.filter(Boolean).join('; ');
     const lines = [
       `${kind}: ${about}`,
       unit && `severity in ${readable(unit)}: ${SEVERITY_UNITS[unit]}${list && `; scenarios use ${list}`}`,

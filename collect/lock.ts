@@ -6,16 +6,16 @@ import { takeLock } from '../src/common/lock.js';
 
 /** Prevents a second campaign of this name, which would use the same containers. Returns a function that releases the lock. */
 export function lockCampaign(name: string, folder = tmpdir()): () => void {
-  // the lock is not in a subfolder, because other users could not write to the subfolder
+  // the lock is directly in the shared folder, because a subfolder would be writable only by the user who created it
   const path = join(folder, `dqlite-reliability-${name}.lock`);
-  const running = (holder: number) =>
+  const lockedError = (pid: number) =>
     new UserError(
-      `a campaign named ${name} is already running on this host (process ${holder}): wait for it, or choose another --name`,
+      `a campaign named ${name} is already running on this host (process ${pid}): wait for it, or choose another --name`,
     );
   try {
-    return takeLock(path, running);
+    return takeLock(path, lockedError);
   } catch (error) {
-    // in a shared folder such as /tmp, only the user of a killed campaign can remove its lock
+    // EPERM means that a killed campaign of another user left the lock: in a folder such as /tmp, only a file's owner can remove it
     if (!existsSync(path) || (error as NodeJS.ErrnoException).code !== 'EPERM') throw error;
     throw new UserError(`another user’s campaign named ${name} left the lock ${path}: choose another --name`);
   }

@@ -1,24 +1,24 @@
 import { faultColumns } from './fault-columns.js';
-import { losesLeader } from './plan-faults.js';
-import { isAlike, type PlannedRun } from './planned.js';
+import { isLeaderLoss } from './plan-faults.js';
+import { isComparable, type PlannedRun } from './planned.js';
 
-/** Lists the main figures a campaign has no data for, each with the scenario to add. */
+/** Lists the baseline, throughput and latency figures for which a campaign will have no data, each with the scenario to add. */
 export function missingPlots(runs: readonly PlannedRun[]): string[] {
-  const measured = runs.filter(({ calibrates }) => !calibrates);
-  const withoutFault = measured.filter(({ faults }) => faults.length === 0);
+  const measuredRuns = runs.filter(({ calibrates }) => !calibrates);
+  const withoutFault = measuredRuns.filter(({ faults }) => faults.length === 0);
   const loads = new Set(withoutFault.map(({ client, workers }) => `${client?.rate ?? ''} ${workers}`));
   const missing = loads.size < 2 ? ['baseline: add the scenario capacity'] : [];
   for (const role of ['leader', 'follower'] as const) {
-    const hit = measured.filter(({ faults }) => faultColumns(faults).target_role === role);
-    // if a fault takes the leader away, the figures show the outage, which needs no baseline
-    const isShown = (one: PlannedRun) =>
-      one.faults.some(losesLeader) || withoutFault.some((other) => isAlike(one, other));
+    const runsOnRole = measuredRuns.filter(({ faults }) => faultColumns(faults).target_role === role);
+    // a leader loss needs no baseline, because the figures show its outage
+    const isPlottable = (one: PlannedRun) =>
+      one.faults.some(isLeaderLoss) || withoutFault.some((other) => isComparable(one, other));
     const plots = `${role}-throughput, ${role}-latency`;
-    if (hit.length === 0)
+    if (runsOnRole.length === 0)
       missing.push(
         `${plots}: add a scenario with a fault on ${role === 'leader' ? 'the leader' : 'a follower'}`,
       );
-    else if (!hit.some(isShown))
+    else if (!runsOnRole.some(isPlottable))
       missing.push(
         `${plots}: add a scenario without a fault, but with the same load and settings, such as baseline`,
       );

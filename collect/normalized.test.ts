@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { UserError } from '../src/common/errors.js';
-import { doubtsOf, parseScenario } from './read-scenario.js';
+import { parseScenario, scenarioWarnings } from './read-scenario.js';
 
 const PLAIN = `title: A slow follower
 question: How do reads and writes slow down when packets of a follower are late?
@@ -70,6 +70,6 @@ test('a title may be a year', () => {
 test('a time below one second is accepted, with a note that it may be meant as a share', () => {
   const scenario = read(PLAIN.replace('inject_at: 10', 'inject_at: 0.25'));
   assert.equal(scenario.faults[0]!.inject_at, 0.25);
-  assert.match(doubtsOf(scenario).join('\n'), /^slow: inject_at: .* 0.25 s .* 25%$/);
-  assert.deepEqual(doubtsOf(read(PLAIN)), []);
+  assert.match(scenarioWarnings(scenario).join('\n'), /^slow: inject_at: .* 0.25 s .* 25%$/);
+  assert.deepEqual(scenarioWarnings(read(PLAIN)), []);
 });

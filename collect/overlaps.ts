@@ -3,18 +3,18 @@ import { FAULTS, type FaultKind } from '../src/vocabulary/faults.js';
 import type { PlannedFault } from './planned.js';
 
 /** These faults need a running process, and so do all faults with `endsProcess`. */
-const NEEDS_PROCESS: readonly FaultKind[] = ['pause', 'transfer', 'upgrade'];
+const FAULTS_NEEDING_PROCESS: readonly FaultKind[] = ['pause', 'transfer', 'upgrade'];
 
-/** Faults that delay packets. The kernel may refuse two of these faults on one node at the same time. */
-const HOLDS_PACKETS: readonly FaultKind[] = [
+/** These faults delay packets. Two of them must not overlap on one node, because the kernel might refuse the second. */
+const PACKET_DELAY_FAULTS: readonly FaultKind[] = [
   'network-delay',
   'network-delay-link',
   'network-jitter',
   'network-rate',
 ];
 
-/** These faults act on the process of a node. They end too early if the node is started again meanwhile. */
-const LOST_AT_START: readonly FaultKind[] = [
+/** These faults act on the process of a node. A restart of the node would end them too early. */
+const FAULTS_ENDED_BY_RESTART: readonly FaultKind[] = [
   'pause',
   'cpu-limit',
   'cpu-contention-pinned',
@@ -24,55 +24,55 @@ const LOST_AT_START: readonly FaultKind[] = [
 ];
 
 /** These faults can move leadership to another node, and so can all faults with `unavailable`. */
-const MOVES_LEADER: readonly FaultKind[] = ['transfer', 'remove', 'upgrade'];
+const FAULTS_MOVING_LEADER: readonly FaultKind[] = ['transfer', 'remove', 'upgrade'];
 
-/** A fault of a scenario from its first injection to its last lift. */
-interface Span {
+/** The time from the first injection of a fault to its last lift, in seconds from the start of the workload. */
+interface FaultSpan {
   kind: FaultKind;
-  /** Identifies the node: by the target if it always means the same node, and otherwise by the index of the fault that chose the node. */
+  /** The target, if it means the same node during the whole run. Otherwise, the index of the fault that chose the node. */
   node: number | PlannedFault['target'];
-  from: number;
-  to: number;
+  fromS: number;
+  toS: number;
 }
 
 /** Refuses faults that overlap on one node and cannot work there together. Each inner list is a fault with its repetitions. */
 export function refuseOverlaps(faults: readonly (readonly PlannedFault[])[], scenario: string): void {
-  const isFixed = (target: PlannedFault['target']) =>
-    target === 'all' || ((target === 'leader' || target === 'follower') && leaderStays(faults));
-  const spans: Span[] = [];
-  for (const [i, flaps] of faults.entries()) {
-    const { kind, target, injectAtS: from } = flaps[0]!;
-    const node = target === 'same' ? spans[i - 1]!.node : isFixed(target) ? target : i;
-    const span = { kind, node, from, to: flaps.at(-1)!.liftAtS ?? Number.POSITIVE_INFINITY };
-    const before = spans.findIndex((one) => excludes(one, span) || excludes(span, one));
-    if (before >= 0) {
+  const isFixedNode = (target: PlannedFault['target']) =>
+    target === 'all' || ((target === 'leader' || target === 'follower') && hasStableLeader(faults));
+  const spans: FaultSpan[] = [];
+  for (const [i, repetitions] of faults.entries()) {
+    const { kind, target, injectAtS: fromS } = repetitions[0]!;
+    const node = target === 'same' ? spans[i - 1]!.node : isFixedNode(target) ? target : i;
+    const span = { kind, node, fromS, toS: repetitions.at(-1)!.liftAtS ?? Number.POSITIVE_INFINITY };
+    const conflictIndex = spans.findIndex((one) => conflicts(one, span) || conflicts(span, one));
+    if (conflictIndex >= 0) {
       throw new UserError(
-        `${scenario}: faults[${i}] (${describeSpan(span)}) overlaps faults[${before}] (${describeSpan(spans[before]!)}) on the same node: change the times, so that one fault ends before the other begins`,
+        `${scenario}: faults[${i}] (${describeSpan(span)}) overlaps faults[${conflictIndex}] (${describeSpan(spans[conflictIndex]!)}) on the same node: change the times, so that one fault ends before the other begins`,
       );
     }
     spans.push(span);
   }
 }
 
-function leaderStays(faults: readonly (readonly PlannedFault[])[]): boolean {
+function hasStableLeader(faults: readonly (readonly PlannedFault[])[]): boolean {
   return faults.every(([fault]) => {
     const { kind, target } = fault!;
     if (kind === 'transfer' || kind === 'partition-constrained') return false;
-    return target === 'follower' || !(FAULTS[kind].unavailable || MOVES_LEADER.includes(kind));
+    return target === 'follower' || !(FAULTS[kind].unavailable || FAULTS_MOVING_LEADER.includes(kind));
   });
 }
 
-function excludes(before: Span, span: Span): boolean {
-  const isSameNode = before.node === span.node || before.node === 'all';
-  if (!isSameNode || span.from >= before.to || before.from >= span.to) return false;
-  if (before.kind === span.kind) return true;
-  if (HOLDS_PACKETS.includes(before.kind) && HOLDS_PACKETS.includes(span.kind)) return true;
-  if (LOST_AT_START.includes(before.kind) && FAULTS[span.kind].endsProcess && span.to < before.to)
+function conflicts(other: FaultSpan, span: FaultSpan): boolean {
+  const isSameNode = other.node === span.node || other.node === 'all';
+  if (!isSameNode || span.fromS >= other.toS || other.fromS >= span.toS) return false;
+  if (other.kind === span.kind) return true;
+  if (PACKET_DELAY_FAULTS.includes(other.kind) && PACKET_DELAY_FAULTS.includes(span.kind)) return true;
+  if (FAULTS_ENDED_BY_RESTART.includes(other.kind) && FAULTS[span.kind].endsProcess && span.toS < other.toS)
     return true;
-  const needsProcess = FAULTS[span.kind].endsProcess || NEEDS_PROCESS.includes(span.kind);
-  return FAULTS[before.kind].endsProcess === true && needsProcess && span.from >= before.from;
+  const needsProcess = FAULTS[span.kind].endsProcess || FAULTS_NEEDING_PROCESS.includes(span.kind);
+  return FAULTS[other.kind].endsProcess === true && needsProcess && span.fromS >= other.fromS;
 }
 
-function describeSpan({ kind, from, to }: Span): string {
-  return `${kind} from ${from} s to ${to === Number.POSITIVE_INFINITY ? 'the end' : `${to} s`}`;
+function describeSpan({ kind, fromS, toS }: FaultSpan): string {
+  return `${kind} from ${fromS} s to ${toS === Number.POSITIVE_INFINITY ? 'the end' : `${toS} s`}`;
 }

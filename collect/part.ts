@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { UserError } from '../src/common/errors.js';
 import type { PlannedRun } from './planned.js';
 
-/** A part of a campaign. For example, part 3 of 8 has the blocks 3, 11, 19 and so on. */
+/** One machine's share of a campaign. Blocks go to the parts in turn: part 3 of 8 has the blocks 3, 11, 19 and so on. */
 export interface Part {
   number: number;
   of: number;
@@ -23,12 +23,12 @@ export const partName = ({ number, of }: Pick<Part, 'number' | 'of'>) => `${numb
 
 /**
  * Selects the runs of a part. A block is never divided, because its runs are compared with each other.
- * @param settled the campaign's name, seed and runtime, which are hashed too, because all parts must have the same
+ * @param identity the campaign's name, seed and runtime. They are hashed with the runs, because all parts must agree on them
  */
 export function takePart(
   runs: readonly PlannedRun[],
   { number, of }: Pick<Part, 'number' | 'of'>,
-  settled: object,
+  identity: object,
 ): { part: Part; runs: PlannedRun[] } {
   const blocks = new Set(runs.map(({ block }) => block)).size;
   if (of > blocks) {
@@ -36,7 +36,8 @@ export function takePart(
       `--part ${number}/${of}: expected at most ${blocks} parts, because the campaign has ${blocks} trials: choose fewer parts, or more --trials`,
     );
   }
-  const plan = createHash('sha256').update(JSON.stringify({ settled, runs })).digest('hex').slice(0, 16);
+  const json = JSON.stringify({ settled: identity, runs }); // the key `settled` must stay, because datasets store the hash
+  const plan = createHash('sha256').update(json).digest('hex').slice(0, 16);
   return {
     part: { number, of, plan, blocks },
     runs: runs.filter(({ block }) => (block - 1) % of === number - 1),

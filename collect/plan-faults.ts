@@ -5,36 +5,36 @@ import { refuseOverlaps } from './overlaps.js';
 import type { PlannedFault } from './planned.js';
 import type { Scenario, ScenarioFault } from './scenario.js';
 
-/** The workload goes on for at least this many seconds after a fault with a length (`for`). */
-const AFTER_S = 10;
+/** If a scenario gives a fault a length (`for`), the workload continues for at least this many seconds after the faults. */
+const MIN_AFTER_FAULT_S = 10;
 
 /** Plans the faults for each combination of targets, severities and lengths. `nameParts` goes into the names of the runs. */
-export function faultsOf(scenario: Scenario, defaultS: number) {
-  const choices = scenario.faults.map(choicesOf);
-  requireFew(choices.reduce((count, { length }) => count * length, 1));
-  const combinations = choices.reduce<Choice[][]>(
-    (all, list) => all.flatMap((before) => list.map((one) => [...before, one])),
+export function planFaults(scenario: Scenario, defaultDurationS: number) {
+  const variants = scenario.faults.map(faultVariantsOf);
+  checkRunCount(variants.reduce((count, { length }) => count * length, 1));
+  const combinations = variants.reduce<FaultVariant[][]>(
+    (all, list) => all.flatMap((prefix) => list.map((one) => [...prefix, one])),
     [[]],
   );
-  return combinations.map((chosen) => {
-    const hasLength = chosen.some(({ forS }) => forS !== null);
-    const needed = chosen.map(({ fault, forS }) => {
-      // a time in per cent fits into a workload of any length
+  return combinations.map((combination) => {
+    const hasLength = combination.some(({ forS }) => forS !== null);
+    const neededS = combination.map(({ fault, forS }) => {
+      // a percentage counts as 0 s, because it fits into a workload of any length
       const [from, to] = [fault.inject_at, fault.lift_at].map((at) => (typeof at === 'number' ? at : 0));
-      return Math.max(from! + (forS ?? 0), to!) + AFTER_S;
+      return Math.max(from! + (forS ?? 0), to!) + MIN_AFTER_FAULT_S;
     });
-    const least = hasLength ? Math.max(...needed) : defaultS;
-    const durationS = Math.max(least, scenario.at_least_s ?? 0);
-    const planned = chosen.map((one) => plannedFaults(one, durationS, scenario.name));
-    refuseOverlaps(planned, scenario.name);
-    const nameParts = chosen.flatMap((one) => one.nameParts);
-    return { durationS, faults: planned.flat(), nameParts };
+    const minDurationS = hasLength ? Math.max(...neededS) : defaultDurationS;
+    const durationS = Math.max(minDurationS, scenario.at_least_s ?? 0);
+    const faults = combination.map((one) => planRepetitions(one, durationS, scenario.name));
+    refuseOverlaps(faults, scenario.name);
+    const nameParts = combination.flatMap((one) => one.nameParts);
+    return { durationS, faults: faults.flat(), nameParts };
   });
 }
 
-type Choice = ReturnType<typeof choicesOf>[number];
+type FaultVariant = ReturnType<typeof faultVariantsOf>[number];
 
-function choicesOf(fault: ScenarioFault) {
+function faultVariantsOf(fault: ScenarioFault) {
   const unit = FAULTS[fault.kind].unit?.replace('_per_', '') ?? '';
   const lengths = fault.for ?? [null];
   return fault.target.flatMap((target) =>
@@ -51,26 +51,26 @@ function choicesOf(fault: ScenarioFault) {
   );
 }
 
-/** More runs would take days, so a larger number is taken for a mistake. */
-const MOST_RUNS = 100_000;
+/** A larger campaign is refused as a probable mistake, because it would take days. */
+const MAX_RUNS = 100_000;
 
-export function requireFew(runs: number): void {
-  if (runs <= MOST_RUNS) return;
+export function checkRunCount(runCount: number): void {
+  if (runCount <= MAX_RUNS) return;
   throw new UserError(
-    `the campaign would have ${runs} runs, expected at most ${MOST_RUNS}: choose fewer severities or trials`,
+    `the campaign would have ${runCount} runs, expected at most ${MAX_RUNS}: choose fewer severities or trials`,
   );
 }
 
-function plannedFaults(
-  { fault, target, severity, forS }: Choice,
+function planRepetitions(
+  { fault, target, severity, forS }: FaultVariant,
   durationS: number,
   scenario: string,
 ): PlannedFault[] {
-  const seconds = (at: number | string) =>
+  const toSeconds = (at: number | string) =>
     typeof at === 'number' ? at : Math.round(Number.parseFloat(at) * durationS * 10) / 1000;
-  const injectAtS = seconds(fault.inject_at);
+  const injectAtS = toSeconds(fault.inject_at);
   const lift = forS === null ? fault.lift_at : injectAtS + forS;
-  const liftAtS = lift === undefined ? null : seconds(lift);
+  const liftAtS = lift === undefined ? null : toSeconds(lift);
   if (liftAtS !== null && liftAtS <= injectAtS) {
     throw new UserError(
       `${scenario}: the fault begins at ${injectAtS} s and ends at ${liftAtS} s: expected lift_at after inject_at`,
@@ -83,53 +83,53 @@ function plannedFaults(
     );
   }
   const { kind, flaps = 1 } = fault;
-  const one = { kind, target, severity, unit: FAULTS[kind].unit, injectAtS, liftAtS };
-  if (liftAtS === null || flaps === 1) return [one];
+  const wholeFault = { kind, target, severity, unit: FAULTS[kind].unit, injectAtS, liftAtS };
+  if (liftAtS === null || flaps === 1) return [wholeFault];
   const lengthS = (liftAtS - injectAtS) / (2 * flaps - 1);
   const at = (part: number) => Math.round((injectAtS + part * lengthS) * 1000) / 1000;
   return Array.from({ length: flaps }, (_, i) => ({
-    ...one,
+    ...wholeFault,
     target: i === 0 ? target : 'same',
     injectAtS: at(2 * i),
     liftAtS: at(2 * i + 1),
   }));
 }
 
-/** Whether a fault takes the leader away, such as a crash of the leader or of all nodes. */
-export const losesLeader = ({ kind, target }: PlannedFault) =>
+/** Whether a fault is a leader loss: it kills, freezes or cuts off the leader, alone or with all other nodes. */
+export const isLeaderLoss = ({ kind, target }: PlannedFault) =>
   (target === 'leader' || target === 'all') && LOSSES.includes(kind);
 
-/** Describes the faults of a run for people. A fault and its repetitions are described as one fault. */
+/** Describes the faults of a run in words. A fault and its repetitions (flaps) are described as one fault. */
 export function describeFaults(faults: readonly PlannedFault[]): string {
   if (faults.length === 0) return 'no fault';
-  const repeated: PlannedFault[][] = [];
+  const groups: PlannedFault[][] = [];
   for (const fault of faults) {
-    const last = repeated.at(-1);
-    if (last && isFlap(fault, last.at(-1)!)) last.push(fault);
-    else repeated.push([fault]);
+    const lastGroup = groups.at(-1);
+    if (lastGroup && isFlap(fault, lastGroup.at(-1)!)) lastGroup.push(fault);
+    else groups.push([fault]);
   }
   const describe = (flaps: readonly PlannedFault[]) => {
     const whole = describeFault({ ...flaps[0]!, liftAtS: flaps.at(-1)!.liftAtS });
     return flaps.length > 1 ? `${whole}, on and off ${flaps.length} times` : whole;
   };
-  return repeated.map(describe).join('; ');
+  return groups.map(describe).join('; ');
 }
 
-/** Planned times are rounded to ms, so the lengths of two repetitions can differ. The difference is less than this, in s. */
-const ROUNDED_S = 0.0025;
+/** Lengths that differ by less than this count as equal, because planned times are rounded to ms. */
+const EPSILON_S = 0.0025;
 
-/** Whether a fault repeats the fault `before`. Both faults, and the pause between them, then have the same length. */
-function isFlap({ target, kind, severity, injectAtS, liftAtS }: PlannedFault, before: PlannedFault): boolean {
-  if (target !== 'same' || kind !== before.kind || severity !== before.severity) return false;
-  if (liftAtS === null || before.liftAtS === null) return false;
-  const lengthS = before.liftAtS - before.injectAtS;
-  return [injectAtS - before.liftAtS, liftAtS - injectAtS].every((s) => Math.abs(s - lengthS) < ROUNDED_S);
+/** Whether a fault repeats `prior`: it hits the same node in the same way, and both faults last as long as the pause between them. */
+function isFlap({ target, kind, severity, injectAtS, liftAtS }: PlannedFault, prior: PlannedFault): boolean {
+  if (target !== 'same' || kind !== prior.kind || severity !== prior.severity) return false;
+  if (liftAtS === null || prior.liftAtS === null) return false;
+  const lengthS = prior.liftAtS - prior.injectAtS;
+  return [injectAtS - prior.liftAtS, liftAtS - injectAtS].every((s) => Math.abs(s - lengthS) < EPSILON_S);
 }
 
 function describeFault({ kind, target, severity, unit, injectAtS, liftAtS }: PlannedFault): string {
-  const hard = unit ? ` ${severity} ${readable(unit)}` : '';
-  const until = liftAtS === null ? 'to the end' : `to ${liftAtS} s`;
-  return `${kind}${hard} on ${TARGET_WORDS[target] ?? `the ${target}`} from ${injectAtS} s ${until}`;
+  const severityText = unit ? ` ${severity} ${readable(unit)}` : '';
+  const endText = liftAtS === null ? 'to the end' : `to ${liftAtS} s`;
+  return `${kind}${severityText} on ${TARGET_WORDS[target] ?? `the ${target}`} from ${injectAtS} s ${endText}`;
 }
 
 const TARGET_WORDS: Partial<Record<PlannedFault['target'], string>> = {

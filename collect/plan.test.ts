@@ -112,7 +112,7 @@ test('an error in a scenario names the field and what was expected', () => {
   wrong(fault(loss), /fault.severity: expected percent, at most 100, received 150/);
   wrong(
     { workload: 'registers', driver: undefined, client: { rate: 0 } },
-    /client.rate: expected requests a second, .* such as 50%, .*received 0/,
+    /client.rate: expected requests per second, .* such as 50%, .*received 0/,
   );
   const both = { ...loss, inject_at: '60%', lift_at: '25%' };
   wrong(fault(both), /at most 100, received 150\n.*fault.lift_at: .*60%.* received 25%/);

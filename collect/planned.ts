@@ -17,9 +17,9 @@ export interface PlannedRun {
   /** The client's settings; null or missing if the workload is run by the 2022 benchmark. */
   client?: ClientSettings | null;
   nodeSettings?: NodeSettings;
-  /** The weakest model of consistency that counts as correct. Default: what the database promises, or else `EXPECTED_MODEL`. */
+  /** The weakest consistency model that counts as correct. Default: what the database promises, or else `EXPECTED_MODEL`. */
   consistency?: Model;
-  /** Whether this run measures the capacity, from which the rates of its block are computed. */
+  /** Whether this run is a calibration: it measures the capacity, from which the request rates of its block are computed. */
   calibrates?: boolean;
   /** The faults of the run, which may overlap. The target `same` is the node that the previous fault in this list hits. */
   faults: readonly PlannedFault[];
@@ -40,13 +40,13 @@ export interface PlannedFault {
 }
 
 /** Whether two runs can be compared. Release, node settings and load must be equal. Faults, lengths and client time-outs may differ. */
-export function isAlike(one: Configuration, other: Configuration): boolean {
-  const settings = ({ release, workload, workers, client, nodeSettings }: Configuration) => {
-    // final reads come after the workload
-    const others = Object.entries(client ?? {}).filter(([name]) => !/_timeout_s$|^final_reads$/.test(name));
-    return JSON.stringify([release, workload, workers, others.sort(), { address: 'stays', ...nodeSettings }]);
+export function isComparable(one: Configuration, other: Configuration): boolean {
+  const comparisonKey = ({ release, workload, workers, client, nodeSettings }: Configuration) => {
+    // `final_reads` may differ too, because those reads come after the workload
+    const fields = Object.entries(client ?? {}).filter(([name]) => !/_timeout_s$|^final_reads$/.test(name));
+    return JSON.stringify([release, workload, workers, fields.sort(), { address: 'stays', ...nodeSettings }]);
   };
-  return settings(one) === settings(other);
+  return comparisonKey(one) === comparisonKey(other);
 }
 
 export type Configuration = Omit<PlannedRun, 'run_id' | 'trial' | 'block' | 'position'>;

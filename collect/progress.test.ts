@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { PlannedRun } from './planned.js';
-import { progressOn } from './progress.js';
+import { createProgressReporter } from './progress.js';
 import type { Findings } from './run/findings.js';
 
 test('nothing is written after a run is done, even if it took several attempts', (t) => {
@@ -14,7 +14,7 @@ test('nothing is written after a run is done, even if it took several attempts',
     workload: 'registers',
     faults: [],
   } as unknown as PlannedRun;
-  const progress = progressOn(stream as unknown as NodeJS.WriteStream);
+  const progress = createProgressReporter(stream as unknown as NodeJS.WriteStream);
   progress.begin([run]);
   progress.start(run, 1);
   progress.start(run, 2);
@@ -34,7 +34,7 @@ test('the remaining time depends on how long the finished runs took', (t) => {
     (trial) =>
       ({ run_id: `t${trial}`, durationS: 9, workload: 'registers', faults: [] }) as unknown as PlannedRun,
   );
-  const progress = progressOn(stream as unknown as NodeJS.WriteStream);
+  const progress = createProgressReporter(stream as unknown as NodeJS.WriteStream);
   progress.begin(runs);
   for (const run of runs) {
     progress.start(run, 1);

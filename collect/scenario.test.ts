@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { packagePath } from '../src/common/paths.js';
 import { temporaryFolder } from '../src/testing/made-up-runs.js';
 import { loadScenario } from './read-scenario.js';
-import { KNOWN } from './scenario.js';
+import { KNOWN_NAMES } from './scenario.js';
 
 test('the page about scenarios explains every field, and no other', () => {
   const parts = readFileSync(packagePath('collect/scenarios/README.md'), 'utf8').split('\n## ');
@@ -15,8 +15,9 @@ test('the page about scenarios explains every field, and no other', () => {
     return field ? [[field, part] as const] : [];
   });
   const explained = new Map([['', own], ...named]);
-  for (const [place, fields] of Object.entries(KNOWN)) {
+  for (const [place, fields] of Object.entries(KNOWN_NAMES)) {
     if (place === 'faults') continue; // the same fields as fault
+    if (place === 'client.mix') continue; // its keys are kinds of requests, not fields
     const rows = explained.get(place)!.matchAll(/^\| (`[^|]*) \|/gm);
     const fieldsThere = [...rows].flatMap(([, cell]) =>
       [...cell!.matchAll(/`(\w+)`/g)].map(([, name]) => name),

@@ -7,13 +7,13 @@ import { WORKLOAD_NAMES } from '../src/vocabulary/workloads.js';
 import { nodeSettingsSchema, scenarioNodeSettingsSchema } from './load/node-settings.js';
 import { clientSchema, PERCENT, scenarioClientSchema } from './load/settings.js';
 
-/** Accepts `[x]`, and also `x` alone. With `z.union`, errors would say less. */
+/** Accepts a list, or a single value as a list of one. It does not use `z.union`, whose errors are less precise. */
 const oneOrMore = <T extends z.ZodType>(value: T) =>
   z.preprocess(
-    (given) => (given === undefined || Array.isArray(given) ? given : [given]),
+    (input) => (input === undefined || Array.isArray(input) ? input : [input]),
     z.array(value).min(1),
   );
-const instant = z.custom<number | string>(
+const timeSchema = z.custom<number | string>(
   (at) => (typeof at === 'number' ? at >= 0 : typeof at === 'string' && Number(PERCENT.exec(at)?.[1]) < 100),
   {
     error: ({ input }) =>
@@ -27,8 +27,8 @@ const faultSchema = z.strictObject({
   kind: z.enum(FAULT_KINDS),
   target: oneOrMore(z.enum(TARGET_NAMES)),
   severity: oneOrMore(z.number().positive()).optional(),
-  inject_at: instant,
-  lift_at: instant.optional(),
+  inject_at: timeSchema,
+  lift_at: timeSchema.optional(),
   /** The length of the fault in seconds, instead of `lift_at`. The workload then lasts as long as necessary, whatever --duration says. */
   for: oneOrMore(z.number().positive()).optional(),
   /** Injects and lifts the fault this many times until `lift_at` or the end of `for`. Faults and pauses are equally long. */
@@ -37,20 +37,20 @@ const faultSchema = z.strictObject({
 
 export type ScenarioFault = z.infer<typeof faultSchema>;
 
-export const schema = z.strictObject({
+export const scenarioSchema = z.strictObject({
   title: z.string().min(1),
   question: z.string().min(1),
   workload: z.enum(WORKLOAD_NAMES),
   workers: oneOrMore(z.int().min(1).max(256)),
   /** The role of the node that runs the workers of the 2022 benchmark. Other workloads run in the client. */
   driver: z.enum(['leader', 'follower']).optional(),
-  /** What dqlite's design lets us expect, written before the first run. */
+  /** The outcome that dqlite's design predicts. It is written down before the first run. */
   expect: z.string().min(1).optional(),
-  /** The weakest model of consistency that counts as correct. Default: what the database promises, or else the strongest model. */
+  /** The weakest consistency model that counts as correct. Default: what the database promises, or else the strongest model. */
   consistency: z.enum(MODELS).optional(),
   client: scenarioClientSchema.optional(),
   nodes: scenarioNodeSettingsSchema.optional(),
-  /** The shortest workload that can answer the question, in seconds. */
+  /** The minimum duration of the workload: a shorter one cannot answer the scenario's question. */
   at_least_s: z.number().positive().optional(),
   /** How many runs of each configuration a block has. Several runs are useful for a baseline that many configurations share. */
   per_block: z.int().min(1).max(100).default(1),
@@ -60,20 +60,16 @@ export const schema = z.strictObject({
 });
 
 /** The fields that are allowed in each part of a scenario. The empty key is for the top level. */
-export const KNOWN = {
-  '': Object.keys(schema.shape),
+export const KNOWN_NAMES: Readonly<Record<string, readonly string[]>> = {
+  '': Object.keys(scenarioSchema.shape),
   fault: Object.keys(faultSchema.shape),
   faults: Object.keys(faultSchema.shape),
   client: Object.keys(clientSchema.shape),
   nodes: Object.keys(nodeSettingsSchema.shape),
-};
-
-export const KNOWN_NAMES: Readonly<Record<string, readonly string[]>> = {
-  ...KNOWN,
   'client.mix': CLIENT_OPS,
 };
 
-export type ScenarioFields = z.infer<typeof schema>;
+export type ScenarioFields = z.infer<typeof scenarioSchema>;
 
 /** A scenario read from its file. `name` is the file's name, such as `crash`. `crash-leader` is `crash` with only the leader as target. */
 export type Scenario = Omit<ScenarioFields, 'driver' | 'fault' | 'faults'> & {

@@ -1,21 +1,22 @@
 import { UserError } from '../src/common/errors.js';
 import { say } from '../src/common/say.js';
-import { losesLeader } from './plan-faults.js';
+import { isLeaderLoss } from './plan-faults.js';
 import type { PlannedRun } from './planned.js';
 
 /** Decides when --until ends a campaign. The file campaign.json has these fields. */
 export interface Until {
-  /** The campaign ends early if every interval is ± `reach` or narrower. 0.1 is 10 % of the baseline. */
+  /** The campaign ends early once no confidence interval has a larger half width than this. 0.1 means ± 10 % of the baseline. */
   reach: number;
   /** The number of blocks before the intervals are checked for the first time. */
   first: number;
+  /** The maximum number of blocks (--max-trials). */
   most: number;
 }
 
 /** The intervals are first checked after at least this many blocks, because fewer do not show how much runs vary. */
 const MIN_BLOCKS = 3;
 
-/** Reads `10%` as 0.1. Undefined unless the text is a percentage above 0% and below 100%. */
+/** Reads `10%` as 0.1. Returns undefined unless the text is a percentage above 0% and below 100%. */
 export function parseReach(text: string): number | undefined {
   const [, percent] = /^(\d+(?:\.\d+)?) *%$/.exec(text) ?? [];
   const reach = Number(percent) / 100;
@@ -33,10 +34,10 @@ export function untilOf(reach: number, trials: number, most: number): Until {
 
 /** @throws UserError unless the campaign has runs with a fault, and runs without */
 export function requireComparison(runs: readonly Pick<PlannedRun, 'faults' | 'calibrates'>[]): void {
-  const measuring = runs.filter(({ calibrates }) => !calibrates);
-  const withFault = measuring.filter(({ faults }) => faults.length > 0).length;
-  if (withFault > 0 && withFault < measuring.length) {
-    if (measuring.every(({ faults }) => faults.length === 0 || faults.some(losesLeader)))
+  const measuredRuns = runs.filter(({ calibrates }) => !calibrates);
+  const withFault = measuredRuns.filter(({ faults }) => faults.length > 0).length;
+  if (withFault > 0 && withFault < measuredRuns.length) {
+    if (measuredRuns.every(({ faults }) => faults.length === 0 || faults.some(isLeaderLoss)))
       say(
         'Note: all faults take the leader away, so --until has no throughput to compare, and cannot end the campaign early',
       );
@@ -47,9 +48,8 @@ export function requireComparison(runs: readonly Pick<PlannedRun, 'faults' | 'ca
 }
 
 /**
- * Returns the confidence level for the intervals of each check. Each check can end the campaign with a narrow interval that is wrong. If
- * every check used 95 %, more than 5 % of the final intervals could be wrong. So the Bonferroni correction divides the 5 % among all
- * possible checks.
+ * Returns the confidence level of each check, with a Bonferroni correction that divides the 5 % among all possible checks. Any check can
+ * end the campaign with a narrow but wrong interval, so at 95 % per check, more than 5 % of the final intervals could be wrong.
  */
 export function levelOf({ first, most }: Until): number {
   return 1 - 0.05 / (most - first + 1);

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { planCampaign } from './plan.js';
 import { loadScenario, parseScenario } from './read-scenario.js';
-import { everyFault, variantsOf } from './variants.js';
+import { everyFaultScenarios, variantsOf } from './variants.js';
 
 const options = { releases: ['trixie'], trials: 1, durationS: 10, seed: 7 };
 const scenario = parseScenario(
@@ -41,7 +41,7 @@ test('the faults of a scenario that takes longer are moved closer together, and 
 });
 
 test('every-fault has each kind of loss once for each target, and no sweep', () => {
-  const names = everyFault();
+  const names = everyFaultScenarios();
   for (const name of ['crash-leader', 'pause-follower', 'rolling-restart', 'quorum-lost'])
     assert.ok(names.includes(name), name);
   for (const name of names) {

@@ -5,7 +5,7 @@ import { type Column, type Row, TABLES } from '../../src/dataset/schema.js';
  * The files of one run, in a folder named after its run_id:
  *
  *     manifest.json   the run as a row of `runs`, and every file with its size and sha256
- *     results/        the unchanged files of the load generator. The client writes client.json and attempts.csv.
+ *     results/        the output files of the driver, unchanged. The client writes client.json and attempts.csv.
  *                     The 2022 benchmark writes <worker>-<exec|query>-<unix seconds>
  *     events.csv      rows of `events` without run_id and time_s
  *     evidence.csv    rows of `evidence` without run_id
@@ -39,7 +39,7 @@ export type CapturedRun = Omit<Row<'runs'>, (typeof FOUND_BY_INGEST)[number]>;
 
 export type Manifest = Omit<z.infer<typeof manifestSchema>, 'run'> & { run: CapturedRun };
 
-const value = {
+const SCHEMAS = {
   VARCHAR: z.string(),
   BIGINT: z.int(),
   INTEGER: z.int(),
@@ -47,18 +47,18 @@ const value = {
   BOOLEAN: z.boolean(),
 };
 
-/** Returns the schema for the values of a column. If a capture is older than an optional column, the column is null. */
-function valueIn(column: Column): z.ZodType {
-  const type: z.ZodType = column.oneOf ? z.enum(column.oneOf as [string, ...string[]]) : value[column.type];
+/** Returns the schema for the values of a column. An optional column defaults to null, because older captures may not have it. */
+function columnSchema(column: Column): z.ZodType {
+  const type: z.ZodType = column.oneOf ? z.enum(column.oneOf as [string, ...string[]]) : SCHEMAS[column.type];
   return column.optional ? type.nullable().default(null) : type;
 }
 
-const captured = (TABLES.runs.columns as readonly Column[]).filter(
+const capturedColumns = (TABLES.runs.columns as readonly Column[]).filter(
   ({ name }) => !(FOUND_BY_INGEST as readonly string[]).includes(name),
 );
 
 export const runSchema = z.strictObject(
-  Object.fromEntries(captured.map((column) => [column.name, valueIn(column)])),
+  Object.fromEntries(capturedColumns.map((column) => [column.name, columnSchema(column)])),
 );
 
 /** Checks a manifest except for its `run`. `ingest` first converts the `run` of an older format, and then checks it with `runSchema`. */

@@ -5,22 +5,22 @@ import { csv } from '../../src/common/csv.js';
 import { TABLES } from '../../src/dataset/schema.js';
 import { CAPTURE, CAPTURE_FORMAT, type CapturedRun, type Manifest } from './format.js';
 
-/** Columns that are not written: run_id is the name of the folder, and `ingest` computes time_s. */
-const NOT_CAPTURED = ['run_id', 'time_s'];
+/** A capture omits these columns: run_id is the name of the folder, and `ingest` computes time_s. */
+const OMITTED_COLUMNS = ['run_id', 'time_s'];
 
 export function toCsv(table: 'events' | 'evidence' | 'samples', rows: readonly object[]): string {
   const columns = TABLES[table].columns
     .map(({ name }) => name)
-    .filter((name) => !NOT_CAPTURED.includes(name));
+    .filter((name) => !OMITTED_COLUMNS.includes(name));
   return csv(columns, rows);
 }
 
 /** Writes the manifest, and then gives the folder its final name. A folder with its final name is complete, and never changes. */
-export async function sealCapture(temporary: string, final: string, run: CapturedRun): Promise<void> {
-  const manifest: Manifest = { format: CAPTURE_FORMAT, run, files: await checksums(temporary) };
-  await writeFile(join(temporary, CAPTURE.manifest), `${JSON.stringify(manifest, null, 2)}\n`);
-  await rm(final, { recursive: true, force: true });
-  await rename(temporary, final);
+export async function sealCapture(tmpFolder: string, folder: string, run: CapturedRun): Promise<void> {
+  const manifest: Manifest = { format: CAPTURE_FORMAT, run, files: await checksums(tmpFolder) };
+  await writeFile(join(tmpFolder, CAPTURE.manifest), `${JSON.stringify(manifest, null, 2)}\n`);
+  await rm(folder, { recursive: true, force: true });
+  await rename(tmpFolder, folder);
 }
 
 async function checksums(folder: string): Promise<Manifest['files']> {

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { mockEngine } from '../../src/testing/mock-engine.js';
-import { isWait } from './api.js';
+import { isContainerWait } from './api.js';
 
 test('a call that waits for the end of a container has no time-out', () => {
-  assert.ok(isWait('/containers/abc/wait'));
-  assert.ok(isWait('/containers/abc/wait?condition=next-exit'));
-  assert.ok(!isWait('/containers/await/json'));
-  assert.ok(!isWait('/containers/abc/waiter'));
+  assert.ok(isContainerWait('/containers/abc/wait'));
+  assert.ok(isContainerWait('/containers/abc/wait?condition=next-exit'));
+  assert.ok(!isContainerWait('/containers/await/json'));
+  assert.ok(!isContainerWait('/containers/abc/waiter'));
 });
 
 test('an engine without API 1.41 is called in its oldest version, which is asked for once', async (t) => {

@@ -1,15 +1,15 @@
 import { execa } from 'execa';
 import { UserError } from '../../src/common/errors.js';
 
-let found: Promise<{ command: readonly string[]; version: string }> | undefined;
+let cachedCompose: Promise<{ command: readonly string[]; version: string }> | undefined;
 
 /** Finds the command for Compose, which is `docker compose` or `docker-compose`, and its version. */
 export function compose(): Promise<{ command: readonly string[]; version: string }> {
-  found ??= find();
-  return found;
+  cachedCompose ??= probeCompose();
+  return cachedCompose;
 }
 
-async function find() {
+async function probeCompose() {
   for (const command of [['docker', 'compose'], ['docker-compose']]) {
     const args = [...command.slice(1), 'version', '--short'];
     const { failed, stdout } = await execa(command[0]!, args, { reject: false });

@@ -2,12 +2,12 @@ import { execa } from 'execa';
 import type { NetworkShell, TraceShell } from '../runtimes/parts/runtime.js';
 
 /**
- * Opens a shell in the network of a container. The shell runs in a second container, which has the network tools. All commands share the
- * shell, because starting one for each command would take too long.
+ * Opens a shell in a container's network namespace. The shell runs in a second container, which has the network tools. All commands share
+ * the shell, because starting one for each command would take too long.
  */
 export function openNetworkShell(container: string, image: string, label: string): Promise<NetworkShell> {
   const options = ['--network', `container:${container}`, '--cap-add', 'NET_ADMIN', '--label', label];
-  // nfq-delay runs in this shell. With the largest CPU weight, nfq-delay delays packets exactly, even if the host is busy
+  // the shell gets the largest CPU weight, so that nfq-delay, which runs in it, delays packets precisely even if the host is busy
   options.push('--cpu-shares', '262144');
   return openShell('docker', ['run', '--rm', '-i', ...options, image, 'sh']);
 }
@@ -25,7 +25,7 @@ export async function openTraceShell(container: string, image: string, label: st
   };
 }
 
-interface AskableShell extends NetworkShell {
+interface CommandShell extends NetworkShell {
   readonly ended: Promise<void>;
   /**
    * Like `run`, but faster over ssh, because the output is sent in one piece. Nagle's algorithm would delay a second small piece by 40 ms.
@@ -34,47 +34,47 @@ interface AskableShell extends NetworkShell {
   ask(command: string): Promise<string>;
 }
 
-/** Runs a command that starts a shell, and returns the shell. Concurrent calls of `run` and `ask` are executed one after the other. */
+/** Runs a command that starts a shell, and returns the shell. Concurrent calls of `run` and `runBuffered` are queued. */
 export async function openShell(
   command: string,
   args: readonly string[],
   options: { env?: Record<string, string>; detached?: boolean } = {},
-): Promise<AskableShell> {
+): Promise<CommandShell> {
   const shell = execa(command, args, { ...options, reject: false, buffer: false, stderr: 'ignore' });
-  let printed = '';
-  let arrived = () => {};
+  let received = '';
+  let onData = () => {};
   shell.stdout.setEncoding('utf8').on('data', (text: string) => {
-    printed += text;
-    arrived();
+    received += text;
+    onData();
   });
   const runNow = (line: string, input: string) =>
     new Promise<string>((resolve, reject) => {
-      printed = '';
-      const ended = () => reject(new Error(`the shell ended before it could run: ${line}`));
-      if (shell.exitCode !== null || shell.signalCode !== null) return ended();
-      shell.once('exit', ended);
-      arrived = () => {
-        const end = /\n<end (\d+)>\n$/.exec(printed);
+      received = '';
+      const onExit = () => reject(new Error(`the shell ended before it could run: ${line}`));
+      if (shell.exitCode !== null || shell.signalCode !== null) return onExit();
+      shell.once('exit', onExit);
+      onData = () => {
+        const end = /\n<end (\d+)>\n$/.exec(received);
         if (!end) return;
-        shell.off('exit', ended);
-        const output = printed.slice(0, end.index);
+        shell.off('exit', onExit);
+        const output = received.slice(0, end.index);
         if (end[1] === '0') resolve(output);
         else reject(new Error(`${line}: ${output.trim()}`));
       };
       shell.stdin.write(`${input}\n`);
     });
-  let last: Promise<unknown> = Promise.resolve();
-  const inTurn = (line: string, input: string) => {
-    const now = () => runNow(line, input);
-    const result = last.then(now, now);
-    last = result;
+  let queue: Promise<unknown> = Promise.resolve();
+  const enqueue = (line: string, input: string) => {
+    const start = () => runNow(line, input);
+    const result = queue.then(start, start);
+    queue = result;
     return result;
   };
-  const run = (line: string) => inTurn(line, `{ ${line} ; } 2>&1; printf '\\n<end %s>\\n' $?`);
+  const run = (line: string) => enqueue(line, `{ ${line} ; } 2>&1; printf '\\n<end %s>\\n' $?`);
   await run('true');
   return {
     run,
-    ask: (line) => inTurn(line, `said=$( { ${line} ; } 2>&1 ); printf '%s\\n<end %s>\\n' "$said" $?`),
+    ask: (line) => enqueue(line, `reply=$( { ${line} ; } 2>&1 ); printf '%s\\n<end %s>\\n' "$reply" $?`),
     ended: shell.then(() => {}),
     async close() {
       shell.stdin.end();

@@ -5,7 +5,7 @@ import { type TestContext, test } from 'node:test';
 import { execa } from 'execa';
 import { temporaryFolder } from '../../src/testing/made-up-runs.js';
 import { libraryOnHost } from './build-on-host.js';
-import { ownBuild } from './own-build.js';
+import { readOwnBuild } from './own-build.js';
 
 /** Adds a Debian package with one empty file to a folder. */
 async function addPackage(t: TestContext, folder: string, name: string, file: string, architecture?: string) {
@@ -24,7 +24,7 @@ async function dqliteIn(t: TestContext, folder: string) {
   const before = process.env['XDG_CACHE_HOME'];
   process.env['XDG_CACHE_HOME'] = temporaryFolder(t);
   try {
-    return await libraryOnHost(await ownBuild(folder), () => {});
+    return await libraryOnHost(await readOwnBuild(folder), () => {});
   } finally {
     if (before === undefined) delete process.env['XDG_CACHE_HOME'];
     else process.env['XDG_CACHE_HOME'] = before;

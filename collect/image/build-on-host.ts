@@ -6,10 +6,10 @@ import { basename, dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { UserError } from '../../src/common/errors.js';
 import { packagePath } from '../../src/common/paths.js';
-import { CLIENT_FOLDER, clientSources, type Target } from './build.js';
-import { type OwnBuild, packed } from './own-build.js';
+import { buildLogTail, CLIENT_FOLDER, hashClientSources, type Target } from './build.js';
+import { type OwnBuild, packUnchangedBuild } from './own-build.js';
 
-/** Builds a program from this `version` of Debian's packages, and returns its path. An earlier build is used again. */
+/** Builds a program from this `version` of Debian's packages, or reuses an earlier build. Returns the path of the program. */
 export async function buildOnHost(
   program: Target,
   version: string,
@@ -19,64 +19,61 @@ export async function buildOnHost(
   const script = isClient
     ? join(CLIENT_FOLDER, 'build.sh')
     : packagePath('collect', 'image', 'build-2022.sh');
-  const sources = isClient ? await clientSources() : await readFile(script, 'utf8');
-  const source = createHash('sha256').update(sources).update(version).digest('hex').slice(0, 16);
+  const sources = isClient ? await hashClientSources() : await readFile(script, 'utf8');
+  const sourceHash = createHash('sha256').update(sources).update(version).digest('hex').slice(0, 16);
   const advice =
     'type npm run setup -- --for process to install what the build needs, or choose scenarios with the workload kvreadwrite, which needs no build';
-  const what = `${program}, which a workload needs,`;
-  return builtOnce(`${program}-${source}`, what, advice, say, (out, folder) => {
+  const label = `${program}, which a workload needs,`;
+  return buildCached(`${program}-${sourceHash}`, label, advice, say, (out, folder) => {
     const env = { GOPATH: join(folder, 'go'), GOCACHE: join(folder, 'cache'), GOTMPDIR: folder };
     return execa('sh', [script, out], { env, reject: false, all: true });
   });
 }
 
-/** Builds the user's own dqlite. Returns the `env` with which programs load it, and `says`, its version as dpkg-query prints it. */
+/** Builds the user's own dqlite. Returns the `env` with which programs load it, and its version in the format of dpkg-query. */
 export async function libraryOnHost(own: OwnBuild, say: (text: string) => void) {
   const advice =
     'packages may be missing: apt-get install autoconf automake libtool make gcc libc6-dev pkg-config libuv1-dev liblz4-dev libsqlite3-dev';
-  const what = `the dqlite in ${own.path}`;
-  const built = await builtOnce(`dqlite-${own.content}`, what, advice, say, async (out, folder) => {
-    await execa('tar', ['-x', '-C', folder], { input: await packed(own) });
+  const label = `the dqlite in ${own.path}`;
+  const cachedPath = await buildCached(`dqlite-${own.content}`, label, advice, say, async (out, folder) => {
+    await execa('tar', ['-x', '-C', folder], { input: await packUnchangedBuild(own) });
     const args = [join(folder, 'build-dqlite.sh'), join(folder, 'source'), out];
     return execa('sh', args, { reject: false, all: true });
   });
-  // the library's folder depends on the architecture
-  const library = readdirSync(built, { recursive: true, encoding: 'utf8' }).find(
+  // search for the library, because its folder depends on the architecture
+  const library = readdirSync(cachedPath, { recursive: true, encoding: 'utf8' }).find(
     (file) => basename(file) === 'libdqlite.so.0',
   );
-  const env = { LD_LIBRARY_PATH: join(built, dirname(library!)) };
-  return { env, says: (await execa(join(built, 'usr', 'bin', 'own-dqlite'), { env })).stdout };
+  const env = { LD_LIBRARY_PATH: join(cachedPath, dirname(library!)) };
+  return { env, says: (await execa(join(cachedPath, 'usr', 'bin', 'own-dqlite'), { env })).stdout };
 }
 
-/** Returns the path of what `build` writes to `out`. Each `name` is built only once, and then kept. `folder` is removed after the build. */
-async function builtOnce(
+/** Returns the path of `name` in the user's cache. If it is missing, `build` must write it to `out`, and can use a temporary `folder`. */
+async function buildCached(
   name: string,
-  what: string,
+  label: string,
   advice: string,
   say: (text: string) => void,
   build: (out: string, folder: string) => Promise<{ failed: boolean; all?: string }>,
 ): Promise<string> {
   const cache = join(process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'dqlite-reliability');
-  const built = join(cache, name);
-  if (existsSync(built)) return built;
-  say(`building ${what} takes half a minute, but only once …`);
+  const cachedPath = join(cache, name);
+  if (existsSync(cachedPath)) return cachedPath;
+  say(`building ${label} takes half a minute, but only once …`);
   await mkdir(cache, { recursive: true });
   const folder = await mkdtemp(join(tmpdir(), 'dqlite-reliability-build-'));
-  const unfinished = `${built}.${process.pid}.tmp`;
+  const temporaryPath = `${cachedPath}.${process.pid}.tmp`;
   try {
-    const { failed, all = '' } = await build(unfinished, folder);
-    if (failed) {
-      const tail = all.trim().split('\n').slice(-12).join('\n');
-      throw new UserError(`${what} could not be built:\n${tail}\n${advice}`);
-    }
-    await chmod(unfinished, 0o755);
-    // renaming fails if another campaign has built the same folder meanwhile
-    await rename(unfinished, built).catch((error) => {
-      if (!existsSync(built)) throw error;
+    const { failed, all = '' } = await build(temporaryPath, folder);
+    if (failed) throw new UserError(`${label} could not be built:\n${buildLogTail(all)}\n${advice}`);
+    await chmod(temporaryPath, 0o755);
+    // the rename fails if another campaign has finished the same build meanwhile. In that case, the other build is used
+    await rename(temporaryPath, cachedPath).catch((error) => {
+      if (!existsSync(cachedPath)) throw error;
     });
-    return built;
+    return cachedPath;
   } finally {
-    await rm(unfinished, { recursive: true, force: true });
+    await rm(temporaryPath, { recursive: true, force: true });
     await rm(folder, { recursive: true, force: true });
   }
 }

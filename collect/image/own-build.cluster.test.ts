@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { execa } from 'execa';
 import { composeRuntime } from '../runtimes/compose.js';
-import { ownBuild } from './own-build.js';
+import { readOwnBuild } from './own-build.js';
 
 test('nodes run the dqlite from a folder of Debian packages, and runs record its version', async (t) => {
   const folder = await mkdtemp(join(tmpdir(), 'packages-'));
@@ -17,7 +17,7 @@ test('nodes run the dqlite from a folder of Debian packages, and runs record its
     encoding: 'buffer',
   });
   await writeFile(join(folder, 'libdqlite0.deb'), got.stdout);
-  const builds = { mine: await ownBuild(folder) };
+  const builds = { mine: await readOwnBuild(folder) };
   const runtime = composeRuntime(`test-own-${process.pid}`, () => {}, { builds });
   const { dqlite_version } = await runtime.prepare('mine', new Set(['registers']));
   assert.match(dqlite_version!, /^1\.18\.\d-.*\+mine$/);

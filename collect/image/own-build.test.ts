@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../src/testing/made-up-runs.js';
-import { ownBuild, ownBuilds, packed } from './own-build.js';
+import { ownBuilds, packUnchangedBuild, readOwnBuild } from './own-build.js';
 
 test('a build is identified by its sources, not by the output of builds or by its folder', async (t) => {
   const trees = ['one', 'two'].map((name) => join(temporaryFolder(t), name));
@@ -13,11 +13,11 @@ test('a build is identified by its sources, not by the output of builds or by it
     writeFileSync(join(tree, 'src', 'raft.c'), 'int raft;');
   }
   writeFileSync(join(trees[1]!, 'src', 'raft.o'), 'compiled');
-  const [one, two] = await Promise.all(trees.map(ownBuild));
+  const [one, two] = await Promise.all(trees.map(readOwnBuild));
   assert.equal(one!.content, two!.content);
-  await packed(one!);
+  await packUnchangedBuild(one!);
   writeFileSync(join(trees[0]!, 'src', 'raft.c'), 'int mended;');
-  await assert.rejects(packed(one!), /one has changed since the campaign was planned/);
+  await assert.rejects(packUnchangedBuild(one!), /one has changed since the campaign was planned/);
 });
 
 test('a folder without a dqlite is refused, and so is the runtime hosts', async (t) => {

@@ -12,7 +12,7 @@ export interface OwnBuild {
   readonly content: string;
 }
 
-export async function ownBuild(folder: string): Promise<OwnBuild> {
+export async function readOwnBuild(folder: string): Promise<OwnBuild> {
   const path = resolve(folder);
   const names = statSync(path, { throwIfNoEntry: false })?.isDirectory() ? readdirSync(path) : [];
   if (!names.some((name) => name === 'configure.ac' || name.endsWith('.deb'))) {
@@ -20,38 +20,37 @@ export async function ownBuild(folder: string): Promise<OwnBuild> {
       `your own build: expected a source tree of dqlite (with configure.ac) or a folder with its Debian packages, received ${folder}`,
     );
   }
-  return { path, content: digestOf(await pack(path)) };
+  return { path, content: digestOf(await packFolder(path)) };
 }
 
-/** @throws UserError if a folder has no dqlite, or if folders are given for the runtime `hosts`, which only has Debian's releases */
+/** @throws UserError if a folder has no dqlite, or if the runtime is `hosts`, which supports only Debian's releases */
 export async function ownBuilds(
   folders: Readonly<Record<string, string>> = {},
   runtime: RuntimeName,
 ): Promise<Record<string, OwnBuild>> {
-  const found: Record<string, OwnBuild> = {};
-  for (const [name, folder] of Object.entries(folders)) found[name] = await ownBuild(folder);
-  if (runtime !== 'hosts' || Object.keys(found).length === 0) return found;
+  const builds: Record<string, OwnBuild> = {};
+  for (const [name, folder] of Object.entries(folders)) builds[name] = await readOwnBuild(folder);
+  if (runtime !== 'hosts' || Object.keys(builds).length === 0) return builds;
   throw new UserError('--build: expected --runtime compose or process, received hosts');
 }
 
 /** Packs what a build needs as a tar. @throws UserError if the files have changed since the plan was made */
-export async function packed({ path, content }: OwnBuild): Promise<Buffer> {
-  const tar = await pack(path);
+export async function packUnchangedBuild({ path, content }: OwnBuild): Promise<Buffer> {
+  const tar = await packFolder(path);
   if (digestOf(tar) === content) return tar;
   throw new UserError(
     `${path} has changed since the campaign was planned: restore its files, or start a new campaign with another --out`,
   );
 }
 
-/**
- * Packs a folder as a tar, without the files of version control and of earlier builds. Equal files with equal modes give equal bytes.
- */
-async function pack(path: string): Promise<Buffer> {
-  const omit = ['*.o', '*.lo', '*.la', '.libs', '.deps', 'autom4te.cache'].map((name) => `--exclude=${name}`);
-  const same = ['--sort=name', '--mtime=@0', '--owner=0', '--group=0', '--numeric-owner'];
+/** Packs a folder as a tar, without version control files and build output. Equal files with equal modes give an identical tar. */
+async function packFolder(path: string): Promise<Buffer> {
+  const buildOutput = ['*.o', '*.lo', '*.la', '.libs', '.deps', 'autom4te.cache'];
+  const excludes = buildOutput.map((name) => `--exclude=${name}`);
+  const reproducibleArgs = ['--sort=name', '--mtime=@0', '--owner=0', '--group=0', '--numeric-owner'];
   const sources = ['--transform=s,^\\.,source,S', '-C', path, '.'];
   const script = ['-C', packagePath('collect', 'image'), 'build-dqlite.sh', 'own.Dockerfile'];
-  const args = ['-c', '--exclude-vcs', ...omit, ...same, ...sources, ...script];
+  const args = ['-c', '--exclude-vcs', ...excludes, ...reproducibleArgs, ...sources, ...script];
   return Buffer.from((await execa('tar', args, { encoding: 'buffer' })).stdout);
 }
 

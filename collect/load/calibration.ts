@@ -9,20 +9,20 @@ import type { Configuration, NamedConfiguration, PlannedRun } from '../planned.j
 import type { Findings } from '../run/findings.js';
 import { shareOfCapacity } from './settings.js';
 
-/** The length of a calibration, in s. On a quiet machine, the rate is then known to within a few per cent. */
+/** A calibration is a run that measures the capacity. On a quiet machine, this duration gives the capacity to within a few per cent. */
 const DURATION_S = 10;
-/** The largest length of a calibration, in s. An uncertain calibration is repeated with twice the length. */
-const LONGEST_S = 40;
-/** The largest relative error that a capacity may have. Also the largest share of the CPU that other programs may use meanwhile. */
+/** An uncertain calibration is repeated with twice the duration, up to this limit. */
+const MAX_DURATION_S = 40;
+/** A calibration is uncertain if its relative error, or the share of the CPU that other programs used, is larger than this. */
 const MAX_ERROR = 0.1;
 
 /** Returns the plan for one attempt of a run. Each further attempt of a calibration lasts longer. */
-export function atAttempt(planned: PlannedRun, attempt: number): PlannedRun {
+export function planForAttempt(planned: PlannedRun, attempt: number): PlannedRun {
   if (!planned.calibrates) return planned;
-  return { ...planned, durationS: Math.min(DURATION_S * 2 ** (attempt - 1), LONGEST_S) };
+  return { ...planned, durationS: Math.min(DURATION_S * 2 ** (attempt - 1), MAX_DURATION_S) };
 }
 
-export function whyUnsure({ other_cpu_fraction: others }: Findings, capture: string): string | undefined {
+export function whyUncertain({ other_cpu_fraction: others }: Findings, capture: string): string | undefined {
   const percent = (share: number) => `${(100 * share).toFixed(0)} %`;
   if (others !== null && others > MAX_ERROR)
     return `the capacity was measured while other programs used ${percent(others)} of the CPU`;
@@ -30,55 +30,55 @@ export function whyUnsure({ other_cpu_fraction: others }: Findings, capture: str
   return error > MAX_ERROR ? `the capacity is only known to ± ${percent(error)}` : undefined;
 }
 
-const PARTS = 5;
-/** Student's t for the 95 % interval of a mean of PARTS values. */
-const T = 2.776;
+const BATCHES = 5;
+/** Student's t for the 95 % interval of a mean of BATCHES values. */
+const STUDENT_T = 2.776;
 
-/** Returns the relative error of a client's rate (95 % interval): 0.1 means ± 10 %. Compares PARTS equally long parts of the run. */
-function relativeError(attempts: string): number {
-  const flushes = [...attempts.matchAll(/^#flushed,(\d+),\d+,(\d+)$/gm)];
-  const ended = flushes.map(([, at, count]) => ({ at: Number(at), count: Number(count) }));
-  const [first, last] = [ended[0]!, ended.at(-1)!];
-  const mean = (last.count - first.count) / PARTS;
-  const until = (part: number) =>
-    ended.findLast(({ at }) => at <= first.at + ((last.at - first.at) * part) / PARTS)!.count;
+/** Returns the relative error of the client's rate (95 % interval; 0.1 means ± 10 %), from the rates in equally long batches of a run. */
+function relativeError(attemptsCsv: string): number {
+  const flushes = [...attemptsCsv.matchAll(/^#flushed,(\d+),\d+,(\d+)$/gm)];
+  const totals = flushes.map(([, at, count]) => ({ at: Number(at), count: Number(count) }));
+  const [first, last] = [totals[0]!, totals.at(-1)!];
+  const mean = (last.count - first.count) / BATCHES;
+  const countAfter = (batch: number) =>
+    totals.findLast(({ at }) => at <= first.at + ((last.at - first.at) * batch) / BATCHES)!.count;
   let squares = 0;
-  for (let part = 1; part <= PARTS; part++) squares += (until(part) - until(part - 1) - mean) ** 2;
-  return (T * Math.sqrt(squares / (PARTS - 1) / PARTS)) / mean;
+  for (let i = 1; i <= BATCHES; i++) squares += (countAfter(i) - countAfter(i - 1) - mean) ** 2;
+  return (STUDENT_T * Math.sqrt(squares / (BATCHES - 1) / BATCHES)) / mean;
 }
 
-/** Plans a calibration for each load with a rate such as 50 % of the capacity. A calibration is a closed loop without a fault. */
+/** Plans a calibration for each load whose rate is a percentage of the capacity. A calibration is a closed loop without a fault. */
 export function calibrationsOf(configurations: readonly NamedConfiguration[]): NamedConfiguration[] {
-  const found = new Map<string, NamedConfiguration>();
+  const calibrations = new Map<string, NamedConfiguration>();
   for (const configuration of configurations) {
     const { client } = configuration;
     if (!client || shareOfCapacity(client) === null) continue;
-    found.set(loadKey(configuration), {
+    calibrations.set(loadKey(configuration), {
       ...configuration,
       scenario: CALIBRATION,
       durationS: DURATION_S,
       faults: [],
-      // reads after the workload would count as capacity
+      // final reads are turned off, because they would count towards the capacity
       client: { ...client, arrivals: 'closed', final_reads: undefined },
       calibrates: true,
     });
   }
-  return [...found.values()].map((one, i) => {
-    const ofRelease = one.release === DEFAULT_RELEASE ? [] : [one.release];
-    return { ...one, name: [CALIBRATION, one.workload, ...(i > 0 ? [i + 1] : []), ...ofRelease].join('-') };
+  return [...calibrations.values()].map((one, i) => {
+    const suffix = one.release === DEFAULT_RELEASE ? [] : [one.release];
+    return { ...one, name: [CALIBRATION, one.workload, ...(i > 0 ? [i + 1] : []), ...suffix].join('-') };
   });
 }
 
 /** Returns a key for the settings that the capacity depends on. A calibration has no fault, so time-outs do not matter. */
 function loadKey({ release, workload, workers, client, nodeSettings = {} }: Configuration): string {
   const { count, voters, volume_MB, busy_timeout_ms } = nodeSettings;
-  const { mix, keys, zipf, value_bytes, policy, release: ofClient = release } = client!;
-  const ofNodes = [release, count, voters, volume_MB, busy_timeout_ms];
-  return JSON.stringify([workload, workers, mix, keys, zipf, value_bytes, policy, ofClient, ...ofNodes]);
+  const { mix, keys, zipf, value_bytes, policy, release: clientRelease = release } = client!;
+  const nodeKey = [release, count, voters, volume_MB, busy_timeout_ms];
+  return JSON.stringify([workload, workers, mix, keys, zipf, value_bytes, policy, clientRelease, ...nodeKey]);
 }
 
-/** Reads the capacity, in requests a second, from the calibration in the same block. Null if the run does not need the capacity. */
-export async function capacityFor(
+/** Reads the capacity, in requests per second, from the calibration in the same block. Returns null if the run does not need it. */
+export async function readCapacity(
   planned: PlannedRun,
   runs: readonly PlannedRun[],
   captures: string,

@@ -7,15 +7,15 @@ export interface Load {
   /** The number of connections, which is also the number of workers of a closed loop. */
   readonly workers: number;
   readonly durationS: number;
-  /** Requests a second; null in a closed loop. */
+  /** Requests per second; null in a closed loop. */
   readonly ratePerS: number | null;
   readonly seed: number;
 }
 
 /** How long the client waits for missing answers after the workload, in s. Requests that are still unanswered then count as unknown. */
 const DRAIN_S = 15;
-/** At most this many requests wait for an answer at once. The client does not send further requests, but records them as dropped. */
-const IN_FLIGHT = 10_000;
+/** At most this many requests wait for an answer at once. Beyond that, the client records requests as dropped instead of sending them. */
+const MAX_IN_FLIGHT = 10_000;
 
 /** Returns the client's configuration, which `collect/client/README.md` describes. */
 export function clientConfig(load: Load, addresses: readonly string[]): object {
@@ -34,9 +34,9 @@ export function clientConfig(load: Load, addresses: readonly string[]): object {
     arrivals:
       ratePerS === null
         ? { kind: 'closed', workers }
-        : { kind: 'open', rate_per_s: ratePerS, spacing: settings.spacing, in_flight: IN_FLIGHT },
+        : { kind: 'open', rate_per_s: ratePerS, spacing: settings.spacing, in_flight: MAX_IN_FLIGHT },
     keys: { count: settings.keys, ...distribution },
-    mix: typeof mix === 'string' ? sharesOf(mix, workload) : mix,
+    mix: typeof mix === 'string' ? mixShares(mix, workload) : mix,
     value_bytes: { min: settings.value_bytes, max: settings.value_bytes },
     returning: settings.returning,
     policy: { name: settings.policy },
@@ -51,12 +51,12 @@ export function clientConfig(load: Load, addresses: readonly string[]): object {
 }
 
 /** Returns the shares of a named mix. With the workload `lists`, the requests read lists and append to them. */
-function sharesOf(mix: keyof typeof MIXES, workload: WorkloadName): object {
+function mixShares(mix: keyof typeof MIXES, workload: WorkloadName): object {
   const { read, write } = MIXES[mix];
   return workload === 'lists' ? { 'read-list': read, append: write } : { read, write };
 }
 
-export function rateOf(settings: ClientSettings, capacityPerS: number | null): number | null {
+export function requestRateOf(settings: ClientSettings, capacityPerS: number | null): number | null {
   if (settings.arrivals === 'closed') return null;
   const share = shareOfCapacity(settings);
   if (share === null) return Number(settings.rate);

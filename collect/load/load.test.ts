@@ -6,8 +6,8 @@ import { temporaryFolder } from '../../src/testing/made-up-runs.js';
 import { rejects } from '../../src/testing/rejects.js';
 import { planCampaign } from '../plan.js';
 import { loadScenario, parseScenario } from '../read-scenario.js';
-import { capacityFor } from './calibration.js';
-import { clientConfig, rateOf } from './config.js';
+import { readCapacity } from './calibration.js';
+import { clientConfig, requestRateOf } from './config.js';
 
 const options = { releases: ['trixie'], trials: 2, durationS: 20, seed: 1 };
 const own = (text: string) => parseScenario(`title: a\nquestion: b\nworkers: 3\n${text}`, 'own.yml');
@@ -47,10 +47,10 @@ test('a rate in per cent is a share of the capacity that was measured in the sam
   const summary = { started_ns: 1e9, ended_ns: 11e9, totals: { ok: 4000 } };
   await writeFile(join(results, 'client.json'), JSON.stringify(summary));
   const [first, second] = runs.filter((run) => !run.calibrates);
-  assert.equal(await capacityFor(second!, runs, folder), 400);
-  assert.equal(rateOf(second!.client!, 400), 200);
+  assert.equal(await readCapacity(second!, runs, folder), 400);
+  assert.equal(requestRateOf(second!.client!, 400), 200);
   await rejects(
-    capacityFor(first!, runs, folder),
+    readCapacity(first!, runs, folder),
     /baseline-registers-w08-t1 needs the capacity that calibration-registers-t1/,
   );
 });

@@ -1,7 +1,7 @@
 import type { MemberRole } from '../databases/parts/database.js';
 import type { NodeSettings } from './node-settings.js';
 
-/** The default size of a node's own file system, in MiB. Some faults need such a file system. */
+/** Some faults need each node to have its own file system. This is its default size, in MiB. */
 export const DEFAULT_VOLUME_MB = 512;
 
 export function nodeNames({ count = 3 }: NodeSettings = {}): string[] {

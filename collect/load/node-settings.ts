@@ -1,20 +1,20 @@
 import { z } from '../../src/common/bundled/zod.js';
 
-const entries = z.int().min(1).max(1_000_000);
+const logEntryCount = z.int().min(1).max(1_000_000);
 
 /** Settings of nodes. The nodes of the 2022 benchmark take no settings. Most defaults come from the database. */
 export const nodeSettingsSchema = z.strictObject({
-  /** The latency that dqlite expects in one direction. Heartbeats and elections depend on it. */
+  /** The one-way latency that dqlite assumes. The timing of heartbeats and elections depends on it. */
   network_latency_ms: z.int().min(1).max(3600).optional(),
   /** dqlite takes a snapshot after this many log entries. */
-  snapshot_threshold: entries.optional(),
+  snapshot_threshold: logEntryCount.optional(),
   /** dqlite keeps this many log entries after a snapshot. */
-  snapshot_trailing: entries.optional(),
+  snapshot_trailing: logEntryCount.optional(),
   count: z.int().min(3).max(9).optional(),
   /** The first nodes are voters, the next are standbys, the rest are spares. Default: 3 voters and 3 standbys. */
   voters: z.literal([3, 5, 7, 9]).optional(),
   standbys: z.int().min(0).max(9).optional(),
-  /** This many of the last nodes only start when a fault adds them to the cluster. Default: 0. */
+  /** The number of nodes, at the end of the list, that do not start until a fault adds them to the cluster. Default: 0. */
   newcomers: z.int().min(0).max(6).optional(),
   /** Gives each node its own file system of this size in MiB. Default: none, or DEFAULT_VOLUME_MB if a fault needs one. */
   volume_MB: z.int().min(64).max(65_536).optional(),
@@ -23,7 +23,7 @@ export const nodeSettingsSchema = z.strictObject({
    * connections at once. `goes`: the host is gone, so connections get no answer. Default: `stays`.
    */
   address: z.enum(['stays', 'goes']).optional(),
-  /** How often the kernel repeats a packet before it gives up the connection (net.ipv4.tcp_retries2). */
+  /** How many times the kernel retransmits a packet before it drops the connection (net.ipv4.tcp_retries2). */
   tcp_retries2: z.int().min(1).max(15).optional(),
   /** The time-outs of the nodes. `default`: the defaults of the database. `short`: short ones that its documentation allows. */
   timeouts: z.enum(['default', 'short']).optional(),
@@ -47,17 +47,17 @@ function oneOrMore<T extends z.ZodType>(value: T) {
 }
 
 /** Returns every combination of node settings. `nameParts`, such as `latency50`, tell the configurations apart in their names. */
-export function nodeSettingsOf(asked: z.infer<typeof scenarioNodeSettingsSchema> | undefined) {
-  let all: { nodes: NodeSettings; nameParts: string[] }[] = [{ nodes: {}, nameParts: [] }];
-  for (const [name, value] of Object.entries(asked ?? {})) {
+export function nodeVariantsOf(settings: z.infer<typeof scenarioNodeSettingsSchema> | undefined) {
+  let combinations: { nodes: NodeSettings; nameParts: string[] }[] = [{ nodes: {}, nameParts: [] }];
+  for (const [name, value] of Object.entries(settings ?? {})) {
     const values = [value].flat();
     const label = name.replace(/_ms$|^network_|^snapshot_/g, '');
-    all = all.flatMap(({ nodes, nameParts }) =>
+    combinations = combinations.flatMap(({ nodes, nameParts }) =>
       values.map((one) => ({
         nodes: { ...nodes, [name]: one },
         nameParts: values.length > 1 ? [...nameParts, `${label}${one}`] : nameParts,
       })),
     );
   }
-  return all;
+  return combinations;
 }

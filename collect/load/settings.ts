@@ -11,7 +11,7 @@ const MIX_NAMES = Object.keys(MIXES) as (keyof typeof MIXES)[];
 
 export const PERCENT = /^(\d+(\.\d+)?)%$/;
 
-/** Requests a second, or a share of the capacity. A number below 1 is refused, because it is probably meant as a share. */
+/** Requests per second, or a share of the capacity. A number below 1 is refused, because it is probably meant as a share. */
 export const rateSchema = z.custom<number | string>(
   (value) =>
     (typeof value === 'number' && value >= 1) ||
@@ -19,8 +19,8 @@ export const rateSchema = z.custom<number | string>(
   {
     error: ({ input }) =>
       typeof input === 'number' && input > 0 && input < 1
-        ? `at least 1 request a second, or ${Number((100 * input).toFixed(6))}% of the measured capacity`
-        : 'requests a second, such as 200, or a percentage of the measured capacity, such as 50%',
+        ? `at least 1 request per second, or ${Number((100 * input).toFixed(6))}% of the measured capacity`
+        : 'requests per second, such as 200, or a percentage of the measured capacity, such as 50%',
   },
 );
 const share = z.number().min(0);
@@ -28,15 +28,12 @@ const seconds = z.number().positive();
 const deadline = z.union([seconds, z.literal('none')]);
 const mix = z.union([z.enum(MIX_NAMES), z.partialRecord(z.enum(CLIENT_OPS), share)]);
 
-/** `kine` and `lxd` mean the current policies of these programs. Runs record full names, such as `kine-2025` for the policy since 2025. */
+/** `kine` and `lxd` stand for the current policies of these programs. Runs record the full name, with the year in which a policy began. */
 const CURRENT_POLICY: Readonly<Record<string, string>> = { kine: 'kine-2025', lxd: 'lxd-2022' };
 
 /** The client's settings. The name of a setting ends with its unit. */
 export const clientSchema = z.strictObject({
-  /**
-   * open: requests follow a schedule, whether or not earlier ones were answered. closed: each worker waits for an answer before it sends
-   * the next request.
-   */
+  /** open: requests follow a schedule, even if earlier ones are unanswered. closed: each worker sends its next request after an answer. */
   arrivals: z.enum(['open', 'closed']).default('open'),
   rate: rateSchema.default('50%'),
   spacing: z.enum(['uniform', 'poisson']).default('poisson'),
@@ -48,16 +45,16 @@ export const clientSchema = z.strictObject({
   value_bytes: z.int().min(0).max(1_048_576).default(0),
   /** Whether writes to registers return the row that they wrote (RETURNING). Default: false. */
   returning: z.boolean().optional(),
-  /** How clients retry, and queue writes (collect/client/README.md). */
+  /** How the client retries requests and queues writes (collect/client/README.md). */
   policy: z
     .enum(['bare', 'retry', 'one-writer', 'kine', 'kine-2025', 'kine-2023', 'lxd', 'lxd-2022'])
     .transform((name) => CURRENT_POLICY[name] ?? name)
     .default('one-writer'),
-  /** Whether a new connection asks the last known leader first. Default: as go-dqlite does in the client's release. */
+  /** Whether a new connection asks the last known leader first. Default: what go-dqlite does in the client's release. */
   remember_leader: z.boolean().optional(),
   /** The time-out for connecting to a node. Default: the default of go-dqlite. */
   dial_timeout_s: seconds.optional(),
-  /** The time-out for asking a node who leads. Default: the default of go-dqlite. */
+  /** The time-out for asking a node who the leader is. Default: the default of go-dqlite. */
   probe_timeout_s: seconds.optional(),
   /** The TCP_USER_TIMEOUT of each connection. Default: none. */
   tcp_user_timeout_s: seconds.optional(),

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 export interface Clock {
   /** Unix time in ms. It jumps when the system's clock is set. */
   nowMs(): number;
-  /** Time in ms that never jumps. */
+  /** Monotonic time in ms, which never jumps. */
   elapsedMs(): number;
   /** Waits; rejects as soon as the signal is aborted. */
   sleep(ms: number, signal?: AbortSignal): Promise<void>;
@@ -16,28 +16,28 @@ export const systemClock: Clock = {
   sleep: (ms, signal) => sleep(ms, undefined, signal ? { signal } : {}),
 };
 
-/** Returns Unix time in ns, rounded up. Therefore, a request with a later timestamp has certainly started after the call. */
+/** Returns Unix time in ns, rounded up to the next ms, so that a request with a later timestamp certainly started after this call. */
 export function nowNs(): bigint {
   return BigInt(Date.now() + 1) * 1_000_000n;
 }
 
-interface Polling {
+interface PollOptions {
   everyMs: number;
   forMs: number;
   signal?: AbortSignal;
   clock?: Clock;
 }
 
-/** Asks until the answer is truthy; undefined after `forMs`. Rejects if the signal aborts a pause. */
+/** Calls `check` until it returns a truthy value, and returns that value; undefined after `forMs`. Rejects if `signal` aborts a pause. */
 export async function until<T>(
-  ask: () => Promise<T> | T,
-  { everyMs, forMs, signal, clock = systemClock }: Polling,
+  check: () => Promise<T> | T,
+  { everyMs, forMs, signal, clock = systemClock }: PollOptions,
 ): Promise<T | undefined> {
-  const end = clock.elapsedMs() + forMs;
+  const deadline = clock.elapsedMs() + forMs;
   for (;;) {
-    const answer = await ask();
-    if (answer) return answer;
-    if (clock.elapsedMs() > end) return undefined;
+    const result = await check();
+    if (result) return result;
+    if (clock.elapsedMs() > deadline) return undefined;
     await clock.sleep(everyMs, signal);
   }
 }

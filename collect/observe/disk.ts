@@ -2,9 +2,7 @@ import { accessSync, constants, existsSync, readFileSync, statSync, writeFileSyn
 import { requireSystemError } from '../environment-error.js';
 import { cgroupVersion } from './cgroup.js';
 
-/**
- * Returns the number (major:minor) of the disk that holds a path. For a partition, returns the whole disk, because only disks have limits.
- */
+/** Returns the device number (major:minor) of the whole disk that holds a path, because a partition cannot be limited on its own. */
 export function diskOf(path: string): string {
   const { dev } = statSync(path);
   const major = ((dev >> 8) & 0xfff) | 0;
@@ -14,7 +12,7 @@ export function diskOf(path: string): string {
   return readFileSync(`${folder}/../dev`, 'utf8').trim();
 }
 
-/** Limits how fast a control group reads and writes one disk; null removes the limit. */
+/** Limits how fast the cgroup in `folder` reads and writes one disk; null removes the limit. */
 export function limitDiskIn(folder: string, disk: string, bytesPerS: number | null): void {
   if (cgroupVersion === 2) {
     const limit = bytesPerS ?? 'max';
@@ -26,7 +24,7 @@ export function limitDiskIn(folder: string, disk: string, bytesPerS: number | nu
   }
 }
 
-/** Returns the write limit of a control group for one disk, in bytes a second; null if there is none. */
+/** Returns the write limit of the cgroup in `folder` for one disk, in bytes per second; null if there is none. */
 export function diskLimitIn(folder: string, disk: string): number | null {
   const file = cgroupVersion === 2 ? 'io.max' : 'blkio.throttle.write_bps_device';
   const limits = readFileSync(`${folder}/${file}`, 'utf8');

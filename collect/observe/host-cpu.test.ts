@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { otherFraction } from './host-cpu.js';
+import { otherCpuShare } from './host-cpu.js';
 
 test('CPU time of the host that the experiment has not used was used by other programs', () => {
   const before = { usedNs: 100, totalNs: 1000 };
   const after = { usedNs: 500, totalNs: 2000 };
-  assert.equal(otherFraction(before, after, 300), 0.1);
-  assert.equal(otherFraction(before, after, 450), -0.05, 'clocks of different grain may explain too much');
+  assert.equal(otherCpuShare(before, after, 300), 0.1);
+  assert.equal(otherCpuShare(before, after, 450), -0.05, 'clocks of different grain may explain too much');
 });

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 
-const TICK_NS = 10_000_000; // /proc/stat counts in ticks, 100 a second on all machines
+export const TICK_NS = 10_000_000; // /proc counts CPU time in ticks, 100 per second on all machines
 
-/** Returns the CPU time of the host since its start, in ns. `usedNs` includes the time that other virtual machines took (steal). */
+/** Returns the CPU time of the host since it booted, in ns. `usedNs` includes the time that other virtual machines took (steal). */
 export function hostCpu(stat = readFileSync('/proc/stat', 'utf8')): { usedNs: number; totalNs: number } {
   // user, nice, system, idle, iowait, irq, softirq, steal. The two guest columns are left out, because user and nice include them
   const ticks = stat.split('\n', 1)[0]!.split(/\s+/).slice(1, 9).map(Number);
@@ -18,10 +18,10 @@ export function ownCpuNs(): number {
 type HostCpu = ReturnType<typeof hostCpu>;
 
 /**
- * Returns the share of the host's CPU time that other programs used between two readings. Null if no time has passed. The times differ in
- * precision, so the share may be slightly negative. Negative shares are kept, because raising them to 0 would bias the mean.
+ * Returns the share of the host's CPU time that other programs used between two readings; null if no time has passed. The share can be
+ * slightly negative, because the host's counters and `experimentNs` differ in precision. It is not clamped to 0, which would bias the mean.
  */
-export function otherFraction(before: HostCpu, after: HostCpu, experimentNs: number): number | null {
+export function otherCpuShare(before: HostCpu, after: HostCpu, experimentNs: number): number | null {
   const totalNs = after.totalNs - before.totalNs;
   if (totalNs <= 0) return null;
   return (after.usedNs - before.usedNs - experimentNs) / totalNs;

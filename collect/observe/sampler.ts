@@ -1,9 +1,9 @@
 import { rethrowBugs } from '../environment-error.js';
 import type { Cluster, NodeUsage } from '../runtimes/parts/runtime.js';
 
-const SAMPLE_MS = 250;
+const SAMPLE_INTERVAL_MS = 250;
 
-/** Samples the resource usage of each node and the client four times a second. */
+/** Samples the resource usage of each node and the client four times per second. */
 export class Sampler {
   readonly samples: NodeUsage[] = [];
   private timer: NodeJS.Timeout | undefined;
@@ -12,11 +12,11 @@ export class Sampler {
 
   constructor(private readonly cluster: Pick<Cluster, 'usage'>) {}
 
-  /** A failed sample is left out; only bugs are reported. */
+  /** Starts sampling. A sample that fails is skipped. If the failure is a bug, `onBug` gets the error. */
   begin(onBug: (error: unknown) => void): void {
     const take = () => this.take().catch(rethrowBugs).catch(onBug);
     take();
-    this.timer = setInterval(take, SAMPLE_MS);
+    this.timer = setInterval(take, SAMPLE_INTERVAL_MS);
   }
 
   /** Returns the CPU time in ns that all nodes and the client have used since sampling began. Restarts of nodes do not reset the sum. */
@@ -30,12 +30,12 @@ export class Sampler {
   }
 
   private async take(): Promise<void> {
-    for (const used of await this.cluster.usage()) {
-      this.samples.push(used);
-      const cpu = Number(used.cpu_ns ?? 0n);
-      const before = this.lastCpuNs.get(used.node) ?? cpu;
-      this.usedNs += cpu >= before ? cpu - before : cpu; // the counter of a restarted node begins at 0
-      this.lastCpuNs.set(used.node, cpu);
+    for (const sample of await this.cluster.usage()) {
+      this.samples.push(sample);
+      const totalNs = Number(sample.cpu_ns ?? 0n);
+      const previousNs = this.lastCpuNs.get(sample.node) ?? totalNs;
+      this.usedNs += totalNs >= previousNs ? totalNs - previousNs : totalNs; // the counter of a restarted node begins at 0
+      this.lastCpuNs.set(sample.node, totalNs);
     }
   }
 }

@@ -1,6 +1,6 @@
 import { rethrowBugs } from '../environment-error.js';
 import type { Injection } from '../faults/parts/fault.js';
-import { otherFraction } from '../observe/host-cpu.js';
+import { otherCpuShare } from '../observe/host-cpu.js';
 import type { Sampler } from '../observe/sampler.js';
 import type { Cluster } from '../runtimes/parts/runtime.js';
 import type { Surroundings } from './surroundings.js';
@@ -12,25 +12,25 @@ export function measureOtherCpu(
   sampler: Sampler,
   injections: readonly Injection[],
 ) {
-  const counters = async () => {
+  const readCounters = async () => {
     const host = cluster.hostCpu ? await cluster.hostCpu() : hostCpu();
-    // with `cluster.hostCpu`, the nodes run on other hosts, where the collector uses no CPU
+    // if `cluster.hostCpu` exists, the nodes run on other hosts, so the CPU time of this process does not count
     let experimentNs = (cluster.hostCpu ? 0 : ownCpuNs()) + (await sampler.cpuNs());
     for (const injection of new Set(injections)) experimentNs += (await injection.cpuNs?.()) ?? 0;
     return { host, experimentNs };
   };
-  const readings: ReturnType<typeof counters>[] = [];
+  const readings: ReturnType<typeof readCounters>[] = [];
   return {
     /** Reads the counters. Call this method at the start and at the end of the workload. */
     read() {
-      const now = counters();
-      now.catch(() => {}); // the method `otherFraction` below handles the error
-      readings.push(now);
+      const reading = readCounters();
+      reading.catch(() => {}); // avoid an unhandled rejection: `otherFraction` awaits this promise later
+      readings.push(reading);
     },
     async otherFraction(): Promise<number | null> {
       try {
-        const [a, b] = await Promise.all(readings);
-        return a && b ? otherFraction(a.host, b.host, b.experimentNs - a.experimentNs) : null;
+        const [from, to] = await Promise.all(readings);
+        return from && to ? otherCpuShare(from.host, to.host, to.experimentNs - from.experimentNs) : null;
       } catch (error) {
         rethrowBugs(error); // the runtime did not answer, so the share is unknown
         return null;

@@ -4,17 +4,17 @@ import { MECHANICS } from '../faults/index.js';
 import type { Injection } from '../faults/parts/fault.js';
 import { until } from '../observe/clock.js';
 import type { Cluster, Node } from '../runtimes/parts/runtime.js';
-import { isInForce } from './fault-steps.js';
+import { isMeasurable } from './fault-steps.js';
 import { type Command, nodesHit, type Observation, type RunPlan, type RunState } from './state.js';
 import type { Surroundings } from './surroundings.js';
 
-/** Pauses before the next question to the cluster, in ms. */
-const BEGIN_MS = 15;
-const FIRST_LOOK_MS = 20;
-const MEASURE_MS = 200;
+// the pauses between two queries to the cluster
+const START_POLL_MS = 15;
+const FIRST_MEASURE_PAUSE_MS = 20;
+const MEASURE_PAUSE_MS = 200;
 const COUNT_PAUSE_MS = 50;
-/** The longest wait in ms until a fault has ended. The next wait, until the node knows the leader, has the same limit. */
-const RECOVER_MS = 20_000;
+/** This limit applies twice: to the wait until a fault has ended, and to the wait until its node knows the leader. */
+const RECOVERY_TIMEOUT_MS = 20_000;
 
 export interface CommandContext {
   readonly plan: RunPlan;
@@ -22,76 +22,73 @@ export interface CommandContext {
   /** The prepared injections of the plan's faults, in the same order. A fault and its repetitions share one injection. */
   readonly injections: readonly Injection[];
   readonly surroundings: Surroundings;
-  readonly results: string;
+  readonly outputFolder: string;
   state(): RunState;
   readonly closing: AbortSignal;
 }
 
-type Seen<T = Observation> = T extends Observation ? Omit<T, 'at'> : never;
+type Untimed<T = Observation> = T extends Observation ? Omit<T, 'at'> : never;
 
-/**
- * Executes a command that `step` has issued, and returns its result. Returns undefined for `await_driver`, because the run loop observes
- * the end of the driver.
- */
-export async function execute(command: Command, context: CommandContext): Promise<Seen | undefined> {
+/** Executes a command of the run's state machine. `await_driver` has no result, because the run loop itself observes the driver's exit. */
+export async function execute(command: Command, context: CommandContext): Promise<Untimed | undefined> {
   const { cluster, injections, surroundings, state } = context;
   const { clock, questions } = surroundings;
   const node = (name: string) => cluster.nodes.find((one) => one.name === name)!;
   const targetOf = (fault: number) => node(state().faults[fault]!.target!);
   const leader = () => cluster.nodes.find(({ name }) => name === state().leader) ?? null;
-  const done = (isDone: boolean, more: { value?: number; how?: string | undefined } = {}) =>
-    ({ type: 'done', did: command, done: isDone, ...more }) as const;
+  const doneResult = (isDone: boolean, extra: { value?: number; detail?: string | undefined } = {}) =>
+    ({ type: 'done', command, isDone, ...extra }) as const;
   switch (command.do) {
     case 'inject': {
       const injection = injections[command.fault]!;
       await injection.inject(node(command.node), leader());
-      return done(true, { how: injection.how?.() });
+      return doneResult(true, { detail: injection.how?.() });
     }
     case 'measure': {
       const { fault } = command;
       // the first measurement comes sooner, because a node that has ended may soon be started again
       const isFirst = state().faults[fault]!.measurements.length === 0;
-      await clock.sleep(isFirst ? FIRST_LOOK_MS : MEASURE_MS, context.closing);
-      if (!isInForce(state(), fault)) return { type: 'measured', fault, measurements: [] };
-      // measuring can fail while a node is ending, so the run goes on, and `blind` keeps the error
+      await clock.sleep(isFirst ? FIRST_MEASURE_PAUSE_MS : MEASURE_PAUSE_MS, context.closing);
+      if (!isMeasurable(state(), fault)) return { type: 'measured', fault, measurements: [] };
+      // a measurement can fail while a node is exiting, so its error is recorded and does not fail the run
       return injections[fault]!.measure(targetOf(fault)).then(
         (measurements) => ({ type: 'measured', fault, measurements }),
-        (error) => ({ type: 'measured', fault, measurements: [], blind: rethrowBugs(error).message }),
+        (error) => ({ type: 'measured', fault, measurements: [], measureError: rethrowBugs(error).message }),
       );
     }
     case 'lift': {
       const { kind } = context.plan.faults[command.fault]!;
       const target = targetOf(command.fault);
-      // on an ended node, a fault counts as lifted only if the lift starts the node again
-      const gone = !MECHANICS[kind].liftStartsNode && !(await cluster.state(target)).running;
-      // network faults and CPU hogs outlive the node's process, and the engine may set a limit again when the node is started. Lift these
-      // faults anyway, because they would disturb later runs
-      const outside = ['network', 'cpu-hogs', 'cpu-limit', 'memory-limit'];
-      const isOutside = MECHANICS[kind].needs.some((one) => outside.includes(one));
-      if (!gone) await injections[command.fault]!.lift(target);
-      else if (isOutside) await injections[command.fault]!.lift(target).catch(rethrowBugs);
-      return done(!gone);
+      // if the node has exited, the fault counts as lifted only if the lift restarts the node
+      const isNodeDown = !MECHANICS[kind].liftStartsNode && !(await cluster.state(target)).running;
+      // some faults are lifted even then, because they would disturb later runs: network faults and CPU hogs outlive the node's process,
+      // and the container engine can apply a limit again when the node restarts
+      const lastingCapabilities = ['network', 'cpu-hogs', 'cpu-limit', 'memory-limit'];
+      const outlivesNode = MECHANICS[kind].needs.some((one) => lastingCapabilities.includes(one));
+      if (!isNodeDown) await injections[command.fault]!.lift(target);
+      else if (outlivesNode) await injections[command.fault]!.lift(target).catch(rethrowBugs);
+      return doneResult(!isNodeDown);
     }
     case 'recover':
-      return done(await recovers(command.fault, targetOf(command.fault), context));
+      return doneResult(await awaitRecovery(command.fault, targetOf(command.fault), context));
     case 'transfer_leadership':
-      return done(await questions.transferLeadership(cluster, leader(), nodesHit(state()).map(node)));
+      return doneResult(await questions.transferLeadership(cluster, leader(), nodesHit(state()).map(node)));
     case 'restart': {
       const target = node(command.node);
-      const how = await crashOf(cluster, target);
+      const detail = await crashReasonOf(cluster, target);
       const { running } = await cluster.state(target);
       if (!running) await cluster.start(target);
-      return done(!running, { how });
+      return doneResult(!running, { detail });
     }
     case 'await_driver':
       return undefined;
     case 'copy':
-      await cluster.copyResults(context.results);
-      return done(true, { value: readdirSync(context.results).length });
+      await cluster.copyResults(context.outputFolder);
+      return doneResult(true, { value: readdirSync(context.outputFolder).length });
     case 'count': {
       await clock.sleep(COUNT_PAUSE_MS, context.closing);
       const rows = await questions.countRows(leader(), cluster.driver);
-      return rows === undefined ? done(false) : done(true, { value: rows });
+      return rows === undefined ? doneResult(false) : doneResult(true, { value: rows });
     }
   }
 }
@@ -100,7 +97,7 @@ export async function execute(command: Command, context: CommandContext): Promis
  * Waits until the workload begins, and returns the Unix time in ms of its start. If the cluster has a client, this function first starts
  * the standbys and spares, and then the client.
  */
-export async function workloadBegins(context: CommandContext): Promise<number> {
+export async function awaitWorkloadStart(context: CommandContext): Promise<number> {
   const { plan, cluster, closing } = context;
   const { clock, questions } = context.surroundings;
   if (cluster.startClient) {
@@ -108,30 +105,30 @@ export async function workloadBegins(context: CommandContext): Promise<number> {
     // start standbys and spares one at a time, because dqlite gives out roles in the order in which nodes join. The voters already run
     for (let count = voters; count <= plan.roles.length; count++) {
       const joined = cluster.nodes.slice(0, count);
-      const last = joined.at(-1)!;
-      if (count > voters && !(await cluster.state(last)).running) await cluster.start(last);
-      while (!(await questions.haveRoles(joined, plan.roles))) await clock.sleep(BEGIN_MS, closing);
+      const newestNode = joined.at(-1)!;
+      if (count > voters && !(await cluster.state(newestNode)).running) await cluster.start(newestNode);
+      while (!(await questions.haveRoles(joined, plan.roles))) await clock.sleep(START_POLL_MS, closing);
       closing.throwIfAborted();
     }
     await cluster.startClient();
   }
-  const start = async () => {
+  const readStartTime = async () => {
     if (cluster.startClient) return questions.clientStart(cluster);
     return (await questions.workloadHasBegun(cluster.nodes[0]!)) ? clock.nowMs() : undefined;
   };
-  let notYet = clock.nowMs();
+  let earliestStart = clock.nowMs();
   for (;;) {
-    const asked = clock.nowMs();
-    const began = await start();
-    // the workload began after the last unsuccessful check, even if the client's clock says otherwise
-    if (began !== undefined) return Math.min(Math.max(began, notYet), clock.nowMs());
-    notYet = asked;
-    await clock.sleep(BEGIN_MS, closing);
+    const checkedAt = clock.nowMs();
+    const startedAt = await readStartTime();
+    // the workload began between the last unsuccessful check and now, so the time from the client's clock is clamped to that range
+    if (startedAt !== undefined) return Math.min(Math.max(startedAt, earliestStart), clock.nowMs());
+    earliestStart = checkedAt;
+    await clock.sleep(START_POLL_MS, closing);
   }
 }
 
 /** Returns why a node crashed: a failed assertion, or else the exit code. Returns undefined if the node did not crash. */
-export async function crashOf(cluster: Cluster, node: Node): Promise<string | undefined> {
+export async function crashReasonOf(cluster: Cluster, node: Node): Promise<string | undefined> {
   const { running, exitCode } = await cluster.state(node);
   if (running || !exitCode) return undefined; // a newcomer that was never started has the exit code 0
   const log = await cluster.log(node).catch((error) => rethrowBugs(error).message);
@@ -142,15 +139,15 @@ export async function crashOf(cluster: Cluster, node: Node): Promise<string | un
  * Waits until a fault has ended and its node knows the leader. Returns false if a wait takes too long, or if the next repetition of the
  * fault begins first.
  */
-async function recovers(fault: number, target: Node, context: CommandContext): Promise<boolean> {
+async function awaitRecovery(fault: number, target: Node, context: CommandContext): Promise<boolean> {
   const { injections, surroundings, closing, state } = context;
-  const wait = { forMs: RECOVER_MS, signal: closing, clock: surroundings.clock };
+  const pollOptions = { forMs: RECOVERY_TIMEOUT_MS, signal: closing, clock: surroundings.clock };
   const injection = injections[fault]!;
   const isRepeated = () =>
     injections.some((one, i) => i > fault && one === injection && state().faults[i]!.target !== null);
   const hasEnded = () => injection.hasEnded(target).catch((error) => void rethrowBugs(error));
-  const ended = await until(() => isRepeated() || hasEnded(), { everyMs: 200, ...wait });
-  if (!ended || isRepeated()) return false;
-  const knows = await until(() => surroundings.questions.knowsLeader(target), { everyMs: 50, ...wait });
-  return knows ?? false;
+  const isEnded = await until(() => isRepeated() || hasEnded(), { everyMs: 200, ...pollOptions });
+  if (!isEnded || isRepeated()) return false;
+  const knowsLeader = () => surroundings.questions.knowsLeader(target);
+  return (await until(knowsLeader, { everyMs: 50, ...pollOptions })) ?? false;
 }

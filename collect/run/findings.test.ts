@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { describeEvidence } from '../../src/vocabulary/evidence.js';
 import type { Measurement } from '../faults/parts/fault.js';
 import { findingsOf } from './findings.js';
-import { prepared, type RunPlan, type RunState } from './state.js';
+import { initState, type RunPlan, type RunState } from './state.js';
 
 const fault = {
   kind: 'pause',
@@ -19,7 +19,7 @@ const share: Measurement = {
 };
 
 test('the findings of a run that ended early have null for what is not known', () => {
-  assert.deepEqual(findingsOf(prepared(plan, 0), 'leader', null), {
+  assert.deepEqual(findingsOf(initState(plan, 0), 'leader', null), {
     ...{ target_node: null, driver_node: 'raft2', driver_role: 'leader', started_at: null },
     ...{ status: 'complete', status_reason: null, failure: null, fault_confirmed: false },
     ...{ rows_found: null, other_cpu_fraction: null, evidence: [] },
@@ -27,16 +27,16 @@ test('the findings of a run that ended early have null for what is not known', (
 });
 
 test('the role of a client is client, whichever node leads', () => {
-  const state = { ...prepared(plan, 0), firstLeader: 'raft1' };
+  const state = { ...initState(plan, 0), firstLeader: 'raft1' };
   assert.equal(findingsOf(state, 'client', null).driver_role, 'client');
   assert.equal(findingsOf(state, 'leader', null).driver_role, 'follower');
 });
 
 test('a run records when its workload began, and evidence with units', () => {
   const state: RunState = {
-    ...prepared(plan, 0),
+    ...initState(plan, 0),
     beganAt: 1_700_000_000_123,
-    faults: [{ stage: 'confirmed', target: 'raft1', measurements: [share], blind: null }],
+    faults: [{ stage: 'confirmed', target: 'raft1', measurements: [share], measureError: null }],
   };
   const { started_at, evidence, fault_confirmed } = findingsOf(state, 'leader', 0.5);
   assert.equal(started_at, '2023-11-14T22:13:20.123Z');

@@ -4,22 +4,22 @@ import { nodesHit, type RunState } from './state.js';
 
 export type Findings = ReturnType<typeof findingsOf>;
 
-/** Returns the evidence of a run, and columns of its row. The planned `driverRole` is used if no leader was known at the start. */
+/** Returns a run's evidence and its measured columns of `runs`. `driver_role` is the planned role if no leader was known at the start. */
 export function findingsOf(
   state: RunState,
-  driverRole: Row<'runs'>['driver_role'],
+  plannedRole: Row<'runs'>['driver_role'],
   otherCpuFraction: number | null,
 ) {
   const { plan, faults, failure, beganAt, firstLeader } = state;
-  const seenRole = firstLeader === plan.driver ? 'leader' : 'follower';
-  const unseen = firstLeader === null || driverRole === 'client';
+  const observedRole = firstLeader === plan.driver ? 'leader' : 'follower';
+  const usesPlannedRole = firstLeader === null || plannedRole === 'client';
   const evidence = faults.flatMap(({ measurements }, i) =>
     measurements.map((one) => ({ fault_no: i + 1, ...one, unit: EVIDENCE_METRICS[one.metric].unit })),
   );
   const columns = {
     target_node: nodesHit(state).join(';') || null,
     driver_node: plan.driver,
-    driver_role: unseen ? driverRole : seenRole,
+    driver_role: usesPlannedRole ? plannedRole : observedRole,
     started_at: beganAt === null ? null : new Date(beganAt).toISOString(),
     status: failure ? 'failed' : 'complete',
     status_reason: failure?.reason ?? whyUnconfirmed(state),
@@ -32,10 +32,10 @@ export function findingsOf(
   return { ...columns, evidence };
 }
 
-/** Explains missing evidence if measuring a fault failed; otherwise null. */
+/** Returns the errors of the failed measurements that left faults without evidence; null if there are none. */
 function whyUnconfirmed({ plan, faults }: RunState): string | null {
-  const reasons = faults.flatMap(({ measurements, blind }, i) =>
-    blind === null || measurements.some(isEvidence) ? [] : `no evidence of ${plan.faults[i]!.kind}: ${blind}`,
+  const reasons = faults.flatMap(({ measurements, measureError: error }, i) =>
+    error === null || measurements.some(isEvidence) ? [] : `no evidence of ${plan.faults[i]!.kind}: ${error}`,
   );
   return reasons.join('; ') || null;
 }

@@ -15,7 +15,7 @@ import type { Cluster, ClusterSpec, Runtime } from '../runtimes/parts/runtime.js
 type NodesNeeded = 'any' | 'new' | 'own';
 
 export function nodesNeeded({ faults, release, nodeSettings }: Configuration): NodesNeeded {
-  // during a fault, a standby or spare may become a voter for good. The next run needs the planned roles again
+  // a fault can permanently promote a standby or spare to voter, but the next run needs the planned roles
   if (faults.length > 0 && rolesOf(nodeSettings).some((role) => role !== 'voter')) return 'own';
   // nodes of other databases may still be recovering when a run ends
   if (!aboutDatabase(installedOf(release).database).speaksDqlite) return 'own';
@@ -24,15 +24,15 @@ export function nodesNeeded({ faults, release, nodeSettings }: Configuration): N
   return needs.has('memory-limit') ? 'new' : 'any';
 }
 
-/** Starts a cluster for each run, or reuses the cluster of the last run if it is intact and has the right nodes. */
+/** Starts a cluster for each run, or reuses the cluster of the previous run if it is intact and has the right nodes. */
 export class KeptClusters {
-  private kept: { nodes: string; cluster: Cluster; fromEarlierBlock?: true } | undefined;
+  private kept: { key: string; cluster: Cluster; fromEarlierBlock?: true } | undefined;
 
   constructor(private readonly runtime: Pick<Runtime, 'up'>) {}
 
   async up(spec: ClusterSpec, needed: NodesNeeded): Promise<Cluster> {
-    const nodes = keyOf(spec);
-    const reusable = needed !== 'own' && this.kept?.nodes === nodes;
+    const key = clusterKey(spec);
+    const reusable = needed !== 'own' && this.kept?.key === key;
     const reused = reusable ? await this.reuse(spec, needed) : undefined;
     if (!reused) await this.end();
     const cluster = reused ?? (await this.runtime.up(spec));
@@ -40,21 +40,21 @@ export class KeptClusters {
     return {
       ...cluster,
       down: async (reusable) => {
-        if (reusable) this.kept = { nodes, cluster };
+        if (reusable) this.kept = { key, cluster };
         else await cluster.down();
       },
     };
   }
 
-  /** Makes the next run start with new nodes. Blocks that share nodes would not be independent of each other. */
+  /** Makes the next run start with new nodes. Blocks that shared nodes would not be statistically independent. */
   beginBlock(): void {
     if (this.kept) this.kept.fromEarlierBlock = true;
   }
 
   async end(): Promise<void> {
-    const last = this.kept;
+    const previous = this.kept;
     this.kept = undefined;
-    await last?.cluster.down();
+    await previous?.cluster.down();
   }
 
   [Symbol.asyncDispose](): Promise<void> {
@@ -63,13 +63,13 @@ export class KeptClusters {
 
   private async reuse({ load }: ClusterSpec, needed: NodesNeeded): Promise<Cluster | undefined> {
     const { cluster, fromEarlierBlock } = this.kept!;
-    const renewed = needed === 'new' || fromEarlierBlock;
-    if (renewed && !cluster.renew) return undefined;
+    const needsRenewal = needed === 'new' || fromEarlierBlock;
+    if (needsRenewal && !cluster.renew) return undefined;
     try {
-      if (renewed) await cluster.renew!();
-      const again = await cluster.withLoad!(load!);
+      if (needsRenewal) await cluster.renew!();
+      const reused = await cluster.withLoad!(load!);
       this.kept = undefined;
-      return again;
+      return reused;
     } catch (error) {
       rethrowBugs(error); // the old cluster does not answer, so a new one replaces it
       return undefined;
@@ -78,7 +78,7 @@ export class KeptClusters {
 }
 
 /** Returns a key for the settings that a kept cluster cannot change. Runs with the same key can use the same cluster. */
-function keyOf({ release, workload, nodeSettings, volumeMB, load }: ClusterSpec): string {
-  const ofClient = [load?.settings.release, load?.settings.tcp_retries2];
-  return JSON.stringify([release, WORKLOADS[workload].program, nodeSettings, volumeMB, ...ofClient]);
+function clusterKey({ release, workload, nodeSettings, volumeMB, load }: ClusterSpec): string {
+  const clientSettings = [load?.settings.release, load?.settings.tcp_retries2];
+  return JSON.stringify([release, WORKLOADS[workload].program, nodeSettings, volumeMB, ...clientSettings]);
 }

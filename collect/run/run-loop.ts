@@ -1,17 +1,17 @@
 import { rethrowBugs } from '../environment-error.js';
 import type { Cluster } from '../runtimes/parts/runtime.js';
 import { dueAt } from './due.js';
-import { type CommandContext, execute, workloadBegins } from './execute.js';
-import { type Command, isOver, type Observation, prepared, type RunEvent, type RunState } from './state.js';
+import { awaitWorkloadStart, type CommandContext, execute } from './execute.js';
+import { type Command, initState, isOver, type Observation, type RunEvent, type RunState } from './state.js';
 import { step } from './step.js';
 
 export interface RunLoopOptions extends Omit<CommandContext, 'state' | 'closing'> {
   readonly signal: AbortSignal;
   record(event: RunEvent): void;
-  entered(state: RunState): void;
+  onPhaseChange(state: RunState): void;
 }
 
-/** The event loop of a run. It executes the commands that `step` issues, and tells `step` their results and the time. */
+/** The event loop of a run. It executes the commands of the state machine (`step`), and feeds their results and the time back to it. */
 export class RunLoop {
   private state: RunState;
   private bug: { error: unknown } | undefined;
@@ -21,21 +21,18 @@ export class RunLoop {
   private readonly closing = new AbortController();
   private readonly context: CommandContext;
 
-  constructor(private readonly setting: RunLoopOptions) {
-    this.state = prepared(setting.plan, this.at());
-    this.context = { ...setting, state: () => this.state, closing: this.closing.signal };
+  constructor(private readonly options: RunLoopOptions) {
+    this.state = initState(options.plan, this.nowMs());
+    this.context = { ...options, state: () => this.state, closing: this.closing.signal };
   }
 
-  /**
-   * Returns the last state of the run.
-   * @throws the reason of the signal if it is aborted, and every bug
-   */
+  /** Returns the final state of the run. @throws the signal's reason if it is aborted, and any bug */
   async run(): Promise<RunState> {
-    const { cluster, signal } = this.setting;
+    const { cluster, signal } = this.options;
     signal.addEventListener('abort', () => this.wake(), { signal: this.closing.signal });
-    const driverEnded = cluster.driverExit.then((code) => this.driverEnded(code));
-    const begun = workloadBegins(this.context).then((at) => this.observe({ type: 'began', at }));
-    for (const waited of [driverEnded, begun]) this.attempt({ do: 'await_driver' }, waited);
+    const driverExit = cluster.driverExit.then((code) => this.onDriverExit(code));
+    const workloadStart = awaitWorkloadStart(this.context).then((at) => this.observe({ type: 'began', at }));
+    for (const promise of [driverExit, workloadStart]) this.reportFailure({ do: 'await_driver' }, promise);
     this.setTimer();
     try {
       while (!isOver(this.state)) {
@@ -52,52 +49,52 @@ export class RunLoop {
     }
   }
 
-  observe(seen: Observation): void {
-    if (this.closed) return;
-    const before = this.state.phase;
-    const { state, commands, events } = step(this.state, seen);
+  observe(observation: Observation): void {
+    if (this.isClosed) return;
+    const previousPhase = this.state.phase;
+    const { state, commands, events } = step(this.state, observation);
     this.state = state;
-    for (const event of events) this.setting.record(event);
-    if (state.phase !== before) this.setting.entered(state);
-    if (!this.closed) {
+    for (const event of events) this.options.record(event);
+    if (state.phase !== previousPhase) this.options.onPhaseChange(state);
+    if (!this.isClosed) {
       for (const command of commands) {
-        const done = execute(command, this.context).then((result) => {
-          if (result) this.observe({ ...result, at: this.at() });
+        const execution = execute(command, this.context).then((result) => {
+          if (result) this.observe({ ...result, at: this.nowMs() });
         });
-        this.attempt(command, done);
+        this.reportFailure(command, execution);
       }
       this.setTimer();
     }
     this.wake();
   }
 
-  private get closed(): boolean {
+  private get isClosed(): boolean {
     return isOver(this.state) || this.closing.signal.aborted;
   }
 
-  private at(): number {
-    return this.setting.surroundings.clock.nowMs();
+  private nowMs(): number {
+    return this.options.surroundings.clock.nowMs();
   }
 
   private setTimer(): void {
     this.timer.abort();
     this.timer = new AbortController();
-    // an overdue step is waiting, for example until a leader is known, so check again in 5 ms
-    const waitMs = Math.max(dueAt(this.state) - this.at(), 5);
-    this.setting.surroundings.clock
+    // an action can be overdue, for example an injection that waits for a leader. It is then checked every 5 ms
+    const waitMs = Math.max(dueAt(this.state) - this.nowMs(), 5);
+    this.options.surroundings.clock
       .sleep(waitMs, this.timer.signal)
       .then(
-        () => this.observe({ type: 'time', at: this.at() }),
+        () => this.observe({ type: 'time', at: this.nowMs() }),
         () => {}, // another timer has replaced this one, or the run is over
       )
       .catch((bug) => this.endWithBug(bug));
   }
 
   /** Turns the error of a command into an observation. A bug ends the run instead. */
-  private attempt(did: Command, work: Promise<void>): void {
+  private reportFailure(command: Command, work: Promise<void>): void {
     work
       .catch((error) => {
-        this.observe({ type: 'failed', did, reason: rethrowBugs(error).message, at: this.at() });
+        this.observe({ type: 'failed', command, reason: rethrowBugs(error).message, at: this.nowMs() });
       })
       .catch((bug) => this.endWithBug(bug));
   }
@@ -107,16 +104,16 @@ export class RunLoop {
     this.wake();
   }
 
-  private async driverEnded(code: number): Promise<void> {
-    if (this.closed) return;
-    const { cluster } = this.setting;
+  private async onDriverExit(code: number): Promise<void> {
+    if (this.isClosed) return;
+    const { cluster } = this.options;
     const { killedForMemory } = await cluster.state(cluster.driver);
-    const lastWords = code === 0 && this.state.phase !== 'prepared' ? '' : await lastWordsOf(cluster);
-    this.observe({ type: 'driver_ended', end: { code, killedForMemory, lastWords }, at: this.at() });
+    const logExcerpt = code === 0 && this.state.phase !== 'prepared' ? '' : await driverLogExcerpt(cluster);
+    this.observe({ type: 'driver_ended', end: { code, killedForMemory, logExcerpt }, at: this.nowMs() });
   }
 }
 
-async function lastWordsOf(cluster: Cluster): Promise<string> {
+async function driverLogExcerpt(cluster: Cluster): Promise<string> {
   const lines = (await cluster.log(cluster.driver)).trim().split('\n');
   return lines.find((line) => /Error|error|panic/.test(line)) ?? (lines.at(-1) || 'nothing');
 }

@@ -12,11 +12,11 @@ import { Sampler } from '../observe/sampler.js';
 import type { PlannedRun } from '../planned.js';
 import { CLIENT, type Cluster, type Node } from '../runtimes/parts/runtime.js';
 import { measureOtherCpu } from './cpu-use.js';
-import { crashOf } from './execute.js';
+import { crashReasonOf } from './execute.js';
 import { type Findings, findingsOf } from './findings.js';
 import { type KeptClusters, nodesNeeded } from './kept-clusters.js';
 import { RunLoop, type RunLoopOptions } from './run-loop.js';
-import { prepared, type RunEvent, type RunPlan } from './state.js';
+import { initState, type RunEvent, type RunPlan } from './state.js';
 import { realSurroundings, type Surroundings } from './surroundings.js';
 import { eventAt } from './transitions.js';
 
@@ -25,7 +25,7 @@ export interface RunOptions {
   load?: Load | null;
 }
 
-/** Makes one run and writes its capture, even if the run fails. Only an abort and bugs are thrown. */
+/** Makes one run and writes its capture, even if the run fails. Throws only if `signal` is aborted, or on a bug. */
 export async function makeRun(
   planned: PlannedRun,
   clusters: Pick<KeptClusters, 'up'>,
@@ -46,24 +46,24 @@ export async function makeRun(
     cluster = await clusters.up({ ...planned, driver, load, volumeMB }, nodesNeeded(planned));
   } catch (error) {
     if (signal.aborted) throw error;
-    const failed = engineFailure(error, plan, planned);
+    const failedFindings = engineFailure(error, plan, planned);
     await writeTables(folder, [], [], []);
-    return failed;
+    return failedFindings;
   }
   const events: RunEvent[] = [];
   const sampler = new Sampler(cluster);
   let findings: Findings;
-  let reusable = false;
+  let isReusable = false;
   try {
-    const setting = { plan, cluster, surroundings, signal, results: join(folder, CAPTURE.results) };
-    findings = await experiment(planned, setting, sampler, events);
+    const loopOptions = { plan, cluster, surroundings, signal, outputFolder: join(folder, CAPTURE.results) };
+    findings = await runExperiment(planned, loopOptions, sampler, events);
     await writeLogs(cluster, folder);
-    const died = events.some(({ event, fault_no }) => event === 'node_exited' && fault_no === null);
-    reusable = findings.status === 'complete' && nodesNeeded(planned) !== 'own' && !died;
+    const hasCrashed = events.some(({ event, fault_no }) => event === 'node_exited' && fault_no === null);
+    isReusable = findings.status === 'complete' && nodesNeeded(planned) !== 'own' && !hasCrashed;
   } finally {
     sampler.end();
-    await cluster.down(reusable).catch((error) => {
-      // the measurements are still valid. The next campaign of this name removes what is left of the cluster
+    await cluster.down(isReusable).catch((error) => {
+      // a failed removal is ignored, because the measurements are still valid. The next campaign of this name removes the leftovers
       if (!signal.aborted) rethrowBugs(error);
     });
   }
@@ -71,33 +71,33 @@ export async function makeRun(
   return findings;
 }
 
-async function experiment(
+async function runExperiment(
   planned: PlannedRun,
-  setting: Omit<RunLoopOptions, 'injections' | 'record' | 'entered'>,
+  loopOptions: Omit<RunLoopOptions, 'injections' | 'record' | 'onPhaseChange'>,
   sampler: Sampler,
   events: RunEvent[],
 ): Promise<Findings> {
-  const { plan, cluster, signal, surroundings } = setting;
+  const { plan, cluster, signal, surroundings } = loopOptions;
   const { clock, membership } = surroundings;
   const injections: Injection[] = [];
   const clockOffset = () => clock.nowMs() - clock.elapsedMs();
   const offsetBefore = clockOffset();
   const otherCpu = measureOtherCpu(surroundings, cluster, sampler, injections);
-  let endWatch = () => {};
+  let stopLeaderWatch = () => {};
   try {
     for (const [i, { kind, severity, target }] of plan.faults.entries()) {
-      const before = plan.faults[i - 1];
-      const isAgain = target === 'same' && before?.kind === kind && before.severity === severity;
+      const previous = plan.faults[i - 1];
+      const isRepetition = target === 'same' && previous?.kind === kind && previous.severity === severity;
       const context = { cluster, membership, release: planned.release, severity: severity ?? 0 };
       // repetitions of a fault on the same node share an injection
-      injections.push(isAgain ? injections[i - 1]! : await MECHANICS[kind].prepare(context));
+      injections.push(isRepetition ? injections[i - 1]! : await MECHANICS[kind].prepare(context));
     }
     const onBug = (error: unknown) => loop.endWithBug(error);
     const loop: RunLoop = new RunLoop({
-      ...setting,
+      ...loopOptions,
       injections,
       record: (event) => events.push(event),
-      entered: ({ phase }) => {
+      onPhaseChange: ({ phase }) => {
         if (phase === 'workload') {
           otherCpu.read();
           // if a measurement fails here, the run goes on, but may have no evidence of the fault
@@ -110,44 +110,44 @@ async function experiment(
         }
       },
     });
-    endWatch = surroundings.watchLeader(
+    stopLeaderWatch = surroundings.watchLeader(
       cluster.nodes,
       (leader) => loop.observe({ type: 'leader', node: leader?.name ?? null, at: clock.nowMs() }),
       onBug,
     );
     sampler.begin(onBug);
-    const ended = await loop.run();
+    const endState = await loop.run();
     const now = clock.nowMs();
     // record how far the clocks of other hosts were off. The times in a capture are corrected for their offsets
     for (const { node, offsetNs, errorNs } of cluster.clocks?.() ?? [])
       events.push(eventAt(now, 'clock_measured', node, clockWords(offsetNs, errorNs)));
-    if (ended.phase === 'counted') events.push(...(await unplannedExits(cluster, now)));
-    // a lost host is the true reason for a failure, even if another error came first
-    const reason = ended.phase === 'failed' && cluster.lost?.();
-    const final = reason ? { ...ended, failure: { kind: 'engine_failed' as const, reason } } : ended;
-    return findingsOf(final, planned.driverRole, await otherCpu.otherFraction());
+    if (endState.phase === 'counted') events.push(...(await unplannedExits(cluster, now)));
+    // if a host was lost, that is reported as the cause of the failure, even if another error came first
+    const reason = endState.phase === 'failed' && cluster.lost?.();
+    const state = reason ? { ...endState, failure: { kind: 'engine_failed' as const, reason } } : endState;
+    return findingsOf(state, planned.driverRole, await otherCpu.otherFraction());
   } catch (error) {
     if (signal.aborted) throw error;
     return engineFailure(error, plan, planned);
   } finally {
-    endWatch();
+    stopLeaderWatch();
     for (const injection of new Set(injections)) await injection.cleanUp?.().catch(rethrowBugs);
   }
 }
 
 function engineFailure(error: unknown, plan: RunPlan, { driverRole }: PlannedRun): Findings {
   const failure = { kind: 'engine_failed' as const, reason: rethrowBugs(error).message };
-  return findingsOf({ ...prepared(plan, 0), phase: 'failed', failure }, driverRole, null);
+  return findingsOf({ ...initState(plan, 0), phase: 'failed', failure }, driverRole, null);
 }
 
 /** Returns an event for each node that crashed by itself. Nodes with a fault are running again, and their exits are already recorded. */
 async function unplannedExits(cluster: Cluster, at: number): Promise<RunEvent[]> {
   const others = cluster.nodes.filter((node) => node !== cluster.driver);
-  const seen = others.map(async (node) => {
-    const said = await crashOf(cluster, node);
-    return said ? [eventAt(at, 'node_exited', node.name, said)] : [];
+  const exitEvents = others.map(async (node) => {
+    const reason = await crashReasonOf(cluster, node);
+    return reason ? [eventAt(at, 'node_exited', node.name, reason)] : [];
   });
-  return (await Promise.all(seen)).flat();
+  return (await Promise.all(exitEvents)).flat();
 }
 
 async function writeTables(
@@ -166,12 +166,12 @@ async function writeTables(
 }
 
 async function writeLogs(cluster: Cluster, folder: string): Promise<void> {
-  const logged = new Set([...cluster.nodes, cluster.driver]);
-  const keepLog = async (node: Node) => {
+  const nodes = new Set([...cluster.nodes, cluster.driver]);
+  const writeLog = async (node: Node) => {
     const text = await cluster
       .log(node)
       .catch((error) => `the log cannot be read: ${rethrowBugs(error).message}\n`);
     await writeFile(join(folder, CAPTURE.logs, `${node.name}.log`), text);
   };
-  await Promise.all([...logged].map(keepLog));
+  await Promise.all([...nodes].map(writeLog));
 }

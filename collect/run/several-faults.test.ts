@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { PlannedFault } from '../planned.js';
-import { dueAt, LEADER_MS, NEXT_LEADER_MS } from './due.js';
+import { dueAt, LEADER_TIMEOUT_MS, NEXT_LEADER_TIMEOUT_MS } from './due.js';
 import { findingsOf } from './findings.js';
-import { type Command, type Observation, prepared, type RunPlan, type RunState } from './state.js';
+import { type Command, initState, type Observation, type RunPlan, type RunState } from './state.js';
 import { step } from './step.js';
 
 const fault = (
@@ -27,7 +27,7 @@ type Seen = Observation extends infer O ? (O extends Observation ? Omit<O, 'at'>
 const time: Seen = { type: 'time' };
 const leads = (node: string | null): Seen => ({ type: 'leader', node });
 const done = (what: 'inject' | 'lift' | 'recover', at: number, isDone = true): Seen => ({
-  ...{ type: 'done', did: { do: what, fault: at, node: '' } as Command, done: isDone },
+  ...{ type: 'done', command: { do: what, fault: at, node: '' } as Command, isDone },
 });
 const frozen = (at: number): Seen => ({
   type: 'measured',
@@ -41,7 +41,7 @@ const begun: [number, Seen][] = [
 
 /** Plays observations at given times in ms. Returns commands and events as `time: what, which fault`. */
 function play(plan: RunPlan, ...seen: [at: number, seen: Seen][]): { state: RunState; told: string[] } {
-  let state = prepared(plan, 0);
+  let state = initState(plan, 0);
   const told: string[] = [];
   for (const [at, what] of [...begun, ...seen]) {
     const result = step(state, { ...what, at } as Observation);
@@ -174,9 +174,9 @@ test('the run waits longer for a leader that was lost by an earlier fault, but n
       [1100, leads(null)],
       ...seen,
     ).state;
-  assert.equal(lost(null, [10_000 + LEADER_MS, time]).failure, null);
-  assert.equal(lost(null, [9999 + NEXT_LEADER_MS, time]).failure, null);
-  assert.equal(lost(null, [10_000 + NEXT_LEADER_MS, time]).failure?.kind, 'no_leader');
+  assert.equal(lost(null, [10_000 + LEADER_TIMEOUT_MS, time]).failure, null);
+  assert.equal(lost(null, [9999 + NEXT_LEADER_TIMEOUT_MS, time]).failure, null);
+  assert.equal(lost(null, [10_000 + NEXT_LEADER_TIMEOUT_MS, time]).failure?.kind, 'no_leader');
   assert.equal(lost(15, [14_999, time]).failure, null);
   assert.equal(lost(15, [15_000, time]).failure?.kind, 'no_leader');
   assert.deepEqual(hits(lost(15, [12_000, leads('raft2')], [12_001, time])), ['raft1', 'raft2']);
@@ -185,7 +185,10 @@ test('the run waits longer for a leader that was lost by an earlier fault, but n
 test('the run waits longer for a lost leader than for one that it has never seen', () => {
   const unseen = (ms: number) =>
     play(planOf(fault('leader', 1, null)), [1, leads(null)], [ms, time]).state.failure?.kind;
-  assert.deepEqual([unseen(999 + LEADER_MS), unseen(1000 + LEADER_MS)], [undefined, 'no_leader']);
+  assert.deepEqual(
+    [unseen(999 + LEADER_TIMEOUT_MS), unseen(1000 + LEADER_TIMEOUT_MS)],
+    [undefined, 'no_leader'],
+  );
 });
 
 test('a fault with the target same waits until the node of the fault before it is known', () => {
@@ -203,12 +206,12 @@ test('at the end all faults in force are lifted, and each node that was hit is s
     [5000, time],
     [5001, done('lift', 2)],
     [100_000, time],
-    [100_001, { type: 'done', did: { do: 'transfer_leadership' }, done: false }],
+    [100_001, { type: 'done', command: { do: 'transfer_leadership' }, isDone: false }],
     [100_002, done('lift', 0)],
     [100_003, done('lift', 1)],
     [100_004, done('recover', 2)],
-    [100_005, { type: 'done', did: { do: 'restart', node: 'raft1' }, done: false }],
-    [100_006, { type: 'done', did: { do: 'restart', node: 'raft2' }, done: true }],
+    [100_005, { type: 'done', command: { do: 'restart', node: 'raft1' }, isDone: false }],
+    [100_006, { type: 'done', command: { do: 'restart', node: 'raft2' }, isDone: true }],
   );
   assert.deepEqual(told.slice(-9), [
     '100001: do lift 0',

@@ -10,10 +10,10 @@ interface FaultState {
   readonly target: string | null;
   readonly measurements: readonly Measurement[];
   /** Why the last measurement failed; null if it succeeded. */
-  readonly blind: string | null;
+  readonly measureError: string | null;
 }
 
-/** The part of a plan that a run's steps need. */
+/** The part of a plan that the run's state machine needs. */
 export interface RunPlan {
   readonly nodes: readonly string[];
   /** The role of each node. Nodes beyond the end of this list join later. */
@@ -27,7 +27,7 @@ export interface RunPlan {
 
 /** The state of a run. Times are Unix time in ms. */
 export interface RunState {
-  /** A run passes the first four phases, even if nothing is counted. If it fails, its last phase is `failed`. */
+  /** A successful run goes through the first four phases, and ends in `counted` even if it counts no rows. Other runs end in `failed`. */
   readonly phase: 'prepared' | 'workload' | 'ending' | 'counted' | 'failed';
   readonly plan: RunPlan;
   readonly upAt: number;
@@ -38,13 +38,13 @@ export interface RunState {
   /** The leader at the start of the workload, or else the first leader that is seen within `FIRST_LEADER_MS`. */
   readonly firstLeader: string | null;
   readonly faults: readonly FaultState[];
-  readonly doing: readonly Command[];
-  readonly driver: DriverEnd | null;
-  /** The remaining steps after the workload. */
-  readonly toDo: readonly Command[];
-  /** The last result of counting the rows; null if no leader answered. */
+  readonly pending: readonly Command[];
+  readonly driverEnd: DriverEnd | null;
+  /** The commands that must still finish after the workload, in order. */
+  readonly remaining: readonly Command[];
+  /** The latest count of the rows in the database; null if no leader answered. */
   readonly lastCount: number | null;
-  readonly countSince: number | null;
+  readonly countStartedAt: number | null;
   readonly rows: number | null;
   readonly failure: { readonly kind: Failure; readonly reason: string } | null;
 }
@@ -53,7 +53,7 @@ interface DriverEnd {
   readonly code: number;
   readonly killedForMemory: boolean;
   /** The first error in the driver's log, or else the last line. Empty if the driver ended with 0 after the workload had begun. */
-  readonly lastWords: string;
+  readonly logExcerpt: string;
 }
 
 /** An event from outside, or the result of a command. */
@@ -63,11 +63,10 @@ export type Observation = { at: number } & (
   | { type: 'leader'; node: string | null }
   | { type: 'driver_ended'; end: DriverEnd }
   | { type: 'clock_set'; byMs: number }
-  /** `blind` is the reason why the measurement failed. */
-  | { type: 'measured'; fault: number; measurements: readonly Measurement[]; blind?: string }
-  /** `done` is false if the command did nothing or took too long. `how` tells how a fault was injected or a node crashed. */
-  | { type: 'done'; did: Command; done: boolean; value?: number; how?: string | undefined }
-  | { type: 'failed'; did: Command; reason: string }
+  | { type: 'measured'; fault: number; measurements: readonly Measurement[]; measureError?: string }
+  /** `isDone` is false if the command did nothing or timed out. `detail` says how a fault was injected or why a node crashed. */
+  | { type: 'done'; command: Command; isDone: boolean; value?: number; detail?: string | undefined }
+  | { type: 'failed'; command: Command; reason: string }
 );
 
 export type Command =
@@ -75,21 +74,21 @@ export type Command =
   /** Measures the fault after a short pause. */
   | { readonly do: 'measure'; readonly fault: number }
   | { readonly do: 'lift'; readonly fault: number }
-  /** Waits until the fault has ended and its node knows the leader; not `done` if that takes too long. */
+  /** Waits until the fault has ended and its node knows the leader. `isDone` is false after a time-out. */
   | { readonly do: 'recover'; readonly fault: number }
   /** If the driver leads, transfers leadership to another node, because the driver is about to end. */
   | { readonly do: 'transfer_leadership' }
   /** Starts a node that a fault has hit, if it is not running, so that there is a quorum. */
   | { readonly do: 'restart'; readonly node: string }
   | { readonly do: 'await_driver' }
-  /** Copies the driver's result files; `value` is their number. */
+  /** Copies the driver's output files. The observation's `value` is the number of files. */
   | { readonly do: 'copy' }
-  /** Counts the rows in the database after a short pause; not `done` if no leader answers. */
+  /** Counts the rows in the database after a short pause. `isDone` is false if no leader answers. */
   | { readonly do: 'count' };
 
-export function isSame(a: Command, b: Command): boolean {
-  const about = (one: Command) => ('fault' in one ? one.fault : 'node' in one ? one.node : null);
-  return a.do === b.do && about(a) === about(b);
+export function isSameCommand(a: Command, b: Command): boolean {
+  const subjectOf = (one: Command) => ('fault' in one ? one.fault : 'node' in one ? one.node : null);
+  return a.do === b.do && subjectOf(a) === subjectOf(b);
 }
 
 export interface RunEvent {
@@ -102,7 +101,7 @@ export interface RunEvent {
 }
 
 /** Returns the state with which a run begins, once its cluster is up. */
-export function prepared(plan: RunPlan, upAt: number): RunState {
+export function initState(plan: RunPlan, upAt: number): RunState {
   return {
     phase: 'prepared',
     plan,
@@ -111,23 +110,23 @@ export function prepared(plan: RunPlan, upAt: number): RunState {
     endAt: null,
     leader: null,
     firstLeader: null,
-    faults: plan.faults.map(() => ({ stage: 'planned', target: null, measurements: [], blind: null })),
-    doing: [],
-    driver: null,
-    toDo: [],
+    faults: plan.faults.map(() => ({ stage: 'planned', target: null, measurements: [], measureError: null })),
+    pending: [],
+    driverEnd: null,
+    remaining: [],
     lastCount: null,
-    countSince: null,
+    countStartedAt: null,
     rows: null,
     failure: null,
   };
 }
 
 export function nodesHit({ plan, faults }: RunState): string[] {
-  const hit = faults.flatMap(({ target }, i) => {
+  const nodes = faults.flatMap(({ target }, i) => {
     if (target === null) return [];
     return plan.faults[i]!.target === 'all' ? plan.nodes : [target];
   });
-  return [...new Set(hit)];
+  return [...new Set(nodes)];
 }
 
 export function isOver({ phase }: RunState): boolean {

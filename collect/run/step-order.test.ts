@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { LEADER_MS, STUCK_MS } from './due.js';
-import { type Command, type Observation, prepared, type RunPlan, type RunState } from './state.js';
+import { ENDING_TIMEOUT_MS, LEADER_TIMEOUT_MS } from './due.js';
+import { type Command, initState, type Observation, type RunPlan, type RunState } from './state.js';
 import { step } from './step.js';
 
 const plan: RunPlan = {
@@ -16,7 +16,7 @@ type Seen = Observation extends infer O ? (O extends Observation ? Omit<O, 'at'>
 
 /** Plays observations at given times in ms. Returns commands and events as `time: what`. */
 function play(...seen: [at: number, seen: Seen][]): { state: RunState; told: string[] } {
-  let state = prepared(plan, 0);
+  let state = initState(plan, 0);
   const told: string[] = [];
   for (const [at, what] of seen) {
     const result = step(state, { ...what, at } as Observation);
@@ -35,8 +35,8 @@ const commandOf = (what: Command['do']): Command => {
 const time: Seen = { type: 'time' };
 const done = (did: Command['do'], value?: number): Seen => ({
   type: 'done',
-  did: commandOf(did),
-  done: true,
+  command: commandOf(did),
+  isDone: true,
   ...(value === undefined ? {} : { value }),
 });
 const cpu = (during: number): Seen => ({
@@ -114,7 +114,7 @@ test('a step is done only once, even if its time comes again', () => {
     [2000, time],
     [2005, time],
     [2006, { type: 'leader', node: null }],
-    [2000 + LEADER_MS, time],
+    [2000 + LEADER_TIMEOUT_MS, time],
     [5500, { type: 'leader', node: 'raft3' }],
     [5505, time],
   );
@@ -127,12 +127,12 @@ test('a step is done only once, even if its time comes again', () => {
 });
 
 test('a run that is over ignores observations', () => {
-  const { state } = play(...begin, [100, { type: 'failed', did: { do: 'count' }, reason: 'gone' }]);
+  const { state } = play(...begin, [100, { type: 'failed', command: { do: 'count' }, reason: 'gone' }]);
   assert.deepEqual(step(state, { type: 'began', at: 200 }), { state, commands: [], events: [] });
 });
 
 test('the run does not wait for a driver that has already ended', () => {
-  const end = { code: 0, killedForMemory: false, lastWords: '' };
+  const end = { code: 0, killedForMemory: false, logExcerpt: '' };
   const { told } = play(...begin, [9900, { type: 'driver_ended', end }], [9950, done('transfer_leadership')]);
   assert.deepEqual(told.slice(2), ['9900: do transfer_leadership', '9950: workload_ended', '9950: do copy']);
 });
@@ -140,8 +140,8 @@ test('the run does not wait for a driver that has already ended', () => {
 test('a step that never ends fails the run', () => {
   const toLift = [...begin, [2000, time], [2001, done('inject')], [6000, time], [10_000, time]] as const;
   const transferred = [...toLift, [10_010, done('transfer_leadership')]] as [number, Seen][];
-  assert.equal(play(...transferred, [10_000 + STUCK_MS - 1, time]).state.phase, 'ending');
-  const { failure } = play(...transferred, [10_000 + STUCK_MS, time]).state;
+  assert.equal(play(...transferred, [10_000 + ENDING_TIMEOUT_MS - 1, time]).state.phase, 'ending');
+  const { failure } = play(...transferred, [10_000 + ENDING_TIMEOUT_MS, time]).state;
   assert.equal(failure!.kind, 'lift_failed');
   assert.match(failure!.reason, /lift .* 180 s/);
 });

@@ -3,10 +3,16 @@ import { test } from 'node:test';
 import { FIRST_LEADER_MS } from '../../src/vocabulary/events.js';
 import type { Measurement } from '../faults/parts/fault.js';
 import type { PlannedFault } from '../planned.js';
-import { CLOCK_STEP_MS, COUNT_MS, dueAt, EARLY_MS, END_MS, LEADER_MS, START_MS } from './due.js';
+import {
+  COUNT_TIMEOUT_MS,
+  DRIVER_EXIT_TIMEOUT_MS,
+  dueAt,
+  LEADER_TIMEOUT_MS,
+  START_TIMEOUT_MS,
+} from './due.js';
 import { findingsOf } from './findings.js';
-import { type Command, type Observation, prepared, type RunPlan, type RunState } from './state.js';
-import { step } from './step.js';
+import { type Command, initState, type Observation, type RunPlan, type RunState } from './state.js';
+import { MAX_CLOCK_JUMP_MS, MAX_EARLY_EXIT_MS, step } from './step.js';
 
 const UP = 1000;
 const BEGAN = 2000;
@@ -38,18 +44,18 @@ const commandOf = (what: string): Command => {
 };
 const at = (ms: number): Observation => ({ type: 'time', at: ms });
 const done = (did: string, value?: number, isDone = true) =>
-  ({ type: 'done', did: commandOf(did), done: isDone, value }) as Seen;
+  ({ type: 'done', command: commandOf(did), isDone, value }) as Seen;
 const failed = (did: string, reason = 'the engine is gone') =>
-  ({ type: 'failed', did: commandOf(did), reason }) as Seen;
+  ({ type: 'failed', command: commandOf(did), reason }) as Seen;
 const leads = (node: string | null) => ({ type: 'leader', node }) as Seen;
 const began = { ...at(BEGAN), type: 'began' } as Observation;
 const ended = (code: number, killedForMemory = false) =>
-  ({ type: 'driver_ended', end: { code, killedForMemory, lastWords: 'Error: no' } }) as Seen;
+  ({ type: 'driver_ended', end: { code, killedForMemory, logExcerpt: 'Error: no' } }) as Seen;
 const measured = (...measurements: Measurement[]) => ({ type: 'measured', fault: 0, measurements }) as Seen;
 
 /** Plays observations one after the other. Those without a time follow 1 ms after the one before. */
 function play(of: RunPlan, ...seen: (Observation | Seen)[]) {
-  let state = prepared(of, UP);
+  let state = initState(of, UP);
   let now = UP;
   const told: string[] = [];
   const events: string[] = [];
@@ -119,10 +125,10 @@ test('a run goes through all phases in their order', () => {
 
 /** Every way to fail: the observations before, the one that makes it fail, and the failure. */
 const failures: Record<string, [seen: (Observation | Seen)[], kind: string, of?: RunPlan]> = {
-  'the workload never begins': [[at(UP + START_MS)], 'workload_not_started'],
+  'the workload never begins': [[at(UP + START_TIMEOUT_MS)], 'workload_not_started'],
   'the driver ends before it begins': [[ended(0)], 'driver_failed'],
   'the driver is killed before it begins': [[ended(137, true)], 'killed_for_memory'],
-  'there is no leader to hit': [[began, at(BEGAN + 2000 + LEADER_MS)], 'no_leader'],
+  'there is no leader to hit': [[began, at(BEGAN + 2000 + LEADER_TIMEOUT_MS)], 'no_leader'],
   'the driver leads, and would be taken away': [[leads('raft2'), began, at(BEGAN + 2000)], 'wrong_target'],
   'there is no follower but the driver': [
     [leads('raft1'), began, at(BEGAN + 2000)],
@@ -146,12 +152,18 @@ const failures: Record<string, [seen: (Observation | Seen)[], kind: string, of?:
     [...recovered, at(END), done('transfer_leadership'), failed('restart')],
     'lift_failed',
   ],
-  'the driver does not end': [[...closing, at(END + END_MS)], 'not_ended'],
+  'the driver does not end': [[...closing, at(END + DRIVER_EXIT_TIMEOUT_MS)], 'not_ended'],
   'the driver ends with an error at last': [[...closing, ended(2)], 'driver_failed'],
   'the driver leaves no results': [[...closing, ended(0), done('copy', 0)], 'no_results'],
   'results cannot be copied': [[...closing, ended(0), failed('copy')], 'no_results'],
   'no leader answers when rows are counted': [
-    [...closing, ended(0), done('copy', 8), done('count', undefined, false), at(END + END_MS + COUNT_MS)],
+    [
+      ...closing,
+      ended(0),
+      done('copy', 8),
+      done('count', undefined, false),
+      at(END + DRIVER_EXIT_TIMEOUT_MS + COUNT_TIMEOUT_MS),
+    ],
     'not_counted',
   ],
   'the clock is set': [[...recovered, { type: 'clock_set', byMs: -80 } as Seen], 'clock_stepped'],
@@ -170,8 +182,8 @@ for (const [name, [seen, kind, of = plan()]] of Object.entries(failures)) {
 
 test('a tiny change of the clock is no failure', () => {
   const set = (byMs: number) => play(plan(), began, { type: 'clock_set', byMs } as Seen).state.phase;
-  assert.deepEqual([set(CLOCK_STEP_MS), set(-CLOCK_STEP_MS)], ['workload', 'workload']);
-  assert.equal(set(CLOCK_STEP_MS + 1), 'failed');
+  assert.deepEqual([set(MAX_CLOCK_JUMP_MS), set(-MAX_CLOCK_JUMP_MS)], ['workload', 'workload']);
+  assert.equal(set(MAX_CLOCK_JUMP_MS + 1), 'failed');
 });
 
 test('a fault without evidence is not confirmed, and the run continues', () => {
@@ -264,7 +276,10 @@ test('a driver that ends slightly too early ends the workload, and the run does 
   assert.deepEqual(told.slice(-3), ['transfer_leadership', 'restart', 'copy']);
   assert.equal(state.phase, 'ending');
   const endsAt = (ms: number) => play(plan(), began, { ...at(ms), ...ended(0) } as Observation).state.phase;
-  assert.deepEqual([endsAt(END - EARLY_MS), endsAt(END - EARLY_MS - 1)], ['ending', 'failed']);
+  assert.deepEqual(
+    [endsAt(END - MAX_EARLY_EXIT_MS), endsAt(END - MAX_EARLY_EXIT_MS - 1)],
+    ['ending', 'failed'],
+  );
 });
 
 test('the number of rows counts once two results in a row agree', () => {
@@ -300,11 +315,11 @@ test('a leader that is first seen just after the start counts as the leader at t
 
 test('a run is due at the next planned time', () => {
   const due = (...seen: (Observation | Seen)[]) => dueAt(play(plan(), ...seen).state);
-  assert.equal(due(), UP + START_MS);
+  assert.equal(due(), UP + START_TIMEOUT_MS);
   assert.equal(due(began), BEGAN + 2000);
   assert.equal(due(...hit), BEGAN + 5000);
   assert.equal(due(...lifted), END);
-  assert.equal(due(...closing), END + END_MS);
+  assert.equal(due(...closing), END + DRIVER_EXIT_TIMEOUT_MS);
   assert.equal(due(...counted), Number.POSITIVE_INFINITY);
   const none: RunState = play(plan(null), began).state;
   assert.equal(dueAt(none), END);

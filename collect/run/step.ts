@@ -1,149 +1,164 @@
 import { FIRST_LEADER_MS } from '../../src/vocabulary/events.js';
 import type { Failure } from '../../src/vocabulary/failures.js';
-import { CLOCK_STEP_MS, dueAt, EARLY_MS, END_MS, START_MS, STUCK_MS } from './due.js';
-import { eventsOf, onFaultDone, onFaultTime, onMeasured } from './fault-steps.js';
-import { type Command, isOver, isSame, nodesHit, type Observation, type RunState } from './state.js';
-import { eventAt, fail, failureOf, finished, issue, noChange, type Step, withEvents } from './transitions.js';
+import { DRIVER_EXIT_TIMEOUT_MS, dueAt, ENDING_TIMEOUT_MS, START_TIMEOUT_MS } from './due.js';
+import { commandEvents, isActive, onFaultDone, onFaultTime, onMeasured } from './fault-steps.js';
+import { type Command, isOver, isSameCommand, nodesHit, type Observation, type RunState } from './state.js';
+import { eventAt, fail, issue, noChange, type Transition, withEvents } from './transitions.js';
 
-/** Returns how a run reacts to an observation. The function has no side effects, so that tests need no cluster. */
-export function step(before: RunState, seen: Observation): Step {
-  if (isOver(before)) return noChange(before);
-  switch (seen.type) {
+/** The driver is allowed to exit this long before the planned end, because the run notices the start late, and so plans the end late. */
+export const MAX_EARLY_EXIT_MS = 2000;
+/** A run fails if the system's clock is changed by more than this, because its timestamps are then useless. */
+export const MAX_CLOCK_JUMP_MS = 50;
+
+/** The state machine of a run: returns how the run reacts to an observation. It has no side effects, so that tests need no cluster. */
+export function step(state: RunState, observation: Observation): Transition {
+  if (isOver(state)) return noChange(state);
+  switch (observation.type) {
     case 'time':
-      return onTime(before, seen.at);
+      return onTime(state, observation.at);
     case 'began':
-      return onBegin(before, seen.at);
+      return onBegin(state, observation.at);
     case 'leader':
-      return onLeader(before, seen.node, seen.at);
+      return onLeader(state, observation.node, observation.at);
     case 'driver_ended':
-      return onDriverEnd({ ...before, driver: seen.end }, seen.at);
+      return onDriverEnd({ ...state, driverEnd: observation.end }, observation.at);
     case 'clock_set': {
-      if (Math.abs(seen.byMs) <= CLOCK_STEP_MS) return noChange(before);
-      const reason = `the system's clock was changed by ${seen.byMs.toFixed(0)} ms during the run: check this machine's time service`;
-      return fail(before, 'clock_stepped', reason);
+      if (Math.abs(observation.byMs) <= MAX_CLOCK_JUMP_MS) return noChange(state);
+      const reason = `the system's clock was changed by ${observation.byMs.toFixed(0)} ms during the run: check this machine's time service`;
+      return fail(state, 'clock_stepped', reason);
     }
     case 'measured':
-      return onMeasured(finished(before, { do: 'measure', fault: seen.fault }), seen);
+      return onMeasured(withoutPending(state, { do: 'measure', fault: observation.fault }), observation);
     case 'done':
-      return onDone(finished(before, seen.did), seen);
+      return onDone(withoutPending(state, observation.command), observation);
     case 'failed':
-      return fail(before, failureOf(seen.did.do), seen.reason);
+      return fail(state, failureKindOf(observation.command.do), observation.reason);
   }
 }
 
-function onTime(state: RunState, at: number): Step {
+function onTime(state: RunState, at: number): Transition {
   if (at < dueAt(state)) return noChange(state);
   if (state.phase === 'prepared') {
-    const reason = `the workload did not start within ${START_MS / 1000} s: a node may have failed to join, see its log in logs/`;
+    const reason = `the workload did not start within ${START_TIMEOUT_MS / 1000} s: a node may have failed to join, see its log in logs/`;
     return fail(state, 'workload_not_started', reason);
   }
   if (state.phase === 'ending') return onEndingTime(state);
-  if (at >= state.endAt!) return end(state, at);
-  let all = noChange(state);
+  if (at >= state.endAt!) return beginEnding(state, at);
+  let combined = noChange(state);
   for (const fault of state.faults.keys()) {
-    const one = onFaultTime(all.state, fault, at);
-    all = { ...one, commands: [...all.commands, ...one.commands], events: [...all.events, ...one.events] };
-    if (isOver(all.state)) break;
+    const next = withEvents(onFaultTime(combined.state, fault, at), combined.events);
+    combined = { ...next, commands: [...combined.commands, ...next.commands] };
+    if (isOver(combined.state)) break;
   }
-  return all;
+  return combined;
 }
 
-function onBegin(state: RunState, at: number): Step {
+function onBegin(state: RunState, at: number): Transition {
   const { plan, leader: firstLeader } = state;
   const endAt = at + plan.durationS * 1000;
   const after: RunState = { ...state, phase: 'workload', beganAt: at, endAt, firstLeader };
   return withEvents(noChange(after), [eventAt(at, 'workload_started', plan.driver)]);
 }
 
-function onLeader(state: RunState, node: string | null, at: number): Step {
-  const soon = state.beganAt !== null && at - state.beganAt <= FIRST_LEADER_MS;
-  const firstLeader = state.firstLeader ?? (soon ? node : null);
-  const changed = eventAt(at, 'leader_changed', node, node ? null : 'no leader');
-  return withEvents(noChange({ ...state, leader: node, firstLeader }), [changed]);
+function onLeader(state: RunState, node: string | null, at: number): Transition {
+  const isNearStart = state.beganAt !== null && at - state.beganAt <= FIRST_LEADER_MS;
+  const firstLeader = state.firstLeader ?? (isNearStart ? node : null);
+  const event = eventAt(at, 'leader_changed', node, node ? null : 'no leader');
+  return withEvents(noChange({ ...state, leader: node, firstLeader }), [event]);
 }
 
-function onDriverEnd(state: RunState, at: number): Step {
-  const { code, killedForMemory, lastWords } = state.driver!;
-  const failed = (how: string, kind: Failure = 'driver_failed') =>
-    fail(state, kind, `the load generator (${state.plan.driver}) ${how}`);
-  if (killedForMemory) return failed('was killed because it ran out of memory', 'killed_for_memory');
-  if (code !== 0) return failed(`ended with exit code ${code}; its log says: ${lastWords}`);
+function onDriverEnd(state: RunState, at: number): Transition {
+  const { code, killedForMemory, logExcerpt } = state.driverEnd!;
+  const failDriver = (problem: string, kind: Failure = 'driver_failed') =>
+    fail(state, kind, `the load generator (${state.plan.driver}) ${problem}`);
+  if (killedForMemory) return failDriver('was killed because it ran out of memory', 'killed_for_memory');
+  if (code !== 0) return failDriver(`ended with exit code ${code}; its log says: ${logExcerpt}`);
   if (state.phase === 'prepared')
-    return failed(`ended before the workload began; its log says: ${lastWords}`);
+    return failDriver(`ended before the workload began; its log says: ${logExcerpt}`);
   const earlyMs = state.endAt! - at;
-  if (earlyMs > EARLY_MS)
-    return failed(`ended ${(earlyMs / 1000).toFixed(1)} s too early: see its log in logs/`);
-  return state.phase === 'ending' ? completed(state, { do: 'await_driver' }, at) : end(state, at);
+  if (earlyMs > MAX_EARLY_EXIT_MS)
+    return failDriver(`ended ${(earlyMs / 1000).toFixed(1)} s too early: see its log in logs/`);
+  return state.phase === 'ending' ? complete(state, { do: 'await_driver' }, at) : beginEnding(state, at);
 }
 
-function onDone(state: RunState, seen: Extract<Observation, { type: 'done' }>): Step {
-  const { did, done, value, at } = seen;
-  if (did.do === 'count') return onCount(state, done ? value! : null, at);
-  if (did.do === 'copy' && value === 0)
+function onDone(state: RunState, observation: Extract<Observation, { type: 'done' }>): Transition {
+  const { command, isDone, value, at } = observation;
+  if (command.do === 'count') return onCount(state, isDone ? value! : null, at);
+  if (command.do === 'copy' && value === 0)
     return fail(state, 'no_results', 'the load generator wrote no results');
-  const events = eventsOf(state, seen);
-  if (state.phase === 'ending') return withEvents(completed(state, did, at), events);
+  const events = commandEvents(state, observation);
+  if (state.phase === 'ending') return withEvents(complete(state, command, at), events);
   // during the workload, every command is for a fault
-  return 'fault' in did ? withEvents(onFaultDone(state, did, done), events) : noChange(state);
+  return 'fault' in command ? withEvents(onFaultDone(state, command, isDone), events) : noChange(state);
 }
 
-/** Begins the steps after the workload. The run waits for injections and recoveries in progress, and lifts all faults. */
-function end(state: RunState, at: number): Step {
-  const { faults, doing, plan } = state;
-  const injecting = doing.filter((one) => one.do === 'inject');
-  const inForce = faults.flatMap(({ stage }, fault): Command[] => {
-    const isThere = stage === 'injected' || stage === 'confirmed';
-    return isThere || injecting.some((one) => one.fault === fault) ? [{ do: 'lift', fault }] : [];
-  });
-  const toDo: Command[] = [
+/** Enters the phase after the workload. The run waits for injections and recoveries in progress, and lifts all faults. */
+function beginEnding(state: RunState, at: number): Transition {
+  const { faults, pending, plan } = state;
+  const injections = pending.filter((one) => one.do === 'inject');
+  const lifts = faults.flatMap((faultState, fault): Command[] =>
+    isActive(faultState) || injections.some((one) => one.fault === fault) ? [{ do: 'lift', fault }] : [],
+  );
+  const remaining: Command[] = [
     { do: 'transfer_leadership' },
-    ...injecting,
-    ...inForce,
-    ...doing.filter((one) => one.do === 'recover'),
-    // a restart of the node that runs the 2022 benchmark would begin the whole workload again
+    ...injections,
+    ...lifts,
+    ...pending.filter((one) => one.do === 'recover'),
+    // the node that runs the 2022 benchmark is not restarted, because it would begin the whole workload again
     ...nodesHit(state)
       .filter((node) => node !== plan.driver)
       .map((node) => ({ do: 'restart', node }) as const),
     { do: 'await_driver' },
     { do: 'copy' },
-    // the 2022 benchmark does not record what it wrote. So count the rows
+    // count the rows if a node is the driver, because the 2022 benchmark does not record what it wrote
     ...(plan.nodes.includes(plan.driver) ? [{ do: 'count' } as const] : []),
   ];
-  return next({ ...state, phase: 'ending', toDo }, at);
+  return issueNext({ ...state, phase: 'ending', remaining }, at);
 }
 
-function completed(state: RunState, did: Command, at: number): Step {
-  return next({ ...finished(state, did), toDo: state.toDo.filter((one) => !isSame(one, did)) }, at);
+function complete(state: RunState, command: Command, at: number): Transition {
+  const remaining = state.remaining.filter((one) => !isSameCommand(one, command));
+  return issueNext({ ...withoutPending(state, command), remaining }, at);
 }
 
-function next(state: RunState, at: number): Step {
-  const [first] = state.toDo;
+function withoutPending(state: RunState, command: Command): RunState {
+  return { ...state, pending: state.pending.filter((one) => !isSameCommand(one, command)) };
+}
+
+function issueNext(state: RunState, at: number): Transition {
+  const [first] = state.remaining;
   if (first === undefined) return noChange({ ...state, phase: 'counted' });
-  if (first.do === 'await_driver' && state.driver) return completed(state, first, at);
-  const told = issue(state, first);
-  const copies = told.commands.some((one) => one.do === 'copy');
-  return withEvents(told, copies ? [eventAt(at, 'workload_ended', state.plan.driver)] : []);
+  if (first.do === 'await_driver' && state.driverEnd) return complete(state, first, at);
+  const transition = issue(state, first);
+  const startsCopy = transition.commands.some((one) => one.do === 'copy');
+  return withEvents(transition, startsCopy ? [eventAt(at, 'workload_ended', state.plan.driver)] : []);
 }
 
 /** Counts the rows again until the number stays the same, because writes may still be arriving. */
-function onCount(state: RunState, rows: number | null, at: number): Step {
-  const after = { ...state, countSince: state.countSince ?? at, lastCount: rows };
+function onCount(state: RunState, rows: number | null, at: number): Transition {
+  const after = { ...state, countStartedAt: state.countStartedAt ?? at, lastCount: rows };
   if (rows === null || rows !== state.lastCount) return issue(after, { do: 'count' });
-  const taken = eventAt(at, 'count_taken', state.leader, `${rows} rows`);
-  return withEvents(noChange({ ...after, phase: 'counted', rows }), [taken]);
+  const event = eventAt(at, 'count_taken', state.leader, `${rows} rows`);
+  return withEvents(noChange({ ...after, phase: 'counted', rows }), [event]);
 }
 
-function onEndingTime(state: RunState): Step {
-  if (state.countSince !== null) {
+function onEndingTime(state: RunState): Transition {
+  if (state.countStartedAt !== null) {
     const reason =
       'the rows could not be counted after the run: no leader answered, or the number went on changing';
     return fail(state, 'not_counted', reason);
   }
-  const { do: doing } = state.toDo[0]!;
-  if (doing === 'await_driver') {
-    const reason = `the load generator was still running ${END_MS / 1000} s after the end of the workload: see its log in logs/`;
+  const { do: action } = state.remaining[0]!;
+  if (action === 'await_driver') {
+    const reason = `the load generator was still running ${DRIVER_EXIT_TIMEOUT_MS / 1000} s after the end of the workload: see its log in logs/`;
     return fail(state, 'not_ended', reason);
   }
-  const reason = `the step ${doing} had not finished ${STUCK_MS / 1000} s after the workload`;
-  return fail(state, failureOf(doing), reason);
+  const reason = `the step ${action} had not finished ${ENDING_TIMEOUT_MS / 1000} s after the workload`;
+  return fail(state, failureKindOf(action), reason);
+}
+
+function failureKindOf(action: Command['do']): Failure {
+  if (action === 'inject') return 'inject_failed';
+  if (action === 'lift' || action === 'restart') return 'lift_failed';
+  return action === 'copy' ? 'no_results' : 'engine_failed';
 }

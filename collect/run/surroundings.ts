@@ -10,7 +10,7 @@ export const realSurroundings = {
   questions,
   membership,
   watchLeader,
-  hostCpu: () => hostCpu(),
+  hostCpu,
   ownCpuNs,
 };
 

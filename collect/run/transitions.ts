@@ -1,41 +1,32 @@
 import type { Failure } from '../../src/vocabulary/failures.js';
-import { type Command, isSame, type RunEvent, type RunState } from './state.js';
+import { type Command, isSameCommand, type RunEvent, type RunState } from './state.js';
 
-export interface Step {
+/** How a run reacts to an observation: its next state, the commands to execute, and the events to record. */
+export interface Transition {
   readonly state: RunState;
   readonly commands: readonly Command[];
   readonly events: readonly RunEvent[];
 }
 
-export function noChange(state: RunState): Step {
+export function noChange(state: RunState): Transition {
   return { state, commands: [], events: [] };
 }
 
-export function issue(state: RunState, command: Command): Step {
-  if (isDoing(state, command)) return noChange(state);
-  return { state: { ...state, doing: [...state.doing, command] }, commands: [command], events: [] };
+export function issue(state: RunState, command: Command): Transition {
+  if (isPending(state, command)) return noChange(state);
+  return { state: { ...state, pending: [...state.pending, command] }, commands: [command], events: [] };
 }
 
-export function isDoing({ doing }: RunState, command: Command): boolean {
-  return doing.some((one) => isSame(one, command));
+export function isPending({ pending }: RunState, command: Command): boolean {
+  return pending.some((one) => isSameCommand(one, command));
 }
 
-export function finished(state: RunState, did: Command): RunState {
-  return { ...state, doing: state.doing.filter((one) => !isSame(one, did)) };
-}
-
-export function fail(state: RunState, kind: Failure, reason: string): Step {
+export function fail(state: RunState, kind: Failure, reason: string): Transition {
   return noChange({ ...state, phase: 'failed', failure: { kind, reason } });
 }
 
-export function failureOf(command: Command['do']): Failure {
-  if (command === 'inject') return 'inject_failed';
-  if (command === 'lift' || command === 'restart') return 'lift_failed';
-  return command === 'copy' ? 'no_results' : 'engine_failed';
-}
-
-export function withEvents(step: Step, events: readonly RunEvent[]): Step {
-  return { ...step, events: [...events, ...step.events] };
+export function withEvents(transition: Transition, events: readonly RunEvent[]): Transition {
+  return { ...transition, events: [...events, ...transition.events] };
 }
 
 /** @param fault the index of the fault that the event belongs to, or null */
