@@ -1,5 +1,5 @@
 import { connect, type Socket } from 'node:net';
-import { type Address, type MemberRole, type NodeClient, ROLES } from '../parts/database.js';
+import { type Address, MEMBER_ROLES, type MemberRole, type NodeClient } from '../parts/database.js';
 import {
   type Message,
   REQUEST,
@@ -12,13 +12,13 @@ import {
   word,
 } from './wire.js';
 
-const WITH_ROLES = 1n;
+const FORMAT_WITH_ROLES = 1n;
 
-/** A connection to a dqlite node. Only the leader changes members and answers queries. */
+/** A connection to a dqlite node. Changes of membership and SQL queries must be sent to the leader. */
 export class DqliteClient implements NodeClient {
   private socket: Socket | undefined;
-  private received: Buffer = Buffer.alloc(0);
-  private waiting: { resolve: (message: Message) => void; reject: (error: Error) => void }[] = [];
+  private unparsedBytes: Buffer = Buffer.alloc(0);
+  private pendingCalls: { resolve: (message: Message) => void; reject: (error: Error) => void }[] = [];
 
   constructor(
     private readonly address: Address,
@@ -31,12 +31,12 @@ export class DqliteClient implements NodeClient {
   }
 
   async members(): Promise<Map<string, { id: bigint; role: MemberRole }>> {
-    const { body } = await this.call(RESPONSE.nodes, REQUEST.cluster, word(WITH_ROLES));
+    const { body } = await this.call(RESPONSE.nodes, REQUEST.cluster, word(FORMAT_WITH_ROLES));
     const members = new Map<string, { id: bigint; role: MemberRole }>();
     let offset = 8;
     for (let i = body.readBigUInt64LE(0); i > 0n; i--) {
       const { value, next } = readText(body, offset + 8);
-      const role = ROLES[Number(body.readBigUInt64LE(next))] ?? 'spare';
+      const role = MEMBER_ROLES[Number(body.readBigUInt64LE(next))] ?? 'spare';
       members.set(value, { id: body.readBigUInt64LE(offset), role });
       offset = next + 8;
     }
@@ -51,22 +51,21 @@ export class DqliteClient implements NodeClient {
     await this.call(RESPONSE.empty, REQUEST.remove, word(id));
   }
 
-  /** Adds a node to the cluster as a spare. */
-  async add(id: bigint, address: string): Promise<void> {
+  async addSpare(id: bigint, address: string): Promise<void> {
     await this.call(RESPONSE.empty, REQUEST.add, word(id), text(address));
   }
 
-  /** Makes a member a voter. The leader first brings the member's log up to date, and answers only then. */
+  /** Resolves only after the leader has brought the member's log up to date. */
   async makeVoter(id: bigint): Promise<void> {
-    await this.call(RESPONSE.empty, REQUEST.assign, word(id), word(BigInt(ROLES.indexOf('voter'))));
+    await this.call(RESPONSE.empty, REQUEST.assign, word(id), word(BigInt(MEMBER_ROLES.indexOf('voter'))));
   }
 
   async queryIntegers(database: string, sql: string): Promise<bigint[]> {
     await this.call(RESPONSE.welcome, REQUEST.client, word(0n));
-    const named = [text(database), word(0n), text('volatile')];
-    const opened = await this.call(RESPONSE.database, REQUEST.open, ...named);
-    const id = word(BigInt(opened.body.readUInt32LE(0)));
-    const { body } = await this.call(RESPONSE.rows, REQUEST.querySql, id, text(sql));
+    const openArguments = [text(database), word(0n), text('volatile')];
+    const openResponse = await this.call(RESPONSE.database, REQUEST.open, ...openArguments);
+    const databaseId = word(BigInt(openResponse.body.readUInt32LE(0)));
+    const { body } = await this.call(RESPONSE.rows, REQUEST.querySql, databaseId, text(sql));
     this.close(); // the next query needs a new connection, because a connection can open a database only once
     return readIntegers(body);
   }
@@ -75,13 +74,13 @@ export class DqliteClient implements NodeClient {
     this.fail(new Error('connection closed'));
   }
 
-  private async call(expected: number, type: number, ...parts: Buffer[]): Promise<Message> {
+  private async call(responseType: number, requestType: number, ...parts: Buffer[]): Promise<Message> {
     const socket = this.open();
     const timer = setTimeout(() => this.fail(new Error('no answer in time')), this.timeoutMs);
-    const answer = new Promise<Message>((resolve, reject) => this.waiting.push({ resolve, reject }));
-    socket.write(request(type, ...parts));
+    const answer = new Promise<Message>((resolve, reject) => this.pendingCalls.push({ resolve, reject }));
+    socket.write(request(requestType, ...parts));
     const message = await answer.finally(() => clearTimeout(timer));
-    if (message.type === expected) return message;
+    if (message.type === responseType) return message;
     if (message.type !== RESPONSE.failure) throw new Error(`unexpected answer of type ${message.type}`);
     throw new Error(readText(message.body, 8).value);
   }
@@ -93,23 +92,23 @@ export class DqliteClient implements NodeClient {
     this.socket = socket;
     socket.write(word(1n)); // the handshake: the version of the protocol
     socket.on('data', (bytes) => {
-      this.received = Buffer.concat([this.received, bytes]);
-      for (let taken = takeMessage(this.received); taken; taken = takeMessage(this.received)) {
-        this.received = taken.rest;
-        this.waiting.shift()?.resolve(taken.message);
+      this.unparsedBytes = Buffer.concat([this.unparsedBytes, bytes]);
+      for (let split = takeMessage(this.unparsedBytes); split; split = takeMessage(this.unparsedBytes)) {
+        this.unparsedBytes = split.rest;
+        this.pendingCalls.shift()?.resolve(split.message);
       }
     });
     // a late event of an old socket must not close the new one
-    const lost = (error: Error) => this.socket === socket && this.fail(error);
-    socket.on('error', lost);
-    socket.on('close', () => lost(new Error('connection lost')));
+    const onDisconnect = (error: Error) => this.socket === socket && this.fail(error);
+    socket.on('error', onDisconnect);
+    socket.on('close', () => onDisconnect(new Error('connection lost')));
     return socket;
   }
 
   private fail(error: Error): void {
     this.socket?.destroy();
     this.socket = undefined;
-    this.received = Buffer.alloc(0);
-    for (const { reject } of this.waiting.splice(0)) reject(error);
+    this.unparsedBytes = Buffer.alloc(0);
+    for (const { reject } of this.pendingCalls.splice(0)) reject(error);
   }
 }

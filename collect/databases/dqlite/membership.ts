@@ -5,45 +5,45 @@ import { knowsLeader } from '../parts/cluster-questions.js';
 import { DqliteClient } from './client.js';
 
 const TIMEOUT_MS = 5000;
-/** Nodes say at once who leads. A node that is paused or cut off must not delay a fault. */
+/** Short, so that a node that is paused or cut off does not hold up a fault. A healthy node names its leader at once. */
 const LEADER_TIMEOUT_MS = 1000;
 
 export type Membership = typeof membership;
 
-/** Changes the members of a cluster. `nodes` has all nodes of the cluster. */
+/** Reads and changes the membership of a cluster. The parameter `nodes` always lists all nodes of the cluster. */
 export const membership = {
   knowsLeader,
   leaderOf,
   transfer: (nodes: readonly Node[], to: Node): Promise<void> =>
     withLeader(nodes, async (leader) => leader.transferTo(await idOf(leader, to))),
   remove: (nodes: readonly Node[], node: Node): Promise<bigint> =>
-    withLeader(without(node, nodes), async (leader) => {
+    withLeader(nodesExcept(node, nodes), async (leader) => {
       const id = await idOf(leader, node);
       await leader.remove(id);
       return id;
     }),
   /** Adds a node to the cluster again, as a voter. */
   add: (nodes: readonly Node[], node: Node, id: bigint): Promise<void> =>
-    withLeader(without(node, nodes), async (leader) => {
+    withLeader(nodesExcept(node, nodes), async (leader) => {
       const members = await leader.members();
-      if (!members.has(addressOf(node))) await leader.add(id, addressOf(node));
+      if (!members.has(addressOf(node))) await leader.addSpare(id, addressOf(node));
       await leader.makeVoter(id);
     }),
   /** Asks the leader whether a node is a voter. Returns undefined if no other node is known to lead. */
   async isVoter(nodes: readonly Node[], node: Node): Promise<boolean | undefined> {
-    const leader = await leaderOf(without(node, nodes));
+    const leader = await leaderOf(nodesExcept(node, nodes));
     if (!leader) return undefined;
-    return asked(leader, async (client) => (await client.members()).get(addressOf(node))?.role === 'voter');
+    const members = await withClient(leader, (client) => client.members());
+    return members.get(addressOf(node))?.role === 'voter';
   },
 };
 
-const without = (node: Node, nodes: readonly Node[]) => nodes.filter((one) => one !== node);
+const nodesExcept = (node: Node, nodes: readonly Node[]) => nodes.filter((one) => one !== node);
 
 /** Asks the nodes in turn who leads. Returns the first answer that is one of `nodes`; undefined if there is none. */
 async function leaderOf(nodes: readonly Node[]): Promise<Node | undefined> {
   for (const node of nodes) {
-    // if this node does not answer, ask the next
-    const answer = asked(node, (client) => client.leader(), LEADER_TIMEOUT_MS);
+    const answer = withClient(node, (client) => client.leader(), LEADER_TIMEOUT_MS);
     const address = await answer.catch((error) => void rethrowBugs(error));
     const leader = nodes.find((one) => addressOf(one) === address);
     if (leader) return leader;
@@ -55,16 +55,16 @@ async function withLeader<T>(nodes: readonly Node[], task: (leader: DqliteClient
   // nodes need a moment to learn of a new leader
   const leader = await until(() => leaderOf(nodes), { everyMs: 50, forMs: TIMEOUT_MS });
   if (!leader) throw new Error('no node knows a leader');
-  return asked(leader, task);
+  return withClient(leader, task);
 }
 
-function asked<T>(node: Node, task: (client: DqliteClient) => Promise<T>, timeoutMs = TIMEOUT_MS) {
+function withClient<T>(node: Node, task: (client: DqliteClient) => Promise<T>, timeoutMs = TIMEOUT_MS) {
   const client = new DqliteClient(node.address, timeoutMs);
   return task(client).finally(() => client.close());
 }
 
 async function idOf(leader: DqliteClient, node: Node): Promise<bigint> {
   const id = (await leader.members()).get(addressOf(node))?.id;
-  if (id === undefined) throw new Error(`${node.name} is no member of the cluster`);
+  if (id === undefined) throw new Error(`${node.name} is not a member of the cluster`);
   return id;
 }

@@ -1,7 +1,7 @@
 /**
- * Messages of dqlite's client protocol, version 1. They consist of little-endian 64-bit words. The first word
- * has the length of the body in words, the type, and the schema. Texts end with NUL and are padded to a full
- * word. Source: https://dqlite.io/docs/reference/wire-protocol
+ * Message types of dqlite's client protocol, version 1. A message consists of little-endian 64-bit words. Its first word holds the length
+ * of the body in words, the type, and the schema. Strings end with NUL and are padded to a full word.
+ * Source: https://dqlite.io/docs/reference/wire-protocol
  */
 export const REQUEST = {
   ...{ leader: 0, client: 1, open: 3, execSql: 8, querySql: 9 },
@@ -59,12 +59,12 @@ export function readText(body: Buffer, offset: number): { value: string; next: n
 }
 
 export function readIntegers(body: Buffer): bigint[] {
-  const columns = body.readBigUInt64LE(0);
-  if (columns !== 1n) throw new Error(`expected one column, received ${columns}`);
+  const columnCount = body.readBigUInt64LE(0);
+  if (columnCount !== 1n) throw new Error(`expected one column, received ${columnCount}`);
   let offset = readText(body, 8).next;
   const values: bigint[] = [];
   const INTEGER = 1;
-  // each row begins with a word that has the types of its values. If this word is 0xff… or 0xee…, the message ends there
+  // each row begins with a word that holds the types of its values. A word 0xff… or 0xee… in that place marks the end of the message
   while (offset < body.length && body.readUInt8(offset) < 0xee) {
     const type = body.readUInt8(offset) & 0x0f;
     if (type !== INTEGER) throw new Error(`expected an integer, received a value of type ${type}`);

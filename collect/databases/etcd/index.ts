@@ -1,4 +1,4 @@
-import { ask } from '../parts/ask.js';
+import { postJson } from '../parts/ask.js';
 import type { Address, Database, MemberRole, NodeClient } from '../parts/database.js';
 
 interface Member {
@@ -12,27 +12,27 @@ export default {
   connect,
 } satisfies Database;
 
-/** Connects to a node through etcd's gateway for JSON. Each node answers without asking the others. */
+/** Connects to a node through etcd's JSON gateway. The node answers from its own state, without asking the other nodes. */
 function connect(address: Address, timeoutMs: number): NodeClient {
-  const addresses = new Map<string, string>();
+  const addressesById = new Map<string, string>();
   const readMembers = async () => {
-    const { members } = await ask<{ members: Member[] }>(address, '/v3/cluster/member/list', timeoutMs);
-    const found = new Map<string, { role: MemberRole }>();
+    const { members } = await postJson<{ members: Member[] }>(address, '/v3/cluster/member/list', timeoutMs);
+    const membersByAddress = new Map<string, { role: MemberRole }>();
     // a member without an address has not started yet
     for (const { ID, clientURLs: [url] = [], isLearner } of members) {
       if (!url) continue;
       const { host } = new URL(url);
-      addresses.set(ID, host);
-      found.set(host, { role: isLearner ? 'standby' : 'voter' });
+      addressesById.set(ID, host);
+      membersByAddress.set(host, { role: isLearner ? 'standby' : 'voter' });
     }
-    return found;
+    return membersByAddress;
   };
   return {
     async leader() {
-      const { leader = '0' } = await ask<{ leader?: string }>(address, '/v3/maintenance/status', timeoutMs);
-      if (leader === '0') return undefined;
-      if (!addresses.has(leader)) await readMembers();
-      return addresses.get(leader);
+      const { leader } = await postJson<{ leader?: string }>(address, '/v3/maintenance/status', timeoutMs);
+      if (leader === undefined || leader === '0') return undefined;
+      if (!addressesById.has(leader)) await readMembers();
+      return addressesById.get(leader);
     },
     members: readMembers,
   };

@@ -1,20 +1,20 @@
 import type { Address } from './database.js';
 
-/** Sends JSON to a node by HTTP and returns its answer. @throws if it refuses, or does not answer in time */
-export async function ask<T>(
+/** Returns the node's response, parsed as JSON. @throws if the node refuses the request, or does not answer in time */
+export async function postJson<T>(
   { host, port }: Address,
   path: string,
   timeoutMs: number,
   body: object = {},
 ): Promise<T> {
-  const answer = await fetch(`http://${host}:${port}${path}`, {
+  const response = await fetch(`http://${host}:${port}${path}`, {
     method: 'POST',
     body: JSON.stringify(body),
     signal: AbortSignal.timeout(timeoutMs),
   }).catch((error: Error) => {
-    // fetch reports a refused connection as a TypeError, which would count as a mistake of this program
+    // fetch reports a refused connection as a TypeError, which would count as a bug of this program, so it becomes a plain Error
     throw new Error(`${path}: ${(error.cause as Error | undefined)?.message ?? error.message}`);
   });
-  if (!answer.ok) throw new Error(`${path}: ${answer.status}`);
-  return (await answer.json()) as T;
+  if (!response.ok) throw new Error(`${path}: ${response.status}`);
+  return (await response.json()) as T;
 }

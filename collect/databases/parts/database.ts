@@ -3,22 +3,19 @@ import type { DatabaseName } from '../../../src/vocabulary/databases.js';
 export interface Address {
   host: string;
   port: number;
-  /** A local socket that ssh forwards to the node, for a node on another host. */
+  /** For a node on another host: the local Unix socket that ssh forwards to the node. */
   socket?: string;
   /** The database that the node runs. Default: dqlite. */
   database?: DatabaseName;
 }
 
-/**
- * The role of a member. A voter has a copy of the log, and votes. A standby only has a copy of the log, and can become a voter. A spare has
- * neither a copy nor a vote.
- */
-export type MemberRole = (typeof ROLES)[number];
+/** A voter has a copy of the log, and votes. A standby has a copy but no vote, and can become a voter. A spare has neither. */
+export type MemberRole = (typeof MEMBER_ROLES)[number];
 
 /** The index of a role is dqlite's number for the role, so 0 is `voter`. */
-export const ROLES = ['voter', 'standby', 'spare'] as const;
+export const MEMBER_ROLES = ['voter', 'standby', 'spare'] as const;
 
-/** A connection to a node. Calls open the connection when needed, and fail if they take too long. */
+/** A connection to a node. The methods connect when needed, and reject after a timeout. */
 export interface NodeClient {
   /** Returns the address (host:port) of the leader that this node knows; undefined if it knows none. */
   leader(): Promise<string | undefined>;
@@ -27,18 +24,18 @@ export interface NodeClient {
   close?(): void;
 }
 
-/** What the collector has to know of a database. The nodes and the client are written in Go. */
+/** What the collector needs to know about a database. The code that runs its nodes and its client is in Go files of the same folder. */
 export interface Database {
-  /** What `collect/databases/Dockerfile` needs. Missing for dqlite, which has images of its own. */
+  /** The arguments for `collect/databases/Dockerfile`. dqlite leaves them out, because it has images of its own. */
   readonly image?: {
-    /** Debian packages to build the client. */
+    /** The Debian packages that are needed to build the client. */
     readonly build: string;
-    /** Debian packages for nodes. */
+    /** The Debian packages that are needed to run a node. */
     readonly run: string;
     /** Go package that the client imports. */
     readonly imports: string;
   };
-  /** Other folders with Go files of this database. For example, cowsql uses the files in `dqlite`. */
+  /** The folders of other databases whose Go files this database also uses. For example, cowsql uses those of `dqlite`. */
   readonly sharesWith?: readonly string[];
   connect(address: Address, timeoutMs: number): NodeClient;
 }

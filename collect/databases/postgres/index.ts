@@ -1,10 +1,9 @@
-import { ask } from '../parts/ask.js';
+import { postJson } from '../parts/ask.js';
 import type { Address, Database, MemberRole, NodeClient } from '../parts/database.js';
 
 /** The port of the etcd member that `node.go` runs beside Patroni. */
-const STORE_PORT = 2379;
-/** Patroni's keys in etcd begin with this text. */
-const KEYS = '/service/main/';
+const ETCD_PORT = 2379;
+const KEY_PREFIX = '/service/main/';
 
 interface Member {
   conn_url: string;
@@ -23,34 +22,32 @@ export default {
   connect,
 } satisfies Database;
 
-/** Reads what Patroni has stored in the node's etcd member. Patroni itself would query PostgreSQL for each answer. */
+/** Reads Patroni's state from the node's etcd member. Patroni's own API is avoided, because it queries PostgreSQL for each answer. */
 function connect({ host, port, database }: Address, timeoutMs: number): NodeClient {
-  /** Returns the value of the key `from`. With `to`, returns the values of all keys between the two, `from` included. */
-  const stored = async (from: string, to?: string): Promise<string[]> => {
-    const store = { host, port: STORE_PORT };
-    const keys = { key: btoa(KEYS + from), ...(to && { range_end: btoa(KEYS + to) }), serializable: true };
-    const answer = await ask<{ kvs?: { value: string }[] }>(store, '/v3/kv/range', timeoutMs, keys);
-    return (answer.kvs ?? []).map(({ value }) => Buffer.from(value, 'base64').toString());
+  /** Returns the value of the key `from`. With `to`, returns the values of all keys from `from` up to, but not including, `to`. */
+  const readValues = async (from: string, to?: string): Promise<string[]> => {
+    const etcd = { host, port: ETCD_PORT };
+    const range = { key: btoa(KEY_PREFIX + from), ...(to && { range_end: btoa(KEY_PREFIX + to) }) };
+    const body = { ...range, serializable: true };
+    const { kvs } = await postJson<{ kvs?: { value: string }[] }>(etcd, '/v3/kv/range', timeoutMs, body);
+    return (kvs ?? []).map(({ value }) => Buffer.from(value, 'base64').toString());
   };
   return {
     async leader() {
-      const [leader] = await stored('leader');
+      const [leader] = await readValues('leader');
       return leader && `${leader}:${port}`;
     },
-    /**
-     * Returns the members. A replica only counts as a voter once it receives every write. Before that, the loss of the leader would also
-     * lose writes.
-     */
+    /** A replica counts as a voter only once it receives every write. Until then, a leader loss would lose writes. */
     async members() {
       // 0 follows / in ASCII, so this range has all keys that begin with members/
-      const members = (await stored('members/', 'members0')).map((text) => JSON.parse(text) as Member);
+      const members = (await readValues('members/', 'members0')).map((text) => JSON.parse(text) as Member);
       // in synchronous mode, no node may take over until Patroni has chosen a synchronous standby
-      const [sync = '{}'] = await stored('sync');
-      const mayFailOver = database !== 'postgres-sync' || JSON.parse(sync).sync_standby;
+      const [sync = '{}'] = await readValues('sync');
+      const canFailOver = database !== 'postgres-sync' || JSON.parse(sync).sync_standby;
       return new Map(
         members.map(({ conn_url, state, role, replication_state }): [string, { role: MemberRole }] => {
           const isReady = state === 'running' && (role !== 'replica' || replication_state === 'streaming');
-          return [new URL(conn_url).host, { role: mayFailOver && isReady ? 'voter' : 'standby' }];
+          return [new URL(conn_url).host, { role: canFailOver && isReady ? 'voter' : 'standby' }];
         }),
       );
     },
