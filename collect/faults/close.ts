@@ -1,4 +1,4 @@
-import { ending } from './parts/ending.js';
+import { signalFault } from './parts/ending.js';
 
-/** On SIGHUP, a node (`dqlite-client node`) closes, but does not transfer leadership first. */
-export default ending('SIGHUP');
+/** On SIGHUP, a node that runs dqlite-client closes without first transferring leadership. */
+export default signalFault('SIGHUP');

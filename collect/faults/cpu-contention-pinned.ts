@@ -2,10 +2,10 @@ import { allowedCpus } from '../observe/process.js';
 import { cpuHogInjection } from './parts/cpu-hogs.js';
 import type { Fault } from './parts/fault.js';
 
-/** The first core that this machine may use. In an LXD container, this is often not core 0. */
+/** The first core that this process is allowed to use. In an LXD container, this is often not core 0. */
 const CORE = Number.parseInt([...allowedCpus(process.pid)][0] ?? '0', 10);
 
-/** The CPU hogs and the node are bound to the same core, so that the other nodes can use the other cores undisturbed. */
+/** Pins the CPU hogs and the node to the same core, so that the other nodes can use the other cores undisturbed. */
 export default {
   needs: ['cpu-hogs', 'pinning'],
   async prepare({ cluster, severity }) {

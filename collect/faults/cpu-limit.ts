@@ -1,42 +1,40 @@
 import { type Node, usageOf } from '../runtimes/parts/runtime.js';
 import type { Fault } from './parts/fault.js';
 
-/**
- * The fault is confirmed if the kernel holds the node back for at least this share of the time. If a node only hits its limit at the start
- * or in a short burst, the share is smaller.
- */
-const LEAST_SHARE = 0.05;
+/** The fault is confirmed if the node is throttled for this share of the time. A brief burst, as at the start, stays below it. */
+const MIN_SHARE = 0.05;
 
 export default {
   needs: ['cpu-limit'],
   async prepare({ cluster, severity }) {
-    let start: { at: bigint; throttled: bigint } | undefined;
-    const now = async (node: Node) => {
-      const used = await usageOf(cluster, node);
-      return used && { at: used.time_ns, throttled: used.cpu_throttled_ns ?? 0n };
+    let reference: { timeNs: bigint; throttledNs: bigint } | undefined;
+    const readThrottling = async (node: Node) => {
+      const usage = await usageOf(cluster, node);
+      return usage && { timeNs: usage.time_ns, throttledNs: usage.cpu_throttled_ns ?? 0n };
     };
     return {
       async inject(node) {
-        // `start` stays empty until the first call of `measure`, because reading the counter here would delay the limit
-        start = undefined;
+        // the first call of `measure` sets `reference`, because reading the counter here would delay the limit
+        reference = undefined;
         await cluster.limitCpu(node, severity);
       },
       async measure(node) {
-        const seen = await now(node);
-        start ??= seen;
-        if (!seen || !start || seen.at <= start.at) return [];
-        const during = Number(seen.throttled - start.throttled) / Number(seen.at - start.at);
-        return [{ metric: 'throttled_share', node: node.name, before: null, during, threshold: LEAST_SHARE }];
+        const now = await readThrottling(node);
+        reference ??= now;
+        if (!now || !reference || now.timeNs <= reference.timeNs) return [];
+        const during =
+          Number(now.throttledNs - reference.throttledNs) / Number(now.timeNs - reference.timeNs);
+        return [{ metric: 'throttled_share', node: node.name, before: null, during, threshold: MIN_SHARE }];
       },
       async lift(node) {
         await cluster.limitCpu(node, null);
-        start = (await now(node)) ?? start;
+        reference = (await readThrottling(node)) ?? reference;
       },
       async hasEnded(node) {
-        const seen = await now(node);
-        const ended = seen && start && seen.at > start.at && seen.throttled === start.throttled;
-        start = seen ?? start;
-        return ended === true;
+        const now = await readThrottling(node);
+        const last = reference;
+        reference = now ?? last;
+        return !!now && !!last && now.timeNs > last.timeNs && now.throttledNs === last.throttledNs;
       },
     };
   },

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { test } from 'node:test';
 import { assertConfirmedAndEnded, trial, trialCampaign } from '../../src/testing/fault-trial.js';
-import { loopsOf, mountsBelow } from '../runtimes/parts/volume.js';
+import { loopDevicesOf, mountsBelow } from '../runtimes/parts/volume.js';
 import { volumesFolder } from '../runtimes/parts/volumes.js';
 
 for (const runtime of ['process', 'compose'] as const) {
@@ -31,6 +31,6 @@ for (const runtime of ['process', 'compose'] as const) {
 
   test(`${runtime}: nothing is left of the file systems`, () => {
     const folder = volumesFolder(trialCampaign);
-    assert.deepEqual([mountsBelow(folder), loopsOf(folder), existsSync(folder)], [[], [], false]);
+    assert.deepEqual([mountsBelow(folder), loopDevicesOf(folder), existsSync(folder)], [[], [], false]);
   });
 }

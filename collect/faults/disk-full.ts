@@ -6,31 +6,31 @@ export default {
   needsClientNodes: true,
   liftStartsNode: true,
   async prepare({ cluster }) {
-    let refused = 0;
-    let spaceBefore = 0;
-    let filling: Promise<void> | undefined;
+    let refusals = 0;
+    let freeBytesBefore = 0;
+    let pendingFill: Promise<void> | undefined;
     return {
       async inject(node) {
         const volume = cluster.volume(node);
-        refused = 0;
-        spaceBefore = await volume.spaceLeft();
+        refusals = 0;
+        freeBytesBefore = await volume.spaceLeft();
         await volume.fill();
       },
       async measure(node) {
         const volume = cluster.volume(node);
-        filling = volume.fill();
-        await filling;
-        if ((await volume.tryWrite()) === 'ENOSPC') refused += 1;
-        return [{ metric: 'writes_refused', node: node.name, before: null, during: refused, threshold: 1 }];
+        pendingFill = volume.fill();
+        await pendingFill;
+        if ((await volume.tryWrite()) === 'ENOSPC') refusals += 1;
+        return [{ metric: 'writes_refused', node: node.name, before: null, during: refusals, threshold: 1 }];
       },
       async lift(node) {
-        // a measurement that is still running would fill the disk again
-        await Promise.allSettled([filling]);
+        // wait for a measurement that is still running, because it would fill the disk again
+        await Promise.allSettled([pendingFill]);
         await cluster.volume(node).free();
         if (!(await cluster.state(node)).running) await cluster.start(node);
       },
-      // half of the space is enough, because the node has used some of it meanwhile
-      hasEnded: async (node) => (await cluster.volume(node).spaceLeft()) > spaceBefore / 2,
+      // only half of the former free space has to be back, because the node has used some of it meanwhile
+      hasEnded: async (node) => (await cluster.volume(node).spaceLeft()) > freeBytesBefore / 2,
     };
   },
 } satisfies Fault;

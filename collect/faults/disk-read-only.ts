@@ -6,18 +6,18 @@ export default {
   needsClientNodes: true,
   liftStartsNode: true,
   async prepare({ cluster }) {
-    let refused = 0;
+    let refusals = 0;
     return {
       async inject(node) {
-        refused = 0;
+        refusals = 0;
         await cluster.volume(node).turnReadOnly();
       },
       async measure(node) {
-        if ((await cluster.volume(node).tryWrite()) === 'EROFS') refused += 1;
-        return [{ metric: 'writes_refused', node: node.name, before: null, during: refused, threshold: 1 }];
+        if ((await cluster.volume(node).tryWrite()) === 'EROFS') refusals += 1;
+        return [{ metric: 'writes_refused', node: node.name, before: null, during: refusals, threshold: 1 }];
       },
       async lift(node) {
-        // a file system cannot be repaired while it is in use
+        // kill the node first, because a file system cannot be repaired while it is in use
         if ((await cluster.state(node)).running) await cluster.signal(node, 'SIGKILL');
         await cluster.volume(node).repair();
         await cluster.start(node);

@@ -1,44 +1,44 @@
 import { type Node, runningNodes, usageOf } from '../runtimes/parts/runtime.js';
 import type { Fault } from './parts/fault.js';
 
-/** No rate is computed for a shorter time, because a throttled disk pauses, and then writes a lot at once. */
-const LEAST_SPAN_NS = 1e9;
+/** A rate over a shorter time would be unreliable, because a throttled disk pauses, and then writes a lot at once. */
+const MIN_SPAN_NS = 1e9;
 
 /**
- * Limits how fast the node reads and writes. The kernel does not count how long a disk was held back. So the evidence is that the node
- * writes at most half as much as before, under the same load.
+ * Limits how fast the node reads and writes. The kernel does not report how long a disk was throttled, so the evidence is that the node's
+ * write rate falls to at most half, under the same load.
  */
 export default {
   needs: ['disk-limit'],
   async prepare({ cluster, severity }) {
-    const written = async (node: Node) => {
-      const used = await usageOf(cluster, node);
-      return used && { at: Number(used.time_ns), bytes: used.written_bytes ?? 0 };
+    const readCounter = async (node: Node) => {
+      const usage = await usageOf(cluster, node);
+      return usage && { timeNs: Number(usage.time_ns), bytes: usage.written_bytes ?? 0 };
     };
-    type Written = Awaited<ReturnType<typeof written>>;
-    const rate = (from: Written, to: Written) => {
-      if (!from || !to || to.at - from.at < LEAST_SPAN_NS) return undefined;
-      return ((to.bytes - from.bytes) / (to.at - from.at)) * 1e9;
+    type WriteCounter = Awaited<ReturnType<typeof readCounter>>;
+    const bytesPerS = (from: WriteCounter, to: WriteCounter) => {
+      if (!from || !to || to.timeNs - from.timeNs < MIN_SPAN_NS) return undefined;
+      return ((to.bytes - from.bytes) / (to.timeNs - from.timeNs)) * 1e9;
     };
     const nodes = await runningNodes(cluster);
-    // since Linux 6.10, the kernel only counts a node's writes after its limit was set once, even to null (no limit)
+    // set "no limit" on each node: since Linux 6.10, the kernel does not count a node's writes until a limit has been set once
     for (const node of nodes) await cluster.limitDisk(node, null);
-    const atStart = new Map<string, Written>();
+    const countersAtStart = new Map<string, WriteCounter>();
     let before: number | undefined;
-    let from: Written;
+    let from: WriteCounter;
     return {
       async workloadBegins() {
-        // measured for all nodes, because the target is only known later
-        for (const node of nodes) atStart.set(node.name, await written(node));
+        // measure all nodes, because the target is not known yet
+        for (const node of nodes) countersAtStart.set(node.name, await readCounter(node));
       },
       async inject(node) {
-        from = await written(node);
-        // only for the first injection: later rates would include the throttled time
-        before ??= rate(atStart.get(node.name), from);
+        from = await readCounter(node);
+        // keep the rate from before the first injection, because later rates would include throttled time
+        before ??= bytesPerS(countersAtStart.get(node.name), from);
         await cluster.limitDisk(node, severity);
       },
       async measure(node) {
-        const during = rate(from, await written(node));
+        const during = bytesPerS(from, await readCounter(node));
         // if the node wrote nothing before the fault, there is nothing to compare
         if (!before || during === undefined) return [];
         return [{ metric: 'write_rate', node: node.name, before, during, threshold: before / 2 }];

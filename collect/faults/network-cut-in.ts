@@ -1,3 +1,3 @@
-import { dropping } from './parts/dropping.js';
+import { packetDropFault } from './parts/dropping.js';
 
-export default dropping(() => ['INPUT ! -i lo -j DROP']);
+export default packetDropFault(() => ['INPUT ! -i lo -j DROP']);

@@ -1,3 +1,3 @@
-import { dropping } from './parts/dropping.js';
+import { packetDropFault } from './parts/dropping.js';
 
-export default dropping(() => ['OUTPUT ! -o lo -j DROP']);
+export default packetDropFault(() => ['OUTPUT ! -o lo -j DROP']);

@@ -1,4 +1,4 @@
-import { delaying } from './parts/holding.js';
+import { constantDelayFault } from './parts/holding.js';
 
 /** Delays packets from the leader to the node. If the node leads, delays packets from the first other node instead. */
-export default delaying('other-end');
+export default constantDelayFault('other-end');

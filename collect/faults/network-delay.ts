@@ -1,3 +1,3 @@
-import { delaying } from './parts/holding.js';
+import { constantDelayFault } from './parts/holding.js';
 
-export default delaying('all');
+export default constantDelayFault('all');

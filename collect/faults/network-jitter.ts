@@ -1,18 +1,18 @@
-import { holding } from './parts/holding.js';
+import { delayFault } from './parts/holding.js';
 
 /** The standard deviation of a uniform distribution, as a share of its range. */
-const UNIFORM = 1 / Math.sqrt(12);
+const DEVIATION_PER_RANGE = 1 / Math.sqrt(12);
 
-/** Delays each packet by a different time, so that some overtake others. */
-export default holding({
+/** Delays each packet by a random time between 0 and the severity, so that some packets overtake others. */
+export default delayFault({
   from: 'all',
-  times: (ms) => ({ leastMs: 0, spreadMs: ms }),
+  delayRange: (ms) => ({ minMs: 0, spreadMs: ms }),
   metric: 'round_trip_deviation',
-  pings: 20,
+  pingCount: 20,
   summarize: standardDeviation,
-  expected: (ms) => ms * UNIFORM,
+  expectedIncreaseMs: (ms) => ms * DEVIATION_PER_RANGE,
   // low, because the standard deviation of only 20 values varies a lot
-  leastShare: 0.6,
+  minShare: 0.6,
 });
 
 function standardDeviation(values: readonly number[]): number | null {

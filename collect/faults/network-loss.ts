@@ -1,7 +1,10 @@
-import { dropping } from './parts/dropping.js';
+import { packetDropFault } from './parts/dropping.js';
 
-/** Drops some incoming packets. Outgoing packets all pass, because TCP notices a drop on its own host, unlike a loss in the network. */
-export default dropping(({ severity }) => [
-  // packets within a node cross no network, such as the requests of a 2022 benchmark that runs on the leader
+/**
+ * Drops incoming packets at random; the severity is the percentage. Outgoing packets are left alone, because the kernel would tell the
+ * sender's TCP about such a drop at once, whereas a real network loses packets silently.
+ */
+export default packetDropFault(({ severity }) => [
+  // `! -i lo` spares loopback packets, which cross no network. If the 2022 benchmark runs on the leader, its requests are such packets
   `INPUT ! -i lo -m statistic --mode random --probability ${severity / 100} -j DROP`,
 ]);

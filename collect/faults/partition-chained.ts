@@ -1,9 +1,7 @@
-import { keepingLinks } from './parts/keeping-links.js';
+import { partitionFault } from './parts/keeping-links.js';
 
-/**
- * Connects the nodes in a chain, and cuts all other links. The chain begins with the target. If another node leads, the leader comes next.
- */
-export default keepingLinks(({ target, others }) => {
+/** Keeps only the links of a chain through all nodes. The chain begins with the target, followed by the leader if another node leads. */
+export default partitionFault(({ target, others }) => {
   const chain = [target, ...others];
   return others.map((other, i) => [chain[i]!, other]);
 });

@@ -1,6 +1,6 @@
-import { keepingLinks } from './parts/keeping-links.js';
+import { partitionFault } from './parts/keeping-links.js';
 
 /** Isolates the leader, and connects the other nodes only through the target. */
-export default keepingLinks(({ target, leader, others }) =>
+export default partitionFault(({ target, leader, others }) =>
   others.filter((other) => other !== leader).map((other) => [target, other]),
 );

@@ -5,35 +5,35 @@ import type { Fault } from './parts/fault.js';
 export default {
   needs: ['freezer'],
   async prepare({ cluster }) {
-    let frozen: Node | null = null;
-    let before: number | null = null;
+    let frozenNode: Node | null = null;
+    let previousNs: number | null = null;
     /** Returns the CPU time that the node has used since the last call. Returns null at the first call, or if the usage is unknown. */
-    const newCpuNs = async (node: Node) => {
+    const cpuNsSinceLastCall = async (node: Node) => {
       const cpuNs = (await usageOf(cluster, node))?.cpu_ns;
-      const now = cpuNs == null ? null : Number(cpuNs);
-      const used = now === null || before === null ? null : now - before;
-      before = now;
-      return used;
+      const currentNs = cpuNs == null ? null : Number(cpuNs);
+      const usedNs = currentNs === null || previousNs === null ? null : currentNs - previousNs;
+      previousNs = currentNs;
+      return usedNs;
     };
     const thaw = async () => {
-      if (frozen) await cluster.freeze(frozen, false);
-      frozen = null;
+      if (frozenNode) await cluster.freeze(frozenNode, false);
+      frozenNode = null;
     };
     return {
       async inject(node) {
         await cluster.freeze(node, true);
-        frozen = node;
+        frozenNode = node;
       },
       async measure(node) {
-        const during = await newCpuNs(node);
+        const during = await cpuNsSinceLastCall(node);
         if (during === null) return [];
         return [{ metric: 'cpu_time', node: node.name, before: null, during, threshold: 0 }];
       },
       async lift(node) {
         await thaw();
-        await newCpuNs(node);
+        await cpuNsSinceLastCall(node);
       },
-      hasEnded: async (node) => ((await newCpuNs(node)) ?? 0) > 0,
+      hasEnded: async (node) => ((await cpuNsSinceLastCall(node)) ?? 0) > 0,
       cleanUp: thaw,
     };
   },

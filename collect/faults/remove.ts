@@ -1,5 +1,5 @@
 import type { Fault } from './parts/fault.js';
-import { stepDown, votesOf } from './parts/members.js';
+import { measureVote, stepDown } from './parts/members.js';
 
 /** Removes the node from the cluster while its process keeps running. The lift adds it again as a voter. */
 export default {
@@ -13,7 +13,7 @@ export default {
         await stepDown(node, context);
         id = await membership.remove(cluster.nodes, node);
       },
-      measure: (node) => votesOf(node, context),
+      measure: (node) => measureVote(node, context),
       lift: (node) => membership.add(cluster.nodes, node, id!),
       hasEnded: async (node) => (await membership.isVoter(cluster.nodes, node)) ?? false,
     };

@@ -1,5 +1,5 @@
 import type { Fault } from './parts/fault.js';
-import { stepDown, votesOf } from './parts/members.js';
+import { measureVote, stepDown } from './parts/members.js';
 
 /** Kills and removes the node, as after the loss of a machine. The lift starts a node without data in its place. */
 export default {
@@ -15,7 +15,7 @@ export default {
         await cluster.signal(node, 'SIGKILL');
         await membership.remove(cluster.nodes, node);
       },
-      measure: (node) => votesOf(node, context),
+      measure: (node) => measureVote(node, context),
       lift: (node) => cluster.startAs(node, { empty: true }),
       hasEnded: async (node) => (await membership.isVoter(cluster.nodes, node)) ?? false,
     };

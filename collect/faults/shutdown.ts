@@ -1,4 +1,4 @@
-import { ending } from './parts/ending.js';
+import { signalFault } from './parts/ending.js';
 
 /** On SIGUSR1, a node that runs dqlite-client transfers its role to another node, and then closes. */
-export default ending('SIGUSR1');
+export default signalFault('SIGUSR1');

@@ -1,3 +1,3 @@
-import { ending } from './parts/ending.js';
+import { signalFault } from './parts/ending.js';
 
-export default ending('SIGTERM');
+export default signalFault('SIGTERM');

@@ -7,20 +7,20 @@ export default {
   needs: ['members'],
   onlyDqlite: true,
   async prepare({ cluster, membership }) {
-    let before: Node | undefined;
+    let oldLeader: Node | undefined;
     let hasMoved = false;
     return {
       async inject(node) {
         hasMoved = false;
-        before = await membership.leaderOf(cluster.nodes);
-        const to = node === before ? await nextLeader(node, { cluster, membership }) : node;
-        await membership.transfer(cluster.nodes, to);
+        oldLeader = await membership.leaderOf(cluster.nodes);
+        const newLeader = node === oldLeader ? await nextLeader(node, { cluster, membership }) : node;
+        await membership.transfer(cluster.nodes, newLeader);
       },
       async measure(node) {
         const leader = await membership.leaderOf(cluster.nodes);
-        if (!leader || !before) return [];
-        // a later fault may move leadership back, but this transfer has taken effect
-        hasMoved ||= leader !== before;
+        if (!leader || !oldLeader) return [];
+        // once true, this stays true: the transfer has taken effect even if a later fault moves leadership back
+        hasMoved ||= leader !== oldLeader;
         const during = Number(hasMoved);
         return [{ metric: 'leadership_moved', node: node.name, before: 0, during, threshold: 1 }];
       },

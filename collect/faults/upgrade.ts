@@ -10,35 +10,35 @@ export default {
   needsClientNodes: true,
   liftStartsNode: true,
   async prepare({ cluster, release }) {
-    const next = nextRelease(release)!;
-    let before: number | undefined;
-    let restarted: Promise<void> | undefined;
-    const version = async (node: Node) => {
-      const reported = (await cluster.log(node)).matchAll(/"dqlite_version":(\d+)/g);
-      return [...reported].map(([, one]) => Number(one)).at(-1);
+    const newRelease = nextRelease(release)!;
+    let oldVersion: number | undefined;
+    let restartPromise: Promise<void> | undefined;
+    const readVersion = async (node: Node) => {
+      const matches = (await cluster.log(node)).matchAll(/"dqlite_version":(\d+)/g);
+      return [...matches].map(([, one]) => Number(one)).at(-1);
     };
     /** Waits until the old process has ended, and starts the next release. Further calls do not start the node again. */
     const restart = (node: Node) => {
-      restarted ??= cluster.startAs(node, { release: next });
-      return restarted;
+      restartPromise ??= cluster.startAs(node, { release: newRelease });
+      return restartPromise;
     };
     return {
       async inject(node) {
-        [before, restarted] = [await version(node), undefined];
+        [oldVersion, restartPromise] = [await readVersion(node), undefined];
         await cluster.signal(node, 'SIGUSR1');
       },
       async measure(node) {
-        // the old process takes longer to end if it has to transfer leadership
-        if (!restarted && (await cluster.state(node)).running) return [];
+        // do not wait for the old process here, because it takes a while to end if it has to transfer leadership
+        if (!restartPromise && (await cluster.state(node)).running) return [];
         await restart(node);
-        const during = await version(node);
-        if (before === undefined || during === undefined) return [];
-        const at = { node: node.name, before, threshold: before + 1 };
-        return [{ metric: 'library_version', ...at, during }];
+        const during = await readVersion(node);
+        if (oldVersion === undefined || during === undefined) return [];
+        const common = { node: node.name, before: oldVersion, threshold: oldVersion + 1 };
+        return [{ metric: 'library_version', ...common, during }];
       },
       lift: restart,
-      hasEnded: async (node) => restarted !== undefined && (await cluster.state(node)).running,
-      cleanUp: async () => restarted?.catch(rethrowBugs),
+      hasEnded: async (node) => restartPromise !== undefined && (await cluster.state(node)).running,
+      cleanUp: async () => restartPromise?.catch(rethrowBugs),
     };
   },
 } satisfies Fault;

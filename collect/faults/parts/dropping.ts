@@ -2,30 +2,31 @@ import type { Node } from '../../runtimes/parts/runtime.js';
 import type { Fault } from './fault.js';
 import { networkInjection } from './network.js';
 
-let faults = 0;
+let faultCount = 0;
 
 /**
- * Defines a fault that drops packets with iptables. `rulesFor` returns rules such as `INPUT -j DROP`. A comment marks the rules
- * of each fault. Without these marks, overlapping faults would count each other's packets.
+ * Defines a fault that drops packets with iptables. `rulesFor` returns rules such as `INPUT -j DROP`. `other` is the node at the other end
+ * of the link, for faults of a single link.
  */
-export function dropping(rulesFor: (setting: { severity: number; other: Node }) => readonly string[]): Fault {
+export function packetDropFault(rulesFor: (link: { severity: number; other: Node }) => string[]): Fault {
   return {
     needs: ['network'],
-    prepare(setting) {
-      const mark = `fault-${++faults}`;
+    prepare(context) {
+      // each fault tags its rules with an iptables comment, so that overlapping faults do not count each other's packets
+      const tag = `fault-${++faultCount}`;
       const changeRules = (verb: string) => (_: Node, other: Node) => {
-        const rules = rulesFor({ severity: setting.severity, other });
-        return rules.map((rule) => `iptables -w ${verb} ${rule} -m comment --comment ${mark}`).join(' && ');
+        const rules = rulesFor({ severity: context.severity, other });
+        return rules.map((rule) => `iptables -w ${verb} ${rule} -m comment --comment ${tag}`).join(' && ');
       };
-      return networkInjection(setting, {
+      return networkInjection(context, {
         inject: changeRules('-I'),
         lift: changeRules('-D'),
-        look: 'iptables -w -L -v -x -n',
+        statsCommand: 'iptables -w -L -v -x -n',
         metric: 'packets_dropped',
-        count: (listing) =>
+        countPackets: (listing) =>
           listing
             .split('\n')
-            .filter((line) => line.includes(`/* ${mark} */`))
+            .filter((line) => line.includes(`/* ${tag} */`))
             .reduce((sum, line) => sum + Number.parseInt(line, 10), 0),
       });
     },

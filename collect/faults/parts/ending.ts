@@ -2,11 +2,11 @@ import type { EndingSignal } from '../../runtimes/parts/runtime.js';
 import type { Fault } from './fault.js';
 
 /** Defines a fault that ends the node's process with a signal. The lift starts the node again, once the process has ended. */
-export function ending(signal: EndingSignal): Fault {
+export function signalFault(signal: EndingSignal): Fault {
   return {
     needs: ['signals'],
     needsClientNodes: signal === 'SIGHUP' || signal === 'SIGUSR1',
-    // on SIGHUP, a node of dqlite closes without transferring its role; the nodes of other databases cannot do that
+    // only a node of dqlite can close without transferring its role, which is what SIGHUP asks for
     onlyDqlite: signal === 'SIGHUP',
     liftStartsNode: true,
     prepare: async ({ cluster }) => ({

@@ -6,15 +6,15 @@ import type { Capability, Cluster, Node } from '../../runtimes/parts/runtime.js'
 export interface Fault {
   readonly needs: readonly Capability[];
   /**
-   * Whether `lift` restarts an ended node. If not, `lift` is only called while the node runs. Network faults and CPU hogs are always
-   * lifted. Default: false.
+   * Whether `lift` restarts a node that has ended. If not, `lift` is skipped when the node has ended, except for network faults and CPU
+   * hogs, which are always lifted. Default: false.
    */
   readonly liftStartsNode?: boolean;
-  /** Whether this fault only works with nodes that run dqlite-client, and not with the nodes of the 2022 benchmark. Default: false. */
+  /** Whether the nodes must run dqlite-client rather than the 2022 benchmark. Default: false. */
   readonly needsClientNodes?: boolean;
-  /** Whether this fault only works with dqlite and its fork cowsql, and not with other databases. Default: false. */
+  /** Whether the database must be dqlite or its fork cowsql. Default: false. */
   readonly onlyDqlite?: boolean;
-  prepare(setting: FaultContext): Promise<Injection>;
+  prepare(context: FaultContext): Promise<Injection>;
 }
 
 export interface FaultContext {
@@ -35,7 +35,7 @@ export interface Measurement {
   readonly threshold: number;
 }
 
-/** A fault that is ready to be injected. `prepare` has already done everything that takes time, so that `inject` is on time. */
+/** A fault that is ready to be injected. `prepare` has already done all slow work, so that `inject` takes effect without delay. */
 export interface Injection {
   /** Called when the workload begins, to measure what the nodes do without the fault. Default: nothing is measured. */
   workloadBegins?(): Promise<void>;
@@ -43,10 +43,10 @@ export interface Injection {
   inject(target: Node, leader: Node | null): Promise<void>;
   /** Describes how the fault was injected, if there are several ways or other nodes are involved. */
   how?(): string;
-  /** Called again and again until the lift. The last call may overlap the lift. Returns an empty list if there is nothing to measure. */
+  /** Polled until the lift. The final call can overlap with `lift`. Returns an empty list if there is nothing to measure. */
   measure(target: Node): Promise<readonly Measurement[]>;
   lift(target: Node): Promise<unknown>;
-  /** Whether the effect of the fault has ended. It is called again and again after the lift. */
+  /** Whether the effect of the fault has ended. Polled after the lift. */
   hasEnded(target: Node): Promise<boolean>;
   /** Removes what the fault has created. It is also called if the run has stopped during the fault. Default: there is nothing to remove. */
   cleanUp?(): Promise<unknown>;

@@ -2,89 +2,90 @@ import type { Node } from '../../runtimes/parts/runtime.js';
 import type { Fault, Measurement } from './fault.js';
 import { openShells, otherEnd } from './network.js';
 
-interface DelayFault {
+interface DelayOptions {
   /** Delays packets on `all` links of the node, or only packets from the `other-end` of one link. */
   readonly from: 'all' | 'other-end';
-  /** The shortest delay, and the largest random addition to it, in ms. */
-  times(severity: number): { leastMs: number; spreadMs: number };
+  /** Each packet is delayed by `minMs`, plus a random time of up to `spreadMs`. */
+  delayRange(severity: number): { minMs: number; spreadMs: number };
   readonly metric: Measurement['metric'];
-  readonly pings: number;
+  readonly pingCount: number;
   /** Computes one value from the times of the round trips, in ms; null if there are none. */
   summarize(roundTripsMs: readonly number[]): number | null;
   /** Returns how much the fault should add to the result of `summarize`, in ms. */
-  expected(severity: number): number;
-  /** The fault is confirmed if it adds at least this share of `expected`. */
-  readonly leastShare: number;
+  expectedIncreaseMs(severity: number): number;
+  /** The fault is confirmed if it adds at least this share of `expectedIncreaseMs`. */
+  readonly minShare: number;
 }
 
-/** Commands for the kernel's network emulator, which always delays all outgoing packets. */
-const emulator = (leastMs: number, spreadMs: number) => ({
+/** Returns the commands for netem, the kernel's network emulator. They delay the outgoing packets on all links. */
+const netemCommands = (minMs: number, spreadMs: number) => ({
   name: 'netem',
   inject: () =>
-    `tc qdisc add dev eth0 root netem delay ${leastMs + spreadMs / 2}ms ${spreadMs > 0 ? `${spreadMs / 2}ms` : ''}`,
+    `tc qdisc add dev eth0 root netem delay ${minMs + spreadMs / 2}ms ${spreadMs > 0 ? `${spreadMs / 2}ms` : ''}`,
   lift: () => 'tc qdisc del dev eth0 root',
 });
 
-/** The number of the last queue. Each fault gets its own queue, because faults may overlap. The kernel allows numbers up to 65,535. */
-let queues = 0;
+/** Each fault gets its own queue, because faults can overlap. The numbers wrap around, because the kernel allows none above 65,535. */
+let lastQueueNumber = 0;
 
-/** Commands for a queue that delays incoming packets. After the queue, the rules of another fault can still drop a packet. */
-function queue(leastMs: number, spreadMs: number) {
-  queues = (queues % 60_000) + 1;
-  const number = queues;
+/** Returns the commands for an NFQUEUE that delays incoming packets. The rules of another fault can still drop a delayed packet. */
+function queueCommands(minMs: number, spreadMs: number) {
+  lastQueueNumber = (lastQueueNumber % 60_000) + 1;
+  const number = lastQueueNumber;
   // if nfq-delay does not run, packets bypass the queue, and the fault is not confirmed
   const rule = (verb: string, from: Node | null) =>
     `iptables -w -t mangle ${verb} INPUT ${from ? `-s ${from.address.host} ` : ''}-j NFQUEUE --queue-num ${number} --queue-bypass`;
   return {
     name: 'a queue',
     inject: (from: Node | null) =>
-      `nfq-delay ${number} ${leastMs} ${spreadMs} & sleep 0.05; ${rule('-I', from)}`,
+      `nfq-delay ${number} ${minMs} ${spreadMs} & sleep 0.05; ${rule('-I', from)}`,
     lift: (from: Node | null) => `${rule('-D', from)}; pkill -f '^nfq-delay ${number} ' || true`,
   };
 }
 
-const HAS_NETEM =
+const NETEM_PROBE =
   'tc qdisc add dev lo root netem delay 1ms 2>/dev/null && tc qdisc del dev lo root && echo netem || true';
 
-/** Defines a fault that delays packets. For `all` links, it uses the kernel's network emulator if possible, and otherwise a queue. */
-export function holding(held: DelayFault): Fault {
+/** Defines a fault that delays packets. It uses netem for `all` links if the kernel has netem, and an NFQUEUE in every other case. */
+export function delayFault(options: DelayOptions): Fault {
   return {
-    needs: ['network', held.from === 'all' ? 'delay' : 'packet-queue'],
+    needs: ['network', options.from === 'all' ? 'delay' : 'packet-queue'],
     async prepare({ cluster, severity }) {
       const { running, run, close } = await openShells(cluster);
-      const emulated = held.from === 'all' && /netem/.test(await run(running[0]!, HAS_NETEM));
-      const { leastMs, spreadMs } = held.times(severity);
-      const delayer = (emulated ? emulator : queue)(leastMs, spreadMs);
-      const waitMs = 300 + 2 * (leastMs + spreadMs);
-      const look = async (node: Node, to: Node) => {
-        // -U includes the delay by a queue on this host. Without -U, ping only measures until the answer reaches the host
-        const ping = `ping -U -n -c ${held.pings} -i 0.01 -W ${waitMs / 1000} ${to.address.host}`;
-        const printed = await run(node, `${ping} || true`);
-        return held.summarize([...printed.matchAll(/time=([\d.]+) ms/g)].map(([, ms]) => Number(ms)));
+      const usesNetem = options.from === 'all' && /netem/.test(await run(running[0]!, NETEM_PROBE));
+      const { minMs, spreadMs } = options.delayRange(severity);
+      const commands = (usesNetem ? netemCommands : queueCommands)(minMs, spreadMs);
+      const expectedMs = options.expectedIncreaseMs(severity);
+      const pingTimeoutMs = 300 + 2 * (minMs + spreadMs);
+      const measureRoundTrips = async (node: Node, to: Node) => {
+        // -U makes ping include the time that a reply spends in this node's NFQUEUE. Otherwise, the clock stops when the reply arrives
+        const ping = `ping -U -n -c ${options.pingCount} -i 0.01 -W ${pingTimeoutMs / 1000} ${to.address.host}`;
+        const output = await run(node, `${ping} || true`);
+        return options.summarize([...output.matchAll(/time=([\d.]+) ms/g)].map(([, ms]) => Number(ms)));
       };
-      const before = new Map<string, number | null>();
+      const valuesBefore = new Map<string, number | null>();
       for (const node of running) {
-        before.set(node.name, await look(node, otherEnd(cluster, node, null)));
+        valuesBefore.set(node.name, await measureRoundTrips(node, otherEnd(cluster, node, null)));
       }
       let other: Node;
-      const from = () => (held.from === 'all' ? null : other);
+      const sender = () => (options.from === 'all' ? null : other);
       return {
         async inject(node, leader) {
           other = otherEnd(cluster, node, leader);
-          await run(node, delayer.inject(from()));
+          await run(node, commands.inject(sender()));
         },
-        how: () => `by ${delayer.name}${from() ? `, from ${other.name}` : ''}`,
+        how: () => `by ${commands.name}${sender() ? `, from ${other.name}` : ''}`,
         async measure(node): Promise<readonly Measurement[]> {
-          const during = await look(node, other);
+          const during = await measureRoundTrips(node, other);
           if (during === null) return [];
-          const undisturbed = before.get(node.name) ?? null;
-          const threshold = (undisturbed ?? 0) + held.leastShare * held.expected(severity);
-          return [{ metric: held.metric, node: node.name, before: undisturbed, during, threshold }];
+          const valueBefore = valuesBefore.get(node.name) ?? null;
+          const threshold = (valueBefore ?? 0) + options.minShare * expectedMs;
+          return [{ metric: options.metric, node: node.name, before: valueBefore, during, threshold }];
         },
-        lift: (node) => run(node, delayer.lift(from())),
+        lift: (node) => run(node, commands.lift(sender())),
         async hasEnded(node) {
-          const now = await look(node, other);
-          return now !== null && now - (before.get(node.name) ?? 0) < held.expected(severity) / 2;
+          const value = await measureRoundTrips(node, other);
+          return value !== null && value - (valuesBefore.get(node.name) ?? 0) < expectedMs / 2;
         },
         cleanUp: close,
       };
@@ -92,16 +93,16 @@ export function holding(held: DelayFault): Fault {
   };
 }
 
-/** Defines a fault that delays each packet by the severity, in ms. The evidence is the median of some round trips. */
-export function delaying(from: DelayFault['from']): Fault {
-  return holding({
+/** Defines a fault that delays each packet by the severity, in ms. The evidence is the median round-trip time of a few pings. */
+export function constantDelayFault(from: DelayOptions['from']): Fault {
+  return delayFault({
     from,
-    times: (ms) => ({ leastMs: ms, spreadMs: 0 }),
+    delayRange: (ms) => ({ minMs: ms, spreadMs: 0 }),
     metric: 'round_trip_time',
-    pings: 5,
+    pingCount: 5,
     summarize: median,
-    expected: (ms) => ms,
-    leastShare: 0.9,
+    expectedIncreaseMs: (ms) => ms,
+    minShare: 0.9,
   });
 }
 

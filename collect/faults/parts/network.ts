@@ -5,13 +5,13 @@ interface NetworkFault {
   /** Returns the command that injects the fault. `other` is the node at the other end of the link, for faults of a single link. */
   inject(target: Node, other: Node): string;
   lift(target: Node, other: Node): string;
-  look: string;
+  statsCommand: string;
   metric: Measurement['metric'];
-  /** Returns the number of affected packets from the output of `look`; 0 without the fault. */
-  count(seen: string): number;
+  /** Returns the number of affected packets from the output of `statsCommand`; 0 without the fault. */
+  countPackets(output: string): number;
 }
 
-/** Injects a fault with commands in the target's network. First opens shells for all running nodes, as the target is not known yet. */
+/** Prepares a fault that runs commands in the target's network namespace. The target is not known yet, so every node gets a shell. */
 export async function networkInjection({ cluster }: FaultContext, fault: NetworkFault): Promise<Injection> {
   const { run, close } = await openShells(cluster);
   let other: Node;
@@ -21,21 +21,21 @@ export async function networkInjection({ cluster }: FaultContext, fault: Network
       await run(target, fault.inject(target, other));
     },
     async measure(target) {
-      const during = fault.count(await run(target, fault.look));
+      const during = fault.countPackets(await run(target, fault.statsCommand));
       return [{ metric: fault.metric, node: target.name, before: null, during, threshold: 1 }];
     },
     lift: (target) => run(target, fault.lift(target, other)),
-    hasEnded: async (target) => fault.count(await run(target, fault.look)) === 0,
+    hasEnded: async (target) => fault.countPackets(await run(target, fault.statsCommand)) === 0,
     cleanUp: close,
   };
 }
 
-/** Returns the leader as the other end of a single link. If `node` leads, or no leader is known, returns the first other node. */
+/** Picks the other end for a fault of a single link: the leader, or the first other node if `node` leads or no leader is known. */
 export function otherEnd({ nodes }: Pick<Cluster, 'nodes'>, node: Node, leader: Node | null): Node {
   return leader && leader !== node ? leader : nodes.find((other) => other !== node)!;
 }
 
-/** Opens a shell in the network of each running node. For a node that starts later, the first command opens the shell. */
+/** Opens a shell in the network namespace of each running node. For a node that starts later, the first command opens the shell. */
 export async function openShells(cluster: Pick<Cluster, 'nodes' | 'networkShell' | 'state'>) {
   const shells = new Map<Node, NetworkShell>();
   const shellOf = async (node: Node) => {

@@ -1,12 +1,12 @@
 import { findImage, imageName } from '../../image/build.js';
 import type { EngineInfo } from '../parts/machine.js';
-import { type Forward, forwardAll } from './forward.js';
+import { type Forward, forwardAll, reportOn } from './forward.js';
 import { openHelper } from './helper.js';
-import { exactNs, measureOffset } from './host-clock.js';
+import { measureOffset, preciseUnixNs } from './host-clock.js';
 
-type Info = EngineInfo & { ServerVersion: string; KernelVersion: string };
+type DetailedEngineInfo = EngineInfo & { ServerVersion: string; KernelVersion: string };
 
-/** Returns for each host what was found there, or why it cannot be used. */
+/** Returns facts about each host, such as its kernel and its memory, or the reason why the host cannot be used. */
 export async function checkHosts(file: string, release: string) {
   const forwards = await forwardAll(file);
   try {
@@ -16,34 +16,34 @@ export async function checkHosts(file: string, release: string) {
   }
 }
 
-async function checkHost(open: Forward, all: readonly Forward[], release: string) {
-  const { host, engine } = open;
-  const lacks = await open.lacks();
-  if (lacks) return { host, lacks, found: {} };
-  const info = await engine.call<Info>('GET', '/info');
-  const has = (await findImage(engine, imageName('network-tools', release))) !== undefined;
+async function checkHost(forward: Forward, forwards: readonly Forward[], release: string) {
+  const { engine } = forward;
+  const report = await reportOn(forward);
+  if (report.lacks) return { ...report, found: {} };
+  const info = await engine.call<DetailedEngineInfo>('GET', '/info');
+  const hasImage = (await findImage(engine, imageName('network-tools', release))) !== undefined;
   const found = {
     engine: info.ServerVersion,
-    image: has ? 'there' : `missing: npm run hosts -- prepare FILE --releases ${release}`,
+    image: hasImage ? 'there' : `missing: npm run hosts -- prepare FILE --releases ${release}`,
     kernel: info.KernelVersion,
     cores: String(info.NCPU),
     memory: `${(info.MemTotal / 2 ** 30).toFixed(1)} GiB`,
     'control groups': `version ${info.CgroupVersion}`,
-    ...(has && (await checkFromInside(open, all, release))),
+    ...(hasImage && (await checkFromInside(forward, forwards, release))),
   };
-  return { host, lacks, found };
+  return { ...report, found };
 }
 
 /** Checks what only a container on the host can see: its disk, its clock, and the other hosts. */
-async function checkFromInside(open: Forward, all: readonly Forward[], release: string) {
-  const helper = await openHelper(open, { campaign: `check-${process.pid}`, release, hasFirewall: false });
+async function checkFromInside(forward: Forward, forwards: readonly Forward[], release: string) {
+  const helper = await openHelper(forward, { campaign: `check-${process.pid}`, release, hasFirewall: false });
   try {
-    const { offsetNs, errorNs } = await measureOffset(helper.now, exactNs, 30);
+    const { offsetNs, errorNs } = await measureOffset(helper.now, preciseUnixNs, 30);
     const ms = (ns: bigint) => (Number(ns) / 1e6).toFixed(1);
     const roundTrips: string[] = [];
-    for (const { host } of all.filter((one) => one !== open)) {
-      const printed = await helper.ask(`ping -n -c 3 -i 0.2 -W 1 ${host.address} || true`);
-      const rtt = /= [\d.]+\/([\d.]+)\//.exec(printed)?.[1];
+    for (const { host } of forwards.filter((one) => one !== forward)) {
+      const output = await helper.ask(`ping -n -c 3 -i 0.2 -W 1 ${host.address} || true`);
+      const rtt = /= [\d.]+\/([\d.]+)\//.exec(output)?.[1];
       roundTrips.push(rtt ? `${host.name} ${rtt} ms` : `${host.name} does not answer`);
     }
     return {
@@ -56,9 +56,9 @@ async function checkFromInside(open: Forward, all: readonly Forward[], release: 
   }
 }
 
-/** Reads the output of `df /`. In a container, / is on the disk that all containers of the host share. */
-function describeDisk(printed: string): string {
-  const [, size, , free] = printed.trim().split('\n').at(-1)!.split(/\s+/);
+/** Parses the output of `df /`. In a container, / is on the disk that all containers of the host share. */
+function describeDisk(output: string): string {
+  const [, size, , free] = output.trim().split('\n').at(-1)!.split(/\s+/);
   const gib = (kib: string | undefined) => (Number(kib) / 2 ** 20).toFixed(1);
   return `${gib(free)} GiB free of ${gib(size)} GiB`;
 }

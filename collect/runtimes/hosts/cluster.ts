@@ -6,7 +6,7 @@ import { hostCpu } from '../../observe/host-cpu.js';
 import { containerCluster } from '../parts/container-cluster.js';
 import { nodeArguments } from '../parts/node-arguments.js';
 import { CLIENT, type Cluster, type ClusterSpec } from '../parts/runtime.js';
-import { PORT } from './firewall.js';
+import { NODE_PORT } from './firewall.js';
 import type { Forward } from './forward.js';
 import type { Helper } from './helper.js';
 
@@ -15,7 +15,7 @@ export type OpenHost = Forward & { readonly helper: Helper };
 
 /**
  * Runs a node on each host. If there is a client, the last host runs only the client. Nodes use the network of their host, because dqlite
- * must bind to the address that other hosts call.
+ * must bind to the address to which the other hosts connect.
  */
 export async function hostsCluster(
   hosts: readonly OpenHost[],
@@ -27,7 +27,7 @@ export async function hostsCluster(
   const image = imageName(program, spec.release);
   const nodes = nodeNames(spec.nodeSettings).map((name, i) => {
     const { host, nodeSocket } = hosts[i]!;
-    return { name, address: { host: host.address, port: PORT, socket: nodeSocket } };
+    return { name, address: { host: host.address, port: NODE_PORT, socket: nodeSocket } };
   });
   const containers = await Promise.all(
     nodes.map(async (node, i) => {
@@ -41,29 +41,29 @@ export async function hostsCluster(
       return [node.name, { machine: helper, id }] as const;
     }),
   );
-  let lost: string | undefined;
-  const loss = Promise.race(
-    hosts.map(async ({ host, helper, lacks }): Promise<never> => {
+  let lossReason: string | undefined;
+  const hostLoss = Promise.race(
+    hosts.map(async ({ host, helper, whyUnusable }): Promise<never> => {
       await helper.ended;
-      lost ??= `host ${host.name} was lost: ${(await lacks()) ?? 'its connection was cut'}`;
-      throw new Error(lost);
+      lossReason ??= `host ${host.name} was lost: ${(await whyUnusable()) ?? 'its connection was cut'}`;
+      throw new Error(lossReason);
     }),
   );
-  loss.catch(() => {}); // if the cluster does not start, nobody awaits this
+  hostLoss.catch(() => {}); // avoids an unhandled rejection if the cluster does not start
   return containerCluster({
-    ...{ nodes, spec, image, label, down, loss },
+    ...{ nodes, spec, image, label, down, hostLoss },
     containers: new Map(containers),
     client: { machine: hosts.at(-1)!.helper, network: 'host' },
     clientImage: imageName(program, spec.load?.settings.release ?? spec.release),
     networkTools: imageName('network-tools', spec.release),
     volumes: new Map(),
-    ofHosts: {
-      lost: () => lost,
+    multiHostMethods: {
+      lost: () => lossReason,
       async hostCpu() {
-        const seen = await Promise.all(
+        const cpuTimes = await Promise.all(
           hosts.map(async ({ helper }) => hostCpu(await helper.ask('head -1 /proc/stat'))),
         );
-        const sum = (key: 'usedNs' | 'totalNs') => seen.reduce((total, one) => total + one[key], 0);
+        const sum = (key: 'usedNs' | 'totalNs') => cpuTimes.reduce((total, one) => total + one[key], 0);
         return { usedNs: sum('usedNs'), totalNs: sum('totalNs') };
       },
       clocks: () =>

@@ -1,23 +1,23 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { CLOSE_FIREWALL, forCluster, OPEN_FIREWALL } from './firewall.js';
+import { CREATE_CHAINS, REMOVE_CHAINS, restrictToCluster } from './firewall.js';
 
 test('a fault only drops packets of the cluster', () => {
   assert.equal(
-    forCluster('iptables -w -I INPUT -j DROP && iptables -w -I OUTPUT -d 10.0.0.1 -j DROP'),
+    restrictToCluster('iptables -w -I INPUT -j DROP && iptables -w -I OUTPUT -d 10.0.0.1 -j DROP'),
     'iptables -w -I DQLITE-IN -j DROP && iptables -w -I DQLITE-OUT -d 10.0.0.1 -j DROP',
   );
 });
 
 test('only the packets that the cluster’s rules have dropped are counted', () => {
   assert.equal(
-    forCluster('iptables -w -L -v -x -n'),
+    restrictToCluster('iptables -w -L -v -x -n'),
     'iptables -w -L DQLITE-IN -v -x -n; iptables -w -L DQLITE-OUT -v -x -n',
   );
 });
 
 test('every rule that is added is removed again', () => {
-  const made = [...OPEN_FIREWALL.matchAll(/-I (\S+ -p tcp --\S+ 9001 -j \S+)/g)].map(([, rule]) => rule);
+  const made = [...CREATE_CHAINS.matchAll(/-I (\S+ -p tcp --\S+ 9001 -j \S+)/g)].map(([, rule]) => rule);
   assert.equal(made.length, 4);
-  for (const rule of made) assert.ok(CLOSE_FIREWALL.includes(`-D ${rule}`), rule);
+  for (const rule of made) assert.ok(REMOVE_CHAINS.includes(`-D ${rule}`), rule);
 });

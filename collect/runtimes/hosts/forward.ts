@@ -6,14 +6,14 @@ import { execa } from 'execa';
 import { UserError } from '../../../src/common/errors.js';
 import { Engine } from '../../docker/api.js';
 import { until } from '../../observe/clock.js';
-import { PORT } from './firewall.js';
+import { NODE_PORT } from './firewall.js';
 import { type Host, readHosts } from './hosts-file.js';
 
-/** An ssh connection to a host. It forwards the host's engine and the port of its node to local sockets. */
+/** An ssh connection to a host. It forwards the host's Docker engine and the port of its node to local Unix sockets. */
 export type Forward = Awaited<ReturnType<typeof forward>>;
 
 const RECONNECT_MS = 500;
-const OPTIONS = {
+const SSH_OPTIONS = {
   BatchMode: 'yes',
   ControlMaster: 'no',
   ControlPath: 'none',
@@ -37,15 +37,15 @@ async function forward(host: Host, sshConfig: string | undefined) {
   const nodeSocket = join(folder, 'node');
   const args = [
     ...(sshConfig ? ['-F', sshConfig] : []),
-    ...Object.entries(OPTIONS).flatMap(([name, value]) => ['-o', `${name}=${value}`]),
-    ...['-L', `${socket}:${host.socket}`, '-L', `${nodeSocket}:${host.address}:${PORT}`],
+    ...Object.entries(SSH_OPTIONS).flatMap(([name, value]) => ['-o', `${name}=${value}`]),
+    ...['-L', `${socket}:${host.socket}`, '-L', `${nodeSocket}:${host.address}:${NODE_PORT}`],
     ...['-N', host.ssh],
   ];
   const closing = new AbortController();
-  let said = '';
-  const keep = async () => {
+  let sshError = '';
+  const keepConnected = async () => {
     while (!closing.signal.aborted) {
-      // Ctrl-C does not reach a detached process. The collector still needs ssh to clean up
+      // ssh is detached so that it survives Ctrl-C, because the collector needs it to clean up. setpriv ends it with the collector
       const ssh = await execa('setpriv', ['--pdeathsig', 'TERM', 'ssh', ...args], {
         stdin: 'ignore',
         detached: true,
@@ -53,28 +53,31 @@ async function forward(host: Host, sshConfig: string | undefined) {
         all: true,
         cancelSignal: closing.signal,
       });
-      said = ssh.all.trim().split('\n').at(-1) ?? '';
+      sshError = ssh.all.trim().split('\n').at(-1) ?? '';
       await sleep(RECONNECT_MS, undefined, { signal: closing.signal }).catch(() => {});
     }
     rmSync(folder, { recursive: true, force: true });
   };
-  const kept = keep();
+  const connectionLoop = keepConnected();
   const engine = new Engine(async () => socket, host.name);
-  const lacks = () =>
+  const whyUnusable = () =>
     engine.bytes('GET', '/_ping').then(
       () => undefined,
-      (error: Error) => (existsSync(socket) || !said ? error.message : `ssh ${host.ssh}: ${said}`),
+      (error: Error) => (existsSync(socket) || !sshError ? error.message : `ssh ${host.ssh}: ${sshError}`),
     );
-  await until(async () => (await lacks()) === undefined || said !== '', { everyMs: 50, forMs: 10_000 });
+  const hasConnectedOrFailed = async () => (await whyUnusable()) === undefined || sshError !== '';
+  await until(hasConnectedOrFailed, { everyMs: 50, forMs: 10_000 });
   const close = () => {
     closing.abort();
-    return kept;
+    return connectionLoop;
   };
-  return { host, socket, nodeSocket, engine, lacks, close };
+  return { host, socket, nodeSocket, engine, whyUnusable, close };
 }
 
+export const reportOn = async ({ host, whyUnusable }: Forward) => ({ host, lacks: await whyUnusable() });
+
 /** @throws UserError that names every host that cannot be used */
-export function requireAll(reports: readonly { host: Host; lacks: string | undefined }[]): void {
-  const lacking = reports.flatMap(({ host, lacks }) => (lacks ? [`host ${host.name}: ${lacks}`] : []));
-  if (lacking.length > 0) throw new UserError(lacking.join('\n'));
+export function requireAll(reports: readonly Awaited<ReturnType<typeof reportOn>>[]): void {
+  const problems = reports.flatMap(({ host, lacks }) => (lacks ? [`host ${host.name}: ${lacks}`] : []));
+  if (problems.length > 0) throw new UserError(problems.join('\n'));
 }

@@ -1,16 +1,16 @@
 import { openShell } from '../../docker/network-shell.js';
 import { imageName } from '../../image/build.js';
 import { type CgroupFolders, cgroupOf, cgroupUsage, networkUsage } from '../../observe/cgroup.js';
-import { cpuLimit, freezing, pinning, type Setting } from '../parts/cgroup-limits.js';
+import { cpuSettings, freezeSettings, pinSettings, type Setting } from '../parts/cgroup-limits.js';
 import type { EngineInfo, Machine } from '../parts/machine.js';
-import { CLOSE_FIREWALL, forCluster, OPEN_FIREWALL } from './firewall.js';
+import { CREATE_CHAINS, REMOVE_CHAINS, restrictToCluster } from './firewall.js';
 import type { Forward } from './forward.js';
-import { convertClientClock, exactNs, HostClock } from './host-clock.js';
-import { filesIn, print } from './printed-files.js';
+import { convertDriverTimes, HostClock, preciseUnixNs } from './host-clock.js';
+import { parsePrintedFiles, printFilesCommand } from './printed-files.js';
 
 export type Helper = Awaited<ReturnType<typeof openHelper>>;
 
-/** Starts a container that sees its whole host. If the collector dies, the container removes its firewall rules. */
+/** Starts a container with access to its host's network, processes and cgroups. It removes its firewall rules if the collector dies. */
 export async function openHelper(
   { engine, socket }: Forward,
   { campaign, release, hasFirewall }: { campaign: string; release: string; hasFirewall: boolean },
@@ -26,10 +26,10 @@ export async function openHelper(
   const run = ['run', '--rm', '-i', '--name', name, ...namespaces, ...options];
   const command = [...engineOptions, ...run, imageName('network-tools', release), 'sh'];
   const shell = await openShell('docker', command, { detached: true });
-  if (hasFirewall) await shell.run(`trap '${CLOSE_FIREWALL}' EXIT; ${OPEN_FIREWALL}`);
+  if (hasFirewall) await shell.run(`trap '${REMOVE_CHAINS}' EXIT; ${CREATE_CHAINS}`);
   const succeeds = async (commands: string) =>
     (await shell.ask(`{ ${commands} && echo done; } 2>/dev/null || true`)).includes('done');
-  const set = (settings: readonly Setting[]) =>
+  const writeSettings = (settings: readonly Setting[]) =>
     succeeds(settings.map(([path, value]) => `echo '${value}' > '${path}'`).join(' && '));
   const machine: Machine = {
     ...{ engine, info },
@@ -39,36 +39,37 @@ export async function openHelper(
     },
     async usage(node, pid, group) {
       const network = `/proc/${pid}/net/dev`;
-      const wanted = [...filesOf(group, version), network];
-      const asked = exactNs();
-      const answer = await shell.ask(`date +%s%N; ${print(wanted)}`);
-      const answered = exactNs();
-      const [stamp = '', ...rest] = answer.split('\n');
-      const seen = filesIn(rest.join('\n'));
-      const used = cgroupUsage(group, (path) => seen.get(path), version);
-      if (!used) return undefined;
-      clock.add(asked, BigInt(stamp), answered);
-      const time_ns = clock.toHere(BigInt(stamp));
-      return { time_ns, node, ...used, ...networkUsage(pid, (path) => seen.get(path)) };
+      const paths = [...usageFilesOf(group, version), network];
+      const sentNs = preciseUnixNs();
+      const answer = await shell.ask(`date +%s%N; ${printFilesCommand(paths)}`);
+      const receivedNs = preciseUnixNs();
+      const [remoteNs = '', ...rest] = answer.split('\n');
+      const files = parsePrintedFiles(rest.join('\n'));
+      const usage = cgroupUsage(group, (path) => files.get(path), version);
+      if (!usage) return undefined;
+      clock.add(sentNs, BigInt(remoteNs), receivedNs);
+      const time_ns = clock.toLocalNs(BigInt(remoteNs));
+      return { time_ns, node, ...usage, ...networkUsage(pid, (path) => files.get(path)) };
     },
     signal(pid, container, signal) {
       // check that the process is in the container, because the host may have given its id to another process
-      const sent = `grep -q ${container} /proc/${pid}/cgroup && kill -s ${signal.slice('SIG'.length)} ${pid}`;
-      // a zombie counts as dead: the engine removes it later
-      const alive = `grep -q '^State:.[^ZX]' /proc/${pid}/status`;
-      const dead = `for i in $(seq 200); do ${alive} || break; sleep 0.005; done`;
-      return succeeds(signal === 'SIGKILL' ? `${sent} && ${dead}` : sent);
+      const sendSignal = `grep -q ${container} /proc/${pid}/cgroup && kill -s ${signal.slice('SIG'.length)} ${pid}`;
+      // a zombie counts as dead, because it only waits for the engine to reap it
+      const checkAlive = `grep -q '^State:.[^ZX]' /proc/${pid}/status`;
+      const waitForDeath = `for i in $(seq 200); do ${checkAlive} || break; sleep 0.005; done`;
+      return succeeds(signal === 'SIGKILL' ? `${sendSignal} && ${waitForDeath}` : sendSignal);
     },
-    freeze: (group, frozen) => set(freezing(group, frozen, version)),
-    pin: (group, cpus) => set(pinning(group, cpus)),
-    limitCpu: (group, cpus) => set(cpuLimit(group, cpus, version)),
-    // the engine sets this limit, because it knows whether the host's kernel also limits swap
+    freeze: (group, frozen) => writeSettings(freezeSettings(group, frozen, version)),
+    pin: (group, cpus) => writeSettings(pinSettings(group, cpus)),
+    limitCpu: (group, cpus) => writeSettings(cpuSettings(group, cpus, version)),
+    // leave this limit to the engine, which knows whether the host's kernel can also limit swap
     limitMemory: async () => false,
     async networkShell() {
-      const own = await openShell('docker', [...engineOptions, 'exec', '-i', name, 'sh'], { detached: true });
-      return { ...own, run: (command) => own.run(forCluster(command)) };
+      const args = [...engineOptions, 'exec', '-i', name, 'sh'];
+      const ownShell = await openShell('docker', args, { detached: true });
+      return { ...ownShell, run: (command) => ownShell.run(restrictToCluster(command)) };
     },
-    convertTimes: (results) => convertClientClock(results, clock),
+    convertTimes: (outputFile) => convertDriverTimes(outputFile, clock),
     beginRun: () => void clock.offsets.splice(0, clock.offsets.length - 1),
   };
   return {
@@ -82,13 +83,13 @@ export async function openHelper(
   };
 }
 
-/** Returns the paths of the files that {@link cgroupUsage} reads. Here, `record` notes each path instead of reading the file. */
-function filesOf(group: CgroupFolders, version: 1 | 2): string[] {
-  const wanted = new Set<string>();
+/** Returns the paths that {@link cgroupUsage} reads, by calling it with a reader that only records each path. */
+function usageFilesOf(group: CgroupFolders, version: 1 | 2): string[] {
+  const paths = new Set<string>();
   const record = (path: string) => {
-    wanted.add(path);
+    paths.add(path);
     return '0';
   };
   cgroupUsage(group, record, version);
-  return [...wanted];
+  return [...paths];
 }

@@ -3,7 +3,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../../src/testing/made-up-runs.js';
-import { convertClientClock, HostClock, measureOffset } from './host-clock.js';
+import { convertDriverTimes, HostClock, measureOffset } from './host-clock.js';
 
 const MS = 1_000_000n;
 const SKEW = 2000n * MS;
@@ -36,7 +36,7 @@ test('timestamps of a wrong clock are corrected to within 10 ms', async () => {
   const clock = new HostClock();
   for (let i = 0; i < 3; i++) clock.offsets.push(await measureOffset(ask, here));
   const event = here() - 20n * MS;
-  const off = clock.toHere(event + SKEW) - event;
+  const off = clock.toLocalNs(event + SKEW) - event;
   assert.ok(off < 10n * MS && off > -10n * MS, `off by ${off} ns`);
   assert.ok(clock.errorNs() >= 4n * MS && clock.errorNs() < 4n * MS + MS / 10n, `${clock.errorNs()} ns`);
 });
@@ -47,7 +47,7 @@ test('the offset of a clock that drifts is interpolated between two measurements
     { atNs: 0n, offsetNs: 0n, errorNs: 0n },
     { atNs: 1000n * MS, offsetNs: 100n * MS, errorNs: 0n },
   );
-  assert.equal(clock.toHere(550n * MS), 500n * MS);
+  assert.equal(clock.toLocalNs(550n * MS), 500n * MS);
 });
 
 test('a precise measurement stays valid as long as less precise ones agree with it', () => {
@@ -63,7 +63,7 @@ test('a precise measurement stays valid as long as less precise ones agree with 
   ask(2600, 2, 1);
   assert.equal(clock.offsets.at(-1)!.errorNs, MS, 'a faster one tells more');
   for (const at of [250n, 500n, 1300n, 2600n]) {
-    const off = clock.toHere(at * MS + SKEW) - at * MS;
+    const off = clock.toLocalNs(at * MS + SKEW) - at * MS;
     assert.ok(off < 2n * MS && off > -2n * MS, `off by ${off} ns`);
   }
 });
@@ -79,7 +79,7 @@ test('a clock that chrony corrects at full speed is followed, and its movement i
     clock.add(asked, asked + MS + ahead(asked + MS), asked + 2n * MS);
   assert.ok(clock.errorNs() > 10n * MS && clock.errorNs() < 25n * MS, `${clock.errorNs()} ns`);
   for (let at = 0n; at < 1750n * MS; at += 10n * MS) {
-    const off = clock.toHere(at + ahead(at)) - at;
+    const off = clock.toLocalNs(at + ahead(at)) - at;
     assert.ok(off <= clock.errorNs() && -off <= clock.errorNs(), `off by ${off} ns at ${at}`);
   }
 });
@@ -93,10 +93,10 @@ test('times that a client has recorded on a host that is 2 s ahead are converted
   await writeFile(file, anchor(started + SKEW));
   const clock = new HostClock();
   clock.offsets.push({ atNs: started, offsetNs: SKEW, errorNs: MS });
-  await convertClientClock(file, clock);
+  await convertDriverTimes(file, clock);
   assert.equal(await readFile(file, 'utf8'), anchor(started));
   const results = (ns: bigint) => `   n 1\n   avg [ms] 4.163800\n\n${ns} 4.163800\n`;
   await writeFile(file, results(started + SKEW));
-  await convertClientClock(file, clock);
+  await convertDriverTimes(file, clock);
   assert.equal(await readFile(file, 'utf8'), results(started), 'also in a file of the 2022 benchmark');
 });

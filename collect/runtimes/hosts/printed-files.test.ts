@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { execa } from 'execa';
 import { temporaryFolder } from '../../../src/testing/made-up-runs.js';
-import { filesIn, print } from './printed-files.js';
+import { parsePrintedFiles, printFilesCommand } from './printed-files.js';
 
 test('files are returned by their paths, without those that cannot be read', async (t) => {
   const folder = temporaryFolder(t);
@@ -12,9 +12,11 @@ test('files are returned by their paths, without those that cannot be read', asy
   writeFileSync(one, '17\n');
   writeFileSync(two, 'a 1\nb 2\n');
   // a folder can be opened but not read, like the files of a control group that is just being removed
-  const { all } = await execa('sh', ['-c', print([one, folder, join(folder, 'none'), two])], { all: true });
+  const { all } = await execa('sh', ['-c', printFilesCommand([one, folder, join(folder, 'none'), two])], {
+    all: true,
+  });
   assert.deepEqual(
-    [...filesIn(`${all}\n`)],
+    [...parsePrintedFiles(`${all}\n`)],
     [
       [one, '17\n'],
       [two, 'a 1\nb 2\n'],

@@ -3,14 +3,14 @@ import { dirname, join } from 'node:path';
 import type { Engine } from '../../docker/api.js';
 import { imageName } from '../../image/build.js';
 import { until } from '../../observe/clock.js';
-import { CLIENT_DATA, nodeArguments } from './node-arguments.js';
+import { NODE_DATA_FOLDER, nodeArguments } from './node-arguments.js';
 import type { ClusterSpec, Node } from './runtime.js';
 import type { Volume } from './volume.js';
 
-/** How long a node may take to close and end: transferring its role alone takes up to 10 s. */
-export const ENDS_WITHIN_MS = 30_000;
+/** How long to wait for a node to close and exit. Transferring its role alone takes up to 10 s. */
+export const EXIT_TIMEOUT_MS = 30_000;
 
-interface Inspected {
+interface ContainerDetails {
   State: { Running: boolean };
   Config: { Image: string; Cmd: string[]; Labels: Record<string, string> };
   HostConfig: object;
@@ -18,29 +18,29 @@ interface Inspected {
 }
 
 /**
- * Replaces a node's container, and returns the id of the new container. `as` says how the new node starts:
- * - `empty`: it has no data and joins the others.
- * - `release`: it keeps the data and has another release.
- * - `anew`: it has no data, and starts as when the cluster was created. The old node may still be running.
+ * Replaces a node's container, and returns the id of the new container. `mode` says how the new node starts:
+ * - `empty`: it has no data, and joins the other nodes.
+ * - `release`: it keeps its data, and runs another release.
+ * - `reset`: it has no data, and starts as it did when the cluster was created. The old node is killed if it is still running.
  */
-export async function anotherContainer(
-  old: string,
+export async function replaceContainer(
+  oldId: string,
   node: Node,
-  as: { empty: true } | { release: string } | 'anew',
+  mode: { empty: true } | { release: string } | 'reset',
   place: { engine: Engine; spec: ClusterSpec; nodes: readonly Node[]; volumes: ReadonlyMap<string, Volume> },
 ): Promise<string> {
   const { engine, spec, nodes, volumes } = place;
-  const inspect = () => engine.call<Inspected>('GET', `/containers/${old}/json`);
-  const ended = async () => !(await inspect()).State.Running;
-  if (as !== 'anew') await until(ended, { everyMs: 20, forMs: ENDS_WITHIN_MS });
+  const inspect = () => engine.call<ContainerDetails>('GET', `/containers/${oldId}/json`);
+  const hasEnded = async () => !(await inspect()).State.Running;
+  if (mode !== 'reset') await until(hasEnded, { everyMs: 20, forMs: EXIT_TIMEOUT_MS });
   const { Config, HostConfig, NetworkSettings } = await inspect();
-  const release = typeof as === 'object' && 'release' in as ? as.release : undefined;
-  const joined = as === 'anew' ? undefined : nodes.filter((one) => one !== node);
+  const release = typeof mode === 'object' && 'release' in mode ? mode.release : undefined;
+  const nodesToJoin = mode === 'reset' ? undefined : nodes.filter((one) => one !== node);
   // the list is empty if the container uses another container's network
   const networks = Object.entries(NetworkSettings.Networks);
   const { Id } = await engine.call<{ Id: string }>('POST', '/containers/create', {
     Image: release ? imageName('client', release) : Config.Image,
-    Cmd: release ? Config.Cmd : nodeArguments(node, nodes, spec, undefined, joined),
+    Cmd: release ? Config.Cmd : nodeArguments(node, nodes, spec, undefined, nodesToJoin),
     Labels: Config.Labels,
     HostConfig,
     NetworkingConfig: {
@@ -52,9 +52,9 @@ export async function anotherContainer(
     for (const name of await readdir(folder)) await rm(join(folder, name), { recursive: true, force: true });
   }
   if (release && !folder) {
-    const data = await engine.bytes('GET', `/containers/${old}/archive?path=${CLIENT_DATA}`);
-    await engine.bytes('PUT', `/containers/${Id}/archive?path=${dirname(CLIENT_DATA)}`, data);
+    const data = await engine.bytes('GET', `/containers/${oldId}/archive?path=${NODE_DATA_FOLDER}`);
+    await engine.bytes('PUT', `/containers/${Id}/archive?path=${dirname(NODE_DATA_FOLDER)}`, data);
   }
-  await engine.call('DELETE', `/containers/${old}?force=1&v=1`);
+  await engine.call('DELETE', `/containers/${oldId}?force=1&v=1`);
   return Id;
 }

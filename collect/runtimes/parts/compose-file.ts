@@ -1,30 +1,29 @@
-import { CLIENT_DATA, nodeArguments } from './node-arguments.js';
+import { NODE_DATA_FOLDER, nodeArguments } from './node-arguments.js';
 import { addressGoes, CLIENT, type ClusterSpec, type Node } from './runtime.js';
 import type { Volume } from './volume.js';
 
-export interface ComposeSetting {
+export interface ComposeOptions {
   readonly nodes: readonly Node[];
   readonly spec: ClusterSpec;
   readonly image: string;
-  /** The first three numbers of the network's addresses. */
+  /** The first three octets of the network's IPv4 addresses. */
   readonly subnet: string;
   readonly campaign: string;
   readonly volumes: ReadonlyMap<string, Volume>;
 }
 
-/** Names the service that keeps the address of a node when the node has died. */
+/** Names a node's holder: an idle service whose network the node joins, so that the node's IP address stays when the node dies. */
 const holderOf = ({ name }: Pick<Node, 'name'>) => `${name}-address`;
 
-/** Clients join the network of this service. Later runs reuse the network, because creating one takes longer than starting a client. */
-export const CLIENT_ADDRESS = holderOf({ name: CLIENT });
+/** The client's holder. The clients of later runs reuse its network, because creating one takes longer than starting a client. */
+export const CLIENT_HOLDER = holderOf({ name: CLIENT });
 
-/** Lists the services that only keep an address. Nodes and clients join the networks of these services. */
 export function holdersOf(nodes: readonly Node[], spec: ClusterSpec): string[] {
-  return [...(addressGoes(spec) ? [] : nodes.map(holderOf)), ...(spec.load ? [CLIENT_ADDRESS] : [])];
+  return [...(addressGoes(spec) ? [] : nodes.map(holderOf)), ...(spec.load ? [CLIENT_HOLDER] : [])];
 }
 
 /** Returns the Compose file of a cluster. dqlite has no authentication, so no port is published. */
-export function composeFile({ nodes, spec, image, subnet, campaign, volumes }: ComposeSetting): object {
+export function composeFile({ nodes, spec, image, subnet, campaign, volumes }: ComposeOptions): object {
   const label = { 'dqlite-reliability.campaign': campaign };
   const networkOf = (address: object, retries: number | undefined) => ({
     networks: { cluster: address },
@@ -34,22 +33,22 @@ export function composeFile({ nodes, spec, image, subnet, campaign, volumes }: C
   const services: Record<string, object> = {};
   for (const node of nodes) {
     const volume = volumes.get(node.name);
-    const held = !addressGoes(spec) && holderOf(node);
-    // dqlite binds to an address, and not to a name
+    const holderName = !addressGoes(spec) && holderOf(node);
+    // the address is fixed, because dqlite binds to an IP address and not to a host name
     const network = networkOf({ ipv4_address: node.address.host }, spec.nodeSettings?.tcp_retries2);
     services[node.name] = {
       image,
       init: true,
       command: nodeArguments(node, nodes, spec),
       labels: { ...label, 'dqlite-reliability.node': node.name },
-      ...(volume && { volumes: [`${volume.folder}:${CLIENT_DATA}`] }),
-      ...(held ? { network_mode: `service:${held}` } : network),
+      ...(volume && { volumes: [`${volume.folder}:${NODE_DATA_FOLDER}`] }),
+      ...(holderName ? { network_mode: `service:${holderName}` } : network),
     };
-    if (held) services[held] = { ...holder, ...network };
+    if (holderName) services[holderName] = { ...holder, ...network };
   }
   if (spec.load) {
-    const labels = { ...label, 'dqlite-reliability.node': CLIENT_ADDRESS };
-    services[CLIENT_ADDRESS] = { ...holder, labels, ...networkOf({}, spec.load.settings.tcp_retries2) };
+    const labels = { ...label, 'dqlite-reliability.node': CLIENT_HOLDER };
+    services[CLIENT_HOLDER] = { ...holder, labels, ...networkOf({}, spec.load.settings.tcp_retries2) };
   }
   return {
     version: '2.4',

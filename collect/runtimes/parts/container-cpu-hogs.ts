@@ -36,7 +36,7 @@ export async function containerCpuHogs(
     pause: () => freeze(true),
     cpuNs: async () => hogs.map(({ group }) => Number(cgroupUsage(group)?.cpu_ns ?? 0n)),
     async end() {
-      // a frozen container cannot be killed
+      // thaw first, because a frozen container cannot be killed
       await freeze(false);
       await Promise.all(hogs.map(({ id }) => engine.call('DELETE', `/containers/${id}?force=1&v=1`)));
     },

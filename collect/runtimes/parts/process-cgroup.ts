@@ -6,33 +6,33 @@ import { type CgroupFolders, cgroupVersion } from '../../observe/cgroup.js';
 const ROOT = '/sys/fs/cgroup';
 const CONTROLLERS = cgroupVersion === 2 ? ['cpu', 'memory', 'io'] : ['cpu', 'cpuacct', 'memory', 'blkio'];
 
-/** Control groups are created in these folders. Version 1 has a folder for each controller, and version 2 has a single folder. */
-const trees = cgroupVersion === 2 ? [ROOT] : CONTROLLERS.map((controller) => join(ROOT, controller));
+/** Cgroups are created in these folders. Version 1 has a folder for each controller, and version 2 has a single folder. */
+const HIERARCHIES = cgroupVersion === 2 ? [ROOT] : CONTROLLERS.map((controller) => join(ROOT, controller));
 
-/** Makes a control group for a node. To enter the group, a process writes its id to each file of `entries`. */
-export function makeGroup(campaign: string, node: string): { folders: CgroupFolders; entries: string[] } {
-  const path = join(groupOf(campaign), node);
-  for (const tree of trees) {
+/** Makes a cgroup for a node. To enter the cgroup, a process writes its id to each of the `procsFiles`. */
+export function makeGroup(campaign: string, node: string): { folders: CgroupFolders; procsFiles: string[] } {
+  const path = join(campaignGroupOf(campaign), node);
+  for (const hierarchy of HIERARCHIES) {
     if (cgroupVersion === 2) {
-      mkdirSync(join(tree, groupOf(campaign)), { recursive: true });
-      delegate(tree);
-      delegate(join(tree, groupOf(campaign)));
+      mkdirSync(join(hierarchy, campaignGroupOf(campaign)), { recursive: true });
+      enableControllers(hierarchy);
+      enableControllers(join(hierarchy, campaignGroupOf(campaign)));
     }
-    mkdirSync(join(tree, path), { recursive: true });
+    mkdirSync(join(hierarchy, path), { recursive: true });
   }
   return {
     folders: (controller) => join(ROOT, cgroupVersion === 2 ? '' : controller, path),
-    entries: trees.map((tree) => join(tree, path, 'cgroup.procs')),
+    procsFiles: HIERARCHIES.map((hierarchy) => join(hierarchy, path, 'cgroup.procs')),
   };
 }
 
-/** Removes a node's control group, which must have no processes. */
+/** Removes a node's cgroup, which must have no processes. */
 export function removeGroup(campaign: string, node: string): void {
-  for (const tree of trees) removeEmpty(join(tree, groupOf(campaign), node));
+  for (const hierarchy of HIERARCHIES) removeEmpty(join(hierarchy, campaignGroupOf(campaign), node));
 }
 
 export function removeGroups(campaign: string): boolean {
-  const folders = trees.map((tree) => join(tree, groupOf(campaign))).filter((folder) => existsSync(folder));
+  const folders = HIERARCHIES.map((root) => join(root, campaignGroupOf(campaign))).filter(existsSync);
   for (const folder of folders) {
     if (!existsSync(folder)) continue; // already removed, because cpu and cpuacct are often links to the same folder
     for (const entry of readdirSync(folder, { withFileTypes: true })) {
@@ -56,20 +56,19 @@ export function whyNoGroups(campaign: string): string | undefined {
   }
 }
 
-const groupOf = (campaign: string) => `dqlite-reliability-${campaign}`;
+const campaignGroupOf = (campaign: string) => `dqlite-reliability-${campaign}`;
 
-/** Enables the controllers for the groups inside `folder`. Only version 2 of control groups needs this step. */
-function delegate(folder: string): void {
+/** Enables the controllers for the cgroups inside `folder`. Only cgroup v2 needs this. */
+function enableControllers(folder: string): void {
   const file = join(folder, 'cgroup.subtree_control');
-  const there = readFileSync(file, 'utf8').trim().split(' ');
-  // the kernel refuses to enable a controller that it does not have
-  const known = readFileSync(join(folder, 'cgroup.controllers'), 'utf8').trim().split(' ');
-  for (const controller of CONTROLLERS.filter((name) => known.includes(name) && !there.includes(name))) {
-    writeFileSync(file, `+${controller}`);
-  }
+  const enabled = readFileSync(file, 'utf8').trim().split(' ');
+  // skip controllers that are not available, because the kernel refuses to enable them
+  const available = readFileSync(join(folder, 'cgroup.controllers'), 'utf8').trim().split(' ');
+  const missing = CONTROLLERS.filter((name) => available.includes(name) && !enabled.includes(name));
+  for (const controller of missing) writeFileSync(file, `+${controller}`);
 }
 
-/** Removes an empty control group. Just after its last process has ended, a group may still be busy, so the removal is repeated. */
+/** Removes an empty cgroup. Retries every 10 ms, because a cgroup can still be busy just after its last process has ended. */
 function removeEmpty(folder: string): void {
   for (let attempt = 1; existsSync(folder); attempt++) {
     try {

@@ -3,7 +3,7 @@ import { openNetworkShell } from '../../docker/network-shell.js';
 import { cgroupOf, cgroupUsage, networkUsage } from '../../observe/cgroup.js';
 import { nowNs, until } from '../../observe/clock.js';
 import { processUsage } from '../../observe/process.js';
-import { apply, cpuLimit, freezing, limitMemoryIn, pinning } from './cgroup-limits.js';
+import { cpuSettings, freezeSettings, limitMemoryIn, pinSettings, writeSettings } from './cgroup-limits.js';
 import type { EngineInfo, Machine } from './machine.js';
 
 export async function thisMachine(engine: Engine, networkTools: string, label: string): Promise<Machine> {
@@ -13,24 +13,24 @@ export async function thisMachine(engine: Engine, networkTools: string, label: s
     groupOf: async (pid) => cgroupOf(pid),
     async usage(node, pid, group) {
       const time_ns = nowNs();
-      const used = cgroupUsage(group);
-      return used && { time_ns, node, ...used, ...networkUsage(pid) };
+      const usage = cgroupUsage(group);
+      return usage && { time_ns, node, ...usage, ...networkUsage(pid) };
     },
     async signal(pid, _container, signal) {
       if (!tryChange(() => process.kill(pid, signal))) return false;
-      // a node may answer requests until it is dead
+      // wait, because a node can answer requests until it is dead
       if (signal === 'SIGKILL') await until(() => !processUsage(pid), { everyMs: 1, forMs: 100 });
       return true;
     },
-    freeze: async (group, frozen) => tryChange(() => apply(freezing(group, frozen))),
-    pin: async (group, cpus) => tryChange(() => apply(pinning(group, cpus))),
-    limitCpu: async (group, cpus) => tryChange(() => apply(cpuLimit(group, cpus))),
+    freeze: async (group, frozen) => tryChange(() => writeSettings(freezeSettings(group, frozen))),
+    pin: async (group, cpus) => tryChange(() => writeSettings(pinSettings(group, cpus))),
+    limitCpu: async (group, cpus) => tryChange(() => writeSettings(cpuSettings(group, cpus))),
     limitMemory: async (group, bytes) => tryChange(() => limitMemoryIn(group, bytes)),
     networkShell: (container) => openNetworkShell(container, networkTools, label),
   };
 }
 
-/** Makes a change. Returns false if this user is not allowed to make the change, or if the kernel's file does not exist. */
+/** Returns false if this user is not allowed to make the change, or if the cgroup file does not exist. */
 function tryChange(change: () => void): boolean {
   try {
     change();

@@ -5,12 +5,12 @@ import { execa } from 'execa';
 import { requireSystemError } from '../../environment-error.js';
 import { until } from '../../observe/clock.js';
 
-/** A file system that only has the data of one node. */
+/** A file system that holds the data of one node and nothing else. */
 export type Volume = Omit<HostVolume, 'make' | 'unmount'>;
 
-const BALLAST = '.ballast';
-const UNSYNCED = '.unsynced';
-const CHUNK = Buffer.alloc(4096);
+const BALLAST_PREFIX = '.ballast';
+const UNSYNCED_FILE = '.unsynced';
+const BLOCK = Buffer.alloc(4096);
 
 /** A file system that is stored in a file on this host. */
 export class HostVolume {
@@ -20,11 +20,11 @@ export class HostVolume {
     this.folder = image.slice(0, -'.img'.length);
   }
 
-  /** Creates an empty file system. Its file only takes space on the host when something is written. */
-  async make(megabytes: number): Promise<void> {
+  /** Creates and mounts an empty file system. Its image is a sparse file, which takes space on the host only as data is written. */
+  async make(sizeMiB: number): Promise<void> {
     await writeFile(this.image, '');
-    await truncate(this.image, megabytes * 2 ** 20);
-    // 4096 is the usual block size of large disks. No blocks are reserved for root: nodes run as root, but `bavail` omits reserved blocks
+    await truncate(this.image, sizeMiB * 2 ** 20);
+    // 4096 is the usual block size of large disks. `-m 0` reserves no blocks for root: nodes run as root, but `bavail` omits such blocks
     await execa('mkfs.ext4', ['-q', '-F', '-b', '4096', '-m', '0', this.image]);
     await this.mount();
   }
@@ -35,13 +35,13 @@ export class HostVolume {
   }
 
   async fill(): Promise<void> {
-    const ballast = join(this.folder, `${BALLAST}-${process.hrtime.bigint()}`);
-    // the file needs a block for its own metadata
-    const bytes = (await this.spaceLeft()) - CHUNK.length;
+    const ballast = join(this.folder, `${BALLAST_PREFIX}-${process.hrtime.bigint()}`);
+    // leave one block for the file's own metadata
+    const bytes = (await this.spaceLeft()) - BLOCK.length;
     if (bytes > 0) await execa('fallocate', ['-l', String(bytes), ballast], { reject: false });
     const file = await open(ballast, 'a');
     try {
-      for (;;) await file.write(CHUNK);
+      for (;;) await file.write(BLOCK);
     } catch (error) {
       if (requireSystemError(error).code !== 'ENOSPC') throw error;
     } finally {
@@ -51,7 +51,7 @@ export class HostVolume {
 
   /** Frees the space that {@link fill} has used. */
   async free(): Promise<void> {
-    const names = readdirSync(this.folder).filter((name) => name.startsWith(BALLAST));
+    const names = readdirSync(this.folder).filter((name) => name.startsWith(BALLAST_PREFIX));
     for (const name of names) await rm(join(this.folder, name), { force: true });
   }
 
@@ -59,7 +59,7 @@ export class HostVolume {
   async tryWrite(): Promise<string | undefined> {
     const path = join(this.folder, '.trial');
     try {
-      await writeFile(path, CHUNK, { flush: true });
+      await writeFile(path, BLOCK, { flush: true });
       await rm(path);
       return undefined;
     } catch (error) {
@@ -74,24 +74,23 @@ export class HostVolume {
     await writeFile(`/sys/fs/ext4/${basename(device!)}/trigger_fs_error`, 'fault injected');
   }
 
-  /** Writes this many bytes without waiting for the disk. */
   async writeUnsynced(bytes: number): Promise<void> {
-    await writeFile(join(this.folder, UNSYNCED), Buffer.alloc(bytes, 1));
+    await writeFile(join(this.folder, UNSYNCED_FILE), Buffer.alloc(bytes, 1));
   }
 
-  /** Returns how many bytes of {@link writeUnsynced} are left; undefined if the file system cannot be read. */
+  /** Returns how many bytes from {@link writeUnsynced} have survived; undefined if the file system cannot be read. */
   async unsyncedBytes(): Promise<number | undefined> {
     try {
-      return (await readFile(join(this.folder, UNSYNCED))).length;
+      return (await readFile(join(this.folder, UNSYNCED_FILE))).length;
     } catch (error) {
       return requireSystemError(error).code === 'ENOENT' ? 0 : undefined;
     }
   }
 
-  /** Unmounts, repairs and mounts the file system. Nothing may use it meanwhile. */
+  /** Unmounts, repairs and mounts the file system. It must not be in use meanwhile. */
   async repair(): Promise<void> {
     await this.unmount();
-    // e2fsck returns 1 if it has corrected errors, and 8 if it could not work
+    // e2fsck exits with status 1 if it has corrected errors, which is a success. Status 8 means that it could not run
     const { exitCode, all } = await execa('e2fsck', ['-p', this.image], { reject: false, all: true });
     if ((exitCode ?? 8) > 1) throw new Error(`the file system of ${this.folder} cannot be repaired: ${all}`);
     await this.mount();
@@ -99,12 +98,12 @@ export class HostVolume {
 
   async unmount(): Promise<void> {
     // a process that was just killed may keep the file system and its loop device busy for a moment
-    const released = async () => {
+    const tryRelease = async () => {
       const isMounted = mountsBelow(this.folder).includes(this.folder);
       if (isMounted && (await execa('umount', [this.folder], { reject: false })).failed) return false;
-      return loopsOf(this.image).length === 0;
+      return loopDevicesOf(this.image).length === 0;
     };
-    if (await until(released, { everyMs: 20, forMs: 5000 })) return;
+    if (await until(tryRelease, { everyMs: 20, forMs: 5000 })) return;
     throw new Error(`the file system of ${this.folder} is still in use: end the programs that use it`);
   }
 
@@ -128,13 +127,13 @@ export async function cutPower(volumes: readonly Volume[]): Promise<void> {
 /** Lists the mount points at or below a folder, the innermost first. */
 export function mountsBelow(folder: string): string[] {
   return mountLines()
-    .map(([, at]) => at!)
-    .filter((at) => at === folder || at.startsWith(`${folder}/`))
+    .map(([, mountPoint]) => mountPoint!)
+    .filter((mountPoint) => mountPoint === folder || mountPoint.startsWith(`${folder}/`))
     .sort((a, b) => b.length - a.length);
 }
 
-/** Lists the loop devices that use a file, or any file in a folder. */
-export function loopsOf(path: string): string[] {
+/** Lists the loop devices whose backing file is `path`, or is inside the folder `path`. */
+export function loopDevicesOf(path: string): string[] {
   return readdirSync('/sys/block').filter((name) => {
     const backing = `/sys/block/${name}/loop/backing_file`;
     if (!name.startsWith('loop') || !existsSync(backing)) return false;

@@ -3,11 +3,11 @@ import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { rethrowBugs } from '../../environment-error.js';
-import { HostVolume, loopsOf, mountsBelow } from './volume.js';
+import { HostVolume, loopDevicesOf, mountsBelow } from './volume.js';
 
-/** The folder for the data of nodes. Nodes must write to a disk, and /tmp may be in memory. */
+/** The folder for the data of nodes. The default is not /tmp, which can be in memory, because nodes must write to a disk. */
 export const DISK_FOLDER = process.env['TMPDIR'] || '/var/tmp';
-const TRIAL_MB = 16;
+const PROBE_MIB = 16;
 
 /** The folder for the file systems of a campaign. Symbolic links are resolved, because the kernel lists mounts by their real paths. */
 export const volumesFolder = (campaign: string) => {
@@ -15,36 +15,35 @@ export const volumesFolder = (campaign: string) => {
   return join(disk, `dqlite-reliability-${campaign}-volumes`);
 };
 
-/** Creates a file system for each node. Here, a megabyte has 2^20 bytes. */
-export async function makeVolumes(campaign: string, names: readonly string[], megabytes: number) {
+export async function makeVolumes(campaign: string, names: readonly string[], sizeMiB: number) {
   const folder = volumesFolder(campaign);
   await mkdir(folder, { recursive: true, mode: 0o700 });
   const volumes = names.map((name) => [name, new HostVolume(join(folder, `${name}.img`))] as const);
-  await Promise.all(volumes.map(([, volume]) => volume.make(megabytes)));
+  await Promise.all(volumes.map(([, volume]) => volume.make(sizeMiB)));
   return new Map(volumes);
 }
 
 /** Unmounts and removes the file systems of a campaign. Returns the removed paths. */
 export async function removeVolumes(campaign: string): Promise<string[]> {
   const folder = volumesFolder(campaign);
-  const mounted = mountsBelow(folder);
-  for (const at of mounted) await new HostVolume(`${at}.img`).unmount();
+  const mountPoints = mountsBelow(folder);
+  for (const mountPoint of mountPoints) await new HostVolume(`${mountPoint}.img`).unmount();
   // a collector that was killed may have left loop devices that were never mounted
-  for (const loop of loopsOf(folder)) await execa('losetup', ['-d', `/dev/${loop}`], { reject: false });
-  if (!existsSync(folder)) return mounted;
+  for (const loop of loopDevicesOf(folder)) await execa('losetup', ['-d', `/dev/${loop}`], { reject: false });
+  if (!existsSync(folder)) return mountPoints;
   await rm(folder, { recursive: true, force: true });
-  return [...mounted, folder];
+  return [...mountPoints, folder];
 }
 
 export async function whyNoVolumes(campaign: string): Promise<string | undefined> {
-  const trial = `${campaign}-trial`;
+  const probeCampaign = `${campaign}-trial`;
   try {
-    await makeVolumes(trial, ['trial'], TRIAL_MB);
+    await makeVolumes(probeCampaign, ['trial'], PROBE_MIB);
     return undefined;
   } catch (error) {
-    const why = rethrowBugs(error).message.trim().split('\n').at(-1);
-    return `this machine cannot mount a file as a disk (${why}): run as root on a host with loop devices`;
+    const reason = rethrowBugs(error).message.trim().split('\n').at(-1);
+    return `this machine cannot mount a file as a disk (${reason}): run as root on a host with loop devices`;
   } finally {
-    await removeVolumes(trial).catch(rethrowBugs);
+    await removeVolumes(probeCampaign).catch(rethrowBugs);
   }
 }
