@@ -5,20 +5,21 @@ import { type Host, thisHost, which } from './host.js';
 import type { Requirement } from './satisfy.js';
 
 const COMMANDS = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable'];
-const ON_A_MAC = '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome';
+const MACOS_PATH = '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome';
 
-/** The browser for the tests of pages and pictures. The variable CHROMIUM can name its path. */
+/** The browser for the tests of pages and pictures. The environment variable CHROMIUM can give its path. */
 export const chromium: Requirement = {
   name: 'Chromium',
   check: async (host) => findChromium(host) ?? null,
   packages: async (host) => [(await firstAvailable(host, ['chromium'])) ?? 'chromium-browser'],
   install: async (host) => {
-    const named = process.env['CHROMIUM'];
-    if (named) return `the variable CHROMIUM names a missing file: ${named}\ncorrect or unset this variable`;
-    const how = host.debian
+    const customPath = process.env['CHROMIUM'];
+    if (customPath)
+      return `the variable CHROMIUM names a missing file: ${customPath}\ncorrect or unset this variable`;
+    const advice = host.debian
       ? 'sudo apt-get install chromium (Ubuntu: chromium-browser)'
       : 'install Chromium or Chrome';
-    return `not found: ${COMMANDS.join(', ')}\n${how}, or set CHROMIUM to its path`;
+    return `not found: ${COMMANDS.join(', ')}\n${advice}, or set CHROMIUM to its path`;
   },
 };
 
@@ -29,8 +30,8 @@ export function chromiumPath(): string {
 }
 
 function findChromium(host: Host): string | undefined {
-  const named = process.env['CHROMIUM'];
-  if (named) return existsSync(named) ? named : undefined;
-  const found = COMMANDS.map((command) => which(host, command)).find((path) => path);
-  return found ?? (host.platform === 'darwin' && existsSync(ON_A_MAC) ? ON_A_MAC : undefined);
+  const customPath = process.env['CHROMIUM'];
+  if (customPath) return existsSync(customPath) ? customPath : undefined;
+  const pathOfCommand = COMMANDS.map((command) => which(host, command)).find((path) => path);
+  return pathOfCommand ?? (host.platform === 'darwin' && existsSync(MACOS_PATH) ? MACOS_PATH : undefined);
 }

@@ -11,23 +11,23 @@ export async function run(
   options: Options = {},
 ): Promise<string> {
   try {
-    const { stdout } = await execa(command, args, { ...onHost(host), all: true, ...options });
+    const { stdout } = await execa(command, args, { ...execaOptionsFor(host), all: true, ...options });
     return String(stdout);
   } catch (error) {
     if (!(error instanceof ExecaError)) throw error;
-    const said = tail(String(error.all ?? '')) || error.originalMessage;
-    throw new UserError(`${error.escapedCommand} failed:\n${indent(said)}`, { cause: error });
+    const output = tail(String(error.all ?? '')) || error.originalMessage;
+    throw new UserError(`${error.escapedCommand} failed:\n${indent(output)}`, { cause: error });
   }
 }
 
 /** Returns options for execa, so that commands are found in the host's path and cannot wait for input. */
-export function onHost(host: Host): Pick<Options, 'env' | 'stdin'> {
+export function execaOptionsFor(host: Host): Pick<Options, 'env' | 'stdin'> {
   return { env: { PATH: host.path }, stdin: 'ignore' };
 }
 
-/** Runs a docker command that only reads. Never throws: the answer says whether it failed. */
-export async function askDocker(host: Host, ...args: string[]): Promise<Result<{ reject: false }>> {
-  return execa('docker', args, { ...onHost(host), timeout: 15_000, reject: false });
+/** Runs a read-only docker command. Never throws: the result says whether the command failed. */
+export async function queryDocker(host: Host, ...args: string[]): Promise<Result<{ reject: false }>> {
+  return execa('docker', args, { ...execaOptionsFor(host), timeout: 15_000, reject: false });
 }
 
 export function tail(text: string): string {
@@ -48,11 +48,11 @@ export async function aptUpdate(host: Host): Promise<void> {
 }
 
 export async function firstAvailable(host: Host, packages: readonly string[]): Promise<string | undefined> {
-  // otherwise apt answers in the user's language
+  // without LC_ALL=C, apt answers in the user's language
   const env = { PATH: host.path, LC_ALL: 'C' };
-  const answer = await run(host, 'apt-cache', ['policy', ...packages], { env });
+  const output = await run(host, 'apt-cache', ['policy', ...packages], { env });
   const available = new Set(
-    [...answer.matchAll(/^(\S+):\n(?:\s+.*\n)*?\s+Candidate: (?!\(none\))/gm)].map(([, name]) => name),
+    [...output.matchAll(/^(\S+):\n(?:\s+.*\n)*?\s+Candidate: (?!\(none\))/gm)].map(([, name]) => name),
   );
   return packages.find((name) => available.has(name));
 }

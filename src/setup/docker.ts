@@ -1,20 +1,20 @@
-import { askDocker, firstAvailable } from './command.js';
+import { firstAvailable, queryDocker } from './command.js';
 import { type Host, which } from './host.js';
 import type { Requirement } from './satisfy.js';
 import { startEngine } from './start-engine.js';
 
 export const dockerEngine: Requirement = {
   name: 'Docker engine',
-  check: async (host) => (await askEngine(host)).version,
+  check: async (host) => (await engineStatus(host)).version,
   packages: async (host) => {
     if (process.env['DOCKER_HOST']) return [];
-    const wanted = which(host, 'dockerd') ? [] : ['docker.io'];
+    const packages = which(host, 'dockerd') ? [] : ['docker.io'];
     // newer Debian releases have a separate package for the client
-    if (!which(host, 'docker')) wanted.push((await firstAvailable(host, ['docker-cli'])) ?? 'docker.io');
-    return [...new Set(wanted)];
+    if (!which(host, 'docker')) packages.push((await firstAvailable(host, ['docker-cli'])) ?? 'docker.io');
+    return [...new Set(packages)];
   },
   install: async (host, say) => {
-    const { reason } = await askEngine(host);
+    const { reason } = await engineStatus(host);
     const { DOCKER_HOST } = process.env;
     if (DOCKER_HOST && which(host, 'docker'))
       return `no engine answers at DOCKER_HOST=${DOCKER_HOST}: ${reason}\nstart the engine there, or unset DOCKER_HOST to use the engine of this machine`;
@@ -26,15 +26,15 @@ export const dockerEngine: Requirement = {
     if (!host.root)
       return `not running: sudo ${host.systemd ? 'systemctl start docker' : 'service docker start'}`;
     say('starting the Docker engine …');
-    await startEngine(host, async () => (await askEngine(host)).version !== null);
+    await startEngine(host, async () => (await engineStatus(host)).version !== null);
     return undefined;
   },
 };
 
-async function askEngine(host: Host): Promise<{ version: string | null; reason: string }> {
-  const answer = await askDocker(host, 'version', '--format', '{{.Server.Version}}');
-  const version = answer.failed ? null : answer.stdout.trim() || null;
-  return { version, reason: answer.stderr?.trim() || answer.shortMessage || 'no answer' };
+async function engineStatus(host: Host): Promise<{ version: string | null; reason: string }> {
+  const result = await queryDocker(host, 'version', '--format', '{{.Server.Version}}');
+  const version = result.failed ? null : result.stdout.trim() || null;
+  return { version, reason: result.stderr?.trim() || result.shortMessage || 'no answer' };
 }
 
 function howToGetDocker(host: Host): string {
@@ -44,43 +44,43 @@ function howToGetDocker(host: Host): string {
 }
 
 /** The package with Compose has the first name on Ubuntu, the second in Docker's own archive, and the third on Debian. */
-const PACKAGES = ['docker-compose-v2', 'docker-compose-plugin', 'docker-compose'];
+const COMPOSE_PACKAGES = ['docker-compose-v2', 'docker-compose-plugin', 'docker-compose'];
 
 /** Compose, either as the plugin `docker compose` or as the command `docker-compose`. */
 export const compose: Requirement = {
   name: 'Compose',
   check: async (host) => {
-    const plugin = await askDocker(host, 'compose', 'version', '--short');
+    const plugin = await queryDocker(host, 'compose', 'version', '--short');
     if (!plugin.failed) return `docker compose ${plugin.stdout.trim()}`;
-    // do not ask for its version: that would take longer than all other checks together
+    // return the path and not the version, because asking docker-compose for its version takes longer than all other checks together
     return which(host, 'docker-compose') ?? null;
   },
-  packages: async (host) => [(await firstAvailable(host, PACKAGES)) ?? 'docker-compose'],
+  packages: async (host) => [(await firstAvailable(host, COMPOSE_PACKAGES)) ?? 'docker-compose'],
   install: async (host) =>
     host.debian
       ? 'not found: sudo apt-get install docker-compose (on Ubuntu docker-compose-v2)'
       : 'not found: https://docs.docker.com/compose/install/',
 };
 
-/** Engines that hide the addresses of their containers. The keys are words that `docker info` prints. */
-const HIDING = {
+/** Describes the engines whose containers cannot be reached at their own IP addresses. Each key is a text that `docker info` prints. */
+const ISOLATED_ENGINES = {
   'name=rootless': 'is rootless',
   'Docker Desktop': 'is Docker Desktop, which runs in a virtual machine',
 };
 
-/** Campaigns connect to the nodes at the addresses of their containers. */
+/** Required because campaigns connect to the nodes at the IP addresses of their containers. */
 export const reachableContainers: Requirement = {
   name: 'Containers that can be reached',
-  check: async (host) => ((await whyHidden(host)) ? null : 'at their own addresses'),
+  check: async (host) => ((await whyUnreachable(host)) ? null : 'at their own addresses'),
   packages: async () => [],
   install: async (host) =>
-    `this Docker engine ${await whyHidden(host)}, so campaigns cannot reach the containers
+    `this Docker engine ${await whyUnreachable(host)}, so campaigns cannot reach the containers
 choose --runtime process for campaigns, or use the system's engine: export DOCKER_HOST=unix:///var/run/docker.sock`,
 };
 
-async function whyHidden(host: Host): Promise<string | undefined> {
+async function whyUnreachable(host: Host): Promise<string | undefined> {
   const format = '{{.SecurityOptions}} {{.OperatingSystem}}';
-  // without an answer, nothing counts as hidden, because `dockerEngine` already reports the missing engine
-  const { stdout } = await askDocker(host, 'info', '--format', format);
-  return Object.entries(HIDING).find(([word]) => stdout?.includes(word))?.[1];
+  // a failure of this command is ignored, because `dockerEngine` already reports a missing engine
+  const { stdout } = await queryDocker(host, 'info', '--format', format);
+  return Object.entries(ISOLATED_ENGINES).find(([word]) => stdout?.includes(word))?.[1];
 }

@@ -7,7 +7,7 @@ export interface Host {
   readonly path: string;
   readonly platform: NodeJS.Platform;
   readonly root: boolean;
-  /** Whether it has apt: Debian, Ubuntu, or a system based on them. */
+  /** Whether the system is Debian, Ubuntu or based on one of them, and has apt. */
   readonly debian: boolean;
   readonly systemd: boolean;
 }

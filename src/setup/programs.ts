@@ -4,13 +4,13 @@ import { type Host, which } from './host.js';
 import type { Requirement } from './satisfy.js';
 
 /**
- * Requires commands and files. `packages` has the Debian package of each, such as `{ ssh: 'openssh-client' }`. `elsewhere` says how to get
- * them without apt.
+ * Defines a requirement for commands and files. `otherAdvice` says how to get them on a system without apt.
+ * `packages` maps each command or absolute path to its Debian package, as in `{ ssh: 'openssh-client' }`.
  */
-export function programs(name: string, packages: Record<string, string>, elsewhere: string): Requirement {
+export function programs(name: string, packages: Record<string, string>, otherAdvice: string): Requirement {
   const names = Object.keys(packages);
-  const isThere = (host: Host, one: string) => (isAbsolute(one) ? existsSync(one) : which(host, one));
-  const missing = (host: Host) => names.filter((one) => !isThere(host, one));
+  const isInstalled = (host: Host, one: string) => (isAbsolute(one) ? existsSync(one) : which(host, one));
+  const missing = (host: Host) => names.filter((one) => !isInstalled(host, one));
   const missingPackages = (host: Host) => [...new Set(missing(host).map((one) => packages[one]!))];
   return {
     name,
@@ -18,8 +18,8 @@ export function programs(name: string, packages: Record<string, string>, elsewhe
       missing(host).length > 0 ? null : names.filter((one) => !isAbsolute(one)).join(', '),
     packages: async (host) => missingPackages(host),
     install: async (host) => {
-      const how = host.debian ? `sudo apt-get install ${missingPackages(host).join(' ')}` : elsewhere;
-      return `not found: ${missing(host).join(', ')}\n${how}`;
+      const advice = host.debian ? `sudo apt-get install ${missingPackages(host).join(' ')}` : otherAdvice;
+      return `not found: ${missing(host).join(', ')}\n${advice}`;
     },
   };
 }
@@ -49,10 +49,10 @@ export const benchmarkSource = programs(
   'use Debian or Ubuntu, or choose scenarios with the workload kvreadwrite',
 );
 
-export const secureShell = programs('ssh', { ssh: 'openssh-client' }, 'install openssh');
+export const ssh = programs('ssh', { ssh: 'openssh-client' }, 'install openssh');
 
-/** For tests of campaigns on several machines. This machine plays all of them. */
-export const severalMachines = programs(
+/** For tests of campaigns on several machines. The tests simulate all of the machines on this one. */
+export const multiMachineTools = programs(
   'ssh, GNU parallel, Slurm',
   {
     ssh: 'openssh-client',
@@ -78,9 +78,9 @@ export const latex = programs(
   'install TeX Live',
 );
 
-const PIP = 'python3 -m pip install jupyterlab (https://jupyter.org/install)';
-const lab = programs('Jupyter', { python3: 'python3', 'jupyter-lab': 'jupyterlab' }, PIP);
-const notebook = programs('Jupyter', { python3: 'python3', 'jupyter-notebook': 'jupyter-notebook' }, PIP);
+const USE_PIP = 'python3 -m pip install jupyterlab (https://jupyter.org/install)';
+const lab = programs('Jupyter', { python3: 'python3', 'jupyter-lab': 'jupyterlab' }, USE_PIP);
+const notebook = programs('Jupyter', { python3: 'python3', 'jupyter-notebook': 'jupyter-notebook' }, USE_PIP);
 const labOrNotebook = (host: Host) => (which(host, 'jupyter-lab') ? lab : notebook);
 
 /** JupyterLab if it is installed. Otherwise the classic notebook, because every Debian release has a package of the notebook. */

@@ -7,11 +7,11 @@ import { canInstall, type Host } from './host.js';
 export interface Requirement {
   readonly name: string;
   readonly needs?: Requirement;
-  /** What was found, such as a version, or null if something is missing. */
+  /** Returns what is installed, such as a version or a path; null if the requirement is not met. */
   check(host: Host): Promise<string | null>;
-  /** The Debian packages that are missing. Called after `apt-get update`, and only if apt can install packages. */
+  /** Returns the missing Debian packages. Called after `apt-get update`, and only if apt can install packages. */
   packages(host: Host): Promise<string[]>;
-  /** Does the rest, such as starting the engine. Returns undefined on success, or else what is wrong and what the user can do. */
+  /** Does what apt cannot do, such as starting Docker. Returns undefined on success, or else what is wrong and what the user can do. */
   install(host: Host, say: (message: string) => void): Promise<string | undefined>;
 }
 
@@ -21,8 +21,8 @@ export async function satisfy(
   host: Host,
   say: (message: string) => void,
 ): Promise<{ name: string; found: string }[]> {
-  const before = await Promise.all(requirements.map((requirement) => requirement.check(host)));
-  const missing = requirements.filter((_, i) => before[i] === null);
+  const initialChecks = await Promise.all(requirements.map((requirement) => requirement.check(host)));
+  const missing = requirements.filter((_, i) => initialChecks[i] === null);
   const problems = new Map<Requirement, string>();
 
   let aptProblem: string | undefined;
@@ -39,11 +39,11 @@ export async function satisfy(
     const problem = await problemOf(requirement.install(host, say));
     if (problem) problems.set(requirement, problem);
   }
-  if (problems.size > 0) throw new UserError(describe(problems, aptProblem));
+  if (problems.size > 0) throw new UserError(errorMessage(problems, aptProblem));
   return Promise.all(
     requirements.map(async (requirement, i) => ({
       name: requirement.name,
-      found: before[i] ?? (await requirement.check(host)) ?? '',
+      found: initialChecks[i] ?? (await requirement.check(host)) ?? '',
     })),
   );
 }
@@ -68,7 +68,7 @@ async function problemOf(work: Promise<string | undefined>): Promise<string | un
   });
 }
 
-function describe(problems: ReadonlyMap<Requirement, string>, aptProblem: string | undefined): string {
+function errorMessage(problems: ReadonlyMap<Requirement, string>, aptProblem: string | undefined): string {
   const list = [...problems].map(([{ name }, problem]) => `${name}\n${indent(problem)}`);
   return ['some requirements are still missing:', ...(aptProblem ? [aptProblem] : []), ...list].join('\n\n');
 }

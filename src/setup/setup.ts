@@ -7,25 +7,22 @@ import { baseImage } from './base-image.js';
 import { chromium } from './chromium.js';
 import { compose, dockerEngine, reachableContainers } from './docker.js';
 import { thisHost } from './host.js';
-import { benchmarkSource, dqlite, jupyter, latex, secureShell, severalMachines } from './programs.js';
+import { benchmarkSource, dqlite, jupyter, latex, multiMachineTools, ssh } from './programs.js';
 import { type Requirement, satisfy } from './satisfy.js';
 import { addSwap, removeSwap } from './swap.js';
 
 const PURPOSES: Record<string, (releases: readonly string[]) => Requirement[]> = {
   collect: (releases) => [dockerEngine, reachableContainers, compose, ...releases.map(baseImage)],
-  hosts: (releases) => [dockerEngine, secureShell, ...releases.map(baseImage)],
+  hosts: (releases) => [dockerEngine, ssh, ...releases.map(baseImage)],
   process: () => [dqlite, benchmarkSource],
   jupyter: () => [jupyter],
   chromium: () => [chromium],
-  test: (releases) => OF_TESTS.flatMap((one) => PURPOSES[one]!(releases)),
-  long: (releases) => [...PURPOSES['test']!(releases), severalMachines, latex],
+  test: (releases) => TEST_PURPOSES.flatMap((one) => PURPOSES[one]!(releases)),
+  long: (releases) => [...PURPOSES['test']!(releases), multiMachineTools, latex],
 };
-const OF_TESTS = ['collect', 'process', 'jupyter', 'chromium'];
+const TEST_PURPOSES = ['collect', 'process', 'jupyter', 'chromium'];
 
-export async function setUp(
-  purpose: string,
-  releases: readonly string[] = [DEFAULT_RELEASE],
-): Promise<{ name: string; found: string }[]> {
+export async function setUp(purpose: string, releases: readonly string[] = [DEFAULT_RELEASE]) {
   const requirements = PURPOSES[purpose];
   if (!requirements) throw unknownName('purpose', purpose, Object.keys(PURPOSES));
   return satisfy(requirements(releases), thisHost(), say);
@@ -36,9 +33,9 @@ export async function setUpCampaign(needs: {
   releases: readonly string[];
   workloads: ReadonlySet<WorkloadName>;
 }): Promise<void> {
-  const built = [...needs.workloads].some((name) => WORKLOADS[name].built);
+  const needsBuild = [...needs.workloads].some((name) => WORKLOADS[name].built);
   const all = PURPOSES[RUNTIMES[needs.runtime].purpose]!(needs.releases);
-  const requirements = all.filter((one) => built || one !== benchmarkSource);
+  const requirements = all.filter((one) => needsBuild || one !== benchmarkSource);
   await satisfy(requirements, thisHost(), say);
 }
 

@@ -7,7 +7,7 @@ import { indent } from '../common/say.js';
 import { run, tail } from './command.js';
 import type { Host } from './host.js';
 
-const PATIENCE_S = 60;
+const TIMEOUT_S = 60;
 
 const PATHS = {
   log: '/var/log/dockerd.log',
@@ -15,37 +15,37 @@ const PATHS = {
   containerdPid: '/var/run/docker/containerd/containerd.pid',
 };
 
-/** Starts the engine and waits until it answers. Without systemd, the engine is a process that outlives this program. */
+/** Starts the Docker engine and waits until it answers. Without systemd, the engine is a process that outlives this program. */
 export async function startEngine(
   host: Host,
-  answers: () => Promise<boolean>,
+  isAnswering: () => Promise<boolean>,
   { log, enginePid, containerdPid } = PATHS,
 ): Promise<void> {
   if (host.systemd) {
     await run(host, 'systemctl', ['start', 'docker']);
     const never = () => false;
-    return waitFor(answers, never, () => 'to see why, type systemctl status docker');
+    return waitForEngine(isAnswering, never, () => 'to see why, type systemctl status docker');
   }
-  const engineRuns = () => isRunning(enginePid, 'dockerd');
-  removeStale(enginePid, 'dockerd');
-  removeStale(containerdPid, 'containerd');
-  const ended = engineRuns() ? () => true : spawnEngine(host, log);
+  const isEngineRunning = () => isRunning(enginePid, 'dockerd');
+  removeStalePidFile(enginePid, 'dockerd');
+  removeStalePidFile(containerdPid, 'containerd');
+  const hasOursEnded = isEngineRunning() ? () => true : spawnEngine(host, log);
   // another program may have started an engine a moment earlier. Then ours ends at once, but the other engine will answer
-  const gone = () => ended() && !engineRuns();
-  await waitFor(
-    answers,
-    gone,
-    () => `the last lines of ${log}:\n${indent(tail(complaints(readIfThere(log) ?? '')))}`,
+  const isGone = () => hasOursEnded() && !isEngineRunning();
+  await waitForEngine(
+    isAnswering,
+    isGone,
+    () => `the last lines of ${log}:\n${indent(tail(warningsAndErrors(readIfThere(log) ?? '')))}`,
   );
 }
 
-function complaints(log: string): string {
+function warningsAndErrors(log: string): string {
   return log.replace(/^.*\blevel=(?:debug|info)\b.*\n/gm, '');
 }
 
 function spawnEngine(host: Host, log: string): () => boolean {
   const proxies = Object.entries(process.env).filter(([name]) => /^(https?|no)_proxy$/i.test(name));
-  // the shell opens the log, because the engine must not depend on a pipe to this process
+  // a shell redirects the output to the log, because the engine outlives this process and so cannot write to a pipe
   const engine = execa('/bin/sh', ['-c', 'exec dockerd >>"$0" 2>&1', log], {
     env: { PATH: host.path, HOME: process.env['HOME'] ?? '/root', ...Object.fromEntries(proxies) },
     extendEnv: false,
@@ -55,29 +55,29 @@ function spawnEngine(host: Host, log: string): () => boolean {
     reject: false,
     stdio: 'ignore',
   });
-  let ended = false;
+  let hasEnded = false;
   engine.finally(() => {
-    ended = true;
+    hasEnded = true;
   });
   engine.unref();
-  return () => ended;
+  return () => hasEnded;
 }
 
-async function waitFor(
-  answers: () => Promise<boolean>,
-  gone: () => boolean,
+async function waitForEngine(
+  isAnswering: () => Promise<boolean>,
+  isGone: () => boolean,
   details: () => string,
 ): Promise<void> {
-  const end = Date.now() + PATIENCE_S * 1000;
-  while (!(await answers())) {
-    if (gone()) throw new UserError(`ended right after its start; ${details()}`);
-    if (Date.now() > end) throw new UserError(`did not answer within ${PATIENCE_S} s; ${details()}`);
+  const deadline = Date.now() + TIMEOUT_S * 1000;
+  while (!(await isAnswering())) {
+    if (isGone()) throw new UserError(`ended right after its start; ${details()}`);
+    if (Date.now() > deadline) throw new UserError(`did not answer within ${TIMEOUT_S} s; ${details()}`);
     await sleep(200);
   }
 }
 
 /** Removes the PID file that a killed process left. Otherwise the engine refuses to start if another process now has the same number. */
-function removeStale(file: string, name: string): void {
+function removeStalePidFile(file: string, name: string): void {
   if (existsSync(file) && !isRunning(file, name)) rmSync(file, { force: true });
 }
 

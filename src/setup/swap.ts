@@ -4,14 +4,14 @@ import { dirname } from 'node:path';
 import { execa } from 'execa';
 import { UserError } from '../common/errors.js';
 import { interruptible } from '../common/interrupt.js';
-import { onHost, run } from './command.js';
+import { execaOptionsFor, run } from './command.js';
 import type { Host } from './host.js';
 
 const PATHS = { file: '/var/lib/dqlite-reliability/swap', list: '/proc/swaps' };
 
 /**
- * Makes a swap file, unless the machine has swap. The file is in use until the machine restarts. With swap, a memory limit makes a node
- * slow. Without swap, the limit kills the node.
+ * Makes a swap file unless the machine has swap, and returns whether it did. The file is in use until the machine restarts. Swap lets a
+ * memory limit slow a node down instead of killing it.
  */
 export async function addSwap(
   host: Host,
@@ -19,9 +19,9 @@ export async function addSwap(
   say: (message: string) => void,
   paths = PATHS,
 ): Promise<boolean> {
-  const there = swapping(paths);
-  if (there.length > 0) {
-    say(`this machine already has swap (${there.join(', ')}), so no swap file was made`);
+  const existingAreas = activeSwapAreas(paths);
+  if (existingAreas.length > 0) {
+    say(`this machine already has swap (${existingAreas.join(', ')}), so no swap file was made`);
     return false;
   }
   requireRoot(host, 'make');
@@ -33,7 +33,7 @@ export async function addSwap(
       await writeFile(paths.file, '', { mode: 0o600 });
       // btrfs only swaps to a file without copy-on-write. `+C` turns copy-on-write off, but only while the file is empty. Other file
       // systems refuse `+C`, which does no harm
-      await execa('chattr', ['+C', paths.file], { ...onHost(host), reject: false });
+      await execa('chattr', ['+C', paths.file], { ...execaOptionsFor(host), reject: false });
       // the file must be written in full, since the kernel refuses one with holes
       const size = ['bs=1M', `count=${megabytes}`];
       await run(host, 'dd', ['if=/dev/zero', `of=${paths.file}`, ...size], { cancelSignal });
@@ -42,7 +42,7 @@ export async function addSwap(
     });
   } catch (error) {
     // the command may have been interrupted after the kernel began to use the file
-    if (swapping(paths).includes(paths.file)) await run(host, 'swapoff', [paths.file]);
+    if (activeSwapAreas(paths).includes(paths.file)) await run(host, 'swapoff', [paths.file]);
     await rm(paths.file, { force: true });
     throw error;
   }
@@ -55,16 +55,16 @@ export async function removeSwap(host: Host, say: (message: string) => void, pat
     return;
   }
   requireRoot(host, 'remove');
-  if (swapping(paths).includes(paths.file)) await run(host, 'swapoff', [paths.file]);
+  if (activeSwapAreas(paths).includes(paths.file)) await run(host, 'swapoff', [paths.file]);
   await rm(paths.file);
   say(`removed the swap file ${paths.file}`);
 }
 
-function requireRoot(host: Host, what: string): void {
-  if (!host.root) throw new UserError(`only root can ${what} a swap file: run the command with sudo`);
+function requireRoot(host: Host, verb: string): void {
+  if (!host.root) throw new UserError(`only root can ${verb} a swap file: run the command with sudo`);
 }
 
-function swapping({ list }: typeof PATHS): string[] {
+function activeSwapAreas({ list }: typeof PATHS): string[] {
   const lines = readFileSync(list, 'utf8').trim().split('\n').slice(1);
   return lines.map((line) => line.split(/\s+/)[0]!);
 }
