@@ -26,7 +26,7 @@ export async function hostCpuHogs(
   const names = Array.from({ length: count }, (_, i) => `cpu-hog${i + 1}`);
   const processes = names.map((name) => {
     const procsFiles = campaign === null ? [] : makeGroup(campaign, name).procsFiles;
-    return execa(command, [...args, ...procsFiles, '--'], { reject: false, stdio: 'ignore', cleanup: true });
+    return execa(command, [...args, ...procsFiles, '--'], { reject: false, stdin: 'ignore' });
   });
   const signalAll = async (name: 'SIGCONT' | 'SIGSTOP') => {
     for (const { pid } of processes) if (pid) process.kill(pid, name);
@@ -39,7 +39,11 @@ export async function hostCpuHogs(
   const areReady = () => processes.every(({ pid }) => pid && isStopped(pid));
   if (!(await until(areReady, { everyMs: 2, forMs: START_TIMEOUT_MS }))) {
     await end();
-    throw new Error(`the CPU hogs did not start: check that ${command} and sh are installed`);
+    const results = await Promise.all(processes);
+    if (results.some(({ code }) => code === 'ENOENT'))
+      throw new Error(`the CPU hogs did not start: ${command} is not installed (Debian package util-linux)`);
+    const reason = results.find(({ stderr }) => stderr)?.stderr ?? `timed out after ${START_TIMEOUT_MS} ms`;
+    throw new Error(`the CPU hogs did not start: ${reason}`);
   }
   return {
     run: () => signalAll('SIGCONT'),
