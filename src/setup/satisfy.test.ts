@@ -111,7 +111,7 @@ test('Compose is installed by the name that the archive has for it', async (t) =
 });
 
 test('only the missing one of Docker’s engine and client is installed', async (t) => {
-  const root = { debian: true, root: true };
+  const root: Partial<Host> = { debian: true, root: true };
   const noEngine = fakeHost(t, { docker: 'exit 1', 'apt-cache': POLICY }, root);
   assert.deepEqual(await dockerEngine.packages(noEngine), ['docker.io']);
   const noClient = fakeHost(t, { dockerd: '', 'apt-cache': POLICY }, root);

@@ -20,7 +20,7 @@ export async function satisfy(
   requirements: readonly Requirement[],
   host: Host,
   say: (message: string) => void,
-): Promise<{ name: string; found: string }[]> {
+) {
   const initialChecks = await Promise.all(requirements.map((requirement) => requirement.check(host)));
   const missing = requirements.filter((_, i) => initialChecks[i] === null);
   const problems = new Map<Requirement, string>();

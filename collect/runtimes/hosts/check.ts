@@ -22,7 +22,7 @@ async function checkHost(forward: Forward, forwards: readonly Forward[], release
   if (report.lacks) return { ...report, found: {} };
   const info = await engine.call<DetailedEngineInfo>('GET', '/info');
   const hasImage = (await findImage(engine, imageName('network-tools', release))) !== undefined;
-  const found = {
+  const facts = {
     engine: info.ServerVersion,
     image: hasImage ? 'there' : `missing: npm run hosts -- prepare FILE --releases ${release}`,
     kernel: info.KernelVersion,
@@ -31,7 +31,7 @@ async function checkHost(forward: Forward, forwards: readonly Forward[], release
     'control groups': `version ${info.CgroupVersion}`,
     ...(hasImage && (await checkFromInside(forward, forwards, release))),
   };
-  return { ...report, found };
+  return { ...report, found: facts };
 }
 
 /** Checks what only a container on the host can see: its disk, its clock, and the other hosts. */
