@@ -72,6 +72,12 @@ test('after the most runs, the smallest one so far is returned', async () => {
   assert.equal(trial!.durationS, 32);
 });
 
+test('a search that never sees the error is finished if the first run got all of its tries', async () => {
+  const neverInvalid = async () => false;
+  assert.equal((await reduce(FIRST, neverInvalid, { tries: 3, mostRuns: 3 })).finished, true);
+  assert.equal((await reduce(FIRST, neverInvalid, { tries: 4, mostRuns: 3 })).finished, false);
+});
+
 test('a fault aimed at the same node as another does not remain alone', async () => {
   const [crash, pause] = FIRST.scenario.faults!;
   const faults = [crash!, { ...pause!, target: 'same' }];

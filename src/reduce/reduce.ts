@@ -51,7 +51,7 @@ export async function reduce(
     }
     return false;
   };
-  if (!(await shows(first, 'unchanged'))) return { trial: null, runs, finished: runs < mostRuns };
+  if (!(await shows(first, 'unchanged'))) return { trial: null, runs, finished: tries <= mostRuns };
   let least = first;
   for (let better = true; better; ) {
     better = false;
