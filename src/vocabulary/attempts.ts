@@ -1,8 +1,8 @@
-/** What a client can ask for. The first three work on registers, the others on lists. */
+/** The operations that the client can send. The first three work on registers, the others on lists. */
 export const CLIENT_OPS = ['read', 'write', 'cas', 'append', 'read-list', 'txn'] as const;
 export type ClientOp = (typeof CLIENT_OPS)[number];
 
-/** The operations that only read. `txn` is missing, because a transaction can also write. */
+/** The operations that only read. `txn` is not among them, because a transaction can also write. */
 export const CLIENT_READS = ['read', 'read-list'] as const satisfies readonly ClientOp[];
 
 export const ATTEMPT_OUTCOMES = {

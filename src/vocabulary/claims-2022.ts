@@ -1,7 +1,7 @@
 import { FAULTS_OF_2022 } from './evaluation-2022.js';
 import { NO_FAULT } from './faults.js';
 
-/** A configuration that the evaluation of 2022 measured. Default for `workers`: the number of workers in runs with a fault. */
+/** Selects a configuration of the 2022 evaluation. `workers` defaults to the number of workers that the runs with a fault have. */
 export interface Selector {
   fault: string;
   role: 'none' | 'leader' | 'follower';
@@ -9,99 +9,106 @@ export interface Selector {
   workers?: number;
 }
 
-/** A condition on the ratio of the second configuration in `steps` to the first. With more steps, the average ratio per step counts. */
+/** One condition of a claim: the ratio of `measure` between configurations must be at least, or at most, `bound`. */
 export interface Part {
-  /** What is compared. The column `claim` in `estimates` contains this text. Datasets call CPU hogs burners. */
+  /** Says what is compared. Datasets store this text in `estimates.claim`, so it must not change. A “burner” is a CPU hog. */
   words: string;
+  /** The ratio is the second configuration divided by the first. With more than two, it is the average ratio from one to the next. */
   steps: readonly Selector[];
   measure: 'reads_per_s' | 'read_mean_ms';
   is: 'at least' | 'at most';
   bound: number;
 }
 
-const none = (workers?: number): Selector => ({ fault: NO_FAULT, role: 'none', ...(workers && { workers }) });
-const hit = (scenario: keyof typeof FAULTS_OF_2022, severity?: number): Selector => {
+function noFault(workers?: number): Selector {
+  return { fault: NO_FAULT, role: 'none', ...(workers && { workers }) };
+}
+function withFault(scenario: keyof typeof FAULTS_OF_2022, severity?: number): Selector {
   const { fault, target_role: role } = FAULTS_OF_2022[scenario];
   return { fault, role, ...(severity && { severity }) };
-};
-const cpuHogs = (severity: number) => hit('slow-cpu-leader', severity);
-const slowFollower = hit('slow-cpu-follower', 0.25);
+}
+const cpuHogs = (count: number) => withFault('slow-cpu-leader', count);
+const leaderMemory = (megabytes: number) => withFault('memory-leader', megabytes);
+const slowFollower = withFault('slow-cpu-follower', 0.25);
 
-const ratioOf =
+const ratioCondition =
   (measure: Part['measure']) =>
-  (words: string, of: Selector, to: Selector, is: Part['is'], bound: number): Part => {
-    return { words, steps: [to, of], measure, is, bound };
+  (words: string, numerator: Selector, denominator: Selector, is: Part['is'], bound: number): Part => {
+    return { words, steps: [denominator, numerator], measure, is, bound };
   };
-const reads = ratioOf('reads_per_s');
-const wait = ratioOf('read_mean_ms');
+const rate = ratioCondition('reads_per_s');
+const latency = ratioCondition('read_mean_ms');
 
-/** Changes by a smaller share do not count. Without a margin, no number of trials could decide that two configurations are equal. */
-export const MARGIN = 0.05;
-const LESS = 1 - MARGIN;
-const MORE = 1 + MARGIN;
+/** A ratio within this margin of 1 counts as no change. Without a margin, no number of trials could show that two values are equal. */
+const MARGIN = 0.05;
+const LOWER = 1 - MARGIN;
+const UPPER = 1 + MARGIN;
 
-/** What the figures of 2022 say, and the conditions that make each statement true. We chose the bounds, because the figures have none. */
+/**
+ * What the figures of 2022 claim, and the conditions under which each claim holds. We chose the bounds, because the figures state none.
+ * Datasets identify a claim by its text, so the texts must not change. In them, “costs reads” means “lowers the read throughput”.
+ */
 export const CLAIMS: readonly { claim: string; parts: readonly Part[] }[] = [
   {
     claim: 'More workers read more a second until the cores are busy, and less beyond that.',
     parts: [
-      reads('as many workers as with a fault, compared with one', none(), none(1), 'at least', MORE),
-      reads('16 workers, compared with as many as with a fault', none(16), none(), 'at most', LESS),
+      rate('as many workers as with a fault, compared with one', noFault(), noFault(1), 'at least', UPPER),
+      rate('16 workers, compared with as many as with a fault', noFault(16), noFault(), 'at most', LOWER),
     ],
   },
   {
     claim: 'Each read takes longer with more workers.',
-    parts: [wait('16 workers, compared with one', none(16), none(1), 'at least', MORE)],
+    parts: [latency('16 workers, compared with one', noFault(16), noFault(1), 'at least', UPPER)],
   },
   {
     claim: 'A leader short of CPU costs most of the reads.',
-    parts: [reads('3 burners', cpuHogs(3), none(), 'at most', 0.5)],
+    parts: [rate('3 burners', cpuHogs(3), noFault(), 'at most', 0.5)],
   },
   {
     claim: 'Each further core that the leader loses costs further reads, on average.',
     parts: [
       {
         words: 'each burner more, from 0 to 3',
-        steps: [none(), cpuHogs(1), cpuHogs(2), cpuHogs(3)],
+        steps: [noFault(), cpuHogs(1), cpuHogs(2), cpuHogs(3)],
         measure: 'reads_per_s',
         is: 'at most',
-        bound: LESS,
+        bound: LOWER,
       },
     ],
   },
   {
     claim: 'Reads take several times as long while the leader is short of CPU.',
-    parts: [wait('3 burners', cpuHogs(3), none(), 'at least', 2)],
+    parts: [latency('3 burners', cpuHogs(3), noFault(), 'at least', 2)],
   },
   {
     claim: 'A leader with little memory costs reads: none at 100 MB, some at 50, more at 30.',
     parts: [
-      reads('100 MB', hit('memory-leader', 100), none(), 'at least', LESS),
-      reads('50 MB', hit('memory-leader', 50), none(), 'at most', LESS),
-      reads('30 MB, compared with 50', hit('memory-leader', 30), hit('memory-leader', 50), 'at most', LESS),
+      rate('100 MB', leaderMemory(100), noFault(), 'at least', LOWER),
+      rate('50 MB', leaderMemory(50), noFault(), 'at most', LOWER),
+      rate('30 MB, compared with 50', leaderMemory(30), leaderMemory(50), 'at most', LOWER),
     ],
   },
   {
     claim: 'A follower that is short of CPU costs hardly any reads.',
-    parts: [reads('a quarter of a CPU', slowFollower, none(), 'at least', 0.9)],
+    parts: [rate('a quarter of a CPU', slowFollower, noFault(), 'at least', 0.9)],
   },
   {
     claim: 'A follower with little memory costs hardly any reads.',
-    parts: [reads('50 MB', hit('memory-follower', 50), none(), 'at least', 0.9)],
+    parts: [rate('50 MB', withFault('memory-follower', 50), noFault(), 'at least', 0.9)],
   },
   {
     claim: 'The crash of a follower costs few reads.',
-    parts: [reads('crash', hit('crash-follower'), none(), 'at least', 0.85)],
+    parts: [rate('crash', withFault('crash-follower'), noFault(), 'at least', 0.85)],
   },
   {
     claim: 'CPU matters more on the leader than on a follower.',
     parts: [
-      reads(
+      rate(
         '3 burners on the leader, compared with a quarter of a CPU on a follower',
         cpuHogs(3),
         slowFollower,
         'at most',
-        LESS,
+        LOWER,
       ),
     ],
   },

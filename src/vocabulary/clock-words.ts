@@ -1,16 +1,16 @@
-/** Compares a host's clock with the clock where `collect` runs: `2.000 ms ahead, known to 0.001 ms`. */
+/** Says how far a host's clock is ahead of the machine that runs `collect`: `2.000 ms ahead, known to 0.001 ms`. */
 export function clockWords(offsetNs: bigint, errorNs: bigint): string {
-  return `${ms(offsetNs)} ms ahead, known to ${ms(errorNs)} ms`;
+  return `${formatMs(offsetNs)} ms ahead, known to ${formatMs(errorNs)} ms`;
 }
 
-export function clockErrorMs(words: string): number | undefined {
-  const error = /^-?[\d.]+ ms ahead, known to ([\d.]+) ms$/.exec(words)?.[1];
+export function clockErrorMs(description: string): number | undefined {
+  const error = /^-?[\d.]+ ms ahead, known to ([\d.]+) ms$/.exec(description)?.[1];
   return error === undefined ? undefined : Number(error);
 }
 
-/** If the offset of a host's clock is measured with a larger error, the run is flagged. The offset itself may be of any size. */
+/** A run is flagged if a host's clock offset was measured with a larger error than this. The offset itself is not limited. */
 export const CLOCK_ERROR_LIMIT_MS = 10;
 
-function ms(ns: bigint): string {
+function formatMs(ns: bigint): string {
   return (Number(ns) / 1e6).toFixed(3);
 }

@@ -3,12 +3,12 @@ import type { FaultKind } from './faults.js';
 interface FaultOf2022 {
   readonly fault: FaultKind;
   readonly target_role: 'leader' | 'follower';
-  /** Null if the node is unknown, or part of the folder's name. */
+  /** Null if the node is unknown, or if the name of a run's folder says which node it was. */
   readonly target_node: string | null;
-  /** The severity if the folder's name has none. */
+  /** The default, for runs whose folder name contains no severity. */
   readonly severity: number;
   readonly severity_unit: string;
-  /** Matches the folders of its runs. The groups `severity` and `node` are optional. */
+  /** Matches the folder names of the runs with this fault. It can capture the groups `severity` and `node`. */
   readonly folder: RegExp;
 }
 

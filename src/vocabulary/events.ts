@@ -14,5 +14,5 @@ export const EVENTS = [
 ] as const;
 export type EventName = (typeof EVENTS)[number];
 
-/** Recognising a leader takes up to this long. If the first leader is seen this soon after the workload began, it led from the start. */
+/** Detecting the leader takes up to this long. So a leader first seen this soon after the workload began counts as the initial leader. */
 export const FIRST_LEADER_MS = 400;

@@ -53,22 +53,23 @@ const METRICS = {
 
 export type EvidenceMetric = keyof typeof METRICS;
 
-/** Thresholds are stored with each measurement, because some depend on the value before the fault. */
+/** The metrics have no fixed thresholds, because some depend on the value before the fault. Each measurement stores its own. */
 export const EVIDENCE_METRICS: Readonly<Record<EvidenceMetric, MetricDescription>> = METRICS;
 
-export function isEvidence(one: { metric: EvidenceMetric; during: number; threshold: number }): boolean {
-  const { metric, during, threshold } = one;
-  return EVIDENCE_METRICS[metric].confirms === 'at most' ? during <= threshold : during >= threshold;
-}
-
-/** Describes a measurement: `raft1: bytes a second that the node wrote: 120 kB/s, 1 MB/s before`. */
-export function describeEvidence(measured: {
+interface Measurement {
   metric: EvidenceMetric;
   node: string;
   before: number | null;
   during: number;
-}): string {
-  const { metric, node, before, during } = measured;
+  threshold: number;
+}
+
+export function isEvidence({ metric, during, threshold }: Omit<Measurement, 'node' | 'before'>): boolean {
+  return EVIDENCE_METRICS[metric].confirms === 'at most' ? during <= threshold : during >= threshold;
+}
+
+/** Describes a measurement: `raft1: bytes a second that the node wrote: 120 kB/s, 1 MB/s before`. */
+export function describeEvidence({ metric, node, before, during }: Omit<Measurement, 'threshold'>): string {
   const earlier = before === null ? '' : `, ${evidenceValue(metric, before)} before`;
   return `${readable(node)}: ${EVIDENCE_METRICS[metric].about}: ${evidenceValue(metric, during)}${earlier}`;
 }

@@ -1,33 +1,33 @@
 import type { EvidenceMetric } from './evidence.js';
 import type { SeverityUnit } from './severity-units.js';
 
-/** A kind of fault. The file of the same name in `collect/faults/` injects and lifts it. */
+/** A kind of fault. The file of the same name in `collect/faults/` injects it, and lifts (ends) it. */
 interface FaultDescription {
   readonly label: string;
   readonly about: string;
   /** Null for a fault without severities. */
   readonly unit: SeverityUnit | null;
-  /** Whether a larger or a smaller severity is harder. Default: a larger one. */
+  /** Whether a larger (`more`, the default) or a smaller (`less`) severity makes the fault harder. */
   readonly worse?: 'more' | 'less';
-  /** Whether the node cannot answer during the fault. A leader must then be replaced. Default: `endsProcess`. */
+  /** Whether the node cannot answer during the fault. A leader must then be replaced. Default: true if `endsProcess` is set. */
   readonly unavailable: boolean;
-  /** Whether the fault ends the node's process. The lift starts the node again. */
+  /** Whether the fault ends the node's process. Lifting the fault restarts the node. */
   readonly endsProcess?: true;
-  /** Its label if the lift has started the node again. Default: `label`. */
+  /** The label for runs in which the fault was lifted, so that the node restarted. Default: `label`. */
   readonly liftedLabel?: string;
   readonly hitsAll?: true;
-  /** Whether the tool that makes the fault uses CPU, as strace does. The run's `other_cpu_fraction` is then higher. */
+  /** Whether the tool that injects the fault uses CPU time itself, as strace does. This raises the run's `other_cpu_fraction`. */
   readonly usesCpu?: true;
-  /** A severity at which the tool runs, but has no effect. It serves as the control. */
+  /** A severity at which the injecting tool runs, but has no effect. Runs with it are the baseline for the other severities. */
   readonly control?: number;
   /** The fault is confirmed if one of these measurements passes its threshold. */
   readonly evidence: readonly [EvidenceMetric, ...EvidenceMetric[]];
 }
 
-type Row = Partial<FaultDescription> & Pick<FaultDescription, 'label' | 'about' | 'evidence'>;
+type FaultEntry = Partial<FaultDescription> & Pick<FaultDescription, 'label' | 'about' | 'evidence'>;
 
-/** Each kind needs a file in `collect/faults/`. Without this file, the code does not compile. */
-const ROWS = {
+/** Each kind needs a file of the same name in `collect/faults/`, or the code does not compile. */
+const FAULT_ENTRIES = {
   'cpu-contention': {
     label: 'CPU contention',
     about: 'processes on the host use all the CPU time that they get',
@@ -115,7 +115,7 @@ const ROWS = {
   },
   'network-rate': {
     label: 'Network rate',
-    about: 'the node sends no more than a given number of bytes a second',
+    about: 'the node sends no more than a given number of bytes per second',
     unit: 'bytes_per_s',
     worse: 'less',
     evidence: ['packets_queued'],
@@ -200,7 +200,7 @@ const ROWS = {
   },
   'disk-throttle': {
     label: 'Disk throttle',
-    about: 'the node writes and reads no more than a given number of bytes a second',
+    about: 'the node writes and reads no more than a given number of bytes per second',
     unit: 'bytes_per_s',
     worse: 'less',
     evidence: ['write_rate'],
@@ -231,20 +231,20 @@ const ROWS = {
     hitsAll: true,
     evidence: ['unsynced_bytes', 'exit_code'],
   },
-} as const satisfies Record<string, Row>;
+} as const satisfies Record<string, FaultEntry>;
 
-export type FaultKind = keyof typeof ROWS;
+export type FaultKind = keyof typeof FAULT_ENTRIES;
 
-export const FAULT_KINDS = Object.keys(ROWS) as FaultKind[];
+export const FAULT_KINDS = Object.keys(FAULT_ENTRIES) as FaultKind[];
 
 export const FAULTS = Object.fromEntries(
   FAULT_KINDS.map((kind): [string, FaultDescription] => [
     kind,
-    { unit: null, unavailable: 'endsProcess' in ROWS[kind], ...ROWS[kind] },
+    { unit: null, unavailable: 'endsProcess' in FAULT_ENTRIES[kind], ...FAULT_ENTRIES[kind] },
   ]),
 ) as Record<FaultKind, FaultDescription>;
 
-/** The faults during which a node answers nobody. */
+/** The faults during which the node cannot answer. If such a fault hits the leader, the leader is lost. */
 export const LOSSES: readonly FaultKind[] = FAULT_KINDS.filter((kind) => FAULTS[kind].unavailable);
 
 /** The value of the column `fault` in runs without a fault. */
@@ -258,7 +258,7 @@ export function faultDescription(fault: string): FaultDescription | undefined {
   return Object.hasOwn(FAULTS, fault) ? FAULTS[fault as FaultKind] : undefined;
 }
 
-/** Whether any fault in a text such as `crash+network-delay` has a tool that uses CPU. */
+/** Whether any of these faults is injected by a tool that uses CPU time. `faults` is joined by +, as in `crash+network-delay`. */
 export function usesCpu(faults: string): boolean {
   return faults.split('+').some((kind) => faultDescription(kind)?.usesCpu ?? false);
 }

@@ -1,4 +1,4 @@
-/** Reasons to doubt a run. Results use such a run nevertheless. */
+/** Reasons to doubt a run. A flagged run still counts in the results. */
 export const FLAGS = {
   other_cpu: 'other programs used more than 5 % of the host’s CPU time',
   writes_disagree: 'the number of rows after the run does not fit the number of writes',

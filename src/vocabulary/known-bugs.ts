@@ -6,8 +6,9 @@ export interface KnownBug {
   readonly about: string;
   /** Where it is documented, and which versions of dqlite have it. */
   readonly source: string;
+  /** The releases that have the bug. */
   readonly releases: readonly Release[];
-  /** This text shows that the bug occurred. The text can be in a client's error, a verdict's reason, or a `node_exited` event. */
+  /** The bug occurred if this text appears in a client's error, a verdict's reason, or a `node_exited` event. */
   readonly sign: string;
 }
 

@@ -1,7 +1,7 @@
 export const OUTCOMES = ['ok', 'fail', 'indeterminate', 'censored'] as const;
 export type Outcome = (typeof OUTCOMES)[number];
 
-/** exec is a write, and query a read. */
+/** `exec` is a write, and `query` is a read. */
 export const OPS = ['exec', 'query'] as const;
 export type Op = (typeof OPS)[number];
 

@@ -4,14 +4,14 @@ export type Release = (typeof RELEASES)[number];
 
 /** Orders releases from old to new. Unknown ones come last. */
 export function releaseRank(release: string | null): number {
-  const at = (RELEASES as readonly (string | null)[]).indexOf(release);
-  return at < 0 ? RELEASES.length : at;
+  const index = (RELEASES as readonly (string | null)[]).indexOf(release);
+  return index < 0 ? RELEASES.length : index;
 }
 
-/** Returns the release to which nodes are upgraded. Undefined for the newest release, and for names that are not in `RELEASES`. */
+/** Returns the release that the fault `upgrade` moves a node to. Undefined for the newest release, and for unknown names. */
 export function nextRelease(release: string): Release | undefined {
-  const at = RELEASES.indexOf(release as Release);
-  return at < 0 ? undefined : RELEASES[at + 1];
+  const index = RELEASES.indexOf(release as Release);
+  return index < 0 ? undefined : RELEASES[index + 1];
 }
 
 export const DEFAULT_RELEASE: Release = 'trixie';

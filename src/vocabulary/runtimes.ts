@@ -5,7 +5,7 @@ interface RuntimeDescription {
   /** The value for `npm run setup -- --for`. */
   readonly purpose: 'collect' | 'process' | 'hosts';
   /** Whether the nodes run on other machines, which --hosts names. */
-  readonly elsewhere?: boolean;
+  readonly isRemote?: boolean;
 }
 
 export const RUNTIMES = {
@@ -14,14 +14,14 @@ export const RUNTIMES = {
     about: 'containers on several hosts, which --hosts names',
     label: 'containers on several hosts',
     purpose: 'hosts',
-    elsewhere: true,
+    isRemote: true,
   },
   process: { about: 'processes, without Docker', label: 'processes of one host', purpose: 'process' },
 } as const satisfies Record<string, RuntimeDescription>;
 
 export type RuntimeName = keyof typeof RUNTIMES;
 
-/** What happened to a dead node's address in old captures and campaigns, which do not record it. `goes`: as if the host had vanished. */
+/** Whether a dead node's IP address stayed reachable or vanished, by runtime. Used for old captures and campaigns, which do not say. */
 export const FORMER_ADDRESS: Partial<Record<string, 'stays' | 'goes'>> = {
   compose: 'goes',
   hosts: 'stays',

@@ -9,17 +9,17 @@ export const SEVERITY_UNITS = {
 
 export type SeverityUnit = keyof typeof SEVERITY_UNITS;
 
-/** Replaces the name that datasets have for CPU hogs. `burners` becomes `CPU hogs`, and `burner2` becomes `CPU hog 2`. */
-export function readable(stored: string): string {
-  return stored.replace(/burner(?=\d)/, 'CPU hog ').replace('burner', 'CPU hog');
+/** Datasets call a CPU hog a “burner”. For display, `burners` becomes `CPU hogs`, and `burner2` becomes `CPU hog 2`. */
+export function readable(storedText: string): string {
+  return storedText.replace(/burner(?=\d)/, 'CPU hog ').replace('burner', 'CPU hog');
 }
 
-/** The largest severities that a scenario may have. A larger one is a typing error. */
+/** The severities that a scenario may have, by unit. A value outside of these limits is most likely a typo. */
 export const SEVERITY_LIMITS: Readonly<
   Record<SeverityUnit, { whole?: boolean; least?: number; most: number }>
 > = {
   burners: { whole: true, most: 1024 },
-  cpus: { least: 0.01, most: 1024 }, // the kernel refuses less
+  cpus: { least: 0.01, most: 1024 }, // the kernel refuses a limit below 0.01
   MB: { most: 2 ** 20 },
   bytes_per_s: { most: 1e11 },
   ms: { most: 60_000 },

@@ -11,7 +11,7 @@ interface WorkloadDescription {
   readonly mix?: Readonly<Record<string, number>>;
 }
 
-const BY_CLIENT = { program: 'client', built: true, benchmark: null } as const;
+const CLIENT_WORKLOAD = { program: 'client', built: true, benchmark: null } as const;
 
 /** The workloads that a campaign can run, in the order in which figures show them. */
 export const WORKLOADS = {
@@ -19,7 +19,7 @@ export const WORKLOADS = {
     about:
       'the reads of the 2022 evaluation, by a client outside of the cluster: each worker writes once in 500 times, so followers have work',
     label: 'Reads',
-    ...BY_CLIENT,
+    ...CLIENT_WORKLOAD,
     mix: { read: 0.998, write: 0.002 },
   },
   'write100-then-read': {
@@ -39,13 +39,13 @@ export const WORKLOADS = {
   registers: {
     about: 'a client outside of the cluster reads registers and writes unique values to them',
     label: 'Registers',
-    ...BY_CLIENT,
+    ...CLIENT_WORKLOAD,
     mix: { read: 0.5, write: 0.5 },
   },
   lists: {
     about: 'a client outside of the cluster appends to lists and reads them whole, partly in transactions',
     label: 'Lists',
-    ...BY_CLIENT,
+    ...CLIENT_WORKLOAD,
     mix: { append: 0.4, 'read-list': 0.4, txn: 0.2 },
   },
 } as const satisfies Record<string, WorkloadDescription>;
@@ -54,12 +54,12 @@ export type WorkloadName = keyof typeof WORKLOADS;
 
 export const WORKLOAD_NAMES = Object.keys(WORKLOADS) as WorkloadName[];
 
-const IMPORTED = {
+const IMPORTED_WORKLOADS = {
   kvwrite: { about: 'only writes, which is the default of dqlite-benchmark', label: 'Writes' },
   unknown: { about: 'the workload of imported results that no mapping describes', label: 'Unknown workload' },
 } as const;
 
-export const RUN_WORKLOADS = { ...WORKLOADS, ...IMPORTED };
+export const RUN_WORKLOADS = { ...WORKLOADS, ...IMPORTED_WORKLOADS };
 
 type RunWorkload = keyof typeof RUN_WORKLOADS;
 
@@ -70,9 +70,9 @@ export const ASKED_IN_2022: readonly RunWorkload[] = ['write100-then-read', 'rea
 
 /** Whether the client makes the load. The client records every attempt, and is not a node of the cluster. */
 export function isOfClient(workload: RunWorkload): boolean {
-  const played = RUN_WORKLOADS[workload];
-  return 'program' in played && played.program === 'client';
+  const description = RUN_WORKLOADS[workload];
+  return 'program' in description && description.program === 'client';
 }
 
-/** Runs of this scenario measure the capacity. Other runs take their rates from this capacity. The scenario has no file. */
+/** A scenario without a file. Its runs measure the cluster's capacity, from which rates such as 50% are computed for other runs. */
 export const CALIBRATION = 'calibration';
