@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { behindProxies } from '../testing/node-proxy.js';
 import { play } from '../testing/play.js';
-import { reduce, type Trial } from './reduce.js';
-import { isInvalid, writeScenario } from './rerun.js';
-import { trialOf } from './trial-of.js';
+import { type Candidate, reduce } from './reduce.js';
+import { hasInvalidRun, writeScenario } from './rerun.js';
+import { candidateOf } from './trial-of.js';
 
 test('a smaller campaign shows the stale reads of a faulty node again', async (context) => {
   const folder = await mkdtemp(join(tmpdir(), 'reduce-'));
@@ -19,13 +19,13 @@ test('a smaller campaign shows the stale reads of a faulty node again', async (c
   };
   const made = async (trial: { scenario: object; durationS: number }) =>
     (await play(folder, behindProxies(true), [trial]))[0]!;
-  const first = trialOf((await made({ scenario, durationS: 8 })).run);
+  const first = candidateOf((await made({ scenario, durationS: 8 })).run);
   assert.equal(first.scenario.faults?.length, 1);
-  const run = async (trial: Trial) => isInvalid((await made(trial)).data);
-  const { trial, runs } = await reduce(first, run, { tries: 2, mostRuns: 8 });
-  assert.ok(trial, `nothing was wrong in ${runs} runs`);
-  assert.equal(trial.scenario.faults, undefined, 'it is not the fault that does it');
-  assert.ok(trial.durationS <= 4, `${trial.durationS} s`);
-  const text = await readFile(await writeScenario(folder, trial), 'utf8');
-  assert.match(text, new RegExp(`at_least_s: ${trial.durationS}`));
+  const run = async (trial: Candidate) => hasInvalidRun((await made(trial)).data);
+  const { smallest, runCount } = await reduce(first, run, { tries: 2, maxRuns: 8 });
+  assert.ok(smallest, `nothing was wrong in ${runCount} runs`);
+  assert.equal(smallest.scenario.faults, undefined, 'it is not the fault that does it');
+  assert.ok(smallest.durationS <= 4, `${smallest.durationS} s`);
+  const text = await readFile(await writeScenario(folder, smallest), 'utf8');
+  assert.match(text, new RegExp(`at_least_s: ${smallest.durationS}`));
 });

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { reduce, type Trial } from './reduce.js';
-import { trialOf } from './trial-of.js';
+import { type Candidate, reduce } from './reduce.js';
+import { candidateOf } from './trial-of.js';
 
 /** No run is made here: a function stands for the cluster. */
-const FIRST: Trial = {
+const FIRST: Candidate = {
   durationS: 32,
   scenario: {
     ...{
@@ -21,11 +21,11 @@ const FIRST: Trial = {
     ],
   },
 };
-const options = { tries: 1, mostRuns: 100 };
+const options = { tries: 1, maxRuns: 100 };
 
 test('only the parts that the error needs remain', async () => {
-  const seen: Trial[] = [];
-  const { trial, runs, finished } = await reduce(
+  const seen: Candidate[] = [];
+  const { smallest, runCount, isFinished } = await reduce(
     FIRST,
     async (tried) => {
       seen.push(tried);
@@ -35,7 +35,7 @@ test('only the parts that the error needs remain', async () => {
     },
     options,
   );
-  assert.deepEqual(trial, {
+  assert.deepEqual(smallest, {
     durationS: 8,
     scenario: {
       ...FIRST.scenario,
@@ -44,38 +44,41 @@ test('only the parts that the error needs remain', async () => {
       faults: [{ kind: 'crash', target: 'leader', inject_at: 2, lift_at: 4 }],
     },
   });
-  assert.equal(finished, true);
-  assert.equal(runs, seen.length);
+  assert.equal(isFinished, true);
+  assert.equal(runCount, seen.length);
   assert.deepEqual(seen[0], FIRST, 'it is first seen to show again');
 });
 
 test('a run whose error needs no fault loses all faults', async () => {
-  const { trial } = await reduce(FIRST, async () => true, options);
-  assert.ok(trial && !('faults' in trial.scenario));
-  assert.deepEqual([trial.durationS, trial.scenario.workers, trial.scenario.client['keys']], [2, 1, 1]);
+  const { smallest } = await reduce(FIRST, async () => true, options);
+  assert.ok(smallest && !('faults' in smallest.scenario));
+  assert.deepEqual(
+    [smallest.durationS, smallest.scenario.workers, smallest.scenario.client['keys']],
+    [2, 1, 1],
+  );
 });
 
 test('an error that shows by chance is tried several times', async () => {
   let runs = 0;
   const sometimes = async () => ++runs % 3 === 0;
-  assert.equal((await reduce(FIRST, sometimes, { ...options, tries: 2 })).trial, null);
+  assert.equal((await reduce(FIRST, sometimes, { ...options, tries: 2 })).smallest, null);
   runs = 0;
   const found = await reduce(FIRST, sometimes, { ...options, tries: 3 });
-  assert.equal(found.trial!.durationS, 2);
+  assert.equal(found.smallest!.durationS, 2);
 });
 
-test('after the most runs, the smallest one so far is returned', async () => {
-  const { trial, runs, finished } = await reduce(FIRST, async () => true, { tries: 1, mostRuns: 3 });
-  assert.equal(runs, 3);
-  assert.equal(finished, false);
-  assert.equal(trial!.scenario.faults, undefined);
-  assert.equal(trial!.durationS, 32);
+test('after the maximum number of runs, the smallest one so far is returned', async () => {
+  const { smallest, runCount, isFinished } = await reduce(FIRST, async () => true, { tries: 1, maxRuns: 3 });
+  assert.equal(runCount, 3);
+  assert.equal(isFinished, false);
+  assert.equal(smallest!.scenario.faults, undefined);
+  assert.equal(smallest!.durationS, 32);
 });
 
 test('a search that never sees the error is finished if the first run got all of its tries', async () => {
   const neverInvalid = async () => false;
-  assert.equal((await reduce(FIRST, neverInvalid, { tries: 3, mostRuns: 3 })).finished, true);
-  assert.equal((await reduce(FIRST, neverInvalid, { tries: 4, mostRuns: 3 })).finished, false);
+  assert.equal((await reduce(FIRST, neverInvalid, { tries: 3, maxRuns: 3 })).isFinished, true);
+  assert.equal((await reduce(FIRST, neverInvalid, { tries: 4, maxRuns: 3 })).isFinished, false);
 });
 
 test('a fault aimed at the same node as another does not remain alone', async () => {
@@ -95,8 +98,8 @@ test('a fault aimed at the same node as another does not remain alone', async ()
 });
 
 test('a run becomes smaller even if there are more tries than runs', async () => {
-  const { trial } = await reduce(FIRST, async () => true, { tries: 50, mostRuns: 40 });
-  assert.equal(trial!.durationS, 2);
+  const { smallest } = await reduce(FIRST, async () => true, { tries: 50, maxRuns: 40 });
+  assert.equal(smallest!.durationS, 2);
 });
 
 const stored = (fault: string, target_role: string) =>
@@ -104,10 +107,10 @@ const stored = (fault: string, target_role: string) =>
     ...{ run_id: 'power-cut-t1', workload: 'registers', workers: 8, duration_s: 20, client_settings: '{}' },
     ...{ fault, target_role, faults: null, severity: null, inject_at_s: 5, lift_at_s: 10 },
     ...{ offered_per_s: null, node_settings: null },
-  }) as unknown as Parameters<typeof trialOf>[0];
+  }) as unknown as Parameters<typeof candidateOf>[0];
 
 test('a fault is repeated on the nodes that it hit', () => {
-  const target = (run: ReturnType<typeof stored>) => trialOf(run).scenario.faults?.[0]?.target;
+  const target = (run: ReturnType<typeof stored>) => candidateOf(run).scenario.faults?.[0]?.target;
   assert.equal(target(stored('power-cut', 'leader')), 'all');
   assert.equal(target(stored('crash', 'several')), 'another');
 });

@@ -1,5 +1,5 @@
 /** A fault in a scenario's file. Times are seconds since the start of the workload. */
-export interface TrialFault {
+export interface CandidateFault {
   readonly kind: string;
   readonly target: string;
   readonly severity?: number;
@@ -7,110 +7,113 @@ export interface TrialFault {
   readonly lift_at?: number;
 }
 
-/** A run that can be repeated. `scenario` has all fields of the scenario's file, but only the fields named here can be made smaller. */
-export interface Trial {
+/** A scenario and duration to try. `scenario` has all fields of a scenario file; those named here are the ones that can shrink. */
+export interface Candidate {
   readonly scenario: Readonly<Record<string, unknown>> & {
     readonly workers: number;
     readonly client: Readonly<Record<string, unknown>>;
-    readonly faults?: readonly TrialFault[];
+    readonly faults?: readonly CandidateFault[];
   };
   readonly durationS: number;
 }
 
-/** Makes a run. True if its verdict is “invalid”. */
-export type Runner = (trial: Trial) => Promise<boolean>;
+/** Runs a candidate once, and returns whether the run was invalid, that is, whether clients saw a consistency error. */
+export type Runner = (candidate: Candidate) => Promise<boolean>;
 
 export interface ReduceOptions {
-  /** How many runs each change gets at most. A single run may be valid by chance. */
+  /** The maximum number of runs per candidate. One run is not enough, because an error need not occur every time. */
   readonly tries: number;
-  readonly mostRuns: number;
-  readonly tell?: (what: string, shown: boolean) => void;
+  readonly maxRuns: number;
+  /** Called after each run. `change` says how the candidate was made smaller. */
+  readonly onRun?: (change: string, isInvalid: boolean) => void;
 }
 
-export interface Reduced {
-  /** The smallest run that showed the error, or null if not even the first one did. */
-  readonly trial: Trial | null;
-  readonly runs: number;
-  /** Whether the search ended by itself. False if `mostRuns` stopped it. */
-  readonly finished: boolean;
+export interface Reduction {
+  /** The smallest candidate that had an invalid run, or null if not even the original had one. */
+  readonly smallest: Candidate | null;
+  readonly runCount: number;
+  /** False if `maxRuns` cut the search short. */
+  readonly isFinished: boolean;
 }
 
-/** Makes a run smaller, step by step. A step is kept if the run still shows the error. */
+/** Shrinks a scenario one change at a time. Keeps each change after which the error still occurs, until no change is left to try. */
 export async function reduce(
-  first: Trial,
+  original: Candidate,
   run: Runner,
-  { tries, mostRuns, tell = () => {} }: ReduceOptions,
-): Promise<Reduced> {
-  let runs = 0;
-  const shows = async (trial: Trial, what: string) => {
-    for (let i = 0; i < tries && runs < mostRuns; i++) {
-      runs += 1;
-      const shown = await run(trial);
-      tell(what, shown);
-      if (shown) return true;
+  { tries, maxRuns, onRun = () => {} }: ReduceOptions,
+): Promise<Reduction> {
+  let runCount = 0;
+  const reproducesError = async (candidate: Candidate, change: string) => {
+    for (let i = 0; i < tries && runCount < maxRuns; i++) {
+      runCount += 1;
+      const isInvalid = await run(candidate);
+      onRun(change, isInvalid);
+      if (isInvalid) return true;
     }
     return false;
   };
-  if (!(await shows(first, 'unchanged'))) return { trial: null, runs, finished: tries <= mostRuns };
-  let least = first;
-  for (let better = true; better; ) {
-    better = false;
-    for (const [what, change] of Object.entries(SMALLER)) {
-      for (let next = change(least); next; next = change(least)) {
-        if (runs >= mostRuns) return { trial: least, runs, finished: false };
-        const isCutShort = runs + tries > mostRuns;
-        if (!(await shows(next, what))) {
-          if (isCutShort) return { trial: least, runs, finished: false };
+  if (!(await reproducesError(original, 'unchanged')))
+    return { smallest: null, runCount, isFinished: tries <= maxRuns };
+  let smallest = original;
+  for (let hasShrunk = true; hasShrunk; ) {
+    hasShrunk = false;
+    for (const [change, shrink] of Object.entries(REDUCTIONS)) {
+      for (let next = shrink(smallest); next; next = shrink(smallest)) {
+        if (runCount >= maxRuns) return { smallest, runCount, isFinished: false };
+        const isCutShort = runCount + tries > maxRuns;
+        if (!(await reproducesError(next, change))) {
+          if (isCutShort) return { smallest, runCount, isFinished: false };
           break;
         }
-        least = next;
-        better = true;
+        smallest = next;
+        hasShrunk = true;
       }
     }
   }
-  return { trial: least, runs, finished: true };
+  return { smallest, runCount, isFinished: true };
 }
 
-/** The shortest run to try, in s. This and the lowest rate below are arbitrary. */
-const LEAST_S = 2;
+// both limits are arbitrary
+const MIN_DURATION_S = 2;
+const MIN_RATE_PER_S = 10;
 
-/** Ways to make a run smaller. Each returns undefined if that is not possible. The greatest changes come first. */
-const SMALLER: Readonly<Record<string, (trial: Trial) => Trial | undefined>> = {
-  'without the last fault': (trial) => withoutFault(trial, -1),
-  'without the first fault': (trial) => withoutFault(trial, 0),
-  'in half the time': halfAsLong,
-  'with half the keys': (trial) => inClient(trial, 'keys', 1),
+/** The ways to shrink a candidate, with the largest changes first. Each returns undefined if it cannot shrink the candidate further. */
+const REDUCTIONS: Readonly<Record<string, (candidate: Candidate) => Candidate | undefined>> = {
+  'without the last fault': (candidate) => withoutFault(candidate, -1),
+  'without the first fault': (candidate) => withoutFault(candidate, 0),
+  'in half the time': halveDuration,
+  'with half the keys': (candidate) => halveSetting(candidate, 'keys', 1),
   'with half the connections': ({ durationS, scenario }) => {
     if (scenario.workers === 1) return undefined;
     return { durationS, scenario: { ...scenario, workers: Math.floor(scenario.workers / 2) } };
   },
-  'at half the rate': (trial) => inClient(trial, 'rate', 10),
+  'at half the rate': (candidate) => halveSetting(candidate, 'rate', MIN_RATE_PER_S),
 };
 
-function withoutFault(trial: Trial, at: 0 | -1): Trial | undefined {
-  const { faults, ...scenario } = trial.scenario;
+function withoutFault(candidate: Candidate, index: 0 | -1): Candidate | undefined {
+  const { faults, ...scenario } = candidate.scenario;
   if (!faults?.length) return undefined;
-  const left = faults.toSpliced(at, 1);
-  // `same` refers to the node of the previous fault, but that fault was removed
-  if (left[0]?.target === 'same') return undefined;
-  return { ...trial, scenario: { ...scenario, ...(left.length > 0 ? { faults: left } : {}) } };
+  const remaining = faults.toSpliced(index, 1);
+  // the target `same` means the node of the previous fault, so such a fault cannot come first
+  if (remaining[0]?.target === 'same') return undefined;
+  return { ...candidate, scenario: { ...scenario, ...(remaining.length > 0 ? { faults: remaining } : {}) } };
 }
 
-function halfAsLong({ scenario, durationS }: Trial): Trial | undefined {
-  if (durationS <= LEAST_S) return undefined;
-  const half = Math.max(LEAST_S, Math.ceil(durationS / 2));
-  const sooner = (at: number) => Math.round(((at * half) / durationS) * 1000) / 1000;
+function halveDuration({ scenario, durationS }: Candidate): Candidate | undefined {
+  if (durationS <= MIN_DURATION_S) return undefined;
+  const halfS = Math.max(MIN_DURATION_S, Math.ceil(durationS / 2));
+  const scaleTime = (at: number) => Math.round(((at * halfS) / durationS) * 1000) / 1000;
   const faults = scenario.faults?.map((fault) => ({
     ...fault,
-    inject_at: sooner(fault.inject_at),
-    ...(fault.lift_at === undefined ? {} : { lift_at: sooner(fault.lift_at) }),
+    inject_at: scaleTime(fault.inject_at),
+    ...(fault.lift_at === undefined ? {} : { lift_at: scaleTime(fault.lift_at) }),
   }));
-  return { durationS: half, scenario: { ...scenario, ...(faults ? { faults } : {}) } };
+  return { durationS: halfS, scenario: { ...scenario, ...(faults ? { faults } : {}) } };
 }
 
-function inClient(trial: Trial, field: 'keys' | 'rate', least: number): Trial | undefined {
-  const value = trial.scenario.client[field];
-  if (typeof value !== 'number' || value <= least) return undefined;
-  const client = { ...trial.scenario.client, [field]: Math.max(least, Math.floor(value / 2)) };
-  return { ...trial, scenario: { ...trial.scenario, client } };
+function halveSetting(candidate: Candidate, field: 'keys' | 'rate', min: number): Candidate | undefined {
+  const value = candidate.scenario.client[field];
+  if (typeof value !== 'number' || value <= min) return undefined;
+  const client = { ...candidate.scenario.client, [field]: Math.max(min, Math.floor(value / 2)) };
+  return { ...candidate, scenario: { ...candidate.scenario, client } };
 }

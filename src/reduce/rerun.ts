@@ -7,37 +7,39 @@ import { writeFileWhole } from '../common/files.js';
 import { checkDataset } from '../consistency/check-dataset.js';
 import { TABLES } from '../dataset/schema.js';
 import { measure } from '../measure.js';
-import type { Runner, Trial } from './reduce.js';
+import type { Candidate, Runner } from './reduce.js';
 
-export type Place = Pick<CollectOptions, 'releases' | 'runtime' | 'builds' | 'network'>;
+export type ClusterOptions = Pick<CollectOptions, 'releases' | 'runtime' | 'builds' | 'network'>;
 
-/** Returns a function that makes a run on a real cluster, and removes the files of the run after the verdict. */
-export function rerunIn(folder: string, place: Place, how?: Judging): Runner {
-  return async (trial) => {
-    const own = await mkdtemp(join(folder, 'run-'));
+/** Returns a runner that uses a real cluster. Each run's files go to a temporary subfolder of `folder`. */
+export function clusterRunner(folder: string, cluster: ClusterOptions, options?: CheckOptions): Runner {
+  return async (candidate) => {
+    const runFolder = await mkdtemp(join(folder, 'run-'));
     try {
-      const scenario = await writeScenario(own, trial);
+      const scenario = await writeScenario(runFolder, candidate);
+      const dataset = join(runFolder, 'data');
       await measure({
-        ...{ ...place, scenarios: [scenario], durationS: trial.durationS, trials: 1, seed: 1 },
-        ...{ name: `reduce-${process.pid}`, campaign: join(own, 'campaign'), dataset: join(own, 'data') },
+        ...{ ...cluster, scenarios: [scenario], durationS: candidate.durationS, trials: 1, seed: 1 },
+        ...{ name: `reduce-${process.pid}`, campaign: join(runFolder, 'campaign'), dataset },
       });
-      // a failed run has no history
-      if (!existsSync(join(own, 'data', TABLES.attempts.file))) return false;
-      return await isInvalid(join(own, 'data'), how);
+      // a failed run recorded no requests, so it cannot be invalid
+      if (!existsSync(join(dataset, TABLES.attempts.file))) return false;
+      return await hasInvalidRun(dataset, options);
     } finally {
-      await rm(own, { recursive: true, force: true });
+      await rm(runFolder, { recursive: true, force: true });
     }
   };
 }
 
-type Judging = Parameters<typeof checkDataset>[2];
+type CheckOptions = Parameters<typeof checkDataset>[2];
 
-export async function isInvalid(data: string, how?: Judging): Promise<boolean> {
-  for await (const { verdict } of checkDataset(data, undefined, how)) if (verdict === 'invalid') return true;
+export async function hasInvalidRun(data: string, options?: CheckOptions): Promise<boolean> {
+  for await (const { verdict } of checkDataset(data, undefined, options))
+    if (verdict === 'invalid') return true;
   return false;
 }
 
-export async function writeScenario(folder: string, { scenario, durationS }: Trial): Promise<string> {
+export async function writeScenario(folder: string, { scenario, durationS }: Candidate): Promise<string> {
   const path = join(folder, 'reduced.yml');
   await writeFileWhole(path, stringify({ ...scenario, at_least_s: durationS }));
   return path;

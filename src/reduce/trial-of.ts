@@ -3,10 +3,10 @@ import type { Row } from '../dataset/schema.js';
 import { faultDescription, NO_FAULT } from '../vocabulary/faults.js';
 import { EXPECTED_MODEL } from '../vocabulary/models.js';
 import { isOfClient } from '../vocabulary/workloads.js';
-import type { Trial, TrialFault } from './reduce.js';
+import type { Candidate, CandidateFault } from './reduce.js';
 
-/** Returns how to repeat a run, from its row in the dataset. @throws UserError for a run of the 2022 benchmark */
-export function trialOf(run: Row<'runs'>): Trial {
+/** Rebuilds the scenario and duration of a run from its row in the dataset. @throws UserError for a run of the 2022 benchmark */
+export function candidateOf(run: Row<'runs'>): Candidate {
   if (!isOfClient(run.workload) || run.client_settings === null) {
     throw new UserError(
       `${run.run_id} was made with the 2022 benchmark. --reduce needs a run with another workload, such as registers`,
@@ -31,14 +31,14 @@ export function trialOf(run: Row<'runs'>): Trial {
   };
 }
 
-function faultsOf(run: Row<'runs'>): TrialFault[] {
+function faultsOf(run: Row<'runs'>): CandidateFault[] {
   const { fault, target_role, severity, inject_at_s, lift_at_s } = run;
   if (fault === NO_FAULT) return [];
-  // a fault that hits all nodes is stored with the role leader
+  // the stored role is not always a valid target: a fault on all nodes is stored as `leader`, and `several` is no target at all
   const target = faultDescription(fault)?.hitsAll ? 'all' : target_role.replace('several', 'another');
-  const only = [{ kind: fault, target, severity, inject_at_s, lift_at_s }];
-  const stored: typeof only = run.faults ? JSON.parse(run.faults) : only;
-  return stored.map((one) => ({
+  const singleFault = [{ kind: fault, target, severity, inject_at_s, lift_at_s }];
+  const storedFaults: typeof singleFault = run.faults ? JSON.parse(run.faults) : singleFault;
+  return storedFaults.map((one) => ({
     kind: one.kind,
     target: one.target,
     inject_at: one.inject_at_s ?? 0,
