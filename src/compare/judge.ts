@@ -4,14 +4,14 @@ import { holm } from '../results/core/holm.js';
 import { geometricEstimate, type Ratio } from '../results/core/interval.js';
 import type { Measured } from '../results/derived/measures.js';
 
-/** `worse: 'less'` means that a lower value is worse. Values below `least` count as `least`, because nobody notices the difference. */
+/** What is compared. Values below `floor` are raised to `floor`, because nobody notices differences between such small values. */
 export const MEASURES = {
-  served: { column: 'served', worse: 'less', least: 0.01 },
-  median_ms: { column: 'median wait', worse: 'more', least: 0.001 },
-  p99_ms: { column: 'slowest 1 %', worse: 'more', least: 0.001 },
-  first_write_s: { column: 'first write', worse: 'more', least: 0.1 },
+  served: { column: 'served', worseIf: 'less', floor: 0.01 },
+  median_ms: { column: 'median wait', worseIf: 'more', floor: 0.001 },
+  p99_ms: { column: 'slowest 1 %', worseIf: 'more', floor: 0.001 },
+  first_write_s: { column: 'first write', worseIf: 'more', floor: 0.1 },
   // this time is measured in whole seconds
-  back_s: { column: 'service back', worse: 'more', least: 1 },
+  back_s: { column: 'service back', worseIf: 'more', floor: 1 },
 } as const;
 type Measure = keyof typeof MEASURES;
 export const ALL_MEASURES = Object.keys(MEASURES) as Measure[];
@@ -31,92 +31,92 @@ export interface JudgedRatio extends Ratio {
   a: number;
   b: number;
   verdict: Verdict;
-  /** The sides whose value is only a lower bound. */
+  /** Which of A and B have only a lower bound as their value, because a wait was cut short by the end of the fault or the run. */
   censored: readonly Point['side'][];
 }
 
 /** The verdict on the reads, or on the writes, under one condition. */
 export interface Judgement extends Pick<Point, 'condition' | 'kind'> {
   verdict: Verdict;
-  /** A measure is null if one side has no value of it. */
+  /** A measure is null if A or B has no value for it. */
   measures: Readonly<Record<Measure, JudgedRatio | null>>;
 }
 
 /**
- * Judges whether B is worse than A, by ratios within blocks.
+ * Judges whether B is worse than A, from the ratios B / A of runs in the same block.
  *
  * - "the same": the 95 % interval lies within the margin.
- * - "worse" or "better": the interval reaches beyond the margin, and a test shows that the ratio is not 1. The test is stricter if more
- *   ratios are judged. So the chance of any false "worse" or "better" is at most 5 %. For the same reason, a ratio may be "undecided"
- *   although its interval does not contain 1.
+ * - "worse" or "better": the interval reaches beyond the margin, and the ratio differs significantly from 1. Holm's correction keeps the
+ *   chance of any false "worse" or "better" at or below 5 %, so a ratio can be "undecided" although its interval does not contain 1.
  * - "undecided": everything else. This includes waits that were cut short, if the full waits could change the verdict.
  * @param margin how far a ratio may be from 1, as a fraction such as 0.1
  */
 export function judge(points: readonly Point[], margin: number): Judgement[] {
   const groups = [...groupBy(points, ({ condition, kind }) => `${condition}\n${kind}`).values()];
-  const cells = groups.flatMap((same) =>
-    ALL_MEASURES.map((measure) => ({ measure, ...compareSides(same, measure) })),
+  const comparisons = groups.flatMap((group) =>
+    ALL_MEASURES.map((measure) => ({ measure, ...compareSides(group, measure) })),
   );
-  const significant = holm(cells.map(({ chance }) => chance));
-  const judged = cells.map(({ measure, ratio }, i) => [
+  const isSignificant = holm(comparisons.map(({ pValue }) => pValue));
+  const judgedRatios = comparisons.map(({ measure, ratio }, i) => [
     measure,
-    ratio ? { ...ratio, verdict: verdictOfRatio(ratio, measure, significant[i]!, margin) } : null,
+    ratio ? { ...ratio, verdict: verdictOfRatio(ratio, measure, isSignificant[i]!, margin) } : null,
   ]);
   return groups.map(([first], i) => {
-    const mine = judged.slice(i * ALL_MEASURES.length, (i + 1) * ALL_MEASURES.length);
-    const measures: Judgement['measures'] = Object.fromEntries(mine);
+    const entries = judgedRatios.slice(i * ALL_MEASURES.length, (i + 1) * ALL_MEASURES.length);
+    const measures: Judgement['measures'] = Object.fromEntries(entries);
     const { condition, kind } = first!;
     return { condition, kind, verdict: overallVerdict(measures), measures };
   });
 }
 
-export function shareBlock(points: readonly Point[]): boolean {
+export function hasCommonBlock(points: readonly Point[]): boolean {
   const blocks = new Set(points.filter(({ side }) => side === 'A').map(({ block }) => block));
   return points.some(({ side, block }) => side === 'B' && blocks.has(block));
 }
 
-/** Returns the ratio B / A of a measure, and the p-value of a test whether it is 1. The ratio is null if a side has no value. */
+/** Returns the ratio B / A of a measure, and the p-value for the hypothesis that it is 1. The ratio is null if A or B has no value. */
 function compareSides(points: readonly Point[], measure: Measure) {
-  const known = points.filter((point) => point[measure] !== null);
-  if (new Set(known.map(({ side }) => side)).size < 2) return { ratio: null, chance: 1 };
+  const pointsWithValue = points.filter((point) => point[measure] !== null);
+  if (new Set(pointsWithValue.map(({ side }) => side)).size < 2) return { ratio: null, pValue: 1 };
   // if A and B have no block in common, all runs count as one block
-  const hasBlocks = shareBlock(known);
-  const runs = known.map((point) => ({
+  const hasBlocks = hasCommonBlock(pointsWithValue);
+  const runs = pointsWithValue.map((point) => ({
     configuration: point.side,
     block: hasBlocks ? point.block : '',
-    value: Math.max(point[measure]!, MEASURES[measure].least),
+    value: Math.max(point[measure]!, MEASURES[measure].floor),
     otherCpu: null,
   }));
   const model = fitBlocks(runs);
   const meanOf = (side: Point['side']) =>
     geometricEstimate(runs.flatMap((run) => (run.configuration === side ? run.value : []))).value;
   const censored = (['A', 'B'] as const).filter((side) =>
-    known.some((point) => point.side === side && point.censored?.some((one) => one === measure)),
+    pointsWithValue.some((point) => point.side === side && point.censored?.some((one) => one === measure)),
   );
   const ratio = { ...model.ratio('B', 'A'), a: meanOf('A'), b: meanOf('B'), censored };
-  return { ratio, chance: censored.length < 2 ? (model.test('B', 'A', 1) ?? 1) : 1 };
+  return { ratio, pValue: censored.length < 2 ? (model.test('B', 'A', 1) ?? 1) : 1 };
 }
 
 function verdictOfRatio(
   { value, low, high, censored }: Omit<JudgedRatio, 'verdict'>,
   measure: Measure,
-  significant: boolean,
+  isSignificant: boolean,
   margin: number,
 ): Verdict {
-  const longer = value > 1 ? 'B' : 'A';
-  if (censored.some((side) => side !== longer)) return 'undecided';
-  const within = low !== null && high !== null && low > 1 / (1 + margin) && high < 1 + margin;
-  if (within) return censored.length === 0 ? 'the same' : 'undecided';
-  if (!significant) return 'undecided';
-  return value > 1 === (MEASURES[measure].worse === 'more') ? 'worse' : 'better';
+  const largerSide = value > 1 ? 'B' : 'A';
+  // if the smaller value is only a lower bound, it could really be the larger one
+  if (censored.some((side) => side !== largerSide)) return 'undecided';
+  const isWithinMargin = low !== null && high !== null && low > 1 / (1 + margin) && high < 1 + margin;
+  if (isWithinMargin) return censored.length === 0 ? 'the same' : 'undecided';
+  if (!isSignificant) return 'undecided';
+  return value > 1 === (MEASURES[measure].worseIf === 'more') ? 'worse' : 'better';
 }
 
-/** The 99th percentile scatters so much that it is hardly ever "the same". So it counts only if it is worse or better. */
+/** Combines the verdicts of all measures. The 99th percentile is too noisy to be "the same", so it counts only if worse or better. */
 function overallVerdict({ p99_ms, ...others }: Judgement['measures']): Verdict {
   const verdicts = Object.values(others).flatMap((one) => one?.verdict ?? []);
   // only A, or only B, has requests of this kind
   if (verdicts.length === 0) return 'undecided';
   const all = [...verdicts, ...(p99_ms ? [p99_ms.verdict] : [])];
-  const significant = (['worse', 'better'] as const).find((verdict) => all.includes(verdict));
-  return significant ?? (verdicts.every((verdict) => verdict === 'the same') ? 'the same' : 'undecided');
+  const difference = (['worse', 'better'] as const).find((verdict) => all.includes(verdict));
+  return difference ?? (verdicts.every((verdict) => verdict === 'the same') ? 'the same' : 'undecided');
 }

@@ -7,36 +7,36 @@ import { hardestEffects } from '../results/derived/hardest-effects.js';
 import type { Loss } from '../results/derived/losses.js';
 import { releaseOf } from '../vocabulary/databases.js';
 
-export interface Drawable {
+export interface FigureData {
   name: string;
   effects: readonly Estimates[];
   losses: readonly Loss[];
 }
 
-/** Returns the figures that can show A and B side by side. In place of releases, these figures name A and B. */
-export function figuresOfBoth(sides: readonly Drawable[]): Figure[] {
-  const asRelease = <T extends Estimates | Loss>({ name, effects, losses }: Drawable, all: readonly T[]) => {
-    // a dataset may have several releases
-    const isOne = new Set([...effects, ...losses].map((one) => releaseOf(one))).size === 1;
-    const nameOf = (one: T) => (isOne ? name : `${name} ${releaseOf(one)}`);
-    return all.map((one) => ({ ...one, database: null, debian_release: nameOf(one) }));
+/** Returns the figures that can show A and B side by side. They are made to compare releases, so A and B are passed off as releases. */
+export function comparisonFigures(sides: readonly FigureData[]): Figure[] {
+  const relabel = <T extends Estimates | Loss>({ name, effects, losses }: FigureData, all: readonly T[]) => {
+    // if A or B is a dataset with several releases, the label must also name the release
+    const hasOneRelease = new Set([...effects, ...losses].map((one) => releaseOf(one))).size === 1;
+    const labelOf = (one: T) => (hasOneRelease ? name : `${name} ${releaseOf(one)}`);
+    return all.map((one) => ({ ...one, database: null, debian_release: labelOf(one) }));
   };
-  const answers: Record<string, unknown[] | FaultPlot> = {
+  const dataByFigure: Record<string, unknown[] | FaultPlot> = {
     // `recovery` is the former name of the figure `outage-anatomy`
-    recovery: sides.flatMap((side) => asRelease(side, side.losses)),
+    recovery: sides.flatMap((side) => relabel(side, side.losses)),
   };
   for (const role of ['leader', 'follower'] as const) {
     const all = sides.flatMap((side) =>
-      hardestEffects(asRelease(side, side.effects), asRelease(side, side.losses), role, []),
+      hardestEffects(relabel(side, side.effects), relabel(side, side.losses), role, []),
     );
-    const faults = groupBy(all, ({ configuration: { fault, lifted } }) => `${fault} ${lifted}`);
-    const rows = [...faults.values()].flat();
+    const byFault = groupBy(all, ({ configuration: { fault, lifted } }) => `${fault} ${lifted}`);
+    const rows = [...byFault.values()].flat();
     for (const measure of ['throughput', 'latency'] as const)
-      answers[`${role}-${measure}`] = { role, measure, rows };
+      dataByFigure[`${role}-${measure}`] = { role, measure, rows };
   }
   return figures.flatMap((figure) => {
-    const answer = answers[figure.name];
-    const isEmpty = !answer || ('rows' in answer ? answer.rows : answer).length === 0;
-    return isEmpty ? [] : [{ ...figure, query: async () => answer }];
+    const data = dataByFigure[figure.name];
+    const isEmpty = !data || ('rows' in data ? data.rows : data).length === 0;
+    return isEmpty ? [] : [{ ...figure, query: async () => data }];
   });
 }

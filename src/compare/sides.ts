@@ -5,45 +5,44 @@ import type { Measured } from '../results/derived/measures.js';
 import { releaseOf } from '../vocabulary/databases.js';
 import type { Point } from './judge.js';
 
+/** One side of a comparison: A or B. */
 export interface Side {
   name: string;
   runs: readonly Measured[];
 }
 
 /** Selects the runs of a release (`trixie`, `etcd`), the user's own build (`mine`) or a version of dqlite (`1.18.1`). */
-export function ofRelease(all: readonly Measured[], name: string): Side {
-  const runs = all.filter(({ configuration }) => namesOf(configuration).includes(name));
+export function ofRelease(allRuns: readonly Measured[], name: string): Side {
+  const runs = allRuns.filter(({ configuration }) => releaseAndVersion(configuration).includes(name));
   if (runs.length > 0) return { name, runs };
-  const known = new Set(all.flatMap(({ configuration }) => namesOf(configuration)));
-  throw unknownName('release, version or build', name, [...known]);
+  const validNames = new Set(allRuns.flatMap(({ configuration }) => releaseAndVersion(configuration)));
+  throw unknownName('release, version or build', name, [...validNames]);
 }
 
-function namesOf(configuration: Configuration): string[] {
+function releaseAndVersion(configuration: Configuration): string[] {
   const { dqlite_version: version } = configuration;
   return [releaseOf(configuration), version?.replace(/-.*/, '')].filter((name) => typeof name === 'string');
 }
 
 /** Selects all runs of a dataset. Blocks of two datasets may have equal names, so each block's name begins with the dataset's. */
-export function ofDataset(name: string, all: readonly Measured[]): Side {
-  return { name, runs: all.map((run) => ({ ...run, block: `${name}\n${run.block}` })) };
+export function ofDataset(name: string, allRuns: readonly Measured[]): Side {
+  return { name, runs: allRuns.map((run) => ({ ...run, block: `${name}\n${run.block}` })) };
 }
 
+/** A combination of fault, load and settings that both sides have measured, with the runs of both. */
 export interface CommonCondition {
   configuration: Configuration;
   points: readonly (Point & Measured)[];
 }
 
-/** Finds the conditions under which both sides have runs. If both have a release in common, only runs of the same release are compared. */
+/** If the sides have a release in common, runs are compared only within each release. Otherwise, the release is ignored. */
 export function commonConditions(a: Side, b: Side): CommonCondition[] {
   const releases = ({ runs }: Side) => new Set(runs.map(({ configuration }) => releaseOf(configuration)));
-  const inCommon = [...releases(a)].some((release) => releases(b).has(release));
+  const hasCommonRelease = [...releases(a)].some((release) => releases(b).has(release));
+  const ignored = { campaign: '', ...(!hasCommonRelease && { database: null, debian_release: null }) };
   const points = (side: Point['side'], { runs }: Side) =>
-    runs.map((run) => {
-      const { configuration } = run;
-      const without = { campaign: '', ...(!inCommon && { database: null, debian_release: null }) };
-      return { ...run, side, condition: nameOf({ ...configuration, ...without }) };
-    });
+    runs.map((run) => ({ ...run, side, condition: nameOf({ ...run.configuration, ...ignored }) }));
   return [...groupBy([...points('A', a), ...points('B', b)], ({ condition }) => condition).values()]
-    .filter((same) => new Set(same.map(({ side }) => side)).size === 2)
-    .map((same) => ({ configuration: same[0]!.configuration, points: same }));
+    .filter((group) => new Set(group.map(({ side }) => side)).size === 2)
+    .map((group) => ({ configuration: group[0]!.configuration, points: group }));
 }
