@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { packagePath } from './common/paths.js';
 import { figuresFolder } from './dataset/places.js';
 import { figures as all } from './figures/index.js';
-import { DRAWN } from './readme/shipped.js';
+import { DATASETS_WITH_FIGURES } from './readme/shipped.js';
 import { checkFigures, chooseFigures } from './render/figures.js';
 import { renderSpec } from './render/render.js';
 import { openDataset } from './results/core/open.js';
@@ -16,7 +16,7 @@ import { assertFits, textBoxes, textFaults } from './testing/text-boxes.js';
 const code = [import.meta.url];
 const PUBLISHED = 'data/published-2022.csv';
 
-for (const name of DRAWN) {
+for (const name of DATASETS_WITH_FIGURES) {
   const data = `data/${name}`;
   const folder = figuresFolder(data);
   const specs = readdirSync(packagePath(folder))

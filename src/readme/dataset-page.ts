@@ -13,7 +13,7 @@ import type { Table } from '../findings/table.js';
 import { TABLES } from '../findings/tables.js';
 import { withDataset } from '../results/core/open.js';
 import { orNone } from '../results/core/query.js';
-import { escapeMarkdown, fillMarkers, hasMarkers, markdownTable, markers } from './markdown.js';
+import { emptyMarkers, escapeMarkdown, fillMarkers, hasMarkers, markdownTable } from './markdown.js';
 
 export interface PageUpdate {
   path: string;
@@ -21,7 +21,7 @@ export interface PageUpdate {
   after: string;
 }
 
-/** Makes the tables in a dataset's README.md again from the data, but writes no file. A new page gets all tables. */
+/** Returns a dataset's README.md before and after its tables are regenerated. Writes no file. */
 export async function pageFromData(folder: string): Promise<PageUpdate> {
   const path = resolve(folder, PAGE_FILE);
   const before = existsSync(path) ? readText(path) : '';
@@ -33,14 +33,15 @@ export async function datasetPage(data: Dataset, before = ''): Promise<string> {
   const { title } = await readDataPackage(data.folder);
   return fillMarkers(withMarkers(before), async (name) => {
     if (name === 'title') return `# ${escapeMarkdown(title)}`;
-    if (name.startsWith(FIGURE)) return picture(name.slice(FIGURE.length), data);
-    return name in TABLES ? section(TABLES[name as keyof typeof TABLES], data) : undefined;
+    if (name.startsWith(FIGURE_MARKER_PREFIX))
+      return figureSection(name.slice(FIGURE_MARKER_PREFIX.length), data);
+    return name in TABLES ? tableSection(TABLES[name as keyof typeof TABLES], data) : undefined;
   });
 }
 
 /** Removes the pictures from a page, because they lie outside of the dataset's folder. */
 export function withoutPictures(page: string): Promise<string> {
-  return fillMarkers(page, async (name) => (name.startsWith(FIGURE) ? '' : undefined));
+  return fillMarkers(page, async (name) => (name.startsWith(FIGURE_MARKER_PREFIX) ? '' : undefined));
 }
 
 export async function writePage(folder: string): Promise<string> {
@@ -49,34 +50,34 @@ export async function writePage(folder: string): Promise<string> {
   return path;
 }
 
-/** The marker `<!-- figure-load-curve -->` stands where a page shows the figure `load-curve`. */
-const FIGURE = 'figure-';
+/** A page shows the figure NAME at the marker `<!-- figure-NAME -->`. */
+const FIGURE_MARKER_PREFIX = 'figure-';
 
 const HINT = asCalled(
   '<!-- "npm run dataset -- page" updates the text between two markers from the data. The rest is yours. -->',
 );
 
-/** Finds the notes in a page that version 0.1.0 made. Everything else on such a page was made from the data. */
-const NOTES_0_1 = /^<!-- Made from the data by [\s\S]*<!-- notes: .*-->([\s\S]*)<!-- \/notes -->/;
+/** Matches the user's notes in a page written by version 0.1.0. The rest of such a page was generated, so it can be dropped. */
+const NOTES_OF_VERSION_0_1 = /^<!-- Made from the data by [\s\S]*<!-- notes: .*-->([\s\S]*)<!-- \/notes -->/;
 
-/** Adds markers for all tables below the text of a page without markers. In a new page, or one of version 0.1.0, "Notes" come last. */
+/** Adds markers for all tables if a page has none: below the user's text, or above "Notes" in a new page or one of version 0.1.0. */
 function withMarkers(page: string): string {
   if (hasMarkers(page)) return page;
-  const notes = NOTES_0_1.exec(page)?.[1];
-  const tables = Object.keys(TABLES).map(markers);
+  const notes = NOTES_OF_VERSION_0_1.exec(page)?.[1];
+  const tables = Object.keys(TABLES).map(emptyMarkers);
   const parts =
     notes === undefined && page
       ? [page.trim(), HINT, ...tables]
-      : [HINT, markers('title'), ...tables, '## Notes', notes?.trim() ?? ''];
+      : [HINT, emptyMarkers('title'), ...tables, '## Notes', notes?.trim() ?? ''];
   return `${parts.join('\n\n').trim()}\n`;
 }
 
-async function section({ title, about, rows }: Table, data: Dataset): Promise<string> {
-  const found = await orNone(rows(data));
-  return found.length === 0 ? '' : `## ${title}\n\n${asCalled(about)}\n\n${markdownTable(found)}`;
+async function tableSection({ title, about, rows }: Table, data: Dataset): Promise<string> {
+  const tableRows = await orNone(rows(data));
+  return tableRows.length === 0 ? '' : `## ${title}\n\n${asCalled(about)}\n\n${markdownTable(tableRows)}`;
 }
 
-async function picture(name: string, data: Dataset): Promise<string | undefined> {
+async function figureSection(name: string, data: Dataset): Promise<string | undefined> {
   const figure = figures.find((one) => one.name === name);
   if (!figure) return undefined;
   const file = join(figuresFolder(data.folder), `${name}.png`);

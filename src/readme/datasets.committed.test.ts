@@ -16,7 +16,7 @@ import {
   writeTook,
 } from '../testing/stated.js';
 import { LOSSES } from '../vocabulary/faults.js';
-import { SHIPPED } from './shipped.js';
+import { COMMITTED_DATASETS } from './shipped.js';
 
 // Compares the numbers in the text of dataset pages with the data, or with the plan of the runs.
 
@@ -167,7 +167,7 @@ async function planned(name: string): Promise<Set<number>> {
   );
 }
 
-for (const name of SHIPPED) {
+for (const name of COMMITTED_DATASETS) {
   const page = `data/${name}/README.md`;
   comparesNumbers(page, partsOf(page), NUMBERS[name] ?? {}, () => planned(name));
 }

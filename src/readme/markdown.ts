@@ -17,28 +17,27 @@ export function markdownTable(rows: readonly Row[]): string {
   ].join('\n');
 }
 
-// Pages of the project have text that is made from data, between two markers: <!-- name --> and <!-- /name -->.
+/** Generated text in a page stands between two markers: `<!-- name -->` and `<!-- /name -->`. */
+const MARKED_SECTION = /<!-- ([\w-]+) -->\n[\s\S]*?<!-- \/\1 -->/g;
 
-const MARKED = /<!-- ([\w-]+) -->\n[\s\S]*?<!-- \/\1 -->/g;
-
-export function markers(name: string): string {
+export function emptyMarkers(name: string): string {
   return `<!-- ${name} -->\n<!-- /${name} -->`;
 }
 
 export function hasMarkers(page: string): boolean {
-  return page.search(MARKED) >= 0;
+  return page.search(MARKED_SECTION) >= 0;
 }
 
-/** Replaces the text between markers. If `make` returns undefined for a name, its text stays. */
+/** Replaces the text between markers. If `textFor` returns undefined for a name, that section is left unchanged. */
 export async function fillMarkers(
   page: string,
-  make: (name: string) => Promise<string | undefined>,
+  textFor: (name: string) => Promise<string | undefined>,
 ): Promise<string> {
-  const names = new Set([...page.matchAll(MARKED)].map(([, name]) => name!));
-  const made = new Map<string, string | undefined>();
-  for (const name of names) made.set(name, await make(name));
-  return page.replace(MARKED, (there, name: string) => {
-    const text = made.get(name);
-    return text === undefined ? there : `<!-- ${name} -->\n${text && `${text}\n`}<!-- /${name} -->`;
+  const names = new Set([...page.matchAll(MARKED_SECTION)].map(([, name]) => name!));
+  const texts = new Map<string, string | undefined>();
+  for (const name of names) texts.set(name, await textFor(name));
+  return page.replace(MARKED_SECTION, (section, name: string) => {
+    const text = texts.get(name);
+    return text === undefined ? section : `<!-- ${name} -->\n${text && `${text}\n`}<!-- /${name} -->`;
   });
 }

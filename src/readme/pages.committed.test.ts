@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { packagePath } from '../common/paths.js';
 import { testOnce } from '../testing/test-once.js';
 import { pagesFromData } from './readme.js';
-import { SHIPPED } from './shipped.js';
+import { COMMITTED_DATASETS } from './shipped.js';
 
-const folders = SHIPPED.map((name) => `data/${name}`);
+const folders = COMMITTED_DATASETS.map((name) => `data/${name}`);
 const pages = ['data/OPERATORS.md', 'data/DATABASES.md', 'collect/scenarios/README.md'];
 
 testOnce(

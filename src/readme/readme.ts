@@ -6,15 +6,15 @@ import { readable } from '../vocabulary/severity-units.js';
 import { type PageUpdate, pageFromData } from './dataset-page.js';
 import { fillMarkers, markdownTable } from './markdown.js';
 import { databasesTable, livingLeaderTable, waitsTable } from './operators.js';
-import { SHIPPED } from './shipped.js';
+import { COMMITTED_DATASETS } from './shipped.js';
 
 export async function pagesFromData(): Promise<PageUpdate[]> {
   const pages = [
-    await withTables('collect/scenarios/README.md', { kinds: kindsTable }),
-    await withTables('data/OPERATORS.md', { waits: waitsTable }),
-    await withTables('data/DATABASES.md', { waits: databasesTable, 'living-leader': livingLeaderTable }),
+    await fillTables('collect/scenarios/README.md', { kinds: faultKindsTable }),
+    await fillTables('data/OPERATORS.md', { waits: waitsTable }),
+    await fillTables('data/DATABASES.md', { waits: databasesTable, 'living-leader': livingLeaderTable }),
   ];
-  for (const name of SHIPPED) pages.push(await pageFromData(packagePath('data', name)));
+  for (const name of COMMITTED_DATASETS) pages.push(await pageFromData(packagePath('data', name)));
   return pages;
 }
 
@@ -23,7 +23,7 @@ export async function updatePages(): Promise<void> {
     if (before !== after) await writeFileWhole(path, after);
 }
 
-async function withTables(
+async function fillTables(
   page: string,
   tables: Readonly<Record<string, () => string | Promise<string>>>,
 ): Promise<PageUpdate> {
@@ -33,7 +33,7 @@ async function withTables(
   return { path, before, after };
 }
 
-function kindsTable(): string {
+function faultKindsTable(): string {
   return markdownTable(
     FAULT_KINDS.map((kind) => ({
       kind: `\`${kind}\``,

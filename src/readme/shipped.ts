@@ -1,5 +1,5 @@
-/** The datasets with figures in the repository, as folders of `data/`. */
-export const DRAWN: readonly string[] = [
+/** The datasets whose figures are committed to the repository. Each is a path relative to `data/`. */
+export const DATASETS_WITH_FIGURES: readonly string[] = [
   'reference',
   'leader-lost',
   'library',
@@ -14,9 +14,9 @@ export const DRAWN: readonly string[] = [
   'shipped/databases',
 ];
 
-/** All datasets in the repository. The npm package has `shipped/example` alone. */
-export const SHIPPED: readonly string[] = [
-  ...DRAWN,
+/** All datasets in the repository. Of these, only `shipped/example` is also in the npm package. */
+export const COMMITTED_DATASETS: readonly string[] = [
+  ...DATASETS_WITH_FIGURES,
   'verdicts',
   'verdicts-limits',
   'known-bugs',

@@ -6,25 +6,25 @@ import { setUp, setUpSwap } from '../setup/setup.js';
 import { DEFAULT_RUNTIME, RUNTIMES, type RuntimeName } from '../vocabulary/runtimes.js';
 
 /** How the campaign can run on this machine. */
-export interface Place {
+export interface Setup {
   runtime: RuntimeName;
   scenarios: string[];
-  /** Tells what differs from the default, and why. */
+  /** A message for the user about what differs from the default, and why. Empty if nothing does. */
   notice: string;
 }
 
 /** The runtimes to try, in this order, if the user names none. */
-const PREFERRED: readonly RuntimeName[] = [DEFAULT_RUNTIME, 'process'];
+const PREFERRED_RUNTIMES: readonly RuntimeName[] = [DEFAULT_RUNTIME, 'process'];
 
 /** Sets up the runtime that the user wants, or else the first one that works here. */
-export async function choosePlace(names: readonly string[], wanted: RuntimeName | undefined): Promise<Place> {
+export async function setUpRuntime(names: readonly string[], requested?: RuntimeName): Promise<Setup> {
   const failures: { runtime: RuntimeName; error: UserError }[] = [];
-  for (const runtime of wanted ? [wanted] : PREFERRED) {
+  for (const runtime of requested ? [requested] : PREFERRED_RUNTIMES) {
     try {
       await setUp(RUNTIMES[runtime].purpose);
-      return await preparePlace(names, runtime, failures[0]?.error);
+      return await selectScenarios(names, runtime, failures[0]?.error);
     } catch (error) {
-      if (wanted || !(error instanceof UserError) || error instanceof Interrupted) throw error;
+      if (requested || !(error instanceof UserError) || error instanceof Interrupted) throw error;
       failures.push({ runtime, error });
     }
   }
@@ -36,41 +36,44 @@ export async function choosePlace(names: readonly string[], wanted: RuntimeName 
   });
 }
 
-async function preparePlace(
+/** Keeps the scenarios that the runtime can run. `failure` says why the default runtime could not be used. */
+async function selectScenarios(
   names: readonly string[],
   runtime: RuntimeName,
-  problem: UserError | undefined,
-): Promise<Place> {
+  failure?: UserError,
+): Promise<Setup> {
   if (runtime === DEFAULT_RUNTIME) return { runtime, scenarios: [...names], notice: '' };
   const { scenarios, refused } = await playable(names, runtime);
-  const why = problem ? `, because ${DEFAULT_RUNTIME} cannot be used:\n${indent(problem.message)}\n` : '.\n';
+  const reason = failure
+    ? `, because ${DEFAULT_RUNTIME} cannot be used:\n${indent(failure.message)}\n`
+    : '.\n';
   const leftOut = refused.length > 0 ? `Scenarios left out:\n${indent(refused.join('\n'))}\n` : '';
   return {
     runtime,
     scenarios,
     notice:
-      `NOTE: the nodes are ${RUNTIMES[runtime].label}, not ${RUNTIMES[DEFAULT_RUNTIME].label}${why}${leftOut}` +
+      `NOTE: the nodes are ${RUNTIMES[runtime].label}, not ${RUNTIMES[DEFAULT_RUNTIME].label}${reason}${leftOut}` +
       `Do not compare these results with results from containers. The names of the campaign, dataset and figures contain “${runtime}”.`,
   };
 }
 
-/** The swap to set up, in MB: more than the nodes use. */
+/** This is more than the nodes use. */
 const SWAP_MB = 512;
 
 /**
- * Does the work with swap, because a memory limit kills nodes without swap. If swap cannot be set up, leaves out scenarios with a memory
- * limit.
+ * Calls `work`, with temporary swap if a scenario limits memory: without swap, the limit would kill the node. If swap cannot be set up,
+ * leaves out those scenarios.
  */
-export async function withSwap<T>(place: Place, work: (place: Place) => Promise<T>): Promise<T> {
-  const scenarios = place.scenarios.filter((name) => !name.includes('memory'));
-  if (scenarios.length === place.scenarios.length) return work(place);
-  let made = false;
+export async function withSwap<T>(setup: Setup, work: (setup: Setup) => Promise<T>): Promise<T> {
+  const scenarios = setup.scenarios.filter((name) => !name.includes('memory'));
+  if (scenarios.length === setup.scenarios.length) return work(setup);
+  let hasAddedSwap = false;
   try {
-    made = await setUpSwap(SWAP_MB);
+    hasAddedSwap = await setUpSwap(SWAP_MB);
   } catch (error) {
     if (!(error instanceof UserError) || error instanceof Interrupted) throw error;
-    const notice = `${place.notice && `${place.notice}\n`}NOTE: scenarios with a memory limit are left out, because there is no swap:\n${indent(error.message)}`;
-    return work({ ...place, scenarios, notice });
+    const notice = `${setup.notice && `${setup.notice}\n`}NOTE: scenarios with a memory limit are left out, because there is no swap:\n${indent(error.message)}`;
+    return work({ ...setup, scenarios, notice });
   }
-  return work(place).finally(() => (made ? setUpSwap(null) : undefined));
+  return work(setup).finally(() => (hasAddedSwap ? setUpSwap(null) : undefined));
 }

@@ -9,9 +9,9 @@ import { say } from '../common/say.js';
 import { describeIngest } from '../ingest/report.js';
 import { measure } from '../measure.js';
 import { withDataset } from '../results/core/open.js';
-import { DEFAULT_RUNTIME } from '../vocabulary/runtimes.js';
-import { choosePlace, type Place, withSwap } from './place.js';
-import { costs, published, summarise } from './results.js';
+import { DEFAULT_RUNTIME, type RuntimeName } from '../vocabulary/runtimes.js';
+import { setUpRuntime, withSwap } from './place.js';
+import { faultCostsTable, publishedTable, summarise } from './results.js';
 
 /** A run lasts `durationS`, or longer if its scenario has a larger `at_least_s`. */
 const QUICK = { scenarios: SCENARIOS_QUICK, durationS: 1, trials: 5 };
@@ -20,42 +20,42 @@ const TODAY = { scenarios: SCENARIOS_TODAY, durationS: 10, trials: 1 };
 
 export interface ReproduceOptions {
   full?: boolean;
-  /** Whether to run the scenarios of today, in which the client sends requests in an open loop. */
+  /** Whether to replace the load of 2022 with reads and writes that are sent on a fixed schedule (open loop). */
   today?: boolean;
   fresh?: boolean;
-  runtime?: Place['runtime'] | undefined;
+  runtime?: RuntimeName | undefined;
   network?: string | undefined;
 }
 
 /**
  * Sets the machine up, runs a campaign, makes a dataset and figures, and prints the results. Unless `today` is set, the results of 2022 are
- * printed, too. A stopped campaign continues, and a finished campaign is used again. With `fresh`, the campaign begins anew.
+ * printed beside them. Unless `fresh` is set, a stopped campaign is resumed, and a finished one is reused.
  */
 export async function reproduce(options: ReproduceOptions): Promise<void> {
-  step('set-up');
+  printHeading('set-up');
   const plan = options.today ? TODAY : options.full ? FULL : QUICK;
   const { durationS, trials } = options.full ? FULL : plan;
-  const chosen = await choosePlace(plan.scenarios, options.runtime);
-  if (chosen.notice) say(chosen.notice);
+  const setup = await setUpRuntime(plan.scenarios, options.runtime);
+  if (setup.notice) say(setup.notice);
 
   const name = [
     options.full ? 'full' : 'quick',
     ...(options.today ? ['today'] : []),
-    ...(chosen.runtime === DEFAULT_RUNTIME ? [] : [chosen.runtime]),
+    ...(setup.runtime === DEFAULT_RUNTIME ? [] : [setup.runtime]),
   ].join('-');
   const campaign = resolve('data', `${name}-captures`);
   const dataset = resolve('data', name);
-  const pictures = resolve('figures', name);
+  const figuresFolder = resolve('figures', name);
 
-  step('campaign');
+  printHeading('campaign');
   if (options.fresh) {
     const unlock = lockCampaign(name); // fails if another process is running this campaign
     await rm(campaign, { recursive: true, force: true });
     unlock();
   }
   if (existsSync(campaignPaths(campaign).plan))
-    say(`using the runs in ${shown(campaign)}; to measure again, add --fresh`);
-  const { report, notice } = await withSwap(chosen, async ({ runtime, scenarios, notice }) => ({
+    say(`using the runs in ${relativePath(campaign)}; to measure again, add --fresh`);
+  const { report, notice } = await withSwap(setup, async ({ runtime, scenarios, notice }) => ({
     notice,
     report: await measure({
       ...{ durationS, trials, scenarios, name, runtime, campaign, dataset },
@@ -63,31 +63,31 @@ export async function reproduce(options: ReproduceOptions): Promise<void> {
     }),
   }));
 
-  step('dataset');
-  say(describeIngest(report, shown(dataset)).trimEnd());
+  printHeading('dataset');
+  say(describeIngest(report, relativePath(dataset)).trimEnd());
 
-  step('figures');
-  await runFigures([], { data: dataset, out: shown(pictures), width: 'column', theme: 'light' });
+  printHeading('figures');
+  await runFigures([], { data: dataset, out: relativePath(figuresFolder), width: 'column', theme: 'light' });
 
-  step(options.today ? 'what each fault costs' : 'results of 2022, and results measured here');
-  process.stdout.write(await withDataset(dataset, options.today ? costs : published));
+  printHeading(options.today ? 'what each fault costs' : 'results of 2022, and results measured here');
+  process.stdout.write(await withDataset(dataset, options.today ? faultCostsTable : publishedTable));
   if (!options.today)
     say(
       '\nThe machines differ, so compare only the ratios. Each ratio is a value divided by the baseline from the same machine.',
     );
 
-  step('summary');
+  printHeading('summary');
   say(await withDataset(dataset, summarise));
   if (notice) say(`\n${notice}`);
   say(`
-The figures are in ${shown(pictures)}; begin with ${options.today ? 'every-request' : 'baseline'}.png. To see all figures on one page: npm run report -- --data ${shown(dataset)}
+The figures are in ${relativePath(figuresFolder)}; begin with ${options.today ? 'every-request' : 'baseline'}.png. To see all figures on one page: npm run report -- --data ${relativePath(dataset)}
 Next, choose other scenarios (npm run collect -- --list)${options.full ? '' : ', or measure long enough for a paper (npm run reproduce -- --full)'}.`);
 }
 
-function step(title: string): void {
+function printHeading(title: string): void {
   say(`\n── ${title}`);
 }
 
-function shown(path: string): string {
+function relativePath(path: string): string {
   return relative(process.cwd(), path) || '.';
 }

@@ -9,6 +9,6 @@ test('the summary names the best load and the costliest faults', async () => {
   for (const line of lines)
     assert.match(
       line,
-      /^Without a fault, .+ reads a second\.$|: in [\d.]+ s, [\d.]+ times as many reads|: no answer for [\d.]+ s\.$/,
+      /^Without a fault, .+ reads per second\.$|: in [\d.]+ s, [\d.]+ times as many reads|: no answer for [\d.]+ s\.$/,
     );
 });
