@@ -6,23 +6,23 @@ import { test } from 'node:test';
 import { loadScenario } from '../../collect/read-scenario.js';
 import { packagePath } from '../common/paths.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
-import { withCampaignFile } from './campaign-file.js';
+import { expandCampaignFile } from './campaign-file.js';
 import { newProgram } from './program.js';
 
 test('a campaign file gives scenarios and options, and the command line overrides them', (context) => {
   const file = join(temporaryFolder(context), 'slow.yml');
   writeFileSync(file, 'scenarios: [baseline, pause]\ntrials: 5\nhardest: true\nreleases: [trixie, sid]\n');
-  assert.deepEqual(withCampaignFile(['--trials', '2', file]), [
+  assert.deepEqual(expandCampaignFile(['--trials', '2', file]), [
     ...['baseline', 'pause', '--trials=5', '--hardest', '--releases=trixie,sid'],
     ...['--trials', '2'],
   ]);
-  assert.deepEqual(withCampaignFile(['crash-leader', 'mine.yml']), ['crash-leader', 'mine.yml']);
+  assert.deepEqual(expandCampaignFile(['crash-leader', 'mine.yml']), ['crash-leader', 'mine.yml']);
   writeFileSync(file, 'scenarios: [baseline\n');
-  assert.throws(() => withCampaignFile([file]), /slow\.yml: .*\]/);
+  assert.throws(() => expandCampaignFile([file]), /slow\.yml: .*\]/);
   writeFileSync(file, 'scenarios: [baseline]\ntrails: 5\n');
-  assert.throws(() => withCampaignFile([file]), /option in .*slow\.yml: trails \(did you mean trials\?\)/);
+  assert.throws(() => expandCampaignFile([file]), /option in .*slow\.yml: trails \(did you mean trials\?\)/);
   writeFileSync(file, 'scenarios: [baseline]\nresume: 5\n');
-  assert.throws(() => withCampaignFile([file]), /slow\.yml: resume: expected true or false, received 5/);
+  assert.throws(() => expandCampaignFile([file]), /slow\.yml: resume: expected true or false, received 5/);
 });
 
 const WRITTEN: Record<string, [text: string, args: string[]]> = {
@@ -52,7 +52,7 @@ for (const [how, [text, args]] of Object.entries(WRITTEN)) {
   test(`a campaign file ${how} is read as it is meant`, (context) => {
     const file = join(temporaryFolder(context), 'mine.yml');
     writeFileSync(file, `${text}\n`);
-    assert.deepEqual(withCampaignFile([file]), args);
+    assert.deepEqual(expandCampaignFile([file]), args);
   });
 }
 
@@ -61,12 +61,12 @@ test('files that a campaign file names may lie beside it', (context) => {
   const file = join(folder, 'campaign.yml');
   for (const name of ['own.yml', 'hosts.txt']) writeFileSync(join(folder, name), '');
   writeFileSync(file, 'scenarios: [own.yml]\nhosts: hosts.txt\n');
-  assert.deepEqual(withCampaignFile([file]), [
+  assert.deepEqual(expandCampaignFile([file]), [
     join(folder, 'own.yml'),
     `--hosts=${join(folder, 'hosts.txt')}`,
   ]);
   writeFileSync(file, 'scenarios: [other.yml]\n');
-  assert.throws(() => withCampaignFile([file]), /campaign\.yml names other\.yml/);
+  assert.throws(() => expandCampaignFile([file]), /campaign\.yml names other\.yml/);
 });
 
 test('the campaign files of datasets name existing scenarios and options', () => {
@@ -78,7 +78,7 @@ test('the campaign files of datasets name existing scenarios and options', () =>
     .map((name) => packagePath('data', name));
   assert.ok(files.length > 10);
   for (const file of files) {
-    for (const arg of withCampaignFile([file])) {
+    for (const arg of expandCampaignFile([file])) {
       if (arg.startsWith('--')) assert.ok(known.includes(arg.replace(/=.*/, '')), `${file}: ${arg}`);
       else loadScenario(arg);
     }

@@ -2,7 +2,7 @@ import { basename, join, relative, resolve } from 'node:path';
 import { UserError } from '../common/errors.js';
 import { writeFileWhole } from '../common/files.js';
 import { judge } from '../compare/judge.js';
-import { type Drawable, figuresOfBoth } from '../compare/pictures.js';
+import { comparisonFigures, type FigureData } from '../compare/pictures.js';
 import { type CommonCondition, commonConditions, ofDataset, ofRelease, type Side } from '../compare/sides.js';
 import { comparisonCsv, comparisonNotes, comparisonTable } from '../compare/words.js';
 import { findDataset } from '../dataset/places.js';
@@ -14,7 +14,7 @@ import { type Loss, losses } from '../results/derived/losses.js';
 import { type Measured, measures } from '../results/derived/measures.js';
 import type { Source } from './measure-both.js';
 
-type Both<T> = readonly [a: T, b: T];
+type Pair<T> = readonly [a: T, b: T];
 
 export interface CompareOptions {
   data?: string;
@@ -24,10 +24,10 @@ export interface CompareOptions {
 }
 
 export async function runCompare(
-  typed: Both<string>,
+  args: Pair<string>,
   { data, margin, failIfWorse }: CompareOptions,
 ): Promise<void> {
-  const [a, b] = await contentsOf(await sourcesOf(typed, data));
+  const [a, b] = await loadSides(await sourcesOf(args, data));
   const conditions = commonConditions(a, b);
   if (conditions.length === 0)
     throw new UserError(
@@ -38,15 +38,15 @@ export async function runCompare(
   console.log(comparisonTable(conditions, judgements));
   process.stdout.write(comparisonNotes([a.name, b.name], conditions, judgements, margin));
   const out = join('figures', 'compare', [a, b].map(({ name }) => name.replaceAll('/', '-')).join('-'));
-  const rows = join(out, 'comparison.csv');
-  await writeFileWhole(rows, comparisonCsv(conditions, judgements));
-  process.stdout.write(`Every ratio, with the values of A and B: ${rows}\n`);
-  await drawBoth([a, b], conditions, out);
+  const csvPath = join(out, 'comparison.csv');
+  await writeFileWhole(csvPath, comparisonCsv(conditions, judgements));
+  process.stdout.write(`Every ratio, with the values of A and B: ${csvPath}\n`);
+  await drawComparison([a, b], conditions, out);
   if (failIfWorse && judgements.some(({ verdict }) => verdict === 'worse')) process.exitCode = 1;
 }
 
 /** @throws UserError if A and B are the same, or only one of them is a dataset */
-async function sourcesOf([a, b]: Both<string>, data: string | undefined): Promise<Both<Source>> {
+async function sourcesOf([a, b]: Pair<string>, data: string | undefined): Promise<Pair<Source>> {
   if (resolve(a) === resolve(b)) throw new UserError(`expected A and B to differ, received ${a} twice`);
   if (data)
     return [
@@ -61,21 +61,22 @@ async function sourcesOf([a, b]: Both<string>, data: string | undefined): Promis
   );
 }
 
-type Content = Side & Drawable;
+type LoadedSide = Side & FigureData;
 
-async function contentsOf(sources: Both<Source>): Promise<Both<Content>> {
-  const found = new Map<string, Awaited<ReturnType<typeof read>>>();
-  for (const { folder } of sources) if (!found.has(folder)) found.set(folder, await read(folder));
-  const short = sources.map(({ folder }) => basename(resolve(folder)));
-  const contentOf = ({ folder, release }: Source): Content => {
-    const { runs, ...drawn } = found.get(folder)!;
-    const name = short[0] === short[1] ? relative('.', folder) || '.' : basename(resolve(folder));
-    return { ...drawn, ...(release ? ofRelease(runs, release) : ofDataset(name, runs)) };
+async function loadSides(sources: Pair<Source>): Promise<Pair<LoadedSide>> {
+  const results = new Map<string, Awaited<ReturnType<typeof readResults>>>();
+  for (const { folder } of sources) if (!results.has(folder)) results.set(folder, await readResults(folder));
+  const folderNames = sources.map(({ folder }) => basename(resolve(folder)));
+  const sideOf = ({ folder, release }: Source): LoadedSide => {
+    const { runs, ...figureData } = results.get(folder)!;
+    // if both folders have the same name, their paths tell them apart
+    const name = folderNames[0] === folderNames[1] ? relative('.', folder) || '.' : basename(resolve(folder));
+    return { ...figureData, ...(release ? ofRelease(runs, release) : ofDataset(name, runs)) };
   };
-  return [contentOf(sources[0]), contentOf(sources[1])];
+  return [sideOf(sources[0]), sideOf(sources[1])];
 }
 
-function read(folder: string): Promise<{ runs: Measured[] } & Omit<Drawable, 'name'>> {
+function readResults(folder: string): Promise<{ runs: Measured[] } & Omit<FigureData, 'name'>> {
   return withDataset(folder, async (data) => ({
     runs: await measures(data),
     effects: await ratios(data),
@@ -83,19 +84,20 @@ function read(folder: string): Promise<{ runs: Measured[] } & Omit<Drawable, 'na
   }));
 }
 
-async function drawBoth(
-  both: Both<Content>,
+async function drawComparison(
+  loadedSides: Pair<LoadedSide>,
   conditions: readonly CommonCondition[],
   out: string,
 ): Promise<void> {
-  const sides = both.map(({ name, effects, losses }, i) => {
-    const mine = conditions.flatMap(({ points }) => points.filter(({ side }) => side === 'AB'[i]));
-    const runs = new Set(mine.map(({ run_id }) => run_id));
+  const sides = loadedSides.map(({ name, effects, losses }, i) => {
+    const sidePoints = conditions.flatMap(({ points }) => points.filter(({ side }) => side === 'AB'[i]));
+    const runs = new Set(sidePoints.map(({ run_id }) => run_id));
     const isCompared = ({ trials }: Estimates | Loss) => trials.some(({ run_id }) => runs.has(run_id));
     return { name, effects: effects.filter(isCompared), losses: losses.filter(isCompared) };
   });
-  const chosen = figuresOfBoth(sides);
+  const chosen = comparisonFigures(sides);
   if (chosen.length === 0) return;
+  // these figures already contain their data, so they need no real dataset
   const open = async () => ({ query: async () => [] });
   await renderFigures({ chosen, all: true, out, dataset: basename(out), open });
   process.stdout.write(`Figures with A and B: ${out}\n`);

@@ -1,12 +1,12 @@
 import { relative } from 'node:path';
 import { EXAMPLE, findDataset, REFERENCE } from '../dataset/places.js';
 
-export const DATA_DEFAULT = `default: ${REFERENCE} if it exists, else a small example`;
+export const DEFAULT_DATA_HELP = `default: ${REFERENCE} if it exists, else a small example`;
 
-/** Without `named`, returns `REFERENCE`, or the example if there is no `REFERENCE`. */
-export function dataOrExample(named: string | undefined): string {
-  const found = named ?? findDataset(REFERENCE);
-  if (found) return named ?? (relative('.', found) || '.');
+/** Returns the folder that --data names. Falls back to the reference dataset, and then to the example. */
+export function dataOrExample(dataOption: string | undefined): string {
+  const folder = dataOption ?? findDataset(REFERENCE);
+  if (folder) return dataOption ?? (relative('.', folder) || '.');
   process.stderr.write(
     `note: there is no ${REFERENCE} here, so the command uses the example ${EXAMPLE}. To use your own dataset, add --data DIR.\n`,
   );

@@ -16,6 +16,8 @@ import type { Width } from '../render/width.js';
 import { dataOrExample } from './data-or-example.js';
 import { readOwnFigures } from './own-figures.js';
 
+const NAME_WIDTH = Math.max(...figures.map((one) => one.name.length));
+
 export interface FiguresOptions {
   data?: string;
   out?: string;
@@ -32,37 +34,37 @@ export interface FiguresOptions {
   list?: true;
 }
 
-/** Draws the figures of a dataset. With `files`, draws only the figures that the files define. `only` can still name any figure. */
+/** Draws the figures that `options.only` names. Without it, draws those that `files` define, or all built-in figures if there are none. */
 export async function runFigures(files: readonly string[], options: FiguresOptions): Promise<void> {
-  if (options.list) return list();
+  if (options.list) return listFigures();
   for (const flag of FOR_SECONDS) setFlagsFromString(flag);
   const { width, theme, font, palette } = options;
   const fonts = font && (await readFonts(font));
-  const look = { width, theme, fonts, palette: palette ? readPalette(palette) : undefined };
+  const style = { width, theme, fonts, palette: palette ? readPalette(palette) : undefined };
   if (options.spec) {
-    const drawn = await drawSpecFile(options.spec, options.out, look);
-    process.stdout.write(`${drawn.join('\n')}\n`);
+    const paths = await drawSpecFile(options.spec, options.out, style);
+    process.stdout.write(`${paths.join('\n')}\n`);
     return;
   }
   const data = dataOrExample(options.data);
   if (options.watch) {
-    (await open(data)).close();
+    (await openForDrawing(data)).close(); // fail now if the dataset cannot be opened
     const { watchFigures } = await import('./watch.js');
     return watchFigures(data, files);
   }
   const out = options.out ?? figuresFolder(data);
-  const { chosen, mistakes } = await choose(files, options, out);
+  const { chosen, loadErrors } = await selectFigures(files, options, out);
   let dataset: Promise<Dataset> | undefined;
   const leftOut: Outcome[] = [];
   const job: Job = {
     ...options,
-    ...look,
+    ...style,
     out,
     chosen,
     dataset: basename(resolve(data)),
     all: files.length === 0 && !options.only && !options.run,
     open: () => {
-      dataset ??= open(data);
+      dataset ??= openForDrawing(data);
       return dataset;
     },
     done(outcome) {
@@ -70,6 +72,7 @@ export async function runFigures(files: readonly string[], options: FiguresOptio
       else process.stdout.write(`${describeOutcome(outcome)}\n`);
     },
   };
+  // check in the background whether the dataset was modified, and warn at the end
   const warning = import('../sharing/verify/changed.js').then((verify) => verify.warningOfChanges(data));
   try {
     const differences = options.check ? await checkFigures(job) : [];
@@ -78,7 +81,7 @@ export async function runFigures(files: readonly string[], options: FiguresOptio
         `these figures do not match the dataset:\n  ${differences.join('\n  ')}\nDraw the figures again without --check, look at the changes, and commit the figures.`,
       );
     if (!options.check) await renderFigures(job);
-    process.stdout.write(describeLeftOut(leftOut, mistakes));
+    process.stdout.write(describeLeftOut(leftOut, loadErrors));
     process.stdout.write(options.check ? 'all figures match the dataset\n' : `figures are in ${job.out}\n`);
   } finally {
     process.stderr.write(await warning);
@@ -86,52 +89,53 @@ export async function runFigures(files: readonly string[], options: FiguresOptio
   }
 }
 
-async function choose(
+async function selectFigures(
   files: readonly string[],
   { only = [], run }: FiguresOptions,
   out: string,
-): Promise<{ chosen: readonly Figure[]; mistakes: string[] }> {
-  const { own, broken } = await readOwnFigures(files);
-  const mistakes = [...notCompiled, ...broken];
-  const known = [...figures.filter((one) => !own.some(({ name }) => name === one.name)), ...own];
-  const unknown = only.find((name) => !known.some((one) => one.name === name));
-  if (unknown && mistakes.length > 0)
+): Promise<{ chosen: readonly Figure[]; loadErrors: string[] }> {
+  const { userFigures, errors } = await readOwnFigures(files);
+  const loadErrors = [...notCompiled, ...errors];
+  // a figure of the user replaces the built-in figure of the same name
+  const builtIn = figures.filter((one) => !userFigures.some(({ name }) => name === one.name));
+  const available = [...builtIn, ...userFigures];
+  const unknown = only.find((name) => !available.some((one) => one.name === name));
+  if (unknown && loadErrors.length > 0)
     throw new UserError(
-      `unknown figure: ${unknown}\nThe figure may be in a file with an error:\n${mistakes.join('\n')}`,
+      `unknown figure: ${unknown}\nThe figure may be in a file with an error:\n${loadErrors.join('\n')}`,
     );
-  const chosen = chooseFigures(only.length > 0 || own.length === 0 ? known : own, only, run, out);
+  const candidates = only.length > 0 || userFigures.length === 0 ? available : userFigures;
+  const chosen = chooseFigures(candidates, only, run, out);
   if (run && !chosen.some((one) => one.ofRun)) {
-    const ofRuns = known.filter((one) => one.ofRun).map((one) => one.name);
+    const singleRunFigures = available.filter((one) => one.ofRun).map((one) => one.name);
     throw new UserError(
-      `--run is for figures that show single runs. Name one of these figures with --only: ${ofRuns.join(', ')}`,
+      `--run applies only to figures of individual runs. Name one of them with --only: ${singleRunFigures.join(', ')}`,
     );
   }
-  return { chosen, mistakes };
+  return { chosen, loadErrors };
 }
 
-async function open(folder: string): Promise<Dataset> {
+async function openForDrawing(folder: string): Promise<Dataset> {
   const { openDataset } = await import('../results/core/open.js');
   // one thread is enough for the short queries, and leaves the other cores for drawing
   return openDataset(folder, { threads: '1' });
 }
 
 function describeOutcome({ figure, files, note }: Outcome): string {
-  const name = figure.name.padEnd(WIDEST);
-  const endings = files.map((file) => /(vl\.)?[^.]+$/.exec(file)![0]).join(', ');
-  return `${name}  ${endings}${note ? ` (${asCalled(note)})` : ''}`;
+  const name = figure.name.padEnd(NAME_WIDTH);
+  const extensions = files.map((file) => /(vl\.)?[^.]+$/.exec(file)![0]).join(', ');
+  return `${name}  ${extensions}${note ? ` (${asCalled(note)})` : ''}`;
 }
 
-function describeLeftOut(outcomes: readonly Outcome[], broken: readonly string[]): string {
+function describeLeftOut(outcomes: readonly Outcome[], loadErrors: readonly string[]): string {
   const reasons = byReason(outcomes).map(
-    ([reason, same]) => `${reason}: ${same.map(({ figure }) => figure.name).join(', ')}`,
+    ([reason, group]) => `${reason}: ${group.map(({ figure }) => figure.name).join(', ')}`,
   );
-  const lines = [...reasons, ...broken].map((line) => `  ${line}\n`);
+  const lines = [...reasons, ...loadErrors].map((line) => `  ${line}\n`);
   return lines.length > 0 ? `left out:\n${lines.join('')}` : '';
 }
 
-const WIDEST = Math.max(...figures.map((one) => one.name.length));
-
-function list(): void {
+function listFigures(): void {
   for (const { name, question, drawnAs } of figures)
-    console.log(`${name.padEnd(WIDEST)}  ${drawnAs ? `draws ${drawnAs}` : question}`);
+    console.log(`${name.padEnd(NAME_WIDTH)}  ${drawnAs ? `draws ${drawnAs}` : question}`);
 }

@@ -2,52 +2,52 @@
 import { closeSync, fstatSync, writeFileSync } from 'node:fs';
 import { UserError } from '../common/errors.js';
 import { refusedBySystem } from '../common/refused-by-system.js';
-import { withCampaignFile } from './campaign-file.js';
+import { expandCampaignFile } from './campaign-file.js';
 import { newProgram } from './program.js';
 
-requireWholeOutput();
+failOnIncompleteOutput();
 
 try {
-  const [command, ...typed] = process.argv.slice(2);
-  const args = command === 'collect' ? [command, ...withCampaignFile(typed)] : process.argv.slice(2);
+  const [command, ...commandArgs] = process.argv.slice(2);
+  const args = command === 'collect' ? [command, ...expandCampaignFile(commandArgs)] : process.argv.slice(2);
   await newProgram().parseAsync(args, { from: 'user' });
 } catch (error) {
-  const refused = refusedBySystem(error);
-  const known = error instanceof UserError || refused !== undefined;
-  process.stderr.write(`error: ${refused ?? (error instanceof Error ? error.message : error)}\n`);
+  const systemMessage = refusedBySystem(error);
+  const isExpected = error instanceof UserError || systemMessage !== undefined;
+  process.stderr.write(`error: ${systemMessage ?? (error instanceof Error ? error.message : error)}\n`);
   if (process.argv.includes('--debug')) console.error(error);
-  else if (!known)
+  else if (!isExpected)
     process.stderr.write('This is a bug in dqlite-reliability; --debug shows where it happened.\n');
   process.exitCode ||= 1;
 }
 
 /**
- * Makes a command fail if its output is incomplete, for example on a full disk. If `head` reads the output and ends early, the command
- * still finishes its work.
+ * Makes a command fail if its output is incomplete, for example on a full disk. A closed pipe, as in `… | head`, is not an error: the
+ * command still finishes its work.
  */
-function requireWholeOutput(): void {
+function failOnIncompleteOutput(): void {
   const { stdout, stderr } = process;
-  // Node's own `_write` does not notice if the system writes only a part of the text to a file. `writeFileSync` writes the rest
+  // Node's own `_write` ignores a partial write to a file, so use `writeFileSync`, which writes the rest or throws
   if (fstatSync(stdout.fd).isFile()) {
-    stdout._write = (printed: Buffer, _, done) => {
+    stdout._write = (chunk: Buffer, _, done) => {
       try {
-        writeFileSync(stdout.fd, printed);
+        writeFileSync(stdout.fd, chunk);
         done();
       } catch (error) {
         done(error as Error);
       }
     };
   }
-  let hasNoTerminal = false;
+  let isTerminalGone = false;
   for (const stream of [stdout, stderr]) {
     stream.on('error', (error: NodeJS.ErrnoException) => {
-      if (error.code === 'EIO' && stream.isTTY) hasNoTerminal = true;
+      if (error.code === 'EIO' && stream.isTTY) isTerminalGone = true;
       else if (error.code !== 'EPIPE' && stream === stdout) {
         process.stderr.write(`error: the output is incomplete: ${refusedBySystem(error) ?? error.message}\n`);
         process.exitCode ||= 1;
       }
     });
   }
-  // close the streams, because Node resets the terminal of open streams at the end, and crashes if the terminal is gone
-  process.on('exit', () => hasNoTerminal && [0, 1, 2].forEach(closeSync));
+  // at exit, Node resets the terminal of each open standard stream, and crashes if the terminal is gone; so close the streams first
+  process.on('exit', () => isTerminalGone && [0, 1, 2].forEach(closeSync));
 }

@@ -9,29 +9,30 @@ import { measure } from '../measure.js';
 import { RELEASES } from '../vocabulary/releases.js';
 import { DEFAULT_RUNTIME } from '../vocabulary/runtimes.js';
 
-/** One side of a comparison: all runs of a dataset, or only the runs of one release. */
+/** Where the runs of A, or of B, come from: all runs of a dataset, or only the runs of one release. */
 export interface Source {
   folder: string;
   release?: string;
 }
 
 /** Measures two releases or builds in one campaign. Continues a campaign that was stopped, unless a build has changed. */
-export async function measureBoth(typed: readonly [string, string]): Promise<[Source, Source]> {
-  const [a, b] = [readBuild(typed[0]), readBuild(typed[1])];
-  const given = [a, b].flatMap(({ name, path }) => (path ? [[name, path] as const] : []));
-  const builds = await ownBuilds(Object.fromEntries(given), DEFAULT_RUNTIME);
-  const contents = Object.values(builds).map(({ content }) => content.slice(0, 6));
-  const name = ['compare', a.name, b.name, ...contents].join('-').replaceAll('.', '-');
-  // the campaign gets this name, which can have at most 41 characters
+export async function measureBoth(args: readonly [string, string]): Promise<[Source, Source]> {
+  const [a, b] = [parseReleaseOrBuild(args[0]), parseReleaseOrBuild(args[1])];
+  const buildPaths = [a, b].flatMap(({ name, path }) => (path ? [[name, path] as const] : []));
+  const builds = await ownBuilds(Object.fromEntries(buildPaths), DEFAULT_RUNTIME);
+  const hashes = Object.values(builds).map(({ content }) => content.slice(0, 6));
+  // with the hashes in the name, a changed build gets a new campaign
+  const name = ['compare', a.name, b.name, ...hashes].join('-').replaceAll('.', '-');
+  // `collect` limits the name of a campaign to 41 characters
   if (a.name === b.name || !/^[a-z0-9-]{1,41}$/.test(name))
     throw new UserError(
-      `A and B need short, different names of lower-case letters and digits, such as old=../a new=../b. Received: ${typed.join(' ')}`,
+      `A and B need short, different names of lower-case letters and digits, such as old=../a new=../b. Received: ${args.join(' ')}`,
     );
   const folder = join('data', name);
-  const { within: withinS, ...asked } = parse(readText(packagePath('collect/compare.yml')));
+  const { within: withinS, ...campaignOptions } = parse(readText(packagePath('collect/compare.yml')));
   await measure({
-    ...{ ...asked, withinS, durationS: withinS, seed: 2022 },
-    ...{ releases: [a.name, b.name], builds: Object.fromEntries(given) },
+    ...{ ...campaignOptions, withinS, durationS: withinS, seed: 2022 },
+    ...{ releases: [a.name, b.name], builds: Object.fromEntries(buildPaths) },
     ...{ name, campaign: `${folder}-captures`, dataset: folder },
   });
   return [
@@ -40,10 +41,10 @@ export async function measureBoth(typed: readonly [string, string]): Promise<[So
   ];
 }
 
-function readBuild(typed: string): { name: string; path?: string } {
-  const [, name, path] = /^([^=/]+)=(.+)$/.exec(typed) ?? [];
+function parseReleaseOrBuild(arg: string): { name: string; path?: string } {
+  const [, name, path] = /^([^=/]+)=(.+)$/.exec(arg) ?? [];
   if (name && path) return { name, path };
-  if ((RELEASES as readonly string[]).includes(typed)) return { name: typed };
-  const known = [...RELEASES, 'NAME=PATH for a build of your own', ...datasetsInReach()];
-  throw unknownName('release, dataset or build', typed, known);
+  if ((RELEASES as readonly string[]).includes(arg)) return { name: arg };
+  const suggestions = [...RELEASES, 'NAME=PATH for a build of your own', ...datasetsInReach()];
+  throw unknownName('release, dataset or build', arg, suggestions);
 }

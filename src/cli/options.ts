@@ -1,17 +1,18 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { isRange } from '../../collect/docker/subnet.js';
+import { parseReach } from '../../collect/until.js';
 import { RELEASES } from '../vocabulary/releases.js';
 
-export type Define = (program: Command) => void;
+export type DefineCommand = (program: Command) => void;
 
-export function choice(flags: string, about: string, choices: readonly string[], preset?: string): Option {
-  return new Option(flags, about).choices(choices).default(preset);
+export function choice(flags: string, help: string, choices: readonly string[], fallback?: string): Option {
+  return new Option(flags, help).choices(choices).default(fallback);
 }
 
-export function names(text: string): string[] {
-  // without quotes, the shell hands over `a, b` as two arguments
+export function commaList(text: string): string[] {
+  // the shell splits an unquoted `a, b` into two arguments, so a trailing comma means that the rest of the list is missing
   if (/,\s*$/.test(text))
-    throw new InvalidArgumentError('expected no space after a comma, or quotes around the whole list.');
+    throw new InvalidArgumentError('expected a name after a comma: remove spaces, or quote the list.');
   return text.split(',').flatMap((name) => name.trim() || []);
 }
 
@@ -25,18 +26,21 @@ export function positiveInteger(text: string): number {
   return wholeNumber(text);
 }
 
-/** Makes a parser for commander. `read` returns undefined for a text that is not valid. */
-export function parser<T>(read: (text: string) => T | undefined, expected: string): (text: string) => T {
+/** Makes a parser for commander. If `parse` returns undefined, the parser throws an error that says what was `expected`. */
+export function parser<T>(parse: (text: string) => T | undefined, expected: string): (text: string) => T {
   return (text) => {
-    const value = read(text);
+    const value = parse(text);
     if (value === undefined) throw new InvalidArgumentError(`expected ${expected}.`);
     return value;
   };
 }
 
-function build(text: string, before: Record<string, string> = {}): Record<string, string> {
+/** Parses `10%` as 0.1. */
+export const percentage = parser(parseReach, 'a percentage such as 10%, above 0% and below 100%');
+
+function addBuild(text: string, builds: Record<string, string> = {}): Record<string, string> {
   const [, name = '', path = ''] = /^([a-z][a-z0-9.]*)=(.+)$/.exec(text) ?? [];
-  if (path && !(RELEASES as readonly string[]).includes(name)) return { ...before, [name]: path };
+  if (path && !(RELEASES as readonly string[]).includes(name)) return { ...builds, [name]: path };
   throw new InvalidArgumentError(
     'expected NAME=PATH, such as mine=../dqlite. The name can have lower-case letters and digits, but cannot be a Debian release.',
   );
@@ -44,13 +48,13 @@ function build(text: string, before: Record<string, string> = {}): Record<string
 
 export const BUILD = [
   '--build <name=path>',
-  'use the dqlite in a folder with source code or Debian packages, such as mine=../dqlite',
-  build,
+  'use your own dqlite, such as mine=../dqlite. The path is a folder with source code or Debian packages',
+  addBuild,
 ] as const;
 
 export const NETWORK = [
   '--network <range>',
-  'choose another IP range for the containers, such as 198.18.0.0/16, if a VPN uses the default range, 172.28.0.0/16',
+  'IP range for the containers, such as 198.18.0.0/16. Use this if the default range, 172.28.0.0/16, conflicts with a VPN',
   parser(
     (text) => (isRange(text) ? text : undefined),
     'a range with at least 256 addresses, such as 198.18.0.0/16',

@@ -14,7 +14,7 @@ test('a figure file is read in its encoding, or refused if that is unclear', asy
   const [figure, title] = [join(folder, 'own.js'), join(folder, 'title.js')];
   writeFileSync(figure, FIGURE);
   writeFileSync(title, '\ufeffexport const title = "Größe";', 'utf16le');
-  assert.equal((await readOwnFigures([figure])).own[0]?.title, 'Größe');
+  assert.equal((await readOwnFigures([figure])).userFigures[0]?.title, 'Größe');
   writeFileSync(title, 'export const title = "Größe";', 'latin1');
   await rejects(readOwnFigures([figure]), /title\.js, line 1: expected text in UTF-8/);
 });

@@ -8,29 +8,29 @@ import { readText } from '../common/read-text.js';
 import { indent } from '../common/say.js';
 import type { Figure } from '../figures/parts/figure.js';
 
-/** Loads the default exports of the user's files. Also returns the errors of files that cannot be used. */
-export async function readOwnFigures(files: readonly string[]): Promise<{ own: Figure[]; broken: string[] }> {
-  const broken: string[] = [];
-  const own: Figure[] = [];
+/** Loads the figures that the user's files export by default, with an error for each unusable file. Throws if no file is usable. */
+export async function readOwnFigures(files: readonly string[]) {
+  const errors: string[] = [];
+  const userFigures: Figure[] = [];
   for (const file of files) {
     if (!existsSync(file))
       throw new UserError(
         `there is no file ${file}; to draw a figure by its name: npm run figures -- --only ${file}`,
       );
     try {
-      own.push(...(await figuresOf(file)));
+      userFigures.push(...(await importFigures(file)));
     } catch (error) {
-      broken.push(`${file} cannot be used:\n${indent(errorText(error))}`);
+      errors.push(`${file} cannot be used:\n${indent(errorText(error))}`);
     }
   }
-  if (files.length > 0 && own.length === 0) throw new UserError(broken.join('\n'));
-  return { own, broken };
+  if (files.length > 0 && userFigures.length === 0) throw new UserError(errors.join('\n'));
+  return { userFigures, errors };
 }
 
-async function figuresOf(file: string): Promise<Figure[]> {
+async function importFigures(file: string): Promise<Figure[]> {
   const { outputFiles } = await build({
     entryPoints: [file],
-    plugins: [ours],
+    plugins: [importPlugin],
     bundle: true,
     write: false,
     platform: 'node',
@@ -49,18 +49,18 @@ async function figuresOf(file: string): Promise<Figure[]> {
 }
 
 /** Lets a file import dqlite-reliability from any folder, even if the package is not installed there. */
-const ours: Plugin = {
+const importPlugin: Plugin = {
   name: 'dqlite-reliability',
   setup({ onLoad, onResolve }) {
     const path = pathToFileURL(packagePath('dist/src/index.js')).href;
     onResolve({ filter: /^dqlite-reliability$/ }, () => ({ path, external: true }));
-    // a figure in src/figures must share the modules that are loaded already, not get copies of them
+    // imports of the project's sources stay external, so that a figure shares the loaded modules instead of getting copies
     onResolve({ filter: /^\./ }, ({ path, resolveDir, kind }) => {
-      const inSources = relative(packagePath('src'), resolve(resolveDir, path));
-      if (kind === 'entry-point' || inSources.startsWith('..')) return undefined;
-      return { path: pathToFileURL(packagePath('dist/src', inSources)).href, external: true };
+      const pathInSrc = relative(packagePath('src'), resolve(resolveDir, path));
+      if (kind === 'entry-point' || pathInSrc.startsWith('..')) return undefined;
+      return { path: pathToFileURL(packagePath('dist/src', pathInSrc)).href, external: true };
     });
-    // esbuild itself would read every file as UTF-8, even one in UTF-16
+    // read the files here, because esbuild would take UTF-16 for UTF-8
     onLoad({ filter: /\.([cm]?[jt]s|json)$/ }, ({ path }) => {
       try {
         return { contents: readText(path), loader: 'default' };
@@ -71,7 +71,7 @@ const ours: Plugin = {
   },
 };
 
-/** The compiler's errors with their lines, or the error that the file threw while it was loaded. */
+/** Formats compiler errors with their line numbers, or an exception that a file threw while it was imported. */
 function errorText(error: unknown): string {
   const { errors, message } = error as Partial<BuildFailure>;
   if (!errors) return message ?? String(error);

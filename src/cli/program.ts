@@ -15,8 +15,8 @@ export const GROUPS: Readonly<Record<string, readonly string[]>> = {
   'Develop dqlite-reliability:': ['test', 'bench', 'readme'],
 };
 
-/** Commands that need files which the installed package does not have. */
-const OF_CHECKOUTS = ['bench', 'readme', 'test'];
+/** These commands need files that are in the repository, but not in the npm package. */
+const CHECKOUT_ONLY = ['bench', 'readme', 'test'];
 
 export function newProgram(): Command {
   const { version, description } = JSON.parse(readFileSync(packagePath('package.json'), 'utf8'));
@@ -29,14 +29,14 @@ export function newProgram(): Command {
   // programs that read this help look for the heading `Commands:`, so the groups are indented below that heading
   for (const [i, [heading, names]] of Object.entries(GROUPS).entries()) {
     program.commandsGroup(`${i === 0 ? 'Commands:\n' : ''}  ${heading}`);
-    for (const name of names) if (isCheckout || !OF_CHECKOUTS.includes(name)) COMMANDS[name]!(program);
+    for (const name of names) if (isCheckout || !CHECKOUT_ONLY.includes(name)) COMMANDS[name]!(program);
   }
   program.commandsGroup('  Help:').helpCommand('help [command]', 'show options and examples of a command');
-  // set this last: otherwise, the commands copy this setting, and their lists of subcommands lack arguments
+  // List commands without their arguments. Set this last, or commands such as `dataset` would inherit it for their subcommands.
   program.configureHelp({ subcommandTerm: (command) => command.name() });
   for (const command of [program, ...program.commands.flatMap((one) => [one, ...one.commands])]) {
     command.option('--debug', 'show where in the code an error happened');
-    command.hook('preSubcommand', (_, chosen) => refuseTakenByNpm(chosen));
+    command.hook('preSubcommand', (_, subcommand) => rejectOptionsTakenByNpm(subcommand));
   }
   return program;
 }
@@ -45,31 +45,32 @@ export function newProgram(): Command {
 export function suggestChoice(text: string): string {
   const [, received, choices] =
     /argument '([^']*)' is invalid\. Allowed choices are (.*)\.\n/.exec(text) ?? [];
-  const near = received && choices && closest(received, choices.split(', '));
-  return near ? `${text}(Did you mean ${near}?)\n` : text;
+  const suggestion = received && choices && closest(received, choices.split(', '));
+  return suggestion ? `${text}(Did you mean ${suggestion}?)\n` : text;
 }
 
-/** npm has options of these names, too. Their values in npm may come from `.npmrc`, not from this command line. */
-const ALSO_OF_NPM = ['--browser', '--force', '--no-browser', '--only'];
+/** These options are never rejected: npm has settings of the same names, which can come from `.npmrc` instead of the command line. */
+const NPM_OWN_OPTIONS = ['--browser', '--force', '--no-browser', '--only'];
 
-/** Refuses `npm run collect --trials 3`, for example. Without `--`, npm takes `--trials` for itself, and sets `npm_config_trials`. */
-function refuseTakenByNpm(command: Command, args = process.argv.slice(2), env = process.env): void {
-  const { npm_lifecycle_event: script = command.name(), npm_lifecycle_script: itself = '' } = env;
+/** Throws if the user forgot the `--`, as in `npm run collect --trials 3`. npm then keeps the option, and sets `npm_config_trials`. */
+function rejectOptionsTakenByNpm(command: Command, args = process.argv.slice(2), env = process.env): void {
+  const { npm_lifecycle_event: script = command.name(), npm_lifecycle_script: scriptCommand = '' } = env;
   // `args` begins with the words of the script in package.json, which the user did not type
-  const ofScript = itself.split(' ').slice(2);
-  const typed = ofScript.every((word, i) => word === args[i]) ? args.slice(ofScript.length) : args;
-  const taken = command.options.filter(({ long }) => {
-    if (!long || ALSO_OF_NPM.includes(long)) return false;
+  const scriptArgs = scriptCommand.split(' ').slice(2);
+  const userArgs = scriptArgs.every((word, i) => word === args[i]) ? args.slice(scriptArgs.length) : args;
+  const takenOptions = command.options.filter(({ long }) => {
+    if (!long || NPM_OWN_OPTIONS.includes(long)) return false;
     const setting = env[`npm_config_${long.replace(/^--(no-)?/, '').replaceAll('-', '_')}`];
     // npm passes on `--no-open` as an empty `npm_config_open`
     const isTaken = long.startsWith('--no-') ? setting === '' : setting && setting !== 'false';
-    return isTaken && !typed.some((arg) => arg === long || arg.startsWith(`${long}=`));
+    return isTaken && !userArgs.some((arg) => arg === long || arg.startsWith(`${long}=`));
   });
-  if (taken.length === 0) return;
-  const names = taken.map(({ long }) => long).join(', ');
+  if (takenOptions.length === 0) return;
+  const names = takenOptions.map(({ long }) => long).join(', ');
   const hasValue = ({ required, optional }: Option) => required || optional;
-  const missing = taken.map((option) => (hasValue(option) ? option.flags : option.long));
-  // `typed` may contain the values of these options, because npm passes on values as plain arguments
-  const line = ['npm run', script, '--', ...(taken.some(hasValue) ? ['…'] : typed), ...missing].join(' ');
+  const missingFlags = takenOptions.map((option) => (hasValue(option) ? option.flags : option.long));
+  // npm passes the values of these options on as plain arguments, so `userArgs` could be misleading: print … instead
+  const otherArgs = takenOptions.some(hasValue) ? ['…'] : userArgs;
+  const line = ['npm run', script, '--', ...otherArgs, ...missingFlags].join(' ');
   throw new UserError(`npm took ${names} for itself, so nothing was done. Type this instead:\n  ${line}`);
 }

@@ -4,67 +4,69 @@ import { asCalled } from '../common/as-called.js';
 import { UserError, unknownName } from '../common/errors.js';
 import { say } from '../common/say.js';
 import { type ReduceOptions, reduce } from '../reduce/reduce.js';
-import { type Place, rerunIn, writeScenario } from '../reduce/rerun.js';
-import { trialOf } from '../reduce/trial-of.js';
+import { type ClusterOptions, clusterRunner, writeScenario } from '../reduce/rerun.js';
+import { candidateOf } from '../reduce/trial-of.js';
 import { withDataset } from '../results/core/open.js';
 import { allRuns } from '../results/runs/run.js';
 import { RELEASE_NAMES, releaseOf } from '../vocabulary/databases.js';
 import { DEFAULT_RUNTIME, type RuntimeName } from '../vocabulary/runtimes.js';
 
-/** Repeats an invalid run with ever less in it, and writes the smallest scenario that still fails. */
+type ReduceRunOptions = Omit<ReduceOptions, 'onRun'> &
+  Pick<ClusterOptions, 'builds' | 'network'> & { view: 'attempts' | 'operations' };
+
+/** Repeats an invalid run in smaller and smaller variants, and writes the smallest scenario that is still invalid to `folder`. */
 export async function reduceRun(
   data: string,
-  name: string,
+  runId: string,
   folder: string,
-  {
-    builds = {},
-    network,
-    view,
-    ...options
-  }: Omit<ReduceOptions, 'tell'> & Pick<Place, 'builds' | 'network'> & { view: 'attempts' | 'operations' },
+  { builds = {}, network, view, ...options }: ReduceRunOptions,
 ): Promise<void> {
   const runs = await withDataset(data, allRuns);
-  const names = runs.map(({ run_id }) => run_id);
-  const run = runs[names.indexOf(name)];
-  if (!run) throw unknownName('run', name, names);
-  // the dataset only has the verdict for the view `attempts`
+  const runIds = runs.map(({ run_id }) => run_id);
+  const run = runs[runIds.indexOf(runId)];
+  if (!run) throw unknownName('run', runId, runIds);
+  // the dataset stores no verdict for the view `operations`, so there is nothing to warn about in that view
   if (view === 'attempts' && run.consistency !== 'invalid')
     say(
-      `note: expected an invalid run, but ${name} is ${run.consistency ?? 'not judged'}. Its repetitions may show no error`,
+      `note: expected an invalid run, but ${runId} is ${run.consistency ?? 'not judged'}. Its repetitions may show no error`,
     );
   const release = releaseOf(run);
   if (release !== null && !RELEASE_NAMES.includes(release) && !(release in builds))
     throw new UserError(
-      `${name} was made with your own build of dqlite. Say where the build is: --build ${release}=PATH`,
+      `${runId} was made with your own build of dqlite. Say where the build is: --build ${release}=PATH`,
     );
-  if (run.runtime === 'hosts') say(`note: ${name} ran on several hosts, and is repeated in containers here`);
-  // the runtime is only unknown for imported runs, which `trialOf` refuses
+  if (run.runtime === 'hosts') say(`note: ${runId} ran on several hosts, and is repeated in containers here`);
+  // the cast is safe: only imported runs lack a runtime, and `candidateOf` rejects them
   const runtime = run.runtime === 'hosts' ? DEFAULT_RUNTIME : (run.runtime as RuntimeName);
-  const first = trialOf(run);
+  const original = candidateOf(run);
   await mkdir(folder, { recursive: true });
   const releases = release === null ? undefined : [release];
-  const rerun = rerunIn(folder, { runtime, network, builds, releases }, { view });
-  const tell = (what: string, shown: boolean) => say(`${what}: ${shown ? 'still fails' : 'nothing wrong'}`);
-  const kept: typeof rerun = async (trial) => {
-    const shown = await rerun(trial);
-    // write the smallest scenario so far, because the user may stop, or a later run may be impossible
-    if (shown) await writeScenario(folder, trial);
-    return shown;
+  const rerun = clusterRunner(folder, { runtime, network, builds, releases }, { view });
+  const onRun = (change: string, isInvalid: boolean) =>
+    say(`${change}: ${isInvalid ? 'still invalid' : 'no error found'}`);
+  const rerunAndSave: typeof rerun = async (candidate) => {
+    const isInvalid = await rerun(candidate);
+    // save the smallest scenario so far, in case the user stops the command or a later run throws
+    if (isInvalid) await writeScenario(folder, candidate);
+    return isInvalid;
   };
-  const { trial, runs: made, finished } = await reduce(first, kept, { ...options, tell });
-  if (!trial)
+  const { smallest, runCount, isFinished } = await reduce(original, rerunAndSave, {
+    ...options,
+    onRun,
+  });
+  if (!smallest)
     throw new UserError(
-      `nothing was wrong in ${made} repetitions of ${name}: try more often with --tries and --runs`,
+      `none of ${runCount} repetitions of ${runId} was invalid: to try more often, raise --tries and --runs`,
     );
-  const path = relative(process.cwd(), await writeScenario(folder, trial));
-  const where = [
+  const path = relative(process.cwd(), await writeScenario(folder, smallest));
+  const clusterFlags = [
     ...[`--runtime ${runtime}`, ...(network ? [`--network ${network}`] : [])],
-    ...Object.entries(builds).map(([build, at]) => `--build ${build}=${at}`),
+    ...Object.entries(builds).map(([build, buildPath]) => `--build ${build}=${buildPath}`),
     ...(release === null ? [] : [`--releases ${release}`]),
   ].join(' ');
   // --duration takes whole seconds. The scenario has the exact duration as `at_least_s`, so rounding down is safe
-  const least = `--duration ${Math.floor(trial.durationS)} --trials ${options.tries}`;
-  const again = `npm run collect -- ${path} ${where} ${least}`;
-  const found = `the smallest scenario that fails${finished ? '' : ' so far'}, after ${made} runs`;
-  process.stdout.write(asCalled(`${path} is ${found}. To repeat the scenario:\n  ${again}\n`));
+  const lengthFlags = `--duration ${Math.floor(smallest.durationS)} --trials ${options.tries}`;
+  const command = `npm run collect -- ${path} ${clusterFlags} ${lengthFlags}`;
+  const description = `the smallest invalid scenario${isFinished ? '' : ' found so far'}, after ${runCount} runs`;
+  process.stdout.write(asCalled(`${path} is ${description}. To repeat the scenario:\n  ${command}\n`));
 }

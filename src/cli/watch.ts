@@ -3,8 +3,8 @@ import { basename, dirname, join, relative, resolve } from 'node:path';
 import { execa } from 'execa';
 import { isCheckout, packagePath } from '../common/paths.js';
 
-/** How long to wait for further changes, so that files saved together are drawn once. */
-const PAUSE_MS = 60;
+/** How long to wait for further changes, so that saving several files causes only one redraw. */
+const DEBOUNCE_MS = 60;
 
 export async function watchFigures(dataset: string, files: readonly string[]): Promise<never> {
   const program = packagePath(isCheckout ? 'src/bootstrap.mjs' : 'dist/src/cli/main.js');
@@ -24,27 +24,27 @@ export async function watchFigures(dataset: string, files: readonly string[]): P
   const drawSoon = (): void => {
     hasChanged = true;
     clearTimeout(timer);
-    timer = setTimeout(draw, PAUSE_MS);
+    timer = setTimeout(draw, DEBOUNCE_MS);
   };
   if (isCheckout) watchSources(packagePath('src'), (path) => path.endsWith('.ts') && drawSoon());
   for (const folder of new Set(files.map((file) => dirname(file))))
     watch(folder, (_, name) => /\.[cm]?[jt]s$/.test(name ?? '') && drawSoon());
   watch(dataset, drawSoon);
-  // `ingest` replaces the folder, and the watch above stays with the old one
+  // `ingest` replaces the dataset's folder, and a watch stays with the old folder, so watch the parent as well
   const data = resolve(dataset);
   watch(dirname(data), (_, name) => name === basename(data) && drawSoon());
   await draw();
   return new Promise(() => {});
 }
 
-/** Watches folders, because a watch of a file is lost when the file is replaced. Editors, `sed -i` and `git checkout` replace files. */
-export function watchSources(root: string, changed: (path: string) => void): () => void {
+/** Watches each folder instead of each file: editors, `sed -i` and `git checkout` replace a file, which ends a watch on that file. */
+export function watchSources(root: string, onChange: (path: string) => void): () => void {
   const folders = readdirSync(root, { recursive: true, withFileTypes: true })
     .filter((one) => one.isDirectory())
     .map((one) => join(one.parentPath, one.name));
   const watchers = [root, ...folders].map((folder) =>
     watch(folder, (_, name) => {
-      if (name !== null) changed(relative(root, join(folder, name)));
+      if (name !== null) onChange(relative(root, join(folder, name)));
     }),
   );
   return () => {

@@ -3,16 +3,16 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { unknownName } from '../../common/errors.js';
 import { packagePath } from '../../common/paths.js';
-import type { Define } from '../options.js';
+import type { DefineCommand } from '../options.js';
 
-/** Each part has a module, such as `src/testing/bench-check.ts` for `check`. */
+/** The benchmark of each part is in `src/testing/bench-<part>.ts`. */
 const PARTS = ['attempts', 'check', 'collect', 'compare', 'explore', 'figures', 'ingest', 'reproduce'];
 
-export const bench: Define = (program) => {
+export const bench: DefineCommand = (program) => {
   program
     .command('bench')
-    .description('measure how fast a part of the program is')
-    .argument('<part>', PARTS.join(', '))
+    .description('benchmark one part of dqlite-reliability itself')
+    .argument('<part>', `one of: ${PARTS.join(', ')}`)
     .addHelpText('after', '\nExample:\n  npm run bench:ingest')
     .action(async (part: string) => {
       if (!PARTS.includes(part)) throw unknownName('benchmark', part, PARTS);

@@ -1,6 +1,6 @@
 import { rateSchema } from '../../../collect/load/settings.js';
 import { parsePart } from '../../../collect/part.js';
-import { levelOf, parseReach, type Until } from '../../../collect/until.js';
+import { levelOf, type Until } from '../../../collect/until.js';
 import { UserError, unknownName } from '../../common/errors.js';
 import { OTHER_DATABASES } from '../../vocabulary/databases.js';
 import { RELEASES } from '../../vocabulary/releases.js';
@@ -9,32 +9,33 @@ import { isOfClient, WORKLOAD_NAMES, type WorkloadName } from '../../vocabulary/
 import {
   BUILD,
   choice,
-  type Define,
+  commaList,
+  type DefineCommand,
   NETWORK,
-  names,
   parser,
+  percentage,
   positiveInteger,
   wholeNumber,
 } from '../options.js';
 
-export const collect: Define = (program) => {
+export const collect: DefineCommand = (program) => {
   program
     .command('collect')
     .description('start a campaign: inject faults into a cluster, and record every request')
     .argument(
       '[scenario...]',
-      'names of scenarios, such as crash-leader, or your own YAML files; default: the 2022 evaluation. A YAML file can also list several scenarios, with options',
+      'names from --list, or your own YAML files. A file describes one scenario, or lists several scenarios and options. Default: the scenarios of the 2022 evaluation',
     )
     .option('--out <dir>', 'folder to write the campaign to', 'data/campaign')
     .option(
       '--trials <n>',
-      'how often to measure each scenario, with each severity, release and workload',
+      'number of runs for each combination of scenario, severity, release and workload',
       positiveInteger,
       1,
     )
-    .option('--duration <s>', 'length of a run in seconds; some scenarios need longer runs', seconds, 30)
-    .option('--resume', 'continue a campaign that was stopped')
-    .option('--dry-run', 'only print the planned runs and how long they take')
+    .option('--duration <s>', 'seconds per run, unless the scenario has a longer minimum', parseSeconds, 30)
+    .option('--resume', 'continue the stopped campaign in --out')
+    .option('--dry-run', 'print the planned runs and how long they take, without starting them')
     .option('--list', 'list the scenarios and the question that each answers')
     .option('--list-faults', 'list the kinds of fault, and say which kinds work on this machine')
 
@@ -48,94 +49,97 @@ export const collect: Define = (program) => {
     )
     .option(
       '--hosts <file>',
-      'put each node on its own host. To write this file, see collect/runtimes/hosts/README.md',
+      'put each node on its own host, as listed in this file; see collect/runtimes/hosts/README.md',
     )
     .option(
       '--releases <list>',
-      `databases to measure, such as trixie,etcd. A Debian release stands for its dqlite: ${RELEASES.join(', ')}. Other databases: ${OTHER_DATABASES.join(', ')}. A name from --build stands for your own dqlite. Default: trixie, and every --build. With --runtime process, this machine's release replaces trixie`,
-      names,
+      'databases to measure, such as trixie,etcd (see “Releases” below); default: trixie and every --build',
+      commaList,
     )
     .option(...BUILD)
     .option(...NETWORK)
 
     .optionsGroup('Changes to all scenarios:')
     .option('--hardest', 'use only the hardest severity of each fault')
-    .option('--every-fault', 'also measure each fault that works on this machine, and set --hardest')
+    .option('--every-fault', 'add every kind of fault that works on this machine; implies --hardest')
     .option(
       '--workers <n>',
-      'in scenarios with a fault: number of the client’s connections, or of the 2022 benchmark’s workers',
+      'number of workers in scenarios with a fault; a worker is a connection that sends one request at a time',
       positiveInteger,
     )
-    .option('--workloads <list>', 'use these workloads in each scenario, such as registers,lists', workloads)
+    .option('--workloads <list>', 'workloads for each scenario, such as registers,lists', parseWorkloads)
     .option(
       '--rate <rate>',
-      'send this many requests a second, such as 200, or a percentage of what the cluster can serve, such as 50%',
-      parser(rate, 'requests a second, such as 200, or a percentage, such as 50%'),
+      'requests per second, such as 200, or a percentage of the cluster’s measured capacity, such as 50%',
+      parser(parseRate, 'requests per second, such as 200, or a percentage, such as 50%'),
     )
     .option(
       '--client <settings>',
       'change settings of the client, such as policy=lxd,tcp_user_timeout_s=30; collect/scenarios/README.md lists them',
-      parser(settings, 'names and values, such as policy=lxd,tcp_user_timeout_s=30'),
+      parser(parseSettings, 'names and values, such as policy=lxd,tcp_user_timeout_s=30'),
     )
     .option(
       '--within <s>',
-      'like --duration, but also shortens the scenarios that need longer runs, if possible',
-      seconds,
+      'seconds per run, overriding both --duration and the scenario’s minimum. In a shortened scenario, the faults come earlier. A run is still extended if its database needs more time to replace a lost leader',
+      parseSeconds,
     )
 
     .optionsGroup('Long campaigns:')
     .option(
       '--until <percent>',
-      'add trials until the throughput with each fault is known precisely enough. With 10%, the error is at most a tenth of the throughput without a fault',
-      parser(parseReach, 'a percentage such as 10%, above 0% and below 100%'),
+      'add trials until the throughput with each fault is known to this precision. 10% means ± 10% of the throughput without a fault',
+      percentage,
     )
     .option('--max-trials <n>', 'with --until: stop after this many trials; default: 20', positiveInteger)
     .option(
       '--after <dirs>',
-      'add trials to an earlier campaign: give its folders or datasets, and its --name',
-      names,
+      'add trials to the earlier campaign in these folders or datasets; --name must match its name. The new trials are written to --out, and numbered after the earlier ones',
+      commaList,
     )
     .option(
       '--part <n/of>',
-      'divide the campaign among several machines: 3/8 makes the third of eight parts on this machine',
+      'run one part of the campaign, so that several machines can share the work: 3/8 is the third of eight parts',
       parser(parsePart, 'a part and the number of parts, such as 3/8'),
     )
 
     .optionsGroup('Rarely needed:')
     .option(
       '--name <name>',
-      'name of the campaign. Campaigns that use one machine at the same time need different names',
+      'name of the campaign. Campaigns that run on the same machine at the same time need different names',
       'campaign',
     )
-    .option(
-      '--seed <n>',
-      'seed for the random order of the runs, and for their requests',
-      positiveInteger,
-      2022,
-    )
-    .option('--retries <n>', 'how often to repeat a run that failed', wholeNumber, 2)
-    .option('--repeat-disturbed', 'also repeat a run if other programs used over 5% of the CPU meanwhile')
+    .option('--seed <n>', 'random seed for the order of the runs and their requests', positiveInteger, 2022)
+    .option('--retries <n>', 'how many times to retry a run that failed', wholeNumber, 2)
+    .option('--repeat-disturbed', 'also retry a run during which other programs used over 5% of the CPU')
     .optionsGroup('Options:')
     .addHelpText(
       'after',
       `
-The default scenarios use the 2022 benchmark. This benchmark ignores --workloads and --rate, and refuses --client.
+Releases:
+  ${RELEASES.join(', ').padEnd(40)}the dqlite of that Debian release
+  ${OTHER_DATABASES.join(', ').padEnd(40)}another database
+  ${'the name of a --build'.padEnd(40)}your own dqlite
+With --runtime process, you can only measure your own builds and this machine's release, which is then the default instead of trixie.
 
---until needs a scenario with a fault, and a scenario without a fault, such as baseline. The campaign makes at least 3 trials,
-or more with --trials. After each further trial, the campaign ends if the results are precise enough.
+In the default scenarios, the 2022 benchmark makes the load. These scenarios ignore --workloads and --rate, and refuse --client.
+
+--until needs at least two scenarios: one with a fault, and one without (such as baseline). The precision is first checked after
+3 trials, or after --trials if that is more, and then after every further trial.
 
 Examples:
   npm run collect -- crash-leader pause-leader --trials 5 --out data/outages
   npm run collect -- crash-leader pause-leader --runtime process --out data/no-docker
   npm run collect -- --every-fault --workloads registers,lists --dry-run
-  npm run collect -- baseline cpu-limit-leader --until 10% --max-trials 15 --out data/sure`,
+  npm run collect -- baseline cpu-limit-leader --until 10% --max-trials 15 --out data/precise`,
     )
     .action(async (scenarios: string[], options) => {
-      const known = await import('../../../collect/read-scenario.js');
+      const { loadScenario, SCENARIOS_2022, scenarioNames } = await import(
+        '../../../collect/read-scenario.js'
+      );
       if (options.list) {
-        const listed = known.scenarioNames();
-        const width = Math.max(...listed.map((name) => name.length));
-        for (const name of listed) console.log(`${name.padEnd(width)}  ${known.loadScenario(name).question}`);
+        const names = scenarioNames();
+        const width = Math.max(...names.map((name) => name.length));
+        for (const name of names) console.log(`${name.padEnd(width)}  ${loadScenario(name).question}`);
         return;
       }
       const runtime = options.runtime ?? (options.hosts && 'hosts');
@@ -149,13 +153,12 @@ Examples:
       const { setUpCampaign } = await import('../../setup/setup.js');
       await collect({
         ...options,
-        scenarios:
-          scenarios.length > 0 || options.resume || options.everyFault ? scenarios : known.SCENARIOS_2022,
+        scenarios: scenarios.length > 0 || options.resume || options.everyFault ? scenarios : SCENARIOS_2022,
         withinS: options.within,
         durationS: options.duration,
         faultWorkers: options.workers,
         runtime,
-        until: readUntil(options),
+        until: untilOption(options),
         halfWidths: async (captures: string, until: Until) =>
           (await import('../interval-widths.js')).halfWidthsOf(captures, levelOf(until)),
         builds: options.build,
@@ -164,30 +167,30 @@ Examples:
     });
 };
 
-function readUntil({ until, maxTrials }: { until?: number; maxTrials?: number }) {
+function untilOption({ until, maxTrials }: { until?: number; maxTrials?: number }) {
   if (until !== undefined) return { reach: until, most: maxTrials ?? 20 };
   if (maxTrials === undefined) return undefined;
   throw new UserError('--max-trials needs --until, such as --until 10%. Without --until, use --trials');
 }
 
-function workloads(text: string): WorkloadName[] {
-  const known: readonly string[] = WORKLOAD_NAMES.filter(isOfClient);
-  const unknown = names(text).find((name) => !known.includes(name));
-  if (unknown) throw unknownName('workload of the client', unknown, known);
-  return names(text) as WorkloadName[];
+function parseWorkloads(text: string): WorkloadName[] {
+  const clientWorkloads: readonly string[] = WORKLOAD_NAMES.filter(isOfClient);
+  const unknown = commaList(text).find((name) => !clientWorkloads.includes(name));
+  if (unknown) throw unknownName('workload of the client', unknown, clientWorkloads);
+  return commaList(text) as WorkloadName[];
 }
 
-function rate(text: string): number | string | undefined {
-  const typed = text.replace(/\s/g, '');
-  return rateSchema.safeParse(typed.endsWith('%') ? typed : Number(typed)).data;
+function parseRate(text: string): number | string | undefined {
+  const compact = text.replace(/\s/g, '');
+  return rateSchema.safeParse(compact.endsWith('%') ? compact : Number(compact)).data;
 }
 
-function settings(text: string): Record<string, string> | undefined {
-  const pairs = names(text).map((one) => one.split(/\s*=\s*/));
+function parseSettings(text: string): Record<string, string> | undefined {
+  const pairs = commaList(text).map((one) => one.split(/\s*=\s*/));
   return pairs.every((pair) => pair.length === 2) ? Object.fromEntries(pairs) : undefined;
 }
 
-/** Reads a number of seconds, typed as `30` or `30s`. */
-function seconds(text: string): number {
+/** Accepts `30` and `30s`. */
+function parseSeconds(text: string): number {
   return positiveInteger(text.replace(/ *s$/, ''));
 }

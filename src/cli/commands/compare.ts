@@ -1,13 +1,12 @@
 import { Option } from 'commander';
-import { parseReach } from '../../../collect/until.js';
 import type { CompareOptions } from '../compare.js';
-import { type Define, parser } from '../options.js';
+import { type DefineCommand, percentage } from '../options.js';
 
-export const compare: Define = (program) => {
+export const compare: DefineCommand = (program) => {
   program
     .command('compare')
-    .description('compare how well clients are served with two releases, builds or datasets')
-    .argument('<A>', 'a Debian release such as trixie, your own build such as mine=../dqlite, or a dataset')
+    .description('find out whether a release, build or dataset is worse than another')
+    .argument('<A>', 'a Debian release (trixie), your own build (mine=../dqlite), or the folder of a dataset')
     .argument('<B>', 'the release, build or dataset to compare with A')
     .option(
       '--data <dir>',
@@ -16,20 +15,20 @@ export const compare: Define = (program) => {
     .addOption(
       new Option(
         '--margin <percent>',
-        'call A and B the same if their difference is surely below this percentage',
+        'two values count as “the same” if, with 95% confidence, the larger exceeds the smaller by less than this percentage',
       )
-        .argParser(parser(parseReach, 'a percentage such as 10%, above 0% and below 100%'))
+        .argParser(percentage)
         .default(0.1, '10%'),
     )
-    .option('--fail-if-worse', 'end with status 1 if any printed row says that B is worse')
+    .option('--fail-if-worse', 'exit with status 1 if any row of the table says that B is worse')
     .addHelpText(
       'after',
       `
-Prints for each fault whether B is worse than A. Releases and builds are first measured side by side, which takes up to an hour.
-If you stop the command, type it again to continue. collect/compare.yml lists the faults. With two datasets, or with --data,
-nothing is measured.
+Prints a table that says for each fault whether B is worse than A. Each number is a ratio: B divided by A.
+The ratios and the values behind them are also written to figures/compare/<A>-<B>/comparison.csv.
 
-The printed ratios are B divided by A. These ratios are also in figures/compare/A-B/comparison.csv, with the values of A and B.
+Releases and builds are first measured with the scenarios in collect/compare.yml, which takes up to an hour.
+If you stop the command, run it again to continue. With two datasets, or with --data, nothing is measured.
 
 Examples:
   npm run compare -- trixie mine=../dqlite

@@ -3,30 +3,33 @@ import { counted } from '../../common/counted.js';
 import { say } from '../../common/say.js';
 import type { DescribeOptions } from '../../sharing/describe.js';
 import type { SubsetOptions } from '../../sharing/rewrite/subset.js';
-import { type Define, names, wholeNumber } from '../options.js';
+import { commaList, type DefineCommand, wholeNumber } from '../options.js';
 
-const FORCE = ['--force', 'overwrite an existing dataset, and delete all other files in --out'] as const;
+const FORCE_OPTION = [
+  '--force',
+  'replace an existing dataset in --out, and delete all other files there',
+] as const;
 
-export const dataset: Define = (program) => {
+export const dataset: DefineCommand = (program) => {
   const group = program
     .command('dataset')
     .description('verify, describe, share, merge and upgrade datasets, and copy parts of them')
     .addHelpText('after', '\nExample:\n  npm run dataset -- verify data/reference');
   const command = (name: string, example: string): Command =>
     group.command(name).addHelpText('after', `\nExample:\n  npm run dataset -- ${example}`);
+  const commandOnDataset = (name: string, example: string): Command =>
+    command(name, example).argument('<dir>', 'folder of the dataset');
 
-  command('verify', 'verify data/reference')
+  commandOnDataset('verify', 'verify data/reference')
     .description('check that a dataset is complete and unchanged')
-    .argument('<dir>', 'the dataset')
     .action(async (dir: string) => {
       const { requireSound } = await import('../../sharing/verify/verify.js');
       await requireSound(dir);
       process.stdout.write(`${dir} is sound: complete and unchanged\n`);
     });
 
-  command('info', 'info data/reference')
+  commandOnDataset('info', 'info data/reference')
     .description('print a short overview of a dataset')
-    .argument('<dir>', 'the dataset')
     .action(async (dir: string) => {
       const { info } = await import('../../sharing/info.js');
       const { warnOfChanges } = await import('../../sharing/verify/changed.js');
@@ -34,12 +37,11 @@ export const dataset: Define = (program) => {
       process.stdout.write(await info(dir));
     });
 
-  command(
+  commandOnDataset(
     'describe',
     'describe data/my-dataset --title "A paused leader" --by "Ada Lovelace <0000-0002-1825-0097>" --data-version 1.1.0',
   )
     .description('set the title, authors, version and DOI of a dataset')
-    .argument('<dir>', 'the dataset')
     .option('--title <title>', 'title of the dataset')
     .option('--by <people...>', 'authors, each as "Name" or "Name <ORCID iD>"')
     .option('--data-version <version>', 'version of the data, such as 1.1.0')
@@ -49,9 +51,8 @@ export const dataset: Define = (program) => {
       process.stdout.write(await describe(dir, options));
     });
 
-  command('page', 'page data/reference')
-    .description('update the tables in a dataset’s README.md; your own text stays')
-    .argument('<dir>', 'the dataset')
+  commandOnDataset('page', 'page data/reference')
+    .description('update the generated tables in a dataset’s README.md, and keep your own text')
     .action(async (dir: string) => {
       const { writePage } = await import('../../readme/dataset-page.js');
       const { warnOfChanges } = await import('../../sharing/verify/changed.js');
@@ -59,10 +60,9 @@ export const dataset: Define = (program) => {
       process.stdout.write(`${await writePage(dir)}\n`);
     });
 
-  command('pack', 'pack data/reference reference.tar')
+  commandOnDataset('pack', 'pack data/reference reference.tar')
     .description('pack a dataset into one file, to send or publish')
-    .argument('<dir>', 'the dataset')
-    .argument('[file]', 'the file to write, .tar or .tar.gz; default: reference.tar for data/reference')
+    .argument('[file]', '.tar or .tar.gz file to write; default: <name of the dataset’s folder>.tar')
     .action(async (dir: string, file?: string) => {
       const { basename, resolve } = await import('node:path');
       const { pack } = await import('../../sharing/pack.js');
@@ -74,15 +74,15 @@ export const dataset: Define = (program) => {
       process.stdout.write(`${target}: ${files} files, ${bytes} bytes\n`);
       if (address === undefined)
         say(
-          `note: the dataset has no DOI. Only published datasets need a DOI. To add a DOI, type this, and pack again under a new name: npm run dataset -- describe ${dir} --doi DOI`,
+          `note: the dataset has no DOI. You only need one if you publish the dataset. To add it, run this command, and then pack again under a new name: npm run dataset -- describe ${dir} --doi DOI`,
         );
     });
 
   command('unpack', 'unpack reference.tar --out data/theirs')
-    .description('unpack a dataset, after checking all of it')
+    .description('verify a packed dataset, and unpack it')
     .argument('<file>', 'the packed dataset')
-    .option('--out <dir>', 'the folder to write; default: the file’s name without .tar')
-    .option('--max-bytes <n>', 'refuse packages of more than n bytes, unpacked; default: 20 GB', wholeNumber)
+    .option('--out <dir>', 'folder to unpack to; default: the file’s name without .tar')
+    .option('--max-bytes <n>', 'refuse to unpack more than n bytes; default: 20 GB', wholeNumber)
     .action(async (file: string, options: { out?: string; maxBytes?: number }) => {
       const { unpack } = await import('../../sharing/unpack.js');
       const target = options.out ?? file.replace(/\.(tar|tar\.gz|tgz)$/i, '');
@@ -94,60 +94,57 @@ export const dataset: Define = (program) => {
 
   command('merge', 'merge data/monday data/tuesday --out data/both')
     .description('merge several datasets into one')
-    .argument('<dirs...>', 'the datasets')
-    .requiredOption('--out <dir>', 'the dataset to write')
+    .argument('<dirs...>', 'folders of the datasets')
+    .requiredOption('--out <dir>', 'folder for the new dataset')
     .option(
       '--campaign <name>',
-      'put all runs into one campaign of this name, to compare them across the datasets',
+      'put all runs into one campaign with this name, so that runs from different datasets are compared with each other',
     )
-    .option(...FORCE)
+    .option(...FORCE_OPTION)
     .action(async (dirs: string[], { out, campaign, force }: MergeOptions) => {
       const { incomparable, merge } = await import('../../sharing/rewrite/merge.js');
       process.stdout.write(`${out}: ${counted(await merge(dirs, out, campaign, force), 'run')}\n`);
-      const left = await incomparable(out);
-      if (left.length > 0)
+      const incomparableRuns = await incomparable(out);
+      if (incomparableRuns.length > 0)
         process.stderr.write(
-          `note: ${counted(left.length, 'run')} cannot be compared with runs of other datasets, because single requests were left out (the first such run is ${left[0]}). To compare all runs, first merge the complete datasets, and then make the subset.\n`,
+          `note: ${counted(incomparableRuns.length, 'run')} cannot be compared with runs of other datasets, because their individual requests were left out (the first such run is ${incomparableRuns[0]}). To compare all runs, first merge the complete datasets, and then make the subset.\n`,
         );
     });
 
-  command('subset', 'subset data/reference --scenario baseline,crash-leader --out data/small')
-    .description('copy some runs, with all of their results, into a smaller dataset')
-    .argument('<dir>', 'the dataset')
-    .requiredOption('--out <dir>', 'the dataset to write')
-    .option('--run <ids>', 'only these runs, separated by commas', names)
-    .option('--scenario <names>', 'only runs of these scenarios, separated by commas', names)
-    .option('--status <names>', 'only complete, partial or failed runs, such as complete,partial', names)
+  commandOnDataset('subset', 'subset data/reference --scenario baseline,crash-leader --out data/small')
+    .description('copy selected runs into a smaller dataset')
+    .requiredOption('--out <dir>', 'folder for the new dataset')
+    .option('--run <ids>', 'copy only these runs, separated by commas', commaList)
+    .option('--scenario <names>', 'copy only runs of these scenarios, separated by commas', commaList)
+    .option('--status <names>', 'copy only runs with these statuses: complete, partial or failed', commaList)
     .option(
       '--operations-of-trials <n>',
-      'save space: store single requests of only the first n trials; all results stay',
+      'to save space, keep individual requests only for the first n trials. The other trials keep their computed results',
       wholeNumber,
     )
     .option(
       '--operations-of-runs <ids>',
-      'save space: store single requests of only these runs, separated by commas; all results stay',
-      names,
+      'to save space, keep individual requests only for these runs, separated by commas. The other runs keep their computed results',
+      commaList,
     )
-    .option(...FORCE)
+    .option(...FORCE_OPTION)
     .action(async (dir: string, { out, ...options }: SubsetOptions & { out: string }) => {
       const { subset } = await import('../../sharing/rewrite/subset.js');
       process.stdout.write(`${out}: ${counted(await subset(dir, out, options), 'run')}\n`);
     });
 
-  command('upgrade', 'upgrade data/theirs')
-    .description('convert an older dataset to the current format, and compute its results again')
-    .argument('<dir>', 'the dataset')
-    .option('--out <dir>', 'folder to write; default: replace the dataset')
-    .option(...FORCE)
+  commandOnDataset('upgrade', 'upgrade data/theirs')
+    .description('convert an older dataset to the current format, and recompute its results')
+    .option('--out <dir>', 'folder for the new dataset; default: upgrade in place')
+    .option(...FORCE_OPTION)
     .action(async (dir: string, { out, force }: { out?: string; force?: boolean }) => {
       const { upgrade } = await import('../../sharing/rewrite/upgrade.js');
       process.stdout.write(`${out ?? dir}: ${counted(await upgrade(dir, out, force), 'run')}\n`);
     });
 
-  command('restore', 'restore data/reference --out results')
-    .description('extract the original files of the 2022 benchmark from a dataset')
-    .argument('<dir>', 'the dataset')
-    .requiredOption('--out <dir>', 'a new folder for the files')
+  commandOnDataset('restore', 'restore data/reference --out benchmark-output')
+    .description('recreate the original output files of the 2022 benchmark (dqlite-benchmark)')
+    .requiredOption('--out <dir>', 'folder for the files; it must not exist yet')
     .action(async (dir: string, { out }: { out: string }) => {
       const { withDataset } = await import('../../results/core/open.js');
       const { restore } = await import('../../ingest/restore.js');
@@ -160,7 +157,7 @@ export const dataset: Define = (program) => {
     });
 
   command('dictionary', 'dictionary')
-    .description('write data/README.md, the description of all tables and columns')
+    .description('generate data/README.md, which describes all tables and columns')
     .action(async () => {
       const { dictionary } = await import('../../sharing/dictionary.js');
       const { writeFileWhole } = await import('../../common/files.js');

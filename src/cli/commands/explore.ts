@@ -1,12 +1,13 @@
-import { DATA_DEFAULT, dataOrExample } from '../data-or-example.js';
-import { type Define, parser } from '../options.js';
+import { InvalidArgumentError } from 'commander';
+import { DEFAULT_DATA_HELP, dataOrExample } from '../data-or-example.js';
+import type { DefineCommand } from '../options.js';
 
-export const explore: Define = (program) => {
+export const explore: DefineCommand = (program) => {
   program
     .command('explore')
-    .description('explore a dataset in the browser: charts, single runs and SQL')
-    .option('--data <dir>', `the dataset; ${DATA_DEFAULT}`)
-    .option('--port <n>', 'port on 127.0.0.1; default: a free port', parser(port, 'a port, from 0 to 65535'))
+    .description('explore a dataset in the browser: charts, individual runs and SQL')
+    .option('--data <dir>', `folder of the dataset; ${DEFAULT_DATA_HELP}`)
+    .option('--port <n>', 'port on 127.0.0.1; default: a free port', parsePort)
     .option('--no-open', 'print the address, without opening a browser')
     .addHelpText('after', '\nExample:\n  npm run explore -- --data data/quick')
     .action(async (options: { data?: string; port?: number; open: boolean }) => {
@@ -20,4 +21,7 @@ export const explore: Define = (program) => {
     });
 };
 
-const port = (text: string) => (/^\d{1,5}$/.test(text) && Number(text) <= 65_535 ? Number(text) : undefined);
+function parsePort(text: string): number {
+  if (/^\d{1,5}$/.test(text) && Number(text) <= 65_535) return Number(text);
+  throw new InvalidArgumentError('expected a port, from 0 to 65535.');
+}

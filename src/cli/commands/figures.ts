@@ -1,43 +1,46 @@
 import { parseWidth } from '../../render/width.js';
-import { DATA_DEFAULT } from '../data-or-example.js';
+import { DEFAULT_DATA_HELP } from '../data-or-example.js';
 import type { FiguresOptions } from '../figures.js';
-import { choice, type Define, names, parser } from '../options.js';
+import { choice, commaList, type DefineCommand, parser } from '../options.js';
 
-export const figures: Define = (program) => {
+export const figures: DefineCommand = (program) => {
   program
     .command('figures')
     .description('draw the figures of a dataset, as SVG, PDF and PNG')
-    .argument('[files...]', 'draw only your own figures, from files such as ./my-figure.ts')
-    .option('--data <dir>', `the dataset; ${DATA_DEFAULT}`)
-    .option('--out <dir>', 'output folder; default: figures/, or figures/mine for data/mine')
-    .option('--only <names>', 'draw only these figures of --list, separated by commas', names)
+    .argument('[files...]', 'files that define your own figures, to draw instead of the built-in ones')
+    .option('--data <dir>', `folder of the dataset; ${DEFAULT_DATA_HELP}`)
+    .option(
+      '--out <dir>',
+      'output folder; default: figures/<name of the dataset’s folder>, except that data/reference is drawn to figures/',
+    )
+    .option('--only <names>', 'draw only these figures (comma-separated names from --list)', commaList)
     .option(
       '--run <ids>',
-      'show this run in the figures “evidence”, “witness” and “every-request”; the last can show several runs, separated by commas',
+      'draw the figures “evidence”, “witness” and “every-request” for this run. “every-request” accepts several runs, separated by commas',
     )
     .option(
       '--width <width>',
-      'column, full (both columns of a paper), slide, or a length such as 84mm or 252pt',
+      'width of a figure: column (one column of a paper), full (both columns), slide, or a length such as 84mm or 252pt',
       parser(parseWidth, 'column, full, slide, or a length up to 48in, such as 84mm or 240pt'),
       'column',
     )
     .addOption(choice('--theme <theme>', 'colours for paper or a dark screen', ['light', 'dark'], 'light'))
-    .option('--font <files>', 'use your own font: my.ttf, or my.ttf,my-semibold.ttf (or .otf files)', names)
+    .option('--font <files>', 'use your own .ttf or .otf font: my.ttf, or my.ttf,my-semibold.ttf', commaList)
     .option(
       '--palette <file>',
-      'use your own colours, from a JSON file such as {"measured": "#7fb3d9"}; a wrong key prints all keys',
+      'use your own colours, from a JSON file such as {"measured": "#7fb3d9"}; the error for an unknown key lists the valid keys',
     )
     .option('--without-2022', 'leave out the values published in 2022')
     .option(
       '--spec <file>',
-      'draw only this .vl.json file, which you edited; the pictures go to the same folder, or to --out',
+      'draw a Vega-Lite file (.vl.json) that you edited, instead of a dataset. The pictures are written next to the file, or to --out',
     )
     .option('--check', 'draw nothing, but fail if a .vl.json file in --out does not match the dataset')
-    .option('--watch', 'draw again whenever the dataset or the code of a figure changes')
+    .option('--watch', 'redraw whenever the dataset or the code of a figure changes')
     .option('--list', 'list the figures and the question that each answers')
     .addHelpText(
       'after',
-      '\nExample:\n  npm run figures -- --data data/reference --only baseline,leader-latency --width full\n  npm run figures -- ./my-figure.ts --watch',
+      '\nExamples:\n  npm run figures -- --data data/reference --only baseline,leader-latency --width full\n  npm run figures -- ./my-figure.ts --watch',
     )
     .action(async (files: string[], options: FiguresOptions) => {
       const { runFigures } = await import('../figures.js');

@@ -1,13 +1,13 @@
 import { asCalled } from '../../common/as-called.js';
 import { say } from '../../common/say.js';
 import { isOfClient, WORKLOAD_NAMES } from '../../vocabulary/workloads.js';
-import { type Define, names } from '../options.js';
+import { commaList, type DefineCommand } from '../options.js';
 
-export const hosts: Define = (program) => {
+export const hosts: DefineCommand = (program) => {
   const group = program.command('hosts').description('check and prepare several hosts for a campaign');
   group
     .command('check')
-    .description('show what each host has and lacks: Docker, image, kernel, cores, disk, clock, network')
+    .description('check each host’s Docker, image, kernel, cores, disk, clock and network')
     .argument('<file>', 'YAML file that lists the hosts: see collect/runtimes/hosts/README.md')
     .option('--release <name>', 'look for the Docker image of this Debian release', 'trixie')
     .addHelpText('after', '\nExample:\n  npm run hosts -- check hosts.yml')
@@ -18,8 +18,8 @@ export const hosts: Define = (program) => {
       for (const { host, lacks, found } of reports) {
         console.log(`${host.name} (${host.role}, ${host.address})`);
         if (lacks) console.log('  cannot be used');
-        for (const [what, value] of Object.entries(found))
-          console.log(asCalled(`  ${what.padEnd(15)} ${value}`));
+        for (const [property, value] of Object.entries(found))
+          console.log(asCalled(`  ${property.padEnd(15)} ${value}`));
       }
       requireAll(reports);
     });
@@ -27,21 +27,21 @@ export const hosts: Define = (program) => {
     .command('prepare')
     .description('build the Docker images on this machine, and copy them to the hosts')
     .argument('<file>', 'YAML file that lists the hosts: see collect/runtimes/hosts/README.md')
-    .option('--releases <list>', 'Debian releases to use, such as bookworm,trixie; default: trixie', names)
+    .option('--releases <list>', 'Debian releases, such as bookworm,trixie; default: trixie', commaList)
     .addHelpText('after', '\nExample:\n  npm run hosts -- prepare hosts.yml --releases bookworm,trixie')
     .action(async (file: string, { releases }: { releases?: string[] }) => {
       const { RUNTIME_KINDS } = await import('../../../collect/runtimes/index.js');
       const { setUpCampaign } = await import('../../setup/setup.js');
       const kind = RUNTIME_KINDS.hosts;
       const workloads = new Set(WORKLOAD_NAMES.filter(isOfClient));
-      const named = kind.releases(releases);
-      await setUpCampaign({ runtime: 'hosts', releases: named, workloads });
+      const releaseNames = kind.releases(releases);
+      await setUpCampaign({ runtime: 'hosts', releases: releaseNames, workloads });
       const runtime = kind.open(`prepare-${process.pid}`, say, { hosts: file });
       try {
-        for (const release of named) await runtime.prepare(release, workloads);
+        for (const release of releaseNames) await runtime.prepare(release, workloads);
       } finally {
         await runtime.close?.();
       }
-      console.log(`all hosts are ready for ${named.join(', ')}`);
+      console.log(`all hosts are ready for ${releaseNames.join(', ')}`);
     });
 };

@@ -1,18 +1,18 @@
 import type { IngestOptions } from '../../ingest/ingest.js';
-import type { Define } from '../options.js';
+import type { DefineCommand } from '../options.js';
 
-export const ingest: Define = (program) => {
+export const ingest: DefineCommand = (program) => {
   program
     .command('ingest')
     .description('make a dataset from runs that were recorded with collect')
     .argument(
       '<paths...>',
-      'folders that collect wrote, such as data/campaign, or folders with results files of dqlite-benchmark. Subfolders are read, too',
+      'folders written by collect (such as data/campaign), or folders with output files of dqlite-benchmark. Subfolders are included',
     )
-    .requiredOption('--out <dir>', 'folder for the dataset. An old dataset there is replaced')
+    .requiredOption('--out <dir>', 'folder for the dataset. An existing dataset there is replaced')
     .option(
       '--mapping <file>',
-      'CSV file that says how runs of dqlite-benchmark were made, with a row for each folder. Columns: folder,scenario,fault,target_role,severity,severity_unit,workers,duration_s and, if known, workload',
+      'for output of dqlite-benchmark: a CSV file that describes the runs, with one row per folder. Columns: folder, scenario, fault, target_role, severity, severity_unit, workers, duration_s, and optionally workload',
     )
     .option('--partial', 'include incomplete runs, marked as partial')
     .option('--title <title>', 'title of the dataset')

@@ -1,13 +1,13 @@
-import type { Define } from '../options.js';
-import { datasetFor } from './notebooks.js';
+import type { DefineCommand } from '../options.js';
+import { notebookDataset } from './notebooks.js';
 
-export const jupyter: Define = (program) => {
+export const jupyter: DefineCommand = (program) => {
   program
     .command('jupyter')
     .description('open the notebooks in Jupyter, and install Jupyter if it is missing')
-    .option('--data <dir>', 'dataset to use; default: $DATASET, else the dataset that each notebook names')
+    .option('--data <dir>', 'dataset to use; default: $DATASET if set, else each notebook’s own default')
     .option('--port <number>', 'port for Jupyter')
-    .option('--no-browser', 'print the address, without opening a browser: for VS Code or another machine')
+    .option('--no-browser', 'only print the address, to connect from VS Code or another machine')
     .addHelpText('after', '\nExample:\n  npm run jupyter -- --data data/reference')
     .action(openJupyter);
 };
@@ -18,7 +18,7 @@ async function openJupyter(options: { data?: string; port?: string; browser: boo
   const { notebooksHere } = await import('../../notebook/run.js');
   const { thisHost, which } = await import('../../setup/host.js');
   const { setUp } = await import('../../setup/setup.js');
-  const dataset = await datasetFor(options.data);
+  const dataset = await notebookDataset(options.data);
   await setUp('jupyter');
   const environment = await ownKernel();
   const program = which(thisHost(), 'jupyter-lab') ? 'jupyter-lab' : 'jupyter-notebook';
@@ -29,7 +29,7 @@ async function openJupyter(options: { data?: string; port?: string; browser: boo
     ...(process.getuid?.() === 0 ? ['--allow-root'] : []),
   ];
   process.stderr.write(
-    `the notebooks use ${dataset ?? 'the datasets that they name; choose another with --data'}. Ctrl-C ends Jupyter.\n`,
+    `the notebooks use ${dataset ?? 'their default datasets; choose another with --data'}. Ctrl-C stops Jupyter.\n`,
   );
   const { exitCode = 1 } = await execa(program, args, {
     env: { ...environment, ...(dataset === undefined ? {} : { DATASET: dataset }) },

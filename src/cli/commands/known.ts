@@ -1,17 +1,16 @@
-import { type Define, positiveInteger } from '../options.js';
+import { type DefineCommand, positiveInteger } from '../options.js';
 
-export const known: Define = (program) => {
+export const known: DefineCommand = (program) => {
   program
     .command('known')
-    .description('provoke known bugs of dqlite, and check which releases have them')
-    .option('--trials <n>', 'how often to try each bug on each release', positiveInteger, 3)
+    .description('try to trigger known bugs of dqlite, to see which releases have them')
+    .option('--trials <n>', 'number of runs for each bug on each release', positiveInteger, 3)
     .option('--out <dir>', 'folder for the dataset. The recorded runs go to <dir>-campaign', 'data/known')
     .addHelpText(
       'after',
       `
-Provokes each bug on each release, and prints a Markdown table with a row for each bug. If a release unexpectedly has a bug, or
-unexpectedly lacks one, the command ends with status 1. If you stop the command, type it again to continue. If nothing is left
-to measure, the command only prints the table. To measure again, choose another --out.
+Prints a Markdown table with a row for each bug. The exit status is 1 if a release unexpectedly has a bug, or unexpectedly lacks one.
+If you stop the command, run it again to continue. Once all runs exist, it just prints the table; to measure again, choose another --out.
 
 Examples:
   npm run check:known
@@ -27,7 +26,7 @@ Examples:
       await measure({
         scenarios: [...new Set(KNOWN_BUGS.map(({ scenario }) => `known/${scenario}`))],
         ...{ name: 'known', releases: RELEASES, trials, durationS: 10, seed: 1 },
-        // a shell that completes the name of a folder adds a slash
+        // remove the trailing slash that tab completion adds
         ...{ campaign: `${out.replace(/\/+$/, '')}-campaign`, dataset: out },
       });
       const rows = await withDataset(out, (data) => TABLES['known-bugs'].rows(data));

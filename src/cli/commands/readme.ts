@@ -1,9 +1,9 @@
-import type { Define } from '../options.js';
+import type { DefineCommand } from '../options.js';
 
-export const readme: Define = (program) => {
+export const readme: DefineCommand = (program) => {
   program
     .command('readme')
-    .description('update the tables in the project’s own pages, such as data/OPERATORS.md')
+    .description('update the generated tables in the project’s Markdown pages')
     .addHelpText('after', '\nExample:\n  npm run readme')
     .action(async () => {
       const { updatePages } = await import('../../readme/readme.js');

@@ -1,21 +1,21 @@
-import { DATA_DEFAULT, dataOrExample } from '../data-or-example.js';
-import type { Define } from '../options.js';
+import { DEFAULT_DATA_HELP, dataOrExample } from '../data-or-example.js';
+import type { DefineCommand } from '../options.js';
 
-export const report: Define = (program) => {
+export const report: DefineCommand = (program) => {
   program
     .command('report')
     .description('write a report on a dataset: one HTML file that works offline')
-    .option('--data <dir>', `the dataset; ${DATA_DEFAULT}`)
+    .option('--data <dir>', `folder of the dataset; ${DEFAULT_DATA_HELP}`)
     .option('--out <file>', 'file to write', 'report.html')
     .addHelpText('after', '\nExample:\n  npm run report -- --data data/reference --out report.html')
     .action(async (options: { data?: string; out: string }) => {
       const folder = dataOrExample(options.data);
       const { withDataset } = await import('../../results/core/open.js');
       const { warnOfChanges } = await import('../../sharing/verify/changed.js');
-      const { report: make } = await import('../../report/report.js');
+      const { report: renderReport } = await import('../../report/report.js');
       const { writeFileWhole } = await import('../../common/files.js');
       await warnOfChanges(folder);
-      const page = await withDataset(folder, make);
+      const page = await withDataset(folder, renderReport);
       await writeFileWhole(options.out, page);
       console.log(`${options.out}  ${(Buffer.byteLength(page) / 1e6).toFixed(1)} MB`);
     });

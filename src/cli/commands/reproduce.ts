@@ -1,29 +1,38 @@
 import type { ReproduceOptions } from '../../reproduce/reproduce.js';
 import { RUNTIME_NAMES, RUNTIMES } from '../../vocabulary/runtimes.js';
-import { choice, type Define, NETWORK } from '../options.js';
+import { choice, type DefineCommand, NETWORK } from '../options.js';
 
-export const reproduce: Define = (program) => {
+export const reproduce: DefineCommand = (program) => {
   program
     .command('reproduce')
-    .description('repeat the 2022 evaluation of dqlite on a cluster, in five minutes')
+    .description('repeat the 2022 evaluation of dqlite on a real cluster (5 minutes by default)')
     .option(
       '--full',
-      'results for a paper, with the 2022 benchmark: 3 trials of 60 s for each fault and load (about 90 minutes)',
+      'measure long enough for a paper: 3 trials of 60 s for each fault and load (about 90 minutes). The original 2022 benchmark makes the load, unless you add --today',
     )
     .option(
       '--today',
-      'use a newer method than in 2022: requests on a fixed schedule (open loop), with as many writes as reads',
+      'replace the load of 2022 with half reads and half writes, sent on a fixed schedule (open loop)',
     )
-    .option('--fresh', 'measure again, even if there are results already')
+    .option('--fresh', 'delete the runs that this command recorded earlier, and measure again')
     .addOption(
       choice(
         '--runtime <name>',
         'start nodes in containers (compose), or as processes without Docker (process); default: compose if possible, else process',
-        RUNTIME_NAMES.filter((name) => !('elsewhere' in RUNTIMES[name])),
+        RUNTIME_NAMES.filter((name) => !('isRemote' in RUNTIMES[name])),
       ),
     )
     .option(...NETWORK)
-    .addHelpText('after', '\nExamples:\n  npm run reproduce\n  npm run reproduce -- --today')
+    .addHelpText(
+      'after',
+      `
+By default, the command makes 5 short trials for each fault and load. This project's client imitates the load of 2022: nearly all
+requests are reads, and each connection waits for an answer before it sends the next request (closed loop).
+
+Examples:
+  npm run reproduce
+  npm run reproduce -- --today`,
+    )
     .action(async (options: ReproduceOptions) => {
       const { reproduce } = await import('../../reproduce/reproduce.js');
       await reproduce(options);

@@ -1,7 +1,7 @@
 import type { SummaryRow } from '../../results/derived/summary.js';
-import { choice, type Define } from '../options.js';
+import { choice, type DefineCommand } from '../options.js';
 
-export const summary: Define = (program) => {
+export const summary: DefineCommand = (program) => {
   program
     .command('summary')
     .description('print the number of requests, throughput and latency of each run')
@@ -11,12 +11,12 @@ export const summary: Define = (program) => {
       'after',
       `
 Columns:
-  op                query: reads; exec: writes
-  n_indeterminate   requests of unknown outcome, such as after a timeout
-  n_censored        requests still under way at the end of the run
+  op                “query” for reads, “exec” for writes
+  n_indeterminate   requests whose outcome is unknown, for example after a timeout
+  n_censored        requests still in flight at the end of the run
   n_dropped         requests that were never sent
-  throughput_per_s  successful requests, divided by the planned length of the load
-  mean_ms, max_ms   latency of successful requests, from when they should have been sent
+  throughput_per_s  successful requests per second, over the planned length of the load
+  mean_ms, max_ms   latency of successful requests, measured from when they should have been sent
   p50_ms … p999_ms  percentiles of the latency, from 50 to 99.9 % (nearest rank)
 
 Example:
@@ -30,10 +30,10 @@ Example:
       const { csv } = await import('../../common/csv.js');
       const { textTable } = await import('../../common/table.js');
       await warnOfChanges(data);
-      const [rows, columns, without] = await withDataset(data, (dataset) =>
+      const [rows, columns, emptyRuns] = await withDataset(data, (dataset) =>
         Promise.all([summary(dataset), dataset.columns(SUMMARY), runsWithoutOperations(dataset)]),
       );
-      for (const { run_id, status_reason } of without)
+      for (const { run_id, status_reason } of emptyRuns)
         process.stderr.write(`note: ${run_id} has no requests: ${status_reason ?? 'none were recorded'}\n`);
       const names = Object.keys(columns) as (keyof SummaryRow)[];
       if (format === 'json') process.stdout.write(`${JSON.stringify(rows, null, 2)}\n`);

@@ -1,26 +1,26 @@
 import { Option } from 'commander';
 import type { TestOptions } from '../../testing/run.js';
-import { type Define, positiveInteger } from '../options.js';
+import { type DefineCommand, positiveInteger } from '../options.js';
 
-export const test: Define = (program) => {
+export const test: DefineCommand = (program) => {
   program
     .command('test')
     .description('check types, lint, and run the tests')
-    .argument('[parts...]', 'only tests with these words in their path, such as src/ingest')
-    .option('--unit', 'only the unit tests: they take two minutes, and need no Docker, browser or Jupyter')
+    .argument('[parts...]', 'run only the tests whose path contains one of these, such as src/ingest')
+    .option('--unit', 'run only the unit tests (2 minutes; no Docker, browser or Jupyter needed)')
     .addOption(new Option('--long', 'also run the long tests').conflicts('unit'))
-    .addOption(new Option('--lint', 'only check types and lint').conflicts(['unit', 'long']))
+    .addOption(new Option('--lint', 'check types and lint, but run no tests').conflicts(['unit', 'long']))
     .addOption(
       new Option(
         '--stress <n>',
-        'repeat the tests with clusters n times on a busy CPU, to find tests that depend on timing',
+        'find tests that depend on timing: take the tests that start a real cluster, and run them n times while one core is kept busy',
       )
         .argParser(positiveInteger)
         .conflicts(['unit', 'long', 'lint']),
     )
     .addHelpText(
       'after',
-      '\nExample:\n  npm test\n  npm test -- src/ingest\n  npm run test:unit\n  npm run test:stress -- 20',
+      '\nExamples:\n  npm test\n  npm test -- src/ingest\n  npm run test:unit\n  npm run test:stress -- 20',
     )
     .action(async (parts: string[], options: TestOptions & { lint?: true; stress?: number }) => {
       const runner = await import('../../testing/run.js');
