@@ -5,19 +5,19 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
-import { build, installPackages, isBuilt, isInstalled, noteInstalled, root, say, stop } from './build.mjs';
+import { build, fail, installPackages, isBuilt, isInstalled, markInstalled, root, say } from './build.mjs';
 
 const [major, minor] = process.versions.node.split('.').map(Number);
 if (major < 20 || (major === 20 && minor < 19))
-  stop(`Node ${process.versions.node} is too old: install Node 20.19 or later (https://nodejs.org)`);
+  fail(`Node ${process.versions.node} is too old: install Node 20.19 or later (https://nodejs.org)`);
 const [command] = process.argv.slice(2);
-// npm also runs `prepare` at the end of the install below. The install holds the lock, so `prepare` must not wait for the lock
+// `prepare` must not wait for the lock: npm runs it at the end of `installPackages`, whose caller already holds the lock
 if (command === 'prepare') {
-  noteInstalled('.');
+  markInstalled('.');
   await build();
 } else {
   if (!isInstalled('.') || !isBuilt()) {
-    await alone(async () => {
+    await withBuildLock(async () => {
       installPackages('.');
       await build();
     });
@@ -26,11 +26,11 @@ if (command === 'prepare') {
 }
 
 /** Does `work` while no other command installs or builds. Two commands may start at once, for example in a new clone. */
-async function alone(work) {
+async function withBuildLock(work) {
   const lock = join(root, 'dist/.lock');
   mkdirSync(dirname(lock), { recursive: true });
-  for (let tries = 1; !take(lock); tries++) {
-    // a first failure gets no message, because `take` may only have removed an old lock
+  for (let tries = 1; !tryLock(lock); tries++) {
+    // stay silent after the first failure, because `tryLock` may just have removed a stale lock
     if (tries === 2) say('waiting for another command that installs or builds …');
     await sleep(300);
   }
@@ -38,35 +38,32 @@ async function alone(work) {
   rmSync(lock);
 }
 
-/** Tries to take the lock. Removes the lock of a process that has ended, so that the next try succeeds. */
-function take(lock) {
+/** Returns whether it got the lock. Removes a stale lock, whose process has ended, so that the next try succeeds. */
+function tryLock(lock) {
   try {
-    writeFileSync(lock, processOf(process.pid), { flag: 'wx' });
+    writeFileSync(lock, processIdentity(process.pid), { flag: 'wx' });
     return true;
   } catch (error) {
     if (error.code !== 'EEXIST') {
       if (error.code === 'EACCES')
-        stop(
+        fail(
           `${dirname(lock)} belongs to another user, probably due to sudo: type sudo chown -R "$USER" ${root}`,
         );
-      rmSync(lock, { force: true }); // a full disk leaves an empty lock, and other commands would wait forever
+      rmSync(lock, { force: true }); // a full disk leaves an empty lock, for which other commands would wait forever
       throw error;
     }
   }
   try {
     const holder = readFileSync(lock, 'utf8');
-    if (holder && holder !== processOf(Number.parseInt(holder, 10))) rmSync(lock, { force: true });
+    if (holder && holder !== processIdentity(Number.parseInt(holder, 10))) rmSync(lock, { force: true });
   } catch (error) {
     if (error.code !== 'ENOENT') throw error; // ENOENT means that the lock was released meanwhile
   }
   return false;
 }
 
-/**
- * Identifies a process by its number and, on Linux, by its start time. The number alone is not enough, because the system reuses numbers.
- * Returns undefined if the process has ended.
- */
-function processOf(pid) {
+/** Identifies a process by its PID and, on Linux, its start time, because PIDs are reused. Undefined if the process has ended. */
+function processIdentity(pid) {
   try {
     process.kill(pid, 0);
   } catch (error) {

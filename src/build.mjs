@@ -9,70 +9,70 @@ import { INDEX_FILES, writeIndexes } from './generate-indexes.mjs';
 export const root = dirname(dirname(fileURLToPath(import.meta.url)));
 
 const BUNDLED = 'src/common/bundled';
-const STAMP = 'node_modules/.dqlite-reliability';
+const INSTALL_STAMP = 'node_modules/.dqlite-reliability';
 
 export function isBuilt() {
-  return isStamped('dist/.built', sourcesNow());
+  return hasStamp('dist/.built', sourcesStamp());
 }
 
 /** Compiles and bundles the sources if one of them has changed. */
 export async function build() {
   if (isBuilt()) return;
-  const wanted = sourcesNow();
+  const stamp = sourcesStamp();
   installPackages('bundled');
   say('building …');
-  // a failed build can leave dist/ incomplete. If a new file broke the build, the old stamp would match again once the file is deleted
+  // A failed build can leave dist/ incomplete, so remove the old stamp. Otherwise, deleting a new, broken file would make it match again.
   rmSync(join(root, 'dist/.built'), { force: true });
-  removeOutputs(wanted);
+  removeStaleOutputs(stamp);
   compile();
   await bundle();
-  bundleDanfosTypes();
-  writeFileSync(join(root, 'dist/.built'), wanted);
+  copyDanfoTypes();
+  writeFileSync(join(root, 'dist/.built'), stamp);
 }
 
-/** Compiles all sources except figures with mistakes, which a user may have written. `broken` has the errors of these figures, by file. */
-function compile(broken = {}) {
-  writeIndexes(root, broken);
+/** Compiles the sources. A user's figure must not break the build, so if only figures have errors, compiles again without them. */
+function compile(errorsByFigure = {}) {
+  writeIndexes(root, errorsByFigure);
   // TypeScript 7 is five times as fast as TypeScript 5, which the tests use for its API
   const compiler = join(root, 'node_modules/typescript-native/bin/tsc');
   const args = [compiler, '-p', root, '--pretty', 'false'];
   const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: root, encoding: 'utf8' });
   // a compiler that cannot start prints nothing on stdout, and says why on stderr
-  const complaints = status === 0 ? [] : (stdout.trim() || stderr.trim()).split(/\n(?=\S)/);
-  const figures = complaints.map(figureIn);
-  if (figures.every((file) => file in broken)) {
-    for (const words of Object.values(broken)) say(`left out: ${words}`);
+  const errors = status === 0 ? [] : (stdout.trim() || stderr.trim()).split(/\n(?=\S)/);
+  const figures = errors.map(figureFileOf);
+  if (figures.every((file) => file in errorsByFigure)) {
+    for (const error of Object.values(errorsByFigure)) say(`left out: ${error}`);
     return;
   }
   if (figures.includes(undefined)) {
-    say(complaints.join('\n'));
-    stop('the build failed: see the compiler’s messages above');
+    say(errors.join('\n'));
+    fail('the build failed: see the compiler’s messages above');
   }
-  compile({ ...broken, ...Object.fromEntries(figures.map((file, i) => [file, complaints[i]])) });
+  compile({ ...errorsByFigure, ...Object.fromEntries(figures.map((file, i) => [file, errors[i]])) });
 }
 
 /**
- * Returns the file of the figure that causes an error of the compiler. The error may also be in src/figures/index.ts, which imports all
- * figures. Undefined if the error is in any other source.
+ * Returns the file name of the figure that causes a compiler error. The error can be in that file, or in the line of src/figures/index.ts
+ * that names the figure. Undefined if the error is in any other source.
  */
-function figureIn(complaint) {
-  const [, file, line] = /^src\/figures\/([^/]+\.ts)\((\d+),/.exec(complaint) ?? [];
+function figureFileOf(error) {
+  const [, file, line] = /^src\/figures\/([^/]+\.ts)\((\d+),/.exec(error) ?? [];
   if (file !== 'index.ts') return file;
-  const list = readFileSync(join(root, 'src/figures/index.ts'), 'utf8');
-  const [name] = /\w+(?=,$| from)/.exec(list.split('\n')[line - 1]) ?? [];
-  const [, imported] = new RegExp(`^import ${name} from './(.*)\\.js';$`, 'm').exec(list) ?? [];
+  const index = readFileSync(join(root, 'src/figures/index.ts'), 'utf8');
+  const [name] = /\w+(?=,$| from)/.exec(index.split('\n')[line - 1]) ?? [];
+  const [, imported] = new RegExp(`^import ${name} from './(.*)\\.js';$`, 'm').exec(index) ?? [];
   return imported && `${imported}.ts`;
 }
 
 /** Whether the packages in a folder are those of its lock file. */
 export function isInstalled(folder) {
-  return isStamped(join(folder, STAMP), hashOfLock(folder));
+  return hasStamp(join(folder, INSTALL_STAMP), hashOfLock(folder));
 }
 
 export function installPackages(folder) {
   if (isInstalled(folder)) return;
   say(`installing npm packages${folder === '.' ? '' : ` in ${folder}`} …`);
-  // these options override the settings of an outer npm, which reach this npm as environment variables
+  // override any settings that `npm ci` would inherit, as environment variables, from the npm that started this script
   const settings = [
     '--no-global',
     '--no-dry-run',
@@ -83,26 +83,26 @@ export function installPackages(folder) {
   ];
   const options = { cwd: join(root, folder), stdio: ['ignore', 2, 2] };
   const { status } = spawnSync('npm', ['ci', ...settings], options);
-  if (status !== 0) stop('npm ci failed: see its message above');
-  noteInstalled(folder);
+  if (status !== 0) fail('npm ci failed: see its message above');
+  markInstalled(folder);
 }
 
-export function noteInstalled(folder) {
-  writeFileSync(join(root, folder, STAMP), hashOfLock(folder));
+export function markInstalled(folder) {
+  writeFileSync(join(root, folder, INSTALL_STAMP), hashOfLock(folder));
 }
 
 export function say(message) {
   process.stderr.write(`${message}\n`);
 }
 
-export function stop(message) {
+export function fail(message) {
   say(`error: ${message}`);
   process.exit(1);
 }
 
-function isStamped(path, wanted) {
-  const stamp = join(root, path);
-  return existsSync(stamp) && readFileSync(stamp, 'utf8') === wanted;
+function hasStamp(path, stamp) {
+  const file = join(root, path);
+  return existsSync(file) && readFileSync(file, 'utf8') === stamp;
 }
 
 function hashOfLock(folder) {
@@ -110,8 +110,8 @@ function hashOfLock(folder) {
   return createHash('sha256').update(lock).digest('hex');
 }
 
-/** Lists the sources with the times of their last changes. Index files have no time, because the build writes them. */
-function sourcesNow() {
+/** Lists the sources with their modification times. Index files are listed without a time, because the build itself writes them. */
+function sourcesStamp() {
   const sources = new Set([
     ...INDEX_FILES,
     ...typescriptFiles('src'),
@@ -123,8 +123,8 @@ function sourcesNow() {
     'bundled/package-lock.json',
     'bundled/stand-ins/mathjs.cjs',
   ]);
-  const changed = (file) => (INDEX_FILES.includes(file) ? '' : statSync(join(root, file)).mtimeMs);
-  return Array.from(sources, (file) => `${file} ${changed(file)}`).join('\n');
+  const modifiedAt = (file) => (INDEX_FILES.includes(file) ? '' : statSync(join(root, file)).mtimeMs);
+  return Array.from(sources, (file) => `${file} ${modifiedAt(file)}`).join('\n');
 }
 
 /** Bundles packages that consist of hundreds of files, because a bundle loads several times as fast. */
@@ -169,28 +169,28 @@ function writeLicences(files) {
   writeFileSync(join(root, 'dist/LICENSES.txt'), texts.join(`\n${'-'.repeat(80)}\n\n`));
 }
 
-/** In the types of danfojs: imports of packages that are not installed. */
-const ABSENT = /from (["'])(table|plotly\.js-dist-min|node-fetch|papaparse|xlsx|request)\1/g;
+/** Imports in the types of danfojs whose packages are not installed. The build points them to `bundled/absent-types.d.ts`. */
+const MISSING_IMPORTS = /from (["'])(table|plotly\.js-dist-min|node-fetch|papaparse|xlsx|request)\1/g;
 
 /**
  * Lines that the build removes from the types of danfojs. Otherwise, editors would suggest the private members, and notebooks would load
  * the types of Node for cells that do not need them.
  */
-const LEFT_OUT = /^( *(private |protected |\$)|\/\/\/ <reference types="node").*\n/gm;
+const UNWANTED_LINES = /^( *(private |protected |\$)|\/\/\/ <reference types="node").*\n/gm;
 
-/** The types of danfojs do not let a column be compared with texts, so the build adds texts here. */
-const COMPARED = /(\(other: Series \| number) \| Array<number>/g;
+/** The types of danfojs do not let a column be compared with strings, so the build adds `string` to this parameter. */
+const COMPARISON_PARAMETER = /(\(other: Series \| number) \| Array<number>/g;
 
-/** The method `mean` of groups, in the types of danfojs. `median` and `quantile` from `src/common/danfo/` are declared after `mean`. */
-const OF_GROUPS = /^( *)mean(\(\): DataFrame;\n)/m;
-const ALSO_OF_GROUPS = '$&$1median$2$1quantile(share?: number | readonly number[]): DataFrame;\n';
+/** Matches `mean` in danfojs's type for groups. After it, the build declares `median` and `quantile`, which `src/common/danfo/` adds. */
+const GROUP_MEAN = /^( *)mean(\(\): DataFrame;\n)/m;
+const GROUP_MEAN_AND_ADDITIONS = '$&$1median$2$1quantile(share?: number | readonly number[]): DataFrame;\n';
 
 /** The type of `concat` as corrected by `src/common/danfo/`. */
-const CONCAT =
+const CONCAT_TYPE =
   "declare const concat: import('../../../../danfo/joined.js').Concat;\nexport default concat;\n";
 
 /** Copies the types of danfojs to dist/, because users of this package do not have danfojs-node. Then makes all imports use the copy. */
-function bundleDanfosTypes() {
+function copyDanfoTypes() {
   const from = join(root, 'bundled/node_modules/danfojs-node');
   const dist = join(root, 'dist');
   const to = join(dist, BUNDLED, 'danfojs-node');
@@ -200,7 +200,7 @@ function bundleDanfosTypes() {
     filter: (path) => statSync(path).isDirectory() || isTypes(path),
   });
   cpSync(join(root, 'bundled/absent-types.d.ts'), join(to, 'absent.d.ts'));
-  writeFileSync(join(to, 'danfojs-base/transformers/concat.d.ts'), CONCAT);
+  writeFileSync(join(to, 'danfojs-base/transformers/concat.d.ts'), CONCAT_TYPE);
   const types = 'danfojs-node/src/index';
   const { name, version } = JSON.parse(readFileSync(join(from, 'package.json'), 'utf8'));
   writeFileSync(
@@ -211,32 +211,32 @@ function bundleDanfosTypes() {
   for (const path of readdirSync(dist, { recursive: true }).filter(isTypes)) {
     const file = join(dist, path);
     const text = readFileSync(file, 'utf8');
-    const placed = file.startsWith(to)
+    const patched = file.startsWith(to)
       ? text
-          .replace(ABSENT, `from ${pathTo(file, 'absent')}`)
-          .replace(LEFT_OUT, '')
-          .replace(OF_GROUPS, ALSO_OF_GROUPS)
-          .replace(COMPARED, '$1 | string | Array<number | string>')
+          .replace(MISSING_IMPORTS, `from ${pathTo(file, 'absent')}`)
+          .replace(UNWANTED_LINES, '')
+          .replace(GROUP_MEAN, GROUP_MEAN_AND_ADDITIONS)
+          .replace(COMPARISON_PARAMETER, '$1 | string | Array<number | string>')
       : text.replace(/(["'])danfojs-node\1/g, pathTo(file, `${types}.js`));
-    if (placed !== text) writeFileSync(file, placed);
+    if (patched !== text) writeFileSync(file, patched);
   }
 }
 
 /** Removes the output of deleted sources. Otherwise deleted tests would still run. */
-function removeOutputs(wanted) {
-  const kept = new Set(wanted.split('\n').map((line) => line.replace(/(\.ts)? [\d.]*$/, '')));
+function removeStaleOutputs(stamp) {
+  const sources = new Set(stamp.split('\n').map((line) => line.replace(/(\.ts)? [\d.]*$/, '')));
   const dist = join(root, 'dist');
   if (!existsSync(dist)) return;
   for (const file of readdirSync(dist, { recursive: true })) {
     const source = file.replace(/\.(js|js\.map|d\.ts)$/, '');
-    if (source !== file && !kept.has(source)) rmSync(join(dist, file));
+    if (source !== file && !sources.has(source)) rmSync(join(dist, file));
   }
 }
 
 function typescriptFiles(folder) {
   return (
     readdirSync(join(root, folder), { recursive: true })
-      // hidden files are no sources: Emacs has a link to nowhere, such as .#mine.ts, beside a file that is not saved yet
+      // skip hidden files: Emacs puts a dangling symlink, such as .#mine.ts, beside each file with unsaved changes
       .filter((file) => /(^|\/)[^/.][^/]*\.ts$/.test(file))
       .map((file) => join(folder, file))
       .sort()

@@ -1,20 +1,20 @@
-// Writes the `index.ts` of some folders, so that nobody has to add a new fault, runtime, command, result or figure there. This
+// Writes the `index.ts` of some folders, so that a new fault, runtime, command, result or figure needs no registration. This
 // file is plain JavaScript, because it runs before the TypeScript is compiled.
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-const HEAD = '// Made from the files beside it by src/generate-indexes.mjs, with every build.\n';
+const HEADER = '// Made from the files beside it by src/generate-indexes.mjs, with every build.\n';
 
 const FIGURES = 'src/figures';
 
-/** Makes the text of each folder's index. `files` are names without `.ts`, `texts` the sources, and `mistakes` the compiler's errors. */
+/** For each folder, makes its index from the file names (without `.ts`), the files' contents, and the compiler errors of figures. */
 const INDEXES = {
   'collect/faults': (files) => `import type { FaultKind } from '../../src/vocabulary/faults.js';
 ${files.map(importDefault).join('')}import type { Fault } from './parts/fault.js';
 
 /** How each kind of fault is injected, measured and lifted. */
 export const MECHANICS: Readonly<Record<FaultKind, Fault>> = {
-${files.map((file) => `  ${key(file)},\n`).join('')}} satisfies Record<FaultKind, Fault>;
+${files.map((file) => `  ${propertyForFile(file)},\n`).join('')}} satisfies Record<FaultKind, Fault>;
 `,
   'collect/databases': (folders) => `import type { DatabaseFolder } from '../../src/vocabulary/databases.js';
 ${[...folders, 'parts']
@@ -34,30 +34,30 @@ ${files.map(importDefault).join('')}import type { RuntimeKind } from './parts/ru
 
 /** What nodes can run in. */
 export const RUNTIME_KINDS: Readonly<Record<RuntimeName, RuntimeKind>> = {
-${files.map((file) => `  ${key(file)},\n`).join('')}} satisfies Record<RuntimeName, RuntimeKind>;
+${files.map((file) => `  ${propertyForFile(file)},\n`).join('')}} satisfies Record<RuntimeName, RuntimeKind>;
 `,
-  'src/cli/commands': (files) => `import type { Define } from '../options.js';
-${files.map((file) => `import { ${camel(file)} } from './${file}.js';\n`).join('')}
+  'src/cli/commands': (files) => `import type { DefineCommand } from '../options.js';
+${files.map((file) => `import { ${camelCase(file)} } from './${file}.js';\n`).join('')}
 /** Every subcommand, by its name; each imports what it needs only when it is called. */
-export const COMMANDS: Readonly<Record<string, Define>> = {
-${files.map((file) => `  ${camel(file)},\n`).join('')}};
+export const COMMANDS: Readonly<Record<string, DefineCommand>> = {
+${files.map((file) => `  ${camelCase(file)},\n`).join('')}};
 `,
   'src/results': (
     files,
-  ) => `${files.map((file) => `import { ${camel(file)} } from './${file}.js';\n`).join('')}
+  ) => `${files.map((file) => `import { ${camelCase(file)} } from './${file}.js';\n`).join('')}
 /** Every result that a dataset stores, by the name of its view. */
 export const RESULTS = {
-${files.map((file) => `  ${pair(file.replaceAll('-', '_'), camel(file))},\n`).join('')}} as const;
+${files.map((file) => `  ${property(file.replaceAll('-', '_'), camelCase(file))},\n`).join('')}} as const;
 `,
   [FIGURES]: (
     files,
-    texts,
-    mistakes,
+    sources,
+    errors,
   ) => `${files.map(importDefault).join('')}import type { Figure } from './parts/figure.js';
 import { type FormerName, withFormerNames } from '../compat/former-figures.js';
 
 const all: (Figure | Figure[])[] = [
-${files.map((file) => `  ${variable(file)},\n`).join('')}];
+${files.map((file) => `  ${importName(file)},\n`).join('')}];
 
 /** Every figure, in the order of the index page. */
 export const figures: readonly Figure[] = withFormerNames(all.flat().sort((a, b) => a.order - b.order));
@@ -65,58 +65,58 @@ export const figures: readonly Figure[] = withFormerNames(all.flat().sort((a, b)
 /** The names of all figures. */
 export type FigureName =
   | FormerName
-${figureNames(texts)
+${figureNames(sources)
   .map((name) => `  | '${name}'`)
   .join('\n')};
 
 /** The compiler's errors for the figures that the build left out. A user may have written such a figure, so the build goes on. */
-export const notCompiled: readonly string[] = ${JSON.stringify(mistakes)};
+export const notCompiled: readonly string[] = ${JSON.stringify(errors)};
 `,
 };
 
 export const INDEX_FILES = Object.keys(INDEXES).map((folder) => `${folder}/index.ts`);
 
-/** Writes the indexes that have changed. Leaves out the figures in `broken`, which has the compiler's errors by file. */
-export function writeIndexes(root, broken = {}) {
-  for (const [folder, make] of Object.entries(INDEXES)) {
+/** Writes the indexes that have changed. Leaves out the figures whose files are keys of `errorsByFigure`. */
+export function writeIndexes(root, errorsByFigure = {}) {
+  for (const [folder, indexText] of Object.entries(INDEXES)) {
     const entries = readdirSync(join(root, folder));
     const files = entries
       .filter((name) => name.endsWith('.ts') && !/^\.|\.test\.ts$|^index\.ts$/.test(name))
-      .filter((name) => !(folder === FIGURES && name in broken))
+      .filter((name) => !(folder === FIGURES && name in errorsByFigure))
       .map((name) => name.slice(0, -'.ts'.length))
       .sort();
     const sources = files.map((file) => readFileSync(join(root, folder, `${file}.ts`), 'utf8'));
     // each database has a folder, not a file
     files.push(...entries.filter((name) => existsSync(join(root, folder, name, 'index.ts'))).sort());
-    const text = HEAD + make(files, sources, Object.values(broken));
+    const text = HEADER + indexText(files, sources, Object.values(errorsByFigure));
     const index = join(root, folder, 'index.ts');
     if (!existsSync(index) || readFileSync(index, 'utf8') !== text) writeFileSync(index, text);
   }
 }
 
-/** Finds the names of figures in their sources. A figure has a `name`, followed by an `order`. */
-function figureNames(texts) {
-  const found = texts.join('\n').matchAll(/\bname: '([^']+)',\s*(?:\w+: '[^']*',\s*)*order:/g);
-  return Array.from(found, ([, name]) => name).sort();
+/** Finds the names of figures in their sources. A figure is recognised by a field `name` that is followed by a field `order`. */
+function figureNames(sources) {
+  const matches = sources.join('\n').matchAll(/\bname: '([^']+)',\s*(?:\w+: '[^']*',\s*)*order:/g);
+  return Array.from(matches, ([, name]) => name).sort();
 }
 
-function camel(file) {
+function camelCase(file) {
   return file.replace(/\W+(\w?)/g, (_, letter) => letter.toUpperCase());
 }
 
-/** Returns the name under which a file is imported. `process` would hide a global variable of Node. */
-function variable(file) {
-  return file === 'process' ? 'processes' : camel(file);
+/** `process.ts` is imported as `processes`, so that it does not shadow Node's global `process`. */
+function importName(file) {
+  return file === 'process' ? 'processes' : camelCase(file);
 }
 
 function importDefault(file) {
-  return `import ${variable(file)} from './${file}.js';\n`;
+  return `import ${importName(file)} from './${file}.js';\n`;
 }
 
-function key(file) {
-  return pair(/-/.test(file) ? `'${file}'` : file, variable(file));
+function propertyForFile(file) {
+  return property(/-/.test(file) ? `'${file}'` : file, importName(file));
 }
 
-function pair(name, value) {
+function property(name, value) {
   return name === value ? name : `${name}: ${value}`;
 }
