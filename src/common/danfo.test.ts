@@ -228,6 +228,25 @@ test('missing values keep their places in rows and columns', () => {
   assert.deepEqual(gaps.cumSum({ axis: 0 }).column('b').values, [1, Number.NaN, 4]);
 });
 
+test('arrays that a function returns for columns become columns, and those for rows become rows', () => {
+  const double = (values: number[]) => values.map((value) => value * 2);
+  const square = new DataFrame({ a: [1, 2], b: [3, 4] }, { index: ['x', 'y'] });
+  const tall = new DataFrame({ a: [1, 2, 3], b: [4, 5, 6] });
+  for (const frame of [square, tall])
+    for (const axis of [0, 1] as const) {
+      const { values, index, columns } = frame.apply(double, { axis });
+      assert.deepEqual(values, (frame.values as number[][]).map(double));
+      assert.deepEqual([index, columns], [frame.index, frame.columns]);
+    }
+  const ends = tall.apply((values: number[]) => [values[0], values.at(-1)], { axis: 0 }) as typeof tall;
+  assert.deepEqual(ends.column('b').values, [4, 6]);
+  assert.deepEqual(ends.index, [0, 1]);
+  assert.throws(
+    () => tall.apply((values: number[]) => values.filter((n) => n > 1), { axis: 0 }),
+    /lengths: 2,3/,
+  );
+});
+
 test('a single name drops its column, and no others', () => {
   const frame = new DataFrame([[1, 2, 3]], { columns: ['fault', 'fault_confirmed', 'ms'] });
   assert.deepEqual(frame.drop({ columns: 'fault_confirmed' }).columns, ['fault', 'ms']);

@@ -107,9 +107,11 @@ export function frameMethods(
     apply(callable: (values: unknown[]) => unknown, { axis = 1 } = {}) {
       const [lines, index] = axis === 1 ? [this.values, this.index] : [this.getColumnData, this.columns];
       const said = (lines as unknown[][]).map((values) => callable([...values]));
-      return Array.isArray(said[0])
-        ? new DataFrame(said, { index: [...index], columns: [...this.columns] })
-        : new Series(said, { index: [...index] });
+      if (!Array.isArray(said[0])) return new Series(said, { index: [...index] });
+      // as in pandas, columns of another length lose the labels of the rows
+      const labels = axis === 1 || said[0].length === this.shape[0] ? { index: [...this.index] } : {};
+      // the constructor reads an array as rows, and an object as columns
+      return new DataFrame(axis === 1 ? said : { ...said }, { ...labels, columns: [...this.columns] });
     },
     groupby(by: string[]) {
       return groupsOf(this, by);
