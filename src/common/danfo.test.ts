@@ -197,7 +197,7 @@ test('running sums stand beside their spans, even after a span without rows', ()
 
 test('a window holds a whole number of rows', () => {
   const frame = new DataFrame({ ms: [1, 2, 3] });
-  assert.throws(() => frame['rolling'](2.5), /2.5 is no number of rows/);
+  assert.throws(() => frame['rolling'](2.5), /2.5 is not a valid number of rows/);
 });
 
 test('a frame without rows has neither windows nor spans of time', () => {

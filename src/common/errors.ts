@@ -9,39 +9,40 @@ export class UserError extends Error {
   }
 }
 
-/** The name in `known` that needs the fewest edits to become `word`. Undefined if none is similar. */
-export function closest(word: string, known: readonly string[]): string | undefined {
-  const [best = ''] = nearestFirst(word, known);
-  const isNear = edits(word.toLowerCase(), best.toLowerCase()) <= Math.max(2, Math.floor(word.length / 2));
+/** Returns the name in `knownNames` with the smallest edit distance to `word`, or undefined if none is similar. */
+export function closest(word: string, knownNames: readonly string[]): string | undefined {
+  const [best = ''] = sortBySimilarity(word, knownNames);
+  const isNear = editDistance(word, best) <= Math.max(2, Math.floor(word.length / 2));
   return isNear && best ? best : undefined;
 }
 
-/** If more names are known, an error lists only the `NEAREST`, because nobody reads a longer list. */
-const MOST_NAMES = 60;
-const NEAREST = 5;
+/** An error lists all known names up to this number. Beyond it, nobody would read the list, so only the most similar ones are listed. */
+const MAX_LISTED_NAMES = 60;
+const SIMILAR_NAMES = 5;
 
-export function unknownName(kind: string, name: string, known: readonly string[]): UserError {
-  const near = closest(name, known);
-  const hint = near ? ` (did you mean ${near}?)` : '';
+export function unknownName(kind: string, name: string, knownNames: readonly string[]): UserError {
+  const suggestion = closest(name, knownNames);
+  const hint = suggestion ? ` (did you mean ${suggestion}?)` : '';
   const names =
-    known.length <= MOST_NAMES
-      ? `There are: ${known.join(', ')}`
-      : `The most similar of ${known.length} names: ${nearestFirst(name, known).slice(0, NEAREST).join(', ')}`;
+    knownNames.length <= MAX_LISTED_NAMES
+      ? `There are: ${knownNames.join(', ')}`
+      : `The most similar of ${knownNames.length} names: ${sortBySimilarity(name, knownNames).slice(0, SIMILAR_NAMES).join(', ')}`;
   return new UserError(`unknown ${kind}: ${name}${hint}\n${names}`);
 }
 
-export function nearestFirst(word: string, known: readonly string[]): string[] {
-  const away = new Map(known.map((one) => [one, edits(word.toLowerCase(), one.toLowerCase())]));
-  return known.toSorted((a, b) => away.get(a)! - away.get(b)!);
+function sortBySimilarity(word: string, knownNames: readonly string[]): string[] {
+  const distances = new Map(knownNames.map((one) => [one, editDistance(word, one)]));
+  return knownNames.toSorted((a, b) => distances.get(a)! - distances.get(b)!);
 }
 
-function edits(a: string, b: string): number {
+function editDistance(first: string, second: string): number {
+  const [a, b] = [first.toLowerCase(), second.toLowerCase()];
   let row = Array.from({ length: b.length + 1 }, (_, i) => i);
   for (let i = 1; i <= a.length; i++) {
     const next = [i];
     for (let j = 1; j <= b.length; j++) {
-      const swap = row[j - 1]! + (a[i - 1] === b[j - 1] ? 0 : 1);
-      next.push(Math.min(row[j]! + 1, next[j - 1]! + 1, swap));
+      const substitution = row[j - 1]! + (a[i - 1] === b[j - 1] ? 0 : 1);
+      next.push(Math.min(row[j]! + 1, next[j - 1]! + 1, substitution));
     }
     row = next;
   }

@@ -3,12 +3,12 @@ import { mkdir, readdir, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { UserError } from './errors.js';
 
-/** Writes a whole file or nothing. Also removes the temporary files of processes that were killed. */
+/** Writes a file completely or not at all. Also removes temporary files that killed processes left behind for the same path. */
 export async function writeFileWhole(path: string, content: string | Uint8Array): Promise<void> {
   await mkdir(dirname(path), { recursive: true });
   if ((await stat(path).catch(() => undefined))?.isDirectory())
     throw new UserError(`${path} is a folder: expected the name of a file`);
-  for (const left of await temporariesBeside(path)) if (isAbandoned(left)) await rm(left, { force: true });
+  for (const file of await temporariesBeside(path)) if (isAbandoned(file)) await rm(file, { force: true });
   const temporary = temporaryBeside(path);
   try {
     await writeFile(temporary, content);
@@ -19,8 +19,8 @@ export async function writeFileWhole(path: string, content: string | Uint8Array)
   }
 }
 
-/** How temporary names end: `.4711-0a1b2c3d.tmp` belongs to process 4711. */
-const TEMPORARY = /\.(\d+)-[0-9a-f]{8}\.tmp$/;
+/** Matches the suffix of a temporary file, and captures the id of its process: 4711 in `.4711-0a1b2c3d.tmp`. */
+const TEMPORARY_SUFFIX = /\.(\d+)-[0-9a-f]{8}\.tmp$/;
 
 export function temporaryBeside(path: string): string {
   return `${path}.${process.pid}-${randomBytes(4).toString('hex')}.tmp`;
@@ -29,13 +29,13 @@ export function temporaryBeside(path: string): string {
 export async function temporariesBeside(path: string): Promise<string[]> {
   const names = await readdir(dirname(path));
   return names
-    .filter((name) => TEMPORARY.test(name) && name.replace(TEMPORARY, '') === basename(path))
+    .filter((name) => TEMPORARY_SUFFIX.test(name) && name.replace(TEMPORARY_SUFFIX, '') === basename(path))
     .map((name) => join(dirname(path), name));
 }
 
 function isAbandoned(temporary: string): boolean {
   try {
-    process.kill(Number(TEMPORARY.exec(temporary)![1]), 0);
+    process.kill(Number(TEMPORARY_SUFFIX.exec(temporary)![1]), 0);
     return false;
   } catch (error) {
     return (error as NodeJS.ErrnoException).code === 'ESRCH';

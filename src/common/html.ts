@@ -1,10 +1,10 @@
 import { STYLE } from './page-style.js';
 
-const HTML: Record<string, string> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;', "'": '&#39;' };
+const ENTITIES = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;', "'": '&#39;' };
 
 /** Escapes a text for an HTML element or a quoted attribute. */
 export function escapeHtml(text: string): string {
-  return text.replace(/[&<>"']/g, (character) => HTML[character]!);
+  return text.replace(/[&<>"']/g, (character) => ENTITIES[character as keyof typeof ENTITIES]);
 }
 
 /** A piece of HTML. It has its own class, because plain text must be escaped and HTML must not. */
@@ -12,16 +12,16 @@ export class Html {
   constructor(readonly text: string) {}
 }
 
-/** Fills a template of HTML: escapes texts that are put in, keeps pieces of HTML as they are, and joins lists. */
-export function html(parts: TemplateStringsArray, ...values: readonly Value[]): Html {
-  return new Html(parts.reduce((text, part, i) => `${text}${textOf(values[i - 1]!)}${part}`));
+/** A template tag for HTML. It escapes interpolated text, inserts `Html` unchanged, and concatenates arrays. */
+export function html(parts: TemplateStringsArray, ...values: readonly Interpolation[]): Html {
+  return new Html(parts.reduce((text, part, i) => `${text}${toHtml(values[i - 1]!)}${part}`));
 }
 
-type Value = Html | string | number | readonly (Html | string | number)[];
+type Interpolation = Html | string | number | readonly (Html | string | number)[];
 
-function textOf(value: Value): string {
+function toHtml(value: Interpolation): string {
   if (value instanceof Html) return value.text;
-  return typeof value === 'object' ? value.map(textOf).join('') : escapeHtml(String(value));
+  return typeof value === 'object' ? value.map(toHtml).join('') : escapeHtml(String(value));
 }
 
 export function htmlPage(title: string, head: Html, body: Html): string {

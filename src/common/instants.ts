@@ -1,11 +1,11 @@
 /** A time without a time zone, as pandas, YCSB and others write it, such as `2026-05-01 12:00:00:123`. */
 const ZONELESS = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d)(:\d\d)?(?:[.,:](\d+))?$/;
 
-/** Adds the time zone UTC to a time that has none. Otherwise its meaning would depend on the time zone of the machine. */
+/** Marks a time without a zone as UTC, so that its meaning does not depend on the machine. Returns any other text unchanged. */
 export function inUtc(text: string): string {
   return text.replace(
     ZONELESS,
-    (_, day, minutes, seconds = ':00', part = '0') => `${day}T${minutes}${seconds}.${part}Z`,
+    (_, day, minutes, seconds = ':00', fraction = '0') => `${day}T${minutes}${seconds}.${fraction}Z`,
   );
 }
 
@@ -14,9 +14,12 @@ export function isInstant(value: unknown): boolean {
   return value instanceof Date || /^\d{4}-\d\d-\d\d($|[T ]\d\d:\d\d)/.test(String(value));
 }
 
-/** Converts a time, or nanoseconds as text, to milliseconds since 1970. NaN for anything else. */
-export function timeOf(value: unknown): number {
+/** Converts a Date, a time as text, or Unix time in nanoseconds to Unix time in milliseconds. Returns NaN for anything else. */
+export function toUnixMs(value: unknown): number {
   if (value instanceof Date) return value.getTime();
   if (/^\d{16,19}$/.test(String(value))) return Number(value) / 1e6;
   return isInstant(value) ? Date.parse(inUtc(String(value))) : Number.NaN;
 }
+
+/** Converts a Date to ISO text in UTC, where `String` would use the machine's time zone. Returns any other value unchanged. */
+export const dateToJson = (value: unknown) => (value instanceof Date ? value.toJSON() : value);

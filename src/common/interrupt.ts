@@ -5,7 +5,7 @@ export class Interrupted extends UserError {
   override name = 'Interrupted';
 }
 
-/** Ctrl-C, SIGTERM or SIGHUP aborts `signal`, so that `work` can clean up. Then `Interrupted` is thrown, even if `work` succeeds. */
+/** Runs `work` with a signal that Ctrl-C, SIGTERM or SIGHUP aborts. After an abort, throws `Interrupted`, however `work` ends. */
 export async function interruptible<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T> {
   const controller = new AbortController();
   const stop = (name: NodeJS.Signals) => {
@@ -19,13 +19,9 @@ export async function interruptible<T>(work: (signal: AbortSignal) => Promise<T>
   const names = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
   for (const name of names) process.on(name, stop);
   try {
-    const result = await work(controller.signal);
-    controller.signal.throwIfAborted();
-    return result;
-  } catch (error) {
-    controller.signal.throwIfAborted();
-    throw error;
+    return await work(controller.signal);
   } finally {
     for (const name of names) process.off(name, stop);
+    controller.signal.throwIfAborted();
   }
 }

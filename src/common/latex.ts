@@ -1,6 +1,6 @@
 import { unbroken } from './unbroken.js';
 
-const LATEX: Record<string, string> = {
+const ESCAPES: Record<string, string> = {
   '\\': '\\textbackslash{}',
   '~': '\\textasciitilde{}',
   '^': '\\textasciicircum{}',
@@ -22,5 +22,6 @@ const LATEX: Record<string, string> = {
 
 /** Escapes a text for LaTeX, and keeps each number on one line with its unit. */
 export function escapeLatex(text: string): string {
-  return Array.from(unbroken(text), (sign) => LATEX[sign] ?? sign.replace(/[{}$&#_%]/, '\\$&')).join('');
+  const escapeCharacter = (char: string) => ESCAPES[char] ?? char.replace(/[{}$&#_%]/, '\\$&');
+  return Array.from(unbroken(text), escapeCharacter).join('');
 }

@@ -1,17 +1,17 @@
 import { linkSync, mkdirSync, readFileSync, rmSync, unlinkSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 
-/** Takes a lock, and returns a function that releases it. A lock is a file that names its process, and is free if the process has ended. */
-export function takeLock(path: string, refused: (holder: number) => Error): () => void {
+/** Takes a lock, and returns a function that releases it. The lock is a file that names its holder, and is stale once that process ends. */
+export function takeLock(path: string, busyError: (holder: number) => Error): () => void {
   mkdirSync(dirname(path), { recursive: true });
-  while (!create(path)) {
+  while (!tryCreate(path)) {
     const holder = holderOf(path);
-    if (holder !== undefined && isAlive(holder)) throw refused(Number.parseInt(holder, 10));
-    // Only one process at a time may remove an old lock. Otherwise, a slower process could remove the new lock of a faster process.
-    const release = takeLock(`${path}.takeover`, refused);
+    if (holder !== undefined && isAlive(holder)) throw busyError(Number.parseInt(holder, 10));
+    // Only one process at a time may remove a stale lock. Otherwise, a slower process could remove the new lock of a faster process.
+    const release = takeLock(`${path}.takeover`, busyError);
     try {
-      const left = holderOf(path);
-      if (left !== undefined && !isAlive(left)) unlinkSync(path);
+      const currentHolder = holderOf(path);
+      if (currentHolder !== undefined && !isAlive(currentHolder)) unlinkSync(path);
     } finally {
       release();
     }
@@ -19,17 +19,17 @@ export function takeLock(path: string, refused: (holder: number) => Error): () =
   return () => rmSync(path, { force: true });
 }
 
-/** Creates a lock in one step, so that a killed process leaves no empty lock. Returns false if there is a lock already. */
-function create(path: string): boolean {
-  const own = `${path}.${process.pid}`;
-  const holder = processOf(process.pid) ?? '';
-  writeFileSync(own, holder);
+/** Creates the lock file atomically, so that a killed process leaves no empty one. Returns false if the file already exists. */
+function tryCreate(path: string): boolean {
+  const temporary = `${path}.${process.pid}`;
+  const holder = processIdentity(process.pid) ?? '';
+  writeFileSync(temporary, holder);
   try {
     try {
-      linkSync(own, path);
+      linkSync(temporary, path);
     } catch (error) {
-      // FAT and exFAT, as on USB sticks, have no links
       if ((error as NodeJS.ErrnoException).code === 'EEXIST') throw error;
+      // falls back to a write that is not atomic, because FAT and exFAT, as on USB sticks, have no hard links
       writeFileSync(path, holder, { flag: 'wx' });
     }
     return true;
@@ -37,7 +37,7 @@ function create(path: string): boolean {
     if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
     return false;
   } finally {
-    rmSync(own, { force: true });
+    rmSync(temporary, { force: true });
   }
 }
 
@@ -51,15 +51,15 @@ function holderOf(path: string): string | undefined {
 }
 
 function isAlive(holder: string): boolean {
-  return holder !== '' && holder === processOf(Number.parseInt(holder, 10));
+  return holder !== '' && holder === processIdentity(Number.parseInt(holder, 10));
 }
 
-/** Names a process by number, start time and boot, because numbers are reused. Undefined if the process has ended, or without /proc. */
-function processOf(pid: number): string | undefined {
+/** Identifies a process by PID, start time and boot id, because PIDs are reused. Returns undefined if it has ended, or without /proc. */
+function processIdentity(pid: number): string | undefined {
   try {
     const boot = readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim();
-    const [state = '', ...more] = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ').at(-1)!.split(' ');
-    return /[ZX]/.test(state) ? undefined : `${pid} ${more[18]} ${boot}`;
+    const [state = '', ...fields] = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ').at(-1)!.split(' ');
+    return /[ZX]/.test(state) ? undefined : `${pid} ${fields[18]} ${boot}`;
   } catch {
     return undefined;
   }

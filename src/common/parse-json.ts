@@ -1,30 +1,31 @@
 import type { z } from './bundled/zod.js';
 import { UserError } from './errors.js';
 
-export function parseJson<S extends z.ZodType>(text: string, place: string, schema: S): z.output<S> {
+export function parseJson<S extends z.ZodType>(text: string, source: string, schema: S): z.output<S> {
   let content: unknown;
   try {
     content = readJson(text);
   } catch (cause) {
-    throw new UserError(`${place}: not JSON: ${(cause as Error).message}`, { cause });
+    throw new UserError(`${source}: not JSON: ${(cause as Error).message}`, { cause });
   }
-  return fitted(content, place, schema);
+  return fitted(content, source, schema);
 }
 
-/** Checks `content` against a schema. If `content` is the field `run` of a file, `below` is `['run']`, so errors name the whole path. */
+/** Validates `content` against a schema. Errors name `source`, then the field's path after `parentPath`, such as `['run']`. */
 export function fitted<S extends z.ZodType>(
   content: unknown,
-  place: string,
+  source: string,
   schema: S,
-  below: readonly string[] = [],
+  parentPath: readonly string[] = [],
 ): z.output<S> {
   const { success, data, error } = schema.safeParse(content);
   if (success) return data;
   const [issue] = error.issues;
-  throw new UserError(`${place}: ${[...below, ...issue!.path].join('.') || 'the text'}: ${issue!.message}`);
+  const path = [...parentPath, ...issue!.path].join('.');
+  throw new UserError(`${source}: ${path || 'the text'}: ${issue!.message}`);
 }
 
-/** Parses JSON. Comments, and a comma after the last value, are allowed, since people write both. */
+/** Parses JSON, and allows comments and trailing commas, because people write them. */
 export function readJson(text: string): unknown {
   try {
     return JSON.parse(text);

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
-/** The folder with this package's package.json. This file may run from src/ or dist/src/. */
+/** The folder with this package's package.json. It is searched for, because this file runs from either src/ or dist/src/. */
 export const packageRoot = findRoot(import.meta.dirname);
 
 export const isCheckout = existsSync(join(packageRoot, 'src/bootstrap.mjs'));

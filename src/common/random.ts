@@ -1,4 +1,4 @@
-/** Random numbers between 0 and 1 that depend on a seed below 2^32: Mulberry32 by Tommy Ettinger, in the public domain. */
+/** Returns a generator of random numbers between 0 and 1, for a seed below 2^32. It is Mulberry32 by Tommy Ettinger (public domain). */
 export function randomFrom(seed: number): () => number {
   let state = seed >>> 0;
   return () => {

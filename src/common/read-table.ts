@@ -5,28 +5,29 @@ import { readText } from './read-text.js';
 export interface TableRow {
   readonly fields: Readonly<Record<string, string>>;
   readonly separator: string;
+  /** Returns the file, line and column of a cell, for error messages. */
   place(column: string): string;
 }
 
 /** Reads a CSV file from any spreadsheet: with commas, semicolons or tabs, and columns in any order and letter case. */
 export function readTable(path: string, required: readonly string[]): TableRow[] {
   const text = readText(path);
-  // a first line such as `sep=;` tells Excel the separator, and stands above the header
-  const above = /^"?sep=.*\n/i.exec(text) ? 1 : 0;
-  const header = text.split('\n', above + 1)[above] ?? '';
+  // a first line such as `sep=;` is skipped: it is not the header, but tells Excel the separator
+  const headerIndex = /^"?sep=.*\n/i.exec(text) ? 1 : 0;
+  const header = text.split('\n', headerIndex + 1)[headerIndex] ?? '';
   const separator = separatorOf(header, required);
-  const found = namesIn(header, separator);
-  const missing = required.filter((name) => !found.includes(name));
+  const columns = namesIn(header, separator);
+  const missing = required.filter((name) => !columns.includes(name));
   if (missing.length > 0)
     throw new UserError(
-      `${path}, line ${above + 1}: no column ${missing.join(', ')}: expected ${required.join(',')}, received ${JSON.stringify(header.slice(0, 120))}`,
+      `${path}, line ${headerIndex + 1}: no column ${missing.join(', ')}: expected ${required.join(',')}, received ${JSON.stringify(header.slice(0, 120))}`,
     );
   let records: { record: Record<string, string>; info: { lines: number } }[];
   try {
     records = parse(text, {
       columns: (names: string[]) => names.map((name) => columnName(name) || false),
       delimiter: separator,
-      from_line: above + 1,
+      from_line: headerIndex + 1,
       info: true,
       skip_empty_lines: true,
       skip_records_with_empty_values: true,
@@ -37,9 +38,9 @@ export function readTable(path: string, required: readonly string[]): TableRow[]
   }
   return records.map(({ record, info }) => {
     const place = (column: string) => `${path}, line ${info.lines}, column ${column}`;
-    const fields = Object.entries(record).map(([name, typed]) => {
-      if (!UNPRINTABLE.test(typed)) return [name, normalized(typed)];
-      throw new UserError(`${place(name)}: expected printable text, received ${JSON.stringify(typed)}`);
+    const fields = Object.entries(record).map(([name, input]) => {
+      if (!UNPRINTABLE.test(input)) return [name, normalized(input)];
+      throw new UserError(`${place(name)}: expected printable text, received ${JSON.stringify(input)}`);
     });
     return { fields: Object.fromEntries(fields), separator, place };
   });
@@ -48,31 +49,29 @@ export function readTable(path: string, required: readonly string[]): TableRow[]
 /** Control characters, except tabs and line breaks. */
 const UNPRINTABLE = /[^\P{Cc}\t\n]/u;
 
-/**
- * Returns a text in one form, so that texts that look the same are equal. Macs write accents as separate characters, and texts from web
- * pages have no-break spaces.
- */
-export function normalized(typed: string): string {
-  return typed
+/** Lets texts that look alike compare equal. Macs write accents as separate characters, and text from web pages has no-break spaces. */
+export function normalized(input: string): string {
+  return input
     .normalize('NFC')
     .replace(/[\u00a0\u202f]/g, ' ')
     .trim();
 }
 
+/** Picks the separator that splits the header into the most required columns. */
 function separatorOf(header: string, required: readonly string[]): string {
-  const requiredIn = (separator: string) =>
+  const countRequired = (separator: string) =>
     namesIn(header, separator).filter((name) => required.includes(name)).length;
-  return [',', ';', '\t'].reduce((best, one) => (requiredIn(one) > requiredIn(best) ? one : best));
+  return [',', ';', '\t'].reduce((best, one) => (countRequired(one) > countRequired(best) ? one : best));
 }
 
-/** A plain split is enough, because the names of required columns have neither separators nor quotes. */
+/** Returns the column names in a header. A plain split is enough, because required names contain neither separators nor quotes. */
 function namesIn(header: string, separator: string): string[] {
   return header.split(separator).map(columnName);
 }
 
-/** Returns the name of a column as in our files: `target_role` for `Target role`. */
-function columnName(written: string): string {
-  return written
+/** Spells a column name as this project's files do: `Target role` becomes `target_role`. */
+function columnName(heading: string): string {
+  return heading
     .replaceAll('"', '')
     .trim()
     .toLowerCase()
@@ -84,48 +83,48 @@ export function textIn({ fields, place }: TableRow, column: string): string {
   throw new UserError(`${place(column)}: expected a value, received nothing`);
 }
 
-/** Returns which of `names` a row has in a column, found by {@link nameAmong}. @throws UserError if it has none of them */
+/** Returns the entry of `names` that matches a cell, as in {@link findName}. @throws UserError if no entry matches */
 export function nameIn<N extends string>(row: TableRow, column: string, names: readonly N[]): N {
-  const typed = textIn(row, column);
-  const name = nameAmong(names, typed);
+  const input = textIn(row, column);
+  const name = nameAmong(names, input);
   if (name) return name;
   throw new UserError(
-    `${row.place(column)}: expected ${names.length > 1 ? 'one of ' : ''}${names.join(', ')}, received ${JSON.stringify(typed)}`,
+    `${row.place(column)}: expected ${names.length > 1 ? 'one of ' : ''}${names.join(', ')}, received ${JSON.stringify(input)}`,
   );
 }
 
-/** Finds a typed name in `names`. Letter case, blanks, hyphens and underscores do not matter. */
-export function nameAmong<N extends string>(names: readonly N[], typed: string): N | undefined {
-  const plain = (name: string) => name.toLowerCase().replace(/[\s_\p{Pd}]/gu, '');
-  return names.find((name) => plain(name) === plain(typed));
+/** Returns the entry of `names` that matches a user's input, ignoring letter case, spaces, hyphens and underscores. */
+export function nameAmong<N extends string>(names: readonly N[], input: string): N | undefined {
+  const simplify = (name: string) => name.toLowerCase().replace(/[\s_\p{Pd}]/gu, '');
+  return names.find((name) => simplify(name) === simplify(input));
 }
 
-/** Reads a number above 0, typed as for {@link numberIn}. @throws UserError if there is none */
-export function positiveIn(row: TableRow, column: string, whole = false): number {
-  const number = numberIn(row, column, whole);
-  if (number !== null && number > 0 && (!whole || Number.isInteger(number))) return number;
+/** Like {@link numberIn}, but requires a number above 0. @throws UserError if the cell is empty or holds anything else */
+export function positiveIn(row: TableRow, column: string, isInteger = false): number {
+  const number = numberIn(row, column, isInteger);
+  if (number !== null && number > 0 && (!isInteger || Number.isInteger(number))) return number;
   throw new UserError(
-    `${row.place(column)}: expected a ${whole ? 'whole ' : ''}number above 0, received ${number ?? 'nothing'}`,
+    `${row.place(column)}: expected a ${isInteger ? 'whole ' : ''}number above 0, received ${number ?? 'nothing'}`,
   );
 }
 
-/** Reads `1.5` or `1,5`. If `whole`, 1.000 is a thousand. @throws UserError for a text, or a number that may mean two things */
+/** Parses `1.5` or `1,5`; an empty cell is null. With `isInteger`, `1.000` is 1000. @throws UserError if ambiguous or not a number */
 export function numberIn(
   { fields, separator, place }: TableRow,
   column: string,
-  whole = false,
+  isInteger = false,
 ): number | null {
   const text = fields[column] ?? '';
   if (text === '') return null;
-  const grouped = /^[-+]?[1-9]\d{0,2}([., '’])\d{3}(\1\d{3})*$/.exec(text);
-  const together = grouped && text.replaceAll(grouped[1]!, '');
-  const isThousands = together && (whole || grouped[2] || !['.', ','].includes(grouped[1]!));
-  if (together && !isThousands && (grouped[1] === ',' || separator === ';'))
+  const [, mark = '', moreGroups] = /^[-+]?[1-9]\d{0,2}([., '’])\d{3}(\1\d{3})*$/.exec(text) ?? [];
+  const digits = mark && text.replaceAll(mark, '');
+  const isThousands = digits && (isInteger || moreGroups || !['.', ','].includes(mark));
+  if (digits && !isThousands && (mark === ',' || separator === ';'))
     throw new UserError(
-      `${place(column)}: ${text} may mean thousands or decimals: write ${together} for thousands, or ${text}0 for decimals`,
+      `${place(column)}: ${text} may mean thousands or decimals: write ${digits} for thousands, or ${text}0 for decimals`,
     );
-  const plain = isThousands ? together : text.replace(/^([-+]?\d*),(\d+(?:e[-+]?\d+)?)$/i, '$1.$2');
-  const number = /^[-+]?(\d+\.?\d*|\.\d+)(e[-+]?\d+)?$/i.test(plain) ? Number(plain) : Number.NaN;
+  const canonical = isThousands ? digits : text.replace(/^([-+]?\d*),(\d+(?:e[-+]?\d+)?)$/i, '$1.$2');
+  const number = /^[-+]?(\d+\.?\d*|\.\d+)(e[-+]?\d+)?$/i.test(canonical) ? Number(canonical) : Number.NaN;
   if (Number.isFinite(number)) return number;
   throw new UserError(`${place(column)}: expected a number, received ${JSON.stringify(text)}`);
 }

@@ -4,7 +4,7 @@ import { gunzipSync } from 'node:zlib';
 import { UserError } from './errors.js';
 import { refusedBySystem } from './refused-by-system.js';
 
-/** Reads a text in UTF-8 or UTF-16. Returns it without its byte-order mark, and with LF at the end of each line. */
+/** Reads a text file in UTF-8 or UTF-16, which may be gzipped. Removes the byte-order mark, and converts line ends to LF. */
 export function readText(path: string): string {
   let bytes: Buffer;
   try {
@@ -12,44 +12,44 @@ export function readText(path: string): string {
   } catch (cause) {
     const { code, message } = cause as NodeJS.ErrnoException;
     const reason = code === 'EISDIR' ? 'it is a folder' : message;
-    // with the call `open`, `refusedBySystem` would have to guess whether the file was read or written
-    const refused = refusedBySystem(Object.assign(cause as Error, { syscall: 'read' }));
-    throw new UserError(refused ?? `cannot read ${path}: ${reason}`, { cause });
+    // sets the system call to `read`, because for `open`, `fileErrorMessage` has to guess whether the file was read or written
+    const explanation = refusedBySystem(Object.assign(cause as Error, { syscall: 'read' }));
+    throw new UserError(explanation ?? `cannot read ${path}: ${reason}`, { cause });
   }
   return decoded(bytes, path);
 }
 
-export function decoded(bytes: Buffer, place: string): string {
-  if (begins(bytes, 0x1f, 0x8b)) return decoded(unzipped(bytes, place), place);
-  if (begins(bytes, 0x50, 0x4b, 3, 4) || begins(bytes, 0xd0, 0xcf, 0x11, 0xe0))
+export function decoded(bytes: Buffer, source: string): string {
+  if (startsWith(bytes, 0x1f, 0x8b)) return decoded(gunzip(bytes, source), source);
+  if (startsWith(bytes, 0x50, 0x4b, 3, 4) || startsWith(bytes, 0xd0, 0xcf, 0x11, 0xe0))
     throw new UserError(
-      `${place} is a workbook or an archive, not text. Save the sheet of a workbook as “CSV UTF-8”`,
+      `${source} is a workbook or an archive, not text. Save the sheet of a workbook as “CSV UTF-8”`,
     );
-  const encoding = begins(bytes, 0xff, 0xfe) ? 'utf-16le' : begins(bytes, 0xfe, 0xff) ? 'utf-16be' : 'utf-8';
-  if (encoding === 'utf-8' && !isUtf8(bytes)) throw notUtf8(bytes, place);
-  return new TextDecoder(encoding).decode(bytes).replace(/\r\n?/g, '\n');
+  const utf16 = startsWith(bytes, 0xff, 0xfe) ? 'utf-16le' : startsWith(bytes, 0xfe, 0xff) && 'utf-16be';
+  if (!utf16 && !isUtf8(bytes)) throw notUtf8Error(bytes, source);
+  return new TextDecoder(utf16 || 'utf-8').decode(bytes).replace(/\r\n?/g, '\n');
 }
 
-function begins(bytes: Buffer, ...mark: number[]): boolean {
-  return mark.every((byte, i) => bytes[i] === byte);
+function startsWith(bytes: Buffer, ...signature: number[]): boolean {
+  return signature.every((byte, i) => bytes[i] === byte);
 }
 
-function unzipped(bytes: Buffer, place: string): Buffer {
+function gunzip(bytes: Buffer, source: string): Buffer {
   try {
     return gunzipSync(bytes, { maxOutputLength: 200e6 });
   } catch (cause) {
     throw new UserError(
-      `${place}: cannot be unpacked: ${(cause as Error).message}\nIf the file is damaged, copy the file again. Otherwise, unpack the file with gunzip`,
+      `${source}: cannot be unpacked: ${(cause as Error).message}\nIf the file is damaged, copy the file again. Otherwise, unpack the file with gunzip`,
       { cause },
     );
   }
 }
 
-/** The user must save the file again, because old encodings cannot be told apart. The byte E9, for example, may mean é or й. */
-function notUtf8(bytes: Buffer, place: string): UserError {
+/** Asks the user to save the file as UTF-8, because legacy encodings cannot be told apart: the byte E9 may mean é or й. */
+function notUtf8Error(bytes: Buffer, source: string): UserError {
   const lines = bytes.toString('latin1').split('\n');
-  const wrong = lines.findIndex((line) => !isUtf8(Buffer.from(line, 'latin1')));
+  const invalidLine = lines.findIndex((line) => !isUtf8(Buffer.from(line, 'latin1')));
   return new UserError(
-    `${place}, line ${wrong + 1}: expected text in UTF-8: save the file in this encoding (in Excel as “CSV UTF-8”)`,
+    `${source}, line ${invalidLine + 1}: expected text in UTF-8: save the file in this encoding (in Excel as “CSV UTF-8”)`,
   );
 }

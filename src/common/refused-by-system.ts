@@ -12,54 +12,55 @@ const REASONS: Record<string, string> = {
   // Node has no name for EDQUOT
   'Unknown system error -122': 'the disk quota is used up',
 };
-/** Only writing fails with these errors. */
-const FULL = ['ENOSPC', 'EFBIG', 'Unknown system error -122'];
-/** Codes of errors by the messages of the system. DuckDB reports only the message. */
-const CODES: Record<string, string> = {
+/** The codes that mean a lack of space. Only a write can fail with them. */
+const NO_SPACE_CODES = ['ENOSPC', 'EFBIG', 'Unknown system error -122'];
+/** Maps the system's error messages to their codes, because DuckDB reports only the message. */
+const CODE_BY_MESSAGE: Record<string, string> = {
   'Disk quota exceeded': 'Unknown system error -122',
   'No space left on device': 'ENOSPC',
   'Permission denied': 'EACCES',
   'Read-only file system': 'EROFS',
   'File too large': 'EFBIG',
 };
-const READING = ['scandir', 'opendir', 'stat', 'lstat', 'access', 'read', 'readlink'];
-/** Calls that fail with the same codes, but do not read or write a file. */
-const NOT_ABOUT_FILES = /^(spawn|connect|bind|listen|kill|watch)/;
+const READ_SYSCALLS = ['scandir', 'opendir', 'stat', 'lstat', 'access', 'read', 'readlink'];
+/** System calls that fail with the same codes as file operations, but do not read or write a file. */
+const NON_FILE_SYSCALLS = /^(spawn|connect|bind|listen|kill|watch)/;
 
-/** How the names of temporary files and locks end. Users do not know these names, so errors name the folder around them. */
-const OWN_NAME = /\.(\d+-[0-9a-f]{8}\.tmp|lock(\.\d+)?)$/;
-const IN_OWN_FOLDER = /(\.\d+-[0-9a-f]{8}\.tmp)\/.*/;
+/** Matches the name of one of this project's temporary files or locks, which are always opened to write. */
+const TEMPORARY_OR_LOCK = /\.(\d+-[0-9a-f]{8}\.tmp|lock(\.\d+)?)$/;
+/** Matches a path in a temporary folder. Users do not know that folder, so errors name its parent. */
+const IN_TEMPORARY_FOLDER = /(\.\d+-[0-9a-f]{8}\.tmp)\/.*/;
 
-/** Returns a message for people if the system refused to read or write a file or folder. Undefined for every other error. */
+/** Returns a readable message if the system refused to read or write a file or folder. Returns undefined for any other error. */
 export function refusedBySystem(error: unknown): string | undefined {
   if (!(error instanceof Error)) return undefined;
-  const [, absent] = /^Invalid Input Error: (cannot read .*)/.exec(error.message) ?? [];
-  if (absent) return absent; // the dataset lacks a file, and each query that needs the file fails with this message
-  const { code = '', syscall = '', path, dest }: Refusal = fromDuckdb(error.message) ?? error;
+  const [, missingFile] = /^Invalid Input Error: (cannot read .*)/.exec(error.message) ?? [];
+  if (missingFile) return missingFile; // the dataset lacks a file, and each query that needs the file fails with this message
+  const { code = '', syscall = '', path, dest }: FileError = parseDuckdbError(error.message) ?? error;
   const reason = REASONS[code];
-  if (!reason || syscall === '' || NOT_ABOUT_FILES.test(syscall)) return undefined;
-  if (path === undefined) return FULL.includes(code) ? `cannot write: ${reason}` : undefined;
-  const isWritten = syscall === 'open' ? isOpenedToWrite(code, path) : !READING.includes(syscall);
-  if (!isWritten) return `cannot read ${path}: ${reason}`;
-  const target = (dest ?? path).replace(IN_OWN_FOLDER, '$1');
-  const readOnly = code === 'ENOENT' && readOnlyAbove(target);
-  if (readOnly) return `cannot write to ${readOnly}: ${REASONS['EROFS']}`;
+  if (!reason || syscall === '' || NON_FILE_SYSCALLS.test(syscall)) return undefined;
+  if (path === undefined) return NO_SPACE_CODES.includes(code) ? `cannot write: ${reason}` : undefined;
+  const isWrite = syscall === 'open' ? isOpenedToWrite(code, path) : !READ_SYSCALLS.includes(syscall);
+  if (!isWrite) return `cannot read ${path}: ${reason}`;
+  const target = (dest ?? path).replace(IN_TEMPORARY_FOLDER, '$1');
+  const readOnlyFolder = code === 'ENOENT' && readOnlyAncestor(target);
+  if (readOnlyFolder) return `cannot write to ${readOnlyFolder}: ${REASONS['EROFS']}`;
   return `cannot write to ${existsSync(target) && !dest ? target : dirname(target)}: ${reason}`;
 }
 
-interface Refusal extends NodeJS.ErrnoException {
+interface FileError extends NodeJS.ErrnoException {
   dest?: string;
 }
 
-function fromDuckdb(message: string): Refusal | undefined {
-  const [, path, words = ''] = /^IO Error: .*"(.+)": (.+)/.exec(message) ?? [];
-  const code = CODES[words];
+function parseDuckdbError(message: string): FileError | undefined {
+  const [, path, systemMessage = ''] = /^IO Error: .*"(.+)": (.+)/.exec(message) ?? [];
+  const code = CODE_BY_MESSAGE[systemMessage];
   return code && path ? { name: '', message, code, syscall: 'open', path } : undefined;
 }
 
 /** Guesses whether a file was opened to write, because the error does not say so. If reading is allowed, writing must have failed. */
 function isOpenedToWrite(code: string, path: string): boolean {
-  if (OWN_NAME.test(path) || code === 'EROFS' || FULL.includes(code)) return true;
+  if (TEMPORARY_OR_LOCK.test(path) || code === 'EROFS' || NO_SPACE_CODES.includes(code)) return true;
   if (code === 'ENOENT') return !existsSync(dirname(path));
   return isAllowed(dirname(path), constants.X_OK) && (!existsSync(path) || isAllowed(path, constants.R_OK));
 }
@@ -73,9 +74,9 @@ function isAllowed(path: string, mode: number): boolean {
   }
 }
 
-/** Returns the read-only folder in which a path cannot be made. Node's own error only says that the path does not exist. */
-function readOnlyAbove(path: string): string | undefined {
-  if (!existsSync(path)) return path === dirname(path) ? undefined : readOnlyAbove(dirname(path));
+/** Returns the nearest existing ancestor of a path if its file system is read-only. In that case, Node itself only reports ENOENT. */
+function readOnlyAncestor(path: string): string | undefined {
+  if (!existsSync(path)) return path === dirname(path) ? undefined : readOnlyAncestor(dirname(path));
   try {
     accessSync(path, constants.W_OK);
     return undefined;

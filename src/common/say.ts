@@ -1,5 +1,6 @@
 import { asCalled } from './as-called.js';
 
+/** Prints a line for the user on stderr. */
 export function say(text: string): void {
   process.stderr.write(`${asCalled(text)}\n`);
 }

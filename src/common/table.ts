@@ -1,20 +1,20 @@
-/** Returns a table as text for the terminal. Columns with numbers are aligned right. Numbers that are not whole get `decimals` decimals. */
+/** Formats a table for the terminal. Numeric columns are right-aligned. Numbers other than integers get `decimals` decimal places. */
 export function textTable<R extends object>(
   columns: readonly (keyof R & string)[],
   rows: readonly R[],
   decimals = 3,
 ): string {
-  const shown = rows.map((row) => columns.map((name) => cell(row[name], decimals)));
-  const cells = [columns as readonly string[], ...shown];
+  const body = rows.map((row) => columns.map((name) => formatCell(row[name], decimals)));
+  const cells = [columns as readonly string[], ...body];
   const widths = columns.map((_, i) => Math.max(...cells.map((line) => line[i]!.length)));
-  const right = columns.map((name) => rows.some((row) => typeof row[name] === 'number'));
+  const isNumeric = columns.map((name) => rows.some((row) => typeof row[name] === 'number'));
   const lines = cells.map((line) =>
-    line.map((text, i) => (right[i] ? text.padStart(widths[i]!) : text.padEnd(widths[i]!))).join('  '),
+    line.map((text, i) => (isNumeric[i] ? text.padStart(widths[i]!) : text.padEnd(widths[i]!))).join('  '),
   );
   return `${lines.map((line) => line.trimEnd()).join('\n')}\n`;
 }
 
-function cell(value: unknown, decimals: number): string {
+function formatCell(value: unknown, decimals: number): string {
   if (value === null || value === undefined) return '–';
   if (typeof value !== 'number' || Number.isInteger(value)) return String(value);
   return value.toFixed(decimals);

@@ -7,14 +7,14 @@ import { takeLock } from './lock.js';
 /** Lets only one process at a time write `path`. `write` gets a temporary path, and must itself move the result to `path`. */
 export async function writeWithLock<T>(path: string, write: (temporary: string) => Promise<T>): Promise<T> {
   await mkdir(dirname(path), { recursive: true });
-  const unlock = takeLock(join(dirname(path), `.${basename(path)}.lock`), (holder) => {
-    return new UserError(
-      `${path} is being written by another process (${holder}): try again when that process has ended`,
+  const busyError = (pid: number) =>
+    new UserError(
+      `${path} is being written by another process (${pid}): try again when that process has ended`,
     );
-  });
+  const unlock = takeLock(join(dirname(path), `.${basename(path)}.lock`), busyError);
   const temporary = temporaryBeside(path);
   try {
-    for (const old of await temporariesBeside(path)) await rm(old, { recursive: true, force: true });
+    for (const stale of await temporariesBeside(path)) await rm(stale, { recursive: true, force: true });
     return await write(temporary);
   } finally {
     await rm(temporary, { recursive: true, force: true });

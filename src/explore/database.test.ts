@@ -3,16 +3,16 @@ import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { subset } from '../sharing/rewrite/subset.js';
 import { madeUpDataset } from '../testing/made-up-dataset.js';
-import { answerTo } from './answers.js';
+import { handleRequest } from './answers.js';
 import { openExplored } from './database.js';
-import { page } from './page.js';
+import { explorerPage } from './page.js';
 
 test('closing the explorer interrupts a running query', async (context) => {
   const data = await openExplored((await madeUpDataset(context)).data);
-  const answer = data.ask('SELECT count(*) FROM range(1_000_000_000_000) t(i) WHERE i % 7 = 3');
+  const answer = data.select('SELECT count(*) FROM range(1_000_000_000_000) t(i) WHERE i % 7 = 3');
   data.close();
   await assert.rejects(answer, /interrupt/i);
-  await assert.rejects(data.ask('SELECT 1'), /was closed/);
+  await assert.rejects(data.select('SELECT 1'), /was closed/);
   data.close();
 });
 
@@ -26,7 +26,7 @@ test('values stay in their columns, even if the names of columns are numbers', a
       ['crash', 1, 0, 1.3],
       ['none', 1, 1, 1.3],
     ],
-    all: 2,
+    total: 2,
   });
   assert.equal(await csv(listed), 'fault,2,1,"round(1.25, 1)"\ncrash,1,0,1.3\nnone,1,1,1.3\n');
   const pivot = await rows('PIVOT runs ON workers USING count(*) GROUP BY fault ORDER BY fault;');
@@ -66,7 +66,7 @@ test('the page tells how many runs have results but no operations', async (conte
   ] as const) {
     const explored = await openExplored(dir);
     context.after(() => explored.close());
-    assert.match(page(explored), words);
+    assert.match(explorerPage(explored), words);
   }
 });
 
@@ -74,9 +74,9 @@ test('the page tells how many runs have results but no operations', async (conte
 async function asking(context: TestContext) {
   const data = await openExplored((await madeUpDataset(context)).data);
   context.after(() => data.close());
-  const content = async (path: string, sql: string) => answerTo(data, path, { sql });
+  const content = async (path: string, sql: string) => handleRequest(data, path, { sql });
   return {
-    rows: async (sql: string): Promise<{ names: string[]; rows: unknown[][]; all: number }> =>
+    rows: async (sql: string): Promise<{ names: string[]; rows: unknown[][]; total: number }> =>
       JSON.parse(await content('/rows', sql)),
     csv: (sql: string) => content('/csv', sql),
   };

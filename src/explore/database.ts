@@ -10,31 +10,31 @@ import { defineResults } from '../results/core/open.js';
 
 const { DuckDBDecimalValue, DuckDBTimestampTZValue, DuckDBTimestampValue, StatementType } = duckdb;
 
-/** A query with more rows is refused before they fill the memory. A million rows take about a gigabyte. */
-const MOST_ROWS = 1_000_000;
+/** A query that returns more rows is refused before they fill the memory. A million rows take about a gigabyte. */
+const MAX_ROWS = 1_000_000;
 
-export interface Answer {
+export interface QueryResult {
   readonly names: string[];
-  readonly rows: Value[][];
+  readonly rows: Cell[][];
 }
 
-/** A value in an answer. Integers over 2^53 are bigint, and decimals are number. Dates, lists and other objects are text. */
-export type Value = string | number | bigint | boolean | null;
+/** Integers above 2^53 are bigints, and decimals are numbers. Dates, lists and other objects are strings. */
+export type Cell = string | number | bigint | boolean | null;
 
-export interface Explored extends Flat, Dataset {
+export interface ExplorerData extends Flat, Dataset {
   readonly title: string;
   /** Runs a query. @throws UserError if it is not a single SELECT, or if DuckDB refuses it */
-  ask(sql: string): Promise<Answer>;
+  select(sql: string): Promise<QueryResult>;
 }
 
-/** Opens a dataset with the tables of {@link defineFlat}. Queries can read only the files of the dataset, and write none. */
-export async function openExplored(folder: string, most?: number): Promise<Explored> {
+/** Opens a dataset and adds the explorer's tables `ops`, `kinds` and `marks`. Queries can read only the dataset's files, and write none. */
+export async function openExplored(folder: string, maxOperations?: number): Promise<ExplorerData> {
   let opened: { duck: Duck; flat: Flat; queue: ReturnType<typeof inTurn>; title: string } | undefined;
   const data = await openTables(folder, async (duck, path, format, queue) => {
     const prepare = await defineResults(duck, path, format);
     await prepare('estimates');
     const { resources, title } = await readDataPackage(path);
-    opened = { duck, flat: await defineFlat(duck, most), queue, title };
+    opened = { duck, flat: await defineFlat(duck, maxOperations), queue, title };
     const files = resources.map((one) => join(path, one.path));
     await keepTo(duck, path, files);
     return prepare;
@@ -44,15 +44,15 @@ export async function openExplored(folder: string, most?: number): Promise<Explo
     ...data,
     ...flat,
     title,
-    ask: (sql) =>
+    select: (sql) =>
       queue.answer(async () => {
         await requireSelect(duck, sql);
-        const reader = await orUserError(duck.connection.runAndReadUntil(sql, MOST_ROWS + 1));
-        if (reader.currentRowCount > MOST_ROWS)
+        const reader = await orUserError(duck.connection.runAndReadUntil(sql, MAX_ROWS + 1));
+        if (reader.currentRowCount > MAX_ROWS)
           throw new UserError(
-            `more than ${MOST_ROWS.toLocaleString('en-US')} rows: aggregate them in SQL, or add a LIMIT`,
+            `more than ${MAX_ROWS.toLocaleString('en-US')} rows: aggregate them in SQL, or add a LIMIT`,
           );
-        const rows = reader.getRows().map((row) => row.map(toValue));
+        const rows = reader.getRows().map((row) => row.map(toCell));
         return { names: reader.deduplicatedColumnNames(), rows };
       }),
     close() {
@@ -64,9 +64,9 @@ export async function openExplored(folder: string, most?: number): Promise<Explo
 
 async function requireSelect({ connection }: Duck, sql: string): Promise<void> {
   const statements = await orUserError(connection.extractStatements(sql));
-  // DuckDB counts a PIVOT as two statements, but accepts it as a subquery
-  const inBrackets = `FROM (${sql.replace(/;\s*$/, '')}\n)`;
-  if (statements.count > 1 && (await connection.extractStatements(inBrackets).catch(() => false))) return;
+  // DuckDB counts a PIVOT as two statements. It is accepted because, unlike a real list of statements, it also parses as a subquery
+  const asSubquery = `FROM (${sql.replace(/;\s*$/, '')}\n)`;
+  if (statements.count > 1 && (await connection.extractStatements(asSubquery).catch(() => false))) return;
   if (statements.count === 1) {
     const statement = await orUserError(statements.prepare(0));
     const { statementType } = statement;
@@ -82,7 +82,7 @@ function orUserError<T>(promise: Promise<T>): Promise<T> {
   });
 }
 
-function toValue(value: DuckDBValue): Value {
+function toCell(value: DuckDBValue): Cell {
   if (typeof value === 'bigint') return Number.isSafeInteger(Number(value)) ? Number(value) : value;
   if (value === null || typeof value !== 'object') return value;
   if (value instanceof DuckDBDecimalValue) return value.toDouble();

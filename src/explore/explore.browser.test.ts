@@ -8,13 +8,13 @@ import { type Browser, chromium, type Locator, type Page } from 'playwright-core
 import { brush, counted } from '../testing/brush.js';
 import { chromiumPath } from '../testing/chromium.js';
 import { type Plan, writeSyntheticDataset } from '../testing/synthetic-dataset.js';
-import { type Explored, openExplored } from './database.js';
+import { type ExplorerData, openExplored } from './database.js';
 import { type Server, serve } from './server.js';
 
 const EVIL = `<img src=x onerror="document.title='owned'">`;
 
 let folder: string;
-let data: Explored;
+let data: ExplorerData;
 let server: Server;
 let browser: Browser;
 let page: Page;
@@ -96,7 +96,7 @@ test('a menu filters the operations', async () => {
     (before) => !document.getElementById('count')!.textContent!.startsWith(before),
     all.toLocaleString('en-US'),
   );
-  const [writes] = (await data.ask("SELECT count(*) FROM ops WHERE op = 'write'")).rows;
+  const [writes] = (await data.select("SELECT count(*) FROM ops WHERE op = 'write'")).rows;
   assert.equal(numberIn(await counted(page)), writes![0]);
 });
 

@@ -13,17 +13,17 @@ interface ExploreOptions {
 
 export async function explore({ data, port, warning, open, signal }: ExploreOptions): Promise<void> {
   process.stderr.write(`reading ${data} …\n`);
-  const explored = await openExplored(data);
+  const dataset = await openExplored(data);
   try {
-    const server = await serve({ ...explored, warning }, port);
+    const server = await serve({ ...dataset, warning }, port);
     process.stdout.write(`${server.url}\n`);
     process.stderr.write('Ctrl-C ends the explorer.\n');
     const browser = process.platform === 'darwin' ? 'open' : 'xdg-open';
-    // if no browser opens, the user still has the address in the terminal
+    // a failure to open the browser is ignored, because the URL is also printed
     if (open) await execa(browser, [server.url], { reject: false, stdio: 'ignore', timeout: 10_000 });
     if (!signal.aborted) await once(signal, 'abort');
     await server.close();
   } finally {
-    explored.close();
+    dataset.close();
   }
 }

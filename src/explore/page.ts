@@ -5,22 +5,22 @@ import type { Spec } from '../figures/parts/figure.js';
 import { coloured, themeConfig } from '../render/theme.js';
 
 /** The page may only contact this server. Vega needs `unsafe-eval`, because it compiles its expressions. */
-export const POLICY =
+export const CONTENT_SECURITY_POLICY =
   "default-src 'none'; script-src 'self' 'unsafe-eval'; style-src 'unsafe-inline'; img-src data: blob:; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
-export const SCRIPT = '/explore.js';
+export const SCRIPT_PATH = '/explore.js';
 
-export interface Shown extends Flat {
+export interface PageInfo extends Flat {
   readonly title: string;
   readonly warning?: string | undefined;
 }
 
-export function page({ title, warning, ...shown }: Shown): string {
+export function explorerPage({ title, warning, ...counts }: PageInfo): string {
   const marks = 'bar point line area boxplot tick'.split(' ').map((mark) => html`<option>${mark}</option>`);
   const body = html`<header>
 <h1>${title}</h1>
-<p>${operationsWords(shown)} Drag over a chart or click a bar to filter the other charts. To undo the filter, click an empty place of the chart.</p>
-${warning ? html`<p role="alert">${warning.trim()}</p>\n` : ''}<p id="trouble" role="alert"></p>
+<p>${describeOperations(counts)} Drag over a chart or click a bar to filter the other charts. To undo the filter, click an empty part of the chart.</p>
+${warning ? html`<p role="alert">${warning.trim()}</p>\n` : ''}<p id="page-error" role="alert"></p>
 </header>
 <main>
 <p class="found" id="found"></p>
@@ -43,27 +43,27 @@ ${warning ? html`<p role="alert">${warning.trim()}</p>\n` : ''}<p id="trouble" r
 <div id="answer"></div>
 </main>
 <script type="application/json" id="specs">${new Html(JSON.stringify(CHARTS))}</script>
-<script type="module" src="${SCRIPT}"></script>`;
+<script type="module" src="${SCRIPT_PATH}"></script>`;
   return htmlPage(`Explore: ${title}`, html``, body);
 }
 
-function operationsWords({ operations, every, runs, summarised }: Flat): Html {
+function describeOperations({ operations, every, runs, summarised }: Flat): Html {
   const count = operations.toLocaleString('en-US');
-  const some = `${every === 1 ? `All ${count} operations` : `One in ${every} of ${count} operations`} of ${counted(runs, 'run')}.`;
-  if (summarised === 0) return html`${some}`;
-  return html`${some} Of ${counted(summarised, 'other run')}, the dataset has only results, to save space: <a href="#own">query the results with SQL</a>.`;
+  const summary = `${every === 1 ? `All ${count} operations` : `One in ${every} of ${count} operations`} of ${counted(runs, 'run')}.`;
+  if (summarised === 0) return html`${summary}`;
+  return html`${summary} Of ${counted(summarised, 'other run')}, the dataset has only results, to save space: <a href="#own">query the results with SQL</a>.`;
 }
 
 const OPERATIONS = { field: 'n', aggregate: 'sum', type: 'quantitative' } as const;
-const COUNT = { ...OPERATIONS, title: 'operations', axis: { tickCount: 4, format: '~s' } };
-const BARS = {
+const COUNT_AXIS = { ...OPERATIONS, title: 'operations', axis: { tickCount: 4, format: '~s' } };
+const BAR_CHART = {
   data: { name: 'rows' },
   mark: { type: 'bar', color: '$strong' },
   width: 330,
   autosize: { type: 'fit-x', resize: true },
 };
 
-/** The key of a chart is the column of the table `kinds` that the chart shows. `chosen` holds the user's selection. */
+/** The overview's charts, by the column of the table `kinds` that each shows. The parameter `chosen` holds the user's selection. */
 const CHARTS: Readonly<Record<string, Spec>> = {
   log10_ms: histogram('log10_ms', 0.1, {
     title: 'Latency of successful operations (ms, logarithmic)',
@@ -74,28 +74,28 @@ const CHARTS: Readonly<Record<string, Spec>> = {
   scenario: bars('scenario'),
 };
 
-function histogram(field: string, minstep: number, words: object): Spec {
-  return inStyle({
+function histogram(field: string, minstep: number, axis: object): Spec {
+  return styledChart({
     height: 130,
     params: [{ name: 'chosen', select: { type: 'interval', encodings: ['x'] } }],
-    encoding: { x: { field, type: 'quantitative', bin: { minstep, maxbins: 60 }, ...words }, y: COUNT },
+    encoding: { x: { field, type: 'quantitative', bin: { minstep, maxbins: 60 }, ...axis }, y: COUNT_AXIS },
   });
 }
 
 function bars(field: string): Spec {
-  return inStyle({
+  return styledChart({
     height: { step: 16 },
     params: [{ name: 'chosen', select: { type: 'point', fields: [field] } }],
     encoding: {
-      x: COUNT,
+      x: COUNT_AXIS,
       y: { field, type: 'nominal', title: null, sort: '-x' },
       opacity: { condition: { param: 'chosen', value: 1 }, value: 0.3 },
     },
   });
 }
 
-function inStyle({ encoding, ...chart }: Record<string, unknown> & { encoding: object }): Spec {
+function styledChart({ encoding, ...chart }: Record<string, unknown> & { encoding: object }): Spec {
   const tooltip = { ...OPERATIONS, title: 'operations', format: ',' };
-  const spec = { ...BARS, ...chart, encoding: { ...encoding, tooltip }, config: themeConfig('light') };
+  const spec = { ...BAR_CHART, ...chart, encoding: { ...encoding, tooltip }, config: themeConfig('light') };
   return coloured(spec as unknown as Spec, 'light');
 }

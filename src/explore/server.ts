@@ -6,17 +6,17 @@ import { json } from 'node:stream/consumers';
 import { asCalled } from '../common/as-called.js';
 import { UserError } from '../common/errors.js';
 import { pageScript } from '../report/script.js';
-import { answerTo } from './answers.js';
-import type { Explored } from './database.js';
-import { POLICY, page, SCRIPT, type Shown } from './page.js';
+import { handleRequest } from './answers.js';
+import type { ExplorerData } from './database.js';
+import { CONTENT_SECURITY_POLICY, explorerPage, type PageInfo, SCRIPT_PATH } from './page.js';
 
 export interface Server {
   readonly url: string;
   close(): Promise<void>;
 }
 
-/** Everything except the script needs the token. Requests must name a local host, because a foreign name may lead here (DNS rebinding). */
-export async function serve(data: Explored & Shown, port = 0): Promise<Server> {
+/** Serves the explorer on loopback. Every request needs the random token in the returned URL, except the one for the page's script. */
+export async function serve(data: ExplorerData & PageInfo, port = 0): Promise<Server> {
   const token = randomBytes(24).toString('base64url');
   const script = await pageScript('dist/src/explore/browser/main.js');
   const server = createServer((request, response) => {
@@ -31,9 +31,9 @@ export async function serve(data: Explored & Shown, port = 0): Promise<Server> {
     const isTaken = code === 'EADDRINUSE';
     throw new UserError(isTaken ? `port ${port} is in use: choose another with --port` : message);
   });
-  const { port: chosen } = server.address() as AddressInfo;
+  const { port: actualPort } = server.address() as AddressInfo;
   return {
-    url: `http://127.0.0.1:${chosen}/?token=${token}`,
+    url: `http://127.0.0.1:${actualPort}/?token=${token}`,
     async close() {
       server.close().closeAllConnections();
       await once(server, 'close');
@@ -42,44 +42,45 @@ export async function serve(data: Explored & Shown, port = 0): Promise<Server> {
 }
 
 async function respond(
-  { data, script, token }: { data: Explored & Shown; script: string; token: string },
+  { data, script, token }: { data: ExplorerData & PageInfo; script: string; token: string },
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
-  const refuse = (status: number, words: string) => send(response, status, 'text/plain', words);
+  const refuse = (status: number, message: string) => send(response, status, 'text/plain', message);
   const host = request.headers.host ?? '';
+  // another site could point its own host name at this machine (DNS rebinding), so only loopback names are accepted
   if (!LOOPBACK.test(host))
     return refuse(403, `expected the host name 127.0.0.1 or localhost, received ${host}`);
   const { pathname, searchParams } = new URL(request.url ?? '/', `http://${host}`);
   if (request.method === 'GET') {
     if (pathname === '/') {
-      if (!same(searchParams.get('token'), token)) return refuse(403, REFUSED);
-      return send(response, 200, 'text/html', page(data));
+      if (!matchesSecret(searchParams.get('token'), token)) return refuse(403, BAD_TOKEN);
+      return send(response, 200, 'text/html', explorerPage(data));
     }
-    if (pathname !== SCRIPT) return refuse(404, 'no such page');
+    if (pathname !== SCRIPT_PATH) return refuse(404, 'no such page');
     return send(response, 200, 'text/javascript', script);
   }
   if (request.method !== 'POST') return refuse(405, 'expected GET or POST');
-  if (!same(request.headers.authorization, `Bearer ${token}`)) return refuse(403, REFUSED);
+  if (!matchesSecret(request.headers.authorization, `Bearer ${token}`)) return refuse(403, BAD_TOKEN);
   const body = await json(request).catch(() => {
     throw new UserError('expected JSON');
   });
-  return send(response, 200, 'text/plain', await answerTo(data, pathname, body));
+  return send(response, 200, 'text/plain', await handleRequest(data, pathname, body));
 }
 
 /** Names that always mean this machine. Any port is accepted, because an ssh tunnel may use another one. */
 const LOOPBACK = /^(127\.0\.0\.1|localhost|\[::1\])(:\d+)?$/i;
 
-const REFUSED = asCalled('the token is missing or wrong: open the address that "npm run explore" printed');
+const BAD_TOKEN = asCalled('the token is missing or wrong: open the address that "npm run explore" printed');
 
-function same(received: string | null | undefined, expected: string): boolean {
+function matchesSecret(received: string | null | undefined, expected: string): boolean {
   const [a, b] = [Buffer.from(received ?? ''), Buffer.from(expected)];
   return a.length === b.length && timingSafeEqual(a, b);
 }
 
 function send(response: ServerResponse, status: number, type: string, content: string): void {
   response.writeHead(status, {
-    'content-security-policy': POLICY,
+    'content-security-policy': CONTENT_SECURITY_POLICY,
     'content-type': `${type}; charset=utf-8`,
     'cache-control': 'no-store',
     'x-content-type-options': 'nosniff',

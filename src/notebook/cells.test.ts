@@ -4,7 +4,7 @@ import { after, beforeEach, test } from 'node:test';
 import { packagePath } from '../common/paths.js';
 import { EXAMPLE } from '../dataset/places.js';
 import { createCellExecutor } from './cells.js';
-import { type Bundle, tslabJupyter } from './display.js';
+import { type MimeBundle, tslabJupyter } from './display.js';
 import { shortDiagnostics } from './short-error.js';
 
 const { createConverter } = createRequire(import.meta.url)('tslab/dist/converter');
@@ -16,7 +16,7 @@ const cells = createCellExecutor(packagePath('notebooks'), {
 });
 const { error, log } = console;
 
-let shown: Bundle[];
+let shown: MimeBundle[];
 let told: string[];
 let printed: unknown[];
 beforeEach(() => {

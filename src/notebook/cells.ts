@@ -1,56 +1,57 @@
 import { format } from 'node:util';
 import { type ConverterSet, createExecutor, type Executor } from 'tslab/dist/executor.js';
-import { withinQuery, withinString } from './completion.js';
-import { opened } from './data.js';
-import { declareQueries, keepUnassigned, mergeDeclarations } from './declarations.js';
-import { NODE_TYPES, requireFromPackage, resolveTypes } from './module-resolution.js';
+import { completeInQuery, completeInString } from './completion.js';
+import { openDatasets } from './data.js';
+import { declareQueries, mergeDeclarations, restoreUnassigned } from './declarations.js';
+import { NODE_TYPES, patchTypeResolution, requireFromPackage } from './module-resolution.js';
 import { isFrame, isGroups } from './rows.js';
 import { shortDiagnostics, shortError } from './short-error.js';
-import { allShown, isDrawing, type Showable, Shown, show } from './show.js';
+import { isDrawing, OutputPromise, type Showable, show, waitForOutputs } from './show.js';
 
-// errors quote the line of the cell that failed. A stack of 10 lines, the default, may end before this line
+// errors quote the cell's failing line, which they find in the stack trace. The default of 10 frames may not reach that line
 Error.stackTraceLimit = 50;
 
-// replaces functions of the compiler. The compiler copies them when it is created, so this call must come first
-resolveTypes();
+// must run before a compiler is created, because the compiler copies the functions that this call replaces
+patchTypeResolution();
 
-/** Extends tslab. A cell shows its last value, and waits for all its outputs. Errors are short, and names in strings are completed. */
+/** Extends tslab's executor: a cell shows its last value and waits for its outputs, errors are short, and names complete in strings. */
 export function createCellExecutor(folder: string, converters: ConverterSet): Executor {
   const { node } = converters;
+  /** The JavaScript that the current cell was compiled to. */
   let script = '';
-  /** The declarations of all cells so far. tslab itself forgets those of a cell that fails. */
-  let known = '';
+  /** The type declarations of all cells so far. They are kept here because tslab forgets those of a cell that fails. */
+  let knownTypes = '';
   /** Code that imports the types of Node. Empty until a cell needs them. */
   let nodeTypes = '';
-  const withNode = () => {
+  const withNodeTypes = () => {
     nodeTypes = NODE_TYPES;
-    return nodeTypes + known;
+    return nodeTypes + knownTypes;
   };
-  let queries = '';
-  let declared: string | undefined;
-  let last: unknown;
+  let queryTypes = '';
+  let newTypes: string | undefined;
+  let lastValue: unknown;
   let errors: string[] = [];
   let cancel = (_: Error) => {};
 
-  const recording: ConverterSet = {
+  const wrappedConverters: ConverterSet = {
     node: {
       ...node,
       convert(_, source) {
-        let converted = node.convert(nodeTypes + queries + known, source);
+        let converted = node.convert(nodeTypes + queryTypes + knownTypes, source);
         if (converted.diagnostics.length > 0 && !nodeTypes)
-          converted = node.convert(withNode() + queries, source);
-        [script, declared] = [converted.output ?? '', converted.declOutput];
+          converted = node.convert(withNodeTypes() + queryTypes, source);
+        [script, newTypes] = [converted.output ?? '', converted.declOutput];
         return converted;
       },
       complete(_, source, position) {
-        // Node's types take a second to load. After a dot or a quote, they are needed only if nothing is found without them
-        const found = /[.'"`][\w-]*$/.test(source.slice(0, position))
-          ? node.complete(nodeTypes + known, source, position)
+        // Node's types take a second to load. After a dot or a quote, they are loaded only if there are no completions without them
+        const quick = /[.'"`][\w-]*$/.test(source.slice(0, position))
+          ? node.complete(nodeTypes + knownTypes, source, position)
           : undefined;
-        return found?.candidates.length ? found : node.complete(withNode(), source, position);
+        return quick?.candidates.length ? quick : node.complete(withNodeTypes(), source, position);
       },
-      inspect: (_, ...place) =>
-        node.inspect(nodeTypes + known, ...place) ?? node.inspect(withNode(), ...place),
+      inspect: (_, ...args) =>
+        node.inspect(nodeTypes + knownTypes, ...args) ?? node.inspect(withNodeTypes(), ...args),
     },
     get browser() {
       return converters.browser;
@@ -58,12 +59,12 @@ export function createCellExecutor(folder: string, converters: ConverterSet): Ex
     close: () => converters.close(),
   };
   // tslab calls `log` with the value of the last expression, and `error` with an exception, or with each error of the compiler.
-  const executor = createExecutor(folder, recording, {
+  const executor = createExecutor(folder, wrappedConverters, {
     log: (value) => {
-      last = value;
+      lastValue = value;
     },
     error: (first, ...rest) => {
-      // if Ctrl-C stops the code of a cell, this exception is the only sign of it
+      // when Ctrl-C stops a cell's code, this exception is the only sign of it, so the cell's queries are interrupted here
       if ((first as NodeJS.ErrnoException)?.code === 'ERR_SCRIPT_EXECUTION_INTERRUPTED') stopQueries();
       errors.push(rest.length === 0 ? shortError(first, script, executor.locals) : format(first, ...rest));
     },
@@ -74,23 +75,25 @@ export function createCellExecutor(folder: string, converters: ConverterSet): Ex
 
   return Object.assign(executor, {
     execute: async (source: string) => {
-      [script, declared, last, errors] = ['', undefined, undefined, []];
+      [script, newTypes, lastValue, errors] = ['', undefined, undefined, []];
       const interrupted = new Promise<never>((_, reject) => {
         cancel = reject;
       });
-      const before = { ...executor.locals };
+      const oldLocals = { ...executor.locals };
       let ok = false;
       try {
-        queries = await Promise.race([declareQueries(source, before), interrupted]);
+        queryTypes = await Promise.race([declareQueries(source, oldLocals), interrupted]);
         ok = await execute(source);
-        if (declared !== undefined) {
-          const now = await declareQueries(source, executor.locals);
-          // if the cell itself opened the dataset, the types of the cell's queries are known only now
-          if (now !== queries)
-            declared = node.convert(nodeTypes + now + known, source).declOutput ?? declared;
-          known = ok ? declared : mergeDeclarations(known, declared, keepUnassigned(executor.locals, before));
+        if (newTypes !== undefined) {
+          const newQueryTypes = await declareQueries(source, executor.locals);
+          // a cell that opens a dataset has typed queries only after it has run, so its declarations are compiled again
+          if (newQueryTypes !== queryTypes)
+            newTypes = node.convert(nodeTypes + newQueryTypes + knownTypes, source).declOutput ?? newTypes;
+          knownTypes = ok
+            ? newTypes
+            : mergeDeclarations(knownTypes, newTypes, restoreUnassigned(executor.locals, oldLocals));
         }
-        await Promise.race([finish(last), interrupted]);
+        await Promise.race([showLastValue(lastValue), interrupted]);
       } catch (error) {
         if (errors.length === 0) errors = [shortError(error, script)];
         ok = false;
@@ -104,30 +107,30 @@ export function createCellExecutor(folder: string, converters: ConverterSet): Ex
       stopQueries();
     },
     complete: (source: string, position: number) =>
-      withinQuery(source, position) ?? withinString(source, position, complete(source, position)),
+      completeInQuery(source, position) ?? completeInString(source, position, complete(source, position)),
   });
 }
 
 function stopQueries(): void {
-  for (const dataset of opened) dataset.interrupt();
+  for (const dataset of openDatasets) dataset.interrupt();
 }
 
-async function finish(last: unknown): Promise<void> {
-  await allShown();
-  const thing = last instanceof Shown ? undefined : await last;
-  if (isFrame(thing) || isGroups(thing) || isDrawing(thing) || areRows(thing)) await show(thing as Showable);
-  else if (thing !== undefined && thing !== null) console.log(thing);
-  await allShown();
+async function showLastValue(lastValue: unknown): Promise<void> {
+  await waitForOutputs();
+  const value = lastValue instanceof OutputPromise ? undefined : await lastValue;
+  if (isFrame(value) || isGroups(value) || isDrawing(value) || areRows(value)) await show(value as Showable);
+  else if (value !== undefined && value !== null) console.log(value);
+  await waitForOutputs();
 }
 
-/** Whether this looks like the rows of a query: plain objects with the same keys. Values may be times or lists, but no other objects. */
-function areRows(thing: unknown): boolean {
-  if (!Array.isArray(thing) || thing.length === 0) return false;
-  const namesOf = (row: unknown) => Object.keys(Object(row)).join('\n');
-  return thing.every((row) => {
+/** Whether a value looks like the rows of a query: plain objects with the same keys, whose values are primitives, Dates or arrays. */
+function areRows(value: unknown): boolean {
+  if (!Array.isArray(value) || value.length === 0) return false;
+  const keysOf = (row: unknown) => Object.keys(Object(row)).join('\n');
+  return value.every((row) => {
     const isPlain = Object(row) === row && Object.getPrototypeOf(row) === Object.prototype;
-    const isValue = (one: unknown): boolean =>
-      Array.isArray(one) ? one.every(isValue) : Object(one) !== one || one instanceof Date;
-    return isPlain && Object.values(row).every(isValue) && namesOf(row) === namesOf(thing[0]);
+    const isCell = (one: unknown): boolean =>
+      Array.isArray(one) ? one.every(isCell) : Object(one) !== one || one instanceof Date;
+    return isPlain && Object.values(row).every(isCell) && keysOf(row) === keysOf(value[0]);
   });
 }

@@ -1,44 +1,44 @@
 import type { CompletionInfo } from 'tslab/dist/converter.js';
 import { QUERY_TABLES } from '../results/core/tables.js';
 
-/** Completes a name from any part of it, as in `data.figure('latency')` or `runs['`. tslab itself would add the name after that part. */
-export function withinString(source: string, position: number, found: CompletionInfo): CompletionInfo {
-  const { original } = found;
+/** Completes a name in a string from any substring, as in `data.figure('latency')`. The name replaces the substring; tslab would append. */
+export function completeInString(source: string, position: number, info: CompletionInfo): CompletionInfo {
+  const { original } = info;
   const before = source.slice(0, position);
   const kinds = /\[['"`][^'"`]*$/.test(before) ? ['string', 'property'] : ['string'];
   const names = original?.entries.filter(({ kind }) => kinds.includes(kind));
-  if (!names?.length) return found;
-  const typed = /[^'"`]*$/.exec(before)![0];
+  if (!names?.length) return info;
+  const fragment = /[^'"`]*$/.exec(before)![0];
   const { start, length } = original!.optionalReplacementSpan ?? {
-    start: position - typed.length,
-    length: typed.length,
+    start: position - fragment.length,
+    length: fragment.length,
   };
-  const holds = names.map(({ name }) => name).filter((name) => name.includes(typed));
-  const begins = (name: string) => Number(name.startsWith(typed));
-  const candidates = holds.toSorted((a, b) => begins(b) - begins(a));
-  return { ...found, start, end: start + length, candidates };
+  const matches = names.map(({ name }) => name).filter((name) => name.includes(fragment));
+  const prefixScore = (name: string) => Number(name.startsWith(fragment));
+  const candidates = matches.toSorted((a, b) => prefixScore(b) - prefixScore(a));
+  return { ...info, start, end: start + length, candidates };
 }
 
-/** A query up to the cursor: a string that begins after `data.sql(`. */
+/** Matches a query up to the cursor: an unclosed string after `.sql(`, `.query(` or `.frame(`. */
 const QUERY = /\.\s*(?:sql|query|frame)\(\s*(?:`([^`]*)|'([^'\n]*)|"([^"\n]*))$/;
 
 /** Completes a name in a query: a table after `from` or `join`, elsewhere a column or table. Columns of the query's tables come first. */
-export function withinQuery(source: string, position: number): CompletionInfo | undefined {
+export function completeInQuery(source: string, position: number): CompletionInfo | undefined {
   const query = QUERY.exec(source.slice(0, position))
     ?.slice(1)
     .find((text) => text !== undefined);
-  // after an odd number of quotes, the cursor is in a value, which is no name
+  // after an odd number of quotes, the cursor is inside an SQL string, where no names are completed
   if (query === undefined || query.split("'").length % 2 === 0) return undefined;
-  const [typed] = /\w*$/.exec(query)!;
+  const [fragment] = /\w*$/.exec(query)!;
   const [rest] = /^[^`;]*/.exec(source.slice(position))!;
   const words = new Set(`${query}${rest}`.match(/\w+/g));
   const tables = QUERY_TABLES.map(({ name }) => name);
-  const named = QUERY_TABLES.filter(({ name }) => words.has(name));
-  const columns = [...named, ...QUERY_TABLES].flatMap((table) => table.columns.map(({ name }) => name));
+  const queryTables = QUERY_TABLES.filter(({ name }) => words.has(name));
+  const columns = [...queryTables, ...QUERY_TABLES].flatMap((table) => table.columns.map(({ name }) => name));
   const names = /\b(from|join)\s+\w*$/i.test(query) ? tables : [...columns, ...tables];
   return {
-    start: position - typed.length,
+    start: position - fragment.length,
     end: position + /^\w*/.exec(rest)![0].length,
-    candidates: [...new Set(names)].filter((name) => name.startsWith(typed)),
+    candidates: [...new Set(names)].filter((name) => name.startsWith(fragment)),
   };
 }

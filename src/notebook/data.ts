@@ -6,14 +6,14 @@ import { type FigureName, figures } from '../figures/index.js';
 import { openDataset as open } from '../results/core/open.js';
 import { QUERY_TABLES } from '../results/core/tables.js';
 import type { Rows } from './declarations.js';
-import { type Drawing, type DrawingOptions, drawing } from './drawing.js';
-import { type Frame, typed } from './frame.js';
+import { type Drawing, type DrawingOptions, drawFigure } from './drawing.js';
+import { asTypedFrame, type Frame } from './frame.js';
 
 /** `sql` and `query` refuse queries with more rows than this. A million rows take about a gigabyte. */
-const MOST_ROWS = 1_000_000;
+const MAX_ROWS = 1_000_000;
 
-/** All open datasets. The button that stops a cell interrupts their queries. */
-export const opened = new Set<Dataset>();
+/** The open datasets, so that stopping a cell can interrupt their queries. */
+export const openDatasets = new Set<Dataset>();
 
 export interface Data extends Omit<Dataset, 'frame'> {
   /**
@@ -32,11 +32,11 @@ export interface Data extends Omit<Dataset, 'frame'> {
   figure(name: FigureName | (string & {}), options?: DrawingOptions): Promise<Drawing>;
 }
 
-/** Returns the dataset to use if the user names none. The environment variable DATASET comes first, then `otherwise`, then the example. */
-export function defaultDataset(otherwise = REFERENCE): string {
-  const named = process.env['DATASET'];
-  if (named) return findDataset(named) ?? resolve(named);
-  return findDataset(otherwise) ?? EXAMPLE;
+/** Returns the dataset to use if the user names none: the environment variable DATASET, else `fallback` if it exists, else the example. */
+export function defaultDataset(fallback = REFERENCE): string {
+  const fromEnvironment = process.env['DATASET'];
+  if (fromEnvironment) return findDataset(fromEnvironment) ?? resolve(fromEnvironment);
+  return findDataset(fallback) ?? EXAMPLE;
 }
 
 /**
@@ -47,76 +47,76 @@ export function defaultDataset(otherwise = REFERENCE): string {
  */
 export async function openDataset(folder: string = defaultDataset()): Promise<Data> {
   const dataset = await open(resolveDataset(folder));
-  opened.add(dataset);
+  openDatasets.add(dataset);
   const query = (text: string, parameters?: QueryParameters) =>
-    explainErrors(dataset.query(text, parameters, MOST_ROWS), text, parameters);
+    explainErrors(dataset.query(text, parameters, MAX_ROWS), text, parameters);
   return {
     ...dataset,
     query: query as Data['query'],
     sql: query as Data['sql'],
     close: () => {
-      opened.delete(dataset);
+      openDatasets.delete(dataset);
       dataset.close();
     },
     frame: (async (text: string, parameters?: QueryParameters) =>
-      typed(await explainErrors(dataset.frame(text, parameters), text, parameters))) as Data['frame'],
+      asTypedFrame(await explainErrors(dataset.frame(text, parameters), text, parameters))) as Data['frame'],
     figure: async (name, options = {}) => {
-      const found = figures.find((one) => one.name === name);
+      const figure = figures.find((one) => one.name === name);
       const names = figures.map((one) => one.name);
-      if (!found) throw unknownName('figure', name, names);
-      if (options.run && !found.ofRun) {
-        const ofRuns = figures.filter((one) => one.ofRun).map((one) => one.name);
+      if (!figure) throw unknownName('figure', name, names);
+      if (options.run && !figure.ofRun) {
+        const runFigures = figures.filter((one) => one.ofRun).map((one) => one.name);
         throw new UserError(
-          `the figure ${name} does not draw single runs: leave out the option "run"\nFigures with this option: ${ofRuns.join(', ')}\n"npm run explore" shows any run over time`,
+          `the figure ${name} does not draw single runs: leave out the option "run"\nFigures with this option: ${runFigures.join(', ')}\n"npm run explore" shows any run over time`,
         );
       }
-      return drawing(dataset, found, options);
+      return drawFigure(dataset, figure, options);
     },
   };
 }
 
 /** Finds a dataset in the current folder or in one above it. @throws UserError if there is none */
 export function resolveDataset(folder: string): string {
-  const found = findDataset(folder);
-  if (found) return found;
+  const path = findDataset(folder);
+  if (path) return path;
   throw new UserError(
     `no dataset in ${resolve(folder)}, nor at ${folder} in a folder above\nExpected: a folder that "npm run ingest" made\nThere are: ${datasetsInReach().join(', ')}`,
   );
 }
 
-/** If a query fails, the error says in one line what was wrong. It does not repeat the query. */
-function explainErrors<A>(answer: Promise<A>, text: string, parameters: object = {}): Promise<A> {
-  return answer.catch((cause: unknown) => {
+/** Replaces the error of a failed query by a short `UserError` that does not repeat the query. */
+function explainErrors<A>(result: Promise<A>, text: string, parameters: object = {}): Promise<A> {
+  return result.catch((cause: unknown) => {
     if (cause instanceof UserError || !(cause instanceof Error)) throw cause;
     if (text.replace(/--.*/g, '').trim() === '')
       throw new UserError('the query is empty\nExpected: SQL, or the name of a table, such as runs', {
         cause,
       });
     if (/bind parameter index/.test(cause.message)) throw unknownParameter(text, Object.keys(parameters));
-    throw new UserError(inOneLine(cause.message));
+    throw new UserError(shortMessage(cause.message));
   });
 }
 
-function inOneLine(message: string): string {
-  const [, column, names = ''] = NO_COLUMN.exec(message) ?? [];
-  if (column) return `no such column: ${column}${hint(column, names.match(/\w+/g) ?? [])}`;
-  const [what = ''] = message.replace(/^Failed to extract statements: /, '').split(/\n+(LINE \d+:|\t)/);
-  return what.replace(/\s+/g, ' ').trim();
+function shortMessage(message: string): string {
+  const [, column, names = ''] = UNKNOWN_COLUMN.exec(message) ?? [];
+  if (column) return `no such column: ${column}${columnHint(column, names.match(/\w+/g) ?? [])}`;
+  const [summary = ''] = message.replace(/^Failed to extract statements: /, '').split(/\n+(LINE \d+:|\t)/);
+  return summary.replace(/\s+/g, ' ').trim();
 }
 
-const NO_COLUMN = /(?:Referenced column|a column named) "(\w+)".*(?:\nCandidate bindings: (.*))?/;
+const UNKNOWN_COLUMN = /(?:Referenced column|a column named) "(\w+)".*(?:\nCandidate bindings: (.*))?/;
 
-function hint(column: string, near: readonly string[]): string {
+function columnHint(column: string, candidates: readonly string[]): string {
   const owners = QUERY_TABLES.filter(({ columns }) => columns.some(({ name }) => name === column));
   if (owners.length > 0) return ` (it is in ${owners.map(({ name }) => name).join(', ')})`;
-  const meant = near.find((name) => name.startsWith(`${column}_`)) ?? closest(column, near);
-  return meant ? ` (did you mean ${meant}?)` : '';
+  const suggestion = candidates.find((name) => name.startsWith(`${column}_`)) ?? closest(column, candidates);
+  return suggestion ? ` (did you mean ${suggestion}?)` : '';
 }
 
-function unknownParameter(text: string, given: readonly string[]): UserError {
-  const known = [...text.matchAll(/\$(\w+)/g)].map(([, name]) => name!);
-  const name = given.find((one) => !known.includes(one)) ?? '';
-  if (known.length > 0) return unknownName('parameter', name, known);
+function unknownParameter(text: string, passedNames: readonly string[]): UserError {
+  const parameterNames = [...text.matchAll(/\$(\w+)/g)].map(([, name]) => name!);
+  const name = passedNames.find((one) => !parameterNames.includes(one)) ?? '';
+  if (parameterNames.length > 0) return unknownName('parameter', name, parameterNames);
   return new UserError(
     `unknown parameter: ${name}\nThe query has no $${name}. If the query has ?, pass an array, such as ['raft1']`,
   );

@@ -9,25 +9,27 @@ declare global {
 // biome-ignore lint/suspicious/noExplicitAny: code must compile even if the type is unknown
 export type Rows<S extends string> = S extends keyof QueryRows ? QueryRows[S] : any;
 
+type Locals = Record<string, unknown>;
+
 const QUERY = /(\w+)\s*\.\s*(?:sql|frame)\(\s*(?:`([^`\\]*)`|'([^'\\\n]*)'|"([^"\\\n]*)")/g;
 
-/** Returns code that declares the row type of each query in a cell. `locals` has the notebook's variables, among them its datasets. */
-export async function declareQueries(source: string, locals: Record<string, unknown>): Promise<string> {
-  const declared = new Map<string, string>();
+/** Returns code that declares the row type of each query in a cell. `locals` holds the notebook's variables, including its datasets. */
+export async function declareQueries(source: string, locals: Locals): Promise<string> {
+  const rowTypes = new Map<string, string>();
   for (const [, name, ...texts] of source.matchAll(QUERY)) {
     const text = texts.find((one) => one !== undefined)!;
-    const asked = (async () => (locals[name!] as Dataset).columns(text))();
-    const columns = await asked.catch(() => undefined); // `name` is no dataset, or the query is wrong
+    const lookup = (async () => (locals[name!] as Dataset).columns(text))();
+    const columns = await lookup.catch(() => undefined); // `name` is not a dataset, or the query is invalid
     if (!columns) continue;
-    const row = Object.entries(columns).map(([name, sql]) => `${JSON.stringify(name)}: ${typeOf(name, sql)}`);
-    declared.set(text, `{ ${row.join('; ')} }`);
+    const row = Object.entries(columns).map(([name, sql]) => `${JSON.stringify(name)}: ${tsType(name, sql)}`);
+    rowTypes.set(text, `{ ${row.join('; ')} }`);
   }
-  if (declared.size === 0) return '';
-  const rows = [...declared].map(([text, type]) => `${JSON.stringify(text)}: ${type};`);
+  if (rowTypes.size === 0) return '';
+  const rows = [...rowTypes].map(([text, type]) => `${JSON.stringify(text)}: ${type};`);
   return `declare global { interface QueryRows { ${rows.join(' ')} } }\n`;
 }
 
-function typeOf(name: string, type: string): string {
+function tsType(name: string, type: string): string {
   if (/^U?(BIG|HUGE)INT$/.test(type)) return name.endsWith('_ns') ? 'bigint' : 'number';
   if (/^(U?(TINY|SMALL)?INT(EGER)?|FLOAT|DOUBLE|DECIMAL\(.*\))$/.test(type)) return 'number';
   if (/^(VARCHAR|ENUM\(.*\))$/.test(type)) return 'string';
@@ -35,26 +37,23 @@ function typeOf(name: string, type: string): string {
   return /^(DATE|TIMESTAMP.*)$/.test(type) ? 'Date' : 'any';
 }
 
-/**
- * Returns the declarations that hold after a cell failed. The cell did not assign the variables in `missing`, so `before` still declares
- * them. All other declarations come from `declared`.
- */
-export function mergeDeclarations(before: string, declared: string, missing: ReadonlySet<string>): string {
-  const isMissing = (statement: string) =>
-    missing.has(/^declare (?:const|let|var|class) (\w+)/.exec(statement)?.[1] ?? '');
+/** Returns the declarations after a failed cell: those in `before` for the variables in `unassigned`, and those in `after` for the rest. */
+export function mergeDeclarations(before: string, after: string, unassigned: ReadonlySet<string>): string {
+  const isUnassigned = (statement: string) =>
+    unassigned.has(/^declare (?:const|let|var|class) (\w+)/.exec(statement)?.[1] ?? '');
   return [
-    ...statements(declared).filter((one) => !isMissing(one)),
-    ...statements(before).filter(isMissing),
+    ...splitStatements(after).filter((one) => !isUnassigned(one)),
+    ...splitStatements(before).filter(isUnassigned),
   ].join('');
 }
 
 /** After a cell failed, restores the earlier values of the variables that it did not assign. Returns the names of these variables. */
-export function keepUnassigned(now: Record<string, unknown>, before: Record<string, unknown>): Set<string> {
-  const names = Object.keys(now).filter((name) => now[name] === undefined);
-  for (const name of names) now[name] = before[name];
+export function restoreUnassigned(locals: Locals, before: Locals): Set<string> {
+  const names = Object.keys(locals).filter((name) => locals[name] === undefined);
+  for (const name of names) locals[name] = before[name];
   return new Set(names);
 }
 
-function statements(declarations: string): string[] {
+function splitStatements(declarations: string): string[] {
   return declarations.split(/^(?=\w)/m);
 }

@@ -1,69 +1,69 @@
-import { operationCalled } from '../common/danfo/groups.js';
-import { at } from '../common/danfo/places.js';
-import { isMissing, rowsByValue } from '../common/danfo/values.js';
+import { groupOperation } from '../common/danfo/groups.js';
+import { valuesAt } from '../common/danfo/places.js';
+import { groupEqualRows, isMissing } from '../common/danfo/values.js';
 import { UserError } from '../common/errors.js';
-import { type Drawn, endsOf, type Ranges, rangesOf } from './encoding.js';
-import { type Channel, facetsOf, fieldOf, type PlotOptions } from './plot-options.js';
-import { type Columns, type Values, valuesOf } from './rows.js';
+import { type Bins, binsOf, edgeFields, type PlotChannel } from './encoding.js';
+import { type Channel, channelOptions, facetsOf, type PlotOptions } from './plot-options.js';
+import { type Columns, type DataRow, toVegaRow } from './rows.js';
 
-/** Aggregates that `operationCalled` knows by other names. */
-const STATISTICS: Readonly<Record<string, string>> = { q1: 'p25', q3: 'p75', stdev: 'std' };
+/** Maps names of Vega-Lite aggregates to the names that `groupOperation` knows, where they differ. */
+const OPERATION_NAMES: Readonly<Record<string, string>> = { q1: 'p25', q3: 'p75', stdev: 'std' };
 
 export type DrawnRows = Awaited<ReturnType<typeof drawnRows>>;
 
-/** Returns only the values that a plot shows. Any other values would make the file of the notebook larger. */
-export async function drawnRows(columns: Columns, options: PlotOptions<Values>) {
-  const { x, y, color } = options;
+/** Bins and aggregates the columns, and returns only the values that the plot shows. Other values would bloat the notebook file. */
+export async function drawnRows(columns: Columns, options: PlotOptions<DataRow>) {
   const [first = []] = columns.values();
   const cells = new Map(facetsOf(options).map((field) => [field, columns.get(field)!]));
   const aggregates = new Map<string, (rows: readonly number[]) => unknown>();
-  const ranged = new Map<string, Ranges>();
+  const binsByField = new Map<string, Bins>();
 
-  const drawn = async (channel: Channel<Values>): Promise<Drawn> => {
-    const { field, aggregate, bin, title, scale, zero } = fieldOf(channel);
-    // the default title, such as `mean of latency_ms`
-    const of = aggregate ? `${aggregate} of ` : '';
-    const words = field === undefined ? 'Number of rows' : `${of}${field.replace(/\s+/g, ' ')}`;
-    const how = { title: title === undefined ? words : title, scale, zero, aggregate };
-    const own = columns.get(field ?? '') ?? first;
+  const prepare = async (channel: Channel<DataRow>): Promise<PlotChannel> => {
+    const { field, aggregate, bin, title, scale, zero } = channelOptions(channel);
+    // the default title, such as `mean of latency_ms`, is also the name of an aggregate's column
+    const prefix = aggregate ? `${aggregate} of ` : '';
+    const defaultTitle = field === undefined ? 'Number of rows' : `${prefix}${field.replace(/\s+/g, ' ')}`;
+    const settings = { title: title === undefined ? defaultTitle : title, scale, zero, aggregate };
+    const rawColumn = columns.get(field ?? '') ?? first;
     // datasets have Unix time in ns, and Vega expects ms
     const inMs = (value: unknown) => (/^\d{16,19}$/.test(String(value)) ? Number(value) / 1e6 : value);
-    const column = scale === 'time' ? own.map(inMs) : own;
+    const column = scale === 'time' ? rawColumn.map(inMs) : rawColumn;
     if (aggregate || field === undefined) {
       const name = aggregate ?? 'count';
-      const combine = operationCalled(STATISTICS[name] ?? name);
-      aggregates.set(words, (rows) =>
-        field === undefined ? rows.length : combine(at(column, rows), 'values that are no numbers'),
+      const combine = groupOperation(OPERATION_NAMES[name] ?? name);
+      aggregates.set(defaultTitle, (rows) =>
+        field === undefined ? rows.length : combine(valuesAt(column, rows), 'values that are not numbers'),
       );
-      return { ...how, field: words };
+      return { ...settings, field: defaultTitle };
     }
-    if (!ranged.has(field)) cells.set(field, column);
-    if (!bin) return { ...how, field };
+    if (!binsByField.has(field)) cells.set(field, column);
+    if (!bin) return { ...settings, field };
     if (column.some((value) => !isMissing(value) && typeof value !== 'number'))
       throw new UserError(
         `"bin" needs numbers, but ${field} has other values: leave out "bin", or choose another column`,
       );
-    const ranges = await rangesOf(column, scale, bin);
-    const indexes = column.map((value) => (isMissing(value) ? null : ranges.indexOf(value as number)));
+    const bins = await binsOf(column, scale, bin);
+    const indexes = column.map((value) => (isMissing(value) ? null : bins.indexOf(value as number)));
     cells.set(field, indexes);
-    ranged.set(field, ranges);
-    return { ...how, field, ranges };
+    binsByField.set(field, bins);
+    return { ...settings, field, bins };
   };
-  const channels = { x: await drawn(x), y: await drawn(y), color: color ? await drawn(color) : undefined };
+  const [x, y] = [await prepare(options.x), await prepare(options.y)];
+  const color = options.color ? await prepare(options.color) : undefined;
 
-  const alike = () => (cells.size > 0 ? rowsByValue([...cells.values()]) : [[...first.keys()]]);
-  const groups = aggregates.size > 0 ? alike() : first.map((_, row) => [row]);
+  const equalRows = () => (cells.size > 0 ? groupEqualRows([...cells.values()]) : [[...first.keys()]]);
+  const groups = aggregates.size > 0 ? equalRows() : first.map((_, row) => [row]);
   const values = groups.map((rows) => {
-    const row: Values = {};
+    const row: DataRow = {};
     for (const [field, column] of cells) row[field] = column[rows[0]!];
     for (const [field, combine] of aggregates) row[field] = combine(rows);
-    for (const [field, ranges] of ranged) {
+    for (const [field, bins] of binsByField) {
       if (isMissing(row[field])) continue;
-      const { from, middle, to } = ranges.at(row[field] as number);
-      const ends = endsOf(field);
-      Object.assign(row, { [field]: middle }, ranges.bin ? {} : { [ends.from]: from, [ends.to]: to });
+      const { from, middle, to } = bins.at(row[field] as number);
+      const edges = edgeFields(field);
+      Object.assign(row, { [field]: middle }, bins.bin ? {} : { [edges.from]: from, [edges.to]: to });
     }
-    return valuesOf(row);
+    return toVegaRow(row);
   });
-  return { values, ...channels };
+  return { values, x, y, color };
 }

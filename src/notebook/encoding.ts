@@ -3,85 +3,81 @@ import { powersOfTen } from '../figures/parts/axis.js';
 import { SERIES } from '../render/theme.js';
 import { loadVega } from '../render/view.js';
 import type { Channel } from './plot-options.js';
-import { different, type Values } from './rows.js';
+import type { DataRow } from './rows.js';
 
-/** The x, y or colour of a plot, from `drawnRows`. The column `field` has values, aggregates, or the middles of ranges. */
-export interface Drawn extends Pick<Exclude<Channel<Values>, string>, 'scale' | 'zero' | 'aggregate'> {
+/** The x, y or colour channel of a plot, from `drawnRows`. The column `field` holds values, aggregates, or the midpoints of bins. */
+export interface PlotChannel extends Pick<Exclude<Channel<DataRow>, string>, 'scale' | 'zero' | 'aggregate'> {
   readonly field: string;
   readonly title: string | null;
-  readonly ranges?: Ranges;
+  readonly bins?: Bins;
 }
 
-function encoding({ field, title, scale, zero, ranges }: Drawn, values: readonly Values[]): Encoding {
-  const own = { field: vegaName(field), title };
-  if (ranges?.bin) {
-    const axis = ranges.areWhole ? { format: ',d' } : undefined;
-    return { ...own, type: 'quantitative', bin: ranges.bin, axis };
+function encodeChannel({ field, title, scale, zero, bins }: PlotChannel, rows: readonly DataRow[]): Encoding {
+  const base = { field: vegaName(field), title };
+  if (bins?.bin) {
+    const axis = bins.areIntegers ? { format: ',d' } : undefined;
+    return { ...base, type: 'quantitative', bin: bins.bin, axis };
   }
-  const column = values.map((row) => row[field]);
+  const column = rows.map((row) => row[field]);
   const isNumber = column.some((value) => typeof value === 'number');
   const present = column.filter((value) => value !== null && value !== undefined);
   const areInstants = present.length > 0 && present.every(isInstant);
   if (scale === 'time' || (!scale && !isNumber && areInstants)) {
-    const utc = title === field ? `${title} (UTC)` : title;
-    return { ...own, title: utc, type: 'temporal', axis: { format: HOURS } };
+    const utcTitle = title === field ? `${title} (UTC)` : title;
+    return { ...base, title: utcTitle, type: 'temporal', axis: { format: TIME_FORMATS } };
   }
-  if (scale === 'nominal' || (!scale && !isNumber)) return { ...own, type: 'nominal', sort: null };
-  if (scale !== 'log') return { ...own, type: 'quantitative', scale: { zero: zero ?? true } };
+  if (scale === 'nominal' || (!scale && !isNumber)) return { ...base, type: 'nominal', sort: null };
+  if (scale !== 'log') return { ...base, type: 'quantitative', scale: { zero: zero ?? true } };
   const axis = { values: powersOfTen(column.map((value) => Number(value ?? 0))) };
-  return { ...own, type: 'quantitative', scale: { type: 'log', nice: true }, axis };
+  return { ...base, type: 'quantitative', scale: { type: 'log', nice: true }, axis };
 }
 
 type Encoding = Record<string, unknown>;
 
-/** Shows times of day as 14:30, as tables do. Days and months keep the format of Vega. */
-const HOURS = { hours: '%H:%M', minutes: '%H:%M' };
+/** Shows times of day as 14:30, as tables do. Days and months keep Vega's default format. */
+const TIME_FORMATS = { hours: '%H:%M', minutes: '%H:%M' };
 
-/** Replaces characters in a column's name that Vega would read as a path or as code, as in `max(a.ms)` or `it's`. */
+/** Escapes the characters of a column name that Vega would read as a path or as code, as in `max(a.ms)` or `it's`. */
 export function vegaName(field: string): string {
-  return field.replace(/[^\p{L}\p{N}_ ()]/gu, (sign) => `_${sign.codePointAt(0)}_`) || '_';
+  return field.replace(/[^\p{L}\p{N}_ ()]/gu, (char) => `_${char.codePointAt(0)}_`) || '_';
 }
 
-/** Marks that begin at 0 on a linear axis. */
-export const FROM_ZERO = ['bar', 'area'];
+export const ZERO_BASED_MARKS = ['bar', 'area'];
 
-/** The length of the shortest bar on a logarithmic axis, in px. Otherwise that bar would be invisible. */
-const LEAST_BAR = 12;
+/** The length in px of the shortest bar on a logarithmic axis. Without this padding, that bar would be invisible. */
+const MIN_BAR_PX = 12;
 
-/** Returns the names of the columns that have the two ends of each range. */
-export const endsOf = (field: string) => ({ from: `${field} (from)`, to: `${field} (to)` });
+/** Returns the names of the columns that hold the two edges of each bin. */
+export const edgeFields = (field: string) => ({ from: `${field} (from)`, to: `${field} (to)` });
 
-/** A logarithmic axis has no 0, so bars and areas begin at its lower end. A bar or rectangle of a range covers the whole range. */
-export function position(
+/** Encodes x or y. A logarithmic axis has no 0, so bars and areas begin at its lower end. A binned bar or rectangle spans its whole bin. */
+export function encodePosition(
   name: 'x' | 'y',
-  channel: Drawn,
+  channel: PlotChannel,
   mark: string,
-  values: readonly Values[],
+  values: readonly DataRow[],
 ): Record<string, Encoding> {
-  const encoded = encoding(channel, values);
-  const { scale, ranges, field, aggregate } = channel;
-  if (scale === 'log' && ranges) {
+  const encoded = encodeChannel(channel, values);
+  const { scale, bins, field, aggregate } = channel;
+  if (scale === 'log' && bins) {
     if (!['bar', 'rect'].includes(mark)) return { [name]: encoded };
-    const { from, to } = endsOf(field);
+    const { from, to } = edgeFields(field);
     return {
       [name]: { ...encoded, field: vegaName(from), bin: 'binned' },
       [`${name}2`]: { field: vegaName(to) },
     };
   }
-  if (scale === 'log' && FROM_ZERO.includes(mark)) {
-    const fromEnd = { type: 'log', nice: !aggregate, padding: LEAST_BAR };
-    return { [name]: { ...encoded, stack: null, scale: fromEnd } };
+  if (scale === 'log' && ZERO_BASED_MARKS.includes(mark)) {
+    const logScale = { type: 'log', nice: !aggregate, padding: MIN_BAR_PX };
+    return { [name]: { ...encoded, stack: null, scale: logScale } };
   }
-  // of aggregates, only counts and sums can be stacked
+  // counts and sums add up, so they can be stacked. Other aggregates cannot
   const canStack = !aggregate || ['count', 'sum'].includes(aggregate);
   return { [name]: canStack ? encoded : { ...encoded, stack: null } };
 }
 
-/**
- * If there are more values than colours, some share a colour. Points then also differ in shape, and lines in their dashes. Other marks
- * differ only in colour.
- */
-const BESIDE: Partial<Record<string, { channel: string; range: readonly unknown[]; legend?: object }>> = {
+/** With more values than colours, a second channel tells them apart: shapes for points, dashes for lines. Other marks have none. */
+const SECOND_CHANNEL: Record<string, { channel: string; range: readonly unknown[]; legend?: object }> = {
   point: { channel: 'shape', range: ['circle', 'square', 'triangle-up', 'diamond', 'cross'] },
   line: {
     channel: 'strokeDash',
@@ -91,45 +87,49 @@ const BESIDE: Partial<Record<string, { channel: string; range: readonly unknown[
 };
 
 /** Returns the Vega-Lite encoding of colours. Names get distinct colours. Numbers get shades of one colour. */
-export function coloursOf(color: Drawn, mark: string, values: readonly Values[]): object {
-  const own = encoding(color, values);
-  if (own['type'] !== 'nominal') {
-    const { type } = (own['scale'] ?? {}) as { type?: string };
-    return { color: { ...own, scale: type ? { type } : {} } };
+export function encodeColour(color: PlotChannel, mark: string, values: readonly DataRow[]): object {
+  const base = encodeChannel(color, values);
+  if (base['type'] !== 'nominal') {
+    const { type } = (base['scale'] ?? {}) as { type?: string };
+    return { color: { ...base, scale: type ? { type } : {} } };
   }
-  const all = different(color.field, values);
-  const beside = BESIDE[mark];
-  if (!beside || all.length <= SERIES.length) return { color: own };
-  const { channel, range, legend = {} } = beside;
-  const next = all.map((_, i) => range[Math.floor(i / SERIES.length) % range.length]);
-  return { color: { ...own, legend }, [channel]: { ...own, scale: { range: next }, legend } };
+  const categories = distinctValues(color.field, values);
+  const second = SECOND_CHANNEL[mark];
+  if (!second || categories.length <= SERIES.length) return { color: base };
+  const { channel, range, legend = {} } = second;
+  const styles = categories.map((_, i) => range[Math.floor(i / SERIES.length) % range.length]);
+  return { color: { ...base, legend }, [channel]: { ...base, scale: { range: styles }, legend } };
 }
 
-/** Ranges of numbers with equal widths on their axis. */
-export interface Ranges {
+export function distinctValues(field: string, values: readonly DataRow[]): unknown[] {
+  return [...new Set(values.map((row) => row[field]))];
+}
+
+/** Bins of numbers that are equally wide on their axis. */
+export interface Bins {
   indexOf(value: number): number;
   at(index: number): { from: number; middle: number; to: number };
-  /** The option `bin` of Vega-Lite that makes the same ranges. Undefined on a logarithmic scale, where Vega-Lite cannot make ranges. */
+  /** The option `bin` of Vega-Lite that makes the same bins. Undefined on a logarithmic scale, where Vega-Lite cannot bin. */
   readonly bin?: object;
-  readonly areWhole?: boolean;
+  readonly areIntegers?: boolean;
 }
 
-export async function rangesOf(
+export async function binsOf(
   column: readonly unknown[],
   scale: string | undefined,
-  most: true | number,
-): Promise<Ranges> {
+  binOption: true | number,
+): Promise<Bins> {
   const { bin, extent } = await loadVega();
   const numbers = column.filter((value) => typeof value === 'number' && !Number.isNaN(value)) as number[];
   const [low = 0, high = 0] = extent(numbers);
-  const maxbins = most === true ? 10 : most;
-  if (scale === 'log') return logarithmic(Math.log10(low), Math.log10(high), maxbins);
-  const areWhole = numbers.every(Number.isInteger);
-  // without `+ 1`, the last range would have one more whole number than the others
-  const whole = areWhole ? { extent: [low, high + 1], minstep: 1 } : { extent: [low, high] };
-  const { start, stop, step } = bin({ maxbins, ...whole });
+  const maxbins = binOption === true ? 10 : binOption;
+  if (scale === 'log') return logarithmicBins(Math.log10(low), Math.log10(high), maxbins);
+  const areIntegers = numbers.every(Number.isInteger);
+  // without `+ 1`, the last bin would hold one more integer than the others
+  const domain = areIntegers ? { extent: [low, high + 1], minstep: 1 } : { extent: [low, high] };
+  const { start, stop, step } = bin({ maxbins, ...domain });
   return {
-    areWhole,
+    areIntegers,
     bin: { extent: [start, stop], step },
     indexOf: (value) => Math.floor((Math.min(value, stop - step) - start) / step + 1e-14),
     at(index) {
@@ -140,21 +140,21 @@ export async function rangesOf(
 }
 
 /** `low` and `high` are the logarithms (to base 10) of the smallest and the largest number. */
-function logarithmic(low: number, high: number, most: number): Ranges {
-  const parts = partsOf(low, high, most);
-  const last = Math.ceil(high * parts) - 1;
-  const end = (index: number) => 10 ** (index / parts);
+function logarithmicBins(low: number, high: number, maxBins: number): Bins {
+  const perDecade = binsPerDecade(low, high, maxBins);
+  const last = Math.ceil(high * perDecade) - 1;
+  const edge = (index: number) => 10 ** (index / perDecade);
   return {
-    indexOf: (value) => Math.min(Math.floor(Math.log10(value) * parts), last),
-    at: (index) => ({ from: end(index), middle: end(index + 0.5), to: end(index + 1) }),
+    indexOf: (value) => Math.min(Math.floor(Math.log10(value) * perDecade), last),
+    at: (index) => ({ from: edge(index), middle: edge(index + 0.5), to: edge(index + 1) }),
   };
 }
 
-/** The number of ranges for each power of ten. It is below 1 if a range covers several powers. */
-function partsOf(low: number, high: number, most: number): number {
-  const fits = (parts: number) => Math.ceil(high * parts) - Math.floor(low * parts) <= most;
-  const found = [10, 5, 4, 3, 2, 1].find(fits);
-  if (found) return found;
+/** Returns the number of bins per power of ten, to get at most `maxBins` in all. It is below 1 if a bin covers several powers. */
+function binsPerDecade(low: number, high: number, maxBins: number): number {
+  const fits = (perDecade: number) => Math.ceil(high * perDecade) - Math.floor(low * perDecade) <= maxBins;
+  const finest = [10, 5, 4, 3, 2, 1].find(fits);
+  if (finest) return finest;
   let powers = 2;
   while (!fits(1 / powers) && powers < high - low) powers++;
   return 1 / powers;

@@ -1,12 +1,12 @@
-/** Runs the cells of a notebook. Jupyter's own runner would call cells successful that tslab skips after an error (with `abort`). */
+/** The child process that runs a notebook's cells. Jupyter's own runner would report success for cells that tslab skips (`abort`). */
 import { setImmediate } from 'node:timers/promises';
 import { createConverter } from 'tslab/dist/converter.js';
 import { createCellExecutor } from './cells.js';
 import { tslabJupyter } from './display.js';
-import { merged, type Output } from './ipynb.js';
+import { mergeStreams, type Output } from './ipynb.js';
 import { shortError } from './short-error.js';
 
-export interface Executed {
+export interface ExecutionResult {
   /** The outputs of each code cell, up to the first that failed. */
   outputs: Output[][];
   failed?: { cell: number; message: string };
@@ -16,12 +16,12 @@ process.once('message', async (sources: string[]) => {
   process.send!(await execute(sources), () => process.exit(0));
 });
 
-async function execute(sources: readonly string[]): Promise<Executed> {
+async function execute(sources: readonly string[]): Promise<ExecutionResult> {
   const node = createConverter({ isJS: false, isBrowser: false });
   const converters = { node, browser: node, close: () => node.close() };
   const executor = createCellExecutor(process.cwd(), converters);
   const outputs: Output[][] = [];
-  const strays: unknown[] = [];
+  const uncaught: unknown[] = [];
   const record = (output: Output) => outputs.at(-1)?.push(output);
   for (const name of ['stdout', 'stderr'] as const)
     process[name].write = ((chunk: string | Uint8Array) => {
@@ -29,8 +29,8 @@ async function execute(sources: readonly string[]): Promise<Executed> {
       record({ output_type: 'stream', name, text });
       return true;
     }) as typeof process.stdout.write;
-  process.on('unhandledRejection', (reason) => strays.push(reason));
-  process.on('uncaughtException', (error) => strays.push(error));
+  process.on('unhandledRejection', (reason) => uncaught.push(reason));
+  process.on('uncaughtException', (error) => uncaught.push(error));
   tslabJupyter.lastWriteDisplayData = ({ data, metadata }) =>
     record({ output_type: 'display_data', data, metadata });
 
@@ -38,13 +38,13 @@ async function execute(sources: readonly string[]): Promise<Executed> {
     outputs.push([]);
     const ok: boolean = await executor.execute(source);
     await setImmediate();
-    const complaints = [...(ok ? [] : [errorsOf(outputs[cell]!)]), ...strays.map((one) => shortError(one))];
-    if (complaints.length > 0) return { outputs, failed: { cell, message: complaints.join('\n') } };
+    const errors = [...(ok ? [] : [stderrOf(outputs[cell]!)]), ...uncaught.map((one) => shortError(one))];
+    if (errors.length > 0) return { outputs, failed: { cell, message: errors.join('\n') } };
   }
-  return { outputs: outputs.map(merged) };
+  return { outputs: outputs.map(mergeStreams) };
 }
 
-function errorsOf(outputs: readonly Output[]): string {
+function stderrOf(outputs: readonly Output[]): string {
   const texts = outputs.flatMap((one) =>
     one.output_type === 'stream' && one.name === 'stderr' ? [one.text as string] : [],
   );

@@ -1,24 +1,24 @@
 import type { DataFrame, Series } from 'danfojs-node';
 import type { Pivot } from '../common/danfo/frames.js';
-import type { How } from '../common/danfo/joined.js';
+import type { JoinType } from '../common/danfo/joined.js';
 import type { Width } from '../common/danfo/windows.js';
 import { danfojs } from '../common/danfo.js';
 
-/** A danfojs DataFrame whose columns have types. Each column is also a property, such as `runs.fault`. */
-export type Frame<R extends object = Record<string, unknown>> = Known<R> & {
+/** A danfojs DataFrame whose column names TypeScript checks. Each column is also a property, such as `runs.fault`. */
+export type Frame<R extends object = Record<string, unknown>> = TypedFrame<R> & {
   readonly [name in keyof R & string]: Series;
 };
 
 type Groups = ReturnType<DataFrame['groupby']>;
 
-interface Known<R extends object> extends DataFrame {
+interface TypedFrame<R extends object> extends DataFrame {
   readonly columns: (keyof R & string)[];
-  // biome-ignore lint/suspicious/noExplicitAny: the type in danfojs does not allow missing values
+  // biome-ignore lint/suspicious/noExplicitAny: danfojs's own type does not allow missing values
   readonly values: any[][];
   column(name: keyof R & string): Series;
   head(rows?: number): Frame<R>;
   tail(rows?: number): Frame<R>;
-  loc(chosen: { rows?: (string | number | boolean)[] | Series; columns?: (keyof R & string)[] }): DataFrame;
+  loc(labels: { rows?: (string | number | boolean)[] | Series; columns?: (keyof R & string)[] }): DataFrame;
   query(condition: Series | boolean[], options?: { inplace?: boolean }): Frame<R>;
   groupby(names: (keyof R & string)[]): Groups;
   /** Groups rows by spans of time, such as `10s`, or by ranges of numbers. Spans without rows are included. */
@@ -29,11 +29,11 @@ interface Known<R extends object> extends DataFrame {
    * `{ index: 'fault', columns: 'workers', values: 'outage_s' }` makes a row for each fault, and a column for each number of workers. The
    * cells have the mean of `outage_s`, or another `aggregate`.
    */
-  pivot(how: Pivot & { values: keyof R & string }): DataFrame;
+  pivot(options: Pivot & { values: keyof R & string }): DataFrame;
   /** Joins the rows of two frames that have the same keys. */
   merge<S extends object>(
     other: Frame<S>,
-    how: { on: (keyof R & keyof S & string) | (keyof R & keyof S & string)[]; how?: How },
+    options: { on: (keyof R & keyof S & string) | (keyof R & keyof S & string)[]; how?: JoinType },
   ): Frame<R & S>;
   sortValues(by: keyof R & string, options?: { ascending?: boolean; inplace?: boolean }): Frame<R>;
   /** Returns a new frame in which this column is added or replaced. */
@@ -42,15 +42,15 @@ interface Known<R extends object> extends DataFrame {
     values: unknown[] | Series,
     options?: { inplace?: boolean; atIndex?: number | string },
   ): Frame<R & { [name in N]: unknown }>;
-  /** The same frame, without types for its columns. */
+  /** This frame as a plain danfojs DataFrame. Use it for column names that TypeScript cannot check, such as those computed at run time. */
   readonly danfo: DataFrame;
 }
 
 /** Makes a danfojs DataFrame from rows. Missing numbers become NaN, and bigints, such as nanoseconds, become text. */
 export function frame<R extends object>(rows: readonly R[]): Frame<R> {
-  return typed(new (danfojs().DataFrame)(rows));
+  return asTypedFrame(new (danfojs().DataFrame)(rows));
 }
 
-export function typed<R extends object>(danfo: DataFrame): Frame<R> {
+export function asTypedFrame<R extends object>(danfo: DataFrame): Frame<R> {
   return danfo as unknown as Frame<R>;
 }

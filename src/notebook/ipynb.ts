@@ -36,52 +36,52 @@ export function readNotebook(path: string): Notebook {
 
 /** Writes a notebook exactly as Jupyter does, so that saving it there changes nothing. */
 export async function writeNotebook(path: string, notebook: Notebook): Promise<void> {
-  await writeFileWhole(path, `${JSON.stringify(notebook, sorted, 1)}\n`);
+  await writeFileWhole(path, `${JSON.stringify(notebook, sortKeys, 1)}\n`);
 }
 
 export function sourceOf(cell: Cell): string {
   return typeof cell.source === 'string' ? cell.source : cell.source.join('');
 }
 
-/** Gives the code cells these outputs, in order. Removes the times that editors add to cells, because the times differ with every run. */
+/** Gives the code cells these outputs, in order. Removes the execution times that editors add to cells, because they change every time. */
 export function withOutputs(notebook: Notebook, outputs: readonly Output[][]): Notebook {
   let count = 0;
   const cells = notebook.cells.map((cell) => {
     if (cell.cell_type !== 'code') return cell;
-    const own = outputs[count++] ?? [];
+    const cellOutputs = outputs[count++] ?? [];
     const { execution: _, ExecuteTime: __, ...metadata } = { ...cell.metadata };
-    return { ...cell, execution_count: count, metadata, outputs: own.map(inLines) };
+    return { ...cell, execution_count: count, metadata, outputs: cellOutputs.map(splitOutput) };
   });
   return { ...notebook, cells };
 }
 
-/** Joins neighbouring outputs of one stream, because a text may arrive in any number of parts. */
-export function merged(outputs: readonly Output[]): Output[] {
-  const all: Output[] = [];
+/** Joins consecutive outputs of the same stream, because a text may arrive in any number of chunks. */
+export function mergeStreams(outputs: readonly Output[]): Output[] {
+  const result: Output[] = [];
   for (const one of outputs) {
-    const last = all.at(-1);
-    const joins = one.output_type === 'stream' && last?.output_type === 'stream' && last.name === one.name;
-    if (joins) last.text = `${last.text}${one.text}`;
-    else all.push({ ...one });
+    const last = result.at(-1);
+    if (one.output_type === 'stream' && last?.output_type === 'stream' && last.name === one.name)
+      last.text = `${last.text}${one.text}`;
+    else result.push({ ...one });
   }
-  return all;
+  return result;
 }
 
 /** Splits texts into lists of lines, as Jupyter stores them. A PNG stays whole. */
-function inLines(output: Output): Output {
-  if (output.output_type === 'stream') return { ...output, text: lines(output.text as string) };
+function splitOutput(output: Output): Output {
+  if (output.output_type === 'stream') return { ...output, text: splitLines(output.text as string) };
   const data = Object.entries(output.data).map(([type, value]) => [
     type,
-    typeof value === 'string' && type !== 'image/png' ? lines(value) : value,
+    typeof value === 'string' && type !== 'image/png' ? splitLines(value) : value,
   ]);
   return { ...output, data: Object.fromEntries(data) };
 }
 
-function lines(text: string): string[] {
+function splitLines(text: string): string[] {
   return text.match(/[^\n]*\n|[^\n]+/g) ?? [];
 }
 
-function sorted(_: string, value: unknown): unknown {
+function sortKeys(_: string, value: unknown): unknown {
   if (Array.isArray(value) || Object(value) !== value) return value;
   return Object.fromEntries(Object.entries(value as object).sort(([a], [b]) => (a < b ? -1 : 1)));
 }

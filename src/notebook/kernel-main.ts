@@ -7,41 +7,41 @@ import { createCellExecutor } from './cells.js';
 
 type WriteStream = Parameters<JupyterHandlerImpl['handleExecute']>[1];
 
-/** After an error, tslab skips cells that arrive within this time. The answer is sent after this time, so that no later cell is skipped. */
-const SKIPPED_MS = 200;
+/** After an error, tslab skips cells that arrive within this time. The error reply is delayed by this time, so the next cell runs. */
+const SKIP_AFTER_ERROR_MS = 200;
 
-/** Texts that are printed within this time become one message. */
-const TOGETHER_MS = 50;
+/** Text that is printed within this time is sent as one message. */
+const BATCH_MS = 50;
 
 const { prototype } = JupyterHandlerImpl;
 const { handleExecute } = prototype;
 
-/** tslab loses output once a thousand messages are queued, so lines are joined. */
+/** Batches printed text, because tslab loses output once a thousand messages are queued. */
 prototype.handleExecute = async function (request, stream, display) {
-  const printed = together(stream);
-  const answer = await handleExecute.call(this, request, printed.write, (...message) => {
-    printed.flush();
+  const batch = batchWrites(stream);
+  const reply = await handleExecute.call(this, request, batch.write, (...message) => {
+    batch.flush();
     display(...message);
   });
-  printed.flush();
-  if (answer.status === 'error') await pause(SKIPPED_MS);
-  return answer;
+  batch.flush();
+  if (reply.status === 'error') await pause(SKIP_AFTER_ERROR_MS);
+  return reply;
 };
 
-function together(send: WriteStream): { write: WriteStream; flush: () => void } {
-  let [stream, text, since] = ['', '', 0];
+function batchWrites(send: WriteStream): { write: WriteStream; flush: () => void } {
+  let [stream, text, startMs] = ['', '', 0];
   const flush = () => {
     if (text !== '') send(stream, text);
     text = '';
   };
-  const write: WriteStream = (name, more) => {
-    if (name !== stream || performance.now() - since > TOGETHER_MS) flush();
+  const write: WriteStream = (name, chunk) => {
+    if (name !== stream || performance.now() - startMs > BATCH_MS) flush();
     if (text === '') {
-      since = performance.now();
-      setTimeout(flush, TOGETHER_MS);
+      startMs = performance.now();
+      setTimeout(flush, BATCH_MS);
     }
     stream = name;
-    text += more;
+    text += chunk;
   };
   return { write, flush };
 }

@@ -11,22 +11,22 @@ import { MODULE_PATHS } from './module-resolution.js';
 /** The name of the kernel in Jupyter and in notebooks. It differs from tslab's own, so that both can be installed. */
 export const KERNEL = 'dqlite-reliability';
 
-/** Installs the kernel below the current folder only. Returns the environment variables with which Jupyter finds it. */
+/** Installs the kernel in `.cache` of the current folder. Returns the environment variables that let Jupyter find it there. */
 export async function ownKernel(): Promise<Record<string, string>> {
-  const place = resolve('.cache/jupyter');
-  // notebooks of the first release name the kernel `tslab`
-  for (const name of [KERNEL, 'tslab']) await writeKernel(place, name);
-  const known = process.env['JUPYTER_PATH'];
-  return { JUPYTER_PATH: known ? `${place}${delimiter}${known}` : place };
+  const dataDir = resolve('.cache/jupyter');
+  // the kernel is also installed as `tslab`, the name that notebooks of this project's first release ask for
+  for (const name of [KERNEL, 'tslab']) await writeKernel(dataDir, name);
+  const existing = process.env['JUPYTER_PATH'];
+  return { JUPYTER_PATH: existing ? `${dataDir}${delimiter}${existing}` : dataDir };
 }
 
-/** `place` is a data folder of Jupyter, such as `share/jupyter` in a virtual environment. Default: the user's own data folder. */
-export async function installKernel(place?: string): Promise<string> {
-  return writeKernel(place ?? (await usersPlace()));
+/** `dataDir` is a data folder of Jupyter, such as `share/jupyter` in a virtual environment. Default: the user's own data folder. */
+export async function installKernel(dataDir?: string): Promise<string> {
+  return writeKernel(dataDir ?? (await userDataDir()));
 }
 
-export async function uninstallKernel(place?: string): Promise<string> {
-  const folder = join(place ?? (await usersPlace()), 'kernels', KERNEL);
+export async function uninstallKernel(dataDir?: string): Promise<string> {
+  const folder = join(dataDir ?? (await userDataDir()), 'kernels', KERNEL);
   if (!existsSync(folder))
     throw new UserError(
       `no kernel to remove: ${folder} does not exist\nIf you installed the kernel with --to, give the same --to again`,
@@ -35,7 +35,7 @@ export async function uninstallKernel(place?: string): Promise<string> {
   return folder;
 }
 
-async function writeKernel(place: string, name = KERNEL): Promise<string> {
+async function writeKernel(dataDir: string, name = KERNEL): Promise<string> {
   const spec = {
     argv: [
       process.execPath,
@@ -48,17 +48,17 @@ async function writeKernel(place: string, name = KERNEL): Promise<string> {
     language: 'typescript',
     env: MODULE_PATHS,
   };
-  const folder = join(place, 'kernels', name);
+  const folder = join(dataDir, 'kernels', name);
   await writeFileWhole(join(folder, 'kernel.json'), `${JSON.stringify(spec, null, 1)}\n`);
   return folder;
 }
 
-/** Returns the user's data folder of Jupyter. Without a command `jupyter`, as in VS Code, returns the default from Jupyter's manual. */
-async function usersPlace(): Promise<string> {
+/** Returns the user's Jupyter data folder. If there is no `jupyter` command, as in VS Code, returns Jupyter's documented default. */
+async function userDataDir(): Promise<string> {
   const { JUPYTER_DATA_DIR, XDG_DATA_HOME, APPDATA } = process.env;
   if (JUPYTER_DATA_DIR) return JUPYTER_DATA_DIR;
-  const asked = await execa('jupyter', ['--data-dir'], { reject: false });
-  if (!asked.failed && asked.stdout.trim()) return asked.stdout.trim();
+  const result = await execa('jupyter', ['--data-dir'], { reject: false });
+  if (!result.failed && result.stdout.trim()) return result.stdout.trim();
   if (process.platform === 'darwin') return join(homedir(), 'Library/Jupyter');
   if (process.platform === 'win32') return join(APPDATA ?? homedir(), 'jupyter');
   return join(XDG_DATA_HOME || join(homedir(), '.local/share'), 'jupyter');

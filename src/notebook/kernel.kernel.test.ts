@@ -8,7 +8,7 @@ import { execa } from 'execa';
 import { packagePath } from '../common/paths.js';
 import { type Answered, askKernel, said } from '../testing/jupyter-client.js';
 import { writeSyntheticDataset } from '../testing/synthetic-dataset.js';
-import { merged, type Output, readNotebook, sourceOf, withOutputs } from './ipynb.js';
+import { mergeStreams, type Output, readNotebook, sourceOf, withOutputs } from './ipynb.js';
 import { KERNEL, ownKernel } from './kernel-spec.js';
 import { chooseNotebooks, runNotebook } from './run.js';
 
@@ -28,7 +28,7 @@ test('the kernel gives the same outputs as npm run notebooks', async () => {
     answers.map(({ status }) => status),
     code.map(() => 'ok'),
   );
-  const outputs = answers.map((answer) => merged(answer.outputs.map(known)));
+  const outputs = answers.map((answer) => mergeStreams(answer.outputs.map(known)));
   const here = await runNotebook(path!, { dataset });
   assert.deepEqual(withOutputs(notebook, outputs), here.notebook);
 });

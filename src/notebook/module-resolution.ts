@@ -6,49 +6,50 @@ import { packagePath } from '../common/paths.js';
 
 const require = createRequire(import.meta.url);
 
-const folders = (require.resolve.paths('tslab') ?? []).filter(existsSync);
+const moduleFolders = (require.resolve.paths('tslab') ?? []).filter(existsSync);
 
-/** With this environment, a notebook in any folder can import the dependencies of this package. */
-export const MODULE_PATHS = { NODE_PATH: folders.join(delimiter) };
+/** These environment variables let a notebook in any folder import the dependencies of this package. */
+export const MODULE_PATHS = { NODE_PATH: moduleFolders.join(delimiter) };
 
 /** The modules that cells always import from this package. A second copy of a module would not recognise the objects of the first. */
-const OURS: Readonly<Record<string, { types: string; load(): unknown }>> = {
+const OWN_MODULES: Readonly<Record<string, { types: string; load(): unknown }>> = {
   'danfojs-node': { types: packagePath('dist/src/common/bundled/danfojs-node'), load: danfojs },
   'dqlite-reliability': { types: packagePath(), load: () => require(packagePath('dist/src/index.js')) },
 };
 
 /** Returns a `require` for cells. It loads our own modules from this package, and all others from the folder of the notebook. */
-export function requireFromPackage(theirs: NodeJS.Require): NodeJS.Require {
-  return new Proxy(theirs, {
-    apply: (_, self, [name, ...rest]) => OURS[name]?.load() ?? Reflect.apply(theirs, self, [name, ...rest]),
+export function requireFromPackage(original: NodeJS.Require): NodeJS.Require {
+  return new Proxy(original, {
+    apply: (_, self, [name, ...rest]) =>
+      OWN_MODULES[name]?.load() ?? Reflect.apply(original, self, [name, ...rest]),
   });
 }
 
 const PATH_FUNCTIONS = ['fileExists', 'readFile', 'directoryExists', 'realpath'] as const;
-type Paths = Record<(typeof PATH_FUNCTIONS)[number], (path: string, ...rest: unknown[]) => unknown>;
+type PathFunctions = Record<(typeof PATH_FUNCTIONS)[number], (path: string, ...rest: unknown[]) => unknown>;
 
 /** Makes the compiler look for types in `node_modules` beside the notebook first, and then in the folders of this package. */
-export function resolveTypes(): void {
+export function patchTypeResolution(): void {
   const { sys } = createRequire(require.resolve('tslab/dist/converter'))('@tslab/typescript-for-tslab') as {
-    sys: Paths & { getDirectories(path: string): string[] };
+    sys: PathFunctions & { getDirectories(path: string): string[] };
   };
-  const theirs = resolve('node_modules') + sep;
+  const notebookModules = resolve('node_modules') + sep;
   const { fileExists, directoryExists, getDirectories } = sys;
-  const isThere = (path: string) => fileExists(path) === true || directoryExists(path) === true;
-  const placed = (path: string) => {
-    if (!path.startsWith(theirs)) return path;
-    const inPackages = path.slice(theirs.length);
-    const [name = '', ...rest] = inPackages.split(sep);
-    if (name in OURS) return join(OURS[name]!.types, ...rest);
-    return [theirs, ...folders].map((one) => join(one, inPackages)).find(isThere) ?? path;
+  const exists = (path: string) => fileExists(path) === true || directoryExists(path) === true;
+  const redirect = (path: string) => {
+    if (!path.startsWith(notebookModules)) return path;
+    const subpath = path.slice(notebookModules.length);
+    const [name = '', ...rest] = subpath.split(sep);
+    if (name in OWN_MODULES) return join(OWN_MODULES[name]!.types, ...rest);
+    return [notebookModules, ...moduleFolders].map((one) => join(one, subpath)).find(exists) ?? path;
   };
   for (const name of PATH_FUNCTIONS) {
-    const own = sys[name];
-    sys[name] = (path, ...rest) => own(placed(path), ...rest);
+    const original = sys[name];
+    sys[name] = (path, ...rest) => original(redirect(path), ...rest);
   }
-  // otherwise the compiler would load all packages in @types when it starts
-  sys.getDirectories = (path) => (folders.includes(dirname(path)) ? [] : getDirectories(path));
+  // hides the folders in this package's @types. Otherwise the compiler would load all of them when it starts
+  sys.getDirectories = (path) => (moduleFolders.includes(dirname(path)) ? [] : getDirectories(path));
 }
 
-/** Loads the types of Node. These 2 MB take about a second, so this line is added only when a cell needs the types. */
+/** Imports the types of Node. Loading these 2 MB takes about a second, so this line is added only when a cell needs them. */
 export const NODE_TYPES = "import 'node';\n";

@@ -1,21 +1,21 @@
 import type { Width } from '../render/width.js';
-import type { Values } from './rows.js';
+import type { DataRow } from './rows.js';
 
 export const MARKS = ['line', 'bar', 'point', 'area', 'tick', 'boxplot', 'rule', 'rect'] as const;
 export const AGGREGATES = ['count', 'sum', 'mean', 'median', 'min', 'max', 'q1', 'q3', 'stdev'] as const;
 
-/** A column by its name, or with options. */
+/** What x, y or the colour shows: the name of a column, or a column with options. */
 export type Channel<R> =
   | (keyof R & string)
   | {
-      /** The column. `count` works without it. */
+      /** The name of the column. It may be left out if `aggregate` is `count`. */
       readonly field?: keyof R & string;
       readonly title?: string | null;
       /** Default: `linear` for numbers, `time` (in UTC) for dates, otherwise `nominal`, which keeps the order of the rows. */
       readonly scale?: 'linear' | 'log' | 'time' | 'nominal';
       /** Whether a linear axis begins at 0. Default: true. */
       readonly zero?: boolean;
-      /** Groups numbers into about this many ranges, or 10 for `true`. The ranges have equal widths on the scale. */
+      /** Groups numbers into about this many bins, or 10 for `true`. The bins are equally wide on the scale. */
       readonly bin?: boolean | number;
       /** Combines all rows that are equal in the other channels into one value. */
       readonly aggregate?: (typeof AGGREGATES)[number];
@@ -26,7 +26,7 @@ export interface PlotOptions<R> {
   readonly x: Channel<R>;
   readonly y: Channel<R>;
   readonly color?: Channel<R>;
-  /** Draws a small plot for each value of a column. `row` and `column` make a table, with a small plot for each pair of values. */
+  /** Draws a small plot for each value of a column. `row` and `column` make a grid, with a small plot for each pair of values. */
   readonly facet?:
     | (keyof R & string)
     | { readonly row?: keyof R & string; readonly column?: keyof R & string };
@@ -35,14 +35,14 @@ export interface PlotOptions<R> {
   readonly title?: string;
   /** The width of the whole picture: `column`, `full` (the width of a page, and the default), `slide`, or a number of px. */
   readonly width?: Width | number;
-  /** The height of each plot in px. Default: enough for the names on the y axis, or without names, as in figures. */
+  /** The height of each plot in px. Default: enough for the names on the y axis or, if it has no names, the usual height of a figure. */
   readonly height?: number;
 }
 
-export function fieldOf(channel: Channel<Values>): Exclude<Channel<Values>, string> {
+export function channelOptions(channel: Channel<DataRow>): Exclude<Channel<DataRow>, string> {
   return typeof channel === 'string' ? { field: channel } : channel;
 }
 
-export function facetsOf({ facet }: PlotOptions<Values>): string[] {
+export function facetsOf({ facet }: PlotOptions<DataRow>): string[] {
   return typeof facet === 'object' ? Object.values(facet) : facet ? [facet] : [];
 }

@@ -200,7 +200,7 @@ test('draws an interactive spec in its first state', async () => {
 test('explains why a spec cannot be drawn', async () => {
   const x = (field: string) => ({ mark: 'bar', encoding: { x: { field, type: 'quantitative' } } });
   await assert.rejects(vegaLite(x('latency'), rows), /did you mean latency_ms/);
-  await assert.rejects(vegaLite(x('latency_ms')), /a spec without data/);
+  await assert.rejects(vegaLite(x('latency_ms')), /the spec has no data/);
   await assert.rejects(
     vegaLite({ encoding: {} }, rows),
     /^UserError: Vega-Lite cannot draw this: Invalid specification\. Make sure/,

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { danfojs } from '../common/danfo.js';
-import { frame, typed } from './frame.js';
-import { rowsOf } from './rows.js';
+import { asTypedFrame, frame } from './frame.js';
+import { tableRows } from './rows.js';
 
 const { DataFrame } = danfojs();
 
@@ -13,7 +13,7 @@ interface Run {
 }
 
 const runs = () =>
-  typed<Run>(
+  asTypedFrame<Run>(
     new DataFrame([
       { scenario: 'pause', workers: 3, severity: Number.NaN },
       { scenario: 'crash', workers: 7, severity: 2 },
@@ -23,19 +23,19 @@ const runs = () =>
 
 test('every result of danfojs is a table, in which missing values are null', () => {
   const all = runs();
-  assert.deepEqual(rowsOf(all.head(1)), [{ scenario: 'pause', workers: 3, severity: null }]);
-  assert.deepEqual(rowsOf(all.danfo.groupby(['scenario']).col(['workers']).mean()), [
+  assert.deepEqual(tableRows(all.head(1)), [{ scenario: 'pause', workers: 3, severity: null }]);
+  assert.deepEqual(tableRows(all.danfo.groupby(['scenario']).col(['workers']).mean()), [
     { scenario: 'pause', workers_mean: 4 },
     { scenario: 'crash', workers_mean: 7 },
   ]);
-  assert.deepEqual(rowsOf(all.column('workers')), [{ workers: 3 }, { workers: 7 }, { workers: 5 }]);
+  assert.deepEqual(tableRows(all.column('workers')), [{ workers: 3 }, { workers: 7 }, { workers: 5 }]);
 });
 
 test('labels with words become a column', () => {
-  const described = rowsOf(runs().describe());
+  const described = tableRows(runs().describe());
   assert.deepEqual(Object.keys(described[0]!), ['index', 'workers', 'severity']);
   assert.deepEqual([described[0]!['index'], described[0]!['workers']], ['count', 3]);
-  const counts = rowsOf(runs().column('scenario').valueCounts());
+  const counts = tableRows(runs().column('scenario').valueCounts());
   assert.deepEqual(counts, [
     { index: 'pause', value: 2 },
     { index: 'crash', value: 1 },
@@ -44,7 +44,7 @@ test('labels with words become a column', () => {
 
 test('sorting a frame puts missing values last', () => {
   const sorted = (ascending: boolean) =>
-    rowsOf(runs().sortValues('severity', { ascending })).map(({ severity }) => severity);
+    tableRows(runs().sortValues('severity', { ascending })).map(({ severity }) => severity);
   assert.deepEqual(sorted(true), [1, 2, null]);
   assert.deepEqual(sorted(false), [2, 1, null]);
   const frame = runs().danfo;
@@ -61,9 +61,9 @@ test('results of a frame are sorted like the frame, and have all methods of danf
 });
 
 test('explains what is no table', () => {
-  assert.throws(() => rowsOf(42), /expected a table, received 42\n.*the rows of data\.sql/);
-  assert.throws(() => rowsOf([1, 2]), /a list of values that are no rows/);
-  assert.throws(() => rowsOf(runs().groupby(['scenario'])), /received groups.*mean\(\)/);
+  assert.throws(() => tableRows(42), /expected a table, received 42\n.*the rows of data\.sql/);
+  assert.throws(() => tableRows([1, 2]), /a list of values that are not rows/);
+  assert.throws(() => tableRows(runs().groupby(['scenario'])), /received groups.*mean\(\)/);
 });
 
 test('in a frame, missing values do not count as 0, and nanoseconds are exact', () => {
@@ -72,7 +72,7 @@ test('in a frame, missing values do not count as 0, and nanoseconds are exact', 
     { node: 'raft1', ms: null, start_ns: 1n },
   ]);
   assert.equal(made.column('ms').mean(), 2);
-  assert.deepEqual(rowsOf(made)[1], { node: 'raft1', ms: null, start_ns: '1' });
+  assert.deepEqual(tableRows(made)[1], { node: 'raft1', ms: null, start_ns: '1' });
   assert.equal(made.values[0]![2], '1795405723709941304');
-  assert.deepEqual(rowsOf(frame([])), []);
+  assert.deepEqual(tableRows(frame([])), []);
 });

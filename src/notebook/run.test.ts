@@ -5,7 +5,7 @@ import { UserError } from '../common/errors.js';
 import { packagePath } from '../common/paths.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
 import { notebookOf } from '../testing/notebook-of.js';
-import { merged, readNotebook, sourceOf } from './ipynb.js';
+import { mergeStreams, readNotebook, sourceOf } from './ipynb.js';
 import { chooseNotebooks } from './run.js';
 
 test('the notebooks are small enough for GitHub to show them', () => {
@@ -21,7 +21,7 @@ test('an error for an unknown notebook lists those that exist', () => {
 
 test('joins neighbouring outputs of one stream', () => {
   const write = (name: 'stdout' | 'stderr', text: string) => ({ output_type: 'stream' as const, name, text });
-  assert.deepEqual(merged([write('stdout', 'a'), write('stdout', 'b'), write('stderr', 'c')]), [
+  assert.deepEqual(mergeStreams([write('stdout', 'a'), write('stdout', 'b'), write('stderr', 'c')]), [
     write('stdout', 'ab'),
     write('stderr', 'c'),
   ]);

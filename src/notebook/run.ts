@@ -4,12 +4,11 @@ import { isDeepStrictEqual } from 'node:util';
 import { execa } from 'execa';
 import { unknownName } from '../common/errors.js';
 import { packagePath } from '../common/paths.js';
-import type { Executed } from './execute.js';
+import type { ExecutionResult } from './execute.js';
 import { type Cell, type Notebook, readNotebook, sourceOf, withOutputs, writeNotebook } from './ipynb.js';
 import { MODULE_PATHS } from './module-resolution.js';
 
-/** A notebook that takes longer is stopped. */
-const MINUTES = 10;
+const TIMEOUT_MINUTES = 10;
 
 interface NotebookRun {
   name: string;
@@ -28,31 +27,28 @@ export interface RunOptions {
   check?: boolean;
 }
 
-/**
- * Returns the folder `notebooks` in the current folder. If it does not exist, first copies the notebooks of the package there, so that
- * users can change them.
- */
+/** Returns the folder `./notebooks`. If it does not exist, first copies the package's notebooks there, so that users can edit them. */
 export function notebooksHere(): string {
-  const here = resolve('notebooks');
-  if (!existsSync(here)) {
-    cpSync(packagePath('notebooks'), here, { recursive: true });
-    process.stderr.write(`copied the notebooks of dqlite-reliability to ${here}\n`);
+  const folder = resolve('notebooks');
+  if (!existsSync(folder)) {
+    cpSync(packagePath('notebooks'), folder, { recursive: true });
+    process.stderr.write(`copied the notebooks of dqlite-reliability to ${folder}\n`);
   }
-  return here;
+  return folder;
 }
 
 /** Finds notebooks by their paths, or by the start of their names in `notebooks`. Without names, it returns all in that folder. */
 export function chooseNotebooks(names: readonly string[]): string[] {
-  const chosen = (names.length > 0 ? names : ['']).flatMap((name) => {
+  const paths = (names.length > 0 ? names : ['']).flatMap((name) => {
     if (name.endsWith('.ipynb') && existsSync(name)) return resolve(name);
     const folder = notebooksHere();
-    const all = readdirSync(folder).filter((file) => file.endsWith('.ipynb'));
-    const found = all.filter((file) => file.startsWith(basename(name)));
-    const known = all.map((file) => file.replace(/\.ipynb$/, ''));
-    if (name && found.length === 0) throw unknownName('notebook', basename(name), known);
-    return found.sort().map((file) => join(folder, file));
+    const files = readdirSync(folder).filter((file) => file.endsWith('.ipynb'));
+    const matches = files.filter((file) => file.startsWith(basename(name)));
+    const knownNames = files.map((file) => file.replace(/\.ipynb$/, ''));
+    if (name && matches.length === 0) throw unknownName('notebook', basename(name), knownNames);
+    return matches.sort().map((file) => join(folder, file));
   });
-  return [...new Set(chosen)];
+  return [...new Set(paths)];
 }
 
 /** Runs all cells of a notebook. Changes the file only with `write`, and only if no cell failed. */
@@ -62,16 +58,17 @@ export async function runNotebook(path: string, { dataset, write, check }: RunOp
   const code = codeCellsOf(notebook);
   const { outputs, failed } = await execute(path, code.map(sourceOf), dataset);
   const run = { name: basename(path), seconds: (performance.now() - start) / 1000 };
-  const nameOf = (cell: number) => `code cell ${cell + 1} (${sourceOf(code[cell]!).split('\n')[0]})`;
-  if (failed) return { ...run, problem: `${nameOf(failed.cell)}:\n${failed.message}` };
-  const after = withOutputs(notebook, outputs);
-  if (write) await writeNotebook(path, after);
-  const changed = codeCellsOf(after).findIndex((one, i) => !isDeepStrictEqual(one.outputs, code[i]!.outputs));
-  if (!check || changed < 0) return { ...run, notebook: after };
+  const describeCell = (cell: number) => `code cell ${cell + 1} (${sourceOf(code[cell]!).split('\n')[0]})`;
+  if (failed) return { ...run, problem: `${describeCell(failed.cell)}:\n${failed.message}` };
+  const updated = withOutputs(notebook, outputs);
+  if (write) await writeNotebook(path, updated);
+  const isChanged = (cell: Cell, i: number) => !isDeepStrictEqual(cell.outputs, code[i]!.outputs);
+  const firstChanged = codeCellsOf(updated).findIndex(isChanged);
+  if (!check || firstChanged < 0) return { ...run, notebook: updated };
   return {
     ...run,
-    notebook: after,
-    problem: `the outputs of ${nameOf(changed)} differ from the saved ones: ${write ? 'the file now has' : '--write saves'} the new ones`,
+    notebook: updated,
+    problem: `the outputs of ${describeCell(firstChanged)} differ from the saved ones: ${write ? 'the file now has' : '--write saves'} the new ones`,
   };
 }
 
@@ -79,7 +76,7 @@ function codeCellsOf({ cells }: Notebook): Cell[] {
   return cells.filter((cell) => cell.cell_type === 'code');
 }
 
-async function execute(path: string, sources: string[], dataset: string | undefined): Promise<Executed> {
+async function execute(path: string, sources: string[], dataset?: string): Promise<ExecutionResult> {
   const child = execa(packagePath('dist/src/notebook/execute.js'), {
     node: true,
     // cells import ES modules by require(), and Node 20 would warn that this is experimental
@@ -88,17 +85,17 @@ async function execute(path: string, sources: string[], dataset: string | undefi
     serialization: 'json',
     cwd: dirname(path),
     env: { ...MODULE_PATHS, ...(dataset && { DATASET: dataset }), TZ: 'UTC', NO_COLOR: '1' },
-    timeout: MINUTES * 60_000,
+    timeout: TIMEOUT_MINUTES * 60_000,
     reject: false,
   });
   try {
-    const answer = child.getOneMessage() as Promise<unknown>;
+    const reply = child.getOneMessage() as Promise<unknown>;
     await child.sendMessage(sources);
-    return (await answer) as Executed;
+    return (await reply) as ExecutionResult;
   } catch {
     const { stderr, timedOut } = await child;
     const message = timedOut
-      ? `this cell or a later one was not finished after ${MINUTES} minutes`
+      ? `this cell or a later one was not finished after ${TIMEOUT_MINUTES} minutes`
       : stderr || 'the process ended early, in this cell or a later one';
     return { outputs: [], failed: { cell: 0, message } };
   } finally {

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { afterEach, beforeEach, test } from 'node:test';
 import { sizeOf } from '../render/svg.js';
-import { type Bundle, tslabJupyter } from './display.js';
+import { type MimeBundle, tslabJupyter } from './display.js';
 import { plot } from './plot.js';
 import { say, show } from './show.js';
 
-let shown: Bundle[];
+let shown: MimeBundle[];
 beforeEach(() => {
   shown = [];
   tslabJupyter.lastWriteDisplayData = ({ data }) => shown.push(data);

@@ -1,17 +1,18 @@
 import { isMissing } from '../common/danfo/values.js';
 import { escapeHtml } from '../common/html.js';
+import { dateToJson } from '../common/instants.js';
 import { textTable } from '../common/table.js';
 import { number } from '../figures/parts/words.js';
 import { sizeOf } from '../render/svg.js';
-import { type Bundle, type Output, output } from './display.js';
+import { currentDisplay, type Display, type MimeBundle } from './display.js';
 import type { Drawing } from './drawing.js';
-import { columnsOf, isFrame, rowsOf, type Table } from './rows.js';
+import { isFrame, type TableLike, tableColumns, tableRows } from './rows.js';
 
 /** The newest version of Vega-Lite that JupyterLab and VS Code can draw. */
 const VEGA_LITE_5 = 'https://vega.github.io/schema/vega-lite/v5.json';
 
-/** Specs with more characters are left out, because they would fill the file of the notebook. */
-const MOST_LETTERS = 1_000_000;
+/** A longer spec is left out of the output, because it would bloat the notebook file. The PNG is still shown. */
+const MAX_SPEC_LENGTH = 1_000_000;
 
 /**
  * Displays a figure, a plot or a table below the cell. A table may be the rows of a query, or a danfojs DataFrame or Series. Only its first
@@ -19,148 +20,146 @@ const MOST_LETTERS = 1_000_000;
  *
  * The cell waits for the output, even without `await`.
  */
-export function show(what: Showable | Promise<Showable>): Promise<void> {
-  const earlier = begun.at(-1);
+export function show(content: Showable | Promise<Showable>): Promise<void> {
+  const previous = pendingOutputs.at(-1);
   const work = async () => {
-    const put = output();
-    const thing = await what;
-    // outputs appear in the order of their calls. An awaited output must not wait, because the earlier output may be waiting for it.
-    // `Promise.prototype.then` does not mark the earlier output as awaited
-    if (earlier && !shown.awaited) await Promise.prototype.then.call(earlier, null, () => {});
-    if (isDrawing(thing)) await showDrawing(thing, put);
-    else put(tableBundle(thing));
+    const display = currentDisplay();
+    const value = await content;
+    // waits for the previous output, to keep the order of the calls. An awaited output skips this, because the previous one may depend
+    // on it. Calling `Promise.prototype.then` directly avoids marking the previous output as awaited
+    if (previous && !promise.isAwaited) await Promise.prototype.then.call(previous, null, () => {});
+    if (isDrawing(value)) await showDrawing(value, display);
+    else display(tableBundle(value));
   };
-  const shown: Shown = new Shown((resolve, reject) => work().then(resolve, reject));
-  // Node must not report errors of `work` here, because the cell or `allShown` throws them
-  Promise.prototype.then.call(shown, null, () => {});
-  begun.push(shown);
-  return shown;
+  const promise: OutputPromise = new OutputPromise((resolve, reject) => work().then(resolve, reject));
+  // prevents an unhandled rejection: the cell or `waitForOutputs` throws the error instead
+  Promise.prototype.then.call(promise, null, () => {});
+  pendingOutputs.push(promise);
+  return promise;
 }
 
-export type Showable = Drawing | Table;
+export type Showable = Drawing | TableLike;
 
-export function isDrawing(thing: unknown): thing is Drawing {
-  const drawing = Object(thing);
+export function isDrawing(value: unknown): value is Drawing {
+  const drawing = Object(value);
   return 'title' in drawing && ('svg' in drawing || 'missing' in drawing);
 }
 
 /**
  * Displays a sentence in Markdown. Numbers in it are rounded. Other values are escaped, so that they appear as they are.
  *
- * @example say`Reads are fastest with ${best.workers} workers: ${best.reads_per_s} a second.`
+ * @example say`Reads are fastest with ${best.workers} workers: ${best.reads_per_s} per second.`
  */
 export function say(parts: TemplateStringsArray, ...values: readonly unknown[]): void {
-  output()(sentence(parts, values));
+  currentDisplay()(sentenceBundle(parts, values));
 }
 
-/** Returns a sentence as Markdown and as plain text. The classic notebook shows Markdown only in notebooks that the user trusts. */
-function sentence(parts: readonly string[], values: readonly unknown[]): Bundle {
-  const joined = (words: readonly string[]) => String.raw({ raw: parts }, ...words);
-  const words = values.map(cell);
-  return { 'text/markdown': joined(words.map(escapeMarkdown)), 'text/plain': joined(words) };
+/** Returns a sentence as Markdown, and also as plain text, because the classic Jupyter shows Markdown only in trusted notebooks. */
+function sentenceBundle(parts: readonly string[], values: readonly unknown[]): MimeBundle {
+  const fillIn = (texts: readonly string[]) => String.raw({ raw: parts }, ...texts);
+  const texts = values.map(formatValue);
+  return { 'text/markdown': fillIn(texts.map(escapeMarkdown)), 'text/plain': fillIn(texts) };
 }
 
 function escapeMarkdown(text: string): string {
   return escapeHtml(text.replace(/[\\`*_{}[\]()#+!|~$]/g, '\\$&'));
 }
 
-async function showDrawing(drawing: Drawing, put: Output): Promise<void> {
+async function showDrawing(drawing: Drawing, display: Display): Promise<void> {
   if ('missing' in drawing) {
     const text = `${drawing.title}: left out, since this dataset has ${drawing.missing}.`;
-    put({ 'text/markdown': `*${escapeMarkdown(text)}*`, 'text/plain': text });
+    display({ 'text/markdown': `*${escapeMarkdown(text)}*`, 'text/plain': text });
     return;
   }
   const { title, caption, svg, spec, png } = drawing;
   const [width, height] = sizeOf(svg);
-  const whole = JSON.stringify({ ...spec, $schema: VEGA_LITE_5 });
-  put(
+  const json = JSON.stringify({ ...spec, $schema: VEGA_LITE_5 });
+  display(
     {
       'image/png': Buffer.from(await png(2)).toString('base64'),
-      ...(whole.length < MOST_LETTERS ? { 'application/vnd.vegalite.v5+json': JSON.parse(whole) } : {}),
+      ...(json.length < MAX_SPEC_LENGTH ? { 'application/vnd.vegalite.v5+json': JSON.parse(json) } : {}),
       'text/plain': [title, caption].filter(Boolean).join('\n'),
     },
     { 'image/png': { width, height } },
   );
-  if (caption) put(sentence(['', ''], [caption]));
+  if (caption) display(sentenceBundle(['', ''], [caption]));
 }
 
-/** The outputs that a cell has begun. The cell must wait for them. Otherwise they would appear below a later cell, or not at all. */
-const begun: Shown[] = [];
+/** The outputs that the running cell has started. It must wait for them, or they would appear below a later cell, or not at all. */
+const pendingOutputs: OutputPromise[] = [];
 
-export class Shown extends Promise<void> {
-  /** If true, the cell awaits this output, and receives its error. Otherwise `allShown` throws the error. */
-  awaited = false;
+/** The promise that `show` returns. It records whether the cell awaits it. */
+export class OutputPromise extends Promise<void> {
+  /** If true, the cell awaits this output, and receives its error. Otherwise `waitForOutputs` throws the error. */
+  isAwaited = false;
 
-  // `then` and `catch` return ordinary promises
+  // makes `then` and `catch` return ordinary promises
   static override get [Symbol.species]() {
     return Promise;
   }
 
-  // biome-ignore lint/suspicious/noThenProperty: `await` calls it, which shows that the cell awaits the output
+  // biome-ignore lint/suspicious/noThenProperty: `await` calls `then`, which reveals that the cell awaits the output
   override then<A = void, B = never>(
-    // biome-ignore lint/suspicious/noConfusingVoidType: as in the class that it extends
-    done?: ((value: void) => A | PromiseLike<A>) | null,
-    failed?: ((reason: unknown) => B | PromiseLike<B>) | null,
+    // biome-ignore lint/suspicious/noConfusingVoidType: the signature must match that of Promise<void>
+    onFulfilled?: ((value: void) => A | PromiseLike<A>) | null,
+    onRejected?: ((reason: unknown) => B | PromiseLike<B>) | null,
   ): Promise<A | B> {
-    this.awaited = true;
-    return super.then(done, failed);
+    this.isAwaited = true;
+    return super.then(onFulfilled, onRejected);
   }
 }
 
 /** Waits for all outputs. @throws the first error of an output that the cell did not await */
-export async function allShown(): Promise<void> {
+export async function waitForOutputs(): Promise<void> {
   const errors: unknown[] = [];
-  for (let next = begun.shift(); next; next = begun.shift()) {
-    const { awaited } = next;
+  for (let next = pendingOutputs.shift(); next; next = pendingOutputs.shift()) {
+    const { isAwaited } = next;
     await next.catch((error) => {
-      if (!awaited) errors.push(error);
+      if (!isAwaited) errors.push(error);
     });
   }
   if (errors.length > 0) throw errors[0];
 }
 
-const MOST_ROWS = 50;
+const MAX_ROWS = 50;
 
-function tableBundle(table: Table): Bundle {
-  const shown = rowsOf(table, MOST_ROWS).slice(0, MOST_ROWS).map(withTimesInUtc);
-  const all = isFrame(table) ? table.index.length : (table as readonly object[]).length;
-  const [first] = shown;
-  if (!first) return { 'text/plain': 'no rows' };
-  // as keys of an object, numbers come first, so the order of a frame's columns comes from the frame
+function tableBundle(table: TableLike): MimeBundle {
+  const rows = tableRows(table, MAX_ROWS).slice(0, MAX_ROWS).map(withTimesInUtc);
+  const total = isFrame(table) ? table.index.length : (table as readonly object[]).length;
+  if (rows.length === 0) return { 'text/plain': 'no rows' };
+  // a frame supplies its own column order, because its rows, as objects, list numeric keys first
   const names = isFrame(table)
-    ? [...columnsOf(table).keys()]
-    : [...new Set(shown.flatMap((row) => Object.keys(row)))];
-  const isNumber = names.map((name) => shown.some((row) => typeof row[name] === 'number'));
-  const as = (tag: 'th' | 'td') => (text: string, i: number) =>
+    ? [...tableColumns(table).keys()]
+    : [...new Set(rows.flatMap((row) => Object.keys(row)))];
+  const isNumber = names.map((name) => rows.some((row) => typeof row[name] === 'number'));
+  const htmlCell = (tag: 'th' | 'td') => (text: string, i: number) =>
     `<${tag} style="text-align:${isNumber[i] ? 'right' : 'left'}">${escapeHtml(text)}</${tag}>`;
-  const cells = (row: Record<string, unknown>) => names.map((name) => cell(row[name])).map(as('td'));
-  const head = names.map(as('th')).join('');
-  const body = shown.map((row) => `<tr>${cells(row).join('')}</tr>`).join('\n');
-  const more = all > MOST_ROWS ? `The first ${MOST_ROWS} of ${all.toLocaleString('en')} rows.` : '';
+  const cells = (row: Record<string, unknown>) =>
+    names.map((name) => formatValue(row[name])).map(htmlCell('td'));
+  const head = names.map(htmlCell('th')).join('');
+  const body = rows.map((row) => `<tr>${cells(row).join('')}</tr>`).join('\n');
+  const footnote = total > MAX_ROWS ? `The first ${MAX_ROWS} of ${total.toLocaleString('en')} rows.` : '';
   return {
-    'text/html': `<table>\n<thead><tr>${head}</tr></thead>\n<tbody>\n${body}\n</tbody>\n</table>${more && `<p>${more}</p>`}`,
-    'text/plain': `${textTable(names as never[], shown)}${more}`,
+    'text/html': `<table>\n<thead><tr>${head}</tr></thead>\n<tbody>\n${body}\n</tbody>\n</table>${footnote && `<p>${footnote}</p>`}`,
+    'text/plain': `${textTable(names as never[], rows)}${footnote}`,
   };
 }
 
-/** `String` would write times in the time zone of the machine. */
 function withTimesInUtc(row: Record<string, unknown>): Record<string, unknown> {
-  const inUtc = (value: unknown) => (value instanceof Date ? value.toJSON() : value);
-  return Object.fromEntries(Object.entries(row).map(([name, value]) => [name, inUtc(value)]));
+  return Object.fromEntries(Object.entries(row).map(([name, value]) => [name, dateToJson(value)]));
 }
 
-/** The range of these values, such as `3.97 to 16.4 s`. If they are equal: `3.97 s`. */
+/** Formats the range of these values, such as `3.97 to 16.4 s`, or `3.97 s` if both ends are the same after rounding. */
 export function span(values: readonly number[], unit = ''): string {
-  // in rows of a query, missing numbers are null, which Math.min would take for 0
-  const there = values.filter((value) => !isMissing(value));
-  if (there.length === 0) return '–';
-  const [least, most] = [Math.min, Math.max].map((of) => number(there.reduce((a, b) => of(a, b))));
-  return `${least === most ? least : `${least} to ${most}`}${unit && ` ${unit}`}`;
+  // drops missing values: in the rows of a query they are null, which Math.min would treat as 0
+  const present = values.filter((value) => !isMissing(value));
+  if (present.length === 0) return '–';
+  const [min, max] = [Math.min, Math.max].map((pick) => number(present.reduce((a, b) => pick(a, b))));
+  return `${min === max ? min : `${min} to ${max}`}${unit && ` ${unit}`}`;
 }
 
-function cell(value: unknown): string {
+function formatValue(value: unknown): string {
   if (value === null || value === undefined) return '–';
-  if (value instanceof Date) return value.toJSON();
-  if (typeof value !== 'number') return String(value);
+  if (typeof value !== 'number') return String(dateToJson(value));
   return Number.isInteger(value) ? value.toLocaleString('en') : number(value);
 }

@@ -3,7 +3,7 @@ import type { Spec } from '../figures/parts/figure.js';
 import { refuseUnknownFields } from '../render/fields.js';
 import { type RenderOptions, renderRaw } from '../render/render.js';
 import type { Drawing } from './drawing.js';
-import { rowsOf, type Table, valuesOf } from './rows.js';
+import { bigintToNumber, type TableLike, tableRows, toVegaRow } from './rows.js';
 
 /**
  * Draws any Vega-Lite spec in the style of the figures. The spec may override fonts and colours. `show` displays the drawing.
@@ -15,24 +15,24 @@ import { rowsOf, type Table, valuesOf } from './rows.js';
  */
 export async function vegaLite(
   spec: object,
-  table?: Table | Promise<Table>,
+  table?: TableLike | Promise<TableLike>,
   options: Pick<RenderOptions, 'width' | 'theme'> = {},
 ): Promise<Drawing> {
-  const { title: given } = spec as { title?: string | { text?: string } };
-  const title = typeof given === 'string' ? given : (given?.text ?? '');
-  const values = table === undefined ? undefined : rowsOf(await table).map(valuesOf);
+  const { title: specTitle } = spec as { title?: string | { text?: string } };
+  const title = typeof specTitle === 'string' ? specTitle : (specTitle?.text ?? '');
+  const values = table === undefined ? undefined : tableRows(await table).map(toVegaRow);
   if (values?.length === 0) return { name: 'plot', title: title || 'This plot', missing: 'no rows for it' };
-  const text = JSON.stringify(spec, (_, value) => (typeof value === 'bigint' ? Number(value) : value));
+  const text = JSON.stringify(spec, (_, value) => bigintToNumber(value));
   if (!values && !/"data":/.test(text))
-    throw new UserError('a spec without data: add the rows as second argument, or in its field "data"');
+    throw new UserError('the spec has no data: pass the rows as the second argument, or in its field "data"');
   if (/"(width|height)":"container"/.test(text))
     throw new UserError('the size "container" needs a web page\nExpected: a number of px, or no size');
-  const whole = { ...JSON.parse(text), ...(values ? { data: { values } } : {}) } as Spec;
-  refuseUnknownFields(whole, 'this spec');
-  return { name: 'plot', title, ...(await renderRaw(whole, options).catch(failInWords)) };
+  const fullSpec = { ...JSON.parse(text), ...(values ? { data: { values } } : {}) } as Spec;
+  refuseUnknownFields(fullSpec, 'this spec');
+  return { name: 'plot', title, ...(await renderRaw(fullSpec, options).catch(throwVegaError)) };
 }
 
-export function failInWords(cause: Error): never {
+export function throwVegaError(cause: Error): never {
   if (cause instanceof UserError) throw cause;
   throw new UserError(`Vega-Lite cannot draw this: ${cause.message}`, { cause });
 }

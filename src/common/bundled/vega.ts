@@ -5,5 +5,5 @@ export { compile } from 'vega-lite';
 declare module 'vega' {
   export function randomLCG(seed: number): () => number;
   export function setRandom(random: () => number): void;
-  export function bin(asked: object): { start: number; stop: number; step: number };
+  export function bin(options: object): { start: number; stop: number; step: number };
 }

@@ -1,187 +1,192 @@
 import type { DataFrame, Series } from 'danfojs-node';
 import { UserError } from '../errors.js';
-import { type Danfo, kindOf, settled } from './values.js';
+import { type Danfo, dtypeOf, normalizeColumn } from './values.js';
 
-export type Table = DataFrame | Series;
+export type FrameOrSeries = DataFrame | Series;
 export type Label = string | number;
 
-/** Returns the values of a column. They are computed at the first call, because most columns of a wide frame are never used. */
-export type Column = () => readonly unknown[];
+/** Returns the values of a column. They may be computed only at the first call, because most columns of a wide frame are never used. */
+export type LazyColumn = () => readonly unknown[];
 
-/** The content of a frame or column. These lists are never changed, so that several frames can share them. */
-export interface Parts {
+/** The content of a DataFrame or Series. Its arrays are never changed, so several frames can share them. */
+export interface Content {
   readonly columns: readonly string[];
-  readonly cells: readonly Column[];
-  readonly rows: number;
-  /** The labels of the rows. Default: the numbers of the rows, from 0. */
+  /** The values of each column, in the order of `columns`. */
+  readonly cells: readonly LazyColumn[];
+  readonly rowCount: number;
+  /** The labels of the rows. Default: 0, 1, 2 and so on. */
   readonly index?: readonly Label[] | undefined;
 }
 
-/** What a new frame or column is made of. Default for `rows`: the length of the first column. */
-export interface Given extends Omit<Parts, 'cells' | 'rows' | 'columns'> {
+/** The content for a new DataFrame or Series. `rowCount` defaults to the length of the first column. */
+export interface ContentInit extends Omit<Content, 'cells' | 'rowCount' | 'columns'> {
   readonly columns?: readonly string[] | undefined;
-  readonly cells: readonly (Column | readonly unknown[])[];
-  readonly rows?: number;
+  readonly cells: readonly (LazyColumn | readonly unknown[])[];
+  readonly rowCount?: number;
   /** The types of the columns, such as `int32`. Default: the types of their values. */
   readonly dtypes?: readonly (string | undefined)[] | undefined;
 }
 
-/** Returns a column that only calls `make` at the first use, and keeps the values. */
-export function later(make: Column): Column {
+/** Returns a column that calls `compute` at its first use, and caches the values. */
+export function lazyColumn(compute: LazyColumn): LazyColumn {
   let values: readonly unknown[] | undefined;
-  let making: Column | undefined = make;
+  let pending: LazyColumn | undefined = compute;
   return () => {
-    values ??= making!();
-    // lets Node free the memory of everything that `make` refers to
-    making = undefined;
+    values ??= pending!();
+    // drops the function, so that everything it refers to can be garbage collected
+    pending = undefined;
     return values;
   };
 }
 
-/** Under this key, `made` passes the content of a new frame to its constructor. The content is not copied. */
-const GIVEN = Symbol('given');
-const PARTS = Symbol('parts');
+/** Under this key, `fromContent` passes the content of a new frame through danfojs's constructor, without copying it. */
+const INIT = Symbol('init');
+const CONTENT = Symbol('content');
 const ROWS = Symbol('rows');
 const LABELS = Symbol('labels');
-const KINDS = Symbol('kinds');
+const DTYPES = Symbol('dtypes');
 
-interface Stored {
+/** The private members of a DataFrame or Series. */
+interface Internals {
   readonly $isSeries: boolean;
   $columns: readonly string[];
-  [PARTS]: Pick<Parts, 'cells' | 'rows'>;
-  /** The values by rows, as danfojs stores them. They are made when they are first needed. */
+  [CONTENT]: Pick<Content, 'cells' | 'rowCount'>;
+  /** The values row by row, as danfojs expects them. They are built when they are first needed. */
   [ROWS]: readonly unknown[] | undefined;
   [LABELS]: readonly Label[] | undefined;
-  [KINDS]: readonly (string | undefined)[];
+  [DTYPES]: readonly (string | undefined)[];
   $setIndex(index?: readonly Label[]): void;
-  $take(given: Given): void;
+  $setContent(init: ContentInit): void;
 }
 
-/** Methods of danfojs that we only call for their error messages. */
-type Own = Readonly<Record<'$setIndex' | '$setValues', (this: Stored, given: readonly unknown[]) => void>>;
+/** Original methods of danfojs. They are called only with invalid input, so that they throw their usual errors. */
+type Originals = Record<'$setIndex' | '$setValues', (this: Internals, values: readonly unknown[]) => void>;
 
-export function partsOf(table: Table): Parts {
-  const { $columns: columns, [PARTS]: parts, [LABELS]: index } = table as unknown as Stored;
-  return { columns, ...parts, index };
+export function contentOf(table: FrameOrSeries): Content {
+  const { $columns: columns, [CONTENT]: content, [LABELS]: index } = table as unknown as Internals;
+  return { columns, ...content, index };
 }
 
-export function made<T extends Table>(Kind: new (data: never) => T, given: Given): T {
-  return new Kind({ [GIVEN]: given } as never);
+export function fromContent<T extends FrameOrSeries>(Class: new (data: never) => T, init: ContentInit): T {
+  return new Class({ [INIT]: init } as never);
 }
 
-/** Returns the answer of a method that was called on `one`. With `inplace`, `one` gets the content of the answer instead. */
-export function answered<T extends Table>(one: Table, answer: T, inplace: boolean): T | undefined {
-  if (!inplace) return answer;
-  (one as unknown as Stored).$take({ ...partsOf(answer), dtypes: (answer as unknown as Stored)[KINDS] });
-  if (one.ndim === 2) (one as DataFrame)['$setInternalColumnDataProperty']();
+/** Implements a method's option `inplace`. If it is set, `target` takes over the content of `result`. Otherwise `result` is returned. */
+export function returnOrUpdate<T extends FrameOrSeries>(target: FrameOrSeries, result: T, inplace: boolean) {
+  if (!inplace) return result;
+  const dtypes = (result as unknown as Internals)[DTYPES];
+  (target as unknown as Internals).$setContent({ ...contentOf(result), dtypes });
+  if (target.ndim === 2) (target as DataFrame)['$setInternalColumnDataProperty']();
   return undefined;
 }
 
-/** Makes frames store values by columns, and by rows only if needed. danfojs always stores both. */
-export function storage({ NDframe }: Danfo): ThisType<Stored> & object {
-  const { $setIndex, $setValues } = NDframe.prototype as unknown as Own;
+/** Returns methods that make frames store values by column, and by row only on demand. Unpatched, danfojs always stores both. */
+export function storageMethods({ NDframe }: Danfo): ThisType<Internals> & object {
+  const { $setIndex, $setValues } = NDframe.prototype as unknown as Originals;
   return {
     get $dataIncolumnFormat() {
-      const { cells } = this[PARTS];
+      const { cells } = this[CONTENT];
       return this.$isSeries ? cells[0]!() : cells.map((column) => column());
     },
-    // danfojs's constructor sets an empty list here, which is ignored
+    // ignores the empty array that danfojs's constructor assigns
     set $dataIncolumnFormat(_) {},
     get $data() {
-      const { cells, rows } = this[PARTS];
+      const { cells, rowCount } = this[CONTENT];
       if (this.$isSeries) return cells[0]!();
       if (!this[ROWS]) {
         const columns = cells.map((column) => column());
-        this[ROWS] = Array.from({ length: rows }, (_, row) => columns.map((values) => values[row]));
+        this[ROWS] = Array.from({ length: rowCount }, (_, row) => columns.map((values) => values[row]));
       }
       return this[ROWS];
     },
     get shape() {
-      return [this[PARTS].rows, this.$isSeries ? 1 : this.$columns.length];
+      return [this[CONTENT].rowCount, this.$isSeries ? 1 : this.$columns.length];
     },
     get $index() {
-      this[LABELS] ??= Array.from({ length: this[PARTS].rows }, (_, row) => row);
+      this[LABELS] ??= Array.from({ length: this[CONTENT].rowCount }, (_, row) => row);
       return this[LABELS];
     },
     set $index(labels: readonly Label[]) {
       this[LABELS] = labels;
     },
     get $dtypes() {
-      const { cells } = this[PARTS];
-      this[KINDS] = cells.map((column, i) => this[KINDS][i] ?? kindOf(column()));
-      return this[KINDS];
+      const { cells } = this[CONTENT];
+      this[DTYPES] = cells.map((column, i) => this[DTYPES][i] ?? dtypeOf(column()));
+      return this[DTYPES];
     },
-    set $dtypes(kinds: readonly (string | undefined)[]) {
-      this[KINDS] = kinds;
+    set $dtypes(dtypes: readonly (string | undefined)[]) {
+      this[DTYPES] = dtypes;
     },
 
-    $take({ cells, columns = cells.map((_, i) => String(i)), index, dtypes = [], ...given }: Given) {
+    $setContent(init: ContentInit) {
+      const { cells, columns = cells.map((_, i) => String(i)), index, dtypes = [], rowCount } = init;
       if (!this.$isSeries && columns.length !== cells.length)
-        throw new UserError(`expected ${cells.length} names of columns, received ${columns.length}`);
+        throw new UserError(`expected ${cells.length} column names, received ${columns.length}`);
       if (!this.$isSeries && new Set(columns).size < columns.length)
         throw new UserError(`two columns have the same name: ${columns.join(', ')}`);
       const [first = []] = cells;
-      this[PARTS] = {
+      this[CONTENT] = {
         cells: cells.map((column) => (typeof column === 'function' ? column : () => column)),
-        rows: given.rows ?? (typeof first === 'function' ? first() : first).length,
+        rowCount: rowCount ?? (typeof first === 'function' ? first() : first).length,
       };
       this.$columns = columns;
       this[ROWS] = undefined;
-      this[KINDS] = dtypes;
+      this[DTYPES] = dtypes;
       this[LABELS] = index;
     },
     $setIndex(index?: readonly Label[]) {
-      // if the labels are wrong, danfojs's own method throws its error
-      if (index && !(index.length === this[PARTS].rows && areDifferent(index))) $setIndex.call(this, index);
+      // if labels are repeated or their number is wrong, the original method throws
+      if (index && (index.length !== this[CONTENT].rowCount || !areUnique(index)))
+        $setIndex.call(this, index);
       this[LABELS] = index;
     },
     $resetIndex() {
       this[LABELS] = undefined;
     },
     $setValues(values: unknown[], checkLength = true) {
-      const { rows } = this[PARTS];
-      if (checkLength && values.length !== rows) $setValues.call(this, values);
-      const cells = this.$isSeries ? [settled(values)] : columnsOf(values);
+      const { rowCount } = this[CONTENT];
+      if (checkLength && values.length !== rowCount) $setValues.call(this, values);
+      const cells = this.$isSeries ? [normalizeColumn(values)] : rowsToColumns(values);
       const columns = this.$isSeries || cells.length === this.$columns.length ? this.$columns : undefined;
-      this.$take({ cells, columns, index: values.length === rows ? this[LABELS] : undefined });
+      this.$setContent({ cells, columns, index: values.length === rowCount ? this[LABELS] : undefined });
     },
 
-    loadArrayIntoNdframe({ data, ...given }: Given & { data: unknown[] }) {
-      const none = () => (given.columns ?? []).map(() => []);
-      const cells = this.$isSeries ? [settled(data)] : data.length > 0 ? columnsOf(data) : none();
-      this.$take({ ...given, cells });
-      this.$setIndex(given.index);
+    loadArrayIntoNdframe({ data, ...init }: ContentInit & { data: unknown[] }) {
+      const toColumns = () => (data.length > 0 ? rowsToColumns(data) : (init.columns ?? []).map(() => []));
+      const cells = this.$isSeries ? [normalizeColumn(data)] : toColumns();
+      this.$setContent({ ...init, cells });
+      this.$setIndex(init.index);
     },
-    loadObjectIntoNdframe({ data, columns, ...given }: Given & { data: object }) {
-      const known = data as { [GIVEN]?: Given };
-      if (known[GIVEN]) return this.$take(known[GIVEN]);
-      const take = (names: readonly string[], cells: unknown[][]) => {
-        this.$take({ ...given, columns: columns ?? names, cells });
-        this.$setIndex(given.index);
+    loadObjectIntoNdframe({ data, columns, ...init }: ContentInit & { data: object }) {
+      const wrapper = data as { [INIT]?: ContentInit };
+      if (wrapper[INIT]) return this.$setContent(wrapper[INIT]);
+      const load = (names: readonly string[], cells: unknown[][]) => {
+        this.$setContent({ ...init, columns: columns ?? names, cells });
+        this.$setIndex(init.index);
       };
       if (!Array.isArray(data)) {
-        const cells = Object.values(data).map(settled);
+        const cells = Object.values(data).map(normalizeColumn);
         const lengths = cells.map((values) => values.length);
         if (new Set(lengths).size > 1) throw new UserError(`columns of different lengths: ${lengths}`);
-        return take(Object.keys(data), cells);
+        return load(Object.keys(data), cells);
       }
-      // the objects may have their keys in different orders, which danfojs itself would not notice
-      const found = new Set<string>();
-      for (const row of data) for (const name of Object.keys(row)) found.add(name);
-      const names = [...found];
-      const cells = names.map((name) => settled(data.map((row) => row[name])));
-      take(names, cells);
+      // unlike the original method, this looks up values by name, because the rows may list their keys in different orders
+      const keys = new Set<string>();
+      for (const row of data) for (const name of Object.keys(row)) keys.add(name);
+      const cells = [...keys].map((name) => normalizeColumn(data.map((row) => row[name])));
+      load([...keys], cells);
     },
   };
 }
 
-function columnsOf(rows: readonly unknown[]): unknown[][] {
-  if (!Array.isArray(rows[0])) return [settled(rows)];
-  return rows[0].map((_, i) => settled((rows as unknown[][]).map((row) => row[i])));
+function rowsToColumns(rows: readonly unknown[]): unknown[][] {
+  if (!Array.isArray(rows[0])) return [normalizeColumn(rows)];
+  return rows[0].map((_, i) => normalizeColumn((rows as unknown[][]).map((row) => row[i])));
 }
 
-function areDifferent(index: readonly Label[]): boolean {
-  let ascending = 1;
-  while (ascending < index.length && index[ascending]! > index[ascending - 1]!) ascending++;
-  return ascending >= index.length || new Set(index).size === index.length;
+function areUnique(index: readonly Label[]): boolean {
+  // labels usually ascend, which is much faster to check than building a set
+  let end = 1;
+  while (end < index.length && index[end]! > index[end - 1]!) end++;
+  return end >= index.length || new Set(index).size === index.length;
 }

@@ -1,64 +1,59 @@
 import type { DataFrame, Series } from 'danfojs-node';
 import { UserError, unknownName } from '../errors.js';
-import { answered, type Given, made, type Parts, partsOf } from './cells.js';
+import { dateToJson } from '../instants.js';
+import { type Content, type ContentInit, contentOf, fromContent, returnOrUpdate } from './cells.js';
 import { type GroupsOf, groupingBy } from './groups.js';
-import { type How, joined } from './joined.js';
-import { type Chosen, placesOf, placesOfLabels, withColumns, withRows } from './places.js';
-import { running, statistics } from './statistics.js';
-import { type Danfo, isMissing, settled, sortedPlaces } from './values.js';
+import { type JoinType, joinFrames } from './joined.js';
+import { positionsOf, positionsOfLabels, type Selector, selectColumns, selectRows } from './places.js';
+import { cumulative, type Statistic, statistics } from './statistics.js';
+import { type Danfo, isMissing, normalizeColumn, sortedPositions } from './values.js';
 import { spansOf, type Width, windowsOf } from './windows.js';
 
 export interface InPlace {
   readonly inplace?: boolean;
 }
 
-/** Returns corrected methods of frames, and new methods such as `pivot`. A method only changes its own frame if `inplace` is set. */
+/** Returns patched methods of DataFrame, and new ones such as `pivot`. A method changes its frame only if `inplace` is set. */
 export function frameMethods(
   { DataFrame, NDframe, Series }: Danfo,
   groupsOf: GroupsOf,
 ): ThisType<DataFrame> & object {
   const { drop } = Object.getPrototypeOf(DataFrame.prototype);
-  const frameOf = (parts: Given) => made(DataFrame, parts);
-  const statisticMethods = Object.entries(statistics).map(([name, calculate]) => {
+  const frameOf = (init: ContentInit) => fromContent(DataFrame, init);
+  const statisticMethods = Object.entries(statistics).map(([name, statistic]) => {
     const method = function (this: DataFrame, { axis = 1 } = {}) {
-      const [lines, index, word] =
-        axis === 1 ? [this.values, this.index, 'row'] : [this.getColumnData, this.columns, 'column'];
-      const said = (lines as unknown[][]).map((values, i) => calculate(values, `${word} ${index[i]}`));
-      return new Series(said, { index: [...index] });
+      const { results, labels } = mapAlongAxis(this, axis, statistic);
+      return new Series(results, { index: labels });
     };
     return [name, method];
   });
 
-  const placeOf = ({ columns }: Parts, name: string) => {
+  const columnIndex = ({ columns }: Content, name: string) => {
     if (!columns.includes(name)) throw unknownName('column', name, columns);
     return columns.indexOf(name);
   };
-  const changed = (
+  const mapColumns = (
     frame: DataFrame,
     names: readonly string[],
-    change: (values: readonly unknown[], i: number) => readonly unknown[],
+    transform: (values: readonly unknown[], i: number) => readonly unknown[],
   ) => {
-    const parts = partsOf(frame);
-    const cells = [...parts.cells];
+    const content = contentOf(frame);
+    const cells = [...content.cells];
     for (const [i, name] of names.entries()) {
-      const values = settled(change(cells[placeOf(parts, name)]!(), i));
-      cells[placeOf(parts, name)] = () => values;
+      const values = normalizeColumn(transform(cells[columnIndex(content, name)]!(), i));
+      cells[columnIndex(content, name)] = () => values;
     }
-    return frameOf({ ...parts, cells });
+    return frameOf({ ...content, cells });
   };
 
   return {
     ...Object.fromEntries(statisticMethods),
 
-    // danfojs's own method leaves out missing values, so that later values move to wrong rows
+    // keeps missing values. The original method drops them, which shifts later values to the wrong rows
     cumOps(operation: string, axis: 0 | 1, inplace: boolean) {
-      const [lines, index, word] =
-        axis === 1 ? [this.values, this.index, 'row'] : [this.getColumnData, this.columns, 'column'];
-      const said = (lines as unknown[][]).map((values, i) =>
-        running[`cum${operation}`]!(values, `${word} ${index[i]}`),
-      );
-      const cells = axis === 1 ? this.columns.map((_, i) => said.map((row) => row[i])) : said;
-      return answered(this, frameOf({ ...partsOf(this), cells }), inplace);
+      const { results } = mapAlongAxis(this, axis, cumulative[`cum${operation}`]!);
+      const cells = axis === 1 ? this.columns.map((_, i) => results.map((row) => row[i])) : results;
+      return returnOrUpdate(this, frameOf({ ...contentOf(this), cells }), inplace);
     },
 
     describe() {
@@ -67,51 +62,52 @@ export function frameMethods(
         throw new UserError(
           'the frame has no column of numbers\nTo count texts, use .column(…).valueCounts()',
         );
-      const described = columns.map((name) => this['$getColumnData'](name).describe());
-      return frameOf({ columns, cells: described.map(({ values }) => values), index: described[0]!.index });
+      const summaries = columns.map((name) => this['$getColumnData'](name).describe());
+      return frameOf({ columns, cells: summaries.map(({ values }) => values), index: summaries[0]!.index });
     },
 
-    iloc({ rows, columns }: { rows?: Chosen; columns?: Chosen }) {
-      const parts = partsOf(this);
-      const some = columns ? withColumns(parts, placesOf(columns, parts.columns.length)) : parts;
-      return frameOf(rows ? withRows(some, placesOf(rows, this.shape[0]!)) : some);
+    iloc({ rows, columns }: { rows?: Selector; columns?: Selector }) {
+      const content = contentOf(this);
+      const subset = columns ? selectColumns(content, positionsOf(columns, content.columns.length)) : content;
+      return frameOf(rows ? selectRows(subset, positionsOf(rows, this.shape[0]!)) : subset);
     },
-    loc({ rows, columns }: { rows?: Chosen; columns?: Chosen }) {
-      const parts = partsOf(this);
-      const some = columns ? withColumns(parts, placesOfLabels(columns, parts.columns, 'column')) : parts;
-      return frameOf(rows ? withRows(some, placesOfLabels(rows, this.index, 'label')) : some);
+    loc({ rows, columns }: { rows?: Selector; columns?: Selector }) {
+      const content = contentOf(this);
+      const positions = columns && positionsOfLabels(columns, content.columns, 'column');
+      const subset = positions ? selectColumns(content, positions) : content;
+      return frameOf(rows ? selectRows(subset, positionsOfLabels(rows, this.index, 'label')) : subset);
     },
     query(condition: Series | boolean[], { inplace = false }: InPlace = {}) {
-      const places = placesOf(condition, this.shape[0]!);
-      return answered(this, frameOf(withRows(partsOf(this), places)), inplace);
+      const positions = positionsOf(condition, this.shape[0]!);
+      return returnOrUpdate(this, frameOf(selectRows(contentOf(this), positions)), inplace);
     },
     sortValues(by: string, { ascending = true, inplace = false }: InPlace & { ascending?: boolean } = {}) {
-      const places = sortedPlaces(this['$getColumnData'](by, false), ascending);
-      return answered(this, frameOf(withRows(partsOf(this), places)), inplace);
+      const positions = sortedPositions(this['$getColumnData'](by, false), ascending);
+      return returnOrUpdate(this, frameOf(selectRows(contentOf(this), positions)), inplace);
     },
-    // if `columns` is a text such as `fault_confirmed`, danfojs's own method also drops `fault`, which is a part of that text
-    drop({ columns, ...how }: Parameters<DataFrame['drop']>[0] = {}) {
-      return drop.call(this, { ...how, columns: columns === undefined ? undefined : [columns].flat() });
+    // wraps a single name in an array. The original method would match substrings: `fault_confirmed` would also drop `fault`
+    drop({ columns, ...options }: Parameters<DataFrame['drop']>[0] = {}) {
+      return drop.call(this, { ...options, columns: columns === undefined ? undefined : [columns].flat() });
     },
+    // axis 1 drops rows and axis 0 drops columns, as in danfojs and unlike pandas
     dropNa({ axis = 1, inplace = false }: InPlace & { axis?: 0 | 1 } = {}) {
-      const parts = partsOf(this);
-      const cells = parts.cells.map((column) => column());
-      const isWholeRow = (row: number) => !cells.some((values) => isMissing(values[row]));
-      const isWholeColumn = (place: number) => !cells[place]!.some(isMissing);
-      const columns = () => withColumns(parts, [...cells.keys()].filter(isWholeColumn));
-      const rows = () => withRows(parts, [...new Array(parts.rows).keys()].filter(isWholeRow));
-      return answered(this, frameOf(axis === 0 ? columns() : rows()), inplace);
+      const content = contentOf(this);
+      const cells = content.cells.map((column) => column());
+      const isFullRow = (row: number) => !cells.some((values) => isMissing(values[row]));
+      const isFullColumn = (i: number) => !cells[i]!.some(isMissing);
+      const fullColumns = () => selectColumns(content, [...cells.keys()].filter(isFullColumn));
+      const fullRows = () => selectRows(content, [...new Array(content.rowCount).keys()].filter(isFullRow));
+      return returnOrUpdate(this, frameOf(axis === 0 ? fullColumns() : fullRows()), inplace);
     },
 
-    // danfojs's own method leaves out missing values, so that later values move to wrong places
+    // passes missing values to `callable`. The original method drops them, which shifts later values to the wrong positions
     apply(callable: (values: unknown[]) => unknown, { axis = 1 } = {}) {
-      const [lines, index] = axis === 1 ? [this.values, this.index] : [this.getColumnData, this.columns];
-      const said = (lines as unknown[][]).map((values) => callable([...values]));
-      if (!Array.isArray(said[0])) return new Series(said, { index: [...index] });
-      // as in pandas, columns of another length lose the labels of the rows
-      const labels = axis === 1 || said[0].length === this.shape[0] ? { index: [...this.index] } : {};
+      const { results, labels } = mapAlongAxis(this, axis, (values) => callable([...values]));
+      if (!Array.isArray(results[0])) return new Series(results, { index: labels });
+      // as in pandas, the row labels are dropped if the number of rows changes
+      const index = axis === 1 || results[0].length === this.shape[0] ? { index: [...this.index] } : {};
       // the constructor reads an array as rows, and an object as columns
-      return new DataFrame(axis === 1 ? said : { ...said }, { ...labels, columns: [...this.columns] });
+      return new DataFrame(axis === 1 ? results : { ...results }, { ...index, columns: [...this.columns] });
     },
     groupby(by: string[]) {
       return groupsOf(this, by);
@@ -125,63 +121,64 @@ export function frameMethods(
     },
     pivot({ index, columns, values, aggregate = 'mean' }: Pivot) {
       const by = [index].flat();
-      const said = groupsOf(this, [...by, columns]).agg({ [values]: aggregate });
-      const cells = partsOf(said).cells.map((column) => column());
+      const aggregated = groupsOf(this, [...by, columns]).agg({ [values]: aggregate });
+      const cells = contentOf(aggregated).cells.map((column) => column());
       const { keys, rows } = groupingBy(cells.slice(0, by.length));
-      const [given, answers] = cells.slice(by.length) as [unknown[], unknown[]];
-      // `===` is false for two Date objects of the same time
-      const heads = given.map((head) => (head instanceof Date ? head.toJSON() : head));
-      const different = [...new Set(heads)];
-      const sorted = sortedPlaces(different).map((place) => different[place]);
-      const spread = sorted.map((head) =>
-        rows.map((places) => answers[places.find((place) => heads[place] === head) ?? -1] ?? Number.NaN),
+      const [columnKeys, results] = cells.slice(by.length) as [unknown[], unknown[]];
+      // Dates become text, because `===` is false for two Date objects of the same time
+      const headers = columnKeys.map(dateToJson);
+      const distinct = [...new Set(headers)];
+      const sorted = sortedPositions(distinct).map((i) => distinct[i]);
+      const pivoted = sorted.map((header) =>
+        rows.map((positions) => results[positions.find((i) => headers[i] === header) ?? -1] ?? Number.NaN),
       );
-      return frameOf({ columns: [...by, ...sorted.map(String)], cells: [...keys, ...spread] });
+      return frameOf({ columns: [...by, ...sorted.map(String)], cells: [...keys, ...pivoted] });
     },
-    merge(right: DataFrame, { on, how = 'inner' }: { on: string | string[]; how?: How }) {
-      return frameOf(joined(this, right, [on].flat(), how));
+    merge(right: DataFrame, { on, how = 'inner' }: { on: string | string[]; how?: JoinType }) {
+      return frameOf(joinFrames(this, right, [on].flat(), how));
     },
 
-    fillNa(filling: unknown, { columns, inplace = false }: InPlace & { columns?: string[] } = {}) {
-      if (isMissing(filling)) throw new UserError('fillNa: expected a value that replaces missing values');
-      if (Array.isArray(filling) && filling.length !== columns?.length)
-        throw new UserError(`fillNa: expected a value for each name in columns, received ${filling.length}`);
+    fillNa(filler: unknown, { columns, inplace = false }: InPlace & { columns?: string[] } = {}) {
+      if (isMissing(filler)) throw new UserError('fillNa: expected a value that replaces missing values');
+      if (Array.isArray(filler) && filler.length !== columns?.length)
+        throw new UserError(`fillNa: expected a value for each name in columns, received ${filler.length}`);
       const fill = (values: readonly unknown[], i: number) =>
-        values.map((value) => (isMissing(value) ? (Array.isArray(filling) ? filling[i] : filling) : value));
-      return answered(this, changed(this, columns ?? this.columns, fill), inplace);
+        values.map((value) => (isMissing(value) ? (Array.isArray(filler) ? filler[i] : filler) : value));
+      return returnOrUpdate(this, mapColumns(this, columns ?? this.columns, fill), inplace);
     },
     asType(column: string, type: string, { inplace = false }: InPlace = {}) {
-      const answer = changed(this, [column], (values) => asType(values, type));
-      Object.assign(answer, { $dtypes: this.columns.map((name) => (name === column ? type : undefined)) });
-      return answered(this, answer, inplace);
+      const result = mapColumns(this, [column], (values) => asType(values, type));
+      Object.assign(result, { $dtypes: this.columns.map((name) => (name === column ? type : undefined)) });
+      return returnOrUpdate(this, result, inplace);
     },
     addColumn(
       name: string,
-      given: Series | unknown[],
+      data: Series | unknown[],
       { inplace = false, atIndex }: InPlace & { atIndex?: number | string } = {},
     ) {
-      const parts = partsOf(this);
-      const { columns, cells, index } = parts;
-      const values = settled(Array.isArray(given) ? given : (given.values as unknown[]));
+      const content = contentOf(this);
+      const { columns, cells, index } = content;
+      const values = normalizeColumn(Array.isArray(data) ? data : (data.values as unknown[]));
       if (columns.length > 0 && values.length !== this.shape[0])
         throw new UserError(`addColumn: expected ${this.shape[0]} values, received ${values.length}`);
-      const place = typeof atIndex === 'string' ? placeOf(parts, atIndex) : (atIndex ?? columns.length);
+      const position =
+        typeof atIndex === 'string' ? columnIndex(content, atIndex) : (atIndex ?? columns.length);
       const column = () => values;
-      if (columns.includes(name)) return answered(this, changed(this, [name], column), inplace);
-      const names = columns.toSpliced(place, 0, name);
-      const all = cells.toSpliced(place, 0, column);
-      return answered(this, frameOf({ columns: names, cells: all, index }), inplace);
+      if (columns.includes(name)) return returnOrUpdate(this, mapColumns(this, [name], column), inplace);
+      const names = columns.toSpliced(position, 0, name);
+      const newCells = cells.toSpliced(position, 0, column);
+      return returnOrUpdate(this, frameOf({ columns: names, cells: newCells, index }), inplace);
     },
     $setColumnData(name: string, values: Series | unknown[]) {
       this.addColumn(name, values as Series, { inplace: true });
     },
 
     $getColumnData(name: string, asSeries = true) {
-      const parts = partsOf(this);
-      const column = parts.cells[placeOf(parts, name)]!;
-      return asSeries ? made(Series, { ...parts, columns: [name], cells: [column] }) : column();
+      const content = contentOf(this);
+      const column = content.cells[columnIndex(content, name)]!;
+      return asSeries ? fromContent(Series, { ...content, columns: [name], cells: [column] }) : column();
     },
-    // a column named `index` or `values` must not hide the property of the frame, which danfojs itself uses
+    // makes each column a property of the frame, unless its name would hide a getter that danfojs needs, such as `index` or `values`
     $setInternalColumnDataProperty() {
       for (const name of this.columns)
         if (!Object.getOwnPropertyDescriptor(NDframe.prototype, name)?.get)
@@ -194,6 +191,14 @@ export function frameMethods(
   };
 }
 
+/** Calls `compute` with each row (axis 1) or each column (axis 0). Returns the results, and the labels of these rows or columns. */
+function mapAlongAxis<T>(frame: DataFrame, axis: number, compute: Statistic<T>) {
+  const [arrays, labels, noun] =
+    axis === 1 ? [frame.values, frame.index, 'row'] : [frame.getColumnData, frame.columns, 'column'];
+  const results = (arrays as unknown[][]).map((values, i) => compute(values, `${noun} ${labels[i]}`));
+  return { results, labels: [...labels] };
+}
+
 export interface Pivot {
   readonly index: string | string[];
   readonly columns: string;
@@ -202,7 +207,7 @@ export interface Pivot {
   readonly aggregate?: string;
 }
 
-const TYPES: Readonly<Record<string, (value: unknown) => unknown>> = {
+const CONVERTERS: Readonly<Record<string, (value: unknown) => unknown>> = {
   float32: Number,
   int32: (value) => Math.trunc(Number(value)),
   string: String,
@@ -210,7 +215,7 @@ const TYPES: Readonly<Record<string, (value: unknown) => unknown>> = {
 };
 
 export function asType(values: readonly unknown[], type: string): unknown[] {
-  const as = TYPES[type];
-  if (!as) throw unknownName('type', type, Object.keys(TYPES));
-  return values.map((value) => (isMissing(value) ? value : as(value)));
+  const convert = CONVERTERS[type];
+  if (!convert) throw unknownName('type', type, Object.keys(CONVERTERS));
+  return values.map((value) => (isMissing(value) ? value : convert(value)));
 }

@@ -1,13 +1,14 @@
 import type { DataFrame } from 'danfojs-node';
 import { UserError, unknownName } from '../errors.js';
-import { made } from './cells.js';
-import { at } from './places.js';
-import { numbers, quantile, running, shareOf, statistics } from './statistics.js';
-import { type Danfo, frequencies, isMissing, rowsByValue } from './values.js';
+import { dateToJson } from '../instants.js';
+import { fromContent } from './cells.js';
+import { valuesAt } from './places.js';
+import { cumulative, percentileFraction, presentNumbers, quantile, statistics } from './statistics.js';
+import { type Danfo, frequencies, groupEqualRows, isMissing } from './values.js';
 
 const operations: typeof statistics = {
   ...statistics,
-  ...running,
+  ...cumulative,
   mode: (values) => frequencies(values)[0]?.[0] ?? Number.NaN,
 };
 
@@ -15,78 +16,79 @@ type Cells = readonly (readonly unknown[])[];
 
 /** How rows are divided into groups: by equal values (`groupby`), by spans (`resample`), or by moving windows (`rolling`). */
 export interface Grouping {
+  /** One array per key column, with a value for each group. */
   readonly keys: Cells;
-  /** The places of the rows in each group. For moving windows, this list is empty, and only `say` knows the rows. */
+  /** The positions of the rows in each group. Empty for moving windows, whose rows only `aggregate` knows. */
   readonly rows: readonly (readonly number[])[];
-  /** Computes a statistic of a column for each group. `where` names the column in errors. */
-  readonly say: (values: readonly unknown[], name: string, where: string) => unknown[];
+  /** Computes the statistic `name` of a column for each group. `source` names the column in errors. */
+  readonly aggregate: (values: readonly unknown[], name: string, source: string) => unknown[];
 }
 
-/** The groups of a danfojs frame. The types of danfojs hide most of these members. */
+/** What danfojs's `groupby` returns. Most members are private in its types. `groupColNames` holds the columns that `col` selected. */
 export interface Groups {
   readonly data: DataFrame;
   readonly keyCol: readonly string[];
   readonly columnName: readonly string[];
   readonly groupColNames?: readonly string[];
   readonly grouping: Grouping;
-  agg(asked: Readonly<Record<string, string | readonly string[]>>): DataFrame;
+  agg(namesByColumn: Readonly<Record<string, string | readonly string[]>>): DataFrame;
   operations(...names: string[]): DataFrame;
 }
 
 /** Groups the rows of a frame. Without `grouping`, rows with the same values in the columns `by` form a group. */
 export type GroupsOf = (frame: DataFrame, by: readonly string[], grouping?: Grouping) => Groups;
 
-/** Groups rows by the values of columns. As in pandas, rows with a missing key are left out. */
+/** Groups rows by key columns. As in pandas, rows with a missing key are left out. Groups of a single numeric key are sorted by it. */
 export function groupingBy(cells: Cells): Grouping {
-  const all = rowsByValue(cells).filter(([first]) => !cells.some((values) => isMissing(values[first!])));
-  const [only = []] = cells;
-  const isOfNumbers = cells.length === 1 && all.length > 0 && typeof only[all[0]![0]!] === 'number';
-  const rows = isOfNumbers ? all.sort(([a], [b]) => Number(only[a!]) - Number(only[b!])) : all;
+  const rows = groupEqualRows(cells).filter(([first]) => !cells.some((values) => isMissing(values[first!])));
+  const firstKey = ([first]: readonly number[] = []) => cells[0]![first!];
+  if (cells.length === 1 && typeof firstKey(rows[0]) === 'number')
+    rows.sort((a, b) => Number(firstKey(a)) - Number(firstKey(b)));
   const keys = cells.map((values) => rows.map(([first]) => values[first!]));
   return groupingOf(keys, rows);
 }
 
 export function groupingOf(keys: Cells, rows: Grouping['rows']): Grouping {
-  const say: Grouping['say'] = (values, name, where) => {
-    const says = operationCalled(name);
-    return rows.map((places) => says(at(values, places), where));
+  const aggregate: Grouping['aggregate'] = (values, name, source) => {
+    const operation = groupOperation(name);
+    return rows.map((positions) => operation(valuesAt(values, positions), source));
   };
-  return { keys, rows, say };
+  return { keys, rows, aggregate };
 }
 
-export function operationCalled(name: string): (typeof statistics)[string] {
-  const share = shareOf(name);
-  if (share !== undefined) return (...of) => quantile(numbers(...of).sort(), share);
-  const found = operations[name];
-  if (found) return found;
-  const known = [...Object.keys(operations), 'p99'];
-  throw unknownName('group operation', name, known);
+export function groupOperation(name: string): (typeof statistics)[string] {
+  const fraction = percentileFraction(name);
+  if (fraction !== undefined) return (...args) => quantile(presentNumbers(...args).sort(), fraction);
+  const operation = operations[name];
+  if (operation) return operation;
+  throw unknownName('group operation', name, [...Object.keys(operations), 'p99']);
 }
 
-/**
- * Joins the keys of a group by `-`, as danfojs does. With several keys, a `-` within a key is doubled. Otherwise, `a-b` and `c` would give
- * the same name as `a` and `b-c`.
- */
-const nameOf = (keys: readonly unknown[]) => {
-  // the text of a Date has no milliseconds
-  const names = keys.map((key) => String(key instanceof Date ? key.toJSON() : key));
+/** Joins a group's keys by `-`, as danfojs does. If there are several, each `-` in a key is doubled, so (a-b, c) differs from (a, b-c). */
+const groupName = (keys: readonly unknown[]) => {
+  // Dates are written as JSON, because `String` would drop their milliseconds
+  const names = keys.map((key) => String(dateToJson(key)));
   return names.length === 1 ? names[0]! : names.map((name) => name.replaceAll('-', '--')).join('-');
 };
 
-/** Corrects the class of danfojs's groups. danfojs does not export it, so we take it from an object. */
-export function correctGroups({ concat, DataFrame }: Danfo): GroupsOf {
-  const { groupby } = Object.getPrototypeOf(DataFrame.prototype);
-  const groups = Object.getPrototypeOf(new DataFrame([[0]], { columns: ['key'] }).groupby(['key']));
-  const { concatGroups } = groups;
+const groupNames = ({ keys, rows }: Grouping) =>
+  rows.map((_, i) => groupName(keys.map((values) => values[i])));
 
-  /** Makes an object with a value for each group, by the group's name. Some methods of danfojs need such objects. */
-  const named = <T>({ grouping: { keys, rows } }: Groups, has: (i: number, rows: readonly number[]) => T) =>
-    Object.fromEntries(rows.map((own, i) => [nameOf(keys.map((values) => values[i])), has(i, own)]));
-  const columnsOf = ({ groupColNames, columnName, keyCol }: Groups) =>
+/** Patches danfojs's class of groups, and returns a factory for groups. The class is not exported, so we take it from an instance. */
+export function patchGroups({ concat, DataFrame }: Danfo): GroupsOf {
+  const { groupby } = Object.getPrototypeOf(DataFrame.prototype);
+  const prototype = Object.getPrototypeOf(new DataFrame([[0]], { columns: ['key'] }).groupby(['key']));
+  const { concatGroups } = prototype;
+
+  /** Returns an object that maps each group's name to a value. Some methods of danfojs need such objects. */
+  const byGroupName = <T>({ grouping }: Groups, valueAt: (group: number) => T) =>
+    Object.fromEntries(groupNames(grouping).map((name, i) => [name, valueAt(i)]));
+  const valueColumns = ({ groupColNames, columnName, keyCol }: Groups) =>
     groupColNames ?? columnName.filter((name) => !keyCol.includes(name));
-  const valuesOf = (data: DataFrame, name: string): readonly unknown[] => data['$getColumnData'](name, false);
+  const valuesIn = (data: DataFrame, name: string): readonly unknown[] => data['$getColumnData'](name, false);
 
   const methods: ThisType<Groups> & object = {
+    // danfojs's `groupby` calls this to group the rows. Nothing is left to do, because `grouping` holds the groups
     group() {
       return this;
     },
@@ -97,77 +99,76 @@ export function correctGroups({ concat, DataFrame }: Danfo): GroupsOf {
           "moving windows only have statistics: use .mean(), .max() and so on, or .agg({ latency_ms: 'p99' })",
         );
       const names = this.groupColNames ?? this.columnName;
-      const dict = named(this, (_, rows) =>
-        Object.fromEntries(names.map((name) => [name, at(valuesOf(this.data, name), rows)])),
+      const dict = byGroupName(this, (i) =>
+        Object.fromEntries(names.map((name) => [name, valuesAt(valuesIn(this.data, name), rows[i]!)])),
       );
       Object.defineProperty(this, 'colDict', { value: dict });
       return dict;
     },
-    // danfojs's constructor sets an empty object here, which is ignored
+    // ignores the empty object that danfojs's constructor assigns
     set colDict(_) {},
     get keyToValue() {
-      return named(this, (i) => this.grouping.keys.map((values) => values[i]));
+      return byGroupName(this, (i) => this.grouping.keys.map((values) => values[i]));
     },
     set keyToValue(_) {},
     colKeyDict: Object.keys,
 
-    col(chosen?: readonly string[]) {
-      const names = chosen ?? columnsOf(this);
+    col(selected?: readonly string[]) {
+      const names = selected ?? valueColumns(this);
       const { data, keyCol, columnName, grouping } = this;
-      for (const name of names) valuesOf(data, name);
-      const same = { data, keyCol, columnName, grouping };
-      return Object.assign(Object.create(groups), { ...same, groupColNames: names });
+      for (const name of names) valuesIn(data, name); // throws if the column does not exist
+      const members = { data, keyCol, columnName, grouping, groupColNames: names };
+      return Object.assign(Object.create(prototype), members);
     },
-    agg(asked: Parameters<Groups['agg']>[0]) {
+    agg(namesByColumn: Parameters<Groups['agg']>[0]) {
       const { data, keyCol, grouping } = this;
-      const said = Object.entries(asked).flatMap(([column, names]) =>
+      const results = Object.entries(namesByColumn).flatMap(([column, names]) =>
         [names].flat().map((name) => {
-          const values = grouping.say(valuesOf(data, column), name, `column ${column}`);
+          const values = grouping.aggregate(valuesIn(data, column), name, `column ${column}`);
           return { name: `${column}_${name}`, values };
         }),
       );
-      // a running sum has a value for each row of a group. The keys and other statistics are repeated to match
-      const cells = [...grouping.keys, ...said.map(({ values }) => values)];
-      const spread = (values: readonly unknown[]) =>
+      // a cumulative statistic has a value for each row of a group, so the keys and the other statistics are repeated for each row
+      const cells = [...grouping.keys, ...results.map(({ values }) => values)];
+      const expand = (values: readonly unknown[]) =>
         values.flatMap((one, i) => {
           const length = cells.map((others) => others[i]).find(Array.isArray)!.length;
           return Array.isArray(one) ? one : new Array(length).fill(one);
         });
-      return made(DataFrame, {
-        columns: [...keyCol, ...said.map(({ name }) => name)],
-        cells: cells.some(([first]) => Array.isArray(first)) ? cells.map(spread) : cells,
+      return fromContent(DataFrame, {
+        columns: [...keyCol, ...results.map(({ name }) => name)],
+        cells: cells.some(([first]) => Array.isArray(first)) ? cells.map(expand) : cells,
       });
     },
     operations(...names: string[]) {
-      return this.agg(Object.fromEntries(columnsOf(this).map((column) => [column, names])));
+      return this.agg(Object.fromEntries(valueColumns(this).map((column) => [column, names])));
     },
-    // the keys of an object begin with the whole numbers, so the group 1 would come before the group 0.5
-    concatGroups(answers: Readonly<Record<string, unknown>>) {
-      const { keys, rows } = this.grouping;
-      const names = rows.map((_, i) => nameOf(keys.map((values) => values[i])));
-      const dfList = names.map((name) => concatGroups.call(this, { [name]: answers[name] }));
+    // keeps the order of the groups. An object lists integer keys first, so the group 1 would come before the group 0.5
+    concatGroups(results: Readonly<Record<string, unknown>>) {
+      const names = groupNames(this.grouping);
+      const dfList = names.map((name) => concatGroups.call(this, { [name]: results[name] }));
       return concat({ dfList, axis: 0 });
     },
     median() {
       return this.operations('median');
     },
-    quantile(share: number | readonly number[] = 0.5) {
-      const names = [share].flat().map((one) => `p${Number((one * 100).toPrecision(12))}`);
+    quantile(fraction: number | readonly number[] = 0.5) {
+      const names = [fraction].flat().map((one) => `p${Number((one * 100).toPrecision(12))}`);
       return this.operations(...names);
     },
     getGroup(keys: unknown[]) {
       const { data, grouping, keyCol } = this;
-      const names = grouping.rows.map((_, i) => nameOf(grouping.keys.map((values) => values[i])));
-      const rows = grouping.rows[names.indexOf(nameOf(keys))];
-      if (!rows) throw unknownName('group', nameOf(keys), names);
+      const names = groupNames(grouping);
+      const rows = grouping.rows[names.indexOf(groupName(keys))];
+      if (!rows) throw unknownName('group', groupName(keys), names);
       const columns = [...new Set([...keyCol, ...(this.groupColNames ?? this.columnName)])];
-      return made(DataFrame, { columns, cells: columns.map((name) => at(valuesOf(data, name), rows)) });
+      const cells = columns.map((name) => valuesAt(valuesIn(data, name), rows));
+      return fromContent(DataFrame, { columns, cells });
     },
   };
-  Object.defineProperties(groups, Object.getOwnPropertyDescriptors(methods));
+  Object.defineProperties(prototype, Object.getOwnPropertyDescriptors(methods));
 
-  return (data, by, grouping = groupingBy(by.map((name) => valuesOf(data, name)))) => {
-    const { columns } = data;
-    return Object.assign(groupby.call({ columns, values: data }, by), { grouping });
-  };
+  // danfojs's `groupby` only stores `values` as `data`. Passing the frame itself there avoids building its rows
+  return (data, by, grouping = groupingBy(by.map((name) => valuesIn(data, name)))) =>
+    Object.assign(groupby.call({ columns: data.columns, values: data }, by), { grouping });
 }

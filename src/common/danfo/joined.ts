@@ -1,105 +1,98 @@
 import type { DataFrame, Series } from 'danfojs-node';
-import { type Given, later, made, partsOf } from './cells.js';
-import { at } from './places.js';
-import { type Danfo, numbered, placesOfEach, settled } from './values.js';
+import { type ContentInit, contentOf, type FrameOrSeries, fromContent, lazyColumn } from './cells.js';
+import { valuesAt } from './places.js';
+import { type Danfo, normalizeColumn, positionsById, rowIds } from './values.js';
 
-/** `inner` drops a row if its keys are not in the other frame. `left` keeps such rows of the left frame, and `outer` keeps all rows. */
-export type How = 'inner' | 'left' | 'right' | 'outer';
+/** Which rows a join keeps if their keys are not in the other frame: none (`inner`), those of one frame, or all (`outer`). */
+export type JoinType = 'inner' | 'left' | 'right' | 'outer';
 
-/** Stands for a missing row in a pair. No list has a value at -1, so the cells of the row are missing, too. */
-const NONE = -1;
+/** The position of the partner of an unmatched row. No array has a value at -1, so all cells of that partner are missing values. */
+const NO_ROW = -1;
 
-/** Joins frames. Rows keep the order of the left frame. If `how` is `right`, the right frame decides. Repeated column names get numbers. */
-export function joined(left: DataFrame, right: DataFrame, on: readonly string[], how: How): Given {
+/** Joins two frames. Rows keep the order of the left frame, or of the right one in a right join. Repeated column names are numbered. */
+export function joinFrames(left: DataFrame, right: DataFrame, on: string[], how: JoinType): ContentInit {
   const keysOf = (frame: DataFrame): unknown[][] => on.map((name) => frame['$getColumnData'](name, false));
-  const [ours, theirs] = [keysOf(left), keysOf(right)];
-  const numbers = numbered(ours.map((values, i) => values.concat(theirs[i]!)));
-  const length = ours[0]!.length;
-  const [before, after] = [numbers.slice(0, length), numbers.slice(length)];
-  const pairs = how === 'right' ? pairsOf(after, before, how) : pairsOf(before, after, how);
-  const [lefts, rights] = how === 'right' ? [pairs[1], pairs[0]] : pairs;
+  const [leftKeys, rightKeys] = [keysOf(left), keysOf(right)];
+  const ids = rowIds(leftKeys.map((values, i) => values.concat(rightKeys[i]!)));
+  const leftCount = leftKeys[0]!.length;
+  const [leftIds, rightIds] = [ids.slice(0, leftCount), ids.slice(leftCount)];
+  const pairs = how === 'right' ? matchRows(rightIds, leftIds, how) : matchRows(leftIds, rightIds, how);
+  const [leftRows, rightRows] = how === 'right' ? [pairs[1], pairs[0]] : pairs;
 
-  const others = (frame: DataFrame, rows: readonly number[]) => {
-    const { columns, cells } = partsOf(frame);
-    return columns.flatMap((name, i) =>
-      on.includes(name) ? [] : [{ name, values: later(() => settled(at(cells[i]!(), rows))) }],
-    );
+  const nonKeyColumns = (frame: DataFrame, rows: readonly number[]) => {
+    const { columns, cells } = contentOf(frame);
+    const pick = (i: number) => lazyColumn(() => normalizeColumn(valuesAt(cells[i]!(), rows)));
+    return columns.flatMap((name, i) => (on.includes(name) ? [] : [{ name, values: pick(i) }]));
   };
-  const beside = [...others(left, lefts), ...others(right, rights)];
-  const keys = ours.map((values, i) =>
-    lefts.map((row, place) => (row === NONE ? theirs[i]![rights[place]!] : values[row])),
+  const nonKeys = [...nonKeyColumns(left, leftRows), ...nonKeyColumns(right, rightRows)];
+  const keys = leftKeys.map((values, i) =>
+    leftRows.map((row, pair) => (row === NO_ROW ? rightKeys[i]![rightRows[pair]!] : values[row])),
   );
   return {
-    columns: numberedNames([...on, ...beside.map(({ name }) => name)], '_'),
-    cells: [...keys, ...beside.map(({ values }) => values)],
+    columns: uniqueNames([...on, ...nonKeys.map(({ name }) => name)], '_'),
+    cells: [...keys, ...nonKeys.map(({ values }) => values)],
   };
 }
 
-/** Pairs each row of a frame with the rows of another frame that have the same keys. Equal numbers stand for equal keys. */
-function pairsOf(first: readonly number[], second: readonly number[], how: How): [number[], number[]] {
-  const rows = placesOfEach(second);
+/** Takes the key ids of the rows of two frames, and pairs rows with equal ids. Returns the pairs as two parallel arrays of positions. */
+function matchRows(first: readonly number[], second: readonly number[], how: JoinType): [number[], number[]] {
+  const rowsById = positionsById(second);
   const [firsts, seconds]: [number[], number[]] = [[], []];
-  first.forEach((number, row) => {
-    for (const other of rows[number] ?? (how === 'inner' ? [] : [NONE])) {
+  first.forEach((id, row) => {
+    for (const other of rowsById[id] ?? (how === 'inner' ? [] : [NO_ROW])) {
       firsts.push(row);
       seconds.push(other);
     }
   });
   if (how !== 'outer') return [firsts, seconds];
-  const met = new Set(first);
-  const unpaired = [...second.keys()].filter((row) => !met.has(second[row]!));
-  return [firsts.concat(unpaired.map(() => NONE)), seconds.concat(unpaired)];
+  const firstIds = new Set(first);
+  const unmatched = [...second.keys()].filter((row) => !firstIds.has(second[row]!));
+  return [firsts.concat(unmatched.map(() => NO_ROW)), seconds.concat(unmatched)];
 }
 
-/**
- * The direction in which frames are put together. This type cannot come from danfojs's `concat`: the build replaces the type of `concat` by
- * `Concat`, which would then refer to itself.
- */
+/** Not derived from danfojs's `concat`: the build replaces the type of that function by `Concat`, which would then refer to itself. */
 type Axis = 0 | 1;
 
 export interface Concat {
-  (parts: { dfList: DataFrame[]; axis: Axis }): DataFrame;
-  (parts: { dfList: (DataFrame | Series)[]; axis: Axis }): DataFrame | Series;
+  (options: { dfList: DataFrame[]; axis: Axis }): DataFrame;
+  (options: { dfList: (DataFrame | Series)[]; axis: Axis }): DataFrame | Series;
 }
 
-/** Returns our `concat`. danfojs's own function changes the first frame, and turns frames with a single column into a Series. */
-export function concatOf({ DataFrame, Series }: Danfo): Concat {
+/** Returns a replacement for danfojs's `concat`, which changes its first frame, and turns frames with a single column into a Series. */
+export function createConcat({ DataFrame, Series }: Danfo): Concat {
   return ({ dfList, axis }) => {
-    const whole = together(dfList, axis);
-    const isColumn = whole.columns.length === 1 && dfList.every(({ ndim }) => ndim === 1);
-    return made<DataFrame | Series>(isColumn ? Series : DataFrame, whole) as DataFrame;
+    const content = concatenate(dfList, axis);
+    const isSeries = content.columns.length === 1 && dfList.every(({ ndim }) => ndim === 1);
+    return fromContent<DataFrame | Series>(isSeries ? Series : DataFrame, content) as DataFrame;
   };
 }
 
-/**
- * Puts frames below each other (`axis` 0) or side by side (`axis` 1). Below each other, columns of the same name become one. Cells that no
- * frame has are missing values.
- */
-function together(frames: readonly (DataFrame | Series)[], axis: Axis): Given & { columns: string[] } {
-  const all = frames.map(partsOf);
+/** Stacks frames (axis 0), matching columns by name, or puts them side by side (axis 1). Gaps are filled with missing values. */
+function concatenate(frames: readonly FrameOrSeries[], axis: Axis): ContentInit & { columns: string[] } {
+  const contents = frames.map(contentOf);
   const missing = (length: number) => new Array(length).fill(null);
   if (axis === 1) {
-    const longest = Math.max(...all.map(({ rows }) => rows));
-    const cells = all.flatMap(({ cells, rows }) =>
-      cells.map((column) => settled(column().concat(missing(longest - rows)))),
+    const longest = Math.max(...contents.map(({ rowCount }) => rowCount));
+    const cells = contents.flatMap(({ cells, rowCount }) =>
+      cells.map((column) => normalizeColumn(column().concat(missing(longest - rowCount)))),
     );
-    return { columns: numberedNames(all.flatMap(({ columns }) => columns)), cells };
+    return { columns: uniqueNames(contents.flatMap(({ columns }) => columns)), cells };
   }
-  const columns = [...new Set(all.flatMap((one) => one.columns))];
+  const columns = [...new Set(contents.flatMap((one) => one.columns))];
   const cells = columns.map((name) => {
-    const lists = all.map((one) => one.cells[one.columns.indexOf(name)]?.() ?? missing(one.rows));
-    return settled(([] as unknown[]).concat(...lists));
+    const lists = contents.map((one) => one.cells[one.columns.indexOf(name)]?.() ?? missing(one.rowCount));
+    return normalizeColumn(([] as unknown[]).concat(...lists));
   });
   return { columns, cells };
 }
 
 /** Makes names unique, as danfojs does. A second `part` becomes `part1`, or `part_1` with the separator `_`. */
-function numberedNames(names: readonly string[], separator = ''): string[] {
+function uniqueNames(names: readonly string[], separator = ''): string[] {
   const taken = new Set<string>();
   return names.map((name) => {
-    let free = name;
-    for (let n = 1; taken.has(free); n++) free = `${name}${separator}${n}`;
-    taken.add(free);
-    return free;
+    let candidate = name;
+    for (let n = 1; taken.has(candidate); n++) candidate = `${name}${separator}${n}`;
+    taken.add(candidate);
+    return candidate;
   });
 }

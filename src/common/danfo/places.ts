@@ -1,78 +1,82 @@
 import type { Series } from 'danfojs-node';
 import { UserError, unknownName } from '../errors.js';
-import { type Label, later, type Parts } from './cells.js';
+import { type Content, type Label, lazyColumn } from './cells.js';
 import { isMissing } from './values.js';
 
-/** A choice of rows or columns, in the forms that danfojs accepts. */
-export type Chosen = readonly (string | number | boolean)[] | Series;
+/** Selects rows or columns, in the forms that danfojs accepts: positions, labels, a range such as `['1:3']`, or a mask of booleans. */
+export type Selector = readonly (string | number | boolean)[] | Series;
 
-/** For an unknown label, the error suggests a similar label. Only this many labels are searched. */
-const MOST_LABELS = 1000;
+const itemsOf = (selector: Selector) => (Array.isArray(selector) ? selector : (selector as Series).values);
 
-export function at<T>(values: readonly T[], places: readonly number[]): T[] {
-  if (typeof values[0] === 'number') return numbersAt(values as readonly number[], places) as T[];
-  const found = new Array(places.length);
-  for (let i = 0; i < places.length; i++) found[i] = values[places[i]!];
-  return found;
+/** The error for an unknown label looks for a similar one among the first labels, up to this many. */
+const MAX_LABELS = 1000;
+
+export function valuesAt<T>(values: readonly T[], positions: readonly number[]): T[] {
+  if (typeof values[0] === 'number') return numbersAt(values as readonly number[], positions) as T[];
+  const result = new Array(positions.length);
+  for (let i = 0; i < positions.length; i++) result[i] = values[positions[i]!];
+  return result;
 }
 
-/** Does the same as {@link at}, but only gets numbers. In a function for all types, V8 would store each number as an object. */
-function numbersAt(values: readonly number[], places: readonly number[]): number[] {
-  const found = new Array(places.length);
-  for (let i = 0; i < places.length; i++) found[i] = values[places[i]!];
-  return found;
+/** A copy of {@link valuesAt} for numbers only. In a function that sees all types, V8 would box each number, which is slow. */
+function numbersAt(values: readonly number[], positions: readonly number[]): number[] {
+  const result = new Array(positions.length);
+  for (let i = 0; i < positions.length; i++) result[i] = values[positions[i]!];
+  return result;
 }
 
-export function withRows({ columns, cells, index }: Parts, places: readonly number[]): Parts {
+export function selectRows({ columns, cells, index }: Content, positions: readonly number[]): Content {
   return {
     columns,
-    cells: cells.map((column) => later(() => at(column(), places))),
-    rows: places.length,
-    index: index ? at(index, places) : places,
+    cells: cells.map((column) => lazyColumn(() => valuesAt(column(), positions))),
+    rowCount: positions.length,
+    index: index ? valuesAt(index, positions) : positions,
   };
 }
 
-export function withColumns({ columns, cells, ...rest }: Parts, places: readonly number[]): Parts {
-  return { ...rest, columns: at(columns, places), cells: at(cells, places) };
+export function selectColumns({ columns, cells, ...rest }: Content, positions: readonly number[]): Content {
+  return { ...rest, columns: valuesAt(columns, positions), cells: valuesAt(cells, positions) };
 }
 
-/** Returns the places that `iloc` is asked for. `[1, 2]`, `['1:3']` and `[false, true, true]` mean the same. */
-export function placesOf(chosen: Chosen, length: number): number[] {
-  const given = Array.isArray(chosen) ? chosen : ((chosen as Series).values as readonly (number | boolean)[]);
-  const [, from, to] = (given.length === 1 && /^(-?\d*):(-?\d*)$/.exec(String(given[0]))) || [];
+/** Returns the positions that an argument of `iloc` selects. `[1, 2]`, `['1:3']` and `[false, true, true]` are equivalent. */
+export function positionsOf(selector: Selector, length: number): number[] {
+  const items = itemsOf(selector);
+  const [, from, to] = (items.length === 1 && /^(-?\d*):(-?\d*)$/.exec(String(items[0]))) || [];
   if (from !== undefined)
-    return sliced(from === '' ? 0 : Number(from), to === '' ? length : Number(to), length);
-  const places = chosenByBoolean(given) ?? (given as number[]);
-  const wrong = places.find((place) => !(Number.isInteger(place) && place >= 0 && place < length));
-  if (wrong !== undefined)
-    throw new UserError(`there is no row or column ${wrong}: there are ${length}, counted from 0`);
-  return places;
+    return positionsInSlice(from === '' ? 0 : Number(from), to === '' ? length : Number(to), length);
+  const positions = positionsOfMask(items) ?? (items as number[]);
+  const invalid = positions.find((i) => !(Number.isInteger(i) && i >= 0 && i < length));
+  if (invalid !== undefined)
+    throw new UserError(`there is no row or column ${invalid}: there are ${length}, counted from 0`);
+  return positions;
 }
 
-/** Does the same as {@link placesOf} for `loc`, which gets labels. The range `a:c` ends before c. Labels may be in quotes. */
-export function placesOfLabels(chosen: Chosen, labels: readonly Label[], what: string): number[] {
-  const given = Array.isArray(chosen) ? chosen : ((chosen as Series).values as readonly (Label | boolean)[]);
-  if (chosenByBoolean(given)) return placesOf(chosen, labels.length);
-  const places = given.length > 1 ? new Map(labels.map((label, place) => [label, place])) : undefined;
-  const find = (label: Label) => places?.get(label) ?? (places ? -1 : labels.indexOf(label));
-  const placeOf = (label: Label) => {
-    const word = String(label).replace(/^(['"`])(.*)\1$/, '$2');
-    const found = [label, word, Number(word)].map(find).find((place) => place >= 0);
-    if (found === undefined) throw unknownName(what, word, labels.slice(0, MOST_LABELS).map(String));
+/** Returns the positions that an argument of `loc` selects. The range `a:c` ends before c. Labels may be quoted. `noun` is for errors. */
+export function positionsOfLabels(selector: Selector, labels: readonly Label[], noun: string): number[] {
+  const items = itemsOf(selector);
+  if (positionsOfMask(items)) return positionsOf(selector, labels.length);
+  // building a map pays off only if several labels are looked up
+  const positions = items.length > 1 ? new Map(labels.map((label, i) => [label, i])) : undefined;
+  const find = (label: Label) => positions?.get(label) ?? (positions ? -1 : labels.indexOf(label));
+  const positionOf = (label: Label) => {
+    const unquoted = String(label).replace(/^(['"`])(.*)\1$/, '$2');
+    const found = [label, unquoted, Number(unquoted)].map(find).find((position) => position >= 0);
+    if (found === undefined) throw unknownName(noun, unquoted, labels.slice(0, MAX_LABELS).map(String));
     return found;
   };
-  const [only] = given as Label[];
-  const [from, to] = String(only).split(':');
-  if (given.length > 1 || to === undefined || labels.includes(only!)) return (given as Label[]).map(placeOf);
-  return sliced(from ? placeOf(from) : 0, to ? placeOf(to) : labels.length, labels.length);
+  const wanted = items as Label[];
+  const [from, to] = String(wanted[0]).split(':');
+  if (wanted.length > 1 || to === undefined || labels.includes(wanted[0]!)) return wanted.map(positionOf);
+  return positionsInSlice(from ? positionOf(from) : 0, to ? positionOf(to) : labels.length, labels.length);
 }
 
-function chosenByBoolean(given: readonly unknown[]): number[] | undefined {
-  // missing values choose nothing, such as `fault_confirmed` in runs without a fault
-  const areBooleans = given.length > 0 && given.every((one) => typeof one === 'boolean' || isMissing(one));
-  return areBooleans ? [...given.keys()].filter((place) => given[place]) : undefined;
+/** Returns the positions of `true`, or undefined if `items` is not a mask of booleans. */
+function positionsOfMask(items: readonly unknown[]): number[] | undefined {
+  // a missing value counts as false. For example, `fault_confirmed` is missing in runs without a fault
+  const isMask = items.length > 0 && items.every((one) => typeof one === 'boolean' || isMissing(one));
+  return isMask ? [...items.keys()].filter((position) => items[position]) : undefined;
 }
 
-function sliced(from: number, to: number, length: number): number[] {
+function positionsInSlice(from: number, to: number, length: number): number[] {
   return [...new Array(length).keys()].slice(from, to);
 }

@@ -1,91 +1,92 @@
 import type { Series } from 'danfojs-node';
-import { answered, type Given, made, partsOf } from './cells.js';
+import { type ContentInit, contentOf, fromContent, returnOrUpdate } from './cells.js';
 import { asType, type InPlace } from './frames.js';
-import { type Chosen, placesOf, placesOfLabels, withRows } from './places.js';
-import { numbers, quantile, running, statistics } from './statistics.js';
+import { positionsOf, positionsOfLabels, type Selector, selectRows } from './places.js';
+import { cumulative, presentNumbers, quantile, statistics } from './statistics.js';
 import {
-  comparable,
   type Danfo,
   frequencies,
+  groupEqualRows,
   isMissing,
-  rowsByValue,
-  settled,
-  sortedPlaces,
+  normalizeColumn,
+  sortedPositions,
+  toComparable,
 } from './values.js';
 
-export function seriesMethods({ Series }: Danfo, own: Series): ThisType<Series> & object {
-  const { sub } = own;
-  const boolOps = own['boolOps'] as (this: object, ...given: unknown[]) => Series;
-  const seriesOf = (parts: Given) => made(Series, parts);
-  const some = (series: Series, places: readonly number[]) => seriesOf(withRows(partsOf(series), places));
+/** Returns patched methods of Series. `originals` holds the unpatched methods. */
+export function seriesMethods({ Series }: Danfo, originals: Series): ThisType<Series> & object {
+  const { sub } = originals;
+  const boolOps = originals['boolOps'] as (this: object, ...args: unknown[]) => Series;
+  const seriesOf = (init: ContentInit) => fromContent(Series, init);
+  const rowsAt = (series: Series, rows: readonly number[]) => seriesOf(selectRows(contentOf(series), rows));
   return {
-    ...Object.fromEntries(Object.entries(statistics).map(([name, says]) => [name, methodOf(says)])),
-    quantile(share = 0.5) {
-      return quantile(numbers(this.values, `column ${this.columns[0]}`).sort(), share);
+    ...Object.fromEntries(Object.entries(statistics).map(([name, statistic]) => [name, asMethod(statistic)])),
+    quantile(fraction = 0.5) {
+      return quantile(presentNumbers(this.values, `column ${this.columns[0]}`).sort(), fraction);
     },
 
     cumOps(operation: string, { inplace = false }) {
-      const values = running[`cum${operation}`]!(this.values, `column ${this.columns[0]}`);
-      return answered(this, new Series(values, { index: this.index, columns: this.columns }), inplace);
+      const values = cumulative[`cum${operation}`]!(this.values, `column ${this.columns[0]}`);
+      return returnOrUpdate(this, new Series(values, { index: this.index, columns: this.columns }), inplace);
     },
 
     sub(other: Series | number, { inplace = false }: InPlace = {}) {
-      // times in nanoseconds are texts, because a number would lose digits. Their differences fit into numbers
-      const areWhole = ({ values }: Series) =>
+      // nanosecond times are strings, because numbers would lose digits. They are subtracted as bigints, and the difference fits a number
+      const hasIntegers = ({ values }: Series) =>
         values.every((value) => isMissing(value) || /^-?\d+$/.test(value as string));
-      if (!(typeof other === 'object' && this.dtypes[0] === 'string' && areWhole(this) && areWhole(other)))
+      if (typeof other !== 'object' || this.dtypes[0] !== 'string' || ![this, other].every(hasIntegers))
         return sub.call(this, other, { inplace });
       const differences = this.values.map((value, i) => {
-        const less = other.values[i];
-        if (isMissing(value) || isMissing(less)) return null;
-        return Number(BigInt(value as string) - BigInt(less as string));
+        const subtrahend = other.values[i];
+        if (isMissing(value) || isMissing(subtrahend)) return null;
+        return Number(BigInt(value as string) - BigInt(subtrahend as string));
       });
-      const cells = [settled(differences)];
-      return answered(this, seriesOf({ ...partsOf(this), cells }), inplace);
+      const cells = [normalizeColumn(differences)];
+      return returnOrUpdate(this, seriesOf({ ...contentOf(this), cells }), inplace);
     },
 
     boolOps(other: Series | unknown[] | number | string, operation: string) {
       if (typeof other !== 'object' || Array.isArray(other)) return boolOps.call(this, other, operation);
-      // nanoseconds are texts, and '10' < '9' is true
-      const all = comparable([...this.values, ...other.values]);
+      // nanosecond times are strings, so they are compared as bigints: as strings, '10' < '9'
+      const all = toComparable([...this.values, ...other.values]);
       const { length } = this.values;
       const left = { values: all.slice(0, length), index: this.index, config: this.config };
       return boolOps.call(left, all.slice(length), operation);
     },
 
     sortValues({ ascending = true, inplace = false } = {}) {
-      return answered(this, some(this, sortedPlaces(this.values, ascending)), inplace);
+      return returnOrUpdate(this, rowsAt(this, sortedPositions(this.values, ascending)), inplace);
     },
-    iloc(rows: Chosen) {
-      return some(this, placesOf(rows, this.shape[0]!));
+    iloc(rows: Selector) {
+      return rowsAt(this, positionsOf(rows, this.shape[0]!));
     },
-    loc(rows: Chosen) {
-      return some(this, placesOfLabels(rows, this.index, 'label'));
+    loc(rows: Selector) {
+      return rowsAt(this, positionsOfLabels(rows, this.index, 'label'));
     },
     asType(type: string, { inplace = false }: InPlace = {}) {
-      const cells = [settled(asType(this.values, type))];
-      return answered(this, seriesOf({ ...partsOf(this), cells, dtypes: [type] }), inplace);
+      const cells = [normalizeColumn(asType(this.values, type))];
+      return returnOrUpdate(this, seriesOf({ ...contentOf(this), cells, dtypes: [type] }), inplace);
     },
-    // danfojs's own method may reverse the original column, and takes quadratic time
+    // the original method can reverse the Series that it is called on, and takes quadratic time
     dropDuplicates({ keep = 'first', inplace = false }: InPlace & { keep?: 'first' | 'last' } = {}) {
-      const places = rowsByValue([this.values]).map((same) => same.at(keep === 'last' ? -1 : 0)!);
-      places.sort((a, b) => a - b);
-      return answered(this, some(this, places), inplace);
+      const positions = groupEqualRows([this.values]).map((rows) => rows.at(keep === 'last' ? -1 : 0)!);
+      positions.sort((a, b) => a - b);
+      return returnOrUpdate(this, rowsAt(this, positions), inplace);
     },
 
     nUnique() {
       return frequencies(this.values).length;
     },
-    // danfojs's own method counts 3.2 and 3.5 as the same value, 3
+    // the original method truncates numbers, so it counts both 3.2 and 3.5 as 3
     valueCounts() {
       const counts = frequencies(this.values);
       const index = counts.map(([value]) => value as string);
-      return seriesOf({ cells: [counts.map(([, times]) => times)], index });
+      return seriesOf({ cells: [counts.map(([, count]) => count)], index });
     },
   };
 }
 
-const methodOf = (says: (typeof statistics)[string]) =>
+const asMethod = (statistic: (typeof statistics)[string]) =>
   function (this: Series) {
-    return says(this.values, `column ${this.columns[0]}`);
+    return statistic(this.values, `column ${this.columns[0]}`);
   };

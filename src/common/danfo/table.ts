@@ -1,48 +1,49 @@
 import type { DataFrame } from 'danfojs-node';
 import { UserError } from '../errors.js';
-import { timeOf } from '../instants.js';
+import { dateToJson, toUnixMs } from '../instants.js';
 import { randomFrom, shuffled } from '../random.js';
-import { later, made, partsOf, type Table } from './cells.js';
+import { contentOf, type FrameOrSeries, fromContent, lazyColumn } from './cells.js';
 import { toCSV } from './csv.js';
-import { withRows } from './places.js';
+import { selectRows } from './places.js';
 import { type Danfo, isMissing } from './values.js';
 
-export const table: ThisType<Table> & object = {
-  /** Returns the same frame. TypeScript then does not know the types of its columns. */
+/** Methods for both DataFrame and Series. */
+export const sharedMethods: ThisType<FrameOrSeries> & object = {
+  /** Implements `Frame.danfo`, which is only a cast: it gives TypeScript a plain DataFrame, whose methods accept any column name. */
   get danfo() {
     return this;
   },
   copy() {
-    return made(this.constructor as typeof DataFrame, partsOf(this));
+    return fromContent(this.constructor as typeof DataFrame, contentOf(this));
   },
-  /** Returns rows at random. The same seed gives the same rows. With -1, returns all rows in random order. */
-  async sample(rows = 5, { seed = 1 } = {}) {
-    const parts = partsOf(this);
-    if (rows > parts.rows || rows < -1)
-      throw new UserError(`cannot take ${rows} random rows: expected 0 to ${parts.rows}, or -1 for all`);
-    const places = shuffled([...new Array(parts.rows).keys()], randomFrom(seed));
-    const some = rows === -1 ? places : places.slice(0, rows);
-    return made(this.constructor as typeof DataFrame, withRows(parts, some));
+  /** Returns `count` random rows, or all rows in random order for -1. The same seed gives the same rows. */
+  async sample(count = 5, { seed = 1 } = {}) {
+    const content = contentOf(this);
+    if (count > content.rowCount || count < -1)
+      throw new UserError(`cannot sample ${count} rows: expected 0 to ${content.rowCount}, or -1 for all`);
+    const positions = shuffled([...new Array(content.rowCount).keys()], randomFrom(seed));
+    const selected = count === -1 ? positions : positions.slice(0, count);
+    return fromContent(this.constructor as typeof DataFrame, selectRows(content, selected));
   },
   toCSV(options?: Parameters<typeof toCSV>[1]) {
     return toCSV(this, options);
   },
-  toExcel: noExcel,
+  toExcel: refuseExcel,
   plot() {
     throw new UserError("danfojs only draws in browsers\nUse plot(frame, { mark: 'bar', x: …, y: … })");
   },
 };
 
-/** For Excel's files, danfojs needs a package that is not in npm's registry. */
-export function noExcel(): never {
+/** Replaces `readExcel` and `toExcel`, which need a package that is not in the npm registry. */
+export function refuseExcel(): never {
   throw new UserError(
     "Excel's own format cannot be read or written here\nExcel opens and saves CSV, too: write it with frame.toCSV({ filePath: 'runs.csv' }), and read it with dfd.readCSV('runs.csv')",
   );
 }
 
-/** A Date that returns its year, hour and so on in UTC, as in a dataset. A plain Date returns local time. */
+/** A Date whose getters, such as `getHours`, use UTC, as datasets do. Those of a plain Date use local time. */
 class UtcDate extends Date {
-  /** Returns the same form as in danfojs's documentation, whatever the language of the machine is. */
+  /** Uses the format of danfojs's documentation, regardless of the machine's locale. */
   override toLocaleString(): string {
     return super.toLocaleString('en-US', { timeZone: 'UTC' });
   }
@@ -50,47 +51,47 @@ class UtcDate extends Date {
 for (const part of ['FullYear', 'Month', 'Date', 'Day', 'Hours', 'Minutes', 'Seconds'] as const)
   UtcDate.prototype[`get${part}`] = Date.prototype[`getUTC${part}`];
 
-/** Reads a time, such as `2026-05-01` or `May 1, 2026`. */
-function dateOf(value: unknown): UtcDate {
-  const time = isMissing(value) ? Number.NaN : timeOf(value);
+/** Parses a time, such as `2026-05-01` or `May 1, 2026`. A time without a zone is in UTC. */
+function parseDate(value: unknown): UtcDate {
+  const time = isMissing(value) ? Number.NaN : toUnixMs(value);
   return new UtcDate(Number.isNaN(time) ? `${value} UTC` : time);
 }
 
-export const timeMethods = { processData: (values: readonly unknown[]) => values.map(dateOf) };
+/** Makes `series.dt` work in UTC. */
+export const timeMethods = { processData: (values: readonly unknown[]) => values.map(parseDate) };
 
-/** Prints instants in UTC. danfojs prints them in local time. */
-export function printing({ toString: own }: Table): ThisType<Table> & object {
+/** Returns a `toString` that prints Dates in UTC. The original prints them in local time. */
+export function printMethods({ toString: original }: FrameOrSeries): ThisType<FrameOrSeries> & object {
   return {
     toString() {
-      const { cells, ...parts } = partsOf(this);
-      const inWords = (value: unknown) => (value instanceof Date ? value.toJSON() : value);
-      const printed = cells.map((column) => later(() => column().map(inWords)));
-      return own.call(made(this.constructor as typeof DataFrame, { ...parts, cells: printed }));
+      const { cells, ...content } = contentOf(this);
+      const printed = cells.map((column) => lazyColumn(() => column().map(dateToJson)));
+      return original.call(fromContent(this.constructor as typeof DataFrame, { ...content, cells: printed }));
     },
   };
 }
 
-const STEPS = { Y: 'FullYear', M: 'Month', D: 'Date', H: 'Hours', m: 'Minutes', s: 'Seconds' } as const;
+const DATE_FIELDS = { Y: 'FullYear', M: 'Month', D: 'Date', H: 'Hours', m: 'Minutes', s: 'Seconds' } as const;
 
-/** Returns times at equal distances. danfojs returns local times, and too few if the range crosses the end of a month, day or hour. */
+/** Returns evenly spaced times in UTC. The original returns local times, and too few if the range crosses into a new month, day or hour. */
 export const dateRange: Danfo['dateRange'] = ({ start, end, period = 1, offset = 1, freq = 'D' }) => {
-  const [, times = offset, unit] = /^(\d+)?([YMDHms])$/.exec(freq) ?? [];
-  const first = dateOf(start ?? end);
-  const last = dateOf(end ?? start);
-  if (!unit || !(Number(times) >= 1) || Number.isNaN(first.getTime() + last.getTime()))
+  const [, stepSize = offset, unit] = /^(\d+)?([YMDHms])$/.exec(freq) ?? [];
+  const first = parseDate(start ?? end);
+  const last = parseDate(end ?? start);
+  if (!unit || !(Number(stepSize) >= 1) || Number.isNaN(first.getTime() + last.getTime()))
     throw new UserError(
       `dateRange: expected a start or an end such as 2026-05-01, and a freq of Y, M, D, H, m or s, such as 10s; received ${start ?? end} and ${freq}`,
     );
-  const step = STEPS[unit as keyof typeof STEPS];
-  const at = (place: number) => {
+  const field = DATE_FIELDS[unit as keyof typeof DATE_FIELDS];
+  const dateAt = (i: number) => {
     const date = new UtcDate(first);
-    date[`setUTC${step}`](date[`getUTC${step}`]() + place * Number(times));
-    // a month after January 31 is the end of February
+    date[`setUTC${field}`](date[`getUTC${field}`]() + i * Number(stepSize));
+    // if the month is too short, takes its last day: one month after January 31 is the end of February
     if ('YM'.includes(unit) && date.getUTCDate() < first.getUTCDate()) date.setUTCDate(0);
     return date;
   };
   const dates: UtcDate[] = [];
-  if (start && end) for (let date = first; date <= last; date = at(dates.length)) dates.push(date);
-  else for (let place = 0; place < period; place++) dates.push(at(start ? place : place + 1 - period));
+  if (start && end) for (let date = first; date <= last; date = dateAt(dates.length)) dates.push(date);
+  else for (let i = 0; i < period; i++) dates.push(dateAt(start ? i : i + 1 - period));
   return dates.map((date) => date.toLocaleString());
 };

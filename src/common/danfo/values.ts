@@ -4,90 +4,89 @@ export function isMissing(value: unknown): boolean {
   return value === undefined || value === null || Number.isNaN(value);
 }
 
-/** Prepares values for danfojs. Bigints become texts, missing values null. Missing numbers become NaN: danfojs often treats null as 0. */
-export function settled(values: readonly unknown[]): unknown[] {
-  const areNumbers = all(values, (value) => typeof value === 'number');
+/** Converts a column for danfojs. Bigints become strings. Missing values become null, or NaN among numbers, where null would act as 0. */
+export function normalizeColumn(values: readonly unknown[]): unknown[] {
+  const areNumbers = everyPresent(values, (value) => typeof value === 'number');
   const missing = areNumbers ? Number.NaN : null;
-  // with `map`, V8 would store each number as an object
-  const list = new Array(values.length);
+  // a loop is faster than `map`, with which V8 would box each number
+  const result = new Array(values.length);
   for (let i = 0; i < values.length; i++) {
     const value = values[i];
-    list[i] = isMissing(value) ? missing : typeof value === 'bigint' ? String(value) : value;
+    result[i] = isMissing(value) ? missing : typeof value === 'bigint' ? String(value) : value;
   }
-  return list;
+  return result;
 }
 
-function all(values: readonly unknown[], is: (value: unknown) => boolean): boolean {
-  for (let i = 0; i < values.length; i++) if (!is(values[i]) && !isMissing(values[i])) return false;
+function everyPresent(values: readonly unknown[], predicate: (value: unknown) => boolean): boolean {
+  for (let i = 0; i < values.length; i++) if (!predicate(values[i]) && !isMissing(values[i])) return false;
   return true;
 }
 
-export function kindOf(values: readonly unknown[]): string {
+export function dtypeOf(values: readonly unknown[]): string {
   if (values.length === 0) return 'undefined';
-  if (all(values, (value) => typeof value === 'number'))
+  if (everyPresent(values, (value) => typeof value === 'number'))
     return values.every(Number.isInteger) ? 'int32' : 'float32';
-  if (all(values, (value) => typeof value === 'boolean')) return 'boolean';
-  return all(values, (value) => value instanceof Date) ? 'datetime' : 'string';
+  if (everyPresent(values, (value) => typeof value === 'boolean')) return 'boolean';
+  return everyPresent(values, (value) => value instanceof Date) ? 'datetime' : 'string';
 }
 
-/** Returns values that can be compared. Texts of whole numbers, such as nanoseconds, become bigints, because `'10' < '9'` is true. */
-export function comparable(values: readonly unknown[]): readonly unknown[] {
-  const areWhole = all(values, (value) => typeof value === 'string' && /^-?\d+$/.test(value));
-  return areWhole ? values.map((value) => (isMissing(value) ? value : BigInt(value as string))) : values;
+/** Prepares a column for `<`. If it holds integers as strings, such as nanoseconds, they become bigints, because `'10' < '9'` is true. */
+export function toComparable(values: readonly unknown[]): readonly unknown[] {
+  const areIntegers = everyPresent(values, (value) => typeof value === 'string' && /^-?\d+$/.test(value));
+  return areIntegers ? values.map((value) => (isMissing(value) ? value : BigInt(value as string))) : values;
 }
 
-/** Returns the places of the values, sorted by value. Missing values come last. */
-export function sortedPlaces(values: readonly unknown[], ascending = true): number[] {
-  const compared = comparable(values);
+/** Returns the positions of the values, in the order that sorts them. Missing values come last. */
+export function sortedPositions(values: readonly unknown[], ascending = true): number[] {
+  const keys = toComparable(values);
   const direction = ascending ? 1 : -1;
-  const places = [...values.keys()];
-  const there = places.filter((place) => !isMissing(values[place]));
-  there.sort((i, j) => {
-    const [a, b] = [compared[i] as number, compared[j] as number];
+  const positions = [...values.keys()];
+  const present = positions.filter((position) => !isMissing(values[position]));
+  present.sort((i, j) => {
+    const [a, b] = [keys[i] as number, keys[j] as number];
     return a < b ? -direction : a > b ? direction : 0;
   });
-  return there.concat(places.filter((place) => isMissing(values[place])));
+  return present.concat(positions.filter((position) => isMissing(values[position])));
 }
 
-/** Groups the places of equal rows, such as `[[0, 2], [1]]` for a, b, a. The groups are in the order of their first rows. */
-export function rowsByValue(cells: readonly (readonly unknown[])[]): number[][] {
-  return placesOfEach(numbered(cells));
+/** Takes columns, and groups the positions of equal rows: the rows a, b, a give `[[0, 2], [1]]`. Groups are ordered by their first row. */
+export function groupEqualRows(cells: readonly (readonly unknown[])[]): number[][] {
+  return positionsById(rowIds(cells));
 }
 
-/** Returns the places of each number: `[[0, 2], [1]]` for `[0, 1, 0]`. With small numbers, a list is several times as fast as a map. */
-export function placesOfEach(numbers: readonly number[]): number[][] {
-  const places: number[][] = [];
-  numbers.forEach((number, place) => {
-    const known = places[number];
-    if (known) known.push(place);
-    else places[number] = [place];
+/** Returns the positions of each id: `[[0, 2], [1]]` for `[0, 1, 0]`. For small ids, an array is several times as fast as a map. */
+export function positionsById(ids: readonly number[]): number[][] {
+  const positions: number[][] = [];
+  ids.forEach((id, position) => {
+    positions[id] ??= [];
+    positions[id].push(position);
   });
-  return places;
+  return positions;
 }
 
-/** Gives each row a number, from 0. Rows with the same values get the same number. */
-export function numbered(cells: readonly (readonly unknown[])[]): number[] {
-  const [first = [], ...others] = cells.map((values) => numbersOf(values));
-  return others.reduce((before, next) => {
-    const factor = next.reduce((most, number) => Math.max(most, number), 0) + 1;
-    return numbersOf(before.map((number, place) => number * factor + next[place]!));
+/** Takes columns, and returns an id for each row, counting from 0. Equal rows get the same id. */
+export function rowIds(cells: readonly (readonly unknown[])[]): number[] {
+  const [first = [], ...others] = cells.map((values) => valueIds(values));
+  return others.reduce((combined, next) => {
+    const factor = next.reduce((max, id) => Math.max(max, id), 0) + 1;
+    return valueIds(combined.map((id, position) => id * factor + next[position]!));
   }, first);
 }
 
-function numbersOf(values: readonly unknown[]): number[] {
-  const known = new Map<unknown, number>();
+function valueIds(values: readonly unknown[]): number[] {
+  const idByValue = new Map<unknown, number>();
   return values.map((value) => {
     const key = value instanceof Date ? value.getTime() : isMissing(value) ? null : value;
-    const number = known.get(key) ?? known.size;
-    if (number === known.size) known.set(key, number);
-    return number;
+    const id = idByValue.get(key) ?? idByValue.size;
+    if (id === idByValue.size) idByValue.set(key, id);
+    return id;
   });
 }
 
-/** Counts each value that is not missing. The most frequent comes first. */
-export function frequencies(values: readonly unknown[]): [value: unknown, times: number][] {
-  return rowsByValue([values])
-    .map((places): [unknown, number] => [values[places[0]!], places.length])
+/** Counts how often each value occurs, ignoring missing values. The most frequent value comes first. */
+export function frequencies(values: readonly unknown[]): [value: unknown, count: number][] {
+  return groupEqualRows([values])
+    .map((positions): [unknown, number] => [values[positions[0]!], positions.length])
     .filter(([value]) => !isMissing(value))
     .sort(([, a], [, b]) => b - a);
 }

@@ -1,9 +1,9 @@
 /// <reference lib="dom" />
 
-/** The server's token. It stays in the address, so that the page can be loaded again. */
+/** The token that the server requires. It is left in the URL, so that reloading the page works. */
 const token = new URL(location.href).searchParams.get('token') ?? '';
 
-export async function ask(path: string, request: object): Promise<Response> {
+export async function post(path: string, request: object): Promise<Response> {
   const response = await fetch(path, {
     method: 'POST',
     headers: { 'content-type': 'application/json', authorization: `Bearer ${token}` },
@@ -13,10 +13,10 @@ export async function ask(path: string, request: object): Promise<Response> {
   return response;
 }
 
-export async function rowsOf(sql: string): Promise<unknown[][]> {
-  return (await (await ask('/rows', { sql, whole: 'yes' })).json()).rows;
+export async function queryRows(sql: string): Promise<unknown[][]> {
+  return (await (await post('/rows', { sql, unlimited: 'yes' })).json()).rows;
 }
 
-export function literal(value: unknown): string {
+export function sqlLiteral(value: unknown): string {
   return `'${String(value).replaceAll("'", "''")}'`;
 }

@@ -1,15 +1,15 @@
 import { byId } from '../../report/browser/dom.js';
-import { overview } from './overview.js';
-import { question } from './question.js';
+import { showOverview } from './overview.js';
+import { setUpQueryForm } from './question.js';
 import { showRun } from './runs.js';
 
 const showError = (error: Error) => {
-  byId('trouble').textContent = error.message;
+  byId('page-error').textContent = error.message;
 };
 addEventListener('error', ({ error }) => showError(error));
 addEventListener('unhandledrejection', ({ reason }) => showError(reason));
-question();
-byId('reset').onclick = overview;
+setUpQueryForm();
+byId('reset').onclick = showOverview;
 await showRun();
-await overview();
+await showOverview();
 byId('ask').click();

@@ -2,9 +2,10 @@ import type { View } from 'vega';
 import type { TopLevelSpec } from 'vega-lite';
 import { byId, make } from '../../report/browser/dom.js';
 import { draw } from '../../report/browser/draw.js';
-import { literal, rowsOf } from './asking.js';
-import { offerRuns } from './runs.js';
+import { queryRows, sqlLiteral } from './asking.js';
+import { fillRunMenu } from './runs.js';
 
+/** The columns that get a filter menu, with the menu's label. The table `kinds` counts operations (`n`) with the same properties. */
 const MENUS = {
   scenario: 'Scenario',
   fault: 'Fault',
@@ -15,49 +16,47 @@ const MENUS = {
   op: 'Kind',
 };
 
-/**
- * Shows charts and menus for all operations. A choice in a chart filters the other charts and the list of runs. A choice in a menu filters
- * everything.
- */
-export async function overview(): Promise<void> {
+/** Shows charts and menus for all operations. A selection filters the list of runs and all charts, except the chart it was made in. */
+export async function showOverview(): Promise<void> {
   const specs: Record<string, TopLevelSpec> = JSON.parse(byId('specs').textContent!);
   const views = new Map<string, View>();
-  /** The SQL condition of each chart and menu in which the user chose something. */
-  const chosen = new Map<string, string>();
+  /** The SQL condition of each chart (by column) and menu (by label) in which the user has selected something. */
+  const filters = new Map<string, string>();
 
   const where = (except?: string) =>
-    ['true', ...[...chosen].flatMap(([place, sql]) => (place === except ? [] : sql))].join(' AND ');
+    ['true', ...[...filters].flatMap(([key, sql]) => (key === except ? [] : sql))].join(' AND ');
   const update = async () => {
-    const counted = (except?: string) => `coalesce(sum(n) FILTER (${where(except)}), 0)::DOUBLE`;
+    const countSql = (except?: string) => `coalesce(sum(n) FILTER (${where(except)}), 0)::DOUBLE`;
     for (const [column, view] of views) {
-      const sql = `SELECT ${column}, ${counted(column)} FROM kinds WHERE ${column} IS NOT NULL GROUP BY ALL`;
-      const rows = (await rowsOf(sql)).map(([value, n]) => ({ [column]: value, n }));
+      const sql = `SELECT ${column}, ${countSql(column)} FROM kinds WHERE ${column} IS NOT NULL GROUP BY ALL`;
+      const rows = (await queryRows(sql)).map(([value, n]) => ({ [column]: value, n }));
       await view.data('rows', rows).runAsync();
     }
-    const [counts] = await rowsOf(`SELECT ${counted()}, sum(n) FROM kinds`);
-    const [some, all] = counts!.map((n) => Number(n).toLocaleString('en-US'));
-    byId('count').textContent = `${some} of ${all} operations`;
-    await offerRuns(where());
+    const [counts] = await queryRows(`SELECT ${countSql()}, sum(n) FROM kinds`);
+    const [selected, total] = counts!.map((n) => Number(n).toLocaleString('en-US'));
+    byId('count').textContent = `${selected} of ${total} operations`;
+    await fillRunMenu(where());
   };
-  let updated = Promise.resolve();
-  let isWaiting = false;
-  const choose = (place: string, sql: string | undefined) => {
-    if (sql) chosen.set(place, sql);
-    else chosen.delete(place);
-    if (isWaiting) return;
-    isWaiting = true;
-    updated = updated
+  // updates run one at a time. At most one is queued, because it will see all selections made until it starts
+  let lastUpdate = Promise.resolve();
+  let isQueued = false;
+  const setFilter = (key: string, sql: string | undefined) => {
+    if (sql) filters.set(key, sql);
+    else filters.delete(key);
+    if (isQueued) return;
+    isQueued = true;
+    lastUpdate = lastUpdate
       .catch(() => {})
       .then(() => {
-        isWaiting = false;
+        isQueued = false;
         return update();
       });
   };
 
   const menus = Object.entries(MENUS).map(async ([column, title]) => {
-    const values = await rowsOf(`SELECT DISTINCT ${column}::VARCHAR FROM kinds ORDER BY ALL`);
+    const values = await queryRows(`SELECT DISTINCT ${column}::VARCHAR FROM kinds ORDER BY ALL`);
     const menu = make('select', {
-      onchange: () => choose(title, menu.value && `${column} = ${literal(menu.value)}`),
+      onchange: () => setFilter(title, menu.value && `${column} = ${sqlLiteral(menu.value)}`),
     });
     menu.append(new Option('All', ''), ...values.map(([value]) => new Option(String(value))));
     return make('label', {}, title, menu);
@@ -65,15 +64,15 @@ export async function overview(): Promise<void> {
   byId('filters').replaceChildren(...(await Promise.all(menus)));
   byId('overview').replaceChildren();
   for (const [column, spec] of Object.entries(specs)) {
-    const place = make('div', { className: 'drawing' });
-    byId('overview').append(make('article', {}, place));
-    const view = await draw(place, spec);
+    const container = make('div', { className: 'drawing' });
+    byId('overview').append(make('article', {}, container));
+    const view = await draw(container, spec);
     views.set(column, view);
     view.addSignalListener('chosen', (_, { [column]: values }: Record<string, unknown[] | undefined>) => {
-      if (!values) return choose(column, undefined);
-      const isSpan = typeof values[0] === 'number';
-      const among = isSpan ? `BETWEEN ${values.join(' AND ')}` : `IN (${values.map(literal)})`;
-      choose(column, `${column} ${among}`);
+      if (!values) return setFilter(column, undefined);
+      const isRange = typeof values[0] === 'number';
+      const condition = isRange ? `BETWEEN ${values.join(' AND ')}` : `IN (${values.map(sqlLiteral)})`;
+      setFilter(column, `${column} ${condition}`);
     });
   }
   await update();

@@ -3,14 +3,14 @@ import { byId, save } from '../../report/browser/dom.js';
 import { draw } from '../../report/browser/draw.js';
 import { table } from '../../report/browser/table.js';
 import type { Tabular } from '../../report/tabular.js';
-import { ask } from './asking.js';
+import { post } from './asking.js';
 
 const INITIAL_QUERY = `SELECT scenario, op, count(*) AS operations, quantile_cont(latency_ms, 0.99) AS p99_ms
 FROM ops WHERE outcome = 'ok'
 GROUP BY ALL ORDER BY p99_ms DESC LIMIT 20`;
 
 /** Sets up the SQL form. Its buttons run the query, draw its rows, and save the spec. */
-export function question(): void {
+export function setUpQueryForm(): void {
   const sql = byId<HTMLTextAreaElement>('sql');
   sql.value = INITIAL_QUERY;
   const onClick = (id: string, work: () => Promise<void>) => {
@@ -23,26 +23,26 @@ export function question(): void {
   };
   onClick('ask', async () => {
     byId('answer').replaceChildren();
-    const asked = sql.value;
-    const found: Tabular & { all: number } = await (await ask('/rows', { sql: asked })).json();
-    const { names, rows, all } = found;
-    const answer = table('rows', found, async () => (await ask('/csv', { sql: asked })).blob());
-    byId('answer').replaceChildren(answer);
-    if (rows.length < all) byId('answer').prepend(`The first ${rows.length} of ${all} rows`);
-    const numbers = names.filter((_, i) => rows.some((row) => typeof row[i] === 'number'));
-    const y = numbers.find((name) => name !== names[0]) ?? names[1];
-    const offer = (id: string, chosen: string | undefined, offered = names) => {
-      const options = offered.map((name) => new Option(name || 'none', name, false, name === chosen));
+    const query = sql.value;
+    const result: Tabular & { total: number } = await (await post('/rows', { sql: query })).json();
+    const { names, rows, total } = result;
+    const resultTable = table('rows', result, async () => (await post('/csv', { sql: query })).blob());
+    byId('answer').replaceChildren(resultTable);
+    if (rows.length < total) byId('answer').prepend(`The first ${rows.length} of ${total} rows`);
+    const numericColumns = names.filter((_, i) => rows.some((row) => typeof row[i] === 'number'));
+    const y = numericColumns.find((name) => name !== names[0]) ?? names[1];
+    const fillMenu = (id: string, selected: string | undefined, choices = names) => {
+      const options = choices.map((name) => new Option(name || 'none', name, false, name === selected));
       byId(id).replaceChildren(...options);
     };
-    offer('x', names[0]);
-    offer('y', y);
-    offer('color', '', ['', ...names]);
+    fillMenu('x', names[0]);
+    fillMenu('y', y);
+    fillMenu('color', '', ['', ...names]);
   });
   let spec: TopLevelSpec;
   onClick('draw', async () => {
-    const chosen = ['mark', 'x', 'y', 'color'].map((id) => [id, byId<HTMLSelectElement>(id).value]);
-    spec = await (await ask('/plot', { sql: sql.value, ...Object.fromEntries(chosen) })).json();
+    const options = ['mark', 'x', 'y', 'color'].map((id) => [id, byId<HTMLSelectElement>(id).value]);
+    spec = await (await post('/plot', { sql: sql.value, ...Object.fromEntries(options) })).json();
     await draw(byId('drawn'), spec);
     byId<HTMLButtonElement>('spec').disabled = false;
   });
