@@ -27,7 +27,8 @@ export function table(name: string, { names, rows }: Tabular, toCsv = csv): HTML
   const find = () => {
     const words = search.value.toLowerCase().split(/\s+/);
     for (const line of lines) {
-      const text = line.textContent!.toLowerCase();
+      // with a space between the cells, a word cannot match the end of one cell and the start of the next
+      const text = [...line.cells].map((cell) => cell.textContent!.toLowerCase()).join(' ');
       line.hidden = !words.every((word) => text.includes(word));
     }
     count.value = `${lines.filter((line) => !line.hidden).length} of ${lines.length} rows`;
