@@ -1,19 +1,19 @@
 import type { Model } from '../vocabulary/models.js';
 
 /**
- * Every anomaly, with the strongest consistency model that allows it. The anomaly's name in Adya (1999), Elle or Berenson stands in
- * brackets. An operation on a register counts as a transaction, so a linearizable register is strictly serializable.
+ * Every anomaly, with the strongest consistency model that allows it. Parentheses give its name in the literature (Adya 1999, Elle,
+ * Berenson). An operation on a register counts as a transaction, so a linearizable register is strictly serializable.
  */
 export const ANOMALIES = {
-  /** A read returned an old state. A newer state had been confirmed or read before this read began (G-single-realtime). */
+  /** A read returned an old state, although a newer one was acknowledged or read before the read began (G-single-realtime). */
   'stale read': 'serializability',
-  /** A write was confirmed, but no later read saw it (G-single-realtime). */
+  /** A write was acknowledged, but no later read saw it (G-single-realtime). */
   'lost write': 'serializability',
   /** An older value was read after a newer one, and the newer one was never read again (G-single-realtime). */
   'resurrected write': 'serializability',
   /** A read returned a value, but ended before the write of that value was sent (G1c-realtime). */
   'read before write': 'serializability',
-  /** Several lists together show an order of appends that contradicts the times (G0-realtime). */
+  /** Several lists together show an order of appends that contradicts real time (G0-realtime). */
   'write cycle by time': 'serializability',
   /** Two transactions each read what the other one changed, and both saw the state before the change (G2-item). */
   'write skew': 'snapshot isolation',
@@ -37,18 +37,18 @@ export const ANOMALIES = {
   'circular information flow': 'read uncommitted',
   /** The appends put transactions into a cycle. For example, A comes before B in one list, and after B in another (G0). */
   'write cycle': 'none',
-  /** An element that was appended once stands in a list more than once (duplicate-elements). */
+  /** An element that was appended once appears in a list more than once (duplicate-elements). */
   'duplicate append': 'none',
   /**
-   * The order of a list contradicts the times, another read, or the order of a transaction's appends (incompatible-order). If only the
-   * times contradict it, the history is serializable, and `cyclesOf` sets the model to serializability.
+   * The order of a list contradicts real time, another read, or the order of a transaction's appends (incompatible-order). If it
+   * contradicts nothing but real time, the history is serializable, so `findCycles` reports that model instead.
    */
   'reordered append': 'read uncommitted',
-  /** A confirmed append was read, and was gone afterwards (incompatible-order). */
+  /** An acknowledged append was read, and was gone afterwards (incompatible-order). */
   'vanished append': 'read uncommitted',
   /** A read returned what nobody had written. */
   'unwritten value': 'none',
-  /** No order of the operations explains what they returned. If no operation is a compare-and-set, `searchWitness` sets the model to serializability. */
+  /** No order of the operations explains their results. Without compare-and-set, `anomalyWithoutOrder` reports serializability instead. */
   'no order': 'none',
 } as const satisfies Record<string, Model>;
 

@@ -2,8 +2,8 @@ import { UserError } from '../common/errors.js';
 import { groupBy } from '../common/group.js';
 import type { AttemptRow, History, MicroOp, Operation, Outcome } from './history.js';
 
-/** Stands for the client of an operation that was never sent. */
-const NOBODY = -1;
+/** The `client` of an operation that was never sent. */
+const NO_CLIENT = -1;
 
 /**
  * What counts as one operation. `operations`: a request with all its attempts, as the caller sees it. `attempts`: each attempt that may
@@ -11,27 +11,27 @@ const NOBODY = -1;
  */
 export type View = 'operations' | 'attempts';
 
-/** Makes a history of recorded attempts. @throws UserError for an argument or a result that does not fit its `op` */
+/** Builds a history from recorded attempts. @throws UserError if an argument or a result has the wrong form for its `op` */
 export function historyOf(rows: readonly AttemptRow[], view: View = 'operations'): History {
-  const history: Operation[] = rows.filter(foundNoTable).map((row) => {
-    return attemptAlone(asRead(row), `${row.operation}.${row.attempt}`);
+  const history: Operation[] = rows.filter(isNoSuchTable).map((row) => {
+    return attemptToOperation(toEmptyRead(row), `${row.operation}.${row.attempt}`);
   });
-  const others = rows.filter((row) => !foundNoTable(row));
-  for (const attempts of groupBy(others, ({ operation }) => operation).values()) {
+  const otherRows = rows.filter((row) => !isNoSuchTable(row));
+  for (const attempts of groupBy(otherRows, ({ operation }) => operation).values()) {
     if (attempts.length > 1) attempts.sort((a, b) => a.attempt - b.attempt);
-    if (view === 'operations') history.push(asOneOperation(attempts));
-    else history.push(...asOperations(attempts));
+    if (view === 'operations') history.push(mergeAttempts(attempts));
+    else history.push(...splitAttempts(attempts));
   }
   return history;
 }
 
-/** Before 1.12, dqlite answers “no such table” until it has replayed its log. This answer shows the state before the load began. */
-function foundNoTable({ error }: AttemptRow): boolean {
+/** Before 1.12, dqlite answers “no such table” until it has replayed its log. The checker treats this as a read of the initial state. */
+function isNoSuchTable({ error }: AttemptRow): boolean {
   return error?.includes('no such table: ') ?? false;
 }
 
 /** An attempt that found no table wrote nothing, so it becomes a read that found nothing. */
-function asRead(row: AttemptRow): AttemptRow {
+function toEmptyRead(row: AttemptRow): AttemptRow {
   const read = { ...row, argument: null, outcome: 'ok' } as const;
   switch (row.op) {
     case 'read':
@@ -42,50 +42,53 @@ function asRead(row: AttemptRow): AttemptRow {
     case 'read-list':
       return { ...read, op: 'read-list', result: '[]' };
     case 'txn': {
-      const keys = (list(row, 'argument') as MicroOp[]).map(([, key]) => key);
-      const steps = (result: [] | null) => JSON.stringify(keys.map((key) => ['r', key, result]));
-      return { ...read, argument: steps(null), result: steps([]) };
+      const keys = (parseArray(row, 'argument') as MicroOp[]).map(([, key]) => key);
+      const readsAsJson = (result: [] | null) => JSON.stringify(keys.map((key) => ['r', key, result]));
+      return { ...read, argument: readsAsJson(null), result: readsAsJson([]) };
     }
   }
 }
 
-/** Returns all attempts of a request as one operation, from the first sending to the last answer. */
-function asOneOperation(attempts: readonly AttemptRow[]): Operation {
-  const last = attempts.find(({ outcome }) => outcome === 'ok') ?? attempts.at(-1)!;
-  const outcome = outcomeOf(attempts, last);
-  const sent = attempts.flatMap(({ sent_ns }) => sent_ns ?? []);
-  const done = attempts.flatMap(({ done_ns }) => done_ns ?? []);
-  const invoked = sent.length > 0 ? Math.min(...sent) : last.intended_ns;
-  const completed = outcome === 'unknown' || done.length === 0 ? null : Math.max(...done);
-  return operationOf(last, last.operation, outcome, invoked, completed);
+/** Merges all attempts of a request into one operation, which lasts from the start of the first attempt to the last answer. */
+function mergeAttempts(attempts: readonly AttemptRow[]): Operation {
+  const final = finalAttemptOf(attempts);
+  const outcome = mergedOutcome(attempts, final);
+  const sentTimes = attempts.flatMap(({ sent_ns }) => sent_ns ?? []);
+  const doneTimes = attempts.flatMap(({ done_ns }) => done_ns ?? []);
+  const invoked = sentTimes.length > 0 ? Math.min(...sentTimes) : final.intended_ns;
+  const completed = outcome === 'unknown' || doneTimes.length === 0 ? null : Math.max(...doneTimes);
+  return makeOperation(final, final.operation, outcome, invoked, completed);
 }
 
-function outcomeOf(attempts: readonly AttemptRow[], last: AttemptRow): Outcome {
+function finalAttemptOf(attempts: readonly AttemptRow[]): AttemptRow {
+  return attempts.find(({ outcome }) => outcome === 'ok') ?? attempts.at(-1)!;
+}
+
+function mergedOutcome(attempts: readonly AttemptRow[], final: AttemptRow): Outcome {
   const has = (outcome: Outcome) => attempts.some((row) => row.outcome === outcome);
-  if (last.outcome === 'ok') {
-    // an earlier attempt without an answer may have changed the value, so that this one was refused
-    const refused = last.op === 'cas' && swapped(last) === false;
-    return refused && has('unknown') ? 'unknown' : 'ok';
+  if (final.outcome === 'ok') {
+    // a refused compare-and-set may still have taken effect, if an earlier, unanswered attempt made the swap and so caused the refusal
+    const isRefused = final.op === 'cas' && hasSwapped(final) === false;
+    return isRefused && has('unknown') ? 'unknown' : 'ok';
   }
   return has('unknown') ? 'unknown' : has('fail') ? 'fail' : 'dropped';
 }
 
 /** Makes an operation of each attempt that may have had an effect. If none succeeded, the last attempt becomes an operation, too. */
-function asOperations(attempts: readonly AttemptRow[]): Operation[] {
-  const last = attempts.find(({ outcome }) => outcome === 'ok') ?? attempts.at(-1)!;
-  const kept =
-    attempts.length === 1 ? attempts : attempts.filter((row) => row === last || row.outcome === 'unknown');
-  return kept.map((row) =>
-    attemptAlone(row, kept.length > 1 ? `${row.operation}.${row.attempt}` : row.operation),
+function splitAttempts(attempts: readonly AttemptRow[]): Operation[] {
+  const final = finalAttemptOf(attempts);
+  const relevantRows = attempts.filter((row) => row === final || row.outcome === 'unknown');
+  return relevantRows.map((row) =>
+    attemptToOperation(row, relevantRows.length > 1 ? `${row.operation}.${row.attempt}` : row.operation),
   );
 }
 
-function attemptAlone(row: AttemptRow, id: Operation['id']): Operation {
+function attemptToOperation(row: AttemptRow, id: Operation['id']): Operation {
   const completed = row.outcome === 'unknown' ? null : row.done_ns;
-  return operationOf(row, id, row.outcome, row.sent_ns ?? row.intended_ns, completed);
+  return makeOperation(row, id, row.outcome, row.sent_ns ?? row.intended_ns, completed);
 }
 
-function operationOf(
+function makeOperation(
   row: AttemptRow,
   id: Operation['id'],
   outcome: Outcome,
@@ -98,49 +101,49 @@ function operationOf(
         `operation ${row.operation}, attempt ${row.attempt}: expected whole ns since the first request, up to 2^53, and found ${ns}`,
       );
   const { op, key, client } = row;
-  const ofRegister = op === 'read' || op === 'write' || op === 'cas';
-  const object = ofRegister ? { kind: op, key } : { kind: 'txn', key: null };
+  const isRegister = op === 'read' || op === 'write' || op === 'cas';
+  const target = isRegister ? { kind: op, key } : { kind: 'txn', key: null };
   const [argument, result] = [argumentOf(row), outcome === 'ok' ? resultOf(row) : null];
-  const request = { id, client: client ?? NOBODY, ...object, argument, invoked_ns };
+  const request = { id, client: client ?? NO_CLIENT, ...target, argument, invoked_ns };
   return { ...request, completed_ns, outcome, result, row } as Operation;
 }
 
 function argumentOf(row: AttemptRow): unknown {
   if (row.op === 'read') return null;
-  if (row.op === 'write') return json(row, 'argument');
-  if (row.op === 'append') return [['append', row.key, json(row, 'argument')]];
+  if (row.op === 'write') return parseColumn(row, 'argument');
+  if (row.op === 'append') return [['append', row.key, parseColumn(row, 'argument')]];
   if (row.op === 'read-list') return [['r', row.key, null]];
-  const parts = list(row, 'argument');
-  return row.op === 'txn' ? parts : { expect: parts[0], swap: parts[1] };
+  const elements = parseArray(row, 'argument');
+  return row.op === 'txn' ? elements : { expect: elements[0], swap: elements[1] };
 }
 
 function resultOf(row: AttemptRow): unknown {
   if (row.op === 'write') return null;
-  if (row.op === 'cas') return swapped(row);
+  if (row.op === 'cas') return hasSwapped(row);
   if (row.op === 'append') return argumentOf(row);
-  if (row.op === 'read-list') return [['r', row.key, list(row, 'result')]];
-  return row.op === 'read' ? json(row, 'result') : list(row, 'result');
+  if (row.op === 'read-list') return [['r', row.key, parseArray(row, 'result')]];
+  return row.op === 'read' ? parseColumn(row, 'result') : parseArray(row, 'result');
 }
 
-function swapped(row: AttemptRow): boolean {
-  return json(row, 'result', 'true or false', (value) => typeof value === 'boolean') as boolean;
+function hasSwapped(row: AttemptRow): boolean {
+  return parseColumn(row, 'result', 'true or false', (value) => typeof value === 'boolean') as boolean;
 }
 
-function list(row: AttemptRow, column: 'argument' | 'result'): unknown[] {
-  return json(row, column, 'a JSON array', Array.isArray) as unknown[];
+function parseArray(row: AttemptRow, column: 'argument' | 'result'): unknown[] {
+  return parseColumn(row, column, 'a JSON array', Array.isArray) as unknown[];
 }
 
-function json(
+function parseColumn(
   row: AttemptRow,
   column: 'argument' | 'result',
   expected = 'JSON',
-  fits: (value: unknown) => boolean = () => true,
+  isValid: (value: unknown) => boolean = () => true,
 ): unknown {
   const text = row[column];
   try {
     const value = text === null ? undefined : JSON.parse(text);
-    if (value !== undefined && fits(value)) return value;
-  } catch {} // the error below says what was expected
+    if (value !== undefined && isValid(value)) return value;
+  } catch {} // invalid JSON gets the same UserError as a value of the wrong type
   throw new UserError(
     `operation ${row.operation} (${row.op}), attempt ${row.attempt}: expected ${expected} as its ${column}, and found ${JSON.stringify(row[column])}`,
   );

@@ -3,18 +3,18 @@ import { test } from 'node:test';
 import { temporaryFolder } from '../testing/made-up-runs.js';
 import { checkDataset } from './check-dataset.js';
 import { attemptOf, writeAttempts } from './fixtures/attempts-dataset.js';
-import { randomOf } from './fixtures/random.js';
+import { seededRandom } from './fixtures/random.js';
 import { simulate } from './fixtures/simulate.js';
 import { judgeRun } from './judge.js';
 
 test('leaving out registers that SQL proves consistent changes no verdict', async (context) => {
   const folder = temporaryFolder(context);
   const runs = Array.from({ length: 60 }, (_, seed) => {
-    const random = randomOf(seed);
+    const random = seededRandom(seed);
     const history = simulate({
       ...{ seed, operations: 60, clients: 4, keys: 2, unknown: 0.05 },
       kinds: seed % 4 === 0 ? ['read', 'write', 'cas'] : ['read', 'read', 'read', 'write'],
-      ...(seed % 5 === 0 ? { values: 5 } : {}),
+      ...(seed % 5 === 0 ? { maxValue: 5 } : {}),
     });
     const rows = history.map(attemptOf);
     // every other run has a stale read

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { checkHistory } from './check.js';
 import { MUTANTS } from './fixtures/mutants.js';
 import { simulate } from './fixtures/simulate.js';
-import { disagreements, falseAlarms, wrongOnMutants } from './fixtures/trials.js';
+import { compareWithBruteForce, falseAlarms, wrongVerdictsOn } from './fixtures/trials.js';
 import type { MicroOp, Operation } from './history.js';
 import type { Anomaly } from './verdict.js';
 
@@ -12,14 +12,14 @@ const MUTATIONS = 4;
 
 for (const mutant of MUTANTS) {
   test(`of ${mutant.objects}: ${mutant.name} is found and named`, () => {
-    assert.deepEqual(wrongOnMutants(mutant, MUTATIONS), []);
+    assert.deepEqual(wrongVerdictsOn(mutant, MUTATIONS), []);
   });
 }
 
 test('valid histories raise no alarm', () => {
-  const { alarms, givenUp } = falseAlarms(60);
+  const { alarms, undecidedCount } = falseAlarms(60);
   assert.deepEqual(alarms, []);
-  assert.ok(givenUp <= 6, `${givenUp} of 60 were given up`);
+  assert.ok(undecidedCount <= 6, `${undecidedCount} of 60 were given up`);
 });
 
 for (const [objects, count] of [
@@ -27,9 +27,12 @@ for (const [objects, count] of [
   ['lists', 80],
 ] as const) {
   test(`verdicts on ${objects} agree with a checker that tries all orders`, () => {
-    const { wrong, invalid, missed } = disagreements(count, objects);
-    assert.deepEqual([wrong, missed], [[], 0]);
-    assert.ok(invalid > count / 10 && invalid < count / 2, `${invalid} of ${count} are invalid`);
+    const { wrongVerdicts, invalidCount, missedCount } = compareWithBruteForce(count, objects);
+    assert.deepEqual([wrongVerdicts, missedCount], [[], 0]);
+    assert.ok(
+      invalidCount > count / 10 && invalidCount < count / 2,
+      `${invalidCount} of ${count} are invalid`,
+    );
   });
 }
 
@@ -96,7 +99,7 @@ test('the verdict after too long a search is unknown, and names the register and
   const reads = [3, 5, 1, 6].map((result, i) =>
     operation({ id: 100 + i, kind: 'read', result, invoked_ns: 500 + 20 * i, completed_ns: 510 + 20 * i }),
   );
-  const verdict = checkHistory([...swaps, ...reads], { steps: 50 });
+  const verdict = checkHistory([...swaps, ...reads], { maxSteps: 50 });
   assert.equal(verdict.verdict, 'unknown');
   assert.match(
     verdict.verdict === 'unknown' ? verdict.reason : '',
@@ -119,7 +122,7 @@ test('many writes under way at once can be searched, if few of them are read', (
       completed_ns: 2000 + result,
     });
   const judge = (...results: number[]) =>
-    checkHistory([...writes, tried, ...results.map(read)], { steps: 10_000 }).verdict;
+    checkHistory([...writes, tried, ...results.map(read)], { maxSteps: 10_000 }).verdict;
   assert.equal(judge(3), 'valid');
   assert.equal(judge(3, 7), 'valid');
   assert.equal(judge(3, 8), 'invalid');
@@ -130,9 +133,9 @@ test('a history with an invalid register is invalid, even if another register is
     operation({ id: i, kind: 'write', argument: 1, key: 2, invoked_ns: 0, completed_ns: 100 }),
   );
   const wrong = operation({ id: 9, kind: 'read', result: 7, invoked_ns: 0, completed_ns: 10 });
-  const verdict = checkHistory([...unclear, wrong], { steps: 0 });
+  const verdict = checkHistory([...unclear, wrong], { maxSteps: 0 });
   assert.equal(verdict.verdict, 'invalid');
-  assert.equal(checkHistory(unclear, { steps: 0 }).verdict, 'unknown');
+  assert.equal(checkHistory(unclear, { maxSteps: 0 }).verdict, 'unknown');
 });
 
 test('an empty history is valid', () => {
@@ -164,7 +167,15 @@ test('a few operations prove a stale read among thousands', () => {
 
 test('one lost append among thousands of transactions is found', () => {
   const valid = simulate({
-    ...{ seed: 1, operations: 5000, clients: 8, keys: 10, listLength: 500, unknown: 0.005, fail: 0.02 },
+    ...{
+      seed: 1,
+      operations: 5000,
+      clients: 8,
+      keys: 10,
+      operationsPerList: 500,
+      unknown: 0.005,
+      fail: 0.02,
+    },
     kinds: ['append', 'append', 'read-list', 'read-list', 'txn'],
   });
   const lost = valid.find(({ id, argument, outcome }) => {

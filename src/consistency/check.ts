@@ -7,27 +7,28 @@ import type { Anomaly, Verdict } from './verdict.js';
 
 export interface CheckOptions {
   /** How many steps the search for an order of one register's operations may take. Default: 1,000,000. */
-  readonly steps?: number;
+  readonly maxSteps?: number;
 }
 
 /** Checks that each register is linearizable, and that all lists together are strictly serializable. */
-export function checkHistory(history: History, { steps = 1_000_000 }: CheckOptions = {}): Verdict {
-  const registers = checkRegisters(history.filter(isRegisterOperation), steps);
-  const lists = checkLists(history.filter((operation) => !isRegisterOperation(operation)));
-  const anomalies = [...registers.anomalies, ...lists];
+export function checkHistory(history: History, { maxSteps = 1_000_000 }: CheckOptions = {}): Verdict {
+  const registers = checkRegisters(history.filter(isRegisterOperation), maxSteps);
+  const listAnomalies = checkLists(history.filter((operation) => !isRegisterOperation(operation)));
+  const anomalies = [...registers.anomalies, ...listAnomalies];
   if (anomalies.length > 0) {
-    const named = [...groupBy(anomalies, ({ name }) => name).values()].map(
-      (same) => same.sort(byWitness)[0]!,
+    const bestOfEachName = [...groupBy(anomalies, ({ name }) => name).values()].map(
+      (group) => group.sort(compareWitnesses)[0]!,
     );
     const rank = ({ allowedBy }: Anomaly) => MODELS.indexOf(allowedBy);
     const model = MODELS[Math.max(...anomalies.map(rank))]!;
-    return { verdict: 'invalid', model, anomalies: named.sort((a, b) => rank(b) - rank(a)) };
+    return { verdict: 'invalid', model, anomalies: bestOfEachName.sort((a, b) => rank(b) - rank(a)) };
   }
   const { undecided } = registers;
   if (undecided.length > 0) return { verdict: 'unknown', reason: undecided.join('; ') };
   return { verdict: 'valid', model: 'strict serializability' };
 }
 
-function byWitness(a: Anomaly, b: Anomaly): number {
-  return Number(b.complete) - Number(a.complete) || a.witness.length - b.witness.length;
+/** Sorts the most useful witness first: complete ones before incomplete ones, and then the shortest. */
+function compareWitnesses(a: Anomaly, b: Anomaly): number {
+  return Number(b.isComplete) - Number(a.isComplete) || a.witness.length - b.witness.length;
 }

@@ -6,7 +6,7 @@ import { type TestContext, test } from 'node:test';
 import { behindProxies } from '../testing/node-proxy.js';
 import { play } from '../testing/play.js';
 import { type CheckedRun, checkDataset } from './check-dataset.js';
-import { WITNESS_OPERATIONS } from './verdict.js';
+import { MAX_WITNESS_SIZE } from './verdict.js';
 
 for (const [workload, mix] of [
   ['registers', { read: 0.5, write: 0.5 }],
@@ -30,7 +30,7 @@ for (const [workload, mix] of [
     assert.equal(verdict, 'invalid');
     assert.equal(model, 'serializability');
     assert.match(reason!, /stale read/);
-    assert.ok(witness.length > 1 && witness.length <= WITNESS_OPERATIONS, `${witness.length} operations`);
+    assert.ok(witness.length > 1 && witness.length <= MAX_WITNESS_SIZE, `${witness.length} operations`);
     assert.ok(witness.some(({ node, op }) => node === 'raft1' && op.startsWith('read')));
   });
 }

@@ -4,16 +4,16 @@ import type { ATTEMPT_OUTCOMES } from '../vocabulary/attempts.js';
 export type Key = string | number;
 
 /** The value of a register, or an element of a list. Null means that nothing was written yet. */
-export type Value = string | number | null;
+export type StoredValue = string | number | null;
 
-/** An operation of outcome `unknown` may take effect at any time after it was sent, or never. */
+/** How an operation ended. If the outcome is `unknown`, the operation may take effect at any time after it was sent, or never. */
 export type Outcome = keyof typeof ATTEMPT_OUTCOMES;
 
-type Times = 'intended_ns' | 'sent_ns' | 'done_ns';
+type TimeColumn = 'intended_ns' | 'sent_ns' | 'done_ns';
 
 /** The columns of `attempts` that the checker needs. Times are ns since the first request of the run. */
 export interface AttemptRow
-  extends Omit<Row<'attempts'>, 'run_id' | 'reason' | 'final' | 'outcome' | 'key' | Times> {
+  extends Omit<Row<'attempts'>, 'run_id' | 'reason' | 'final' | 'outcome' | 'key' | TimeColumn> {
   readonly key: Key | null;
   readonly outcome: Outcome;
   readonly intended_ns: number;
@@ -21,20 +21,20 @@ export interface AttemptRow
   readonly done_ns: number | null;
 }
 
-/** One step of a transaction over lists, in Elle's notation. A read has null until it is answered. */
-export type MicroOp = readonly ['append', Key, Value] | readonly ['r', Key, readonly Value[] | null];
+/** One append or read within a transaction on lists, in Elle's notation. The list of a read is null until the answer arrives. */
+export type MicroOp =
+  | readonly ['append', Key, StoredValue]
+  | readonly ['r', Key, readonly StoredValue[] | null];
 
-interface Requested<Kind, KeyType, Argument, Result> {
+interface BaseOperation<Kind, KeyType, Argument, Result> {
   /** Unique in the history. */
   readonly id: number | string;
-  /**
-   * The worker (a connection of the client) that sent it. A timed-out operation may still take effect during the worker's next operation.
-   */
+  /** The worker that sent the operation. After a timeout, the operation may still take effect during the worker's next one. */
   readonly client: number;
   readonly kind: Kind;
   readonly key: KeyType;
   readonly argument: Argument;
-  /** Only counts if the outcome is ok. */
+  /** Meaningless unless the outcome is ok. */
   readonly result: Result;
   /** When it was first sent, in whole ns since the run's first request (exact up to 2^53 ns, 104 days). */
   readonly invoked_ns: number;
@@ -45,14 +45,14 @@ interface Requested<Kind, KeyType, Argument, Result> {
   readonly row?: AttemptRow;
 }
 
-type Read = Requested<'read', Key, null, Value>;
-type Write = Requested<'write', Key, Value, null>;
-/** Sets a register to `swap` if it holds `expect`. The result says whether it did. */
-type CompareAndSet = Requested<'cas', Key, { readonly expect: Value; readonly swap: Value }, boolean | null>;
+type Read = BaseOperation<'read', Key, null, StoredValue>;
+type Write = BaseOperation<'write', Key, StoredValue, null>;
+/** A compare-and-set: sets a register to `swap` if it holds `expect`. The result says whether it did. */
+type Cas = BaseOperation<'cas', Key, Readonly<Record<'expect' | 'swap', StoredValue>>, boolean | null>;
 /** A transaction that appends to lists, reads lists, or both. The result repeats the argument, with the lists that were read. */
-export type ListOperation = Requested<'txn', null, readonly MicroOp[], readonly MicroOp[] | null>;
+export type ListOperation = BaseOperation<'txn', null, readonly MicroOp[], readonly MicroOp[] | null>;
 
-export type RegisterOperation = Read | Write | CompareAndSet;
+export type RegisterOperation = Read | Write | Cas;
 export type Operation = RegisterOperation | ListOperation;
 
 /** What the clients did and saw in one run, unsorted. A register and a list are different objects, even with equal keys. */
@@ -66,7 +66,7 @@ export function mayHaveHappened({ outcome }: Pick<Operation, 'outcome'>): boolea
   return outcome === 'ok' || outcome === 'unknown';
 }
 
-/** The end of a successful operation; infinite for all others. */
+/** Returns when a successful operation ended, in ns. For any other outcome, returns infinity: no later operation has to see its effect. */
 export function endOf({ outcome, completed_ns }: Operation): number {
   return outcome === 'ok' && completed_ns !== null ? completed_ns : Number.POSITIVE_INFINITY;
 }

@@ -102,7 +102,7 @@ test('the verdict on a run without any operation is unknown', () => {
 
 test('the verdict after too long a search is unknown, with the reason', () => {
   const rows = [1, 2, 3].map((operation) => attempt({ operation, sent_ns: 0, done_ns: 100 }));
-  const verdict = judgeRun(rows, { steps: 0 });
+  const verdict = judgeRun(rows, { maxSteps: 0 });
   assert.equal(verdict.verdict, 'unknown');
   assert.match(verdict.reason!, /register 7: its search was given up/);
 });

@@ -6,10 +6,10 @@ import { type AttemptRow, mayHaveHappened, type Operation } from './history.js';
 export interface RunVerdict {
   /** The strongest model that was found to hold. If the verdict is unknown, this is the expected one. */
   readonly model: Model;
-  /** The weakest model that is good enough. A run that does not keep it is invalid. */
+  /** The weakest acceptable model. The run is invalid if its history violates this model. */
   readonly expected: Model;
   readonly verdict: 'valid' | 'invalid' | 'unknown';
-  /** The anomalies, even if the expected model allows them. For an unknown verdict, why it is unknown. Otherwise null. */
+  /** Describes the anomalies, even those that the expected model allows, or says why the verdict is unknown. Otherwise null. */
   readonly reason: string | null;
   /** At most ten operations that show what is wrong, in the order in which they were sent. If the proof needs more, `reason` says so. */
   readonly witness: readonly WitnessOperation[];
@@ -18,7 +18,7 @@ export interface RunVerdict {
 /** An operation of a witness, as recorded. After a retry, `node` is where the last attempt was sent. */
 export interface WitnessOperation
   extends Pick<AttemptRow, 'op' | 'key' | 'argument' | 'result' | 'outcome' | 'node'> {
-  /** The number of the operation, such as 7. If only its second attempt is meant: 7.2. */
+  /** The number of the operation, such as "7", or of one of its attempts, such as "7.2" for the second. */
   readonly operation: string;
   readonly client: number;
   /** In ns since the run's first request. `done_ns` is null if the outcome is unknown or no end was recorded. */
@@ -27,12 +27,12 @@ export interface WitnessOperation
 }
 
 export interface JudgeOptions extends CheckOptions {
-  /** The weakest model that is good enough. Default: {@link EXPECTED_MODEL}. */
+  /** The weakest acceptable model. Default: {@link EXPECTED_MODEL}. */
   readonly expected?: Model | null | undefined;
-  /** Whether it is an error that a retried request wrote twice: yes for `operations`, no for `attempts` (the default). */
+  /** With `operations`, a retried request that wrote twice is an anomaly. With `attempts` (the default), it is not. */
   readonly view?: View;
-  /** Whether the rows leave out operations on registers that are already proven linearizable. Default: false. */
-  readonly proven?: boolean | undefined;
+  /** Whether the caller left out the operations of a register that it has proven linearizable. If so, the run never counts as empty. */
+  readonly hasProvenRegister?: boolean | undefined;
 }
 
 /** Judges a run by the attempts that its client recorded, in any order. */
@@ -40,38 +40,37 @@ export function judgeRun(rows: readonly AttemptRow[], options: JudgeOptions = {}
   const expected = options.expected ?? EXPECTED_MODEL;
   const history = historyOf(rows, options.view ?? 'attempts');
   const verdict = checkHistory(history, options);
-  const nothing = { model: expected, expected, reason: null, witness: [] };
-  if (verdict.verdict === 'unknown') return { ...nothing, verdict: 'unknown', reason: verdict.reason };
-  if (!options.proven && !history.some(mayHaveHappened))
+  const defaults = { model: expected, expected, reason: null, witness: [] };
+  if (verdict.verdict === 'unknown') return { ...defaults, verdict: 'unknown', reason: verdict.reason };
+  if (!options.hasProvenRegister && !history.some(mayHaveHappened))
     return {
-      ...nothing,
+      ...defaults,
       verdict: 'unknown',
       reason: 'no operation had an effect: all failed, or were never sent',
     };
   const { model } = verdict;
-  if (verdict.verdict === 'valid') return { ...nothing, model, verdict: 'valid' };
-  const worst = verdict.anomalies.find(({ complete }) => complete) ?? verdict.anomalies[0]!;
-  const others = verdict.anomalies.filter((anomaly) => anomaly !== worst).map(({ name }) => name);
-  const withError = worst.witness.find(({ row, outcome }) => row!.error !== null && outcome === 'ok');
+  if (verdict.verdict === 'valid') return { ...defaults, model, verdict: 'valid' };
+  const worst = verdict.anomalies.find(({ isComplete }) => isComplete) ?? verdict.anomalies[0]!;
+  const otherNames = verdict.anomalies.filter((anomaly) => anomaly !== worst).map(({ name }) => name);
+  // only the answer “no such table” turns an attempt with an error into a successful read (see attempts.ts)
+  const noTableRead = worst.witness.find(({ row, outcome }) => row!.error !== null && outcome === 'ok');
   return {
     model,
     expected,
     verdict: isAsStrong(model, expected) ? 'valid' : 'invalid',
     reason: [
       `${worst.name}${worst.key === null ? '' : ` of ${worst.key}`}: ${worst.explanation}`,
-      ...(withError ? [`${withError.id} was told “${withError.row!.error}”`] : []),
-      ...(others.length > 0 ? [`also ${others.join(', ')}`] : []),
-      ...(worst.complete ? [] : ['the witness has only some of the operations that prove this']),
+      ...(noTableRead ? [`${noTableRead.id} was told “${noTableRead.row!.error}”`] : []),
+      ...(otherNames.length > 0 ? [`also ${otherNames.join(', ')}`] : []),
+      ...(worst.isComplete ? [] : ['the witness has only some of the operations that prove this']),
     ].join('; '),
-    witness: worst.witness.map(described),
+    witness: worst.witness.map(toWitnessOperation),
   };
 }
 
-function described(one: Operation): WitnessOperation {
-  const { op, key, argument, result, node } = one.row!;
-  return {
-    ...{ operation: String(one.id), client: one.client, op, key, argument, result },
-    ...{ sent_ns: one.invoked_ns, done_ns: one.outcome === 'unknown' ? null : one.completed_ns },
-    ...{ outcome: one.outcome, node },
-  };
+function toWitnessOperation(operation: Operation): WitnessOperation {
+  const { id, client, invoked_ns, completed_ns, outcome, row } = operation;
+  const { op, key, argument, result, node } = row!;
+  const times = { sent_ns: invoked_ns, done_ns: outcome === 'unknown' ? null : completed_ns };
+  return { operation: String(id), client, op, key, argument, result, ...times, outcome, node };
 }

@@ -10,21 +10,21 @@ import type { AttemptRow } from './history.js';
 
 const ATTEMPTS_FILE = TABLES.attempts.file;
 
-/** How many attempts are read together. With a limit, memory does not grow with the dataset. */
-const BATCH = 1_000_000;
+/** Runs are checked in batches of about this many attempts, so that memory use does not grow with the dataset. */
+const ATTEMPTS_PER_BATCH = 1_000_000;
 
-export interface AttemptedRun {
+export interface RunWithAttempts {
   readonly run_id: string;
-  /** The number of its batch. A batch ends with the run that fills it. */
+  /** The number of the run's batch. A run is never split, so the last run of a batch may take it beyond `ATTEMPTS_PER_BATCH`. */
   readonly batch: number;
   /** When its first operation was due, in ns of Unix time. The times of its attempts count from here. */
   readonly first_ns: bigint;
 }
 
-/** Finds the runs of a dataset that have attempts, or `run` alone, and defines the table for {@link attemptsOf}. */
-export async function runsWithAttempts(duck: Duck, folder: string, run?: string): Promise<AttemptedRun[]> {
+/** Returns the runs that have attempts, or only `run` if it is given. Also defines the table that {@link readRunAttempts} queries. */
+export async function runsWithAttempts(duck: Duck, folder: string, run?: string): Promise<RunWithAttempts[]> {
   const path = join(folder, ATTEMPTS_FILE);
-  // if the dataset lists the file, the query below fails and says how to fetch it
+  // a file that the dataset lists but lacks gets a better error from the query of `attempts`, which says how to fetch it
   if (!existsSync(path) && !(await whyAbsentFrom(folder, ATTEMPTS_FILE))) {
     await readDataPackage(folder);
     throw new UserError(
@@ -32,39 +32,39 @@ export async function runsWithAttempts(duck: Duck, folder: string, run?: string)
     );
   }
   await defineTable(duck, folder, TABLES.attempts);
-  const runs = await ask<AttemptedRun>(
+  const runs = await ask<RunWithAttempts>(
     duck,
     `select run_id, min(least(intended_ns, sent_ns)) as first_ns,
-       ((sum(count(*)) over (order by run_id) - count(*)) // ${BATCH})::integer as batch
+       ((sum(count(*)) over (order by run_id) - count(*)) // ${ATTEMPTS_PER_BATCH})::integer as batch
      from attempts group by run_id order by run_id`,
   );
   if (run === undefined) return runs;
-  const found = runs.filter(({ run_id }) => run_id === run);
-  if (found.length > 0) return found;
-  const known = runs.map(({ run_id }) => run_id);
-  throw unknownName('run with attempts', run, known);
+  const matches = runs.filter(({ run_id }) => run_id === run);
+  if (matches.length > 0) return matches;
+  const runIds = runs.map(({ run_id }) => run_id);
+  throw unknownName('run with attempts', run, runIds);
 }
 
-/** Returns the rows of the table `runs` by their run_id. There are none if the dataset has no such table. */
+/** Returns the rows of the table `runs` by their run_id. The map is empty if the dataset has no such table. */
 export async function readRuns(duck: Duck, folder: string): Promise<Map<string, Row<'runs'>>> {
   await defineTable(duck, folder, TABLES.runs, 'known_runs');
   const rows = await ask<Row<'runs'>>(duck, 'from known_runs');
   return new Map(rows.map((row) => [row.run_id, row]));
 }
 
-/** Reads the attempts of a run, or only the attempts on `keys`. The key null stands for transactions. */
-export async function attemptsOf(
+/** Reads the attempts of a run. If `keys` is given, reads only the attempts on these keys; the key null selects transactions. */
+export async function readRunAttempts(
   duck: Duck,
-  { run_id, first_ns }: AttemptedRun,
+  { run_id, first_ns }: RunWithAttempts,
   keys?: readonly (number | null)[],
 ): Promise<AttemptRow[]> {
-  const times = ['intended_ns', 'sent_ns', 'done_ns'].map(
+  const relativeTimes = ['intended_ns', 'sent_ns', 'done_ns'].map(
     (name) => `(${name} - ${first_ns})::double as ${name}`,
   );
-  const named = keys && `and coalesce(key, -1) in (${keys.map((key) => key ?? -1).join(', ')})`;
+  const keyFilter = keys && `and coalesce(key, -1) in (${keys.map((key) => key ?? -1).join(', ')})`;
   return ask<AttemptRow & object>(
     duck,
-    `select * exclude (run_id, reason, final) replace (${times.join(', ')}) from attempts
-     where run_id = ${literal(run_id)} ${named ?? ''} order by operation, attempt`,
+    `select * exclude (run_id, reason, final) replace (${relativeTimes.join(', ')}) from attempts
+     where run_id = ${literal(run_id)} ${keyFilter ?? ''} order by operation, attempt`,
   );
 }

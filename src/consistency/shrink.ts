@@ -1,23 +1,23 @@
-/** How many smaller sets are tried at most: enough for a few hundred operations. */
-const TRIES = 2000;
+/** Enough to shrink a few hundred operations. */
+const MAX_TRIES = 2000;
 
-/** Leaves out items, in ever smaller parts, as long as `holds` stays true for the rest (Zeller's ddmin). */
-export function shrink<T>(items: readonly T[], holds: (fewer: readonly T[]) => boolean): readonly T[] {
-  let left = items;
+/** Removes ever smaller chunks of items, as long as `predicate` stays true for the remaining items (Zeller's ddmin). */
+export function shrink<T>(items: readonly T[], predicate: (subset: readonly T[]) => boolean): readonly T[] {
+  let remaining = items;
   let tries = 0;
-  let size = Math.ceil(left.length / 2);
-  while (size > 0 && tries < TRIES) {
-    let removed = false;
-    for (let from = 0; from < left.length && tries < TRIES; ) {
-      const fewer = [...left.slice(0, from), ...left.slice(from + size)];
+  let chunkSize = Math.ceil(remaining.length / 2);
+  while (chunkSize > 0 && tries < MAX_TRIES) {
+    let hasShrunk = false;
+    for (let from = 0; from < remaining.length && tries < MAX_TRIES; ) {
+      const subset = [...remaining.slice(0, from), ...remaining.slice(from + chunkSize)];
       tries++;
-      if (fewer.length > 0 && holds(fewer)) {
-        left = fewer;
-        removed = true;
-      } else from += size;
+      if (subset.length > 0 && predicate(subset)) {
+        remaining = subset;
+        hasShrunk = true;
+      } else from += chunkSize;
     }
-    if (size === 1 && !removed) break;
-    size = size === 1 ? 1 : Math.ceil(size / 2);
+    if (chunkSize === 1 && !hasShrunk) break;
+    chunkSize = chunkSize === 1 ? 1 : Math.ceil(chunkSize / 2);
   }
-  return left;
+  return remaining;
 }

@@ -7,7 +7,7 @@ import { attempt, writeAttempts } from '../fixtures/attempts-dataset.js';
 import { simulate } from '../fixtures/simulate.js';
 import type { Operation } from '../history.js';
 import { ednHistory, jsonHistory } from './elle.js';
-import { type Event, listEvents, registerEvents } from './events.js';
+import { type JepsenEvent, listEvents, registerEvents } from './events.js';
 import { porcupineHistory } from './porcupine.js';
 import { writeHistories } from './write.js';
 
@@ -114,14 +114,14 @@ test('the answer “no such table” is exported as a read of nothing', () => {
 
 test('every operation has an end, and a process has one operation at a time and none after an unknown end', () => {
   const mix = { seed: 3, operations: 500, clients: 3, keys: 1, fail: 0.1, unknown: 0.1, dropped: 0.1 };
-  const times = { overlapping: 0.5, way: 20 };
+  const times = { overlapShare: 0.5, delay: 20 };
   const lists = simulate({ ...mix, ...times, kinds: ['append', 'read-list', 'txn'] });
   const registers = simulate({ ...mix, ...times, kinds: ['read', 'write', 'cas'] });
   for (const [history, events] of [
     [lists, listEvents(lists)],
     [registers, registerEvents(registers).get(1)!],
   ] as const) {
-    const last = new Map<number, Event['type']>();
+    const last = new Map<number, JepsenEvent['type']>();
     for (const { type, process, time } of events) {
       const [before, allowed] =
         type === 'invoke' ? ['done', ['ok', 'fail', undefined]] : ['begun', ['invoke']];

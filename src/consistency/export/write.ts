@@ -3,29 +3,29 @@ import { writeFileWhole } from '../../common/files.js';
 import { openDuck } from '../../dataset/duck.js';
 import { historyOf } from '../attempts.js';
 import { isRegisterOperation } from '../history.js';
-import { attemptsOf, runsWithAttempts } from '../read-attempts.js';
+import { readRunAttempts, runsWithAttempts } from '../read-attempts.js';
 import { ednHistory, jsonHistory } from './elle.js';
 import { listEvents, registerEvents } from './events.js';
 import { porcupineHistory } from './porcupine.js';
 
-/** Writes the histories of a dataset's runs, or of `run` alone, and returns the paths of the files. ../README.md explains these files. */
+/** Exports the history of each run, or only of `run`, into `outFolder`. Returns the paths of the files, which ../README.md explains. */
 export async function writeHistories(
-  kind: 'elle' | 'porcupine',
+  tool: 'elle' | 'porcupine',
   folder: string,
-  target: string,
+  outFolder: string,
   run?: string,
 ): Promise<string[]> {
   using duck = await openDuck();
-  const written: string[] = [];
+  const paths: string[] = [];
   const write = async (name: string, text: string) => {
-    await writeFileWhole(join(target, name), text);
-    written.push(join(target, name));
+    await writeFileWhole(join(outFolder, name), text);
+    paths.push(join(outFolder, name));
   };
-  for (const one of await runsWithAttempts(duck, folder, run)) {
-    const id = one.run_id;
-    const attempts = await attemptsOf(duck, one);
+  for (const selectedRun of await runsWithAttempts(duck, folder, run)) {
+    const id = selectedRun.run_id;
+    const attempts = await readRunAttempts(duck, selectedRun);
     const history = historyOf(attempts, 'attempts');
-    if (kind === 'porcupine') {
+    if (tool === 'porcupine') {
       if (history.some(isRegisterOperation)) await write(`${id}.json`, porcupineHistory(history));
       continue;
     }
@@ -38,5 +38,5 @@ export async function writeHistories(
     for (const [key, events] of registerEvents(history))
       await write(`${id}.register-${key}.edn`, ednHistory(events));
   }
-  return written;
+  return paths;
 }

@@ -1,29 +1,30 @@
 import { addTo } from '../../common/group.js';
-import { type Key, type ListOperation, mayHaveHappened, type Value } from '../history.js';
+import { type Key, type ListOperation, mayHaveHappened, type StoredValue } from '../history.js';
 
-export interface Appender {
+export interface Append {
   readonly operation: ListOperation;
-  readonly value: Value;
+  readonly value: StoredValue;
+  /** The position of the append within its transaction. */
   readonly step: number;
 }
 
-/** An element that a list cannot have. */
-export interface WrongElement {
-  readonly value: Value;
-  readonly name: 'aborted read' | 'unwritten value' | 'duplicate append';
+/** An element that a read returned, although no append explains it. */
+export interface InvalidElement {
+  readonly value: StoredValue;
+  readonly anomaly: 'aborted read' | 'unwritten value' | 'duplicate append';
 }
 
-const NOBODY: readonly Appender[] = [];
+const NO_APPENDS: readonly Append[] = [];
 
-/** All appends of each element, with any outcome. */
-export class Appenders {
-  private readonly byKey = new Map<Key, Map<Value, Appender[]>>();
+/** An index of all appends, whatever their outcome, by list and element. After a retry, an element has several appends. */
+export class AppendIndex {
+  private readonly byKey = new Map<Key, Map<StoredValue, Append[]>>();
 
   constructor(operations: readonly ListOperation[]) {
     for (const operation of operations) {
       operation.argument.forEach(([f, key, value], step) => {
         if (f !== 'append') return;
-        const values = this.byKey.get(key) ?? new Map<Value, Appender[]>();
+        const values = this.byKey.get(key) ?? new Map<StoredValue, Append[]>();
         this.byKey.set(key, values);
         addTo(values, value, { operation, value, step });
       });
@@ -34,42 +35,42 @@ export class Appenders {
     return [...this.byKey.keys()];
   }
 
-  values(key: Key): Value[] {
+  values(key: Key): StoredValue[] {
     return [...(this.byKey.get(key)?.keys() ?? [])];
   }
 
-  tried(key: Key, value: Value): readonly Appender[] {
-    return this.byKey.get(key)?.get(value) ?? NOBODY;
+  appendsOf(key: Key, value: StoredValue): readonly Append[] {
+    return this.byKey.get(key)?.get(value) ?? NO_APPENDS;
   }
 
-  /** Returns the attempts that may have appended an element. */
-  possible(key: Key, value: Value): readonly Appender[] {
-    const tried = this.tried(key, value);
-    return tried.every(happened) ? tried : tried.filter(happened);
+  /** Returns the appends that may have put an element into a list: those that succeeded, or whose outcome is unknown. */
+  candidatesOf(key: Key, value: StoredValue): readonly Append[] {
+    const appends = this.appendsOf(key, value);
+    return appends.every(isCandidate) ? appends : appends.filter(isCandidate);
   }
 
-  /** Removes the elements that a list cannot have, and says what is wrong with each. */
-  clean(key: Key, list: readonly Value[]): { left: readonly Value[]; wrong: WrongElement[] } {
-    const met = new Map<Value, number>();
-    const wrong: WrongElement[] = [];
-    const left = list.filter((value) => {
-      const times = (met.get(value) ?? 0) + 1;
-      met.set(value, times);
-      const name = this.whatIsWrong(key, value, times);
-      if (name) wrong.push({ value, name });
-      return !name;
+  /** Splits the result of a read into the elements that an append explains and those that none does. */
+  validate(key: Key, list: readonly StoredValue[]) {
+    const counts = new Map<StoredValue, number>();
+    const invalidElements: InvalidElement[] = [];
+    const validElements = list.filter((value) => {
+      const count = (counts.get(value) ?? 0) + 1;
+      counts.set(value, count);
+      const anomaly = this.anomalyOf(key, value, count);
+      if (anomaly) invalidElements.push({ value, anomaly });
+      return !anomaly;
     });
-    return { left, wrong };
+    return { validElements, invalidElements };
   }
 
-  private whatIsWrong(key: Key, value: Value, times: number): WrongElement['name'] | undefined {
-    const possible = this.possible(key, value).length;
-    if (possible > 0) return times > possible ? 'duplicate append' : undefined;
-    const failed = this.tried(key, value).some(({ operation }) => operation.outcome === 'fail');
-    return failed ? 'aborted read' : 'unwritten value';
+  private anomalyOf(key: Key, value: StoredValue, count: number): InvalidElement['anomaly'] | undefined {
+    const candidateCount = this.candidatesOf(key, value).length;
+    if (candidateCount > 0) return count > candidateCount ? 'duplicate append' : undefined;
+    const hasFailed = this.appendsOf(key, value).some(({ operation }) => operation.outcome === 'fail');
+    return hasFailed ? 'aborted read' : 'unwritten value';
   }
 }
 
-function happened({ operation }: Appender): boolean {
+function isCandidate({ operation }: Append): boolean {
   return mayHaveHappened(operation);
 }

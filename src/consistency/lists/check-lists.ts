@@ -1,54 +1,55 @@
 import type { ListOperation } from '../history.js';
-import { type Anomaly, anomalyOf, type Conflict, shortest } from '../verdict.js';
-import { type Cycle, cyclesOf, type Hop } from './cycles.js';
-import { edgesBetween } from './edges.js';
-import { type ListOrder, observe } from './observe.js';
+import { type Anomaly, type Conflict, shortestOfEachName, toAnomaly } from '../verdict.js';
+import { type Cycle, findCycles, type Hop } from './cycles.js';
+import { buildGraph } from './edges.js';
+import { inferOrders, type ListOrder } from './observe.js';
 
 /**
- * Checks lists as Elle does (Kingsbury and Alvaro 2020). Reads and times show which operations must come before others. A cycle (A before B
- * before A) is a contradiction. The kinds of steps in a cycle decide the name of the anomaly.
+ * Checks lists as Elle does (Kingsbury and Alvaro 2020). Reads and real time show which operations must come before others. A cycle (A
+ * before B before A) is a contradiction. The kinds of its edges determine the name of the anomaly.
  */
 export function checkLists(operations: readonly ListOperation[]): Anomaly[] {
-  const { lists, conflicts } = observe(operations);
-  const graph = edgesBetween(operations, lists);
-  const cycles = cyclesOf(graph).map(explainer(graph.operations, lists));
-  return [...shortest(conflicts), ...shortest(cycles)].map(anomalyOf);
+  const { lists, conflicts } = inferOrders(operations);
+  const graph = buildGraph(operations, lists);
+  const cycles = findCycles(graph).map(cycleExplainer(graph.operations, lists));
+  return [...shortestOfEachName(conflicts), ...shortestOfEachName(cycles)].map(toAnomaly);
 }
 
-/** Returns a function that explains a cycle in words, and adds the reads that show the order of its appends. */
-function explainer(operations: readonly ListOperation[], lists: readonly ListOrder[]) {
-  const step = ({ from, to, kind, list, unseen }: Hop): string => {
+/** Returns a function that turns a cycle into a conflict: an explanation in words, and the operations that prove it. */
+function cycleExplainer(operations: readonly ListOperation[], lists: readonly ListOrder[]) {
+  const describeHop = ({ from, to, kind, listIndex, isUnread }: Hop): string => {
     const [a, b] = [operations[from]!.id, operations[to]!.id];
     if (kind === 'rt') return `${a} had ended before ${b} began`;
-    const { key } = lists[list]!;
+    const { key } = lists[listIndex]!;
     if (kind === 'ww') return `${a} appended to ${key} before ${b}`;
     if (kind === 'wr') return `${b} saw what ${a} appended to ${key}`;
-    return `${a} did not see what ${b} appended to ${key}${unseen ? ', and nobody did' : ''}`;
+    return `${a} did not see what ${b} appended to ${key}${isUnread ? ', and nobody did' : ''}`;
   };
 
-  /** Returns the operations that, together with `own` (those of the cycle), prove the place of an append. */
-  const orderShown = (hop: Hop, own: ReadonlySet<ListOperation>): readonly ListOperation[] => {
-    const { to, kind, list, place, unseen } = hop;
+  /** Returns the operations outside of the cycle that are needed to prove a hop, such as a read that shows the order of two appends. */
+  const proofOf = (hop: Hop, cycleMembers: ReadonlySet<ListOperation>): readonly ListOperation[] => {
+    const { to, kind, listIndex, elementIndex, isUnread } = hop;
     if (kind === 'rt' || kind === 'wr') return [];
-    const { reads, unseen: hidden } = lists[list]!;
-    const others = unseen ? hidden.get(operations[to]!)! : [];
-    if (kind === 'rw' && unseen) return others;
-    const needed = unseen ? place : place + 1;
-    const enough = reads.filter(({ position }) => position >= needed);
-    if (enough.length === 0 || enough.some(({ operation }) => own.has(operation))) return others;
-    return [...others, enough.reduce((a, b) => (b.position < a.position ? b : a)).operation];
+    const { reads, unreadAppends } = lists[listIndex]!;
+    const unreadProof = isUnread ? unreadAppends.get(operations[to]!)! : [];
+    if (kind === 'rw' && isUnread) return unreadProof;
+    const minLength = isUnread ? elementIndex : elementIndex + 1;
+    const longReads = reads.filter(({ prefixLength }) => prefixLength >= minLength);
+    if (longReads.length === 0 || longReads.some(({ operation }) => cycleMembers.has(operation)))
+      return unreadProof;
+    return [...unreadProof, longReads.reduce((a, b) => (b.prefixLength < a.prefixLength ? b : a)).operation];
   };
 
-  return ({ name, hops, allowedBy }: Cycle): Conflict<ListOperation> => {
-    const touched = new Set(hops.filter(({ list }) => list >= 0).map(({ list }) => list));
-    const own = new Set(hops.map(({ from }) => operations[from]!));
-    const evidence = hops.flatMap((hop) => orderShown(hop, own));
+  return ({ name, hops, allowedBy }: Cycle): Conflict => {
+    const listIndexes = new Set(hops.map(({ listIndex }) => listIndex).filter((index) => index >= 0));
+    const cycleMembers = new Set(hops.map(({ from }) => operations[from]!));
+    const proof = hops.flatMap((hop) => proofOf(hop, cycleMembers));
     return {
       name,
       allowedBy,
-      key: touched.size === 1 ? lists[[...touched][0]!]!.key : null,
-      explanation: hops.map(step).join('; '),
-      operations: [...new Set([...own, ...evidence])],
+      key: listIndexes.size === 1 ? lists[[...listIndexes][0]!]!.key : null,
+      explanation: hops.map(describeHop).join('; '),
+      operations: [...new Set([...cycleMembers, ...proof])],
     };
   };
 }

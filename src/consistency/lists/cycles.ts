@@ -2,9 +2,10 @@ import { groupBy } from '../../common/group.js';
 import type { Model } from '../../vocabulary/models.js';
 import { ANOMALIES, type AnomalyName } from '../anomalies.js';
 import { endOf } from '../history.js';
-import type { Edge, Edges } from './edges.js';
-import { edgesOnCycles, type Step, shortestPath } from './graph.js';
+import type { DependencyGraph, Edge } from './edges.js';
+import { type DirectedEdge, edgesOnCycles, shortestPath } from './graph.js';
 
+/** An edge of a cycle that leads from one operation straight to another, without helper nodes. */
 export type Hop = Edge & { readonly kind: Exclude<Edge['kind'], 'via'> };
 
 /** A contradiction: each operation must come before the next, and the last before the first. */
@@ -14,71 +15,77 @@ export interface Cycle {
   readonly allowedBy: Model;
 }
 
-/** The most cycles of each kind that are looked for. One cycle would be proof enough, but the shortest of several is easier to read. */
-const EXAMPLES = 100;
+/** One cycle would be proof enough, but the shortest of several is easier to read. */
+const MAX_CYCLES_PER_SEARCH = 100;
 
-type Kinds = readonly Edge['kind'][];
+type EdgeKinds = readonly Edge['kind'][];
 
-const APPENDS: Kinds = ['ww'];
-const SEEN: Kinds = ['ww', 'wr', 'via'];
-const ANY: Kinds = ['ww', 'wr', 'rw', 'via'];
+const WITHOUT_RW: EdgeKinds = ['ww', 'wr', 'via'];
+const WITH_RW: EdgeKinds = ['ww', 'wr', 'rw', 'via'];
 
-/** Adya's cycles G0, G1c, G-single, G-nonadjacent and G2, the worst first. With `apart`, no `rw` may come right after another. */
-const SEARCHES: readonly { start: Edge['kind']; rest: Kinds; apart?: boolean }[] = [
-  { start: 'ww', rest: APPENDS },
-  { start: 'wr', rest: SEEN },
-  { start: 'rw', rest: SEEN, apart: true },
-  { start: 'rw', rest: ANY, apart: true },
-  { start: 'rw', rest: ANY },
+/**
+ * One search for each of Adya's cycles G0, G1c, G-single, G-nonadjacent and G2, the worst first. A cycle begins with an edge of
+ * `firstKind`, and continues with edges of `otherKinds`. With `isRwApart`, no `rw` edge may directly follow another.
+ */
+const SEARCHES: readonly { firstKind: Edge['kind']; otherKinds: EdgeKinds; isRwApart?: boolean }[] = [
+  { firstKind: 'ww', otherKinds: ['ww'] },
+  { firstKind: 'wr', otherKinds: WITHOUT_RW },
+  { firstKind: 'rw', otherKinds: WITHOUT_RW, isRwApart: true },
+  { firstKind: 'rw', otherKinds: WITH_RW, isRwApart: true },
+  { firstKind: 'rw', otherKinds: WITH_RW },
 ];
 
-/** Finds the cycles that the lists alone show, and then those that need a step by time (`rt`: an operation ended before another began). */
-export function cyclesOf(graph: Edges): Cycle[] {
-  const taken = new Set<Edge>();
-  const found: Cycle[] = [];
-  const take = (path: readonly Edge[], byTime: boolean) => {
-    if (path.every((edge) => taken.has(edge))) return;
-    for (const edge of path) taken.add(edge);
-    const hops = joined(path);
+/** Finds the cycles that the lists alone show, then those that need a real-time edge (`rt`: one operation ended before another began). */
+export function findCycles(graph: DependencyGraph): Cycle[] {
+  const usedEdges = new Set<Edge>();
+  const cycles: Cycle[] = [];
+  const addCycle = (path: readonly Edge[], isRealTime: boolean) => {
+    if (path.every((edge) => usedEdges.has(edge))) return;
+    for (const edge of path) usedEdges.add(edge);
+    const hops = toHops(path);
     const [from, to] = [hops.at(-1)!.to, hops[0]!.from];
-    if (byTime) hops.push({ from, to, kind: 'rt', list: -1, place: -1, unseen: false });
+    if (isRealTime) hops.push({ from, to, kind: 'rt', listIndex: -1, elementIndex: -1, isUnread: false });
     const name = anomalyName(hops);
-    // serializability ignores times, and so allows a cycle that needs a step by time
-    found.push({ name, hops, allowedBy: byTime ? 'serializability' : ANOMALIES[name] });
+    // serializability ignores real time, so it allows any cycle that needs a real-time edge
+    cycles.push({ name, hops, allowedBy: isRealTime ? 'serializability' : ANOMALIES[name] });
   };
-  const onCycles = edgesOnCycles(graph.nodes, graph.edges);
-  if (onCycles.length > 0) for (const path of searchCycles(graph.nodes, onCycles, taken)) take(path, false);
-  for (const path of backInTime(graph)) take(path, true);
-  return found;
+  const cycleEdges = edgesOnCycles(graph.nodeCount, graph.edges);
+  if (cycleEdges.length > 0)
+    for (const path of searchCycles(graph.nodeCount, cycleEdges, usedEdges)) addCycle(path, false);
+  for (const path of pathsBackInTime(graph)) addCycle(path, true);
+  return cycles;
 }
 
-/** A step between states. A state is 2 × node, or 2 × node + 1 if `apart` forbids an `rw` next: the last edge except `via` was one. */
-interface StateStep extends Step {
+/**
+ * An edge between search states. To keep `rw` edges apart, each node has two states: 2 × node + 1 if the path reached it by an `rw` edge
+ * (not counting `via` edges), so that no `rw` may follow, and 2 × node otherwise.
+ */
+interface Transition extends DirectedEdge {
   readonly edge: Edge;
 }
 
 function* searchCycles(
-  nodes: number,
+  nodeCount: number,
   edges: readonly Edge[],
-  taken: ReadonlySet<Edge>,
+  usedEdges: ReadonlySet<Edge>,
 ): Generator<readonly Edge[]> {
-  for (const { start, rest, apart = false } of SEARCHES) {
-    const allowed = edges.filter(({ kind }) => kind === start || rest.includes(kind));
-    const possible = allowed.flatMap((edge) => between(edge, apart));
-    const steps = edgesOnCycles(2 * nodes, possible);
-    const others = steps.filter(({ edge }) => rest.includes(edge.kind));
-    const out = groupBy(others, ({ from }) => from);
-    const starts = steps.filter(({ edge }) => edge.kind === start && !taken.has(edge));
-    for (const first of starts.slice(0, EXAMPLES)) {
-      const back = shortestPath(out, first.to, (state) => state === first.from);
-      if (back) yield [first, ...back].map(({ edge }) => edge);
+  for (const { firstKind, otherKinds, isRwApart = false } of SEARCHES) {
+    const allowedEdges = edges.filter(({ kind }) => kind === firstKind || otherKinds.includes(kind));
+    const allTransitions = allowedEdges.flatMap((edge) => transitionsOf(edge, isRwApart));
+    const transitions = edgesOnCycles(2 * nodeCount, allTransitions);
+    const continuations = transitions.filter(({ edge }) => otherKinds.includes(edge.kind));
+    const outgoing = groupBy(continuations, ({ from }) => from);
+    const starts = transitions.filter(({ edge }) => edge.kind === firstKind && !usedEdges.has(edge));
+    for (const first of starts.slice(0, MAX_CYCLES_PER_SEARCH)) {
+      const pathBack = shortestPath(outgoing, first.to, (state) => state === first.from);
+      if (pathBack) yield [first, ...pathBack].map(({ edge }) => edge);
     }
   }
 }
 
-function between(edge: Edge, apart: boolean): StateStep[] {
+function transitionsOf(edge: Edge, isRwApart: boolean): Transition[] {
   const [from, to] = [2 * edge.from, 2 * edge.to];
-  if (!apart) return [{ from, to, edge }];
+  if (!isRwApart) return [{ from, to, edge }];
   if (edge.kind === 'rw') return [{ from, to: to + 1, edge }];
   return [
     { from, to, edge },
@@ -87,76 +94,82 @@ function between(edge: Edge, apart: boolean): StateStep[] {
 }
 
 /**
- * Yields paths that lead back in time. The last operation must come after the first, but had ended before the first began. One step by time
- * in each cycle is enough, because cycles with more can be shortened.
+ * Yields paths that lead back in time: the last operation must come after the first, but had ended before the first began. One real-time
+ * edge makes such a path a cycle. Cycles with several real-time edges need no search, because they can be shortened to such a cycle.
  */
-function* backInTime(graph: Edges): Generator<readonly Edge[]> {
+function* pathsBackInTime(graph: DependencyGraph): Generator<readonly Edge[]> {
   const { operations, edges } = graph;
-  const ends = Float64Array.from(operations, endOf);
-  const late = latecomers(graph, ends);
-  if (late.length === 0) return;
-  const out = groupBy(edges, ({ from }) => from);
-  for (const node of late.slice(0, EXAMPLES)) {
+  const endTimes = Float64Array.from(operations, endOf);
+  const lateNodes = findLateNodes(graph, endTimes);
+  if (lateNodes.length === 0) return;
+  const outgoing = groupBy(edges, ({ from }) => from);
+  for (const node of lateNodes.slice(0, MAX_CYCLES_PER_SEARCH)) {
     const begin = operations[node]!.invoked_ns;
-    yield shortestPath(out, node, (other) => ends[other]! < begin)!;
+    yield shortestPath(outgoing, node, (other) => endTimes[other]! < begin)!;
   }
 }
 
-/** Finds operations that began too late: an operation that must come after them had already ended. The shortest paths come first. */
-function latecomers({ operations, nodes, edges }: Edges, ends: Float64Array): number[] {
-  const before = Array.from({ length: nodes }, (): number[] => []);
-  for (const { from, to } of edges) before[to]!.push(from);
-  const distance = new Int32Array(nodes).fill(-1);
-  const late: number[] = [];
-  // Each node is only compared with the earliest end that must follow it. If it began before that end, it also began before later ends.
-  for (const first of [...ends.keys()].sort((a, b) => ends[a]! - ends[b]!)) {
+/** Returns the operations that began after the end of an operation that they must precede. Those with the shortest path come first. */
+function findLateNodes({ operations, nodeCount, edges }: DependencyGraph, endTimes: Float64Array): number[] {
+  const predecessors = Array.from({ length: nodeCount }, (): number[] => []);
+  for (const { from, to } of edges) predecessors[to]!.push(from);
+  const distance = new Int32Array(nodeCount).fill(-1);
+  const lateNodes: number[] = [];
+  // Searches backwards from each operation, the earliest end first. One visit per node is enough: if a node began before the earliest end
+  // among its successors, it also began before the later ends.
+  for (const first of [...endTimes.keys()].sort((a, b) => endTimes[a]! - endTimes[b]!)) {
     if (distance[first]! >= 0) continue;
     distance[first] = 0;
-    const reached = [first];
-    for (const node of reached) {
-      for (const next of before[node]!) {
+    const queue = [first];
+    for (const node of queue) {
+      for (const next of predecessors[node]!) {
         if (distance[next]! >= 0) continue;
         distance[next] = distance[node]! + 1;
-        reached.push(next);
-        if (next < operations.length && operations[next]!.invoked_ns > ends[first]!) late.push(next);
+        queue.push(next);
+        if (next < operations.length && operations[next]!.invoked_ns > endTimes[first]!) lateNodes.push(next);
       }
     }
   }
-  return late.sort((a, b) => distance[a]! - distance[b]!);
+  return lateNodes.sort((a, b) => distance[a]! - distance[b]!);
 }
 
-/** Leaves out nodes that only connect others, and joins steps along one list. For example, A to B to C becomes A to C. */
-function joined(path: readonly Edge[]): Hop[] {
+/** Skips helper nodes, and merges consecutive edges along one list: A → B → C becomes A → C. */
+function toHops(path: readonly Edge[]): Hop[] {
   const hops: Edge[] = [];
   for (const edge of path) {
     const last = hops.at(-1);
-    const { to, kind, place, unseen } = edge;
-    const isOn = last?.list === edge.list && last.kind !== 'wr' && last.place <= place && last.from !== to;
-    if (!isOn || kind === 'rw' || (kind === 'wr' && last.kind === 'rw')) hops.push(edge);
-    else hops.splice(-1, 1, { ...last, to, place, unseen, kind: last.kind === 'ww' ? kind : last.kind });
+    const { to, kind, listIndex, elementIndex } = edge;
+    const isSameHop =
+      last?.listIndex === listIndex &&
+      last.kind !== 'wr' &&
+      last.elementIndex <= elementIndex &&
+      last.from !== to;
+    if (!isSameHop || kind === 'rw' || (kind === 'wr' && last.kind === 'rw')) hops.push(edge);
+    else hops.splice(-1, 1, { ...edge, from: last.from, kind: last.kind === 'ww' ? kind : last.kind });
   }
   return hops as Hop[];
 }
 
 function anomalyName(hops: readonly Hop[]): AnomalyName {
   const has = (kind: Hop['kind']) => hops.some((hop) => hop.kind === kind);
-  const unread = hops.filter(({ kind }) => kind === 'rw');
+  const rwHops = hops.filter(({ kind }) => kind === 'rw');
   if (has('rt')) {
-    if (hops.some(({ unseen }) => unseen)) return 'lost write';
-    if (unread.length > 0) return 'stale read';
+    if (hops.some(({ isUnread }) => isUnread)) return 'lost write';
+    if (rwHops.length > 0) return 'stale read';
     if (has('wr')) return 'read before write';
-    const lists = new Set(hops.filter(({ kind }) => kind === 'ww').map(({ list }) => list));
+    const lists = new Set(hops.filter(({ kind }) => kind === 'ww').map(({ listIndex }) => listIndex));
     return lists.size === 1 ? 'reordered append' : 'write cycle by time';
   }
-  if (unread.length === 0) return has('wr') ? 'circular information flow' : 'write cycle';
-  if (unread.length === 1) return nameWithOneUnread(hops);
-  const apart = hops.every((hop, i) => hop.kind !== 'rw' || hops[(i + 1) % hops.length]!.kind !== 'rw');
-  return apart ? 'long fork' : 'write skew';
+  if (rwHops.length === 0) return has('wr') ? 'circular information flow' : 'write cycle';
+  if (rwHops.length === 1) return gSingleName(hops);
+  const isRwApart = hops.every((hop, i) => hop.kind !== 'rw' || hops[(i + 1) % hops.length]!.kind !== 'rw');
+  return isRwApart ? 'long fork' : 'write skew';
 }
 
-function nameWithOneUnread(hops: readonly Hop[]): AnomalyName {
+/** Names a cycle with exactly one `rw` hop, which Adya calls G-single. */
+function gSingleName(hops: readonly Hop[]): AnomalyName {
   if (hops.length > 2) return 'read skew';
   const [a, b] = hops as [Hop, Hop];
-  if (a.kind === 'ww' || b.kind === 'ww') return a.list === b.list ? 'lost update' : 'read skew';
+  if (a.kind === 'ww' || b.kind === 'ww') return a.listIndex === b.listIndex ? 'lost update' : 'read skew';
   return 'fractured read';
 }

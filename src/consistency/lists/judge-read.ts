@@ -1,57 +1,54 @@
-import type { AnomalyName } from '../anomalies.js';
-import type { Key, ListOperation, Value } from '../history.js';
-import type { Conflict } from '../verdict.js';
-import type { Appenders, WrongElement } from './appenders.js';
+import type { Key, ListOperation, StoredValue } from '../history.js';
+import type { Reporter } from '../verdict.js';
+import type { AppendIndex, InvalidElement } from './appenders.js';
 
 export interface ListRead {
   readonly operation: ListOperation;
-  readonly list: readonly Value[];
+  readonly list: readonly StoredValue[];
   /** How many elements at the end of the list come from `operation` itself. */
-  readonly own: number;
+  readonly ownCount: number;
 }
 
-const REASONS: Readonly<Record<WrongElement['name'], string>> = {
+const EXPLANATIONS: Readonly<Record<InvalidElement['anomaly'], string>> = {
   'aborted read': 'was read, but its append had failed',
   'unwritten value': 'was read, but nobody appended it',
   'duplicate append': 'stands in a list more than once',
 };
 
 /**
- * Compares a read with the longest read, which should begin with the same elements. Returns the number of elements that the read saw, minus
- * `own`. Returns undefined if the two reads contradict each other. Adds what is wrong to `conflicts`.
+ * Checks that a read is a prefix of the longest read, and reports any anomalies. Returns how many elements the read saw, not
+ * counting its transaction's own appends, or undefined if the two reads contradict each other.
  */
 export function judgeRead(
-  { operation, list, own }: ListRead,
+  { operation, list, ownCount }: ListRead,
   longest: ListRead,
   key: Key,
-  appenders: Appenders,
-  conflicts: Conflict<ListOperation>[],
+  appends: AppendIndex,
+  report: Reporter,
 ): number | undefined {
-  if (firstDifference(list, longest.list) === list.length) return list.length - own;
-  const add = (name: AnomalyName, explanation: string, operations: readonly ListOperation[]) =>
-    conflicts.push({ name, key, explanation, operations });
-  const { left, wrong } = appenders.clean(key, list);
-  for (const { name, value } of wrong) {
-    const sources = appenders.tried(key, value).map((source) => source.operation);
-    add(name, `${JSON.stringify(value)} ${REASONS[name]}`, [...sources.slice(0, 2), operation]);
+  if (firstDifference(list, longest.list) === list.length) return list.length - ownCount;
+  const { validElements, invalidElements } = appends.validate(key, list);
+  for (const { anomaly, value } of invalidElements) {
+    const sources = appends.appendsOf(key, value).map((source) => source.operation);
+    report(anomaly, `${JSON.stringify(value)} ${EXPLANATIONS[anomaly]}`, [...sources.slice(0, 2), operation]);
   }
-  const at = firstDifference(left, longest.list);
-  if (at === left.length) return left.length - own;
+  const mismatch = firstDifference(validElements, longest.list);
+  if (mismatch === validElements.length) return validElements.length - ownCount;
 
   const readers = [operation, longest.operation];
   const inLongest = new Set(longest.list);
-  const gone = left.slice(at).filter((value) => !inLongest.has(value));
-  const sources = gone.flatMap((value) => appenders.possible(key, value));
+  const lostValues = validElements.slice(mismatch).filter((value) => !inLongest.has(value));
+  const sources = lostValues.flatMap((value) => appends.candidatesOf(key, value));
   const unanswered = sources.find((source) => source.operation.outcome === 'unknown');
   const source = unanswered ?? sources[0];
   if (source) {
     const explanation = `${JSON.stringify(source.value)} was read, but another read lacks it and has a different element there`;
-    add(unanswered ? 'dirty read' : 'vanished append', explanation, [source.operation, ...readers]);
-  } else add('reordered append', 'two reads saw elements in orders that exclude each other', readers);
+    report(unanswered ? 'dirty read' : 'vanished append', explanation, [source.operation, ...readers]);
+  } else report('reordered append', 'two reads saw elements in orders that exclude each other', readers);
   return undefined;
 }
 
-function firstDifference(list: readonly Value[], other: readonly Value[]): number {
+function firstDifference(list: readonly StoredValue[], other: readonly StoredValue[]): number {
   let i = 0;
   while (i < list.length && list[i] === other[i]) i++;
   return i;

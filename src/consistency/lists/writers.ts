@@ -1,92 +1,106 @@
 import { groupBy } from '../../common/group.js';
-import { endOf, type ListOperation, type Value } from '../history.js';
-import type { Appender } from './appenders.js';
+import { endOf, type ListOperation, type StoredValue } from '../history.js';
+import type { Append } from './appenders.js';
 
-export interface FittingRead {
+/** A read that agrees with the longest read of its list: it returned a prefix of that read. */
+export interface PrefixRead {
   readonly operation: ListOperation;
-  /** How many elements the read saw, without the `own` ones. */
-  readonly position: number;
-  /** How many elements at the end of the list come from `operation` itself. */
-  readonly own: number;
+  /** How many elements the read returned, not counting those that its own transaction had appended. */
+  readonly prefixLength: number;
+  /** How many elements its own transaction had appended before the read. They follow the prefix. */
+  readonly ownCount: number;
 }
 
-interface Writers {
-  /** The operation that appended each element, or a stand-in if that is unclear. */
+interface ListWriters {
+  /** The operation that appended each element, in the list's order. */
   readonly writers: readonly ListOperation[];
-  /** Returns the operations whose append of this value was read, each with the first read; undefined if `operation` may be one of them. */
-  readonly otherWriters: (operation: ListOperation, value: Value) => readonly ListOperation[] | undefined;
+  /**
+   * Proves that no read saw the `value` that `operation` appended. The proof is empty if the list lacks the value. Otherwise it has the
+   * writer and the first read of each equal element. Returns undefined if `operation` may have appended one of these elements.
+   */
+  readonly proveUnread: (operation: ListOperation, value: StoredValue) => ListOperation[] | undefined;
 }
 
 /**
- * Finds out which operation appended each element of a list. After a retry, several attempts may have done so. The times often show the
- * right attempt. If not, a copy of one attempt stands in. The copy has no answer, so that its end proves nothing.
+ * Infers which operation appended each element of a list. Usually only one operation tried to append the value. After a retry, several
+ * attempts did, and the times of the reads must decide between them. If they cannot, the writer is a copy of one attempt with the outcome
+ * `unknown`. The checker then relies on when that attempt began, but not on when it ended.
  */
-export function writersOf(
-  order: readonly Value[],
-  possible: (value: Value) => readonly Appender[],
-  reads: readonly FittingRead[],
-): Writers {
-  const shared = groupBy<Value, number>(
-    [...order.keys()].filter((place) => possible(order[place]!).length > 1),
-    (place) => order[place]!,
+export function inferWriters(
+  elements: readonly StoredValue[],
+  candidatesOf: (value: StoredValue) => readonly Append[],
+  reads: readonly PrefixRead[],
+): ListWriters {
+  // for each value that several attempts may have appended, the indexes at which the list has it
+  const ambiguousIndexes = groupBy<StoredValue, number>(
+    [...elements.keys()].filter((index) => candidatesOf(elements[index]!).length > 1),
+    (index) => elements[index]!,
   );
-  const known = order.map((value) => (shared.has(value) ? undefined : possible(value)[0]!.operation));
-  for (const { operation, position, own } of reads)
-    for (let place = position; place < position + own; place++) known[place] = operation;
-  const { seen, seenBefore, missedAfter } = timesOf(order.length, shared.size === 0 ? [] : reads);
-  const writers = [...known] as ListOperation[];
-  for (const [value, places] of shared) {
-    const tries = possible(value).map(({ operation }) => operation);
-    const isPlaced = (operation: ListOperation) => places.some((place) => known[place] === operation);
-    for (const operation of tries) {
-      // an append may be missing from the list if it got no answer, or if no read began after it ended
-      if (isPlaced(operation) || !missedAfter(operation, order.length)) continue;
-      const open = places.filter((place) => !known[place] && !seenBefore(operation, place));
-      const [first = open[0], ...others] = open.filter((place) => !missedAfter(operation, place));
-      if (first !== undefined && others.length === 0) known[first] = operation;
+  const knownWriters = elements.map((value) =>
+    ambiguousIndexes.has(value) ? undefined : candidatesOf(value)[0]!.operation,
+  );
+  // a transaction that reads its own appends shows that it wrote those elements
+  for (const { operation, prefixLength, ownCount } of reads)
+    for (let index = prefixLength; index < prefixLength + ownCount; index++) knownWriters[index] = operation;
+  const timelineReads = ambiguousIndexes.size === 0 ? [] : reads; // without ambiguity, the timeline is never used
+  const { firstReads, existedBefore, isMissingAfter } = elementTimeline(elements.length, timelineReads);
+  const writers = [...knownWriters] as ListOperation[];
+  for (const [value, indexes] of ambiguousIndexes) {
+    const attempts = candidatesOf(value).map(({ operation }) => operation);
+    const isAssigned = (operation: ListOperation) => indexes.some((i) => knownWriters[i] === operation);
+    for (const operation of attempts) {
+      // Pass 1: an attempt must be in the list if it succeeded and a read began afterwards. Assign it if only one element fits its times.
+      // If no free element appeared early enough, assign the first anyway, so that the search for cycles reports the anomaly.
+      if (isAssigned(operation) || !isMissingAfter(operation, elements.length)) continue;
+      const freeIndexes = indexes.filter((index) => !knownWriters[index] && !existedBefore(operation, index));
+      const [first = freeIndexes[0], ...others] = freeIndexes.filter((i) => !isMissingAfter(operation, i));
+      if (first !== undefined && others.length === 0) knownWriters[first] = operation;
     }
-    const left = () => tries.filter((operation) => !isPlaced(operation));
-    for (const place of places) {
-      const [first, ...others] = left().filter((operation) => !seenBefore(operation, place));
-      if (others.length === 0) known[place] ??= first;
+    // Pass 2: assign each element that only one of the remaining attempts can have appended.
+    const unassigned = () => attempts.filter((operation) => !isAssigned(operation));
+    for (const index of indexes) {
+      const [first, ...others] = unassigned().filter((operation) => !existedBefore(operation, index));
+      if (others.length === 0) knownWriters[index] ??= first;
     }
-    // pairs the remaining elements and attempts in order, because two attempts had begun before the second element was appended
-    const rest = left().sort((a, b) => a.invoked_ns - b.invoked_ns);
+    // Pass 3: pair the rest in order of start. This is safe, because n attempts must have begun before the value is in the list n times.
+    const remaining = unassigned().sort((a, b) => a.invoked_ns - b.invoked_ns);
     const unanswered = { outcome: 'unknown', completed_ns: null, result: null } as const;
-    for (const place of places) writers[place] = known[place] ?? { ...rest.shift()!, ...unanswered };
+    for (const index of indexes)
+      writers[index] = knownWriters[index] ?? { ...remaining.shift()!, ...unanswered };
   }
-  const shown = new Set(order);
-  const otherWriters = (operation: ListOperation, value: Value) => {
-    const places = shared.get(value) ?? [];
-    if (places.length === 0) return shown.has(value) ? undefined : [];
-    const mayHaveWritten = (place: number) =>
-      known[place] ? known[place] === operation : !seenBefore(operation, place);
-    if (places.some(mayHaveWritten)) return undefined;
-    return places.flatMap((place) => [writers[place]!, ...(seen[place] ? [seen[place]] : [])]);
+  const listValues = new Set(elements);
+  const proveUnread = (operation: ListOperation, value: StoredValue) => {
+    const indexes = ambiguousIndexes.get(value) ?? [];
+    if (indexes.length === 0) return listValues.has(value) ? undefined : [];
+    const mayHaveWritten = (index: number) =>
+      knownWriters[index] ? knownWriters[index] === operation : !existedBefore(operation, index);
+    if (indexes.some(mayHaveWritten)) return undefined;
+    return indexes.flatMap((index) => [writers[index]!, ...(firstReads[index] ? [firstReads[index]] : [])]);
   };
-  return { writers, otherWriters };
+  return { writers, proveUnread };
 }
 
-/**
- * `seen` has the first read of each element. `seenBefore` tells whether an element was read before an operation began. `missedAfter` tells
- * whether an element was still missing after an operation had ended.
- */
-function timesOf(length: number, reads: readonly FittingRead[]) {
-  const sawItself = new Map(reads.map(({ operation, position }) => [operation, position]));
-  const seen = new Array<ListOperation | undefined>(length).fill(undefined);
-  const missedUntil = new Float64Array(length + 1).fill(Number.NEGATIVE_INFINITY);
-  const earlier = (a: ListOperation | undefined, b: ListOperation | undefined) =>
+/** Tells when each element appeared in the list, according to the reads. Elements are given by their index. */
+function elementTimeline(length: number, reads: readonly PrefixRead[]) {
+  const prefixLengths = new Map(reads.map(({ operation, prefixLength }) => [operation, prefixLength]));
+  const firstReads = new Array<ListOperation | undefined>(length).fill(undefined);
+  const missingUntilNs = new Float64Array(length + 1).fill(Number.NEGATIVE_INFINITY);
+  const firstToEnd = (a: ListOperation | undefined, b: ListOperation | undefined) =>
     !b || (a && endOf(a) <= endOf(b)) ? a : b;
-  for (const { operation, position } of reads) {
-    if (position > 0) seen[position - 1] = earlier(seen[position - 1], operation);
-    missedUntil[position] = Math.max(missedUntil[position]!, operation.invoked_ns);
+  for (const { operation, prefixLength } of reads) {
+    if (prefixLength > 0) firstReads[prefixLength - 1] = firstToEnd(firstReads[prefixLength - 1], operation);
+    missingUntilNs[prefixLength] = Math.max(missingUntilNs[prefixLength]!, operation.invoked_ns);
   }
-  for (let i = length - 1; i > 0; i--) seen[i - 1] = earlier(seen[i - 1], seen[i]);
-  for (let i = 1; i <= length; i++) missedUntil[i] = Math.max(missedUntil[i]!, missedUntil[i - 1]!);
+  for (let i = length - 1; i > 0; i--) firstReads[i - 1] = firstToEnd(firstReads[i - 1], firstReads[i]);
+  for (let i = 1; i <= length; i++) missingUntilNs[i] = Math.max(missingUntilNs[i]!, missingUntilNs[i - 1]!);
   return {
-    seen,
-    seenBefore: (operation: ListOperation, place: number) =>
-      (sawItself.get(operation) ?? 0) > place || (seen[place] && endOf(seen[place]) < operation.invoked_ns),
-    missedAfter: (operation: ListOperation, place: number) => missedUntil[place]! > endOf(operation),
+    /** For each element, the read that ended first among those that returned it. */
+    firstReads,
+    /** Whether the element was read before the operation began, or by the operation itself. If so, the operation did not append it. */
+    existedBefore: (operation: ListOperation, index: number) =>
+      (prefixLengths.get(operation) ?? 0) > index ||
+      (firstReads[index] && endOf(firstReads[index]) < operation.invoked_ns),
+    /** Whether a read that began after the operation had ended still lacked the element. */
+    isMissingAfter: (operation: ListOperation, index: number) => missingUntilNs[index]! > endOf(operation),
   };
 }

@@ -1,92 +1,95 @@
 import { groupBy } from '../../common/group.js';
 import { ANOMALIES } from '../anomalies.js';
-import type { RegisterOperation, Value } from '../history.js';
+import type { RegisterOperation, StoredValue } from '../history.js';
 import { shrink } from '../shrink.js';
-import { type Anomaly, anomalyOf, type Conflict, shortest, WITNESS_OPERATIONS } from '../verdict.js';
-import { conflictsOf } from './conflicts.js';
+import { type Anomaly, type Conflict, MAX_WITNESS_SIZE, shortestOfEachName, toAnomaly } from '../verdict.js';
+import { findConflicts } from './conflicts.js';
 import { type Effect, type KeyHistory, keyHistory } from './key-history.js';
 import { cpuSeconds, searchOrder } from './search.js';
 
-/** How many seconds of CPU time all searches may take together. */
-const SECONDS = 60;
+/** The limit for all searches of a history together. */
+const MAX_SEARCH_CPU_S = 60;
 
-/** The most steps of a search while a witness is made smaller. The limit is low, because many sets of operations are tried. */
-const WITNESS_STEPS = 20_000;
+/** The limit for each search while a witness is being shrunk. It is low, because shrinking tries many sets of operations. */
+const MAX_SHRINK_STEPS = 20_000;
 
-/** Checks that each register is linearizable. Only compare-and-set, or a value that was written twice, needs a search. */
+/** Checks that each register is linearizable. The slow search for an order is only needed after compare-and-set or a repeated value. */
 export function checkRegisters(
   operations: readonly RegisterOperation[],
-  steps: number,
+  maxSteps: number,
 ): { anomalies: Anomaly[]; undecided: string[] } {
-  const found: Conflict<RegisterOperation>[] = [];
-  let unordered: Anomaly | undefined;
+  const allConflicts: Conflict<RegisterOperation>[] = [];
+  let orderAnomaly: Anomaly | undefined;
   const undecided: string[] = [];
-  const until = cpuSeconds() + SECONDS;
-  for (const [key, own] of groupBy(operations, (operation) => operation.key)) {
-    const history = keyHistory(key, own);
-    const conflicts = conflictsOf(history);
-    found.push(...conflicts);
+  const deadlineCpuS = cpuSeconds() + MAX_SEARCH_CPU_S;
+  for (const [key, keyOperations] of groupBy(operations, (operation) => operation.key)) {
+    const history = keyHistory(key, keyOperations);
+    const conflicts = findConflicts(history);
+    allConflicts.push(...conflicts);
     if (conflicts.length > 0 || !needsSearch(history)) continue;
-    // without this check, each search could take all of its steps before it first looks at the time
-    if (cpuSeconds() > until) {
+    // a search only checks the deadline when an operation ends, so each further search could still use up all of its steps
+    if (cpuSeconds() > deadlineCpuS) {
       undecided.push(`register ${key}: no time was left for its search`);
       continue;
     }
-    const search = searchOrder(history.effects, { steps, until });
-    if (search.found === 'none') unordered ??= searchWitness(history, search.at);
-    if (search.found === 'unknown')
+    const search = searchOrder(history.effects, { maxSteps, deadlineCpuS });
+    if (search.kind === 'none') orderAnomaly ??= anomalyWithoutOrder(history, search.failedAt);
+    if (search.kind === 'unknown')
       undecided.push(`register ${key}: its search was given up after ${search.steps} steps`);
   }
-  const anomalies = [...shortest(found)].map((one) => {
-    const operations = shrink(one.operations, (fewer) => {
-      const names = conflictsOf(keyHistory(one.key!, fewer)).map(({ name }) => name);
-      return (
-        names.includes(one.name) && (one.name === 'unwritten value' || !names.includes('unwritten value'))
-      );
+  const anomalies = [...shortestOfEachName(allConflicts)].map((conflict) => {
+    const { name, key } = conflict;
+    const operations = shrink(conflict.operations, (subset) => {
+      const names = findConflicts(keyHistory(key!, subset)).map((other) => other.name);
+      // a witness must keep the write of each value that it reads, or it would seem to show an unwritten value
+      return names.includes(name) && (name === 'unwritten value' || !names.includes('unwritten value'));
     });
-    return anomalyOf({ ...one, operations });
+    return toAnomaly({ ...conflict, operations });
   });
-  return { anomalies: unordered ? [...anomalies, unordered] : anomalies, undecided };
+  return { anomalies: orderAnomaly ? [...anomalies, orderAnomaly] : anomalies, undecided };
 }
 
 function needsSearch(history: KeyHistory): boolean {
-  const swaps = history.effects.some(
-    ({ needs, refuses, writes }) => refuses !== undefined || (needs !== undefined && writes !== undefined),
+  const hasCas = history.effects.some(
+    ({ readValue, absentValue, newValue }) =>
+      absentValue !== undefined || (readValue !== undefined && newValue !== undefined),
   );
-  return swaps || !history.unique;
+  return hasCas || !history.hasUniqueValues;
 }
 
-/** Finds a small set of operations that have no order. The set grows backwards from the end until no order is left, and then shrinks. */
-function searchWitness({ key, effects }: KeyHistory, at: Effect): Anomaly {
-  const before = effects.filter(({ begin }) => begin <= at.end).sort((a, b) => b.end - a.end);
-  const contradicts = (part: readonly Effect[]) => haveNoOrder(part, effects);
-  let size = WITNESS_OPERATIONS;
-  while (size < before.length && !contradicts(before.slice(0, size))) size *= 2;
-  const enough = before.slice(0, size);
-  const left = contradicts(enough) ? shrink(enough, contradicts) : before;
-  const nearest = left.slice(0, WITNESS_OPERATIONS).map(({ operation }) => operation);
-  const witness = nearest.sort((a, b) => a.invoked_ns - b.invoked_ns);
-  const found = describeWitness(witness);
-  const complete = witness.length === left.length;
-  // Without compare-and-set, there is always an order that ignores the times: each write, followed by the reads of its value. With
-  // compare-and-set, there may be none. The search respects the times, so it cannot tell. The anomaly's name then gives the model.
-  const swaps = effects.some(({ operation }) => operation.kind === 'cas');
-  return { ...found, key, allowedBy: swaps ? ANOMALIES[found.name] : 'serializability', witness, complete };
+/** Finds a small witness for a failed search: takes more and more of the latest operations until they have no order, then shrinks them. */
+function anomalyWithoutOrder({ key, effects }: KeyHistory, failedAt: Effect): Anomaly {
+  const latestFirst = effects.filter(({ begin }) => begin <= failedAt.end).sort((a, b) => b.end - a.end);
+  const isProof = (subset: readonly Effect[]) => haveNoOrder(subset, effects);
+  let size = MAX_WITNESS_SIZE;
+  while (size < latestFirst.length && !isProof(latestFirst.slice(0, size))) size *= 2;
+  const latest = latestFirst.slice(0, size);
+  const proof = isProof(latest) ? shrink(latest, isProof) : latestFirst;
+  const operations = proof.slice(0, MAX_WITNESS_SIZE).map(({ operation }) => operation);
+  const witness = operations.sort((a, b) => a.invoked_ns - b.invoked_ns);
+  const { name, explanation } = describeWitness(witness);
+  const isComplete = witness.length === proof.length;
+  // Without compare-and-set, the history is serializable: order each write before the reads of its value, and ignore real time. With
+  // compare-and-set, the search cannot tell, since it respects real time. The anomaly's name then determines the model.
+  const hasCas = effects.some(({ operation }) => operation.kind === 'cas');
+  const allowedBy = hasCas ? ANOMALIES[name] : 'serializability';
+  return { name, explanation, key, allowedBy, witness, isComplete };
 }
 
-/** Whether the operations in `part` have no order, even if the others may write at any time. Then `all` have no order either. */
-function haveNoOrder(part: readonly Effect[], all: readonly Effect[]): boolean {
-  const kept = new Set(part);
-  const missing = new Set<Value>();
-  for (const effect of all) {
-    if (effect.writes !== undefined && !kept.has(effect)) missing.add(effect.writes);
+/** Whether `subset` has no valid order, even if the other operations may write at any time. If so, `allEffects` have none either. */
+function haveNoOrder(subset: readonly Effect[], allEffects: readonly Effect[]): boolean {
+  const members = new Set(subset);
+  const outsideValues = new Set<StoredValue>();
+  for (const effect of allEffects) {
+    if (effect.newValue !== undefined && !members.has(effect)) outsideValues.add(effect.newValue);
   }
-  const known = part.flatMap((effect): Effect[] => {
-    const value = effect.needs ?? effect.refuses;
-    if (!missing.has(value!)) return [effect];
-    return effect.writes === undefined ? [] : [{ ...effect, needs: undefined }];
+  const relaxed = subset.flatMap((effect): Effect[] => {
+    const value = effect.readValue ?? effect.absentValue;
+    if (!outsideValues.has(value!)) return [effect];
+    return effect.newValue === undefined ? [] : [{ ...effect, readValue: undefined }];
   });
-  return searchOrder(known, { steps: WITNESS_STEPS, others: missing.size > 0 }).found === 'none';
+  const hasOutsideWrites = outsideValues.size > 0;
+  return searchOrder(relaxed, { maxSteps: MAX_SHRINK_STEPS, hasOutsideWrites }).kind === 'none';
 }
 
 function describeWitness(witness: readonly RegisterOperation[]): Pick<Anomaly, 'name' | 'explanation'> {

@@ -1,34 +1,34 @@
-import { endOf, type Key, mayHaveHappened, type RegisterOperation, type Value } from '../history.js';
+import { endOf, type Key, mayHaveHappened, type RegisterOperation, type StoredValue } from '../history.js';
 
 /** What an operation does to a register: the value that it found there, and the value that it wrote. */
 export interface Effect {
   readonly operation: RegisterOperation;
   readonly begin: number;
   readonly end: number;
-  /** The value that it found: the result of a read, or what a successful compare-and-set expected. */
-  readonly needs?: Value;
-  /** The value that it did not find: what a refused compare-and-set expected. */
-  readonly refuses?: Value;
-  readonly writes?: Value;
+  /** The value that the register held: the result of a read, or what a compare-and-set expected, unless it was refused. */
+  readonly readValue?: StoredValue;
+  /** A value that the register did not hold: what a refused compare-and-set expected. */
+  readonly absentValue?: StoredValue;
+  readonly newValue?: StoredValue;
   /** Whether the operation may have had no effect. */
-  readonly optional: boolean;
+  readonly isOptional: boolean;
 }
 
 export interface KeyHistory {
   readonly key: Key;
   readonly effects: readonly Effect[];
   /** The operation that wrote each value. If several did, this is the last one. */
-  readonly writers: ReadonlyMap<Value, Effect>;
+  readonly writers: ReadonlyMap<StoredValue, Effect>;
   /** Whether every value was written at most once, and null was never written. A register holds null before the first write. */
-  readonly unique: boolean;
+  readonly hasUniqueValues: boolean;
   /** Writes that failed, and writes that were never sent, by value. */
-  readonly failed: ReadonlyMap<Value, RegisterOperation>;
-  readonly dropped: ReadonlyMap<Value, RegisterOperation>;
+  readonly failedWrites: ReadonlyMap<StoredValue, RegisterOperation>;
+  readonly droppedWrites: ReadonlyMap<StoredValue, RegisterOperation>;
 }
 
 export function keyHistory(key: Key, operations: readonly RegisterOperation[]): KeyHistory {
-  const failed = new Map<Value, RegisterOperation>();
-  const dropped = new Map<Value, RegisterOperation>();
+  const failedWrites = new Map<StoredValue, RegisterOperation>();
+  const droppedWrites = new Map<StoredValue, RegisterOperation>();
   const effects: Effect[] = [];
   for (const operation of operations) {
     if (mayHaveHappened(operation)) {
@@ -36,41 +36,42 @@ export function keyHistory(key: Key, operations: readonly RegisterOperation[]): 
       if (effect) effects.push(effect);
     } else {
       const value = valueToWrite(operation);
-      if (value !== undefined) (operation.outcome === 'fail' ? failed : dropped).set(value, operation);
+      if (value !== undefined)
+        (operation.outcome === 'fail' ? failedWrites : droppedWrites).set(value, operation);
     }
   }
-  const left = withoutUnseen(effects);
-  const written = left.filter(({ writes }) => writes !== undefined);
-  const writers = new Map(written.map((effect) => [effect.writes as Value, effect]));
-  const unique = writers.size === written.length && !writers.has(null);
-  return { key, effects: left, writers, unique, failed, dropped };
+  const relevant = dropUnreadWrites(effects);
+  const writes = relevant.filter(({ newValue }) => newValue !== undefined);
+  const writers = new Map(writes.map((effect) => [effect.newValue as StoredValue, effect]));
+  const hasUniqueValues = writers.size === writes.length && !writers.has(null);
+  return { key, effects: relevant, writers, hasUniqueValues, failedWrites, droppedWrites };
 }
 
-function valueToWrite(operation: RegisterOperation): Value | undefined {
+function valueToWrite(operation: RegisterOperation): StoredValue | undefined {
   if (operation.kind === 'write') return operation.argument;
   return operation.kind === 'cas' ? operation.argument.swap : undefined;
 }
 
 function effectOf(operation: RegisterOperation): Effect | undefined {
   const end = endOf(operation);
-  const optional = end === Number.POSITIVE_INFINITY;
-  const base = { operation, begin: operation.invoked_ns, end, optional };
-  if (operation.kind === 'write') return { ...base, writes: operation.argument };
-  if (operation.kind === 'read') return optional ? undefined : { ...base, needs: operation.result };
+  const isOptional = end === Number.POSITIVE_INFINITY;
+  const base = { operation, begin: operation.invoked_ns, end, isOptional };
+  if (operation.kind === 'write') return { ...base, newValue: operation.argument };
+  if (operation.kind === 'read') return isOptional ? undefined : { ...base, readValue: operation.result };
   const { expect, swap } = operation.argument;
-  if (optional || operation.result === null)
-    return { ...base, end: Number.POSITIVE_INFINITY, optional: true, needs: expect, writes: swap };
-  return operation.result ? { ...base, needs: expect, writes: swap } : { ...base, refuses: expect };
+  if (isOptional || operation.result === null)
+    return { ...base, end: Number.POSITIVE_INFINITY, isOptional: true, readValue: expect, newValue: swap };
+  return operation.result ? { ...base, readValue: expect, newValue: swap } : { ...base, absentValue: expect };
 }
 
-/** Leaves out unanswered writes of values that nobody found. After a refused compare-and-set, all stay, because any can be the reason. */
-function withoutUnseen(effects: readonly Effect[]): readonly Effect[] {
-  if (effects.some(({ refuses }) => refuses !== undefined)) return effects;
-  let left = effects;
+/** Drops unanswered writes whose value nobody read. Keeps them all if a compare-and-set was refused, since any may have caused that. */
+function dropUnreadWrites(effects: readonly Effect[]): readonly Effect[] {
+  if (effects.some(({ absentValue }) => absentValue !== undefined)) return effects;
+  let remaining = effects;
   for (;;) {
-    const met = new Set(left.flatMap(({ needs }) => (needs === undefined ? [] : [needs])));
-    const kept = left.filter(({ optional, writes }) => !optional || met.has(writes!));
-    if (kept.length === left.length) return kept;
-    left = kept;
+    const readValues = new Set(remaining.map(({ readValue }) => readValue));
+    const kept = remaining.filter(({ isOptional, newValue }) => !isOptional || readValues.has(newValue));
+    if (kept.length === remaining.length) return kept;
+    remaining = kept;
   }
 }

@@ -1,189 +1,186 @@
 import { addTo } from '../../common/group.js';
-import type { Value } from '../history.js';
+import type { StoredValue } from '../history.js';
 import type { Effect } from './key-history.js';
 
 type SearchResult =
-  | { readonly found: 'order' }
-  /** No order explains the operations up to the end of `at`. */
-  | { readonly found: 'none'; readonly at: Effect }
+  | { readonly kind: 'order' }
+  /** No order explains the operations up to the end of `failedAt`. */
+  | { readonly kind: 'none'; readonly failedAt: Effect }
   /** The search was given up, so an order may exist. */
-  | { readonly found: 'unknown'; readonly steps: number };
+  | { readonly kind: 'unknown'; readonly steps: number };
 
 interface SearchOptions {
-  readonly steps: number;
+  readonly maxSteps: number;
   /** The value of {@link cpuSeconds} at which to give up. Default: never. */
-  readonly until?: number;
+  readonly deadlineCpuS?: number;
   /** Whether operations outside of this search may change the value at any time. */
-  readonly others?: boolean;
+  readonly hasOutsideWrites?: boolean;
 }
 
-/** Returns this process's user CPU time, in s. A limit by the clock would end searches earlier on a busy machine, and change verdicts. */
+/** Returns this process's user CPU time. A wall-clock limit would end searches earlier on a busy machine, and so change verdicts. */
 export function cpuSeconds(): number {
   return process.cpuUsage().user / 1e6;
 }
 
-/** Stands for all values that no operation `needs` or `refuses` any more. The search does not tell them apart. */
+/** Stands for all values that no remaining operation reads or expects. The search need not tell them apart. */
 const UNNEEDED = Symbol('a value that no operation needs');
-type State = Value | typeof UNNEEDED;
+type RegisterValue = StoredValue | typeof UNNEEDED;
 
-/** A possible value of the register, with the pending operations that have taken effect. */
-interface Configuration {
-  readonly state: State;
-  /** The pending operations that took effect and will be answered: a bit for each. */
-  readonly answered: bigint;
-  /** The pending optional operations that have taken effect: a bit for each. */
-  readonly optional: bigint;
+/** A possible value of the register, with the pending operations that have taken effect. Each operation is a bit in one of two masks. */
+interface SearchState {
+  readonly value: RegisterValue;
+  /** The mask for operations that will get an answer, and so must take effect before they end. */
+  readonly requiredBits: bigint;
+  /** The mask for operations that get no answer, and so need not take effect at all. */
+  readonly optionalBits: bigint;
 }
 
 /** An operation that has started and not ended. Optional operations never end. */
-interface Pending {
+interface PendingEffect {
   readonly effect: Effect;
   readonly bit: bigint;
 }
 
 /**
- * Searches for an order of a register's operations that explains their results and respects their times (Wing and Gong 1993). At the end of
- * each operation, the search keeps every configuration that is still possible, but none twice (Lowe 2017). Writes take effect as late as
- * possible, and reads as early as possible. The time can grow exponentially with the number of concurrent writes, if their values are read.
+ * Searches for an order of a register's operations that explains their results and respects real time (Wing and Gong 1993). At the end of
+ * each operation, the search keeps every state that is still possible, without duplicates (Lowe 2017). Writes take effect as late as
+ * possible, and reads as early as possible. The run time can grow exponentially with the number of concurrent writes whose values are read.
  */
 export function searchOrder(effects: readonly Effect[], options: SearchOptions): SearchResult {
-  const pending = new Map<Effect, Pending>();
-  const demand = demandOf(effects);
-  let configurations: readonly Configuration[] = [{ state: null, answered: 0n, optional: 0n }];
+  const pending = new Map<Effect, PendingEffect>();
+  const demand = trackDemand(effects);
+  let states: readonly SearchState[] = [{ value: null, requiredBits: 0n, optionalBits: 0n }];
   let steps = 0;
-  let [usedAnswered, usedOptional] = [0n, 0n];
-  for (const { effect, ends } of eventsOf(effects)) {
-    if (!ends) {
-      const used = effect.optional ? usedOptional : usedAnswered;
+  let [usedRequired, usedOptional] = [0n, 0n];
+  for (const { effect, isEnd } of startsAndEnds(effects)) {
+    if (!isEnd) {
+      const used = effect.isOptional ? usedOptional : usedRequired;
       const bit = ~used & (used + 1n); // the lowest free bit
-      if (effect.optional) usedOptional |= bit;
-      else usedAnswered |= bit;
+      if (effect.isOptional) usedOptional |= bit;
+      else usedRequired |= bit;
       const entry = { effect, bit };
       pending.set(effect, entry);
-      if (effect.writes === undefined) configurations = configurations.map((c) => withReads(c, [entry]));
+      if (effect.newValue === undefined) states = states.map((state) => applyReads(state, [entry]));
       continue;
     }
     const { bit } = pending.get(effect)!;
-    const settled = settle(configurations, bit, [...pending.values()], demand, options);
-    steps += settled.steps;
-    const late = options.until !== undefined && cpuSeconds() > options.until;
-    if (steps > options.steps || late) return { found: 'unknown', steps };
-    if (settled.configurations.length === 0) return { found: 'none', at: effect };
-    configurations = settled.configurations.map((configuration) => ({
-      ...configuration,
-      answered: configuration.answered & ~bit,
-    }));
+    const next = advance(states, bit, [...pending.values()], demand, options);
+    steps += next.steps;
+    const isOverdue = options.deadlineCpuS !== undefined && cpuSeconds() > options.deadlineCpuS;
+    if (steps > options.maxSteps || isOverdue) return { kind: 'unknown', steps };
+    if (next.states.length === 0) return { kind: 'none', failedAt: effect };
+    states = next.states.map((state) => ({ ...state, requiredBits: state.requiredBits & ~bit }));
     pending.delete(effect);
-    demand.end(effect);
-    usedAnswered &= ~bit;
+    demand.release(effect);
+    usedRequired &= ~bit;
   }
-  return { found: 'order' };
+  return { kind: 'order' };
 }
 
-/** Lets operations take effect until the operation with `bit` has done so. Drops configurations in which that is impossible. */
-function settle(
-  from: readonly Configuration[],
+/** Returns the states in which the operation with `bit` has taken effect, trying all useful orders of the pending writes to get there. */
+function advance(
+  from: readonly SearchState[],
   bit: bigint,
-  pending: readonly Pending[],
-  demand: ReturnType<typeof demandOf>,
-  { others, steps: limit }: SearchOptions,
-): { configurations: Configuration[]; steps: number } {
-  if (from.every(({ answered }) => answered & bit)) return { configurations: [...from], steps: from.length };
-  const reads = pending.filter(({ effect }) => effect.writes === undefined);
-  // an optional write only helps if its value is needed, or if it removes a value that must not be there
+  pending: readonly PendingEffect[],
+  demand: ReturnType<typeof trackDemand>,
+  { hasOutsideWrites, maxSteps }: SearchOptions,
+): { states: SearchState[]; steps: number } {
+  if (from.every(({ requiredBits }) => requiredBits & bit)) return { states: [...from], steps: from.length };
+  const reads = pending.filter(({ effect }) => effect.newValue === undefined);
+  // an optional write only matters if its value is needed, or if it can explain why a compare-and-set was refused
   const writes = pending.filter(
-    ({ effect: { writes: value, optional } }) =>
-      value !== undefined && (!optional || demand.hasRefusedCas || demand.of(value)),
+    ({ effect: { newValue: value, isOptional } }) =>
+      value !== undefined && (!isOptional || demand.hasRefusedCas || demand.isNeeded(value)),
   );
-  const bitsOf = (some: readonly Pending[]) => some.reduce((bits, { bit: own }) => bits | own, 0n);
-  // These are plain writes of values that nobody needs. They can take effect right before the next plain write, which overwrites them.
-  // If a compare-and-set was refused, no write counts as unneeded, because any write may be the reason for the refusal.
-  const unneeded = writes.filter(({ effect: { optional, needs, writes: value } }) => {
-    return !optional && needs === undefined && !demand.hasRefusedCas && !demand.of(value!);
+  const bitsOf = (entries: readonly PendingEffect[]) => entries.reduce((bits, one) => bits | one.bit, 0n);
+  // An unconditional write of a value that nobody needs can take effect right before the next unconditional write, which hides it. If a
+  // compare-and-set was refused, no write counts as unneeded, because any write may be the reason for the refusal.
+  const unneededWrites = writes.filter(({ effect: { isOptional, readValue, newValue: value } }) => {
+    return !isOptional && readValue === undefined && !demand.hasRefusedCas && !demand.isNeeded(value!);
   });
-  const unneededBits = bitsOf(unneeded);
-  const usefulOptionalBits = bitsOf(writes.filter(({ effect }) => effect.optional));
-  const isNew = memory();
-  const done: Configuration[] = [];
+  const unneededBits = bitsOf(unneededWrites);
+  const usefulOptionalBits = bitsOf(writes.filter(({ effect }) => effect.isOptional));
+  const isNew = newStateFilter();
+  const results: SearchState[] = [];
   // forget optional writes that no longer make a difference
   const queue = from
-    .map((configuration) => ({ ...configuration, optional: configuration.optional & usefulOptionalBits }))
+    .map((state) => ({ ...state, optionalBits: state.optionalBits & usefulOptionalBits }))
     .filter(isNew);
   let steps = 0;
-  for (let i = 0; i < queue.length && steps <= limit; i++) {
-    const { state, answered, optional } = queue[i]!;
-    if (answered & bit) {
-      done.push(queue[i]!);
+  for (let i = 0; i < queue.length && steps <= maxSteps; i++) {
+    const { value, requiredBits, optionalBits } = queue[i]!;
+    if (requiredBits & bit) {
+      results.push(queue[i]!);
       continue;
     }
-    const visit = (next: Configuration) => {
+    const visit = (next: SearchState) => {
       steps++;
-      const after = withReads(next, reads);
+      const after = applyReads(next, reads);
       if (isNew(after)) queue.push(after);
     };
-    // optional writes of unneeded values lead to the same state, so one plain write and one compare-and-set are enough
-    const tried = new Set<Value | undefined>();
-    for (const { effect, bit: own } of writes) {
-      if ((effect.optional ? optional : answered) & own || !fits(effect, state)) continue;
-      const newState = demand.of(effect.writes!) ? effect.writes! : UNNEEDED;
-      if (effect.optional && newState === UNNEEDED) {
-        if (state === UNNEEDED || tried.has(effect.needs)) continue;
-        tried.add(effect.needs);
+    // optional writes of unneeded values all lead to the same state, so try only one unconditional write and one compare-and-set
+    const triedValues = new Set<StoredValue | undefined>();
+    for (const { effect, bit: ownBit } of writes) {
+      if ((effect.isOptional ? optionalBits : requiredBits) & ownBit || !canApply(effect, value)) continue;
+      const nextValue = demand.isNeeded(effect.newValue!) ? effect.newValue! : UNNEEDED;
+      if (effect.isOptional && nextValue === UNNEEDED) {
+        if (value === UNNEEDED || triedValues.has(effect.readValue)) continue;
+        triedValues.add(effect.readValue);
       }
-      const before = effect.needs === undefined ? answered | unneededBits : answered;
+      const doneBits = effect.readValue === undefined ? requiredBits | unneededBits : requiredBits;
       visit({
-        state: newState,
-        answered: effect.optional ? before : before | own,
-        optional: effect.optional ? optional | own : optional,
+        value: nextValue,
+        requiredBits: effect.isOptional ? doneBits : doneBits | ownBit,
+        optionalBits: effect.isOptional ? optionalBits | ownBit : optionalBits,
       });
     }
-    if (others && state !== UNNEEDED) visit({ state: UNNEEDED, answered, optional });
+    if (hasOutsideWrites && value !== UNNEEDED) visit({ value: UNNEEDED, requiredBits, optionalBits });
   }
-  return { configurations: done, steps: steps + from.length };
+  return { states: results, steps: steps + from.length };
 }
 
-/** Tells whether an operation that has not ended needs a value, or must not find it. */
-function demandOf(effects: readonly Effect[]) {
-  const counts = new Map<Value, number>();
-  const change = ({ needs, refuses }: Effect, by: number) => {
-    const value = needs === undefined ? refuses : needs;
-    if (value !== undefined) counts.set(value, (counts.get(value) ?? 0) + by);
+/** Tracks which values are still needed: those that an operation that has not ended yet reads or expects. */
+function trackDemand(effects: readonly Effect[]) {
+  const counts = new Map<StoredValue, number>();
+  const change = ({ readValue, absentValue }: Effect, delta: number) => {
+    const value = readValue === undefined ? absentValue : readValue;
+    if (value !== undefined) counts.set(value, (counts.get(value) ?? 0) + delta);
   };
   for (const effect of effects) change(effect, 1);
   return {
-    hasRefusedCas: effects.some(({ refuses }) => refuses !== undefined),
-    of: (value: Value) => (counts.get(value) ?? 0) > 0,
-    end: (effect: Effect) => change(effect, -1),
+    hasRefusedCas: effects.some(({ absentValue }) => absentValue !== undefined),
+    isNeeded: (value: StoredValue) => (counts.get(value) ?? 0) > 0,
+    release: (effect: Effect) => change(effect, -1),
   };
 }
 
-/** Returns a function that tells whether a configuration is new, and not just an earlier one with more optional operations. */
-function memory() {
-  const byState = new Map<State, Map<bigint, bigint[]>>();
-  return ({ state, answered, optional }: Configuration): boolean => {
-    const byAnswered = byState.get(state) ?? new Map<bigint, bigint[]>();
-    byState.set(state, byAnswered);
-    if (byAnswered.get(answered)?.some((fewer) => (fewer & ~optional) === 0n)) return false;
-    addTo(byAnswered, answered, optional);
+/** Returns a filter that accepts each state once. It also rejects a state that equals an earlier one but for additional optional bits. */
+function newStateFilter() {
+  const byValue = new Map<RegisterValue, Map<bigint, bigint[]>>();
+  return ({ value, requiredBits, optionalBits }: SearchState): boolean => {
+    const byRequired = byValue.get(value) ?? new Map<bigint, bigint[]>();
+    byValue.set(value, byRequired);
+    if (byRequired.get(requiredBits)?.some((earlier) => (earlier & ~optionalBits) === 0n)) return false;
+    addTo(byRequired, requiredBits, optionalBits);
     return true;
   };
 }
 
-function withReads({ state, answered, optional }: Configuration, reads: readonly Pending[]): Configuration {
-  let after = answered;
-  for (const { effect, bit } of reads) if (fits(effect, state)) after |= bit;
-  return { state, answered: after, optional };
+function applyReads(state: SearchState, reads: readonly PendingEffect[]): SearchState {
+  let { value, requiredBits, optionalBits } = state;
+  for (const { effect, bit } of reads) if (canApply(effect, value)) requiredBits |= bit;
+  return { value, requiredBits, optionalBits };
 }
 
-function fits({ needs, refuses }: Effect, state: State): boolean {
-  return (needs === undefined || needs === state) && (refuses === undefined || refuses !== state);
+function canApply({ readValue, absentValue }: Effect, value: RegisterValue): boolean {
+  return (readValue === undefined || readValue === value) && absentValue !== value;
 }
 
 /** Returns the starts and ends of operations, by time. At equal times, starts come first, so that the operations count as concurrent. */
-function eventsOf(effects: readonly Effect[]): { effect: Effect; ends: boolean }[] {
-  const begins = effects.map((effect) => ({ effect, ends: false, at: effect.begin }));
+function startsAndEnds(effects: readonly Effect[]): { effect: Effect; isEnd: boolean }[] {
+  const begins = effects.map((effect) => ({ effect, isEnd: false, at: effect.begin }));
   const ends = effects
-    .filter(({ optional }) => !optional)
-    .map((effect) => ({ effect, ends: true, at: effect.end }));
-  return [...begins, ...ends].sort((a, b) => a.at - b.at || Number(a.ends) - Number(b.ends));
+    .filter(({ isOptional }) => !isOptional)
+    .map((effect) => ({ effect, isEnd: true, at: effect.end }));
+  return [...begins, ...ends].sort((a, b) => a.at - b.at || Number(a.isEnd) - Number(b.isEnd));
 }

@@ -1,70 +1,70 @@
 import { addTo } from '../../common/group.js';
-import type { Value } from '../history.js';
+import type { StoredValue } from '../history.js';
 import type { Effect, KeyHistory } from './key-history.js';
 
 /**
- * When a register had to hold a value (Gibbons and Korach 1997). Among the operations that wrote or found the value, `start` is the
- * earliest end, and `end` is the latest begin. In a forward zone, `start` < `end`, and the register held the value all that time. In a
- * backward zone, all these operations overlap. The register held the value at some instant from `end` to `start`.
+ * The time in which a register must have held a value (Gibbons and Korach 1997). Among the operations that wrote or read the value, `start`
+ * is when the first one ended, and `end` is when the last one began. In a forward zone, `start` < `end`, and the register held the value
+ * all that time. In a backward zone, the operations all overlap, and it held the value at some instant from `end` to `start`.
  */
 export interface Zone {
-  readonly value: Value;
-  /** The write of the value; undefined for the initial one. */
+  readonly value: StoredValue;
+  /** Undefined for the initial value, null. */
   readonly writer: Effect | undefined;
-  /** The operations that found the value, in the order in which they began. */
-  readonly met: readonly Effect[];
+  /** The reads and successful compare-and-sets that found the value, in the order in which they began. */
+  readonly readers: readonly Effect[];
   readonly start: number;
   readonly end: number;
   /** The operations that `start` and `end` come from. */
-  readonly first: Effect | undefined;
-  readonly last: Effect | undefined;
+  readonly firstToEnd: Effect | undefined;
+  readonly lastToBegin: Effect | undefined;
 }
 
 /** Two values that the register must have held at the same time. */
 export interface Overlap {
-  /** The value that the register held from the start to the end of this zone. */
+  /** A forward zone: the register held its value from start to end. */
   readonly outer: Zone;
-  /** The value that the register also held at some time in between. */
+  /** The zone of another value, which the register must have held at some time during `outer`. */
   readonly inner: Zone;
 }
 
-/** Returns the zone of each value. Leaves out operations that found a value before it was written, because `conflictsOf` reports them. */
-export function zonesOf(history: KeyHistory): Map<Value, Zone> {
-  const writers = new Map<Value, Effect | undefined>([[null, undefined], ...history.writers]);
-  const met = new Map<Value, Effect[]>();
+/** Returns the zone of each value. Skips reads that ended before their value was written, because `findConflicts` reports them. */
+export function zonesOf(history: KeyHistory): Map<StoredValue, Zone> {
+  const writers = new Map<StoredValue, Effect | undefined>([[null, undefined], ...history.writers]);
+  const readersByValue = new Map<StoredValue, Effect[]>();
   for (const effect of history.effects) {
-    const { needs, optional } = effect;
-    if (needs === undefined || optional || !writers.has(needs)) continue;
-    const writer = writers.get(needs);
+    const { readValue, isOptional } = effect;
+    if (readValue === undefined || isOptional || !writers.has(readValue)) continue;
+    const writer = writers.get(readValue);
     if (writer && effect.end < writer.begin) continue;
-    addTo(met, needs, effect);
+    addTo(readersByValue, readValue, effect);
   }
-  const zones = new Map<Value, Zone>();
+  const zones = new Map<StoredValue, Zone>();
   for (const [value, writer] of writers) {
-    const group = (met.get(value) ?? []).sort((a, b) => a.begin - b.begin);
-    if (writer?.optional && group.length === 0) continue;
+    const readers = (readersByValue.get(value) ?? []).sort((a, b) => a.begin - b.begin);
+    if (writer?.isOptional && readers.length === 0) continue;
     let start = writer?.end ?? Number.NEGATIVE_INFINITY;
     let end = writer?.begin ?? Number.NEGATIVE_INFINITY;
     let [first, last] = [writer, writer];
-    for (const effect of group) {
+    for (const effect of readers) {
       if (effect.end < start) [start, first] = [effect.end, effect];
       if (effect.begin >= end) [end, last] = [effect.begin, effect];
     }
-    zones.set(value, { value, writer, met: group, start, end, first, last });
+    zones.set(value, { value, writer, readers, start, end, firstToEnd: first, lastToBegin: last });
   }
   return zones;
 }
 
 /** Finds pairs of zones that contradict each other. If there are none, some order explains all reads and writes. */
-export function overlaps(zones: Iterable<Zone>): Overlap[] {
+export function findOverlaps(zones: Iterable<Zone>): Overlap[] {
   const isForward = ({ start, end }: Zone) => Number(start < end);
   const begin = ({ start, end }: Zone) => Math.min(start, end);
-  const found: Overlap[] = [];
-  let latest: Zone | undefined;
+  const pairs: Overlap[] = [];
+  let outer: Zone | undefined;
   for (const zone of [...zones].sort((a, b) => begin(a) - begin(b) || isForward(a) - isForward(b))) {
-    if (latest && zone.start < latest.end) found.push({ outer: latest, inner: zone });
-    if (isForward(zone) && (!latest || zone.end > latest.end)) latest = zone;
+    if (outer && zone.start < outer.end) pairs.push({ outer, inner: zone });
+    if (isForward(zone) && (!outer || zone.end > outer.end)) outer = zone;
   }
-  // pairs of forward zones come first, because `shortest` keeps the first of equally short proofs
-  return found.sort((a, b) => isForward(b.inner) - isForward(a.inner));
+  // pairs of forward zones come first, because `shortestOfEachName` keeps the first of equally short proofs
+  return pairs.sort((a, b) => isForward(b.inner) - isForward(a.inner));
 }
