@@ -8,10 +8,10 @@ import { ask, type Duck, literal, openDuck, PARQUET, tableIn } from '../dataset/
 import { ASKED_BY_CLIENTS } from '../dataset/requests.js';
 import { type Row, TABLES } from '../dataset/schema.js';
 import { readCsv, selected } from '../dataset/views.js';
-import type { ResultFacts } from './interpret.js';
-import { changedFile, type RunToIngest, sourceOf } from './run.js';
+import type { RequestFacts } from './interpret.js';
+import { changedFileError, type RunToIngest, sourceRowOf } from './run.js';
 
-/** The client writes this file into a capture's results, beside `client.json`. */
+/** The client writes this file into the folder `results` of a capture, beside `client.json`. */
 export const ATTEMPTS_FILE = 'attempts.csv';
 
 const clientSchema = z.object({
@@ -33,80 +33,80 @@ function readClientFile(path: string): z.infer<typeof clientSchema> {
   return parseJson(text, path, clientSchema);
 }
 
-interface Recorded {
+interface ClientRun {
   run: RunToIngest;
   path: string;
   client: ReturnType<typeof readClientFile>;
 }
 
-/** Reads the client's attempts into attempts.parquet, with all times as Unix time. If no run has attempts, makes no file. */
+/** Converts the attempts.csv of all runs into one Parquet file at `path`, with Unix times. Writes no file if no run used the client. */
 export async function readAttempts(
   runs: readonly RunToIngest[],
   path: string,
   signal?: AbortSignal,
-): Promise<{ facts: Map<string, ResultFacts>; sources: Row<'sources'>[] }> {
-  const recorded = runs.flatMap((run): Recorded[] => {
+): Promise<{ facts: Map<string, RequestFacts>; sources: Row<'sources'>[] }> {
+  const clientRuns = runs.flatMap((run): ClientRun[] => {
     if (run.clientFolder === null) return [];
     const client = readClientFile(join(run.clientFolder, 'client.json'));
     return [{ run, path: join(run.clientFolder, ATTEMPTS_FILE), client }];
   });
-  if (recorded.length === 0) return { facts: new Map(), sources: [] };
+  if (clientRuns.length === 0) return { facts: new Map(), sources: [] };
   using duck = await openDuck({ threads: '2', memory_limit: '300MB', temp_directory: `${path}.spilled` });
-  const sources = await sourcesOf(duck, recorded);
+  const sources = await describeFiles(duck, clientRuns);
   signal?.throwIfAborted();
-  const kept = recorded.filter(({ run }) => run.row.status !== 'failed');
-  await write(duck, kept, path);
-  return { facts: await factsOf(duck, kept, path), sources };
+  const usableRuns = clientRuns.filter(({ run }) => run.row.status !== 'failed');
+  await writeParquet(duck, usableRuns, path);
+  return { facts: await summarizeRequests(duck, usableRuns, path), sources };
 }
 
-/** Lines that begin with this character report progress, and contain no attempt. */
-const NOTE = '#';
+/** Lines of attempts.csv that begin with this character report progress, and contain no attempt. */
+const COMMENT_PREFIX = '#';
 
-async function sourcesOf(duck: Duck, recorded: readonly Recorded[]): Promise<Row<'sources'>[]> {
-  const paths = recorded.map(({ path }) => path);
+async function describeFiles(duck: Duck, clientRuns: readonly ClientRun[]): Promise<Row<'sources'>[]> {
+  const paths = clientRuns.map(({ path }) => path);
   // reads each line as one field, whatever it contains
-  const asLines = `filename = true, header = false, auto_detect = false, delim = chr(1), quote = '', escape = '', columns = {line: 'VARCHAR'}`;
-  const counted = await ask<{ filename: string; lines: bigint; layout: bigint }>(
+  const csvOptions = `filename = true, header = false, auto_detect = false, delim = chr(1), quote = '', escape = '', columns = {line: 'VARCHAR'}`;
+  const rows = await ask<{ filename: string; lines: bigint; layout: bigint }>(
     duck,
-    `SELECT filename, count(*) AS lines, count(*) FILTER (starts_with(line, '${NOTE}') OR starts_with(line, '${COLUMNS[0]}')) AS layout
-     FROM ${tableIn(paths, asLines)} GROUP BY filename`,
+    `SELECT filename, count(*) AS lines, count(*) FILTER (starts_with(line, '${COMMENT_PREFIX}') OR starts_with(line, '${COLUMNS[0]}')) AS layout
+     FROM ${tableIn(paths, csvOptions)} GROUP BY filename`,
   );
-  const found = new Map(counted.map((row) => [row.filename, row]));
+  const byPath = new Map(rows.map((row) => [row.filename, row]));
   const sources: Row<'sources'>[] = [];
-  for (const { run, path } of recorded) {
+  for (const { run, path } of clientRuns) {
     const { bytes, sha256 } = await checksum(path);
-    if (run.recorded.get(ATTEMPTS_FILE) !== sha256) throw changedFile(path, run.folder);
-    const [lines, layout] = [Number(found.get(path)?.lines ?? 0), Number(found.get(path)?.layout ?? 0)];
-    const counted = { lines, lines_kept: lines - layout, lines_layout: layout, lines_cut: 0 };
-    sources.push(sourceOf(run, { worker: null, op: null, file: ATTEMPTS_FILE, bytes, sha256, ...counted }));
+    if (run.checksums.get(ATTEMPTS_FILE) !== sha256) throw changedFileError(path, run.folder);
+    const [lines, layout] = [Number(byPath.get(path)?.lines ?? 0), Number(byPath.get(path)?.layout ?? 0)];
+    const counts = { lines, lines_kept: lines - layout, lines_layout: layout, lines_cut: 0 };
+    sources.push(sourceRowOf(run, { worker: null, op: null, file: ATTEMPTS_FILE, bytes, sha256, ...counts }));
   }
   return sources;
 }
 
 /** The columns that the client writes. `run_id` is added here. */
 const COLUMNS = TABLES.attempts.columns.map(({ name }) => name).filter((name) => name !== 'run_id');
-const SELECTED = COLUMNS.map((name) => {
+const SELECT_LIST = COLUMNS.map((name) => {
   if (name.endsWith('_ns')) return `${name} + offset_ns AS ${name}`;
-  // the client records addresses. The first address in its settings belongs to raft1, the second to raft2, and so on
+  // the client records a node by its address: the first address in its settings is raft1, the second is raft2, and so on
   return name === 'node' ? `'raft' || list_position(addresses, node) AS node` : `"${name}"`;
 });
 
 /** Writes the attempts of all runs with one query. An intermediate table would be slower, and hold all attempts in memory. */
-async function write(duck: Duck, recorded: readonly Recorded[], to: string): Promise<void> {
-  const clients = recorded.map(({ run, path, client: { anchor, config } }) => {
+async function writeParquet(duck: Duck, clientRuns: readonly ClientRun[], outPath: string): Promise<void> {
+  const clients = clientRuns.map(({ run, path, client: { anchor, config } }) => {
     const addresses = config.addresses.map(literal).join(', ');
     return `(${literal(path)}, ${literal(run.row.run_id)}, ${anchor.unix_ns - BigInt(anchor.reading_ns)}, [${addresses}])`;
   });
-  const paths = recorded.map(({ path }) => path);
-  const rows = readCsv(paths, COLUMNS, TABLES.attempts, `, comment = '${NOTE}', filename = true`);
+  const paths = clientRuns.map(({ path }) => path);
+  const rows = readCsv(paths, COLUMNS, TABLES.attempts, `, comment = '${COMMENT_PREFIX}', filename = true`);
   const attempts =
-    recorded.length > 0
-      ? `SELECT run_id, ${SELECTED.join(', ')} FROM ${rows}
+    clientRuns.length > 0
+      ? `SELECT run_id, ${SELECT_LIST.join(', ')} FROM ${rows}
          JOIN (VALUES ${clients.join(', ')}) clients(filename, run_id, offset_ns, addresses) USING (filename)
          ORDER BY ${TABLES.attempts.sortedBy.join(', ')}`
       : `SELECT ${selected(TABLES.attempts, [])} WHERE false`;
   try {
-    await duck.connection.run(`COPY (${attempts}) TO ${literal(to)} (${PARQUET})`);
+    await duck.connection.run(`COPY (${attempts}) TO ${literal(outPath)} (${PARQUET})`);
   } catch (cause) {
     const { message } = cause as Error;
     const [, path] = /^ {2}file = (.*)$/m.exec(message) ?? [];
@@ -118,12 +118,12 @@ async function write(duck: Duck, recorded: readonly Recorded[], to: string): Pro
   }
 }
 
-/** Returns what the attempts say about each run. @throws UserError if the client's totals are missing, or differ from the file */
-async function factsOf(
+/** Sums up the requests of each run. @throws UserError if the totals in client.json are missing, or differ from attempts.csv */
+async function summarizeRequests(
   duck: Duck,
-  recorded: readonly Recorded[],
+  clientRuns: readonly ClientRun[],
   path: string,
-): Promise<Map<string, ResultFacts>> {
+): Promise<Map<string, RequestFacts>> {
   const rows = await ask<{ run_id: string } & Record<string, bigint>>(
     duck,
     `WITH attempts AS (FROM ${tableIn(path)})
@@ -131,24 +131,24 @@ async function factsOf(
        ${['ok', 'fail', 'unknown', 'dropped'].map((one) => `count(*) FILTER (outcome = '${one}') AS ${one}`).join(', ')}
      FROM (${ASKED_BY_CLIENTS}) GROUP BY run_id`,
   );
-  const found = new Map(rows.map((row) => [row.run_id, row]));
-  for (const { run, path, client } of recorded) {
+  const byRun = new Map(rows.map((row) => [row.run_id, row]));
+  for (const { run, path, client } of clientRuns) {
     if (!client.totals)
       throw new UserError(
         `${path}: the client was stopped too early, so requests may be missing: repeat the run`,
       );
     for (const [name, count] of Object.entries(client.totals)) {
-      const here = found.get(run.row.run_id)?.[name] ?? 0n;
-      if (BigInt(count) === here) continue;
+      const fileCount = byRun.get(run.row.run_id)?.[name] ?? 0n;
+      if (BigInt(count) === fileCount) continue;
       throw new UserError(
-        `${path}: the client counted ${count} requests (${name}), but the file has ${here}. The file is damaged: repeat the run`,
+        `${path}: the client counted ${count} requests (${name}), but the file has ${fileCount}. The file is damaged: repeat the run`,
       );
     }
   }
   return new Map(
     rows.map(({ run_id, first_ns, acknowledged }) => [
       run_id,
-      { firstStartNs: first_ns!, acknowledged: Number(acknowledged), inDoubt: 0 },
+      { firstStartNs: first_ns!, acknowledgedWrites: Number(acknowledged), uncertainWrites: 0 },
     ]),
   );
 }

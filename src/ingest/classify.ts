@@ -1,14 +1,14 @@
 import type { ErrorClass, Outcome } from '../vocabulary/outcomes.js';
 
-/** Errors after which an operation certainly did not happen. Patterns match the end of a message, where Go puts the cause. */
-const FAILED: readonly [ErrorClass, RegExp][] = [
+/** Errors that mean that the operation certainly had no effect. The patterns match the end of a message, where Go puts the cause. */
+const DEFINITE_ERRORS: readonly [ErrorClass, RegExp][] = [
   ['locked', /(^|: )database is locked$/],
   ['checkpoint', /(^|: )checkpoint in progress$/],
   ['no_leader', /(^|: )no available dqlite leader server found$/],
 ];
 
-/** Errors after which an operation may have happened. */
-const UNCERTAIN: readonly [ErrorClass, RegExp][] = [
+/** Errors that leave open whether the operation took effect. */
+const UNCERTAIN_ERRORS: readonly [ErrorClass, RegExp][] = [
   ['timeout', /context deadline exceeded|timeout|timed out/i],
   ['canceled', /context canceled/],
   ['disk_io', /disk I\/O error/i],
@@ -19,14 +19,14 @@ const UNCERTAIN: readonly [ErrorClass, RegExp][] = [
   ],
 ];
 
-export function classify(message: string): ErrorClass {
-  const known = [...FAILED, ...UNCERTAIN].find(([, pattern]) => pattern.test(message));
-  return known?.[0] ?? 'unknown';
+export function classifyError(message: string): ErrorClass {
+  const match = [...DEFINITE_ERRORS, ...UNCERTAIN_ERRORS].find(([, pattern]) => pattern.test(message));
+  return match?.[0] ?? 'unknown';
 }
 
-/** Returns the outcome after an error. If the end of the run cancelled a worker's last operation, the outcome is `censored`. */
-export function outcomeOf(errorClass: ErrorClass, lastOfWorker: boolean): Exclude<Outcome, 'ok'> {
-  if (FAILED.some(([name]) => name === errorClass)) return 'fail';
-  if (lastOfWorker && (errorClass === 'timeout' || errorClass === 'canceled')) return 'censored';
+/** A timeout or cancellation of a worker's last operation is put down to the end of the run, and gets the outcome `censored`. */
+export function outcomeOfError(errorClass: ErrorClass, isLastOfWorker: boolean): Exclude<Outcome, 'ok'> {
+  if (DEFINITE_ERRORS.some(([name]) => name === errorClass)) return 'fail';
+  if (isLastOfWorker && (errorClass === 'timeout' || errorClass === 'canceled')) return 'censored';
   return 'indeterminate';
 }

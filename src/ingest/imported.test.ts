@@ -12,7 +12,7 @@ import {
   writeResults,
 } from '../testing/made-up-runs.js';
 import { rejects } from '../testing/rejects.js';
-import { findAndDescribe, ingest } from './ingest.js';
+import { discoverRuns, ingest } from './ingest.js';
 import { mapping2022 } from './mapping.js';
 import { findRuns } from './source.js';
 
@@ -33,7 +33,7 @@ async function imported(context: TestContext, write: (folder: string) => void, .
   write(join(folder, 'in'));
   const file = join(folder, 'mapping.csv');
   writeFileSync(file, mapping.map((line) => `${line}\n`).join(''));
-  const { runs, notes, ignored } = await findAndDescribe({
+  const { runs, notes, ignored } = await discoverRuns({
     paths: [join(folder, 'in')],
     ...(mapping.length > 0 ? { mapping: file } : {}),
   });
@@ -203,7 +203,7 @@ test('a capture that collect has not finished is no run', (context) => {
   writeResults(join(folder, 'done'), oneWorker());
   writeResults(join(folder, 'crash-leader-t2.4242.tmp/results'), oneWorker(100));
   assert.deepEqual(
-    findRuns([folder]).found.map(({ name }) => name),
+    findRuns([folder]).locations.map(({ name }) => name),
     ['done'],
   );
 });

@@ -2,20 +2,20 @@ import { closest } from '../common/errors.js';
 import { NOT_KNOWN, type OptionalColumn, type Row, TABLES } from '../dataset/schema.js';
 import { FAULT_KINDS, faultDescription, NO_FAULT } from '../vocabulary/faults.js';
 import type { Flag } from '../vocabulary/flags.js';
-import type { MappedRun, Mapping } from './mapping.js';
+import type { Mapping, RunSettings } from './mapping.js';
 import { type RunToIngest, workersWithoutFiles } from './run.js';
-import { type Found, pathsOf } from './source.js';
+import { mappingPathsOf, type RunLocation } from './source.js';
 
-type FoundResults = Extract<Found, { kind: 'results' }>;
+type BenchmarkRun = Extract<RunLocation, { kind: 'benchmark' }>;
 
-/** Describes a run that only has results files of the 2022 benchmark. A mapping can add what the files do not tell. */
-export function readImported(found: FoundResults, mappings: readonly Mapping[]): RunToIngest {
-  const { folder, name, files, writtenAt } = found;
-  const mapped = pathsOf(found)
+/** Describes a run that has no capture, only output files of the 2022 benchmark. A mapping supplies settings that these files lack. */
+export function describeImportedRun(location: BenchmarkRun, mappings: readonly Mapping[]): RunToIngest {
+  const { folder, name, files, writtenAtS } = location;
+  const settings = mappingPathsOf(location)
     .flatMap((path) => mappings.map((mapping) => mapping(path)))
     .find(Boolean);
   const row: Row<'runs'> = {
-    ...nothingKnown,
+    ...EMPTY_COLUMNS,
     run_id: name,
     campaign: 'imported',
     // leaves out the folder `results`, because dqlite-benchmark uses this name for every run
@@ -31,58 +31,58 @@ export function readImported(found: FoundResults, mappings: readonly Mapping[]):
     status: 'complete',
     runtime: NOT_KNOWN,
     source: 'imported',
-    run_flags: mapped ? null : ('not_mapped' satisfies Flag),
-    ...mapped,
+    run_flags: settings ? null : ('not_mapped' satisfies Flag),
+    ...settings,
   };
   return {
-    // if a folder has the files of several runs, the name of each run ends with `writtenAt`
-    folder: name.endsWith(`/${writtenAt}`) ? `${folder}, files of ${writtenAt}` : folder,
+    // if several runs share a folder, their names end with their time, and messages need that time to tell them apart
+    folder: name.endsWith(`/${writtenAtS}`) ? `${folder}, files of ${writtenAtS}` : folder,
     row,
-    results: files,
+    benchmarkFiles: files,
     clientFolder: null,
-    recorded: new Map(),
+    checksums: new Map(),
     events: [],
     evidence: [],
     samples: [],
-    missing: fileProblems(row, files),
-    notes: notesOn(mapped, files),
+    problems: fileProblems(row, files),
+    notes: importNotes(settings, files),
   };
 }
 
-function notesOn(mapped: MappedRun | undefined, files: FoundResults['files']): string[] {
+function importNotes(settings: RunSettings | undefined, files: BenchmarkRun['files']): string[] {
   const notes: string[] = [];
-  if (!mapped)
+  if (!settings)
     notes.push(
-      'no mapping describes this folder (see --mapping). So the scenario has the name of the folder, and the duration comes from the data',
+      'no mapping describes this folder (see --mapping), so the scenario is named after the folder, and the duration comes from the data',
     );
-  else if (mapped.fault !== NO_FAULT && !faultDescription(mapped.fault)) {
-    const near = closest(mapped.fault, FAULT_KINDS);
+  else if (settings.fault !== NO_FAULT && !faultDescription(settings.fault)) {
+    const suggestion = closest(settings.fault, FAULT_KINDS);
     notes.push(
-      `the fault ${mapped.fault} is unknown here; the dataset keeps this name for it${near ? ` (did you mean ${near}?)` : ''}`,
+      `the fault ${settings.fault} is unknown here; the dataset keeps this name for it${suggestion ? ` (did you mean ${suggestion}?)` : ''}`,
     );
   }
-  const packed = files.filter(({ path }) => path.endsWith('.gz')).length;
-  if (packed > 0) notes.push(`${packed} of its files are compressed (.gz), and were unpacked`);
+  const gzipCount = files.filter(({ path }) => path.endsWith('.gz')).length;
+  if (gzipCount > 0) notes.push(`${gzipCount} of its files are compressed (.gz), and were unpacked`);
   return notes;
 }
 
-/** Each worker should have an exec file and a query file. If the workload only writes, there should be no query file. */
-function fileProblems({ workers, workload }: Row<'runs'>, files: FoundResults['files']): string[] {
+/** Each worker must have an exec file (writes) and a query file (reads), except that the write-only workload kvwrite has no query file. */
+function fileProblems({ workers, workload }: Row<'runs'>, files: BenchmarkRun['files']): string[] {
   const workersOf = (op: string) =>
     new Set(files.filter((file) => file.op === op).map(({ worker }) => worker));
   const [writers, readers] = [workersOf('exec'), workersOf('query')];
-  const missing = workersWithoutFiles(workers, files);
+  const problems = workersWithoutFiles(workers, files);
   for (const worker of new Set([...writers, ...readers])) {
-    if (!writers.has(worker)) missing.push(`worker ${worker} has no exec file`);
-    if (workload !== 'kvwrite' && !readers.has(worker)) missing.push(`worker ${worker} has no query file`);
+    if (!writers.has(worker)) problems.push(`worker ${worker} has no exec file`);
+    if (workload !== 'kvwrite' && !readers.has(worker)) problems.push(`worker ${worker} has no query file`);
     if (workload === 'kvwrite' && readers.has(worker))
-      missing.push(`worker ${worker} has a query file, but the mapping says kvwrite, which only writes`);
+      problems.push(`worker ${worker} has a query file, but the mapping says kvwrite, which only writes`);
     if (worker >= workers)
-      missing.push(`worker ${worker} has files, but the mapping says ${workers} workers, numbered from 0`);
+      problems.push(`worker ${worker} has files, but the mapping says ${workers} workers, numbered from 0`);
   }
-  return missing;
+  return problems;
 }
 
-const nothingKnown = Object.fromEntries(
+const EMPTY_COLUMNS = Object.fromEntries(
   TABLES.runs.columns.filter((column) => 'optional' in column).map(({ name }) => [name, null]),
 ) as Pick<Row<'runs'>, OptionalColumn<'runs'>>;

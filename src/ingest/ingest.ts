@@ -14,25 +14,25 @@ import { storeEstimates, storeResults } from '../results/core/store.js';
 import { TABLES_NOW } from '../results/core/tables.js';
 import { readAttempts } from './attempts.js';
 import { readCapture } from './capture.js';
-import { readImported } from './imported.js';
+import { describeImportedRun } from './imported.js';
 import { mapping2022, readMapping } from './mapping.js';
 import { readOperations } from './operations.js';
-import { joinParts } from './parts.js';
+import { checkParts } from './parts.js';
 import type { RunToIngest } from './run.js';
-import { findRuns, pathsOf } from './source.js';
+import { findRuns, mappingPathsOf } from './source.js';
 
 export interface IngestOptions {
   paths: readonly string[];
   out: string;
-  /** A CSV file that says how runs of dqlite-benchmark were made. It has a row for each folder. */
+  /** The path of a CSV file with the settings of runs that have no capture, such as their fault. It has a row for each folder. */
   mapping?: string;
-  /** Whether to read incomplete runs, too, and mark them as partial. Default: false. */
+  /** Whether to accept incomplete runs, and mark them as partial. Default: false, so that such a run is an error. */
   partial?: boolean;
   /** The title of the dataset. Default: a title with the names of the campaigns. */
   title?: string;
   /** The people who made the dataset. Each is a `Contributor`, or a text: "Name" or "Name <ORCID iD or https address>". */
   contributors?: readonly (Contributor | string)[];
-  /** Stops the ingest. The dataset that was at `out` stays. */
+  /** Aborts the ingest. An existing dataset at `out` stays unchanged. */
   signal?: AbortSignal;
 }
 
@@ -45,17 +45,17 @@ export interface IngestReport {
   notes: { about: string; note: string }[];
 }
 
-/** Makes a dataset from captures, from results files of dqlite-benchmark, or from both. After an error, a dataset at `out` is unchanged. */
+/** Makes a dataset from captures, from output files of the 2022 benchmark, or from both. An error leaves a dataset at `out` unchanged. */
 export async function ingest(options: IngestOptions): Promise<IngestReport> {
   const contributors = options.contributors?.map((one) =>
     typeof one === 'string' ? parseContributor(one) : one,
   );
-  const { runs, ignored, notes } = await findAndDescribe(options);
+  const { runs, ignored, notes } = await discoverRuns(options);
   return createDataset(options.out, async (folder) => {
     const attempts = await readAttempts(runs, join(folder, TABLES.attempts.file), options.signal);
     const operationsFile = join(folder, TABLES.operations.file);
     const benchmarkSources = await readOperations(runs, operationsFile, attempts.facts, options.signal);
-    // the results may have shown that more is missing, so the runs are marked again
+    // reading the requests may have revealed more problems, such as a truncated file, so the runs are marked again
     markIncomplete(runs, options.partial);
     const rows = runs.map(({ row }) => row);
     const sources = [...attempts.sources, ...benchmarkSources];
@@ -70,7 +70,7 @@ export async function ingest(options: IngestOptions): Promise<IngestReport> {
     const samples = runs.flatMap((run) => run.samples);
     await writeRows(TABLES.samples, folder, samples);
     options.signal?.throwIfAborted();
-    // the tasks run at the same time. After an error, the folder is removed, so both tasks must end first
+    // if one task fails, wait for the other before throwing, because the error removes the folder that both work in
     const tasks = [judgeRuns(folder, rows), storeResults(folder)];
     await Promise.all(tasks).finally(() => Promise.allSettled(tasks));
     // the runs have verdicts now, so their table is written again
@@ -79,66 +79,64 @@ export async function ingest(options: IngestOptions): Promise<IngestReport> {
     options.signal?.throwIfAborted();
     await writeDataPackage(folder, describeRuns(rows, { ...options, contributors }), TABLES_NOW);
     await keepOthers(options.out, folder);
-    notes.push(...sameContent(sources));
+    notes.push(...duplicateRunNotes(sources));
     return { runs: rows, sources, ignored, notes };
   });
 }
 
-/** Finds the runs and describes them, but does not read their results yet. */
-export async function findAndDescribe(options: Omit<IngestOptions, 'out'>) {
-  const { found, ignored } = findRuns(options.paths);
+/** Finds the runs and describes them, but does not read their requests yet. */
+export async function discoverRuns(options: Omit<IngestOptions, 'out'>) {
+  const { locations, ignored } = findRuns(options.paths);
   const notes: IngestReport['notes'] = [];
   const mappings = [mapping2022];
   if (options.mapping) {
     const { mapping, folders } = readMapping(options.mapping);
     mappings.unshift(mapping);
     for (const folder of folders) {
-      if (!found.some((run) => pathsOf(run).some((path) => `/${path}`.endsWith(`/${folder}`)))) {
-        notes.push({
-          about: options.mapping,
-          note: `no folder matches the row for ${folder}`,
-        });
+      if (!locations.some((run) => mappingPathsOf(run).some((path) => `/${path}`.endsWith(`/${folder}`)))) {
+        notes.push({ about: options.mapping, note: `no folder matches the row for ${folder}` });
       }
     }
   }
   const runs: RunToIngest[] = [];
-  for (const run of found) {
-    runs.push(run.kind === 'capture' ? await readCapture(run.folder) : readImported(run, mappings));
+  for (const run of locations) {
+    runs.push(run.kind === 'capture' ? await readCapture(run.folder) : describeImportedRun(run, mappings));
   }
-  for (const [folder, several] of groupBy(found, (run) => run.folder)) {
-    if (several.length > 1)
+  for (const [folder, folderRuns] of groupBy(locations, (run) => run.folder)) {
+    if (folderRuns.length > 1)
       notes.push({
         about: folder,
-        note: `holds ${several.length} runs. The time at the end of a file’s name tells to which run the file belongs`,
+        note: `holds ${folderRuns.length} runs. The time at the end of a file’s name tells which run it belongs to`,
       });
   }
   runs.sort((a, b) => (a.row.run_id < b.row.run_id ? -1 : 1));
-  const at = runs.findIndex(({ row }, i) => row.run_id === runs[i + 1]?.row.run_id);
-  if (at >= 0)
+  const clash = runs.findIndex(({ row }, i) => row.run_id === runs[i + 1]?.row.run_id);
+  if (clash >= 0)
     throw new UserError(
-      `two runs are named ${runs[at]!.row.run_id}: ${runs[at]!.folder} and ${runs[at + 1]!.folder}. For results files, ingest the folder that contains both folders. For captures, make two datasets, and merge them: npm run dataset -- merge`,
+      `two runs are named ${runs[clash]!.row.run_id}: ${runs[clash]!.folder} and ${runs[clash + 1]!.folder}. For output files of the 2022 benchmark, ingest a folder that contains both. For captures, make two datasets, and merge them: npm run dataset -- merge`,
     );
   markIncomplete(runs, options.partial);
-  notes.push(...joinParts(runs));
+  notes.push(...checkParts(runs));
   for (const run of runs) notes.push(...run.notes.map((note) => ({ about: run.row.run_id, note })));
-  const used = options.mapping && resolve(options.mapping);
-  return { runs, ignored: ignored.filter((path) => path !== used), notes };
+  const mappingPath = options.mapping && resolve(options.mapping);
+  return { runs, ignored: ignored.filter((path) => path !== mappingPath), notes };
 }
 
-/** Marks runs that lack something as partial. @throws UserError if a run is partial and `partial` is false */
-function markIncomplete(runs: readonly RunToIngest[], partial = false): void {
+/** Marks runs with problems as partial, unless they failed. @throws UserError if a run is partial and `allowsPartial` is false */
+function markIncomplete(runs: readonly RunToIngest[], allowsPartial = false): void {
   for (const run of runs) {
-    if (run.missing.length === 0 || run.row.status === 'failed') continue;
+    if (run.problems.length === 0 || run.row.status === 'failed') continue;
     run.row.status = 'partial';
-    run.row.status_reason = run.missing.join('; ');
+    run.row.status_reason = run.problems.join('; ');
   }
   const incomplete = runs.filter(({ row }) => row.status === 'partial');
-  if (incomplete.length === 0 || partial) return;
-  const lines = incomplete.map(({ folder, missing }) => `  ${folder}: ${missing.join('; ')}`);
-  const mayOnlyWrite = incomplete.some(
-    ({ row, results }) => row.workload === NOT_KNOWN && results.every(({ op }) => op === 'exec'),
+  if (incomplete.length === 0 || allowsPartial) return;
+  const lines = incomplete.map(({ folder, problems }) => `  ${folder}: ${problems.join('; ')}`);
+  const looksWriteOnly = incomplete.some(
+    ({ row, benchmarkFiles }) =>
+      row.workload === NOT_KNOWN && benchmarkFiles.every(({ op }) => op === 'exec'),
   );
-  if (mayOnlyWrite) {
+  if (looksWriteOnly) {
     lines.push(
       'By default, dqlite-benchmark only writes, and leaves no query files. For such runs, add a column workload with the value kvwrite to the file of --mapping',
     );
@@ -148,10 +146,12 @@ function markIncomplete(runs: readonly RunToIngest[], partial = false): void {
   );
 }
 
-function sameContent(sources: readonly Row<'sources'>[]): IngestReport['notes'] {
-  const files = [...groupBy(sources, ({ run_id }) => run_id)];
-  const alike = groupBy(files, ([, own]) => own.map(({ file, sha256 }) => `${file} ${sha256}`).join('\n'));
-  return [...alike.values()].flatMap(([first, ...others]) =>
+function duplicateRunNotes(sources: readonly Row<'sources'>[]): IngestReport['notes'] {
+  const filesByRun = [...groupBy(sources, ({ run_id }) => run_id)];
+  const byContent = groupBy(filesByRun, ([, runFiles]) =>
+    runFiles.map(({ file, sha256 }) => `${file} ${sha256}`).join('\n'),
+  );
+  return [...byContent.values()].flatMap(([first, ...others]) =>
     others.map(([other]) => ({ about: other, note: `has the same content as ${first![0]}; both are kept` })),
   );
 }

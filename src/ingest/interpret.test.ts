@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Row } from '../dataset/schema.js';
 import { clockWords } from '../vocabulary/clock-words.js';
-import { interpret } from './interpret.js';
+import { completeRun } from './interpret.js';
 
 const run = {
   run_id: 'crash-1',
@@ -24,10 +24,10 @@ const started = {
   node: 'raft2',
   detail: null,
 } as const;
-const facts = { firstStartNs: 1_000_000_000n, acknowledged: 10, inDoubt: 2 };
+const facts = { firstStartNs: 1_000_000_000n, acknowledgedWrites: 10, uncertainWrites: 2 };
 
 test('time counts from the first operation', () => {
-  const { events } = interpret(run, [{ ...started, time_ns: 1_040_000_000n }], facts);
+  const { events } = completeRun(run, [{ ...started, time_ns: 1_040_000_000n }], facts);
   assert.deepEqual(
     events.map(({ event, detail, time_ns }) => [event, detail, time_ns]),
     [
@@ -37,7 +37,7 @@ test('time counts from the first operation', () => {
     ],
   );
   assert.equal(
-    interpret(run, events, facts).events.length,
+    completeRun(run, events, facts).events.length,
     3,
     'what is planned already is not planned twice',
   );
@@ -48,32 +48,36 @@ test('each of several faults has events for its plan', () => {
     { inject_at_s: 1, lift_at_s: 2 },
     { inject_at_s: 3, lift_at_s: null },
   ]);
-  const { events } = interpret({ ...run, faults }, [{ ...started, time_ns: 1n }], facts);
+  const { events } = completeRun({ ...run, faults }, [{ ...started, time_ns: 1n }], facts);
   const planned = events.map(({ fault_no, detail, time_ns }) => [fault_no, detail, time_ns]);
   assert.deepEqual(planned.slice(1), [
     [1, 'inject', 2_000_000_000n],
     [1, 'lift', 3_000_000_000n],
     [2, 'inject', 4_000_000_000n],
   ]);
-  assert.equal(interpret({ ...run, faults }, events, facts).events.length, 4);
+  assert.equal(completeRun({ ...run, faults }, events, facts).events.length, 4);
 });
 
 test('a number of rows that fits the writes is not flagged', () => {
-  const flagsWith = (rows_found: number | null) => interpret({ ...run, rows_found }, [], facts).run.run_flags;
+  const flagsWith = (rows_found: number | null) =>
+    completeRun({ ...run, rows_found }, [], facts).run.run_flags;
   assert.deepEqual([10, 12, null].map(flagsWith), [null, null, null]);
   assert.deepEqual([9, 13].map(flagsWith), ['writes_disagree', 'writes_disagree']);
 });
 
 test('a disturbed run gets a flag, and keeps its others', () => {
   const disturbed = { ...run, other_cpu_fraction: 0.06, run_flags: 'clock_stepped_back' };
-  assert.equal(interpret(disturbed, [], facts).run.run_flags, 'clock_stepped_back;other_cpu');
+  assert.equal(completeRun(disturbed, [], facts).run.run_flags, 'clock_stepped_back;other_cpu');
   const traced = { ...disturbed, fault: 'disk-slow' };
   assert.equal(
-    interpret(traced, [], facts).run.run_flags,
+    completeRun(traced, [], facts).run.run_flags,
     'clock_stepped_back',
     'the tracer is of the fault',
   );
-  assert.equal(interpret({ ...disturbed, status: 'failed' }, [], facts).run.run_flags, 'clock_stepped_back');
+  assert.equal(
+    completeRun({ ...disturbed, status: 'failed' }, [], facts).run.run_flags,
+    'clock_stepped_back',
+  );
 });
 
 test('a run is flagged if the error of a host’s clock exceeds 10 ms', () => {
@@ -82,11 +86,11 @@ test('a run is flagged if the error of a host’s clock exceeds 10 ms', () => {
     event: 'clock_measured' as const,
     detail: clockWords(2_000_000_000n, errorNs),
   });
-  assert.equal(interpret(run, [clock(9_000_000n)], facts).run.run_flags, null);
-  assert.equal(interpret(run, [clock(11_000_000n)], facts).run.run_flags, 'clock_error');
+  assert.equal(completeRun(run, [clock(9_000_000n)], facts).run.run_flags, null);
+  assert.equal(completeRun(run, [clock(11_000_000n)], facts).run.run_flags, 'clock_error');
 });
 
 test('acknowledged writes are counted unless the run failed', () => {
-  assert.equal(interpret(run, [], facts).run.acknowledged_writes, 10);
-  assert.equal(interpret({ ...run, status: 'failed' }, [], facts).run.acknowledged_writes, null);
+  assert.equal(completeRun(run, [], facts).run.acknowledged_writes, 10);
+  assert.equal(completeRun({ ...run, status: 'failed' }, [], facts).run.acknowledged_writes, null);
 });

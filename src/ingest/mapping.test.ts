@@ -4,13 +4,13 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { TWO_WORKERS, temporaryFolder, writeResults } from '../testing/made-up-runs.js';
 import { rejects } from '../testing/rejects.js';
-import { findAndDescribe, ingest } from './ingest.js';
+import { discoverRuns, ingest } from './ingest.js';
 import { mapping2022 } from './mapping.js';
 
 test('a run in the given folder itself has its name, and the mapping still finds it', async (context) => {
   const folder = temporaryFolder(context);
   writeResults(join(folder, 'baseline/2_thread'), TWO_WORKERS);
-  const { runs } = await findAndDescribe({ paths: [join(folder, 'baseline/2_thread')] });
+  const { runs } = await discoverRuns({ paths: [join(folder, 'baseline/2_thread')] });
   const { run_id, scenario, duration_s } = runs[0]!.row;
   assert.deepEqual([run_id, scenario, duration_s], ['2_thread', 'baseline', 60]);
 });
@@ -25,14 +25,14 @@ test('a user’s mapping describes folders', async (context) => {
     `${header}\nin/mine,slow-disk,disk-throttle,follower,1000,bytes_per_s,2,30\nlost,a,none,none,,,1,1\n`,
   );
   const options = { paths: [join(folder, 'in')], mapping };
-  const { runs, notes } = await findAndDescribe(options);
+  const { runs, notes } = await discoverRuns(options);
   const { scenario, severity, duration_s } = runs[0]!.row;
   assert.deepEqual([scenario, severity, duration_s], ['slow-disk', 1000, 30]);
   assert.match(notes.map(({ note }) => note).join(), /no folder matches the row for lost/);
   writeFileSync(mapping, `${header}\nmine,slow-disk,disk-throttle,follower,fast,bytes_per_s,2,30\n`);
-  await rejects(findAndDescribe(options), /mapping.csv, line 2, column severity: .*received "fast"/);
+  await rejects(discoverRuns(options), /mapping.csv, line 2, column severity: .*received "fast"/);
   writeFileSync(mapping, 'folder,scenario\nmine,slow-disk\n');
-  await rejects(findAndDescribe(options), /line 1: no column fault, target_role/);
+  await rejects(discoverRuns(options), /line 1: no column fault, target_role/);
 });
 
 test('folders without a mapping, and folders with the same files, get a note', async (context) => {

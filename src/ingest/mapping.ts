@@ -15,13 +15,13 @@ import { SEVERITY_UNITS } from '../vocabulary/severity-units.js';
 import { isOfClient, RUN_WORKLOAD_NAMES } from '../vocabulary/workloads.js';
 import { comparablePath } from './source.js';
 
-export type MappedRun = Pick<Row<'runs'>, (typeof COLUMNS)[number]> & Partial<Row<'runs'>>;
+export type RunSettings = Pick<Row<'runs'>, (typeof COLUMNS)[number]> & Partial<Row<'runs'>>;
 
 /**
- * Returns how the run in a folder was made, or undefined if the mapping does not have the folder. `path` has forward slashes. The mapping
- * may have only the end of the path, such as `b/c` for `a/b/c`.
+ * Returns the settings of the run in a folder, or undefined if the mapping does not list the folder. `path` has forward slashes. A suffix
+ * of the path is enough for a match: an entry for `b/c` matches `a/b/c`.
  */
-export type Mapping = (path: string) => MappedRun | undefined;
+export type Mapping = (path: string) => RunSettings | undefined;
 
 const COLUMNS = [
   'scenario',
@@ -42,18 +42,18 @@ const UNITS = [
 const WORKLOADS = RUN_WORKLOAD_NAMES.filter((name) => !isOfClient(name));
 
 export function readMapping(file: string): { mapping: Mapping; folders: string[] } {
-  const rows = new Map<string, MappedRun>();
+  const rows = new Map<string, RunSettings>();
   for (const row of readTable(file, ['folder', ...COLUMNS])) {
     const folder = comparablePath(textIn(row, 'folder')).replace(/^\/+|\/+$/g, '');
     if (rows.has(folder)) throw new UserError(`${row.place('folder')}: ${folder} has two rows: expected one`);
-    // faults that this project cannot inject are allowed
+    // an unknown fault keeps its name, because imported runs may have faults that this project cannot inject
     const fault = nameAmong([NO_FAULT, ...FAULT_KINDS], textIn(row, 'fault')) ?? textIn(row, 'fault');
     rows.set(folder, {
       scenario: textIn(row, 'scenario'),
       fault,
       target_role: nameIn(row, 'target_role', ['none', 'leader', 'follower']),
       severity: numberIn(row, 'severity'),
-      severity_unit: unitIn(row, fault),
+      severity_unit: severityUnitIn(row, fault),
       workers: positiveIn(row, 'workers', true),
       duration_s: positiveIn(row, 'duration_s'),
       ...(row.fields['workload'] && { workload: nameIn(row, 'workload', WORKLOADS) }),
@@ -61,36 +61,37 @@ export function readMapping(file: string): { mapping: Mapping; folders: string[]
   }
   return {
     mapping: (path) =>
-      pathEnds(path)
-        .map((end) => rows.get(end))
+      pathSuffixes(path)
+        .map((suffix) => rows.get(suffix))
         .find(Boolean),
     folders: [...rows.keys()],
   };
 }
 
-/** A fault of this project has only one unit. */
-function unitIn(row: TableRow, fault: string): string | null {
-  const own = faultDescription(fault)?.unit;
-  if (row.fields['severity_unit']) return nameIn(row, 'severity_unit', own ? [own] : UNITS);
-  return (row.fields['severity'] && own) || null;
+/** Returns the row's severity unit. A fault that this project knows must have its usual unit, which is also the default. */
+function severityUnitIn(row: TableRow, fault: string): string | null {
+  const usualUnit = faultDescription(fault)?.unit;
+  if (row.fields['severity_unit']) return nameIn(row, 'severity_unit', usualUnit ? [usualUnit] : UNITS);
+  return (row.fields['severity'] && usualUnit) || null;
 }
 
+/** The built-in mapping, which recognises the folder names of the 2022 evaluation. */
 export const mapping2022: Mapping = (path) => {
-  for (const end of pathEnds(path)) {
-    const workers = /^baseline\/(\d+)_thread$/.exec(end)?.[1];
+  for (const suffix of pathSuffixes(path)) {
+    const workers = /^baseline\/(\d+)_thread$/.exec(suffix)?.[1];
     if (workers) return { ...BASE_2022, workers: Number(workers) };
-    for (const [scenario, { folder, ...done }] of Object.entries(FAULTS_OF_2022)) {
-      const found = folder.exec(end);
-      if (!found) continue;
-      const { severity = done.severity, node = done.target_node } = found.groups ?? {};
-      const hit = { ...done, severity: Number(severity), target_node: node, inject_at_s: 0 };
-      return { ...BASE_2022, scenario, ...hit };
+    for (const [scenario, { folder, ...fault }] of Object.entries(FAULTS_OF_2022)) {
+      const match = folder.exec(suffix);
+      if (!match) continue;
+      const { severity = fault.severity, node = fault.target_node } = match.groups ?? {};
+      const settings = { ...fault, severity: Number(severity), target_node: node, inject_at_s: 0 };
+      return { ...BASE_2022, scenario, ...settings };
     }
   }
   return undefined;
 };
 
-const BASE_2022: MappedRun = {
+const BASE_2022: RunSettings = {
   workload: 'write100-then-read',
   driver_node: 'raft1',
   driver_role: 'leader',
@@ -104,8 +105,8 @@ const BASE_2022: MappedRun = {
   duration_s: 60,
 };
 
-/** Returns a path and its ends: `a/b/c`, `b/c` and `c` for `a/b/c`. */
-function pathEnds(path: string): string[] {
+/** For `a/b/c`, returns `a/b/c`, `b/c` and `c`. */
+function pathSuffixes(path: string): string[] {
   const parts = path.split('/').filter(Boolean);
   return parts.map((_, i) => parts.slice(i).join('/'));
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder, writeCapture } from '../testing/made-up-runs.js';
 import { rejects } from '../testing/rejects.js';
-import { findAndDescribe } from './ingest.js';
+import { discoverRuns } from './ingest.js';
 
 /** Writes captures of some blocks of a campaign. It has four blocks of two runs, in three parts. */
 function writeBlocks(folder: string, part: number, blocks: readonly number[], plan = 'abc') {
@@ -19,7 +19,7 @@ test('all parts of a campaign make a complete dataset', async (context) => {
   writeBlocks(folder, 1, [1, 4]);
   writeBlocks(folder, 2, [2]);
   writeBlocks(folder, 3, [3]);
-  const { runs, notes } = await findAndDescribe({ paths: [folder] });
+  const { runs, notes } = await discoverRuns({ paths: [folder] });
   assert.equal(runs.length, 8);
   assert.deepEqual(
     notes.filter(({ about }) => about === 'parted'),
@@ -34,7 +34,7 @@ test('missing blocks, and blocks without all of their runs, are named', async (c
   writeCapture(join(folder, 'part-2/captures/crash-t2'), {
     run: { campaign: 'parted', block: 2, part: '2/3', plan: 'abc', plan_blocks: 4 },
   });
-  const { notes } = await findAndDescribe({ paths: [folder] });
+  const { notes } = await discoverRuns({ paths: [folder] });
   assert.deepEqual(
     notes.filter(({ about }) => about === 'parted'),
     [{ about: 'parted', note: 'of its 4 blocks, these are missing or incomplete: 2 (lacks 1 of 2 runs), 4' }],
@@ -46,7 +46,7 @@ test('parts of different plans are refused', async (context) => {
   writeBlocks(folder, 1, [1, 4]);
   writeBlocks(folder, 2, [2], 'other');
   await rejects(
-    findAndDescribe({ paths: [folder] }),
+    discoverRuns({ paths: [folder] }),
     /part 1\/3 of plan abc, but .* part 2\/3 of plan other: expected parts of one plan/,
   );
 });

@@ -16,7 +16,7 @@ import { rejects } from '../testing/rejects.js';
 import { ingest } from './ingest.js';
 import { restore } from './restore.js';
 
-test('results files can be made again byte for byte', async (context) => {
+test('output files of the 2022 benchmark can be made again byte for byte', async (context) => {
   const folder = temporaryFolder(context);
   writeResults(join(folder, 'in/odd name, "quoted"'), TWO_WORKERS);
   await ingest({ paths: [join(folder, 'in')], out: join(folder, 'data') });
@@ -34,6 +34,6 @@ test('the error for a dataset of the client says that it has nothing to restore'
   await ingest({ paths: [join(folder, 'in')], out: join(folder, 'data') });
   const dataset = await openDataset(join(folder, 'data'));
   context.after(() => dataset.close());
-  await rejects(restore(dataset, join(folder, 'again')), /data has no results files of the 2022 benchmark/);
+  await rejects(restore(dataset, join(folder, 'again')), /data has no output files of the 2022 benchmark/);
   assert.equal(existsSync(join(folder, 'again')), false);
 });

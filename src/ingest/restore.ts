@@ -8,31 +8,31 @@ import type { Dataset } from '../dataset/open.js';
 import type { Row } from '../dataset/schema.js';
 import { NO_MINIMUM } from './results-file.js';
 
-const milliseconds = (ns: string) => `(${ns} // 1000000) || '.' || lpad((${ns} % 1000000)::varchar, 6, '0')`;
+const msSql = (ns: string) => `(${ns} // 1000000) || '.' || lpad((${ns} % 1000000)::varchar, 6, '0')`;
 
-/** SQL that returns the text of a results file, exactly as dqlite-benchmark prints it. DuckDB makes the text, because it uses all cores. */
-const TEXT = `
+/** Prints an output file exactly as the 2022 benchmark does. This is done in SQL, because DuckDB uses all cores. */
+const FILE_TEXT_SQL = `
   select concat_ws(chr(10), 'n ' || n, 'n_err ' || n_err,
-    'avg [ms] ' || ${milliseconds('coalesce(sum // n, 0)')},
-    'max [ms] ' || ${milliseconds('coalesce(longest, 0)')},
-    'min [ms] ' || ${milliseconds(`coalesce(shortest, ${NO_MINIMUM})`)},
-    'measurements [timestamp in ns] [ms]', measured, '', 'errors', failed, '', '') as text
+    'avg [ms] ' || ${msSql('coalesce(total_ns // n, 0)')},
+    'max [ms] ' || ${msSql('coalesce(max_ns, 0)')},
+    'min [ms] ' || ${msSql(`coalesce(min_ns, ${NO_MINIMUM})`)},
+    'measurements [timestamp in ns] [ms]', success_lines, '', 'errors', error_lines, '', '') as text
   from (
-    select count(latency_ns) as n, count(error) as n_err, sum(latency_ns) as sum, max(latency_ns) as longest, min(latency_ns) as shortest,
-      string_agg(start_ns || ' ' || ${milliseconds('latency_ns')}, chr(10) order by seq) as measured,
-      string_agg(start_ns || ' ' || error, chr(10) order by seq) as failed
+    select count(latency_ns) as n, count(error) as n_err, sum(latency_ns) as total_ns, max(latency_ns) as max_ns, min(latency_ns) as min_ns,
+      string_agg(start_ns || ' ' || ${msSql('latency_ns')}, chr(10) order by seq) as success_lines,
+      string_agg(start_ns || ' ' || error, chr(10) order by seq) as error_lines
     from operations where run_id = $run_id and op = $op and worker = $worker)`;
 
-/** Makes the text of a results file again from the operations in the dataset. The second argument is the file's row of `sources`. */
+/** Rebuilds the text of an output file of the 2022 benchmark from a dataset's operations. Pass the file's row of the table `sources`. */
 export async function restoredText(
   dataset: Pick<Dataset, 'query'>,
   { run_id, op, worker }: Row<'sources'>,
 ): Promise<string> {
-  const [row] = await dataset.query<{ text: string }>(TEXT, { run_id, op, worker });
+  const [row] = await dataset.query<{ text: string }>(FILE_TEXT_SQL, { run_id, op, worker });
   return row!.text;
 }
 
-/** Writes the results files of a dataset again. `skipped` names files that were cut off, or have operations that the dataset lacks. */
+/** Restores the output files of the 2022 benchmark from a dataset. Skips files that were cut off, or whose operations the dataset lacks. */
 export async function restore(
   dataset: Dataset,
   out: string,
@@ -44,7 +44,7 @@ export async function restore(
   );
   if (sources.length === 0) {
     throw new UserError(
-      `${dataset.folder} has no results files of the 2022 benchmark, so nothing can be restored: the files of other runs are in the captures`,
+      `${dataset.folder} has no output files of the 2022 benchmark, so nothing can be restored: the files of other runs are in the captures`,
     );
   }
   const skipped: string[] = [];

@@ -7,11 +7,11 @@ import fc from 'fast-check';
 import { UserError } from '../common/errors.js';
 import { START_NS, temporaryFolder } from '../testing/made-up-runs.js';
 import { resultsText } from '../testing/results-text.js';
-import { parseResults, type ResultsContent, readResults } from './results-file.js';
+import { type BenchmarkOutput, parseBenchmarkFile, readBenchmarkFile } from './results-file.js';
 
 /** Reads a results file, and prints it again. */
-function read(written: string | Uint8Array): ResultsContent & { text: string } {
-  const content = parseResults('file', Buffer.from(written));
+function read(written: string | Uint8Array): BenchmarkOutput & { text: string } {
+  const content = parseBenchmarkFile('file', Buffer.from(written));
   const { seconds, nanoseconds, latencies, errors } = content;
   const starts = Array.from(
     seconds,
@@ -45,7 +45,7 @@ test('a results file can be printed again byte for byte', () => {
   const result = read(GOOD);
   assert.equal(result.text, GOOD);
   assert.deepEqual([result.lines, result.lines_kept, result.lines_layout, result.lines_cut], [12, 3, 9, 0]);
-  assert.equal(result.complete, true);
+  assert.equal(result.isComplete, true);
 });
 
 test('latencies of any length keep every nanosecond', () => {
@@ -80,13 +80,13 @@ const SAVED: Record<string, string | Buffer> = {
 
 test('a results file that another program saved is read like the original', (context) => {
   const file = join(temporaryFolder(context), '0-exec-1700000060');
-  const expected = parseResults(file, Buffer.from(GOOD));
+  const expected = parseBenchmarkFile(file, Buffer.from(GOOD));
   for (const [how, content] of Object.entries(SAVED)) {
     writeFileSync(file, content);
-    assert.deepEqual(readResults(file), expected, how);
+    assert.deepEqual(readBenchmarkFile(file), expected, how);
   }
   writeFileSync(file, GOOD.slice(0, 200).replaceAll('\n', '\r\n'));
-  assert.equal(readResults(file).complete, false);
+  assert.equal(readBenchmarkFile(file).isComplete, false);
 });
 
 const wrong: Record<string, [change: (good: string) => string, message: RegExp]> = {
@@ -173,7 +173,7 @@ test('property: a file that was cut is not complete, and its lines still add up'
     fc.property(results, fc.nat(), (written, place) => {
       const bytes = Buffer.from(written);
       const result = read(bytes.subarray(0, place % (bytes.length - 1)));
-      assert.equal(result.complete, false);
+      assert.equal(result.isComplete, false);
       assert.equal(result.lines, result.lines_kept + result.lines_layout + result.lines_cut);
       assert.ok(result.lines_kept <= written.split('\n').length);
     }),
@@ -189,7 +189,7 @@ test('property: a changed byte is refused with its place, unless no check can no
       try {
         const result = read(bytes);
         // the change was in a start, in a message, or cut the file
-        if (result.complete) assert.deepEqual(Buffer.from(result.text).subarray(0, bytes.length), bytes);
+        if (result.isComplete) assert.deepEqual(Buffer.from(result.text).subarray(0, bytes.length), bytes);
       } catch (error) {
         assert.ok(error instanceof UserError, String(error));
         assert.match(error.message, /^file, line \d+: /);

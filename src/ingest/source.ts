@@ -6,23 +6,23 @@ import { naturalOrder } from '../common/natural-order.js';
 import { normalized } from '../common/read-table.js';
 import type { Op } from '../vocabulary/outcomes.js';
 
-/** A run that was found on the disk: a capture, or results files of dqlite-benchmark that belong to no capture. */
-export type Found = {
+/** A run on the disk: a capture, or output files of the 2022 benchmark that belong to no capture. */
+export type RunLocation = {
   folder: string;
   /**
-   * The path below the folder that the user gave, with forward slashes, such as `a/b`. A run in that folder itself has the folder's name.
-   * If several runs share a folder, their names end with the time of their files: `a/b/1651335699`.
+   * The run's path relative to the folder that the user gave, such as `a/b`, or that folder's name if the run is directly in it. If several
+   * runs share a folder, the time of their files is added: `a/b/1651335699`.
    */
   name: string;
-} & ({ kind: 'capture' } | { kind: 'results'; files: ResultsFile[]; writtenAt: number });
+} & ({ kind: 'capture' } | { kind: 'benchmark'; files: BenchmarkFile[]; writtenAtS: number });
 
 /**
- * Returns the paths by which a mapping (`ingest --mapping`) can name a run. Runs of results files may share a folder, so their first path
- * ends with the time of the files, such as `a/1651335699`.
+ * Returns the paths by which a mapping (`ingest --mapping`) can name a run, the most specific first. Runs without a capture may share a
+ * folder, so they can also be named with the time of their files, as in `a/1651335699`.
  */
-export function pathsOf(found: Found): string[] {
-  const folder = comparablePath(found.folder);
-  return found.kind === 'capture' ? [folder] : [`${folder}/${found.writtenAt}`, folder];
+export function mappingPathsOf(location: RunLocation): string[] {
+  const folder = comparablePath(location.folder);
+  return location.kind === 'capture' ? [folder] : [`${folder}/${location.writtenAtS}`, folder];
 }
 
 /** Returns a path as people type it: with forward slashes, and with é as one character. File names on a Mac have é as two characters. */
@@ -30,53 +30,55 @@ export function comparablePath(path: string): string {
   return posix.normalize(normalized(path).replaceAll('\\', '/'));
 }
 
-export function findRuns(paths: readonly string[]): { found: Found[]; ignored: string[] } {
-  const found: Found[] = [];
+export function findRuns(paths: readonly string[]): { locations: RunLocation[]; ignored: string[] } {
+  const locations: RunLocation[] = [];
   const ignored: string[] = [];
   for (const path of paths) {
     const root = resolve(path);
     if (!statSync(root, { throwIfNoEntry: false })?.isDirectory()) {
-      throw new UserError(`no such folder: ${path}: expected a folder with captures or results files`);
-    }
-    const [before, left] = [found.length, ignored.length];
-    walk(root, root, found, ignored);
-    if (found.length === before) {
       throw new UserError(
-        `${path} contains no run: expected captures (folders with a ${CAPTURE.manifest}) or folders of results files (named like 0-exec-1651335699)${hints(ignored.slice(left))}`,
+        `no such folder: ${path}: expected a folder with captures, or with output files of the 2022 benchmark`,
+      );
+    }
+    const [runCount, ignoredCount] = [locations.length, ignored.length];
+    walk(root, root, locations, ignored);
+    if (locations.length === runCount) {
+      throw new UserError(
+        `${path} contains no run: expected captures (folders with a ${CAPTURE.manifest}) or output files of the 2022 benchmark (named like 0-exec-1651335699)${ignoredFileHints(ignored.slice(ignoredCount))}`,
       );
     }
   }
-  return { found, ignored };
+  return { locations, ignored };
 }
 
-export function resultsFiles(folder: string): ResultsFile[] {
+export function listBenchmarkFiles(folder: string): BenchmarkFile[] {
   const entries = readdirSync(folder, { withFileTypes: true }).filter(isFile);
-  return sortFiles(entries.flatMap(({ name }) => resultsFile(folder, name) ?? []));
+  return sortFiles(entries.flatMap(({ name }) => parseFileName(folder, name) ?? []));
 }
 
-function walk(root: string, folder: string, found: Found[], ignored: string[]): void {
+function walk(root: string, folder: string, locations: RunLocation[], ignored: string[]): void {
   const entries = readdirSync(folder, { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1));
   // file names on a Mac have é as two characters, and `normalize` joins them
   const name = (relative(root, folder).split(sep).join('/') || basename(root)).normalize();
   if (entries.some((entry) => entry.name === CAPTURE.manifest && isFile(entry))) {
-    found.push({ kind: 'capture', folder, name });
+    locations.push({ kind: 'capture', folder, name });
     return;
   }
-  const results: ResultsFile[] = [];
+  const benchmarkFiles: BenchmarkFile[] = [];
   for (const entry of entries) {
-    const file = isFile(entry) && resultsFile(folder, entry.name);
-    if (file) results.push(file);
+    const file = isFile(entry) && parseFileName(folder, entry.name);
+    if (file) benchmarkFiles.push(file);
     else if (!entry.isDirectory()) ignored.push(join(folder, entry.name));
   }
-  const runs = splitRuns(results);
+  const runs = splitRuns(benchmarkFiles);
   for (const files of runs) {
-    const writtenAt = Math.min(...files.map((file) => file.writtenAt));
-    const runName = runs.length > 1 ? `${name}/${writtenAt}` : name;
-    found.push({ kind: 'results', folder, name: runName, files, writtenAt });
+    const writtenAtS = Math.min(...files.map((file) => file.writtenAtS));
+    const runName = runs.length > 1 ? `${name}/${writtenAtS}` : name;
+    locations.push({ kind: 'benchmark', folder, name: runName, files, writtenAtS });
   }
-  // a folder such as `a-t1.4242.tmp` is an unfinished capture
+  // skips unfinished captures, which have names such as `a-t1.4242.tmp`
   const folders = entries.filter((entry) => entry.isDirectory() && !/\.\d+\.tmp$/.test(entry.name));
-  for (const entry of folders) walk(root, join(folder, entry.name), found, ignored);
+  for (const entry of folders) walk(root, join(folder, entry.name), locations, ignored);
 }
 
 /** Whether an entry is a file, or a link to one. Links to folders are not followed, because a link such as `latest` would repeat a run. */
@@ -85,61 +87,61 @@ function isFile(entry: Dirent): boolean {
   return statSync(join(entry.parentPath, entry.name), { throwIfNoEntry: false })?.isFile() ?? false;
 }
 
-/** Returns hints about ignored files that may contain the runs that the user meant. */
-function hints(ignored: readonly string[]): string {
-  const packed = ignored.find((path) => /\.(gz|tgz|zip|tar|xz|bz2|zst|7z)$/i.test(path));
-  const linked = ignored.find((path) => statSync(path, { throwIfNoEntry: false })?.isDirectory());
+function ignoredFileHints(ignored: readonly string[]): string {
+  const archive = ignored.find((path) => /\.(gz|tgz|zip|tar|xz|bz2|zst|7z)$/i.test(path));
+  const folderLink = ignored.find((path) => statSync(path, { throwIfNoEntry: false })?.isDirectory());
   return [
-    packed && `\n${packed} is compressed: unpack it first`,
-    linked && `\n${linked} is a link, and links to folders are not followed: give the folder itself`,
+    archive && `\n${archive} is compressed: unpack it first`,
+    folderLink && `\n${folderLink} is a link, and links to folders are not followed: give the folder itself`,
   ]
     .filter(Boolean)
     .join('');
 }
 
-export interface ResultsFile {
+/** An output file of the 2022 benchmark. It has the writes (`exec`) or the reads (`query`) of one worker. */
+export interface BenchmarkFile {
   path: string;
   /** The name that the benchmark gave it, without `.gz`. */
   name: string;
   worker: number;
   op: Op;
-  /** When it was written, in s of Unix time. */
-  writtenAt: number;
+  /** The Unix time at the end of its name. */
+  writtenAtS: number;
 }
 
-const NAME = /^(0|[1-9]\d{0,5})-(exec|query)-(0|[1-9]\d{0,11})(?:\.gz)?$/;
+const FILE_NAME = /^(0|[1-9]\d{0,5})-(exec|query)-(0|[1-9]\d{0,11})(?:\.gz)?$/;
 
-function resultsFile(folder: string, name: string): ResultsFile | undefined {
-  const [, worker, op, writtenAt] = NAME.exec(name) ?? [];
+function parseFileName(folder: string, name: string): BenchmarkFile | undefined {
+  const [, worker, op, writtenAtS] = FILE_NAME.exec(name) ?? [];
   if (op === undefined) return undefined;
   return {
     path: join(folder, name),
     name: name.replace('.gz', ''),
     worker: Number(worker),
     op: op as Op,
-    writtenAt: Number(writtenAt),
+    writtenAtS: Number(writtenAtS),
   };
 }
 
-/** A chosen limit, in s. The benchmark writes all files of a run when the run ends. After a longer pause, a file is from the next run. */
-const PAUSE_S = 10;
+/** A chosen limit. The benchmark writes all files at the end of a run, so a longer gap between two files means that a new run began. */
+const MAX_GAP_S = 10;
 
 /** Divides the files in a folder into runs. There are several if the benchmark was started again. */
-function splitRuns(files: readonly ResultsFile[]): ResultsFile[][] {
-  const runs: ResultsFile[][] = [];
-  for (const file of files.toSorted((a, b) => a.writtenAt - b.writtenAt || naturalOrder(a.name, b.name))) {
+function splitRuns(files: readonly BenchmarkFile[]): BenchmarkFile[][] {
+  const runs: BenchmarkFile[][] = [];
+  for (const file of files.toSorted((a, b) => a.writtenAtS - b.writtenAtS || naturalOrder(a.name, b.name))) {
     const run = runs.at(-1);
-    const pause = run ? file.writtenAt - run.at(-1)!.writtenAt : Number.POSITIVE_INFINITY;
-    // very short runs may end within PAUSE_S of each other. A second file with the same worker and op then shows that a new run began
-    const isNext = pause > PAUSE_S || (pause > 1 && run!.some((other) => sameWorkerAndOp(file, other)));
-    if (isNext) runs.push([file]);
+    const gapS = run ? file.writtenAtS - run.at(-1)!.writtenAtS : Number.POSITIVE_INFINITY;
+    // very short runs may end within MAX_GAP_S of each other. A second file with the same worker and op then shows that a new run began
+    const isNewRun = gapS > MAX_GAP_S || (gapS > 1 && run!.some((other) => sameWorkerAndOp(file, other)));
+    if (isNewRun) runs.push([file]);
     else run!.push(file);
   }
   return runs.map(sortFiles);
 }
 
-/** Sorts the files of a run by op and worker. @throws UserError if a worker has two files of an op */
-function sortFiles(files: readonly ResultsFile[]): ResultsFile[] {
+/** Sorts the files of a run by op and worker. @throws UserError if a worker has two files with the same op */
+function sortFiles(files: readonly BenchmarkFile[]): BenchmarkFile[] {
   const sorted = files.toSorted(
     (a, b) => naturalOrder(a.op, b.op) || a.worker - b.worker || naturalOrder(a.name, b.name),
   );
@@ -153,6 +155,6 @@ function sortFiles(files: readonly ResultsFile[]): ResultsFile[] {
   return sorted;
 }
 
-function sameWorkerAndOp(a: ResultsFile, b: ResultsFile): boolean {
+function sameWorkerAndOp(a: BenchmarkFile, b: BenchmarkFile): boolean {
   return a.worker === b.worker && a.op === b.op;
 }
