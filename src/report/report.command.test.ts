@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { openClient } from '../testing/open-client.js';
 import { reportSections } from './content.js';
-import { summaryOfRuns, titleOf } from './report.js';
+import { reportTitle, summaryOfRuns } from './report.js';
 
 const sections = await reportSections(await openClient({ after }));
 
@@ -30,9 +30,12 @@ test('the table of all runs has throughput and verdicts', () => {
 });
 
 test('a report has the name of its campaigns, or of its folder', () => {
-  assert.equal(titleOf([{ campaign: 'b' }, { campaign: 'a' }], '/data/mine'), 'dqlite under faults: a, b');
-  assert.equal(titleOf([{ campaign: 'campaign' }], '/data/mine'), 'dqlite under faults: mine');
-  assert.equal(titleOf([{ campaign: 'a', database: 'etcd' }], '/data/mine'), 'etcd under faults: a');
+  assert.equal(
+    reportTitle([{ campaign: 'b' }, { campaign: 'a' }], '/data/mine'),
+    'dqlite under faults: a, b',
+  );
+  assert.equal(reportTitle([{ campaign: 'campaign' }], '/data/mine'), 'dqlite under faults: mine');
+  assert.equal(reportTitle([{ campaign: 'a', database: 'etcd' }], '/data/mine'), 'etcd under faults: a');
 });
 
 test('a report warns if other programs used the CPU during most runs', () => {

@@ -16,7 +16,7 @@ const POLICY =
 export async function report(data: Dataset): Promise<string> {
   const runs = await allRuns(data);
   const sections = await reportSections(data);
-  const title = titleOf(runs, data.folder);
+  const title = reportTitle(runs, data.folder);
   // escaped, so that no text in the data can end the script element
   const content = new Html(JSON.stringify(sections).replaceAll('<', '\\u003c'));
   const head = html`<meta http-equiv="Content-Security-Policy" content="${POLICY}">`;
@@ -28,7 +28,7 @@ export async function report(data: Dataset): Promise<string> {
 <main>
 ${sections.map(
   ({ id, title, about = '' }) =>
-    html`<section id="${id}"><h2>${title}</h2><p class="note">${code(about)}</p></section>\n`,
+    html`<section id="${id}"><h2>${title}</h2><p class="note">${withCodeTags(about)}</p></section>\n`,
 )}</main>
 <footer>Made by dqlite-reliability. This file works offline, and sends no requests.</footer>
 <script type="application/json" id="content">${content}</script>
@@ -36,19 +36,16 @@ ${sections.map(
   return htmlPage(title, head, body);
 }
 
-/**
- * Returns a title with the databases and the campaigns. Campaigns without a name are stored as `campaign`. If none has a name, the title
- * has the name of the folder instead.
- */
-export function titleOf(
+/** Names the databases and the campaigns, or the dataset's folder if all campaigns have the default name `campaign`. */
+export function reportTitle(
   runs: readonly (Pick<Row<'runs'>, 'campaign'> & Partial<Row<'runs'>>)[],
   folder: string,
 ): string {
-  const named = new Set(runs.map(({ campaign }) => campaign).filter((name) => name !== 'campaign'));
-  return `${databaseLabels(runs)} under faults: ${[...named].sort().join(', ') || basename(folder)}`;
+  const campaigns = new Set(runs.map(({ campaign }) => campaign).filter((name) => name !== 'campaign'));
+  return `${databaseLabels(runs)} under faults: ${[...campaigns].sort().join(', ') || basename(folder)}`;
 }
 
-function code(text: string): Html {
+function withCodeTags(text: string): Html {
   return html`${text.split('`').map((part, i) => (i % 2 === 0 ? part : html`<code>${part}</code>`))}`;
 }
 
@@ -57,19 +54,19 @@ function summaryOfVerdicts(sections: readonly Section[]): string {
   if (!table) return '';
   const sum = (column: string) =>
     table.rows.reduce((total, row) => total + Number(row[table.names.indexOf(column)] ?? 0), 0);
-  const judged = sum('valid') + sum('invalid');
-  return judged === 0
+  const judgedRuns = sum('valid') + sum('invalid');
+  return judgedRuns === 0
     ? ''
-    : `Clients saw inconsistent data in ${sum('invalid')} of ${counted(judged, 'run')}.`;
+    : `Clients saw inconsistent data in ${sum('invalid')} of ${counted(judgedRuns, 'run')}.`;
 }
 
-/** Tells how many runs there are, and warns if the machine was busy during most of them. */
+/** Says how many runs there are, and warns if the machine was busy during most of them. */
 export function summaryOfRuns(runs: readonly Pick<Row<'runs'>, 'scenario' | 'run_flags'>[]): string {
   const scenarios = new Set(runs.map(({ scenario }) => scenario)).size;
-  const disturbed = runs.filter(isDisturbed).length;
-  const busy =
-    disturbed > runs.length / 2
-      ? ` The times may be too long, because other programs used the CPU during ${counted(disturbed, 'run')}.`
+  const busyRuns = runs.filter(isDisturbed).length;
+  const warning =
+    busyRuns > runs.length / 2
+      ? ` The times may be too long, because other programs used the CPU during ${counted(busyRuns, 'run')}.`
       : '';
-  return `${counted(runs.length, 'run')} of ${counted(scenarios, 'scenario')}.${busy}`;
+  return `${counted(runs.length, 'run')} of ${counted(scenarios, 'scenario')}.${warning}`;
 }

@@ -1,19 +1,19 @@
 /// <reference lib="dom" />
-import { logger, Error as MISTAKES, parse, View } from 'vega';
+import { Error as ERROR_LEVEL, logger, parse, View } from 'vega';
 import { compile, type TopLevelSpec } from 'vega-lite';
 import { Handler } from 'vega-tooltip';
 
 const tooltips = new Handler();
-/** The fonts, in order of preference. The figures use Inter, but readers of the page may not have it. */
+/** The figures use Inter. The other fonts are fallbacks for readers who do not have it. */
 const font = "Inter, 'Helvetica Neue', Arial, sans-serif";
 
-/** Draws a figure's spec in an element. Marks show their values in a tooltip. */
-export async function draw(place: HTMLElement, spec: TopLevelSpec): Promise<View> {
+/** Draws a Vega-Lite spec into `container`. All marks except text show their data in a tooltip. */
+export async function draw(container: HTMLElement, spec: TopLevelSpec): Promise<View> {
   const { config = {} } = spec;
   const mark = { ...config.mark, tooltip: { content: 'data' } as const };
-  const drawn = { ...spec, config: { ...config, font, mark, text: { ...config.text, tooltip: null } } };
-  const compiled = compile(drawn as TopLevelSpec, { logger: logger(MISTAKES) });
-  const view = new View(parse(compiled.spec), { container: place, renderer: 'svg' });
+  const pageSpec = { ...spec, config: { ...config, font, mark, text: { ...config.text, tooltip: null } } };
+  const compiled = compile(pageSpec as TopLevelSpec, { logger: logger(ERROR_LEVEL) });
+  const view = new View(parse(compiled.spec), { container, renderer: 'svg' });
   view.tooltip((handler, event, item, row) => tooltips.call(handler, event, item, tooltipOf(row)));
   return view.runAsync();
 }
@@ -22,7 +22,7 @@ export async function draw(place: HTMLElement, spec: TopLevelSpec): Promise<View
 function tooltipOf(row: unknown): unknown {
   if (typeof row !== 'object' || row === null) return row;
   const cells = Object.entries(row).filter(([name, value]) => value !== null && !/_(start|end)$/.test(name));
-  const short = (value: unknown) =>
+  const round = (value: unknown) =>
     typeof value === 'number' && !Number.isInteger(value) ? Number(value.toPrecision(4)) : value;
-  return Object.fromEntries(cells.map(([name, value]) => [name, short(value)]));
+  return Object.fromEntries(cells.map(([name, value]) => [name, round(value)]));
 }

@@ -7,16 +7,16 @@ import { table } from './table.js';
 const sections: Section[] = JSON.parse(byId('content').textContent!);
 
 for (const { id, figures = [], table: rows, runs = [] } of sections) {
-  const places = figures.map(() => make('article'));
-  byId(id).append(make('div', { className: 'figures' }, ...places));
-  for (const [i, figure] of figures.entries()) await showFigure(places[i]!, figure);
+  const containers = figures.map(() => make('article'));
+  byId(id).append(make('div', { className: 'figures' }, ...containers));
+  for (const [i, figure] of figures.entries()) await showFigure(containers[i]!, figure);
   if (rows) byId(id).append(table(id, rows));
   if (runs.length > 0) {
-    const place = make('article');
-    const menu = make('select', { onchange: () => showFigure(place, runs[menu.selectedIndex]!) });
+    const container = make('article');
+    const menu = make('select', { onchange: () => showFigure(container, runs[menu.selectedIndex]!) });
     menu.append(...runs.map(({ run }) => new Option(run)));
-    byId(id).append(make('label', {}, 'Run ', menu), place);
-    await showFigure(place, runs[0]!);
+    byId(id).append(make('label', {}, 'Run ', menu), container);
+    await showFigure(container, runs[0]!);
   }
 }
 document.documentElement.dataset['drawn'] = 'yes';
