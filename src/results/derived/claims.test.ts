@@ -44,6 +44,13 @@ test('more claims need more certainty for each', () => {
   );
 });
 
+test('a claim that was tested counts, however large its p-value is', () => {
+  const fair = part(0.9, 0.03);
+  assert.deepEqual(verdicts([[fair], [part(0.9, 1)]]), ['undecided', 'undecided']);
+  assert.deepEqual(verdicts([[fair], [shown, part(1.1, 0.6)]]), ['undecided', 'undecided']);
+  assert.deepEqual(verdicts([[fair], [untested]]), ['holds', 'not tested']);
+});
+
 test('if the severity of 2022 was not confirmed, a harder one takes its place, and is named', async (context) => {
   const data = await openSynthetic(context, {
     operations: 60_000,

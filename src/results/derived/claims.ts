@@ -114,6 +114,7 @@ export function verdicts(claims: readonly (readonly Tested[])[]): Verdict[] {
       otherwise: parts.some(({ ours }) => ours === null) ? 'not tested' : 'undecided',
     };
   });
-  const decided = holm(answers.map(({ p }) => p));
+  const pValues = answers.map(({ p }) => p);
+  const decided = holm(pValues, claims.filter((parts) => parts.some(({ chance }) => chance !== null)).length);
   return answers.map(({ verdict, otherwise }, i) => (decided[i] ? verdict : otherwise));
 }
