@@ -120,3 +120,15 @@ test('a severity that stands for two of 2022 is not compared with itself', async
   assert.equal(ours['30 MB, compared with 50'], null);
   assert.ok(Object.values(ours).some((ratio) => ratio !== null));
 });
+
+test('the cost of a harder severity does not refute that a milder one costs nothing', async (context) => {
+  const data = await openSynthetic(context, {
+    operations: 60_000,
+    keep: ({ scenario, severity, fault, workers }) =>
+      (scenario === 'memory-leader' && severity === 30) || (fault === 'none' && workers === 9),
+    change: (plan) => (plan.fault === 'memory-limit' ? { ...plan, severity: 24 } : plan),
+  });
+  const { parts, verdict } = (await claims(data)).find(({ claim }) => claim.includes('none at 100 MB'))!;
+  assert.ok(parts[0]!.ours!.high! < 0.95, '24 MB, in place of 100 MB, cost reads');
+  assert.equal(verdict, 'not tested');
+});

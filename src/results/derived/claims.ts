@@ -6,7 +6,7 @@ import { type Ratio, sumOf } from '../core/interval.js';
 import type { Queryable } from '../core/query.js';
 import { evidenceByRun } from '../runs/evidence.js';
 import { type Configuration, configurationsOrNone, workersOfMost } from './configurations.js';
-import { type EstimateRow, namesOf, numberOf } from './estimates.js';
+import { type EstimateRow, numberOf } from './estimates.js';
 import { FAULT_WORKERS_2022, isPublishedAs, published } from './published.js';
 
 /**
@@ -65,19 +65,25 @@ function publishedRatio({ steps, measure }: Part): number {
 }
 
 export async function claims(data: Queryable) {
-  const named = await namesOf(data);
+  const measuredParts = await claimed(data);
   const rows = await data.query<EstimateRow>('SELECT * FROM estimates WHERE claim IS NOT NULL');
   const judged = CLAIMS.map(({ claim, parts }) => ({
     claim,
     parts: parts.map((part) => {
       const { words, is, bound, steps } = part;
       const row = rows.find((one) => one.claim === `${claim} ${words}`);
-      // the configurations with a harder severity than in 2022, as `claimed` chose them
-      const harder = [steps.at(-1)!, steps[0]!].flatMap(({ severity }, i) => {
-        const one = row && named.get([row.configuration, row.baseline!][i]!)!;
-        return one && severity !== undefined && one.severity !== severity ? [one] : [];
-      });
-      const [ours, chance] = row ? [numberOf(row), row.chance] : [null, null];
+      const configurations = (row && measuredParts.find((one) => one.part === part)?.steps) ?? [];
+      const harder = configurations.filter(
+        ({ severity }, i) => severity !== (steps[i]!.severity ?? severity),
+      );
+      const ours = row ? numberOf(row) : null;
+      // The test proves nothing if a harder severity may be what moved the ratio to its side of the bound. A harder fault lowers the
+      // throughput and raises the latency. In the denominator, whose weight is negative, it has the opposite effect on the ratio.
+      const weights = slopeWeights([...steps.keys()]);
+      const faultSign = part.measure === 'reads_per_s' ? -1 : 1;
+      const isBiased = (one: Configuration) =>
+        ours !== null && faultSign * weights[configurations.indexOf(one)]! * (ours.value - bound) > 0;
+      const chance = row?.chance == null ? null : harder.some(isBiased) ? 1 : row.chance;
       return { words, is, bound, published: publishedRatio(part), ours, chance, harder };
     }),
   }));
