@@ -8,10 +8,10 @@ import { MissingData, type Queryable } from './core/query.js';
 import { mainSetting } from './core/setting.js';
 import { mainConfigurations } from './derived/configurations.js';
 import { ratios, values } from './derived/estimates.js';
-import { latenciesOf } from './derived/latency-distributions.js';
+import { percentileFinder } from './derived/latency-distributions.js';
 import { OUTCOME_SHARES, type OutcomeShare } from './derived/levels.js';
 import { trials } from './derived/trials.js';
-import { SHARES } from './latencies.js';
+import { CURVE_SHARES } from './latencies.js';
 import { nodeUse } from './runs/evidence.js';
 import { heatCells } from './runs/request-points.js';
 import { runByName, typicalRun } from './runs/run.js';
@@ -359,7 +359,7 @@ test('a baseline has the same workload, and if possible the same role of the dri
 
 test('percentiles are geometric means over trials, and need enough requests', async () => {
   const base = (await mainConfigurations(data)).find((one) => one.fault === 'none' && one.workers === 9)!;
-  const found = (await latenciesOf(data, SHARES, 1))(base, 'read');
+  const found = (await percentileFinder(data, CURVE_SHARES, 1))(base, 'read');
   const reads = base.trials.map((trial) =>
     ok(trial.run_id)
       .filter((one) => one.op === 'query')
@@ -372,7 +372,7 @@ test('percentiles are geometric means over trials, and need enough requests', as
       `share ${share}`,
     );
   const least = Math.min(...reads.map((values) => values.length));
-  assert.equal(found.length, SHARES.filter((share) => least * (1 - share) >= 1).length);
+  assert.equal(found.length, CURVE_SHARES.filter((share) => least * (1 - share) >= 1).length);
 });
 
 test('the heat map has every successful request once, in the right cell', async () => {

@@ -1,8 +1,8 @@
 import { double, varchar } from '../dataset/schema.js';
 import { count, kind, maybe, result } from './core/result.js';
 
-/** The percentiles in the curves of figures, as shares from 0 to 0.9999. Ten steps lead to 0.9, ten more to 0.99, and so on. */
-export const SHARES: readonly number[] = Array.from({ length: 41 }, (_, i) => 1 - 10 ** (-i / 10));
+/** The percentiles in the curves of figures, as shares from 0 to 0.9999. They are evenly spaced in log(1 - share). */
+export const CURVE_SHARES: readonly number[] = Array.from({ length: 41 }, (_, i) => 1 - 10 ** (-i / 10));
 
 /** The usual percentiles, as shares: 0 is the shortest latency, and 1 the longest. */
 export const NAMED_SHARES: readonly number[] = [
@@ -12,9 +12,10 @@ export const NAMED_SHARES: readonly number[] = [
 /** The percentiles that `npm run summary` prints, as shares. */
 export const SUMMARY_SHARES: readonly number[] = [0.5, 0.9, 0.99, 0.999, 1];
 
-const ALL = [...new Set([...SHARES, ...NAMED_SHARES])].sort((a, b) => a - b);
+const STORED_SHARES = [...new Set([...CURVE_SHARES, ...NAMED_SHARES])].sort((a, b) => a - b);
 
-const time = <const N extends string>(name: N, about: string) => maybe({ ...count(name, about), unit: 'ns' });
+const latencyColumn = <const N extends string>(name: N, about: string) =>
+  maybe({ ...count(name, about), unit: 'ns' });
 
 export const latencies = result({
   name: 'latencies',
@@ -32,22 +33,22 @@ export const latencies = result({
     double('share', 'Share of the requests up to this percentile, such as 0.99 (nearest rank)', {
       minimum: 0,
     }),
-    time('since_due_ns', 'Latency from when a request was due'),
-    time('since_sent_ns', 'Latency from when a request was first sent; null for the 2022 benchmark'),
+    latencyColumn('since_due_ns', 'Latency from when a request was due'),
+    latencyColumn('since_sent_ns', 'Latency from when a request was first sent; null for the 2022 benchmark'),
     maybe(count('n', 'Number of successful requests')),
   ],
   perRun: `
-    WITH timed AS (
+    WITH waits AS (
       SELECT run_id, kind, done_ns - due_ns AS due_wait, if(arrivals IS NULL, NULL, done_ns - sent_ns) AS sent_wait,
         CASE WHEN fault_ns IS NULL OR done_ns < fault_ns THEN 'before'
           WHEN lift_ns IS NULL OR due_ns < lift_ns THEN 'during' ELSE 'after' END AS part
       FROM requests JOIN load_times USING (run_id) JOIN runs USING (run_id) WHERE outcome = 'ok'
-    ), counted AS (
+    ), quantiles AS (
       SELECT run_id, coalesce(part, 'all') AS part, kind, count(*) AS n,
-        quantile_disc(due_wait, [${ALL.join(', ')}]) AS due, quantile_disc(sent_wait, [${ALL.join(', ')}]) AS sent
-      FROM timed GROUP BY GROUPING SETS ((run_id, kind, part), (run_id, kind))
+        quantile_disc(due_wait, [${STORED_SHARES.join(', ')}]) AS due, quantile_disc(sent_wait, [${STORED_SHARES.join(', ')}]) AS sent
+      FROM waits GROUP BY GROUPING SETS ((run_id, kind, part), (run_id, kind))
     )
-    SELECT run_id, part, kind, unnest([${ALL.map((share) => share.toExponential()).join(', ')}]) AS share,
+    SELECT run_id, part, kind, unnest([${STORED_SHARES.map((share) => share.toExponential()).join(', ')}]) AS share,
       unnest(due) AS since_due_ns, unnest(sent) AS since_sent_ns, n
-    FROM counted`,
+    FROM quantiles`,
 });

@@ -20,13 +20,13 @@ export const latencyHeat = result({
     WITH span AS (
       SELECT run_id, start_ns, duration_s, width_s, (width_s * 1e9)::BIGINT AS width_ns
       FROM (SELECT *, if(duration_s > 40, 1, 0.5)::DOUBLE AS width_s FROM runs) JOIN load_times USING (run_id)
-    ), counted AS (
+    ), cells AS (
       SELECT run_id, (done_ns - start_ns) // width_ns AS bucket,
         floor(log10(greatest(done_ns - due_ns, 1) / 1e6) * ${RANGES_PER_DECADE})::INTEGER AS range, count(*) AS operations
       FROM requests JOIN span USING (run_id) WHERE outcome = 'ok' GROUP BY run_id, bucket, range
     )
     SELECT run_id, bucket::DOUBLE * width_s AS time_s, width_s, 10 ** (range / ${RANGES_PER_DECADE}.0) AS from_ms,
       10 ** ((range + 1) / ${RANGES_PER_DECADE}.0) AS to_ms, operations
-    FROM counted JOIN span USING (run_id)
+    FROM cells JOIN span USING (run_id)
     WHERE bucket >= 0 AND bucket * width_s < duration_s`,
 });

@@ -12,17 +12,17 @@ export const nodeUsage = result({
     maybe({ ...count('most_memory_bytes', 'Largest memory in use in a sample'), unit: 'bytes' }),
     maybe({ ...count('major_faults', 'Page faults that had to read from disk'), unit: 'faults' }),
   ],
-  // a restart sets the counters of a node back to 0, so a smaller value than before counts in full
+  // a restart sets the counters of a node back to 0, so if a counter has dropped, its whole value is the increase
   perRun: `
-    WITH steps AS (
+    WITH deltas AS (
       SELECT run_id, node, time_ns, memory_bytes,
-        cpu_ns - if(cpu_ns >= lag(cpu_ns) OVER w, lag(cpu_ns) OVER w, 0) AS cpu_step,
-        major_faults - if(major_faults >= lag(major_faults) OVER w, lag(major_faults) OVER w, 0) AS faults_step,
-        row_number() OVER w AS place
+        cpu_ns - if(cpu_ns >= lag(cpu_ns) OVER w, lag(cpu_ns) OVER w, 0) AS cpu_delta,
+        major_faults - if(major_faults >= lag(major_faults) OVER w, lag(major_faults) OVER w, 0) AS faults_delta,
+        row_number() OVER w AS sample_no
       FROM samples WINDOW w AS (PARTITION BY run_id, node ORDER BY time_ns)
     )
     SELECT run_id, node,
-      if(max(time_ns) > min(time_ns), sum(cpu_step) FILTER (place > 1)::DOUBLE / (max(time_ns) - min(time_ns)), NULL) AS cores,
-      max(memory_bytes) AS most_memory_bytes, sum(faults_step) FILTER (place > 1)::BIGINT AS major_faults
-    FROM steps GROUP BY run_id, node`,
+      if(max(time_ns) > min(time_ns), sum(cpu_delta) FILTER (sample_no > 1)::DOUBLE / (max(time_ns) - min(time_ns)), NULL) AS cores,
+      max(memory_bytes) AS most_memory_bytes, sum(faults_delta) FILTER (sample_no > 1)::BIGINT AS major_faults
+    FROM deltas GROUP BY run_id, node`,
 });

@@ -4,13 +4,13 @@ import { amount, count, maybe, result } from './core/result.js';
 /** A second counts as served if at least this share of its requests succeeded within 1 s. */
 export const SERVED_SHARE = 0.9;
 /** A time without a success is an outage only if it is at least this long, in ns. */
-const LEAST_GAP_NS = 250_000_000;
+const MIN_OUTAGE_NS = 250_000_000;
 
-const since = <const N extends string>(name: N, about: string) => maybe(amount(name, 's', about));
+const duration = <const N extends string>(name: N, about: string) => maybe(amount(name, 's', about));
 
 /**
- * How each run recovered. A time such as `new_leader_s` is null if the event never came. But `outage_s` and `longest_gap_s` last until the
- * end of the workload if no request succeeds again.
+ * How each run recovered. A time such as `new_leader_s` is null if the event never happened. The exceptions are `outage_s` and
+ * `longest_gap_s`, which last until the end of the workload if no request succeeds again.
  */
 export const recovery = result({
   name: 'recovery',
@@ -18,25 +18,25 @@ export const recovery = result({
   row: 'a run with a fault; times are from the fault',
   key: [],
   columns: [
-    since('until_s', 'Until the end of the workload'),
-    since('lift_s', 'Until the fault was lifted'),
-    since('leader_lost_s', 'Until no node reported a leader'),
-    since('new_leader_s', 'Until a node reported a leader again'),
-    since('first_read_s', 'Until the first success of a read that was due after the fault'),
-    since('first_write_s', 'Until the first success of a write that was due after the fault'),
-    since(
+    duration('until_s', 'Until the end of the workload'),
+    duration('lift_s', 'Until the fault was lifted'),
+    duration('leader_lost_s', 'Until no node reported a leader'),
+    duration('new_leader_s', 'Until a node reported a leader again'),
+    duration('first_read_s', 'Until the first success of a read that was due after the fault'),
+    duration('first_write_s', 'Until the first success of a write that was due after the fault'),
+    duration(
       'outage_s',
       'Until requests succeeded again, after the first gap of at least 0.25 s without a success. 0 if there is no such gap. If no request succeeded again: until the end of the workload',
     ),
     maybe({ name: 'recovered', type: 'BOOLEAN', about: 'Whether the outage ended during the workload' }),
-    since('longest_gap_s', 'Longest time without a success after the fault; exact to 1 ms'),
-    since(
+    duration('longest_gap_s', 'Longest time without a success after the fault; exact to 1 ms'),
+    duration(
       'back_s',
       'Until the end of the last second in which less than 90 % of the requests succeeded within 1 s. 0 if there was none. Null if it was the last second of the workload, and for a closed loop',
     ),
-    since('degraded_s', 'Number of seconds in which less than 90 % of the requests succeeded within 1 s'),
-    since('without_service_s', 'Number of seconds in which no request succeeded within 1 s'),
-    since(
+    duration('degraded_s', 'Number of seconds in which less than 90 % of the requests succeeded within 1 s'),
+    duration('without_service_s', 'Number of seconds in which no request succeeded within 1 s'),
+    duration(
       'longest_wait_s',
       'Longest latency of the requests that were due after the fault, or under way when it came',
     ),
@@ -50,16 +50,16 @@ export const recovery = result({
       SELECT run_id, min(time_ns) FILTER (event = 'leader_changed' AND node IS NULL) AS lost_ns,
         min(time_ns) FILTER (event = 'leader_changed' AND node IS NOT NULL) AS leader_ns, min(time_ns) FILTER (event = 'fault_lifted') AS lift_ns
       FROM events JOIN faulty USING (run_id) WHERE time_ns > from_ns AND time_ns <= end_ns GROUP BY run_id
-    ), answered AS (
-      -- groups the successes by ms, because sorting all of them takes longer
+    ), successes AS (
+      -- grouping the successes by ms is faster than sorting them all; an extra row at the end of the workload closes the last gap
       SELECT run_id, from_ns, done_ns // 1000000 AS ms, min(done_ns) AS first_ns, max(done_ns) AS last_ns
       FROM requests JOIN faulty USING (run_id) WHERE outcome = 'ok' AND done_ns >= from_ns AND done_ns < end_ns GROUP BY ALL
       UNION ALL SELECT run_id, from_ns, end_ns // 1000000 + 1, end_ns, NULL FROM faulty
     ), gaps AS (
       SELECT run_id, first_ns AS until_ns, first_ns - coalesce(lag(last_ns) OVER (PARTITION BY run_id ORDER BY ms), from_ns) AS gap_ns
-      FROM answered
-    ), gap AS (
-      SELECT run_id, max(gap_ns) AS longest_ns, min(until_ns) FILTER (gap_ns >= ${LEAST_GAP_NS}) AS back_ns FROM gaps GROUP BY run_id
+      FROM successes
+    ), gap_summary AS (
+      SELECT run_id, max(gap_ns) AS longest_ns, min(until_ns) FILTER (gap_ns >= ${MIN_OUTAGE_NS}) AS back_ns FROM gaps GROUP BY run_id
     ), waits AS (
       SELECT run_id, min(done_ns) FILTER (due_ns >= from_ns AND outcome = 'ok' AND kind = 'read') AS read_ns,
         min(done_ns) FILTER (due_ns >= from_ns AND outcome = 'ok' AND kind = 'write') AS write_ns,
@@ -71,15 +71,15 @@ export const recovery = result({
         count(*) FILTER (outcome = 'ok' AND done_ns - due_ns <= 1000000000) AS served
       FROM requests JOIN faulty USING (run_id)
       WHERE arrivals = 'open' AND due_ns >= from_ns AND from_ns + ((due_ns - from_ns) // 1000000000 + 1) * 1000000000 <= end_ns GROUP BY ALL
-    ), served AS (
-      SELECT run_id, max(second) AS last, max(second) FILTER (served < ${SERVED_SHARE} * offered) AS last_bad,
+    ), degradation AS (
+      SELECT run_id, max(second) AS last_second, max(second) FILTER (served < ${SERVED_SHARE} * offered) AS last_degraded,
         count(*) FILTER (served < ${SERVED_SHARE} * offered) AS degraded_s, count(*) FILTER (served = 0) AS without_service_s
       FROM each_second GROUP BY run_id
     )
     SELECT run_id, (end_ns - from_ns) / 1e9 AS until_s, (lift_ns - from_ns) / 1e9 AS lift_s, (lost_ns - from_ns) / 1e9 AS leader_lost_s,
       (leader_ns - from_ns) / 1e9 AS new_leader_s, (read_ns - from_ns) / 1e9 AS first_read_s, (write_ns - from_ns) / 1e9 AS first_write_s,
       coalesce(back_ns - from_ns, 0) / 1e9 AS outage_s, back_ns IS DISTINCT FROM end_ns AS recovered, longest_ns / 1e9 AS longest_gap_s,
-      if(last IS NULL OR last_bad = last, NULL, coalesce(last_bad + 1, 0)) AS back_s, degraded_s, without_service_s,
+      if(last_second IS NULL OR last_degraded = last_second, NULL, coalesce(last_degraded + 1, 0)) AS back_s, degraded_s, without_service_s,
       wait_ns / 1e9 AS longest_wait_s, unknown_writes
-    FROM faulty JOIN gap USING (run_id) JOIN waits USING (run_id) LEFT JOIN served USING (run_id) LEFT JOIN cluster USING (run_id)`,
+    FROM faulty JOIN gap_summary USING (run_id) JOIN waits USING (run_id) LEFT JOIN degradation USING (run_id) LEFT JOIN cluster USING (run_id)`,
 });

@@ -1,7 +1,7 @@
 import { count, kind, maybe, result } from './core/result.js';
 
-const due = <const N extends string>(name: N, which: string) =>
-  count(name, `Requests due in this second that ${which}`);
+const dueColumn = <const N extends string>(name: N, outcome: string) =>
+  count(name, `Requests due in this second that ${outcome}`);
 
 export const seconds = result({
   name: 'seconds',
@@ -13,17 +13,17 @@ export const seconds = result({
     { name: 'second', type: 'INTEGER', about: 'Second of the workload, from 0', minimum: 0 },
     kind,
     count('offered', 'Requests that were due in this second'),
-    due('ok', 'succeeded, however late'),
-    due('fail', 'failed, and had no effect'),
-    due('unknown', 'may have had an effect or not'),
-    due('dropped', 'were never sent'),
-    due('within_100ms', 'succeeded within 100 ms of when they were due'),
-    due('within_1s', 'succeeded within 1 s of when they were due'),
+    dueColumn('ok', 'succeeded, however late'),
+    dueColumn('fail', 'failed, and had no effect'),
+    dueColumn('unknown', 'may have had an effect or not'),
+    dueColumn('dropped', 'were never sent'),
+    dueColumn('within_100ms', 'succeeded within 100 ms of when they were due'),
+    dueColumn('within_1s', 'succeeded within 1 s of when they were due'),
     count('attempts', 'Attempts of all requests due in this second'),
     maybe(count('served', 'Requests that succeeded in this second, whenever they were due')),
   ],
   perRun: `
-    WITH counted AS MATERIALIZED (
+    WITH request_counts AS MATERIALIZED (
       -- one pass groups requests by when they were due and when they succeeded, because two passes take longer
       SELECT run_id, kind, ((due_ns - start_ns) // 1000000000)::INTEGER AS due_second,
         if(outcome = 'ok', (done_ns - start_ns) // 1000000000, NULL)::INTEGER AS done_second, outcome, count(*) AS n,
@@ -34,9 +34,9 @@ export const seconds = result({
       SELECT run_id, due_second AS second, kind, sum(n) AS offered,
         ${['ok', 'fail', 'unknown', 'dropped'].map((one) => `sum(n) FILTER (outcome = '${one}') AS ${one}`).join(', ')},
         sum(within_100ms) FILTER (outcome = 'ok') AS within_100ms, sum(within_1s) FILTER (outcome = 'ok') AS within_1s, sum(attempts) AS attempts
-      FROM counted GROUP BY ALL
+      FROM request_counts GROUP BY ALL
     ), done AS (
-      SELECT run_id, done_second AS second, kind, sum(n) AS served FROM counted WHERE done_second IS NOT NULL GROUP BY ALL
+      SELECT run_id, done_second AS second, kind, sum(n) AS served FROM request_counts WHERE done_second IS NOT NULL GROUP BY ALL
     )
     SELECT run_id, second, kind,
       ${['offered', 'ok', 'fail', 'unknown', 'dropped', 'within_100ms', 'within_1s', 'attempts', 'served'].map((name) => `coalesce(${name}, 0) AS ${name}`).join(', ')}

@@ -1,17 +1,17 @@
 import { NO_FAULT } from '../vocabulary/faults.js';
 import type { Queryable } from './core/query.js';
 import { amount, count, kind, maybe, result } from './core/result.js';
-import { COMPARABLE, CONFIRMED, FINAL, OF_SCENARIO } from './core/setting.js';
+import { COMPARABLE, CONFIRMED, NOT_CALIBRATION, NOT_REPEATED } from './core/setting.js';
 
-const percentile = <const N extends string>(name: N, share: number, since: string) =>
+const percentile = <const N extends string>(name: N, percent: number, since: string) =>
   amount(
     name,
     'ms',
-    `${share}th percentile of latency, from ${since}. Requests that did not succeed count as the slowest; null if the percentile falls on one of them`,
+    `${percent}th percentile of latency, from ${since}. Requests that did not succeed count as the slowest; null if the percentile falls on one of them`,
   );
 
-const due = <const N extends string>(name: N, which: string) =>
-  maybe(count(name, `Requests due in the window that ${which}`));
+const dueColumn = <const N extends string>(name: N, outcome: string) =>
+  maybe(count(name, `Requests due in the window that ${outcome}`));
 
 /** SQL for the window of a run: the planned time of its fault, or the whole run if there is none. */
 export const WINDOW =
@@ -20,29 +20,29 @@ export const WINDOW =
 /** SQL for the runs that can be compared, each with its window. */
 export const COMPARABLE_RUNS = `
   SELECT *, ${WINDOW}
-  FROM runs WHERE status = 'complete' AND ${FINAL} AND ${CONFIRMED} AND ${OF_SCENARIO}`;
+  FROM runs WHERE status = 'complete' AND ${NOT_REPEATED} AND ${CONFIRMED} AND ${NOT_CALIBRATION}`;
 
 /** A run without a fault is also measured in the windows of comparable runs with a fault. The two runs may differ in these columns. */
 const MAY_DIFFER: readonly string[] = ['node_address', 'client_settings', 'node_settings'];
-const isEqual = [...COMPARABLE.filter((name) => !MAY_DIFFER.includes(name)), 'workers']
-  .map((name) => `faulty.${name} IS NOT DISTINCT FROM one.${name}`)
+const IS_COMPARABLE = [...COMPARABLE.filter((name) => !MAY_DIFFER.includes(name)), 'workers']
+  .map((name) => `faulty.${name} IS NOT DISTINCT FROM measured.${name}`)
   .join(' AND ');
 
 /** A run that covers less than this share of a window is not measured there. */
-const LEAST_SHARE = 0.9;
+const MIN_COVERAGE = 0.9;
 
 /** SQL with a row for each run and each window of a fault in which the run is measured. */
-const PLANNED = `
-  SELECT DISTINCT one.run_id, faulty.from_s, faulty.to_s
-  FROM (${COMPARABLE_RUNS}) faulty JOIN (${COMPARABLE_RUNS}) one ON ${isEqual} AND faulty.fault <> '${NO_FAULT}' AND (one.fault = '${NO_FAULT}' OR one.run_id = faulty.run_id)
-    AND least(one.duration_s, faulty.to_s) - faulty.from_s >= ${LEAST_SHARE} * (faulty.to_s - faulty.from_s)`;
+const PLANNED_WINDOWS = `
+  SELECT DISTINCT measured.run_id, faulty.from_s, faulty.to_s
+  FROM (${COMPARABLE_RUNS}) faulty JOIN (${COMPARABLE_RUNS}) measured ON ${IS_COMPARABLE} AND faulty.fault <> '${NO_FAULT}' AND (measured.fault = '${NO_FAULT}' OR measured.run_id = faulty.run_id)
+    AND least(measured.duration_s, faulty.to_s) - faulty.from_s >= ${MIN_COVERAGE} * (faulty.to_s - faulty.from_s)`;
 
-/** Shorter windows have too few requests to compute a rate. A window of 1 s is long enough, even if clients start some ms late. */
-const LEAST_NS = 900_000_000;
+/** Shorter windows have too few requests to compute a rate. A window of 1 s is long enough, even if clients start a few ms late. */
+const MIN_WINDOW_NS = 900_000_000;
 
-/** The latency of a request that did not succeed: the largest BIGINT. */
+/** Stands for the latency of a request that did not succeed. It is the largest BIGINT, so that such requests sort last. */
 const NEVER = '9223372036854775807';
-const ms = (name: string) => `list_transform(${name}, ns -> nullif(ns, ${NEVER}) / 1e6)`;
+const toMs = (name: string) => `list_transform(${name}, ns -> nullif(ns, ${NEVER}) / 1e6)`;
 
 /**
  * Throughput and latency of each run, for the whole run and for the window of the fault. A run without a fault is measured in the windows
@@ -50,8 +50,8 @@ const ms = (name: string) => `list_transform(${name}, ns -> nullif(ns, ${NEVER})
  *
  * A closed loop needs two rules of its own:
  *
- * - The window begins once every worker has begun to read, because the workers of 2022 first write the keys that they read later. If only
- *   some workers ever read, the run has no row.
+ * - The window begins once every worker has begun to read, because the workers of 2022 first write the keys that they read later. If some
+ *   workers read and others never do, the run has no row.
  * - Latency includes requests that were due before the window, but still under way in it. Clients send nothing while they wait, so these
  *   requests may be the only ones that show an outage.
  */
@@ -67,12 +67,12 @@ export const serviceLevels = result({
     amount('seconds', 's', 'Measured length of the window'),
     count('served', 'Requests that succeeded in the window, whenever they were due'),
     maybe(count('offered', 'Requests that were due in the window')),
-    due('ok', 'succeeded, however late'),
-    due('fail', 'failed, and had no effect'),
-    due('unknown', 'may have had an effect or not'),
-    due('dropped', 'were never sent'),
-    due('within_100ms', 'succeeded within 100 ms of when they were due'),
-    due('within_1s', 'succeeded within 1 s of when they were due'),
+    dueColumn('ok', 'succeeded, however late'),
+    dueColumn('fail', 'failed, and had no effect'),
+    dueColumn('unknown', 'may have had an effect or not'),
+    dueColumn('dropped', 'were never sent'),
+    dueColumn('within_100ms', 'succeeded within 100 ms of when they were due'),
+    dueColumn('within_1s', 'succeeded within 1 s of when they were due'),
     amount(
       'mean_ms?',
       'ms',
@@ -85,7 +85,7 @@ export const serviceLevels = result({
   ],
   perRun: `
     WITH planned AS (
-      ${PLANNED}
+      ${PLANNED_WINDOWS}
       UNION SELECT run_id, 0, duration_s FROM runs WHERE status <> 'failed'
     ), clients AS (
       SELECT run_id, client, min(due_ns) FILTER (kind = 'read') AS first_ns FROM requests GROUP BY run_id, client
@@ -99,31 +99,33 @@ export const serviceLevels = result({
       SELECT run_id, from_s, to_s, arrivals, is_open, greatest(from_ns, start_ns, if(is_open, NULL, reading_ns)) AS from_ns,
         least(from_ns + ((to_s - from_s) * 1e9)::BIGINT, end_ns) AS to_ns
       FROM starts WHERE is_open OR all_read
-    ), timed AS (
-      SELECT run_id, from_s, to_s, kind, outcome, due_ns >= from_ns AS due, due OR NOT is_open AS waited,
-        outcome = 'ok' AND done_ns >= from_ns AND done_ns < to_ns AS served, waited AND sent_ns IS NOT NULL AND arrivals IS NOT NULL AS sent,
+    ), window_requests AS (
+      SELECT run_id, from_s, to_s, kind, outcome, due_ns >= from_ns AS is_due, is_due OR NOT is_open AS has_latency,
+        outcome = 'ok' AND done_ns >= from_ns AND done_ns < to_ns AS is_served,
+        has_latency AND sent_ns IS NOT NULL AND arrivals IS NOT NULL AS has_sent_latency,
         if(outcome = 'ok', done_ns - due_ns, ${NEVER}) AS due_wait, if(outcome = 'ok', done_ns - sent_ns, ${NEVER}) AS sent_wait
       FROM requests JOIN bounds USING (run_id)
       WHERE due_ns < to_ns AND (due_ns >= from_ns OR done_ns >= from_ns)
-    ), counted AS (
-      SELECT run_id, from_s, to_s, kind, count(*) FILTER (served) AS served, count(*) FILTER (due) AS offered,
-        ${['ok', 'fail', 'unknown', 'dropped'].map((one) => `count(*) FILTER (due AND outcome = '${one}') AS ${one}`).join(', ')},
-        count(*) FILTER (due AND due_wait <= 100000000) AS within_100ms, count(*) FILTER (due AND due_wait <= 1000000000) AS within_1s,
-        avg(due_wait) FILTER (served) / 1e6 AS mean_ms,
-        quantile_disc(due_wait, [0.5, 0.99]) FILTER (waited) AS due_ns, quantile_disc(sent_wait, [0.5, 0.99]) FILTER (sent) AS sent_ns
-      FROM timed GROUP BY run_id, from_s, to_s, kind
+    ), totals AS (
+      SELECT run_id, from_s, to_s, kind, count(*) FILTER (is_served) AS served, count(*) FILTER (is_due) AS offered,
+        ${['ok', 'fail', 'unknown', 'dropped'].map((one) => `count(*) FILTER (is_due AND outcome = '${one}') AS ${one}`).join(', ')},
+        count(*) FILTER (is_due AND due_wait <= 100000000) AS within_100ms, count(*) FILTER (is_due AND due_wait <= 1000000000) AS within_1s,
+        avg(due_wait) FILTER (is_served) / 1e6 AS mean_ms,
+        quantile_disc(due_wait, [0.5, 0.99]) FILTER (has_latency) AS due_ns,
+        quantile_disc(sent_wait, [0.5, 0.99]) FILTER (has_sent_latency) AS sent_ns
+      FROM window_requests GROUP BY run_id, from_s, to_s, kind
     )
     SELECT run_id, from_s, to_s, kind, (to_ns - from_ns) / 1e9 AS seconds,
       ${['served', 'offered', 'ok', 'fail', 'unknown', 'dropped', 'within_100ms', 'within_1s'].map((name) => `coalesce(${name}, 0) AS ${name}`).join(', ')},
-      mean_ms, ${ms('due_ns')}[1] AS p50_due_ms, ${ms('due_ns')}[2] AS p99_due_ms, ${ms('sent_ns')}[1] AS p50_sent_ms, ${ms('sent_ns')}[2] AS p99_sent_ms
-    FROM bounds JOIN (SELECT DISTINCT run_id, kind FROM requests) USING (run_id) LEFT JOIN counted USING (run_id, from_s, to_s, kind)
-    WHERE to_ns - from_ns >= ${LEAST_NS}`,
+      mean_ms, ${toMs('due_ns')}[1] AS p50_due_ms, ${toMs('due_ns')}[2] AS p99_due_ms, ${toMs('sent_ns')}[1] AS p50_sent_ms, ${toMs('sent_ns')}[2] AS p99_sent_ms
+    FROM bounds JOIN (SELECT DISTINCT run_id, kind FROM requests) USING (run_id) LEFT JOIN totals USING (run_id, from_s, to_s, kind)
+    WHERE to_ns - from_ns >= ${MIN_WINDOW_NS}`,
 });
 
-/** Finds runs that lack numbers for the window of a fault, and have no stored requests to compute them from. */
+/** Finds runs that have no row for the window of a fault, and have no stored requests to compute them from. */
 export async function missingWindows(data: Queryable): Promise<string[]> {
   const rows = await data.query<{ run_id: string }>(
-    `SELECT DISTINCT run_id FROM (${PLANNED}) p
+    `SELECT DISTINCT run_id FROM (${PLANNED_WINDOWS}) p
      WHERE run_id NOT IN (SELECT run_id FROM operations UNION SELECT run_id FROM attempts)
        AND NOT EXISTS (FROM service_levels s WHERE s.run_id = p.run_id AND s.from_s = p.from_s AND s.to_s = p.to_s)
      ORDER BY run_id`,

@@ -10,40 +10,40 @@ export interface Observation {
   readonly otherCpu: number | null;
 }
 
-/** The estimated difference of two configurations. For a list of more than two, `value` is the slope: the change from one to the next. */
+/** The estimated difference between two configurations. For a longer list, `value` is the slope from each configuration to the next. */
 export interface Difference extends Pick<Ratio, 'method'> {
   value: number;
-  /** Standard error by HC2 (MacKinnon and White 1985), which stays right if some configurations scatter more than others. */
-  error: number;
+  /** Standard error by HC2 (MacKinnon and White 1985), which remains valid if some configurations scatter more than others. */
+  standardError: number;
   /** Degrees of freedom by Welch (1947). The method `within blocks` uses Bell and McCaffrey's number (2002) if it is smaller. */
-  freedom: number;
+  df: number;
 }
 
 /**
- * Returns the difference of the logarithms of two means, without regard to blocks. The error is NaN if a side has only one trial, or a
- * trial that measured 0. The scatter of the logarithms is then unknown.
+ * Returns the difference of the logarithms of two means, without regard to blocks. The standard error is NaN if either list has only one
+ * value or contains 0, because the scatter of the logarithms is then unknown.
  */
-export function unpairedDifference(above: readonly number[], below: readonly number[]): Difference {
-  const variances = [above, below].flatMap((values) => {
+export function unpairedDifference(numerator: readonly number[], denominator: readonly number[]): Difference {
+  const variances = [numerator, denominator].flatMap((values) => {
     const { mean, variance } = moments(values);
     return values.map(() => (values.includes(0) ? Number.NaN : variance / (values.length * mean) ** 2));
   });
   return {
-    value: Math.log(meanOf(above) / meanOf(below)),
-    error: Math.sqrt(sumOf(variances)),
-    freedom: unequalFreedom(variances, [...above.map(() => 'above'), ...below.map(() => 'below')]),
+    value: Math.log(meanOf(numerator) / meanOf(denominator)),
+    standardError: Math.sqrt(sumOf(variances)),
+    df: welchFreedom(variances, [...numerator.map(() => 'A'), ...denominator.map(() => 'B')]),
     method: 'unpaired means',
   };
 }
 
 /**
- * Returns the weight of each place in a least-squares slope. The slope is the sum of all values, each times the weight of its place. For
- * example, the places 0 and 1 have the weights -1 and 1.
+ * Returns the weights that give the least-squares slope of values at these positions: the slope is the weighted sum of the values. For
+ * example, the positions 0 and 1 have the weights -1 and 1.
  */
-export function slopeWeights(places: readonly number[]): number[] {
-  const mean = meanOf(places);
-  const square = sumOf(places.map((place) => (place - mean) ** 2));
-  return places.map((place) => (place - mean) / square);
+export function slopeWeights(positions: readonly number[]): number[] {
+  const mean = meanOf(positions);
+  const sumOfSquares = sumOf(positions.map((position) => (position - mean) ** 2));
+  return positions.map((position) => (position - mean) / sumOfSquares);
 }
 
 /**
@@ -51,113 +51,111 @@ export function slopeWeights(places: readonly number[]): number[] {
  *
  *     value = configuration + block + slope × (share of the CPU that other programs used) + scatter
  *
- * Returns a function that estimates how much the value grows from one configuration in a list to the next. Its answer is undefined if the
- * runs are too few to determine the difference and its error.
+ * Returns a function that estimates how much the value grows from one configuration in a list to the next. That function returns undefined
+ * if the runs are too few to determine the difference and its standard error.
  */
 export function fitDifferences(runs: readonly Observation[]) {
-  const { rows, width, columnOf } = designOf(runs);
+  const { rows, width, columnOf } = designMatrix(runs);
   const values = runs.map(({ value }) => value);
   const { coefficients, residuals, inverse, hat } = leastSquares(rows, width, values);
   const names = runs.map(({ configuration }) => configuration);
   return (configurations: readonly string[]): Difference | undefined => {
     if (configurations.some((name) => !columnOf.has(name))) return undefined;
-    // a configuration that is listed twice counts at its last place
-    const places = new Map(configurations.map((name, i) => [name, i]));
-    const slope = slopeWeights([...places.values()]);
-    const asked = new Float64Array(width);
-    for (const [i, name] of [...places.keys()].entries()) asked[columnOf.get(name)!] = slope[i]!;
-    const direction = Float64Array.from(inverse, (row) => dot(asked, row));
+    // a configuration that is listed twice gets the later of its positions
+    const positions = new Map(configurations.map((name, i) => [name, i]));
+    const slope = slopeWeights([...positions.values()]);
+    const contrast = new Float64Array(width);
+    for (const [i, name] of [...positions.keys()].entries()) contrast[columnOf.get(name)!] = slope[i]!;
+    const direction = Float64Array.from(inverse, (row) => dot(contrast, row));
     const weights = rows.map((row) => sparseDot(row, direction));
-    // `back`, a weighted sum of the rows, equals `asked` only if the runs determine the difference
-    const back = new Float64Array(width);
+    // the runs determine the difference only if the weighted sum of their rows reproduces the contrast
+    const weightedRows = new Float64Array(width);
     rows.forEach(({ columns, values }, i) => {
-      for (const [k, column] of columns.entries()) back[column]! += weights[i]! * values[k]!;
+      for (const [k, column] of columns.entries()) weightedRows[column]! += weights[i]! * values[k]!;
     });
-    if (!back.every((value, j) => Math.abs(value - asked[j]!) < 1e-6)) return undefined;
-    // A run that is alone in its block has no weight and no residual, because it only tells how fast the block was. The error is unknown
-    // if the model fits a run with a weight exactly, whatever the run measured.
-    const counts = weights.map((weight) => Math.abs(weight) > 1e-9);
-    const isExact = counts.some((one, i) => one && 1 - hat[i]![i]! < 1e-9);
-    // within a single block, an unknown error is acceptable, because the runs were made one after another
-    const blocks = new Set(runs.flatMap((run) => (places.has(run.configuration) ? run.block : [])));
-    if (isExact && blocks.size > 1) return undefined;
-    const scales = weights.map((weight, i) => (counts[i] ? weight ** 2 / (1 - hat[i]![i]!) : 0));
+    if (!weightedRows.every((value, j) => Math.abs(value - contrast[j]!) < 1e-6)) return undefined;
+    // A run that is alone in its block has no weight and no residual, because it only tells how fast the block was. The standard error is
+    // unknown if a run that has weight is always fitted exactly (leverage 1), because its residual then says nothing about the scatter.
+    const hasWeight = weights.map((weight) => Math.abs(weight) > 1e-9);
+    const hasExactFit = hasWeight.some((one, i) => one && 1 - hat[i]![i]! < 1e-9);
+    // within a single block, an unknown standard error is acceptable, because the runs were made one after another
+    const blocks = new Set(runs.flatMap((run) => (positions.has(run.configuration) ? run.block : [])));
+    if (hasExactFit && blocks.size > 1) return undefined;
+    const scales = weights.map((weight, i) => (hasWeight[i] ? weight ** 2 / (1 - hat[i]![i]!) : 0));
     const variances = scales.map((scale, i) => scale * residuals[i]! ** 2);
-    const value = dot(asked, coefficients);
+    const value = dot(contrast, coefficients);
     return {
       // a rounding error must not decide the order of equal configurations
       value: Math.abs(value) < 1e-12 ? 0 : value,
-      error: isExact ? Number.NaN : Math.sqrt(sumOf(variances)),
-      freedom: Math.min(equalFreedom(scales, hat), unequalFreedom(variances, names)),
+      standardError: hasExactFit ? Number.NaN : Math.sqrt(sumOf(variances)),
+      df: Math.min(bellMcCaffreyFreedom(scales, hat), welchFreedom(variances, names)),
       method: 'within blocks',
     };
   };
 }
 
 /**
- * The slope needs this many runs in which other programs used the CPU. The runs must also outnumber the blocks and configurations together
- * by this many. With fewer runs, the slope would only fit the scatter.
+ * The slope for the CPU use of other programs is fitted only if they used the CPU in this many runs, and if the runs outnumber the blocks
+ * and configurations together by this many. With fewer runs, the slope would only fit the scatter.
  */
-const LEAST_FOR_SLOPE = 8;
+const MIN_RUNS_FOR_SLOPE = 8;
 
 /**
  * The design matrix. It has a row for each run, and a column for each block and each configuration. If enough runs show the effect of other
  * programs, one more column has their share of the CPU. Blocks come first, because there are many, with few runs each. Most of the matrix
  * then stays 0 while it is solved.
  *
- * A negative share counts as 0. The share is what the kernel's ticks count, minus what the nodes' control groups count. Without other
- * programs, the difference is negative, and its size only depends on the load of the nodes.
+ * The share is the CPU time by the kernel's ticks minus that of the nodes' cgroups. Without other programs, it is negative, and depends
+ * only on the load of the nodes. A negative share therefore counts as 0.
  */
-function designOf(runs: readonly Observation[]) {
+function designMatrix(runs: readonly Observation[]) {
   const blocks = [...new Set(runs.map(({ block }) => block))];
   const configurations = [...new Set(runs.map(({ configuration }) => configuration))];
   const columnOfBlock = new Map(blocks.map((name, i) => [name, i]));
   const columnOf = new Map(configurations.map((name, i) => [name, blocks.length + i]));
-  const slope = blocks.length + configurations.length;
-  const used = runs.map(({ otherCpu }) => (otherCpu === null ? null : Math.max(0, otherCpu)));
-  const shares = used.filter((share) => share !== null);
-  const mean = meanOf(shares);
-  const disturbed = shares.filter((share) => share > 0).length;
-  const hasSlope = Math.min(runs.length - slope, disturbed) >= LEAST_FOR_SLOPE && new Set(shares).size > 1;
+  const slopeColumn = blocks.length + configurations.length;
+  const cpuShares = runs.map(({ otherCpu }) => (otherCpu === null ? null : Math.max(0, otherCpu)));
+  const knownShares = cpuShares.filter((share) => share !== null);
+  const mean = meanOf(knownShares);
+  const disturbedRuns = knownShares.filter((share) => share > 0).length;
+  const hasSlope =
+    Math.min(runs.length - slopeColumn, disturbedRuns) >= MIN_RUNS_FOR_SLOPE && new Set(knownShares).size > 1;
   const rows = runs.map(({ configuration, block }, i) => {
     const indicators = [columnOfBlock.get(block)!, columnOf.get(configuration)!];
     if (!hasSlope) return { columns: indicators, values: [1, 1] };
-    return { columns: [...indicators, slope], values: [1, 1, (used[i] ?? mean) - mean] };
+    return { columns: [...indicators, slopeColumn], values: [1, 1, (cpuShares[i] ?? mean) - mean] };
   });
-  return { rows, width: slope + Number(hasSlope), columnOf };
+  return { rows, width: slopeColumn + Number(hasSlope), columnOf };
 }
 
 /**
  * Degrees of freedom by Bell and McCaffrey, which assume that all configurations scatter alike. A scaled chi-square distribution with this
  * number has the same mean and the same variance as the estimator of the variance.
  */
-function equalFreedom(scales: readonly number[], hat: readonly Float64Array[]): number {
-  const counted = [...scales.keys()].filter((i) => scales[i] !== 0);
-  let [trace, square] = [0, 0];
-  for (const [k, i] of counted.entries()) {
+function bellMcCaffreyFreedom(scales: readonly number[], hat: readonly Float64Array[]): number {
+  const weightedRuns = [...scales.keys()].filter((i) => scales[i] !== 0);
+  let [trace, sumOfSquares] = [0, 0];
+  for (const [k, i] of weightedRuns.entries()) {
     const row = hat[i]!;
-    const rest = scales[i]! * (1 - row[i]!);
-    trace += rest;
-    square += rest ** 2;
+    const diagonal = scales[i]! * (1 - row[i]!);
+    trace += diagonal;
+    sumOfSquares += diagonal ** 2;
     // the matrix is symmetric, so each pair is counted once and doubled
     for (let l = 0; l < k; l++) {
-      const j = counted[l]!;
-      square += 2 * scales[i]! * scales[j]! * row[j]! ** 2;
+      const j = weightedRuns[l]!;
+      sumOfSquares += 2 * scales[i]! * scales[j]! * row[j]! ** 2;
     }
   }
-  return trace ** 2 / square;
+  return trace ** 2 / sumOfSquares;
 }
 
 /**
  * Degrees of freedom by Welch. If one configuration scatters more than the others, only its own runs tell how much. Then the number by
  * Bell and McCaffrey is too large.
  */
-function unequalFreedom(variances: readonly number[], names: readonly string[]): number {
-  const parts = [...groupBy(variances.keys(), (i) => names[i]!).values()].map((runs) => ({
-    sum: runs.reduce((sum, i) => sum + variances[i]!, 0),
-    n: runs.length,
-  }));
-  const total = parts.reduce((all, { sum }) => all + sum, 0);
-  const square = parts.reduce((all, { sum, n }) => all + (sum === 0 ? 0 : sum ** 2 / Math.max(n - 1, 1)), 0);
-  return square === 0 ? Number.POSITIVE_INFINITY : total ** 2 / square;
+function welchFreedom(variances: readonly number[], names: readonly string[]): number {
+  const groups = [...groupBy(variances.keys(), (i) => names[i]!).values()];
+  const sums = groups.map((runs) => sumOf(runs.map((i) => variances[i]!)));
+  const sumOfSquares = sumOf(sums.map((sum, i) => sum ** 2 / Math.max(groups[i]!.length - 1, 1)));
+  return sumOfSquares === 0 ? Number.POSITIVE_INFINITY : sumOf(sums) ** 2 / sumOfSquares;
 }

@@ -23,18 +23,17 @@ export interface Ratio extends Estimate {
 }
 
 /**
- * The mean over trials, with a 95 % interval by Student's t. The interval is cut at 0, because nothing that we measure can be negative.
+ * The mean over trials, with a 95 % interval by Student's t. The interval is clipped at 0, because nothing that we measure can be negative.
  *
- * If trials scatter normally or are slightly skewed, the interval contains the truth in 93 to 97 of 100 campaigns. If trials are strongly
- * skewed (exponential, for example), it does so in only 88 to 92 of 100. The usual bootstrap, which resamples the trials, would be worse.
- * With three trials, its interval contains the truth in only 75 of 100 campaigns.
+ * If trials scatter normally or are slightly skewed, the interval contains the true mean in 93 to 97 % of campaigns. If they are strongly
+ * skewed (exponential, for example), it does so in 88 to 92 %. The usual bootstrap would be worse: 75 % with three trials.
  */
 export function meanEstimate(values: readonly number[]): Estimate {
-  const { low, ...rest } = signedMean(values);
+  const { low, ...rest } = unclippedMean(values);
   return { ...rest, low: low === null ? null : Math.max(0, low) };
 }
 
-/** Returns the mean of shares. Its interval is cut at 1, because no share is larger. */
+/** Returns the mean of shares. Its interval is clipped at 1, because no share is larger. */
 export function shareEstimate(shares: readonly number[]): Estimate {
   const { high, ...mean } = meanEstimate(shares);
   return { ...mean, high: high && Math.min(1, high) };
@@ -42,20 +41,20 @@ export function shareEstimate(shares: readonly number[]): Estimate {
 
 /** Returns the geometric mean of positive values. Its interval is computed from the mean of their logarithms. */
 export function geometricEstimate(values: readonly number[]): Estimate {
-  const { value, low, high, trials } = signedMean(values.map(Math.log));
-  const back = (one: number | null) => (one === null ? null : Math.exp(one));
-  return { value: Math.exp(value), low: back(low), high: back(high), trials };
+  const { value, low, high, trials } = unclippedMean(values.map(Math.log));
+  const expOrNull = (one: number | null) => (one === null ? null : Math.exp(one));
+  return { value: Math.exp(value), low: expOrNull(low), high: expOrNull(high), trials };
 }
 
-function signedMean(values: readonly number[]): Estimate {
+function unclippedMean(values: readonly number[]): Estimate {
   const trials = values.length;
   const { mean, variance } = moments(values);
   if (trials < 2) return { value: mean, low: null, high: null, trials };
-  const reach = jstat.studentt.inv(0.975, trials - 1) * Math.sqrt(variance / trials);
-  return { value: mean, low: mean - reach, high: mean + reach, trials };
+  const halfWidth = jstat.studentt.inv(0.975, trials - 1) * Math.sqrt(variance / trials);
+  return { value: mean, low: mean - halfWidth, high: mean + halfWidth, trials };
 }
 
-/** Returns the mean, and the variance of single values (divided by n − 1). */
+/** Returns the mean, and the sample variance (divided by n − 1). */
 export function moments(values: readonly number[]) {
   const mean = meanOf(values);
   return { mean, variance: sumOf(values.map((value) => (value - mean) ** 2)) / (values.length - 1) };

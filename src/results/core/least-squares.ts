@@ -1,26 +1,26 @@
 /** A row of a matrix without its zeros. Nearly all of the design matrix is 0. */
-interface Sparse {
+interface SparseRow {
   readonly columns: readonly number[];
   readonly values: readonly number[];
 }
 
 /**
  * Fits `values` to a design matrix with `width` columns by least squares. A column gets the coefficient 0 if it is a linear combination of
- * earlier columns. The fitted values stay the same, and so does every difference of coefficients that the data determine.
+ * earlier columns. This choice affects neither the fitted values nor any difference of coefficients that the data determine.
  */
-export function leastSquares(rows: readonly Sparse[], width: number, values: readonly number[]) {
-  const products = Array.from({ length: width }, () => new Float64Array(width));
-  const right = new Float64Array(width);
+export function leastSquares(rows: readonly SparseRow[], width: number, values: readonly number[]) {
+  const normalMatrix = Array.from({ length: width }, () => new Float64Array(width));
+  const rightHandSide = new Float64Array(width);
   rows.forEach((row, r) => {
     for (let a = 0; a < row.columns.length; a++) {
       const [column, value] = [row.columns[a]!, row.values[a]!];
-      right[column]! += value * values[r]!;
+      rightHandSide[column]! += value * values[r]!;
       for (let b = 0; b < row.columns.length; b++)
-        products[column]![row.columns[b]!]! += value * row.values[b]!;
+        normalMatrix[column]![row.columns[b]!]! += value * row.values[b]!;
     }
   });
-  const inverse = invert(products);
-  const coefficients = Float64Array.from(inverse, (row) => dot(row, right));
+  const inverse = invert(normalMatrix);
+  const coefficients = Float64Array.from(inverse, (row) => dot(row, rightHandSide));
   const residuals = Float64Array.from(values, (value, i) => value - sparseDot(rows[i]!, coefficients));
   // the hat matrix tells how much each observation (column) counts in each fitted value (row)
   const hat = rows.map(() => new Float64Array(rows.length));
@@ -32,7 +32,7 @@ export function leastSquares(rows: readonly Sparse[], width: number, values: rea
   return { coefficients, residuals, inverse, hat };
 }
 
-export function sparseDot({ columns, values }: Sparse, other: Float64Array): number {
+export function sparseDot({ columns, values }: SparseRow, other: Float64Array): number {
   let sum = 0;
   for (let k = 0; k < columns.length; k++) sum += values[k]! * other[columns[k]!]!;
   return sum;
@@ -46,19 +46,19 @@ function invert(matrix: readonly Float64Array[]): Float64Array[] {
     Float64Array.from({ length: 2 * n }, (_, j) => row[j] ?? Number(j === n + i)),
   );
   const dependent = new Set<number>();
-  for (const [k, from] of rows.entries()) {
-    const pivot = from[k]!;
+  for (const [k, pivotRow] of rows.entries()) {
+    const pivot = pivotRow[k]!;
     if (Math.abs(pivot) < 1e-9 * Math.max(1, Math.abs(matrix[k]![k]!))) {
       dependent.add(k);
       continue;
     }
     // nearly the whole row is 0, so skip the zeros
-    const filled = [...from.keys()].filter((j) => from[j] !== 0);
-    for (const j of filled) from[j]! /= pivot;
+    const nonZeroColumns = [...pivotRow.keys()].filter((j) => pivotRow[j] !== 0);
+    for (const j of nonZeroColumns) pivotRow[j]! /= pivot;
     for (const row of rows) {
       const factor = row[k]!;
-      if (row === from || factor === 0) continue;
-      for (const j of filled) row[j]! -= factor * from[j]!;
+      if (row === pivotRow || factor === 0) continue;
+      for (const j of nonZeroColumns) row[j]! -= factor * pivotRow[j]!;
     }
   }
   return rows.map((row, i) =>

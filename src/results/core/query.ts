@@ -10,26 +10,26 @@ export class MissingData extends Error {
   override name = 'MissingData';
 }
 
-/** Returns the list that was asked for, or an empty one if the dataset lacks the data. */
-export async function orNone<T>(asked: Promise<readonly T[]>): Promise<T[]> {
+/** Awaits a list. Returns an empty list in place of a `MissingData` error. */
+export async function orNone<T>(list: Promise<readonly T[]>): Promise<T[]> {
   try {
-    return [...(await asked)];
+    return [...(await list)];
   } catch (error) {
     if (error instanceof MissingData) return [];
     throw error;
   }
 }
 
-/** Returns a function that runs a query only once for each dataset, because several figures need the same answer. */
+/** Caches the answer to a query for each dataset, because several figures need the same answer. */
 export function cached<A>(query: (data: Queryable) => Promise<A>): (data: Queryable) => Promise<A> {
   const answers = new WeakMap<Queryable, Promise<A>>();
   return (data) => {
-    const known = answers.get(data) ?? query(data);
-    answers.set(data, known);
-    known.catch((error) => {
-      // an interrupted query can be asked again, for example after a click on a notebook's stop button
+    const answer = answers.get(data) ?? query(data);
+    answers.set(data, answer);
+    answer.catch((error) => {
+      // a query may have been interrupted, for example by a notebook's stop button, so the next call tries again
       if (!(error instanceof MissingData)) answers.delete(data);
     });
-    return known;
+    return answer;
   };
 }

@@ -13,7 +13,7 @@ export interface Result extends Table {
   readonly perRun: string;
   /** What the rows are computed from. A dataset can leave out requests, but not samples. Only `FORMER_RESULTS` are made from `results`. */
   readonly from: 'requests' | 'samples' | 'results';
-  /** Whether the result is only used to show single runs. Then its rows may have different versions, because the runs are not compared. */
+  /** Whether the result only serves to show single runs. Its rows may then have different versions, because the runs are not compared. */
   readonly ofRuns: boolean;
 }
 
@@ -26,7 +26,7 @@ const definition = integer(
 export const kind = varchar('kind', 'read or write', { oneOf: ['read', 'write'] });
 
 /** Declares a result. Adds the columns `run_id` and `definition`, and puts `run_id` first in the key. */
-export function result<const N extends string, const C extends readonly Column[]>(declared: {
+export function result<const N extends string, const C extends readonly Column[]>(declaration: {
   name: N;
   version: number;
   /** Describes a row: it completes the sentence “A row is …”. */
@@ -40,10 +40,10 @@ export function result<const N extends string, const C extends readonly Column[]
   perRun: string;
   ofRuns?: boolean;
 }) {
-  const { large, from = 'requests', ofRuns = false, ...rest } = declared;
-  const columns = [runId, ...declared.columns, definition] as const;
-  const key = ['run_id', ...declared.key];
-  const file = `results/${declared.name}.${large ? 'parquet' : 'csv'}`;
+  const { large, from = 'requests', ofRuns = false, ...rest } = declaration;
+  const columns = [runId, ...declaration.columns, definition] as const;
+  const key = ['run_id', ...declaration.key];
+  const file = `results/${declaration.name}.${large ? 'parquet' : 'csv'}`;
   return { ...rest, from, ofRuns, file, columns, key, sortedBy: key } satisfies Result & { name: N };
 }
 

@@ -15,26 +15,26 @@ import { RESULT_TABLES } from './tables.js';
 /** Results are computed for about this many requests at once, so that memory does not grow with the dataset. */
 const BATCH_REQUESTS = 4_000_000;
 
-/** The results of these runs are copied from `dataset`, not computed. Either requests are missing, or the results have an old format. */
+/** Runs whose results are copied from `dataset` rather than computed: their requests are missing, or their results have an old format. */
 export interface KeptRuns {
   dataset: Pick<Dataset, 'query'>;
-  /** `was` is the name of the run in that dataset. */
+  /** `was` is the run's former name, which it has in `dataset`. */
   runs: readonly { readonly run: { readonly run_id: string }; readonly was: string }[];
 }
 
-/** Writes the results of every run into the folder of a dataset. The tables must be there already. */
-export async function storeResults(folder: string, kept: readonly KeptRuns[] = []): Promise<void> {
+/** Writes the results of every run into the folder of a dataset. The folder must already have the dataset's other tables. */
+export async function storeResults(folder: string, keptRuns: readonly KeptRuns[] = []): Promise<void> {
   using duck = await openDuck();
-  const here = new Set(await makeResults(duck, folder));
-  const oneOf = (runs: Iterable<string>) => `run_id IN (${[...runs].map(literal).join(', ')})`;
+  const computedRuns = new Set(await makeResults(duck, folder));
+  const runIdIn = (runs: Iterable<string>) => `run_id IN (${[...runs].map(literal).join(', ')})`;
   for (const result of RESULT_TABLES.filter(({ from }) => from === 'requests')) {
-    for (const { dataset, runs: all } of kept) {
-      const runs = result.ofRuns ? all.filter(({ run }) => !here.has(run.run_id)) : all;
+    for (const { dataset, runs: all } of keptRuns) {
+      const runs = result.ofRuns ? all.filter(({ run }) => !computedRuns.has(run.run_id)) : all;
       if (runs.length === 0) continue; // a query would make an older dataset compute all of its results, even for no runs
-      const names = new Map(runs.map(({ run, was }) => [was, run.run_id]));
-      const rows = await dataset.query(`SELECT * FROM ${result.name} WHERE ${oneOf(names.keys())}`);
-      await duck.connection.run(`DELETE FROM ${result.name} WHERE ${oneOf(names.values())}`);
-      const renamed = rows.map((row) => ({ ...row, run_id: names.get(String(row['run_id'])) }));
+      const newNames = new Map(runs.map(({ run, was }) => [was, run.run_id]));
+      const rows = await dataset.query(`SELECT * FROM ${result.name} WHERE ${runIdIn(newNames.keys())}`);
+      await duck.connection.run(`DELETE FROM ${result.name} WHERE ${runIdIn(newNames.values())}`);
+      const renamed = rows.map((row) => ({ ...row, run_id: newNames.get(String(row['run_id'])) }));
       await appendRows(duck, result, result.name, renamed);
     }
   }
@@ -60,8 +60,8 @@ export async function makeResults(duck: Duck, folder: string): Promise<string[]>
   await connection.run('CREATE TABLE times AS FROM load_times');
   await connection.run('CREATE OR REPLACE VIEW load_times AS FROM times');
   await connection.run(`CREATE OR REPLACE VIEW requests AS ${EVERY_REQUEST}`);
-  // A join keeps one side in memory. DuckDB misjudges the size of views, and would keep the requests. Without this optimizer, DuckDB keeps
-  // the right side, which is the smaller one in all of our queries.
+  // A join keeps one side in memory. DuckDB misjudges the size of views, and would keep the requests. With this optimizer disabled, it
+  // keeps the right-hand side, which is the smaller one in all of our queries.
   await connection.run("SET disabled_optimizers = 'build_side_probe_side'");
   await connection.run('SET threads = 2'); // each thread needs memory for its own copy of the values for quantiles
   for (const result of RESULT_TABLES) await createTable(duck, result, result.name);

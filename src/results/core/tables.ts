@@ -10,7 +10,8 @@ export const RESULT_TABLES: readonly Result[] = Object.values(RESULTS);
 /** The tables that a new dataset has. */
 export const TABLES_NOW: readonly Table[] = [...Object.values(TABLES), ESTIMATES, ...RESULT_TABLES];
 
-/** The tables that a dataset may have. `FORMER_RESULTS` are in older datasets, and in all that `dataset pack` made. */
+/** The tables that a dataset may have. `FORMER_RESULTS` are in older datasets, and in every packed dataset. */
 export const ALL_TABLES: readonly Table[] = [...TABLES_NOW, ...Object.values(FORMER_RESULTS)];
+/** The tables that SQL can query. `requests` is a view. */
 export const QUERY_TABLES: readonly Table[] = [REQUESTS, ...ALL_TABLES];
 export const PACKED_TABLES: readonly Table[] = [PACKED_REQUESTS, ...ALL_TABLES];

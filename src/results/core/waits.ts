@@ -1,4 +1,4 @@
-/** A waiting time. It is censored if the wait was cut short, and would have been longer. */
+/** A waiting time in s. A censored wait was cut short, so its time is only a lower bound. */
 export interface Waited {
   readonly time: number;
   readonly censored: boolean;
@@ -6,56 +6,56 @@ export interface Waited {
 
 export type Waits = ReturnType<typeof waitsOf>;
 
-/** Groups of waits are more than this many seconds apart: half the time after which go-dqlite gives up connecting. */
-const APART_S = 2.5;
+/** A longer gap between two waits starts a new group. This is half the time after which go-dqlite gives up connecting. */
+const MAX_GAP_S = 2.5;
 
 /**
  * Describes how long clients waited in each trial of a configuration. Waits of similar length form groups (`humps`). If there are several
- * groups, the mean and the median may be far from every trial. Censored waits belong to no group.
+ * groups, the mean and the median may be far from every trial. Censored waits belong to no group. `steps` is the Kaplan-Meier curve.
  */
 export function waitsOf(waits: readonly Waited[]) {
   const humps: { least: number; most: number; trials: number }[] = [];
-  const own = waits.filter((one) => !one.censored).map(({ time }) => time);
-  for (const time of own.sort((a, b) => a - b)) {
+  const times = waits.filter((one) => !one.censored).map(({ time }) => time);
+  for (const time of times.sort((a, b) => a - b)) {
     const last = humps.at(-1);
-    if (last && time - last.most <= APART_S) Object.assign(last, { most: time, trials: last.trials + 1 });
+    if (last && time - last.most <= MAX_GAP_S) Object.assign(last, { most: time, trials: last.trials + 1 });
     else humps.push({ least: time, most: time, trials: 1 });
   }
   return { waits, steps: kaplanMeier(waits), humps };
 }
 
 /** 95 % of a normal distribution lie within this many standard deviations of its mean. */
-const Z = 1.959964;
+const Z_95 = 1.959964;
 
 /**
  * Estimates the share of waits that are over by each time (Kaplan and Meier 1958). Each share has its own 95 % interval, by Greenwood's
  * variance. The log(-log) scale keeps the interval between 0 and 1. Where the share is 1, `low` and `high` are null.
  */
 export function kaplanMeier(waits: readonly Waited[]) {
-  const ended = waits.filter((one) => !one.censored).map(({ time }) => time);
-  const times = [...new Set(ended)].sort((a, b) => a - b);
+  const endTimes = waits.filter((one) => !one.censored).map(({ time }) => time);
+  const times = [...new Set(endTimes)].sort((a, b) => a - b);
   let [survival, greenwood] = [1, 0];
   return times.map((time) => {
     const atRisk = waits.filter((one) => one.time >= time).length;
-    const over = ended.filter((one) => one === time).length;
-    survival *= 1 - over / atRisk;
-    greenwood += over / (atRisk * (atRisk - over));
-    const power = Math.exp((Z * Math.sqrt(greenwood)) / Math.log(survival));
+    const endCount = endTimes.filter((one) => one === time).length;
+    survival *= 1 - endCount / atRisk;
+    greenwood += endCount / (atRisk * (atRisk - endCount));
+    const power = Math.exp((Z_95 * Math.sqrt(greenwood)) / Math.log(survival));
     const [low, high] = survival > 0 ? [1 - survival ** power, 1 - survival ** (1 / power)] : [null, null];
     return { time, share: 1 - survival, low, high };
   });
 }
 
-/** A fault's lift is recorded up to this many seconds late, so a success just before that record may be due to the lift. */
-const RECORDED_LATE_S = 0.05;
+/** A lift is recorded up to this much too late. A wait that ends just before the record is censored, as the lift may have ended it. */
+const MAX_LIFT_DELAY_S = 0.05;
 
 /**
- * Returns a waiting time. It is censored if the fault was lifted, or the run ended, before the wait was over.
- * @param over when the wait was over; null if it was not
- * @param ended when the fault was lifted or the run ended; null if neither is known
+ * Returns a waiting time, which is censored if the wait lasted until the cut-off.
+ * @param endS when the wait ended; null if it never did
+ * @param cutoffS when the fault was lifted or the run ended; null if neither is known
  */
-export function waitUntil(over: number | null, ended: number | null): Waited {
-  if (over !== null && (ended === null || over < ended - RECORDED_LATE_S))
-    return { time: over, censored: false };
-  return { time: ended ?? 0, censored: true };
+export function waitUntil(endS: number | null, cutoffS: number | null): Waited {
+  if (endS !== null && (cutoffS === null || endS < cutoffS - MAX_LIFT_DELAY_S))
+    return { time: endS, censored: false };
+  return { time: cutoffS ?? 0, censored: true };
 }

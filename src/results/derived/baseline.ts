@@ -2,57 +2,56 @@ import { faultDescription, NO_FAULT } from '../../vocabulary/faults.js';
 import { COMPARABLE } from '../core/setting.js';
 import type { Configuration } from './configurations.js';
 
-const EQUAL = COMPARABLE.filter((name) => name !== 'client_settings');
-const SAME_FAULT = ['scenario', 'fault', 'target_role', 'inject_at_s', 'lift_at_s'] as const;
+const SHARED_COLUMNS = COMPARABLE.filter((name) => name !== 'client_settings');
+const FAULT_COLUMNS = ['scenario', 'fault', 'target_role', 'inject_at_s', 'lift_at_s'] as const;
 
 /** Returns `one` and all configurations that can be compared with `one`. Faults and client settings may differ. */
 export function comparableWith<T extends Configuration>(one: Configuration, all: readonly T[]): T[] {
-  return all.filter((other) => [...EQUAL, 'workers' as const].every((name) => other[name] === one[name]));
+  const columns = [...SHARED_COLUMNS, 'workers' as const];
+  return all.filter((other) => columns.every((name) => other[name] === one[name]));
 }
 
 /**
- * Finds the configuration that a fault is compared with. The best choice is a control. A control has the same fault at a severity that does
- * nothing, so that only the side effects remain. A control itself, and a fault without a control, are compared with a configuration without
- * a fault.
- *
- * A control must have the same client settings. A configuration without a fault may have other time-outs. If possible, its `driver_role`
- * is the same.
+ * Finds the configuration that a fault is compared with. The first choice is a control: the same fault with the same client settings, at a
+ * severity that does nothing, so that only the side effects of injecting it remain. A control itself, or a fault without a control, is
+ * compared with a configuration without a fault. That configuration may have other time-outs, and has the same `driver_role` if possible.
  */
 export function baselineOf<T extends Configuration>(one: Configuration, all: readonly T[]): T | undefined {
   const candidates = comparableWith(one, all);
-  const sameClient = (other: T) => other.client_settings === one.client_settings;
-  const sameFault = (other: T) => SAME_FAULT.every((name) => other[name] === one[name]);
-  const control = candidates.find((other) => isControl(other) && sameClient(other) && sameFault(other));
+  const hasSameClient = (other: T) => other.client_settings === one.client_settings;
+  const hasSameFault = (other: T) => FAULT_COLUMNS.every((name) => other[name] === one[name]);
+  const control = candidates.find((other) => isControl(other) && hasSameClient(other) && hasSameFault(other));
   if (control && !isControl(one)) return control;
   const healthy = candidates.filter(({ fault }) => fault === NO_FAULT);
   const sameDriver = healthy.filter((other) => other.driver_role === one.driver_role);
   const baselines = sameDriver.length > 0 ? sameDriver : healthy;
   return (
-    baselines.find(sameClient) ?? baselines.find((other) => withoutTimeouts(other) === withoutTimeouts(one))
+    baselines.find(hasSameClient) ??
+    baselines.find((other) => clientSettingsKey(other) === clientSettingsKey(one))
   );
 }
 
 /** Finds the baseline of a load curve: its lowest load. */
 export function lowestLoad<T extends Configuration>(one: Configuration, all: readonly T[]): T | undefined {
-  const curve = all.filter((other) => other.fault === NO_FAULT && curveOf(other) === curveOf(one));
+  const curve = all.filter((other) => other.fault === NO_FAULT && loadCurveKey(other) === loadCurveKey(one));
   const loadOf = ({ trials, workers }: T) => trials[0]!.offered_per_s ?? workers;
   return curve.sort((a, b) => loadOf(a) - loadOf(b))[0];
 }
 
-/** Returns a key that all points of a load curve share. They differ in the number of workers, or in the rate of an open loop. */
-export function curveOf(one: Configuration): string {
+/** Returns a key that all points of a load curve share. The points differ in the number of workers, or in the rate of an open loop. */
+export function loadCurveKey(one: Configuration): string {
   const { rate: _, ...settings } = JSON.parse(one.client_settings ?? '{}');
   const workers = one.arrivals === 'open' ? one.workers : '';
-  return [...EQUAL.map((name) => one[name]), JSON.stringify(settings), workers].join('\n');
+  return [...SHARED_COLUMNS.map((name) => one[name]), JSON.stringify(settings), workers].join('\n');
 }
 
-/** Whether the fault has the severity that does nothing. */
+/** Whether the fault is injected at a severity that does nothing, which shows the side effects of injecting it. */
 export function isControl({ fault, severity }: Pick<Configuration, 'fault' | 'severity'>): boolean {
   return severity !== null && severity === faultDescription(fault)?.control;
 }
 
-function withoutTimeouts({ client_settings }: Configuration): string {
+function clientSettingsKey({ client_settings }: Configuration): string {
   const settings = Object.entries(JSON.parse(client_settings ?? '{}'));
-  // final reads come after the workload
+  // `final_reads` is ignored as well, because these reads come after the workload
   return JSON.stringify(settings.filter(([name]) => !/_timeout_s$|^final_reads$/.test(name)).sort());
 }

@@ -1,44 +1,44 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { openSynthetic } from '../../testing/synthetic-dataset.js';
-import { claims, verdicts } from './claims.js';
+import { claims, judgeClaims } from './claims.js';
 
 /** A part that claims a ratio of at most 1. */
-const part = (value: number, chance: number) => ({
+const part = (value: number, pValue: number) => ({
   ours: { value, low: null, high: null, trials: 5, method: 'within blocks' as const },
-  ...{ chance, is: 'at most' as const, bound: 1 },
+  ...{ pValue, is: 'at most' as const, bound: 1 },
 });
 const shown = part(0.5, 0.001);
 const denied = part(2, 0.001);
 const open = part(0.9, 0.6);
-const untested = { ...shown, ours: null, chance: null };
+const untested = { ...shown, ours: null, pValue: null };
 
 test('a claim holds if all of its parts are shown, and does not hold if one is refuted', () => {
-  assert.deepEqual(verdicts([[shown]]), ['holds']);
-  assert.deepEqual(verdicts([[shown, shown]]), ['holds']);
-  assert.deepEqual(verdicts([[{ ...denied, is: 'at least' }]]), ['holds']);
-  assert.deepEqual(verdicts([[denied]]), ['does not hold']);
-  assert.deepEqual(verdicts([[shown, denied]]), ['does not hold']);
+  assert.deepEqual(judgeClaims([[shown]]), ['holds']);
+  assert.deepEqual(judgeClaims([[shown, shown]]), ['holds']);
+  assert.deepEqual(judgeClaims([[{ ...denied, is: 'at least' }]]), ['holds']);
+  assert.deepEqual(judgeClaims([[denied]]), ['does not hold']);
+  assert.deepEqual(judgeClaims([[shown, denied]]), ['does not hold']);
 });
 
 test('a claim is undecided if some of its parts are neither shown nor refuted', () => {
-  assert.deepEqual(verdicts([[open]]), ['undecided']);
-  assert.deepEqual(verdicts([[shown, open]]), ['undecided']);
-  assert.deepEqual(verdicts([[{ ...open, chance: null }]]), ['undecided'], 'one trial has no test');
+  assert.deepEqual(judgeClaims([[open]]), ['undecided']);
+  assert.deepEqual(judgeClaims([[shown, open]]), ['undecided']);
+  assert.deepEqual(judgeClaims([[{ ...open, pValue: null }]]), ['undecided'], 'one trial has no test');
 });
 
 test('a claim with an untested part is not tested, unless another part refutes it', () => {
-  assert.deepEqual(verdicts([[untested]]), ['not tested']);
-  assert.deepEqual(verdicts([[shown, untested]]), ['not tested']);
-  assert.deepEqual(verdicts([[denied, untested]]), ['does not hold']);
+  assert.deepEqual(judgeClaims([[untested]]), ['not tested']);
+  assert.deepEqual(judgeClaims([[shown, untested]]), ['not tested']);
+  assert.deepEqual(judgeClaims([[denied, untested]]), ['does not hold']);
 });
 
 test('more claims need more certainty for each', () => {
   const fair = part(0.9, 0.03);
-  assert.deepEqual(verdicts([[fair]]), ['holds']);
-  assert.deepEqual(verdicts([[fair], [fair]]), ['undecided', 'undecided']);
+  assert.deepEqual(judgeClaims([[fair]]), ['holds']);
+  assert.deepEqual(judgeClaims([[fair], [fair]]), ['undecided', 'undecided']);
   assert.deepEqual(
-    verdicts([[shown], [fair]]),
+    judgeClaims([[shown], [fair]]),
     ['holds', 'holds'],
     'Holm: the surest first, the rest by what is left',
   );
@@ -46,9 +46,9 @@ test('more claims need more certainty for each', () => {
 
 test('a claim that was tested counts, however large its p-value is', () => {
   const fair = part(0.9, 0.03);
-  assert.deepEqual(verdicts([[fair], [part(0.9, 1)]]), ['undecided', 'undecided']);
-  assert.deepEqual(verdicts([[fair], [shown, part(1.1, 0.6)]]), ['undecided', 'undecided']);
-  assert.deepEqual(verdicts([[fair], [untested]]), ['holds', 'not tested']);
+  assert.deepEqual(judgeClaims([[fair], [part(0.9, 1)]]), ['undecided', 'undecided']);
+  assert.deepEqual(judgeClaims([[fair], [shown, part(1.1, 0.6)]]), ['undecided', 'undecided']);
+  assert.deepEqual(judgeClaims([[fair], [untested]]), ['holds', 'not tested']);
 });
 
 test('if the severity of 2022 was not confirmed, a harder one takes its place, and is named', async (context) => {
@@ -65,12 +65,12 @@ test('if the severity of 2022 was not confirmed, a harder one takes its place, a
   const part = (words: string) => judged.find(({ claim }) => claim.includes(words))!.parts[0]!;
   const cpu = part('short of CPU costs hardly any reads');
   assert.deepEqual(
-    cpu.harder.map(({ severity }) => severity),
+    cpu.substitutes.map(({ severity }) => severity),
     [0.02],
   );
   assert.ok(Math.abs(cpu.ours!.value - 0.97) < 0.01);
   assert.equal(part('follower with little memory').ours, null);
-  assert.deepEqual(part('The crash of a follower').harder, []);
+  assert.deepEqual(part('The crash of a follower').substitutes, []);
 });
 
 test('if two scenarios have the same fault, the one with more confirmed runs counts', async (context) => {

@@ -5,44 +5,44 @@ import { holm } from '../core/holm.js';
 import { type Ratio, sumOf } from '../core/interval.js';
 import type { Queryable } from '../core/query.js';
 import { evidenceByRun } from '../runs/evidence.js';
-import { type Configuration, configurationsOrNone, workersOfMost } from './configurations.js';
-import { type EstimateRow, numberOf } from './estimates.js';
+import { type Configuration, configurationsOrNone, usualWorkerCount } from './configurations.js';
+import { type EstimateRow, estimateOfRow } from './estimates.js';
 import { FAULT_WORKERS_2022, isPublishedAs, published } from './published.js';
 
 /**
- * Finds the configurations that the claims of 2022 compare, ordered as in `Part.steps`. A part of a claim is left out if this dataset did
- * not measure it as in 2022.
+ * Finds the configurations of this dataset that the claims of 2022 compare. Each part of a claim is a bound on a ratio, and its
+ * configurations go from the denominator to the numerator. A part is left out if the dataset did not measure it as in 2022.
  */
-export async function claimed(data: Queryable) {
+export async function measuredClaimParts(data: Queryable) {
   const all = await configurationsOrNone(data);
-  const usual = workersOfMost(all);
-  const known = published();
+  const usualWorkers = usualWorkerCount(all);
+  const publishedValues = published();
   const evidence = await evidenceByRun(data);
-  // In 2022, each CPU hog had its own control group. If the evidence names the node `host`, all CPU hogs shared one control group.
-  // Together, they then had the CPU weight of a single hog.
-  const hogsTogether = ({ trials }: Configuration) =>
+  // In 2022, each CPU hog had its own cgroup. If the evidence names the node `host`, all hogs shared one cgroup, and together had the CPU
+  // weight of a single hog. Such runs cannot test a claim.
+  const hasSharedCgroup = ({ trials }: Configuration) =>
     trials.some(({ run_id }) =>
       evidence.get(run_id)?.some(({ metric, node }) => metric === 'burner_cpu_time' && node === 'host'),
     );
-  // If a fault was not confirmed at the severity of 2022, the next harder severity counts instead. Severities that 2022 measured, too, are
-  // skipped. A harder fault costs at least as much, so that the effect is an upper bound.
-  const find = ({ fault, role, severity, workers = usual }: Selector): Configuration | undefined => {
-    const like = all.filter(
+  // If a fault was not confirmed at the severity of 2022, the next harder severity is its substitute, whose cost is an upper bound. A
+  // severity that has a published value of its own is never a substitute.
+  const find = ({ fault, role, severity, workers = usualWorkers }: Selector): Configuration | undefined => {
+    const matches = all.filter(
       (one) => one.fault === fault && one.target_role === role && one.workers === workers,
     );
-    if (severity === undefined) return like[0];
+    if (severity === undefined) return matches[0];
     const rank = (one: Configuration) => severityRank(fault, one.severity);
-    const harder = like.filter(
-      (one) => rank(one) > severityRank(fault, severity) && !known.some((other) => isPublishedAs(one, other)),
-    );
-    return like.find((one) => one.severity === severity) ?? harder.sort((a, b) => rank(a) - rank(b))[0];
+    const isPublished = (one: Configuration) => publishedValues.some((value) => isPublishedAs(one, value));
+    const harder = matches.filter((one) => rank(one) > severityRank(fault, severity) && !isPublished(one));
+    return matches.find((one) => one.severity === severity) ?? harder.sort((a, b) => rank(a) - rank(b))[0];
   };
   return CLAIMS.flatMap(({ claim, parts }) =>
     parts.flatMap((part) => {
-      const steps = part.steps.flatMap((step) => find(step) ?? []).filter((one) => !hogsTogether(one));
-      const isWhole = steps.length === part.steps.length;
-      // if the same harder severity counts for both sides, there is nothing to compare
-      return isWhole && steps[0] !== steps.at(-1) ? [{ claim: `${claim} ${part.words}`, part, steps }] : [];
+      const configurations = part.steps.flatMap((selector) => find(selector) ?? []);
+      if (configurations.length < part.steps.length || configurations.some(hasSharedCgroup)) return [];
+      // one substitute may stand for both the numerator and the denominator, which leaves nothing to compare
+      if (configurations[0] === configurations.at(-1)) return [];
+      return [{ claim: `${claim} ${part.words}`, part, configurations }];
     }),
   );
 }
@@ -64,63 +64,61 @@ function publishedRatio({ steps, measure }: Part): number {
   return Math.exp(sumOf(logs));
 }
 
+/** Judges the claims of 2022. For each part of a claim, `substitutes` has the configurations whose severity is harder than in 2022. */
 export async function claims(data: Queryable) {
-  const measuredParts = await claimed(data);
+  const measuredParts = await measuredClaimParts(data);
   const rows = await data.query<EstimateRow>('SELECT * FROM estimates WHERE claim IS NOT NULL');
-  const judged = CLAIMS.map(({ claim, parts }) => ({
+  const claimResults = CLAIMS.map(({ claim, parts }) => ({
     claim,
     parts: parts.map((part) => {
       const { words, is, bound, steps } = part;
       const row = rows.find((one) => one.claim === `${claim} ${words}`);
-      const configurations = (row && measuredParts.find((one) => one.part === part)?.steps) ?? [];
-      const harder = configurations.filter(
-        ({ severity }, i) => severity !== (steps[i]!.severity ?? severity),
+      const configurations = (row && measuredParts.find((one) => one.part === part)?.configurations) ?? [];
+      const substitutes = configurations.filter(
+        ({ severity }, i) => steps[i]!.severity !== undefined && severity !== steps[i]!.severity,
       );
-      const ours = row ? numberOf(row) : null;
-      // The test proves nothing if a harder severity may be what moved the ratio to its side of the bound. A harder fault lowers the
-      // throughput and raises the latency. In the denominator, whose weight is negative, it has the opposite effect on the ratio.
+      const ours = row ? estimateOfRow(row) : null;
+      // The test proves nothing if a substitute may be what pushed the ratio above or below the bound. A harder fault lowers throughput and
+      // raises latency. In the denominator, whose weight is negative, it moves the ratio the other way.
       const weights = slopeWeights([...steps.keys()]);
       const faultSign = part.measure === 'reads_per_s' ? -1 : 1;
       const isBiased = (one: Configuration) =>
         ours !== null && faultSign * weights[configurations.indexOf(one)]! * (ours.value - bound) > 0;
-      const chance = row?.chance == null ? null : harder.some(isBiased) ? 1 : row.chance;
-      return { words, is, bound, published: publishedRatio(part), ours, chance, harder };
+      const pValue = row?.chance == null ? null : substitutes.some(isBiased) ? 1 : row.chance;
+      return { words, is, bound, published: publishedRatio(part), ours, pValue, substitutes };
     }),
   }));
-  const found = verdicts(judged.map(({ parts }) => parts));
-  return judged.map((one, i) => ({ ...one, verdict: found[i]! }));
+  const claimVerdicts = judgeClaims(claimResults.map(({ parts }) => parts));
+  return claimResults.map((one, i) => ({ ...one, verdict: claimVerdicts[i]! }));
 }
 
 /** `not tested`: a part of the claim has no runs like those of 2022, or too few of these runs confirmed the fault. */
 type Verdict = 'holds' | 'does not hold' | 'undecided' | 'not tested';
 
-interface Tested extends Pick<Part, 'is' | 'bound'> {
+interface PartResult extends Pick<Part, 'is' | 'bound'> {
   /** Our ratio; null if the part was not tested. */
   ours: Ratio | null;
   /** The p-value of our ratio against the bound. Null if there are too few trials. */
-  chance: number | null;
+  pValue: number | null;
 }
 
 /**
  * Judges each claim. A claim holds if the data show that all of its parts are true. It does not hold if they show that one part is false.
- * The chance of any wrong verdict is at most 5 %. To ensure this, Bonferroni's correction applies to the parts of a claim, and Holm's to
- * the claims.
+ * Bonferroni's correction for the parts of a claim, and Holm's for the claims, keep the probability of any wrong verdict within 5 %.
  */
-export function verdicts(claims: readonly (readonly Tested[])[]): Verdict[] {
-  const answers = claims.map((parts): { p: number; verdict: Verdict; otherwise: Verdict } => {
-    const tests = parts.map(({ ours, chance, is, bound }) => {
-      const asClaimed = ours && (is === 'at most' ? ours.value <= bound : ours.value >= bound);
-      return asClaimed ? { shown: chance ?? 1, refuted: 1 } : { shown: 1, refuted: chance ?? 1 };
-    });
-    const shown = Math.max(...tests.map((one) => one.shown));
-    const refuted = Math.min(...tests.map((one) => one.refuted)) * parts.length;
-    return {
-      p: Math.min(shown, refuted),
-      verdict: shown < refuted ? 'holds' : 'does not hold',
-      otherwise: parts.some(({ ours }) => ours === null) ? 'not tested' : 'undecided',
-    };
+export function judgeClaims(claims: readonly (readonly PartResult[])[]): Verdict[] {
+  const tests = claims.map((parts) => {
+    // the p-value of a part is evidence for the part if our ratio meets the bound, and against it otherwise
+    const meetsBound = ({ ours, is, bound }: PartResult) =>
+      ours && (is === 'at most' ? ours.value <= bound : ours.value >= bound);
+    const pFor = Math.max(...parts.map((part) => (meetsBound(part) ? (part.pValue ?? 1) : 1)));
+    const pAgainst = Math.min(...parts.map((part) => (meetsBound(part) ? 1 : (part.pValue ?? 1))));
+    return { pFor, pAgainst: pAgainst * parts.length };
   });
-  const pValues = answers.map(({ p }) => p);
-  const decided = holm(pValues, claims.filter((parts) => parts.some(({ chance }) => chance !== null)).length);
-  return answers.map(({ verdict, otherwise }, i) => (decided[i] ? verdict : otherwise));
+  const pValues = tests.map(({ pFor, pAgainst }) => Math.min(pFor, pAgainst));
+  const testCount = claims.filter((parts) => parts.some(({ pValue }) => pValue !== null)).length;
+  return holm(pValues, testCount).map((isSignificant, i) => {
+    if (isSignificant) return tests[i]!.pFor < tests[i]!.pAgainst ? 'holds' : 'does not hold';
+    return claims[i]!.some(({ ours }) => ours === null) ? 'not tested' : 'undecided';
+  });
 }

@@ -52,7 +52,7 @@ export const ESTIMATES = {
 export type EstimateRow = RowOf<typeof ESTIMATES>;
 
 /** The version of the rules in `make-estimates.ts`. Raise it with every change that gives other numbers for the same runs. */
-export const DEFINITION = 4;
+export const ESTIMATES_VERSION = 4;
 
 /** The estimates for the reads, or the writes, of a configuration. */
 export interface Estimates extends Configuration {
@@ -61,13 +61,13 @@ export interface Estimates extends Configuration {
   baseline: Configuration | null;
   /** `p99_ms` is null if more than 1 % of a trial's requests did not succeed. No other estimate can be null. */
   estimates: Partial<Record<Measure, Ratio | null>>;
-  /** The values of the baseline. */
+  /** The measured values of the baseline, in the same seconds. */
   without: Partial<Record<Measure, number | null>>;
   rows: EstimateRow[];
 }
 
-/** Returns the configurations by their names in the table `estimates`. The name is the `run_id` of the first trial. */
-export const namesOf = cached(
+/** The table `estimates` names each configuration by the `run_id` of its first trial. */
+export const configurationsByName = cached(
   async (data) => new Map((await confirmedConfigurations(data)).map((one) => [one.trials[0]!.run_id, one])),
 );
 
@@ -75,22 +75,22 @@ const allEstimates = cached(async (data): Promise<Estimates[]> => {
   const rows = await data.query<EstimateRow>(
     'FROM estimates WHERE claim IS NULL ORDER BY kind, measure, baseline',
   );
-  const byName = groupBy(rows, ({ configuration }) => configuration);
-  const named = await namesOf(data);
-  return [...named].flatMap(([name, one]) => {
-    const groups = groupBy(byName.get(name) ?? [], ({ kind, baseline }) => `${kind} ${baseline}`);
+  const rowsByName = groupBy(rows, ({ configuration }) => configuration);
+  const configurations = await configurationsByName(data);
+  return [...configurations].flatMap(([name, one]) => {
+    const groups = groupBy(rowsByName.get(name) ?? [], ({ kind, baseline }) => `${kind} ${baseline}`);
     return [...groups.values()].map((same): Estimates => {
       const { kind, baseline } = same[0]!;
       return {
-        ...{ ...one, kind, baseline: baseline === null ? null : named.get(baseline)!, rows: same },
-        estimates: Object.fromEntries(same.map((row) => [row.measure, numberOf(row)])),
+        ...{ ...one, kind, baseline: baseline === null ? null : configurations.get(baseline)!, rows: same },
+        estimates: Object.fromEntries(same.map((row) => [row.measure, estimateOfRow(row)])),
         without: Object.fromEntries(same.map(({ measure, without }) => [measure, without])),
       };
     });
   });
 });
 
-export function numberOf({ value, low, high, trials, method }: EstimateRow): Ratio | null {
+export function estimateOfRow({ value, low, high, trials, method }: EstimateRow): Ratio | null {
   return value === null ? null : { value, low, high, trials, method };
 }
 

@@ -3,27 +3,28 @@ import { RELEASES } from '../../vocabulary/releases.js';
 import { cached } from '../core/query.js';
 
 /**
- * Counts the runs that showed each known bug, by release. Bugs without a run in this dataset are left out.
+ * Counts, for each known bug and release, the runs of the bug's scenario and those in which the bug occurred. A run whose fault was not
+ * confirmed counts only if the bug occurred. Bugs without any runs are left out.
  *
- * `asExpected` needs runs of every release. The bug must show in all runs of the affected releases, and in no other run.
+ * `isAsExpected`: every release has runs, and the bug occurred in all runs of the affected releases and in no other run.
  */
 export const knownBugs = cached(async (data) => {
-  const runs = await data.query<{ scenario: string; release: string; tested: boolean; said: string }>(`
-    SELECT scenario, debian_release AS release, fault_confirmed IS NOT false AS tested, concat_ws(chr(10), consistency_reason,
+  const runs = await data.query<{ scenario: string; release: string; had_fault: boolean; messages: string }>(`
+    SELECT scenario, debian_release AS release, fault_confirmed IS NOT false AS had_fault, concat_ws(chr(10), consistency_reason,
       (SELECT string_agg(DISTINCT error, chr(10)) FROM attempts WHERE attempts.run_id = runs.run_id),
-      (SELECT string_agg(detail, chr(10)) FROM events WHERE events.run_id = runs.run_id AND event = 'node_exited')) AS said
+      (SELECT string_agg(detail, chr(10)) FROM events WHERE events.run_id = runs.run_id AND event = 'node_exited')) AS messages
     FROM runs WHERE status = 'complete' AND coalesce(database, 'dqlite') = 'dqlite' AND run_id IN (SELECT run_id FROM attempts)`);
   return KNOWN_BUGS.flatMap((bug) => {
-    const shows = ({ said }: { said: string }) => said.includes(bug.sign);
-    const own = runs.filter((run) => run.scenario === bug.scenario && (run.tested || shows(run)));
-    if (own.length === 0) return [];
-    const found = RELEASES.map((release) => {
-      const same = own.filter((run) => run.release === release);
-      return { release, of: same.length, shown: same.filter(shows).length };
+    const hasBug = ({ messages }: { messages: string }) => messages.includes(bug.sign);
+    const bugRuns = runs.filter((run) => run.scenario === bug.scenario && (run.had_fault || hasBug(run)));
+    if (bugRuns.length === 0) return [];
+    const counts = RELEASES.map((release) => {
+      const releaseRuns = bugRuns.filter((run) => run.release === release);
+      return { release, total: releaseRuns.length, withBug: releaseRuns.filter(hasBug).length };
     });
-    const asExpected = found.every(
-      ({ release, of, shown }) => of > 0 && shown === (bug.releases.includes(release) ? of : 0),
+    const isAsExpected = counts.every(
+      ({ release, total, withBug }) => total > 0 && withBug === (bug.releases.includes(release) ? total : 0),
     );
-    return [{ bug, found, asExpected }];
+    return [{ bug, counts, isAsExpected }];
   });
 });

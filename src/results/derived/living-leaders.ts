@@ -6,7 +6,7 @@ import { USABLE } from '../core/setting.js';
 export interface LivingLeader {
   scenario: string;
   database: DatabaseName;
-  /** Whether another node led after the fault began. */
+  /** Whether another node became leader after the fault began. */
   replaced: boolean;
   reads_per_s: number;
   writes_per_s: number;

@@ -1,10 +1,10 @@
 import { cached, orNone } from '../core/query.js';
 import type { Waited } from '../core/waits.js';
 import { type Configuration, confirmedConfigurations } from './configurations.js';
-import { KINDS, type Kind, levelsOf } from './levels.js';
+import { KINDS, type Kind, serviceLevelFinder } from './levels.js';
 import { losses, takesLeader } from './losses.js';
 
-type Time = 'median_ms' | 'p99_ms' | 'first_write_s' | 'back_s';
+type TimeMeasure = 'median_ms' | 'p99_ms' | 'first_write_s' | 'back_s';
 
 /**
  * How well the reads, or the writes, of a run were served during its fault. Without a fault, the whole run counts.
@@ -12,7 +12,7 @@ type Time = 'median_ms' | 'p99_ms' | 'first_write_s' | 'back_s';
  * `first_write_s` is the time from the fault until a write succeeded, and `back_s` until service was back. Only writes have these times,
  * and only if the fault took the leader away.
  */
-export interface Measured extends Record<Time, number | null> {
+export interface Measured extends Record<TimeMeasure, number | null> {
   configuration: Configuration;
   run_id: string;
   block: string;
@@ -20,21 +20,21 @@ export interface Measured extends Record<Time, number | null> {
   /** In an open loop: the share of requests that succeeded within 1 s of when they were due. In a closed loop: successes per second. */
   served: number;
   /** The times that are only lower bounds, because the fault or the run ended before the wait did. */
-  censored: readonly Time[];
+  censored: readonly TimeMeasure[];
 }
 
 /** Returns the measures by which `npm run compare` judges two releases, builds or datasets. */
 export const measures = cached(async (data): Promise<Measured[]> => {
-  const levelsIn = await levelsOf(data);
-  const recovered = (await orNone(losses(data))).flatMap((one) => one.recovered);
-  const byRun = new Map(recovered.map((one) => [one.run, one]));
+  const serviceLevelsOf = await serviceLevelFinder(data);
+  const recoveries = (await orNone(losses(data))).flatMap((one) => one.recovered);
+  const byRun = new Map(recoveries.map((one) => [one.run, one]));
   return (await confirmedConfigurations(data)).flatMap((configuration) => {
     const isOpen = configuration.arrivals === 'open';
-    // a closed loop's latency hardly shows an outage
+    // a closed loop sends nothing during an outage, so its latency would mislead
     const hasLatency = isOpen || !takesLeader(configuration);
     const levels = configuration.trials.flatMap((trial) =>
       KINDS.flatMap((kind) =>
-        levelsIn(trial, kind)
+        serviceLevelsOf(trial, kind)
           // in an open loop, a run says nothing about a kind of request that was never due in its window
           .filter(({ offered }) => !isOpen || offered)
           .map((level) => ({ ...level, block: trial.in_block })),
@@ -49,11 +49,11 @@ export const measures = cached(async (data): Promise<Measured[]> => {
       const { served, back } = (kind === 'write' && byRun.get(run_id)) || {};
       const [median, p99] = [latency(level.p50_due_ms), latency(level.p99_due_ms)];
       const waits = { median_ms: median, p99_ms: p99, first_write_s: served, back_s: back };
-      const names = Object.keys(waits) as Time[];
+      const names = Object.keys(waits) as TimeMeasure[];
       const times = names.map((name) => [name, waits[name]?.time ?? null]);
       return {
         ...{ configuration, run_id, block, kind },
-        ...(Object.fromEntries(times) as Record<Time, number | null>),
+        ...(Object.fromEntries(times) as Record<TimeMeasure, number | null>),
         served: isOpen ? level.within_1s! / level.offered! : level.served / level.seconds,
         censored: names.filter((name) => waits[name]?.censored),
       };

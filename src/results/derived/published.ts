@@ -6,7 +6,7 @@ import { isOfClient } from '../../vocabulary/workloads.js';
 import type { Estimate, Ratio } from '../core/interval.js';
 import { MissingData, orNone, type Queryable } from '../core/query.js';
 import { repeats2022 } from '../core/setting.js';
-import { type Configuration, mainConfigurations, workersOfMost } from './configurations.js';
+import { type Configuration, mainConfigurations, usualWorkerCount } from './configurations.js';
 import { type Estimates, ratios, ratioToItself, values } from './estimates.js';
 
 export type Published = ReturnType<typeof published>[number];
@@ -32,11 +32,11 @@ export const RATE_OF_2022 = { reads_per_s: 'answered', read_mean_ms: 'mean_ms' }
 export const FAULT_WORKERS_2022 = 9;
 
 /** Our name for the figure of 2022 that shows a load curve. */
-const CURVE = 'baseline';
+const LOAD_CURVE_FIGURE = 'baseline';
 
-/** Whether a figure's ratios are relative to this value. In the load curve, they are relative to the value for one worker. */
-const isBase = ({ fault, figure, workers }: { fault: string; figure: string; workers: number }) =>
-  fault === NO_FAULT && (figure !== CURVE || workers === 1);
+/** Whether a value is the denominator of its figure's ratios: the value without a fault or, in the load curve, the value for one worker. */
+const isBaseline = ({ fault, figure, workers }: { fault: string; figure: string; workers: number }) =>
+  fault === NO_FAULT && (figure !== LOAD_CURVE_FIGURE || workers === 1);
 
 /** Reads the values published in 2022, in the order of the file. `figure` is our name for the figure of 2022 that has the value. */
 export function published() {
@@ -53,7 +53,7 @@ export function published() {
       ...{ measure, unit, value: Number(row['value']) / seconds },
     };
   });
-  const bases = values.filter(isBase);
+  const bases = values.filter(isBaseline);
   return values.map((one) => {
     const base = bases.find(({ figure, measure }) => figure === one.figure && measure === one.measure)!;
     return { ...one, ratio: one.value / base.value };
@@ -66,22 +66,22 @@ export async function comparePublished(data: Queryable): Promise<Comparison[]> {
     throw new MissingData(
       'no run like those of 2022: add the scenario 2022/baseline or reproduce/load to the campaign',
     );
-  const usual = workersOfMost(all);
+  const usualWorkers = usualWorkerCount(all);
   const measured = await values(data);
-  // in the load curve, a ratio only counts if its baseline has one worker, as in `published`
-  const compared = (await ratios(data)).filter(
+  // in the load curve, a ratio is comparable with the published one only if its baseline has one worker
+  const comparableRatios = (await ratios(data)).filter(
     ({ fault, baseline }) => fault !== NO_FAULT || baseline!.workers === 1,
   );
   return published().map((one) => {
-    const workers = one.figure === CURVE ? one.workers : usual;
-    const mine = all.find(
+    const workers = one.figure === LOAD_CURVE_FIGURE ? one.workers : usualWorkers;
+    const match = all.find(
       (other) => isPublishedAs(other, one) && (one.fault !== NO_FAULT || other.workers === workers),
     );
     const rate = RATE_OF_2022[one.measure];
-    const numberIn = (of: readonly Estimates[]) =>
-      of.find(({ trials, kind }) => trials === mine?.trials && kind === 'read')?.estimates[rate] ?? null;
-    const ratio = mine && isBase(one) ? ratioToItself(mine) : numberIn(compared);
-    return { ...one, ours: numberIn(measured), oursRatio: ratio, steadyRatio: ratio };
+    const findEstimate = (list: readonly Estimates[]) =>
+      list.find(({ trials, kind }) => trials === match?.trials && kind === 'read')?.estimates[rate] ?? null;
+    const ratio = match && isBaseline(one) ? ratioToItself(match) : findEstimate(comparableRatios);
+    return { ...one, ours: findEstimate(measured), oursRatio: ratio, steadyRatio: ratio };
   });
 }
 
@@ -90,18 +90,18 @@ export function comparePublishedOrNone(data: Queryable): Promise<Comparison[]> {
 }
 
 /** Whether a published value is for the same fault on the same role, at any severity. */
-export function isPublishedAtAll(mine: Configuration, one: Published): boolean {
-  return mine.fault === one.fault && mine.target_role === one.target_role;
+export function matchesFaultAndRole(configuration: Configuration, one: Published): boolean {
+  return configuration.fault === one.fault && configuration.target_role === one.target_role;
 }
 
 /** Whether a published value is for the same fault, role and severity. If a fault has no severities, fault and role are enough. */
-export function isPublishedAs(mine: Configuration, one: Published): boolean {
-  const isSame = faultDescription(one.fault)?.unit == null || mine.severity === one.severity;
-  return isPublishedAtAll(mine, one) && isSame;
+export function isPublishedAs(configuration: Configuration, one: Published): boolean {
+  const hasSeverity = faultDescription(one.fault)?.unit != null;
+  return matchesFaultAndRole(configuration, one) && (!hasSeverity || configuration.severity === one.severity);
 }
 
 export function publishedCurve(): { workers: number; reads_per_s: number; read_mean_ms: number }[] {
-  const all = published().filter(({ figure }) => figure === CURVE);
+  const all = published().filter(({ figure }) => figure === LOAD_CURVE_FIGURE);
   return [...groupBy(all, ({ workers }) => workers)].map(([workers, same]) => {
     const value = (measure: Published['measure']) => same.find((one) => one.measure === measure)!.value;
     return { workers, reads_per_s: value('reads_per_s'), read_mean_ms: value('read_mean_ms') };

@@ -2,7 +2,7 @@ import type { Op } from '../../vocabulary/outcomes.js';
 import type { Queryable } from '../core/query.js';
 import { SUMMARY_SHARES } from '../latencies.js';
 
-/** The reads, or the writes, of a run. Latencies count from when successful requests were due. They are null if no request succeeded. */
+/** The reads, or the writes, of a run. Latencies are those of successful requests, from when they were due; null if there were none. */
 export interface SummaryRow {
   run_id: string;
   scenario: string;
@@ -26,21 +26,22 @@ export interface SummaryRow {
   max_ms: number | null;
 }
 
-const n = (condition: string) => `coalesce(sum(n) FILTER (${condition}), 0)`;
+const countWhere = (condition: string) => `coalesce(sum(n) FILTER (${condition}), 0)`;
 
 export const SUMMARY = `
-  WITH ordered AS (
+  WITH percentile_lists AS (
     SELECT run_id, kind, list(since_due_ns / 1e6 ORDER BY share) AS ms FROM latencies
     WHERE part = 'all' AND share IN (${SUMMARY_SHARES.join(', ')}) GROUP BY run_id, kind
-  ), counted AS (
-    SELECT run_id, kind, ${n("outcome = 'ok'")} AS n_ok, ${n("outcome = 'fail'")} AS n_fail,
-      ${n("outcome = 'unknown' AND reason <> 'run_ended'")} AS n_indeterminate, ${n("reason = 'run_ended'")} AS n_censored,
-      ${n("outcome = 'dropped'")} AS n_dropped, sum(wait_ns) / sum(n) FILTER (outcome = 'ok') / 1e6 AS mean_ms
+  ), totals AS (
+    SELECT run_id, kind, ${countWhere("outcome = 'ok'")} AS n_ok, ${countWhere("outcome = 'fail'")} AS n_fail,
+      ${countWhere("outcome = 'unknown' AND reason <> 'run_ended'")} AS n_indeterminate,
+      ${countWhere("reason = 'run_ended'")} AS n_censored, ${countWhere("outcome = 'dropped'")} AS n_dropped,
+      sum(wait_ns) / sum(n) FILTER (outcome = 'ok') / 1e6 AS mean_ms
     FROM errors GROUP BY run_id, kind
   )
   SELECT run_id, scenario, if(kind = 'read', 'query', 'exec') AS op, n_ok, n_fail, n_indeterminate, n_censored, n_dropped,
     n_ok / duration_s AS throughput_per_s, mean_ms, ms[1] AS p50_ms, ms[2] AS p90_ms, ms[3] AS p99_ms, ms[4] AS p999_ms, ms[5] AS max_ms
-  FROM counted LEFT JOIN ordered USING (run_id, kind) JOIN runs USING (run_id)
+  FROM totals LEFT JOIN percentile_lists USING (run_id, kind) JOIN runs USING (run_id)
   ORDER BY run_id, op`;
 
 /** Summarises the reads and the writes of each run, in the order of run_id. Failed runs are left out. */

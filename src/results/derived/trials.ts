@@ -10,7 +10,7 @@ const COLUMNS = [
   'faults',
 ] as const;
 
-/** A run that can be compared with others. Its measures are over the whole run. */
+/** A run that figures may use. Its throughput and latency cover the whole run, not only the time of the fault. */
 export interface Trial extends Pick<Row<'runs'>, (typeof COLUMNS)[number]> {
   /** Whether the fault was planned to be lifted before the end of the workload. */
   lifted: boolean;
@@ -25,7 +25,7 @@ export interface Trial extends Pick<Row<'runs'>, (typeof COLUMNS)[number]> {
   writes_per_s: number;
   /** Mean latency of successful reads; null if there were none, or if it was not recorded. */
   read_mean_ms: number | null;
-  /** Rate and mean latency of reads. A closed loop counts from when every worker reads. Null if one never does, or nothing was recorded. */
+  /** Rate and mean latency of reads; in a closed loop, once all workers are reading. Null if a worker never reads, or if not recorded. */
   steady_reads_per_s: number | null;
   steady_read_mean_ms: number | null;
 }
@@ -35,23 +35,21 @@ export interface Trial extends Pick<Row<'runs'>, (typeof COLUMNS)[number]> {
  *
  * A block has runs that were made one after another on one host, so that they can be compared. The plan of a campaign numbers the blocks.
  * A run also begins a new block after a pause of over 30 minutes, or if it repeats a run of an earlier block, because the machine may have
- * changed. If the start of a run is unknown, only the number in the plan counts.
- *
- * A session has all runs of one plan. These runs have the same campaign and seed.
+ * changed. If the start of a run is unknown, only the number in the plan counts. A session has all runs with the same campaign and seed.
  */
-export const BLOCKS = `(
+export const BLOCKS_SQL = `(
   WITH started AS (
-    SELECT run_id, campaign, seed, host, part, block, duration_s, try_cast(replace(started_at, 'Z', '') AS TIMESTAMP) AS began FROM runs
+    SELECT run_id, campaign, seed, host, part, block, duration_s, try_cast(replace(started_at, 'Z', '') AS TIMESTAMP) AS start_time FROM runs
   ), changes AS (
     SELECT *, lag(block) OVER plan IS DISTINCT FROM block
-      OR coalesce(epoch(began) - lag(epoch(began) + duration_s) OVER plan > 30 * 60, false) AS is_new
-    FROM started WINDOW plan AS (PARTITION BY campaign, seed, host, part ORDER BY began, run_id)
+      OR coalesce(epoch(start_time) - lag(epoch(start_time) + duration_s) OVER plan > 30 * 60, false) AS is_new
+    FROM started WINDOW plan AS (PARTITION BY campaign, seed, host, part ORDER BY start_time, run_id)
   ), numbered AS (
-    SELECT *, if(began IS NULL, 0, sum(is_new::INTEGER) OVER (PARTITION BY campaign, seed, host, part ORDER BY began, run_id)) AS place
+    SELECT *, if(start_time IS NULL, 0, sum(is_new::INTEGER) OVER (PARTITION BY campaign, seed, host, part ORDER BY start_time, run_id)) AS stretch
     FROM changes
   )
   SELECT run_id, concat_ws(chr(10), campaign, seed) AS sitting,
-    concat_ws(chr(10), campaign, seed, host, part, coalesce(block::VARCHAR, ''), place) AS in_block
+    concat_ws(chr(10), campaign, seed, host, part, coalesce(block::VARCHAR, ''), stretch) AS in_block
   FROM numbered
 )`;
 
@@ -60,18 +58,18 @@ export const trials = cached((data) =>
   data.query<Trial>(
     `WITH usable AS (
        SELECT ${COLUMNS.join(', ')}, coalesce(lift_at_s < duration_s, false) AS lifted, ${WINDOW}, in_block, sitting
-       FROM runs JOIN ${BLOCKS} USING (run_id) WHERE ${USABLE}
+       FROM runs JOIN ${BLOCKS_SQL} USING (run_id) WHERE ${USABLE}
      ), succeeded AS (
        SELECT run_id, sum(n) FILTER (kind = 'read')::DOUBLE AS reads, sum(n) FILTER (kind = 'write')::DOUBLE AS writes,
          sum(wait_ns) FILTER (kind = 'read')::DOUBLE / 1e6 AS wait_ms
        FROM errors WHERE outcome = 'ok' GROUP BY run_id
-     ), whole AS (
+     ), whole_run AS (
        SELECT run_id, s.to_s AS duration_s, served / seconds AS steady_reads_per_s, mean_ms AS steady_read_mean_ms
        FROM service_levels s WHERE kind = 'read' AND s.from_s = 0
      )
      SELECT usable.*, coalesce(reads, 0) / duration_s AS reads_per_s, wait_ms / reads AS read_mean_ms,
        coalesce(writes, 0) / duration_s AS writes_per_s, steady_reads_per_s, steady_read_mean_ms
-     FROM usable LEFT JOIN succeeded USING (run_id) LEFT JOIN whole USING (run_id, duration_s) ORDER BY run_id`,
+     FROM usable LEFT JOIN succeeded USING (run_id) LEFT JOIN whole_run USING (run_id, duration_s) ORDER BY run_id`,
   ),
 );
 

@@ -5,10 +5,12 @@ import { EXPECTED_MODEL } from '../../vocabulary/models.js';
 import { releaseRank } from '../../vocabulary/releases.js';
 import { RUN_WORKLOAD_NAMES } from '../../vocabulary/workloads.js';
 
-type Verdict = 'fault_confirmed' | 'consistency' | 'consistency_expected' | 'consistency_reason';
-export type JudgedRun = Pick<Row<'runs'>, 'database' | 'debian_release' | 'scenario' | 'workload' | Verdict>;
+type VerdictColumn = 'fault_confirmed' | 'consistency' | 'consistency_expected' | 'consistency_reason';
+type GroupColumn = 'database' | 'debian_release' | 'scenario' | 'workload';
+export type JudgedRun = Pick<Row<'runs'>, GroupColumn | VerdictColumn>;
+export type RunCategory = ReturnType<typeof categoryOf>;
 
-/** Whether the client of a run records a history. If the run failed, its history may be missing nevertheless. */
+/** Whether the client of a run records a history. Also true for a failed run whose history is missing. */
 export function hasHistory(run: JudgedRun): boolean {
   return run.consistency !== null || run.consistency_expected !== null;
 }
@@ -19,23 +21,23 @@ export function countVerdicts(runs: readonly JudgedRun[]) {
   );
   const counts = [...groups.values()].map((same) => {
     const { scenario, workload } = same[0]!;
-    const kinds = groupBy(same, kindOf);
-    const n = (kind: ReturnType<typeof kindOf>) => kinds.get(kind)?.length ?? 0;
-    const why = same.flatMap(({ consistency, consistency_reason: reason }) =>
-      reason === null || consistency === 'valid' ? [] : [consistency === 'invalid' ? nameIn(reason) : reason],
-    );
+    const count = (category: RunCategory) => same.filter((run) => categoryOf(run) === category).length;
+    const reasons = same.flatMap(({ consistency, consistency_reason: reason }) => {
+      if (reason === null || consistency === 'valid') return [];
+      return consistency === 'invalid' ? shortReason(reason) : reason;
+    });
     return {
       release: releaseOf(same[0]!) ?? 'not recorded',
       scenario,
       workload,
       expected: [...new Set(same.map((run) => run.consistency_expected ?? EXPECTED_MODEL))].join(', '),
       runs: same.length,
-      valid: n('valid'),
-      invalid: n('invalid'),
-      unknown: n('unknown'),
-      untested: n('untested'),
-      failed: n('failed'),
-      why: [...new Set(why)],
+      valid: count('valid'),
+      invalid: count('invalid'),
+      unknown: count('unknown'),
+      untested: count('untested'),
+      failed: count('failed'),
+      why: [...new Set(reasons)],
     };
   });
   return counts.sort(
@@ -47,14 +49,14 @@ export function countVerdicts(runs: readonly JudgedRun[]) {
   );
 }
 
-function kindOf({ consistency, fault_confirmed }: JudgedRun) {
+function categoryOf({ consistency, fault_confirmed }: JudgedRun) {
   if (consistency === null) return 'failed';
   // an invalid history proves an error, even if the fault was not confirmed
   return fault_confirmed === false && consistency !== 'invalid' ? 'untested' : consistency;
 }
 
 /** Shortens `stale read of 3: …` to `stale read`. If the client received an error, its text is added. */
-function nameIn(reason: string): string {
+function shortReason(reason: string): string {
   const [, error] = /was told “([^:”]+)/.exec(reason) ?? [];
   return reason.split(/ of |:/)[0]! + (error ? ` (“${error}”)` : '');
 }

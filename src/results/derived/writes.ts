@@ -1,5 +1,5 @@
 import { cached } from '../core/query.js';
-import { FINAL } from '../core/setting.js';
+import { NOT_REPEATED } from '../core/setting.js';
 
 /** The writes of a run, and the rows that were found after it. */
 export interface RunWrites {
@@ -19,10 +19,10 @@ export interface RunWrites {
   unexplained: number;
 }
 
-/** The writes of complete runs that were not repeated, by run_id. Only writes of the 2022 benchmark are counted. Other runs have 0. */
+/** Counts the writes of each complete run that was not repeated, sorted by run_id. Counts are 0 unless the 2022 benchmark made the load. */
 export const runWrites = cached((data) =>
   data.query<RunWrites>(
-    `WITH counted AS (
+    `WITH write_counts AS (
        SELECT run_id, coalesce(sum(n) FILTER (outcome = 'ok'), 0) AS acknowledged,
          coalesce(sum(n) FILTER (error_class = 'locked'), 0) AS locked,
          coalesce(sum(n) FILTER (outcome = 'unknown'), 0) AS in_doubt,
@@ -33,6 +33,6 @@ export const runWrites = cached((data) =>
        coalesce(in_doubt, 0)::DOUBLE AS in_doubt, coalesce(tried, 0)::DOUBLE AS tried, rows_found,
        greatest(coalesce(acknowledged - rows_found, 0), 0)::DOUBLE AS lost,
        greatest(coalesce(rows_found - acknowledged - in_doubt, 0), 0)::DOUBLE AS unexplained
-     FROM runs LEFT JOIN counted USING (run_id) WHERE status = 'complete' AND ${FINAL} ORDER BY run_id`,
+     FROM runs LEFT JOIN write_counts USING (run_id) WHERE status = 'complete' AND ${NOT_REPEATED} ORDER BY run_id`,
   ),
 );

@@ -16,7 +16,7 @@ export interface NodeUse {
   time_s: number;
   node: string;
   cpu_cores: number | null;
-  /** The share of the time in which a CPU limit held the node back. */
+  /** The share of the time in which a CPU limit throttled the node. */
   throttled: number | null;
   memory_bytes: number | null;
 }
@@ -24,16 +24,16 @@ export interface NodeUse {
 /** Finds what each node used during the workload. The first rate after a restart is null, because the counters begin at 0 again. */
 export async function nodeUse(data: Queryable, run: OneRun): Promise<NodeUse[]> {
   const rows = await data.query<NodeUse>(
-    `WITH steps AS (
-       SELECT *, (time_ns - lag(time_ns) OVER w)::DOUBLE AS passed_ns, cpu_ns - lag(cpu_ns) OVER w AS cpu_step,
-         cpu_throttled_ns - lag(cpu_throttled_ns) OVER w AS throttled_step
+    `WITH deltas AS (
+       SELECT *, (time_ns - lag(time_ns) OVER w)::DOUBLE AS elapsed_ns, cpu_ns - lag(cpu_ns) OVER w AS cpu_delta,
+         cpu_throttled_ns - lag(cpu_throttled_ns) OVER w AS throttled_delta
        FROM samples WHERE run_id = $run WINDOW w AS (PARTITION BY node ORDER BY time_ns)
      )
      SELECT (time_ns - $start::BIGINT)::DOUBLE / 1e9 AS time_s, node,
-       if(cpu_step >= 0 AND passed_ns > 0, cpu_step / passed_ns, NULL) AS cpu_cores,
-       if(throttled_step >= 0 AND passed_ns > 0, least(1, throttled_step / passed_ns), NULL) AS throttled,
+       if(cpu_delta >= 0 AND elapsed_ns > 0, cpu_delta / elapsed_ns, NULL) AS cpu_cores,
+       if(throttled_delta >= 0 AND elapsed_ns > 0, least(1, throttled_delta / elapsed_ns), NULL) AS throttled,
        memory_bytes::DOUBLE AS memory_bytes
-     FROM steps WHERE time_ns BETWEEN $start::BIGINT AND $start::BIGINT + ($duration * 1e9)::BIGINT
+     FROM deltas WHERE time_ns BETWEEN $start::BIGINT AND $start::BIGINT + ($duration * 1e9)::BIGINT
      ORDER BY node, time_ns`,
     { run: run.run_id, start: run.start_ns, duration: run.duration_s },
   );

@@ -9,29 +9,27 @@ export interface RequestPoint {
   wait_ms: number | null;
 }
 
-/** The plot is divided into cells. `rows` is the number of rows for each power of ten of latency, such as 1 to 10 ms. */
-const GRID = { columns: 160, rows: 8 };
+/** The cells into which the plot is divided: columns of time, and rows for each power of ten of latency. */
+const GRID = { columns: 160, rowsPerDecade: 8 };
 
 /**
- * SQL for requests that did not succeed, but are no failures:
- *
- * - `busy`: the write was refused because of another write or a checkpoint. The worker of the 2022 benchmark then sends a new write at
- *   once.
- * - `run_ended` in the last second: the run ended before the answer came.
+ * SQL for requests that did not succeed, but that the plot should not show as failures. Their reasons are:
+ * - `busy`: another write or a checkpoint was in progress. The worker of the 2022 benchmark then sends a new write at once.
+ * - `run_ended`, for a request due in the last second: the run ended before the answer came.
  */
-const NO_FAILURES = `done_ns IS NULL AND (reason = 'busy' OR reason = 'run_ended' AND due_ns > $start::BIGINT + ($length - 1) * 1e9)`;
+const IS_HARMLESS = `done_ns IS NULL AND (reason = 'busy' OR reason = 'run_ended' AND due_ns > $start::BIGINT + ($length - 1) * 1e9)`;
 
-/** Selects the slowest request in each cell of a grid. So a plot has few points, and still shows rare requests. */
+/** Selects the slowest request in each cell of a grid, so that a plot has few points but still shows rare requests. */
 export async function requestPoints(data: Queryable, run: OneRun): Promise<RequestPoint[]> {
   const points = await data.query<RequestPoint>(
-    `WITH asked AS (
+    `WITH waits AS (
        SELECT kind, (due_ns - $start::BIGINT) / 1e9 AS due_s, if(outcome = 'ok', greatest(done_ns - due_ns, 1000) / 1e6, NULL) AS wait_ms
-       FROM requests WHERE run_id = $run AND (${NO_FAILURES}) IS NOT TRUE
-     ), placed AS (
-       SELECT kind, max(struct_pack(wait_ms, due_s)) AS one FROM asked WHERE due_s BETWEEN 0 AND $length
-       GROUP BY kind, floor(due_s / $length * ${GRID.columns}), floor(log10(wait_ms) * ${GRID.rows})
+       FROM requests WHERE run_id = $run AND (${IS_HARMLESS}) IS NOT TRUE
+     ), cells AS (
+       SELECT kind, max(struct_pack(wait_ms, due_s)) AS slowest FROM waits WHERE due_s BETWEEN 0 AND $length
+       GROUP BY kind, floor(due_s / $length * ${GRID.columns}), floor(log10(wait_ms) * ${GRID.rowsPerDecade})
      )
-     SELECT kind, one.due_s AS due_s, one.wait_ms AS wait_ms FROM placed ORDER BY ALL`,
+     SELECT kind, slowest.due_s AS due_s, slowest.wait_ms AS wait_ms FROM cells ORDER BY ALL`,
     { run: run.run_id, start: run.start_ns, length: run.duration_s },
   );
   if (points.length > 0) return points;
@@ -41,9 +39,9 @@ export async function requestPoints(data: Queryable, run: OneRun): Promise<Reque
   return cells.flatMap(({ time_s, width_s, from_ms, to_ms }) => {
     const wait_ms = Math.sqrt(from_ms * to_ms);
     // a cell says when requests succeeded, but a point says when its request was due
-    return [0.125, 0.375, 0.625, 0.875].map((part) => ({
+    return [0.125, 0.375, 0.625, 0.875].map((fraction) => ({
       kind: null,
-      due_s: Math.max(0, time_s + part * width_s - wait_ms / 1000),
+      due_s: Math.max(0, time_s + fraction * width_s - wait_ms / 1000),
       wait_ms,
     }));
   });
@@ -59,15 +57,15 @@ export function heatCells(data: Queryable, { run_id }: OneRun) {
 
 /** The longest time without a success, in s; null if unknown. The time before the first success does not count. */
 export async function longestSilence(data: Queryable, { run_id }: OneRun): Promise<number | null> {
-  const [found] = await data.query<{ silence: number | null }>(
-    `WITH answered AS (
+  const [row] = await data.query<{ silence: number | null }>(
+    `WITH successes AS (
        SELECT done_ns FROM requests WHERE run_id = $run AND outcome = 'ok'
        UNION ALL SELECT end_ns FROM load_times WHERE run_id = $run
      ), gaps AS (
-       SELECT done_ns - lag(done_ns) OVER (ORDER BY done_ns) AS gap_ns FROM answered
+       SELECT done_ns - lag(done_ns) OVER (ORDER BY done_ns) AS gap_ns FROM successes
      )
      SELECT coalesce(max(gap_ns) / 1e9, (SELECT longest_gap_s FROM recovery WHERE run_id = $run)) AS silence FROM gaps`,
     { run: run_id },
   );
-  return found!.silence;
+  return row!.silence;
 }

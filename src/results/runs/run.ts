@@ -8,13 +8,14 @@ import { mainSetting, ofOneDatabase, USABLE } from '../core/setting.js';
 
 /** A single run for a figure. Seconds are from the start of its workload. */
 export interface OneRun extends Row<'runs'> {
-  /** Start of the workload in Unix time. It is a text, because nanoseconds exceed 2^53. */
+  /** Start of the workload in Unix time. It is a string, because the number of nanoseconds exceeds 2^53. */
   start_ns: string;
   /** The time of the fault; null if there was none. If the fault was never lifted, the window ends with the run. */
   window: { from_s: number; to_s: number } | null;
   marks: Mark[];
 }
 
+/** An event of a run, which a figure can mark on its time axis. */
 export interface Mark {
   time_s: number;
   event: string;
@@ -23,30 +24,30 @@ export interface Mark {
 
 export const allRuns = cached((data) => data.query<Row<'runs'>>('SELECT * FROM runs ORDER BY run_id'));
 
-/** Splits a list of run names at its commas. The name of an imported run may have a comma itself, so a known name stays whole. */
+/** Splits a list of run names at its commas. Imported runs may have commas in their names, so the name of a known run is not split. */
 export async function namesIn(data: Queryable, list: string): Promise<string[]> {
   return (await allRuns(data)).some(({ run_id }) => run_id === list) ? [list] : list.split(',');
 }
 
 /**
- * Finds a run by its name. If there are several names with commas between them, the first one counts.
+ * Finds a run by its name. Of a comma-separated list, only the first name is used.
  * @throws UserError if the dataset has no such run
  */
 export async function runByName(data: Queryable, names: string): Promise<OneRun> {
   const [name = ''] = await namesIn(data, names);
   const runs = await allRuns(data);
   const run = runs.find(({ run_id }) => run_id === name);
-  if (run) return complete(data, run);
-  const known = runs.map(({ run_id }) => run_id);
-  const near = closest(name, known);
+  if (run) return withTimes(data, run);
+  const runIds = runs.map(({ run_id }) => run_id);
+  const suggestion = closest(name, runIds);
   throw new UserError(
-    `unknown run: ${name}${near ? ` (did you mean ${near}?)` : ''}\nThe dataset has ${runs.length} runs; "npm run summary -- --data DIR" lists them`,
+    `unknown run: ${name}${suggestion ? ` (did you mean ${suggestion}?)` : ''}\nThe dataset has ${runs.length} runs; "npm run summary -- --data DIR" lists them`,
   );
 }
 
 /**
- * Selects an example of a fault on this role. Prefers the main setting, faults that are early in `faults`, and the hardest severity. Of
- * several trials, the first is taken, so that nobody can choose the run that looks best.
+ * Picks a run with one of `faults` on this role. Prefers, in this order, the campaign that `mainSetting` picks, faults early in the list,
+ * the release that `mainSetting` picks, and harder severities. Always takes the first trial, so that nobody can pick the best-looking run.
  * @throws MissingData if there is none
  */
 export async function typicalRun(data: Queryable, faults: readonly string[], role: string): Promise<OneRun> {
@@ -62,22 +63,22 @@ export async function typicalRun(data: Queryable, faults: readonly string[], rol
       Number(releaseOf(b) === releaseOf(setting)) - Number(releaseOf(a) === releaseOf(setting)) ||
       severityRank(b.fault, b.severity) - severityRank(a.fault, a.severity),
   );
-  if (run) return complete(data, run);
-  const named = faults.length > 3 ? 'a fault that this figure can show' : faults.join(' or ');
-  throw new MissingData(`no usable run with ${named} on the ${role}`);
+  if (run) return withTimes(data, run);
+  const faultText = faults.length > 3 ? 'a fault that this figure can show' : faults.join(' or ');
+  throw new MissingData(`no usable run with ${faultText} on the ${role}`);
 }
 
-async function complete(data: Queryable, run: Row<'runs'>): Promise<OneRun> {
-  const named = { run: run.run_id };
+async function withTimes(data: Queryable, run: Row<'runs'>): Promise<OneRun> {
+  const parameters = { run: run.run_id };
   const [start] = await data.query<{ start_ns: string }>(
     'SELECT start_ns::VARCHAR AS start_ns FROM load_times WHERE run_id = $run',
-    named,
+    parameters,
   );
   if (!start) throw new MissingData(`neither requests nor a start time of run ${run.run_id}`);
   const marks = await data.query<Mark>(
     `SELECT (time_ns - $start::BIGINT)::DOUBLE / 1e9 AS time_s, event, node FROM events
      WHERE run_id = $run ORDER BY time_ns, event, node`,
-    { ...named, start: start.start_ns },
+    { ...parameters, start: start.start_ns },
   );
   // with several faults, the window lasts from the first fault to the last lift
   const from_s = marks.find(({ event }) => event === 'fault_injected')?.time_s ?? run.inject_at_s;
@@ -88,16 +89,16 @@ async function complete(data: Queryable, run: Row<'runs'>): Promise<OneRun> {
 }
 
 interface Candidate extends Pick<Row<'runs'>, 'run_id' | 'fault' | 'severity' | 'target_role' | 'database'> {
-  /** The settings of the run, as one text. `exampleRuns` pairs two runs only if their settings are equal. */
+  /** The settings of the run, as one string. `exampleRuns` pairs two runs only if their settings are equal. */
   setting: string;
   wait_s: number;
   /** Whether the dataset has the requests of the run, and not only counts. */
-  whole: boolean;
+  has_requests: boolean;
 }
 
 /**
- * Finds the runs of one database that a figure can show over time. Runs in the main setting come first. Early trials come before later
- * ones, so that nobody can choose the run that looks best.
+ * Finds the runs of one database that a figure can show over time; if some have their requests, only those. The campaign and release that
+ * `mainSetting` picks come first. Early trials come before later ones, so that nobody can pick the best-looking run.
  * @throws MissingData if there are none
  */
 async function candidates(data: Queryable): Promise<Candidate[]> {
@@ -105,22 +106,23 @@ async function candidates(data: Queryable): Promise<Candidate[]> {
   const all = await data.query<Candidate>(
     `SELECT run_id, fault, severity, target_role, database, concat_ws(' ', campaign, debian_release, client_settings, inject_at_s, lift_at_s) AS setting,
        greatest(longest_wait_s, longest_gap_s, 0) AS wait_s,
-       run_id IN (SELECT run_id FROM operations UNION SELECT run_id FROM attempts) AS whole
+       run_id IN (SELECT run_id FROM operations UNION SELECT run_id FROM attempts) AS has_requests
      FROM runs LEFT JOIN recovery USING (run_id)
      WHERE ${USABLE} AND run_id IN (SELECT run_id FROM latency_heat)
      ORDER BY campaign = $campaign DESC, debian_release = $debian_release DESC, trial, run_id`,
     { campaign, debian_release },
   );
-  const known = ofOneDatabase(all);
-  if (known.length === 0) throw new MissingData('no usable run with the times of its requests');
-  return known.some(({ whole }) => whole) ? known.filter(({ whole }) => whole) : known;
+  const runs = ofOneDatabase(all);
+  if (runs.length === 0) throw new MissingData('no usable run with the times of its requests');
+  const withRequests = runs.filter(({ has_requests }) => has_requests);
+  return withRequests.length > 0 ? withRequests : runs;
 }
 
-/** Selects up to `most` runs that have a timeline. Each fault of a scenario gets one run before any fault gets a second run. */
-export async function runsOverTime(data: Queryable, most: number): Promise<string[]> {
+/** Selects up to `limit` runs that have a timeline. Each fault of a scenario gets one run before any fault gets a second run. */
+export async function runsOverTime(data: Queryable, limit: number): Promise<string[]> {
   const rows = await data.query<{ run_id: string }>(
     `SELECT run_id FROM runs WHERE run_id IN (SELECT run_id FROM timelines)
-     ORDER BY row_number() OVER (PARTITION BY scenario, fault, target_role, severity ORDER BY trial, run_id), run_id LIMIT ${most}`,
+     ORDER BY row_number() OVER (PARTITION BY scenario, fault, target_role, severity ORDER BY trial, run_id), run_id LIMIT ${limit}`,
   );
   return rows.map(({ run_id }) => run_id);
 }
@@ -130,34 +132,32 @@ export async function slowestRun(data: Queryable): Promise<string> {
 }
 
 /**
- * Selects up to three runs to show side by side:
- *
- * - The same fault on a follower and on the leader. Of the faults during which their node still answers, this one has the longest waits.
- * - The loss of a leader.
- *
- * If the dataset lacks such runs, other faults take their place, or a run without a fault.
+ * Picks up to three runs to show side by side: the same fault on a follower and on the leader, and a leader loss. For the pair, it picks
+ * the fault with the longest wait among those that leave their node answering. If the dataset lacks such runs, it falls back on other
+ * faults, and then on a run without a fault.
  */
 export async function exampleRuns(data: Queryable): Promise<OneRun[]> {
   const runs = await candidates(data);
-  const cases = groupBy(runs, (one) => [one.fault, one.severity, one.target_role, one.setting].join('\n'));
-  const hit = [...cases.values()].flatMap(([first]) => (first!.fault === NO_FAULT ? [] : first!));
-  const longest = hit.toSorted((a, b) => b.wait_s - a.wait_s);
-  const leaders = longest.filter(({ target_role }) => target_role === 'leader');
-  const followers = longest.filter(({ target_role }) => target_role === 'follower');
-  const isLost = ({ fault }: Candidate) => (LOSSES as readonly string[]).includes(fault);
-  const pairs = leaders.flatMap((one) => {
-    const other = followers.find(
+  const groups = groupBy(runs, (one) => [one.fault, one.severity, one.target_role, one.setting].join('\n'));
+  const faultRuns = [...groups.values()].map(([first]) => first!).filter(({ fault }) => fault !== NO_FAULT);
+  const byLongestWait = faultRuns.toSorted((a, b) => b.wait_s - a.wait_s);
+  const leaderRuns = byLongestWait.filter(({ target_role }) => target_role === 'leader');
+  const followerRuns = byLongestWait.filter(({ target_role }) => target_role === 'follower');
+  const stopsAnswering = ({ fault }: Candidate) => (LOSSES as readonly string[]).includes(fault);
+  const pairs = leaderRuns.flatMap((one) => {
+    const other = followerRuns.find(
       ({ fault, severity, setting }) =>
         fault === one.fault && severity === one.severity && setting === one.setting,
     );
-    return other && !isLost(one) ? [[other, one]] : [];
+    return other && !stopsAnswering(one) ? [[other, one]] : [];
   });
-  const lost = LOSSES.flatMap((kind) => leaders.find(({ fault }) => fault === kind) ?? []);
-  const wanted = [pairs[0] ?? [], lost.slice(0, 1), followers.slice(0, 1), leaders, followers, hit].flat();
-  const chosen = [...groupBy(wanted, (one) => `${one.fault} ${one.target_role}`).values()]
+  const leaderLosses = LOSSES.flatMap((kind) => leaderRuns.find(({ fault }) => fault === kind) ?? []);
+  const firstChoices = [...(pairs[0] ?? []), ...leaderLosses.slice(0, 1), ...followerRuns.slice(0, 1)];
+  const byPreference = [...firstChoices, ...leaderRuns, ...followerRuns, ...faultRuns];
+  const chosen = [...groupBy(byPreference, (one) => `${one.fault} ${one.target_role}`).values()]
     .map(([first]) => first!)
     .slice(0, 3)
     .sort((a, b) => a.target_role.localeCompare(b.target_role, 'en') || a.wait_s - b.wait_s);
-  const shown = chosen.length > 0 ? chosen : runs.slice(0, 1);
-  return Promise.all(shown.map(({ run_id }) => runByName(data, run_id)));
+  const examples = chosen.length > 0 ? chosen : runs.slice(0, 1);
+  return Promise.all(examples.map(({ run_id }) => runByName(data, run_id)));
 }

@@ -12,34 +12,34 @@ export interface WitnessOperation
   done_s: number | null;
 }
 
-type Stored = Omit<WitnessOperation, 'sent_s' | 'done_s'> & { sent_ns: number; done_ns: number | null };
+type StoredOp = Omit<WitnessOperation, 'sent_s' | 'done_s'> & { sent_ns: number; done_ns: number | null };
 
 export type Witness = Awaited<ReturnType<typeof witnessOf>>;
 
 /**
- * Finds the operations that prove an inconsistency in a run, in the order in which they were sent. Without a name, the run with the
- * shortest proof is taken.
+ * Finds the operations that prove an inconsistency in a run, in the order in which they were sent. Without `names`, picks the run
+ * with the shortest proof.
  * @throws MissingData if there is none
  */
 export async function witnessOf(data: Queryable, names?: string) {
   const [name] = names === undefined ? [] : await namesIn(data, names);
-  const all = (await allRuns(data)).flatMap((run) => {
+  const witnesses = (await allRuns(data)).flatMap((run) => {
     const { run_id, consistency, consistency_witness: witness } = run;
-    const isAsked = consistency === 'invalid' && (name === undefined || run_id === name);
-    return isAsked && witness !== null ? [{ run_id, stored: JSON.parse(witness) as Stored[] }] : [];
+    const isCandidate = consistency === 'invalid' && (name === undefined || run_id === name);
+    return isCandidate && witness !== null ? [{ run_id, stored: JSON.parse(witness) as StoredOp[] }] : [];
   });
-  const [chosen] = all.sort((a, b) => a.stored.length - b.stored.length);
+  const [chosen] = witnesses.sort((a, b) => a.stored.length - b.stored.length);
   if (!chosen && name) await runByName(data, name); // throws if there is no such run
   if (!chosen)
     throw new MissingData(name ? `no verdict “invalid” on run ${name}` : 'no run with the verdict “invalid”');
   const run = await runByName(data, chosen.run_id);
-  // JavaScript numbers of this size are only exact to 256 ns
-  const seconds = (ns: number) => (ns - Number(run.start_ns)) / 1e9;
+  // as a JavaScript number, a Unix time in ns is exact only to 256 ns, which is enough for a figure
+  const secondsFromStart = (ns: number) => (ns - Number(run.start_ns)) / 1e9;
   const operations = chosen.stored.map(
     ({ sent_ns, done_ns, ...rest }): WitnessOperation => ({
       ...rest,
-      sent_s: seconds(sent_ns),
-      done_s: done_ns === null ? null : seconds(done_ns),
+      sent_s: secondsFromStart(sent_ns),
+      done_s: done_ns === null ? null : secondsFromStart(done_ns),
     }),
   );
   return { run, reason: run.consistency_reason!, operations };
