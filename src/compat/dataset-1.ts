@@ -7,7 +7,7 @@ import { isEvidence } from '../vocabulary/evidence.js';
 import { evidence1 } from './evidence-1.js';
 
 /**
- * Defines today's tables for a dataset in format 1. In this format, `runs` has a sentence about each fault, in place of the table
+ * Defines the current tables for a dataset in format 1. In this format, `runs` has a sentence about each fault, in place of the table
  * `evidence`. The names `fault_proven` and `flags` are now `fault_confirmed` and `run_flags`.
  */
 export async function defineTables1(duck: Duck, folder: string): Promise<void> {
@@ -24,7 +24,7 @@ export async function defineTables1(duck: Duck, folder: string): Promise<void> {
   await createTable(duck, confirmed, 'confirmed', evidence.filter(isEvidence));
   await duck.connection.run(`
     CREATE TABLE runs AS
-    SELECT ${TABLES.runs.columns.map(({ name }) => `${CHANGED[name] ?? `"${name}"`} AS "${name}"`).join(', ')}
+    SELECT ${TABLES.runs.columns.map(({ name }) => `${NEW_COLUMNS_SQL[name] ?? `"${name}"`} AS "${name}"`).join(', ')}
     FROM runs_1`);
 }
 
@@ -37,13 +37,14 @@ async function evidenceOfRuns(duck: Duck): Promise<Row<'evidence'>[]> {
        if(flags LIKE '%driver_killed_for_memory%', 'killed_for_memory', NULL) AS failure
      FROM runs_1 WHERE fault_proven IS NOT NULL ORDER BY run_id`,
   );
-  const ofLimits = `run_id IN (SELECT run_id FROM runs_1 WHERE fault = 'cpu-limit')`;
-  const byRun = ({ run_id }: { run_id: string }) => run_id;
+  // only the evidence of a CPU limit needs events and samples
+  const hasCpuLimit = `run_id IN (SELECT run_id FROM runs_1 WHERE fault = 'cpu-limit')`;
+  const runIdOf = ({ run_id }: { run_id: string }) => run_id;
   const events = groupBy(
-    await ask<Row<'events'>>(duck, `FROM events WHERE ${ofLimits} ORDER BY time_ns`),
-    byRun,
+    await ask<Row<'events'>>(duck, `FROM events WHERE ${hasCpuLimit} ORDER BY time_ns`),
+    runIdOf,
   );
-  const samples = groupBy(await ask<Row<'samples'>>(duck, `FROM samples WHERE ${ofLimits}`), byRun);
+  const samples = groupBy(await ask<Row<'samples'>>(duck, `FROM samples WHERE ${hasCpuLimit}`), runIdOf);
   return runs.flatMap((run) =>
     evidence1(run, run.fault_evidence, events.get(run.run_id) ?? [], samples.get(run.run_id) ?? []),
   );
@@ -58,7 +59,8 @@ const RUNS_1: Table = {
   ],
 };
 
-const CHANGED: Record<string, string> = {
+/** SQL that computes the columns of `runs` that format 1 lacks. */
+const NEW_COLUMNS_SQL: Record<string, string> = {
   failure: `CASE WHEN status <> 'failed' THEN NULL
       WHEN flags LIKE '%driver_killed_for_memory%' THEN 'killed_for_memory'
       WHEN status_reason LIKE 'the workload did not start%' THEN 'workload_not_started'

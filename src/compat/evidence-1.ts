@@ -3,7 +3,7 @@ import { EVIDENCE_METRICS, type EvidenceMetric } from '../vocabulary/evidence.js
 
 /**
  * Makes evidence from the sentence that format 1 has for each fault. For a CPU limit, the samples are better evidence, because they show
- * how long the node was held back. For a memory limit, the only evidence is a driver that was killed for its memory.
+ * how long the node was throttled. For a memory limit, the only evidence is a driver that was killed for its memory.
  */
 export function evidence1(
   run: Pick<Row<'runs'>, 'run_id' | 'fault' | 'target_node' | 'fault_confirmed' | 'failure'>,
@@ -15,8 +15,8 @@ export function evidence1(
   if (run.fault_confirmed === null || node === null) return [];
   const row = (metric: EvidenceMetric, during: number, threshold: number, before: number | null = null) => {
     const { unit } = EVIDENCE_METRICS[metric];
-    const measured = metric === 'burner_cpu_time' ? 'host' : node;
-    return [{ run_id: run.run_id, fault_no: 1, metric, node: measured, before, during, threshold, unit }];
+    const measuredNode = metric === 'burner_cpu_time' ? 'host' : node;
+    return [{ run_id: run.run_id, fault_no: 1, metric, node: measuredNode, before, during, threshold, unit }];
   };
   if (run.fault === 'memory-limit')
     return run.failure === 'killed_for_memory' ? row('memory_kills', 1, 1) : [];
@@ -24,19 +24,17 @@ export function evidence1(
     const share = throttledShare(node, events, samples);
     return share === null ? [] : row('throttled_share', share, 0.05);
   }
-  const wrote = /wrote (\d+) kB\/s.*, (\d+) kB\/s before$/
-    .exec(sentence ?? '')
-    ?.slice(1)
-    .map(Number);
-  if (wrote) return row('write_rate', wrote[0]! * 1000, wrote[1]! * 500, wrote[1]! * 1000);
-  for (const [metric, pattern, threshold] of SENTENCES) {
-    const found = pattern.exec(sentence ?? '');
-    if (found) return row(metric, Number(found[1] ?? 0), threshold);
+  const [, during, before] = /wrote (\d+) kB\/s.*, (\d+) kB\/s before$/.exec(sentence ?? '') ?? [];
+  // the threshold is half the rate before the fault
+  if (during) return row('write_rate', Number(during) * 1000, Number(before) * 500, Number(before) * 1000);
+  for (const [metric, pattern, threshold] of SENTENCE_PATTERNS) {
+    const match = pattern.exec(sentence ?? '');
+    if (match) return row(metric, Number(match[1] ?? 0), threshold);
   }
   return [];
 }
 
-const SENTENCES: readonly [EvidenceMetric, RegExp, threshold: number][] = [
+const SENTENCE_PATTERNS: readonly [EvidenceMetric, RegExp, threshold: number][] = [
   ['burner_cpu_time', /burners used ([\d.]+) s/, 0.1],
   ['exit_code', /exited with (\d+)/, 0],
   ['cpu_time', /used no CPU time while frozen$/, 0],
@@ -45,15 +43,15 @@ const SENTENCES: readonly [EvidenceMetric, RegExp, threshold: number][] = [
   ['packets_delayed', /(\d+) packets sent/, 1],
 ];
 
-/** Returns the share of the fault's time in which the CPU limit held a node back. */
+/** Returns the share of the fault's time in which the CPU limit throttled a node. */
 function throttledShare(
   node: string,
   events: readonly Row<'events'>[],
   samples: readonly Row<'samples'>[],
 ): number | null {
-  const at = (event: string) => events.find((one) => one.event === event)?.time_ns;
-  const from = at('fault_injected');
-  const to = at('fault_lifted') ?? at('workload_ended') ?? events.at(-1)?.time_ns;
+  const timeOf = (event: string) => events.find((one) => one.event === event)?.time_ns;
+  const from = timeOf('fault_injected');
+  const to = timeOf('fault_lifted') ?? timeOf('workload_ended') ?? events.at(-1)?.time_ns;
   if (from === undefined || to === undefined || to <= from) return null;
   const throttled = samples
     .filter((one) => one.node === node && one.time_ns >= from && one.time_ns <= to)

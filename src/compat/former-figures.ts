@@ -1,14 +1,14 @@
 import type { Figure } from '../figures/parts/figure.js';
 import { MissingData } from '../results/core/query.js';
 
-const COSTS = ['leader-or-follower', 'leader-throughput', 'follower-throughput'] as const;
+const COST_FIGURES = ['leader-or-follower', 'leader-throughput', 'follower-throughput'] as const;
 
 /** Former names of figures, which papers and programs still use. Each name draws the first figure in its list that has data. */
 export const FORMER_NAMES = {
   capacity: ['baseline'],
-  'client-impact': COSTS,
+  'client-impact': COST_FIGURES,
   'client-outcomes': ['errors'],
-  impact: COSTS,
+  impact: COST_FIGURES,
   'latency-heat': ['every-request'],
   outage: ['outage-anatomy'],
   recovery: ['outage-anatomy'],
@@ -23,23 +23,23 @@ export const FORMER_NAMES = {
 export type FormerName = keyof typeof FORMER_NAMES;
 
 export function withFormerNames(all: readonly Figure[]): Figure[] {
-  const former = Object.entries(FORMER_NAMES).flatMap(([name, now]): Figure[] => {
-    // `all` lacks figures that did not compile
-    const drawn = now.flatMap((current) => all.find((one) => one.name === current) ?? []);
-    const [first] = drawn;
+  const former = Object.entries(FORMER_NAMES).flatMap(([name, currentNames]): Figure[] => {
+    // a figure that did not compile is missing from `all`, and is skipped
+    const successors = currentNames.flatMap((current) => all.find((one) => one.name === current) ?? []);
+    const [first] = successors;
     if (!first) return [];
-    return [{ ...firstOf(drawn), name, file: first.file ?? first.name, drawnAs: first.name }];
+    return [{ ...firstWithData(successors), name, file: first.file ?? first.name, drawnAs: first.name }];
   });
   return [...all, ...former];
 }
 
 /** Returns a figure that draws the first of `all` for which the dataset has data. */
-function firstOf(all: readonly Figure[]): Figure {
+function firstWithData(all: readonly Figure[]): Figure {
   const [first] = all;
   if (all.length === 1) return first!;
-  const either: Figure<{ chosen: Figure; answer: unknown }> = {
+  const combined: Figure<{ chosen: Figure; answer: unknown }> = {
     ...first!,
-    // the title and the question fit all figures in `COSTS`
+    // the title and the question fit `COST_FIGURES`, the only list with several figures
     title: 'What faults cost clients',
     question: 'What do faults cost clients?',
     async query(data, options) {
@@ -56,5 +56,5 @@ function firstOf(all: readonly Figure[]): Figure {
     caption: ({ chosen, answer }) => chosen.caption(answer),
     tables: ({ chosen, answer }) => chosen.tables?.(answer) ?? {},
   };
-  return either as Figure;
+  return combined as Figure;
 }

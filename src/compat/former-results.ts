@@ -1,38 +1,40 @@
 import type { Duck } from '../dataset/duck.js';
 import { boolean, type Column, double, varchar } from '../dataset/schema.js';
 import { amount, count, maybe, type Result, result, rowsSql } from '../results/core/result.js';
-import { OF_SCENARIO } from '../results/core/setting.js';
-import { latencies, NAMED_SHARES, SHARES, SUMMARY_SHARES } from '../results/latencies.js';
+import { NOT_CALIBRATION } from '../results/core/setting.js';
+import { CURVE_SHARES, latencies, NAMED_SHARES, SUMMARY_SHARES } from '../results/latencies.js';
 import { recovery } from '../results/recovery.js';
 import { seconds } from '../results/seconds.js';
 import { COMPARABLE_RUNS, serviceLevels } from '../results/service-levels.js';
 import { LOSSES, NO_FAULT } from '../vocabulary/faults.js';
 import { ERROR_CLASSES, OPS, OUTCOMES } from '../vocabulary/outcomes.js';
 
-type Named<R extends Result, N> = Extract<R['columns'][number], { name: N }>;
-type Known<C> = C extends unknown ? Omit<C, 'optional'> : never;
+type ColumnOf<R extends Result, N> = Extract<R['columns'][number], { name: N }>;
+type NotNull<C> = C extends unknown ? Omit<C, 'optional'> : never;
 
-function columnsOf<const R extends Result, N extends R['columns'][number]['name']>(
+function pickColumns<const R extends Result, N extends R['columns'][number]['name']>(
   { columns }: R,
   ...names: N[]
-): Named<R, N>[] {
-  return names.map((name) => columns.find((column) => column.name === name) as Named<R, N>);
+): ColumnOf<R, N>[] {
+  return names.map((name) => columns.find((column) => column.name === name) as ColumnOf<R, N>);
 }
 
-/** Selects columns that are never null in a former result. */
-function knownOf<const R extends Result, N extends R['columns'][number]['name']>(
+/** Selects columns and declares them as not null, as they are in a former result. */
+function pickNotNull<const R extends Result, N extends R['columns'][number]['name']>(
   from: R,
   ...names: N[]
-): Known<Named<R, N>>[] {
-  return columnsOf(from, ...names).map(({ optional: _, ...column }: Column) => column as Known<Named<R, N>>);
+): NotNull<ColumnOf<R, N>>[] {
+  return pickColumns(from, ...names).map(
+    ({ optional: _, ...column }: Column) => column as NotNull<ColumnOf<R, N>>,
+  );
 }
 
-const OF_CLIENT = `JOIN runs USING (run_id) WHERE driver_role = 'client'`;
-const OF_BENCHMARK = `JOIN runs USING (run_id) WHERE driver_role <> 'client'`;
+const CLIENT_RUNS = `JOIN runs USING (run_id) WHERE driver_role = 'client'`;
+const BENCHMARK_RUNS = `JOIN runs USING (run_id) WHERE driver_role <> 'client'`;
 
 const op = varchar('op', 'exec is a write, query a read', { oneOf: OPS });
 const OP = `if(kind = 'read', 'query', 'exec') AS op`;
-const listed = (shares: readonly number[]) => `[${shares.map((share) => share.toExponential()).join(', ')}]`;
+const sqlList = (shares: readonly number[]) => `[${shares.map((share) => share.toExponential()).join(', ')}]`;
 
 /** The tables of results in our earlier releases. Programs and notebooks can still query them, and packed datasets have them as files. */
 export const FORMER_RESULTS = {
@@ -40,30 +42,30 @@ export const FORMER_RESULTS = {
     ...{ name: 'availability', version: 2, from: 'results', key: [] },
     row: 'a run with the client and a fault (the table recovery has more)',
     columns: [
-      ...columnsOf(recovery, 'until_s', 'lift_s', 'leader_lost_s', 'new_leader_s', 'first_write_s'),
-      ...columnsOf(recovery, 'first_read_s', 'back_s', 'degraded_s', 'without_service_s', 'longest_wait_s'),
-      ...knownOf(recovery, 'unknown_writes'),
+      ...pickColumns(recovery, 'until_s', 'lift_s', 'leader_lost_s', 'new_leader_s', 'first_write_s'),
+      ...pickColumns(recovery, 'first_read_s', 'back_s', 'degraded_s', 'without_service_s', 'longest_wait_s'),
+      ...pickNotNull(recovery, 'unknown_writes'),
     ],
-    perRun: `SELECT r.* FROM recovery r ${OF_CLIENT}`,
+    perRun: `SELECT r.* FROM recovery r ${CLIENT_RUNS}`,
   }),
   client_windows: result({
     ...{ name: 'client_windows', version: 2, from: 'results', key: ['from_s', 'to_s', 'kind'] },
     row: 'the reads, or the writes, in the window of a fault, in a run with the client (the table service_levels has more)',
     columns: [
-      ...knownOf(serviceLevels, 'from_s', 'to_s', 'kind', 'seconds', 'served', 'offered', 'ok', 'fail'),
-      ...knownOf(serviceLevels, 'unknown', 'dropped', 'within_100ms', 'within_1s'),
-      ...columnsOf(serviceLevels, 'p50_due_ms', 'p99_due_ms', 'p50_sent_ms', 'p99_sent_ms'),
+      ...pickNotNull(serviceLevels, 'from_s', 'to_s', 'kind', 'seconds', 'served', 'offered', 'ok', 'fail'),
+      ...pickNotNull(serviceLevels, 'unknown', 'dropped', 'within_100ms', 'within_1s'),
+      ...pickColumns(serviceLevels, 'p50_due_ms', 'p99_due_ms', 'p50_sent_ms', 'p99_sent_ms'),
     ],
-    perRun: `SELECT s.* FROM service_levels s ${OF_CLIENT} AND ${OF_SCENARIO} AND NOT (from_s = 0 AND to_s = duration_s)`,
+    perRun: `SELECT s.* FROM service_levels s ${CLIENT_RUNS} AND ${NOT_CALIBRATION} AND NOT (from_s = 0 AND to_s = duration_s)`,
   }),
   outages: result({
     ...{ name: 'outages', version: 1, from: 'results', key: [] },
     row: 'a run of the 2022 benchmark in which a node was lost (the table recovery has more)',
     columns: [
-      ...knownOf(recovery, 'outage_s', 'recovered', 'longest_gap_s'),
-      ...columnsOf(recovery, 'new_leader_s', 'lift_s'),
+      ...pickNotNull(recovery, 'outage_s', 'recovered', 'longest_gap_s'),
+      ...pickColumns(recovery, 'new_leader_s', 'lift_s'),
     ],
-    perRun: `SELECT r.* FROM recovery r ${OF_BENCHMARK} AND target_role <> 'none' AND status <> 'failed'
+    perRun: `SELECT r.* FROM recovery r ${BENCHMARK_RUNS} AND target_role <> 'none' AND status <> 'failed'
       AND fault IN (${LOSSES.map((kind) => `'${kind}'`).join(', ')})`,
   }),
   outcomes: result({
@@ -78,18 +80,18 @@ export const FORMER_RESULTS = {
     ],
     perRun: `SELECT run_id, ${OP}, error_class, n, wait_ns AS latency_ns,
         if(reason = 'run_ended', 'censored', if(outcome = 'unknown', 'indeterminate', outcome)) AS outcome
-      FROM errors ${OF_BENCHMARK}`,
+      FROM errors ${BENCHMARK_RUNS}`,
   }),
   percentiles: result({
     ...{ name: 'percentiles', version: 1, from: 'results', key: ['op', 'share'], large: true },
     row: 'a percentile of latency of a run of the 2022 benchmark (the table latencies has more)',
     columns: [
       op,
-      ...columnsOf(latencies, 'share'),
+      ...pickColumns(latencies, 'share'),
       { ...count('latency_ns', 'A latency that occurred'), unit: 'ns' },
     ],
-    perRun: `SELECT run_id, ${OP}, share, since_due_ns AS latency_ns FROM latencies l ${OF_BENCHMARK} AND l.part = 'all'
-      AND list_contains(if(kind = 'read', ${listed([...SHARES, ...SUMMARY_SHARES])}, ${listed(SUMMARY_SHARES)}), share)`,
+    perRun: `SELECT run_id, ${OP}, share, since_due_ns AS latency_ns FROM latencies l ${BENCHMARK_RUNS} AND l.part = 'all'
+      AND list_contains(if(kind = 'read', ${sqlList([...CURVE_SHARES, ...SUMMARY_SHARES])}, ${sqlList(SUMMARY_SHARES)}), share)`,
   }),
   response_times: result({
     ...{
@@ -101,26 +103,26 @@ export const FORMER_RESULTS = {
     },
     row: 'a percentile of latency of the reads, or the writes, in a part of a run with the client (the table latencies has more)',
     columns: [
-      ...columnsOf(latencies, 'part', 'kind'),
+      ...pickColumns(latencies, 'part', 'kind'),
       varchar('since', 'due: from when the request was due; sent: from when it was first sent', {
         oneOf: ['due', 'sent'],
       }),
-      ...columnsOf(latencies, 'share'),
+      ...pickColumns(latencies, 'share'),
       { ...count('time_ns', 'Latency'), unit: 'ns' },
-      ...knownOf(latencies, 'n'),
+      ...pickNotNull(latencies, 'n'),
     ],
     perRun: `SELECT run_id, l.part, kind, since, share, time_ns, n
       FROM (SELECT run_id, part, kind, share, n, since_due_ns AS due, since_sent_ns AS sent FROM latencies)
-        UNPIVOT (time_ns FOR since IN (due, sent)) l ${OF_CLIENT} AND share IN (${NAMED_SHARES.join(', ')})`,
+        UNPIVOT (time_ns FOR since IN (due, sent)) l ${CLIENT_RUNS} AND share IN (${NAMED_SHARES.join(', ')})`,
   }),
   service: result({
     ...{ name: 'service', version: 2, from: 'results', key: ['second', 'kind'], large: true },
     row: 'the reads, or the writes, of a second of a run with the client (the table seconds has more)',
     columns: [
-      ...knownOf(seconds, 'second', 'kind', 'offered', 'ok', 'fail', 'unknown', 'dropped'),
-      ...knownOf(seconds, 'within_100ms', 'within_1s', 'attempts'),
+      ...pickNotNull(seconds, 'second', 'kind', 'offered', 'ok', 'fail', 'unknown', 'dropped'),
+      ...pickNotNull(seconds, 'within_100ms', 'within_1s', 'attempts'),
     ],
-    perRun: `SELECT s.* FROM seconds s ${OF_CLIENT} AND offered > 0`,
+    perRun: `SELECT s.* FROM seconds s ${CLIENT_RUNS} AND offered > 0`,
   }),
   steady: result({
     ...{ name: 'steady', version: 2, from: 'results', key: [] },
@@ -131,13 +133,13 @@ export const FORMER_RESULTS = {
       maybe(amount('read_mean_ms', 'ms', 'Mean latency of the successful reads; null if there were none')),
     ],
     perRun: `SELECT run_id, seconds, served / seconds AS reads_per_s, mean_ms AS read_mean_ms
-      FROM service_levels ${OF_BENCHMARK} AND from_s = 0 AND to_s = duration_s AND kind = 'read'`,
+      FROM service_levels ${BENCHMARK_RUNS} AND from_s = 0 AND to_s = duration_s AND kind = 'read'`,
   }),
   windows: result({
     ...{ name: 'windows', version: 2, from: 'results', key: ['from_s', 'to_s'] },
     row: 'the window of a fault in a run of the 2022 benchmark (the table service_levels has more)',
     columns: [
-      ...knownOf(serviceLevels, 'from_s', 'to_s', 'seconds'),
+      ...pickNotNull(serviceLevels, 'from_s', 'to_s', 'seconds'),
       double('reads_per_s', 'Successful reads per second in the window', { minimum: 0 }),
       double(
         'p99_ms',

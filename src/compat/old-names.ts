@@ -23,13 +23,13 @@ const tallies = {
 } as const;
 
 const { percentiles, windows, outages } = RESULTS;
-const old = { tallies, percentiles, windows, outages };
+const formerTables = { tallies, percentiles, windows, outages };
 
-/** Today's tables. Former tables, such as `TABLES.windows`, can be used by name, but `Object.keys` leaves them out. */
+/** The current tables. Former tables, such as `TABLES.windows`, can be used by name, but `Object.keys` leaves them out. */
 export const TABLES = Object.defineProperties(
   { ...TABLES_NOW },
-  Object.fromEntries(Object.entries(old).map(([name, value]) => [name, { value }])),
-) as typeof TABLES_NOW & typeof old;
+  Object.fromEntries(Object.entries(formerTables).map(([name, value]) => [name, { value }])),
+) as typeof TABLES_NOW & typeof formerTables;
 
 export type TableName = keyof typeof TABLES;
 

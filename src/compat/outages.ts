@@ -26,7 +26,7 @@ export interface OutageGroup
   trials: OutageTrial[];
   /** The time until operations succeeded again. It is censored if the fault was lifted or the run ended first. */
   outage: Waits & Median;
-  /** The time until there was a new leader. It is censored in the same cases, and if no leader was observed. */
+  /** The time until there was a new leader. It is censored like `outage`, and also if no leader was observed. */
   new_leader: Waits & Median;
   /** @deprecated use `longest_gap_s` of each trial */
   longest_gap: Median;
@@ -41,17 +41,17 @@ const outageTrials = cached((data) =>
   ),
 );
 
-/** Groups outages by scenario and Debian release, as 0.1.0 did. Each group keeps only the campaign and workload with the most trials. */
+/** Groups outages by scenario and Debian release, like version 0.1.0. A group keeps only its campaign and workload with the most trials. */
 export async function outages(data: Queryable, role = 'leader'): Promise<OutageGroup[]> {
   const all = (await outageTrials(data)).filter((trial) => trial.target_role === role);
-  const most = largest(all, (t) => [t.source, t.runtime]);
-  if (most.length === 0)
+  const comparableTrials = largestGroup(all, (t) => [t.source, t.runtime]);
+  if (comparableTrials.length === 0)
     throw new MissingData(`no usable run of the 2022 benchmark in which the ${role} was lost`);
-  const groups = groupBy(most, (t) =>
+  const groups = groupBy(comparableTrials, (t) =>
     [t.scenario, t.fault, t.severity, t.debian_release, t.dqlite_version].join('\n'),
   );
   return [...groups.values()]
-    .map((group) => largest(group, (t) => [t.campaign, t.workload]))
+    .map((group) => largestGroup(group, (t) => [t.campaign, t.workload]))
     .map((trials) => ({
       ...trials[0]!,
       trials,
@@ -84,7 +84,7 @@ function median(values: readonly number[]): Median {
   return { value: jstat.median(values), low: null, high: null };
 }
 
-function largest(all: readonly OutageTrial[], keyOf: (trial: OutageTrial) => unknown[]): OutageTrial[] {
+function largestGroup(all: readonly OutageTrial[], keyOf: (trial: OutageTrial) => unknown[]): OutageTrial[] {
   const groups = groupBy(all, (trial) => keyOf(trial).join('\n'));
   return [...groups.values()].reduce((a, b) => (b.length > a.length ? b : a), []);
 }

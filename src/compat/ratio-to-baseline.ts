@@ -1,6 +1,6 @@
 import { fitBlocks } from '../results/core/block-model.js';
 import type { Ratio } from '../results/core/interval.js';
-import { type Configuration, type Measure, nameOf } from '../results/derived/configurations.js';
+import { type Configuration, nameOf, type TrialMeasure } from '../results/derived/configurations.js';
 import { usesCpu } from '../vocabulary/faults.js';
 
 /**
@@ -10,7 +10,7 @@ import { usesCpu } from '../vocabulary/faults.js';
 export function ratioToBaseline(
   one: Configuration,
   base: Configuration,
-  measure: Measure,
+  measure: TrialMeasure,
   all: readonly Configuration[] = [one, base],
 ): Ratio {
   const runs = all.flatMap((other) =>

@@ -5,7 +5,7 @@ import type { Column } from '../dataset/schema.js';
 import { defineTable } from '../dataset/views.js';
 import type { Result } from '../results/core/result.js';
 
-/** The file of each result in format 1. These files only have the runs whose requests are not in the dataset. */
+/** The file of each result in format 1. These files hold only the runs whose requests are not in the dataset. */
 const FILES: Readonly<Record<string, string>> = {
   outcomes: 'tallies.csv',
   percentiles: 'percentiles.csv',
@@ -16,11 +16,11 @@ const FILES: Readonly<Record<string, string>> = {
 /** Returns SQL for the seconds from a run's fault to the first event that meets `condition`. */
 const secondsUntil = (condition: string) =>
   `SELECT min(time_ns - fault_ns)::DOUBLE / 1e9 FROM (
-     SELECT run_id AS of, * EXCLUDE (run_id) FROM load_times JOIN events USING (run_id)
-   ) WHERE of = run_id AND ${condition}`;
+     SELECT run_id AS event_run_id, * EXCLUDE (run_id) FROM load_times JOIN events USING (run_id)
+   ) WHERE event_run_id = run_id AND ${condition}`;
 
 /** How columns in these files differ from those in former-results.ts. */
-const CHANGED: Readonly<Record<string, Partial<Column>>> = {
+const COLUMN_OVERRIDES: Readonly<Record<string, Partial<Column>>> = {
   definition: { optional: true, defaultSql: 1 },
   error_class: { readAs: `coalesce(error_class, 'none')` },
   new_leader_s: {
@@ -40,7 +40,7 @@ export async function defineStored1(
 ): Promise<boolean> {
   const file = FILES[result.name];
   if (!file || !existsSync(join(folder, file))) return false;
-  const columns = result.columns.map((column) => ({ ...column, ...CHANGED[column.name] }));
+  const columns = result.columns.map((column) => ({ ...column, ...COLUMN_OVERRIDES[column.name] }));
   await defineTable(duck, folder, { ...result, file, columns }, view);
   return true;
 }

@@ -3,29 +3,29 @@ import type { Column } from '../dataset/schema.js';
 import type { Result } from '../results/core/result.js';
 
 /**
- * Corrects the former result `windows`, and leaves out runs without reads. If a fault was lifted late, the result also counted reads
- * after the planned window. If an outage filled that window, all counted reads came after it: the rate becomes 0, and the latency null.
+ * Corrects the former result `windows`, and leaves out runs without reads. If a fault was lifted late, `windows` included reads after
+ * the planned window. If an outage filled the planned window, those were the only reads, so the rate becomes 0 and the latency null.
  */
-const WINDOWS = `
-  SELECT w.* REPLACE (if(late, 0, reads_per_s) AS reads_per_s, if(late, NULL, p99_ms) AS p99_ms) FROM (
-    SELECT w.*, coalesce(outage_s >= to_s - from_s AND lift_s > 1.01 * (to_s - from_s), false) AS late
+const CORRECTED_WINDOWS = `
+  SELECT w.* REPLACE (if(is_lift_late, 0, reads_per_s) AS reads_per_s, if(is_lift_late, NULL, p99_ms) AS p99_ms) FROM (
+    SELECT w.*, coalesce(outage_s >= to_s - from_s AND lift_s > 1.01 * (to_s - from_s), false) AS is_lift_late
     FROM stored_windows w LEFT JOIN stored_outages USING (run_id)
   ) w WHERE run_id IN (SELECT run_id FROM stored_outcomes WHERE op = 'query' AND outcome <> 'censored')`;
 
-/** Corrects `longest_wait_s` in stored rows, because its first version left out requests that were under way at the fault. */
-const allWaits = (stored: string) => `
+/** Corrects `longest_wait_s` in stored rows, because version 1 of `recovery` left out requests that were under way at the fault. */
+const correctLongestWait = (stored: string) => `
   SELECT r.* REPLACE (if(longest_wait_s IS NULL, NULL, greatest(longest_wait_s, waited_s)) AS longest_wait_s)
   FROM (${stored}) r LEFT JOIN (
     SELECT run_id, max(since_due_ns) / 1e9 AS waited_s FROM latencies WHERE part = 'during' AND share = 1 GROUP BY run_id
   ) USING (run_id)`;
 
 export function storedSql({ name }: Result): string {
-  return name === 'recovery' ? allWaits('FROM stored_recovery') : `FROM stored_${name}`;
+  return name === 'recovery' ? correctLongestWait('FROM stored_recovery') : `FROM stored_${name}`;
 }
 
 /**
  * SQL that makes each present result from the stored rows of former results (`stored_NAME`). Datasets that lack the requests of some
- * runs need this SQL. A former result was for the client or for the 2022 benchmark, so most present results unite several.
+ * runs need this SQL. A former result covered either the client or the 2022 benchmark, so most present results combine several.
  * Values that were not stored become null.
  */
 const TRANSLATIONS: Readonly<Record<string, string>> = {
@@ -34,13 +34,13 @@ const TRANSLATIONS: Readonly<Record<string, string>> = {
       round(coalesce(w.reads_per_s * w.seconds, s.reads_per_s * s.seconds))::BIGINT AS served, read_mean_ms AS mean_ms,
       ms[1] AS p50_due_ms, if(w.run_id IS NULL, ms[2], if(p99_at_least, NULL, p99_ms)) AS p99_due_ms
     FROM (SELECT run_id, duration_s, 0 AS from_s, duration_s AS to_s, s.* EXCLUDE (run_id) FROM stored_steady s JOIN runs USING (run_id)) s
-      FULL JOIN (${WINDOWS}) w USING (run_id, from_s, to_s)
+      FULL JOIN (${CORRECTED_WINDOWS}) w USING (run_id, from_s, to_s)
       LEFT JOIN (
         SELECT run_id, 0 AS from_s, duration_s AS to_s, list(latency_ns / 1e6 ORDER BY share) AS ms FROM stored_percentiles JOIN runs USING (run_id)
         WHERE op = 'query' AND share IN (0.5, 0.99) GROUP BY ALL
       ) USING (run_id, from_s, to_s)
     UNION ALL BY NAME
-    -- in a closed loop, the old percentiles left out the requests that waited during an outage
+    -- in a closed loop, the former percentiles left out the requests that waited during an outage, so they are dropped
     SELECT * REPLACE (if(arrivals = 'open', p50_due_ms, NULL) AS p50_due_ms, if(arrivals = 'open', p99_due_ms, NULL) AS p99_due_ms,
       if(arrivals = 'open', p50_sent_ms, NULL) AS p50_sent_ms, if(arrivals = 'open', p99_sent_ms, NULL) AS p99_sent_ms)
     FROM (SELECT w.*, arrivals FROM stored_client_windows w JOIN runs USING (run_id))
@@ -54,7 +54,7 @@ const TRANSLATIONS: Readonly<Record<string, string>> = {
       SELECT run_id, kind, list(time_ns / 1e6 ORDER BY share) AS ms FROM stored_response_times
       WHERE part = 'all' AND since = 'due' AND share IN (0.5, 0.99) GROUP BY ALL
     ) USING (run_id, kind)`,
-  recovery: allWaits('FROM stored_availability UNION ALL BY NAME FROM stored_outages'),
+  recovery: correctLongestWait('FROM stored_availability UNION ALL BY NAME FROM stored_outages'),
   latencies: `
     SELECT run_id, 'all' AS part, if(op = 'query', 'read', 'write') AS kind, share, latency_ns AS since_due_ns, latency_ns AS since_sent_ns
     FROM stored_percentiles
@@ -72,12 +72,12 @@ const TRANSLATIONS: Readonly<Record<string, string>> = {
     GROUP BY ALL HAVING sum(n) > 0`,
 };
 
-/** Translated rows have this in the column `definition`, in place of a version. */
+/** The value of the column `definition` in rows that were translated from a former result. */
 export const TRANSLATED = 0;
 
 export function translatedSql({ name, columns }: Result): string {
-  const typed = (value: (column: Column) => string) =>
+  const castColumns = (value: (column: Column) => string) =>
     columns.map((column) => `${value(column)}::${column.type} AS "${column.name}"`).join(', ');
-  return `SELECT ${typed((column) => (column.name === 'definition' ? String(TRANSLATED) : `"${column.name}"`))}
-    FROM (SELECT ${typed(() => 'NULL')} WHERE false UNION ALL BY NAME (${TRANSLATIONS[name] ?? `FROM stored_${name}`}))`;
+  return `SELECT ${castColumns((column) => (column.name === 'definition' ? String(TRANSLATED) : `"${column.name}"`))}
+    FROM (SELECT ${castColumns(() => 'NULL')} WHERE false UNION ALL BY NAME (${TRANSLATIONS[name] ?? `FROM stored_${name}`}))`;
 }
