@@ -9,7 +9,7 @@ import { RUNTIMES } from '../vocabulary/runtimes.js';
 import type { Table } from './table.js';
 
 /** The software, hardware and settings of the runs. If the runs differ, a row lists all values. */
-export const setting: Table = {
+export const settingTable: Table = {
   title: 'What was measured, and on what',
   about:
     'The tables of the dataset are CSV and Parquet files in its folder. `datapackage.json` describes their columns. Some requests may be left out to save space. The tables in `results/` were computed from all requests. Data: CC-BY-4.0.',
@@ -20,7 +20,7 @@ export const setting: Table = {
         .filter((one) => one !== null && one !== '')
         .sort((a, b) => naturalOrder(String(a), String(b)))
         .join('; ') || 'not recorded';
-    const count = (is: (run: Row<'runs'>) => unknown) => runs.filter(is).length;
+    const count = (predicate: (run: Row<'runs'>) => unknown) => runs.filter(predicate).length;
     return Object.entries({
       Runs: runs.length,
       'Not complete': count(({ status }) => status !== 'complete'),

@@ -22,14 +22,15 @@ export function cellText(cell: Cell): string {
   if (typeof cell === 'number') return cell.toLocaleString('en-US');
   if ('waits' in cell) return waitWords(cell, '');
   const { value, low, high } = cell;
-  const interval = low === null || high === null ? '' : ` (${short(low)} to ${short(high)})`;
-  return `${short(value)}${'method' in cell ? methodMark(cell) : ''}${interval}`;
+  const interval = low === null || high === null ? '' : ` (${formatNumber(low)} to ${formatNumber(high)})`;
+  return `${formatNumber(value)}${'method' in cell ? methodMark(cell) : ''}${interval}`;
 }
 
-function short(value: number): string {
+function formatNumber(value: number): string {
   return value >= 10 ? number(value) : value.toFixed(2);
 }
 
+/** Returns the names of the columns that have a value in at least one row. */
 export function columnsOf(rows: readonly Row[]): string[] {
   return Object.keys(rows[0] ?? {}).filter((name) => rows.some((row) => row[name] !== null));
 }

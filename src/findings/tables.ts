@@ -2,6 +2,7 @@ import { groupBy } from '../common/group.js';
 import { naturalOrder } from '../common/natural-order.js';
 import { databaseLabels, faultLabels, settingLabels } from '../figures/parts/labels.js';
 import { faultWords, listed, severityWords, UNPAIRED, UNPAIRED_WORDS } from '../figures/parts/words.js';
+import { sumOf } from '../results/core/interval.js';
 import { MissingData } from '../results/core/query.js';
 import { repeats2022 } from '../results/core/setting.js';
 import { type Waited, waitsOf } from '../results/core/waits.js';
@@ -10,42 +11,42 @@ import { type Estimates, ratios } from '../results/derived/estimates.js';
 import { knownBugs } from '../results/derived/known-bugs.js';
 import { losses } from '../results/derived/losses.js';
 import { sweeps } from '../results/derived/sweep.js';
-import { countVerdicts, hasHistory } from '../results/derived/verdict-counts.js';
+import { countVerdicts, hasHistory, type RunCategory } from '../results/derived/verdict-counts.js';
 import { runWrites } from '../results/derived/writes.js';
 import { allRuns } from '../results/runs/run.js';
 import { NO_FAULT, severityRank } from '../vocabulary/faults.js';
 import { readable } from '../vocabulary/severity-units.js';
-import { setting } from './setting.js';
+import { settingTable } from './setting.js';
 import type { Cell, Table } from './table.js';
 
-const RATIOS = `Brackets have the 95 % interval of a ratio over its trials. “${UNPAIRED}” is ${UNPAIRED_WORDS}.`;
+const RATIO_NOTE = `Brackets have the 95 % interval of a ratio over its trials. “${UNPAIRED}” is ${UNPAIRED_WORDS}.`;
 
 /** The tables of dataset pages and reports, by name. */
 export const TABLES = {
-  setting,
+  setting: settingTable,
   faults: {
     title: 'What each fault costs while it lasts',
-    about: `Each value compares the time of the fault with the same seconds of runs without a fault. For example, “served” 0.50 is half the throughput, and “latency” 2.00 is twice the 99th percentile. “lost”: more than 1 in 100 requests failed. “control”: the tool that injects the fault ran, but was set to have no effect. Other severities of this fault are compared with the control. In open loops, served requests succeed within 1 s of being due. Faults that take the leader away have a table of their own, in seconds. ${RATIOS}`,
+    about: `Each value compares the time of the fault with the same seconds of runs without a fault. For example, “served” 0.50 is half the throughput, and “latency” 2.00 is twice the 99th percentile. “lost”: more than 1 in 100 requests failed. “control”: the tool that injects the fault ran, but was set to have no effect. Other severities of this fault are compared with the control. In open loops, served requests succeed within 1 s of being due. Faults that take the leader away have a table of their own, in seconds. ${RATIO_NOTE}`,
     rows: async (data) => {
       const all = (await ratios(data)).filter(({ fault }) => fault !== NO_FAULT);
-      const nameOf = faultLabels(all);
+      const labelOf = faultLabels(all);
       const sorted = all.toSorted(
         (a, b) =>
           (b.target_role ?? '').localeCompare(a.target_role ?? '', 'en') ||
           naturalOrder(faultWords(a.fault), faultWords(b.fault)) ||
           severityRank(a.fault, a.severity) - severityRank(b.fault, b.severity) ||
-          naturalOrder(nameOf(a), nameOf(b)),
+          naturalOrder(labelOf(a), labelOf(b)),
       );
       return [...groupBy(sorted, ({ trials }) => trials)].map(([trials, same]) => {
         const [reads, writes] = ['read', 'write'].map((kind) => same.find((one) => one.kind === kind));
         return {
-          fault: nameOf(same[0]!),
+          fault: labelOf(same[0]!),
           'on the': same[0]!.target_role,
           trials: trials.length,
-          'reads served': cellOf(reads, 'served'),
-          'reads: latency': cellOf(reads, 'p99_ms'),
-          'writes served': cellOf(writes, 'served'),
-          'writes: latency': cellOf(writes, 'p99_ms'),
+          'reads served': ratioCell(reads, 'served'),
+          'reads: latency': ratioCell(reads, 'p99_ms'),
+          'writes served': ratioCell(writes, 'served'),
+          'writes: latency': ratioCell(writes, 'p99_ms'),
         };
       });
     },
@@ -56,9 +57,9 @@ export const TABLES = {
       'Seconds from the fault until there was a new leader, until writes succeeded again, and until service was back. Service is back when 90 % of what is due succeeds within 1 s. Trials with similar times form a group, followed by its number of trials. “≥”: clients were still waiting when the fault was lifted or the run ended. “new leader” leaves out trials without a new leader. In old datasets, “served again” counts reads, too.',
     rows: async (data) => {
       const all = await losses(data);
-      const nameOf = faultLabels(all);
+      const labelOf = faultLabels(all);
       return all.map((one) => ({
-        'leader lost by': nameOf(one),
+        'leader lost by': labelOf(one),
         trials: one.recovered.length,
         'new leader, s': waitsCell(
           one.recovered.flatMap(({ newLeader: wait }) => (wait.censored ? [] : wait)),
@@ -76,13 +77,13 @@ export const TABLES = {
       const all = await sweeps(data);
       const settingOf = settingLabels(all);
       const mixOf = ({ reads }: (typeof all)[number]) => `${Math.round(100 * reads)} % reads`;
-      const isMixed = new Set(all.map(mixOf)).size > 1;
+      const hasSeveralMixes = new Set(all.map(mixOf)).size > 1;
       return all.flatMap((one) =>
         one.points.map(({ severity, trials, read, write }) => ({
           fault: listed(
             faultWords(one.fault),
             severityWords({ ...one, severity }),
-            isMixed && mixOf(one),
+            hasSeveralMixes && mixOf(one),
             settingOf(one),
           ),
           'on the': one.target_role,
@@ -101,7 +102,7 @@ export const TABLES = {
     about:
       'Each run is judged by the requests of its clients and the answers to them. Valid: the answers fit the consistency model that the scenario expects. Not tested: nothing was wrong, but no measurement shows that the fault took effect. `npm run check` judges the runs again, and shows the operations behind each error.',
     rows: async (data) => {
-      // leaves out failed runs that were repeated. Disturbed runs stay, because they may show an error
+      // of the runs that were repeated, only failed ones are left out, because a disturbed run may still show an inconsistency
       const runs = (await allRuns(data)).filter(
         (run) => hasHistory(run) && !(run.repeated && run.status === 'failed'),
       );
@@ -110,8 +111,7 @@ export const TABLES = {
         .toSorted(([a], [b]) => naturalOrder(a, b))
         .map(([fault, same]) => {
           const counts = countVerdicts(same);
-          const sum = (of: 'valid' | 'invalid' | 'unknown' | 'untested' | 'failed') =>
-            counts.reduce((total, one) => total + one[of], 0);
+          const sum = (category: RunCategory) => sumOf(counts.map((one) => one[category]));
           return {
             fault,
             valid: sum('valid'),
@@ -131,13 +131,13 @@ export const TABLES = {
     rows: async (data) => {
       const judged = await knownBugs(data);
       if (judged.length === 0) throw new MissingData('no run of a scenario that provokes a known bug');
-      return judged.map(({ bug, found, asExpected }) => ({
+      return judged.map(({ bug, counts, isAsExpected }) => ({
         bug: bug.about,
         'in dqlite': bug.source,
         scenario: `\`${bug.scenario}\``,
         expected: bug.releases.join(', '),
-        found: found.map(({ release, shown, of }) => `${release} ${shown} of ${of}`).join(', '),
-        'as expected': asExpected ? 'yes' : 'no',
+        found: counts.map(({ release, withBug, total }) => `${release} ${withBug} of ${total}`).join(', '),
+        'as expected': isAsExpected ? 'yes' : 'no',
       }));
     },
   },
@@ -151,21 +151,21 @@ export const TABLES = {
       return [...groupBy(runs, ({ run_id }) => faultWords(faults.get(run_id)!))]
         .toSorted(([a], [b]) => naturalOrder(a, b))
         .map(([fault, same]) => {
-          const counted = same.filter(({ rows_found }) => rows_found !== null);
+          const runsWithCount = same.filter(({ rows_found }) => rows_found !== null);
           return {
             fault,
             runs: same.length,
-            acknowledged: same.reduce((sum, run) => sum + run.acknowledged, 0),
-            refused: same.reduce((sum, run) => sum + run.locked, 0),
+            acknowledged: sumOf(same.map((run) => run.acknowledged)),
+            refused: sumOf(same.map((run) => run.locked)),
             'runs with missing rows':
-              counted.length > 0 ? counted.filter(({ lost }) => lost > 0).length : null,
+              runsWithCount.length > 0 ? runsWithCount.filter(({ lost }) => lost > 0).length : null,
           };
         });
     },
   },
   claims: {
     title: 'The claims of 2022',
-    about: `A claim holds if the data show that each of its ratios is on the claimed side of a cut-off. It does not hold if the data show that one ratio is on the other side. The cut-offs are ours. The chance that any of these verdicts is wrong is at most 5 %. ${RATIOS}`,
+    about: `A claim holds if the data show that each of its ratios is on the claimed side of a cut-off. It does not hold if the data show that one ratio is on the other side. The cut-offs are ours. The chance that any of these verdicts is wrong is at most 5 %. ${RATIO_NOTE}`,
     rows: async (data) => {
       const judged = await claims(data);
       const runs = await allRuns(data);
@@ -173,7 +173,8 @@ export const TABLES = {
       return judged.flatMap(({ claim, parts, verdict }) =>
         parts.map((part, i) => ({
           claim: i === 0 ? claim : '',
-          ratio: [readable(part.words), ...part.harder.map((one) => `here ${severityWords(one)}`)].join('; '),
+          ratio:
+            readable(part.words) + part.substitutes.map((one) => `; here ${severityWords(one)}`).join(''),
           'in 2022': part.published.toFixed(2),
           'holds if': `${part.is} ${part.bound.toFixed(2)}`,
           here: part.ours,
@@ -184,7 +185,7 @@ export const TABLES = {
   },
 } as const satisfies Record<string, Table>;
 
-function cellOf(one: Estimates | undefined, measure: 'served' | 'p99_ms'): Cell {
+function ratioCell(one: Estimates | undefined, measure: 'served' | 'p99_ms'): Cell {
   const ratio = one?.estimates[measure];
   return ratio === null ? 'lost' : (ratio ?? null);
 }
