@@ -2,7 +2,7 @@ import { csvOf } from '../results/derived/estimates.js';
 import { loadCurve } from '../results/derived/load-curve.js';
 import { figure } from './parts/figure.js';
 import { curvesOf, loadSpec } from './parts/load-plot.js';
-import { capital, LATENCIES, latencyFor, loadWords, number } from './parts/words.js';
+import { capital, LATENCY_LABELS, latencyMeasureFor, loadWords, number } from './parts/words.js';
 
 export default figure({
   name: 'baseline',
@@ -10,22 +10,22 @@ export default figure({
   title: 'Throughput and latency without a fault',
   question: 'How many requests are served at each load without a fault, and how long do they take?',
   query: async (data, { without2022 }) => {
-    const found = await loadCurve(data);
-    return { ...found, curves: curvesOf(found, without2022) };
+    const measurements = await loadCurve(data);
+    return { ...measurements, curves: curvesOf(measurements, without2022) };
   },
   spec: ({ points, curves }) => {
-    const latency = latencyFor(points[0]!);
+    const latency = latencyMeasureFor(points[0]!);
     return loadSpec(curves, [
       ['Answers a second', ({ served }) => served],
-      [`${capital(LATENCIES[latency])} (ms)`, ({ estimates }) => estimates[latency]],
+      [`${capital(LATENCY_LABELS[latency])} (ms)`, ({ estimates }) => estimates[latency]],
     ]);
   },
   tables: ({ points }) => csvOf(points, 'answered', 'mean_ms', 'p99_ms'),
   caption: ({ points, served_all, capacity_unsure }) => {
     const best = points.reduce((a, b) => (b.served.value > a.served.value ? b : a));
-    const most = `${number(best.served.value)} ${best.kind}s a second`;
-    if (served_all) return `The cluster served every load, up to ${most}, so its capacity is higher.`;
-    const doubt = capacity_unsure && best.load.endsWith('%') ? ` (${capacity_unsure})` : '';
-    return `At most ${most} are answered, with ${loadWords(best.load)}${doubt}.`;
+    const peakWords = `${number(best.served.value)} ${best.kind}s a second`;
+    if (served_all) return `The cluster served every load, up to ${peakWords}, so its capacity is higher.`;
+    const caveat = capacity_unsure && best.load.endsWith('%') ? ` (${capacity_unsure})` : '';
+    return `At most ${peakWords} are answered, with ${loadWords(best.load)}${caveat}.`;
   },
 });

@@ -1,5 +1,5 @@
 import { type LoopPair, loopPairs } from '../results/derived/latency-distributions.js';
-import { byName, PERCENT, plotTitle, powersOfTen } from './parts/axis.js';
+import { PERCENT_LABEL, plotTitle, powersOfTen, styleEncoding } from './parts/axis.js';
 import { figure, type Plot, type Spec } from './parts/figure.js';
 import { settingLabels } from './parts/labels.js';
 import { faultOnRole, listed, p99Words, round } from './parts/words.js';
@@ -8,7 +8,7 @@ const LOOPS = [
   { loop: 'open', name: 'open loop', colour: '$published' },
   { loop: 'closed', name: 'closed loop', colour: '$strong' },
 ] as const;
-const KINDS = [
+const KIND_STYLES = [
   { name: 'reads', dash: [] },
   { name: 'writes', dash: [4, 2] },
 ];
@@ -22,7 +22,7 @@ export default figure<LoopPair[]>({
   spec,
   caption: ([pair]) => {
     const { open, closed } = pair!;
-    const i = open[0]!.points.length > 0 ? 0 : 1; // a load may have no reads, but then it has writes
+    const i = open[0]!.points.length > 0 ? 0 : 1; // the reads, or the writes if the load has no reads
     return `${faultOnRole(open[i]!)}: one ${open[i]!.kind} in a hundred takes over ${p99Words(open[i]!.points)}. If clients wait for each answer before they send again, one in a hundred takes over ${p99Words(closed[i]!.points)}.`;
   },
 });
@@ -30,9 +30,9 @@ export default figure<LoopPair[]>({
 function spec(pairs: LoopPair[]): Spec {
   const latencies = pairs.flatMap(({ open, closed }) => [...open, ...closed]);
   const ticks = powersOfTen(latencies.flatMap(({ points }) => points.map(({ ms }) => ms.value)));
-  const settings = settingLabels(pairs.map(({ open }) => open[0]!));
+  const settingLabel = settingLabels(pairs.map(({ open }) => open[0]!));
   const plot = (pair: LoopPair, i: number): Plot => {
-    const last = i === pairs.length - 1;
+    const isLast = i === pairs.length - 1;
     const lines = LOOPS.flatMap(({ loop, name }) =>
       pair[loop].flatMap(({ kind, points }) =>
         points.map(({ share, ms }) => ({ loop: name, kind: `${kind}s`, share, ms: round(ms.value) })),
@@ -40,26 +40,26 @@ function spec(pairs: LoopPair[]): Spec {
     );
     return {
       height: 44,
-      title: plotTitle(listed(faultOnRole(pair.open[0]!), settings(pair.open[0]!))),
+      title: plotTitle(listed(faultOnRole(pair.open[0]!), settingLabel(pair.open[0]!))),
       data: { values: lines },
       mark: { type: 'line', strokeWidth: 1.4, interpolate: 'monotone' },
       encoding: {
         x: {
           field: 'ms',
           type: 'quantitative',
-          title: last ? 'Latency, from when requests were due (ms, logarithmic)' : null,
+          title: isLast ? 'Latency, from when requests were due (ms, logarithmic)' : null,
           scale: { type: 'log', domainMin: ticks[0]!, domainMax: ticks.at(-1)! },
-          axis: { values: ticks, format: ',~g', labels: last, labelOverlap: true },
+          axis: { values: ticks, format: ',~g', labels: isLast, labelOverlap: true },
         },
         y: {
           field: 'share',
           type: 'quantitative',
           title: i === 0 ? 'Share of requests that took at most this long' : null,
-          axis: { tickCount: 2, labelExpr: PERCENT },
+          axis: { tickCount: 2, labelExpr: PERCENT_LABEL },
         },
         order: { field: 'share' },
-        color: byName('loop', LOOPS, 'colour'),
-        strokeDash: byName('kind', KINDS, 'dash'),
+        color: styleEncoding('loop', LOOPS, 'colour'),
+        strokeDash: styleEncoding('kind', KIND_STYLES, 'dash'),
       },
     };
   };

@@ -8,8 +8,8 @@ import { figure, type Plot } from './parts/figure.js';
 import { settingLabels } from './parts/labels.js';
 import { faultOnRole, listed, number, percent, round, severityWords } from './parts/words.js';
 
-/** The figure would show a smaller share of lost requests as 0 %. */
-const VISIBLE_LOSS = 0.005;
+/** A smaller share of unserved requests is shown as 0 %. */
+const MIN_SHARE = 0.005;
 
 export default figure<Sweep[]>({
   name: 'danger-zone',
@@ -19,9 +19,9 @@ export default figure<Sweep[]>({
   query: sweeps,
   spec: (all) => ({
     spacing: 8,
-    vconcat: mapsOf(all).map(([title, same], i, { length }) => map(title, same, i === length - 1)),
+    vconcat: groupByTitle(all).map(([title, group], i, maps) => heatMap(title, group, i === maps.length - 1)),
   }),
-  // each row says how hard a fault must be to cost clients a tenth, or half, of their requests
+  // each row has the severity at which a tenth, or half, of the requests are not served (`level`)
   tables: (all) => {
     const rows = all.flatMap((sweep) =>
       KINDS.flatMap((kind) =>
@@ -39,15 +39,17 @@ export default figure<Sweep[]>({
     return { csv: csv(columns, rows) };
   },
   caption: (all) => {
-    const worst = lossesIn(all).find(({ lost }) => lost >= DANGER_LEVELS.half);
+    const worst = unservedShares(all).find(({ lost }) => lost >= DANGER_LEVELS.half);
     if (!worst) return 'No fault here cost clients half of their reads, or half of their writes.';
-    const isSame = ({ fault, target_role: role }: Sweep) => fault === worst.fault && role === 'follower';
-    const spared = all.some(isSame) && !mapsOf(all).some(([, same]) => same.some(isSame));
-    return `${faultOnRole(worst)}: ${percent(worst.lost)} of the ${worst.kind}s are not served within 1 s.${spared ? ' The same fault on a follower costs nothing.' : ''}`;
+    const isOnFollower = (one: Sweep) => one.fault === worst.fault && one.target_role === 'follower';
+    const plotted = groupByTitle(all).flatMap(([, group]) => group);
+    const isHarmlessOnFollower = all.some(isOnFollower) && !plotted.some(isOnFollower);
+    return `${faultOnRole(worst)}: ${percent(worst.lost)} of the ${worst.kind}s are not served within 1 s.${isHarmlessOnFollower ? ' The same fault on a follower costs nothing.' : ''}`;
   },
 });
 
-function lossesIn(all: readonly Sweep[]) {
+/** Returns the share of requests that were not served (`lost`), for each severity and kind of request. */
+function unservedShares(all: readonly Sweep[]) {
   return all.flatMap((sweep) =>
     sweep.points.flatMap((point) =>
       KINDS.flatMap((kind) => {
@@ -58,23 +60,23 @@ function lossesIn(all: readonly Sweep[]) {
   );
 }
 
-/** Groups the sweeps by the titles of their plots. Plots without lost requests are left out. If no requests were lost, all plots stay. */
-function mapsOf(all: readonly Sweep[]): [title: string, same: Sweep[]][] {
-  const settings = settingLabels(all);
+/** Groups the sweeps by the title of their plot. Drops plots in which nearly all requests were served, unless no plot would remain. */
+function groupByTitle(all: readonly Sweep[]): [title: string, same: Sweep[]][] {
+  const settingLabel = settingLabels(all);
   const mix = ({ reads }: Sweep) => `${Math.round(100 * reads)} % reads`;
-  const isMixed = new Set(all.map(mix)).size > 1;
+  const mixesDiffer = new Set(all.map(mix)).size > 1;
   const titleOf = (one: Sweep) =>
-    listed(faultOnRole({ ...one, severity: null }), isMixed && mix(one), settings(one));
-  const maps = [...groupBy(all, titleOf)];
-  const costly = maps.filter(([, same]) => lossesIn(same).some(({ lost }) => lost >= VISIBLE_LOSS));
-  return costly.length > 0 ? costly : maps;
+    listed(faultOnRole({ ...one, severity: null }), mixesDiffer && mix(one), settingLabel(one));
+  const groups = [...groupBy(all, titleOf)];
+  const costly = groups.filter(([, group]) => unservedShares(group).some(({ lost }) => lost >= MIN_SHARE));
+  return costly.length > 0 ? costly : groups;
 }
 
-/** Draws a heat map. Severities are columns. Kinds of requests and lengths of the fault are rows. */
-function map(title: string, all: readonly Sweep[], last: boolean): Plot {
-  const losses = lossesIn(all.toSorted((a, b) => a.for_s - b.for_s));
+/** Draws a heat map with a column for each severity, and a row for each kind of request and duration of the fault. */
+function heatMap(title: string, all: readonly Sweep[], isLast: boolean): Plot {
+  const shares = unservedShares(all.toSorted((a, b) => a.for_s - b.for_s));
   const cells = KINDS.flatMap((kind) =>
-    losses
+    shares
       .filter((one) => one.kind === kind)
       .map((one) => ({
         severity: severityWords(one),
@@ -82,13 +84,13 @@ function map(title: string, all: readonly Sweep[], last: boolean): Plot {
         ...{ lost: round(one.lost), percent: String(Math.round(100 * one.lost)) },
       })),
   );
-  const rankOf = ({ fault, severity }: (typeof losses)[number]) => severityRank(fault, severity);
-  const severities = [...new Set(losses.sort((a, b) => rankOf(a) - rankOf(b)).map(severityWords))];
+  const rankOf = ({ fault, severity }: (typeof shares)[number]) => severityRank(fault, severity);
+  const severities = [...new Set(shares.sort((a, b) => rankOf(a) - rankOf(b)).map(severityWords))];
   const axis = { labelAngle: 0, ticks: false, domain: false, grid: false };
   const x = {
     field: 'severity',
     type: 'nominal',
-    title: last ? '% not served within 1 s, by the severity of the fault' : null,
+    title: isLast ? '% not served within 1 s, by the severity of the fault' : null,
     sort: severities,
     axis,
   } as const;

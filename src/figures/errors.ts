@@ -4,23 +4,22 @@ import { isControl } from '../results/derived/baseline.js';
 import { csvOf, type Estimates, values } from '../results/derived/estimates.js';
 import { KINDS, type Kind, OUTCOME_SHARES, type OutcomeShare } from '../results/derived/levels.js';
 import { NO_FAULT, severityRank } from '../vocabulary/faults.js';
-import { byName, linesHeight, PERCENT, plotHeading, rowAxis } from './parts/axis.js';
+import { minRowHeight, PERCENT_LABEL, plotHeading, rowAxis, styleEncoding } from './parts/axis.js';
 import { figure, MissingData, type Plot, type Queryable, type Spec } from './parts/figure.js';
-import { faultLabels, inLines } from './parts/labels.js';
-import { textsBeside } from './parts/layers.js';
-import { capital, faultOnRole, lossWords, percent, round } from './parts/words.js';
+import { faultLabels, wrapLabel } from './parts/labels.js';
+import { textsAtRight } from './parts/layers.js';
+import { capital, faultOnRole, faultVariantWords, percent, round } from './parts/words.js';
 
-const ALL = Object.keys(OUTCOME_SHARES) as OutcomeShare[];
+const OUTCOMES = Object.keys(OUTCOME_SHARES) as OutcomeShare[];
 /**
- * The colours of the outcomes, in the order of `ALL`. `$unknown` is the colour of `late`, not of `unknown`. In the light theme, bad
- * outcomes are darker than good ones, so that they differ in grey, too. `ok` and `within_100ms` share a colour, because no run has both.
+ * The theme's colour for each of `OUTCOMES`, in order; `$unknown` is only the name of a colour, here that of `late`. In the light theme,
+ * bad outcomes are darker, so that they also differ in greyscale. `ok` and `within_100ms` share a colour, because no run has both.
  */
 const COLOURS = ['$ok', '$better', '$unknown', '$ok', '$second', '$fail', '$ink'];
-const LOOKS = ALL.map((outcome, i) => ({ outcome, name: OUTCOME_SHARES[outcome], colour: COLOURS[i]! }));
-/** A fault is left out if at least this share of the requests succeeded. Its bar would look like the bar without a fault. */
-const FULL = 0.99;
-/** The most faults to draw, beginning with the costliest. */
-const MOST_FAULTS = 7;
+const STYLES = OUTCOMES.map((id, i) => ({ outcome: id, name: OUTCOME_SHARES[id], colour: COLOURS[i]! }));
+/** A fault is left out if at least this share of the requests succeeded, because its bar would look like the baseline's. */
+const MAX_SERVED_SHARE = 0.99;
+const MAX_FAULTS = 7;
 
 export default figure<Estimates[]>({
   name: 'errors',
@@ -29,69 +28,73 @@ export default figure<Estimates[]>({
   question: 'What becomes of requests while a fault lasts: in time, late, refused, in doubt or never sent?',
   query,
   spec,
-  tables: (all) => csvOf(all, ...ALL),
+  tables: (all) => csvOf(all, ...OUTCOMES),
   caption: (all) => {
-    const worst = all.reduce((a, b) => (served(b) < served(a) ? b : a));
-    const soon = worst.arrivals === 'open' ? ' within 1 s' : '';
-    const usual = all.find(
+    const worst = all.reduce((a, b) => (servedShare(b) < servedShare(a) ? b : a));
+    const deadline = worst.arrivals === 'open' ? ' within 1 s' : '';
+    const baseline = all.find(
       ({ fault, kind, arrivals }) => fault === NO_FAULT && kind === worst.kind && arrivals === worst.arrivals,
     );
-    const beside = usual && usual !== worst ? `, and ${percent(served(usual))} without a fault` : '';
-    return `${faultOnRole(worst)}: ${percent(served(worst))} of ${worst.kind}s succeed${soon}${beside}.`;
+    const versus = baseline && baseline !== worst ? `, and ${servedPercent(baseline)} without a fault` : '';
+    return `${faultOnRole(worst)}: ${servedPercent(worst)} of ${worst.kind}s succeed${deadline}${versus}.`;
   },
 });
 
-/** Returns the costliest faults, at their hardest severity, and comparable runs without a fault. One fault on two roles counts as two. */
+/** Returns the costliest faults at their hardest severity, and comparable runs without a fault. A fault counts once for each role. */
 async function query(data: Queryable): Promise<Estimates[]> {
+  // a dataset can have several workloads and releases: this figure shows the same ones as the other figures
   const { workload, debian_release } = await mainSetting(data);
-  const mine = ofOneDatabase(await values(data)).filter(
+  const candidates = ofOneDatabase(await values(data)).filter(
     (one) =>
       one.estimates.unknown &&
       !isControl(one) &&
       one.workload === workload &&
       one.debian_release === debian_release,
   );
-  const groups = groupBy(mine, (one) => [one.kind, lossWords(one), one.target_role].join('\n'));
-  const hardest = [...groups.values()].map((same) =>
-    same.reduce((a, b) => {
-      const harder = severityRank(b.fault, b.severity) - severityRank(a.fault, a.severity);
-      return (harder || b.trials.length - a.trials.length) > 0 ? b : a;
+  const groups = groupBy(candidates, (one) => [one.kind, faultVariantWords(one), one.target_role].join('\n'));
+  const hardest = [...groups.values()].map((group) =>
+    group.reduce((a, b) => {
+      const rankDifference = severityRank(b.fault, b.severity) - severityRank(a.fault, a.severity);
+      return (rankDifference || b.trials.length - a.trials.length) > 0 ? b : a;
     }),
   );
-  const least = hardest
-    .filter((one) => one.fault !== NO_FAULT && served(one) < FULL)
-    .sort((a, b) => served(a) - served(b));
-  const costly = new Set([...new Set(least.map(({ trials }) => trials))].slice(0, MOST_FAULTS));
-  const loops = new Set(least.map(({ arrivals }) => arrivals));
-  if (costly.size === 0)
+  const worstFirst = hardest
+    .filter((one) => one.fault !== NO_FAULT && servedShare(one) < MAX_SERVED_SHARE)
+    .sort((a, b) => servedShare(a) - servedShare(b));
+  // the rows for reads and writes of a configuration share one `trials` array, which therefore identifies the configuration
+  const costlyTrials = new Set([...new Set(worstFirst.map(({ trials }) => trials))].slice(0, MAX_FAULTS));
+  const loopKinds = new Set(worstFirst.map(({ arrivals }) => arrivals));
+  if (costlyTrials.size === 0)
     throw new MissingData('no fault during which more than 1 % of the requests failed or were late');
   return hardest.filter(({ fault, trials, arrivals }) =>
-    fault === NO_FAULT ? loops.has(arrivals) : costly.has(trials),
+    fault === NO_FAULT ? loopKinds.has(arrivals) : costlyTrials.has(trials),
   );
 }
 
 /** Returns the share of requests that succeeded. In an open loop, only answers within 1 s count. */
-function served({ estimates: { in_time, ok } }: Estimates): number {
+function servedShare({ estimates: { in_time, ok } }: Estimates): number {
   return (in_time ?? ok)?.value ?? 0;
 }
 
+const servedPercent = (one: Estimates) => percent(servedShare(one));
+
 function spec(all: readonly Estimates[]): Spec {
-  const words = faultLabels(all);
-  // two plots side by side leave little room for names
-  const named = (one: Estimates) => inLines(words(one), 21).join('\n');
+  const faultLabel = faultLabels(all);
   const roles = new Set(all.flatMap((one) => (one.fault === NO_FAULT ? [] : one.target_role)));
+  const hasRoleLine = (one: Estimates) => one.fault !== NO_FAULT && roles.size !== 1;
+  // labels wrap early, because two plots side by side leave little room
   const labelOf = (one: Estimates) =>
-    one.fault === NO_FAULT || roles.size === 1 ? named(one) : `${named(one)}\n${one.target_role}`;
+    wrapLabel(faultLabel(one), 21) + (hasRoleLine(one) ? `\n${one.target_role}` : '');
   // the runs without a fault come first, and then the costliest faults
-  const costOf = (one: Estimates) => (one.fault === NO_FAULT ? 2 : 1 - served(one));
+  const costOf = (one: Estimates) => (one.fault === NO_FAULT ? 2 : 1 - servedShare(one));
   const labels = [...groupBy(all, labelOf)]
     .sort(([, a], [, b]) => Math.max(...b.map(costOf)) - Math.max(...a.map(costOf)))
     .map(([label]) => label);
   const shareOf = ({ estimates }: Estimates, outcome: OutcomeShare) => estimates[outcome]?.value ?? 0;
-  const looks = LOOKS.filter(({ outcome }) => all.some((one) => shareOf(one, outcome) > 0.01));
+  const styles = STYLES.filter(({ outcome }) => all.some((one) => shareOf(one, outcome) > 0.01));
   const bars = all.flatMap((one) => {
     let end = 0;
-    return looks.flatMap(({ outcome, name }) => {
+    return styles.flatMap(({ outcome, name }) => {
       const start = end;
       end += shareOf(one, outcome);
       if (end === start) return [];
@@ -102,11 +105,11 @@ function spec(all: readonly Estimates[]): Spec {
   const legend = { title: null, symbolType: 'square', columns: 3 };
   const kinds = KINDS.filter((kind) => all.some((one) => one.kind === kind));
   const plot = (kind: Kind, i: number): Plot => {
-    const mine = all.filter((one) => one.kind === kind);
-    const texts = mine.map((one) => ({ label: labelOf(one), text: percent(served(one)) }));
+    const ofKind = all.filter((one) => one.kind === kind);
+    const texts = ofKind.map((one) => ({ label: labelOf(one), text: servedPercent(one) }));
     const y = rowAxis(labels, i === 0);
     return {
-      height: { step: Math.max(16, linesHeight(labels)) },
+      height: { step: Math.max(16, minRowHeight(labels)) },
       title: plotHeading(`${capital(kind)}s`),
       layer: [
         {
@@ -118,14 +121,14 @@ function spec(all: readonly Estimates[]): Spec {
               field: 'start',
               type: 'quantitative',
               title: null,
-              axis: { labelExpr: PERCENT, values: [0, 0.5, 1] },
+              axis: { labelExpr: PERCENT_LABEL, values: [0, 0.5, 1] },
               scale: { domain: [0, 1] },
             },
             x2: { field: 'end' },
-            color: byName('outcome', looks, 'colour', legend),
+            color: styleEncoding('outcome', styles, 'colour', legend),
           },
         },
-        textsBeside(texts, y),
+        textsAtRight(texts, y),
       ],
     };
   };

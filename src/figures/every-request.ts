@@ -1,35 +1,32 @@
 import { longestSilence, type RequestPoint, requestPoints } from '../results/runs/request-points.js';
 import { exampleRuns, namesIn, type OneRun, runByName } from '../results/runs/run.js';
-import { DURATION, powersOfTen } from './parts/axis.js';
+import { DURATION_LABEL, powersOfTen } from './parts/axis.js';
 import { figure, type Layer, type Plot, type Spec } from './parts/figure.js';
-import { databaseLabels, inLines } from './parts/labels.js';
-import { layersWithRows, markKey } from './parts/layers.js';
-import { faultWindow, secondsAxis, WINDOW } from './parts/run.js';
-import { duration, faultOnRole, listed, nodeWords, round } from './parts/words.js';
+import { databaseLabels, wrapLabel } from './parts/labels.js';
+import { layersWithRows, legendLayer } from './parts/layers.js';
+import { faultWindowLayer, secondsAxis, WINDOW_MARK } from './parts/run.js';
+import { durationWords, faultOnRole, listed, roleAndFaultWords, round } from './parts/words.js';
 
-interface Shown {
+interface RunRequests {
   run: OneRun;
   points: RequestPoint[];
-  /** The longest time without any success, in s. */
-  silence: number | null;
+  /** The longest time in which no request succeeded; null if unknown. */
+  outageS: number | null;
 }
 
-/** The kinds of points. Later ones are drawn on top. */
-const LOOKS = [
+/** Points of later kinds are drawn on top. */
+const POINT_STYLES = [
   { kind: 'read', name: 'reads', shape: 'circle', fill: '$strong' },
   { kind: 'write', name: 'writes', shape: 'circle', fill: '$second' },
   { kind: 'either', name: 'reads and writes', shape: 'circle', fill: '$measured' },
   { kind: 'failed', name: 'failed', shape: 'circle', fill: '$ink' },
 ];
-const HEIGHT = 42;
-/** The number of letters that fit into a line of headings. */
-const HEADING_LETTERS = 54;
-/** Px from one line of a heading to the next. */
-const HEADING_LINE = 11;
-/** A shorter time without any success cannot be seen in the figure. */
-const LEAST_SILENCE_S = 0.5;
+const HEIGHT_PX = 42;
+const MAX_HEADING_LENGTH = 54;
+const HEADING_LINE_PX = 11;
+const MIN_VISIBLE_OUTAGE_S = 0.5;
 
-export default figure<Shown[]>({
+export default figure<RunRequests[]>({
   name: 'every-request',
   order: 5,
   title: 'Every request, by how long it took',
@@ -43,7 +40,7 @@ export default figure<Shown[]>({
       runs.map(async (run) => ({
         run,
         points: await requestPoints(data, run),
-        silence: await longestSilence(data, run),
+        outageS: await longestSilence(data, run),
       })),
     );
   },
@@ -51,69 +48,70 @@ export default figure<Shown[]>({
   caption: (all) => {
     const worst = all.at(-1)!;
     const follower = all.find(({ run }) => run.target_role === 'follower');
-    const found = `${faultOnRole(worst.run)}: ${costWords(worst)}.`;
+    const sentence = `${faultOnRole(worst.run)}: ${costWords(worst)}.`;
     return follower && follower !== worst
-      ? `${found} ${faultOnRole(follower.run)}: ${costWords(follower)}.`
-      : found;
+      ? `${sentence} ${faultOnRole(follower.run)}: ${costWords(follower)}.`
+      : sentence;
   },
 });
 
-/** Returns in words what the clients of a run suffered: `no answer for 5.4 s`, or `answers within 65 ms`. */
-function costWords({ points, silence }: Shown): string {
+/** Describes what a run cost its clients: `no answer for 5.4 s`, or `answers within 65 ms`. */
+function costWords({ points, outageS }: RunRequests): string {
   const slowest = Math.max(0, ...points.map(({ wait_ms }) => wait_ms ?? 0));
-  const others = points.some(({ wait_ms }) => wait_ms === null) ? ', some fail' : '';
-  return silence !== null && silence >= LEAST_SILENCE_S
-    ? `no answer for ${duration(1000 * silence)}`
-    : `answers within ${duration(slowest)}${others}`;
+  const failures = points.some(({ wait_ms }) => wait_ms === null) ? ', some fail' : '';
+  return outageS !== null && outageS >= MIN_VISIBLE_OUTAGE_S
+    ? `no answer for ${durationWords(1000 * outageS)}`
+    : `answers within ${durationWords(slowest)}${failures}`;
 }
 
-function kindOf({ kind, wait_ms }: RequestPoint): string {
+function pointKind({ kind, wait_ms }: RequestPoint): string {
   return wait_ms === null ? 'failed' : (kind ?? 'either');
 }
 
-function spec(all: readonly Shown[]): Spec {
+function spec(all: readonly RunRequests[]): Spec {
   const points = all.flatMap((one) => one.points);
   const ticks = powersOfTen(points.map(({ wait_ms }) => wait_ms));
-  const looks = LOOKS.filter(({ kind }) => points.some((one) => kindOf(one) === kind));
-  const named = looks.filter(({ kind }) => kind !== 'failed');
-  const key = markKey([...named, ...(all.some(({ run }) => run.window) ? [WINDOW] : [])]);
-  // failed requests have no latency: draw them above all others
-  const topMs = named.length < looks.length ? 5 * ticks.at(-1)! : null;
-  const labelled = ticks.filter((_, i) => (ticks.length - 1 - i) % 2 === (topMs ? 1 : 0));
+  const styles = POINT_STYLES.filter(({ kind }) => points.some((one) => pointKind(one) === kind));
+  const legendStyles = styles.filter(({ kind }) => kind !== 'failed');
+  const legend = legendLayer([...legendStyles, ...(all.some(({ run }) => run.window) ? [WINDOW_MARK] : [])]);
+  // failed requests have no latency, so they are drawn at a made-up latency above all others
+  const failedMs = legendStyles.length < styles.length ? 5 * ticks.at(-1)! : null;
+  const labelledTicks = ticks.filter((_, i) => (ticks.length - 1 - i) % 2 === (failedMs ? 1 : 0));
   const y = {
     field: 'ms',
     type: 'quantitative',
     title: null,
-    scale: { type: 'log', domain: [ticks[0]!, topMs ?? ticks.at(-1)!], nice: false },
+    scale: { type: 'log', domain: [ticks[0]!, failedMs ?? ticks.at(-1)!], nice: false },
     axis: {
-      values: topMs ? [...labelled, topMs] : labelled,
-      labelExpr: `datum.value === ${topMs} ? 'failed' : ${DURATION}`,
+      values: failedMs ? [...labelledTicks, failedMs] : labelledTicks,
+      labelExpr: `datum.value === ${failedMs} ? 'failed' : ${DURATION_LABEL}`,
     },
   } as const;
   const databaseOf = databaseLabels(all.map(({ run }) => run));
   const duration_s = Math.max(...all.map(({ run }) => run.duration_s));
-  const plot = (one: Shown, i: number): Plot => {
+  const plot = (one: RunRequests, i: number): Plot => {
     const { run } = one;
-    const words = listed(nodeWords(run), databaseOf(run));
-    const last = i === all.length - 1;
-    const x = { ...secondsAxis({ duration_s }, last), field: 's' };
-    const end = run.duration_s < duration_s ? [{ s: run.duration_s, text: 'end of this run' }] : [];
+    const title = listed(roleAndFaultWords(run), databaseOf(run));
+    const isLast = i === all.length - 1;
+    const x = { ...secondsAxis({ duration_s }, isLast), field: 's' };
+    const endNotes = run.duration_s < duration_s ? [{ s: run.duration_s, text: 'end of this run' }] : [];
     return {
-      height: HEIGHT,
+      height: HEIGHT_PX,
       layer: layersWithRows([
-        faultWindow(run, x),
-        ...looks.map(({ kind, fill }) => {
-          const mine = one.points.filter((point) => kindOf(point) === kind);
-          return dots(mine, topMs, fill, { x, y });
+        faultWindowLayer(run, x),
+        ...styles.map(({ kind, fill }) => {
+          const ofKind = one.points.filter((point) => pointKind(point) === kind);
+          const dots = ofKind.map(({ due_s, wait_ms }) => ({ s: due_s, ms: wait_ms ?? failedMs! }));
+          return dotLayer(dots, fill, { x, y });
         }),
         {
-          data: { values: end },
+          data: { values: endNotes },
           mark: { type: 'text', align: 'left', dx: 6, color: '$muted' },
-          encoding: { x, y: { value: HEIGHT / 2 }, text: { field: 'text' } },
+          encoding: { x, y: { value: HEIGHT_PX / 2 }, text: { field: 'text' } },
         },
-        heading(inLines(words, HEADING_LETTERS - costWords(one).length), 'left'),
-        heading([costWords(one)], 'right'),
-        ...(last ? [key] : []),
+        headingLayer(wrapLabel(title, MAX_HEADING_LENGTH - costWords(one).length).split('\n'), 'left'),
+        headingLayer([costWords(one)], 'right'),
+        ...(isLast ? [legend] : []),
       ]),
     };
   };
@@ -121,8 +119,8 @@ function spec(all: readonly Shown[]): Spec {
 }
 
 /** Draws thousands of dots. To keep the files small, the dots are drawn as one line with gaps, and the data is CSV text. */
-function dots(points: readonly RequestPoint[], topMs: number | null, color: string, encoding: object): Layer {
-  const rows = points.map(({ due_s, wait_ms }) => `${round(due_s, 4)},${round(wait_ms ?? topMs!, 3)}\n,\n`);
+function dotLayer(dots: readonly { s: number; ms: number }[], color: string, encoding: object): Layer {
+  const rows = dots.map(({ s, ms }) => `${round(s, 4)},${round(ms, 3)}\n,\n`);
   return {
     data: {
       values: rows.length > 0 ? `s,ms\n${rows.join('')}` : [],
@@ -141,13 +139,13 @@ function dots(points: readonly RequestPoint[], topMs: number | null, color: stri
   } as unknown as Layer;
 }
 
-function heading(text: string[], align: 'left' | 'right'): Layer {
+function headingLayer(text: string[], align: 'left' | 'right'): Layer {
   return {
     data: { values: [{ text }] },
-    mark: { type: 'text', align, fontWeight: 600, lineHeight: HEADING_LINE },
+    mark: { type: 'text', align, fontWeight: 600, lineHeight: HEADING_LINE_PX },
     encoding: {
       x: { value: align === 'left' ? 0 : 'width' },
-      y: { value: -8 - HEADING_LINE * (text.length - 1) },
+      y: { value: -8 - HEADING_LINE_PX * (text.length - 1) },
       text: { field: 'text' },
     },
   };

@@ -2,16 +2,16 @@ import { evidenceByRun, type NodeUse, nodeUse } from '../results/runs/evidence.j
 import { type OneRun, runByName, typicalRun } from '../results/runs/run.js';
 import { isEvidence } from '../vocabulary/evidence.js';
 import { FAULT_KINDS } from '../vocabulary/faults.js';
-import { byName, PERCENT, plotHeading } from './parts/axis.js';
+import { PERCENT_LABEL, plotHeading, styleEncoding } from './parts/axis.js';
 import { figure, MissingData, orNone, type Plot, type Queryable, type Spec } from './parts/figure.js';
 import { layersWithRows } from './parts/layers.js';
-import { faultWindow, secondsAxis } from './parts/run.js';
-import { evidenceWords, MB, nodeWords, round } from './parts/words.js';
+import { faultWindowLayer, secondsAxis } from './parts/run.js';
+import { evidenceWords, MB, roleAndFaultWords, round } from './parts/words.js';
 
-const LOOKS = {
+const NODE_STYLES = {
   others: { name: 'nodes without a fault', colour: '$line', dash: [] },
   client: { name: 'client', colour: '$muted', dash: [2, 2] },
-  hit: { name: 'node with the fault', colour: '$published', dash: [] },
+  target: { name: 'node with the fault', colour: '$published', dash: [] },
 };
 
 export default figure({
@@ -22,17 +22,17 @@ export default figure({
   ofRun: true,
   query: async (data, { run: name }) => {
     const run = name ? await runByName(data, name) : await chooseRun(data);
-    const measured = (await evidenceByRun(data)).get(run.run_id) ?? [];
+    const evidence = (await evidenceByRun(data)).get(run.run_id) ?? [];
     const use = await nodeUse(data, run);
     if (use.every((one) => one.cpu_cores === null))
       throw new MissingData(`too few samples of run ${run.run_id} to tell how much CPU its nodes used`);
-    return { run, use, measured };
+    return { run, use, evidence };
   },
   spec: ({ run, use }) => spec(run, use),
-  caption: ({ run, measured }) => {
-    const shown = run.fault_confirmed && measured.find(isEvidence);
-    return shown
-      ? `The fault took effect: ${evidenceWords(shown)}.`
+  caption: ({ run, evidence }) => {
+    const confirmation = run.fault_confirmed && evidence.find(isEvidence);
+    return confirmation
+      ? `The fault took effect: ${evidenceWords(confirmation)}.`
       : `What each node used in run ${run.run_id}.`;
   },
 });
@@ -49,23 +49,23 @@ async function chooseRun(data: Queryable): Promise<OneRun> {
 }
 
 function spec(run: OneRun, use: readonly NodeUse[]): Spec {
-  const hit = run.target_node?.split(';') ?? [];
-  const lookOf = (node: string) => (hit.includes(node) ? 'hit' : node === 'client' ? node : 'others');
+  const targets = run.target_node?.split(';') ?? [];
+  const groupOf = (node: string) => (targets.includes(node) ? 'target' : node === 'client' ? node : 'others');
   const values = use.map(({ node, ...one }) => ({
     node,
     time: round(one.time_s),
-    who: LOOKS[lookOf(node)].name,
+    who: NODE_STYLES[groupOf(node)].name,
     cpu: round(one.cpu_cores),
     throttled: round(one.throttled),
     memory: one.memory_bytes === null ? null : round(one.memory_bytes / MB),
   }));
-  const looks = Object.values(LOOKS).filter(({ name }) => values.some(({ who }) => who === name));
+  const styles = Object.values(NODE_STYLES).filter(({ name }) => values.some(({ who }) => who === name));
   const plot = (field: string, title: string, axis: object, atBottom: boolean): Plot => {
     const x = { ...secondsAxis(run, atBottom), field: 'time' };
     return {
       height: 30,
       layer: layersWithRows([
-        faultWindow(run, x),
+        faultWindowLayer(run, x),
         {
           data: { values },
           mark: { type: 'line', strokeWidth: 1.3, invalid: 'break-paths-show-path-domains' },
@@ -79,21 +79,21 @@ function spec(run: OneRun, use: readonly NodeUse[]): Spec {
               scale: { domainMin: 0 },
             },
             detail: { field: 'node' },
-            color: byName('who', looks, 'colour'),
-            strokeDash: byName('who', looks, 'dash'),
+            color: styleEncoding('who', styles, 'colour'),
+            strokeDash: styleEncoding('who', styles, 'dash'),
           },
         },
       ]),
     };
   };
   return {
-    title: plotHeading(nodeWords(run)),
+    title: plotHeading(roleAndFaultWords(run)),
     spacing: 8,
     vconcat: [
       plot('cpu', 'CPU used (cores)', { format: '~g' }, false),
-      // without a CPU limit this plot would be empty
+      // the plot of throttling would be empty without a CPU limit
       ...(use.some(({ throttled }) => throttled)
-        ? [plot('throttled', 'Held back by a CPU limit (share of time)', { labelExpr: PERCENT }, false)]
+        ? [plot('throttled', 'Held back by a CPU limit (share of time)', { labelExpr: PERCENT_LABEL }, false)]
         : []),
       plot('memory', 'Memory (MB)', { format: ',~r' }, true),
     ],

@@ -10,16 +10,16 @@ import { type FaultPlot, faultCaption, faultSpec } from './parts/fault-plot.js';
 import { figure, MissingData, orNone, type Queryable } from './parts/figure.js';
 import { capital, onRole } from './parts/words.js';
 
-/** For each role, the figures with all faults. */
-const ROLES = [
+/** These figures show all faults on one role. */
+const ROLE_FIGURES = [
   { name: 'leader-throughput', order: 20, role: 'leader', measure: 'throughput' },
   { name: 'leader-latency', order: 30, role: 'leader', measure: 'latency' },
   { name: 'follower-throughput', order: 40, role: 'follower', measure: 'throughput' },
   { name: 'follower-latency', order: 50, role: 'follower', measure: 'latency' },
 ] as const;
 
-/** The figures with all severities of one fault on the leader. */
-const LEVELS = [
+/** These figures show all severities of one fault on the leader. */
+const SEVERITY_FIGURES = [
   {
     name: 'cpu-levels',
     order: 60,
@@ -42,23 +42,23 @@ const MEASURES = {
 } as const;
 
 const FIGURES = [
-  ...ROLES.map((one) => ({
+  ...ROLE_FIGURES.map((one) => ({
     ...one,
     fault: null,
     title: `${capital(one.measure)} with a fault ${onRole(one.role)}`,
     question: `${MEASURES[one.measure].question} with a fault ${onRole(one.role)}?`,
   })),
-  ...LEVELS.map((one) => ({ ...one, role: 'leader', measure: 'throughput' }) as const),
+  ...SEVERITY_FIGURES.map((one) => ({ ...one, role: 'leader', measure: 'throughput' }) as const),
 ];
 
-export default FIGURES.map(({ role, measure, fault, ...words }) =>
+export default FIGURES.map(({ role, measure, fault, ...metadata }) =>
   figure<FaultPlot>({
-    ...words,
+    ...metadata,
     file: 'faults',
     query: async (data, { without2022 }) => {
-      const of2022 = without2022 ? [] : published().filter((one) => one.figure === words.name);
-      const rows = fault ? levelsOf(await ratios(data), fault, of2022) : await rowsOf(data, role, of2022);
-      return { role, measure, rows };
+      const of2022 = without2022 ? [] : published().filter((one) => one.figure === metadata.name);
+      if (fault) return { role, measure, rows: rowsBySeverity(await ratios(data), fault, of2022) };
+      return { role, measure, rows: await rowsByFault(data, role, of2022) };
     },
     spec: faultSpec,
     caption: faultCaption,
@@ -66,39 +66,39 @@ export default FIGURES.map(({ role, measure, fault, ...words }) =>
   }),
 );
 
-async function rowsOf(data: Queryable, role: FaultPlot['role'], of2022: Published[]): Promise<FaultRow[]> {
+async function rowsByFault(data: Queryable, role: FaultPlot['role'], of2022: Published[]) {
   // if several releases were measured, prefer the one that the other figures show
   const { debian_release } = await mainSetting(data);
-  const isMain = (one: Configuration) => Number(one.debian_release === debian_release);
-  const effects = (await ratios(data)).toSorted((a, b) => isMain(b) - isMain(a));
-  const lost = (await orNone(losses(data))).sort((a, b) => isMain(b) - isMain(a));
-  const rows = hardestEffects(effects, lost, role, of2022);
+  const preference = (one: Configuration) => Number(one.debian_release === debian_release);
+  const effects = (await ratios(data)).toSorted((a, b) => preference(b) - preference(a));
+  const leaderLosses = (await orNone(losses(data))).sort((a, b) => preference(b) - preference(a));
+  const rows = hardestEffects(effects, leaderLosses, role, of2022);
   if (rows.length > 0) return rows;
   throw new MissingData(
     `no usable run with a fault ${onRole(role)}, or no equally long run without a fault: add the scenario “baseline” to the campaign`,
   );
 }
 
-/** Returns all severities of a fault on the leader, the mildest first. */
-function levelsOf(every: readonly Estimates[], fault: FaultKind, of2022: Published[]): FaultRow[] {
-  const mine = ofOneDatabase(every.filter((one) => one.fault === fault && one.target_role === 'leader'));
-  const levels = [...groupBy(mine, ({ severity }) => severity)].sort(
+/** Returns a row for each severity of a fault on the leader, the mildest first. Each row has the configuration with the most trials. */
+function rowsBySeverity(all: readonly Estimates[], fault: FaultKind, of2022: Published[]): FaultRow[] {
+  const onLeader = ofOneDatabase(all.filter((one) => one.fault === fault && one.target_role === 'leader'));
+  const groups = [...groupBy(onLeader, ({ severity }) => severity)].sort(
     ([a], [b]) => severityRank(fault, a) - severityRank(fault, b),
   );
-  if (levels.length < 2)
+  if (groups.length < 2)
     throw new MissingData(
       `fewer than two severities of ${fault} on the leader, or no run without a fault to compare with`,
     );
-  return levels.map(([, same], i) => {
-    const most = same.reduce((a, b) => (b.trials.length > a.trials.length ? b : a));
-    const levelsOf2022 = repeats2022(most) ? of2022.filter((one) => one.fault === fault) : [];
-    const exactly = (level: readonly Estimates[]) =>
-      levelsOf2022.find((value) => isPublishedAs(level[0]!, value));
-    // if no severity was measured both in 2022 and here, pair them by rank: the hardest of 2022 with our hardest, and so on
-    const before = levels.some(([, level]) => exactly(level))
-      ? exactly(same)
-      : levelsOf2022.at(i - levels.length);
-    const effects = same.filter(({ trials }) => trials === most.trials);
-    return { configuration: most, effects, loss: null, published: before ?? null };
+  return groups.map(([, group], i) => {
+    const configuration = group.reduce((a, b) => (b.trials.length > a.trials.length ? b : a));
+    const values2022 = repeats2022(configuration) ? of2022.filter((one) => one.fault === fault) : [];
+    const exactMatch = (rows: readonly Estimates[]) =>
+      values2022.find((value) => isPublishedAs(rows[0]!, value));
+    // if the dataset has none of the severities of 2022, they are paired by rank: the hardest with the hardest, and so on
+    const match = groups.some(([, rows]) => exactMatch(rows))
+      ? exactMatch(group)
+      : values2022.at(i - groups.length);
+    const effects = group.filter(({ trials }) => trials === configuration.trials);
+    return { configuration, effects, loss: null, published: match ?? null };
   });
 }

@@ -3,22 +3,22 @@ import { ofOneDatabase } from '../results/core/setting.js';
 import { type Distribution, distributions } from '../results/derived/latency-distributions.js';
 import { KINDS, type Kind } from '../results/derived/levels.js';
 import { LOSSES, NO_FAULT, severityRank } from '../vocabulary/faults.js';
-import { byName, DURATION, powersOfTen } from './parts/axis.js';
+import { DURATION_LABEL, powersOfTen, styleEncoding } from './parts/axis.js';
 import { figure, type Plot, type Queryable, type Spec } from './parts/figure.js';
 import { faultLabels } from './parts/labels.js';
-import { capital, faultOnRole, lossWords, onRole, p99Words, round } from './parts/words.js';
+import { capital, faultOnRole, faultVariantWords, onRole, p99Words, round } from './parts/words.js';
 
-/** The most faults in a plot. The lines of more faults would be hard to tell apart. */
-const MOST_FAULTS = 2;
-/** A role is shown if a fault on it makes the 99th percentile more than this many times as long. */
-const DOUBLE = 2;
-/** The ends of the y axis: 4 stands for the slowest 1 in 10,000 requests, and 0 for all requests. Below 0 is room for a label. */
-const NINES = [4, -0.3];
+/** More lines in one plot would be hard to tell apart. */
+const MAX_FAULTS = 2;
+/** A role gets plots if a fault on it raises the 99th percentile by more than this factor. */
+const MIN_SLOWDOWN = 2;
+/** The y axis counts nines: 4 is the 99.99th percentile, and 0 stands for all requests. The part below 0 leaves room for a label. */
+const NINES_DOMAIN = [4, -0.3];
 const NINES_AXIS = {
   values: [0, 1, 2, 3, 4],
   labelExpr: "datum.value === 0 ? 'all' : '1 in ' + format(pow(10, datum.value), ',')",
 };
-/** Faults of the same colour differ in these dashes. */
+/** Dash patterns that tell apart faults of the same colour. */
 const DASHES = [[], [5, 2], [7, 2, 2, 2], [3, 1]];
 
 export default figure<Distribution[]>({
@@ -30,25 +30,26 @@ export default figure<Distribution[]>({
   spec,
   caption: (all) => {
     const slowest = all.reduce((a, b) => (p99(b) > p99(a) ? b : a));
-    const spared = !rolesOf(all).includes('follower') && all.some(({ role }) => role === 'follower');
-    return `${faultOnRole(slowest)}: one ${slowest.kind} in a hundred takes over ${p99Words(slowest.points)}.${spared ? ' Even at its hardest, no fault on a follower makes the slowest requests take twice as long.' : ''}`;
+    const isHarmlessOnFollower =
+      !rolesToDraw(all).includes('follower') && all.some(({ role }) => role === 'follower');
+    return `${faultOnRole(slowest)}: one ${slowest.kind} in a hundred takes over ${p99Words(slowest.points)}.${isHarmlessOnFollower ? ' Even at its hardest, no fault on a follower makes the slowest requests take twice as long.' : ''}`;
   },
 });
 
 /** Returns for each role the faults with the longest waits, at their hardest severity, and the runs without a fault. */
 async function query(data: Queryable): Promise<Distribution[]> {
   const all = ofOneDatabase(await distributions(data));
+  const rankOf = ({ fault, severity }: Distribution) => severityRank(fault, severity);
   return (['leader', 'follower'] as const).flatMap((role) => {
-    const mine = all.filter((one) => one.role === role && one.fault !== NO_FAULT);
-    const hardest = [...groupBy(mine, (one) => `${one.kind}\n${lossWords(one)}`).values()].map((same) =>
-      same.reduce((a, b) => (severityRank(b.fault, b.severity) > severityRank(a.fault, a.severity) ? b : a)),
-    );
-    const slowest = [...groupBy(hardest, lossWords).values()]
+    const withFault = all.filter((one) => one.role === role && one.fault !== NO_FAULT);
+    const groups = groupBy(withFault, (one) => `${one.kind}\n${faultVariantWords(one)}`);
+    const hardest = [...groups.values()].map((group) => group.toSorted((a, b) => rankOf(b) - rankOf(a))[0]!);
+    const slowest = [...groupBy(hardest, faultVariantWords).values()]
       .sort((a, b) => Math.max(...b.map(p99)) - Math.max(...a.map(p99)))
-      .slice(0, MOST_FAULTS)
+      .slice(0, MAX_FAULTS)
       .flat();
-    const healthy = all.filter((one) => one.role === role && one.fault === NO_FAULT);
-    const baselines = KINDS.flatMap((kind) => healthy.find((one) => one.kind === kind) ?? []);
+    const withoutFault = all.filter((one) => one.role === role && one.fault === NO_FAULT);
+    const baselines = KINDS.flatMap((kind) => withoutFault.find((one) => one.kind === kind) ?? []);
     return [...baselines, ...slowest];
   });
 }
@@ -65,27 +66,27 @@ function p99({ points }: Distribution): number {
   return points.findLast(({ share }) => share <= 0.99)!.ms.value;
 }
 
-/** Returns the roles on which a fault makes the slowest requests much slower, or else the first role. */
-function rolesOf(all: readonly Distribution[]): Distribution['role'][] {
+/** Returns the roles on which a fault exceeds `MIN_SLOWDOWN`. If there are none, returns the first role, so that there is a plot. */
+function rolesToDraw(all: readonly Distribution[]): Distribution['role'][] {
   const slower = all.filter((one) => {
-    const without = all.find((b) => b.fault === NO_FAULT && b.role === one.role && b.kind === one.kind);
-    return without && p99(one) > DOUBLE * p99(without);
+    const baseline = all.find((b) => b.fault === NO_FAULT && b.role === one.role && b.kind === one.kind);
+    return baseline && p99(one) > MIN_SLOWDOWN * p99(baseline);
   });
   return [...new Set((slower.length > 0 ? slower : all.slice(0, 1)).map(({ role }) => role))];
 }
 
-function spec(every: readonly Distribution[]): Spec {
-  const roles = rolesOf(every);
-  const all = every.filter(({ role }) => roles.includes(role));
-  const nameOf = faultLabels(all);
-  const colours = new Map(all.map((one) => [nameOf(one), colourOf(one.fault)]));
-  const looks = [...colours].map(([name, colour], i, named) => {
-    const before = named.slice(0, i).filter(([, other]) => other === colour);
-    return { name, colour, dash: DASHES[before.length % DASHES.length]! };
+function spec(all: readonly Distribution[]): Spec {
+  const roles = rolesToDraw(all);
+  const visible = all.filter(({ role }) => roles.includes(role));
+  const labelOf = faultLabels(visible);
+  const colours = new Map(visible.map((one) => [labelOf(one), colourOf(one.fault)]));
+  const styles = [...colours].map(([name, colour], i, entries) => {
+    const sameColour = entries.slice(0, i).filter(([, other]) => other === colour);
+    return { name, colour, dash: DASHES[sameColour.length % DASHES.length]! };
   });
-  const rows = all.flatMap((one) =>
+  const rows = visible.flatMap((one) =>
     one.points.map(({ share, ms }) => ({
-      ...{ role: one.role, kind: one.kind, name: nameOf(one) },
+      ...{ role: one.role, kind: one.kind, name: labelOf(one) },
       ...{ nines: round(-Math.log10(1 - share)), ms: round(ms.value) },
     })),
   );
@@ -106,18 +107,18 @@ function spec(every: readonly Distribution[]): Spec {
         type: 'quantitative',
         title: role === roles.at(-1) ? 'take longer than this' : null,
         scale: { type: 'log', domain: [ticks[0]!, ticks.at(-1)!], nice: false },
-        axis: { values: ticks, labelExpr: DURATION, labelOverlap: true },
+        axis: { values: ticks, labelExpr: DURATION_LABEL, labelOverlap: true },
       },
       y: {
         field: 'nines',
         type: 'quantitative',
         title: null,
-        scale: { domain: NINES, nice: false },
+        scale: { domain: NINES_DOMAIN, nice: false },
         axis: kind === kinds[0] ? NINES_AXIS : null,
       },
       order: { field: 'nines', type: 'quantitative' },
-      color: byName('name', looks, 'colour'),
-      strokeDash: byName('name', looks, 'dash'),
+      color: styleEncoding('name', styles, 'colour'),
+      strokeDash: styleEncoding('name', styles, 'dash'),
     },
   });
   return {

@@ -1,3 +1,4 @@
+import { capital } from '../common/capital.js';
 import { groupBy } from '../common/group.js';
 import type { Estimate } from '../results/core/interval.js';
 import { COMPARABLE, ofOneDatabase } from '../results/core/setting.js';
@@ -8,31 +9,31 @@ import { KINDS, type Kind } from '../results/derived/levels.js';
 import { losses, takesLeader } from '../results/derived/losses.js';
 import { lengthOf } from '../results/derived/trials.js';
 import { severityRank } from '../vocabulary/faults.js';
-import { linesHeight, noteBelow, plotHeading, rowAxis } from './parts/axis.js';
+import { minRowHeight, noteBelow, plotHeading, rowAxis } from './parts/axis.js';
 import { figure, MissingData, orNone, type Plot, type Queryable, type Spec } from './parts/figure.js';
-import { faultLabels, inLines } from './parts/labels.js';
-import { dumbbells, layersWithRows, textsOnPaper } from './parts/layers.js';
-import { capital, faultOnRole, lossWords, outageWords, percent, round, scaled } from './parts/words.js';
+import { faultLabels, wrapLabel } from './parts/labels.js';
+import { dumbbells, layersWithRows, outlinedTexts } from './parts/layers.js';
+import { faultOnRole, faultVariantWords, outageWords, percent, round, scaleEstimate } from './parts/words.js';
 
-const MOST_ROWS = 8;
-/** To show intervals, the axis may extend to this many times the largest value. */
-const MOST_ROOM = 1.5;
+const MAX_ROWS = 8;
+/** To show intervals, the axis extends to at most this many times the largest value. Longer intervals are cut off. */
+const MAX_AXIS_STRETCH = 1.5;
 /** The marks differ in size, because marks with equal values cover each other. */
 const MARKS = {
   leader: { name: 'fault on the leader', shape: 'circle', fill: '$published', size: 90 },
   follower: { name: 'on a follower', shape: 'diamond', fill: '$measured', size: 42 },
 };
-const NOTHING = { value: 0, low: null, high: null, trials: 0 };
+const ZERO = { value: 0, low: null, high: null, trials: 0 };
 
 /** How well the reads, or the writes, were served during a fault on the leader or on a follower. */
-interface Served extends Configuration, Pick<Estimates, 'kind' | 'rows'> {
-  /** The share of requests that succeeded within 1 s. In a closed loop: throughput, divided by the throughput without the fault. */
+interface Service extends Configuration, Pick<Estimates, 'kind' | 'rows'> {
+  /** In an open loop, the share of requests that succeeded within 1 s. In a closed loop, the throughput relative to the baseline. */
   served: Estimate;
-  /** How long clients had no answer, such as `5.4 s`. Only for a fault that took the leader away. */
+  /** The length of the outage, such as `5.4 s`. Set only for a leader loss. */
   wait?: string;
 }
 
-export default figure<Served[]>({
+export default figure<Service[]>({
   name: 'leader-or-follower',
   order: 15,
   title: 'The same fault on the leader and on a follower',
@@ -43,88 +44,88 @@ export default figure<Served[]>({
   caption: (all) => {
     const worst = all
       .filter(({ target_role }) => target_role === 'leader')
-      .reduce((a, b) => (shareOf(b) < shareOf(a) ? b : a));
-    const other = all.find(
+      .reduce((a, b) => (servedShare(b) < servedShare(a) ? b : a));
+    const onFollower = all.find(
       (one) => one.target_role === 'follower' && one.fault === worst.fault && one.kind === worst.kind,
     )!;
     const cost = worst.wait
       ? `: no answer for ${worst.wait}`
-      : ` leaves clients ${percent(shareOf(worst))} of their ${worst.kind}s`;
-    return `${faultOnRole(worst)}${cost}. The same fault on a follower leaves clients ${percent(Math.min(1, shareOf(other)))} of their ${worst.kind}s.`;
+      : ` leaves clients ${percent(servedShare(worst))} of their ${worst.kind}s`;
+    return `${faultOnRole(worst)}${cost}. The same fault on a follower leaves clients ${percent(Math.min(1, servedShare(onFollower)))} of their ${worst.kind}s.`;
   },
 });
 
-/** Returns the share of requests that were served. Faults that took the leader away get -1, so that they count as the worst. */
-function shareOf({ served, wait }: Served): number {
+/** Returns the share of requests that were served, or -1 for a leader loss, so that it ranks as the worst. */
+function servedShare({ served, wait }: Service): number {
   return wait ? -1 : served.value;
 }
 
 /** Returns the costliest faults, each at the hardest severity that was measured both on the leader and on a follower. */
-async function query(data: Queryable): Promise<Served[]> {
-  const measured = await values(data);
-  const known = (await ratios(data))
+async function query(data: Queryable): Promise<Service[]> {
+  const absolute = await values(data);
+  const withShare = (await ratios(data))
     .filter((one) => !isControl(one) && one.target_role in MARKS)
-    .flatMap((one): Served[] => {
+    .flatMap((one): Service[] => {
       const { served } = one.estimates;
       if (one.arrivals !== 'open') return served ? [{ ...one, served }] : [];
-      const own = measured.find(({ trials, kind }) => trials === one.trials && kind === one.kind);
-      return own?.estimates.in_time ? [{ ...own, served: own.estimates.in_time }] : [];
+      const match = absolute.find(({ trials, kind }) => trials === one.trials && kind === one.kind);
+      return match?.estimates.in_time ? [{ ...match, served: match.estimates.in_time }] : [];
     });
   const outages = (await orNone(losses(data))).filter(takesLeader);
-  const lost = outages.flatMap((one) =>
-    KINDS.map((kind): Served => ({ ...one, kind, rows: [], served: NOTHING, wait: outageWords(one, kind) })),
+  const withOutage = outages.flatMap((one) =>
+    KINDS.map((kind): Service => ({ ...one, kind, rows: [], served: ZERO, wait: outageWords(one, kind) })),
   );
-  const same = [...COMPARABLE, 'workers', 'fault', 'severity'] as const;
-  const keyOf = (one: Served) => [lengthOf(one), ...same.map((name) => one[name])].join('\n');
-  const pairs = [...groupBy(ofOneDatabase([...lost, ...known]), keyOf).values()]
-    // a kind of request only counts if it was measured for both roles
+  const pairColumns = [...COMPARABLE, 'workers', 'fault', 'severity'] as const;
+  const keyOf = (one: Service) => [lengthOf(one), ...pairColumns.map((name) => one[name])].join('\n');
+  const pairs = [...groupBy(ofOneDatabase([...withOutage, ...withShare]), keyOf).values()]
+    // reads, or writes, are kept only if they were measured for both roles
     .map((all) => all.filter((a) => all.some((b) => b.kind === a.kind && b.target_role !== a.target_role)))
     .filter((pair) => pair.length > 0);
   if (pairs.length === 0)
     throw new MissingData(
       'no fault that was injected on the leader and on a follower, or no run without a fault to compare with',
     );
-  const rankOf = ([one]: readonly Served[]) => severityRank(one!.fault, one!.severity);
-  const hardest = [...groupBy(pairs, ([one]) => lossWords(one!)).values()].map((some) =>
-    some.reduce((a, b) => (rankOf(b) > rankOf(a) ? b : a)),
+  const rankOf = ([one]: readonly Service[]) => severityRank(one!.fault, one!.severity);
+  const hardest = [...groupBy(pairs, ([one]) => faultVariantWords(one!)).values()].map((group) =>
+    group.reduce((a, b) => (rankOf(b) > rankOf(a) ? b : a)),
   );
-  const least = (some: readonly Served[]) => Math.min(...some.map(shareOf));
+  const minShare = (group: readonly Service[]) => Math.min(...group.map(servedShare));
   return hardest
-    .sort((a, b) => least(a) - least(b))
-    .slice(0, MOST_ROWS)
+    .sort((a, b) => minShare(a) - minShare(b))
+    .slice(0, MAX_ROWS)
     .flat();
 }
 
-function spec(all: readonly Served[]): Spec {
-  const words = faultLabels(all);
-  const labelOf = (one: Served) => inLines(words(one), 25).join('\n');
+function spec(all: readonly Service[]): Spec {
+  const faultLabel = faultLabels(all);
+  const labelOf = (one: Service) => wrapLabel(faultLabel(one), 25);
   const labels = [...new Set(all.map(labelOf))];
   const dots = all.map((one) => ({
     ...{ label: labelOf(one), kind: one.kind, mark: MARKS[one.target_role as keyof typeof MARKS].name },
-    ...scaled(one.served, 100),
+    ...scaleEstimate(one.served, 100),
     text: one.wait ? `none for ${one.wait}` : '',
   }));
   const isOpen = all.every(({ arrivals }) => arrivals === 'open');
   const kinds = KINDS.filter((kind) => dots.some((dot) => dot.kind === kind));
   const largest = Math.max(100, ...dots.map(({ value }) => value));
-  // the axis ends before the end of a very long interval
-  const most = Math.min(MOST_ROOM * largest, Math.max(largest, ...dots.map(({ high }) => high ?? 0)));
+  const intervalEnd = Math.max(largest, ...dots.map(({ high }) => high ?? 0));
+  const axisEnd = Math.min(MAX_AXIS_STRETCH * largest, intervalEnd);
   const plot = (kind: Kind, i: number): Plot => {
-    const mine = dots.filter((dot) => dot.kind === kind);
-    const lost = mine.filter(({ text }) => text);
+    const ownDots = dots.filter((dot) => dot.kind === kind);
+    const outageDots = ownDots.filter(({ text }) => text);
     const y = rowAxis(labels, i === 0);
     const x = {
       type: 'quantitative',
       title: null,
-      scale: { domainMin: round(-0.04 * most), domainMax: round(1.04 * most), nice: false },
+      scale: { domainMin: round(-0.04 * axisEnd), domainMax: round(1.04 * axisEnd), nice: false },
       axis: { values: [0, 50, 100] as number[], labelExpr: "datum.value + ' %'" },
     } as const;
     return {
-      height: { step: Math.max(15, linesHeight(labels)) },
+      height: { step: Math.max(15, minRowHeight(labels)) },
       title: plotHeading(`${capital(kind)}s ${isOpen ? 'within 1 s' : 'served'}`),
       layer: layersWithRows([
-        ...dumbbells(mine, Object.values(MARKS), x, y),
-        ...textsOnPaper(lost, { x: { ...x, field: 'value' }, y }, { dx: 7 }),
+        ...dumbbells(ownDots, Object.values(MARKS), x, y),
+        ...outlinedTexts(outageDots, { x: { ...x, field: 'value' }, y }, { dx: 7 }),
       ]),
     };
   };

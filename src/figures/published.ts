@@ -6,11 +6,18 @@ import { faultDescription } from '../vocabulary/faults.js';
 import { logTicks } from './parts/axis.js';
 import { figure, MissingData, type Plot, type Spec } from './parts/figure.js';
 import { dumbbells, layersWithRows } from './parts/layers.js';
-import { methodMark, nodeWords, round, scaled, UNPAIRED, UNPAIRED_WORDS } from './parts/words.js';
+import {
+  methodMark,
+  roleAndFaultWords,
+  round,
+  scaleEstimate,
+  UNPAIRED,
+  UNPAIRED_WORDS,
+} from './parts/words.js';
 
-const MEASURED = { name: 'measured', shape: 'circle', fill: '$measured', size: 40 };
-const UNPAIRED_MEANS = { ...MEASURED, name: `measured, means of all runs ${UNPAIRED}`, shape: 'triangle-up' };
-const IN_2022 = { name: '2022', shape: 'diamond', fill: '$published', size: 24 };
+const RATIO_MARK = { name: 'measured', shape: 'circle', fill: '$measured', size: 40 };
+const MEANS_MARK = { ...RATIO_MARK, name: `measured, means of all runs ${UNPAIRED}`, shape: 'triangle-up' };
+const MARK_2022 = { name: '2022', shape: 'diamond', fill: '$published', size: 24 };
 
 export default figure({
   name: 'published',
@@ -23,8 +30,8 @@ export default figure({
     const isDrawable = ({ fault, oursRatio }: Comparison) =>
       fault !== 'none' && oursRatio !== null && oursRatio.value > 0 && Number.isFinite(oursRatio.value);
     const faults = all.filter(isDrawable);
-    // some faults are in several figures of 2022. Each measure of a fault is drawn once
-    const key = (row: Comparison) => `${nameOf(row)}\n${row.measure}`;
+    // the 2022 evaluation shows some faults in several figures, so duplicates are dropped
+    const key = (row: Comparison) => `${labelOf(row)}\n${row.measure}`;
     const rows = faults.filter((row, i) => faults.findIndex((other) => key(other) === key(row)) === i);
     if (rows.length === 0)
       throw new MissingData('no fault of 2022 that can be compared with a run without a fault');
@@ -36,34 +43,35 @@ export default figure({
     return { csv: csv(Object.keys(rows[0]!), rows), tex: publishedTex(all) };
   },
   caption: ({ rows }) => {
-    const intervals = rows.filter(({ oursRatio }) => oursRatio?.low != null);
-    const inside = intervals.filter(({ ratio, oursRatio: o }) => o!.low! <= ratio && ratio <= o!.high!);
-    const fit = ` The interval here contains the ratio of 2022 in ${inside.length} of ${intervals.length} cases.`;
-    return `The effects of faults, in 2022 and here, are relative to runs without a fault.${intervals.length > 0 ? fit : ''}`;
+    const agreements = rows.flatMap(({ ratio, oursRatio: ours }) =>
+      ours?.low == null ? [] : ours.low <= ratio && ratio <= ours.high!,
+    );
+    const count = ` The interval here contains the ratio of 2022 in ${agreements.filter(Boolean).length} of ${agreements.length} cases.`;
+    return `The effects of faults, in 2022 and here, are relative to runs without a fault.${agreements.length > 0 ? count : ''}`;
   },
 });
 
 function spec(rows: readonly Comparison[]): Spec {
   const dotsOf = (row: Comparison) => {
-    const label = nameOf(row);
-    const { name: mark } = methodMark(row.oursRatio) ? UNPAIRED_MEANS : MEASURED;
+    const label = labelOf(row);
+    const { name: mark } = methodMark(row.oursRatio) ? MEANS_MARK : RATIO_MARK;
     return [
-      { label, mark, ...scaled(row.oursRatio!) },
-      { label, mark: IN_2022.name, value: round(row.ratio), low: null, high: null },
+      { label, mark, ...scaleEstimate(row.oursRatio!) },
+      { label, mark: MARK_2022.name, value: round(row.ratio), low: null, high: null },
     ];
   };
-  const all = rows.flatMap(dotsOf);
-  const marks = [MEASURED, UNPAIRED_MEANS, IN_2022].filter(({ name }) =>
-    all.some(({ mark }) => mark === name),
+  const dots = rows.flatMap(dotsOf);
+  const marks = [RATIO_MARK, MEANS_MARK, MARK_2022].filter(({ name }) =>
+    dots.some(({ mark }) => mark === name),
   );
-  const ends = all.flatMap(({ value, low, high }) => [1, value, low || value, high ?? value]);
-  const domain = [Math.min(...ends) / 1.15, Math.max(...ends) * 1.15] as const;
+  const extremes = dots.flatMap(({ value, low, high }) => [1, value, low || value, high ?? value]);
+  const domain = [Math.min(...extremes) / 1.15, Math.max(...extremes) * 1.15] as const;
   const plot = (measure: Comparison['measure'], title: string): Plot | [] => {
-    const worst = measure === 'reads_per_s' ? 1 : -1;
-    const mine = rows
+    const sign = measure === 'reads_per_s' ? 1 : -1;
+    const ofMeasure = rows
       .filter((row) => row.measure === measure)
-      .sort((a, b) => worst * (a.oursRatio!.value - b.oursRatio!.value));
-    if (mine.length === 0) return [];
+      .sort((a, b) => sign * (a.oursRatio!.value - b.oursRatio!.value));
+    if (ofMeasure.length === 0) return [];
     const x = {
       type: 'quantitative',
       title: [title, '(× baseline, logarithmic)'] as string[],
@@ -85,7 +93,7 @@ function spec(rows: readonly Comparison[]): Spec {
           mark: { type: 'rule', color: '$muted', strokeWidth: 1 },
           encoding: { x: { ...x, field: 'one' } },
         },
-        ...dumbbells(mine.flatMap(dotsOf), marks, x, y, true),
+        ...dumbbells(ofMeasure.flatMap(dotsOf), marks, x, y, true),
       ]),
     };
   };
@@ -96,32 +104,32 @@ function spec(rows: readonly Comparison[]): Spec {
   } as Spec;
 }
 
-function nameOf(row: Comparison): string {
-  return nodeWords({ ...row, severity_unit: faultDescription(row.fault)?.unit ?? null });
+function labelOf(row: Comparison): string {
+  return roleAndFaultWords({ ...row, severity_unit: faultDescription(row.fault)?.unit ?? null });
 }
 
-/** Returns the published values beside ours, with six significant digits. Missing values are null. */
+/** Returns CSV rows with the published and the measured values, rounded to six significant digits. Missing values are null. */
 export function publishedRows(all: readonly Comparison[]) {
-  const known = (value: number | null | undefined) =>
+  const cell = (value: number | null | undefined) =>
     value === undefined || Number.isNaN(value) ? null : round(value);
   return all.map(({ figure, label, measure, unit, value, ratio, ours, oursRatio }) => ({
-    ...{ figure, label, measure, unit, published: known(value), published_ratio: known(ratio) },
-    ...{ measured: known(ours?.value), measured_low: known(ours?.low), measured_high: known(ours?.high) },
-    ...{ measured_ratio: known(oursRatio?.value), measured_ratio_low: known(oursRatio?.low) },
-    ...{ measured_ratio_high: known(oursRatio?.high), measured_ratio_method: oursRatio?.method ?? null },
+    ...{ figure, label, measure, unit, published: cell(value), published_ratio: cell(ratio) },
+    ...{ measured: cell(ours?.value), measured_low: cell(ours?.low), measured_high: cell(ours?.high) },
+    ...{ measured_ratio: cell(oursRatio?.value), measured_ratio_low: cell(oursRatio?.low) },
+    ...{ measured_ratio_high: cell(oursRatio?.high), measured_ratio_method: oursRatio?.method ?? null },
     trials: ours?.trials ?? null,
   }));
 }
 
-/** Returns the published values beside ours as a LaTeX table (booktabs) that fits on a page of an article. */
+/** Returns the published and the measured values as a LaTeX table (booktabs) that fits on a page of an article. */
 function publishedTex(rows: readonly Comparison[]): string {
   const lines = rows.map((row, i) => {
     const cells = [
       row.figure === rows[i - 1]?.figure ? '' : row.figure,
       row.label,
       row.unit,
-      digits(row.value),
-      row.ours ? digits(row.ours.value) : '–',
+      formatValue(row.value),
+      row.ours ? formatValue(row.ours.value) : '–',
       row.ratio.toFixed(2),
       row.oursRatio ? ratioWords(row.oursRatio) : '–',
     ];
@@ -148,6 +156,6 @@ function ratioWords({ value, low, high, method }: Ratio): string {
   return `${value.toFixed(2)}${methodMark({ method })}${interval}`;
 }
 
-function digits(value: number): string {
+function formatValue(value: number): string {
   return value >= 100 ? value.toFixed(0) : value.toPrecision(3);
 }

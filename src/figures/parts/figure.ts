@@ -20,9 +20,9 @@ export interface FigureOptions {
 
 /** A picture that answers a question. */
 export interface Figure<A = unknown> {
-  /** The name of its files. */
+  /** The name of the figure's files, without extension. */
   name: string;
-  /** Its place on the index page. The smallest comes first. */
+  /** The position on the index page. The figure with the smallest number comes first. */
   order: number;
   /** The file in `src/figures/` that defines it, such as `faults`. Default: `name`. */
   file?: string;
@@ -32,34 +32,33 @@ export interface Figure<A = unknown> {
   question: string;
   /** @deprecated Use `question`. */
   readonly claim?: string;
-  /** Only if `name` is a former name: the name of the figure to draw, such as `outage-anatomy` for `outage`. */
+  /** Set only if `name` is a former name: the current name of the figure, such as `outage-anatomy` for `outage`. */
   drawnAs?: string;
   /** Whether it shows a single run, which `FigureOptions.run` can name. Default: false. */
   ofRun?: boolean;
-  /** Queries the dataset. @throws MissingData with the reason if the dataset cannot answer */
+  /** Queries the dataset. The other methods receive the result as `answer`. @throws MissingData if the dataset lacks the needed runs */
   query(data: Queryable, options: FigureOptions): Promise<A>;
-  /** Makes the spec. It depends on nothing but the answer. */
+  /** Makes the spec. It must depend on nothing but the answer. */
   spec(answer: A): Spec;
   /** A caption of at most 60 words in plain text, for places with little room. Default: the caption. */
   short?(answer: A): string;
   /** Says in plain text what the data shows, in whole sentences. */
   caption(answer: A): string;
-  /** Returns the contents of further files. The keys are their endings, such as `csv`. Default: none. */
+  /** Returns the contents of extra files by their extension, such as `csv`. Default: none. */
   tables?(answer: A): Record<string, string>;
 }
 
 export type Captions = Record<'short' | 'long', string>;
 
-/** Returns both captions. They name the database if it is not dqlite. A number and its unit stay on one line. */
+/** Returns the short and the long caption. They name the database unless it is dqlite, and keep each number on one line with its unit. */
 export function captionsOf<A>({ short, caption }: Pick<Figure<A>, 'short' | 'caption'>, answer: A): Captions {
   const database = otherDatabase(answer);
-  const complete = (words: string) =>
-    unbroken(database ? `${words.replace(/\.$/, '')} (${database}).` : words);
-  const long = complete(caption(answer));
-  return { short: short ? complete(short(answer)) : long, long };
+  const finish = (words: string) => unbroken(database ? `${words.replace(/\.$/, '')} (${database}).` : words);
+  const long = finish(caption(answer));
+  return { short: short ? finish(short(answer)) : long, long };
 }
 
-/** Defines a figure, which names the database if it is not dqlite. If its query returns an empty list, the figure is left out. */
+/** Defines a figure, with a note that names the database unless it is dqlite. A figure whose query returns an empty list is left out. */
 export function figure<A>(definition: Figure<A>): Figure {
   const completed: Figure<A> = {
     ...definition,
@@ -70,19 +69,19 @@ export function figure<A>(definition: Figure<A>): Figure {
         throw new MissingData('no rows for the query of the figure');
       return answer;
     },
-    spec: (answer) => withDatabase(definition.spec(answer), otherDatabase(answer)),
+    spec: (answer) => withDatabaseNote(definition.spec(answer), otherDatabase(answer)),
   };
   return completed as Figure;
 }
 
-/** Returns the database in an answer. Undefined for dqlite, and for several databases, because the labels of the figure name them. */
+/** Returns the label of the one database in an answer. Undefined for dqlite, and for several databases, which the figure's labels name. */
 export function otherDatabase(answer: unknown): string | undefined {
-  const [name, ...more] = new Set(databasesIn(answer));
-  return name && name !== 'dqlite' && more.length === 0 ? DATABASES[name].label : undefined;
+  const [name, ...otherNames] = new Set(databasesIn(answer));
+  return name && name !== 'dqlite' && otherNames.length === 0 ? DATABASES[name].label : undefined;
 }
 
 function databasesIn(answer: unknown): DatabaseName[] {
-  // look only into lists and plain objects, because other objects, such as data frames, may contain themselves
+  // searches only arrays and plain objects, because other objects, such as data frames, can have cycles
   const isPlain = Array.isArray(answer) || (answer && Object.getPrototypeOf(answer) === Object.prototype);
   if (!isPlain) return [];
   return Object.entries(answer as object).flatMap(([name, value]) =>
@@ -90,15 +89,15 @@ function databasesIn(answer: unknown): DatabaseName[] {
   );
 }
 
-function withDatabase(spec: Spec, database: string | undefined): Spec {
+function withDatabaseNote(spec: Spec, database: string | undefined): Spec {
   if (!database) return spec;
   const { title = noteBelow([]) } = spec;
   const { text, ...style } = typeof title === 'string' || Array.isArray(title) ? { text: title } : title;
   return { ...spec, title: { ...style, text: [text, `Database: ${database}`].flat() } } as Spec;
 }
 
-/** Groups the figures that were left out. The key is the reason, without a hint in brackets at its end. */
-export function byReason<T extends { missing?: string }>(all: readonly T[]): [reason: string, same: T[]][] {
+/** Groups the figures that were left out by their reason (`missing`), ignoring a hint in parentheses at its end. */
+export function byReason<T extends { missing?: string }>(all: readonly T[]): [string, T[]][] {
   const missing = all.filter((one) => one.missing !== undefined);
   return [...groupBy(missing, (one) => one.missing!.replace(/ \([^()]*\)$/, ''))];
 }

@@ -1,30 +1,30 @@
 import { groupBy } from '../../common/group.js';
 import type { Estimate } from '../../results/core/interval.js';
-import { byName } from './axis.js';
+import { styleEncoding } from './axis.js';
 import type { Layer } from './figure.js';
 
 interface Mark {
   name: string;
-  /** A Vega name or SVG path. */
+  /** The name of a Vega symbol, or an SVG path. */
   shape: string;
   fill: string;
   size?: number;
 }
 
-/** A thin bar, as an SVG path. Its width is 2.8 units. Other marks are 2 units wide. */
+/** A thin horizontal bar for legends, as an SVG path. It is 2.8 units wide, whereas other symbols are 2. */
 const WHISKER = 'M-1.4,-0.12L1.4,-0.12L1.4,0.12L-1.4,0.12Z';
 
-export const INTERVAL: Mark = { name: '95 % interval', shape: WHISKER, fill: '$ink' };
+export const INTERVAL_MARK: Mark = { name: '95 % interval', shape: WHISKER, fill: '$ink' };
 
 /** Returns an invisible layer that only adds a legend. Vega makes no legend for marks with a fixed shape and colour. */
-export function markKey(marks: readonly Mark[]): Layer {
+export function legendLayer(marks: readonly Mark[]): Layer {
   const legend = { title: null, symbolOpacity: 1, symbolStrokeWidth: 0 };
   return {
     data: { values: [{ name: marks[0]?.name }] },
     mark: { type: 'point', opacity: 0 },
     encoding: {
-      shape: byName('name', marks, 'shape', legend),
-      fill: byName('name', marks, 'fill', legend),
+      shape: styleEncoding('name', marks, 'shape', legend),
+      fill: styleEncoding('name', marks, 'fill', legend),
     },
   };
 }
@@ -39,27 +39,27 @@ export function layersWithRows(layers: readonly Layer[]): Layer[] {
 
 type Interval = Pick<Estimate, 'low' | 'high'>;
 
-/** Leaves out rows without an interval. On a logarithmic axis, an interval that begins at 0 is left out, too. */
+/** Keeps the rows that have an interval. A logarithmic axis cannot show 0, so with `isLog` the interval must begin above 0. */
 export function withInterval<R extends Interval>(rows: readonly R[], isLog = false): R[] {
   return rows.filter(({ low }) => low !== null && (!isLog || low > 0));
 }
 
-type Text = Record<'label' | 'text', string>;
+type RowText = Record<'label' | 'text', string>;
 
-/** Draws texts with an outline in the colour of the paper, so that no line runs through them. */
-export function textsOnPaper(texts: readonly Text[], encoding: object, mark: object): Layer[] {
+/** Draws texts with an outline in the background colour, so that no line runs through them. */
+export function outlinedTexts(texts: readonly RowText[], encoding: object, mark: object): Layer[] {
   return [{ stroke: '$paper', strokeWidth: 4 }, {}].map(
-    (paper) =>
+    (outline) =>
       ({
         data: { values: [...texts] },
-        mark: { type: 'text', align: 'left', fontSize: 8, ...mark, ...paper },
+        mark: { type: 'text', align: 'left', fontSize: 8, ...mark, ...outline },
         encoding: { ...encoding, text: { field: 'text' } },
       }) as Layer,
   );
 }
 
-export function textsBeside(
-  texts: readonly Text[],
+export function textsAtRight(
+  texts: readonly RowText[],
   y: object,
   mark: object = { fontSize: 8, color: '$muted' },
 ): Layer {
@@ -70,7 +70,7 @@ export function textsBeside(
   } as Layer;
 }
 
-export function points(rows: readonly object[], x: object, y: object, mark: Mark): Layer {
+export function pointLayer(rows: readonly object[], x: object, y: object, mark: Mark): Layer {
   const { shape, fill: color, size } = mark;
   return {
     data: { values: [...rows] },
@@ -79,11 +79,11 @@ export function points(rows: readonly object[], x: object, y: object, mark: Mark
   } as Layer;
 }
 
-/** Draws 95 % intervals as thin lines. Long lines are cut off at the end of the axis. */
-export function intervals(rows: readonly Interval[], x: object, y: object, isLog: boolean): Layer {
+/** Draws 95 % intervals as thin lines, which are cut off at the end of the axis. */
+export function intervalLayer(rows: readonly Interval[], x: object, y: object, isLog: boolean): Layer {
   return {
     data: { values: withInterval(rows, isLog) },
-    mark: { type: 'rule', color: INTERVAL.fill, strokeWidth: 1.1, clip: true },
+    mark: { type: 'rule', color: INTERVAL_MARK.fill, strokeWidth: 1.1, clip: true },
     encoding: { x: { ...x, field: 'low' }, x2: { field: 'high' }, y },
   } as Layer;
 }
@@ -104,23 +104,23 @@ export function dumbbells(
   y: object,
   isLog = false,
 ): Layer[] {
-  const ends = [...groupBy(dots, ({ label }) => label)].map(([label, same]) => {
-    const values = same.map(({ value }) => value);
+  const ranges = [...groupBy(dots, ({ label }) => label)].map(([label, row]) => {
+    const values = row.map(({ value }) => value);
     return { label, from: Math.min(...values), to: Math.max(...values) };
   });
   const hasIntervals = withInterval(dots, isLog).length > 0;
   return [
-    markKey([...marks, ...(hasIntervals ? [INTERVAL] : [])]),
+    legendLayer([...marks, ...(hasIntervals ? [INTERVAL_MARK] : [])]),
     {
-      data: { values: ends },
+      data: { values: ranges },
       mark: { type: 'rule', color: '$line', strokeWidth: 3 },
       encoding: { y, x: { ...x, field: 'from' }, x2: { field: 'to' } },
     } as Layer,
     ...marks.map((one) => {
-      const mine = dots.filter(({ mark }) => mark === one.name);
-      return points(mine, { ...x, field: 'value' }, y, one);
+      const ownDots = dots.filter(({ mark }) => mark === one.name);
+      return pointLayer(ownDots, { ...x, field: 'value' }, y, one);
     }),
-    // drawn last, because the marks would hide short intervals
-    intervals(dots, x, y, isLog),
+    // the intervals are drawn last, because the marks would hide short ones
+    intervalLayer(dots, x, y, isLog),
   ];
 }

@@ -2,52 +2,52 @@ import { type Estimate, meanEstimate } from '../../results/core/interval.js';
 import { repeats2022 } from '../../results/core/setting.js';
 import type { LoadCurve, LoadPoint } from '../../results/derived/load-curve.js';
 import { publishedCurve } from '../../results/derived/published.js';
-import { byName, plotTitle } from './axis.js';
+import { plotTitle, styleEncoding } from './axis.js';
 import type { Plot, Spec } from './figure.js';
-import { INTERVAL, layersWithRows, withInterval } from './layers.js';
-import { scaled } from './words.js';
+import { INTERVAL_MARK, layersWithRows, withInterval } from './layers.js';
+import { scaleEstimate } from './words.js';
 
-const LOOKS = {
+const CURVE_STYLES = {
   reads: { colour: '$strong', dash: [] },
   writes: { colour: '$second', dash: [] },
   'reads in 2022': { colour: '$published', dash: [4, 2] },
 };
 
 /** Throughput and latency at a load. The estimates in `relative` are ratios to the values at the lowest load. */
-export interface Point extends Pick<LoadPoint, 'load' | 'offered' | 'served'> {
+export interface CurvePoint extends Pick<LoadPoint, 'load' | 'offered' | 'served'> {
   estimates: Partial<Record<'mean_ms' | 'p99_ms', Estimate | null>>;
   relative: Partial<Record<'answered' | 'mean_ms', Estimate | null>>;
 }
 
 /** The points of one kind of request, from the lowest load to the highest. */
 export interface Curve {
-  name: keyof typeof LOOKS;
-  points: Point[];
+  name: keyof typeof CURVE_STYLES;
+  points: CurvePoint[];
 }
 
-/** Returns a curve of reads and a curve of writes. If the runs repeat the benchmark of 2022, the published reads replace the writes. */
+/** Returns a curve of reads and one of writes. If the runs repeat the 2022 evaluation, its published reads replace the writes. */
 export function curvesOf({ points }: LoadCurve, without2022 = false): Curve[] {
-  const of = (kind: LoadPoint['kind']): Curve => ({
+  const curveOf = (kind: LoadPoint['kind']): Curve => ({
     name: `${kind}s`,
     points: points.filter((one) => one.kind === kind),
   });
   if (!points.every((one) => repeats2022(one) && one.arrivals !== 'open'))
-    return [of('read'), of('write')].filter((one) => one.points.length > 0);
-  const before = publishedCurve().map(({ workers, reads_per_s, read_mean_ms }, _, [least]) => ({
+    return [curveOf('read'), curveOf('write')].filter((one) => one.points.length > 0);
+  const points2022 = publishedCurve().map(({ workers, reads_per_s, read_mean_ms }, _, [lowest]) => ({
     ...{ load: String(workers), offered: workers, served: meanEstimate([reads_per_s]) },
     estimates: { mean_ms: meanEstimate([read_mean_ms]) },
     relative: {
-      answered: meanEstimate([reads_per_s / least!.reads_per_s]),
-      mean_ms: meanEstimate([read_mean_ms / least!.read_mean_ms]),
+      answered: meanEstimate([reads_per_s / lowest!.reads_per_s]),
+      mean_ms: meanEstimate([read_mean_ms / lowest!.read_mean_ms]),
     },
   }));
-  return [of('read'), ...(without2022 ? [] : [{ name: 'reads in 2022', points: before } as const])];
+  return [curveOf('read'), ...(without2022 ? [] : [{ name: 'reads in 2022', points: points2022 } as const])];
 }
 
-/** Draws a plot for each estimate in `drawn`, side by side. The x axis is the load. */
+/** Draws the panels side by side. Each plots one estimate against the load. */
 export function loadSpec(
   curves: readonly Curve[],
-  drawn: readonly [title: string, estimateOf: (one: Point) => Estimate | null | undefined][],
+  panels: readonly [title: string, estimateOf: (one: CurvePoint) => Estimate | null | undefined][],
 ): Spec {
   const loads = curves.flatMap(({ points }) => points.map(({ load }) => load));
   const isShare = loads.every((load) => load.endsWith('%'));
@@ -65,25 +65,25 @@ export function loadSpec(
     axis: { tickCount: 4, format: ',~r' },
     scale: { domainMin: 0 },
   } as const;
-  const plot = ([title, estimateOf]: (typeof drawn)[number]): Plot => {
+  const plot = ([title, estimateOf]: (typeof panels)[number]): Plot => {
     const rows = curves.flatMap(({ name: curve, points }) =>
       points.flatMap((one) => {
         const estimate = estimateOf(one);
-        const at = isShare ? Number.parseFloat(one.load) : one.offered;
-        return estimate ? { curve, load: at, ...scaled(estimate) } : [];
+        const load = isShare ? Number.parseFloat(one.load) : one.offered;
+        return estimate ? { curve, load, ...scaleEstimate(estimate) } : [];
       }),
     );
-    const known = withInterval(rows);
-    const looks = [
-      ...curves.map((one) => ({ name: one.name, ...LOOKS[one.name] })),
-      ...(known.length > 0 ? [{ name: INTERVAL.name, colour: '$line', dash: [] }] : []),
+    const rowsWithInterval = withInterval(rows);
+    const styles = [
+      ...curves.map((one) => ({ name: one.name, ...CURVE_STYLES[one.name] })),
+      ...(rowsWithInterval.length > 0 ? [{ name: INTERVAL_MARK.name, colour: '$line', dash: [] }] : []),
     ];
     return {
       height: 100,
       title: plotTitle(title),
       layer: layersWithRows([
         {
-          data: { values: known },
+          data: { values: rowsWithInterval },
           mark: { type: 'rule', color: '$line', strokeWidth: 1 },
           encoding: { x, y: { ...y, field: 'low' }, y2: { field: 'high' } },
         },
@@ -92,8 +92,8 @@ export function loadSpec(
           mark: { type: 'line', strokeWidth: 1.6, point: { size: 14 } },
           encoding: {
             ...{ x, y: { ...y, field: 'value' } },
-            color: byName('curve', looks, 'colour'),
-            strokeDash: byName('curve', looks, 'dash'),
+            color: styleEncoding('curve', styles, 'colour'),
+            strokeDash: styleEncoding('curve', styles, 'dash'),
           },
         },
       ]),
@@ -101,7 +101,7 @@ export function loadSpec(
   };
   return {
     spacing: 20,
-    hconcat: drawn.map(plot),
+    hconcat: panels.map(plot),
     resolve: { scale: { color: 'shared', strokeDash: 'shared' } },
   };
 }

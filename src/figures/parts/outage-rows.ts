@@ -1,59 +1,64 @@
 import type { Waited } from '../../results/core/waits.js';
 import type { Loss, Recovered } from '../../results/derived/losses.js';
-import { byName, linesHeight, rowAxis } from './axis.js';
+import { minRowHeight, rowAxis, styleEncoding } from './axis.js';
 import type { Plot, Spec } from './figure.js';
-import { textsBeside } from './layers.js';
+import { textsAtRight } from './layers.js';
 import { round, typicalWait } from './words.js';
 
-const PARTS = [
+const PHASES = [
   { name: 'no leader', colour: '$muted' },
   { name: 'no answer', colour: '$second' },
   { name: 'some answers', colour: '$none' },
 ];
 
 export function medianTrial({ recovered }: Loss): Recovered {
-  return inOrder(recovered)[Math.ceil(recovered.length / 2) - 1]!;
+  return sortByRecovery(recovered)[Math.ceil(recovered.length / 2) - 1]!;
 }
 
-function inOrder(all: readonly Recovered[]): Recovered[] {
-  return all.toSorted((a, b) => endOf(a).time - endOf(b).time);
+export const medianWaitS = (leaderLoss: Loss) => waitForService(medianTrial(leaderLoss)).time;
+
+export const serviceWaitWords = ({ recovered }: Loss) => typicalWait(recovered.map(waitForService));
+
+function sortByRecovery(trials: readonly Recovered[]): Recovered[] {
+  return trials.toSorted((a, b) => waitForService(a).time - waitForService(b).time);
 }
 
-/** Returns when service was back. For a closed loop, returns when writes succeeded again, because only this time is known. */
-export function endOf({ back, served }: Recovered): Waited {
+/** Returns the wait until service was back. That is unknown for a closed loop, which gets the wait until writes succeeded again. */
+export function waitForService({ back, served }: Recovered): Waited {
   return back ?? served;
 }
 
-type Rows = Extract<Spec, { layer: unknown }> & Extract<Plot, { layer: unknown }>;
+type LayeredPlot = Extract<Spec, { layer: unknown }> & Extract<Plot, { layer: unknown }>;
 
 /**
  * Draws a row for each configuration that lost its leader. Each trial is a line from the loss of the leader until service was back. The
  * text beside a row is the median wait.
  * @param title the title of the x axis; null if the plot below shows the axis
- * @param rows the number of rows in the whole figure, because all rows share the height of the figure
+ * @param totalRows the number of rows in all plots of the figure, which share its height
  */
 export function outageRows(
-  all: readonly Loss[],
+  leaderLosses: readonly Loss[],
   labelOf: (one: Loss) => string,
   title: string | null,
-  rows = all.length,
-): Rows {
-  const labels = all.map(labelOf);
-  const height = Math.max(Math.min(24, 150 / rows), linesHeight(labels));
-  const bars = all.flatMap((one) =>
-    inOrder(one.recovered).flatMap((trial, place, { length }) => {
+  totalRows = leaderLosses.length,
+): LayeredPlot {
+  const labels = leaderLosses.map(labelOf);
+  const height = Math.max(Math.min(24, 150 / totalRows), minRowHeight(labels));
+  const bars = leaderLosses.flatMap((one) =>
+    sortByRecovery(one.recovered).flatMap((trial, place, { length }) => {
       const { newLeader, served } = trial;
       const row = { label: labelOf(one), place: (place + 0.5) / length, thick: (0.72 * height) / length };
-      const times = [Math.min(newLeader.time, served.time), served.time, endOf(trial).time];
-      const ends = times.map((s) => round(s));
-      return PARTS.flatMap(({ name: what }, i) => {
-        const [from, to] = [ends[i - 1] ?? 0, ends[i]!];
+      const times = [Math.min(newLeader.time, served.time), served.time, waitForService(trial).time];
+      const phaseEnds = times.map((s) => round(s));
+      return PHASES.flatMap(({ name: what }, i) => {
+        const [from, to] = [phaseEnds[i - 1] ?? 0, phaseEnds[i]!];
         return to > from ? { ...row, what, from, to } : [];
       });
     }),
   );
-  const shown = PARTS.filter(({ name }) => bars.some(({ what }) => what === name));
-  const notes = all.map((one) => ({ label: labelOf(one), text: typicalWait(one.recovered.map(endOf)) }));
+  const phases = PHASES.filter(({ name }) => bars.some(({ what }) => what === name));
+  const medians = leaderLosses.map((one) => ({ label: labelOf(one), text: serviceWaitWords(one) }));
+  const legend = { title: null, symbolType: 'stroke', symbolStrokeWidth: 7 };
   const y = rowAxis(labels);
   return {
     height: { step: height },
@@ -72,10 +77,10 @@ export function outageRows(
           },
           x2: { field: 'to' },
           strokeWidth: { field: 'thick', type: 'quantitative', scale: null },
-          color: byName('what', shown, 'colour', { title: null, symbolType: 'stroke', symbolStrokeWidth: 7 }),
+          color: styleEncoding('what', phases, 'colour', legend),
         },
       },
-      textsBeside(notes, y, { fontWeight: 600 }),
+      textsAtRight(medians, y, { fontWeight: 600 }),
     ],
   };
 }
