@@ -14,21 +14,21 @@ export async function viewToPdf(
   const { PDFDocument } = await import('canvas');
   const name = 'dqlite-reliability';
   const document = new PDFDocument({ title, creator: name, producer: name, compressionLevel: 9 });
-  // the library rounds to whole points. Rounding down here keeps the page from being wider than its column
+  // the library rounds to whole points, so the width is rounded down to keep the page within its column
   const page = document.beginPage(Math.floor(width * PT_PER_PX), height * PT_PER_PX);
-  // by default, Inter draws a sign beside digits as a special glyph. PDF readers cannot copy this glyph, so −73 becomes 73
+  // turns off Inter's special glyphs for signs beside digits. PDF viewers cannot copy them, so a copied −73 would become 73
   page.textRendering = 'optimizeSpeed';
-  keepTextWhole(page);
+  keepTextAsText(page);
   await view.toCanvas(scale * PT_PER_PX, { externalContext: page });
   document.endPage();
   return document.close();
 }
 
 /**
- * Draws a filled box instead of the outline around a text, and switches off dashed lines while it draws the text. Otherwise the text
- * would become shapes, or a font of Type 3. Publishers refuse fonts of Type 3.
+ * Keeps text from becoming shapes or a Type 3 font, which publishers refuse. To that end, the page draws a filled box instead of the
+ * outline of a text, and turns off dashes while it draws a text.
  */
-function keepTextWhole(page: Page): void {
+function keepTextAsText(page: Page): void {
   page.strokeText = (text, x, y) => {
     const box = page.measureText(text);
     const border = page.lineWidth / 2;
@@ -54,10 +54,10 @@ export async function viewToPng(
   view: View,
   [width, height]: Size,
   scale: number,
-  dots = 300 / 96,
+  dotsPerPx = 300 / 96,
 ): Promise<Uint8Array> {
   const { createCanvas } = await import('canvas');
-  const canvas = createCanvas(Math.round(width * dots), Math.round(height * dots));
-  await view.toCanvas(scale * dots, { externalContext: canvas.getContext('2d') });
+  const canvas = createCanvas(Math.round(width * dotsPerPx), Math.round(height * dotsPerPx));
+  await view.toCanvas(scale * dotsPerPx, { externalContext: canvas.getContext('2d') });
   return canvas.encode('png');
 }

@@ -10,7 +10,7 @@ import {
   type Queryable,
 } from '../figures/parts/figure.js';
 import { refuseUnknownFields } from './fields.js';
-import { fitted } from './fitted.js';
+import { fixTextWidths } from './fitted.js';
 import type { Fonts } from './fonts.js';
 import { type Rendered, type RenderOptions, renderSpec, TooNarrow } from './render.js';
 import { sizeOf } from './svg.js';
@@ -18,89 +18,91 @@ import { loadVega } from './view.js';
 
 export interface FigureNotes {
   captions?: Captions;
+  /** Why the figure was left out. */
   missing?: string;
+  /** A warning about a figure that was drawn. */
   note?: string;
 }
 
-interface Drawn extends FigureNotes {
+interface Drawing extends FigureNotes {
   files: Record<string, string | Uint8Array>;
 }
 
 export interface DrawOptions extends Omit<RenderOptions, 'title'>, FigureOptions {
-  specsAlone?: boolean;
+  skipPictures?: boolean;
 }
 
-/** Draws figures one after another, as SVG, PDF, PNG and spec. Meanwhile the dataset answers the queries of the next figures. */
+/** Draws figures one after another, as SVG, PDF, PNG and spec. The queries of later figures run while earlier figures are drawn. */
 export async function* drawFigures(
   open: () => Promise<Queryable>,
   figures: readonly Figure[],
   options: DrawOptions,
-): AsyncGenerator<{ figure: Figure; drawn: Drawn }> {
-  const loaded = loadVega(options.fonts);
-  loaded.catch(() => {}); // `await loaded` below throws the error
+): AsyncGenerator<{ figure: Figure; drawn: Drawing }> {
+  const vegaLoading = loadVega(options.fonts);
+  vegaLoading.catch(() => {}); // avoids an unhandled rejection: `await vegaLoading` below throws the error
   const data = await open();
   // the queries run one after another, so that the first figure can be drawn early
-  let last: Promise<unknown> = Promise.resolve();
+  let queue: Promise<unknown> = Promise.resolve();
   const answers = figures.map((figure) => {
-    const answer = last.then(() => figure.query(data, options));
-    last = answer.catch(() => {}); // `draw` reports the error
+    const answer = queue.then(() => figure.query(data, options));
+    queue = answer.catch(() => {}); // `drawFigure` reports the error
     return answer;
   });
-  await loaded;
+  await vegaLoading;
   for (const [i, figure] of figures.entries())
-    yield { figure, drawn: await draw(figure, answers[i]!, options) };
+    yield { figure, drawn: await drawFigure(figure, answers[i]!, options) };
 }
 
-async function draw(figure: Figure, query: Promise<unknown>, options: DrawOptions): Promise<Drawn> {
-  let answered = false;
+async function drawFigure(figure: Figure, query: Promise<unknown>, options: DrawOptions): Promise<Drawing> {
+  let hasAnswer = false;
   try {
     const answer = await query;
-    answered = true;
-    const named = [figure.title, otherDatabase(answer)].filter(Boolean).join(': ');
-    const title = options.width === 'slide' ? named : undefined;
-    const undrawn = figure.spec(answer);
-    refuseUnknownFields(undrawn, figure.name);
-    const rendered = await renderSpec(undrawn, { ...options, title });
-    const name = fileName(figure, options);
+    hasAnswer = true;
+    const fullTitle = [figure.title, otherDatabase(answer)].filter(Boolean).join(': ');
+    const title = options.width === 'slide' ? fullTitle : undefined;
+    const spec = figure.spec(answer);
+    refuseUnknownFields(spec, figure.name);
+    const rendered = await renderSpec(spec, { ...options, title });
+    const stem = fileStem(figure, options);
     const files = {
-      ...(options.specsAlone ? {} : await picturesOf(rendered, figure.title, options.fonts)),
+      ...(options.skipPictures ? {} : await renderPictures(rendered, figure.title, options.fonts)),
       'vl.json': `${JSON.stringify(rendered.spec, null, 1)}\n`,
       ...figure.tables?.(answer),
     };
     return {
-      note: rendered.note ?? heightNote(rendered.svg, options),
+      note: rendered.note ?? heightWarning(rendered.svg, options),
       captions: captionsOf(figure, answer),
-      files: Object.fromEntries(Object.entries(files).map(([ending, file]) => [`${name}.${ending}`, file])),
+      files: Object.fromEntries(Object.entries(files).map(([suffix, file]) => [`${stem}.${suffix}`, file])),
     };
   } catch (error) {
     if (error instanceof MissingData || error instanceof TooNarrow)
       return { missing: error.message, files: {} };
-    if (error instanceof UserError && !answered) throw error; // a wrong option, such as --run, concerns all figures
+    if (error instanceof UserError && !hasAnswer) throw error; // a wrong option, such as --run, stops all figures
     const missing = `could not be drawn: ${error instanceof Error ? error.message : error}`;
     return { missing, files: {} };
   }
 }
 
-export async function picturesOf({ svg, pdf, png }: Rendered, title: string, fonts?: Fonts) {
+export async function renderPictures({ svg, pdf, png }: Rendered, title: string, fonts?: Fonts) {
   // `Promise.all` saves time, because the PNG is compressed on another thread
-  const [image, page, text] = await Promise.all([png(), pdf(title), fitted(svg, fonts)]);
+  const [image, page, text] = await Promise.all([png(), pdf(title), fixTextWidths(svg, fonts)]);
   return { svg: text, pdf: page, png: image };
 }
 
-/** The height in px that a column of a page has for a figure, if the caption has two lines. */
-const MOST_HEIGHT = 720;
+/** A column of a page has this much room for a figure with a caption of two lines. */
+const MAX_COLUMN_HEIGHT_PX = 720;
 
-function heightNote(svg: string, { width = 'column' }: DrawOptions): string | undefined {
+function heightWarning(svg: string, { width = 'column' }: DrawOptions): string | undefined {
   const [, height] = sizeOf(svg);
-  if (width !== 'column' || height <= MOST_HEIGHT) return undefined;
-  return `${Math.round(height)} px high, but a column has room for ${MOST_HEIGHT} px: try --width full, or draw fewer runs with \`npm run dataset -- subset\``;
+  if (width !== 'column' || height <= MAX_COLUMN_HEIGHT_PX) return undefined;
+  return `${Math.round(height)} px high, but a column has room for ${MAX_COLUMN_HEIGHT_PX} px: try --width full, or draw fewer runs with \`npm run dataset -- subset\``;
 }
 
-/** Returns the name of a figure's files without ending, such as `every-request-a-t1` if the user chose the run `a-t1`. */
-export function fileName(figure: Figure, { run }: FigureOptions): string {
+/** Returns the name of a figure's files without extension, such as `every-request-a-t1` if the user chose the run `a-t1`. */
+export function fileStem(figure: Figure, { run }: FigureOptions): string {
   if (!run || !figure.ofRun) return figure.name;
   const runs = run.replace(/[^\w.-]/g, '_');
-  // a file name can have 255 bytes, which the names of ten runs exceed
+  // the names of ten runs can exceed the 255 bytes of a file name, so a long name is cut and gets a checksum
   const checksum = createHash('sha256').update(run).digest('hex').slice(0, 8);
   return `${figure.name}-${runs.length > 160 ? `${runs.slice(0, 150)}-${checksum}` : runs}`;
 }

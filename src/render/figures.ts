@@ -6,10 +6,10 @@ import { UserError, unknownName } from '../common/errors.js';
 import { writeFileWhole } from '../common/files.js';
 import { parseJson } from '../common/parse-json.js';
 import type { Figure, Queryable } from '../figures/parts/figure.js';
-import { type DrawOptions, drawFigures, fileName } from './draw.js';
+import { type DrawOptions, drawFigures, fileStem } from './draw.js';
 import { type Outcome, pagesOf } from './pages.js';
 
-const SPEC = '.vl.json';
+const SPEC_EXTENSION = '.vl.json';
 
 export interface Job extends DrawOptions {
   open(): Promise<Queryable>;
@@ -17,14 +17,14 @@ export interface Job extends DrawOptions {
   dataset: string;
   out: string;
   chosen: readonly Figure[];
-  /** Whether `chosen` has all figures. If not, the pages keep their entries of the other figures. */
+  /** Whether `chosen` has all figures. If not, the pages keep their entries for the other figures. */
   all: boolean;
   done?(outcome: Outcome): void;
 }
 
 /**
- * Returns the named figures. Without names, returns all figures, or only those of single runs if `run` is given, but leaves out
- * figures under a former name, such as `outage`, unless `out` has their pictures.
+ * Returns the named figures. Without names, returns all figures, or with `run` all that show a single run. In that case, a former name
+ * of a figure, such as `outage`, is included only if the folder `out` already has a picture of that name.
  */
 export function chooseFigures(
   all: readonly Figure[],
@@ -42,17 +42,17 @@ export function chooseFigures(
 /** Makes the specs again, and returns how the files in `out` differ from them. */
 export async function checkFigures(job: Job): Promise<string[]> {
   const differences: string[] = [];
-  const outcomes = await renderFigures({ ...job, specsAlone: true }, async (path, content) => {
-    if (!path.endsWith(SPEC)) return;
-    const there = await readFile(path, 'utf8').catch(() => undefined);
+  const outcomes = await renderFigures({ ...job, skipPictures: true }, async (path, content) => {
+    if (!path.endsWith(SPEC_EXTENSION)) return;
+    const storedText = await readFile(path, 'utf8').catch(() => undefined);
     const difference =
-      there === undefined
+      storedText === undefined
         ? 'is missing'
-        : specDifference(parseJson(there, path, z.unknown()), JSON.parse(String(content)));
+        : specDifference(parseJson(storedText, path, z.unknown()), JSON.parse(String(content)));
     if (difference) differences.push(`${path}: ${difference}`);
   });
   for (const { figure, missing } of outcomes) {
-    const spec = join(job.out, `${fileName(figure, job)}${SPEC}`);
+    const spec = join(job.out, `${fileStem(figure, job)}${SPEC_EXTENSION}`);
     if (missing !== undefined && existsSync(spec))
       differences.push(`${spec}: exists, but the figure cannot be drawn from this dataset (${missing})`);
   }
@@ -79,20 +79,20 @@ export async function renderFigures(job: Job, write = writeFileWhole): Promise<O
   return outcomes;
 }
 
-/** Equal numbers may differ by this much, because a sum depends a little on the order of its numbers. Above 1, the limit is relative. */
+/** Numbers this close count as equal, because a floating-point sum depends on the order of its terms. Above 1, the limit is relative. */
 const TOLERANCE = 1e-6;
 
-function specDifference(there: unknown, expected: unknown, place = ''): string | undefined {
-  if (typeof there === 'number' && typeof expected === 'number') {
-    if (Math.abs(there - expected) <= TOLERANCE * Math.max(1, Math.abs(expected))) return undefined;
-  } else if (isObject(there) && isObject(expected)) {
-    for (const key of new Set([...Object.keys(there), ...Object.keys(expected)])) {
-      const found = specDifference(there[key], expected[key], place ? `${place}.${key}` : key);
-      if (found) return found;
+function specDifference(stored: unknown, expected: unknown, path = ''): string | undefined {
+  if (typeof stored === 'number' && typeof expected === 'number') {
+    if (Math.abs(stored - expected) <= TOLERANCE * Math.max(1, Math.abs(expected))) return undefined;
+  } else if (isObject(stored) && isObject(expected)) {
+    for (const key of new Set([...Object.keys(stored), ...Object.keys(expected)])) {
+      const difference = specDifference(stored[key], expected[key], path ? `${path}.${key}` : key);
+      if (difference) return difference;
     }
     return undefined;
-  } else if (there === expected) return undefined;
-  return `${place} is ${JSON.stringify(there)}, but the dataset gives ${JSON.stringify(expected)}`;
+  } else if (stored === expected) return undefined;
+  return `${path} is ${JSON.stringify(stored)}, but the dataset gives ${JSON.stringify(expected)}`;
 }
 
 function isObject(value: unknown): value is Record<string, unknown> {

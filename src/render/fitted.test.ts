@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { fitted } from './fitted.js';
+import { fixTextWidths } from './fitted.js';
 
 const text = (content: string, more = '') =>
   `<svg><text font-family="Inter" font-size="10px"${more}>${content}</text></svg>`;
 
 async function widths(svg: string): Promise<number[]> {
-  return [...(await fitted(svg)).matchAll(/textLength="([\d.]+)"/g)].map((match) => Number(match[1]));
+  return [...(await fixTextWidths(svg)).matchAll(/textLength="([\d.]+)"/g)].map((match) => Number(match[1]));
 }
 
 test('each text has its width in the font of the figure', async () => {
@@ -27,7 +27,7 @@ test('each line of a text has its own width', async () => {
 test('an empty line stays as it is', async () => {
   const lines = '<tspan/><tspan x="0" dy="11">';
   assert.match(
-    await fitted(text(`${lines}follower</tspan>`)),
+    await fixTextWidths(text(`${lines}follower</tspan>`)),
     /<tspan\/><tspan x="0" dy="11" textLength="[\d.]+"/,
   );
 });
@@ -39,6 +39,6 @@ test('an entity counts as one character', async () => {
 test('a text without a letter has no width', async () => {
   assert.deepEqual(await widths(text('')), []);
   const closed = '<text aria-label="label: a; ratio: " font-size="10px"/>';
-  assert.equal(await fitted(closed), closed);
+  assert.equal(await fixTextWidths(closed), closed);
   assert.equal((await widths(`${closed}${text('W')}`)).length, 1);
 });

@@ -1,33 +1,32 @@
-import { type Fonts, INTER, registerFonts, stackOf } from './fonts.js';
+import { type Fonts, fontStack, INTER, registerFonts } from './fonts.js';
 
-/** The fonts that replace the figure's font for readers who do not have it. */
-const FALLBACK = "'Helvetica Neue', Arial, sans-serif";
+/** A viewer that lacks the figure's font uses these. */
+const FALLBACK_FONTS = "'Helvetica Neue', Arial, sans-serif";
 
 /** Sets the width of each text in an SVG, so that the text fits even in another font. */
-export async function fitted(svg: string, fonts: Fonts = INTER): Promise<string> {
+export async function fixTextWidths(svg: string, fonts: Fonts = INTER): Promise<string> {
   await registerFonts(fonts);
   const { createCanvas } = await import('canvas');
-  const pen = createCanvas(1, 1).getContext('2d');
-  const named = /\W/.test(fonts.family) ? `'${fonts.family}'` : fonts.family;
+  const context = createCanvas(1, 1).getContext('2d');
+  const family = /\W/.test(fonts.family) ? `'${fonts.family}'` : fonts.family;
   return svg.replace(
     /<text((?: [\w:-]+="[^"]*")*)>(.*?)<\/text>/gs,
     (_, attributes: string, content: string) => {
       const [, size] = /font-size="([^"]+)"/.exec(attributes) ?? [];
       const [, weight = 'normal'] = /font-weight="([^"]+)"/.exec(attributes) ?? [];
-      pen.font = `${weight} ${size} ${stackOf(fonts)}`;
-      const width = (text: string) => ` textLength="${pen.measureText(plain(text)).width.toFixed(1)}"`;
+      context.font = `${weight} ${size} ${fontStack(fonts)}`;
+      const widthAttributes = (text: string) =>
+        ` textLength="${context.measureText(unescapeXml(text)).width.toFixed(1)}" lengthAdjust="spacingAndGlyphs"`;
       const lines = content.replace(
         /<tspan((?: [\w:-]+="[^"]*")*)>([^<]+)<\/tspan>/g,
-        (_, place: string, line: string) => `<tspan${place}${width(line)} ${ADJUST}>${line}</tspan>`,
+        (_, position: string, line: string) => `<tspan${position}${widthAttributes(line)}>${line}</tspan>`,
       );
-      const own = lines === content && content !== '' ? `${width(content)} ${ADJUST}` : '';
-      return `<text${attributes.replace(/font-family="[^"]*"/, `font-family="${named}, ${FALLBACK}"`)}${own}>${lines}</text>`;
+      const ownWidth = lines === content && content !== '' ? widthAttributes(content) : '';
+      return `<text${attributes.replace(/font-family="[^"]*"/, `font-family="${family}, ${FALLBACK_FONTS}"`)}${ownWidth}>${lines}</text>`;
     },
   );
 }
 
-const ADJUST = 'lengthAdjust="spacingAndGlyphs"';
-
-function plain(text: string): string {
+function unescapeXml(text: string): string {
   return text.replaceAll('&lt;', '<').replaceAll('&gt;', '>').replaceAll('&amp;', '&');
 }

@@ -17,10 +17,10 @@ export const INTER: Fonts = {
   semibold: require.resolve('@expo-google-fonts/inter/600SemiBold/Inter_600SemiBold.ttf'),
 };
 
-/** Reads the user's font. A second file has its semibold weight. @throws UserError for more files, or if one cannot be read as a font */
+/** Reads the user's font from its regular file and an optional semibold file. @throws UserError for more files, or an unreadable one */
 export async function readFonts(files: readonly string[]): Promise<Fonts> {
-  const [regular, semibold = regular, ...more] = files;
-  if (!regular || !semibold || more.length > 0)
+  const [regular, semibold = regular, ...extraFiles] = files;
+  if (!regular || !semibold || extraFiles.length > 0)
     throw new UserError(
       `--font: expected one font file, or two (regular,semibold); received ${files.length}`,
     );
@@ -32,16 +32,16 @@ export async function readFonts(files: readonly string[]): Promise<Fonts> {
     }),
   );
   const [font] = await Promise.all(fonts);
-  // the name must be valid in quotes within CSS
+  // drops the characters that could break a quoted name in CSS
   return { family: font!.family.replace(/[^\w -]/g, ''), regular, semibold };
 }
 
-const opened = new Map<string, ReturnType<typeof parseFont>>();
+const fontCache = new Map<string, ReturnType<typeof parseFont>>();
 
-/** Opens a font file, which takes half a second the first time. */
+/** Parses a font file. The result is cached, because parsing takes half a second. */
 export function openFont(file: string) {
-  const font = opened.get(file) ?? parseFont(file);
-  opened.set(file, font);
+  const font = fontCache.get(file) ?? parseFont(file);
+  fontCache.set(file, font);
   return font;
 }
 
@@ -55,12 +55,12 @@ async function parseFont(file: string) {
   return { family: name.fontFamily || 'font', glyphs, toTrueType };
 }
 
-/** Returns the fonts for CSS. Inter is the second one, for signs that the user's font lacks, such as a minus or an arrow. */
-export function stackOf({ family }: Fonts): string {
+/** Returns a CSS `font-family`. Inter is the fallback for characters that the user's font lacks, such as a minus or an arrow. */
+export function fontStack({ family }: Fonts): string {
   return family === INTER.family ? family : `"${family}", ${INTER.family}`;
 }
 
-const registered = new Map<string, Promise<void>>();
+const registrations = new Map<string, Promise<void>>();
 
 /** Registers fonts, so that Vega can measure text. Call this before making a view. */
 export async function registerFonts(fonts: Fonts = INTER): Promise<void> {
@@ -68,19 +68,19 @@ export async function registerFonts(fonts: Fonts = INTER): Promise<void> {
     for (const weight of [400, 600]) {
       const key = `${family} ${weight}`;
       const file = weight === 400 ? regular : semibold;
-      if (!registered.has(key)) registered.set(key, register(file, family, weight));
-      await registered.get(key);
+      if (!registrations.has(key)) registrations.set(key, registerFont(file, family, weight));
+      await registrations.get(key);
     }
 }
 
-/** Registers a font as plain TrueType, with `weight`. The PDF library turns other formats into Type 3, which publishers refuse. */
-async function register(file: string, family: string, weight: number): Promise<void> {
+/** Registers a font as static TrueType with the given weight. The PDF library turns other formats into Type 3, which publishers refuse. */
+async function registerFont(file: string, family: string, weight: number): Promise<void> {
   const { GlobalFonts } = await import('canvas');
   let font: Buffer = await readFile(file);
   const tables = tableOffsets(font);
   if (!tables['glyf'] || tables['fvar']) font = (await openFont(file)).toTrueType();
-  const metrics = tableOffsets(font)['OS/2'];
-  if (metrics) font.writeUInt16BE(weight, metrics + 4);
+  const os2Offset = tableOffsets(font)['OS/2'];
+  if (os2Offset) font.writeUInt16BE(weight, os2Offset + 4); // the field usWeightClass
   GlobalFonts.register(font, family);
 }
 
@@ -90,16 +90,16 @@ function tableOffsets(font: Buffer): Record<string, number> {
   return Object.fromEntries(Array.from({ length: font.readUInt16BE(4) }, (_, i) => entryAt(12 + 16 * i)));
 }
 
-/** The letters that Inter may lack. It has Latin, Greek and Cyrillic letters, and the signs in figures. */
-const RARE = /[\u{250}-\u{36f}\u{500}-\u{1fff}\u{2300}-\u{10ffff}]/gu;
+/** Only these characters need a check, because Inter has Latin, Greek and Cyrillic letters, and the symbols that figures use. */
+const RARE_CHARACTERS = /[\u{250}-\u{36f}\u{500}-\u{1fff}\u{2300}-\u{10ffff}]/gu;
 
-/** Returns a warning about letters that neither `fonts` nor Inter has. A PNG or PDF shows boxes instead of these letters. */
-export async function missingLetters(svg: string, fonts: Fonts = INTER): Promise<string | undefined> {
+/** Returns a warning about characters that neither `fonts` nor Inter has. A PNG or PDF shows boxes in their place. */
+export async function glyphWarning(svg: string, fonts: Fonts = INTER): Promise<string | undefined> {
   const texts = [...svg.matchAll(/>([^<>]+)</g)].map(([, text]) => text).join('');
-  const rare = new Set(texts.match(RARE));
+  const rare = new Set(texts.match(RARE_CHARACTERS));
   if (rare.size === 0) return undefined;
-  const opened = await Promise.all([fonts, INTER].map(({ regular }) => openFont(regular)));
-  const missing = [...rare].filter((sign) => !opened.some(({ glyphs }) => sign.codePointAt(0)! in glyphs));
+  const parsed = await Promise.all([fonts, INTER].map(({ regular }) => openFont(regular)));
+  const missing = [...rare].filter((char) => !parsed.some(({ glyphs }) => char.codePointAt(0)! in glyphs));
   if (missing.length === 0) return undefined;
   return `neither the chosen font nor Inter has ${missing.join(' ')}: choose a font with these signs (figures --font FILE)`;
 }

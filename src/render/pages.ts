@@ -6,7 +6,7 @@ import { escapeLatex } from '../common/latex.js';
 import { FORMER_NAMES } from '../compat/former-figures.js';
 import { figures } from '../figures/index.js';
 import { byReason, type Captions, type Figure, type FigureOptions } from '../figures/parts/figure.js';
-import { type FigureNotes, fileName } from './draw.js';
+import { type FigureNotes, fileStem } from './draw.js';
 
 /** What `captions.json` keeps about a figure, for `index.html` and `captions.tex`. `missing` says why a figure was not drawn. */
 export interface Entry extends Pick<Figure, 'name' | 'order' | 'title' | 'question'>, Partial<Captions> {
@@ -14,7 +14,7 @@ export interface Entry extends Pick<Figure, 'name' | 'order' | 'title' | 'questi
   missing?: string;
 }
 
-const KEPT = 'captions.json';
+const CAPTIONS_FILE = 'captions.json';
 
 export interface Outcome extends FigureNotes {
   figure: Figure;
@@ -23,32 +23,33 @@ export interface Outcome extends FigureNotes {
 }
 
 /**
- * Returns the pages by file name. Figures from earlier calls stay on the pages if their files still exist. With `all`, only the user's own
- * figures and those drawn with `--run` stay.
+ * Returns the pages by file name. Figures that earlier commands drew stay on the pages if their files still exist. If the job draws all
+ * figures, this applies only to the user's own figures and to those drawn with `--run`.
  */
 export async function pagesOf(
   job: FigureOptions & { out: string; dataset: string; all: boolean },
   outcomes: readonly Outcome[],
 ): Promise<Record<string, string>> {
-  const drawn = outcomes.map(({ figure, files, captions, missing }): Entry => {
+  const newEntries = outcomes.map(({ figure, files, captions, missing }): Entry => {
     const { order, title, question } = figure;
-    return { name: fileName(figure, job), order, title, question, ...captions, files, missing };
+    return { name: fileStem(figure, job), order, title, question, ...captions, files, missing };
   });
-  const before: Entry[] = JSON.parse(await readFile(join(job.out, KEPT), 'utf8').catch(() => '[]'));
-  const replaced = new Set([...drawn, ...(job.all ? figures : [])].map(({ name }) => name));
-  const isThere = (file: string) => existsSync(join(job.out, file));
-  const kept = before.filter(({ name, files }) => !replaced.has(name) && files.every(isThere));
-  const entries = [...kept, ...drawn].sort((a, b) => a.order - b.order || (a.name < b.name ? -1 : 1));
+  const oldJson = await readFile(join(job.out, CAPTIONS_FILE), 'utf8').catch(() => '[]');
+  const oldEntries: Entry[] = JSON.parse(oldJson);
+  const replaced = new Set([...newEntries, ...(job.all ? figures : [])].map(({ name }) => name));
+  const exists = (file: string) => existsSync(join(job.out, file));
+  const kept = oldEntries.filter(({ name, files }) => !replaced.has(name) && files.every(exists));
+  const entries = [...kept, ...newEntries].sort((a, b) => a.order - b.order || (a.name < b.name ? -1 : 1));
   return {
     'index.html': indexPage(entries),
     'captions.tex': captionsTex(entries, job.dataset),
-    [KEPT]: `${JSON.stringify(entries, null, 1)}\n`,
+    [CAPTIONS_FILE]: `${JSON.stringify(entries, null, 1)}\n`,
   };
 }
 
 function indexPage(entries: readonly Entry[]): string {
-  const shown = entries.filter(isShown);
-  const sections = shown.map(({ name, title, question, long, files }) => {
+  const drawn = entries.filter(hasCaptions);
+  const sections = drawn.map(({ name, title, question, long, files }) => {
     const links = files.map((file) => html`<a href="${encodeURI(file)}">${file.slice(name.length + 1)}</a> `);
     return html`<section id="${name}">
 <h2>${title}</h2>
@@ -61,30 +62,30 @@ function indexPage(entries: readonly Entry[]): string {
 </section>
 `;
   });
-  const left = byReason(entries).map(
-    ([reason, same]) => html`<li>${reason}: ${same.map(({ title }) => title).join('; ')}</li>\n`,
+  const leftOut = byReason(entries).map(
+    ([reason, group]) => html`<li>${reason}: ${group.map(({ title }) => title).join('; ')}</li>\n`,
   );
   const body = html`<h1>Figures</h1>
-<nav aria-label="Contents">${shown.map(({ name, title }) => html`<a href="#${name}">${title}</a> `)}</nav>
-${sections}${left.length > 0 ? html`<h2>Left out</h2>\n<ul>\n${left}</ul>` : ''}`;
+<nav aria-label="Contents">${drawn.map(({ name, title }) => html`<a href="#${name}">${title}</a> `)}</nav>
+${sections}${leftOut.length > 0 ? html`<h2>Left out</h2>\n<ul>\n${leftOut}</ul>` : ''}`;
   return htmlPage('Figures', html``, body);
 }
 
 /** Returns the file for `\input{captions}`. A paper then uses `\figcaption{name}`, or `\figcaption{dataset/name}` for several datasets. */
 export function captionsTex(entries: readonly Entry[], dataset: string): string {
-  const shown = entries.filter(isShown);
-  // papers may still use the names that figures had before
-  const former = Object.entries(FORMER_NAMES).flatMap(([name, now]) => {
-    const drawn = now.flatMap((current) => shown.find((one) => one.name === current) ?? [])[0];
-    return drawn && !shown.some((one) => one.name === name) ? [{ ...drawn, name }] : [];
+  const drawn = entries.filter(hasCaptions);
+  // papers may still use the former names of figures, so these names also get captions
+  const former = Object.entries(FORMER_NAMES).flatMap(([name, currentNames]) => {
+    const [successor] = currentNames.flatMap((current) => drawn.find((one) => one.name === current) ?? []);
+    return successor && !drawn.some((one) => one.name === name) ? [{ ...successor, name }] : [];
   });
-  // other characters, such as % and #, can break LaTeX
+  // replaces characters that can break LaTeX, such as % and #
   const folder = dataset.replace(/[^\w.-]/g, '-');
-  const lines = [...shown, ...former].map(({ name, title, short, long }) => {
+  const lines = [...drawn, ...former].map(({ name, title, short, long }) => {
     const texts = [title, short, long].map((text) => `{${escapeLatex(text)}}`);
     return `\\dqfigadd{${folder}}{${name}}%\n${texts.join('%\n')}`;
   });
-  const example = shown[0]?.name ?? 'name';
+  const example = drawn[0]?.name ?? 'name';
   return `% This file was written together with the figures.
 % Write \\input{captions}, and then \\caption[\\figtitle{${example}}]{\\figcaption{${example}}};
 % \\figcaptionlong{${example}} is the long caption.
@@ -111,6 +112,6 @@ ${lines.join('\n')}
 `;
 }
 
-function isShown(entry: Entry): entry is Entry & { short: string; long: string } {
+function hasCaptions(entry: Entry): entry is Entry & { short: string; long: string } {
   return entry.short !== undefined && entry.long !== undefined;
 }

@@ -2,7 +2,7 @@ import { z } from '../common/bundled/zod.js';
 import { unknownName } from '../common/errors.js';
 import { parseJson } from '../common/parse-json.js';
 import { readText } from '../common/read-text.js';
-import { COLOURS, type Palette } from './theme.js';
+import { COLOUR_NAMES, type Palette } from './theme.js';
 
 const COLOUR = z.string().regex(/^#[\da-f]{6}$/i, {
   error: ({ input }) => `expected a colour such as #7fb3d9, received ${JSON.stringify(input)}`,
@@ -15,6 +15,6 @@ const PALETTE = z.record(z.string(), COLOUR, {
 export function readPalette(file: string): Palette {
   const palette = parseJson(readText(file), `--palette: ${file}`, PALETTE);
   for (const name of Object.keys(palette))
-    if (!COLOURS.includes(name)) throw unknownName('colour', name, COLOURS);
+    if (!COLOUR_NAMES.includes(name)) throw unknownName('colour', name, COLOUR_NAMES);
   return palette;
 }

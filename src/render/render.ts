@@ -4,15 +4,15 @@ import { UserError } from '../common/errors.js';
 import { inUtc } from '../common/instants.js';
 import type { Spec } from '../figures/parts/figure.js';
 import { viewToPdf, viewToPng } from './canvas.js';
-import { type Fonts, missingLetters } from './fonts.js';
+import { type Fonts, glyphWarning } from './fonts.js';
 import { sizeOf } from './svg.js';
 import { coloured, type Palette, type Theme, themeConfig } from './theme.js';
-import { alikeWords, compileView, widthOf } from './view.js';
+import { compileView, sameStyleWarning, viewWidth } from './view.js';
 import { pxOf, SLIDE, type Width } from './width.js';
 
-/** The least width at which a plot can be read, in px. */
-const LEAST_WIDTH = 30;
-const MM = 96 / 25.4;
+/** A narrower plot cannot be read. */
+const MIN_PLOT_WIDTH_PX = 30;
+const PX_PER_MM = 96 / 25.4;
 
 export interface RenderOptions {
   /** A named width, or px of 1/96 inch. Default: column. */
@@ -26,13 +26,13 @@ export interface RenderOptions {
 
 export interface Rendered {
   svg: string;
-  /** The spec with its data, colours, size and configuration, from which any Vega-Lite draws the same picture. */
+  /** The spec with its data, colours, size and configuration, from which Vega-Lite alone draws the same picture. */
   spec: Spec;
   /** A warning, for example that values look alike. */
   note: string | undefined;
   pdf(title: string): Promise<Uint8Array>;
-  /** `dots` is the number of dots for each px. Default: 300 dots an inch. */
-  png(dots?: number): Promise<Uint8Array>;
+  /** Default: 300 dots per inch. */
+  png(dotsPerPx?: number): Promise<Uint8Array>;
 }
 
 export class TooNarrow extends UserError {}
@@ -45,78 +45,78 @@ export async function renderSpec(spec: Spec, options: RenderOptions = {}): Promi
   const { text: subtitle } = Object(spec.title);
   const title = { text: options.title, subtitle, subtitleFontSize: 8, subtitleColor: '$muted' };
   const titled = options.title ? { ...spec, title } : spec;
-  const drawn = coloured(timesInUtc(titled as Spec), theme, palette);
-  const draw = (px: number, scale = 1) => fitLegends(drawn, { width: px, scale }, config, fonts);
+  const themed = coloured(timesInUtc(titled as Spec), theme, palette);
+  const draw = (px: number, scale = 1) => fitLegends(themed, { width: px, scale }, config, fonts);
   const { fitted, ...pictures } = width === 'slide' ? await fitSlide(draw) : await draw(pxOf(width));
   const schema = 'https://vega.github.io/schema/vega-lite/v6.json';
   return { ...pictures, spec: { $schema: schema, ...fitted } as Spec };
 }
 
-/** Draws a user's spec in its own sizes. A single plot without a width gets `options.width`, or else the width of a page. */
+/** Draws a user's spec with the sizes that it states. A single plot without a width gets `options.width`, or else the width of a page. */
 export async function renderRaw(
   spec: Spec,
   options: RenderOptions = {},
 ): Promise<Pick<Rendered, 'svg' | 'png' | 'spec'>> {
-  const isOne = 'mark' in spec || 'layer' in spec;
-  if (isOne && !('width' in spec)) return renderSpec(spec, { width: 'full', ...options });
+  const isSinglePlot = 'mark' in spec || 'layer' in spec;
+  if (isSinglePlot && !('width' in spec)) return renderSpec(spec, { width: 'full', ...options });
   const { theme = 'light' } = options;
-  const [drawn, config] = [coloured(timesInUtc(spec), theme), themeConfig(theme)];
-  const { view } = await compileView(drawn, config);
+  const [themed, config] = [coloured(timesInUtc(spec), theme), themeConfig(theme)];
+  const { view } = await compileView(themed, config);
   try {
     const svg = await svgOf(view, 1);
     const { mergeConfig } = await import('../common/bundled/vega.js');
     return {
       svg,
-      png: (dots) => viewToPng(view, sizeOf(svg), 1, dots),
-      spec: { ...drawn, config: mergeConfig<Config>(config, drawn.config ?? {}) } as Spec,
+      png: (dotsPerPx) => viewToPng(view, sizeOf(svg), 1, dotsPerPx),
+      spec: { ...themed, config: mergeConfig<Config>(config, themed.config ?? {}) } as Spec,
     };
   } finally {
     view.finalize();
   }
 }
 
-/** Draws a figure for a slide. If it is too high, it is drawn wider and then scaled down. */
+/** Draws a figure for a slide. If the picture is too tall, it is drawn wider and then scaled down, in up to four tries. */
 async function fitSlide(draw: (px: number, scale: number) => ReturnType<typeof fitLegends>) {
   let px = pxOf('slide');
   for (let tries = 1; ; tries++) {
-    const drawn = await draw(px, SLIDE.width / px);
-    const over = sizeOf(drawn.svg)[1] / SLIDE.height;
-    if (over <= 1 || tries === 4) return drawn;
-    px = Math.ceil(px * over);
+    const picture = await draw(px, SLIDE.width / px);
+    const overflow = sizeOf(picture.svg)[1] / SLIDE.height;
+    if (overflow <= 1 || tries === 4) return picture;
+    px = Math.ceil(px * overflow);
   }
 }
 
-async function fitLegends(spec: Spec, size: Size, config: Config, fonts?: Fonts) {
-  let narrow: unknown;
-  // if the entries of a legend do not fit on one line, they get fewer columns. A legend with its own `columns` keeps them
+/** Draws a spec with fewer and fewer columns in its legends, until it fits the width. A legend with its own `columns` keeps them. */
+async function fitLegends(spec: Spec, size: Size, baseConfig: Config, fonts?: Fonts) {
+  let firstError: unknown;
   for (const columns of [undefined, 6, 4, 3, 2, 1]) {
-    const own = columns ? { ...config, legend: { ...config.legend, columns } } : config;
-    // a spec that was drawn before has a number of columns already, which may not fit any more
-    const legend = { ...spec.config?.legend, columns };
-    const tried = columns && spec.config ? ({ ...spec, config: { ...spec.config, legend } } as Spec) : spec;
+    const withColumns = (base: Config) => (columns ? { ...base, legend: { ...base.legend, columns } } : base);
+    const config = withColumns(baseConfig);
+    // a spec that was drawn before has its own number of columns, which may no longer fit
+    const variant = spec.config ? ({ ...spec, config: withColumns(spec.config) } as Spec) : spec;
     try {
-      const { fitted, ...drawn } = await fit(tried, size, own, fonts);
+      const { fitted, ...picture } = await fitWidth(variant, size, config, fonts);
       const { mergeConfig } = await import('../common/bundled/vega.js');
-      return { ...drawn, fitted: { ...fitted, config: mergeConfig<Config>(own, tried.config ?? {}) } };
+      return { ...picture, fitted: { ...fitted, config: mergeConfig<Config>(config, variant.config ?? {}) } };
     } catch (error) {
       if (!(error instanceof TooNarrow)) throw error;
-      narrow ??= error;
+      firstError ??= error;
     }
   }
-  throw narrow;
+  throw firstError;
 }
 
-let last: Promise<unknown> = Promise.resolve();
+let svgQueue: Promise<unknown> = Promise.resolve();
 
-/** Makes one SVG at a time, and resets Vega's global counter of ids before each. So the same figure always gives the same SVG. */
+/** Makes one SVG at a time, and first resets Vega's global counter of ids, so that the same figure always gives the same SVG. */
 function svgOf(view: View, scale: number): Promise<string> {
-  const mine = last.then(async () => {
+  const result = svgQueue.then(async () => {
     const { resetSVGDefIds } = await import('../common/bundled/vega.js');
     resetSVGDefIds();
     return view.toSVG(scale);
   });
-  last = mine.catch(() => {});
-  return mine;
+  svgQueue = result.catch(() => {});
+  return result;
 }
 
 interface Size {
@@ -125,51 +125,53 @@ interface Size {
 }
 
 /** Draws a spec so that the whole picture, with axes and legends, has the requested width. */
-async function fit(spec: Spec, size: Size, config: Config, fonts?: Fonts) {
-  let across = countAcross(spec);
-  let width = Math.round((size.width * 0.75) / across);
-  const { view, widths, looks, warnings } = await compileView(withWidth(spec, width) as Spec, config, fonts);
+async function fitWidth(spec: Spec, size: Size, config: Config, fonts?: Fonts) {
+  let plotsAcross = countPlotsAcross(spec);
+  let width = Math.round((size.width * 0.75) / plotsAcross);
+  const sized = withWidth(spec, width) as Spec;
+  const { view, widthSignals, styleScales, warnings } = await compileView(sized, config, fonts);
   try {
     for (let tries = 1; ; tries++) {
       await view.runAsync(); // finishes the last layout
-      const whole = widthOf(view);
-      const excess = whole - size.width;
+      const totalWidth = viewWidth(view);
+      const excess = totalWidth - size.width;
       // labels of an axis may appear or vanish with the width, so perhaps no width fits exactly. After 5 tries, a narrower picture will do
-      if (excess <= 0 && (excess > -across || tries > 5)) {
+      if (excess <= 0 && (excess > -plotsAcross || tries > 5)) {
         // padding fills the rest of the width
         if (excess < 0) {
           const { right = 0, ...padding } = view.padding() as { right?: number };
           await view.padding({ ...padding, right: right - excess }).runAsync();
         }
         const svg = await svgOf(view, size.scale);
-        // `viewToPdf` and `viewToPng` still work after view.finalize()
+        // these two run after view.finalize(), which does not keep a view from being drawn
         const pdf = (title: string) => viewToPdf(view, title, sizeOf(svg), size.scale);
-        const png = (dots?: number) => viewToPng(view, sizeOf(svg), size.scale, dots);
-        const notes = [alikeWords(view, looks), await missingLetters(svg, fonts), ...warnings];
+        const png = (dotsPerPx?: number) => viewToPng(view, sizeOf(svg), size.scale, dotsPerPx);
+        const notes = [sameStyleWarning(view, styleScales), await glyphWarning(svg, fonts), ...warnings];
         const note = notes.filter(Boolean).join('; ') || undefined;
         return { svg, pdf, png, note, fitted: withWidth(spec, width) };
       }
-      const before = width;
-      width -= Math.ceil(excess / across);
-      // `countAcross` does not count the plots that facets put side by side. Drawing with the least width shows how many there are
-      if (width < LEAST_WIDTH && before > LEAST_WIDTH) width = LEAST_WIDTH;
-      if (tries === 10 || width < LEAST_WIDTH)
+      const oldWidth = width;
+      width -= Math.ceil(excess / plotsAcross);
+      // `plotsAcross` misses facets at first, so the step can be too large. Drawing at the minimum width reveals the true count
+      if (width < MIN_PLOT_WIDTH_PX && oldWidth > MIN_PLOT_WIDTH_PX) width = MIN_PLOT_WIDTH_PX;
+      if (tries === 10 || width < MIN_PLOT_WIDTH_PX)
         throw new TooNarrow(
-          `it needs more width than ${Math.round(size.width)} px (${Math.round(size.width / MM)} mm): give a larger width`,
+          `it needs more width than ${Math.round(size.width)} px (${Math.round(size.width / PX_PER_MM)} mm): give a larger width`,
         );
-      for (const name of widths) view.signal(name, width);
+      for (const name of widthSignals) view.signal(name, width);
       await view.resize().runAsync();
-      if (width !== before) across = Math.max(1, Math.round((widthOf(view) - whole) / (width - before)));
+      if (width !== oldWidth)
+        plotsAcross = Math.max(1, Math.round((viewWidth(view) - totalWidth) / (width - oldWidth)));
     }
   } finally {
     view.finalize();
   }
 }
 
-function countAcross(spec: object): number {
+function countPlotsAcross(spec: object): number {
   const { hconcat, vconcat } = spec as { hconcat?: object[]; vconcat?: object[] };
-  if (hconcat) return hconcat.reduce((sum, child) => sum + countAcross(child), 0);
-  return Math.max(1, ...(vconcat ?? []).map(countAcross));
+  if (hconcat) return hconcat.reduce((sum, child) => sum + countPlotsAcross(child), 0);
+  return Math.max(1, ...(vconcat ?? []).map(countPlotsAcross));
 }
 
 function withWidth(spec: object, width: number): object {
@@ -186,16 +188,16 @@ function withWidth(spec: object, width: number): object {
 /** The fields of a date in a spec, such as `{ "year": 2026, "month": 5 }`. */
 const DATE_PARTS = /^(year|quarter|month|date|day|hours|minutes|seconds|milliseconds)$/;
 
-/** Returns a spec that shows its times in UTC, as in datasets. Vega-Lite alone would use the time zone of the machine. */
+/** Returns a spec that shows its times in UTC, as datasets do. By default, Vega-Lite uses the time zone of the machine. */
 function timesInUtc(spec: Spec): Spec {
   const text = JSON.stringify(spec);
   if (!/"(temporal|time|timeUnit)"/.test(text)) return spec;
-  const times = new Set(['datum']);
-  const timed = JSON.parse(text, (_, value) => {
+  const timeFields = new Set(['datum']);
+  const withUtcScales = JSON.parse(text, (_, value) => {
     if (Object(value) !== value || Array.isArray(value)) return value;
     const { type, field, timeUnit, scale } = value;
     const isTime = scale?.type === 'time' || (type === 'temporal' && scale !== null && !scale?.type);
-    if (field && (isTime || timeUnit || type === 'temporal')) times.add(field);
+    if (field && (isTime || timeUnit || type === 'temporal')) timeFields.add(field);
     return {
       ...value,
       ...(isTime ? { scale: { ...scale, type: 'utc' } } : {}),
@@ -203,8 +205,8 @@ function timesInUtc(spec: Spec): Spec {
       ...(value.year && Object.keys(value).every((name) => DATE_PARTS.test(name)) ? { utc: true } : {}),
     };
   });
-  return JSON.parse(JSON.stringify(timed), (name, value) =>
-    times.has(name) && typeof value === 'string' ? inUtc(value) : value,
+  return JSON.parse(JSON.stringify(withUtcScales), (name, value) =>
+    timeFields.has(name) && typeof value === 'string' ? inUtc(value) : value,
   );
 }
 

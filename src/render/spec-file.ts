@@ -6,11 +6,11 @@ import { parseJson } from '../common/parse-json.js';
 import { readText } from '../common/read-text.js';
 import { say } from '../common/say.js';
 import type { Spec } from '../figures/parts/figure.js';
-import { picturesOf } from './draw.js';
+import { renderPictures } from './draw.js';
 import { refuseUnknownFields } from './fields.js';
-import { INTER, stackOf } from './fonts.js';
+import { fontStack, INTER } from './fonts.js';
 import { type RenderOptions, renderSpec } from './render.js';
-import { uncoloured } from './theme.js';
+import { restoreColourNames } from './theme.js';
 
 /** Draws a spec that the user edited, such as the `.vl.json` of a figure. Returns the paths of the pictures. */
 export async function drawSpecFile(
@@ -18,18 +18,18 @@ export async function drawSpecFile(
   out = dirname(file),
   options: RenderOptions = {},
 ): Promise<string[]> {
-  const read = parseJson(readText(file), file, z.looseObject({ config: z.looseObject({}).optional() }));
+  const json = parseJson(readText(file), file, z.looseObject({ config: z.looseObject({}).optional() }));
   const { fonts } = options;
-  const spec = { ...read, config: { ...read.config, font: stackOf(fonts ?? INTER) } } as unknown as Spec;
+  const spec = { ...json, config: { ...json.config, font: fontStack(fonts ?? INTER) } } as unknown as Spec;
   refuseUnknownFields(spec, file);
-  const rendered = await renderSpec(uncoloured(spec), options).catch((cause: Error) => {
+  const rendered = await renderSpec(restoreColourNames(spec), options).catch((cause: Error) => {
     throw new UserError(`${file} cannot be drawn: ${cause.message}`, { cause });
   });
   if (rendered.note) say(`warning: ${file}: ${rendered.note}`);
   const name = basename(file).replace(/(\.vl)?\.json$/i, '');
   const paths: string[] = [];
-  for (const [ending, content] of Object.entries(await picturesOf(rendered, name, fonts))) {
-    const path = join(out, `${name}.${ending}`);
+  for (const [extension, content] of Object.entries(await renderPictures(rendered, name, fonts))) {
+    const path = join(out, `${name}.${extension}`);
     await writeFileWhole(path, content);
     paths.push(path);
   }

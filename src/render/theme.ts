@@ -1,6 +1,6 @@
 import type { Config } from 'vega-lite';
 import type { Spec } from '../figures/parts/figure.js';
-import { type Fonts, INTER, stackOf } from './fonts.js';
+import { type Fonts, fontStack, INTER } from './fonts.js';
 
 /** Replaces colours of a theme. For example, `{ ink: '#000000' }` replaces `$ink` in `PALETTE`. */
 export type Palette = Readonly<Record<string, string>>;
@@ -8,8 +8,8 @@ export type Palette = Readonly<Record<string, string>>;
 export type Theme = 'light' | 'dark';
 
 /**
- * The colours, by their names in specs. In the light theme, no two are equal, so that {@link uncoloured} finds their names. Colour-blind
- * people can tell them apart within a figure (after Okabe and Ito).
+ * The colours, by their names in specs. In the light theme no two are equal, so that {@link restoreColourNames} can find their names.
+ * Colour-blind people can tell apart the colours within one figure (after Okabe and Ito).
  */
 const PALETTE = {
   $paper: { light: '#ffffff', dark: '#14181d' },
@@ -37,11 +37,11 @@ const PALETTE = {
 
 export const SERIES = ['$strong', '$published', '$third', '$unknown', '$muted', '$second'] as const;
 
-export const COLOURS: readonly string[] = Object.keys(PALETTE).map((name) => name.slice(1));
+export const COLOUR_NAMES: readonly string[] = Object.keys(PALETTE).map((name) => name.slice(1));
 
-/** Replaces names of colours in a spec, such as `$ink`, by colours of `own`, or else of the theme. */
-export function coloured(spec: Spec, theme: Theme, own: Palette = {}): Spec {
-  const palette = colours(theme, own);
+/** Replaces each name of a colour in a spec, such as `$ink`, with its value in `overrides`, or else in the theme. */
+export function coloured(spec: Spec, theme: Theme, overrides: Palette = {}): Spec {
+  const palette = themeColours(theme, overrides);
   return JSON.parse(JSON.stringify(spec), (_, value) => {
     if (typeof value !== 'string' || !/^\$[a-z]+$/.test(value)) return value;
     const colour = palette[value];
@@ -52,24 +52,24 @@ export function coloured(spec: Spec, theme: Theme, own: Palette = {}): Spec {
 }
 
 /** Replaces the colours of the light theme by their names, so that a drawn spec can get another theme or palette. */
-export function uncoloured(spec: Spec): Spec {
+export function restoreColourNames(spec: Spec): Spec {
   const names = Object.entries(PALETTE);
-  const nameOf = (value: unknown) => names.find(([, { light }]) => light === value)?.[0];
-  return JSON.parse(JSON.stringify(spec), (_, value) => nameOf(value) ?? value);
+  const colourName = (value: unknown) => names.find(([, { light }]) => light === value)?.[0];
+  return JSON.parse(JSON.stringify(spec), (_, value) => colourName(value) ?? value);
 }
 
-function colours(theme: Theme, own: Palette): Readonly<Record<string, string>> {
+function themeColours(theme: Theme, overrides: Palette): Readonly<Record<string, string>> {
   const names = Object.entries(PALETTE);
-  return Object.fromEntries(names.map(([name, colour]) => [name, own[name.slice(1)] ?? colour[theme]]));
+  return Object.fromEntries(names.map(([name, colour]) => [name, overrides[name.slice(1)] ?? colour[theme]]));
 }
 
-export function themeConfig(theme: Theme, own: Palette = {}, fonts: Fonts = INTER): Config {
-  const colour = colours(theme, own) as Record<keyof typeof PALETTE, string>;
+export function themeConfig(theme: Theme, overrides: Palette = {}, fonts: Fonts = INTER): Config {
+  const colour = themeColours(theme, overrides) as Record<keyof typeof PALETTE, string>;
   const shades = [colour.$heatlow, colour.$heathigh];
   const labels = { labelFontSize: 9, labelColor: colour.$ink, labelLimit: 0, titleColor: colour.$muted };
-  const words = { ...labels, titleFontWeight: 'normal', titleLimit: 0 } as const;
+  const textStyle = { ...labels, titleFontWeight: 'normal', titleLimit: 0 } as const;
   return {
-    font: stackOf(fonts),
+    font: fontStack(fonts),
     background: colour.$paper,
     padding: 4,
     // with axes and a legend, a figure with one plot of this height is at most 60 mm high
@@ -77,7 +77,7 @@ export function themeConfig(theme: Theme, own: Palette = {}, fonts: Fonts = INTE
     mark: { color: colour.$strong },
     range: { category: SERIES.map((name) => colour[name]), ramp: shades, heatmap: shades, ordinal: shades },
     axis: {
-      ...words,
+      ...textStyle,
       titleFontSize: 9.5,
       domainColor: colour.$line,
       tickColor: colour.$line,
@@ -98,10 +98,10 @@ export function themeConfig(theme: Theme, own: Palette = {}, fonts: Fonts = INTE
       ticks: false,
     },
     axisX: { grid: true, domain: false, ticks: false },
-    // grid lines would cross the cells of a heat map
+    // no grid, because its lines would cross the cells of a heat map
     axisBand: { grid: false },
     legend: {
-      ...words,
+      ...textStyle,
       titleFontSize: 9,
       orient: 'bottom',
       direction: 'horizontal',
@@ -109,7 +109,7 @@ export function themeConfig(theme: Theme, own: Palette = {}, fonts: Fonts = INTE
       symbolLimit: 0,
       symbolSize: 45,
       offset: 8,
-      // puts several legends below each other. Vega-Lite has no type for `layout`, but passes `layout` on to Vega
+      // stacks several legends. Vega-Lite has no type for `layout`, but passes it on to Vega
       ...({ layout: { bottom: { direction: 'vertical', margin: 6, anchor: 'middle' } } } as object),
     },
     header: { ...labels, labelFontWeight: 600, titleFontSize: 9.5 },

@@ -12,32 +12,31 @@ interface Scale {
 
 export async function compileView(spec: Spec, config: Config, fonts?: Fonts) {
   const vega = await loadVega(fonts);
-  // random numbers, such as samples for an interval, must be the same each time
+  // a fixed seed makes figures reproducible that use random numbers, such as a bootstrapped interval
   vega.setRandom(vega.randomLCG(2022));
-  const { logger, heard, unreadable } = listen(vega);
-  const compiled = withoutSpec(() => vega.compile(spec, { config, logger }).spec);
+  const { logger, log, loadFailure } = createLogger(vega);
+  const compiled = withShortErrors(() => vega.compile(spec, { config, logger }).spec);
   const loader = Object.assign(vega.loader(), { file: async (path: string) => readText(path) });
   const parsed = vega.parse(compiled, undefined, { ast: false });
   const view = new vega.View(parsed, { renderer: 'none', logger, loader });
-  await Promise.race([view.runAsync(), unreadable]);
+  await Promise.race([view.runAsync(), loadFailure]);
   const { width, signals = [], scales = [] } = compiled;
   const domains = scales.map(({ name }) => (view.scale(name) as Scale).domain());
-  if (heard.lacksRows && domains.flat().every((end) => end === 0 || Number.isNaN(end)))
+  if (log.hasEmptyLayer && domains.flat().every((end) => end === 0 || Number.isNaN(end)))
     throw new Error('there is nothing to draw: no row has a value for each of the axes');
-  const looks = scales.filter(({ name, type }) => type === 'ordinal' && /(color|shape|Dash)$/.test(name));
+  const styles = scales.filter(({ name, type }) => type === 'ordinal' && /(color|shape|Dash)$/.test(name));
   const widths = signals.map(({ name }) => name).filter((name) => /childWidth$|_width$/.test(name));
   return {
     view,
-    // the signals that set the widths of the plots
-    widths: typeof width === 'number' ? ['width'] : widths,
+    widthSignals: typeof width === 'number' ? ['width'] : widths,
     // the scales that give values their colours, shapes or dashes
-    looks: looks.map(({ name }) => name),
-    warnings: [...heard.warnings],
+    styleScales: styles.map(({ name }) => name),
+    warnings: [...log.warnings],
   };
 }
 
-/** Does the work. The message `Invalid specification` would contain the whole spec with its data, so it is shortened. */
-function withoutSpec<T>(work: () => T): T {
+/** Runs `work`. If it throws `Invalid specification`, removes the spec from the message, where it would appear with all of its data. */
+function withShortErrors<T>(work: () => T): T {
   try {
     return work();
   } catch (error) {
@@ -48,20 +47,20 @@ function withoutSpec<T>(work: () => T): T {
 }
 
 /** Returns a warning if several values have the same colour, shape and dashes. */
-export function alikeWords(view: View, looks: readonly string[]): string | undefined {
-  const scales = looks.map((name) => view.scale(name) as Scale);
-  for (const colour of scales.filter((_, i) => looks[i]!.endsWith('color'))) {
+export function sameStyleWarning(view: View, styleScales: readonly string[]): string | undefined {
+  const scales = styleScales.map((name) => view.scale(name) as Scale);
+  for (const colour of scales.filter((_, i) => styleScales[i]!.endsWith('color'))) {
     const values = colour.domain();
-    const same = scales.filter((scale) => scale.domain().join('\n') === values.join('\n'));
-    const different = new Set(values.map((value) => same.map((scale) => scale(value)).join())).size;
-    if (different < values.length)
-      return `${values.length} values have only ${different} different colours, shapes or dashes, so some look alike: show fewer values, or put them on an axis`;
+    const related = scales.filter((scale) => scale.domain().join('\n') === values.join('\n'));
+    const styleCount = new Set(values.map((value) => related.map((scale) => scale(value)).join())).size;
+    if (styleCount < values.length)
+      return `${values.length} values have only ${styleCount} different colours, shapes or dashes, so some look alike: show fewer values, or put them on an axis`;
   }
   return undefined;
 }
 
 /** Returns the width of a view in px, with axes, legends and padding. Reading the width from an SVG would take longer. */
-export function widthOf(view: View): number {
+export function viewWidth(view: View): number {
   const { left = 0, right = 0 } = view.padding() as { left?: number; right?: number };
   return (view as unknown as { _viewWidth: number })._viewWidth + left + right;
 }
@@ -73,33 +72,30 @@ export async function loadVega(fonts?: Fonts): Promise<Vega> {
   return import('../common/bundled/vega.js');
 }
 
-/** Warnings of Vega about interaction with a pointer. They are ignored, because a picture has none. */
-const ABOUT_POINTER =
+/** Vega's warnings about interaction with a mouse pointer. They are ignored, because a picture is not interactive. */
+const POINTER_WARNINGS =
   /^(Can not resolve event source|Cannot project a selection|The "nearest" transform|Selection not supported|(Scale|Legend) bindings)/;
 
-/**
- * Returns a logger for Vega. It throws errors, and collects warnings in `heard`. The promise `unreadable` rejects if a file with data
- * cannot be read.
- */
-function listen({ logger, Warn }: Vega) {
-  const heard = { warnings: new Set<string>(), lacksRows: false };
-  let refuse = (_words: string) => {};
-  const unreadable = new Promise<never>((_, reject) => {
-    refuse = (words) => reject(new UserError(words));
+/** Returns a logger that throws Vega's errors and collects its warnings in `log`. `loadFailure` rejects if a data file is unreadable. */
+function createLogger({ logger, Warn }: Vega) {
+  const log = { warnings: new Set<string>(), hasEmptyLayer: false };
+  let fail = (_message: string) => {};
+  const loadFailure = new Promise<never>((_, reject) => {
+    fail = (message) => reject(new UserError(message));
   });
-  const hear = (method: string, _level: string, args: readonly unknown[]) => {
-    const [what, url, reason] = args;
-    // an exception here would make Vega wait for the file forever
-    if (what === 'Loading failed' || what === 'Data ingestion failed')
-      return refuse(`cannot read the data at ${url}\n${reason}\nA relative path begins at ${process.cwd()}`);
-    // Vega may catch an error that this logger threw, and pass it to the logger again
-    if (what instanceof Error) throw what;
-    const words = args.map(String).join(' ');
-    // a layer may have no rows, for example in a box plot without outliers
-    if (words.startsWith('Infinite extent')) heard.lacksRows = true;
-    else if (ABOUT_POINTER.test(words)) return;
-    else if (method === 'error') throw new Error(words);
-    else heard.warnings.add(`Vega warns: ${words}`);
+  const onMessage = (method: string, _level: string, args: readonly unknown[]) => {
+    const [first, url, reason] = args;
+    // rejects instead of throwing, because an exception here would make Vega wait for the file forever
+    if (first === 'Loading failed' || first === 'Data ingestion failed')
+      return fail(`cannot read the data at ${url}\n${reason}\nA relative path begins at ${process.cwd()}`);
+    // Vega can catch an error that this logger threw, and log it again
+    if (first instanceof Error) throw first;
+    const message = args.map(String).join(' ');
+    // an empty layer is no cause for a warning: a box plot without outliers has one
+    if (message.startsWith('Infinite extent')) log.hasEmptyLayer = true;
+    else if (POINTER_WARNINGS.test(message)) return;
+    else if (method === 'error') throw new Error(message);
+    else log.warnings.add(`Vega warns: ${message}`);
   };
-  return { heard, unreadable, logger: logger(Warn, undefined, hear) };
+  return { log, loadFailure, logger: logger(Warn, undefined, onMessage) };
 }
