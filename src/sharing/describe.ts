@@ -2,7 +2,7 @@ import { UserError } from '../common/errors.js';
 import { parseContributor } from '../dataset/contributors.js';
 import { changeDataPackage } from '../dataset/datapackage.js';
 
-/** What to change in the description of a dataset. What is left out stays unchanged. */
+/** The changes to the description of a dataset. Omitted fields stay unchanged. `by` lists the authors. */
 export interface DescribeOptions {
   readonly title?: string;
   readonly by?: readonly string[];

@@ -11,8 +11,8 @@ import { madeUpClient } from '../testing/made-up-client.js';
 import { ingestInto } from '../testing/made-up-dataset.js';
 import { temporaryFolder, writeCapture } from '../testing/made-up-runs.js';
 import { ERROR_CLASSES } from '../vocabulary/outcomes.js';
-import { dictionary, dictionaryOfOne } from './dictionary.js';
-import { forOthers } from './for-others.js';
+import { dictionary, packedDictionary } from './dictionary.js';
+import { copyForSharing } from './for-others.js';
 
 test('data/README.md describes the current tables', () => {
   const stored = readFileSync(packagePath('data/README.md'), 'utf8');
@@ -35,9 +35,9 @@ test('the example for DuckDB works with each kind of dataset', async (context) =
     writeCapture(join(folder, 'in', name), capture);
     await ingestInto(folder, join(folder, 'data'));
     const data = join(folder, 'sent');
-    await forOthers(join(folder, 'data'), data);
+    await copyForSharing(join(folder, 'data'), data);
     const { resources } = await readDataPackage(data);
-    const [, sql = ''] = /```sql\n(.*?)```/s.exec(dictionaryOfOne(resources)) ?? [];
+    const [, sql = ''] = /```sql\n(.*?)```/s.exec(packedDictionary(resources)) ?? [];
     const duck = await openDuck();
     context.after(() => duck.close());
     const rows = await ask<{ p99_ms: number }>(duck, sql.replace(/'(\w+\.csv)'/g, `'${data}/$1'`));
@@ -46,7 +46,7 @@ test('the example for DuckDB works with each kind of dataset', async (context) =
 });
 
 test('requests that no sheet holds are opened as Parquet', () => {
-  const text = dictionaryOfOne([{ name: 'requests', path: 'requests.parquet' }]);
+  const text = packedDictionary([{ name: 'requests', path: 'requests.parquet' }]);
   assert.match(text, /pd\.read_parquet\("requests\.parquet"\)/);
   assert.match(text, /`requests\.parquet`: a row is/);
   assert.doesNotMatch(text, /requests\.csv/);

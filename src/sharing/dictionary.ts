@@ -6,16 +6,16 @@ import { PACKED_TABLES, TABLES_NOW } from '../results/core/tables.js';
 
 /** Returns the data dictionary, data/README.md, with current descriptions of the tables. */
 export function dictionary(tables: readonly Table[] = TABLES_NOW): string {
-  const made: Record<string, string> = { tables: listed(tables), columns: columns(tables) };
+  const sections: Record<string, string> = { tables: tableIndex(tables), columns: tableSections(tables) };
   const page = readFileSync(packagePath('data/README.md'), 'utf8');
   return page.replace(
     /(?<=<!-- (tables|columns) -->\n).*?(?=\n<!-- \/\1 -->)/gs,
-    (_, name: string) => made[name]!,
+    (_, name: string) => sections[name]!,
   );
 }
 
-/** Returns DICTIONARY.md for one packed dataset, which has these files. */
-export function dictionaryOfOne(files: readonly { name: string; path: string }[]): string {
+/** Returns the DICTIONARY.md of a packed dataset. It describes only the tables among `files`. */
+export function packedDictionary(files: readonly { name: string; path: string }[]): string {
   const tables = PACKED_TABLES.flatMap((table) =>
     files.filter(({ name }) => name === table.name).map(({ path }) => ({ ...table, file: path })),
   );
@@ -28,8 +28,8 @@ ${howToOpen(tables.find(({ name }) => name === REQUESTS.name)?.file ?? REQUESTS.
 ${page.slice(page.indexOf('<!-- tables -->')).replace(/## Opening it.*?(?=## Words)/s, '')}`;
 }
 
-function howToOpen(requests: string): string {
-  const [read, more] = requests.endsWith('.csv') ? ['read_csv', ''] : ['read_parquet', 'library(arrow); '];
+function howToOpen(requestsFile: string): string {
+  const reader = requestsFile.endsWith('.csv') ? 'read_csv' : 'read_parquet';
   return `## Opening it
 
 Spreadsheets open the \`.csv\` files. In Excel, use “Data, From Text/CSV”. \`runs.csv\` has a row for each run, and \`run_id\` names the run in
@@ -39,63 +39,63 @@ The 99th percentile of latency, in pandas:
 
 \`\`\`python
 import pandas as pd
-requests = pd.${read}("${requests}").merge(pd.read_csv("runs.csv"), on="run_id")
+requests = pd.${reader}("${requestsFile}").merge(pd.read_csv("runs.csv"), on="run_id")
 requests[requests.outcome == "ok"].groupby(["scenario", "kind"]).latency_ms.quantile(0.99)
 \`\`\`
 
 In R:
 
 \`\`\`r
-${more}library(readr); library(dplyr)
-requests <- ${read}("${requests}") |> inner_join(read_csv("runs.csv"), by = "run_id")
+${reader === 'read_parquet' ? 'library(arrow); ' : ''}library(readr); library(dplyr)
+requests <- ${reader}("${requestsFile}") |> inner_join(read_csv("runs.csv"), by = "run_id")
 requests |> filter(outcome == "ok") |> group_by(scenario, kind) |> summarise(p99_ms = quantile(latency_ms, 0.99))
 \`\`\`
 
 In DuckDB:
 
 \`\`\`sql
-select scenario, kind, quantile_cont(latency_ms, 0.99) as p99_ms from '${requests}' join 'runs.csv' using (run_id) where outcome = 'ok' group by all;
+select scenario, kind, quantile_cont(latency_ms, 0.99) as p99_ms from '${requestsFile}' join 'runs.csv' using (run_id) where outcome = 'ok' group by all;
 \`\`\`
 `;
 }
 
-function listed(tables: readonly Table[]): string {
+function tableIndex(tables: readonly Table[]): string {
   const rows = tables.map(({ name, file, row }) => `| [${name}](#${name}) | \`${file}\` | ${row} |`);
   return ['| table | file | a row is |', '| --- | --- | --- |', ...rows].join('\n');
 }
 
-function columns(tables: readonly Table[]): string {
+function tableSections(tables: readonly Table[]): string {
   const view = `## ${REQUESTS.name}
 
 A view of \`operations\` and \`attempts\`, with the same columns for all requests. A packed dataset has this view as the file
 \`${REQUESTS.file}\`, without the columns in ns. If the view is too long for a spreadsheet, the file is \`requests.parquet\`. A row is ${REQUESTS.row}.
 
-${columnsOf(REQUESTS.columns)}
+${columnTable(REQUESTS.columns)}
 `;
-  return [...(tables.some(({ name }) => name === REQUESTS.name) ? [] : [view]), ...tables.map(section)]
+  return [...(tables.some(({ name }) => name === REQUESTS.name) ? [] : [view]), ...tables.map(tableSection)]
     .join('\n')
     .trim();
 }
 
-function section(table: Table): string {
-  const key = table.key ? ` The key is ${names(table.key)}.` : '';
+function tableSection(table: Table): string {
+  const key = table.key ? ` The key is ${codeList(table.key)}.` : '';
   return `## ${table.name}
 
-\`${table.file}\`: a row is ${table.row}. Rows are in the order of ${names(table.sortedBy)}.${key}
+\`${table.file}\`: a row is ${table.row}. Rows are in the order of ${codeList(table.sortedBy)}.${key}
 
-${columnsOf(table.columns)}
+${columnTable(table.columns)}
 `;
 }
 
-function columnsOf(columns: readonly Column[]): string {
+function columnTable(columns: readonly Column[]): string {
   return `| column | type | unit | meaning |
 | --- | --- | --- | --- |
-${columns.map(row).join('\n')}`;
+${columns.map(columnRow).join('\n')}`;
 }
 
-function row(column: Column): string {
+function columnRow(column: Column): string {
   const notes = [
-    column.oneOf ? `One of ${names(column.oneOf)}.` : '',
+    column.oneOf ? `One of ${codeList(column.oneOf)}.` : '',
     column.references ? `Refers to \`${column.references}\`.` : '',
     column.optional ? 'May be missing.' : '',
   ];
@@ -104,6 +104,6 @@ function row(column: Column): string {
   return `| \`${column.name}\` | ${column.type} | ${column.unit ?? ''} | ${meaning} |`;
 }
 
-function names(words: readonly string[]): string {
+function codeList(words: readonly string[]): string {
   return words.map((word) => `\`${word}\``).join(', ');
 }

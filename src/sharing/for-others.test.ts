@@ -8,13 +8,13 @@ import { readDataPackage } from '../dataset/datapackage.js';
 import { ask, openDuck, tableIn } from '../dataset/duck.js';
 import { ingestInto } from '../testing/made-up-dataset.js';
 import { temporaryFolder, writeCapture } from '../testing/made-up-runs.js';
-import { forOthers } from './for-others.js';
+import { copyForSharing } from './for-others.js';
 
 const example = packagePath('data/shipped/example');
 
 test('a packed dataset has a table of requests, results under former names, and no empty table', async (context) => {
   const out = join(temporaryFolder(context), 'sent');
-  await forOthers(example, out);
+  await copyForSharing(example, out);
   const files = readdirSync(out, { recursive: true, encoding: 'utf8' });
   for (const file of ['operations.parquet', 'results/outages.csv']) assert.ok(!files.includes(file), file);
   assert.ok(files.includes('results/service.parquet'));
@@ -31,7 +31,7 @@ test('a packed dataset has a table of requests, results under former names, and 
 
 test('the events of an old dataset get times in seconds, which spreadsheets do not round', async (context) => {
   const out = join(temporaryFolder(context), 'sent');
-  await forOthers(example, out);
+  await copyForSharing(example, out);
   const started = readTable(join(out, 'events.csv'), ['time_s']).filter(
     ({ fields }) => fields['event'] === 'workload_started',
   );
@@ -43,7 +43,7 @@ test('only CSV files with letters beyond ASCII have a byte-order mark', async (c
   const folder = temporaryFolder(context);
   writeCapture(join(folder, 'in/a'), { run: { status_reason: 'the host’s größter Fehler' } });
   await ingestInto(folder, join(folder, 'data'));
-  await forOthers(join(folder, 'data'), join(folder, 'sent'));
+  await copyForSharing(join(folder, 'data'), join(folder, 'sent'));
   assert.match(
     readFileSync(join(folder, 'sent/runs.csv'), 'utf8'),
     /^\ufeffrun_id,.*the host's größter Fehler/s,

@@ -15,41 +15,41 @@ import { type Row, TABLES, type Table } from '../dataset/schema.js';
 import { writeTable } from '../dataset/write-table.js';
 import { defineResults } from '../results/core/open.js';
 
-/** The most rows that a sheet of a spreadsheet can have below its header. */
-const MOST_ROWS = 1_048_575;
+/** The limit of Excel, without the header row. */
+const MAX_SPREADSHEET_ROWS = 1_048_575;
 
-/** Copies a dataset for other tools and spreadsheets. Adds `FORMER_RESULTS` and a table of all requests. */
-export async function forOthers(folder: string, out: string): Promise<void> {
+/** Copies a dataset for other tools and spreadsheets. Adds a table of all requests, and the result tables of older versions. */
+export async function copyForSharing(folder: string, out: string): Promise<void> {
   const { name, title, format } = await readDataPackage(folder);
   const content = readJson(readText(join(folder, PACKAGE_FILE))) as Pick<DataPackage, 'resources'>;
   const { resources } = content;
   await mkdir(join(out, 'results'), { recursive: true });
-  using duck = await openDuck({ threads: '1' }); // with several threads, the same rows can give other bytes
-  const described: object[] = [];
+  using duck = await openDuck({ threads: '1' }); // several threads could write the same rows as different bytes
+  const newResources: object[] = [];
   await defineTables(duck, folder, format);
   await defineResults(duck, folder, format);
   for (const resource of resources) {
     const [from, to] = [resolve(folder, resource.path), join(out, resource.path)];
     if (await isEmpty(duck, from)) continue;
-    const isOld = resource.path === TABLES.events.file && format > 1 && !hasSeconds(from);
-    if (isOld)
+    const needsSeconds = resource.path === TABLES.events.file && format > 1 && !hasSeconds(from);
+    if (needsSeconds)
       await writeFile(to, forSpreadsheets(toCsv('events', await ask<Row<'events'>>(duck, 'FROM events'))));
     else if (to.endsWith('.csv')) await writeFile(to, forSpreadsheets(readFileSync(from, 'utf8')));
-    else await symlink(from, to).catch(() => copyFile(from, to)); // FAT and exFAT have no links
+    else await symlink(from, to).catch(() => copyFile(from, to)); // FAT and exFAT have no symbolic links
     const { bytes, sha256 } = await checksum(to);
-    const changed = isOld ? await resourceOf(out, TABLES.events) : {};
-    described.push({ ...resource, ...changed, bytes, hash: `sha256:${sha256}` });
+    const newSchema = needsSeconds ? await resourceOf(out, TABLES.events) : {};
+    newResources.push({ ...resource, ...newSchema, bytes, hash: `sha256:${sha256}` });
   }
-  const [counted] = await ask<{ n: bigint }>(duck, 'SELECT count(*) AS n FROM requests');
-  const file = counted!.n > MOST_ROWS ? 'requests.parquet' : PACKED_REQUESTS.file;
+  const [count] = await ask<{ n: bigint }>(duck, 'SELECT count(*) AS n FROM requests');
+  const file = count!.n > MAX_SPREADSHEET_ROWS ? 'requests.parquet' : PACKED_REQUESTS.file;
   const requests = { ...PACKED_REQUESTS, file };
-  const isThere = ({ name }: Table) => resources.some((one) => one.name === name);
-  for (const table of [requests, ...Object.values(FORMER_RESULTS)].filter((one) => !isThere(one))) {
+  const isStored = ({ name }: Table) => resources.some((one) => one.name === name);
+  for (const table of [requests, ...Object.values(FORMER_RESULTS)].filter((one) => !isStored(one))) {
     if (table !== requests && (await ask(duck, `FROM ${table.name} LIMIT 1`)).length === 0) continue;
     await writeTable(duck, table, out, table === requests ? `(${PACKED_REQUESTS_SQL})` : table.name);
-    described.push(await resourceOf(out, table));
+    newResources.push(await resourceOf(out, table));
   }
-  const text = JSON.stringify({ ...content, name, title, resources: described }, null, 2);
+  const text = JSON.stringify({ ...content, name, title, resources: newResources }, null, 2);
   await writeFile(join(out, PACKAGE_FILE), `${text}\n`);
 }
 
@@ -59,12 +59,12 @@ async function isEmpty(duck: Duck, path: string): Promise<boolean> {
 }
 
 /** Whether a file of events has times in seconds. Older files only have nanoseconds since 1970, which spreadsheets round. */
-const hasSeconds = (events: string) => /^.*\btime_s\b/.test(readFileSync(events, 'utf8'));
+const hasSeconds = (eventsFile: string) => /^.*\btime_s\b/.test(readFileSync(eventsFile, 'utf8'));
 
-/** Replaces ’ with '. If other letters beyond ASCII remain, adds a byte-order mark, so that Excel reads them correctly. */
+/** Replaces ’ with ', unless a run ID has one. If non-ASCII characters remain, adds a byte-order mark so that Excel reads UTF-8. */
 function forSpreadsheets(text: string): string {
-  // each row begins with the name of a run, which must stay as in the Parquet files
-  const isInName = /^("[^"\n]*|[^",\n]*)’/m.test(text);
-  const plain = isInName ? text : text.replaceAll('’', "'");
-  return /^[\0-\x7f]*$/.test(plain) || plain.startsWith('\ufeff') ? plain : `\ufeff${plain}`;
+  // each row begins with a run ID, which must stay the same as in the Parquet files
+  const isInRunId = /^("[^"\n]*|[^",\n]*)’/m.test(text);
+  const cleaned = isInRunId ? text : text.replaceAll('’', "'");
+  return /^[\0-\x7f]*$/.test(cleaned) || cleaned.startsWith('\ufeff') ? cleaned : `\ufeff${cleaned}`;
 }

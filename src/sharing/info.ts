@@ -2,6 +2,7 @@ import { textTable } from '../common/table.js';
 import { readDataPackage } from '../dataset/datapackage.js';
 import { withDataset } from '../results/core/open.js';
 
+/** Returns an overview of a dataset for the terminal. Despite its name, the table `errors` counts all requests, by outcome. */
 export async function info(folder: string): Promise<string> {
   const description = await readDataPackage(folder);
   return withDataset(folder, async (dataset) => {
@@ -26,27 +27,27 @@ export async function info(folder: string): Promise<string> {
          ${['ok', 'fail', 'unknown', 'dropped'].map((one) => `coalesce(sum(n) filter (outcome = '${one}'), 0)::bigint as ${one}`).join(', ')}
        from errors group by kind order by kind`,
     );
-    const [versions] = await dataset.query<Record<string, string | null>>(
+    const [overview] = await dataset.query<Record<string, string | null>>(
       `select min(started_at) as first, max(started_at) as last,
          string_agg(distinct campaign, ', ' order by campaign) as campaigns, string_agg(distinct installed, ', ' order by installed) as installed,
          string_agg(distinct runtime, ', ' order by runtime) as runtime, string_agg(distinct kernel, ', ' order by kernel) as kernel
        from (select *, coalesce(database, 'dqlite') || ' ' || coalesce(database_version, 'of unknown version') as installed from runs)`,
     );
     const bytes = description.resources.reduce((sum, resource) => sum + resource.bytes, 0);
-    const count = (n: number): string => n.toLocaleString('en-US');
-    const recorded = counts.filter(({ n }) => n > 0).map(({ n, what }) => `${count(n)} ${what}`);
-    const without = leftOut.map(
+    const formatCount = (n: number): string => n.toLocaleString('en-US');
+    const recorded = counts.filter(({ n }) => n > 0).map(({ n, what }) => `${formatCount(n)} ${what}`);
+    const leftOutLines = leftOut.map(
       ({ n, runs }) =>
-        `\n${count(n)} operations of ${count(runs)} runs are not stored, only their results in results/`,
+        `\n${formatCount(n)} operations of ${formatCount(runs)} runs are not stored, only their results in results/`,
     );
     const tables = [scenarios, requests]
       .filter((rows) => rows.length > 0)
       .map((rows) => textTable(Object.keys(rows[0]!), rows));
     return `${description.title}
 by ${description.contributors.map(({ title }) => title).join(', ') || 'authors who are not named'}, CC-BY-4.0
-campaigns ${versions?.['campaigns']}; ${versions?.['first'] ?? '?'} to ${versions?.['last'] ?? '?'}
-${versions?.['installed']}, in ${versions?.['runtime'] === 'unknown' ? 'an unknown runtime' : versions?.['runtime']}, kernel ${versions?.['kernel'] ?? 'unknown'}
-${recorded.join(', ')}; ${(bytes / 1e6).toFixed(1)} MB${without.join('')}
+campaigns ${overview?.['campaigns']}; ${overview?.['first'] ?? '?'} to ${overview?.['last'] ?? '?'}
+${overview?.['installed']}, in ${overview?.['runtime'] === 'unknown' ? 'an unknown runtime' : overview?.['runtime']}, kernel ${overview?.['kernel'] ?? 'unknown'}
+${recorded.join(', ')}; ${(bytes / 1e6).toFixed(1)} MB${leftOutLines.join('')}
 
 ${tables.join('\n')}`;
   });

@@ -10,14 +10,14 @@ import { writeWithLock } from '../common/write-with-lock.js';
 import { type DataPackage, readDataPackage } from '../dataset/datapackage.js';
 import { PACKAGE_FILE } from '../dataset/files.js';
 import { documentsOf } from './documents/documents.js';
-import { forOthers } from './for-others.js';
+import { copyForSharing } from './for-others.js';
 import { requireSound } from './verify/verify.js';
 
-/** Packs a dataset. The same dataset gives the same bytes. `page` returns its README.md, and `address` is the URL of its DOI. */
+/** Packs a dataset into a tar file. The same dataset gives the same bytes. */
 export async function pack(
   folder: string,
   file: string,
-  page: (folder: string) => Promise<string>,
+  makeReadme: (folder: string) => Promise<string>,
 ): Promise<{ files: number; bytes: number; address: string | undefined }> {
   const isCompressed = /\.(tar\.gz|tgz)$/i.test(file);
   if (!isCompressed && /\.(zip|gz|xz|bz2|zst|7z|rar)$/i.test(file))
@@ -26,34 +26,34 @@ export async function pack(
   await requireSound(folder);
   const target = resolve(file);
   return writeWithLock(target, async (temporary) => {
-    const sent = join(temporary, 'sent');
-    await forOthers(folder, sent);
-    // if a dataset is called `campaign`, `readDataPackage` returns the name of its folder instead, which is `sent` for the copy
+    const copy = join(temporary, 'copy');
+    await copyForSharing(folder, copy);
+    // reads the name from the original: for the default name `campaign`, `readDataPackage` returns the folder's name, here `copy`
     const { name, title } = await readDataPackage(folder);
-    const described = { ...(await readDataPackage(sent)), name, title };
-    const tables = [PACKAGE_FILE, ...described.resources.map(({ path }) => path)];
-    const documents = documentsOf(sent, described, await page(folder));
-    const top = /^[a-z0-9][a-z0-9._-]*$/.test(described.name) ? described.name : 'dataset';
-    const mtime = dateOf(described);
-    const header = (name: string, size: number) => ({ name: `${top}/${name}`, size, mtime });
+    const dataPackage = { ...(await readDataPackage(copy)), name, title };
+    const tables = [PACKAGE_FILE, ...dataPackage.resources.map(({ path }) => path)];
+    const documents = documentsOf(copy, dataPackage, await makeReadme(folder));
+    const rootFolder = /^[a-z0-9][a-z0-9._-]*$/.test(dataPackage.name) ? dataPackage.name : 'dataset';
+    const mtime = modificationTime(dataPackage);
+    const header = (name: string, size: number) => ({ name: `${rootFolder}/${name}`, size, mtime });
     const archive = tar.pack();
-    const through = isCompressed ? createGzip() : new PassThrough();
-    const written = pipeline(archive, through, createWriteStream(join(temporary, 'package')));
-    const added = (async () => {
+    const compressor = isCompressed ? createGzip() : new PassThrough();
+    const writing = pipeline(archive, compressor, createWriteStream(join(temporary, 'package')));
+    const adding = (async () => {
       for (const name of tables) {
-        const entry = archive.entry(header(name, statSync(join(sent, name)).size));
-        await pipeline(createReadStream(join(sent, name)), entry);
+        const entry = archive.entry(header(name, statSync(join(copy, name)).size));
+        await pipeline(createReadStream(join(copy, name)), entry);
       }
       for (const [name, text] of documents) archive.entry(header(name, Buffer.byteLength(text)), text);
       archive.finalize();
     })();
-    await Promise.all([written, added]);
+    await Promise.all([writing, adding]);
     await rename(join(temporary, 'package'), target);
-    return { files: tables.length + documents.size, bytes: statSync(target).size, address: described.id };
+    return { files: tables.length + documents.size, bytes: statSync(target).size, address: dataPackage.id };
   });
 }
 
-/** Returns the date of all packed files. Somebody may put them into a .zip file, which cannot store dates before 1980. */
-function dateOf({ created }: DataPackage): Date {
+/** Returns the mtime for all packed files. It is not before 1980, because people may repack them as .zip, which has no earlier dates. */
+function modificationTime({ created }: DataPackage): Date {
   return new Date(Math.max(Date.parse(created) || 0, Date.UTC(1980, 0, 2)));
 }

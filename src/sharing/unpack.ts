@@ -17,19 +17,19 @@ import { DOCUMENTS } from './documents/documents.js';
 import { describeProblems } from './verify/problem.js';
 import { verify } from './verify/verify.js';
 
-/** These two limits are a choice. They keep a bad package from filling the disk or the memory. `--max-bytes` changes `MOST_BYTES`. */
-const MOST_BYTES = 20e9;
-const MOST_TEXT_BYTES = 10e6;
+/** Arbitrary limits that keep a bad package from filling the disk or the memory. `--max-bytes` overrides `MAX_TOTAL_BYTES`. */
+const MAX_TOTAL_BYTES = 20e9;
+const MAX_DOCUMENT_BYTES = 10e6;
 
 /** @throws UserError if the package is incomplete or changed, or if the folder exists */
-export async function unpack(file: string, target: string, mostBytes = MOST_BYTES): Promise<DataPackage> {
+export async function unpack(file: string, target: string, maxBytes = MAX_TOTAL_BYTES): Promise<DataPackage> {
   if (!existsSync(file)) throw new UserError(`no such file: ${file}`);
   if (statSync(file).isDirectory())
     throw new UserError(`${file} is a folder. To check it, type: npm run dataset -- verify ${file}`);
   if (existsSync(target))
     throw new UserError(`${target} exists already, so nothing was unpacked. Choose a new folder with --out`);
   return createDataset(target, async (folder) => {
-    const names = await extract(file, folder, mostBytes);
+    const names = await extract(file, folder, maxBytes);
     const description = parseDataPackage(readText(join(folder, PACKAGE_FILE)), `${file}: ${PACKAGE_FILE}`);
     const known: string[] = [PACKAGE_FILE, ...DOCUMENTS, ...description.resources.map(({ path }) => path)];
     const unknown = [...names].find((name) => !known.includes(name));
@@ -45,71 +45,71 @@ export async function unpack(file: string, target: string, mostBytes = MOST_BYTE
 }
 
 /** Files that operating systems add to folders and archives. */
-const ADDED = /(^|\/)(__MACOSX\/|(\._[^/]*|\.DS_Store|desktop\.ini|Thumbs\.db)$)/i;
+const SYSTEM_FILES = /(^|\/)(__MACOSX\/|(\._[^/]*|\.DS_Store|desktop\.ini|Thumbs\.db)$)/i;
 
-/** The names that files of a dataset can have, relative to its folder. */
-const NAME = /^(results\/)?\w[\w.-]*$/;
+/** The paths that the files of a dataset can have, relative to its folder. */
+const VALID_NAME = /^(results\/)?\w[\w.-]*$/;
 
-async function extract(file: string, folder: string, mostBytes: number): Promise<Set<string>> {
+async function extract(file: string, folder: string, maxBytes: number): Promise<Set<string>> {
   const names = new Set<string>();
   const root = await datasetFolderIn(file);
-  let total = 0;
+  let totalBytes = 0;
   for await (const entry of entriesOf(file)) {
     const { name: path, type, size = 0 } = entry.header;
-    const words = `${file}: ${JSON.stringify(path)}`;
+    const where = `${file}: ${JSON.stringify(path)}`;
     const name = path.slice(root.length);
-    if (!path.startsWith(root) || isAbsolute(path) || path.split('/').includes('..') || !NAME.test(name))
-      throw new UserError(`${words}: expected all files in one folder, with names such as runs.csv`);
-    if (type !== 'file') throw new UserError(`${words} is a ${type}: expected only files`);
-    if (names.has(name)) throw new UserError(`${words} comes twice`);
-    total += size;
-    if (!/\.(csv|parquet)$/.test(name) && size > MOST_TEXT_BYTES)
-      throw new UserError(`${words} is too large: ${size} bytes, expected at most ${MOST_TEXT_BYTES}`);
-    if (total > mostBytes)
+    const isOutside = !path.startsWith(root) || isAbsolute(path) || path.split('/').includes('..');
+    if (isOutside || !VALID_NAME.test(name))
+      throw new UserError(`${where}: expected all files in one folder, with names such as runs.csv`);
+    if (type !== 'file') throw new UserError(`${where} is a ${type}: expected only files`);
+    if (names.has(name)) throw new UserError(`${where} comes twice`);
+    totalBytes += size;
+    if (!/\.(csv|parquet)$/.test(name) && size > MAX_DOCUMENT_BYTES)
+      throw new UserError(`${where} is too large: ${size} bytes, expected at most ${MAX_DOCUMENT_BYTES}`);
+    if (totalBytes > maxBytes)
       throw new UserError(
-        `${words} makes the package too large: ${total} bytes, expected at most ${mostBytes}. --max-bytes allows more`,
+        `${where} makes the package too large: ${totalBytes} bytes, expected at most ${maxBytes}. --max-bytes allows more`,
       );
     names.add(name);
     await mkdir(dirname(join(folder, name)), { recursive: true });
     await writeFile(join(folder, name), entry as AsyncIterable<Buffer>).catch((error) => {
-      throw unreadable(file, error);
+      throw toReadError(file, error);
     });
   }
   return names;
 }
 
-/** Finds the folder of the dataset in a package. People may have renamed or moved it. */
+/** Returns the folder in a package that has datapackage.json. Its name is not fixed, because people may have repacked the dataset. */
 async function datasetFolderIn(file: string): Promise<string> {
   for await (const { header } of entriesOf(file))
     if (basename(header.name) === PACKAGE_FILE) return header.name.slice(0, -PACKAGE_FILE.length);
   throw new UserError(`${file} is not a packed dataset: it has no ${PACKAGE_FILE}`);
 }
 
-type Entry = tar.Extract extends AsyncIterable<infer E> ? E : never;
+type TarEntry = tar.Extract extends AsyncIterable<infer E> ? E : never;
 
-/** Reads the files of a package, without those that operating systems added. */
-async function* entriesOf(file: string): AsyncGenerator<Entry> {
+async function* entriesOf(file: string): AsyncGenerator<TarEntry> {
   // some browsers unpack a .gz file but keep its name, so only the first bytes tell whether a file is compressed
   const isGzip = (await buffer(createReadStream(file, { end: 1 }))).equals(Buffer.of(0x1f, 0x8b));
-  // the file is opened after the `await` above, because an error before `pipeline` listens would end the process
+  // no `await` may come between this line and `pipeline`: a stream error without a listener would end the process
   const input = createReadStream(file);
   const archive = tar.extract();
   pipeline(input, isGzip ? createGunzip() : new PassThrough(), archive).catch(() => {}); // the loop below gets the error from `archive`
   try {
     for await (const entry of archive) {
-      if (entry.header.type !== 'directory' && !ADDED.test(entry.header.name)) yield entry;
+      if (entry.header.type !== 'directory' && !SYSTEM_FILES.test(entry.header.name)) yield entry;
       entry.resume();
     }
   } catch (error) {
-    throw unreadable(file, error);
+    throw toReadError(file, error);
   } finally {
     input.destroy();
     archive.destroy();
   }
 }
 
-/** Returns an error that explains why a package cannot be read. If the operating system did not cause the error, the package is damaged. */
-function unreadable(file: string, error: unknown): unknown {
+/** Reports an error as a damaged package, unless it is already a UserError or came from the operating system. */
+function toReadError(file: string, error: unknown): unknown {
   if (error instanceof UserError || refusedBySystem(error)) return error;
   return new UserError(
     `${file} is not a complete tar file: ${(error as Error).message}\nIf it is another kind of archive, such as .zip, unpack it with another program`,

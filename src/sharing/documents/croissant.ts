@@ -4,26 +4,26 @@ import { PACKED_TABLES } from '../../results/core/tables.js';
 import { personOf } from './ro-crate.js';
 
 /** Describes a dataset to search engines, in Croissant 1.0: https://docs.mlcommons.org/croissant/docs/croissant-spec.html */
-export function croissant(described: DataPackage): string {
-  const files = described.resources.flatMap((resource) => {
+export function croissant(dataPackage: DataPackage): string {
+  const files = dataPackage.resources.flatMap((resource) => {
     const table = PACKED_TABLES.find(({ name }) => name === resource.name);
-    // older files lack newer columns
-    const has = resource.schema?.fields.map(({ name }) => name);
-    const columns = table?.columns.filter(({ name }) => !has || has.includes(name));
+    // describes only the columns that the file has, because older files lack newer columns
+    const fieldNames = resource.schema?.fields.map(({ name }) => name);
+    const columns = table?.columns.filter(({ name }) => !fieldNames || fieldNames.includes(name));
     return table && columns ? [{ ...resource, table: { ...table, columns } }] : [];
   });
   const content = {
     '@context': CONTEXT,
     '@type': 'sc:Dataset',
     conformsTo: 'http://mlcommons.org/croissant/1.0',
-    name: described.name,
-    description: described.description,
-    version: described.version,
-    datePublished: described.created.slice(0, 10),
+    name: dataPackage.name,
+    description: dataPackage.description,
+    version: dataPackage.version,
+    datePublished: dataPackage.created.slice(0, 10),
     license: 'https://creativecommons.org/licenses/by/4.0/',
-    keywords: described.keywords,
-    creator: described.contributors.map(personOf),
-    ...(described.id ? { url: described.id } : {}),
+    keywords: dataPackage.keywords,
+    creator: dataPackage.contributors.map(personOf),
+    ...(dataPackage.id ? { url: dataPackage.id } : {}),
     distribution: files.map(({ path, bytes, hash, table }) => ({
       '@type': 'cr:FileObject',
       '@id': path,
@@ -56,14 +56,14 @@ function field(table: Table, column: Column, path: string): object {
     '@id': `${table.name}/${column.name}`,
     name: column.name,
     description: column.unit ? `${column.about} (${column.unit})` : column.about,
-    dataType: `sc:${TYPES[column.type] ?? 'Integer'}`,
+    dataType: `sc:${DATA_TYPES[column.type] ?? 'Integer'}`,
     source: { fileObject: { '@id': path }, extract: { column: column.name } },
     ...(column.references ? { references: { '@id': column.references.replace('.', '/') } } : {}),
   };
 }
 
-/** The types of columns in Croissant. Columns of all other SQL types have whole numbers. */
-const TYPES: Partial<Record<SqlType, string>> = { VARCHAR: 'Text', DOUBLE: 'Float', BOOLEAN: 'Boolean' };
+/** Croissant's name for each SQL type. All other SQL types are integers. */
+const DATA_TYPES: Partial<Record<SqlType, string>> = { VARCHAR: 'Text', DOUBLE: 'Float', BOOLEAN: 'Boolean' };
 
 const TERMS =
   'citeAs column extract field fileProperty fileObject fileSet format includes isLiveDataset jsonPath key md5 parentField path ' +

@@ -5,11 +5,11 @@ import { stringify } from 'yaml';
 import type { Contributor } from '../../dataset/contributors.js';
 import type { DataPackage } from '../../dataset/datapackage.js';
 import { PACKAGE_FILE } from '../../dataset/files.js';
-import { dictionaryOfOne } from '../dictionary.js';
+import { packedDictionary } from '../dictionary.js';
 import { croissant } from './croissant.js';
 import { roCrate } from './ro-crate.js';
 
-/** The files that a packed dataset has beside its tables, for people and for repositories. */
+/** The files that a packed dataset has besides its tables, for people and for data repositories such as Zenodo. */
 export const DOCUMENTS = [
   'README.md',
   'DICTIONARY.md',
@@ -25,19 +25,19 @@ export type DocumentName = (typeof DOCUMENTS)[number];
 const DICTIONARY: DocumentName = 'DICTIONARY.md';
 const HOW_TO_OPEN = `[${DICTIONARY}](${DICTIONARY}) explains how to open the files, and what each column means.`;
 
-/** Returns the text of each document. The same dataset gives the same bytes. `page` is the text of README.md. */
-export function documentsOf(folder: string, described: DataPackage, page: string): Map<DocumentName, string> {
+/** Returns the text of each of `DOCUMENTS`. The same dataset gives the same bytes. */
+export function documentsOf(folder: string, dataPackage: DataPackage, readme: string) {
   const documents = new Map<DocumentName, string>([
-    ['README.md', page.includes(DICTIONARY) ? page : `${page.trimEnd()}\n\n${HOW_TO_OPEN}\n`],
-    ['DICTIONARY.md', dictionaryOfOne(described.resources)],
+    ['README.md', readme.includes(DICTIONARY) ? readme : `${readme.trimEnd()}\n\n${HOW_TO_OPEN}\n`],
+    ['DICTIONARY.md', packedDictionary(dataPackage.resources)],
     ['LICENSE', LICENSE],
-    ['CITATION.cff', citation(described)],
-    ['croissant.json', croissant(described)],
+    ['CITATION.cff', citation(dataPackage)],
+    ['croissant.json', croissant(dataPackage)],
   ]);
-  documents.set('ro-crate-metadata.json', roCrate(described, [...documents.keys()]));
+  documents.set('ro-crate-metadata.json', roCrate(dataPackage, [...documents.keys()]));
   const sums = [
     [PACKAGE_FILE, hash('sha256', readFileSync(join(folder, PACKAGE_FILE)))],
-    ...described.resources.map((resource) => [resource.path, resource.hash.replace('sha256:', '')]),
+    ...dataPackage.resources.map((resource) => [resource.path, resource.hash.replace('sha256:', '')]),
     ...[...documents].map(([name, text]) => [name, hash('sha256', text)]),
   ];
   documents.set('SHA256SUMS', sums.map(([name, sum]) => `${sum}  ${name}\n`).join(''));

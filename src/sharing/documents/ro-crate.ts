@@ -5,17 +5,17 @@ import { PACKED_TABLES } from '../../results/core/tables.js';
 
 const LICENCE = 'https://creativecommons.org/licenses/by/4.0/';
 
-/** Describes a dataset to repositories, in RO-Crate 1.2: https://www.researchobject.org/ro-crate/ */
-export function roCrate(described: DataPackage, documents: readonly string[]): string {
+/** Describes a dataset to data repositories, in RO-Crate 1.2: https://www.researchobject.org/ro-crate/ */
+export function roCrate(dataPackage: DataPackage, documents: readonly string[]): string {
   const files = [
-    ...described.resources.map(({ name, path, bytes, hash }) => {
+    ...dataPackage.resources.map(({ name, path, bytes, hash }) => {
       const table = PACKED_TABLES.find((one) => one.name === name);
-      const sum = { contentSize: String(bytes), sha256: hash.replace('sha256:', '') };
-      return { ...file(path, table ? `Each row is ${table.row}.` : `The table ${name}`), name, ...sum };
+      const entity = fileEntity(path, table ? `Each row is ${table.row}.` : `The table ${name}`);
+      return { ...entity, name, contentSize: String(bytes), sha256: hash.replace('sha256:', '') };
     }),
-    ...[PACKAGE_FILE, ...documents].map((name) => file(name, ABOUT[name] ?? `The file ${name}`)),
+    ...[PACKAGE_FILE, ...documents].map((name) => fileEntity(name, DESCRIPTIONS[name] ?? `The file ${name}`)),
   ];
-  const people = described.contributors.map((one, i) => ({ '@id': `#author-${i + 1}`, ...personOf(one) }));
+  const people = dataPackage.contributors.map((one, i) => ({ '@id': `#author-${i + 1}`, ...personOf(one) }));
   const graph = [
     {
       '@id': 'ro-crate-metadata.json',
@@ -26,14 +26,14 @@ export function roCrate(described: DataPackage, documents: readonly string[]): s
     {
       '@id': './',
       '@type': 'Dataset',
-      name: described.title,
-      description: described.description,
-      version: described.version,
-      datePublished: described.created.slice(0, 10),
-      keywords: described.keywords.join(', '),
+      name: dataPackage.title,
+      description: dataPackage.description,
+      version: dataPackage.version,
+      datePublished: dataPackage.created.slice(0, 10),
+      keywords: dataPackage.keywords.join(', '),
       license: { '@id': LICENCE },
       author: people.map(reference),
-      identifier: described.id,
+      identifier: dataPackage.id,
       hasPart: files.map(reference),
     },
     {
@@ -48,7 +48,7 @@ export function roCrate(described: DataPackage, documents: readonly string[]): s
   return `${JSON.stringify({ '@context': 'https://w3id.org/ro/crate/1.2/context', '@graph': graph }, null, 2)}\n`;
 }
 
-const ABOUT: Record<string, string> = {
+const DESCRIPTIONS: Record<string, string> = {
   [PACKAGE_FILE]: 'Every table with its columns, types, length and SHA-256 (Data Package v2)',
   'README.md': 'What is in this dataset',
   'DICTIONARY.md': 'What every column means',
@@ -57,15 +57,15 @@ const ABOUT: Record<string, string> = {
   'croissant.json': 'The files and their columns, for programs that read Croissant',
 };
 
-const FORMATS: Record<string, string> = {
+const MEDIA_TYPES: Record<string, string> = {
   csv: 'text/csv',
   parquet: 'application/vnd.apache.parquet',
   json: 'application/json',
   md: 'text/markdown',
 };
 
-function file(path: string, description: string) {
-  const encodingFormat = FORMATS[path.split('.').at(-1)!] ?? 'text/plain';
+function fileEntity(path: string, description: string) {
+  const encodingFormat = MEDIA_TYPES[path.split('.').at(-1)!] ?? 'text/plain';
   return { '@id': path, '@type': 'File', name: path, description, encodingFormat };
 }
 

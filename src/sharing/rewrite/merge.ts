@@ -5,7 +5,7 @@ import { withDataset } from '../../results/core/open.js';
 import { missingWindows } from '../../results/service-levels.js';
 import { rewrite } from './rewrite.js';
 
-/** Merges datasets, and returns the number of runs. If `campaign` is given, all runs become one campaign, so that they are compared. */
+/** Merges datasets, and returns the number of runs. If `campaign` is given, all runs become one campaign, and can be compared. */
 export async function merge(
   folders: readonly string[],
   out: string,
@@ -20,8 +20,8 @@ export async function merge(
 }
 
 /**
- * Finds runs without a fault that cannot be compared with a fault from another dataset. They lack results for the window of the fault.
- * Their requests are not stored, so the results cannot be computed.
+ * Returns the baseline runs that cannot be compared with a fault from another dataset: they have no results for the window of that
+ * fault, and their requests, from which such results are computed, are not stored.
  */
 export function incomparable(folder: string): Promise<string[]> {
   return withDataset(folder, missingWindows);

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Row } from '../../dataset/schema.js';
-import { distinctNames } from './names.js';
+import { withUniqueRunIds } from './names.js';
 
 /** A dataset in a folder, with a run of a campaign that began on a day of November. */
 const part = (folder: string, campaign: string, day: number, run_id = 'pause-1') => ({
@@ -9,7 +9,7 @@ const part = (folder: string, campaign: string, day: number, run_id = 'pause-1')
   runs: [{ run_id, campaign, started_at: `2023-11-${day}T00:00:00.000Z` } as Row<'runs'>],
 });
 const named = (...parts: ReturnType<typeof part>[]) =>
-  distinctNames(parts)
+  withUniqueRunIds(parts)
     .flat()
     .map(({ run_id, campaign }) => [run_id, campaign]);
 
@@ -54,7 +54,7 @@ test('runs that failed before they began are not taken for the same run', () => 
     return { folder, runs: runs.map((run) => ({ ...run, started_at: null })) };
   };
   assert.deepEqual(
-    distinctNames([failed('data/a', 'monday'), failed('data/b', 'tuesday')])
+    withUniqueRunIds([failed('data/a', 'monday'), failed('data/b', 'tuesday')])
       .flat()
       .map(({ run_id }) => run_id),
     ['monday/pause-1', 'tuesday/pause-1'],

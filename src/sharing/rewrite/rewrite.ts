@@ -21,36 +21,34 @@ import { openDataset } from '../../results/core/open.js';
 import { type KeptRuns, storeEstimates, storeResults } from '../../results/core/store.js';
 import { TABLES_NOW } from '../../results/core/tables.js';
 import { requireUnchanged } from '../verify/changed.js';
-import { distinctNames } from './names.js';
+import { withUniqueRunIds } from './names.js';
 
-interface Chosen {
+interface ChosenRun {
   run: Row<'runs'>;
-  /** The name of the run in its old dataset. */
+  /** The ID of the run in its old dataset. */
   was: string;
   dataset: Dataset;
-  operations: boolean;
-  /** Whether the run had operations that the new dataset does not have. */
-  leftOut: boolean;
+  hasRequests: boolean;
+  /** Whether the run made requests that the new dataset does not store. */
+  isTrimmed: boolean;
 }
 
-export interface Rewriting {
+export interface RewriteOptions {
   /** Selects runs of a dataset. `runs` is sorted by run_id. Default: all. */
   choose?: (runs: readonly Row<'runs'>[]) => readonly Row<'runs'>[];
   /** The name of a campaign for all runs. Default: they keep their campaigns. */
   campaign?: string | undefined;
   describe: (packages: readonly DataPackage[], runs: readonly Row<'runs'>[]) => Description;
-  /** Whether to copy the operations of a run. The new dataset has the run's results in any case. Default: yes. */
-  withOperations?: (run: Row<'runs'>) => boolean;
-  /** Updates the verdicts in `runs`. */
-  judge?: (folder: string, runs: readonly Row<'runs'>[]) => Promise<void>;
+  /** Whether to copy the requests of a run. The new dataset has the run's results in any case. Default: true. */
+  keepsRequests?: (run: Row<'runs'>) => boolean;
+  updateVerdicts?: (folder: string, runs: readonly Row<'runs'>[]) => Promise<void>;
   replace?: boolean;
-  /** Copies further files into the new folder. */
-  besides?: (folder: string) => Promise<void>;
+  copyOtherFiles?: (folder: string) => Promise<void>;
 }
 
 /** Makes a dataset from the runs of other datasets, which may have older formats. Returns the number of its runs. */
-export async function rewrite(folders: readonly string[], out: string, options: Rewriting): Promise<number> {
-  const { campaign, describe, judge, replace, besides } = options;
+export async function rewrite(folders: readonly string[], out: string, options: RewriteOptions) {
+  const { campaign, describe, updateVerdicts, replace, copyOtherFiles } = options;
   // if the folder has other files but no dataset, createDataset refuses it, even with `replace`
   if (!replace && existsSync(join(out, PACKAGE_FILE)))
     throw new UserError(`${out} has a dataset already: use a new folder, or add --force to replace it`);
@@ -58,30 +56,30 @@ export async function rewrite(folders: readonly string[], out: string, options: 
   const packages = await Promise.all(folders.map(readDataPackage));
   const datasets = await Promise.all(folders.map((folder) => openDataset(folder)));
   try {
-    const named = await chosenRuns(datasets, options);
-    const chosen = campaign ? named.map((one) => ({ ...one, run: { ...one.run, campaign } })) : named;
+    const originals = await chosenRuns(datasets, options);
+    const chosen = campaign ? originals.map((one) => ({ ...one, run: { ...one.run, campaign } })) : originals;
     if (chosen.length === 0)
       throw new UserError('no run matches all options, so the dataset would be empty: use fewer options');
     await createDataset(out, async (folder) => {
-      const withRequests = chosen.filter(({ operations }) => operations);
+      const withRequests = chosen.filter(({ hasRequests }) => hasRequests);
       await writeParquet(folder, TABLES.operations, withRequests, datasets);
       await writeParquet(folder, TABLES.attempts, withRequests, datasets);
       await writeParquet(folder, TABLES.samples, chosen, datasets);
       const runs = chosen.map(({ run }) => run);
       const writeRuns = () => writeFile(join(folder, TABLES.runs.file), toCsv('runs', runs));
       await writeRuns();
-      if (judge) await judge(folder, runs).then(writeRuns);
+      if (updateVerdicts) await updateVerdicts(folder, runs).then(writeRuns);
       for (const name of ['events', 'evidence', 'sources'] as const)
-        await writeFile(join(folder, TABLES[name].file), toCsv(name, await rowsOf(name, chosen)));
-      const kept = await keptRuns(chosen, datasets);
+        await writeFile(join(folder, TABLES[name].file), toCsv(name, await copyRows(name, chosen)));
+      const kept = await Promise.all(datasets.map((dataset) => runsWithCopiedResults(chosen, dataset)));
       await storeResults(folder, kept);
       await storeEstimates(folder);
       const description = describe(packages, runs);
-      const left = chosen.filter(({ leftOut }) => leftOut).length;
-      if (left > 0)
-        description.description += ` To save space, the operations of ${left} of the ${runs.length} runs are not stored, only their results in results/.`;
+      const leftOutCount = chosen.filter(({ isTrimmed }) => isTrimmed).length;
+      if (leftOutCount > 0)
+        description.description += ` To save space, the operations of ${leftOutCount} of the ${runs.length} runs are not stored, only their results in results/.`;
       await writeDataPackage(folder, description, TABLES_NOW);
-      await besides?.(folder);
+      await copyOtherFiles?.(folder);
     });
     return chosen.length;
   } finally {
@@ -91,21 +89,22 @@ export async function rewrite(folders: readonly string[], out: string, options: 
 
 async function chosenRuns(
   datasets: readonly Dataset[],
-  { choose = (runs) => runs, withOperations = () => true }: Rewriting,
-): Promise<Chosen[]> {
-  const parts = await Promise.all(
+  { choose = (runs) => runs, keepsRequests = () => true }: RewriteOptions,
+): Promise<ChosenRun[]> {
+  const sources = await Promise.all(
     datasets.map(async (dataset) => {
       const runs = choose(await dataset.query<Row<'runs'>>('select * from runs order by run_id'));
-      const stored = await runsIn(dataset, '(from operations union all by name from attempts)');
-      return { folder: dataset.folder, dataset, runs, stored, hadRequests: await runsIn(dataset, 'errors') };
+      const stored = await runIdsIn(dataset, '(from operations union all by name from attempts)');
+      const madeRequests = await runIdsIn(dataset, 'errors'); // `errors` counts the requests of every outcome
+      return { folder: dataset.folder, dataset, runs, stored, madeRequests };
     }),
   );
-  const names = distinctNames(parts);
-  const chosen = parts.flatMap(({ dataset, runs, stored, hadRequests }, i) =>
-    names[i]!.map((run, at): Chosen => {
-      const was = runs[at]!.run_id;
-      const operations = stored.has(was) && withOperations(run);
-      return { run, was, dataset, operations, leftOut: !operations && hadRequests.has(was) };
+  const renamed = withUniqueRunIds(sources);
+  const chosen = sources.flatMap(({ dataset, runs, stored, madeRequests }, i) =>
+    renamed[i]!.map((run, j): ChosenRun => {
+      const was = runs[j]!.run_id;
+      const hasRequests = stored.has(was) && keepsRequests(run);
+      return { run, was, dataset, hasRequests, isTrimmed: !hasRequests && madeRequests.has(was) };
     }),
   );
   return chosen.sort((a, b) => (a.run.run_id < b.run.run_id ? -1 : 1));
@@ -115,48 +114,44 @@ async function chosenRuns(
 async function writeParquet(
   folder: string,
   table: Table,
-  taken: readonly Chosen[],
+  runs: readonly ChosenRun[],
   datasets: readonly Dataset[],
 ): Promise<void> {
   if (!datasets.some((dataset) => existsSync(join(dataset.folder, table.file)))) return;
-  const asRecorded = { ...table, columns: table.columns.map(({ readAs, ...column }) => column) };
-  using duck = await openDuck({ threads: '1' }); // with several threads, the same rows can give other bytes
-  const parts: string[] = [];
+  const rawTable = { ...table, columns: table.columns.map(({ readAs, ...column }) => column) };
+  using duck = await openDuck({ threads: '1' }); // several threads could write the same rows as different bytes
+  const selects: string[] = [];
   for (const [i, dataset] of datasets.entries()) {
-    await defineTable(duck, dataset.folder, asRecorded, `of_${i}`);
-    const mine = taken.filter((one) => one.dataset === dataset);
-    const names = mine.map(({ was, run }) => `(${literal(was)}, ${literal(run.run_id)})`);
-    parts.push(
-      `SELECT rows.* REPLACE (now AS run_id) FROM of_${i} rows JOIN (VALUES ${names.join(', ') || "('', '')"}) named (was, now) ON run_id = was`,
+    await defineTable(duck, dataset.folder, rawTable, `source_${i}`);
+    const ownRuns = runs.filter((one) => one.dataset === dataset);
+    const idPairs = ownRuns.map(({ was, run }) => `(${literal(was)}, ${literal(run.run_id)})`);
+    selects.push(
+      `SELECT rows.* REPLACE (new_id AS run_id) FROM source_${i} rows JOIN (VALUES ${idPairs.join(', ') || "('', '')"}) ids (old_id, new_id) ON run_id = old_id`,
     );
   }
-  await writeTable(duck, table, folder, `(${parts.join(' UNION ALL ')})`);
+  await writeTable(duck, table, folder, `(${selects.join(' UNION ALL ')})`);
 }
 
-async function runsIn(dataset: Dataset, table: string): Promise<Set<string>> {
+async function runIdsIn(dataset: Dataset, table: string): Promise<Set<string>> {
   const rows = await dataset.query<{ run_id: string }>(`select distinct run_id from ${table}`);
   return new Set(rows.map(({ run_id }) => run_id));
 }
 
 /**
- * Returns the runs whose results are copied, not computed again: the runs without copied operations. If the results of a dataset were
- * translated from an older format, all of them are copied.
+ * Returns the runs of a dataset whose results are copied instead of computed again. These are the runs whose requests are not copied,
+ * or all runs if the dataset's results were translated from an older format.
  */
-async function keptRuns(chosen: readonly Chosen[], datasets: readonly Dataset[]): Promise<KeptRuns[]> {
-  const translated = `select 1 from errors where definition = ${TRANSLATED} limit 1`;
-  return Promise.all(
-    datasets.map(async (dataset) => {
-      const all = (await dataset.query(translated)).length > 0;
-      return { dataset, runs: chosen.filter((one) => one.dataset === dataset && (all || !one.operations)) };
-    }),
-  );
+async function runsWithCopiedResults(chosen: readonly ChosenRun[], dataset: Dataset): Promise<KeptRuns> {
+  const translated = await dataset.query(`select 1 from errors where definition = ${TRANSLATED} limit 1`);
+  const runs = chosen.filter((one) => one.dataset === dataset && (translated.length > 0 || !one.hasRequests));
+  return { dataset, runs };
 }
 
-async function rowsOf<N extends TableName>(name: N, chosen: readonly Chosen[]): Promise<Row<N>[]> {
+async function copyRows<N extends TableName>(name: N, chosen: readonly ChosenRun[]): Promise<Row<N>[]> {
   const rows: Row<N>[] = [];
   for (const { run, was, dataset } of chosen) {
-    const found = await dataset.query<Row<N>>(`select * from ${name} where run_id = $was`, { was });
-    for (const row of found) rows.push({ ...row, run_id: run.run_id });
+    const oldRows = await dataset.query<Row<N>>(`select * from ${name} where run_id = $was`, { was });
+    for (const row of oldRows) rows.push({ ...row, run_id: run.run_id });
   }
   return rows;
 }

@@ -7,12 +7,12 @@ import { rewrite } from './rewrite.js';
 /** Computes results and verdicts again. Keeps the title, authors, version and README.md, and all files that are not part of the dataset. */
 export async function upgrade(folder: string, out = folder, replace = false): Promise<number> {
   return rewrite([folder], out, {
-    judge: judgeRuns,
+    updateVerdicts: judgeRuns,
     replace: replace || resolve(out) === resolve(folder),
-    describe: ([before], runs) => {
-      const { title, contributors, version, keywords, id } = before!;
+    describe: ([oldPackage], runs) => {
+      const { title, contributors, version, keywords, id } = oldPackage!;
       return { ...describeRuns(runs, { title, contributors }), version, keywords, id };
     },
-    besides: (made) => keepOthers(folder, made),
+    copyOtherFiles: (newFolder) => keepOthers(folder, newFolder),
   });
 }

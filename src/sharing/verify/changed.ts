@@ -9,12 +9,12 @@ import { PACKAGE_FILE } from '../../dataset/files.js';
 import { ALL_TABLES } from '../../results/core/tables.js';
 import type { Problem } from './problem.js';
 
-/** Larger files are not read for a warning, since reading would take longer than drawing all figures. `dataset verify` reads all files. */
-const READ_UP_TO = 100e6;
+/** A warning skips the checksums of larger files, which would take longer than drawing all figures. `dataset verify` checks all files. */
+const MAX_HASHED_BYTES = 100e6;
 
 /** Returns a warning if files differ from the checksums in datapackage.json. Empty if none does, or if there is no dataset. */
 export async function warningOfChanges(folder: string): Promise<string> {
-  const changes = await changesOf(folder, READ_UP_TO).catch((error) => {
+  const changes = await describeChanges(folder, MAX_HASHED_BYTES).catch((error) => {
     if (!(error instanceof UserError)) throw error;
   });
   if (!changes) return '';
@@ -23,34 +23,31 @@ export async function warningOfChanges(folder: string): Promise<string> {
   );
 }
 
-/** Prints what {@link warningOfChanges} returns. Reading a changed dataset can fail, so call this function first. */
+/** Call this before opening a dataset, because opening a changed dataset can fail. */
 export async function warnOfChanges(folder: string): Promise<void> {
   process.stderr.write(await warningOfChanges(folder));
 }
 
 /** @throws UserError if a file was changed. A dataset made from it would get new checksums, which hide the change. */
 export async function requireUnchanged(folder: string): Promise<void> {
-  const changes = await changesOf(folder);
+  const changes = await describeChanges(folder);
   if (!changes) return;
   throw new UserError(
     `${folder} was changed or is incomplete, so nothing was written:\n${changes}\nMake the dataset again with ingest, or unpack it again. For details: npm run dataset -- verify ${folder}`,
   );
 }
 
-async function changesOf(folder: string, readUpTo?: number): Promise<string> {
+async function describeChanges(folder: string, maxHashedBytes?: number): Promise<string> {
   const path = resolve(folder);
-  const problems = await checkChecksums(path, await readDataPackage(path), readUpTo);
+  const problems = await checkChecksums(path, await readDataPackage(path), maxHashedBytes);
   return problems.map(({ file, problem }) => `  ${file} ${problem}`).join('\n');
 }
 
-/**
- * Compares the length and the SHA-256 of a dataset's files with datapackage.json. Files with more than `readUpTo` bytes are compared by
- * length alone.
- */
+/** Compares the size and SHA-256 of a dataset's files with datapackage.json. Files above `maxHashedBytes` are compared by size alone. */
 export async function checkChecksums(
   folder: string,
   { resources }: DataPackage,
-  readUpTo = Number.POSITIVE_INFINITY,
+  maxHashedBytes = Number.POSITIVE_INFINITY,
 ): Promise<Problem[]> {
   const problems: Problem[] = [];
   for (const { path: file, bytes, hash } of resources) {
@@ -61,7 +58,7 @@ export async function checkChecksums(
     if (problem) problems.push({ file, problem });
     else if (size !== bytes)
       problems.push({ file, problem: `has ${size} bytes, but ${PACKAGE_FILE} says ${bytes}` });
-    else if (size <= readUpTo && !(await isUnchanged()))
+    else if (size <= maxHashedBytes && !(await isUnchanged()))
       problems.push({ file, problem: `was changed: its SHA-256 differs from the one in ${PACKAGE_FILE}` });
   }
   const names = new Set(resources.map(({ name }) => name));

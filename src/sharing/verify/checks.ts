@@ -5,49 +5,49 @@ import { RESULTS } from '../../results/index.js';
 import { ERROR_CLASSES } from '../../vocabulary/outcomes.js';
 import type { Check } from './problem.js';
 
-/** Returns checks of a table: of required values, choices, ranges, references, unique keys and the order of rows. */
-export async function checksOf(duck: Duck, table: Table, readable: ReadonlySet<string>): Promise<Check[]> {
+/** Returns the checks of a table's values, references, unique key and row order. `readable` names the tables that could be loaded. */
+export async function tableChecks(duck: Duck, table: Table, readable: ReadonlySet<string>): Promise<Check[]> {
   const { name, file, key, columns, sortedBy } = table;
-  const rules = [...columns.flatMap((column) => rulesOf(column, readable)), ...(RULES[name] ?? [])];
-  // usually, this query shows that no rule is broken. If it finds a row or fails, each rule gets a query of its own
-  const anyWrong = `select 1 from ${name} where ${rules.map(([, wrong]) => wrong).join(' or ')} limit 1`;
-  const found = await ask(duck, anyWrong).catch(() => ['unreadable']);
-  const values = (found.length === 0 ? [] : rules).map(
-    ([column, wrong, problem]) => `
+  const rules = [...columns.flatMap((column) => columnRules(column, readable)), ...(TABLE_RULES[name] ?? [])];
+  // one query for all rules is enough in the usual case that none is broken. If it finds a row or fails, each rule gets its own query
+  const anyViolation = `select 1 from ${name} where ${rules.map(([, condition]) => condition).join(' or ')} limit 1`;
+  const violations = await ask(duck, anyViolation).catch(() => ['unreadable']);
+  const ruleQueries = (violations.length === 0 ? [] : rules).map(
+    ([column, condition, problem]) => `
       select min(_row) as row, '${column}' as "column",
         ${literal(problem)} || coalesce(', received "' || min_by("${column}"::varchar, _row) || '"', '') as problem
-      from ${name} where ${wrong}`,
+      from ${name} where ${condition}`,
   );
-  const twice = `
+  const duplicateQuery = `
     select max(_row) as row, '${key?.join(', ')}' as "column", 'comes twice' as problem
     from ${name} group by ${key?.join(', ')} having count(*) > 1`;
-  const order = `
+  const orderQuery = `
     select min(_row) as row, 'is not in the order of ${sortedBy.join(', ')}' as problem from (
       select _row, row_number() over (order by ${sortedBy.map((one) => `${one} nulls first`).join(', ')}, _row) as place
       from ${name}) where _row <> place`;
-  return [...values, ...(key ? [twice] : []), order].map((sql) => ({ file, sql }));
+  return [...ruleQueries, ...(key ? [duplicateQuery] : []), orderQuery].map((sql) => ({ file, sql }));
 }
 
-/** A column, an SQL condition for wrong rows, and the message for them. */
-type Rule = readonly [column: string, wrong: string, problem: string];
+/** `condition` is SQL that is true for invalid rows, and `problem` is the message for such a row. */
+type Rule = readonly [column: string, condition: string, problem: string];
 
-function rulesOf(
+function columnRules(
   { name, optional, oneOf, minimum, references }: Column,
   readable: ReadonlySet<string>,
 ): Rule[] {
-  const [other = '', key] = references?.split('.') ?? [];
-  const rules: [applies: boolean, wrong: string, problem: string][] = [
+  const [referenced = '', key] = references?.split('.') ?? [];
+  const rules: [applies: boolean, condition: string, problem: string][] = [
     [!optional, 'is null', 'is missing'],
     [!!oneOf, `not in (${oneOf?.map(literal).join(', ')})`, `expected one of ${oneOf?.join(', ')}`],
     [minimum !== undefined, `< ${minimum}`, `expected at least ${minimum}`],
-    [readable.has(other), `not in (select "${key}" from ${other})`, `is not in ${other}`],
+    [readable.has(referenced), `not in (select "${key}" from ${referenced})`, `is not in ${referenced}`],
   ];
-  return rules.flatMap(([applies, wrong, problem]) =>
-    applies ? [[name, `"${name}" ${wrong}`, problem] as const] : [],
+  return rules.flatMap(([applies, condition, problem]) =>
+    applies ? [[name, `"${name}" ${condition}`, problem] as const] : [],
   );
 }
 
-const RULES: Readonly<Record<string, readonly Rule[]>> = {
+const TABLE_RULES: Readonly<Record<string, readonly Rule[]>> = {
   operations: [
     [
       'latency_ns',
@@ -67,10 +67,11 @@ const RULES: Readonly<Record<string, readonly Rule[]>> = {
   ],
 };
 
-/** SQL for the number of lines that rows had in their files. The message of an error may have several lines. */
-const LINES = "count(*) + sum(coalesce(length(error) - length(replace(error, chr(10), '')), 0))";
+/** SQL for the number of lines that a group of requests took up in the original files. An error message can span several lines. */
+const LINE_COUNT = "count(*) + sum(coalesce(length(error) - length(replace(error, chr(10), '')), 0))";
 
-export const AGREEMENTS: readonly Check[] = [
+/** Checks that compare several columns, rows or tables with each other. */
+export const CROSS_CHECKS: readonly Check[] = [
   {
     file: TABLES.operations.file,
     sql: `select min(_row) as row, 'seq' as "column", 'expected 0, 1, 2 and so on from here' as problem
@@ -84,8 +85,8 @@ export const AGREEMENTS: readonly Check[] = [
   {
     file: TABLES.sources.file,
     sql: `with counted as (
-            select run_id, op, worker, ${LINES} as n from operations group by all
-            union all select run_id, null, null, ${LINES} from attempts group by run_id)
+            select run_id, op, worker, ${LINE_COUNT} as n from operations group by all
+            union all select run_id, null, null, ${LINE_COUNT} from attempts group by run_id)
           select _row as row, 'lines_kept' as "column", 'says ' || lines_kept || ', but the requests had ' || coalesce(n, 0) || ' lines' as problem
           from sources s left join counted c on c.run_id = s.run_id and c.op is not distinct from s.op and c.worker is not distinct from s.worker
           where lines_kept <> coalesce(n, 0) and s.run_id in (select run_id from counted)`,

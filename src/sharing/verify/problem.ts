@@ -14,14 +14,11 @@ export interface Check {
   sql: string;
 }
 
-/** Runs a check. An unreadable file is a problem, too. */
-export async function problemsOf(duck: Duck, { file, sql }: Check): Promise<Problem[]> {
+/** Returns the first five problems that a check finds. If its query fails, the problem is that the file cannot be read. */
+export async function runCheck(duck: Duck, { file, sql }: Check): Promise<Problem[]> {
   try {
-    const found = await ask<{ row: bigint }>(
-      duck,
-      `FROM (${sql}) WHERE row IS NOT NULL ORDER BY row LIMIT 5`,
-    );
-    return found.map((one) => ({ file, problem: '', ...one, row: Number(one.row) }));
+    const rows = await ask<{ row: bigint }>(duck, `FROM (${sql}) WHERE row IS NOT NULL ORDER BY row LIMIT 5`);
+    return rows.map((one) => ({ file, problem: '', ...one, row: Number(one.row) }));
   } catch (error) {
     return [{ file, problem: `cannot be read: ${(error as Error).message.split('\n')[0]}` }];
   }

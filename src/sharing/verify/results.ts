@@ -10,34 +10,35 @@ import { RESULT_TABLES } from '../../results/core/tables.js';
 import { RESULTS } from '../../results/index.js';
 import type { Problem } from './problem.js';
 
-/** Computes the results again, and compares them with the stored ones. Leaves out stored results of an older definition or format. */
+/** Computes the results again, and compares them with the stored ones. Skips stored results of an older definition or format. */
 export async function checkResults(folder: string): Promise<Problem[]> {
   using duck = await openDuck();
   const problems: Problem[] = [];
   await makeResults(duck, folder);
   await defineFormerResults(duck);
   await defineTable(duck, folder, RESULTS.errors, 'stored_before');
-  const translated =
+  const isTranslated =
     (await ask(duck, `SELECT 1 FROM stored_before WHERE definition = ${TRANSLATED} LIMIT 1`)).length > 0;
   // older datasets have the results in `FORMER_RESULTS` instead of the present ones
-  const isNew = existsSync(join(folder, RESULTS.service_levels.file));
+  const hasCurrentResults = existsSync(join(folder, RESULTS.service_levels.file));
   for (const result of [...RESULT_TABLES, ...(Object.values(FORMER_RESULTS) as Result[])]) {
     const { file, name, key, columns, from, version } = result;
-    if (!existsSync(join(folder, file)) || (!isNew && from === 'requests')) continue;
+    if (!existsSync(join(folder, file)) || (!hasCurrentResults && from === 'requests')) continue;
     await defineTable(duck, folder, result, `stored_${name}`);
-    const others = await ask(duck, `SELECT 1 FROM stored_${name} WHERE definition <> ${version} LIMIT 1`);
-    if (others.length > 0 || (translated && from !== 'samples')) continue;
-    const place = `concat_ws(', ', ${key!.map((column) => `"${column}"`).join(', ')})`;
-    const list = columns.map((column) => `"${column.name}"`).join(', ');
-    const withRequests = from === 'samples' ? '' : 'WHERE run_id IN (SELECT run_id FROM errors)';
-    const wrong = await ask<{ place: string; problem: string }>(
+    const outdated = await ask(duck, `SELECT 1 FROM stored_${name} WHERE definition <> ${version} LIMIT 1`);
+    if (outdated.length > 0 || (isTranslated && from !== 'samples')) continue;
+    const keySql = `concat_ws(', ', ${key!.map((column) => `"${column}"`).join(', ')})`;
+    const columnList = columns.map((column) => `"${column.name}"`).join(', ');
+    const runFilter = from === 'samples' ? '' : 'WHERE run_id IN (SELECT run_id FROM errors)';
+    // a computed row counts 1 and a stored row -1, so equal rows cancel out
+    const mismatches = await ask<{ row_key: string; problem: string }>(
       duck,
-      `SELECT ${place} AS place, min(if(more > 0, 'is missing', 'differs from the recorded data')) AS problem FROM (
-         SELECT ${list}, sum(one) AS more FROM (SELECT ${list}, 1 AS one FROM ${name} UNION ALL SELECT ${list}, -1 FROM stored_${name} ${withRequests})
-         GROUP BY ALL HAVING more <> 0
-       ) GROUP BY place ORDER BY place LIMIT 5`,
+      `SELECT ${keySql} AS row_key, min(if(surplus > 0, 'is missing', 'differs from the recorded data')) AS problem FROM (
+         SELECT ${columnList}, sum(weight) AS surplus FROM (SELECT ${columnList}, 1 AS weight FROM ${name} UNION ALL SELECT ${columnList}, -1 FROM stored_${name} ${runFilter})
+         GROUP BY ALL HAVING surplus <> 0
+       ) GROUP BY row_key ORDER BY row_key LIMIT 5`,
     );
-    problems.push(...wrong.map(({ place, problem }) => ({ file, problem: `the row ${place} ${problem}` })));
+    for (const one of mismatches) problems.push({ file, problem: `the row ${one.row_key} ${one.problem}` });
   }
   return problems;
 }
