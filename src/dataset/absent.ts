@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { readDataPackage } from './datapackage.js';
 import { PACKAGE_FILE } from './files.js';
 
-/** Says why a file is not here. After `git clone`, large files may have to be fetched separately. Undefined if the file is here. */
+/** Returns why a file cannot be read, or undefined if it is present. After `git clone`, large files may still have to be fetched. */
 export function whyAbsent(path: string): string | undefined {
   if (!existsSync(path))
     return `is missing, but ${PACKAGE_FILE} lists it: fetch the file from the source of the dataset, for example with "git annex get" or "dvc pull"`;
@@ -15,11 +15,11 @@ export function whyAbsent(path: string): string | undefined {
     : undefined;
 }
 
-/** Like {@link whyAbsent}, but also undefined if the file is missing and the dataset does not list it. */
+/** Like {@link whyAbsent}, for a file of a dataset. A missing file only counts as absent if datapackage.json lists it. */
 export async function whyAbsentFrom(folder: string, file: string): Promise<string | undefined> {
-  const why = whyAbsent(join(folder, file));
-  if (!why || existsSync(join(folder, file))) return why;
+  const reason = whyAbsent(join(folder, file));
+  if (!reason || existsSync(join(folder, file))) return reason;
   if (!existsSync(join(folder, PACKAGE_FILE))) return undefined;
   const { resources } = await readDataPackage(folder);
-  return resources.some(({ path }) => path === file) ? why : undefined;
+  return resources.some(({ path }) => path === file) ? reason : undefined;
 }

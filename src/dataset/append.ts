@@ -32,17 +32,17 @@ export async function appendRows(
 
 type Numbers = Int32Array | Uint32Array | Float64Array;
 
-/** The most rows that DuckDB takes at once. */
-const VECTOR = 2048;
+/** DuckDB's vector size. */
+const MAX_CHUNK_ROWS = 2048;
 
 /** Appends columns of numbers, in the table's order. A column can be INTEGER, UINTEGER or DOUBLE, but not BIGINT. */
 export async function appendNumbers(duck: Duck, name: string, columns: readonly Numbers[]): Promise<void> {
   const appender = await duck.connection.createAppender(name);
-  // all parts use the same chunk, because Node frees the memory of old chunks much later
+  // one chunk is reused for all rows, because Node is slow to free the memory of old chunks
   const chunk = DuckDBDataChunk.create(columns.map((_, i) => appender.columnType(i)));
-  for (let from = 0; from < columns[0]!.length; from += VECTOR) {
-    const part = columns.map((values) => values.subarray(from, from + VECTOR));
-    chunk.setColumns(part as unknown as number[][]); // `setColumns` only reads items, so it accepts typed arrays
+  for (let from = 0; from < columns[0]!.length; from += MAX_CHUNK_ROWS) {
+    const slices = columns.map((values) => values.subarray(from, from + MAX_CHUNK_ROWS));
+    chunk.setColumns(slices as unknown as number[][]); // `setColumns` only reads items, so it accepts typed arrays
     appender.appendDataChunk(chunk);
   }
   appender.closeSync();

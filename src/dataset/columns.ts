@@ -6,96 +6,96 @@ const { DuckDBTypeId, JSDuckDBValueConverter } = duckdb;
 export interface Columns {
   names: string[];
   columns: unknown[][];
-  rows: number;
+  rowCount: number;
 }
 
 /**
- * Reads all rows, but stops once it has more than `most`. If a column's name ends in `_ns`, its BIGINT or larger values stay bigint.
- * `missing` replaces null in all other BIGINT columns, and in columns whose type is in `NUMBERS`.
+ * Reads a query's result into one array per column, and stops once it has more than `maxRows` rows. In columns named `…_ns`, integers
+ * of 64 bits or more stay bigint. `ifNull` replaces null in all other BIGINT columns, and in those of `NUMBER_TYPES`.
  */
 export async function readColumns(
   result: DuckDBResult,
-  most: number,
-  missing: null | number,
+  maxRows: number,
+  ifNull: null | number,
 ): Promise<Columns> {
   const names = result.deduplicatedColumnNames();
   const columns: unknown[][] = names.map(() => []);
-  let rows = 0;
-  while (rows <= most) {
+  let rowCount = 0;
+  while (rowCount <= maxRows) {
     const chunk = await result.fetchChunk();
     if (!chunk?.rowCount) break;
     for (const [i, column] of columns.entries())
-      append(column, chunk.getColumnVector(i), names[i]!.endsWith('_ns'), missing);
-    rows += chunk.rowCount;
+      append(column, chunk.getColumnVector(i), names[i]!.endsWith('_ns'), ifNull);
+    rowCount += chunk.rowCount;
   }
-  return { names, columns, rows };
+  return { names, columns, rowCount };
 }
 
-/** Private parts of a DuckDB vector. Its public methods take several times as long. */
-interface Raw {
+/** Private fields of a DuckDB vector. They are read directly, because the public methods are several times slower. */
+interface VectorInternals {
   /** Has a bit for each value; 0 means null. If `data` is null, no value is null. */
   readonly validity: { readonly data: BigUint64Array | null };
   readonly items: ArrayLike<number> | BigInt64Array;
-  /** Has 16 bytes for each text: the text itself, or its address. */
+  /** Has a 16-byte entry for each string. The entry holds a short string itself, or the address of a long one. */
   readonly dataView: DataView;
 }
 
-/** In vectors of these types, the items are the values. */
-const NUMBERS = /^(U?(TINYINT|SMALLINT|INTEGER)|FLOAT|DOUBLE)$/;
+/** Vectors of these types hold JavaScript numbers in `items`, which need no conversion. */
+const NUMBER_TYPES = /^(U?(TINYINT|SMALLINT|INTEGER)|FLOAT|DOUBLE)$/;
 
-function append(column: unknown[], vector: DuckDBVector, isExact: boolean, missing: null | number): void {
+function append(column: unknown[], vector: DuckDBVector, keepBigint: boolean, ifNull: null | number): void {
   const { type, itemCount } = vector;
-  const { validity, items, dataView } = vector as unknown as Raw;
-  const bits = validity.data && new Uint32Array(validity.data.buffer, validity.data.byteOffset);
-  const isThere = (i: number) => !bits || ((bits[i >>> 5]! >>> (i & 31)) & 1) === 1;
-  // with a loop for each type, V8 makes no objects for numbers
-  if (NUMBERS.test(DuckDBTypeId[type.typeId])) {
+  const { validity, items, dataView } = vector as unknown as VectorInternals;
+  const validityBits = validity.data && new Uint32Array(validity.data.buffer, validity.data.byteOffset);
+  const hasValue = (i: number) => !validityBits || ((validityBits[i >>> 5]! >>> (i & 31)) & 1) === 1;
+  // each type has its own loop, so that V8 does not box the numbers
+  if (NUMBER_TYPES.test(DuckDBTypeId[type.typeId])) {
     const numbers = items as ArrayLike<number>;
-    for (let i = 0; i < itemCount; i++) column.push(isThere(i) ? numbers[i] : missing);
-  } else if (type.typeId === DuckDBTypeId.BIGINT && !isExact) {
-    for (let i = 0; i < itemCount; i++) column.push(isThere(i) ? plain(items[i]) : missing);
+    for (let i = 0; i < itemCount; i++) column.push(hasValue(i) ? numbers[i] : ifNull);
+  } else if (type.typeId === DuckDBTypeId.BIGINT && !keepBigint) {
+    for (let i = 0; i < itemCount; i++) column.push(hasValue(i) ? toSafeNumber(items[i]) : ifNull);
   } else {
     const valueAt =
       type.typeId === DuckDBTypeId.VARCHAR
-        ? textsOf(vector, dataView)
+        ? cachedStringReader(vector, dataView)
         : (i: number) => {
             const value = JSDuckDBValueConverter(vector.getItem(i), type, JSDuckDBValueConverter as never);
-            return isExact ? value : plain(value);
+            return keepBigint ? value : toSafeNumber(value);
           };
-    for (let i = 0; i < itemCount; i++) column.push(isThere(i) ? valueAt(i) : null);
+    for (let i = 0; i < itemCount; i++) column.push(hasValue(i) ? valueAt(i) : null);
   }
 }
 
 /** Turns a bigint into a number, unless that would change its value. Does the same in lists. */
-function plain(value: unknown): unknown {
+function toSafeNumber(value: unknown): unknown {
   if (typeof value === 'bigint') return Number.isSafeInteger(Number(value)) ? Number(value) : value;
-  return Array.isArray(value) ? value.map(plain) : value;
+  return Array.isArray(value) ? value.map(toSafeNumber) : value;
 }
 
-/** How many texts {@link textsOf} remembers. The number is arbitrary. */
-const SLOTS = 64;
+/** How many strings {@link cachedStringReader} keeps. The number is arbitrary. */
+const CACHE_SLOTS = 64;
 
-/** Returns a function that reads the text at a place. Most texts are equal to an earlier one, and are not made again. */
-function textsOf(vector: DuckDBVector, view: DataView): (i: number) => string {
-  const places = new Int32Array(SLOTS).fill(-1);
-  const texts: string[] = [];
+/** Returns a function that reads the string at an index. Most strings repeat, so they are cached by a hash of their 16-byte entry. */
+function cachedStringReader(vector: DuckDBVector, view: DataView): (i: number) => string {
+  const cachedIndexes = new Int32Array(CACHE_SLOTS).fill(-1);
+  const cachedStrings: string[] = [];
   return (i) => {
     const a = view.getInt32(i * 16, true);
     const b = view.getInt32(i * 16 + 4, true);
     const c = view.getInt32(i * 16 + 8, true);
     const d = view.getInt32(i * 16 + 12, true);
-    const slot = (Math.imul(a ^ b ^ c ^ d, 0x9e3779b1) >>> 16) % SLOTS;
-    const known = places[slot]! * 16;
-    const isKnown =
-      known >= 0 &&
-      a === view.getInt32(known, true) &&
-      b === view.getInt32(known + 4, true) &&
-      c === view.getInt32(known + 8, true) &&
-      d === view.getInt32(known + 12, true);
-    if (!isKnown) {
-      places[slot] = i;
-      texts[slot] = vector.getItem(i) as string;
+    const slot = (Math.imul(a ^ b ^ c ^ d, 0x9e3779b1) >>> 16) % CACHE_SLOTS;
+    const cachedOffset = cachedIndexes[slot]! * 16;
+    const isCached =
+      cachedOffset >= 0 &&
+      a === view.getInt32(cachedOffset, true) &&
+      b === view.getInt32(cachedOffset + 4, true) &&
+      c === view.getInt32(cachedOffset + 8, true) &&
+      d === view.getInt32(cachedOffset + 12, true);
+    if (!isCached) {
+      cachedIndexes[slot] = i;
+      cachedStrings[slot] = vector.getItem(i) as string;
     }
-    return texts[slot]!;
+    return cachedStrings[slot]!;
   };
 }

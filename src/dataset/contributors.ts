@@ -6,7 +6,7 @@ export interface Contributor {
   readonly path?: string;
 }
 
-/** Reads `Name` or `Name <address>`. The address is a web address or an ORCID iD. @throws UserError for any other text */
+/** Parses `Name` or `Name <address>`. The address is a web address or an ORCID iD. @throws UserError for any other text */
 export function parseContributor(text: string): Contributor {
   const [, title, address] = /^\s*([^<>]+?)\s*(?:<([^<>]*)>)?\s*$/.exec(text) ?? [];
   const path = address?.replace(/^\d{4}-\d{4}-\d{4}-\d{3}[\dX]$/, 'https://orcid.org/$&');

@@ -11,33 +11,33 @@ import { PACKAGE_FILE } from './files.js';
 export async function createDataset<T>(target: string, fill: (folder: string) => Promise<T>): Promise<T> {
   const path = existsSync(target) ? realpathSync(target) : resolve(target);
   return writeWithLock(path, async (folder) => {
-    await finishReplacing(path);
-    await refuseOther(path);
+    await recoverFromInterruptedReplace(path);
+    await requireReplaceable(path);
     await mkdir(folder);
     const result = await fill(folder);
-    await replace(path, folder);
+    await replaceFolder(path, folder);
     return result;
   });
 }
 
-/** Copies what users keep beside the tables of a dataset, such as notes in its README.md, into the folder that replaces this dataset. */
+/** Copies the user's own files, such as a README.md with notes, from the dataset `target` into the `folder` that will replace it. */
 export async function keepOthers(target: string, folder: string): Promise<void> {
   const old = await readDataPackage(target).catch(() => undefined);
   if (!old) return;
-  const own = new Set<string>([PACKAGE_FILE, 'SHA256SUMS', ...old.resources.map(({ path }) => path)]);
-  // SHA256SUMS lists the documents of a packed dataset. They describe the old data, so all but README.md are left out
-  const sums = join(target, 'SHA256SUMS');
-  const listed = existsSync(sums) ? readFileSync(sums, 'utf8') : '';
-  for (const [, name] of listed.matchAll(/^[0-9a-f]{64} {2}(.+)$/gm)) own.add(name!);
-  own.delete(PAGE_FILE);
-  // with the slash, a link to a folder is followed
+  const generated = new Set<string>([PACKAGE_FILE, 'SHA256SUMS', ...old.resources.map(({ path }) => path)]);
+  // SHA256SUMS lists the documents of a packed dataset. They describe the old data, so only README.md is copied
+  const checksumsPath = join(target, 'SHA256SUMS');
+  const checksums = existsSync(checksumsPath) ? readFileSync(checksumsPath, 'utf8') : '';
+  for (const [, name] of checksums.matchAll(/^[0-9a-f]{64} {2}(.+)$/gm)) generated.add(name!);
+  generated.delete(PAGE_FILE);
+  // the trailing slash makes `cp` follow `target` if it is a symbolic link
   await cp(`${target}/`, folder, {
     ...{ recursive: true, force: false, verbatimSymlinks: true },
-    filter: (path) => !own.has(relative(target, path)),
+    filter: (path) => !generated.has(relative(target, path)),
   });
 }
 
-async function refuseOther(path: string): Promise<void> {
+async function requireReplaceable(path: string): Promise<void> {
   if (!existsSync(path)) return;
   const entries = await readdir(path).catch(() => undefined);
   if (entries === undefined)
@@ -46,26 +46,23 @@ async function refuseOther(path: string): Promise<void> {
     throw new UserError(`${path} holds files but no dataset: choose another folder, or empty this one`);
 }
 
-async function replace(path: string, folder: string): Promise<void> {
+async function replaceFolder(path: string, folder: string): Promise<void> {
   if (!existsSync(path)) return rename(folder, path);
-  const old = temporaryBeside(`${path}.old`);
-  await rename(path, old);
+  const backup = temporaryBeside(`${path}.old`);
+  await rename(path, backup);
   try {
     await rename(folder, path);
   } catch (error) {
-    await rename(old, path);
+    await rename(backup, path);
     throw error;
   }
-  await rm(old, { recursive: true, force: true });
+  await rm(backup, { recursive: true, force: true });
 }
 
-/**
- * Cleans up after a process that was killed while it replaced the dataset. Puts the old dataset back, or removes it if the new one is in
- * place.
- */
-async function finishReplacing(path: string): Promise<void> {
-  for (const old of await temporariesBeside(`${path}.old`)) {
-    if (existsSync(path)) await rm(old, { recursive: true, force: true });
-    else await rename(old, path);
+/** Cleans up after a process that was killed in `replaceFolder`: restores the old dataset, or removes it if the new one is in place. */
+async function recoverFromInterruptedReplace(path: string): Promise<void> {
+  for (const backup of await temporariesBeside(`${path}.old`)) {
+    if (existsSync(path)) await rm(backup, { recursive: true, force: true });
+    else await rename(backup, path);
   }
 }

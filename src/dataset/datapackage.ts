@@ -26,7 +26,7 @@ export interface Description {
   description: string;
   created: string;
   contributors: readonly Contributor[];
-  /** The version of the data. It grows when the data are corrected or extended. */
+  /** The version of the data. It is raised when the data are corrected or extended. */
   version?: string;
   keywords?: readonly string[];
   /** The web address of the publication, such as its DOI. */
@@ -48,7 +48,7 @@ const packageSchema = z.looseObject({
   version: z.string().default(FIRST_VERSION),
   keywords: z.array(z.string()).default(KEYWORDS),
   id: z.string().optional(),
-  /** The version of the layout. Datasets of format 1 lack this field. */
+  /** The version of the file format. Datasets of format 1 do not have this field. */
   format: z.int().default(1),
   resources: z.array(
     z.looseObject({
@@ -66,15 +66,15 @@ export type DataPackage = z.infer<typeof packageSchema>;
 export function parseDataPackage(text: string, place: string): DataPackage {
   const parsed = parseJson(text, place, packageSchema);
   requireKnownFormat(parsed.format, FORMAT, place);
-  const seen = new Set<string>();
+  const seenPaths = new Set<string>();
   for (const { name, path } of parsed.resources) {
     const [, table] = /^(?:results\/)?([a-z][a-z0-9_]*)\.(?:csv|parquet)$/.exec(path) ?? [];
     if (table !== name)
       throw new UserError(
         `${place}: resource ${JSON.stringify(name)} has the path ${JSON.stringify(path)}: expected the name of the resource and .csv or .parquet, such as runs.csv or results/outages.csv`,
       );
-    if (seen.has(path)) throw new UserError(`${place}: ${path} is listed twice: remove one`);
-    seen.add(path);
+    if (seenPaths.has(path)) throw new UserError(`${place}: ${path} is listed twice: remove one`);
+    seenPaths.add(path);
   }
   return parsed;
 }
@@ -83,21 +83,21 @@ export async function readDataPackage(folder: string): Promise<DataPackage> {
   const path = join(folder, PACKAGE_FILE);
   if (!existsSync(path))
     throw new UserError(`no dataset in ${folder}: expected a folder that "npm run ingest" made`);
-  const described = parseDataPackage(readText(path), path);
-  return described.name === 'campaign' ? namedAfter(basename(resolve(folder)), described) : described;
+  const parsed = parseDataPackage(readText(path), path);
+  return parsed.name === 'campaign' ? withFolderName(basename(resolve(folder)), parsed) : parsed;
 }
 
-/** A campaign without a name of its own is called `campaign`. Its dataset gets the name of the folder instead. */
-function namedAfter(folder: string, described: DataPackage): DataPackage {
+/** Names a dataset after its folder. This is for datasets of unnamed campaigns, which would all be called `campaign`. */
+function withFolderName(folder: string, dataPackage: DataPackage): DataPackage {
   // `normalize` splits é into e and an accent, and `replace` removes the accent
-  const words = folder.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
-  const name = words.replace(/[^a-z0-9._-]+/g, '-').replace(/^[^a-z0-9]+|-+$/g, '');
-  const title = described.title.replace(/: campaign$/, () => `: ${folder.normalize()}`);
-  return { ...described, name: name || described.name, title };
+  const unaccented = folder.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
+  const name = unaccented.replace(/[^a-z0-9._-]+/g, '-').replace(/^[^a-z0-9]+|-+$/g, '');
+  const title = dataPackage.title.replace(/: campaign$/, () => `: ${folder.normalize()}`);
+  return { ...dataPackage, name: name || dataPackage.name, title };
 }
 
 export async function changeDataPackage(folder: string, changes: Partial<Description>): Promise<void> {
-  await readDataPackage(folder);
+  await readDataPackage(folder); // throws if the folder has no valid dataset
   const path = join(folder, PACKAGE_FILE);
   const content = readJson(readText(path)) as object;
   await writeFileWhole(path, `${JSON.stringify({ ...content, ...changes }, null, 2)}\n`);
@@ -105,16 +105,16 @@ export async function changeDataPackage(folder: string, changes: Partial<Descrip
 
 export async function writeDataPackage(
   folder: string,
-  description: Description,
+  metadata: Description,
   tables: readonly Table[] = Object.values(TABLES),
 ): Promise<void> {
-  const stored = tables.filter((table) => existsSync(join(folder, table.file)));
-  const resources = await Promise.all(stored.map((table) => resourceOf(folder, table)));
+  const tablesWithFiles = tables.filter((table) => existsSync(join(folder, table.file)));
+  const resources = await Promise.all(tablesWithFiles.map((table) => resourceOf(folder, table)));
   const content = {
     $schema: 'https://datapackage.org/profiles/2.0/datapackage.json',
     version: FIRST_VERSION,
     keywords: KEYWORDS,
-    ...description,
+    ...metadata,
     format: FORMAT,
     licenses: [LICENCE],
     resources,
@@ -124,15 +124,15 @@ export async function writeDataPackage(
 
 export async function resourceOf(folder: string, table: Table): Promise<object> {
   const { bytes, sha256 } = await checksum(join(folder, table.file));
-  const csv = table.file.endsWith('.csv');
+  const isCsv = table.file.endsWith('.csv');
   return {
     name: table.name,
     type: 'table',
     path: table.file,
     description: `Each row is ${table.row}. Rows are stored in the order of ${table.sortedBy.join(', ')}.`,
-    format: csv ? 'csv' : 'parquet',
-    mediatype: csv ? 'text/csv' : 'application/vnd.apache.parquet',
-    encoding: csv ? 'utf-8' : undefined,
+    format: isCsv ? 'csv' : 'parquet',
+    mediatype: isCsv ? 'text/csv' : 'application/vnd.apache.parquet',
+    encoding: isCsv ? 'utf-8' : undefined,
     bytes,
     hash: `sha256:${sha256}`,
     schema: {

@@ -19,7 +19,7 @@ export async function openDuck(options: Record<string, string> = {}): Promise<Du
   const connection = await instance.connect();
   // without this cache, each query reads the footers of its Parquet files again, and large files have long footers
   await connection.run('SET parquet_metadata_cache = true');
-  // the default is the machine's time zone
+  // by default, results would depend on the machine's time zone
   await connection.run("SET TimeZone = 'UTC'");
   const close = () => {
     connection.closeSync();
@@ -28,29 +28,29 @@ export async function openDuck(options: Record<string, string> = {}): Promise<Du
   return { connection, close, [Symbol.dispose]: close };
 }
 
-/** Writes Parquet files of version 1, DuckDB's default. Some readers, such as fastparquet, silently misread the encodings of version 2. */
+/** Options for COPY. They keep Parquet version 1, the default, because some readers, such as fastparquet, silently misread version 2. */
 export const PARQUET = 'FORMAT parquet, COMPRESSION zstd';
 
-/** Returns the rows of a query. Whole numbers of 64 bits are bigint. */
+/** Returns the rows of a query. 64-bit integers are bigint. */
 export async function ask<R extends object>({ connection }: Duck, sql: string): Promise<R[]> {
   return (await connection.runAndReadAll(sql)).getRowObjectsJS() as unknown as R[];
 }
 
-/** Returns a text as an SQL literal, for statements that allow no parameters. */
+/** Quotes a string as an SQL literal, for statements that cannot take parameters. */
 export function literal(text: string): string {
   return `'${text.replaceAll("'", "''")}'`;
 }
 
-/** Escapes a path for DuckDB's readers, which treat `*`, `?` and `[` as a pattern. */
-export function onlyThis(path: string): string {
-  return path.replace(/[*?[]/g, (sign) => `[${sign}]`);
+/** Escapes a path for DuckDB's readers, which treat `*`, `?` and `[` as wildcards. */
+export function escapeGlob(path: string): string {
+  return path.replace(/[*?[]/g, (wildcard) => `[${wildcard}]`);
 }
 
 /** Returns SQL that reads files as a table. `options` are for DuckDB's reader, such as `header = true`. */
 export function tableIn(path: string | readonly string[], options = ''): string {
   const paths = [path].flat();
   const reader = paths[0]?.endsWith('.parquet') ? 'read_parquet' : 'read_csv';
-  const files = paths.map((one) => literal(onlyThis(one))).join(', ');
-  // without hive_partitioning = false, a folder named workers=9 adds a column workers
+  const files = paths.map((one) => literal(escapeGlob(one))).join(', ');
+  // with Hive partitioning, a folder named `workers=9` in the path would add a column `workers`
   return `${reader}([${files}], hive_partitioning = false${options && `, ${options}`})`;
 }

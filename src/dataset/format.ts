@@ -6,7 +6,7 @@ import { UserError } from '../common/errors.js';
  */
 export const FORMAT = 2;
 
-/** Refuses a format that is newer than `newest`. `place` names the file in the error. */
+/** Throws unless `format` is between 1 and `newest`. `place` names the file in the error. */
 export function requireKnownFormat(format: number, newest: number, place: string): void {
   if (format >= 1 && format <= newest) return;
   throw new UserError(

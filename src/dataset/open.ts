@@ -8,7 +8,7 @@ import { readDataPackage } from './datapackage.js';
 import { defineTables } from './define-tables.js';
 import { type Duck, openDuck } from './duck.js';
 
-/** A value in a query. The last type stands for DuckDB's objects. Their exact types would make every notebook load 160 files. */
+/** A query parameter. The object type stands for DuckDB's value classes; importing those would make every notebook load 160 files. */
 export type Parameter =
   | null
   | boolean
@@ -22,7 +22,7 @@ export type Parameter =
 export type QueryParameters = Readonly<Record<string, Parameter>> | readonly Parameter[];
 
 export interface Dataset {
-  /** The absolute path of its folder. */
+  /** The absolute path of the dataset's folder. */
   readonly folder: string;
 
   /**
@@ -32,91 +32,92 @@ export interface Dataset {
    * Numbers are `number`, and missing values are null. Integers over 2^53 are bigint, and so is each BIGINT or HUGEINT in a column
    * named `…_ns`. `Row<'runs'>` is the type of a row of `runs`, and so on.
    *
-   * @param most the most rows: a query with more is refused before it fills the memory
+   * @param maxRows a query that returns more rows fails before it can fill the memory
    * @example await ds.query<{ n: number }>('select count(*) as n from operations where run_id = $run', { run: 'a' })
    */
   query<R extends object = Record<string, unknown>>(
     sql: string,
     parameters?: QueryParameters,
-    most?: number,
+    maxRows?: number,
   ): Promise<R[]>;
 
-  /** Runs a query for a danfojs frame. Missing numbers are NaN. Nanoseconds are text, since danfojs has no bigint. */
+  /** Returns the rows of a query as a danfojs frame. Missing numbers are NaN. Nanoseconds are strings, since danfojs has no bigint. */
   frame(sql: string, parameters?: QueryParameters): Promise<DataFrame>;
 
-  /** The DuckDB type of each column. The query is not run. */
+  /** Returns the DuckDB type of each column of a query, without running the query. */
   columns(sql: string): Promise<Record<string, string>>;
 
-  /** Stops the queries that run or wait. They fail. */
+  /** Makes all running and waiting queries fail. */
   interrupt(): void;
 
-  /** Closes the files after the last query. Later queries are refused. */
+  /** Closes the dataset once the pending queries have ended. New queries are refused. */
   close(): void;
 }
 
-/** Computes slow results, such as `estimates`, only when a query needs them. So a dataset opens quickly. */
+/** Runs before each query, and computes the slow results that the query needs, such as `estimates`. This lets a dataset open quickly. */
 export type Prepare = (sql: string) => Promise<void>;
 
-/** DuckDB's `INVALID`, the type of a result that ended with an error. */
-const FAILED = 0;
+/** DuckDB's `ResultReturnType.INVALID`: the query ended with an error. */
+const INVALID_RESULT = 0;
 
-/** The most rows of a danfojs frame. More may not fit into Node's memory. */
-const MOST_FRAME_ROWS = 5_000_000;
+/** A larger danfojs frame might not fit into Node's memory. */
+const MAX_FRAME_ROWS = 5_000_000;
 
-/** `alsoDefine` adds more views, and returns what to do before each query. `settings` are those of DuckDB. @internal */
+/** Opens the tables of a dataset. `defineExtraViews` adds views, and returns a function to run before each query. @internal */
 export async function openTables(
   folder: string,
-  alsoDefine: (
+  defineExtraViews: (
     duck: Duck,
     folder: string,
     format: number,
     queue: ReturnType<typeof inTurn>,
   ) => Promise<Prepare> = async () => async () => {},
-  settings: Readonly<Record<string, string>> = {},
+  duckSettings: Readonly<Record<string, string>> = {},
 ): Promise<Dataset> {
   const path = resolve(folder);
   const { format } = await readDataPackage(path);
-  const duck = await openDuck(settings);
+  const duck = await openDuck(duckSettings);
   const queue = inTurn(duck, () => duck.close());
-  let prepare: Prepare;
+  let beforeQuery: Prepare;
   try {
     await defineTables(duck, path, format);
-    prepare = await alsoDefine(duck, path, format, queue);
+    beforeQuery = await defineExtraViews(duck, path, format, queue);
   } catch (error) {
     duck.close();
     throw error;
   }
-  const ask = (sql: string, parameters: object = {}, most = Infinity, missing: null | number = null) =>
+  const queryColumns = (sql: string, parameters: object = {}, maxRows = Infinity, ifNull?: number) =>
     queue.answer(async (): Promise<Columns> => {
-      await prepare(sql);
-      const result = await duck.connection.stream(questionIn(sql), parameters as Record<string, DuckDBValue>);
-      const answer = await readColumns(result, most, missing);
-      // if a query fails after its first rows, the stream just ends. Asked for all rows at once, DuckDB gives the reason
-      if (result.returnType === FAILED) {
-        await duck.connection.run(questionIn(sql), parameters as Record<string, DuckDBValue>);
+      await beforeQuery(sql);
+      const statement = [expandTableName(sql), parameters as Record<string, DuckDBValue>] as const;
+      const result = await duck.connection.stream(...statement);
+      const output = await readColumns(result, maxRows, ifNull ?? null);
+      // if a query fails after its first rows, the stream ends without an error. Running it again without streaming throws the error
+      if (result.returnType === INVALID_RESULT) {
+        await duck.connection.run(...statement);
         throw new Error('the query was interrupted');
       }
-      if (answer.rows <= most) return answer;
+      if (output.rowCount <= maxRows) return output;
       throw new UserError(
-        `too many rows: a query may return at most ${most.toLocaleString('en-US')}\nCombine rows (select run_id, quantile_disc(latency_ns, 0.99) … group by run_id), or take a sample (… using sample 1000)`,
+        `too many rows: a query may return at most ${maxRows.toLocaleString('en-US')}\nCombine rows (select run_id, quantile_disc(latency_ns, 0.99) … group by run_id), or take a sample (… using sample 1000)`,
       );
     });
   return {
     folder: path,
-    async query<R extends object>(sql: string, parameters?: object, most?: number): Promise<R[]> {
-      const { names, columns, rows } = await ask(sql, parameters, most);
-      return Array.from({ length: rows }, (_, row) => {
+    async query<R extends object>(sql: string, parameters?: object, maxRows?: number): Promise<R[]> {
+      const { names, columns, rowCount } = await queryColumns(sql, parameters, maxRows);
+      return Array.from({ length: rowCount }, (_, row) => {
         return Object.fromEntries(names.map((name, i) => [name, columns[i]![row]])) as R;
       });
     },
     async frame(sql, parameters) {
-      const { names, columns } = await ask(sql, parameters, MOST_FRAME_ROWS, Number.NaN);
+      const { names, columns } = await queryColumns(sql, parameters, MAX_FRAME_ROWS, Number.NaN);
       return frameOf(names, columns);
     },
     columns: (sql) =>
       queue.answer(async () => {
-        await prepare(sql);
-        const prepared = await duck.connection.prepare(questionIn(sql));
+        await beforeQuery(sql);
+        const prepared = await duck.connection.prepare(expandTableName(sql));
         const columns = Array.from({ length: prepared.columnCount }, (_, i) => {
           return [prepared.columnName(i), String(prepared.columnType(i))];
         });
@@ -128,8 +129,8 @@ export async function openTables(
   };
 }
 
-/** The name of a table alone, such as `runs`, is a query for all rows of the table. */
-function questionIn(sql: string): string {
+/** Turns the name of a table, such as `runs`, into a query for all of its rows. Other SQL is returned unchanged. */
+function expandTableName(sql: string): string {
   return /^\s*\w+\s*$/.test(sql) ? `from ${sql}` : sql;
 }
 
@@ -138,24 +139,24 @@ function questionIn(sql: string): string {
  * DuckDB hangs if it is closed during a query.
  */
 export function inTurn({ connection }: Duck, close: () => void) {
-  let last: Promise<unknown> = Promise.resolve();
-  let closed = false;
+  let lastQuery: Promise<unknown> = Promise.resolve();
+  let isClosed = false;
   return {
-    async answer<T>(ask: () => Promise<T>): Promise<T> {
-      if (closed) throw new Error('the dataset was closed before this query: open it again');
-      const mine = last.then(ask);
-      last = mine.catch(() => {});
-      return mine;
+    async answer<T>(runQuery: () => Promise<T>): Promise<T> {
+      if (isClosed) throw new Error('the dataset was closed before this query: open it again');
+      const result = lastQuery.then(runQuery);
+      lastQuery = result.catch(() => {});
+      return result;
     },
     interrupt(): void {
       // DuckDB ignores an interrupt between two queries, so it is repeated until all waiting queries have ended
-      const again = setInterval(() => connection.interrupt(), 20);
-      last.then(() => clearInterval(again));
+      const timer = setInterval(() => connection.interrupt(), 20);
+      lastQuery.then(() => clearInterval(timer));
       connection.interrupt();
     },
     close(): void {
-      if (!closed) last.then(close);
-      closed = true;
+      if (!isClosed) lastQuery.then(close);
+      isClosed = true;
     },
   };
 }

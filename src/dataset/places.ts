@@ -18,27 +18,27 @@ export function isDataset(folder: string): boolean {
 }
 
 export function findDataset(folder: string): string | undefined {
-  return placesOf(folder).find(isDataset);
+  return candidatePaths(folder).find(isDataset);
 }
 
-/** A path such as `data` may lie in the current folder, in any folder above, or in the package. Returns all these paths. */
-export function placesOf(folder: string): string[] {
-  const above = (path: string): string[] =>
-    path === dirname(path) ? [path] : [path, ...above(dirname(path))];
-  return [...new Set([...above(process.cwd()), packageRoot].map((from) => resolve(from, folder)))];
+/** Resolves a path such as `data` against the current folder, each of its ancestors, and the package, in this order. */
+export function candidatePaths(folder: string): string[] {
+  const withAncestors = (path: string): string[] =>
+    path === dirname(path) ? [path] : [path, ...withAncestors(dirname(path))];
+  return [...new Set([...withAncestors(process.cwd()), packageRoot].map((from) => resolve(from, folder)))];
 }
 
 /** Returns the paths of all datasets that a command finds in `data/` and `data/shipped/`. */
 export function datasetsInReach(): string[] {
-  const found = placesOf('data').flatMap((data) =>
-    ['.', 'shipped'].flatMap((below) => {
-      const folder = join(data, below);
+  const datasets = candidatePaths('data').flatMap((data) =>
+    ['.', 'shipped'].flatMap((child) => {
+      const folder = join(data, child);
       let names: string[] = [];
       try {
         names = readdirSync(folder);
-      } catch {} // `folder` is missing, is a file, or may not be read
-      return names.filter((name) => isDataset(join(folder, name))).map((name) => join('data', below, name));
+      } catch {} // `folder` is missing, is a file, or is not readable
+      return names.filter((name) => isDataset(join(folder, name))).map((name) => join('data', child, name));
     }),
   );
-  return [...new Set(found)];
+  return [...new Set(datasets)];
 }

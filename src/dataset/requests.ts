@@ -1,10 +1,8 @@
 import { CLIENT_READS } from '../vocabulary/attempts.js';
 import { type Duck, literal } from './duck.js';
-import { bigint, count, double, instant, integer, type Table, varchar } from './schema.js';
+import { bigint, count, double, integer, nanoseconds, type Table, varchar } from './schema.js';
 
-/**
- * The table `requests`, with a row for each request of the client or of the 2022 benchmark. It is a view over `operations` and `attempts`.
- */
+/** A view over `operations` and `attempts`, with a row for each request of the client or of the 2022 benchmark. */
 export const REQUESTS = {
   name: 'requests',
   file: 'requests.csv',
@@ -12,30 +10,30 @@ export const REQUESTS = {
   sortedBy: ['run_id', 'kind', 'client', 'number'],
   columns: [
     varchar('run_id', 'The run'),
-    integer('client?', 'Number of the worker that sent it, which has one request at a time'),
+    integer('client?', 'Number of the worker that sent it. A worker sends one request at a time'),
     bigint('number', 'Number of the request, unique for its run, kind and client'),
     varchar('kind', 'read or write', { oneOf: ['read', 'write'] }),
-    instant('due_ns?', 'When it was due; in a closed loop, when it was sent'),
-    instant('sent_ns?', 'When it was first sent; null if it never was'),
-    instant(
+    nanoseconds('due_ns?', 'When it was due; in a closed loop, when it was sent'),
+    nanoseconds('sent_ns?', 'When it was first sent; null if it never was'),
+    nanoseconds(
       'done_ns?',
-      'When it ended, by its last attempt that did not time out; null if there was none, or if not recorded',
+      'When it ended; attempts that timed out do not count. Null if no attempt ended, or if the time was not recorded',
     ),
     count('attempts', 'Number of attempts'),
     varchar(
       'outcome',
-      'ok; fail: it did not happen; unknown: it may have happened or not; dropped: it was never sent',
+      'ok; fail: it did not happen; unknown: it may or may not have happened; dropped: it was never sent',
       { oneOf: ['ok', 'fail', 'unknown', 'dropped'] },
     ),
-    varchar('reason?', 'Why it did not succeed: as in attempts, or run_ended if the run ended first'),
-    varchar('error_class?', 'As in operations'),
-    double('due_s?', 'When it was due, from the start of the load; in a closed loop, when it was sent', {
+    varchar('reason?', 'Why it did not succeed: as in attempts.reason, or run_ended if the run ended first'),
+    varchar('error_class?', 'The kind of error, as in operations.error_class'),
+    double('due_s?', 'When it was due, since the start of the load; in a closed loop, when it was sent', {
       unit: 's',
     }),
     double('sent_s?', 'When it was first sent; null if it never was', { unit: 's' }),
     double(
       'latency_ms?',
-      'From when it was due to its end; null if not recorded. If it did not succeed, this can be too short, because a last attempt that timed out does not count',
+      'Time from when it was due until it ended; null if not recorded. For a request that did not succeed, this can be too short, because attempts that timed out do not count',
       { unit: 'ms' },
     ),
   ],
@@ -59,63 +57,63 @@ export const PACKED_REQUESTS_SQL = `
   FROM requests`;
 
 /**
- * When the load and the fault of each run began and ended. Without events, the load began with the first operation, and the fault at
- * `inject_at_s`.
+ * When the load and the fault of each run began and ended. If a run lacks these events, the load is taken to begin with the first
+ * operation, and the fault at `inject_at_s`.
  */
-const LOAD_TIMES = `
-  WITH happened AS (
+const LOAD_TIMES_SQL = `
+  WITH event_times AS (
     SELECT run_id, min(time_ns) FILTER (event = 'workload_started') AS start_ns,
       min(time_ns) FILTER (event = 'fault_injected') AS fault_ns, max(time_ns) FILTER (event = 'fault_lifted') AS lift_ns
     FROM events GROUP BY run_id
-  ), first AS (
+  ), first_operations AS (
     SELECT run_id, min(start_ns) AS first_ns FROM operations
-    WHERE run_id NOT IN (SELECT run_id FROM happened WHERE start_ns IS NOT NULL) GROUP BY run_id
-  ), begun AS (
+    WHERE run_id NOT IN (SELECT run_id FROM event_times WHERE start_ns IS NOT NULL) GROUP BY run_id
+  ), run_times AS (
     SELECT run_id, coalesce(start_ns, first_ns) AS start_ns, fault_ns, lift_ns, duration_s, if(fault = 'none', NULL, inject_at_s) AS inject_at_s
-    FROM runs LEFT JOIN happened USING (run_id) LEFT JOIN first USING (run_id)
+    FROM runs LEFT JOIN event_times USING (run_id) LEFT JOIN first_operations USING (run_id)
   )
   SELECT run_id, start_ns, start_ns + (duration_s * 1e9)::BIGINT AS end_ns,
     coalesce(fault_ns, start_ns + (inject_at_s * 1e9)::BIGINT) AS fault_ns, lift_ns
-  FROM begun WHERE start_ns IS NOT NULL`;
+  FROM run_times WHERE start_ns IS NOT NULL`;
 
 export const IS_READ = `op IN (${CLIENT_READS.map(literal).join(', ')})`;
 
-const ONLY_ATTEMPT = '(final AND attempt <= 1)';
+const IS_SOLE_ATTEMPT = '(final AND attempt <= 1)';
 
 /**
- * A request is `ok` if any attempt is. If no attempt is `ok`, one `unknown` attempt makes the request `unknown`. Requests with only one
- * attempt are not grouped, which saves time.
+ * Combines the client's attempts into requests. A request is `ok` if any attempt is `ok`, and otherwise `unknown` if any attempt is
+ * `unknown`. Requests with a single attempt skip the GROUP BY, which saves time.
  */
 export const ASKED_BY_CLIENTS = `
   SELECT run_id, client, operation::BIGINT AS number, if(${IS_READ}, 'read', 'write') AS kind, intended_ns AS due_ns, sent_ns, done_ns,
     attempt::BIGINT AS attempts, outcome, reason
-  FROM attempts WHERE ${ONLY_ATTEMPT}
+  FROM attempts WHERE ${IS_SOLE_ATTEMPT}
   UNION ALL
   SELECT run_id, any_value(client), operation, if(any_value(${IS_READ}), 'read', 'write'),
     min(intended_ns), min(sent_ns), coalesce(min(done_ns) FILTER (outcome = 'ok'), max(done_ns)), max(attempt),
     CASE WHEN bool_or(outcome = 'ok') THEN 'ok' WHEN bool_or(outcome = 'unknown') THEN 'unknown'
-      WHEN bool_or(outcome = 'fail') THEN 'fail' ELSE 'dropped' END AS became,
-    if(became = 'ok', NULL, coalesce(any_value(reason) FILTER (outcome = 'unknown'), any_value(reason) FILTER (final)))
-  FROM attempts WHERE NOT ${ONLY_ATTEMPT} GROUP BY run_id, operation`;
+      WHEN bool_or(outcome = 'fail') THEN 'fail' ELSE 'dropped' END AS request_outcome,
+    if(request_outcome = 'ok', NULL, coalesce(any_value(reason) FILTER (outcome = 'unknown'), any_value(reason) FILTER (final)))
+  FROM attempts WHERE NOT ${IS_SOLE_ATTEMPT} GROUP BY run_id, operation`;
 
 export const OUTCOME_OF_BENCHMARK = `
   if(outcome IN ('ok', 'fail'), outcome, 'unknown') AS outcome,
   CASE WHEN outcome = 'censored' THEN 'run_ended' WHEN error_class IN ('locked', 'checkpoint') THEN 'busy'
     WHEN error_class = 'no_leader' THEN 'unconnected' WHEN error_class IS NOT NULL THEN 'lost' END AS reason`;
 
-/** All requests that were due during the load, without `due_s`, `sent_s` and `latency_ms`, which take long to compute. */
+/** All requests that were due during the load. `due_s`, `sent_s` and `latency_ms` are left out, because they are slow to compute. */
 export const EVERY_REQUEST = `
   SELECT run_id, worker AS client, seq::BIGINT AS number, if(op = 'query', 'read', 'write') AS kind,
     start_ns AS due_ns, start_ns AS sent_ns, start_ns + latency_ns AS done_ns, 1::BIGINT AS attempts,
     ${OUTCOME_OF_BENCHMARK}, error_class
   FROM operations
   UNION ALL
-  SELECT asked.*, NULL FROM (${ASKED_BY_CLIENTS}) asked JOIN load_times USING (run_id) WHERE due_ns < end_ns`;
+  SELECT request.*, NULL FROM (${ASKED_BY_CLIENTS}) request JOIN load_times USING (run_id) WHERE due_ns < end_ns`;
 
 export async function defineRequests({ connection }: Duck): Promise<void> {
-  await connection.run(`CREATE VIEW load_times AS ${LOAD_TIMES}`);
+  await connection.run(`CREATE VIEW load_times AS ${LOAD_TIMES_SQL}`);
   await connection.run(`
     CREATE VIEW requests AS
-    SELECT asked.*, (due_ns - start_ns) / 1e9 AS due_s, (sent_ns - start_ns) / 1e9 AS sent_s, (done_ns - due_ns) / 1e6 AS latency_ms
-    FROM (${EVERY_REQUEST}) asked LEFT JOIN load_times USING (run_id)`);
+    SELECT request.*, (due_ns - start_ns) / 1e9 AS due_s, (sent_ns - start_ns) / 1e9 AS sent_s, (done_ns - due_ns) / 1e6 AS latency_ms
+    FROM (${EVERY_REQUEST}) request LEFT JOIN load_times USING (run_id)`);
 }

@@ -3,16 +3,17 @@ import { createTable } from './append.js';
 import { type Duck, literal, openDuck, PARQUET } from './duck.js';
 import type { Table } from './schema.js';
 
-/** Writes the file of a table, sorted as the table says. `rows` is what follows FROM in SQL. */
+/** Writes the file of a table, in the order of `sortedBy`. `source` is what follows FROM in SQL: a table or a subquery. */
 export async function writeTable(
   { connection }: Duck,
   { file, sortedBy }: Table,
   folder: string,
-  rows: string,
+  source: string,
 ): Promise<void> {
   const order = sortedBy.map((column) => `"${column}"`).join(', ');
+  const path = literal(join(folder, file));
   const format = file.endsWith('.csv') ? 'FORMAT csv, HEADER' : PARQUET;
-  await connection.run(`COPY (FROM ${rows} ORDER BY ${order}) TO ${literal(join(folder, file))} (${format})`);
+  await connection.run(`COPY (FROM ${source} ORDER BY ${order}) TO ${path} (${format})`);
 }
 
 export async function writeRows(table: Table, folder: string, rows: readonly object[]): Promise<void> {
