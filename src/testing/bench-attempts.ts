@@ -1,31 +1,31 @@
 import { join } from 'node:path';
-import { compared, ours, PYTHON, verdict } from './compared.js';
+import { compareCommands, ownCommand, PYTHON, reportMetric } from './compared.js';
 import { madeUpClient } from './made-up-client.js';
 import { writeCapture } from './made-up-runs.js';
 
 const RUNS = 90;
-const MOST_TIMES_PANDAS = 2.5;
-const MOST_MB = 900;
+const MAX_RATIO_TO_PANDAS = 2.5;
+const MAX_MB = 900;
 
-const PANDAS = `
+const PANDAS_SCRIPT = `
 import pathlib, sys
 import pandas as pd
 print(len(pd.concat([pd.read_csv(path, comment='#', low_memory=False) for path in pathlib.Path(sys.argv[1]).rglob('attempts.csv')])))`;
 
-/** Measures `ingest` with as many attempts as `npm run reproduce` makes. `ingest` also finds the verdicts; pandas only reads. */
+/** Measures `ingest` with as many attempts as `npm run reproduce` makes. `ingest` also checks consistency; pandas only reads. */
 export async function run(folder: string): Promise<void> {
   const captures = join(folder, 'captures');
   const load = madeUpClient({ durationS: 1.6, perS: 27_000, arrivals: 'closed', writeMs: 0.15 });
   for (let i = 0; i < RUNS; i++) writeCapture(join(captures, `run-${i}`), load);
-  await besidePandas(captures, PANDAS, MOST_TIMES_PANDAS);
+  await compareWithPandas(captures, PANDAS_SCRIPT, MAX_RATIO_TO_PANDAS);
 }
 
-/** Compares `ingest` with a program that reads the same folder with pandas. */
-export async function besidePandas(folder: string, pandas: string, mostTimes: number): Promise<void> {
-  const { peak_MB } = await compared(
-    ours('ingest', folder, '--out', `${folder}-data`),
-    { pandas: [PYTHON, '-c', pandas, folder] },
-    mostTimes,
+/** Times `ingest` against a pandas script that reads the same folder, and checks the peak memory of `ingest`. */
+export async function compareWithPandas(folder: string, script: string, maxRatio: number): Promise<void> {
+  const { peak_MB } = await compareCommands(
+    ownCommand('ingest', folder, '--out', `${folder}-data`),
+    { pandas: [PYTHON, '-c', script, folder] },
+    maxRatio,
   );
-  verdict('memory of ingest', peak_MB, 'MB', MOST_MB);
+  reportMetric('memory of ingest', peak_MB, 'MB', MAX_MB);
 }

@@ -10,73 +10,73 @@ import { withDataset } from '../results/core/open.js';
 import { nameOf } from '../results/derived/configurations.js';
 import { type Measured, measures } from '../results/derived/measures.js';
 import { NO_FAULT } from '../vocabulary/faults.js';
-import { verdict } from './compared.js';
+import { reportMetric } from './compared.js';
 
 const COMPARISONS = 1000;
 const MARGIN = 0.1;
-const SLOWER = 0.1;
-/** The most false alarms and missed differences, in % of the comparisons. */
-const [MOST_ALARMS, MOST_MISSED] = [5, 20];
+const SLOWDOWN = 0.1;
+/** The limits on false alarms and misses, in % of the comparisons. */
+const [MAX_FALSE_ALARMS, MAX_MISSES] = [5, 20];
 
-/** Of all datasets made with the client, not with dqlite-benchmark, this one has the most blocks per configuration. */
-const DATA = 'data/slow-follower';
-/** Blocks are drawn from pairs of runs. With fewer pairs, too many blocks would be copies of each other. */
-const LEAST_PAIRS = 10;
+/** This dataset is used because it has the most blocks per configuration of all datasets that were made with the client. */
+const DATASET = 'data/slow-follower';
+/** Each simulated block is a random pair of runs. Configurations with fewer pairs are skipped: their blocks would repeat too often. */
+const MIN_PAIRS = 10;
 
 /**
  * Measures how often `compare` is wrong. In a false alarm, `compare` finds a difference between a release and itself. In a miss, `compare`
- * does not find that requests take 10 % longer. Runs of the same configuration from neighbouring blocks stand for A and B. In a real
- * comparison, A and B are next to each other in one block.
+ * does not find that requests take 10 % longer. The two releases, A and B, are simulated by runs of the same configuration from
+ * neighbouring blocks. (In a real comparison, A and B run next to each other in one block.)
  */
 export async function run(): Promise<void> {
   const campaign = parse(readFileSync(packagePath('collect/compare.yml'), 'utf8'));
   const { trials, scenarios } = campaign as { trials: number; scenarios: string[] };
-  const calm = scenarios.map((one) => loadScenario(one)).find(({ faults }) => faults.length === 0)!;
-  const runs = await withDataset(packagePath(DATA), measures);
-  const questions = [...groupBy(runs, ({ configuration }) => nameOf(configuration)).values()].flatMap(
-    (same) => {
-      const pairs = neighboursIn(same);
-      const perBlock = same[0]!.configuration.fault === NO_FAULT ? calm.per_block : 1;
-      return pairs.length >= LEAST_PAIRS ? [{ pairs, perBlock }] : [];
+  const baseline = scenarios.map((one) => loadScenario(one)).find(({ faults }) => faults.length === 0)!;
+  const runs = await withDataset(packagePath(DATASET), measures);
+  const configurations = [...groupBy(runs, ({ configuration }) => nameOf(configuration)).values()].flatMap(
+    (configurationRuns) => {
+      const pairs = consecutivePairs(configurationRuns);
+      const perBlock = configurationRuns[0]!.configuration.fault === NO_FAULT ? baseline.per_block : 1;
+      return pairs.length >= MIN_PAIRS ? [{ pairs, perBlock }] : [];
     },
   );
   const rows = [3, 5, 7, trials, 2 * trials].map((blocks) => {
-    const share = (change: (one: Measured) => Measured) =>
-      (100 * decided(questions, blocks, change)) / COMPARISONS;
+    const percentDifferent = (change: (one: Measured) => Measured) =>
+      (100 * countDifferences(configurations, blocks, change)) / COMPARISONS;
     return {
       blocks,
-      'false alarms, %': share((one) => one),
-      'missed, %': 100 - share(slowed),
+      'false alarms, %': percentDifferent((one) => one),
+      'missed, %': 100 - percentDifferent(slowDown),
     };
   });
   console.log(textTable(['blocks', 'false alarms, %', 'missed, %'], rows, 1));
   const { 'false alarms, %': alarms, 'missed, %': missed } = rows.find(({ blocks }) => blocks === trials)!;
-  verdict('false alarms', alarms, '%', MOST_ALARMS);
-  verdict('missed', missed, '%', MOST_MISSED);
+  reportMetric('false alarms', alarms, '%', MAX_FALSE_ALARMS);
+  reportMetric('missed', missed, '%', MAX_MISSES);
 }
 
 /** The measures of a run, for its reads and for its writes. */
-type Run = readonly Measured[];
-type Pair = readonly [Run, Run];
+type RunMeasures = readonly Measured[];
+type RunPair = readonly [RunMeasures, RunMeasures];
 
 /** Returns pairs of runs with the same configuration that were made one after the other in the same session. */
-function neighboursIn(same: readonly Measured[]): Pair[] {
-  const trials = new Map(same[0]!.configuration.trials.map((trial) => [trial.run_id, trial]));
-  const runs = [...groupBy(same, ({ run_id }) => run_id)]
+function consecutivePairs(configurationRuns: readonly Measured[]): RunPair[] {
+  const trials = new Map(configurationRuns[0]!.configuration.trials.map((trial) => [trial.run_id, trial]));
+  const runs = [...groupBy(configurationRuns, ({ run_id }) => run_id)]
     .map(([id, run]) => ({ ...trials.get(id)!, run }))
     .sort((a, b) => a.trial - b.trial);
   const pairs = runs.slice(1).map((next, i) => [runs[i]!, next] as const);
   return pairs.filter(([a, b]) => a.sitting === b.sitting).map(([a, b]) => [a.run, b.run]);
 }
 
-/** Returns how many comparisons with this number of blocks find that something is worse or better. */
-function decided(
-  questions: readonly { pairs: readonly Pair[]; perBlock: number }[],
+/** Simulates comparisons, and counts those with a verdict of worse or better. `change` is applied to the measures of release B. */
+function countDifferences(
+  configurations: readonly { pairs: readonly RunPair[]; perBlock: number }[],
   blocks: number,
   change: (one: Measured) => Measured,
 ): number {
   const random = randomFrom(blocks);
-  const draw = (pairs: readonly Pair[], condition: string, block: string): Point[] => {
+  const draw = (pairs: readonly RunPair[], condition: string, block: string): Point[] => {
     const pair = pairs[Math.floor(random() * pairs.length)]!;
     const [a, b] = random() < 0.5 ? pair : [pair[1], pair[0]];
     return [
@@ -84,17 +84,17 @@ function decided(
       ...b.map((one) => ({ ...change(one), side: 'B' as const, condition, block })),
     ];
   };
-  const campaign = () =>
-    questions.flatMap(({ pairs, perBlock }, question) =>
-      Array.from({ length: blocks * perBlock }, (_, i) => draw(pairs, `${question}`, `${i % blocks}`)).flat(),
+  const simulateCampaign = () =>
+    configurations.flatMap(({ pairs, perBlock }, index) =>
+      Array.from({ length: blocks * perBlock }, (_, i) => draw(pairs, `${index}`, `${i % blocks}`)).flat(),
     );
-  const comparisons = Array.from({ length: COMPARISONS }, () => judge(campaign(), MARGIN));
+  const comparisons = Array.from({ length: COMPARISONS }, () => judge(simulateCampaign(), MARGIN));
   return comparisons.filter((answers) => answers.some(({ verdict }) => /worse|better/.test(verdict))).length;
 }
 
 /** Returns what a run would have measured if each request had taken longer. A closed loop then serves fewer requests. */
-function slowed(one: Measured): Measured {
-  const longer = (wait: number | null) => wait && wait * (1 + SLOWER);
-  const served = one.configuration.arrivals === 'open' ? one.served : one.served / (1 + SLOWER);
-  return { ...one, served, median_ms: longer(one.median_ms), p99_ms: longer(one.p99_ms) };
+function slowDown(one: Measured): Measured {
+  const lengthen = (wait: number | null) => wait && wait * (1 + SLOWDOWN);
+  const served = one.configuration.arrivals === 'open' ? one.served : one.served / (1 + SLOWDOWN);
+  return { ...one, served, median_ms: lengthen(one.median_ms), p99_ms: lengthen(one.p99_ms) };
 }

@@ -1,15 +1,15 @@
 import { join } from 'node:path';
-import { besidePandas, run as ofClients } from './bench-attempts.js';
+import { run as benchAttempts, compareWithPandas } from './bench-attempts.js';
 import { madeUpResults, writeResults } from './made-up-runs.js';
 import { resultsText } from './results-text.js';
 
 const RUNS = 50;
 const WORKERS = 9;
 const OPERATIONS = 12_000_000;
-const MOST_TIMES_PANDAS = 1.8;
+const MAX_RATIO_TO_PANDAS = 1.8;
 
-/** The fastest way to read the same files with pandas. It checks and writes nothing. */
-const PANDAS = `
+/** The fastest way to read the same files with pandas. Unlike `ingest`, it validates nothing and writes nothing. */
+const PANDAS_SCRIPT = `
 import io, pathlib, sys
 import pandas as pd
 def read(path):
@@ -19,22 +19,22 @@ def read(path):
     return pd.concat([ok, pd.DataFrame({'start_ns': [int(l[:19]) for l in lines], 'error': [l[20:] for l in lines]})]).assign(file=str(path))
 print(len(pd.concat([read(path) for path in pathlib.Path(sys.argv[1]).glob('*/*')])))`;
 
-/** Measures `ingest` with as many operations as in 2022, and with the client's attempts. */
+/** Measures `ingest` with as many operations as the 2022 evaluation had, and then with the client's attempts. */
 export async function run(folder: string): Promise<void> {
-  const results = join(folder, 'results');
-  const [reads, writes] = [madeUp(OPERATIONS / RUNS / WORKERS - 1000), madeUp(1000)];
+  const outputFolder = join(folder, 'results');
+  const [reads, writes] = [madeUpFileText(OPERATIONS / RUNS / WORKERS - 1000), madeUpFileText(1000)];
   for (let i = 0; i < RUNS; i++) {
     const files = Array.from({ length: WORKERS }, (_, worker) => [
       [`${worker}-query-1700000060`, reads],
       [`${worker}-exec-1700000060`, writes],
     ]);
-    writeResults(join(results, `run-${i}`), Object.fromEntries(files.flat()));
+    writeResults(join(outputFolder, `run-${i}`), Object.fromEntries(files.flat()));
   }
-  await besidePandas(results, PANDAS, MOST_TIMES_PANDAS);
-  await ofClients(folder);
+  await compareWithPandas(outputFolder, PANDAS_SCRIPT, MAX_RATIO_TO_PANDAS);
+  await benchAttempts(folder);
 }
 
-function madeUp(operations: number): string {
+function madeUpFileText(operations: number): string {
   const errors = Math.round(operations * 0.03);
   return resultsText(
     madeUpResults(Math.round(operations) - errors, new Array(errors).fill('database is locked')),

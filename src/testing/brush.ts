@@ -1,45 +1,45 @@
 import type { Page } from 'playwright-core';
 
-/** Waits until the explorer's count of operations no longer changes. Returns its text. */
+/** Waits until the explorer's count of operations no longer changes, and returns the text of the count. */
 export async function counted(page: Page): Promise<string> {
   await page.waitForFunction(() => / operations$/.test(document.getElementById('count')!.textContent!));
-  let before = '';
+  let previous = '';
   for (;;) {
-    const now = (await page.locator('#count').textContent())!;
-    if (now === before) return now;
-    before = now;
+    const current = (await page.locator('#count').textContent())!;
+    if (current === previous) return current;
+    previous = current;
     await page.waitForTimeout(300);
   }
 }
 
-/** Drags a selection over the explorer's first chart. Returns how long each step took, in ms. */
-export async function brush(page: Page, steps: number): Promise<number[]> {
+/** Drags a selection over the explorer's first chart. Returns how long the explorer took to react to each mouse move, in ms. */
+export async function brush(page: Page, moves: number): Promise<number[]> {
   const chart = page.locator('#overview svg .background').first();
   await chart.scrollIntoViewIfNeeded();
   const plot = (await chart.boundingBox())!;
   const y = plot.y + plot.height / 2;
-  const from = plot.x + plot.width / 2;
-  await page.mouse.move(from, y);
+  const startX = plot.x + plot.width / 2;
+  await page.mouse.move(startX, y);
   await page.mouse.down();
-  const times: number[] = [];
-  for (let step = 1; step <= steps; step++) {
-    const changed = page.evaluate(
+  const timesMs: number[] = [];
+  for (let move = 1; move <= moves; move++) {
+    const countChange = page.evaluate(
       () =>
         new Promise<void>((done) => {
           const count = document.getElementById('count')!;
-          const seen = new MutationObserver(() => {
-            seen.disconnect();
+          const observer = new MutationObserver(() => {
+            observer.disconnect();
             done();
           });
-          seen.observe(count, { childList: true, characterData: true, subtree: true });
+          observer.observe(count, { childList: true, characterData: true, subtree: true });
           setTimeout(done, 20_000);
         }),
     );
     const start = performance.now();
-    await page.mouse.move(from + step * 4, y);
-    await changed;
-    times.push(performance.now() - start);
+    await page.mouse.move(startX + move * 4, y);
+    await countChange;
+    timesMs.push(performance.now() - start);
   }
   await page.mouse.up();
-  return times;
+  return timesMs;
 }

@@ -5,76 +5,75 @@ import { textTable } from '../common/table.js';
 
 export type Command = readonly [string, ...string[]];
 
-interface Measured {
+interface Usage {
   /** The duration, including the start of the program. */
   s: number;
   peak_MB: number;
 }
 
 const ROUNDS = Number(process.env['BENCH_REPEATS'] ?? 3);
-const LOOK_MS = 20;
+const POLL_MS = 20;
 
-/** The Python that finds Debian's packages, if there is one. Another Python on the PATH does not find them. */
+/** The system's Python is preferred, because another Python on the PATH would not find Debian's packages, such as pandas. */
 export const PYTHON = existsSync('/usr/bin/python3') ? '/usr/bin/python3' : 'python3';
 
-/** Returns a command of this project. */
-export const ours = (...args: string[]): Command => [
+export const ownCommand = (...args: string[]): Command => [
   process.execPath,
   packagePath('dist/src/cli/main.js'),
   ...args,
 ];
 
 /**
- * Measures a command and its peers in turn, so that other programs on the machine disturb all of them equally. Leaves out peers that
- * fail. The command may take at most `mostTimes` times as long as each peer.
+ * Measures a command and its peers (other programs for the same job) in alternation, so that background load affects all of them equally.
+ * Peers that fail are left out. `maxTimeRatio` limits the command's median time divided by that of each peer.
  */
-export async function compared(
-  own: Command,
+export async function compareCommands(
+  subject: Command,
   peers: Readonly<Record<string, Command>> = {},
-  mostTimes?: number,
-): Promise<Measured> {
-  const commands = Object.entries({ 'dqlite-reliability': own, ...peers });
-  const all: Measured[][] = commands.map(() => []);
+  maxTimeRatio?: number,
+): Promise<Usage> {
+  const commands = Object.entries({ 'dqlite-reliability': subject, ...peers });
+  const usages: Usage[][] = commands.map(() => []);
   for (let round = 0; round < ROUNDS; round++)
     for (const [i, [name, command]] of commands.entries()) {
-      const found = await measured(command).catch((error) => {
+      const usage = await measureCommand(command).catch((error) => {
         if (i === 0) throw error;
         if (round === 0)
           console.log(`${name} is left out: ${error.stderr?.split('\n').at(-1) || error.shortMessage}`);
       });
-      if (found) all[i]!.push(found);
+      if (usage) usages[i]!.push(usage);
     }
   const rows = commands.flatMap(([command], i) => {
-    const [s, memory] = [all[i]!.map((one) => one.s), all[i]!.map((one) => one.peak_MB)];
+    const [s, memory] = [usages[i]!.map((one) => one.s), usages[i]!.map((one) => one.peak_MB)];
     return s.length > 0 ? [{ command, s: percentile(s, 0.5), peak_MB: Math.max(...memory) }] : [];
   });
   console.log(textTable(['command', 's', 'peak_MB'], rows, 2));
   const [first, ...others] = rows;
-  for (const { command, s } of others) verdict(`time/${command}`, first!.s / s, '×', mostTimes);
+  for (const { command, s } of others) reportMetric(`time/${command}`, first!.s / s, '×', maxTimeRatio);
   return first!;
 }
 
-export async function measured([program, ...args]: Command, options: Options = {}): Promise<Measured> {
+export async function measureCommand([program, ...args]: Command, options: Options = {}): Promise<Usage> {
   const start = performance.now();
-  const running = execa(program, args, options);
+  const child = execa(program, args, options);
   let peak_MB = 0;
-  const watch = setInterval(() => {
+  const poller = setInterval(() => {
     try {
-      // VmHWM is the peak so far, so only an increase after the last look is missed
-      const [, kB] = /^VmHWM:\s*(\d+)/m.exec(readFileSync(`/proc/${running.pid}/status`, 'utf8'))!;
+      // VmHWM is the peak so far, so only an increase after the final poll is missed
+      const [, kB] = /^VmHWM:\s*(\d+)/m.exec(readFileSync(`/proc/${child.pid}/status`, 'utf8'))!;
       peak_MB = Math.round(Number(kB) / 1000);
     } catch {} // the process has ended
-  }, LOOK_MS);
-  await running.finally(() => clearInterval(watch));
+  }, POLL_MS);
+  await child.finally(() => clearInterval(poller));
   return { s: (performance.now() - start) / 1000, peak_MB };
 }
 
 /** Prints a number with its limit, if there is one. If the number is above the limit, the exit code becomes 1. */
-export function verdict(what: string, value: number, unit: string, limit?: number): void {
-  const holds = limit === undefined || value <= limit;
-  const words = limit === undefined ? '' : ` (limit: ${limit} ${unit}) ${holds ? 'holds' : 'DOES NOT HOLD'}`;
-  console.log(`${what}: ${Number(value.toPrecision(3))} ${unit}${words}`);
-  if (!holds) process.exitCode = 1;
+export function reportMetric(label: string, value: number, unit: string, limit?: number): void {
+  const isOk = limit === undefined || value <= limit;
+  const suffix = limit === undefined ? '' : ` (limit: ${limit} ${unit}) ${isOk ? 'holds' : 'DOES NOT HOLD'}`;
+  console.log(`${label}: ${Number(value.toPrecision(3))} ${unit}${suffix}`);
+  if (!isOk) process.exitCode = 1;
 }
 
 export function percentile(values: readonly number[], share: number): number {

@@ -1,17 +1,17 @@
 import type { Clock } from '../../collect/observe/clock.js';
 
 const START_MS = 1_700_000_000_000;
-/** How long a test's work may take, in real time. Files may be slow; sleeping on this clock takes no time. */
-const PATIENCE_MS = 60_000;
+/** The limit on a test's work, in real time. It allows for slow file access; sleeping on the fake clock takes no real time. */
+const TIMEOUT_MS = 60_000;
 
-/** A clock for tests. Time only passes in {@link during}. When all work sleeps, the clock jumps to the next wake-up. */
+/** A clock for tests. Time passes only in {@link advanceUntilDone}: whenever all work sleeps, the clock jumps to the next wake-up. */
 export class FakeClock implements Clock {
   private elapsed = 0;
-  private setBy = 0;
-  private readonly waiting = new Set<{ readonly at: number; readonly wake: () => void }>();
+  private wallOffsetMs = 0;
+  private readonly sleepers = new Set<{ readonly at: number; readonly wake: () => void }>();
 
   nowMs(): number {
-    return START_MS + this.elapsed + this.setBy;
+    return START_MS + this.elapsed + this.wallOffsetMs;
   }
 
   elapsedMs(): number {
@@ -19,43 +19,43 @@ export class FakeClock implements Clock {
   }
 
   setWall(byMs: number): void {
-    this.setBy += byMs;
+    this.wallOffsetMs += byMs;
   }
 
   sleep(ms: number, signal?: AbortSignal): Promise<void> {
     return new Promise((resolve, reject) => {
       if (signal?.aborted) return reject(signal.reason);
-      const stop = () => {
-        this.waiting.delete(entry);
+      const onAbort = () => {
+        this.sleepers.delete(sleeper);
         reject(signal!.reason);
       };
-      const entry = {
+      const sleeper = {
         at: this.elapsed + Math.max(0, ms),
         wake: () => {
-          signal?.removeEventListener('abort', stop);
+          signal?.removeEventListener('abort', onAbort);
           resolve();
         },
       };
-      signal?.addEventListener('abort', stop, { once: true });
-      this.waiting.add(entry);
+      signal?.addEventListener('abort', onAbort, { once: true });
+      this.sleepers.add(sleeper);
     });
   }
 
   async during<T>(work: Promise<T>): Promise<T> {
-    let over = false;
-    const done = () => {
-      over = true;
+    let isDone = false;
+    const markDone = () => {
+      isDone = true;
     };
-    work.then(done, done);
-    const end = performance.now() + PATIENCE_MS;
+    work.then(markDone, markDone);
+    const deadline = performance.now() + TIMEOUT_MS;
     for (;;) {
-      // work that does not sleep is done after four turns of the event loop; only files and sockets may take longer
+      // four turns of the event loop let the work reach its next sleep, unless it waits for a file or a socket
       for (let i = 0; i < 4; i++) await new Promise((resolve) => setImmediate(resolve));
-      if (over) return work;
-      if (performance.now() > end) throw new Error('the work does not end');
-      const [first] = [...this.waiting].sort((a, b) => a.at - b.at);
+      if (isDone) return work;
+      if (performance.now() > deadline) throw new Error('the work does not end');
+      const [first] = [...this.sleepers].sort((a, b) => a.at - b.at);
       if (!first) continue;
-      this.waiting.delete(first);
+      this.sleepers.delete(first);
       this.elapsed = Math.max(this.elapsed, first.at);
       first.wake();
     }

@@ -6,7 +6,7 @@ import { temporaryFolder } from './made-up-runs.js';
 
 export type FakeHost = ReturnType<typeof fakeHost>;
 
-/** Simulates a machine for tests of set-up. `commands` are its only programs: shell scripts in $BIN. Scripts may write into $FOLDER. */
+/** Simulates a machine for tests of src/setup. Its only programs are the shell scripts in `commands`, which can use $BIN and $FOLDER. */
 export function fakeHost(t: TestContext, commands: Record<string, string>, host: Partial<Host> = {}) {
   const folder = temporaryFolder(t);
   const bin = join(folder, 'bin');
@@ -14,8 +14,8 @@ export function fakeHost(t: TestContext, commands: Record<string, string>, host:
   writeFileSync(join(folder, 'calls'), '');
   for (const [name, script] of Object.entries(commands)) {
     const head = `#!/bin/sh\nFOLDER='${folder}' BIN='${bin}'\nPATH=/usr/bin:/bin\n`;
-    const note = `echo "${name} $*" >>"$FOLDER/calls"\n`;
-    writeFileSync(join(bin, name), `${head}${note}${script}\n`, { mode: 0o755 });
+    const logCall = `echo "${name} $*" >>"$FOLDER/calls"\n`;
+    writeFileSync(join(bin, name), `${head}${logCall}${script}\n`, { mode: 0o755 });
   }
   return {
     ...({ path: bin, platform: 'linux', root: false, debian: false, systemd: false, ...host } as Host),

@@ -18,48 +18,48 @@ export function typed(
   { folder, command, env = {} }: Installed,
   ...args: readonly string[]
 ): ResultPromise<{ reject: false; all: true }> {
-  const [program, ...first] = command;
-  return execa(program!, [...first, ...args], { ...place(folder, env), reject: false, all: true });
+  const [program, ...prefix] = command;
+  return execa(program!, [...prefix, ...args], { ...inTerminal(folder, env), reject: false, all: true });
 }
 
 /** Returns options for execa that start a program as from a user's terminal, without the environment variables of npm. */
-function place(folder: string, env: Readonly<Record<string, string>> = {}) {
-  const own = Object.entries(process.env).filter(([name]) => !/^(npm_|INIT_CWD|NODE_PATH)/i.test(name));
-  return { cwd: folder, extendEnv: false, env: { ...Object.fromEntries(own), ...env } };
+function inTerminal(folder: string, env: Readonly<Record<string, string>> = {}) {
+  const userEnv = Object.entries(process.env).filter(([name]) => !/^(npm_|INIT_CWD|NODE_PATH)/i.test(name));
+  return { cwd: folder, extendEnv: false, env: { ...Object.fromEntries(userEnv), ...env } };
 }
 
-const [, EXAMPLE] = /```ts\n(?:import [^\n]*\n)+(.*?)```/s.exec(
+const [, README_EXAMPLE] = /```ts\n(?:import [^\n]*\n)+(.*?)```/s.exec(
   readFileSync(packagePath('figures/README.md'), 'utf8'),
 )!;
 /** The example of figures/README.md, with the import that works in any folder. */
-const OWN_FIGURE = `import { figure, type Trial, trials } from 'dqlite-reliability';\n${EXAMPLE}`;
+const OWN_FIGURE = `import { figure, type Trial, trials } from 'dqlite-reliability';\n${README_EXAMPLE}`;
 
-/** Checks that `figures` and `report` use the example dataset, also for a user's own figure. Errors must call the program `calledAs`. */
-export async function assertShowsExample(installed: Installed, calledAs: string): Promise<void> {
-  const { folder } = installed;
+/** Checks that `figures` and `report` use the example dataset, even for a user's own figure, and that errors name `programName`. */
+export async function assertShowsExample(installation: Installed, programName: string): Promise<void> {
+  const { folder } = installation;
   await writeFile(join(folder, 'my-figure.ts'), OWN_FIGURE);
   await writeFile(join(folder, 'broken.ts'), 'export default figure({');
-  const chosen = ['--only', 'baseline,reads-by-fault'];
-  const drawn = await typed(installed, 'figures', 'my-figure.ts', 'broken.ts', ...chosen);
-  assert.equal(drawn.exitCode, 0, drawn.all);
+  const selection = ['--only', 'baseline,reads-by-fault'];
+  const figures = await typed(installation, 'figures', 'my-figure.ts', 'broken.ts', ...selection);
+  assert.equal(figures.exitCode, 0, figures.all);
   assert.match(
-    drawn.all,
+    figures.all,
     /uses the example.*broken\.ts cannot be used:\n +broken\.ts:1:.*in figures\/example/s,
   );
   const files = await readdir(join(folder, 'figures/example'));
   for (const name of ['baseline.svg', 'baseline.pdf', 'reads-by-fault.png'])
     assert.ok(files.includes(name), name);
 
-  const report = await typed(installed, 'report', '--out', 'report.html');
+  const report = await typed(installation, 'report', '--out', 'report.html');
   assert.equal(report.exitCode, 0, report.all);
   assert.match(await readFile(join(folder, 'report.html'), 'utf8'), /^<!doctype html>.*vega/is);
 
-  const { all } = await typed(installed, 'summary', '--data', 'nothing');
-  assert.match(all, new RegExp(`expected a folder that "${calledAs} ingest" made`));
+  const { all } = await typed(installation, 'summary', '--data', 'nothing');
+  assert.match(all, new RegExp(`expected a folder that "${programName} ingest" made`));
 }
 
-export async function assertExplores(installed: Installed): Promise<void> {
-  const explorer = typed(installed, 'explore', '--no-open');
+export async function assertExplores(installation: Installed): Promise<void> {
+  const explorer = typed(installation, 'explore', '--no-open');
   try {
     const [line] = await once(explorer.stdout!, 'data');
     const address = new URL(String(line).trim());
@@ -97,8 +97,8 @@ export async function assertCompiles({ folder }: Installed): Promise<void> {
   await writeFile(join(folder, 'program.mts'), PROGRAM);
   await writeFile(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions, files: ['program.mts'] }));
   const compiler = packagePath('node_modules/typescript-native/bin/tsc');
-  const compiled = await execa(process.execPath, [compiler, '-p', folder], { reject: false, all: true });
-  assert.equal(compiled.exitCode, 0, compiled.all);
-  const { stdout } = await execa(process.execPath, ['program.mjs'], place(folder));
+  const compilation = await execa(process.execPath, [compiler, '-p', folder], { reject: false, all: true });
+  assert.equal(compilation.exitCode, 0, compilation.all);
+  const { stdout } = await execa(process.execPath, ['program.mjs'], inTerminal(folder));
   assert.equal(stdout, 'true true true function');
 }

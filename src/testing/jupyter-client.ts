@@ -4,7 +4,7 @@ import { execa } from 'execa';
 import type { Output } from '../notebook/ipynb.js';
 import { KERNEL } from '../notebook/kernel-spec.js';
 
-const CLIENT = `
+const CLIENT_SCRIPT = `
 import json, sys
 from jupyter_client.manager import start_new_kernel
 job = json.load(sys.stdin)
@@ -25,7 +25,7 @@ export interface Answered {
   readonly outputs: Output[];
 }
 
-/** Runs cells with Jupyter; `env` says where the kernel is. Temporary files go to `scratch`. */
+/** Runs cells with Jupyter's own client. `env` must let Jupyter find the kernel. Temporary files go to the folder `scratch`. */
 export async function askKernel(
   cells: readonly string[],
   cwd: string,
@@ -33,7 +33,7 @@ export async function askKernel(
   env: Readonly<Record<string, string>>,
 ): Promise<Answered[]> {
   const answers = join(scratch, 'answers.json');
-  await execa(await jupytersPython(), ['-c', CLIENT], {
+  await execa(await jupytersPython(), ['-c', CLIENT_SCRIPT], {
     input: JSON.stringify({ cells, answers, cwd }),
     env: { ...env, TZ: 'UTC', NO_COLOR: '1' },
     timeout: 600_000,
@@ -41,17 +41,17 @@ export async function askKernel(
   return JSON.parse(await readFile(answers, 'utf8'));
 }
 
-/** Returns the output of a cell, including errors. */
+/** Returns what a cell printed to stdout and stderr. */
 export function said({ outputs }: Answered): string {
   return outputs.map((output) => (output.output_type === 'stream' ? output.text : '')).join('');
 }
 
-/** Returns the Python that Jupyter uses, which may not be the first on the PATH. */
+/** Returns the Python that Jupyter uses, which is not always the first on the PATH. */
 export async function jupytersPython(): Promise<string> {
-  const { stdout: front } = await execa('sh', [
+  const { stdout: launcher } = await execa('sh', [
     '-c',
     'command -v jupyter-lab || command -v jupyter-notebook',
   ]);
-  const [, python] = /^#!\s*(\S+)/.exec(await readFile(front, 'utf8')) ?? [];
+  const [, python] = /^#!\s*(\S+)/.exec(await readFile(launcher, 'utf8')) ?? [];
   return python ?? 'python3';
 }

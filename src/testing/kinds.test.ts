@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { findTests, type Kind, kindOf } from './kinds.js';
+import { findTests, type Kind, testKindOf } from './kinds.js';
 import { temporaryFolder } from './made-up-runs.js';
 
 function found(t: TestContext, kinds: readonly Kind[], parts: readonly string[]) {
@@ -18,13 +18,13 @@ function found(t: TestContext, kinds: readonly Kind[], parts: readonly string[])
 }
 
 test('the name of a test file tells its kind', () => {
-  assert.equal(kindOf('src/a.test.js'), 'unit');
-  assert.equal(kindOf('src/start-engine.test.js'), 'unit');
-  assert.equal(kindOf('src/cut.cluster.test.js'), 'cluster');
-  assert.equal(kindOf('src/cluster.js'), undefined);
-  assert.equal(kindOf('src/a.test.js.map'), undefined);
+  assert.equal(testKindOf('src/a.test.js'), 'unit');
+  assert.equal(testKindOf('src/start-engine.test.js'), 'unit');
+  assert.equal(testKindOf('src/cut.cluster.test.js'), 'cluster');
+  assert.equal(testKindOf('src/cluster.js'), undefined);
+  assert.equal(testKindOf('src/a.test.js.map'), undefined);
   assert.throws(
-    () => kindOf('a.clutser.test.js'),
+    () => testKindOf('a.clutser.test.js'),
     /unknown kind of test: clutser \(did you mean cluster\?\)/,
   );
 });

@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { unknownName } from '../common/errors.js';
 
 /**
- * The kinds of tests (see .github/CONTRIBUTING.md), each with the purposes for which `setUp` prepares the machine. Among the kinds
- * without clusters, the slow kinds come first, so that no processor is idle at the end.
+ * The kinds of tests (see .github/CONTRIBUTING.md), each with what `setUp` must prepare for it. Tests start in this order.
+ * Among the kinds without clusters, the slow ones come first, so that no core is idle at the end.
  */
-export const KINDS = {
+export const TEST_KINDS = {
   kernel: ['jupyter'],
   browser: ['chromium'],
   command: [],
@@ -16,32 +16,32 @@ export const KINDS = {
   cluster: ['collect'],
   long: ['long'],
 } as const;
-export type Kind = keyof typeof KINDS;
+export type Kind = keyof typeof TEST_KINDS;
 
 export const WITH_CLUSTERS: readonly Kind[] = ['process', 'cluster'];
 export const WITHOUT_CLUSTERS: readonly Kind[] = ['kernel', 'browser', 'command', 'committed', 'unit'];
-const NAMES = Object.keys(KINDS) as Kind[];
+const KIND_NAMES = Object.keys(TEST_KINDS) as Kind[];
 
 export interface Batch {
   readonly kind: Kind;
   readonly files: readonly string[];
 }
 
-export function kindOf(file: string): Kind | undefined {
+export function testKindOf(file: string): Kind | undefined {
   const match = /(?:\.([^./]+))?\.test\.js$/.exec(file);
   if (!match) return undefined;
-  const kind = NAMES.find((name) => name === (match[1] ?? 'unit'));
+  const kind = KIND_NAMES.find((name) => name === (match[1] ?? 'unit'));
   if (kind) return kind;
-  throw unknownName('kind of test', match[1]!, NAMES);
+  throw unknownName('kind of test', match[1]!, KIND_NAMES);
 }
 
-/** Finds the compiled test files of these kinds below `folder`. If `parts` are given, the path must contain one of them. */
-export function findTests(folder: string, kinds: readonly Kind[], parts: readonly string[] = []): Batch[] {
+/** Finds the compiled test files of these kinds below `folder`. If there are `filters`, a path must contain one of them. */
+export function findTests(folder: string, kinds: readonly Kind[], filters: readonly string[] = []): Batch[] {
   const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).sort();
   const isWanted = (file: string) =>
-    parts.length === 0 || parts.some((part) => file.includes(part.replace(/\.ts$/, '')));
-  return NAMES.filter((name) => kinds.includes(name))
-    .map((kind) => ({ kind, files: files.filter((file) => kindOf(file) === kind && isWanted(file)) }))
+    filters.length === 0 || filters.some((substring) => file.includes(substring.replace(/\.ts$/, '')));
+  return KIND_NAMES.filter((name) => kinds.includes(name))
+    .map((kind) => ({ kind, files: files.filter((file) => testKindOf(file) === kind && isWanted(file)) }))
     .filter((batch) => batch.files.length > 0)
     .map(({ kind, files }) => ({ kind, files: files.map((file) => join(folder, file)) }));
 }

@@ -4,13 +4,13 @@ import { writeCapture } from './made-up-runs.js';
 
 const pause = { fault: 'pause', target_role: 'leader' } as const;
 const crash = { fault: 'crash', target_role: 'leader' } as const;
-const full = { fault: 'disk-full', target_role: 'leader' } as const;
+const diskFull = { fault: 'disk-full', target_role: 'leader' } as const;
 const follower = { target_role: 'follower' } as const;
-const late = { ...follower, fault: 'network-delay', severity_unit: 'ms', lift_at_s: 11 };
+const delay = { ...follower, fault: 'network-delay', severity_unit: 'ms', lift_at_s: 11 };
 const outage = { fromS: 5, toS: 9 };
-const none = { fromS: 5, toS: 5 };
+const none = { fromS: 5, toS: 5 }; // an empty outage: the fault is injected, but clients get their answers
 
-/** The scenarios of the campaign, by default with three trials. `writesMs` lists the duration of a write for each trial. */
+/** The scenarios of the campaign, by default with three trials. `writesMs` gives each trial its own `writeMs`. */
 const SCENARIOS: Record<string, MadeUpLoad & { trials?: number; writesMs?: readonly number[] }> = {
   baseline: { finalReads: 5 },
   'baseline-closed': { arrivals: 'closed' },
@@ -18,40 +18,44 @@ const SCENARIOS: Record<string, MadeUpLoad & { trials?: number; writesMs?: reado
   'pause-leader-closed': { outage, arrivals: 'closed', run: { ...pause, lift_at_s: 11 } },
   // the outage lasts until the lift
   'pause-leader-long': { trials: 2, outage, run: { ...pause, lift_at_s: 9 } },
-  // for a moment, the new leader does not have a write that succeeded
+  // one read from the new leader misses an acknowledged write
   'crash-leader': { outage: { fromS: 5, toS: 10 }, unknown: 1, stale: 1050, run: crash },
   'disk-throttle-follower': {
     outage: none,
     writeMs: 12,
     run: { ...follower, fault: 'disk-throttle', severity: 100_000, severity_unit: 'bytes_per_s' },
   },
-  'network-delay-follower': { outage: none, run: { ...late, severity: 10 }, writesMs: [5, 5.01, 5] },
-  'network-delay-follower-far': { outage: none, run: { ...late, severity: 100 }, writesMs: [6.1, 6.4, 6.25] },
+  'network-delay-follower': { outage: none, run: { ...delay, severity: 10 }, writesMs: [5, 5.01, 5] },
+  'network-delay-follower-far': {
+    outage: none,
+    run: { ...delay, severity: 100 },
+    writesMs: [6.1, 6.4, 6.25],
+  },
   // writes in the outage get no answer
-  'quorum-lost': { trials: 2, outage, unknown: 1000, run: { ...full, lift_at_s: 9 } },
+  'quorum-lost': { trials: 2, outage, unknown: 1000, run: { ...diskFull, lift_at_s: 9 } },
 };
 
-/** How many seconds clients get no answer, by role, delay in ms and length of the fault in s. A delay of 1 ms is not confirmed. */
-const SWEEP = {
+/** The length of the outage, by role, network delay in ms, and length of the fault in s. Runs with 1 ms are marked as not confirmed. */
+const SWEEP_OUTAGE_S = {
   leader: { 1: { 10: 0 }, 5: { 4: 0, 10: 0 }, 50: { 4: 2, 10: 4 }, 500: { 4: 3, 10: 9 } },
   follower: { 5: { 4: 0, 10: 0 }, 50: { 4: 0, 10: 0 }, 500: { 4: 0, 10: 2 } },
 };
 const SWEEP_AT_S = 4;
 
 /** How long a write takes, in ms, by the load in % of the capacity. */
-const LOADS = { 20: 5, 40: 6, 60: 7, 80: 20, 120: 1500 };
+const WRITE_MS_BY_LOAD = { 20: 5, 40: 6, 60: 7, 80: 20, 120: 1500 };
 const CAPACITY_PER_S = 50;
 
 /** Writes the captures of a made-up campaign that used the client. Blocks start half an hour apart. */
 export function writeClientCampaign(folder: string): void {
-  let made = 0;
+  let runCount = 0;
   const write = (name: string, trials: number, loadOf: (trial: number) => MadeUpLoad) => {
     for (let trial = 1; trial <= trials; trial++) {
       const { run, ...load } = loadOf(trial);
-      made = (made + 1) % 100;
-      const started = new Date(Date.UTC(2023, 10, 14) + (trial * 1800 + made * 15) * 1000);
-      const own = { ...run, trial, block: trial, started_at: started.toISOString() };
-      writeCapture(join(folder, `${name}-t${trial}`), madeUpClient({ ...load, run: own }));
+      runCount = (runCount + 1) % 100;
+      const started = new Date(Date.UTC(2023, 10, 14) + (trial * 1800 + runCount * 15) * 1000);
+      const runFields = { ...run, trial, block: trial, started_at: started.toISOString() };
+      writeCapture(join(folder, `${name}-t${trial}`), madeUpClient({ ...load, run: runFields }));
     }
   };
   for (const [scenario, { trials = 3, writesMs, ...load }] of Object.entries(SCENARIOS))
@@ -60,18 +64,18 @@ export function writeClientCampaign(folder: string): void {
       ...(writesMs && { writeMs: writesMs[trial - 1]! }),
       run: { ...load.run, scenario },
     }));
-  for (const [target_role, severities] of Object.entries(SWEEP))
-    for (const [ms, costs] of Object.entries(severities))
-      for (const [forS, lasts] of Object.entries(costs))
-        write(`sweep-network-delay-${target_role}-${ms}ms-${forS}s`, 2, () => ({
-          ...{ durationS: 16, perS: 40, outage: { fromS: SWEEP_AT_S, toS: SWEEP_AT_S + lasts } },
+  for (const [target_role, severities] of Object.entries(SWEEP_OUTAGE_S))
+    for (const [delayMs, outages] of Object.entries(severities))
+      for (const [faultS, outageS] of Object.entries(outages))
+        write(`sweep-network-delay-${target_role}-${delayMs}ms-${faultS}s`, 2, () => ({
+          ...{ durationS: 16, perS: 40, outage: { fromS: SWEEP_AT_S, toS: SWEEP_AT_S + outageS } },
           run: {
-            ...{ scenario: 'sweep-network-delay', fault: 'network-delay', fault_confirmed: ms !== '1' },
-            ...{ target_role: target_role as 'leader', severity: Number(ms), severity_unit: 'ms' },
-            lift_at_s: SWEEP_AT_S + Number(forS),
+            ...{ scenario: 'sweep-network-delay', fault: 'network-delay', fault_confirmed: delayMs !== '1' },
+            ...{ target_role: target_role as 'leader', severity: Number(delayMs), severity_unit: 'ms' },
+            lift_at_s: SWEEP_AT_S + Number(faultS),
           },
         }));
-  for (const [percent, writeMs] of Object.entries(LOADS))
+  for (const [percent, writeMs] of Object.entries(WRITE_MS_BY_LOAD))
     write(`capacity-${percent}pct`, 3, () => {
       const settings = { arrivals: 'open', rate: `${percent}%`, policy: 'one-writer' };
       const run = {

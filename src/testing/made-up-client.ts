@@ -1,31 +1,32 @@
 import { csv } from '../common/csv.js';
 import { TABLES } from '../dataset/schema.js';
-import { type MadeUpCapture, START_NS } from './made-up-runs.js';
+import { type MadeUpCapture, START_NS, toNs } from './made-up-runs.js';
 
 export interface MadeUpLoad {
   durationS?: number;
   perS?: number;
   arrivals?: 'open' | 'closed';
-  /** Requests that are due in this time are answered at `toS`. The event `fault_injected` is at `faultS`, by default at `fromS`. */
+  /** Requests that are due in this interval are answered at `toS`. The event `fault_injected` is at `faultS`, by default at `fromS`. */
   outage?: { fromS: number; toS: number; faultS?: number };
-  /** Every third request that is due in this time is only answered at `toS`. */
+  /** Every third request that is due in this interval is not answered until `toS`. */
   hanging?: { fromS: number; toS: number };
   /** How many of the first writes in the outage are never answered. */
   unknown?: number;
   /** How many of the last operations are dropped. */
   dropped?: number;
-  /** Operation `stale` reads the last value written, but the next read returns an older one. `stale` must be a multiple of 10. */
+  /** The number of an operation, a multiple of 10. It reads the latest value, and the next read returns an older one (a stale read). */
   stale?: number;
   /** How long a write takes, in ms. Reads are five times as fast. */
   writeMs?: number;
+  /** How many reads follow after the end of the load. */
   finalReads?: number;
   run?: MadeUpCapture['run'];
 }
 
-const SLOTS = 8;
-const READING_NS = 5_000_000n;
+const WORKERS = 8;
+const CLOCK_AT_START_NS = 5_000_000n;
 
-interface Row {
+interface MadeUpOperation {
   operation: number;
   due: bigint;
   sent: bigint | null;
@@ -33,11 +34,10 @@ interface Row {
   outcome: 'ok' | 'unknown' | 'dropped';
 }
 
-/** Returns a made-up capture of the client. Reads and writes take turns at equal intervals, so that tests know the results. */
+/** Returns a made-up capture of the client. Reads and writes alternate at equal intervals, so that tests can predict the results. */
 export function madeUpClient(load: MadeUpLoad = {}): MadeUpCapture {
   const { durationS = 20, perS = 100, arrivals = 'open', outage, run } = load;
-  const rows = rowsOf(load);
-  const ns = (s: number) => BigInt(Math.round(s * 1e9));
+  const rows = makeOperations(load);
   const counts = { offered: rows.length, ok: 0, fail: 0, unknown: 0, dropped: 0 };
   for (const { outcome } of rows) counts[outcome] += 1;
   const events: [atS: number, event: string, node: string, detail?: string][] = [
@@ -55,7 +55,7 @@ export function madeUpClient(load: MadeUpLoad = {}): MadeUpCapture {
       workload: 'registers',
       driver_node: 'client',
       driver_role: 'client',
-      workers: SLOTS,
+      workers: WORKERS,
       duration_s: durationS,
       arrivals,
       offered_per_s: arrivals === 'open' ? perS : null,
@@ -65,16 +65,16 @@ export function madeUpClient(load: MadeUpLoad = {}): MadeUpCapture {
       ...run,
     },
     results: {
-      'attempts.csv': attemptsText(rows, load.stale),
-      'client.json': clientText(counts, durationS),
+      'attempts.csv': attemptsCsv(rows, load.stale),
+      'client.json': clientJson(counts, durationS),
     },
     events: `time_ns,event,node,detail\n${events
-      .map(([atS, event, node, detail = '']) => `${START_NS + ns(atS)},${event},${node},${detail}\n`)
+      .map(([atS, event, node, detail = '']) => `${START_NS + toNs(atS)},${event},${node},${detail}\n`)
       .join('')}`,
   };
 }
 
-function rowsOf({
+function makeOperations({
   durationS = 20,
   perS = 100,
   arrivals = 'open',
@@ -84,49 +84,49 @@ function rowsOf({
   dropped = 0,
   writeMs = 5,
   finalReads = 0,
-}: MadeUpLoad): Row[] {
-  const rows: Row[] = [];
-  const all = durationS * perS;
-  let waiting = 0;
-  for (let i = 0; i < all; i++) {
+}: MadeUpLoad): MadeUpOperation[] {
+  const rows: MadeUpOperation[] = [];
+  const total = durationS * perS;
+  let blockedWorkers = 0;
+  for (let i = 0; i < total; i++) {
     const due = BigInt(Math.round((i * 1e9) / perS));
-    const takes = BigInt(Math.round(writeMs * 1e6)) / (isRead(i) ? 5n : 1n);
+    const latencyNs = BigInt(Math.round(writeMs * 1e6)) / (isRead(i) ? 5n : 1n);
     const [from, to] = [BigInt((outage?.fromS ?? 0) * 1e9), BigInt((outage?.toS ?? 0) * 1e9)];
-    const inOutage = outage !== undefined && due >= from && due < to;
-    if (arrivals === 'closed' && inOutage && waiting++ >= SLOTS) continue; // all workers wait
-    const row = { operation: i, due, sent: due, done: due + takes, outcome: 'ok' as const };
-    const hangs = hanging && i % 3 === 0 && i >= hanging.fromS * perS && i < hanging.toS * perS;
-    if (i >= all - dropped) rows.push({ ...row, sent: null, done: null, outcome: 'dropped' });
-    else if (hangs) rows.push({ ...row, done: BigInt(hanging.toS * 1e9) + takes });
-    else if (!inOutage) rows.push(row);
+    const isInOutage = outage !== undefined && due >= from && due < to;
+    if (arrivals === 'closed' && isInOutage && blockedWorkers++ >= WORKERS) continue; // all workers wait
+    const row = { operation: i, due, sent: due, done: due + latencyNs, outcome: 'ok' as const };
+    const isHanging = hanging && i % 3 === 0 && i >= hanging.fromS * perS && i < hanging.toS * perS;
+    if (i >= total - dropped) rows.push({ ...row, sent: null, done: null, outcome: 'dropped' });
+    else if (isHanging) rows.push({ ...row, done: BigInt(hanging.toS * 1e9) + latencyNs });
+    else if (!isInOutage) rows.push(row);
     else if (!isRead(i) && i < outage.fromS * perS + 2 * unknown)
       rows.push({ ...row, done: null, outcome: 'unknown' });
-    else rows.push({ ...row, sent: arrivals === 'closed' ? due : to, done: to + takes });
+    else rows.push({ ...row, sent: arrivals === 'closed' ? due : to, done: to + latencyNs });
   }
   for (let i = 0; i < finalReads; i++) {
     const due = BigInt(durationS + 1) * 1_000_000_000n + BigInt(i) * 1_000_000n;
-    rows.push({ operation: all + 2 * i, due, sent: due, done: due + 900_000n, outcome: 'ok' });
+    rows.push({ operation: total + 2 * i, due, sent: due, done: due + 900_000n, outcome: 'ok' });
   }
   return rows;
 }
 
 const isRead = (i: number) => i % 2 === 0;
 
-function attemptsText(rows: readonly Row[], stale?: number): string {
-  // `seen` maps the number of a read to the value that the read finds. Other reads find no value.
-  // Register 1 is written by operations 1, 11, 21 and so on. For example, operation 11 writes 12.
-  const seen = new Map<number, number>();
+function attemptsCsv(rows: readonly MadeUpOperation[], stale?: number): string {
+  // From operation `stale` on, three reads of register 1 return the latest value, the one before it, and then that of the next write.
+  // All other reads find no value. Register 1 is written by operations 1, 11, 21 and so on, and operation n writes n + 1.
+  const valuesRead = new Map<number, number>();
   if (stale !== undefined)
-    for (const [later, value] of [-8, -18, 2].entries()) seen.set(stale + 2 * later, stale + value);
-  const reading = (at: bigint | null) => (at === null ? null : at + READING_NS);
+    for (const [i, value] of [-8, -18, 2].entries()) valuesRead.set(stale + 2 * i, stale + value);
+  const toClientClock = (at: bigint | null) => (at === null ? null : at + CLOCK_AT_START_NS);
   const attempts = rows.map(({ operation, due, sent, done, outcome }) => {
-    const key = seen.has(operation) ? 1 : operation % 10;
+    const key = valuesRead.has(operation) ? 1 : operation % 10;
     const wasSent = outcome !== 'dropped';
     return {
-      ...{ operation, attempt: Number(wasSent), client: Math.floor(operation / 2) % SLOTS, key, outcome },
+      ...{ operation, attempt: Number(wasSent), client: Math.floor(operation / 2) % WORKERS, key, outcome },
       ...(isRead(operation) ? { op: 'read' } : { op: 'write', argument: operation + 1 }),
-      ...(isRead(operation) && outcome === 'ok' && { result: seen.get(operation) ?? 'null' }),
-      ...{ intended_ns: reading(due), sent_ns: reading(sent), done_ns: reading(done) },
+      ...(isRead(operation) && outcome === 'ok' && { result: valuesRead.get(operation) ?? 'null' }),
+      ...{ intended_ns: toClientClock(due), sent_ns: toClientClock(sent), done_ns: toClientClock(done) },
       ...(outcome === 'unknown' && { reason: 'lost', error: 'read: timeout, after "10 s"' }),
       ...(wasSent && { node: 'a:1' }),
       final: 1,
@@ -136,8 +136,8 @@ function attemptsText(rows: readonly Row[], stale?: number): string {
   return `${csv(columns, attempts)}#flushed,1,${rows.length},${rows.length}\n`;
 }
 
-function clientText(totals: object, durationS: number): string {
-  const started = Number(READING_NS);
+function clientJson(totals: object, durationS: number): string {
+  const started = Number(CLOCK_AT_START_NS);
   return JSON.stringify({
     format: 1,
     program: 'dqlite-client',

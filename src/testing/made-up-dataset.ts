@@ -1,16 +1,16 @@
 import { cpSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { ingest } from '../ingest/ingest.js';
-import { madeUpOnce } from './made-up-once.js';
-import { contents, type Ending, madeUpResults, temporaryFolder, writeCapture } from './made-up-runs.js';
+import { makeSharedFolder } from './made-up-once.js';
+import { type Cleanup, contents, madeUpResults, temporaryFolder, writeCapture } from './made-up-runs.js';
 
 export async function ingestInto(folder: string, out: string): Promise<void> {
   await ingest({ paths: [join(folder, 'in')], out });
 }
 
 /** Makes a valid dataset of three runs in `<folder>/data`, from the captures in `<folder>/in`. */
-export async function madeUpDataset(context: Ending): Promise<{ folder: string; data: string }> {
-  const made = await madeUpOnce(context, 'three-runs', async (folder) => {
+export async function madeUpDataset(context: Cleanup): Promise<{ folder: string; data: string }> {
+  const sharedFolder = await makeSharedFolder(context, 'three-runs', async (folder) => {
     writeCapture(join(folder, 'in/baseline-1'));
     writeCapture(join(folder, 'in/crash-1'), {
       run: { scenario: 'crash-leader', fault: 'crash', target_role: 'leader' },
@@ -22,7 +22,7 @@ export async function madeUpDataset(context: Ending): Promise<{ folder: string; 
     await ingestInto(folder, join(folder, 'data'));
   });
   const folder = temporaryFolder(context);
-  cpSync(made, folder, { recursive: true });
+  cpSync(sharedFolder, folder, { recursive: true });
   return { folder, data: join(folder, 'data') };
 }
 

@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
-import { madeUpOnce, sharingWhatIsMadeUp } from './made-up-once.js';
+import { makeSharedFolder, withSharedDatasets } from './made-up-once.js';
 
 test('who shares finds what was made up before', async (context) => {
   let made = 0;
@@ -12,15 +12,15 @@ test('who shares finds what was made up before', async (context) => {
     await writeFile(join(folder, 'number.txt'), '7');
   };
   let place = '';
-  await sharingWhatIsMadeUp(async () => {
+  await withSharedDatasets(async () => {
     // at the same time, as test files run
     const both = await Promise.all([
-      madeUpOnce(context, 'numbers', make),
-      madeUpOnce(context, 'numbers', make),
+      makeSharedFolder(context, 'numbers', make),
+      makeSharedFolder(context, 'numbers', make),
     ]);
     assert.equal(both[0], both[1]);
     const before = made;
-    const folder = await madeUpOnce(context, 'numbers', make);
+    const folder = await makeSharedFolder(context, 'numbers', make);
     assert.equal(made, before);
     assert.equal(readFileSync(join(folder, 'number.txt'), 'utf8'), '7');
     place = folder;
@@ -29,14 +29,14 @@ test('who shares finds what was made up before', async (context) => {
 });
 
 test('what could not be made up is left nowhere, and is made the next time', async (context) => {
-  await sharingWhatIsMadeUp(async () => {
+  await withSharedDatasets(async () => {
     await assert.rejects(
-      madeUpOnce(context, 'numbers', async () => {
+      makeSharedFolder(context, 'numbers', async () => {
         throw new Error('no space left');
       }),
       /no space left/,
     );
-    const folder = await madeUpOnce(context, 'numbers', (folder) =>
+    const folder = await makeSharedFolder(context, 'numbers', (folder) =>
       writeFile(join(folder, 'number.txt'), '7'),
     );
     assert.ok(existsSync(join(folder, 'number.txt')));

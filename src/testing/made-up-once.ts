@@ -2,40 +2,40 @@ import { existsSync } from 'node:fs';
 import { mkdtemp, rename, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type Ending, temporaryFolder } from './made-up-runs.js';
+import { type Cleanup, temporaryFolder } from './made-up-runs.js';
 
 /** An environment variable with a folder in which test processes share made-up datasets. */
-const SHARED = 'DQLITE_RELIABILITY_MADE_UP';
+const SHARED_FOLDER_ENV = 'DQLITE_RELIABILITY_MADE_UP';
 
-/** Processes that `action` starts share their made-up datasets. The datasets are deleted when `action` ends. */
-export async function sharingWhatIsMadeUp<T>(action: () => Promise<T>): Promise<T> {
-  const shared = await mkdtemp(join(tmpdir(), 'made-up-'));
-  process.env[SHARED] = shared;
+/** Runs `action`, and lets the processes that it starts share their made-up datasets. Deletes the datasets afterwards. */
+export async function withSharedDatasets<T>(action: () => Promise<T>): Promise<T> {
+  const sharedRoot = await mkdtemp(join(tmpdir(), 'made-up-'));
+  process.env[SHARED_FOLDER_ENV] = sharedRoot;
   return action().finally(async () => {
-    delete process.env[SHARED];
-    await rm(shared, { recursive: true, force: true });
+    delete process.env[SHARED_FOLDER_ENV];
+    await rm(sharedRoot, { recursive: true, force: true });
   });
 }
 
 /** Returns a folder with the files that `make` writes. Tests share the files, so no test may change them. */
-export async function madeUpOnce(
-  context: Ending,
+export async function makeSharedFolder(
+  context: Cleanup,
   name: string,
   make: (folder: string) => Promise<void>,
 ): Promise<string> {
-  const shared = process.env[SHARED];
-  const place = shared && join(shared, name);
-  if (place && existsSync(place)) return place;
-  const own = place ? await mkdtemp(`${place}-`) : temporaryFolder(context);
+  const sharedRoot = process.env[SHARED_FOLDER_ENV];
+  const sharedFolder = sharedRoot && join(sharedRoot, name);
+  if (sharedFolder && existsSync(sharedFolder)) return sharedFolder;
+  const workFolder = sharedFolder ? await mkdtemp(`${sharedFolder}-`) : temporaryFolder(context);
   try {
-    await make(own);
-    if (!place) return own;
-    // this fails if another process was faster; then `place` already has the same files
-    await rename(own, place).catch((error) => {
-      if (!existsSync(place)) throw error;
+    await make(workFolder);
+    if (!sharedFolder) return workFolder;
+    // the rename fails if another process was faster; then `sharedFolder` already has the same files
+    await rename(workFolder, sharedFolder).catch((error) => {
+      if (!existsSync(sharedFolder)) throw error;
     });
-    return place;
+    return sharedFolder;
   } finally {
-    if (place) await rm(own, { recursive: true, force: true });
+    if (sharedFolder) await rm(workFolder, { recursive: true, force: true });
   }
 }

@@ -4,32 +4,33 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { CAPTURE_FORMAT, type CapturedRun, type Manifest } from '../../collect/capture/format.js';
 import { toCsv } from '../../collect/capture/write.js';
-import { type Results, resultsText } from './results-text.js';
+import { type OutputFile, resultsText } from './results-text.js';
 
-/** A test's context calls `end` after the test. `{ after }` of node:test calls `end` after the whole file. */
-export interface Ending {
-  after(end: () => unknown): void;
+/** Registers clean-up. Pass a test's context to clean up after that test, or `{ after }` of node:test to do so after the whole file. */
+export interface Cleanup {
+  after(cleanUp: () => unknown): void;
 }
 
 /** Makes a folder that is removed at the end of the test. */
-export function temporaryFolder(context: Ending): string {
+export function temporaryFolder(context: Cleanup): string {
   const folder = mkdtempSync(join(tmpdir(), 'dqlite-reliability-'));
   context.after(() => rmSync(folder, { recursive: true, force: true }));
   return folder;
 }
 
 export const START_NS = 1_700_000_000_000_000_000n;
+export const toNs = (seconds: number) => BigInt(Math.round(seconds * 1e9));
 
-/** Makes `ok` successful operations, then a failed operation for each error. One starts every ms. The i-th takes 1 ms + i ns. */
-export function madeUpResults(ok: number, errors: readonly string[] = [], start = START_NS): Results {
-  const at = (i: number): bigint => start + BigInt(i) * 1_000_000n;
+/** Makes `okCount` successful operations, then a failed one for each error. They start 1 ms apart, and operation i takes 1 ms + i ns. */
+export function madeUpResults(okCount: number, errors: readonly string[] = [], start = START_NS): OutputFile {
+  const startOf = (i: number): bigint => start + BigInt(i) * 1_000_000n;
   return {
-    measurements: Array.from({ length: ok }, (_, i) => [at(i), 1_000_000n + BigInt(i)] as const),
-    errors: errors.map((message, i) => [at(ok + i), message] as const),
+    measurements: Array.from({ length: okCount }, (_, i) => [startOf(i), 1_000_000n + BigInt(i)] as const),
+    errors: errors.map((message, i) => [startOf(okCount + i), message] as const),
   };
 }
 
-export function writeResults(folder: string, files: Readonly<Record<string, Results | string>>): void {
+export function writeResults(folder: string, files: Readonly<Record<string, OutputFile | string>>): void {
   for (const [name, results] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
     writeFileSync(join(folder, name), typeof results === 'string' ? results : resultsText(results));
@@ -37,7 +38,7 @@ export function writeResults(folder: string, files: Readonly<Record<string, Resu
 }
 
 /** Two workers, each with three writes and five reads that succeed. */
-export const TWO_WORKERS: Readonly<Record<string, Results>> = {
+export const TWO_WORKERS: Readonly<Record<string, OutputFile>> = {
   '0-exec-1700000060': madeUpResults(3, ['database is locked', 'database is locked']),
   '0-query-1700000060': madeUpResults(5, ['context deadline exceeded'], START_NS + 1_000_000_000n),
   '1-exec-1700000060': madeUpResults(3),
@@ -46,7 +47,7 @@ export const TWO_WORKERS: Readonly<Record<string, Results>> = {
 
 export interface MadeUpCapture {
   run?: Partial<CapturedRun>;
-  results?: Readonly<Record<string, Results | string>>;
+  results?: Readonly<Record<string, OutputFile | string>>;
   events?: string;
   evidence?: string;
   samples?: string;
@@ -55,8 +56,8 @@ export interface MadeUpCapture {
 /** Writes a complete capture. The run_id is the name of the folder. */
 export function writeCapture(folder: string, capture: MadeUpCapture = {}): void {
   const files: Record<string, string> = {
-    'events.csv': capture.events ?? EVENTS,
-    'samples.csv': capture.samples ?? SAMPLES,
+    'events.csv': capture.events ?? DEFAULT_EVENTS,
+    'samples.csv': capture.samples ?? DEFAULT_SAMPLES,
     ...(capture.evidence && { 'evidence.csv': capture.evidence }),
   };
   for (const [name, results] of Object.entries(capture.results ?? TWO_WORKERS)) {
@@ -65,7 +66,7 @@ export function writeCapture(folder: string, capture: MadeUpCapture = {}): void 
   writeResults(folder, files);
   const manifest: Manifest = {
     format: CAPTURE_FORMAT,
-    run: { ...RUN, run_id: folder.split('/').at(-1)!, ...capture.run },
+    run: { ...DEFAULT_RUN, run_id: folder.split('/').at(-1)!, ...capture.run },
     files: Object.entries(files).map(([path, text]) => ({
       path,
       bytes: Buffer.byteLength(text),
@@ -82,15 +83,15 @@ export function contents(folder: string): Record<string, string> {
   return Object.fromEntries(paths.sort().map((path) => [path, readFileSync(path, 'base64')]));
 }
 
-const EVENTS = `${toCsv('events', [])}${START_NS},workload_started,,raft1,
+const DEFAULT_EVENTS = `${toCsv('events', [])}${START_NS},workload_started,,raft1,
 ${START_NS + 60_000_000_000n},workload_ended,,raft1,"as planned, in time"
 `;
 
-const SAMPLES = `${toCsv('samples', [])}${START_NS},raft1,1000,0,5000000,,3,0,0,4096,8192,100,200
+const DEFAULT_SAMPLES = `${toCsv('samples', [])}${START_NS},raft1,1000,0,5000000,,3,0,0,4096,8192,100,200
 ${START_NS},raft2,900,,5000000,,3,0,0,4096,8192,100,200
 `;
 
-const RUN = {
+const DEFAULT_RUN = {
   campaign: 'made-up',
   scenario: 'baseline',
   fault: 'none',

@@ -4,33 +4,30 @@ import type { TestContext } from 'node:test';
 import { Engine } from '../../collect/docker/api.js';
 import { temporaryFolder } from './made-up-runs.js';
 
-/**
- * Simulates a Docker engine. `answers` maps paths to answers, and `asked` lists the requests. As with a real engine, requests fail if their
- * API version is not between `least` and `most`.
- */
+/** Simulates a Docker engine that answers with `responses`, by path. Like a real engine, it refuses API versions outside of its range. */
 export async function mockEngine(
   t: TestContext,
-  answers: Record<string, unknown>,
-  { least = '1.12', most = '1.41' } = {},
+  responses: Record<string, unknown>,
+  { least = '1.12', most = '1.41' }: { least?: string; most?: string } = {},
 ): Promise<{ engine: Engine; asked: string[] }> {
   const socket = join(temporaryFolder(t), 'docker.sock');
-  const asked: string[] = [];
+  const requests: string[] = [];
   const minor = (version: string) => Number(version.split('.')[1]);
   const server = createServer(({ method, url }, response) => {
     const [, version = most, path = ''] = /^(?:\/v(1\.\d+))?(\/[^?]*)/.exec(url!)!;
-    asked.push(`${method} ${url!.replace(/\?.*/, '')}`);
+    requests.push(`${method} ${url!.replace(/\?.*/, '')}`);
     if (minor(version) < minor(least) || minor(version) > minor(most)) {
       response.statusCode = 400;
       response.end(JSON.stringify({ message: `client version ${version} is too old or too new` }));
       return;
     }
-    const all: Record<string, unknown> = {
+    const allResponses: Record<string, unknown> = {
       '/version': { ApiVersion: most, MinAPIVersion: least },
-      ...answers,
+      ...responses,
     };
-    response.end(method === 'GET' ? JSON.stringify(all[path]) : '');
+    response.end(method === 'GET' ? JSON.stringify(allResponses[path]) : '');
   });
   await new Promise<void>((resolve) => server.listen(socket, resolve));
   t.after(() => server.close().closeAllConnections());
-  return { engine: new Engine(async () => socket), asked };
+  return { engine: new Engine(async () => socket), asked: requests };
 }

@@ -14,24 +14,24 @@ import { processRuntime } from '../../collect/runtimes/process.js';
 import { addTo } from '../common/group.js';
 
 /**
- * Runs nodes as processes of this machine. The client reaches each node through a proxy. If `isBehind` is set, the first proxy answers some
- * reads as its node did 300 ms before. Without a fault, the first node leads.
+ * Runs nodes as processes of this machine. The client reaches each node through a proxy. With `hasStaleReads`, the proxy of the first node
+ * answers some reads as the node did 300 ms earlier. The first node is chosen because it is the leader unless there is a fault.
  */
-export function behindProxies(isBehind: boolean): Runtime {
+export function behindProxies(hasStaleReads: boolean): Runtime {
   const runtime = processRuntime(`test-proxies-${process.pid}`, () => {});
   return {
     ...runtime,
     async up(spec) {
-      const places = new Map<string, string>();
-      const seenAs = (leader: string) => places.get(leader) ?? leader;
-      const proxies = await Promise.all([isBehind, false, false].map((one) => openProxy(seenAs, one)));
+      const proxyAddresses = new Map<string, string>();
+      const toProxy = (leader: string) => proxyAddresses.get(leader) ?? leader;
+      const proxies = await Promise.all([hasStaleReads, false, false].map((one) => openProxy(toProxy, one)));
       const clientAddresses = proxies.map(({ address }) => `${address.host}:${address.port}`);
       const close = () => proxies.forEach((proxy) => void proxy.close());
       try {
         const cluster = await runtime.up({ ...spec, clientAddresses });
         for (const [i, { address }] of cluster.nodes.entries()) {
-          proxies[i]!.aim(address);
-          places.set(`${address.host}:${address.port}`, clientAddresses[i]!);
+          proxies[i]!.setTarget(address);
+          proxyAddresses.set(`${address.host}:${address.port}`, clientAddresses[i]!);
         }
         return { ...cluster, down: () => cluster.down().finally(close) };
       } catch (error) {
@@ -42,12 +42,9 @@ export function behindProxies(isBehind: boolean): Runtime {
   };
 }
 
-/**
- * Opens a proxy on the loopback between clients and a node. `seenAs` returns the address of the leader's proxy. Clients that ask for the
- * leader get this address.
- */
-async function openProxy(seenAs: (leader: string) => string, isBehind: boolean) {
-  const copy = isBehind ? oldCopy() : undefined;
+/** Opens a loopback proxy for a node. Clients that ask for the leader get the address of the leader's proxy, from `toProxy`. */
+async function openProxy(toProxy: (leader: string) => string, hasStaleReads: boolean) {
+  const staleCache = hasStaleReads ? createStaleCache() : undefined;
   let node: Address | undefined;
   const sockets = new Set<Socket>();
   const server = createServer((client) => {
@@ -59,19 +56,19 @@ async function openProxy(seenAs: (leader: string) => string, isBehind: boolean) 
     ] as const) {
       one.setNoDelay(true);
       sockets.add(one);
-      one.on('error', () => {}); // the event close follows
+      one.on('error', () => {}); // a `close` event follows, which cleans up
       one.on('close', () => {
         sockets.delete(one);
         other.destroy();
       });
     }
-    pass(client, upstream, seenAs, copy);
+    forwardMessages(client, upstream, toProxy, staleCache);
   });
   server.listen(0, '127.0.0.1');
   await once(server, 'listening');
   return {
     address: { host: '127.0.0.1', port: (server.address() as AddressInfo).port },
-    aim(to: Address) {
+    setTarget(to: Address) {
       node = to;
     },
     close() {
@@ -81,84 +78,84 @@ async function openProxy(seenAs: (leader: string) => string, isBehind: boolean) 
   };
 }
 
-/** Simulates a node that is behind. Every tenth read gets the answer that the same question got 300 ms before. */
-function oldCopy() {
-  const known = new Map<string, { at: number; answer: Buffer }[]>();
+/** Simulates a lagging node. Every tenth read gets the answer that the same query got at least 300 ms earlier. */
+function createStaleCache() {
+  const answersByQuery = new Map<string, { at: number; answer: Buffer }[]>();
   let reads = 0;
   return {
-    answer(question: string): Buffer | undefined {
+    staleAnswerTo(query: string): Buffer | undefined {
       reads += 1;
       if (reads % 10 !== 0) return undefined;
-      return known.get(question)?.findLast(({ at }) => at <= Date.now() - 300)?.answer;
+      return answersByQuery.get(query)?.findLast(({ at }) => at <= Date.now() - 300)?.answer;
     },
-    learn: (question: string, answer: Buffer) => addTo(known, question, { at: Date.now(), answer }),
+    remember: (query: string, answer: Buffer) => addTo(answersByQuery, query, { at: Date.now(), answer }),
   };
 }
 
 export const HANDSHAKE_BYTES = 8;
 /** The last byte of a message if more messages with rows follow. */
-const MORE = 0xee;
+const MORE_ROWS_MARKER = 0xee;
 
-/** Passes messages on in both directions. Reads in a transaction are always answered by the node. */
-function pass(
+/** Forwards messages in both directions. Reads in a transaction are always answered by the node. */
+function forwardMessages(
   client: Socket,
   node: Socket,
-  seenAs: (leader: string) => string,
-  copy: ReturnType<typeof oldCopy> | undefined,
+  toProxy: (leader: string) => string,
+  staleCache: ReturnType<typeof createStaleCache> | undefined,
 ): void {
-  let greeted = false;
+  let hasHandshake = false;
   let inTransaction = false;
-  // there is one question at a time, because a client waits for each answer
-  let question: string | null = null;
+  // at most one query is pending, because a client waits for each answer
+  let query: string | null = null;
   let answer: Buffer[] = [];
-  const asked = splitInto((type, raw, body) => {
-    question = null;
-    if (type === REQUEST.execSql) inTransaction = staysOpen(readText(body, 8).value, inTransaction);
+  const onClientData = splitInto((type, raw, body) => {
+    query = null;
+    if (type === REQUEST.execSql) inTransaction = isOpenAfter(readText(body, 8).value, inTransaction);
     if (type === REQUEST.querySql && !inTransaction) {
-      question = raw.toString('latin1');
-      const own = copy?.answer(question);
-      if (own) return void client.write(own);
+      query = raw.toString('latin1');
+      const staleAnswer = staleCache?.staleAnswerTo(query);
+      if (staleAnswer) return void client.write(staleAnswer);
     }
     node.write(raw);
   });
-  const answered = splitInto((type, raw, body) => {
-    if (type === RESPONSE.node) return void client.write(seenElsewhere(body, seenAs));
+  const onNodeData = splitInto((type, raw, body) => {
+    if (type === RESPONSE.node) return void client.write(replaceLeaderAddress(body, toProxy));
     client.write(raw);
-    if (question === null || type !== RESPONSE.rows) return;
+    if (query === null || type !== RESPONSE.rows) return;
     answer.push(raw);
-    if (raw.at(-1) === MORE) return;
-    copy?.learn(question, Buffer.concat(answer));
+    if (raw.at(-1) === MORE_ROWS_MARKER) return;
+    staleCache?.remember(query, Buffer.concat(answer));
     answer = [];
   });
   client.on('data', (bytes: Buffer) => {
-    if (greeted) return asked(bytes);
+    if (hasHandshake) return onClientData(bytes);
     node.write(bytes.subarray(0, HANDSHAKE_BYTES));
-    greeted = true;
-    asked(bytes.subarray(HANDSHAKE_BYTES));
+    hasHandshake = true;
+    onClientData(bytes.subarray(HANDSHAKE_BYTES));
   });
-  node.on('data', answered);
+  node.on('data', onNodeData);
 }
 
-/** Returns a function that takes the bytes of a stream, and calls `take` for each complete message. */
-export function splitInto(take: (type: number, raw: Buffer, body: Buffer) => void): (bytes: Buffer) => void {
-  let left: Buffer = Buffer.alloc(0);
-  return (bytes) => {
-    left = Buffer.concat([left, bytes]);
-    for (let found = takeMessage(left); found; found = takeMessage(left)) {
-      const raw = left.subarray(0, left.length - found.rest.length);
-      left = found.rest;
-      take(found.message.type, raw, found.message.body);
+/** Returns a function that takes the bytes of a stream, and calls `onMessage` for each complete message. */
+export function splitInto(onMessage: (type: number, raw: Buffer, body: Buffer) => void) {
+  let buffered: Buffer = Buffer.alloc(0);
+  return (bytes: Buffer): void => {
+    buffered = Buffer.concat([buffered, bytes]);
+    for (let next = takeMessage(buffered); next; next = takeMessage(buffered)) {
+      const raw = buffered.subarray(0, buffered.length - next.rest.length);
+      buffered = next.rest;
+      onMessage(next.message.type, raw, next.message.body);
     }
   };
 }
 
-function staysOpen(sql: string, before: boolean): boolean {
+/** Whether a transaction is open after this statement. */
+function isOpenAfter(sql: string, wasOpen: boolean): boolean {
   if (/^\s*begin/i.test(sql)) return true;
-  return /^\s*(commit|end|rollback)/i.test(sql) ? false : before;
+  return /^\s*(commit|end|rollback)/i.test(sql) ? false : wasOpen;
 }
 
-/** Replaces the address of the leader in an answer. */
-function seenElsewhere(body: Buffer, seenAs: (leader: string) => string): Buffer {
+function replaceLeaderAddress(body: Buffer, toProxy: (leader: string) => string): Buffer {
   const leader = readText(body, 8).value;
-  return request(RESPONSE.node, body.subarray(0, 8), text(leader === '' ? '' : seenAs(leader)));
+  return request(RESPONSE.node, body.subarray(0, 8), text(leader === '' ? '' : toProxy(leader)));
 }

@@ -1,11 +1,11 @@
-/** Draws `n` normally distributed numbers by the method of Box and Muller. `random` returns numbers between 0 and 1. */
+/** Draws `n` normally distributed numbers by the Box–Muller method. `random` returns numbers between 0 and 1. */
 export function normals(random: () => number, n: number, mean: number, deviation: number): Float64Array {
-  const drawn = new Float64Array(n);
+  const values = new Float64Array(n);
   for (let i = 0; i < n; i += 2) {
     const radius = deviation * Math.sqrt(-2 * Math.log(random()));
     const angle = 2 * Math.PI * random();
-    drawn[i] = mean + radius * Math.cos(angle);
-    if (i + 1 < n) drawn[i + 1] = mean + radius * Math.sin(angle);
+    values[i] = mean + radius * Math.cos(angle);
+    if (i + 1 < n) values[i + 1] = mean + radius * Math.sin(angle);
   }
-  return drawn;
+  return values;
 }

@@ -8,15 +8,15 @@ import { orNone, type Queryable } from '../results/core/query.js';
 import { type MadeUpLoad, madeUpClient } from './made-up-client.js';
 import { writeClientCampaign } from './made-up-client-campaign.js';
 import { ingestInto } from './made-up-dataset.js';
-import { madeUpOnce } from './made-up-once.js';
-import { type Ending, temporaryFolder, writeCapture } from './made-up-runs.js';
+import { makeSharedFolder } from './made-up-once.js';
+import { type Cleanup, temporaryFolder, writeCapture } from './made-up-runs.js';
 
 /** Opens the dataset of a made-up campaign that used the client. Tests share the dataset, so no test may change it. */
-export async function openClient(context: Ending): Promise<Dataset> {
-  const folder = await madeUpOnce(context, 'client', async (made) => {
+export async function openClient(context: Cleanup): Promise<Dataset> {
+  const folder = await makeSharedFolder(context, 'client', async (sharedFolder) => {
     const captures = temporaryFolder(context);
     writeClientCampaign(captures);
-    await ingest({ paths: [captures], out: join(made, 'data') });
+    await ingest({ paths: [captures], out: join(sharedFolder, 'data') });
   });
   const data = await openDataset(join(folder, 'data'));
   context.after(() => data.close());
@@ -25,7 +25,7 @@ export async function openClient(context: Ending): Promise<Dataset> {
 
 /** Opens a dataset that has a made-up run for each of `loads`. */
 export async function openLoads(
-  context: Ending,
+  context: Cleanup,
   loads: Readonly<Record<string, MadeUpLoad>>,
 ): Promise<Dataset> {
   const folder = temporaryFolder(context);
@@ -43,7 +43,7 @@ export async function answerOf(figure: Figure, data: Queryable): Promise<unknown
   return answer;
 }
 
-/** Returns the data of a figure from the first dataset that has some. */
+/** Returns the data of a figure from the first dataset that has any: `benchmark`, `client`, or data/shipped/databases. */
 export async function askEither(figure: Figure, benchmark: Queryable, client: Queryable): Promise<unknown> {
   return (
     (await answerOf(figure, benchmark)) ??

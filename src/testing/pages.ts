@@ -3,49 +3,52 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { packagePath } from '../common/paths.js';
 
-// Some numbers on pages are typed by hand. With these functions, tests compare them with the data.
+// Some numbers in the Markdown pages are typed by hand. Tests use these functions to compare those numbers with the data.
 
 /** Returns the paragraphs, list items and table rows of a page, without code and generated text. `heading` selects one section. */
 export function partsOf(page: string, heading?: string): string[] {
-  const written = readFileSync(packagePath(page), 'utf8')
+  const handwritten = readFileSync(packagePath(page), 'utf8')
     .replace(/<!-- ([\w-]+) -->\n[\s\S]*?<!-- \/\1 -->/g, '')
     .replace(/```[\s\S]*?```/g, '');
-  const sections = written.split(/^#+ (.*)$/m);
-  const told = heading
+  const sections = handwritten.split(/^#+ (.*)$/m);
+  const text = heading
     ? sections[sections.indexOf(heading) + 1]!
     : sections.filter((_, i) => i % 2 === 0).join('\n');
-  return told.split(/\n\n+|\n(?=- |\| )/).filter((part) => part.trim());
+  return text.split(/\n\n+|\n(?=- |\| )/).filter((passage) => passage.trim());
 }
 
 /** A number or a range, with its unit: `4 to 10 s`, `1,382`. */
 const NUMBER = /(?<!\p{L})\d+(?:[.,]\d+)*(?: to \d+(?:[.,]\d+)*)?(?: (?:%|s|ms|MB|CPU|minutes)(?!\p{L}))?/gu;
 /** Numbers that are not results: code, links, numbers of issues, versions and years. */
-const NAME = /`[^`]*`|\]\([^)]*\)|#\d+|(?:dqlite|LXD|MicroK8s|Juju|raft) \d[\d.]*|\d+\.\d+\.\d+|\b20\d\d\b/g;
+const IGNORED =
+  /`[^`]*`|\]\([^)]*\)|#\d+|(?:dqlite|LXD|MicroK8s|Juju|raft) \d[\d.]*|\d+\.\d+\.\d+|\b20\d\d\b/g;
 
 export function numbersIn(text: string): string[] {
-  return text.replace(/\s+/g, ' ').replace(NAME, '').match(NUMBER) ?? [];
+  return text.replace(/\s+/g, ' ').replace(IGNORED, '').match(NUMBER) ?? [];
 }
 
 /**
- * Defines tests that compare the numbers on a page with the data. Each key of `numbers` is a text that only one part of the page has. The
- * value returns the numbers expected in this part. Other parts may only have numbers from `planned`, such as settings of the runs.
+ * Defines tests that compare the numbers on a page with the data. Each key of `expectations` must occur in exactly one passage, and its
+ * function returns the numbers expected there. All other passages may contain only `allowedNumbers`, such as settings of the runs.
  */
 export function comparesNumbers(
   page: string,
-  parts: readonly string[],
-  numbers: Readonly<Record<string, () => Promise<readonly (string | number)[]>>>,
-  planned: () => Promise<ReadonlySet<number>> = async () => new Set(),
+  passages: readonly string[],
+  expectations: Readonly<Record<string, () => Promise<readonly (string | number)[]>>>,
+  allowedNumbers: () => Promise<ReadonlySet<number>> = async () => new Set(),
 ): void {
-  for (const [told, expected] of Object.entries(numbers))
-    test(`${page}: ${told}`, async () => {
-      const [part, ...others] = parts.filter((one) => one.includes(told));
-      assert.ok(part && others.length === 0, `expected one part of the page with “${told}”`);
-      assert.deepEqual(numbersIn(part), (await expected()).map(String));
+  for (const [phrase, expected] of Object.entries(expectations))
+    test(`${page}: ${phrase}`, async () => {
+      const [passage, ...others] = passages.filter((one) => one.includes(phrase));
+      assert.ok(passage && others.length === 0, `expected exactly one passage of the page with “${phrase}”`);
+      assert.deepEqual(numbersIn(passage), (await expected()).map(String));
     });
   test(`${page}: there is no other number`, async () => {
-    const known = await planned();
-    const others = parts.filter((part) => !Object.keys(numbers).some((told) => part.includes(told)));
-    const unknown = others.flatMap(numbersIn).filter((number) => !known.has(Number.parseFloat(number)));
-    assert.deepEqual(unknown, []);
+    const allowed = await allowedNumbers();
+    const others = passages.filter(
+      (one) => !Object.keys(expectations).some((phrase) => one.includes(phrase)),
+    );
+    const unexpected = others.flatMap(numbersIn).filter((number) => !allowed.has(Number.parseFloat(number)));
+    assert.deepEqual(unexpected, []);
   });
 }

@@ -10,9 +10,9 @@ import type { Row } from '../dataset/schema.js';
 import { ingest } from '../ingest/ingest.js';
 import { withDataset } from '../results/core/open.js';
 
-const quiet = { begin() {}, start() {}, done() {}, skip() {}, note() {}, end() {} };
+const progress = { begin() {}, start() {}, done() {}, skip() {}, note() {}, end() {} };
 
-export interface Played {
+export interface RecordedRun {
   data: string;
   run: Row<'runs'>;
   events: Row<'events'>[];
@@ -20,30 +20,30 @@ export interface Played {
   samples: Row<'samples'>[];
 }
 
-/** Makes runs in one campaign, so they can share clusters. All files go below `folder`. `scenario` has the fields of a scenario file. */
+/** Runs scenarios as one campaign, so that they can share clusters. All files go into `folder`. `scenario` is a parsed scenario file. */
 export async function play(
   folder: string,
   runtime: Runtime,
-  asked: readonly { scenario: object; durationS: number }[],
-): Promise<Played[]> {
-  const own = await mkdtemp(join(folder, 'run-'));
-  const { captures } = campaignPaths(own);
-  const data = join(own, 'data');
+  settings: readonly { scenario: object; durationS: number }[],
+): Promise<RecordedRun[]> {
+  const out = await mkdtemp(join(folder, 'run-'));
+  const { captures } = campaignPaths(out);
+  const data = join(out, 'data');
   const releases = RUNTIME_KINDS[runtime.name].releases(undefined);
-  const planned = asked.map(({ scenario, durationS }, i) => {
+  const plans = settings.map(({ scenario, durationS }, i) => {
     const scenarios = [parseScenario(JSON.stringify(scenario), `played-${i}.yml`)];
     return planCampaign({ scenarios, releases, trials: 1, durationS, seed: 1 });
   });
-  const campaign = { name: 'once', seed: 1, created_at: '', runtime: runtime.name, runs: planned.flat() };
+  const campaign = { name: 'once', seed: 1, created_at: '', runtime: runtime.name, runs: plans.flat() };
   const { signal } = new AbortController();
-  await runCampaign(campaign, own, { runtime, retries: 2, progress: quiet, signal }).finally(() =>
+  await runCampaign(campaign, out, { runtime, retries: 2, progress, signal }).finally(() =>
     runtime.close?.(),
   );
   await ingest({ paths: [captures], out: data, partial: true });
   await rm(captures, { recursive: true });
   return withDataset(data, (dataset) =>
     Promise.all(
-      planned.map(async (runs) => {
+      plans.map(async (runs) => {
         const { run_id } = runs.at(-1)!;
         const rows = <R extends object>(table: string) =>
           dataset.query<R>(`FROM ${table} WHERE run_id = $run_id`, { run_id });

@@ -1,28 +1,28 @@
 import { NO_MINIMUM } from '../ingest/results-file.js';
 
-/** The operations of a results file. `start` is Unix time in ns, and `latency` is in ns. */
-export interface Results {
+/** The operations in an output file of the 2022 benchmark. `start` is Unix time in ns, and `latency` is in ns. */
+export interface OutputFile {
   measurements: Iterable<readonly [start: bigint, latency: bigint]>;
   errors: Iterable<readonly [start: bigint, message: string]>;
 }
 
-/** Returns the text of a results file, exactly as dqlite-benchmark prints it. */
-export function resultsText({ measurements, errors }: Results): string {
-  const [measured, failed] = [[...measurements], [...errors]];
-  const latencies = measured.map(([, latency]) => latency);
+/** Returns the text of an output file, exactly as dqlite-benchmark prints it. */
+export function resultsText({ measurements, errors }: OutputFile): string {
+  const [successes, failures] = [[...measurements], [...errors]];
+  const latencies = successes.map(([, latency]) => latency);
   const sum = latencies.reduce((a, b) => a + b, 0n);
-  return `n ${measured.length}
-n_err ${failed.length}
-avg [ms] ${milliseconds(sum / BigInt(measured.length || 1))}
-max [ms] ${milliseconds(latencies.reduce((a, b) => (a > b ? a : b), 0n))}
-min [ms] ${milliseconds(latencies.reduce((a, b) => (a < b ? a : b), NO_MINIMUM))}
+  return `n ${successes.length}
+n_err ${failures.length}
+avg [ms] ${formatMs(sum / BigInt(successes.length || 1))}
+max [ms] ${formatMs(latencies.reduce((a, b) => (a > b ? a : b), 0n))}
+min [ms] ${formatMs(latencies.reduce((a, b) => (a < b ? a : b), NO_MINIMUM))}
 measurements [timestamp in ns] [ms]
-${measured.map(([start, latency]) => `${start} ${milliseconds(latency)}\n`).join('')}
+${successes.map(([start, latency]) => `${start} ${formatMs(latency)}\n`).join('')}
 errors
-${failed.map(([start, message]) => `${start} ${message}\n`).join('')}
+${failures.map(([start, message]) => `${start} ${message}\n`).join('')}
 `;
 }
 
-function milliseconds(ns: bigint): string {
+function formatMs(ns: bigint): string {
   return `${ns / 1_000_000n}.${String(ns % 1_000_000n).padStart(6, '0')}`;
 }

@@ -23,12 +23,12 @@ async function runFiles(
   const head = `import assert from 'node:assert'; import { test, describe } from 'node:test';`;
   for (const [name, text] of Object.entries(texts)) writeFileSync(join(folder, name), `${head}\n${text}`);
   const script = `
-    import { findTests, KINDS } from '${RUNNER}/kinds.js';
+    import { findTests, TEST_KINDS } from '${RUNNER}/kinds.js';
     import { Counts, prepareEnvironment, runFiles } from '${RUNNER}/run-files.js';
     const counts = new Counts();
     const signal = ${signalAfterMs ? `AbortSignal.timeout(${signalAfterMs})` : 'new AbortController().signal'};
     prepareEnvironment();
-    for (const batch of findTests('${folder}', Object.keys(KINDS)))
+    for (const batch of findTests('${folder}', Object.keys(TEST_KINDS)))
       await runFiles(batch, counts, signal, '${show}');
     console.log(String(counts));
     process.exitCode = counts.ok ? 0 : 1;`;

@@ -27,7 +27,7 @@ export async function runFiles(
   signal: AbortSignal,
   show: 'all' | 'failures' = 'all',
 ): Promise<void> {
-  // node:test adds a listener for each file, and warns of a leak from the eleventh on
+  // node:test adds a listener for each file, and Node would warn of a leak if there are more than ten
   setMaxListeners(0, signal);
   const results = run({
     files: [...files],
@@ -54,7 +54,7 @@ export async function runFiles(
 export function prepareEnvironment(): void {
   // Node starts test files with the flags of this process
   process.execArgv.push(...FOR_SECONDS);
-  // with an unusual time zone, code that depends on the time zone fails
+  // an unusual time zone exposes code that wrongly depends on the time zone
   process.env['TZ'] = 'Asia/Kathmandu';
   // with source maps, stack traces name the TypeScript files
   process.env['NODE_OPTIONS'] = `${process.env['NODE_OPTIONS'] ?? ''} --enable-source-maps`.trim();

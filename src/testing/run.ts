@@ -4,10 +4,10 @@ import { interruptible } from '../common/interrupt.js';
 import { packagePath, packageRoot } from '../common/paths.js';
 import { notCompiled } from '../figures/index.js';
 import { setUp } from '../setup/setup.js';
-import { findTests, KINDS, type Kind, WITH_CLUSTERS, WITHOUT_CLUSTERS } from './kinds.js';
-import { sharingWhatIsMadeUp } from './made-up-once.js';
+import { findTests, type Kind, TEST_KINDS, WITH_CLUSTERS, WITHOUT_CLUSTERS } from './kinds.js';
+import { withSharedDatasets } from './made-up-once.js';
 import { Counts, prepareEnvironment, runFiles } from './run-files.js';
-import { AGAIN, keepPassed } from './test-once.js';
+import { RERUN_ENV, savePassedHashes } from './test-once.js';
 
 export interface TestOptions {
   readonly unit?: boolean;
@@ -17,80 +17,81 @@ export interface TestOptions {
 /** How long all tests except the long ones take on two cores. */
 export const MINUTES = 8;
 
-/** Sets up and runs the tests, and sets the exit code. `parts` are parts of file paths. Without `parts`, the linter runs first. */
-export async function test(options: TestOptions, parts: readonly string[]): Promise<void> {
-  const kinds = (Object.keys(KINDS) as Kind[]).filter((kind) =>
+/** Sets up and runs the tests, and sets the exit code. `filters` are substrings of file paths. Without filters, the linter runs first. */
+export async function test(options: TestOptions, filters: readonly string[]): Promise<void> {
+  const kinds = (Object.keys(TEST_KINDS) as Kind[]).filter((kind) =>
     options.unit ? kind === 'unit' : kind !== 'long' || options.long,
   );
-  const found = findTests(packagePath('dist'), kinds, parts);
-  if (found.length === 0)
-    throw new UserError(`no test file matches: ${parts.join(', ')} (parts of paths such as src/ingest)`);
-  const everything = parts.length === 0;
-  const needsAll = everything && !options.unit;
-  if (needsAll) {
-    const more = options.long ? ', and the long checks much more' : '';
-    console.log(`This takes about ${MINUTES} minutes on two cores${more}. Quick tests: npm run test:unit`);
+  const batches = findTests(packagePath('dist'), kinds, filters);
+  if (batches.length === 0)
+    throw new UserError(`no test file matches: ${filters.join(', ')} (parts of paths such as src/ingest)`);
+  const isUnfiltered = filters.length === 0;
+  const isFullSuite = isUnfiltered && !options.unit;
+  const purposes = batches.flatMap(({ kind }) => TEST_KINDS[kind]);
+  if (isFullSuite) {
+    const suffix = options.long ? ', and the long tests take much longer' : '';
+    console.log(`This takes about ${MINUTES} minutes on two cores${suffix}. Quick tests: npm run test:unit`);
   }
-  await prepare(needsAll ? [options.long ? 'long' : 'test'] : found.flatMap(({ kind }) => KINDS[kind]));
+  await setUpFor(isFullSuite ? [options.long ? 'long' : 'test'] : purposes);
 
   const counts = new Counts();
   await interruptible(async (signal) => {
-    if (everything) {
+    if (isUnfiltered) {
       console.log(['types: checked by the build', ...notCompiled, 'lint:'].join('\n'));
       counts.failed += notCompiled.length;
       if (!(await lintPasses(signal))) counts.failed += 1;
     }
     prepareEnvironment();
     // files named by the user are tested again, even if they passed before
-    if (options.long || !everything) process.env[AGAIN] = 'yes';
-    const run = async (kinds: readonly Kind[]) => {
-      const batches = found.filter(({ kind }) => kinds.includes(kind));
-      const files = batches.flatMap((batch) => batch.files);
+    if (options.long || !isUnfiltered) process.env[RERUN_ENV] = 'yes';
+    const runKinds = async (kinds: readonly Kind[]) => {
+      const group = batches.filter(({ kind }) => kinds.includes(kind));
+      const files = group.flatMap((batch) => batch.files);
       if (signal.aborted || files.length === 0) return;
-      console.log(`\n${batches.map(({ kind }) => kind).join(', ')} tests (files: ${files.length})`);
-      await runFiles({ kind: batches[0]!.kind, files }, counts, signal);
+      console.log(`\n${group.map(({ kind }) => kind).join(', ')} tests (files: ${files.length})`);
+      await runFiles({ kind: group[0]!.kind, files }, counts, signal);
     };
-    await sharingWhatIsMadeUp(async () => {
+    await withSharedDatasets(async () => {
       // Tests with clusters mostly wait, so other tests run at the same time.
       // Long tests measure times, so they run alone.
-      await Promise.all([run(WITH_CLUSTERS), run(WITHOUT_CLUSTERS)]);
-      await run(['long']);
+      await Promise.all([runKinds(WITH_CLUSTERS), runKinds(WITHOUT_CLUSTERS)]);
+      await runKinds(['long']);
     });
-    if (options.long) keepPassed();
+    if (options.long) savePassedHashes();
   }).finally(() => console.log(`\n${counts}`));
   if (!counts.ok) process.exitCode = 1;
 }
 
 /** Finds tests that depend on timing. Runs the tests with clusters several times while a core is busy, and shows only failures. */
-export async function stress(times: number, parts: readonly string[]): Promise<void> {
-  const found = findTests(packagePath('dist'), WITH_CLUSTERS, parts);
-  if (found.length === 0) throw new UserError(`no test with a cluster matches: ${parts.join(', ')}`);
-  await prepare(found.flatMap(({ kind }) => KINDS[kind]));
+export async function stress(maxRounds: number, filters: readonly string[]): Promise<void> {
+  const batches = findTests(packagePath('dist'), WITH_CLUSTERS, filters);
+  if (batches.length === 0) throw new UserError(`no test with a cluster matches: ${filters.join(', ')}`);
+  await setUpFor(batches.flatMap(({ kind }) => TEST_KINDS[kind]));
   prepareEnvironment();
-  let failed = 0;
+  let failedRounds = 0;
   let rounds = 0;
   await interruptible(async (signal) => {
-    const busy = execa('sh', ['-c', 'while :; do :; done'], { reject: false, stdio: 'ignore' });
+    const cpuHog = execa('sh', ['-c', 'while :; do :; done'], { reject: false, stdio: 'ignore' });
     try {
-      for (; rounds < times && !signal.aborted; rounds++) {
+      for (; rounds < maxRounds && !signal.aborted; rounds++) {
         const counts = new Counts();
-        for (const batch of found) if (!signal.aborted) await runFiles(batch, counts, signal, 'failures');
-        if (!counts.ok) failed += 1;
-        console.log(`round ${rounds + 1} of ${times}: ${counts}`);
+        for (const batch of batches) if (!signal.aborted) await runFiles(batch, counts, signal, 'failures');
+        if (!counts.ok) failedRounds += 1;
+        console.log(`round ${rounds + 1} of ${maxRounds}: ${counts}`);
       }
     } finally {
-      busy.kill('SIGKILL');
-      await busy;
+      cpuHog.kill('SIGKILL');
+      await cpuHog;
     }
-  }).finally(() => console.log(`\n${rounds} rounds beside a busy core, ${failed} with failures`));
-  if (failed > 0) process.exitCode = 1;
+  }).finally(() => console.log(`\n${rounds} rounds with one core kept busy, ${failedRounds} with failures`));
+  if (failedRounds > 0) process.exitCode = 1;
 }
 
 export async function lint(): Promise<void> {
   if (!(await interruptible(lintPasses))) process.exitCode = 1;
 }
 
-async function prepare(purposes: readonly string[]): Promise<void> {
+async function setUpFor(purposes: readonly string[]): Promise<void> {
   try {
     for (const purpose of new Set(purposes)) await setUp(purpose);
   } catch (error) {

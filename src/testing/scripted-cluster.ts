@@ -11,7 +11,7 @@ import {
   type NodeUsage,
 } from '../../collect/runtimes/parts/runtime.js';
 import type { FakeClock } from './fake-clock.js';
-import { LIMITS, ScriptedNode } from './scripted-node.js';
+import { NET_COMMANDS, ScriptedNode } from './scripted-node.js';
 
 /** How a scripted cluster behaves. Times are in ms from the start of the workload. */
 interface Behaviour {
@@ -24,20 +24,20 @@ interface Behaviour {
   /** Whether another node becomes the leader when the leader is lost. */
   elects: boolean;
   leader: string | null;
-  /** The time from the start of the cluster or client to the first write; null for no write. */
+  /** The time from the start of the cluster or client to the first write; null if no write ever succeeds. */
   beginsAfterMs: number | null;
-  /** How the driver ends; null for never. Default: with exit code 0 after the workload. */
+  /** How the driver exits; null if it never does. By default, it exits with code 0 after the workload. */
   driver: { afterMs?: number; code?: number; killedForMemory?: boolean } | null;
-  /** Whether the driver writes results. */
+  /** Whether the driver writes an output file. */
   results: boolean;
-  /** What each count of the rows returns, undefined for no answer. The last value is repeated. */
+  /** What successive calls of `countRows` return; undefined means no answer. The final value is repeated. */
   rows: readonly (number | undefined)[];
-  /** By how much the client's clock is ahead. */
   clientAheadMs: number;
   /** The share of the host's CPU that other programs use. */
   others: number;
-  /** The log of each node. Default: its version. */
+  /** The log of each node. Default: one line with the version of dqlite. */
   log?: string;
+  /** The methods that throw, each with its error. */
   failing: Partial<Record<keyof Cluster, Error>>;
   /** Called before the run gets the cluster. */
   prepare?: (cluster: ScriptedCluster) => void;
@@ -46,7 +46,7 @@ interface Behaviour {
 
 export type Script = Partial<Behaviour>;
 
-const USUAL: Behaviour = {
+const DEFAULT_BEHAVIOUR: Behaviour = {
   ...{ effective: true, restarts: true, joins: true, elects: true, results: true },
   ...{ leader: 'raft1', beginsAfterMs: 200, driver: {}, rows: [100] },
   ...{ clientAheadMs: 0, others: 0, failing: {}, at: [] },
@@ -70,21 +70,21 @@ export class ScriptedCluster implements Cluster {
   /** The calls that change something, such as `freeze raft1 true`. */
   readonly calls: string[] = [];
   readonly callsWhenDown: string[] = [];
-  /** Nodes that were started while another node still waited for its role. They may have got the role planned for the other node. */
+  /** Nodes that were started while another node still waited for its role. In a real cluster, they could take that role. */
   readonly startedTooEarly: string[] = [];
   isDown = false;
   cpuHogsLeft = 0;
   openedShells = 0;
   private version = 1;
   private readonly hogs: { one: ScriptedNode; count: number }[] = [];
-  private exit!: (code: number) => void;
+  private resolveDriverExit!: (code: number) => void;
 
   constructor(
     readonly clock: FakeClock,
     readonly spec: ClusterSpec,
     script: Script,
   ) {
-    this.script = { ...USUAL, ...script, failing: { ...script.failing } };
+    this.script = { ...DEFAULT_BEHAVIOUR, ...script, failing: { ...script.failing } };
     const { effective, leader, prepare } = this.script;
     const { nodeSettings } = spec;
     this.nodes = nodeNames(nodeSettings).map((name, i) => {
@@ -99,15 +99,15 @@ export class ScriptedCluster implements Cluster {
       ? new ScriptedNode(CLIENT, { host: CLIENT, port: 0 }, clock)
       : this.nodes.find(({ name }) => name === spec.driver)!;
     this.driverExit = new Promise((resolve) => {
-      this.exit = resolve;
+      this.resolveDriverExit = resolve;
     });
     this.lead(leader);
     if (isClient) {
       this.startClient = async () => {
-        this.called('startClient', CLIENT);
-        this.begin();
+        this.recordCall('startClient', CLIENT);
+        this.beginWorkload();
       };
-    } else this.begin();
+    } else this.beginWorkload();
     prepare?.(this);
   }
 
@@ -122,18 +122,18 @@ export class ScriptedCluster implements Cluster {
 
   /** Transfers leadership, as a fault does. */
   transfer(to: Node): void {
-    this.called('signal', 'transfer', to.name);
+    this.recordCall('signal', 'transfer', to.name);
     if (this.script.effective) this.lead(to.name);
   }
 
   endDriver(code: number, killedForMemory = false): void {
     if (!this.driver.running) return;
     this.driver.end(code, killedForMemory);
-    this.lostIfLeader(this.driver);
-    this.exit(code);
+    this.replaceIfLeader(this.driver);
+    this.resolveDriverExit(code);
   }
 
-  get quorum(): boolean {
+  get hasQuorum(): boolean {
     return this.nodes.filter((node) => node.answers).length > this.nodes.length / 2;
   }
 
@@ -141,32 +141,33 @@ export class ScriptedCluster implements Cluster {
     return this.script.joins && running && this.clock.elapsedMs() - startedAt >= JOIN_MS;
   }
 
-  /** Returns the CPU time of a host with two cores. `others` is the share of this time that other programs use. */
-  cpuWith(others: number) {
+  /** Returns the CPU time of a host with two cores. Other programs use `otherCpuShare` of the total. */
+  cpuWith(otherCpuShare: number) {
     const totalNs = 2 * this.clock.elapsedMs() * 1e6;
-    const own = [...this.nodes.map((one) => ({ one, count: 1 })), ...this.hogs];
-    const usedNs = own.reduce((sum, { one, count }) => sum + count * one.cpuNsEver(), totalNs * others);
+    const processes = [...this.nodes.map((one) => ({ one, count: 1 })), ...this.hogs];
+    const otherNs = totalNs * otherCpuShare;
+    const usedNs = processes.reduce((sum, { one, count }) => sum + count * one.totalCpuNs(), otherNs);
     return { usedNs, totalNs };
   }
 
   async state(node: Node) {
-    this.called('state');
+    this.recordCall('state');
     const { running, exitCode, killedForMemory } = this.node(node.name);
     return { running, exitCode, killedForMemory };
   }
 
   async signal({ name }: Node, signal: EndingSignal) {
-    this.called('signal', name, signal);
+    this.recordCall('signal', name, signal);
     const node = this.node(name);
     if (!node.effective) return;
     const code = signal === 'SIGKILL' ? 137 : 0;
     if (node === this.driver) return this.endDriver(code);
     node.end(code, false);
-    this.lostIfLeader(node);
+    this.replaceIfLeader(node);
   }
 
   async start({ name }: Node) {
-    this.called('start', name);
+    this.recordCall('start', name);
     if (!this.script.restarts) return;
     const node = this.node(name);
     // if all nodes had ended, the first ones that run again elect a leader
@@ -181,37 +182,37 @@ export class ScriptedCluster implements Cluster {
   }
 
   async freeze({ name }: Node, frozen: boolean) {
-    this.called('freeze', name, frozen);
+    this.recordCall('freeze', name, frozen);
     this.node(name).set('frozen', frozen);
-    if (frozen) this.lostIfLeader(this.node(name));
+    if (frozen) this.replaceIfLeader(this.node(name));
   }
 
   async pin(node: Node, cpu: number | null) {
-    this.called('pin', node.name, cpu);
+    this.recordCall('pin', node.name, cpu);
   }
 
   async limitCpu({ name }: Node, cpus: number | null) {
-    this.called('limitCpu', name, cpus);
+    this.recordCall('limitCpu', name, cpus);
     this.node(name).set('cpuLimit', cpus);
   }
 
   async limitMemory({ name }: Node, bytes: number | null) {
-    this.called('limitMemory', name, bytes);
+    this.recordCall('limitMemory', name, bytes);
     this.node(name).set('memoryLimit', bytes);
   }
 
   async limitDisk({ name }: Node, bytesPerS: number | null) {
-    this.called('limitDisk', name, bytesPerS);
+    this.recordCall('limitDisk', name, bytesPerS);
     this.node(name).set('diskLimit', bytesPerS);
   }
 
   async diskLimit(node: Node) {
-    this.called('diskLimit');
+    this.recordCall('diskLimit');
     return this.node(node.name).diskLimit;
   }
 
   async startCpuHogs(count: number, cpu?: number): Promise<CpuHogs> {
-    this.called('startCpuHogs', count, cpu);
+    this.recordCall('startCpuHogs', count, cpu);
     const hog = new ScriptedNode('cpu-hog', { host: '', port: 0 }, this.clock);
     hog.set('frozen', true);
     this.cpuHogsLeft += count;
@@ -228,84 +229,84 @@ export class ScriptedCluster implements Cluster {
 
   async networkShell({ name }: Node) {
     this.openedShells += 1;
-    this.called('networkShell');
+    this.recordCall('networkShell');
     return this.node(name).networkShell((command) => {
-      this.called('networkShell', name, command);
-      if (LIMITS.cut.test(command)) this.lostIfLeader(this.node(name));
+      this.recordCall('networkShell', name, command);
+      if (NET_COMMANDS.cut.test(command)) this.replaceIfLeader(this.node(name));
     });
   }
 
   async traceShell({ name }: Node) {
-    this.called('traceShell');
-    return this.node(name).traceShell((command) => this.called('traceShell', name, command));
+    this.recordCall('traceShell');
+    return this.node(name).traceShell((command) => this.recordCall('traceShell', name, command));
   }
 
   volume(node: Node) {
-    this.called('volume');
+    this.recordCall('volume');
     return this.node(node.name).volume;
   }
 
   async cutPower() {
-    this.called('cutPower');
+    this.recordCall('cutPower');
     for (const { volume } of this.nodes) volume.cut();
   }
 
   async usage(): Promise<readonly NodeUsage[]> {
-    this.called('usage');
+    this.recordCall('usage');
     return this.nodes.filter(({ running }) => running).map((node) => node.usage());
   }
 
   async copyResults(folder: string) {
-    this.called('copyResults');
+    this.recordCall('copyResults');
     if (this.script.results) writeFileSync(join(folder, '0-exec-1700000000'), 'n 0\n');
   }
 
   async log(_node: Node) {
-    this.called('log');
+    this.recordCall('log');
     return this.script.log ?? `ready "dqlite_version":${this.version}\n`;
   }
 
   async down() {
-    this.called('down');
+    this.recordCall('down');
     this.isDown = true;
   }
 
   /** Begins the workload, and schedules the rest of the script. */
-  private begin(): void {
+  private beginWorkload(): void {
     const { beginsAfterMs, driver, at } = this.script;
     const { afterMs, code = 0, killedForMemory = false } = driver ?? {};
     if (beginsAfterMs === null) {
-      if (afterMs !== undefined) this.later(afterMs, () => this.endDriver(code));
+      if (afterMs !== undefined) this.schedule(afterMs, () => this.endDriver(code));
       return;
     }
-    this.later(beginsAfterMs, () => {
+    this.schedule(beginsAfterMs, () => {
       this.begunAt = this.clock.nowMs();
     });
     const endsAfterMs = afterMs ?? this.spec.durationS * 1000 + 50;
-    if (driver) this.later(beginsAfterMs + endsAfterMs, () => this.endDriver(code, killedForMemory));
-    for (const [ms, happens] of at) this.later(beginsAfterMs + ms, () => happens(this));
+    if (driver) this.schedule(beginsAfterMs + endsAfterMs, () => this.endDriver(code, killedForMemory));
+    for (const [ms, action] of at) this.schedule(beginsAfterMs + ms, () => action(this));
   }
 
-  private later(ms: number, happens: () => void): void {
-    this.clock.sleep(ms).then(happens);
+  private schedule(ms: number, action: () => void): void {
+    this.clock.sleep(ms).then(action);
   }
 
-  private lostIfLeader(node: ScriptedNode): void {
+  private replaceIfLeader(node: ScriptedNode): void {
     if (this.leader !== node || !(node.effective || node === this.driver)) return;
     this.lead(null);
     this.electSoon(node);
   }
 
-  private electSoon(lost: ScriptedNode): void {
+  private electSoon(oldLeader: ScriptedNode): void {
     if (!this.script.elects) return;
-    this.later(ELECTION_MS, () => {
-      const next = this.nodes.find((other) => other !== lost && other.answers);
+    this.schedule(ELECTION_MS, () => {
+      const next = this.nodes.find((other) => other !== oldLeader && other.answers);
       if (next && !this.leader) this.lead(next.name);
     });
   }
 
-  /** Records a call, and fails it if the script says so. */
-  private called(method: keyof Cluster, ...details: unknown[]): void {
+  /** Records a call, and throws if the script lists the method in `failing`. */
+  private recordCall(method: keyof Cluster, ...details: unknown[]): void {
     if (details.length > 0) this.calls.push([method, ...details].join(' '));
     if (this.isDown) this.callsWhenDown.push(method);
     const isStart = this.begunAt === null && (method === 'start' || method === 'startClient');

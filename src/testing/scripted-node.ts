@@ -7,8 +7,8 @@ const BYTES_PER_S = 1_000_000;
 /** A round trip that is longer than any delay in the tests. */
 const SLOW_PING_MS = 1000;
 
-/** The commands that begin and end faults in a node's network. */
-export const LIMITS = {
+/** Patterns for the shell commands that inject and lift network faults. */
+export const NET_COMMANDS = {
   cut: /iptables -w -I/,
   begin: /iptables -w (-t mangle )?-I|qdisc add/,
   end: /iptables -w (-t mangle )?-D|qdisc del/,
@@ -29,20 +29,20 @@ export class ScriptedNode implements Node {
   diskLimit: number | null = null;
   network: 'free' | 'limited' | 'cut' = 'free';
   traced = false;
-  /** The latest fault marked its firewall rules with this comment. */
-  private mark = '';
+  /** The comment that the latest fault put on its firewall rules. */
+  private ruleComment = '';
   readonly volume = scriptedVolume(this);
   private used = { cpu: 0, throttled: 0, hits: 0, written: 0, packets: 0 };
-  private usedBefore = 0;
-  private since: number;
+  private cpuNsBeforeRestart = 0;
+  private accruedUntilMs: number;
 
   constructor(
     readonly name: string,
     readonly address: { host: string; port: number },
     private readonly clock: Clock,
   ) {
-    this.since = clock.elapsedMs();
-    this.startedAt = this.since;
+    this.accruedUntilMs = clock.elapsedMs();
+    this.startedAt = this.accruedUntilMs;
   }
 
   get answers(): boolean {
@@ -50,34 +50,34 @@ export class ScriptedNode implements Node {
   }
 
   set<K extends 'frozen' | 'cpuLimit' | 'memoryLimit' | 'diskLimit' | 'network'>(
-    what: K,
+    property: K,
     value: this[K],
   ): void {
-    this.accrue();
-    this[what] = value;
+    this.accrueUsage();
+    this[property] = value;
   }
 
   end(code: number, killedForMemory: boolean): void {
-    this.accrue();
+    this.accrueUsage();
     Object.assign(this, { running: false, exitCode: code, killedForMemory });
   }
 
   begin(): void {
-    this.usedBefore += this.used.cpu;
+    this.cpuNsBeforeRestart += this.used.cpu;
     this.used = { cpu: 0, throttled: 0, hits: 0, written: 0, packets: 0 };
-    this.since = this.clock.elapsedMs();
-    this.startedAt = this.since;
+    this.accruedUntilMs = this.clock.elapsedMs();
+    this.startedAt = this.accruedUntilMs;
     Object.assign(this, { running: true, frozen: false, exitCode: null, killedForMemory: false });
   }
 
   /** Returns the node's CPU time in ns. A restart does not reset this time. */
-  cpuNsEver(): number {
-    this.accrue();
-    return this.usedBefore + this.used.cpu;
+  totalCpuNs(): number {
+    this.accrueUsage();
+    return this.cpuNsBeforeRestart + this.used.cpu;
   }
 
   usage(): NodeUsage {
-    this.accrue();
+    this.accrueUsage();
     const { cpu, throttled, hits, written } = this.used;
     return {
       time_ns: BigInt(this.clock.nowMs()) * 1_000_000n,
@@ -96,71 +96,72 @@ export class ScriptedNode implements Node {
     };
   }
 
-  networkShell(called: (command: string) => void): NetworkShell {
+  networkShell(onCommand: (command: string) => void): NetworkShell {
     return {
       run: async (command) => {
-        if (LIMITS.begin.test(command)) this.set('network', LIMITS.cut.test(command) ? 'cut' : 'limited');
-        if (LIMITS.end.test(command)) this.set('network', 'free');
-        this.mark = / --comment (\S+)/.exec(command)?.[1] ?? this.mark;
-        if (LIMITS.begin.test(command) || LIMITS.end.test(command)) this.used.packets = 0;
-        called(command);
-        return this.listing(command);
+        if (NET_COMMANDS.begin.test(command))
+          this.set('network', NET_COMMANDS.cut.test(command) ? 'cut' : 'limited');
+        if (NET_COMMANDS.end.test(command)) this.set('network', 'free');
+        this.ruleComment = / --comment (\S+)/.exec(command)?.[1] ?? this.ruleComment;
+        if (NET_COMMANDS.begin.test(command) || NET_COMMANDS.end.test(command)) this.used.packets = 0;
+        onCommand(command);
+        return this.networkOutput(command);
       },
       close: async () => {},
     };
   }
 
-  traceShell(called: (command: string) => void): TraceShell {
-    const openedFor = this.startedAt;
+  traceShell(onCommand: (command: string) => void): TraceShell {
+    const processStartedAt = this.startedAt;
     return {
       folder: '/trace',
       pid: async () => {
-        if (this.startedAt !== openedFor) throw new Error('the shell has ended with the process');
+        if (this.startedAt !== processStartedAt) throw new Error('the shell has ended with the process');
         return 7;
       },
       close: async () => {},
       run: async (command) => {
-        called(command);
+        onCommand(command);
         if (command.startsWith('strace')) this.traced = true;
         if (command.startsWith('pkill')) this.traced = false;
         if (command.startsWith('grep')) return `TracerPid:\t${this.traced ? 9 : 0}\n`;
-        if (command.startsWith('tail')) return this.trace();
+        if (command.startsWith('tail')) return this.straceOutput();
         return command.startsWith('ls') ? '7\n8\n' : '7 ep_poll\n';
       },
     };
   }
 
   /** Returns the output of strace for one write. The write takes 1 s, or 0.5 ms if faults have no effect. */
-  private trace(): string {
-    const done = this.effective ? 100 + SLOW_PING_MS / 1000 : 100.0005;
-    return `8 100.000000 io_submit(0x7, 1, [{}]) = 1\n8 100.000300 io_getevents(0x7) = 1\n8 ${done.toFixed(6)} write(5) = 8\n`;
+  private straceOutput(): string {
+    const endS = this.effective ? 100 + SLOW_PING_MS / 1000 : 100.0005;
+    return `8 100.000000 io_submit(0x7, 1, [{}]) = 1\n8 100.000300 io_getevents(0x7) = 1\n8 ${endS.toFixed(6)} write(5) = 8\n`;
   }
 
   /** Returns what ping, `iptables -L -v -x` and `tc -s` would print. */
-  private listing(command: string): string {
-    this.accrue();
+  private networkOutput(command: string): string {
+    this.accrueUsage();
     const packets = Math.floor(this.used.packets);
-    const disturbed = this.network !== 'free' && this.effective;
+    const isDisturbed = this.network !== 'free' && this.effective;
     if (command.startsWith('ping')) {
-      const times = disturbed ? [1, 2, 3].map((slower) => slower * SLOW_PING_MS) : [0.2, 0.2, 0.2];
+      const times = isDisturbed ? [1, 2, 3].map((factor) => factor * SLOW_PING_MS) : [0.2, 0.2, 0.2];
       return times.map((ms) => `64 bytes from 127.0.0.1: icmp_seq=1 ttl=64 time=${ms} ms\n`).join('');
     }
-    const reached = /^for host in (.*?);/.exec(command)?.[1];
-    if (reached) return disturbed ? '' : 'reached\n'.repeat(reached.split(' ').length);
+    const probedHosts = /^for host in (.*?);/.exec(command)?.[1];
+    if (probedHosts) return isDisturbed ? '' : 'reached\n'.repeat(probedHosts.split(' ').length);
     if (command.startsWith('iptables')) {
-      const rule = `${packets.toString().padStart(8)} ${packets * 60} DROP       all  --  *      *       0.0.0.0/0  /* ${this.mark} */\n`;
+      const rule = `${packets.toString().padStart(8)} ${packets * 60} DROP       all  --  *      *       0.0.0.0/0  /* ${this.ruleComment} */\n`;
       return `Chain INPUT (policy ACCEPT 9 packets, 99 bytes)\n${this.network === 'cut' ? rule : ''}`;
     }
     if (this.network === 'free')
       return 'qdisc noqueue 0: root refcnt 2\n Sent 0 bytes 0 pkt (dropped 0, overlimits 0)\n';
-    const kind = 'qdisc tbf 1: root\nqdisc netem 2: root\n';
-    return `${kind} Sent ${packets * 60} bytes ${packets} pkt (dropped ${packets}, overlimits ${packets} requeues 0)\n`;
+    const qdiscs = 'qdisc tbf 1: root\nqdisc netem 2: root\n';
+    return `${qdiscs} Sent ${packets * 60} bytes ${packets} pkt (dropped ${packets}, overlimits ${packets} requeues 0)\n`;
   }
 
-  private accrue(): void {
+  private accrueUsage(): void {
     const now = this.clock.elapsedMs();
-    const ms = now - this.since;
-    this.since = now;
+    const ms = now - this.accruedUntilMs;
+    this.accruedUntilMs = now;
     const { used, effective } = this;
     if (!this.running || (this.frozen && effective)) return;
     used.cpu += ms * 3e5;

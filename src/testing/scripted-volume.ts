@@ -3,21 +3,21 @@ import type { Volume } from '../../collect/runtimes/parts/volume.js';
 export function scriptedVolume(node: { readonly effective: boolean }) {
   let state: 'fine' | 'ENOSPC' | 'EROFS' | 'EIO' = 'fine';
   let unsynced = 0;
-  const turn = (next: typeof state) => async () => {
+  const transitionTo = (next: typeof state) => async () => {
     if (next === 'fine' || node.effective) state = next;
   };
   return {
     folder: '/volume',
     spaceLeft: async () => (state === 'ENOSPC' ? 0 : 4096),
-    fill: turn('ENOSPC'),
-    free: turn('fine'),
+    fill: transitionTo('ENOSPC'),
+    free: transitionTo('fine'),
     tryWrite: async () => (state === 'fine' ? undefined : state),
-    turnReadOnly: turn('EROFS'),
+    turnReadOnly: transitionTo('EROFS'),
     writeUnsynced: async (bytes: number) => {
       unsynced = bytes;
     },
     unsyncedBytes: async () => unsynced,
-    repair: turn('fine'),
+    repair: transitionTo('fine'),
     cut: () => {
       if (node.effective) [state, unsynced] = ['EIO', 0];
     },

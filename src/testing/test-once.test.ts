@@ -4,16 +4,16 @@ import { basename, join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { packagePath } from '../common/paths.js';
-import { AGAIN, unlessPassed } from './test-once.js';
+import { RERUN_ENV, runUnlessPassed } from './test-once.js';
 
 test('what passed is checked again with other data, with other code, or where that is asked for', async (context) => {
   mkdirSync(packagePath('.cache'), { recursive: true });
   const folder = mkdtempSync(packagePath('.cache/once-'));
   const name = basename(folder);
-  const again = process.env[AGAIN];
-  delete process.env[AGAIN];
+  const again = process.env[RERUN_ENV];
+  delete process.env[RERUN_ENV];
   context.after(() => {
-    if (again) process.env[AGAIN] = again;
+    if (again) process.env[RERUN_ENV] = again;
     for (const path of [folder, packagePath('.cache/passed', name)])
       rmSync(path, { recursive: true, force: true });
   });
@@ -23,10 +23,10 @@ test('what passed is checked again with other data, with other code, or where th
   write('code.js', "import { one } from './one.js'; console.log(one);");
   const depends = { code: [pathToFileURL(join(folder, 'code.js')).href], files: [`.cache/${name}`] };
   const onlyCode = { ...depends, files: [] };
-  const isDone = (on = depends) => unlessPassed(name, on, async () => {});
+  const isDone = (on = depends) => runUnlessPassed(name, on, async () => {});
 
   await assert.rejects(
-    unlessPassed(name, depends, async () => assert.fail('wrong')),
+    runUnlessPassed(name, depends, async () => assert.fail('wrong')),
     /wrong/,
   );
   assert.deepEqual([await isDone(), await isDone()], [true, false]);
@@ -37,7 +37,7 @@ test('what passed is checked again with other data, with other code, or where th
   assert.equal(await isDone(onlyCode), false);
   write('one.js', 'export const one = 2;');
   assert.equal(await isDone(onlyCode), true);
-  process.env[AGAIN] = 'yes';
+  process.env[RERUN_ENV] = 'yes';
   assert.equal(await isDone(onlyCode), true);
-  delete process.env[AGAIN];
+  delete process.env[RERUN_ENV];
 });

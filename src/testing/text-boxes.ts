@@ -15,27 +15,27 @@ interface TextBox {
   bottom: number;
 }
 
-export interface Scene {
+export interface TextLayout {
   width: number;
   height: number;
   texts: TextBox[];
 }
 
 /** Checks that a figure has the right size, and that no text is cut off or overlaps another. */
-export async function assertFits(figure: Figure, answer: unknown, width: Width): Promise<void> {
+export async function assertFits(figure: Figure, data: unknown, width: Width): Promise<void> {
   const title = width === 'slide' ? figure.title : undefined;
-  const { svg, spec, note } = await renderSpec(figure.spec(answer), { width, title });
+  const { svg, spec, note } = await renderSpec(figure.spec(data), { width, title });
   assert.equal(note, undefined);
-  const asked = width === 'slide' ? SLIDE.width : pxOf(width);
-  const [drawn, height] = sizeOf(svg);
-  assert.ok(drawn <= asked && drawn > asked - 8, `${drawn} px wide, not ${asked}`);
-  if (width === 'slide') assert.ok(height <= SLIDE.height, `a slide ${height} px high`);
-  const scene = await textBoxes(spec);
-  assert.ok(scene.texts.length >= 4, 'fewer than four texts');
-  assert.deepEqual(textFaults(scene), [], `${figure.name}, ${width}`);
+  const expected = width === 'slide' ? SLIDE.width : pxOf(width);
+  const [actual, height] = sizeOf(svg);
+  assert.ok(actual <= expected && actual > expected - 8, `${actual} px wide, not ${expected}`);
+  if (width === 'slide') assert.ok(height <= SLIDE.height, `the slide is ${height} px high`);
+  const layout = await textBoxes(spec);
+  assert.ok(layout.texts.length >= 4, 'fewer than four texts');
+  assert.deepEqual(textFaults(layout), [], `${figure.name}, ${width}`);
 }
 
-export async function textBoxes(spec: Spec): Promise<Scene> {
+export async function textBoxes(spec: Spec): Promise<TextLayout> {
   const { config, ...rest } = spec as Spec & { config: object };
   const { view } = await compileView(rest as Spec, config);
   const svg = await view.toSVG();
@@ -47,7 +47,7 @@ export async function textBoxes(spec: Spec): Promise<Scene> {
       if (mark.marktype === 'group')
         for (const inner of item.items ?? []) visit(inner, dx + (item.x ?? 0), dy + (item.y ?? 0));
       const text = [item.text ?? ''].flat().join(' ').trim();
-      // a text with a stroke is only the outline behind the same text
+      // a text with a stroke is skipped, because it is the halo behind a second copy of the text
       if (mark.marktype !== 'text' || text === '' || item.opacity === 0 || item.stroke) continue;
       const { x1, x2, y1, y2 } = item.bounds;
       texts.push({ text, left: x1 + dx, right: x2 + dx, top: y1 + dy, bottom: y2 + dy });
@@ -58,22 +58,24 @@ export async function textBoxes(spec: Spec): Promise<Scene> {
   return { width: width!, height: height!, texts };
 }
 
-export function textFaults({ width, height, texts }: Scene): string[] {
-  const cut = texts.filter((one) => one.left < 0 || one.top < 0 || one.right > width || one.bottom > height);
-  const onAnother = texts.flatMap((one, i) =>
+export function textFaults({ width, height, texts }: TextLayout): string[] {
+  const cutOff = texts.filter(
+    (box) => box.left < 0 || box.top < 0 || box.right > width || box.bottom > height,
+  );
+  const collisions = texts.flatMap((one, i) =>
     texts
       .slice(i + 1)
       .filter((other) => overlaps(one, other))
       .map((other) => `"${one.text}" lies on "${other.text}"`),
   );
-  return [...cut.map((one) => `"${one.text}" is cut`), ...onAnother];
+  return [...cutOff.map((one) => `"${one.text}" is cut`), ...collisions];
 }
 
 /** How many px two boxes may overlap. A box is as high as its whole line, so boxes can overlap although the letters do not. */
-const SLACK = 1;
+const MAX_OVERLAP_PX = 1;
 
 function overlaps(a: TextBox, b: TextBox): boolean {
-  const wide = Math.min(a.right, b.right) - Math.max(a.left, b.left);
-  const high = Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top);
-  return wide > SLACK && high > SLACK;
+  const overlapWidth = Math.min(a.right, b.right) - Math.max(a.left, b.left);
+  const overlapHeight = Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top);
+  return overlapWidth > MAX_OVERLAP_PX && overlapHeight > MAX_OVERLAP_PX;
 }

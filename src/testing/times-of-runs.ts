@@ -10,11 +10,11 @@ interface RunTimes {
 
 export async function timesOfRuns(campaign: string, out: string): Promise<RunTimes[]> {
   await ingest({ paths: [campaign], out });
-  const at = (event: string) => `min(time_ns) FILTER (event = ${event})`;
+  const firstTimeOf = (event: string) => `min(time_ns) FILTER (event = ${event})`;
   return withDataset(out, (data) =>
     data.query(
-      `SELECT run_id, (${at(`'workload_ended'`)} - ${at(`'workload_started'`)}) / 1e9 AS workload_s,
-         (${at(`'fault_injected'`)} - ${at(`'fault_planned' AND detail = 'inject'`)}) / 1e6 AS late_ms
+      `SELECT run_id, (${firstTimeOf(`'workload_ended'`)} - ${firstTimeOf(`'workload_started'`)}) / 1e9 AS workload_s,
+         (${firstTimeOf(`'fault_injected'`)} - ${firstTimeOf(`'fault_planned' AND detail = 'inject'`)}) / 1e6 AS late_ms
        FROM events GROUP BY run_id`,
     ),
   );
