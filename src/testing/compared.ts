@@ -8,6 +8,7 @@ export type Command = readonly [string, ...string[]];
 interface Usage {
   /** The duration, including the start of the program. */
   s: number;
+  /** In units of 2^20 bytes, like all memory in this project. */
   peak_MB: number;
 }
 
@@ -60,8 +61,8 @@ export async function measureCommand([program, ...args]: Command, options: Optio
   const poller = setInterval(() => {
     try {
       // VmHWM is the peak so far, so only an increase after the final poll is missed
-      const [, kB] = /^VmHWM:\s*(\d+)/m.exec(readFileSync(`/proc/${child.pid}/status`, 'utf8'))!;
-      peak_MB = Math.round(Number(kB) / 1000);
+      const [, kiB] = /^VmHWM:\s*(\d+)/m.exec(readFileSync(`/proc/${child.pid}/status`, 'utf8'))!;
+      peak_MB = Math.round(Number(kiB) / 1024);
     } catch {} // the process has ended
   }, POLL_MS);
   await child.finally(() => clearInterval(poller));
