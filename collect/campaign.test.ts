@@ -13,7 +13,7 @@ import { parseScenario } from './read-scenario.js';
 import { runCampaign } from './run-campaign.js';
 
 const gone = new Error('the engine is gone');
-const broken: Script = { results: false };
+const broken: Script = { writesOutput: false };
 
 function campaignOf(trials: number, fault?: object): Campaign {
   const text = { title: 't', question: 'q', workload: 'kvreadwrite', workers: 2, driver: 'follower', fault };
@@ -42,7 +42,7 @@ async function make(t: TestContext, scripts: (Script | Error)[], asked: Asked = 
   const halfWidths = asked.halfWidths ?? (async () => []);
   const options = { runtime, retries: 2, repeatDisturbed, progress, signal, run, halfWidths };
   const work = runCampaign(campaign, folder, options);
-  return { folder, runtime, notes, work: runtime.clock.during(work) };
+  return { folder, runtime, notes, work: runtime.clock.advanceUntilDone(work) };
 }
 
 const names = async (folder: string) => (existsSync(folder) ? (await readdir(folder)).sort() : []);
@@ -150,7 +150,7 @@ test('what a failure of the engine left behind is removed before the next attemp
     const fault = { kind: 'cpu-contention', target: 'leader', severity: 1, inject_at: 1 };
     const { runtime, work } = await make(t, [hiccup, {}], { campaign: campaignOf(1, fault) });
     assert.equal((await work).failed.length, 0);
-    assert.equal(runtime.cleanings, 2, 'at the start and after the hiccup');
+    assert.equal(runtime.cleanupCount, 2, 'at the start and after the hiccup');
   }
 });
 
@@ -182,7 +182,7 @@ test('disturbed runs are reported, and repeated on request', async (t) => {
 /** The results of a client that served this many operations in each second. */
 const served = (...perS: number[]): Script => ({
   prepare(cluster) {
-    cluster.copyResults = async (folder) => {
+    cluster.copyDriverOutput = async (folder) => {
       let ended = 0;
       const flushes = [0, ...perS].map((count, i) => {
         ended += count;
@@ -250,7 +250,7 @@ test('a fault that this machine cannot make is refused before the first run', as
   const fault = { kind: 'cpu-limit', target: 'follower', severity: 0.5, inject_at: 1 };
   const folder = temporaryFolder(t);
   const runtime = new ScriptedRuntime([{}]);
-  runtime.lacks = async (what) => (what === 'cpu-limit' ? 'no control groups' : undefined);
+  runtime.whyUnavailable = async (what) => (what === 'cpu-limit' ? 'no control groups' : undefined);
   const progress = { begin() {}, start() {}, done() {}, skip() {}, note() {}, end() {} };
   const { signal } = new AbortController();
   const work = runCampaign(campaignOf(1, fault), folder, { runtime, retries: 0, progress, signal });

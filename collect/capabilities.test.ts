@@ -26,11 +26,11 @@ test('TCP settings of nodes and clients are refused if the runtime cannot set th
 
 test('a scenario with more nodes than hosts is refused before the first run', async () => {
   const lacks = async () => undefined;
-  const lacksNodes = (count: number) => (count > 3 ? 'the hosts file has 3' : undefined);
+  const whyTooManyNodes = (count: number) => (count > 3 ? 'the hosts file has 3' : undefined);
   const refused = (name: string) =>
     runtimeObstacles(planCampaign({ ...options, scenarios: [loadScenario(name)] }), {
       lacks,
-      lacksNodes,
+      whyTooManyNodes,
     } as unknown as Runtime);
   assert.deepEqual(await refused('crash-leader'), []);
   assert.deepEqual(await refused('join'), ['  "join" needs 4 nodes: the hosts file has 3']);

@@ -1,4 +1,4 @@
-import { aboutDatabase, installedOf } from '../src/vocabulary/databases.js';
+import { databaseDescription, parseRelease } from '../src/vocabulary/databases.js';
 import { nextRelease, RELEASES } from '../src/vocabulary/releases.js';
 import { MECHANICS } from './faults/index.js';
 import { nodeNames } from './load/node-roles.js';
@@ -10,13 +10,13 @@ export async function runtimeObstacles(runs: readonly PlannedRun[], runtime: Run
   const lines = new Set(runs.flatMap((run) => [...obstaclesOf(run)]));
   const reasons = new Map<Capability, string | undefined>();
   for (const [feature, capability] of runs.flatMap(neededCapabilities)) {
-    if (!reasons.has(capability)) reasons.set(capability, await runtime.lacks(capability));
+    if (!reasons.has(capability)) reasons.set(capability, await runtime.whyUnavailable(capability));
     const reason = reasons.get(capability);
     if (reason) lines.add(`  "${feature}" needs ${capability}: ${reason}`);
   }
   for (const { scenario, nodeSettings, calibrates } of runs) {
     const count = nodeNames(nodeSettings).length;
-    const reason = calibrates ? undefined : runtime.lacksNodes?.(count);
+    const reason = calibrates ? undefined : runtime.whyTooManyNodes?.(count);
     if (reason) lines.add(`  "${scenario}" needs ${count} nodes: ${reason}`);
   }
   return [...lines];
@@ -33,11 +33,11 @@ export function* obstaclesOf(run: PlannedRun): Generator<string> {
     const upgradableReleases = RELEASES.filter((one) => nextRelease(one)).join(' or ');
     yield `  upgrade needs a newer release than ${release}, and there is none: choose --releases ${upgradableReleases}`;
   }
-  const { label, speaksDqlite } = aboutDatabase(installedOf(release).database);
+  const { label, speaksDqlite } = databaseDescription(parseRelease(release).database);
   if (speaksDqlite) return;
   if (!client)
     yield `  the workload ${workload} only works with dqlite, not with ${label}: choose the workload registers or lists`;
-  const kinds = faults.map(({ kind }) => kind).filter((kind) => MECHANICS[kind].onlyDqlite);
+  const kinds = faults.map(({ kind }) => kind).filter((kind) => MECHANICS[kind].needsDqlite);
   const settings = listSettings({ ...nodeSettings, ...client }).filter((name) => DQLITE_SETTINGS.has(name));
   for (const feature of [...kinds, ...settings])
     yield `  ${feature} only works with dqlite, not with ${label}: leave out ${feature} or ${label}`;

@@ -16,7 +16,7 @@ import {
 } from './campaign.js';
 import { obstaclesOf, runtimeObstacles } from './capabilities.js';
 import { readEarlierRuns } from './earlier-runs.js';
-import { ownBuilds } from './image/own-build.js';
+import { readOwnBuilds } from './image/own-build.js';
 import { lockCampaign } from './lock.js';
 import { missingPlots } from './missing-plots.js';
 import { type Part, partName, takePart } from './part.js';
@@ -26,7 +26,7 @@ import { loadScenario, type RawClientSettings, scenarioWarnings } from './read-s
 import { runCampaign } from './run-campaign.js';
 import { RUNTIME_KINDS } from './runtimes/index.js';
 import type { Runtime } from './runtimes/parts/runtime.js';
-import { requireComparison, type Until, untilOf } from './until.js';
+import { createUntil, requireComparison, type Until } from './until.js';
 import { everyFaultScenarios, type Variation, variantsOf } from './variants.js';
 
 export interface CollectOptions extends Variation {
@@ -130,8 +130,8 @@ async function createCampaign(options: CollectOptions): Promise<Campaign> {
   const after = await Promise.all((options.after ?? []).map((one) => readEarlierRuns(resolve(one), name)));
   // runs with the same campaign and seed count as one session, so trials that are added with --after get another seed
   const seed = options.seed + Math.max(0, ...after.flat().map(({ block }) => block));
-  const until = options.until && untilOf(options.until.reach, options.trials, options.until.most);
-  const builds = await ownBuilds(options.builds, runtime);
+  const until = options.until && createUntil(options.until.reach, options.trials, options.until.most);
+  const builds = await readOwnBuilds(options.builds, runtime);
   const debianReleases = RUNTIME_KINDS[runtime].releases(options.releases?.filter((one) => !(one in builds)));
   const releases = options.releases ?? [...debianReleases, ...Object.keys(builds)];
   let names = options.scenarios;
@@ -139,7 +139,7 @@ async function createCampaign(options: CollectOptions): Promise<Campaign> {
     const workloads = new Set(options.workloads ?? (['registers'] as const));
     // `runnableScenarios` probes the machine, so the programs that it needs are installed first
     if (!dryRun) await options.setUp(withDebianReleases({ runtime, releases, workloads }, builds));
-    const { scenarios, refused } = await playable(everyFaultScenarios(), runtime, options.hosts);
+    const { scenarios, refused } = await runnableScenarios(everyFaultScenarios(), runtime, options.hosts);
     for (const reason of refused) say(`Left out: ${reason}`);
     names = [...new Set([...names, ...scenarios])];
   }
@@ -213,7 +213,11 @@ async function resumeCampaign(folder: string, options: CollectOptions): Promise<
 }
 
 /** Returns the scenarios that a runtime can run on this machine. `refused` says why each other scenario cannot run. */
-export async function playable(scenarios: readonly string[], runtime: Runtime['name'], hosts?: string) {
+export async function runnableScenarios(
+  scenarios: readonly string[],
+  runtime: Runtime['name'],
+  hosts?: string,
+) {
   const instance = RUNTIME_KINDS[runtime].open(`trial-${process.pid}`, () => {}, { hosts });
   const sample = { releases: RUNTIME_KINDS[runtime].releases(undefined), trials: 1, durationS: 60, seed: 0 };
   const result = { scenarios: [] as string[], refused: [] as string[] };

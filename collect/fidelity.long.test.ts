@@ -5,7 +5,7 @@ import { readIfThere } from '../src/common/read-if-there.js';
 import { DqliteClient } from './databases/dqlite/client.js';
 import { localEngine } from './docker/api.js';
 import { type CgroupFolders, cgroupOf, cgroupVersion } from './observe/cgroup.js';
-import { until } from './observe/clock.js';
+import { pollUntil } from './observe/clock.js';
 import { planCampaign } from './plan.js';
 import { loadScenario } from './read-scenario.js';
 import { composeRuntime } from './runtimes/compose.js';
@@ -77,7 +77,7 @@ test('each worker writes 100 keys of 32 bytes with values of 1,024, and then onl
     .join(' UNION ALL ');
   const written = `${100 * WORKERS} 32 32 1024 1024`;
   const all = async () => (await ask(counted).catch(() => '')) === written || undefined;
-  await until(all, { everyMs: 500, forMs: 50_000 });
+  await pollUntil(all, { everyMs: 500, forMs: 50_000 });
   await sleep(2000);
   assert.equal(await ask(counted), written);
 });

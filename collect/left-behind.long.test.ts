@@ -7,11 +7,11 @@ import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { execa } from 'execa';
 import { packagePath } from '../src/common/paths.js';
-import { randomFrom } from '../src/common/random.js';
+import { createRandom } from '../src/common/random.js';
 
 const CLI = packagePath('dist', 'src', 'cli', 'main.js');
 const INSTANTS = 10;
-const random = randomFrom(Number(process.env['SEED'] ?? 1));
+const random = createRandom(Number(process.env['SEED'] ?? 1));
 
 /** Together these use everything that faults are made of, such as rules, control groups and CPU hogs. */
 const SCENARIOS = {

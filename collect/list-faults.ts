@@ -1,13 +1,13 @@
 import { Help } from 'commander';
 import { FAULT_KINDS, FAULTS } from '../src/vocabulary/faults.js';
 import type { RuntimeName } from '../src/vocabulary/runtimes.js';
-import { readable, SEVERITY_UNITS } from '../src/vocabulary/severity-units.js';
+import { displayName, SEVERITY_UNITS } from '../src/vocabulary/severity-units.js';
 import { MECHANICS } from './faults/index.js';
 import { loadScenario, scenarioNames } from './read-scenario.js';
 import { RUNTIME_KINDS } from './runtimes/index.js';
 
 /** This note follows the list of faults, because users may search the list for a fault that changes the clock. */
-export const CANNOT_BE_HAD =
+export const NO_CLOCK_FAULT_NOTE =
   'No fault sets the clock of a single node, because all nodes on a machine share the clock of its kernel. Two tools do not help. Time namespaces only change the clocks that count from the start of the machine. libfaketime has no effect on Go programs, because they do not ask the C library for the time.';
 
 const help = new Help();
@@ -25,11 +25,11 @@ export async function listFaults(runtime: RuntimeName, width = Number.POSITIVE_I
     const severities = new Set(faultsOfKind.flatMap(({ severity }) => severity ?? []));
     const list = [...severities].sort((a, b) => a - b).join(', ');
     const obstacles: string[] = [];
-    for (const capability of needs) obstacles.push((await instance.lacks(capability)) ?? '');
+    for (const capability of needs) obstacles.push((await instance.whyUnavailable(capability)) ?? '');
     const reasons = obstacles.filter(Boolean).join('; ');
     const lines = [
       `${kind}: ${about}`,
-      unit && `severity in ${readable(unit)}: ${SEVERITY_UNITS[unit]}${list && `; scenarios use ${list}`}`,
+      unit && `severity in ${displayName(unit)}: ${SEVERITY_UNITS[unit]}${list && `; scenarios use ${list}`}`,
       `needs ${[...needs, ...(needsClientNodes ? ['workload: registers, lists or reads'] : [])].join(', ')}`,
       reasons ? `not available here: ${reasons}` : 'available here',
     ].flatMap((line) => (line ? help.boxWrap(line, width - INDENT.length).split('\n') : []));

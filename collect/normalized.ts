@@ -1,4 +1,4 @@
-import { nameAmong } from '../src/common/read-table.js';
+import { findName } from '../src/common/read-table.js';
 import { FAULT_KINDS, faultDescription } from '../src/vocabulary/faults.js';
 import { MODELS } from '../src/vocabulary/models.js';
 import { TARGET_NAMES } from '../src/vocabulary/targets.js';
@@ -33,7 +33,7 @@ export function normalizeInput(input: unknown, names: readonly string[], unit = 
     return rest.length > 0 ? normalizeInput([one, ...rest], names, unit) : parseScalar(one, unit);
   }
   if (typeof input !== 'object' || input === null) return input;
-  const fields = Object.entries(input).map(([key, value]) => [nameAmong(names, key) ?? key, value] as const);
+  const fields = Object.entries(input).map(([key, value]) => [findName(names, key) ?? key, value] as const);
   const { kind } = Object.fromEntries(fields);
   const normalizedFields = fields.map(([name, value]) => [
     name,
@@ -59,5 +59,5 @@ function parseScalar(text: string, unit = ''): unknown {
   if (digits) return /^(%|percent)$/i.test(suffix) ? `${digits}%` : text;
   const lower = text.toLowerCase();
   if (/^(yes|on|true|no|off|false)$/.test(lower)) return /^(yes|on|true)$/.test(lower);
-  return nameAmong(ENUM_VALUES, text) ?? lower;
+  return findName(ENUM_VALUES, text) ?? lower;
 }

@@ -1,6 +1,6 @@
 import { UserError } from '../src/common/errors.js';
-import { FAULTS, LOSSES } from '../src/vocabulary/faults.js';
-import { readable } from '../src/vocabulary/severity-units.js';
+import { FAULTS, UNAVAILABILITY_FAULTS } from '../src/vocabulary/faults.js';
+import { displayName } from '../src/vocabulary/severity-units.js';
 import { refuseOverlaps } from './overlaps.js';
 import type { PlannedFault } from './planned.js';
 import type { Scenario, ScenarioFault } from './scenario.js';
@@ -97,7 +97,7 @@ function planRepetitions(
 
 /** Whether a fault is a leader loss: it kills, freezes or cuts off the leader, alone or with all other nodes. */
 export const isLeaderLoss = ({ kind, target }: PlannedFault) =>
-  (target === 'leader' || target === 'all') && LOSSES.includes(kind);
+  (target === 'leader' || target === 'all') && UNAVAILABILITY_FAULTS.includes(kind);
 
 /** Describes the faults of a run in words. A fault and its repetitions (flaps) are described as one fault. */
 export function describeFaults(faults: readonly PlannedFault[]): string {
@@ -127,7 +127,7 @@ function isFlap({ target, kind, severity, injectAtS, liftAtS }: PlannedFault, pr
 }
 
 function describeFault({ kind, target, severity, unit, injectAtS, liftAtS }: PlannedFault): string {
-  const severityText = unit ? ` ${severity} ${readable(unit)}` : '';
+  const severityText = unit ? ` ${severity} ${displayName(unit)}` : '';
   const endText = liftAtS === null ? 'to the end' : `to ${liftAtS} s`;
   return `${kind}${severityText} on ${TARGET_WORDS[target] ?? `the ${target}`} from ${injectAtS} s ${endText}`;
 }

@@ -1,8 +1,8 @@
 import { UserError } from '../src/common/errors.js';
 import { groupBy } from '../src/common/group.js';
-import { randomFrom, shuffled } from '../src/common/random.js';
+import { createRandom, shuffled } from '../src/common/random.js';
 import { firstRepeated } from '../src/common/repeated.js';
-import { aboutDatabase, installedOf } from '../src/vocabulary/databases.js';
+import { databaseDescription, parseRelease } from '../src/vocabulary/databases.js';
 import { DEFAULT_RELEASE } from '../src/vocabulary/releases.js';
 import { calibrationsOf } from './load/calibration.js';
 import { nodeVariantsOf } from './load/node-settings.js';
@@ -49,7 +49,7 @@ export function planCampaign(options: CampaignOptions): PlannedRun[] {
     lastTrials.set(name, Math.max(trial, lastTrials.get(name) ?? 0));
   }
   const lastBlock = Math.max(0, ...after.map(({ block }) => block));
-  const random = randomFrom(seed);
+  const random = createRandom(seed);
   const runs: PlannedRun[] = [];
   for (let round = 1; round <= trials; round++) {
     const order = rotateToNewNodes(groupLoadCurves(shuffled(blockRuns, random), blockRuns));
@@ -96,7 +96,7 @@ function rotateToNewNodes(block: readonly NamedConfiguration[]): NamedConfigurat
 
 function configurationsOf(scenario: Scenario, release: string, options: CampaignOptions) {
   const { workload, driver: driverRole, consistency, per_block: perBlock } = scenario;
-  const { recoversWithinS = 0, speaksDqlite } = aboutDatabase(installedOf(release).database);
+  const { recoversWithinS = 0, speaksDqlite } = databaseDescription(parseRelease(release).database);
   // this also refuses the user's own builds, because their images have the go-dqlite of the default release
   if (scenario.nodes?.busy_timeout_ms && speaksDqlite && release !== 'sid')
     throw new UserError(

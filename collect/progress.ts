@@ -1,6 +1,6 @@
 import { groupBy } from '../src/common/group.js';
 import { describeEvidence } from '../src/vocabulary/evidence.js';
-import { isOfClient } from '../src/vocabulary/workloads.js';
+import { isClientWorkload } from '../src/vocabulary/workloads.js';
 import type { PlannedRun } from './planned.js';
 import type { Findings } from './run/findings.js';
 import { nodesNeeded } from './run/kept-clusters.js';
@@ -9,7 +9,7 @@ export type Progress = ReturnType<typeof createProgressReporter>;
 
 /** Estimates how long a run takes: its workload, plus 1 s if it can reuse nodes, or 5 s if it must start new ones. */
 export function expectedDurationS(run: PlannedRun): number {
-  return run.durationS + (isOfClient(run.workload) && nodesNeeded(run) === 'any' ? 1 : 5);
+  return run.durationS + (isClientWorkload(run.workload) && nodesNeeded(run) === 'any' ? 1 : 5);
 }
 
 /** On a terminal, the reporter keeps updating the line of the current run. Elsewhere, it prints a line when a run starts or ends. */

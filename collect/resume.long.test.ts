@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { execa } from 'execa';
 import { packagePath } from '../src/common/paths.js';
-import { randomFrom } from '../src/common/random.js';
+import { createRandom } from '../src/common/random.js';
 import { CAPTURE, type Manifest } from './capture/format.js';
 import { localEngine } from './docker/api.js';
 
@@ -15,7 +15,7 @@ const engine = localEngine();
 const NAME = `test-resume-${process.pid}`;
 const CLI = packagePath('dist', 'src', 'cli', 'main.js');
 const KILLS = 20;
-const random = randomFrom(Number(process.env['SEED'] ?? 1));
+const random = createRandom(Number(process.env['SEED'] ?? 1));
 
 test(`a campaign that was killed at ${KILLS} random moments ends with the same runs as one that was not`, async (t) => {
   const folder = await mkdtemp(join(tmpdir(), 'resume-'));

@@ -2,11 +2,11 @@ import { existsSync } from 'node:fs';
 import { mkdir, readdir, readFile, rm, statfs } from 'node:fs/promises';
 import { join } from 'node:path';
 import { UserError } from '../src/common/errors.js';
-import { aboutDatabase, installedOf } from '../src/vocabulary/databases.js';
+import { databaseDescription, parseRelease } from '../src/vocabulary/databases.js';
 import { usesCpu } from '../src/vocabulary/faults.js';
-import { OTHER_CPU_LIMIT } from '../src/vocabulary/flags.js';
+import { MAX_OTHER_CPU_FRACTION } from '../src/vocabulary/flags.js';
 import { EXPECTED_MODEL } from '../src/vocabulary/models.js';
-import { CALIBRATION } from '../src/vocabulary/workloads.js';
+import { CALIBRATION_SCENARIO } from '../src/vocabulary/workloads.js';
 import { type Campaign, campaignPaths, needsOf } from './campaign.js';
 import { runtimeObstacles } from './capabilities.js';
 import { CAPTURE, type CapturedRun, type Manifest } from './capture/format.js';
@@ -21,8 +21,8 @@ import type { PlannedRun } from './planned.js';
 import type { Progress } from './progress.js';
 import { KeptClusters } from './run/kept-clusters.js';
 import { makeRun, type RunOptions } from './run/run.js';
-import { addressGoes, type Runtime, type RuntimeProvenance } from './runtimes/parts/runtime.js';
-import { isEnough, type Until } from './until.js';
+import { losesAddress, type Runtime, type RuntimeProvenance } from './runtimes/parts/runtime.js';
+import { canEndCampaign, type Until } from './until.js';
 
 const MIN_FREE_BYTES = 500e6;
 
@@ -41,7 +41,7 @@ interface CampaignRunOptions {
 /**
  * Makes the runs of a campaign one after the other, and skips runs that have a capture. A failed run or an uncertain calibration is
  * repeated up to `retries` times. All attempts are kept, but only the final one counts. With `repeatDisturbed`, a run is also repeated
- * if other programs used more CPU than {@link OTHER_CPU_LIMIT}.
+ * if other programs used more CPU than {@link MAX_OTHER_CPU_FRACTION}.
  * @throws UserError before the first run if this machine lacks something that a fault needs
  */
 export async function runCampaign(campaign: Campaign, folder: string, options: CampaignRunOptions) {
@@ -105,7 +105,7 @@ export async function runCampaign(campaign: Campaign, folder: string, options: C
         ...provenance.get(`${planned.release} ${planned.workload}`)!,
         offered_per_s: load?.ratePerS ?? null,
         capacity_per_s: capacity,
-        node_address: runtime.name === 'compose' && addressGoes({ ...planned, load }) ? 'goes' : 'stays',
+        node_address: runtime.name === 'compose' && losesAddress({ ...planned, load }) ? 'goes' : 'stays',
         repeated: false,
         source: 'measured',
       };
@@ -144,7 +144,9 @@ export async function runCampaign(campaign: Campaign, folder: string, options: C
 function summarizeCampaign(runs: readonly CapturedRun[], made: number) {
   const failed = runs.filter(({ status }) => status === 'failed');
   const others = runs.filter(({ status }) => status !== 'failed');
-  const uncertain = others.filter(({ scenario, status_reason }) => scenario === CALIBRATION && status_reason);
+  const uncertain = others.filter(
+    ({ scenario, status_reason }) => scenario === CALIBRATION_SCENARIO && status_reason,
+  );
   return {
     ...{ made, skipped: runs.length - made, failed },
     unconfirmed: others.filter(({ fault_confirmed }) => fault_confirmed === false),
@@ -168,7 +170,7 @@ async function isPreciseEnough(
   progress.note(
     `after ${blocks} trials, ${knownWidths.length} of ${allWidths.length} intervals can be computed${knownWidths.length > 0 ? widest : ''}`,
   );
-  return isEnough(until, blocks, allWidths);
+  return canEndCampaign(until, blocks, allWidths);
 }
 
 function loadOf(planned: PlannedRun, capacity: number | null, seed: number): Load | null {
@@ -180,7 +182,7 @@ function loadOf(planned: PlannedRun, capacity: number | null, seed: number): Loa
 
 /** Whether other programs used too much CPU. Always false if the fault has a tool that uses CPU, which would count as another program. */
 function isDisturbed({ fault, other_cpu_fraction }: CapturedRun): boolean {
-  return !usesCpu(fault) && (other_cpu_fraction ?? 0) > OTHER_CPU_LIMIT;
+  return !usesCpu(fault) && (other_cpu_fraction ?? 0) > MAX_OTHER_CPU_FRACTION;
 }
 
 function retryReasonOf(run: CapturedRun, repeatDisturbed: boolean): string | undefined {
@@ -194,8 +196,8 @@ function retryReasonOf(run: CapturedRun, repeatDisturbed: boolean): string | und
 function plannedColumns(planned: PlannedRun, { name, seed, runtime, part }: Campaign) {
   const { run_id, scenario, workload, workers, trial, block, position, client } = planned;
   const { address: _, ...settings } = planned.nodeSettings ?? {};
-  const { database, debian } = installedOf(planned.release);
-  const { promises: promisedModel } = aboutDatabase(database);
+  const { database, debian } = parseRelease(planned.release);
+  const { promises: promisedModel } = databaseDescription(database);
   return {
     ...{ run_id, campaign: name, scenario, workload, workers, trial, block, position, seed, runtime },
     ...faultColumns(planned.faults),

@@ -1,7 +1,7 @@
 import type { z } from '../src/common/bundled/zod.js';
-import { closest } from '../src/common/errors.js';
+import { closestName } from '../src/common/errors.js';
 import { faultDescription } from '../src/vocabulary/faults.js';
-import { readable } from '../src/vocabulary/severity-units.js';
+import { displayName } from '../src/vocabulary/severity-units.js';
 import { KNOWN_NAMES } from './scenario.js';
 
 /** Describes a problem of a scenario, such as `driver: expected one of leader, follower, received "leder" (did you mean leader?)`. */
@@ -38,7 +38,7 @@ function severityUnitAt(path: readonly PropertyKey[], data: unknown): string | n
   if (end < 0) return undefined;
   const fault = path.slice(0, end).reduce<unknown>((value, key) => Object(value)[key], data);
   const unit = faultDescription(String(Object(fault).kind))?.unit;
-  return unit && readable(unit);
+  return unit && displayName(unit);
 }
 
 /** For a union, returns an issue about one field or entry if there is one, because that says more than "no member fits". */
@@ -87,6 +87,6 @@ function expectedOfMember(issue: z.core.$ZodIssue): string {
 }
 
 function didYouMean(received: unknown, names: readonly string[]): string {
-  const name = typeof received === 'string' ? closest(received, names) : undefined;
+  const name = typeof received === 'string' ? closestName(received, names) : undefined;
   return name ? ` (did you mean ${name}?)` : '';
 }

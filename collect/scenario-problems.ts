@@ -1,7 +1,7 @@
 import { firstRepeated } from '../src/common/repeated.js';
 import { FAULTS } from '../src/vocabulary/faults.js';
-import { readable, SEVERITY_LIMITS } from '../src/vocabulary/severity-units.js';
-import { isOfClient } from '../src/vocabulary/workloads.js';
+import { displayName, SEVERITY_LIMITS } from '../src/vocabulary/severity-units.js';
+import { isClientWorkload } from '../src/vocabulary/workloads.js';
 import { nodeVariantsOf } from './load/node-settings.js';
 import type { ScenarioFault, ScenarioFields } from './scenario.js';
 
@@ -27,7 +27,7 @@ const UNSUPPORTED_2022_FIELDS = {
 
 function* workloadProblems(fields: ScenarioFields): Generator<string> {
   const { workload, driver } = fields;
-  if (isOfClient(workload)) {
+  if (isClientWorkload(workload)) {
     if (driver)
       yield `driver: the workload ${workload} always runs in the client: leave this field out, received ${driver}`;
     return;
@@ -54,16 +54,17 @@ function* faultProblems(
   if (kind === 'partition-constrained' && target.includes('leader')) {
     yield `${path}.target: expected the follower that keeps all its connections, received leader`;
   }
-  if (unit && !severity) yield `${path}.severity: expected a number of ${readable(unit)}, received nothing`;
+  if (unit && !severity)
+    yield `${path}.severity: expected a number of ${displayName(unit)}, received nothing`;
   if (!unit && severity) yield `${path}.severity: ${kind} has no severity, received ${severity}`;
   const duplicate = firstRepeated(severity ?? []);
   if (duplicate !== undefined) yield `${path}.severity: ${duplicate} is listed twice`;
   const limit = unit && SEVERITY_LIMITS[unit];
   for (const value of severity ?? []) {
     if (!limit) continue;
-    const { whole, least = 0, most } = limit;
-    if (value < least || value > most || (whole && !Number.isInteger(value))) {
-      yield `${path}.severity: expected ${whole ? 'whole ' : ''}${readable(unit!)}, ${least > 0 ? `at least ${least} and ` : ''}at most ${most}, received ${value}`;
+    const { isInteger, min = 0, max } = limit;
+    if (value < min || value > max || (isInteger && !Number.isInteger(value))) {
+      yield `${path}.severity: expected ${isInteger ? 'whole ' : ''}${displayName(unit!)}, ${min > 0 ? `at least ${min} and ` : ''}at most ${max}, received ${value}`;
     }
   }
   if (isFirst && target.includes('same')) {
@@ -99,7 +100,7 @@ function* newcomerProblems(
       yield `${faultPaths[i]}.target: expected newcomer, because ${member} is already a member, received ${member}`;
   }
   const newcomerPaths = faultPaths.filter((_, i) => faults[i]?.target.includes('newcomer'));
-  if (newcomerPaths.length > 0 && !isOfClient(workload)) {
+  if (newcomerPaths.length > 0 && !isClientWorkload(workload)) {
     yield `${newcomerPaths[0]}.target: the workload ${workload} has no newcomers: choose registers, lists or reads`;
     return;
   }

@@ -17,14 +17,14 @@ export interface Until {
 const MIN_BLOCKS = 3;
 
 /** Reads `10%` as 0.1. Returns undefined unless the text is a percentage above 0% and below 100%. */
-export function parseReach(text: string): number | undefined {
+export function parseHalfWidth(text: string): number | undefined {
   const [, percent] = /^(\d+(?:\.\d+)?) *%$/.exec(text) ?? [];
   const reach = Number(percent) / 100;
   return reach > 0 && reach < 1 ? reach : undefined;
 }
 
 /** @throws UserError if the campaign could not end before its last block */
-export function untilOf(reach: number, trials: number, most: number): Until {
+export function createUntil(reach: number, trials: number, most: number): Until {
   const first = Math.max(MIN_BLOCKS, trials);
   if (most > first) return { reach, first, most };
   throw new UserError(
@@ -51,12 +51,16 @@ export function requireComparison(runs: readonly Pick<PlannedRun, 'faults' | 'ca
  * Returns the confidence level of each check, with a Bonferroni correction that divides the 5 % among all possible checks. Any check can
  * end the campaign with a narrow but wrong interval, so at 95 % per check, more than 5 % of the final intervals could be wrong.
  */
-export function levelOf({ first, most }: Until): number {
+export function confidenceLevelOf({ first, most }: Until): number {
   return 1 - 0.05 / (most - first + 1);
 }
 
 /** Whether a campaign can end after this many blocks. `halfWidths` has null for each interval that cannot be computed yet. */
-export function isEnough(until: Until, blocks: number, halfWidths: readonly (number | null)[]): boolean {
+export function canEndCampaign(
+  until: Until,
+  blocks: number,
+  halfWidths: readonly (number | null)[],
+): boolean {
   if (blocks >= until.most) return true;
   if (blocks < until.first || halfWidths.length === 0) return false;
   return halfWidths.every((halfWidth) => halfWidth !== null && halfWidth <= until.reach);

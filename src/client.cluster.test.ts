@@ -4,7 +4,7 @@ import { RUNTIME_KINDS } from '../collect/runtimes/index.js';
 import { openDataset } from './results/core/open.js';
 import { verify } from './sharing/verify/verify.js';
 import { temporaryFolder } from './testing/made-up-runs.js';
-import { play } from './testing/play.js';
+import { runScenarios } from './testing/play.js';
 
 const PAUSE = {
   title: 'A short pause',
@@ -18,7 +18,7 @@ const PAUSE = {
 test('all that was due while the leader was paused is recorded, with its whole wait', async (context) => {
   const opened = RUNTIME_KINDS.compose.open(`test-client-${process.pid}`, () => {});
   const asked = [{ scenario: PAUSE, durationS: 8 }];
-  const played = (await play(temporaryFolder(context), opened, asked))[0]!;
+  const played = (await runScenarios(temporaryFolder(context), opened, asked))[0]!;
   assert.deepEqual(await verify(played.data), []);
   const data = await openDataset(played.data);
   context.after(() => data.close());

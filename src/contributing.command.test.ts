@@ -150,9 +150,9 @@ test('with these, everything compiles, and each is found', async () => {
     import { loadScenario } from './dist/collect/read-scenario.js';
     import { planCampaign } from './dist/collect/plan.js';
     import { figures } from './dist/src/figures/index.js';
-    import { lossWords } from './dist/src/figures/parts/words.js';
+    import { faultVariantWords } from './dist/src/figures/parts/words.js';
     import { RUNTIME_KINDS } from './dist/collect/runtimes/index.js';
-    import { folderOf } from './dist/collect/databases/parts/connect.js';
+    import { databaseByName } from './dist/collect/databases/parts/connect.js';
     import { hostFacts } from './dist/collect/host-facts.js';
     import { openSynthetic } from './dist/src/testing/synthetic-dataset.js';
     import { openDataset } from './dist/src/results/core/open.js';
@@ -170,7 +170,7 @@ test('with these, everything compiles, and each is found', async () => {
     reference.close();
     console.log(JSON.stringify({
       runs: runs.map(({ run_id }) => run_id).sort(), rows: rows[0], hosts, facts: hostFacts().hostname,
-      label: lossWords({ fault: 'hiccup', lifted: true }), own, runtime: RUNTIME_KINDS.nowhere.releases(), database: folderOf('tiny').image.run,
+      label: faultVariantWords({ fault: 'hiccup', lifted: true }), own, runtime: RUNTIME_KINDS.nowhere.releases(), database: databaseByName('tiny').image.run,
     }));`;
   writeFileSync(join(copy, 'look.mjs'), script);
   const { stdout } = await execa(process.execPath, [join(copy, 'look.mjs')]);

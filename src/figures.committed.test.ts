@@ -8,10 +8,10 @@ import { DATASETS_WITH_FIGURES } from './readme/shipped.js';
 import { checkFigures, chooseFigures } from './render/figures.js';
 import { renderSpec } from './render/render.js';
 import { openDataset } from './results/core/open.js';
-import { answerOf, askEither, openClient } from './testing/open-client.js';
+import { openClientDataset, queryFigure, queryFigureInAny } from './testing/open-client.js';
 import { openSynthetic } from './testing/synthetic-dataset.js';
 import { testOnce } from './testing/test-once.js';
-import { assertFits, textBoxes, textFaults } from './testing/text-boxes.js';
+import { assertFits, textLayoutOf, textProblems } from './testing/text-boxes.js';
 
 const code = [import.meta.url];
 const PUBLISHED = 'data/published-2022.csv';
@@ -32,7 +32,7 @@ for (const name of DATASETS_WITH_FIGURES) {
       const out = packagePath(folder);
       const differences = await checkFigures({
         chosen: chooseFigures(figures, []),
-        all: true,
+        hasAllFigures: true,
         out,
         width: 'column',
         theme: 'light',
@@ -48,7 +48,7 @@ for (const name of DATASETS_WITH_FIGURES) {
     { code, files: specs },
     async () => {
       for (const spec of specs) {
-        const { texts } = await textBoxes(JSON.parse(readFileSync(packagePath(spec), 'utf8')));
+        const { texts } = await textLayoutOf(JSON.parse(readFileSync(packagePath(spec), 'utf8')));
         const otherwise = texts.filter(({ text }) => /^(?!2022$)−?\d{4,}( |$)|^−?[\d.]+[kMG]$/.test(text));
         assert.deepEqual([spec, ...otherwise], [spec]);
       }
@@ -61,9 +61,9 @@ const figures = all.filter(({ drawnAs }) => !drawnAs);
 const WIDE = ['full', 'slide'] as const;
 
 testOnce('no text of a wide figure is cut or lies on another', { code, files: [PUBLISHED] }, async (t) => {
-  const [benchmark, client] = [await openSynthetic(t, { operations: 60_000 }), await openClient(t)];
+  const [benchmark, client] = [await openSynthetic(t, { operations: 60_000 }), await openClientDataset(t)];
   for (const figure of figures) {
-    const answer = await askEither(figure, benchmark, client);
+    const answer = await queryFigureInAny(figure, benchmark, client);
     for (const width of WIDE) await assertFits(figure, answer, width);
   }
 });
@@ -82,12 +82,12 @@ for (const [name, widths] of [
       t.after(() => dataset.close());
       let drawn = 0;
       for (const figure of figures) {
-        const answer = await answerOf(figure, dataset);
+        const answer = await queryFigure(figure, dataset);
         if (answer === undefined) continue;
         drawn += 1;
         for (const width of widths) {
           const { spec } = await renderSpec(figure.spec(answer), { width });
-          assert.deepEqual(textFaults(await textBoxes(spec)), [], `${figure.name}, ${width}`);
+          assert.deepEqual(textProblems(await textLayoutOf(spec)), [], `${figure.name}, ${width}`);
         }
       }
       assert.ok(drawn > 5, `${drawn} figures`);

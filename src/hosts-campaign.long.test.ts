@@ -10,9 +10,9 @@ import { campaignPaths } from '../collect/campaign.js';
 import { CAPTURE, type Manifest } from '../collect/capture/format.js';
 import { packagePath } from './common/paths.js';
 import { percentile } from './testing/compared.js';
-import { hostsBed } from './testing/hosts-bed.js';
+import { startSimulatedHosts } from './testing/hosts-bed.js';
 import { timesOfRuns } from './testing/times-of-runs.js';
-import { clockErrorMs } from './vocabulary/clock-words.js';
+import { parseClockErrorMs } from './vocabulary/clock-words.js';
 
 const CLI = packagePath('dist', 'src', 'cli', 'main.js');
 const NAME = `test-host-killed-${process.pid}`;
@@ -22,7 +22,7 @@ const MOST_LATE_MS = 100;
 const run = (...args: string[]) => execa(process.execPath, [CLI, ...args], { reject: false, all: true });
 
 test('hosts are made ready by one command, and another says what each has', async (t) => {
-  const bed = await hostsBed();
+  const bed = await startSimulatedHosts();
   t.after(() => bed.down());
   const before = await run('hosts', 'check', bed.file);
   assert.equal(before.all.match(/^ {2}image +missing: npm run hosts -- prepare/gm)?.length, 4, before.all);
@@ -39,7 +39,7 @@ test('hosts are made ready by one command, and another says what each has', asyn
 });
 
 test('a campaign on hosts: faults are on time, and its dataset gives the figures that one of this machine gives', async (t) => {
-  const bed = await hostsBed();
+  const bed = await startSimulatedHosts();
   t.after(() => bed.down());
   const folder = await mkdtemp(join(tmpdir(), 'on-hosts-'));
   t.after(() => rm(folder, { recursive: true }));
@@ -70,7 +70,7 @@ test('a campaign on hosts: faults are on time, and its dataset gives the figures
   assert.ok(late.length >= 12, `${late.length} faults`);
   const events = await readFile(join(folder, 'hosts-dataset', 'events.csv'), 'utf8');
   const errors = [...events.matchAll(/-?[\d.]+ ms ahead, known to [\d.]+ ms/g)].map(
-    ([said]) => clockErrorMs(said)!,
+    ([said]) => parseClockErrorMs(said)!,
   );
   const latest = percentile(late, 0.95) - Math.max(...errors);
   const each = runs.map(({ run_id, late_ms }) => `${run_id}: ${late_ms?.toFixed(0)} ms`).join('; ');
@@ -90,7 +90,7 @@ test('a campaign on hosts: faults are on time, and its dataset gives the figures
 });
 
 test('a host that dies amid a campaign costs no run, and once it is back none is made twice', async (t) => {
-  const bed = await hostsBed();
+  const bed = await startSimulatedHosts();
   t.after(() => bed.down());
   const folder = await mkdtemp(join(tmpdir(), 'host-killed-'));
   t.after(() => rm(folder, { recursive: true }));

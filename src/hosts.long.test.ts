@@ -1,39 +1,39 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { execa } from 'execa';
-import { assertConfirmedAndEnded, timeOf, trial } from './testing/fault-trial.js';
-import { hostsBed } from './testing/hosts-bed.js';
-import { clockErrorMs } from './vocabulary/clock-words.js';
+import { assertConfirmedAndEnded, runFault, timeOf } from './testing/fault-trial.js';
+import { startSimulatedHosts } from './testing/hosts-bed.js';
+import { parseClockErrorMs } from './vocabulary/clock-words.js';
 
 const HOSTS = [1, 2, 3, 4];
-let bed: Awaited<ReturnType<typeof hostsBed>>;
+let bed: Awaited<ReturnType<typeof startSimulatedHosts>>;
 let hosts: { hosts: string };
 
 before(async () => {
-  bed = await hostsBed();
+  bed = await startSimulatedHosts();
   hosts = { hosts: bed.file };
 });
 after(() => bed?.down());
 
 test('a leader on a host of its own is killed, and started again', async () => {
-  const result = await trial(hosts, 'crash', 'leader');
+  const result = await runFault(hosts, 'crash', 'leader');
   assertConfirmedAndEnded(result, 'exit_code');
   assert.ok(timeOf(result, 'node_exited') > 0n);
   const clocks = result.events.filter(({ event }) => event === 'clock_measured');
   assert.ok(clocks.length >= 3, `${clocks.length} clocks`);
-  for (const { detail } of clocks) assert.ok(clockErrorMs(detail!)! < 10, detail ?? '');
+  for (const { detail } of clocks) assert.ok(parseClockErrorMs(detail!)! < 10, detail ?? '');
 });
 
 test('a node on a host of its own is paused', async () => {
-  assertConfirmedAndEnded(await trial(hosts, 'pause', 'follower'), 'cpu_time');
+  assertConfirmedAndEnded(await runFault(hosts, 'pause', 'follower'), 'cpu_time');
 });
 
 test('a host is cut off from the others, and ssh still reaches it', async () => {
-  assertConfirmedAndEnded(await trial(hosts, 'network-cut', 'follower'), 'packets_dropped');
+  assertConfirmedAndEnded(await runFault(hosts, 'network-cut', 'follower'), 'packets_dropped');
 });
 
 test('the CPU of a node on a host of its own is limited', async () => {
-  assertConfirmedAndEnded(await trial(hosts, 'cpu-limit', 'leader', 0.1), 'throttled_share');
+  assertConfirmedAndEnded(await runFault(hosts, 'cpu-limit', 'leader', 0.1), 'throttled_share');
 });
 
 test('nothing is left on the hosts', async () => {

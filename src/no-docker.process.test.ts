@@ -5,9 +5,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { execa } from 'execa';
-import { until } from '../collect/observe/clock.js';
+import { pollUntil } from '../collect/observe/clock.js';
 import { processesWith } from '../collect/observe/process.js';
-import { hostRelease, MARK, processFolder } from '../collect/runtimes/process.js';
+import { CAMPAIGN_VARIABLE, hostRelease, processFolder } from '../collect/runtimes/process.js';
 import { packagePath } from './common/paths.js';
 import { ingest } from './ingest/ingest.js';
 import { openDataset } from './results/core/open.js';
@@ -36,12 +36,12 @@ function collect(...args: string[]) {
   return execa(process.execPath, [CLI, ...all], { reject: false, all: true, forceKillAfterDelay: false });
 }
 
-const nodes = () => processesWith(MARK, NAME);
+const nodes = () => processesWith(CAMPAIGN_VARIABLE, NAME);
 
 /** Starts a campaign and ends its collector with a signal as soon as its three nodes run. */
 async function stopped(signal: 'SIGINT' | 'SIGKILL', args: string[]) {
   const campaign = collect(...args);
-  assert.ok(await until(() => nodes().length === 3 || undefined, { everyMs: 20, forMs: 120_000 }));
+  assert.ok(await pollUntil(() => nodes().length === 3 || undefined, { everyMs: 20, forMs: 120_000 }));
   campaign.kill(signal);
   return campaign;
 }
@@ -75,7 +75,7 @@ test('the campaign goes on in its own runtime only', async () => {
 });
 
 test('what a killed collector left is removed at the next start, a stranger’s process is not', async (t) => {
-  const stranger = execa('sleep', ['600'], { env: { [MARK]: `${NAME}-2` }, reject: false });
+  const stranger = execa('sleep', ['600'], { env: { [CAMPAIGN_VARIABLE]: `${NAME}-2` }, reject: false });
   t.after(() => stranger.kill());
   await stopped('SIGKILL', ['--resume']);
   assert.equal(nodes().length, 3);

@@ -5,11 +5,16 @@ import { dirname, join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { execa } from 'execa';
 import { packagePath } from './common/paths.js';
-import { assertCompiles, assertExplores, assertShowsExample, type Installed } from './testing/installed.js';
+import {
+  assertCompiles,
+  assertExplores,
+  assertShowsExample,
+  type Installation,
+} from './testing/installed.js';
 
 // The package as npm makes it, beside the packages that it asks for and no others; in package.long.test.ts npm installs it.
 
-let installed: Installed;
+let installed: Installation;
 let files: string[];
 before(async () => {
   const folder = await mkdtemp(join(tmpdir(), 'package-'));

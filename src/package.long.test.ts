@@ -9,10 +9,10 @@ import {
   assertCompiles,
   assertExplores,
   assertShowsExample,
-  type Installed,
-  typed,
+  type Installation,
+  runCli,
 } from './testing/installed.js';
-import { askKernel } from './testing/jupyter-client.js';
+import { runCellsInJupyter } from './testing/jupyter-client.js';
 
 // What is committed, installed by npm in every way that it can be, in folders that have nothing else of this project.
 
@@ -33,7 +33,7 @@ before(async () => {
 });
 after(() => rm(root, { recursive: true, force: true }));
 
-async function project(name: string, from: string): Promise<Installed> {
+async function project(name: string, from: string): Promise<Installation> {
   const folder = join(root, name);
   await mkdir(folder);
   await execa('npm', ['init', '-y'], { cwd: folder });
@@ -44,14 +44,14 @@ async function project(name: string, from: string): Promise<Installed> {
   return { folder, command: [join(folder, 'node_modules/.bin/dqlite-reliability')] };
 }
 
-async function assertWorks(installed: Installed, calledAs: string): Promise<void> {
+async function assertWorks(installed: Installation, calledAs: string): Promise<void> {
   await assertShowsExample(installed, calledAs);
   await assertExplores(installed);
   await assertPlays(installed);
   await assertKernel(installed);
 }
 
-let installed: Installed;
+let installed: Installation;
 test('a project installs the tarball of a new clone', async () => {
   installed = await project('tarball', tarball);
   await assertWorks(installed, NPX);
@@ -84,7 +84,7 @@ for (const version of ['22', '24']) {
 }
 
 /** A campaign without Docker becomes a dataset with a figure, below the folder, which is then as it was. */
-async function assertPlays(installed: Installed): Promise<void> {
+async function assertPlays(installed: Installation): Promise<void> {
   const name = `test-installed-${process.pid}`;
   const scenario = ['2022/crash-follower', '--runtime', 'process', '--duration', '6', '--workers', '2'];
   for (const args of [
@@ -92,7 +92,7 @@ async function assertPlays(installed: Installed): Promise<void> {
     ['ingest', 'data/mine/captures', '--out', 'data/my-dataset'],
     ['figures', '--data', 'data/my-dataset', '--only', 'errors'],
   ]) {
-    const { exitCode, all } = await typed(installed, ...args);
+    const { exitCode, all } = await runCli(installed, ...args);
     assert.equal(exitCode, 0, all);
   }
   assert.ok((await readdir(join(installed.folder, 'figures/my-dataset'))).includes('errors.svg'));
@@ -108,14 +108,14 @@ const CELLS = [
 ];
 
 /** The kernel runs cells with the library and danfojs, of which nothing is installed beside the notebook. */
-async function assertKernel(installed: Installed): Promise<void> {
+async function assertKernel(installed: Installation): Promise<void> {
   const { folder } = installed;
   const kernels = join(folder, 'share/jupyter');
-  const { exitCode, all } = await typed(installed, 'kernel', 'install', '--to', kernels);
+  const { exitCode, all } = await runCli(installed, 'kernel', 'install', '--to', kernels);
   assert.equal(exitCode, 0, all);
   const elsewhere = join(folder, 'elsewhere');
   await mkdir(elsewhere, { recursive: true });
-  const answers = await askKernel(CELLS, elsewhere, folder, { JUPYTER_PATH: kernels });
+  const answers = await runCellsInJupyter(CELLS, elsewhere, folder, { JUPYTER_PATH: kernels });
   assert.deepEqual(
     answers.map(({ status }) => status),
     ['ok', 'ok', 'ok'],

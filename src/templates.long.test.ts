@@ -4,7 +4,7 @@ import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { execa } from 'execa';
-import { until } from '../collect/observe/clock.js';
+import { pollUntil } from '../collect/observe/clock.js';
 import { freePorts } from '../collect/runtimes/parts/free-ports.js';
 import { packagePath } from './common/paths.js';
 import { ingest } from './ingest/ingest.js';
@@ -129,7 +129,7 @@ async function twoLogins(t: TestContext): Promise<{ HOSTS: string; PARALLEL_SSH:
       '\n',
     ),
   );
-  const answered = await until(
+  const answered = await pollUntil(
     async () => !(await execa('ssh', ['-F', config, 'one', 'true'], { reject: false })).failed || undefined,
     { everyMs: 100, forMs: 10_000 },
   );
@@ -188,14 +188,14 @@ async function twoSlurmNodes(t: TestContext): Promise<{ SLURM_CONF: string }> {
   const settings = Object.entries(lines).map(([name, value]) => `${name}=${value}`);
   const all = [...settings, ...nodes, 'PartitionName=test Nodes=ALL Default=YES MaxTime=INFINITE State=UP'];
   await writeFile(conf, `${all.join('\n')}\n`);
-  await until(async () => (await readdir(folder)).includes('munge.socket') || undefined, {
+  await pollUntil(async () => (await readdir(folder)).includes('munge.socket') || undefined, {
     everyMs: 100,
     forMs: 10_000,
   });
   startProgram(t, 'slurmctld', ['-D', '-f', conf]);
   for (const node of ['node1', 'node2']) startProgram(t, 'slurmd', ['-D', '-f', conf, '-N', node]);
   const env = { SLURM_CONF: conf };
-  const idle = await until(
+  const idle = await pollUntil(
     async () => {
       const { stdout } = await execa('sinfo', ['-h', '-N', '-o', '%T'], { env, reject: false });
       return stdout.split('\n').filter((state) => state === 'idle').length === 2 || undefined;

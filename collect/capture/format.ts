@@ -26,7 +26,7 @@ export const CAPTURE = {
 /** The version of this layout. Raise the version only if older readers would misread the files, not for a new optional column. */
 export const CAPTURE_FORMAT = 2;
 
-export const FOUND_BY_INGEST = [
+export const COLUMNS_FROM_INGEST = [
   'acknowledged_writes',
   'run_flags',
   'consistency',
@@ -35,7 +35,7 @@ export const FOUND_BY_INGEST = [
   'consistency_witness',
 ] as const;
 
-export type CapturedRun = Omit<Row<'runs'>, (typeof FOUND_BY_INGEST)[number]>;
+export type CapturedRun = Omit<Row<'runs'>, (typeof COLUMNS_FROM_INGEST)[number]>;
 
 export type Manifest = Omit<z.infer<typeof manifestSchema>, 'run'> & { run: CapturedRun };
 
@@ -54,7 +54,7 @@ function columnSchema(column: Column): z.ZodType {
 }
 
 const capturedColumns = (TABLES.runs.columns as readonly Column[]).filter(
-  ({ name }) => !(FOUND_BY_INGEST as readonly string[]).includes(name),
+  ({ name }) => !(COLUMNS_FROM_INGEST as readonly string[]).includes(name),
 );
 
 export const runSchema = z.strictObject(

@@ -11,10 +11,14 @@ test('a call that waits for the end of a container has no time-out', () => {
 });
 
 test('an engine without API 1.41 is called in its oldest version, which is asked for once', async (t) => {
-  const { engine, asked } = await mockEngine(t, { '/info': { NCPU: 2 } }, { least: '1.44', most: '1.52' });
+  const { engine, requests } = await mockEngine(
+    t,
+    { '/info': { NCPU: 2 } },
+    { minVersion: '1.44', maxVersion: '1.52' },
+  );
   assert.deepEqual(await engine.call('GET', '/info'), { NCPU: 2 });
   await engine.call('GET', '/info');
-  assert.deepEqual(asked, ['GET /version', 'GET /v1.44/info', 'GET /v1.44/info']);
+  assert.deepEqual(requests, ['GET /version', 'GET /v1.44/info', 'GET /v1.44/info']);
 });
 
 test('an engine without a supported version is refused, and the error says which ones it has', async (t) => {
@@ -22,7 +26,7 @@ test('an engine without a supported version is refused, and the error says which
     ['1.12', '1.40'],
     ['1.45', '1.60'],
   ] as const) {
-    const { engine } = await mockEngine(t, {}, { least, most });
+    const { engine } = await mockEngine(t, {}, { minVersion: least, maxVersion: most });
     await assert.rejects(engine.call('GET', '/info'), {
       name: 'UserError',
       message: new RegExp(` ${least} to ${most}, expected one of 1.41 to 1.44`),

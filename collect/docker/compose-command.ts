@@ -4,7 +4,7 @@ import { UserError } from '../../src/common/errors.js';
 let cachedCompose: Promise<{ command: readonly string[]; version: string }> | undefined;
 
 /** Finds the command for Compose, which is `docker compose` or `docker-compose`, and its version. */
-export function compose(): Promise<{ command: readonly string[]; version: string }> {
+export function findCompose(): Promise<{ command: readonly string[]; version: string }> {
   cachedCompose ??= probeCompose();
   return cachedCompose;
 }

@@ -13,7 +13,7 @@ interface ContainerSummary {
 const labelFilter = (label: string) => encodeURIComponent(JSON.stringify({ label: [label] }));
 
 /** Lists the containers with a label, given as `name=value`. */
-export function containersOf(engine: Engine, label: string): Promise<ContainerSummary[]> {
+export function listContainers(engine: Engine, label: string): Promise<ContainerSummary[]> {
   return engine.call<ContainerSummary[]>('GET', `/containers/json?all=1&filters=${labelFilter(label)}`);
 }
 
@@ -28,8 +28,8 @@ export async function createContainer(
 }
 
 /** Removes the containers and networks that have a label, and returns their names. This takes half as long as `compose down`. */
-export async function removeAll(engine: Engine, label: string): Promise<string[]> {
-  const containers = await containersOf(engine, label);
+export async function removeLabelled(engine: Engine, label: string): Promise<string[]> {
+  const containers = await listContainers(engine, label);
   await Promise.all(containers.map(({ Id }) => remove(engine, `/containers/${Id}?force=1&v=1`)));
   const path = `/networks?filters=${labelFilter(label)}`;
   const networks = await engine.call<{ Id: string; Name: string }[]>('GET', path);

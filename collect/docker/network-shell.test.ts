@@ -17,11 +17,11 @@ test('an answer arrives in one piece, in its turn, and the shell stays the same'
   const shell = await openShell('sh', []);
   const [, asked, after] = await Promise.all([
     shell.run('kept=1'),
-    shell.ask('kept=2; echo "$kept"; printf "a\nb\n"'),
+    shell.runBuffered('kept=2; echo "$kept"; printf "a\nb\n"'),
     shell.run('echo "$kept"'),
   ]);
   assert.deepEqual([asked, after], ['2\na\nb', '1\n']);
-  await assert.rejects(shell.ask('echo no such file; exit 4'), /no such file/);
+  await assert.rejects(shell.runBuffered('echo no such file; exit 4'), /no such file/);
   await shell.close();
 });
 

@@ -31,7 +31,7 @@ interface CommandShell extends NetworkShell {
    * Like `run`, but faster over ssh, because the output is sent in one piece. Nagle's algorithm would delay a second small piece by 40 ms.
    * Variables that the command sets are lost.
    */
-  ask(command: string): Promise<string>;
+  runBuffered(command: string): Promise<string>;
 }
 
 /** Runs a command that starts a shell, and returns the shell. Concurrent calls of `run` and `runBuffered` are queued. */
@@ -74,7 +74,8 @@ export async function openShell(
   await run('true');
   return {
     run,
-    ask: (line) => enqueue(line, `reply=$( { ${line} ; } 2>&1 ); printf '%s\\n<end %s>\\n' "$reply" $?`),
+    runBuffered: (line) =>
+      enqueue(line, `reply=$( { ${line} ; } 2>&1 ); printf '%s\\n<end %s>\\n' "$reply" $?`),
     ended: shell.then(() => {}),
     async close() {
       shell.stdin.end();

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { freeSubnet, isRange } from './subnet.js';
+import { freeSubnet, isAddressRange } from './subnet.js';
 
 const HEAD = 'Iface\tDestination\tGateway \tFlags\tRefCnt\tUse\tMetric\tMask\t\tMTU\tWindow\tIRTT\n';
 
@@ -38,7 +38,9 @@ test('with --network, the search goes up to the end of the given range', () => {
   assert.equal(freeSubnet(wide, 0, '10.9.8.0/24'), '10.9.8');
   assert.throws(() => freeSubnet(wide, 1, '10.9.8.0/24'), / 10.9.8.0/);
   assert.deepEqual(
-    ['198.18.0.0/16', '10.9.8.0/24', '10.9.8.7/24', '10.9.8.0/25', '10.300.0.0/16', 'eth0'].filter(isRange),
+    ['198.18.0.0/16', '10.9.8.0/24', '10.9.8.7/24', '10.9.8.0/25', '10.300.0.0/16', 'eth0'].filter(
+      isAddressRange,
+    ),
     ['198.18.0.0/16', '10.9.8.0/24'],
   );
 });

@@ -5,11 +5,11 @@ import { UserError } from '../../src/common/errors.js';
 const DEFAULT_RANGE = '172.28.77.0/16';
 const RANGE_PATTERN = /^(\d{1,3})\.(\d{1,3})\.(\d{1,3})\.0\/(\d{1,2})$/;
 
-export const MAKE_ROOM =
+export const NO_FREE_SUBNET_ADVICE =
   'choose another range with --network (such as 198.18.0.0/16), remove unused Docker networks (docker network prune), disconnect the VPN that uses these addresses, or choose --runtime process';
 
 /** Whether a text is a range of addresses that has room for a /24 network. */
-export function isRange(text: string): boolean {
+export function isAddressRange(text: string): boolean {
   const [, ...numbers] = RANGE_PATTERN.exec(text)?.map(Number) ?? [];
   return numbers.slice(0, 3).every((n) => n < 256) && numbers[3]! >= 8 && numbers[3]! <= 24;
 }
@@ -34,7 +34,7 @@ export function freeSubnet(
   const subnet = free[skip];
   if (subnet !== undefined) return [subnet >>> 16, (subnet >>> 8) & 255, subnet & 255].join('.');
   throw new UserError(
-    `all /24 networks from ${range.replace('/', ' to the end of its /')} range are taken: ${MAKE_ROOM}`,
+    `all /24 networks from ${range.replace('/', ' to the end of its /')} range are taken: ${NO_FREE_SUBNET_ADVICE}`,
   );
 }
 

@@ -13,7 +13,7 @@ export default {
       async inject(node) {
         const volume = cluster.volume(node);
         refusals = 0;
-        freeBytesBefore = await volume.spaceLeft();
+        freeBytesBefore = await volume.bytesLeft();
         await volume.fill();
       },
       async measure(node) {
@@ -30,7 +30,7 @@ export default {
         if (!(await cluster.state(node)).running) await cluster.start(node);
       },
       // only half of the former free space has to be back, because the node has used some of it meanwhile
-      hasEnded: async (node) => (await cluster.volume(node).spaceLeft()) > freeBytesBefore / 2,
+      hasEnded: async (node) => (await cluster.volume(node).bytesLeft()) > freeBytesBefore / 2,
     };
   },
 } satisfies Fault;

@@ -14,7 +14,7 @@ const INSPECTIONS = 20;
  */
 export default {
   needs: ['volumes', 'tracing'],
-  onlyDqlite: true,
+  needsDqlite: true,
   needsClientNodes: true,
   async prepare({ cluster, severity }) {
     const processes = new Map<string, TracedProcess>();

@@ -2,13 +2,13 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { FakeClock } from '../../src/testing/fake-clock.js';
 import { ScriptedCluster } from '../../src/testing/scripted-cluster.js';
-import { isEvidence } from '../../src/vocabulary/evidence.js';
+import { confirmsFault } from '../../src/vocabulary/evidence.js';
 import type { Membership } from '../databases/dqlite/membership.js';
 import diskThrottle from './disk-throttle.js';
 
 test('a throttled disk is compared with what the node wrote under load, not with an idle node', async () => {
   const clock = new FakeClock();
-  const pass = (s: number) => clock.during(clock.sleep(s * 1000));
+  const pass = (s: number) => clock.advanceUntilDone(clock.sleep(s * 1000));
   const spec = {
     release: 'trixie',
     workload: 'registers',
@@ -24,12 +24,12 @@ test('a throttled disk is compared with what the node wrote under load, not with
   leader.set('diskLimit', 0); // it is idle
   await pass(10);
   leader.set('diskLimit', null);
-  await fault.workloadBegins();
+  await fault.onWorkloadStart();
   await pass(2);
   await fault.inject(leader);
   await pass(3);
 
   const [measured] = await fault.measure(leader);
   assert.deepEqual([measured?.before, measured?.during], [1_000_000, 100_000]);
-  assert.ok(isEvidence(measured!));
+  assert.ok(confirmsFault(measured!));
 });

@@ -27,7 +27,7 @@ export default {
     let before: number | undefined;
     let from: WriteCounter;
     return {
-      async workloadBegins() {
+      async onWorkloadStart() {
         // measure all nodes, because the target is not known yet
         for (const node of nodes) countersAtStart.set(node.name, await readCounter(node));
       },

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { assertConfirmedAndEnded, growth, trials } from '../../src/testing/fault-trial.js';
+import { assertConfirmedAndEnded, increaseOf, runFaults } from '../../src/testing/fault-trial.js';
 
-const [memory, cpu, pause, crash, hogs, cut, disk] = await trials('compose', [
+const [memory, cpu, pause, crash, hogs, cut, disk] = await runFaults('compose', [
   // injected at the start: the kernel refuses a limit below the memory in use, and the log grows up to it
   ['memory-limit', 'leader', 12, 14, 0.5],
   ['cpu-limit', 'leader', 0.1],
@@ -15,7 +15,7 @@ const [memory, cpu, pause, crash, hogs, cut, disk] = await trials('compose', [
 
 test('a CPU limit holds the leader back until it is lifted', () => {
   assertConfirmedAndEnded(cpu, 'throttled_share');
-  assert.equal(growth(cpu, 'cpu_throttled_ns', 'recovered', 'workload_ended'), 0);
+  assert.equal(increaseOf(cpu, 'cpu_throttled_ns', 'recovered', 'workload_ended'), 0);
 });
 
 test('a memory limit refuses memory to the leader, or kills it if there is no swap', () => {
@@ -28,7 +28,7 @@ test('a memory limit refuses memory to the leader, or kills it if there is no sw
 
 test('a paused leader uses no CPU time, and continues after the lift', () => {
   assertConfirmedAndEnded(pause, 'cpu_time');
-  assert.ok(growth(pause, 'cpu_ns', 'recovered', 'workload_ended') > 0);
+  assert.ok(increaseOf(pause, 'cpu_ns', 'recovered', 'workload_ended') > 0);
 });
 
 test('a crashed follower joins again', () => {

@@ -1,24 +1,24 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { assertConfirmedAndEnded, growth, trial } from '../../src/testing/fault-trial.js';
+import { assertConfirmedAndEnded, increaseOf, runFault } from '../../src/testing/fault-trial.js';
 
 test('some of the packets to the leader are lost', async () => {
-  assertConfirmedAndEnded(await trial('compose', 'network-loss', 'leader', 10), 'packets_dropped');
+  assertConfirmedAndEnded(await runFault('compose', 'network-loss', 'leader', 10), 'packets_dropped');
 });
 
 test('with a rate limit, packets of the leader wait', async () => {
-  const result = await trial('compose', 'network-rate', 'leader', 50_000);
+  const result = await runFault('compose', 'network-rate', 'leader', 50_000);
   assertConfirmedAndEnded(result, 'packets_queued');
-  const sent = growth(result, 'sent_bytes', 'fault_injected', 'fault_lifted');
+  const sent = increaseOf(result, 'sent_bytes', 'fault_injected', 'fault_lifted');
   assert.ok(sent < 3.5 * 50_000 + 100_000, `sent ${sent} bytes in 3 s at 50 kB/s`);
 });
 
 test('a link of a follower is cut and restored', async () => {
-  assertConfirmedAndEnded(await trial('compose', 'network-cut-link', 'follower'), 'packets_dropped');
+  assertConfirmedAndEnded(await runFault('compose', 'network-cut-link', 'follower'), 'packets_dropped');
 });
 
 test('a delay makes round trips to the leader longer by the severity, and not more', async () => {
-  const result = await trial('compose', 'network-delay', 'leader', 50);
+  const result = await runFault('compose', 'network-delay', 'leader', 50);
   assertConfirmedAndEnded(result, 'round_trip_time');
   const [{ before, during } = {}] = result.evidence;
   const added = Number(during) - Number(before);
@@ -35,6 +35,6 @@ for (const [kind, metric, severity] of [
   ['partition-chained', 'links_cut'],
 ] as const) {
   test(`${kind} of a follower takes effect on a cluster, and ends`, async () => {
-    assertConfirmedAndEnded(await trial('compose', kind, 'follower', severity), metric);
+    assertConfirmedAndEnded(await runFault('compose', kind, 'follower', severity), metric);
   });
 }

@@ -4,7 +4,7 @@ import { measureVote } from './parts/members.js';
 /** Adds a new node. The evidence is that dqlite makes the node a voter, which it does only once the node has the whole log. */
 export default {
   needs: ['members'],
-  onlyDqlite: true,
+  needsDqlite: true,
   needsClientNodes: true,
   prepare: async (context) => ({
     inject: (node) => context.cluster.start(node),

@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { assertConfirmedAndEnded, trial } from '../../src/testing/fault-trial.js';
+import { assertConfirmedAndEnded, runFault } from '../../src/testing/fault-trial.js';
 
 for (const runtime of ['process', 'compose'] as const) {
   test(`${runtime}: a new node joins, and votes`, async () => {
-    assertConfirmedAndEnded(await trial(runtime, 'join', 'newcomer', undefined, 12), 'votes_gained');
+    assertConfirmedAndEnded(await runFault(runtime, 'join', 'newcomer', undefined, 12), 'votes_gained');
   });
 
   for (const role of ['leader', 'follower'] as const) {
     test(`${runtime}: an empty node takes the place of a lost ${role}`, async () => {
-      const result = await trial(runtime, 'replace', role, undefined, 5);
+      const result = await runFault(runtime, 'replace', role, undefined, 5);
       assertConfirmedAndEnded(result, 'votes');
       assert.equal(result.run.target_role, role);
     });
@@ -18,7 +18,7 @@ for (const runtime of ['process', 'compose'] as const) {
 
 for (const role of ['leader', 'follower'] as const) {
   test(`a ${role} is upgraded, and says that it runs a newer dqlite`, async () => {
-    const result = await trial('compose', 'upgrade', role, undefined, 18);
+    const result = await runFault('compose', 'upgrade', role, undefined, 18);
     assertConfirmedAndEnded(result, 'library_version');
     const [{ before, during } = {}] = result.evidence;
     assert.ok(Number(during) > Number(before), `${during}, ${before} before`);
@@ -26,5 +26,5 @@ for (const role of ['leader', 'follower'] as const) {
 }
 
 test('another release is refused before the first run if there is only that of the machine', async () => {
-  await assert.rejects(trial('process', 'upgrade', 'follower'), /dqlite of this machine/);
+  await assert.rejects(runFault('process', 'upgrade', 'follower'), /dqlite of this machine/);
 });

@@ -85,8 +85,8 @@ test('a delay makes every round trip longer by the severity, and it is noticed i
   await injected('network-delay', 40, async (injection, seen) => {
     within(await leastOf(3, seen), 40, 44);
     within(await pingMs(3, 1), 40, 80);
-    assert.match(injection.how!(), /^by (netem|a queue)$/);
-    if (!/queue/.test(injection.how!())) return;
+    assert.match(injection.describeInjection!(), /^by (netem|a queue)$/);
+    if (!/queue/.test(injection.describeInjection!())) return;
     const { stdout } = await execa('docker', ['ps', '-q', '--filter', `label=${LABEL}`]);
     for (const id of stdout.split('\n')) {
       await execa('docker', ['exec', id, 'pkill', '-KILL', 'nfq-delay'], { reject: false });
@@ -99,7 +99,7 @@ test('a delay of one link does not affect the others', async () => {
   await injected('network-delay-link', 40, async (injection, seen) => {
     within(await leastOf(3, seen), 40, 44);
     within(await pingMs(3, 1), 0, 36);
-    assert.equal(injection.how!(), `by a queue, from ${nodes[0]!.name}`);
+    assert.equal(injection.describeInjection!(), `by a queue, from ${nodes[0]!.name}`);
   });
 });
 

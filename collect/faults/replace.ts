@@ -4,7 +4,7 @@ import { measureVote, stepDown } from './parts/members.js';
 /** Kills and removes the node, as after the loss of a machine. The lift starts a node without data in its place. */
 export default {
   needs: ['members', 'signals'],
-  onlyDqlite: true,
+  needsDqlite: true,
   needsClientNodes: true,
   liftStartsNode: true,
   async prepare(context) {
@@ -16,7 +16,7 @@ export default {
         await membership.remove(cluster.nodes, node);
       },
       measure: (node) => measureVote(node, context),
-      lift: (node) => cluster.startAs(node, { empty: true }),
+      lift: (node) => cluster.restartWith(node, { empty: true }),
       hasEnded: async (node) => (await membership.isVoter(cluster.nodes, node)) ?? false,
     };
   },

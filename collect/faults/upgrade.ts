@@ -6,7 +6,7 @@ import type { Fault } from './parts/fault.js';
 /** Restarts the node with the next Debian release. The fault is confirmed when the node reports a newer version of dqlite. */
 export default {
   needs: ['releases', 'signals'],
-  onlyDqlite: true,
+  needsDqlite: true,
   needsClientNodes: true,
   liftStartsNode: true,
   async prepare({ cluster, release }) {
@@ -19,7 +19,7 @@ export default {
     };
     /** Waits until the old process has ended, and starts the next release. Further calls do not start the node again. */
     const restart = (node: Node) => {
-      restartPromise ??= cluster.startAs(node, { release: newRelease });
+      restartPromise ??= cluster.restartWith(node, { release: newRelease });
       return restartPromise;
     };
     return {

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { execa } from 'execa';
 import { temporaryFolder } from '../../src/testing/made-up-runs.js';
-import { libraryOnHost } from './build-on-host.js';
+import { buildLibraryOnHost } from './build-on-host.js';
 import { readOwnBuild } from './own-build.js';
 
 /** Adds a Debian package with one empty file to a folder. */
@@ -24,7 +24,7 @@ async function dqliteIn(t: TestContext, folder: string) {
   const before = process.env['XDG_CACHE_HOME'];
   process.env['XDG_CACHE_HOME'] = temporaryFolder(t);
   try {
-    return await libraryOnHost(await readOwnBuild(folder), () => {});
+    return await buildLibraryOnHost(await readOwnBuild(folder), () => {});
   } finally {
     if (before === undefined) delete process.env['XDG_CACHE_HOME'];
     else process.env['XDG_CACHE_HOME'] = before;
@@ -37,9 +37,9 @@ test('the library is found although there is a package of debug symbols, and its
   const folder = temporaryFolder(t);
   await addPackage(t, folder, 'libdqlite0', LIBRARY);
   await addPackage(t, folder, 'libdqlite0-dbgsym', 'usr/lib/debug/.build-id/ab/cdef.debug');
-  const { env, says } = await dqliteIn(t, folder);
+  const { env, packageVersion } = await dqliteIn(t, folder);
   assert.match(env.LD_LIBRARY_PATH, /\/usr\/lib\/x86_64-linux-gnu$/);
-  assert.equal(says, 'libdqlite0\t1.18.9-1mine');
+  assert.equal(packageVersion, 'libdqlite0\t1.18.9-1mine');
 });
 
 test('packages without the library, or for another architecture, are refused', async (t) => {

@@ -6,12 +6,12 @@ import { basename, dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { UserError } from '../../src/common/errors.js';
 import { packagePath } from '../../src/common/paths.js';
-import { buildLogTail, CLIENT_FOLDER, hashClientSources, type Target } from './build.js';
+import { buildLogTail, CLIENT_FOLDER, hashClientSources, type ImageTarget } from './build.js';
 import { type OwnBuild, packUnchangedBuild } from './own-build.js';
 
 /** Builds a program from this `version` of Debian's packages, or reuses an earlier build. Returns the path of the program. */
 export async function buildOnHost(
-  program: Target,
+  program: ImageTarget,
   version: string,
   say: (text: string) => void,
 ): Promise<string> {
@@ -31,7 +31,7 @@ export async function buildOnHost(
 }
 
 /** Builds the user's own dqlite. Returns the `env` with which programs load it, and its version in the format of dpkg-query. */
-export async function libraryOnHost(own: OwnBuild, say: (text: string) => void) {
+export async function buildLibraryOnHost(own: OwnBuild, say: (text: string) => void) {
   const advice =
     'packages may be missing: apt-get install autoconf automake libtool make gcc libc6-dev pkg-config libuv1-dev liblz4-dev libsqlite3-dev';
   const label = `the dqlite in ${own.path}`;
@@ -45,7 +45,7 @@ export async function libraryOnHost(own: OwnBuild, say: (text: string) => void) 
     (file) => basename(file) === 'libdqlite.so.0',
   );
   const env = { LD_LIBRARY_PATH: join(cachedPath, dirname(library!)) };
-  return { env, says: (await execa(join(cachedPath, 'usr', 'bin', 'own-dqlite'), { env })).stdout };
+  return { env, packageVersion: (await execa(join(cachedPath, 'usr', 'bin', 'own-dqlite'), { env })).stdout };
 }
 
 /** Returns the path of `name` in the user's cache. If it is missing, `build` must write it to `out`, and can use a temporary `folder`. */

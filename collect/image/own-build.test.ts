@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../src/testing/made-up-runs.js';
-import { ownBuilds, packUnchangedBuild, readOwnBuild } from './own-build.js';
+import { packUnchangedBuild, readOwnBuild, readOwnBuilds } from './own-build.js';
 
 test('a build is identified by its sources, not by the output of builds or by its folder', async (t) => {
   const trees = ['one', 'two'].map((name) => join(temporaryFolder(t), name));
@@ -22,7 +22,10 @@ test('a build is identified by its sources, not by the output of builds or by it
 
 test('a folder without a dqlite is refused, and so is the runtime hosts', async (t) => {
   const mine = temporaryFolder(t);
-  await assert.rejects(ownBuilds({ mine }, 'compose'), /your own build: expected a source tree of dqlite/);
+  await assert.rejects(
+    readOwnBuilds({ mine }, 'compose'),
+    /your own build: expected a source tree of dqlite/,
+  );
   writeFileSync(join(mine, 'libdqlite0.deb'), '');
-  await assert.rejects(ownBuilds({ mine }, 'hosts'), /expected --runtime compose or process/);
+  await assert.rejects(readOwnBuilds({ mine }, 'hosts'), /expected --runtime compose or process/);
 });

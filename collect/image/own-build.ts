@@ -24,7 +24,7 @@ export async function readOwnBuild(folder: string): Promise<OwnBuild> {
 }
 
 /** @throws UserError if a folder has no dqlite, or if the runtime is `hosts`, which supports only Debian's releases */
-export async function ownBuilds(
+export async function readOwnBuilds(
   folders: Readonly<Record<string, string>> = {},
   runtime: RuntimeName,
 ): Promise<Record<string, OwnBuild>> {

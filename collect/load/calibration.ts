@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { UserError } from '../../src/common/errors.js';
 import { readIfThere } from '../../src/common/read-if-there.js';
 import { DEFAULT_RELEASE } from '../../src/vocabulary/releases.js';
-import { CALIBRATION } from '../../src/vocabulary/workloads.js';
+import { CALIBRATION_SCENARIO } from '../../src/vocabulary/workloads.js';
 import { CAPTURE } from '../capture/format.js';
 import type { Configuration, NamedConfiguration, PlannedRun } from '../planned.js';
 import type { Findings } from '../run/findings.js';
@@ -55,7 +55,7 @@ export function calibrationsOf(configurations: readonly NamedConfiguration[]): N
     if (!client || shareOfCapacity(client) === null) continue;
     calibrations.set(loadKey(configuration), {
       ...configuration,
-      scenario: CALIBRATION,
+      scenario: CALIBRATION_SCENARIO,
       durationS: DURATION_S,
       faults: [],
       // final reads are turned off, because they would count towards the capacity
@@ -65,7 +65,10 @@ export function calibrationsOf(configurations: readonly NamedConfiguration[]): N
   }
   return [...calibrations.values()].map((one, i) => {
     const suffix = one.release === DEFAULT_RELEASE ? [] : [one.release];
-    return { ...one, name: [CALIBRATION, one.workload, ...(i > 0 ? [i + 1] : []), ...suffix].join('-') };
+    return {
+      ...one,
+      name: [CALIBRATION_SCENARIO, one.workload, ...(i > 0 ? [i + 1] : []), ...suffix].join('-'),
+    };
   });
 }
 

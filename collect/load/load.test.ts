@@ -3,7 +3,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../src/testing/made-up-runs.js';
-import { rejects } from '../../src/testing/rejects.js';
+import { assertUserError } from '../../src/testing/rejects.js';
 import { planCampaign } from '../plan.js';
 import { loadScenario, parseScenario } from '../read-scenario.js';
 import { readCapacity } from './calibration.js';
@@ -49,7 +49,7 @@ test('a rate in per cent is a share of the capacity that was measured in the sam
   const [first, second] = runs.filter((run) => !run.calibrates);
   assert.equal(await readCapacity(second!, runs, folder), 400);
   assert.equal(requestRateOf(second!.client!, 400), 200);
-  await rejects(
+  await assertUserError(
     readCapacity(first!, runs, folder),
     /baseline-registers-w08-t1 needs the capacity that calibration-registers-t1/,
   );

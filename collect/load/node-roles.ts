@@ -14,14 +14,14 @@ export function initialNodes<T>(nodes: readonly T[], { newcomers = 0 }: NodeSett
 }
 
 /** Returns the role of each initial node, in the order of their names. */
-export function rolesOf(settings: NodeSettings = {}): MemberRole[] {
-  const voters = votersOf(settings);
+export function initialRolesOf(settings: NodeSettings = {}): MemberRole[] {
+  const voters = voterCountOf(settings);
   return initialNodes(nodeNames(settings), settings).map((_, i) => {
     if (i < voters) return 'voter';
     return i < voters + (settings.standbys ?? 3) ? 'standby' : 'spare';
   });
 }
 
-export function votersOf({ count = 3, voters = 3, newcomers = 0 }: NodeSettings = {}): number {
+export function voterCountOf({ count = 3, voters = 3, newcomers = 0 }: NodeSettings = {}): number {
   return Math.min(count - newcomers, voters);
 }

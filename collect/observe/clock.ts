@@ -29,7 +29,7 @@ interface PollOptions {
 }
 
 /** Calls `check` until it returns a truthy value, and returns that value; undefined after `forMs`. Rejects if `signal` aborts a pause. */
-export async function until<T>(
+export async function pollUntil<T>(
   check: () => Promise<T> | T,
   { everyMs, forMs, signal, clock = systemClock }: PollOptions,
 ): Promise<T | undefined> {

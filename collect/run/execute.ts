@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { rethrowBugs } from '../environment-error.js';
 import { MECHANICS } from '../faults/index.js';
 import type { Injection } from '../faults/parts/fault.js';
-import { until } from '../observe/clock.js';
+import { pollUntil } from '../observe/clock.js';
 import type { Cluster, Node } from '../runtimes/parts/runtime.js';
 import { isMeasurable } from './fault-steps.js';
 import { type Command, nodesHit, type Observation, type RunPlan, type RunState } from './state.js';
@@ -42,7 +42,7 @@ export async function execute(command: Command, context: CommandContext): Promis
     case 'inject': {
       const injection = injections[command.fault]!;
       await injection.inject(node(command.node), leader());
-      return doneResult(true, { detail: injection.how?.() });
+      return doneResult(true, { detail: injection.describeInjection?.() });
     }
     case 'measure': {
       const { fault } = command;
@@ -83,7 +83,7 @@ export async function execute(command: Command, context: CommandContext): Promis
     case 'await_driver':
       return undefined;
     case 'copy':
-      await cluster.copyResults(context.outputFolder);
+      await cluster.copyDriverOutput(context.outputFolder);
       return doneResult(true, { value: readdirSync(context.outputFolder).length });
     case 'count': {
       await clock.sleep(COUNT_PAUSE_MS, context.closing);
@@ -113,7 +113,7 @@ export async function awaitWorkloadStart(context: CommandContext): Promise<numbe
     await cluster.startClient();
   }
   const readStartTime = async () => {
-    if (cluster.startClient) return questions.clientStart(cluster);
+    if (cluster.startClient) return questions.clientStartMs(cluster);
     return (await questions.workloadHasBegun(cluster.nodes[0]!)) ? clock.nowMs() : undefined;
   };
   let earliestStart = clock.nowMs();
@@ -146,8 +146,8 @@ async function awaitRecovery(fault: number, target: Node, context: CommandContex
   const isRepeated = () =>
     injections.some((one, i) => i > fault && one === injection && state().faults[i]!.target !== null);
   const hasEnded = () => injection.hasEnded(target).catch((error) => void rethrowBugs(error));
-  const isEnded = await until(() => isRepeated() || hasEnded(), { everyMs: 200, ...pollOptions });
+  const isEnded = await pollUntil(() => isRepeated() || hasEnded(), { everyMs: 200, ...pollOptions });
   if (!isEnded || isRepeated()) return false;
   const knowsLeader = () => surroundings.questions.knowsLeader(target);
-  return (await until(knowsLeader, { everyMs: 50, ...pollOptions })) ?? false;
+  return (await pollUntil(knowsLeader, { everyMs: 50, ...pollOptions })) ?? false;
 }

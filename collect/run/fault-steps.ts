@@ -1,4 +1,4 @@
-import { describeEvidence, isEvidence } from '../../src/vocabulary/evidence.js';
+import { confirmsFault, describeEvidence } from '../../src/vocabulary/evidence.js';
 import type { Failure } from '../../src/vocabulary/failures.js';
 import { FAULTS } from '../../src/vocabulary/faults.js';
 import { faultDueAt, LEADER_TIMEOUT_MS, NEXT_LEADER_TIMEOUT_MS } from './due.js';
@@ -82,7 +82,7 @@ export function onMeasured(
   const { stage, target, measurements: previous } = state.faults[fault]!;
   const latest = measurements.length > 0 ? measurements : previous;
   const after = updateFault(state, fault, { measurements: latest, measureError: measureError ?? null });
-  const evidence = latest.find(isEvidence);
+  const evidence = latest.find(confirmsFault);
   if (stage === 'confirmed' || !evidence) return issue(after, { do: 'measure', fault });
   const description = describeEvidence(evidence);
   const events = [eventAt(at, 'fault_confirmed', target, description, fault)];

@@ -1,5 +1,5 @@
 import type { Row } from '../../src/dataset/schema.js';
-import { EVIDENCE_METRICS, isEvidence } from '../../src/vocabulary/evidence.js';
+import { confirmsFault, EVIDENCE_METRICS } from '../../src/vocabulary/evidence.js';
 import { nodesHit, type RunState } from './state.js';
 
 export type Findings = ReturnType<typeof findingsOf>;
@@ -25,7 +25,7 @@ export function findingsOf(
     status_reason: failure?.reason ?? whyUnconfirmed(state),
     failure: failure?.kind ?? null,
     fault_confirmed:
-      faults.length === 0 ? null : faults.every(({ measurements }) => measurements.some(isEvidence)),
+      faults.length === 0 ? null : faults.every(({ measurements }) => measurements.some(confirmsFault)),
     rows_found: state.rows,
     other_cpu_fraction: otherCpuFraction,
   } satisfies Partial<Row<'runs'>>;
@@ -35,7 +35,9 @@ export function findingsOf(
 /** Returns the errors of the failed measurements that left faults without evidence; null if there are none. */
 function whyUnconfirmed({ plan, faults }: RunState): string | null {
   const reasons = faults.flatMap(({ measurements, measureError: error }, i) =>
-    error === null || measurements.some(isEvidence) ? [] : `no evidence of ${plan.faults[i]!.kind}: ${error}`,
+    error === null || measurements.some(confirmsFault)
+      ? []
+      : `no evidence of ${plan.faults[i]!.kind}: ${error}`,
   );
   return reasons.join('; ') || null;
 }

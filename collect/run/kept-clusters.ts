@@ -1,8 +1,8 @@
-import { aboutDatabase, installedOf } from '../../src/vocabulary/databases.js';
+import { databaseDescription, parseRelease } from '../../src/vocabulary/databases.js';
 import { WORKLOADS } from '../../src/vocabulary/workloads.js';
 import { rethrowBugs } from '../environment-error.js';
 import { MECHANICS } from '../faults/index.js';
-import { rolesOf } from '../load/node-roles.js';
+import { initialRolesOf } from '../load/node-roles.js';
 import type { Configuration } from '../planned.js';
 import type { Cluster, ClusterSpec, Runtime } from '../runtimes/parts/runtime.js';
 
@@ -16,9 +16,9 @@ type NodesNeeded = 'any' | 'new' | 'own';
 
 export function nodesNeeded({ faults, release, nodeSettings }: Configuration): NodesNeeded {
   // a fault can permanently promote a standby or spare to voter, but the next run needs the planned roles
-  if (faults.length > 0 && rolesOf(nodeSettings).some((role) => role !== 'voter')) return 'own';
+  if (faults.length > 0 && initialRolesOf(nodeSettings).some((role) => role !== 'voter')) return 'own';
   // nodes of other databases may still be recovering when a run ends
-  if (!aboutDatabase(installedOf(release).database).speaksDqlite) return 'own';
+  if (!databaseDescription(parseRelease(release).database).speaksDqlite) return 'own';
   const needs = new Set(faults.flatMap(({ kind }) => MECHANICS[kind].needs));
   if (needs.has('members') || needs.has('releases') || needs.has('volumes')) return 'own';
   return needs.has('memory-limit') ? 'new' : 'any';

@@ -6,11 +6,11 @@ import { type TestContext, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parse } from 'csv-parse/sync';
 import { temporaryFolder } from '../../src/testing/made-up-runs.js';
-import { HANDSHAKE_BYTES, splitInto } from '../../src/testing/node-proxy.js';
+import { HANDSHAKE_BYTES, messageSplitter } from '../../src/testing/node-proxy.js';
 import type { Script, ScriptedCluster } from '../../src/testing/scripted-cluster.js';
 import { ScriptedRuntime } from '../../src/testing/scripted-runtime.js';
-import { REQUEST, RESPONSE, request, text, word } from '../databases/dqlite/wire.js';
-import { systemClock, until } from '../observe/clock.js';
+import { encodeRequest, encodeText, encodeWord, REQUEST, RESPONSE } from '../databases/dqlite/wire.js';
+import { pollUntil, systemClock } from '../observe/clock.js';
 import type { PlannedRun } from '../planned.js';
 import type { Node } from '../runtimes/parts/runtime.js';
 import { makeRun } from './run.js';
@@ -96,7 +96,7 @@ test('Ctrl-C ends a run at once while it waits for the first write, or for a nod
     const { run, runtime } = await begin(t, script, controller.signal);
     run.catch(() => {});
     const begun = () => runtime.clusters.some(hasBegun) || undefined;
-    assert.ok(await until(begun, { everyMs: 10, forMs: 20_000 }));
+    assert.ok(await pollUntil(begun, { everyMs: 10, forMs: 20_000 }));
     await sleep(100);
     const before = performance.now();
     controller.abort(new Error('interrupted'));
@@ -116,8 +116,8 @@ function answerAsNodes(cluster: ScriptedCluster, folder: string): () => void {
     Object.assign(node.address, { socket: path });
     return createServer((socket) => {
       let greeted = false;
-      const asked = splitInto((type, _raw, body) => {
-        if (node.answers) socket.write(answer(type, body, cluster));
+      const asked = messageSplitter((type, _raw, body) => {
+        if (node.isResponsive) socket.write(answer(type, body, cluster));
       });
       socket.on('error', () => {}); // the event close follows
       socket.on('data', (bytes) => {
@@ -134,25 +134,30 @@ function answer(type: number, body: Buffer, cluster: ScriptedCluster): Buffer {
   const addressOf = ({ address: { host, port } }: Node) => `${host}:${port}`;
   switch (type) {
     case REQUEST.leader:
-      return request(RESPONSE.node, word(0n), text(leader ? addressOf(leader) : ''));
+      return encodeRequest(RESPONSE.node, encodeWord(0n), encodeText(leader ? addressOf(leader) : ''));
     case REQUEST.client:
-      return request(RESPONSE.welcome, word(0n));
+      return encodeRequest(RESPONSE.welcome, encodeWord(0n));
     case REQUEST.open:
-      return request(RESPONSE.database, word(0n));
+      return encodeRequest(RESPONSE.database, encodeWord(0n));
     case REQUEST.cluster: {
-      const voter = word(0n);
-      const members = nodes.flatMap((node, i) => [word(BigInt(i + 1)), text(addressOf(node)), voter]);
-      return request(RESPONSE.nodes, word(BigInt(nodes.length)), ...members);
+      const voter = encodeWord(0n);
+      const members = nodes.flatMap((node, i) => [
+        encodeWord(BigInt(i + 1)),
+        encodeText(addressOf(node)),
+        voter,
+      ]);
+      return encodeRequest(RESPONSE.nodes, encodeWord(BigInt(nodes.length)), ...members);
     }
     case REQUEST.transfer:
       cluster.transfer(nodes[Number(body.readBigUInt64LE(0)) - 1]!);
-      return request(RESPONSE.empty, word(0n));
+      return encodeRequest(RESPONSE.empty, encodeWord(0n));
     case REQUEST.querySql: {
-      if (cluster.begunAt === null) return request(RESPONSE.failure, word(1n), text('no such table: model'));
-      const [integer, done] = [word(1n), word(0xffffffffffffffffn)];
-      return request(RESPONSE.rows, word(1n), text('n'), integer, word(7n), done);
+      if (cluster.firstWriteAtMs === null)
+        return encodeRequest(RESPONSE.failure, encodeWord(1n), encodeText('no such table: model'));
+      const [integer, done] = [encodeWord(1n), encodeWord(0xffffffffffffffffn)];
+      return encodeRequest(RESPONSE.rows, encodeWord(1n), encodeText('n'), integer, encodeWord(7n), done);
     }
     default:
-      return request(RESPONSE.failure, word(1n), text(`request ${type} is not known`));
+      return encodeRequest(RESPONSE.failure, encodeWord(1n), encodeText(`request ${type} is not known`));
   }
 }

@@ -1,13 +1,13 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { clockWords } from '../../src/vocabulary/clock-words.js';
+import { describeClockOffset } from '../../src/vocabulary/clock-words.js';
 import { CAPTURE } from '../capture/format.js';
 import { toCsv } from '../capture/write.js';
 import { rethrowBugs } from '../environment-error.js';
 import { MECHANICS } from '../faults/index.js';
 import type { Injection } from '../faults/parts/fault.js';
 import type { Load } from '../load/config.js';
-import { DEFAULT_VOLUME_MB, nodeNames, rolesOf } from '../load/node-roles.js';
+import { DEFAULT_VOLUME_MB, initialRolesOf, nodeNames } from '../load/node-roles.js';
 import { Sampler } from '../observe/sampler.js';
 import type { PlannedRun } from '../planned.js';
 import { CLIENT, type Cluster, type Node } from '../runtimes/parts/runtime.js';
@@ -38,7 +38,7 @@ export async function makeRun(
   const { nodeSettings: settings = {}, durationS, faults } = planned;
   const nodes = nodeNames(settings);
   const driver = { leader: nodes[0]!, follower: nodes[1]!, client: CLIENT }[planned.driverRole];
-  const plan: RunPlan = { nodes, roles: rolesOf(settings), driver, durationS, faults };
+  const plan: RunPlan = { nodes, roles: initialRolesOf(settings), driver, durationS, faults };
   const needsVolumes = faults.some(({ kind }) => MECHANICS[kind].needs.includes('volumes'));
   const volumeMB = settings.volume_MB ?? (needsVolumes ? DEFAULT_VOLUME_MB : null);
   let cluster: Cluster;
@@ -102,7 +102,7 @@ async function runExperiment(
           otherCpu.read();
           // if a measurement fails here, the run goes on, but may have no evidence of the fault
           for (const injection of new Set(injections))
-            injection.workloadBegins?.().catch(rethrowBugs).catch(onBug);
+            injection.onWorkloadStart?.().catch(rethrowBugs).catch(onBug);
         }
         if (phase === 'ending') {
           otherCpu.read();
@@ -120,10 +120,10 @@ async function runExperiment(
     const now = clock.nowMs();
     // record how far the clocks of other hosts were off. The times in a capture are corrected for their offsets
     for (const { node, offsetNs, errorNs } of cluster.clocks?.() ?? [])
-      events.push(eventAt(now, 'clock_measured', node, clockWords(offsetNs, errorNs)));
+      events.push(eventAt(now, 'clock_measured', node, describeClockOffset(offsetNs, errorNs)));
     if (endState.phase === 'counted') events.push(...(await unplannedExits(cluster, now)));
     // if a host was lost, that is reported as the cause of the failure, even if another error came first
-    const reason = endState.phase === 'failed' && cluster.lost?.();
+    const reason = endState.phase === 'failed' && cluster.whyHostLost?.();
     const state = reason ? { ...endState, failure: { kind: 'engine_failed' as const, reason } } : endState;
     return findingsOf(state, planned.driverRole, await otherCpu.otherFraction());
   } catch (error) {

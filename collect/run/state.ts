@@ -35,7 +35,7 @@ export interface RunState {
   readonly beganAt: number | null;
   readonly endAt: number | null;
   readonly leader: string | null;
-  /** The leader at the start of the workload, or else the first leader that is seen within `FIRST_LEADER_MS`. */
+  /** The leader at the start of the workload, or else the first leader that is seen within `LEADER_DETECTION_MS`. */
   readonly firstLeader: string | null;
   readonly faults: readonly FaultState[];
   readonly pending: readonly Command[];

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { FIRST_LEADER_MS } from '../../src/vocabulary/events.js';
+import { LEADER_DETECTION_MS } from '../../src/vocabulary/events.js';
 import type { Measurement } from '../faults/parts/fault.js';
 import type { PlannedFault } from '../planned.js';
 import {
@@ -303,11 +303,11 @@ test('the number of rows counts once two results in a row agree', () => {
 test('a leader that is first seen just after the start counts as the leader at the start, a later one does not', () => {
   const role = (...seen: (Observation | Seen)[]) =>
     findingsOf(play(plan(), ...seen).state, 'leader', 0).driver_role;
-  const soon = { ...at(BEGAN + FIRST_LEADER_MS), ...leads('raft1') } as Observation;
+  const soon = { ...at(BEGAN + LEADER_DETECTION_MS), ...leads('raft1') } as Observation;
   assert.equal(role(began, soon), 'follower');
   assert.equal(role(leads('raft1'), began, leads('raft2')), 'follower');
   assert.equal(
-    role(began, { ...at(BEGAN + FIRST_LEADER_MS + 1), ...leads('raft1') } as Observation),
+    role(began, { ...at(BEGAN + LEADER_DETECTION_MS + 1), ...leads('raft1') } as Observation),
     'leader',
     'as it was planned',
   );

@@ -1,4 +1,4 @@
-import { FIRST_LEADER_MS } from '../../src/vocabulary/events.js';
+import { LEADER_DETECTION_MS } from '../../src/vocabulary/events.js';
 import type { Failure } from '../../src/vocabulary/failures.js';
 import { DRIVER_EXIT_TIMEOUT_MS, dueAt, ENDING_TIMEOUT_MS, START_TIMEOUT_MS } from './due.js';
 import { commandEvents, isActive, onFaultDone, onFaultTime, onMeasured } from './fault-steps.js';
@@ -61,7 +61,7 @@ function onBegin(state: RunState, at: number): Transition {
 }
 
 function onLeader(state: RunState, node: string | null, at: number): Transition {
-  const isNearStart = state.beganAt !== null && at - state.beganAt <= FIRST_LEADER_MS;
+  const isNearStart = state.beganAt !== null && at - state.beganAt <= LEADER_DETECTION_MS;
   const firstLeader = state.firstLeader ?? (isNearStart ? node : null);
   const event = eventAt(at, 'leader_changed', node, node ? null : 'no leader');
   return withEvents(noChange({ ...state, leader: node, firstLeader }), [event]);

@@ -8,7 +8,7 @@ import { FakeClock } from '../../src/testing/fake-clock.js';
 import { temporaryFolder } from '../../src/testing/made-up-runs.js';
 import type { Script, ScriptedCluster } from '../../src/testing/scripted-cluster.js';
 import { ScriptedRuntime } from '../../src/testing/scripted-runtime.js';
-import { clockWords } from '../../src/vocabulary/clock-words.js';
+import { describeClockOffset } from '../../src/vocabulary/clock-words.js';
 import type { EventName } from '../../src/vocabulary/events.js';
 import { FAULT_KINDS, FAULTS, type FaultKind } from '../../src/vocabulary/faults.js';
 import { DEFAULT_VOLUME_MB } from '../load/node-roles.js';
@@ -85,7 +85,7 @@ async function run(t: TestContext, script: Script | Error, setting: Setting = {}
   const { signal = new AbortController().signal } = setting;
   const { clock, surroundings } = runtime;
   try {
-    const findings = await clock.during(makeRun(plan, runtime, folder, signal, { surroundings }));
+    const findings = await clock.advanceUntilDone(makeRun(plan, runtime, folder, signal, { surroundings }));
     const read = (name: string) => readFile(join(folder, name), 'utf8');
     const events = parse(await read('events.csv'), { columns: true }) as Made['events'];
     return { findings, runtime, events, order: events.map(({ event }) => event), read };
@@ -93,7 +93,7 @@ async function run(t: TestContext, script: Script | Error, setting: Setting = {}
     assert.deepEqual(getEventListeners(signal, 'abort'), [], 'the next run gets the same signal');
     for (const cluster of runtime.clusters) {
       assert.ok(cluster.isDown || cluster.script.failing?.down, 'the cluster is taken down');
-      await clock.during(clock.sleep(60 * SECOND));
+      await clock.advanceUntilDone(clock.sleep(60 * SECOND));
       assert.deepEqual(cluster.callsWhenDown, [], 'nothing goes on once a run is over');
       assert.deepEqual(cluster.startedTooEarly, [], 'each node gets the role that was planned for it');
     }
@@ -269,7 +269,7 @@ test('a fault that was injected again is no longer asked whether it has ended', 
   const asked: number[] = [];
   const stays = (cluster: ScriptedCluster) => {
     cluster.diskLimit = async () => {
-      asked.push(cluster.clock.nowMs() - cluster.begunAt!);
+      asked.push(cluster.clock.nowMs() - cluster.firstWriteAtMs!);
       return 1;
     };
   };
@@ -296,12 +296,12 @@ test('overlapping faults hit their own nodes, and the run is not confirmed if on
 });
 
 function assertNothingInForce({ cluster }: ScriptedRuntime): void {
-  assert.equal(cluster.cpuHogsLeft, 0);
+  assert.equal(cluster.activeCpuHogs, 0);
   for (const node of cluster.nodes) {
-    const { name, votes, running, frozen, cpuLimit, memoryLimit, diskLimit, network, traced } = node;
-    assert.ok(votes || name === NEWCOMER, name);
+    const { name, isVoter, running, frozen, cpuLimit, memoryLimit, diskLimit, network, isTraced } = node;
+    assert.ok(isVoter || name === NEWCOMER, name);
     if (name === cluster.driver.name) continue;
-    const left = { running, frozen, cpuLimit, memoryLimit, diskLimit, network, traced };
+    const left = { running, frozen, cpuLimit, memoryLimit, diskLimit, network, traced: isTraced };
     const free = { running: true, frozen: false, cpuLimit: null, memoryLimit: null, diskLimit: null };
     assert.deepEqual(left, { ...free, network: 'free', traced: false }, name);
   }
@@ -342,14 +342,14 @@ test('a fault is measured at once, because a node that has ended may soon be res
 });
 
 test('a fault hits the node that leads at that moment', async (t) => {
-  const script: Script = { at: [[1000, (cluster) => cluster.lead('raft3')]] };
+  const script: Script = { at: [[1000, (cluster) => cluster.setLeader('raft3')]] };
   const { findings } = await run(t, script, { fault: planned('crash', 'leader') });
   assert.equal(findings.target_node, 'raft3');
 });
 
 test('without a leader to hit the run fails, unless one appears in time', async (t) => {
   await fails(t, 'no_leader', /no leader/, { leader: null }, { fault: limit });
-  const script: Script = { leader: null, at: [[4000, (cluster) => cluster.lead('raft3')]] };
+  const script: Script = { leader: null, at: [[4000, (cluster) => cluster.setLeader('raft3')]] };
   const { findings } = await run(t, script, { fault: planned('cpu-limit', 'leader') });
   assert.equal(findings.target_node, 'raft3');
 });
@@ -402,7 +402,7 @@ test('if a run is ended while a node starts, no other node and no client is star
 test('the start of the workload is the one that the client reports, within what was observed', async (t) => {
   for (const clientAheadMs of [0, -3_600_000, 3_600_000]) {
     const { runtime, findings } = await run(t, { clientAheadMs }, { driverRole: 'client' });
-    const lateMs = Date.parse(findings.started_at!) - runtime.cluster.begunAt!;
+    const lateMs = Date.parse(findings.started_at!) - runtime.cluster.firstWriteAtMs!;
     const most = clientAheadMs === 0 ? 0 : 15;
     assert.ok(Math.abs(lateMs) <= most, `${lateMs} ms late, with a clock ${clientAheadMs} ms ahead`);
   }
@@ -446,13 +446,13 @@ test('a driver that ends slightly too early has completed the workload', async (
 });
 
 test('if the driver leaves no results, the run fails', async (t) => {
-  await fails(t, 'no_results', /no results/, { results: false });
+  await fails(t, 'no_results', /no results/, { writesOutput: false });
 });
 
 test('rows are counted until two results agree', async (t) => {
-  const { findings } = await run(t, { rows: [97, undefined, 97, 98, 100, undefined, 100, 100] });
+  const { findings } = await run(t, { rowCounts: [97, undefined, 97, 98, 100, undefined, 100, 100] });
   assert.equal(findings.rows_found, 100);
-  await fails(t, 'not_counted', /no leader answered/, { rows: [undefined] });
+  await fails(t, 'not_counted', /no leader answered/, { rowCounts: [undefined] });
 });
 
 test('rows are not counted if the client has recorded every operation', async (t) => {
@@ -466,14 +466,14 @@ test('without a quorum after the run, it fails because the rows cannot be counte
 });
 
 test('the run fails if the clock was changed, except for tiny changes', async (t) => {
-  const set = (byMs: number): Script => ({ at: [[5000, (cluster) => cluster.clock.setWall(byMs)]] });
+  const set = (byMs: number): Script => ({ at: [[5000, (cluster) => cluster.clock.shiftWallClock(byMs)]] });
   await fails(t, 'clock_stepped', / -70 ms/, set(-70));
   await fails(t, 'clock_stepped', / 70 ms/, set(70));
   assert.equal((await run(t, set(30))).findings.status, 'complete');
 });
 
 test('a run whose clock was changed does nothing more', async (t) => {
-  const script: Script = { elects: false, at: [[5000, (cluster) => cluster.clock.setWall(70)]] };
+  const script: Script = { elects: false, at: [[5000, (cluster) => cluster.clock.shiftWallClock(70)]] };
   const { runtime } = await run(t, script, { driverRole: 'leader' });
   assert.equal(runtime.cluster.leader, null, 'the driver led until it ended, and nobody after it');
 });
@@ -481,9 +481,9 @@ test('a run whose clock was changed does nothing more', async (t) => {
 test('events are sorted by time, even if the clock was set back slightly', async (t) => {
   const { events } = await run(t, {
     at: [
-      [4990, (cluster) => cluster.lead('raft3')],
-      [5000, (cluster) => cluster.clock.setWall(-30)],
-      [5005, (cluster) => cluster.lead('raft2')],
+      [4990, (cluster) => cluster.setLeader('raft3')],
+      [5000, (cluster) => cluster.clock.shiftWallClock(-30)],
+      [5005, (cluster) => cluster.setLeader('raft2')],
     ],
   });
   const times = events.map(({ time_ns }) => BigInt(time_ns));
@@ -500,10 +500,13 @@ test('events are sorted by time, even if the clock was set back slightly', async
 test('the driver’s role is its role at the start of the workload', async (t) => {
   const role = async (script: Script) => (await run(t, script)).findings.driver_role;
   assert.equal(await role({ leader: 'raft2' }), 'leader');
-  const seen = (ms: number): Script => ({ leader: null, at: [[ms, (cluster) => cluster.lead('raft2')]] });
+  const seen = (ms: number): Script => ({
+    leader: null,
+    at: [[ms, (cluster) => cluster.setLeader('raft2')]],
+  });
   assert.equal(await role(seen(300)), 'leader');
   assert.equal(await role(seen(3000)), 'follower');
-  const later: Script = { leader: 'raft1', at: [[100, (cluster) => cluster.lead('raft2')]] };
+  const later: Script = { leader: 'raft1', at: [[100, (cluster) => cluster.setLeader('raft2')]] };
   assert.equal(await role(later), 'follower');
 });
 
@@ -521,14 +524,14 @@ test('for nodes on other hosts, the run records the offsets of their clocks, and
   const prepare = (cluster: ScriptedCluster) =>
     Object.assign(cluster, {
       clocks: () => cluster.nodes.map(({ name }) => ({ node: name, offsetNs: 2_000_000n, errorNs: 1000n })),
-      hostCpu: async () => cluster.cpuWith(0.5),
+      hostCpu: async () => cluster.hostCpuTime(0.5),
     });
   const { findings, events } = await run(t, { others: 0.25, prepare });
   assert.ok(Math.abs(findings.other_cpu_fraction! - 0.5) < 0.01, String(findings.other_cpu_fraction));
   const clocks = events.filter(({ event }) => event === 'clock_measured');
   assert.deepEqual(
     clocks.map(({ node, detail }) => `${node} ${detail}`),
-    ['raft1', 'raft2', 'raft3'].map((node) => `${node} ${clockWords(2_000_000n, 1000n)}`),
+    ['raft1', 'raft2', 'raft3'].map((node) => `${node} ${describeClockOffset(2_000_000n, 1000n)}`),
   );
 });
 
@@ -551,14 +554,14 @@ test('an error of the engine fails the run, and never the campaign', async (t) =
   await fails(t, 'lift_failed', /the engine is gone/, lost(9900, 'limitCpu'), {
     fault: { ...limit, liftAtS: null },
   });
-  await fails(t, 'no_results', /the engine is gone/, lost(4000, 'copyResults'));
+  await fails(t, 'no_results', /the engine is gone/, lost(4000, 'copyDriverOutput'));
   await fails(t, 'engine_failed', /the engine is gone/, lost(4000, 'state'));
 });
 
 test('if a host was lost, that is the reason of a failed run; a run that did not fail is not affected', async (t) => {
   const lost = () => 'host b was lost: its connection was cut';
-  const prepare = (cluster: ScriptedCluster) => Object.assign(cluster, { lost });
-  await fails(t, 'engine_failed', /^host b was lost/, { ...loses(4000, 'copyResults'), prepare });
+  const prepare = (cluster: ScriptedCluster) => Object.assign(cluster, { whyHostLost: lost });
+  await fails(t, 'engine_failed', /^host b was lost/, { ...loses(4000, 'copyDriverOutput'), prepare });
   const { findings } = await run(t, { prepare });
   assert.deepEqual([findings.status, findings.failure], ['complete', null]);
 });
@@ -617,8 +620,8 @@ test('a node has not recovered if its fault does not end, or if it does not know
   const stays: Script = { at: [[5000, (cluster) => Object.assign(cluster, { limitCpu: async () => {} })]] };
   const alone: Script = {
     at: [
-      [5900, (cluster) => cluster.lead(null)],
-      [30_000, (cluster) => cluster.lead('raft1')],
+      [5900, (cluster) => cluster.setLeader(null)],
+      [30_000, (cluster) => cluster.setLeader('raft1')],
     ],
   };
   for (const script of [stays, alone]) {
@@ -727,7 +730,7 @@ test('a bug ends the campaign with its stack, wherever it happens', async (t) =>
     const fault = planned(kind, 'follower');
     await assert.rejects(run(t, { failing: { [part]: error } }, { fault }), error);
   }
-  for (const part of ['copyResults', 'log', 'usage', 'state', 'down'] as const) {
+  for (const part of ['copyDriverOutput', 'log', 'usage', 'state', 'down'] as const) {
     await assert.rejects(run(t, { failing: { [part]: error } }, { fault: limit }), error, part);
   }
 });

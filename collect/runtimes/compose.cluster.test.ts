@@ -5,7 +5,7 @@ import { execa } from 'execa';
 import { localEngine } from '../docker/api.js';
 import { buildImage, imageName } from '../image/build.js';
 import { clientSchema } from '../load/settings.js';
-import { until } from '../observe/clock.js';
+import { pollUntil } from '../observe/clock.js';
 import { composeRuntime } from './compose.js';
 
 test('a node that a killed campaign left frozen is removed by the next one', async (t) => {
@@ -47,13 +47,13 @@ test('the host of a killed node refuses connections at once, and the node comes 
       socket.on('connect', () => socket.destroy());
     });
   const answers = async () => (await call()) === 'connected' || undefined;
-  assert.ok(await until(answers, { everyMs: 50, forMs: 10_000 }));
+  assert.ok(await pollUntil(answers, { everyMs: 50, forMs: 10_000 }));
   await signal(nodes[0]!, 'SIGKILL');
   const killed = Date.now();
   assert.equal(await call(), 'ECONNREFUSED');
   assert.ok(Date.now() - killed < 1000);
   await start(nodes[0]!);
-  assert.ok(await until(answers, { everyMs: 50, forMs: 10_000 }));
+  assert.ok(await pollUntil(answers, { everyMs: 50, forMs: 10_000 }));
 });
 
 test('capabilities are found out even before any campaign has built images', async (t) => {
@@ -63,5 +63,8 @@ test('capabilities are found out even before any campaign has built images', asy
   await execa('docker', ['tag', tools, kept]); // keeps the layers, so that the image is built again quickly
   t.after(() => execa('docker', ['rmi', kept]));
   await execa('docker', ['rmi', tools]);
-  assert.equal(await composeRuntime(`test-tried-${process.pid}`, () => {}).lacks('network'), undefined);
+  assert.equal(
+    await composeRuntime(`test-tried-${process.pid}`, () => {}).whyUnavailable('network'),
+    undefined,
+  );
 });

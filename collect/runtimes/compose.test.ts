@@ -26,14 +26,14 @@ test('leftovers of a campaign are removed on its own engine, and on no other', a
   );
   const runtime = composeRuntime('a', () => {}, {}, there!.engine);
   assert.deepEqual(await runtime.removeLeftovers(), ['there', 'a-network']);
-  assert.deepEqual(there!.asked, [
+  assert.deepEqual(there!.requests, [
     'GET /version',
     'GET /v1.41/containers/json',
     'DELETE /v1.41/containers/there',
     'GET /v1.41/networks',
     'DELETE /v1.41/networks/net',
   ]);
-  assert.deepEqual(here!.asked, []);
+  assert.deepEqual(here!.requests, []);
 });
 
 test('a container keeps the address of a dead node, unless the scenario has address: goes', () => {

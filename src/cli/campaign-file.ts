@@ -4,7 +4,7 @@ import { dirname, resolve } from 'node:path';
 import { Command } from 'commander';
 import { parse } from 'yaml';
 import { UserError, unknownName } from '../common/errors.js';
-import { nameAmong } from '../common/read-table.js';
+import { findName } from '../common/read-table.js';
 import { readText } from '../common/read-text.js';
 import { collect } from './commands/collect.js';
 
@@ -31,7 +31,7 @@ function readCampaign(file: string): YamlMapping | undefined {
   const text = readText(file).replaceAll('\u00a0', ' ');
   try {
     const content: YamlValue = parse(text, { schema: 'failsafe' });
-    const isCampaign = Object.keys(Object(content)).some((name) => nameAmong(['scenarios'], name));
+    const isCampaign = Object.keys(Object(content)).some((name) => findName(['scenarios'], name));
     return isCampaign ? (content as YamlMapping) : undefined;
   } catch (error) {
     if (!/\bscenarios\b["']?\s*:/i.test(text)) return undefined;
@@ -45,7 +45,7 @@ function toArguments(campaign: YamlMapping, file: string): string[] {
   const options = new Map(program.commands[0]!.options.map((option) => [option.name(), option]));
   const validKeys = ['scenarios', ...options.keys()];
   return Object.entries(campaign).flatMap(([key, value]) => {
-    const name = nameAmong(validKeys, key);
+    const name = findName(validKeys, key);
     if (!name) throw unknownName(`option in ${file}`, key, validKeys);
     // expand the ~ in paths such as ~/data, because no shell has done so
     const text = toArgumentText(value).replace(/(^|[,=] *)~(?=\/)/g, (_, before) => before + homedir());

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { execa } from 'execa';
 import { packagePath } from '../common/paths.js';
-import { ask, openDuck } from '../dataset/duck.js';
+import { openDuck, runSql } from '../dataset/duck.js';
 import { ingest } from '../ingest/ingest.js';
 import { madeUpClient } from '../testing/made-up-client.js';
 import { temporaryFolder, writeCapture } from '../testing/made-up-runs.js';
@@ -55,7 +55,7 @@ test('each ratio is a row, with the values of both', async (t) => {
   const duck = await openDuck();
   t.after(() => duck.close());
   const path = join(folder, 'figures/compare/before-after/comparison.csv');
-  const rows = await ask<Record<string, unknown>>(
+  const rows = await runSql<Record<string, unknown>>(
     duck,
     `select round(ratio, 9) ratio, round(a, 9) a, round(b, 9) b, method, verdict from '${path}' where fault = 'No fault' and kind = 'write' and measure = 'median_ms'`,
   );

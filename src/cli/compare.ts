@@ -8,10 +8,10 @@ import { comparisonCsv, comparisonNotes, comparisonTable } from '../compare/word
 import { findDataset } from '../dataset/places.js';
 import { renderFigures } from '../render/figures.js';
 import { withDataset } from '../results/core/open.js';
-import { orNone } from '../results/core/query.js';
-import { type Estimates, ratios } from '../results/derived/estimates.js';
-import { type Loss, losses } from '../results/derived/losses.js';
-import { type Measured, measures } from '../results/derived/measures.js';
+import { orEmpty } from '../results/core/query.js';
+import { type Estimates, ratioEstimates } from '../results/derived/estimates.js';
+import { type LeaderLoss, leaderLosses } from '../results/derived/losses.js';
+import { type MeasuredValues, measures } from '../results/derived/measures.js';
 import type { Source } from './measure-both.js';
 
 type Pair<T> = readonly [a: T, b: T];
@@ -76,11 +76,11 @@ async function loadSides(sources: Pair<Source>): Promise<Pair<LoadedSide>> {
   return [sideOf(sources[0]), sideOf(sources[1])];
 }
 
-function readResults(folder: string): Promise<{ runs: Measured[] } & Omit<FigureData, 'name'>> {
+function readResults(folder: string): Promise<{ runs: MeasuredValues[] } & Omit<FigureData, 'name'>> {
   return withDataset(folder, async (data) => ({
     runs: await measures(data),
-    effects: await ratios(data),
-    losses: await orNone(losses(data)),
+    effects: await ratioEstimates(data),
+    losses: await orEmpty(leaderLosses(data)),
   }));
 }
 
@@ -92,13 +92,13 @@ async function drawComparison(
   const sides = loadedSides.map(({ name, effects, losses }, i) => {
     const sidePoints = conditions.flatMap(({ points }) => points.filter(({ side }) => side === 'AB'[i]));
     const runs = new Set(sidePoints.map(({ run_id }) => run_id));
-    const isCompared = ({ trials }: Estimates | Loss) => trials.some(({ run_id }) => runs.has(run_id));
+    const isCompared = ({ trials }: Estimates | LeaderLoss) => trials.some(({ run_id }) => runs.has(run_id));
     return { name, effects: effects.filter(isCompared), losses: losses.filter(isCompared) };
   });
   const chosen = comparisonFigures(sides);
   if (chosen.length === 0) return;
   // these figures already contain their data, so they need no real dataset
   const open = async () => ({ query: async () => [] });
-  await renderFigures({ chosen, all: true, out, dataset: basename(out), open });
+  await renderFigures({ chosen, hasAllFigures: true, out, dataset: basename(out), open });
   process.stdout.write(`Figures with A and B: ${out}\n`);
 }

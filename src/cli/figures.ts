@@ -1,15 +1,15 @@
 import { basename, resolve } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
-import { asCalled } from '../common/as-called.js';
+import { adaptCommands } from '../common/as-called.js';
 import { UserError } from '../common/errors.js';
-import { FOR_SECONDS } from '../common/for-seconds.js';
+import { SHORT_PROCESS_V8_FLAGS } from '../common/for-seconds.js';
 import type { Dataset } from '../dataset/open.js';
 import { figuresFolder } from '../dataset/places.js';
 import { figures, notCompiled } from '../figures/index.js';
-import { byReason, type Figure } from '../figures/parts/figure.js';
-import { checkFigures, chooseFigures, type Job, renderFigures } from '../render/figures.js';
+import { type Figure, groupByReason } from '../figures/parts/figure.js';
+import { checkFigures, chooseFigures, type FigureJob, renderFigures } from '../render/figures.js';
 import { readFonts } from '../render/fonts.js';
-import type { Outcome } from '../render/pages.js';
+import type { FigureOutcome } from '../render/pages.js';
 import { readPalette } from '../render/palette.js';
 import { drawSpecFile } from '../render/spec-file.js';
 import type { Width } from '../render/width.js';
@@ -37,7 +37,7 @@ export interface FiguresOptions {
 /** Draws the figures that `options.only` names. Without it, draws those that `files` define, or all built-in figures if there are none. */
 export async function runFigures(files: readonly string[], options: FiguresOptions): Promise<void> {
   if (options.list) return listFigures();
-  for (const flag of FOR_SECONDS) setFlagsFromString(flag);
+  for (const flag of SHORT_PROCESS_V8_FLAGS) setFlagsFromString(flag);
   const { width, theme, font, palette } = options;
   const fonts = font && (await readFonts(font));
   const style = { width, theme, fonts, palette: palette ? readPalette(palette) : undefined };
@@ -55,25 +55,25 @@ export async function runFigures(files: readonly string[], options: FiguresOptio
   const out = options.out ?? figuresFolder(data);
   const { chosen, loadErrors } = await selectFigures(files, options, out);
   let dataset: Promise<Dataset> | undefined;
-  const leftOut: Outcome[] = [];
-  const job: Job = {
+  const leftOut: FigureOutcome[] = [];
+  const job: FigureJob = {
     ...options,
     ...style,
     out,
     chosen,
     dataset: basename(resolve(data)),
-    all: files.length === 0 && !options.only && !options.run,
+    hasAllFigures: files.length === 0 && !options.only && !options.run,
     open: () => {
       dataset ??= openForDrawing(data);
       return dataset;
     },
-    done(outcome) {
+    onOutcome(outcome) {
       if (outcome.missing !== undefined) leftOut.push(outcome);
       else process.stdout.write(`${describeOutcome(outcome)}\n`);
     },
   };
   // check in the background whether the dataset was modified, and warn at the end
-  const warning = import('../sharing/verify/changed.js').then((verify) => verify.warningOfChanges(data));
+  const warning = import('../sharing/verify/changed.js').then((verify) => verify.changesWarning(data));
   try {
     const differences = options.check ? await checkFigures(job) : [];
     if (differences.length > 0)
@@ -121,14 +121,14 @@ async function openForDrawing(folder: string): Promise<Dataset> {
   return openDataset(folder, { threads: '1' });
 }
 
-function describeOutcome({ figure, files, note }: Outcome): string {
+function describeOutcome({ figure, files, note }: FigureOutcome): string {
   const name = figure.name.padEnd(NAME_WIDTH);
   const extensions = files.map((file) => /(vl\.)?[^.]+$/.exec(file)![0]).join(', ');
-  return `${name}  ${extensions}${note ? ` (${asCalled(note)})` : ''}`;
+  return `${name}  ${extensions}${note ? ` (${adaptCommands(note)})` : ''}`;
 }
 
-function describeLeftOut(outcomes: readonly Outcome[], loadErrors: readonly string[]): string {
-  const reasons = byReason(outcomes).map(
+function describeLeftOut(outcomes: readonly FigureOutcome[], loadErrors: readonly string[]): string {
+  const reasons = groupByReason(outcomes).map(
     ([reason, group]) => `${reason}: ${group.map(({ figure }) => figure.name).join(', ')}`,
   );
   const lines = [...reasons, ...loadErrors].map((line) => `  ${line}\n`);

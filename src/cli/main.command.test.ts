@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { execa } from 'execa';
-import { until } from '../../collect/observe/clock.js';
+import { pollUntil } from '../../collect/observe/clock.js';
 import { packagePath } from '../common/paths.js';
 import { readIfThere } from '../common/read-if-there.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
@@ -16,6 +16,6 @@ test('a command whose terminal is closed ends with the status of a hangup', asyn
   const terminal = execa('script', ['-qfc', shell, '/dev/null'], { reject: false });
   await once(terminal.stdout, 'data');
   terminal.kill('SIGKILL');
-  const status = await until(() => readIfThere(ended) || undefined, { everyMs: 20, forMs: 20_000 });
+  const status = await pollUntil(() => readIfThere(ended) || undefined, { everyMs: 20, forMs: 20_000 });
   assert.equal(status, '129\n');
 });

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 import { closeSync, fstatSync, writeFileSync } from 'node:fs';
 import { UserError } from '../common/errors.js';
-import { refusedBySystem } from '../common/refused-by-system.js';
+import { fileErrorMessage } from '../common/refused-by-system.js';
 import { expandCampaignFile } from './campaign-file.js';
 import { newProgram } from './program.js';
 
@@ -12,7 +12,7 @@ try {
   const args = command === 'collect' ? [command, ...expandCampaignFile(commandArgs)] : process.argv.slice(2);
   await newProgram().parseAsync(args, { from: 'user' });
 } catch (error) {
-  const systemMessage = refusedBySystem(error);
+  const systemMessage = fileErrorMessage(error);
   const isExpected = error instanceof UserError || systemMessage !== undefined;
   process.stderr.write(`error: ${systemMessage ?? (error instanceof Error ? error.message : error)}\n`);
   if (process.argv.includes('--debug')) console.error(error);
@@ -43,7 +43,9 @@ function failOnIncompleteOutput(): void {
     stream.on('error', (error: NodeJS.ErrnoException) => {
       if (error.code === 'EIO' && stream.isTTY) isTerminalGone = true;
       else if (error.code !== 'EPIPE' && stream === stdout) {
-        process.stderr.write(`error: the output is incomplete: ${refusedBySystem(error) ?? error.message}\n`);
+        process.stderr.write(
+          `error: the output is incomplete: ${fileErrorMessage(error) ?? error.message}\n`,
+        );
         process.exitCode ||= 1;
       }
     });

@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import { parse } from 'yaml';
-import { ownBuilds } from '../../collect/image/own-build.js';
+import { readOwnBuilds } from '../../collect/image/own-build.js';
 import { UserError, unknownName } from '../common/errors.js';
 import { packagePath } from '../common/paths.js';
 import { readText } from '../common/read-text.js';
-import { datasetsInReach } from '../dataset/places.js';
+import { listDatasets } from '../dataset/places.js';
 import { measure } from '../measure.js';
 import { RELEASES } from '../vocabulary/releases.js';
 import { DEFAULT_RUNTIME } from '../vocabulary/runtimes.js';
@@ -19,7 +19,7 @@ export interface Source {
 export async function measureBoth(args: readonly [string, string]): Promise<[Source, Source]> {
   const [a, b] = [parseReleaseOrBuild(args[0]), parseReleaseOrBuild(args[1])];
   const buildPaths = [a, b].flatMap(({ name, path }) => (path ? [[name, path] as const] : []));
-  const builds = await ownBuilds(Object.fromEntries(buildPaths), DEFAULT_RUNTIME);
+  const builds = await readOwnBuilds(Object.fromEntries(buildPaths), DEFAULT_RUNTIME);
   const hashes = Object.values(builds).map(({ content }) => content.slice(0, 6));
   // with the hashes in the name, a changed build gets a new campaign
   const name = ['compare', a.name, b.name, ...hashes].join('-').replaceAll('.', '-');
@@ -45,6 +45,6 @@ function parseReleaseOrBuild(arg: string): { name: string; path?: string } {
   const [, name, path] = /^([^=/]+)=(.+)$/.exec(arg) ?? [];
   if (name && path) return { name, path };
   if ((RELEASES as readonly string[]).includes(arg)) return { name: arg };
-  const suggestions = [...RELEASES, 'NAME=PATH for a build of your own', ...datasetsInReach()];
+  const suggestions = [...RELEASES, 'NAME=PATH for a build of your own', ...listDatasets()];
   throw unknownName('release, dataset or build', arg, suggestions);
 }

@@ -1,6 +1,6 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { isRange } from '../../collect/docker/subnet.js';
-import { parseReach } from '../../collect/until.js';
+import { isAddressRange } from '../../collect/docker/subnet.js';
+import { parseHalfWidth } from '../../collect/until.js';
 import { RELEASES } from '../vocabulary/releases.js';
 
 export type DefineCommand = (program: Command) => void;
@@ -36,7 +36,7 @@ export function parser<T>(parse: (text: string) => T | undefined, expected: stri
 }
 
 /** Parses `10%` as 0.1. */
-export const percentage = parser(parseReach, 'a percentage such as 10%, above 0% and below 100%');
+export const percentage = parser(parseHalfWidth, 'a percentage such as 10%, above 0% and below 100%');
 
 function addBuild(text: string, builds: Record<string, string> = {}): Record<string, string> {
   const [, name = '', path = ''] = /^([a-z][a-z0-9.]*)=(.+)$/.exec(text) ?? [];
@@ -56,7 +56,7 @@ export const NETWORK = [
   '--network <range>',
   'IP range for the containers, such as 198.18.0.0/16. Use this if the default range, 172.28.0.0/16, conflicts with a VPN',
   parser(
-    (text) => (isRange(text) ? text : undefined),
+    (text) => (isAddressRange(text) ? text : undefined),
     'a range with at least 256 addresses, such as 198.18.0.0/16',
   ),
 ] as const;

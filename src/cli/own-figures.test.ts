@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../testing/made-up-runs.js';
-import { rejects } from '../testing/rejects.js';
+import { assertUserError } from '../testing/rejects.js';
 import { readOwnFigures } from './own-figures.js';
 
 const FIGURE = `import { title } from './title.js';
@@ -16,11 +16,14 @@ test('a figure file is read in its encoding, or refused if that is unclear', asy
   writeFileSync(title, '\ufeffexport const title = "Größe";', 'utf16le');
   assert.equal((await readOwnFigures([figure])).userFigures[0]?.title, 'Größe');
   writeFileSync(title, 'export const title = "Größe";', 'latin1');
-  await rejects(readOwnFigures([figure]), /title\.js, line 1: expected text in UTF-8/);
+  await assertUserError(readOwnFigures([figure]), /title\.js, line 1: expected text in UTF-8/);
 });
 
 test('a file without a figure says what it should export', async (context) => {
   const file = join(temporaryFolder(context), 'none.js');
   writeFileSync(file, 'export default [];');
-  await rejects(readOwnFigures([file]), /none\.js cannot be used:\n.*expected a figure as default export/);
+  await assertUserError(
+    readOwnFigures([file]),
+    /none\.js cannot be used:\n.*expected a figure as default export/,
+  );
 });

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { Command, type Option } from 'commander';
-import { asCalled } from '../common/as-called.js';
-import { closest, UserError } from '../common/errors.js';
+import { adaptCommands } from '../common/as-called.js';
+import { closestName, UserError } from '../common/errors.js';
 import { isCheckout, packagePath } from '../common/paths.js';
 import { COMMANDS } from './commands/index.js';
 
@@ -23,7 +23,7 @@ export function newProgram(): Command {
   const program = new Command('dqlite-reliability').description(description).version(version);
   program.showHelpAfterError('(for options and examples, add --help)');
   program.configureOutput({
-    writeOut: (text) => process.stdout.write(asCalled(text)),
+    writeOut: (text) => process.stdout.write(adaptCommands(text)),
     outputError: (text, write) => write(suggestChoice(text)),
   });
   // programs that read this help look for the heading `Commands:`, so the groups are indented below that heading
@@ -45,7 +45,7 @@ export function newProgram(): Command {
 export function suggestChoice(text: string): string {
   const [, received, choices] =
     /argument '([^']*)' is invalid\. Allowed choices are (.*)\.\n/.exec(text) ?? [];
-  const suggestion = received && choices && closest(received, choices.split(', '));
+  const suggestion = received && choices && closestName(received, choices.split(', '));
   return suggestion ? `${text}(Did you mean ${suggestion}?)\n` : text;
 }
 

@@ -1,6 +1,6 @@
 import { mkdir } from 'node:fs/promises';
 import { relative } from 'node:path';
-import { asCalled } from '../common/as-called.js';
+import { adaptCommands } from '../common/as-called.js';
 import { UserError, unknownName } from '../common/errors.js';
 import { say } from '../common/say.js';
 import { type ReduceOptions, reduce } from '../reduce/reduce.js';
@@ -68,5 +68,5 @@ export async function reduceRun(
   const lengthFlags = `--duration ${Math.floor(smallest.durationS)} --trials ${options.tries}`;
   const command = `npm run collect -- ${path} ${clusterFlags} ${lengthFlags}`;
   const description = `the smallest invalid scenario${isFinished ? '' : ' found so far'}, after ${runCount} runs`;
-  process.stdout.write(asCalled(`${path} is ${description}. To repeat the scenario:\n  ${command}\n`));
+  process.stdout.write(adaptCommands(`${path} is ${description}. To repeat the scenario:\n  ${command}\n`));
 }

@@ -4,10 +4,10 @@ import type { CheckedRun } from '../consistency/check-dataset.js';
 import { countVerdicts } from '../results/derived/verdict-counts.js';
 
 export function verdictSummary(checkedRuns: readonly CheckedRun[]): string {
-  const runRows = checkedRuns.flatMap(({ about, verdict, expected, reason }) =>
-    about === null
+  const runRows = checkedRuns.flatMap(({ runRow, verdict, expected, reason }) =>
+    runRow === null
       ? []
-      : [{ ...about, consistency: verdict, consistency_expected: expected, consistency_reason: reason }],
+      : [{ ...runRow, consistency: verdict, consistency_expected: expected, consistency_reason: reason }],
   );
   // leave out the column `failed`, which is always 0 here: it counts runs without a verdict
   const rows = countVerdicts(runRows).map(({ failed: _, why, ...one }) => ({

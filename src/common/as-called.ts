@@ -5,7 +5,7 @@ import { isCheckout, packageRoot } from './paths.js';
 const NAME = 'dqlite-reliability';
 
 /** An installed package has no npm scripts, so there this rewrites `npm run X` in a text to `[npx --no-install] dqlite-reliability X`. */
-export function asCalled(text: string): string {
+export function adaptCommands(text: string): string {
   if (isCheckout) return text;
   const modules = dirname(packageRoot);
   const program = existsSync(join(dirname(modules), 'package.json')) ? `npx --no-install ${NAME}` : NAME;

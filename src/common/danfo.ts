@@ -21,7 +21,10 @@ export function danfojs(): Danfo {
 }
 
 /** Makes a DataFrame from one array per column. Values that danfojs cannot hold, such as bigints, are converted at a column's first use. */
-export function frameOf(columns: readonly string[], cells: readonly (readonly unknown[])[]): DataFrame {
+export function frameFromColumns(
+  columns: readonly string[],
+  cells: readonly (readonly unknown[])[],
+): DataFrame {
   const converted = cells.map((values) => lazyColumn(() => normalizeColumn(values)));
   return fromContent(danfojs().DataFrame, { columns, cells: converted, rowCount: cells[0]?.length ?? 0 });
 }

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { closest, unknownName } from './errors.js';
+import { closestName, unknownName } from './errors.js';
 
 test('the closest name is the one with the fewest edits', () => {
-  assert.equal(closest('bseline', ['baseline', 'crash-leader']), 'baseline');
-  assert.equal(closest('xyzzy', ['baseline', 'crash-leader']), undefined);
+  assert.equal(closestName('bseline', ['baseline', 'crash-leader']), 'baseline');
+  assert.equal(closestName('xyzzy', ['baseline', 'crash-leader']), undefined);
 });
 
 test('an error with very many known names lists only the nearest', () => {

@@ -1,16 +1,16 @@
-import { asCalled } from './as-called.js';
+import { adaptCommands } from './as-called.js';
 
 /** A mistake that the user can correct. The command line prints only the message. The exit code is 1, or 128 + n after signal n. */
 export class UserError extends Error {
   override name = 'UserError';
 
   constructor(message: string, options?: ErrorOptions) {
-    super(asCalled(message), options);
+    super(adaptCommands(message), options);
   }
 }
 
 /** Returns the name in `knownNames` with the smallest edit distance to `word`, or undefined if none is similar. */
-export function closest(word: string, knownNames: readonly string[]): string | undefined {
+export function closestName(word: string, knownNames: readonly string[]): string | undefined {
   const [best = ''] = sortBySimilarity(word, knownNames);
   const isNear = editDistance(word, best) <= Math.max(2, Math.floor(word.length / 2));
   return isNear && best ? best : undefined;
@@ -21,7 +21,7 @@ const MAX_LISTED_NAMES = 60;
 const SIMILAR_NAMES = 5;
 
 export function unknownName(kind: string, name: string, knownNames: readonly string[]): UserError {
-  const suggestion = closest(name, knownNames);
+  const suggestion = closestName(name, knownNames);
   const hint = suggestion ? ` (did you mean ${suggestion}?)` : '';
   const names =
     knownNames.length <= MAX_LISTED_NAMES

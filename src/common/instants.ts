@@ -2,7 +2,7 @@
 const ZONELESS = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d)(:\d\d)?(?:[.,:](\d+))?$/;
 
 /** Marks a time without a zone as UTC, so that its meaning does not depend on the machine. Returns any other text unchanged. */
-export function inUtc(text: string): string {
+export function assumeUtc(text: string): string {
   return text.replace(
     ZONELESS,
     (_, day, minutes, seconds = ':00', fraction = '0') => `${day}T${minutes}${seconds}.${fraction}Z`,
@@ -18,7 +18,7 @@ export function isInstant(value: unknown): boolean {
 export function toUnixMs(value: unknown): number {
   if (value instanceof Date) return value.getTime();
   if (/^\d{16,19}$/.test(String(value))) return Number(value) / 1e6;
-  return isInstant(value) ? Date.parse(inUtc(String(value))) : Number.NaN;
+  return isInstant(value) ? Date.parse(assumeUtc(String(value))) : Number.NaN;
 }
 
 /** Converts a Date to ISO text in UTC, where `String` would use the machine's time zone. Returns any other value unchanged. */

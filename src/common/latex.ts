@@ -1,4 +1,4 @@
-import { unbroken } from './unbroken.js';
+import { withNoBreakSpaces } from './unbroken.js';
 
 const ESCAPES: Record<string, string> = {
   '\\': '\\textbackslash{}',
@@ -23,5 +23,5 @@ const ESCAPES: Record<string, string> = {
 /** Escapes a text for LaTeX, and keeps each number on one line with its unit. */
 export function escapeLatex(text: string): string {
   const escapeCharacter = (char: string) => ESCAPES[char] ?? char.replace(/[{}$&#_%]/, '\\$&');
-  return Array.from(unbroken(text), escapeCharacter).join('');
+  return Array.from(withNoBreakSpaces(text), escapeCharacter).join('');
 }

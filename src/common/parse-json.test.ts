@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { readJson } from './parse-json.js';
+import { parseLenientJson } from './parse-json.js';
 
 test('JSON may have comments, and a comma after the last value', () => {
   const text = `{
@@ -8,6 +8,6 @@ test('JSON may have comments, and a comma after the last value', () => {
     "url": "https://example.org/a,]b", /* "width": 300, */
     "marks": [1, 2,], // , "height": 200
   }`;
-  assert.deepEqual(readJson(text), { url: 'https://example.org/a,]b', marks: [1, 2] });
-  assert.throws(() => readJson('{ "a": 1 // two\n "b": 2 }'), SyntaxError);
+  assert.deepEqual(parseLenientJson(text), { url: 'https://example.org/a,]b', marks: [1, 2] });
+  assert.throws(() => parseLenientJson('{ "a": 1 // two\n "b": 2 }'), SyntaxError);
 });

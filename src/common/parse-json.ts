@@ -4,15 +4,15 @@ import { UserError } from './errors.js';
 export function parseJson<S extends z.ZodType>(text: string, source: string, schema: S): z.output<S> {
   let content: unknown;
   try {
-    content = readJson(text);
+    content = parseLenientJson(text);
   } catch (cause) {
     throw new UserError(`${source}: not JSON: ${(cause as Error).message}`, { cause });
   }
-  return fitted(content, source, schema);
+  return validateJson(content, source, schema);
 }
 
 /** Validates `content` against a schema. Errors name `source`, then the field's path after `parentPath`, such as `['run']`. */
-export function fitted<S extends z.ZodType>(
+export function validateJson<S extends z.ZodType>(
   content: unknown,
   source: string,
   schema: S,
@@ -26,7 +26,7 @@ export function fitted<S extends z.ZodType>(
 }
 
 /** Parses JSON, and allows comments and trailing commas, because people write them. */
-export function readJson(text: string): unknown {
+export function parseLenientJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {

@@ -1,5 +1,5 @@
 /** Returns a generator of random numbers between 0 and 1, for a seed below 2^32. It is Mulberry32 by Tommy Ettinger (public domain). */
-export function randomFrom(seed: number): () => number {
+export function createRandom(seed: number): () => number {
   let state = seed >>> 0;
   return () => {
     state = (state + 0x6d2b79f5) >>> 0;

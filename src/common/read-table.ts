@@ -39,7 +39,7 @@ export function readTable(path: string, required: readonly string[]): TableRow[]
   return records.map(({ record, info }) => {
     const place = (column: string) => `${path}, line ${info.lines}, column ${column}`;
     const fields = Object.entries(record).map(([name, input]) => {
-      if (!UNPRINTABLE.test(input)) return [name, normalized(input)];
+      if (!UNPRINTABLE.test(input)) return [name, normalizeText(input)];
       throw new UserError(`${place(name)}: expected printable text, received ${JSON.stringify(input)}`);
     });
     return { fields: Object.fromEntries(fields), separator, place };
@@ -50,7 +50,7 @@ export function readTable(path: string, required: readonly string[]): TableRow[]
 const UNPRINTABLE = /[^\P{Cc}\t\n]/u;
 
 /** Lets texts that look alike compare equal. Macs write accents as separate characters, and text from web pages has no-break spaces. */
-export function normalized(input: string): string {
+export function normalizeText(input: string): string {
   return input
     .normalize('NFC')
     .replace(/[\u00a0\u202f]/g, ' ')
@@ -86,7 +86,7 @@ export function textIn({ fields, place }: TableRow, column: string): string {
 /** Returns the entry of `names` that matches a cell, as in {@link findName}. @throws UserError if no entry matches */
 export function nameIn<N extends string>(row: TableRow, column: string, names: readonly N[]): N {
   const input = textIn(row, column);
-  const name = nameAmong(names, input);
+  const name = findName(names, input);
   if (name) return name;
   throw new UserError(
     `${row.place(column)}: expected ${names.length > 1 ? 'one of ' : ''}${names.join(', ')}, received ${JSON.stringify(input)}`,
@@ -94,7 +94,7 @@ export function nameIn<N extends string>(row: TableRow, column: string, names: r
 }
 
 /** Returns the entry of `names` that matches a user's input, ignoring letter case, spaces, hyphens and underscores. */
-export function nameAmong<N extends string>(names: readonly N[], input: string): N | undefined {
+export function findName<N extends string>(names: readonly N[], input: string): N | undefined {
   const simplify = (name: string) => name.toLowerCase().replace(/[\s_\p{Pd}]/gu, '');
   return names.find((name) => simplify(name) === simplify(input));
 }

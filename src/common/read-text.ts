@@ -2,7 +2,7 @@ import { isUtf8 } from 'node:buffer';
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { UserError } from './errors.js';
-import { refusedBySystem } from './refused-by-system.js';
+import { fileErrorMessage } from './refused-by-system.js';
 
 /** Reads a text file in UTF-8 or UTF-16, which may be gzipped. Removes the byte-order mark, and converts line ends to LF. */
 export function readText(path: string): string {
@@ -13,14 +13,14 @@ export function readText(path: string): string {
     const { code, message } = cause as NodeJS.ErrnoException;
     const reason = code === 'EISDIR' ? 'it is a folder' : message;
     // sets the system call to `read`, because for `open`, `fileErrorMessage` has to guess whether the file was read or written
-    const explanation = refusedBySystem(Object.assign(cause as Error, { syscall: 'read' }));
+    const explanation = fileErrorMessage(Object.assign(cause as Error, { syscall: 'read' }));
     throw new UserError(explanation ?? `cannot read ${path}: ${reason}`, { cause });
   }
-  return decoded(bytes, path);
+  return decodeText(bytes, path);
 }
 
-export function decoded(bytes: Buffer, source: string): string {
-  if (startsWith(bytes, 0x1f, 0x8b)) return decoded(gunzip(bytes, source), source);
+export function decodeText(bytes: Buffer, source: string): string {
+  if (startsWith(bytes, 0x1f, 0x8b)) return decodeText(gunzip(bytes, source), source);
   if (startsWith(bytes, 0x50, 0x4b, 3, 4) || startsWith(bytes, 0xd0, 0xcf, 0x11, 0xe0))
     throw new UserError(
       `${source} is a workbook or an archive, not text. Save the sheet of a workbook as “CSV UTF-8”`,

@@ -8,13 +8,13 @@ import { temporaryFolder } from '../testing/made-up-runs.js';
 import { duckdb } from './bundled/duckdb.js';
 import { writeFileWhole } from './files.js';
 import { packagePath } from './paths.js';
-import { refusedBySystem } from './refused-by-system.js';
+import { fileErrorMessage } from './refused-by-system.js';
 
 const said = async (action: () => unknown) => {
   try {
     await action();
   } catch (error) {
-    return refusedBySystem(error);
+    return fileErrorMessage(error);
   }
   return assert.fail('it was not refused');
 };
@@ -32,7 +32,7 @@ test('an error names the file or folder that cannot be read or written, and the 
   assert.equal(await said(() => readFileSync(missing)), `cannot read ${missing}: ${none}`);
   assert.equal(await said(() => writeFileSync(deeper, '')), `cannot write to ${missing}: ${none}`);
   assert.equal(await said(() => execa('no-such-program')), undefined);
-  assert.equal(refusedBySystem(new TypeError('of the code')), undefined);
+  assert.equal(fileErrorMessage(new TypeError('of the code')), undefined);
 });
 
 test('DuckDB’s error for a full disk is recognised', async () => {

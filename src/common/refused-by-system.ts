@@ -32,7 +32,7 @@ const TEMPORARY_OR_LOCK = /\.(\d+-[0-9a-f]{8}\.tmp|lock(\.\d+)?)$/;
 const IN_TEMPORARY_FOLDER = /(\.\d+-[0-9a-f]{8}\.tmp)\/.*/;
 
 /** Returns a readable message if the system refused to read or write a file or folder. Returns undefined for any other error. */
-export function refusedBySystem(error: unknown): string | undefined {
+export function fileErrorMessage(error: unknown): string | undefined {
   if (!(error instanceof Error)) return undefined;
   const [, missingFile] = /^Invalid Input Error: (cannot read .*)/.exec(error.message) ?? [];
   if (missingFile) return missingFile; // the dataset lacks a file, and each query that needs the file fails with this message

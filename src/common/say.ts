@@ -1,8 +1,8 @@
-import { asCalled } from './as-called.js';
+import { adaptCommands } from './as-called.js';
 
 /** Prints a line for the user on stderr. */
 export function say(text: string): void {
-  process.stderr.write(`${asCalled(text)}\n`);
+  process.stderr.write(`${adaptCommands(text)}\n`);
 }
 
 export function indent(text: string): string {

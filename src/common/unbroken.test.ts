@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { escapeLatex } from './latex.js';
-import { unbroken } from './unbroken.js';
+import { withNoBreakSpaces } from './unbroken.js';
 
-const shown = (text: string) => unbroken(text).replaceAll('\u00a0', '~');
+const shown = (text: string) => withNoBreakSpaces(text).replaceAll('\u00a0', '~');
 
 test('numbers stay on one line with their units and signs', () => {
   assert.equal(

@@ -4,6 +4,6 @@ const BEFORE_UNIT = new RegExp(`(?<=\\d) (?=(?:${UNITS.join('|')})(?![\\w/]))`, 
 const AFTER_SIGN = /(?<=[×≥≤<>])[ \u2009](?=\d)/g;
 
 /** Replaces the space between a number and its unit, or after a sign such as ≥, by a no-break space. */
-export function unbroken(text: string): string {
+export function withNoBreakSpaces(text: string): string {
   return text.replace(BEFORE_UNIT, '\u00a0').replace(AFTER_SIGN, '\u00a0');
 }

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { randomFrom } from '../common/random.js';
-import { normals } from '../testing/normals.js';
+import { createRandom } from '../common/random.js';
+import { drawNormals } from '../testing/normals.js';
 import { judge, type Point } from './judge.js';
 
 /** Each block is faster than the one before, and has a run of A and one of B, which takes `slower` times as long. */
 function campaign(slower: number, scatter = 0.01, blocks = 10): Point[] {
-  const noise = normals(randomFrom(1), 2 * blocks, 0, scatter);
+  const noise = drawNormals(createRandom(1), 2 * blocks, 0, scatter);
   return Array.from({ length: 2 * blocks }, (_, i) => {
     const side = i % 2 === 0 ? 'A' : 'B';
     const block = Math.floor(i / 2);

@@ -2,7 +2,7 @@ import { groupBy } from '../common/group.js';
 import { fitBlocks } from '../results/core/block-model.js';
 import { holm } from '../results/core/holm.js';
 import { geometricEstimate, type Ratio } from '../results/core/interval.js';
-import type { Measured } from '../results/derived/measures.js';
+import type { MeasuredValues } from '../results/derived/measures.js';
 
 /** What is compared. Values below `floor` are raised to `floor`, because nobody notices differences between such small values. */
 export const MEASURES = {
@@ -17,9 +17,9 @@ type Measure = keyof typeof MEASURES;
 export const ALL_MEASURES = Object.keys(MEASURES) as Measure[];
 
 /** The measures of the reads, or of the writes, of one run. */
-export interface Point extends Pick<Measured, Measure | 'kind' | 'block'> {
+export interface Point extends Pick<MeasuredValues, Measure | 'kind' | 'block'> {
   side: 'A' | 'B';
-  censored?: Measured['censored'];
+  censored?: MeasuredValues['censored'];
   /** Names the fault, the load and the settings. Runs of A and B under the same condition are compared. */
   condition: string;
 }

@@ -4,18 +4,21 @@ import type { FaultPlot } from '../figures/parts/fault-plot.js';
 import type { Figure } from '../figures/parts/figure.js';
 import type { Estimates } from '../results/derived/estimates.js';
 import { hardestEffects } from '../results/derived/hardest-effects.js';
-import type { Loss } from '../results/derived/losses.js';
+import type { LeaderLoss } from '../results/derived/losses.js';
 import { releaseOf } from '../vocabulary/databases.js';
 
 export interface FigureData {
   name: string;
   effects: readonly Estimates[];
-  losses: readonly Loss[];
+  losses: readonly LeaderLoss[];
 }
 
 /** Returns the figures that can show A and B side by side. They are made to compare releases, so A and B are passed off as releases. */
 export function comparisonFigures(sides: readonly FigureData[]): Figure[] {
-  const relabel = <T extends Estimates | Loss>({ name, effects, losses }: FigureData, all: readonly T[]) => {
+  const relabel = <T extends Estimates | LeaderLoss>(
+    { name, effects, losses }: FigureData,
+    all: readonly T[],
+  ) => {
     // if A or B is a dataset with several releases, the label must also name the release
     const hasOneRelease = new Set([...effects, ...losses].map((one) => releaseOf(one))).size === 1;
     const labelOf = (one: T) => (hasOneRelease ? name : `${name} ${releaseOf(one)}`);

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { measures } from '../results/derived/measures.js';
-import { openClient } from '../testing/open-client.js';
+import { openClientDataset } from '../testing/open-client.js';
 import { commonConditions, ofDataset, ofRelease } from './sides.js';
 
-const all = await measures(await openClient({ after }));
+const all = await measures(await openClientDataset({ after }));
 
 /** The same runs, as if another release or build had made them. */
 const built = (debian_release: string, dqlite_version: string | null = null) =>

@@ -1,18 +1,18 @@
 import { unknownName } from '../common/errors.js';
 import { groupBy } from '../common/group.js';
-import { type Configuration, nameOf } from '../results/derived/configurations.js';
-import type { Measured } from '../results/derived/measures.js';
+import { type Configuration, configurationKey } from '../results/derived/configurations.js';
+import type { MeasuredValues } from '../results/derived/measures.js';
 import { releaseOf } from '../vocabulary/databases.js';
 import type { Point } from './judge.js';
 
 /** One side of a comparison: A or B. */
 export interface Side {
   name: string;
-  runs: readonly Measured[];
+  runs: readonly MeasuredValues[];
 }
 
 /** Selects the runs of a release (`trixie`, `etcd`), the user's own build (`mine`) or a version of dqlite (`1.18.1`). */
-export function ofRelease(allRuns: readonly Measured[], name: string): Side {
+export function ofRelease(allRuns: readonly MeasuredValues[], name: string): Side {
   const runs = allRuns.filter(({ configuration }) => releaseAndVersion(configuration).includes(name));
   if (runs.length > 0) return { name, runs };
   const validNames = new Set(allRuns.flatMap(({ configuration }) => releaseAndVersion(configuration)));
@@ -25,14 +25,14 @@ function releaseAndVersion(configuration: Configuration): string[] {
 }
 
 /** Selects all runs of a dataset. Blocks of two datasets may have equal names, so each block's name begins with the dataset's. */
-export function ofDataset(name: string, allRuns: readonly Measured[]): Side {
+export function ofDataset(name: string, allRuns: readonly MeasuredValues[]): Side {
   return { name, runs: allRuns.map((run) => ({ ...run, block: `${name}\n${run.block}` })) };
 }
 
 /** A combination of fault, load and settings that both sides have measured, with the runs of both. */
 export interface CommonCondition {
   configuration: Configuration;
-  points: readonly (Point & Measured)[];
+  points: readonly (Point & MeasuredValues)[];
 }
 
 /** If the sides have a release in common, runs are compared only within each release. Otherwise, the release is ignored. */
@@ -41,7 +41,7 @@ export function commonConditions(a: Side, b: Side): CommonCondition[] {
   const hasCommonRelease = [...releases(a)].some((release) => releases(b).has(release));
   const ignored = { campaign: '', ...(!hasCommonRelease && { database: null, debian_release: null }) };
   const points = (side: Point['side'], { runs }: Side) =>
-    runs.map((run) => ({ ...run, side, condition: nameOf({ ...run.configuration, ...ignored }) }));
+    runs.map((run) => ({ ...run, side, condition: configurationKey({ ...run.configuration, ...ignored }) }));
   return [...groupBy([...points('A', a), ...points('B', b)], ({ condition }) => condition).values()]
     .filter((group) => new Set(group.map(({ side }) => side)).size === 2)
     .map((group) => ({ configuration: group[0]!.configuration, points: group }));

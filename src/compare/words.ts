@@ -1,7 +1,7 @@
 import { csv } from '../common/csv.js';
 import { textTable } from '../common/table.js';
 import { faultLabels } from '../figures/parts/labels.js';
-import { methodMark, UNPAIRED, UNPAIRED_WORDS } from '../figures/parts/words.js';
+import { UNPAIRED_EXPLANATION, UNPAIRED_MARK, unpairedMark } from '../figures/parts/words.js';
 import { cellText } from '../findings/table.js';
 import { ALL_MEASURES, hasCommonBlock, type JudgedRatio, type Judgement, MEASURES } from './judge.js';
 import type { CommonCondition } from './sides.js';
@@ -89,9 +89,9 @@ export function comparisonNotes(
     ? `${a} and ${b} were not measured side by side, so a difference may also be due to the machine.\n`
     : '';
   const isMarked = judgements.some(({ measures }) =>
-    Object.values(measures).some((one) => methodMark(withUsefulInterval(one)) !== ''),
+    Object.values(measures).some((one) => unpairedMark(withUsefulInterval(one)) !== ''),
   );
-  const markNote = isMarked ? `“${UNPAIRED}” is ${UNPAIRED_WORDS}.\n` : '';
+  const markNote = isMarked ? `“${UNPAIRED_MARK}” is ${UNPAIRED_EXPLANATION}.\n` : '';
   return `${b} is worse than ${a} in ${count('worse')} of ${judgements.length} rows, better in ${count('better')}, the same in ${count('the same')}; ${count('undecided')} undecided.
 Ratios are ${b} / ${a}, with 95 % intervals if there are enough runs.
 "The same" means that the whole interval is within ${Number((100 * margin).toPrecision(12))} % of 1. The slowest 1 % are noisy, so they count only if they are worse or better.

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Row } from '../dataset/schema.js';
-import { isEvidence } from '../vocabulary/evidence.js';
+import { confirmsFault } from '../vocabulary/evidence.js';
 import { driverRole1, upgradeRun1 } from './capture-1.js';
 import { evidence1 } from './evidence-1.js';
 
@@ -47,13 +47,13 @@ test('each sentence in format 1 becomes evidence', () => {
   };
   for (const [sentence, row] of Object.entries(sentences)) {
     assert.deepEqual(from(sentence), [row]);
-    assert.ok(evidence1(run, sentence, [], []).some(isEvidence), sentence);
+    assert.ok(evidence1(run, sentence, [], []).some(confirmsFault), sentence);
   }
 });
 
 test('a memory limit is confirmed only if it killed the node', () => {
   const limited = { ...run, fault: 'memory-limit' };
-  assert.ok(!evidence1(limited, 'raft2 is limited to 50 MB', [], []).some(isEvidence));
+  assert.ok(!evidence1(limited, 'raft2 is limited to 50 MB', [], []).some(confirmsFault));
   const killed = { ...limited, ...upgradeRun1({ flags: 'driver_killed_for_memory', fault_proven: true }) };
   const evidence = evidence1(killed as Row<'runs'>, 'raft2 is limited to 50 MB', [], []);
   assert.deepEqual(
@@ -77,7 +77,7 @@ test('a CPU limit is confirmed by the share of time in which it held the node ba
     );
   const share = (...ms: number[]) => {
     const evidence = evidence1(limited, 'held back', events, throttled(...ms));
-    return [evidence[0]?.during, evidence.some(isEvidence)];
+    return [evidence[0]?.during, evidence.some(confirmsFault)];
   };
   assert.deepEqual(share(0, 1000, 2000), [0.2, true]);
   assert.deepEqual(share(0, 100, 100), [0.01, false]);

@@ -1,10 +1,10 @@
-import { FOUND_BY_INGEST } from '../../collect/capture/format.js';
+import { COLUMNS_FROM_INGEST } from '../../collect/capture/format.js';
 import type { Row } from '../dataset/schema.js';
 
 /** Converts the description of a run from capture format 1 to the current format. */
 export function upgradeRun1(run: Record<string, unknown>): Record<string, unknown> {
   const { fault_proven, fault_evidence: _, flags, ...rest } = run;
-  for (const name of FOUND_BY_INGEST) delete rest[name];
+  for (const name of COLUMNS_FROM_INGEST) delete rest[name];
   const wasKilled = String(flags ?? '').includes('driver_killed_for_memory');
   return { ...rest, fault_confirmed: fault_proven ?? null, failure: wasKilled ? 'killed_for_memory' : null };
 }

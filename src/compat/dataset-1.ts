@@ -1,9 +1,9 @@
 import { groupBy } from '../common/group.js';
 import { createTable } from '../dataset/append.js';
-import { ask, type Duck } from '../dataset/duck.js';
-import { boolean, type Row, TABLES, type Table, varchar } from '../dataset/schema.js';
+import { type Duck, runSql } from '../dataset/duck.js';
+import { boolean, type Row, TABLES, type TableDef, varchar } from '../dataset/schema.js';
 import { defineTable } from '../dataset/views.js';
-import { isEvidence } from '../vocabulary/evidence.js';
+import { confirmsFault } from '../vocabulary/evidence.js';
 import { evidence1 } from './evidence-1.js';
 
 /**
@@ -21,7 +21,7 @@ export async function defineTables1(duck: Duck, folder: string): Promise<void> {
   const evidence = await evidenceOfRuns(duck);
   await createTable(duck, TABLES.evidence, 'evidence', evidence);
   const confirmed = { columns: TABLES.evidence.columns.filter(({ name }) => name === 'run_id') };
-  await createTable(duck, confirmed, 'confirmed', evidence.filter(isEvidence));
+  await createTable(duck, confirmed, 'confirmed', evidence.filter(confirmsFault));
   await duck.connection.run(`
     CREATE TABLE runs AS
     SELECT ${TABLES.runs.columns.map(({ name }) => `${NEW_COLUMNS_SQL[name] ?? `"${name}"`} AS "${name}"`).join(', ')}
@@ -31,7 +31,7 @@ export async function defineTables1(duck: Duck, folder: string): Promise<void> {
 type Run1 = Pick<Row<'runs'>, 'run_id' | 'fault' | 'target_node' | 'fault_confirmed' | 'failure'>;
 
 async function evidenceOfRuns(duck: Duck): Promise<Row<'evidence'>[]> {
-  const runs = await ask<Run1 & { fault_evidence: string | null }>(
+  const runs = await runSql<Run1 & { fault_evidence: string | null }>(
     duck,
     `SELECT run_id, fault, target_node, fault_proven AS fault_confirmed, fault_evidence,
        if(flags LIKE '%driver_killed_for_memory%', 'killed_for_memory', NULL) AS failure
@@ -41,16 +41,16 @@ async function evidenceOfRuns(duck: Duck): Promise<Row<'evidence'>[]> {
   const hasCpuLimit = `run_id IN (SELECT run_id FROM runs_1 WHERE fault = 'cpu-limit')`;
   const runIdOf = ({ run_id }: { run_id: string }) => run_id;
   const events = groupBy(
-    await ask<Row<'events'>>(duck, `FROM events WHERE ${hasCpuLimit} ORDER BY time_ns`),
+    await runSql<Row<'events'>>(duck, `FROM events WHERE ${hasCpuLimit} ORDER BY time_ns`),
     runIdOf,
   );
-  const samples = groupBy(await ask<Row<'samples'>>(duck, `FROM samples WHERE ${hasCpuLimit}`), runIdOf);
+  const samples = groupBy(await runSql<Row<'samples'>>(duck, `FROM samples WHERE ${hasCpuLimit}`), runIdOf);
   return runs.flatMap((run) =>
     evidence1(run, run.fault_evidence, events.get(run.run_id) ?? [], samples.get(run.run_id) ?? []),
   );
 }
 
-const RUNS_1: Table = {
+const RUNS_1: TableDef = {
   ...TABLES.runs,
   columns: [
     ...TABLES.runs.columns.filter(({ name }) => !['failure', 'fault_confirmed', 'run_flags'].includes(name)),

@@ -1,12 +1,12 @@
 import type { Duck } from '../dataset/duck.js';
 import { boolean, type Column, double, varchar } from '../dataset/schema.js';
-import { amount, count, maybe, type Result, result, rowsSql } from '../results/core/result.js';
+import { amount, asOptional, count, type Result, result, rowsSql } from '../results/core/result.js';
 import { NOT_CALIBRATION } from '../results/core/setting.js';
 import { CURVE_SHARES, latencies, NAMED_SHARES, SUMMARY_SHARES } from '../results/latencies.js';
 import { recovery } from '../results/recovery.js';
 import { seconds } from '../results/seconds.js';
 import { COMPARABLE_RUNS, serviceLevels } from '../results/service-levels.js';
-import { LOSSES, NO_FAULT } from '../vocabulary/faults.js';
+import { NO_FAULT, UNAVAILABILITY_FAULTS } from '../vocabulary/faults.js';
 import { ERROR_CLASSES, OPS, OUTCOMES } from '../vocabulary/outcomes.js';
 
 type ColumnOf<R extends Result, N> = Extract<R['columns'][number], { name: N }>;
@@ -66,7 +66,7 @@ export const FORMER_RESULTS = {
       ...pickColumns(recovery, 'new_leader_s', 'lift_s'),
     ],
     perRun: `SELECT r.* FROM recovery r ${BENCHMARK_RUNS} AND target_role <> 'none' AND status <> 'failed'
-      AND fault IN (${LOSSES.map((kind) => `'${kind}'`).join(', ')})`,
+      AND fault IN (${UNAVAILABILITY_FAULTS.map((kind) => `'${kind}'`).join(', ')})`,
   }),
   outcomes: result({
     ...{ name: 'outcomes', version: 1, from: 'results', key: ['op', 'outcome', 'error_class'] },
@@ -76,7 +76,7 @@ export const FORMER_RESULTS = {
       varchar('outcome', 'As in operations', { oneOf: OUTCOMES }),
       varchar('error_class', 'As in operations, or none', { oneOf: [...ERROR_CLASSES, 'none'] }),
       { ...count('n', 'Number of operations'), minimum: 1 },
-      maybe({ ...count('latency_ns', 'Sum of their latencies; null unless ok'), unit: 'ns' }),
+      asOptional({ ...count('latency_ns', 'Sum of their latencies; null unless ok'), unit: 'ns' }),
     ],
     perRun: `SELECT run_id, ${OP}, error_class, n, wait_ns AS latency_ns,
         if(reason = 'run_ended', 'censored', if(outcome = 'unknown', 'indeterminate', outcome)) AS outcome
@@ -130,7 +130,9 @@ export const FORMER_RESULTS = {
     columns: [
       amount('seconds', 's', 'From the last worker’s first read to the workload’s end'),
       double('reads_per_s', 'Number of successful reads, divided by seconds', { minimum: 0 }),
-      maybe(amount('read_mean_ms', 'ms', 'Mean latency of the successful reads; null if there were none')),
+      asOptional(
+        amount('read_mean_ms', 'ms', 'Mean latency of the successful reads; null if there were none'),
+      ),
     ],
     perRun: `SELECT run_id, seconds, served / seconds AS reads_per_s, mean_ms AS read_mean_ms
       FROM service_levels ${BENCHMARK_RUNS} AND from_s = 0 AND to_s = duration_s AND kind = 'read'`,

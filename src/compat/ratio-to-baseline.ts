@@ -1,6 +1,10 @@
 import { fitBlocks } from '../results/core/block-model.js';
 import type { Ratio } from '../results/core/interval.js';
-import { type Configuration, nameOf, type TrialMeasure } from '../results/derived/configurations.js';
+import {
+  type Configuration,
+  configurationKey,
+  type TrialMeasure,
+} from '../results/derived/configurations.js';
 import { usesCpu } from '../vocabulary/faults.js';
 
 /**
@@ -17,8 +21,10 @@ export function ratioToBaseline(
     other.trials.flatMap((trial) => {
       const value = trial[measure];
       const otherCpu = usesCpu(other.fault) ? null : trial.other_cpu_fraction;
-      return value === null ? [] : [{ configuration: nameOf(other), block: trial.in_block, value, otherCpu }];
+      return value === null
+        ? []
+        : [{ configuration: configurationKey(other), block: trial.in_block, value, otherCpu }];
     }),
   );
-  return fitBlocks(runs).ratio(nameOf(one), nameOf(base));
+  return fitBlocks(runs).ratio(configurationKey(one), configurationKey(base));
 }

@@ -1,4 +1,4 @@
-import { OUTCOME_OF_BENCHMARK } from '../dataset/requests.js';
+import { BENCHMARK_OUTCOME_SQL } from '../dataset/requests.js';
 import type { Column } from '../dataset/schema.js';
 import type { Result } from '../results/core/result.js';
 
@@ -64,7 +64,7 @@ const TRANSLATIONS: Readonly<Record<string, string>> = {
   seconds: 'FROM stored_service',
   errors: `
     SELECT * REPLACE (coalesce(reason, 'none') AS reason, coalesce(error_class, 'none') AS error_class) FROM (
-      SELECT run_id, if(op = 'query', 'read', 'write') AS kind, ${OUTCOME_OF_BENCHMARK}, error_class, n, latency_ns AS wait_ns
+      SELECT run_id, if(op = 'query', 'read', 'write') AS kind, ${BENCHMARK_OUTCOME_SQL}, error_class, n, latency_ns AS wait_ns
       FROM (SELECT * REPLACE (nullif(error_class, 'none') AS error_class) FROM stored_outcomes))
     UNION ALL BY NAME
     SELECT run_id, kind, outcome, 'none' AS reason, 'none' AS error_class, sum(n)::BIGINT AS n
@@ -73,11 +73,11 @@ const TRANSLATIONS: Readonly<Record<string, string>> = {
 };
 
 /** The value of the column `definition` in rows that were translated from a former result. */
-export const TRANSLATED = 0;
+export const TRANSLATED_VERSION = 0;
 
 export function translatedSql({ name, columns }: Result): string {
   const castColumns = (value: (column: Column) => string) =>
     columns.map((column) => `${value(column)}::${column.type} AS "${column.name}"`).join(', ');
-  return `SELECT ${castColumns((column) => (column.name === 'definition' ? String(TRANSLATED) : `"${column.name}"`))}
+  return `SELECT ${castColumns((column) => (column.name === 'definition' ? String(TRANSLATED_VERSION) : `"${column.name}"`))}
     FROM (SELECT ${castColumns(() => 'NULL')} WHERE false UNION ALL BY NAME (${TRANSLATIONS[name] ?? `FROM stored_${name}`}))`;
 }

@@ -1,5 +1,5 @@
 import { groupBy } from '../common/group.js';
-import { ask, type Duck, literal, openDuck } from '../dataset/duck.js';
+import { type Duck, literal, openDuck, runSql } from '../dataset/duck.js';
 import type { Row } from '../dataset/schema.js';
 import { type JudgeOptions, judgeRun, type RunVerdict } from './judge.js';
 import { readRunAttempts, readRuns, runsWithAttempts } from './read-attempts.js';
@@ -9,7 +9,7 @@ export interface CheckedRun extends RunVerdict {
   /** When the first operation was due, in ns of Unix time. The times in `witness` are relative to this. */
   readonly first_ns: bigint;
   /** The run's row in the table `runs`; null if there is none. */
-  readonly about: Row<'runs'> | null;
+  readonly runRow: Row<'runs'> | null;
 }
 
 /** Yields the verdict on each run of a dataset. If `run` is given, only that run is checked. */
@@ -30,7 +30,7 @@ export async function* checkDataset(
       const rows = keys?.length === 0 ? [] : await readRunAttempts(duck, batchRun, keys);
       const expected = about?.consistency_expected;
       const verdict = judgeRun(rows, { expected, hasProvenRegister, ...options });
-      yield { run_id: batchRun.run_id, about, first_ns: batchRun.first_ns, ...verdict };
+      yield { run_id: batchRun.run_id, runRow: about, first_ns: batchRun.first_ns, ...verdict };
     }
   }
 }
@@ -48,7 +48,7 @@ interface UnprovenKeys {
  * such table”. `runIds` must be sorted.
  */
 async function findUnprovenKeys(duck: Duck, runIds: readonly string[]): Promise<Map<string, UnprovenKeys>> {
-  const rows = await ask<UnprovenKeys & { run_id: string }>(
+  const rows = await runSql<UnprovenKeys & { run_id: string }>(
     duck,
     `with accesses as (
        select run_id, key, op, sent_ns, if(outcome = 'ok', done_ns, null) as done_ns,

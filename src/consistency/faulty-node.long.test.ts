@@ -3,8 +3,8 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { behindProxies } from '../testing/node-proxy.js';
-import { play } from '../testing/play.js';
+import { proxiedRuntime } from '../testing/node-proxy.js';
+import { runScenarios } from '../testing/play.js';
 import { type CheckedRun, checkDataset } from './check-dataset.js';
 import { MAX_WITNESS_SIZE } from './verdict.js';
 
@@ -42,7 +42,7 @@ async function judged(
 ): Promise<CheckedRun> {
   const folder = await mkdtemp(join(tmpdir(), 'faulty-node-'));
   context.after(() => rm(folder, { recursive: true }));
-  const [played] = await play(folder, behindProxies(isBehind), [{ scenario, durationS: 6 }]);
+  const [played] = await runScenarios(folder, proxiedRuntime(isBehind), [{ scenario, durationS: 6 }]);
   for await (const checked of checkDataset(played!.data)) return checked;
   assert.fail('there is no run');
 }

@@ -1,4 +1,4 @@
-import { EXPECTED_MODEL, isAsStrong, type Model } from '../vocabulary/models.js';
+import { EXPECTED_MODEL, isAtLeastAsStrong, type Model } from '../vocabulary/models.js';
 import { historyOf, type View } from './attempts.js';
 import { type CheckOptions, checkHistory } from './check.js';
 import { type AttemptRow, mayHaveHappened, type Operation } from './history.js';
@@ -57,7 +57,7 @@ export function judgeRun(rows: readonly AttemptRow[], options: JudgeOptions = {}
   return {
     model,
     expected,
-    verdict: isAsStrong(model, expected) ? 'valid' : 'invalid',
+    verdict: isAtLeastAsStrong(model, expected) ? 'valid' : 'invalid',
     reason: [
       `${worst.name}${worst.key === null ? '' : ` of ${worst.key}`}: ${worst.explanation}`,
       ...(noTableRead ? [`${noTableRead.id} was told “${noTableRead.row!.error}”`] : []),

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { UserError, unknownName } from '../common/errors.js';
 import { whyAbsentFrom } from '../dataset/absent.js';
 import { readDataPackage } from '../dataset/datapackage.js';
-import { ask, type Duck, literal } from '../dataset/duck.js';
+import { type Duck, literal, runSql } from '../dataset/duck.js';
 import { type Row, TABLES } from '../dataset/schema.js';
 import { defineTable } from '../dataset/views.js';
 import type { AttemptRow } from './history.js';
@@ -32,7 +32,7 @@ export async function runsWithAttempts(duck: Duck, folder: string, run?: string)
     );
   }
   await defineTable(duck, folder, TABLES.attempts);
-  const runs = await ask<RunWithAttempts>(
+  const runs = await runSql<RunWithAttempts>(
     duck,
     `select run_id, min(least(intended_ns, sent_ns)) as first_ns,
        ((sum(count(*)) over (order by run_id) - count(*)) // ${ATTEMPTS_PER_BATCH})::integer as batch
@@ -48,7 +48,7 @@ export async function runsWithAttempts(duck: Duck, folder: string, run?: string)
 /** Returns the rows of the table `runs` by their run_id. The map is empty if the dataset has no such table. */
 export async function readRuns(duck: Duck, folder: string): Promise<Map<string, Row<'runs'>>> {
   await defineTable(duck, folder, TABLES.runs, 'known_runs');
-  const rows = await ask<Row<'runs'>>(duck, 'from known_runs');
+  const rows = await runSql<Row<'runs'>>(duck, 'from known_runs');
   return new Map(rows.map((row) => [row.run_id, row]));
 }
 
@@ -62,7 +62,7 @@ export async function readRunAttempts(
     (name) => `(${name} - ${first_ns})::double as ${name}`,
   );
   const keyFilter = keys && `and coalesce(key, -1) in (${keys.map((key) => key ?? -1).join(', ')})`;
-  return ask<AttemptRow & object>(
+  return runSql<AttemptRow & object>(
     duck,
     `select * exclude (run_id, reason, final) replace (${relativeTimes.join(', ')}) from attempts
      where run_id = ${literal(run_id)} ${keyFilter ?? ''} order by operation, attempt`,

@@ -5,7 +5,7 @@ import type { CheckedRun } from './check-dataset.js';
 import type { WitnessOperation } from './judge.js';
 
 /** Formats a run's verdict as one line, followed by the reason and the witness, if any. Times are in ms since the run's first request. */
-export function shownVerdict({ run_id, model, expected, verdict, reason, witness }: CheckedRun): string {
+export function formatVerdict({ run_id, model, expected, verdict, reason, witness }: CheckedRun): string {
   const expectation = verdict === 'invalid' || expected !== EXPECTED_MODEL ? `, expected ${expected}` : '';
   const line = `${run_id}  ${model}  ${verdict}${expectation}\n`;
   if (reason === null) return line;

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { refusedBySystem } from '../common/refused-by-system.js';
+import { fileErrorMessage } from '../common/refused-by-system.js';
 import { madeUpDataset } from '../testing/made-up-dataset.js';
 import { openTables } from './open.js';
 
@@ -28,7 +28,7 @@ for (const [what, [leave, says]] of Object.entries(LEFT)) {
     const tables = await openTables(data);
     context.after(() => tables.close());
     await assert.rejects(tables.query('select count(*) from operations'), (error) =>
-      says.test(refusedBySystem(error)!),
+      says.test(fileErrorMessage(error)!),
     );
     assert.deepEqual(await tables.query('select count(*) as runs from runs'), [{ runs: 3 }]);
   });

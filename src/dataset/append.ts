@@ -1,13 +1,13 @@
 import type { JS } from '@duckdb/node-api';
 import { duckdb } from '../common/bundled/duckdb.js';
 import type { Duck } from './duck.js';
-import type { Table } from './schema.js';
+import type { TableDef } from './schema.js';
 
 const { DuckDBDataChunk, DuckDBDataChunkWriter, JSToDuckDBValueConverter } = duckdb;
 
 export async function createTable(
   duck: Duck,
-  table: Pick<Table, 'columns'>,
+  table: Pick<TableDef, 'columns'>,
   name: string,
   rows: readonly object[] = [],
 ): Promise<void> {
@@ -18,7 +18,7 @@ export async function createTable(
 
 export async function appendRows(
   duck: Duck,
-  { columns }: Pick<Table, 'columns'>,
+  { columns }: Pick<TableDef, 'columns'>,
   name: string,
   rows: readonly object[],
 ): Promise<void> {

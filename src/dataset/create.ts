@@ -4,7 +4,7 @@ import { join, relative, resolve } from 'node:path';
 import { UserError } from '../common/errors.js';
 import { temporariesBeside, temporaryBeside } from '../common/files.js';
 import { writeWithLock } from '../common/write-with-lock.js';
-import { PAGE_FILE, readDataPackage } from './datapackage.js';
+import { README_FILE, readDataPackage } from './datapackage.js';
 import { PACKAGE_FILE } from './files.js';
 
 /** `fill` writes into a temporary folder, which then replaces `target`. After an error, `target` is unchanged. */
@@ -21,7 +21,7 @@ export async function createDataset<T>(target: string, fill: (folder: string) =>
 }
 
 /** Copies the user's own files, such as a README.md with notes, from the dataset `target` into the `folder` that will replace it. */
-export async function keepOthers(target: string, folder: string): Promise<void> {
+export async function copyUserFiles(target: string, folder: string): Promise<void> {
   const old = await readDataPackage(target).catch(() => undefined);
   if (!old) return;
   const generated = new Set<string>([PACKAGE_FILE, 'SHA256SUMS', ...old.resources.map(({ path }) => path)]);
@@ -29,7 +29,7 @@ export async function keepOthers(target: string, folder: string): Promise<void> 
   const checksumsPath = join(target, 'SHA256SUMS');
   const checksums = existsSync(checksumsPath) ? readFileSync(checksumsPath, 'utf8') : '';
   for (const [, name] of checksums.matchAll(/^[0-9a-f]{64} {2}(.+)$/gm)) generated.add(name!);
-  generated.delete(PAGE_FILE);
+  generated.delete(README_FILE);
   // the trailing slash makes `cp` follow `target` if it is a symbolic link
   await cp(`${target}/`, folder, {
     ...{ recursive: true, force: false, verbatimSymlinks: true },

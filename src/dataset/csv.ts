@@ -1,8 +1,8 @@
 import { csv } from '../common/csv.js';
-import { type Column, type Row, TABLES, type Table, type TableName } from './schema.js';
+import { type Column, type Row, TABLES, type TableDef, type TableName } from './schema.js';
 
 export function toCsv<N extends TableName>(name: N, rows: readonly Row<N>[]): string {
-  const { columns, sortedBy }: Table = TABLES[name];
+  const { columns, sortedBy }: TableDef = TABLES[name];
   const compareRows = (a: Record<string, FieldValue>, b: Record<string, FieldValue>) => {
     const column = sortedBy.find((one) => (a[one] ?? null) !== (b[one] ?? null));
     if (column === undefined) return 0;

@@ -4,12 +4,12 @@ import { z } from '../common/bundled/zod.js';
 import { checksum } from '../common/checksum.js';
 import { UserError } from '../common/errors.js';
 import { writeFileWhole } from '../common/files.js';
-import { parseJson, readJson } from '../common/parse-json.js';
+import { parseJson, parseLenientJson } from '../common/parse-json.js';
 import { readText } from '../common/read-text.js';
 import type { Contributor } from './contributors.js';
 import { PACKAGE_FILE } from './files.js';
 import { FORMAT, requireKnownFormat } from './format.js';
-import { type Column, type SqlType, TABLES, type Table } from './schema.js';
+import { type Column, type SqlType, TABLES, type TableDef } from './schema.js';
 
 /** The names of SQL types in datapackage.json. Types that are not listed here are called `integer`. */
 const TYPES: Partial<Record<SqlType, string>> = { VARCHAR: 'string', DOUBLE: 'number', BOOLEAN: 'boolean' };
@@ -20,7 +20,7 @@ const LICENCE = {
   title: 'Creative Commons Attribution 4.0',
 };
 
-export interface Description {
+export interface DatasetMetadata {
   name: string;
   title: string;
   description: string;
@@ -34,7 +34,7 @@ export interface Description {
   provenance?: unknown;
 }
 
-export const PAGE_FILE = 'README.md';
+export const README_FILE = 'README.md';
 
 const FIRST_VERSION = '1.0.0';
 const KEYWORDS = ['dqlite', 'SQLite', 'Raft', 'fault injection', 'reliability', 'latency', 'benchmark'];
@@ -96,17 +96,17 @@ function withFolderName(folder: string, dataPackage: DataPackage): DataPackage {
   return { ...dataPackage, name: name || dataPackage.name, title };
 }
 
-export async function changeDataPackage(folder: string, changes: Partial<Description>): Promise<void> {
+export async function updateDataPackage(folder: string, changes: Partial<DatasetMetadata>): Promise<void> {
   await readDataPackage(folder); // throws if the folder has no valid dataset
   const path = join(folder, PACKAGE_FILE);
-  const content = readJson(readText(path)) as object;
+  const content = parseLenientJson(readText(path)) as object;
   await writeFileWhole(path, `${JSON.stringify({ ...content, ...changes }, null, 2)}\n`);
 }
 
 export async function writeDataPackage(
   folder: string,
-  metadata: Description,
-  tables: readonly Table[] = Object.values(TABLES),
+  metadata: DatasetMetadata,
+  tables: readonly TableDef[] = Object.values(TABLES),
 ): Promise<void> {
   const tablesWithFiles = tables.filter((table) => existsSync(join(folder, table.file)));
   const resources = await Promise.all(tablesWithFiles.map((table) => resourceOf(folder, table)));
@@ -122,7 +122,7 @@ export async function writeDataPackage(
   await writeFileWhole(join(folder, PACKAGE_FILE), `${JSON.stringify(content, null, 2)}\n`);
 }
 
-export async function resourceOf(folder: string, table: Table): Promise<object> {
+export async function resourceOf(folder: string, table: TableDef): Promise<object> {
   const { bytes, sha256 } = await checksum(join(folder, table.file));
   const isCsv = table.file.endsWith('.csv');
   return {
@@ -150,7 +150,7 @@ function fieldOf({ name, type, about, unit, optional, oneOf, minimum }: Column):
   return { name, type: TYPES[type] ?? 'integer', description: about, unit, constraints };
 }
 
-function foreignKeys({ columns }: Table): object[] | undefined {
+function foreignKeys({ columns }: TableDef): object[] | undefined {
   const keys = columns.flatMap(({ name, references }) => {
     const [resource, field] = references?.split('.') ?? [];
     return resource ? [{ fields: [name], reference: { resource, fields: [field] } }] : [];

@@ -1,17 +1,17 @@
 import { readFileSync } from 'node:fs';
-import { capital } from '../common/capital.js';
+import { capitalize } from '../common/capital.js';
 import { packagePath } from '../common/paths.js';
 import { databaseLabel } from '../vocabulary/databases.js';
-import { isOfClient } from '../vocabulary/workloads.js';
+import { isClientWorkload } from '../vocabulary/workloads.js';
 import type { Contributor } from './contributors.js';
-import type { Description } from './datapackage.js';
+import type { DatasetMetadata } from './datapackage.js';
 import { type Row, TABLES } from './schema.js';
 
 /** Derives the metadata of a dataset, for datapackage.json, from its runs. */
 export function describeRuns(
   runs: readonly Row<'runs'>[],
   overrides: { title?: string; contributors?: readonly Contributor[] } = {},
-): Description {
+): DatasetMetadata {
   const campaigns = distinct(runs, 'campaign').map(String);
   const { version } = JSON.parse(readFileSync(packagePath('package.json'), 'utf8')) as { version: string };
   return {
@@ -39,13 +39,13 @@ function datasetNameOf(campaigns: readonly string[]): string {
 }
 
 function describeContent(runs: readonly Row<'runs'>[]): string {
-  const hasClientRuns = runs.some(({ workload }) => isOfClient(workload));
-  const hasBenchmarkRuns = !hasClientRuns || runs.some(({ workload }) => !isOfClient(workload));
+  const hasClientRuns = runs.some(({ workload }) => isClientWorkload(workload));
+  const hasBenchmarkRuns = !hasClientRuns || runs.some(({ workload }) => !isClientWorkload(workload));
   const phrases = [
     hasBenchmarkRuns && 'every read and write that the workers of dqlite-benchmark tried on a dqlite cluster',
     hasClientRuns && `every attempt of a client to read from ${describeCluster(runs)} or to write to it`,
   ];
-  return capital(phrases.filter(Boolean).join(', '));
+  return capitalize(phrases.filter(Boolean).join(', '));
 }
 
 function describeCluster(runs: readonly Row<'runs'>[]): string {

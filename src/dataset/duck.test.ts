@@ -3,8 +3,8 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../testing/made-up-runs.js';
-import { ask, literal, openDuck, tableIn } from './duck.js';
-import { keepTo } from './flat.js';
+import { literal, openDuck, readFilesSql, runSql } from './duck.js';
+import { restrictFiles } from './flat.js';
 
 test('folders with signs of a pattern in their names can be read, and no others are', async (context) => {
   const folder = temporaryFolder(context);
@@ -20,7 +20,7 @@ test('folders with signs of a pattern in their names can be read, and no others 
   for (const name of names) {
     for (const file of ['a.csv', 'a.parquet']) {
       const options = file.endsWith('csv') ? 'all_varchar = true, header = true' : '';
-      const rows = await ask(duck, `FROM ${tableIn(join(folder, name, file), options)}`);
+      const rows = await runSql(duck, `FROM ${readFilesSql(join(folder, name, file), options)}`);
       assert.deepEqual(rows, [{ who: name, n: '1' }], join(name, file));
     }
   }
@@ -34,7 +34,7 @@ test('the hours of an instant are those of UTC', async (context) => {
   process.env['TZ'] = 'Asia/Tokyo';
   const duck = await openDuck();
   context.after(() => duck.close());
-  assert.deepEqual(await ask(duck, "SELECT hour('2026-05-01T23:30:00Z'::TIMESTAMPTZ)::INT AS hour"), [
+  assert.deepEqual(await runSql(duck, "SELECT hour('2026-05-01T23:30:00Z'::TIMESTAMPTZ)::INT AS hour"), [
     { hour: 23 },
   ]);
 });
@@ -44,12 +44,12 @@ test('a database that may read one folder reads no other, even if the name fits 
   const duck = await openDuck();
   context.after(() => duck.close());
   const rows = (name: string) =>
-    ask(duck, `FROM ${tableIn(join(folder, name, 'a.csv'), 'header = true, all_varchar = true')}`);
+    runSql(duck, `FROM ${readFilesSql(join(folder, name, 'a.csv'), 'header = true, all_varchar = true')}`);
   for (const name of ['data [1]', 'data 1']) {
     mkdirSync(join(folder, name));
     writeFileSync(join(folder, name, 'a.csv'), `who\n${name}\n`);
   }
-  await keepTo(duck, join(folder, 'data [1]'));
+  await restrictFiles(duck, join(folder, 'data [1]'));
   assert.deepEqual(await rows('data [1]'), [{ who: 'data [1]' }]);
   await assert.rejects(rows('data 1'), /disabled by configuration/);
 });

@@ -29,10 +29,10 @@ export async function openDuck(options: Record<string, string> = {}): Promise<Du
 }
 
 /** Options for COPY. They keep Parquet version 1, the default, because some readers, such as fastparquet, silently misread version 2. */
-export const PARQUET = 'FORMAT parquet, COMPRESSION zstd';
+export const PARQUET_OPTIONS = 'FORMAT parquet, COMPRESSION zstd';
 
 /** Returns the rows of a query. 64-bit integers are bigint. */
-export async function ask<R extends object>({ connection }: Duck, sql: string): Promise<R[]> {
+export async function runSql<R extends object>({ connection }: Duck, sql: string): Promise<R[]> {
   return (await connection.runAndReadAll(sql)).getRowObjectsJS() as unknown as R[];
 }
 
@@ -47,7 +47,7 @@ export function escapeGlob(path: string): string {
 }
 
 /** Returns SQL that reads files as a table. `options` are for DuckDB's reader, such as `header = true`. */
-export function tableIn(path: string | readonly string[], options = ''): string {
+export function readFilesSql(path: string | readonly string[], options = ''): string {
   const paths = [path].flat();
   const reader = paths[0]?.endsWith('.parquet') ? 'read_parquet' : 'read_csv';
   const files = paths.map((one) => literal(escapeGlob(one))).join(', ');

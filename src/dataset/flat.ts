@@ -1,10 +1,10 @@
-import { ask, type Duck, escapeGlob, literal } from './duck.js';
-import { ASKED_BY_CLIENTS } from './requests.js';
+import { type Duck, escapeGlob, literal, runSql } from './duck.js';
+import { CLIENT_REQUESTS_SQL } from './requests.js';
 
 /** An arbitrary limit on the operations in memory. From a larger dataset, only every n-th operation is loaded. */
 const MAX_LOADED_OPERATIONS = 40_000_000;
 
-export interface Flat {
+export interface FlatCounts {
   /** The number of operations in the dataset, including those that were not loaded. */
   readonly operations: number;
   /** If this is 3, the table `ops` has only every third operation. */
@@ -24,16 +24,19 @@ export interface Flat {
  * Times are seconds since the workload began. Latencies are in ms, and only successful operations have one. The latency of a client's
  * request counts from when the request was due.
  */
-export async function defineFlat(duck: Duck, maxOperations = MAX_LOADED_OPERATIONS): Promise<Flat> {
-  const [total] = await ask<{ n: bigint }>(
+export async function createFlatTables(
+  duck: Duck,
+  maxOperations = MAX_LOADED_OPERATIONS,
+): Promise<FlatCounts> {
+  const [total] = await runSql<{ n: bigint }>(
     duck,
-    `SELECT (SELECT count(*) FROM operations) + (SELECT count(*) FROM (${ASKED_BY_CLIENTS})) AS n`,
+    `SELECT (SELECT count(*) FROM operations) + (SELECT count(*) FROM (${CLIENT_REQUESTS_SQL})) AS n`,
   );
   const operations = Number(total!.n);
   const every = Math.max(1, Math.ceil(operations / maxOperations));
   for (const sql of [...ENUMS_SQL, STARTS_SQL, opsSql(every), KINDS_SQL, MARKS_SQL])
     await duck.connection.run(sql);
-  const [runs] = await ask<{ present: bigint; summarised: bigint }>(
+  const [runs] = await runSql<{ present: bigint; summarised: bigint }>(
     duck,
     `WITH present AS (SELECT DISTINCT run_id::VARCHAR AS run_id FROM kinds)
      SELECT (SELECT count(*) FROM present) AS present,
@@ -64,7 +67,7 @@ function opsSql(every: number): string {
     SELECT run_id, if(op = 'query', 'read', 'write') AS op, outcome, start_ns AS begun_ns, latency_ns
     FROM operations ${sampleBy('seq')}
     UNION ALL
-    SELECT run_id, kind, outcome, due_ns, if(outcome = 'ok', done_ns - due_ns, NULL) FROM (${ASKED_BY_CLIENTS}) ${sampleBy('number')}
+    SELECT run_id, kind, outcome, due_ns, if(outcome = 'ok', done_ns - due_ns, NULL) FROM (${CLIENT_REQUESTS_SQL}) ${sampleBy('number')}
   ), run AS (SELECT run_id AS id, start_ns, ${casts.join(', ')} FROM runs LEFT JOIN starts USING (run_id))
   SELECT run.* EXCLUDE (id, start_ns), op::ENUM ('read', 'write') AS op,
     outcome::ENUM ('ok', 'fail', 'unknown', 'indeterminate', 'censored', 'dropped') AS outcome,
@@ -85,7 +88,11 @@ const MARKS_SQL = `
   FROM events JOIN starts USING (run_id) ORDER BY run_id, time_ns`;
 
 /** Forbids queries to access any file except those in `folder` and `files`. This cannot be undone. */
-export async function keepTo(duck: Duck, folder: string, files: readonly string[] = []): Promise<void> {
+export async function restrictFiles(
+  duck: Duck,
+  folder: string,
+  files: readonly string[] = [],
+): Promise<void> {
   // both forms are needed: DuckDB checks the escaped path in the query, and then the path of the file that it finds
   const folders = [escapeGlob(folder), folder].map(literal).join(', ');
   await duck.connection.run(`SET allowed_directories = [${folders}]`);

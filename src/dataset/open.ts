@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import type { DuckDBValue } from '@duckdb/node-api';
 import type { DataFrame } from 'danfojs-node';
-import { frameOf } from '../common/danfo.js';
+import { frameFromColumns } from '../common/danfo.js';
 import { UserError } from '../common/errors.js';
 import { type Columns, readColumns } from './columns.js';
 import { readDataPackage } from './datapackage.js';
@@ -55,7 +55,7 @@ export interface Dataset {
 }
 
 /** Runs before each query, and computes the slow results that the query needs, such as `estimates`. This lets a dataset open quickly. */
-export type Prepare = (sql: string) => Promise<void>;
+export type BeforeQuery = (sql: string) => Promise<void>;
 
 /** DuckDB's `ResultReturnType.INVALID`: the query ended with an error. */
 const INVALID_RESULT = 0;
@@ -70,15 +70,15 @@ export async function openTables(
     duck: Duck,
     folder: string,
     format: number,
-    queue: ReturnType<typeof inTurn>,
-  ) => Promise<Prepare> = async () => async () => {},
+    queue: ReturnType<typeof createQueryQueue>,
+  ) => Promise<BeforeQuery> = async () => async () => {},
   duckSettings: Readonly<Record<string, string>> = {},
 ): Promise<Dataset> {
   const path = resolve(folder);
   const { format } = await readDataPackage(path);
   const duck = await openDuck(duckSettings);
-  const queue = inTurn(duck, () => duck.close());
-  let beforeQuery: Prepare;
+  const queue = createQueryQueue(duck, () => duck.close());
+  let beforeQuery: BeforeQuery;
   try {
     await defineTables(duck, path, format);
     beforeQuery = await defineExtraViews(duck, path, format, queue);
@@ -87,7 +87,7 @@ export async function openTables(
     throw error;
   }
   const queryColumns = (sql: string, parameters: object = {}, maxRows = Infinity, ifNull?: number) =>
-    queue.answer(async (): Promise<Columns> => {
+    queue.enqueue(async (): Promise<Columns> => {
       await beforeQuery(sql);
       const statement = [expandTableName(sql), parameters as Record<string, DuckDBValue>] as const;
       const result = await duck.connection.stream(...statement);
@@ -112,10 +112,10 @@ export async function openTables(
     },
     async frame(sql, parameters) {
       const { names, columns } = await queryColumns(sql, parameters, MAX_FRAME_ROWS, Number.NaN);
-      return frameOf(names, columns);
+      return frameFromColumns(names, columns);
     },
     columns: (sql) =>
-      queue.answer(async () => {
+      queue.enqueue(async () => {
         await beforeQuery(sql);
         const prepared = await duck.connection.prepare(expandTableName(sql));
         const columns = Array.from({ length: prepared.columnCount }, (_, i) => {
@@ -138,11 +138,11 @@ function expandTableName(sql: string): string {
  * Runs queries one after another, because a new query drops the unread rows of an older query. `close` waits for the last query, because
  * DuckDB hangs if it is closed during a query.
  */
-export function inTurn({ connection }: Duck, close: () => void) {
+export function createQueryQueue({ connection }: Duck, close: () => void) {
   let lastQuery: Promise<unknown> = Promise.resolve();
   let isClosed = false;
   return {
-    async answer<T>(runQuery: () => Promise<T>): Promise<T> {
+    async enqueue<T>(runQuery: () => Promise<T>): Promise<T> {
       if (isClosed) throw new Error('the dataset was closed before this query: open it again');
       const result = lastQuery.then(runQuery);
       lastQuery = result.catch(() => {});

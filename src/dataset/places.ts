@@ -29,7 +29,7 @@ export function candidatePaths(folder: string): string[] {
 }
 
 /** Returns the paths of all datasets that a command finds in `data/` and `data/shipped/`. */
-export function datasetsInReach(): string[] {
+export function listDatasets(): string[] {
   const datasets = candidatePaths('data').flatMap((data) =>
     ['.', 'shipped'].flatMap((child) => {
       const folder = join(data, child);

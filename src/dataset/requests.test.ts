@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { appendRows, createTable } from './append.js';
-import { ask, openDuck } from './duck.js';
-import { ASKED_BY_CLIENTS } from './requests.js';
+import { openDuck, runSql } from './duck.js';
+import { CLIENT_REQUESTS_SQL } from './requests.js';
 import { TABLES } from './schema.js';
 
 test('all attempts are one request, which succeeded if one did, and is unknown if one may have', async (context) => {
@@ -29,10 +29,10 @@ test('all attempts are one request, which succeeded if one did, and is unknown i
     tried(3, 1, 'fail', 'busy', true),
     tried(4, 0, 'dropped', null, true),
   ]);
-  const rows = await ask(
+  const rows = await runSql(
     duck,
     `SELECT number::INTEGER AS number, due_ns::INTEGER AS due, sent_ns::INTEGER AS sent, done_ns::INTEGER AS done,
-       attempts::INTEGER AS attempts, outcome, reason FROM (${ASKED_BY_CLIENTS}) ORDER BY number`,
+       attempts::INTEGER AS attempts, outcome, reason FROM (${CLIENT_REQUESTS_SQL}) ORDER BY number`,
   );
   assert.deepEqual(rows, [
     { number: 0, due: 0, sent: 10, done: 15, attempts: 1, outcome: 'ok', reason: null },

@@ -1,6 +1,6 @@
 import { CLIENT_READS } from '../vocabulary/attempts.js';
 import { type Duck, literal } from './duck.js';
-import { bigint, count, double, integer, nanoseconds, type Table, varchar } from './schema.js';
+import { bigint, count, double, integer, nanoseconds, type TableDef, varchar } from './schema.js';
 
 /** A view over `operations` and `attempts`, with a row for each request of the client or of the 2022 benchmark. */
 export const REQUESTS = {
@@ -37,13 +37,13 @@ export const REQUESTS = {
       { unit: 'ms' },
     ),
   ],
-} as const satisfies Table;
+} as const satisfies TableDef;
 
 /**
  * `requests` for spreadsheets and pandas. The `…_ns` columns are left out, because these programs round large numbers. Missing text is
  * `none`, because these programs guess the type of a column from its first rows.
  */
-export const PACKED_REQUESTS: Table = {
+export const PACKED_REQUESTS: TableDef = {
   ...REQUESTS,
   sortedBy: ['run_id', 'due_s', 'kind', 'client', 'number'],
   columns: REQUESTS.columns
@@ -84,7 +84,7 @@ const IS_SOLE_ATTEMPT = '(final AND attempt <= 1)';
  * Combines the client's attempts into requests. A request is `ok` if any attempt is `ok`, and otherwise `unknown` if any attempt is
  * `unknown`. Requests with a single attempt skip the GROUP BY, which saves time.
  */
-export const ASKED_BY_CLIENTS = `
+export const CLIENT_REQUESTS_SQL = `
   SELECT run_id, client, operation::BIGINT AS number, if(${IS_READ}, 'read', 'write') AS kind, intended_ns AS due_ns, sent_ns, done_ns,
     attempt::BIGINT AS attempts, outcome, reason
   FROM attempts WHERE ${IS_SOLE_ATTEMPT}
@@ -96,24 +96,24 @@ export const ASKED_BY_CLIENTS = `
     if(request_outcome = 'ok', NULL, coalesce(any_value(reason) FILTER (outcome = 'unknown'), any_value(reason) FILTER (final)))
   FROM attempts WHERE NOT ${IS_SOLE_ATTEMPT} GROUP BY run_id, operation`;
 
-export const OUTCOME_OF_BENCHMARK = `
+export const BENCHMARK_OUTCOME_SQL = `
   if(outcome IN ('ok', 'fail'), outcome, 'unknown') AS outcome,
   CASE WHEN outcome = 'censored' THEN 'run_ended' WHEN error_class IN ('locked', 'checkpoint') THEN 'busy'
     WHEN error_class = 'no_leader' THEN 'unconnected' WHEN error_class IS NOT NULL THEN 'lost' END AS reason`;
 
 /** All requests that were due during the load. `due_s`, `sent_s` and `latency_ms` are left out, because they are slow to compute. */
-export const EVERY_REQUEST = `
+export const ALL_REQUESTS_SQL = `
   SELECT run_id, worker AS client, seq::BIGINT AS number, if(op = 'query', 'read', 'write') AS kind,
     start_ns AS due_ns, start_ns AS sent_ns, start_ns + latency_ns AS done_ns, 1::BIGINT AS attempts,
-    ${OUTCOME_OF_BENCHMARK}, error_class
+    ${BENCHMARK_OUTCOME_SQL}, error_class
   FROM operations
   UNION ALL
-  SELECT request.*, NULL FROM (${ASKED_BY_CLIENTS}) request JOIN load_times USING (run_id) WHERE due_ns < end_ns`;
+  SELECT request.*, NULL FROM (${CLIENT_REQUESTS_SQL}) request JOIN load_times USING (run_id) WHERE due_ns < end_ns`;
 
 export async function defineRequests({ connection }: Duck): Promise<void> {
   await connection.run(`CREATE VIEW load_times AS ${LOAD_TIMES_SQL}`);
   await connection.run(`
     CREATE VIEW requests AS
     SELECT request.*, (due_ns - start_ns) / 1e9 AS due_s, (sent_ns - start_ns) / 1e9 AS sent_s, (done_ns - due_ns) / 1e6 AS latency_ms
-    FROM (${EVERY_REQUEST}) request LEFT JOIN load_times USING (run_id)`);
+    FROM (${ALL_REQUESTS_SQL}) request LEFT JOIN load_times USING (run_id)`);
 }

@@ -4,34 +4,34 @@ import { UserError } from '../common/errors.js';
 import { numberIn, readTable, type TableRow, textIn } from '../common/read-table.js';
 import { whyAbsentFrom } from './absent.js';
 import { createTable } from './append.js';
-import { ask, type Duck, literal, tableIn } from './duck.js';
-import { type Column, type Table, varchar } from './schema.js';
+import { type Duck, literal, readFilesSql, runSql } from './duck.js';
+import { type Column, type TableDef, varchar } from './schema.js';
 
 /** Makes a table available to queries. A table without a file is empty, unless datapackage.json lists the file: then queries fail. */
 export async function defineTable(
   duck: Duck,
   folder: string,
-  table: Table,
+  table: TableDef,
   view = table.name,
 ): Promise<void> {
   const path = join(folder, table.file);
   const define = async (kind: string, { columns, from }: RowSource): Promise<void> => {
     const missing = requiredColumnsOf(table).find((name) => !columns.includes(name));
     if (missing) throw new Error(`it has no column ${missing}`);
-    await duck.connection.run(`create ${kind} ${view} as select ${selected(table, columns)} from ${from}`);
+    await duck.connection.run(`create ${kind} ${view} as select ${selectList(table, columns)} from ${from}`);
   };
   try {
     const absence = await whyAbsentFrom(folder, table.file);
     if (absence || !existsSync(path)) {
       const noRows = absence ? `error(${literal(`cannot read ${path}: it ${absence}`)})::boolean` : 'false';
-      await duck.connection.run(`create view ${view} as select ${selected(table, [])} where ${noRows}`);
+      await duck.connection.run(`create view ${view} as select ${selectList(table, [])} where ${noRows}`);
     } else if (path.endsWith('.parquet')) {
-      const columns = (await columnsIn(duck, path)).map(({ name }) => name);
-      await define('view', { columns, from: tableIn(path) });
+      const columns = (await readColumnTypes(duck, path)).map(({ name }) => name);
+      await define('view', { columns, from: readFilesSql(path) });
     } else {
-      const columns = headerOf(path);
+      const columns = readCsvHeader(path);
       if (columns) {
-        const isLoaded = await define('table', { columns, from: readCsv(path, columns, table) })
+        const isLoaded = await define('table', { columns, from: readCsvSql(path, columns, table) })
           .then(() => hasAllRequiredValues(duck, table, view))
           .catch(() => false);
         if (isLoaded) return;
@@ -48,19 +48,19 @@ export async function defineTable(
   }
 }
 
-function requiredColumnsOf({ columns }: Table): string[] {
+function requiredColumnsOf({ columns }: TableDef): string[] {
   return columns.filter(({ optional }) => !optional).map(({ name }) => name);
 }
 
 /** Detects rows that lack required values, such as a row of totals that was added in a spreadsheet. */
-async function hasAllRequiredValues(duck: Duck, table: Table, view: string): Promise<boolean> {
+async function hasAllRequiredValues(duck: Duck, table: TableDef, view: string): Promise<boolean> {
   const nullChecks = requiredColumnsOf(table).map((name) => `"${name}" is null`);
-  const incompleteRows = await ask(duck, `select 1 from ${view} where ${nullChecks.join(' or ')} limit 1`);
+  const incompleteRows = await runSql(duck, `select 1 from ${view} where ${nullChecks.join(' or ')} limit 1`);
   return incompleteRows.length === 0;
 }
 
 /** Returns the SELECT list for all columns of a table. Columns that are not among `fileColumns` get their default. */
-export function selected({ columns }: Table, fileColumns: readonly string[]): string {
+export function selectList({ columns }: TableDef, fileColumns: readonly string[]): string {
   return columns
     .map(({ name, type, readAs = `"${name}"`, defaultSql = 'null' }) => {
       return `(${fileColumns.includes(name) ? readAs : defaultSql})::${type} as "${name}"`;
@@ -73,15 +73,18 @@ interface RowSource {
   from: string;
 }
 
-export function columnsIn(duck: Duck, path: string): Promise<{ name: string; type: string }[]> {
-  return ask(duck, `select column_name as name, column_type as type from (describe from ${tableIn(path)})`);
+export function readColumnTypes(duck: Duck, path: string): Promise<{ name: string; type: string }[]> {
+  return runSql(
+    duck,
+    `select column_name as name, column_type as type from (describe from ${readFilesSql(path)})`,
+  );
 }
 
 const DIGITS = ['a whole number with all of its digits', /^-?\d+$/] as const;
 const ISO_TIME = ['an instant such as 2026-05-01T12:00:00Z', /^\d{4}-\d\d-\d\d[T ]\d\d:/] as const;
 
 /** Loads a CSV file that a spreadsheet or another program has rewritten. The values go into a helper table, as text. */
-async function loadRewrittenCsv(duck: Duck, path: string, table: Table): Promise<RowSource> {
+async function loadRewrittenCsv(duck: Duck, path: string, table: TableDef): Promise<RowSource> {
   const required = requiredColumnsOf(table);
   const rows = readTable(path, required);
   const fileColumns = Object.keys(rows[0]?.fields ?? {});
@@ -110,7 +113,7 @@ async function loadRewrittenCsv(duck: Duck, path: string, table: Table): Promise
 }
 
 /** Returns the column names of a CSV file, or undefined if another program has rewritten it, for example with quotes or semicolons. */
-export function headerOf(path: string): string[] | undefined {
+export function readCsvHeader(path: string): string[] | undefined {
   const text = readFileSync(path, 'utf8').replace(/^\ufeff/, '');
   const [header] = /^[a-z0-9_]+(,[a-z0-9_]+)*(?=\n)/.exec(text) ?? [];
   // spreadsheets write CRLF, numbers such as 1.7E+18, and dates such as 5/1/2026 12:00
@@ -118,15 +121,15 @@ export function headerOf(path: string): string[] | undefined {
 }
 
 /** Returns SQL that reads a CSV file with the types of the table's columns. Unknown columns are read as VARCHAR. */
-export function readCsv(
+export function readCsvSql(
   path: string | readonly string[],
   header: readonly string[],
-  table: Pick<Table, 'columns'>,
+  table: Pick<TableDef, 'columns'>,
   extraOptions = '',
 ): string {
   const typeOf = (name: string) => table.columns.find((column) => column.name === name)?.type ?? 'VARCHAR';
   const types = header.map((name) => `${literal(name)}: ${literal(typeOf(name))}`).join(', ');
-  return tableIn(
+  return readFilesSql(
     path,
     `header = true, auto_detect = false, delim = ',', quote = '"', escape = '"', nullstr = '', allow_quoted_nulls = false, columns = {${types}}${extraOptions}`,
   );

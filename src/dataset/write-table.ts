@@ -1,22 +1,22 @@
 import { join } from 'node:path';
 import { createTable } from './append.js';
-import { type Duck, literal, openDuck, PARQUET } from './duck.js';
-import type { Table } from './schema.js';
+import { type Duck, literal, openDuck, PARQUET_OPTIONS } from './duck.js';
+import type { TableDef } from './schema.js';
 
 /** Writes the file of a table, in the order of `sortedBy`. `source` is what follows FROM in SQL: a table or a subquery. */
 export async function writeTable(
   { connection }: Duck,
-  { file, sortedBy }: Table,
+  { file, sortedBy }: TableDef,
   folder: string,
   source: string,
 ): Promise<void> {
   const order = sortedBy.map((column) => `"${column}"`).join(', ');
   const path = literal(join(folder, file));
-  const format = file.endsWith('.csv') ? 'FORMAT csv, HEADER' : PARQUET;
+  const format = file.endsWith('.csv') ? 'FORMAT csv, HEADER' : PARQUET_OPTIONS;
   await connection.run(`COPY (FROM ${source} ORDER BY ${order}) TO ${path} (${format})`);
 }
 
-export async function writeRows(table: Table, folder: string, rows: readonly object[]): Promise<void> {
+export async function writeRows(table: TableDef, folder: string, rows: readonly object[]): Promise<void> {
   if (rows.length === 0) return;
   using duck = await openDuck({ threads: '1' }); // with one thread, the same rows always give the same bytes
   await createTable(duck, table, 'written', rows);

@@ -4,8 +4,8 @@ import { UserError } from '../common/errors.js';
 import { figures } from '../figures/index.js';
 import { plot } from '../notebook/plot.js';
 import type { PlotOptions } from '../notebook/plot-options.js';
-import { type PageFigure, pageFigure } from '../report/page-figure.js';
-import { orNone } from '../results/core/query.js';
+import { type PageFigure, prepareFigure } from '../report/page-figure.js';
+import { orEmpty } from '../results/core/query.js';
 import { slowestRun } from '../results/runs/run.js';
 import type { ExplorerData, QueryResult } from './database.js';
 
@@ -31,12 +31,12 @@ const HANDLERS: Record<string, (data: ExplorerData, request: Record<string, stri
     return drawing.spec;
   },
   '/run': async (data, request) => {
-    const slowest = async () => (await orNone(slowestRun(data).then((one) => [one])))[0];
+    const slowest = async () => (await orEmpty(slowestRun(data).then((one) => [one])))[0];
     const run = request['run'] ?? (await slowest());
     const runFigures: PageFigure[] = [];
     if (run === undefined) return runFigures;
     for (const figure of figures.filter(({ ofRun, drawnAs }) => ofRun && !drawnAs))
-      runFigures.push(...(await pageFigure(data, figure, run)));
+      runFigures.push(...(await prepareFigure(data, figure, run)));
     return runFigures;
   },
 };

@@ -4,11 +4,11 @@ import { type TestContext, test } from 'node:test';
 import { subset } from '../sharing/rewrite/subset.js';
 import { madeUpDataset } from '../testing/made-up-dataset.js';
 import { handleRequest } from './answers.js';
-import { openExplored } from './database.js';
+import { openExplorerData } from './database.js';
 import { explorerPage } from './page.js';
 
 test('closing the explorer interrupts a running query', async (context) => {
-  const data = await openExplored((await madeUpDataset(context)).data);
+  const data = await openExplorerData((await madeUpDataset(context)).data);
   const answer = data.select('SELECT count(*) FROM range(1_000_000_000_000) t(i) WHERE i % 7 = 3');
   data.close();
   await assert.rejects(answer, /interrupt/i);
@@ -64,7 +64,7 @@ test('the page tells how many runs have results but no operations', async (conte
     [data, /operations of 3 runs\. Drag/],
     [small, /operations of 2 runs\. Of 1 other run, the dataset has only results/],
   ] as const) {
-    const explored = await openExplored(dir);
+    const explored = await openExplorerData(dir);
     context.after(() => explored.close());
     assert.match(explorerPage(explored), words);
   }
@@ -72,7 +72,7 @@ test('the page tells how many runs have results but no operations', async (conte
 
 /** Queries a dataset of three runs, as the page and its CSV file do. */
 async function asking(context: TestContext) {
-  const data = await openExplored((await madeUpDataset(context)).data);
+  const data = await openExplorerData((await madeUpDataset(context)).data);
   context.after(() => data.close());
   const content = async (path: string, sql: string) => handleRequest(data, path, { sql });
   return {

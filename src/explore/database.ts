@@ -4,8 +4,8 @@ import { duckdb } from '../common/bundled/duckdb.js';
 import { UserError } from '../common/errors.js';
 import { readDataPackage } from '../dataset/datapackage.js';
 import type { Duck } from '../dataset/duck.js';
-import { defineFlat, type Flat, keepTo } from '../dataset/flat.js';
-import { type Dataset, type inTurn, openTables } from '../dataset/open.js';
+import { createFlatTables, type FlatCounts, restrictFiles } from '../dataset/flat.js';
+import { type createQueryQueue, type Dataset, openTables } from '../dataset/open.js';
 import { defineResults } from '../results/core/open.js';
 
 const { DuckDBDecimalValue, DuckDBTimestampTZValue, DuckDBTimestampValue, StatementType } = duckdb;
@@ -21,22 +21,24 @@ export interface QueryResult {
 /** Integers above 2^53 are bigints, and decimals are numbers. Dates, lists and other objects are strings. */
 export type Cell = string | number | bigint | boolean | null;
 
-export interface ExplorerData extends Flat, Dataset {
+export interface ExplorerData extends FlatCounts, Dataset {
   readonly title: string;
   /** Runs a query. @throws UserError if it is not a single SELECT, or if DuckDB refuses it */
   select(sql: string): Promise<QueryResult>;
 }
 
 /** Opens a dataset and adds the explorer's tables `ops`, `kinds` and `marks`. Queries can read only the dataset's files, and write none. */
-export async function openExplored(folder: string, maxOperations?: number): Promise<ExplorerData> {
-  let opened: { duck: Duck; flat: Flat; queue: ReturnType<typeof inTurn>; title: string } | undefined;
+export async function openExplorerData(folder: string, maxOperations?: number): Promise<ExplorerData> {
+  let opened:
+    | { duck: Duck; flat: FlatCounts; queue: ReturnType<typeof createQueryQueue>; title: string }
+    | undefined;
   const data = await openTables(folder, async (duck, path, format, queue) => {
     const prepare = await defineResults(duck, path, format);
     await prepare('estimates');
     const { resources, title } = await readDataPackage(path);
-    opened = { duck, flat: await defineFlat(duck, maxOperations), queue, title };
+    opened = { duck, flat: await createFlatTables(duck, maxOperations), queue, title };
     const files = resources.map((one) => join(path, one.path));
-    await keepTo(duck, path, files);
+    await restrictFiles(duck, path, files);
     return prepare;
   });
   const { duck, flat, queue, title } = opened!;
@@ -45,7 +47,7 @@ export async function openExplored(folder: string, maxOperations?: number): Prom
     ...flat,
     title,
     select: (sql) =>
-      queue.answer(async () => {
+      queue.enqueue(async () => {
         await requireSelect(duck, sql);
         const reader = await orUserError(duck.connection.runAndReadUntil(sql, MAX_ROWS + 1));
         if (reader.currentRowCount > MAX_ROWS)

@@ -5,10 +5,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { type Browser, chromium, type Locator, type Page } from 'playwright-core';
-import { brush, counted } from '../testing/brush.js';
+import { dragSelection, waitForStableCount } from '../testing/brush.js';
 import { chromiumPath } from '../testing/chromium.js';
 import { type Plan, writeSyntheticDataset } from '../testing/synthetic-dataset.js';
-import { type ExplorerData, openExplored } from './database.js';
+import { type ExplorerData, openExplorerData } from './database.js';
 import { type Server, serve } from './server.js';
 
 const EVIL = `<img src=x onerror="document.title='owned'">`;
@@ -28,7 +28,7 @@ before(async () => {
   const runs = join(folder, 'runs.csv');
   const quoted = `"${EVIL.replaceAll('"', '""')}"`;
   await writeFile(runs, (await readFile(runs, 'utf8')).replaceAll(',memory-follower,', `,${quoted},`));
-  data = await openExplored(folder);
+  data = await openExplorerData(folder);
   server = await serve(data);
   browser = await chromium.launch({ executablePath: chromiumPath(), args: ['--no-sandbox'] });
   page = await open();
@@ -41,12 +41,12 @@ after(async () => {
 });
 
 test('the page counts all operations, and selecting in one chart filters the others', async () => {
-  const all = await counted(page);
+  const all = await waitForStableCount(page);
   const operations = data.operations.toLocaleString('en-US');
   assert.equal(all, `${operations} of ${operations} operations`);
   await page.waitForFunction(() => document.querySelectorAll('#overview svg').length === 4);
-  await brush(page, 4);
-  const some = await counted(page);
+  await dragSelection(page, 4);
+  const some = await waitForStableCount(page);
   assert.ok(numberIn(some) > 0 && numberIn(some) < numberIn(all), `${some}, of ${all}`);
   assert.deepEqual(troubles, []);
 });
@@ -90,14 +90,14 @@ test('long names on axes are not cut', async () => {
 
 test('a menu filters the operations', async () => {
   await page.reload();
-  const all = numberIn(await counted(page));
+  const all = numberIn(await waitForStableCount(page));
   await page.getByLabel('Kind').selectOption('write');
   await page.waitForFunction(
     (before) => !document.getElementById('count')!.textContent!.startsWith(before),
     all.toLocaleString('en-US'),
   );
   const [writes] = (await data.select("SELECT count(*) FROM ops WHERE op = 'write'")).rows;
-  assert.equal(numberIn(await counted(page)), writes![0]);
+  assert.equal(numberIn(await waitForStableCount(page)), writes![0]);
 });
 
 test('the page shows the figures and events of the chosen run', async () => {

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { execa } from 'execa';
-import { openExplored } from './database.js';
+import { openExplorerData } from './database.js';
 import { serve } from './server.js';
 
 interface ExploreOptions {
@@ -13,7 +13,7 @@ interface ExploreOptions {
 
 export async function explore({ data, port, warning, open, signal }: ExploreOptions): Promise<void> {
   process.stderr.write(`reading ${data} …\n`);
-  const dataset = await openExplored(data);
+  const dataset = await openExplorerData(data);
   try {
     const server = await serve({ ...dataset, warning }, port);
     process.stdout.write(`${server.url}\n`);

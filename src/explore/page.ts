@@ -1,8 +1,8 @@
 import { counted } from '../common/counted.js';
 import { Html, html, htmlPage } from '../common/html.js';
-import type { Flat } from '../dataset/flat.js';
+import type { FlatCounts } from '../dataset/flat.js';
 import type { Spec } from '../figures/parts/figure.js';
-import { coloured, themeConfig } from '../render/theme.js';
+import { resolveColours, themeConfig } from '../render/theme.js';
 
 /** The page may only contact this server. Vega needs `unsafe-eval`, because it compiles its expressions. */
 export const CONTENT_SECURITY_POLICY =
@@ -10,7 +10,7 @@ export const CONTENT_SECURITY_POLICY =
 
 export const SCRIPT_PATH = '/explore.js';
 
-export interface PageInfo extends Flat {
+export interface PageInfo extends FlatCounts {
   readonly title: string;
   readonly warning?: string | undefined;
 }
@@ -47,7 +47,7 @@ ${warning ? html`<p role="alert">${warning.trim()}</p>\n` : ''}<p id="page-error
   return htmlPage(`Explore: ${title}`, html``, body);
 }
 
-function describeOperations({ operations, every, runs, summarised }: Flat): Html {
+function describeOperations({ operations, every, runs, summarised }: FlatCounts): Html {
   const count = operations.toLocaleString('en-US');
   const summary = `${every === 1 ? `All ${count} operations` : `One in ${every} of ${count} operations`} of ${counted(runs, 'run')}.`;
   if (summarised === 0) return html`${summary}`;
@@ -97,5 +97,5 @@ function bars(field: string): Spec {
 function styledChart({ encoding, ...chart }: Record<string, unknown> & { encoding: object }): Spec {
   const tooltip = { ...OPERATIONS, title: 'operations', format: ',' };
   const spec = { ...BAR_CHART, ...chart, encoding: { ...encoding, tooltip }, config: themeConfig('light') };
-  return coloured(spec as unknown as Spec, 'light');
+  return resolveColours(spec as unknown as Spec, 'light');
 }

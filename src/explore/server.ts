@@ -3,9 +3,9 @@ import { once } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { json } from 'node:stream/consumers';
-import { asCalled } from '../common/as-called.js';
+import { adaptCommands } from '../common/as-called.js';
 import { UserError } from '../common/errors.js';
-import { pageScript } from '../report/script.js';
+import { bundleScript } from '../report/script.js';
 import { handleRequest } from './answers.js';
 import type { ExplorerData } from './database.js';
 import { CONTENT_SECURITY_POLICY, explorerPage, type PageInfo, SCRIPT_PATH } from './page.js';
@@ -18,7 +18,7 @@ export interface Server {
 /** Serves the explorer on loopback. Every request needs the random token in the returned URL, except the one for the page's script. */
 export async function serve(data: ExplorerData & PageInfo, port = 0): Promise<Server> {
   const token = randomBytes(24).toString('base64url');
-  const script = await pageScript('dist/src/explore/browser/main.js');
+  const script = await bundleScript('dist/src/explore/browser/main.js');
   const server = createServer((request, response) => {
     respond({ data, script, token }, request, response).catch((error: Error) => {
       if (error instanceof UserError) return send(response, 400, 'text/plain', error.message);
@@ -71,7 +71,9 @@ async function respond(
 /** Names that always mean this machine. Any port is accepted, because an ssh tunnel may use another one. */
 const LOOPBACK = /^(127\.0\.0\.1|localhost|\[::1\])(:\d+)?$/i;
 
-const BAD_TOKEN = asCalled('the token is missing or wrong: open the address that "npm run explore" printed');
+const BAD_TOKEN = adaptCommands(
+  'the token is missing or wrong: open the address that "npm run explore" printed',
+);
 
 function matchesSecret(received: string | null | undefined, expected: string): boolean {
   const [a, b] = [Buffer.from(received ?? ''), Buffer.from(expected)];

@@ -1,8 +1,8 @@
-import { csvOf } from '../results/derived/estimates.js';
+import { estimatesCsv } from '../results/derived/estimates.js';
 import { loadCurve } from '../results/derived/load-curve.js';
 import { figure } from './parts/figure.js';
 import { curvesOf, loadSpec } from './parts/load-plot.js';
-import { capital, LATENCY_LABELS, latencyMeasureFor, loadWords, number } from './parts/words.js';
+import { capitalize, LATENCY_LABELS, latencyMeasureFor, loadWords, number } from './parts/words.js';
 
 export default figure({
   name: 'baseline',
@@ -17,10 +17,10 @@ export default figure({
     const latency = latencyMeasureFor(points[0]!);
     return loadSpec(curves, [
       ['Answers a second', ({ served }) => served],
-      [`${capital(LATENCY_LABELS[latency])} (ms)`, ({ estimates }) => estimates[latency]],
+      [`${capitalize(LATENCY_LABELS[latency])} (ms)`, ({ estimates }) => estimates[latency]],
     ]);
   },
-  tables: ({ points }) => csvOf(points, 'answered', 'mean_ms', 'p99_ms'),
+  tables: ({ points }) => estimatesCsv(points, 'answered', 'mean_ms', 'p99_ms'),
   caption: ({ points, served_all, capacity_unsure }) => {
     const best = points.reduce((a, b) => (b.served.value > a.served.value ? b : a));
     const peakWords = `${number(best.served.value)} ${best.kind}s a second`;

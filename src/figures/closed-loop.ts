@@ -2,7 +2,7 @@ import { type LoopPair, loopPairs } from '../results/derived/latency-distributio
 import { PERCENT_LABEL, plotTitle, powersOfTen, styleEncoding } from './parts/axis.js';
 import { figure, type Plot, type Spec } from './parts/figure.js';
 import { settingLabels } from './parts/labels.js';
-import { faultOnRole, listed, p99Words, round } from './parts/words.js';
+import { commaList, faultOnRole, p99Words, round } from './parts/words.js';
 
 const LOOPS = [
   { loop: 'open', name: 'open loop', colour: '$published' },
@@ -40,7 +40,7 @@ function spec(pairs: LoopPair[]): Spec {
     );
     return {
       height: 44,
-      title: plotTitle(listed(faultOnRole(pair.open[0]!), settingLabel(pair.open[0]!))),
+      title: plotTitle(commaList(faultOnRole(pair.open[0]!), settingLabel(pair.open[0]!))),
       data: { values: lines },
       mark: { type: 'line', strokeWidth: 1.4, interpolate: 'monotone' },
       encoding: {

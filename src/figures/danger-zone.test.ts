@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { type Sweep, sweeps } from '../results/derived/sweep.js';
-import { openClient } from '../testing/open-client.js';
+import { openClientDataset } from '../testing/open-client.js';
 import dangerZone from './danger-zone.js';
 
 test('two releases have plots with different titles', async (context) => {
-  const client = await openClient(context);
+  const client = await openClientDataset(context);
   const of = (all: readonly Sweep[], debian_release: string) =>
     all.map((one) => ({ ...one, debian_release }));
   const trixie = of(await sweeps(client), 'trixie');

@@ -1,12 +1,12 @@
 import { csv } from '../common/csv.js';
 import { groupBy } from '../common/group.js';
 import { KINDS } from '../results/derived/levels.js';
-import { DANGER_LEVELS, type Sweep, sweeps } from '../results/derived/sweep.js';
+import { CRITICAL_SHARES, type Sweep, sweeps } from '../results/derived/sweep.js';
 import { severityRank } from '../vocabulary/faults.js';
 import { plotTitle } from './parts/axis.js';
 import { figure, type Plot } from './parts/figure.js';
 import { settingLabels } from './parts/labels.js';
-import { faultOnRole, listed, number, percent, round, severityWords } from './parts/words.js';
+import { commaList, faultOnRole, number, percent, round, severityWords } from './parts/words.js';
 
 /** A smaller share of unserved requests is shown as 0 %. */
 const MIN_SHARE = 0.005;
@@ -25,10 +25,10 @@ export default figure<Sweep[]>({
   tables: (all) => {
     const rows = all.flatMap((sweep) =>
       KINDS.flatMap((kind) =>
-        Object.entries(sweep.danger[kind] ?? {}).map(([level, { value, low, high }]) => ({
+        Object.entries(sweep.criticalSeverities[kind] ?? {}).map(([level, { value, low, high }]) => ({
           ...sweep,
-          ...{ role: sweep.target_role, reads: round(sweep.reads), unit: sweep.severity_unit, kind },
-          ...{ level: DANGER_LEVELS[level as keyof typeof DANGER_LEVELS], severity: value, low, high },
+          ...{ role: sweep.target_role, reads: round(sweep.readShare), unit: sweep.severity_unit, kind },
+          ...{ level: CRITICAL_SHARES[level as keyof typeof CRITICAL_SHARES], severity: value, low, high },
         })),
       ),
     );
@@ -39,7 +39,7 @@ export default figure<Sweep[]>({
     return { csv: csv(columns, rows) };
   },
   caption: (all) => {
-    const worst = unservedShares(all).find(({ lost }) => lost >= DANGER_LEVELS.half);
+    const worst = unservedShares(all).find(({ lost }) => lost >= CRITICAL_SHARES.half);
     if (!worst) return 'No fault here cost clients half of their reads, or half of their writes.';
     const isOnFollower = (one: Sweep) => one.fault === worst.fault && one.target_role === 'follower';
     const plotted = groupByTitle(all).flatMap(([, group]) => group);
@@ -48,12 +48,12 @@ export default figure<Sweep[]>({
   },
 });
 
-/** Returns the share of requests that were not served (`lost`), for each severity and kind of request. */
+/** Returns the share of requests that were not served, for each severity and kind of request. */
 function unservedShares(all: readonly Sweep[]) {
   return all.flatMap((sweep) =>
     sweep.points.flatMap((point) =>
       KINDS.flatMap((kind) => {
-        const lost = point[kind]?.lost.value;
+        const lost = point[kind]?.during.value;
         return lost === undefined ? [] : { ...sweep, severity: point.severity, kind, lost };
       }),
     ),
@@ -63,10 +63,10 @@ function unservedShares(all: readonly Sweep[]) {
 /** Groups the sweeps by the title of their plot. Drops plots in which nearly all requests were served, unless no plot would remain. */
 function groupByTitle(all: readonly Sweep[]): [title: string, same: Sweep[]][] {
   const settingLabel = settingLabels(all);
-  const mix = ({ reads }: Sweep) => `${Math.round(100 * reads)} % reads`;
+  const mix = ({ readShare }: Sweep) => `${Math.round(100 * readShare)} % reads`;
   const mixesDiffer = new Set(all.map(mix)).size > 1;
   const titleOf = (one: Sweep) =>
-    listed(faultOnRole({ ...one, severity: null }), mixesDiffer && mix(one), settingLabel(one));
+    commaList(faultOnRole({ ...one, severity: null }), mixesDiffer && mix(one), settingLabel(one));
   const groups = [...groupBy(all, titleOf)];
   const costly = groups.filter(([, group]) => unservedShares(group).some(({ lost }) => lost >= MIN_SHARE));
   return costly.length > 0 ? costly : groups;

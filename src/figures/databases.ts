@@ -1,7 +1,7 @@
 import { groupBy } from '../common/group.js';
-import { type Loss, losses, takesLeader } from '../results/derived/losses.js';
+import { causesLeaderLoss, type LeaderLoss, leaderLosses } from '../results/derived/losses.js';
 import { DATABASES, databaseLabel } from '../vocabulary/databases.js';
-import { LOSSES } from '../vocabulary/faults.js';
+import { UNAVAILABILITY_FAULTS } from '../vocabulary/faults.js';
 import { plotTitle } from './parts/axis.js';
 import { figure, MissingData } from './parts/figure.js';
 import { faultLabels } from './parts/labels.js';
@@ -12,15 +12,17 @@ import { faultOnRole, faultVariantWords } from './parts/words.js';
 const MIN_WAIT_S = 1;
 
 /** The query returns a list of leader losses for each fault, in the order of `DATABASES`. */
-export default figure<Loss[][]>({
+export default figure<LeaderLoss[][]>({
   name: 'databases',
   order: 54,
   title: 'How long clients of each database wait when the leader is lost',
   question: 'How long do clients of each database wait when the leader is lost?',
   query: async (data) => {
-    const hasShortTimeouts = (one: Loss) => JSON.parse(one.node_settings ?? '{}').timeouts === 'short';
-    const leaderLosses = (await losses(data)).filter((one) => takesLeader(one) && !hasShortTimeouts(one));
-    const comparable = [...groupBy(leaderLosses, faultVariantWords).values()].filter(
+    const hasShortTimeouts = (one: LeaderLoss) => JSON.parse(one.node_settings ?? '{}').timeouts === 'short';
+    const losses = (await leaderLosses(data)).filter(
+      (one) => causesLeaderLoss(one) && !hasShortTimeouts(one),
+    );
+    const comparable = [...groupBy(losses, faultVariantWords).values()].filter(
       (group) =>
         new Set(group.map(({ database }) => database)).size > 1 &&
         group.some((one) => medianWaitS(one) > MIN_WAIT_S),
@@ -29,7 +31,7 @@ export default figure<Loss[][]>({
       throw new MissingData(
         'no loss of the leader that was measured with two databases and made clients wait over 1 s',
       );
-    const rankOf = ({ database }: Loss) => Object.keys(DATABASES).indexOf(database ?? 'dqlite');
+    const rankOf = ({ database }: LeaderLoss) => Object.keys(DATABASES).indexOf(database ?? 'dqlite');
     return comparable
       .map((group) => group.toSorted((a, b) => rankOf(a) - rankOf(b)))
       .sort((a, b) => Math.max(...a.map(medianWaitS)) - Math.max(...b.map(medianWaitS)));
@@ -37,7 +39,7 @@ export default figure<Loss[][]>({
   spec: (groups) => {
     const fullLabel = faultLabels(groups.flat());
     // the labels leave out the fault, because the title of each plot names it
-    const label = (one: Loss) => fullLabel(one).replace(`${faultVariantWords(one)}, `, '');
+    const label = (one: LeaderLoss) => fullLabel(one).replace(`${faultVariantWords(one)}, `, '');
     const totalRows = groups.flat().length;
     return {
       spacing: 8,
@@ -53,11 +55,13 @@ export default figure<Loss[][]>({
   },
   caption: (groups) => {
     // describes the simplest fault that was measured. The list of faults begins with the simplest, a crash
-    const [simplest = groups[0]!] = LOSSES.flatMap((kind) => groups.filter(([one]) => one!.fault === kind));
+    const [simplest = groups[0]!] = UNAVAILABILITY_FAULTS.flatMap((kind) =>
+      groups.filter(([one]) => one!.fault === kind),
+    );
     const [shortest, ...others] = simplest.toSorted((a, b) => medianWaitS(a) - medianWaitS(b));
     // compares two different databases, although each can have several rows, such as one for each release
     const longest = others.findLast(({ database }) => database !== shortest!.database) ?? others.at(-1)!;
-    const waitText = (one: Loss) => `${serviceWaitWords(one)} with ${databaseLabel(one)}`;
+    const waitText = (one: LeaderLoss) => `${serviceWaitWords(one)} with ${databaseLabel(one)}`;
     return `${faultOnRole(shortest!)}: clients wait ${waitText(shortest!)}, and ${waitText(longest)}.`;
   },
 });

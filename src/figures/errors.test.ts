@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { openLoads } from '../testing/open-client.js';
+import { openDatasetOfLoads } from '../testing/open-client.js';
 import errors from './errors.js';
 
 test('runs without a fault are only shown if they have the same kind of loop', async (context) => {
@@ -9,7 +9,10 @@ test('runs without a fault are only shown if they have the same kind of loop', a
     run: { scenario: 'crash', fault: 'crash', target_role: 'leader' },
   } as const;
   const labels = async (arrivals: 'open' | 'closed') => {
-    const data = await openLoads(context, { crash, usual: { run: { scenario: 'baseline' }, arrivals } });
+    const data = await openDatasetOfLoads(context, {
+      crash,
+      usual: { run: { scenario: 'baseline' }, arrivals },
+    });
     return JSON.stringify(errors.spec(await errors.query(data, {})));
   };
   assert.match(await labels('open'), /No fault/);

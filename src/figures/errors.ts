@@ -1,14 +1,14 @@
 import { groupBy } from '../common/group.js';
-import { mainSetting, ofOneDatabase } from '../results/core/setting.js';
+import { keepOneDatabase, mainSetting } from '../results/core/setting.js';
 import { isControl } from '../results/derived/baseline.js';
-import { csvOf, type Estimates, values } from '../results/derived/estimates.js';
+import { absoluteEstimates, type Estimates, estimatesCsv } from '../results/derived/estimates.js';
 import { KINDS, type Kind, OUTCOME_SHARES, type OutcomeShare } from '../results/derived/levels.js';
 import { NO_FAULT, severityRank } from '../vocabulary/faults.js';
 import { minRowHeight, PERCENT_LABEL, plotHeading, rowAxis, styleEncoding } from './parts/axis.js';
 import { figure, MissingData, type Plot, type Queryable, type Spec } from './parts/figure.js';
 import { faultLabels, wrapLabel } from './parts/labels.js';
 import { textsAtRight } from './parts/layers.js';
-import { capital, faultOnRole, faultVariantWords, percent, round } from './parts/words.js';
+import { capitalize, faultOnRole, faultVariantWords, percent, round } from './parts/words.js';
 
 const OUTCOMES = Object.keys(OUTCOME_SHARES) as OutcomeShare[];
 /**
@@ -28,7 +28,7 @@ export default figure<Estimates[]>({
   question: 'What becomes of requests while a fault lasts: in time, late, refused, in doubt or never sent?',
   query,
   spec,
-  tables: (all) => csvOf(all, ...OUTCOMES),
+  tables: (all) => estimatesCsv(all, ...OUTCOMES),
   caption: (all) => {
     const worst = all.reduce((a, b) => (servedShare(b) < servedShare(a) ? b : a));
     const deadline = worst.arrivals === 'open' ? ' within 1 s' : '';
@@ -44,7 +44,7 @@ export default figure<Estimates[]>({
 async function query(data: Queryable): Promise<Estimates[]> {
   // a dataset can have several workloads and releases: this figure shows the same ones as the other figures
   const { workload, debian_release } = await mainSetting(data);
-  const candidates = ofOneDatabase(await values(data)).filter(
+  const candidates = keepOneDatabase(await absoluteEstimates(data)).filter(
     (one) =>
       one.estimates.unknown &&
       !isControl(one) &&
@@ -110,7 +110,7 @@ function spec(all: readonly Estimates[]): Spec {
     const y = rowAxis(labels, i === 0);
     return {
       height: { step: Math.max(16, minRowHeight(labels)) },
-      title: plotHeading(`${capital(kind)}s`),
+      title: plotHeading(`${capitalize(kind)}s`),
       layer: [
         {
           data: { values: bars.filter((bar) => bar.kind === kind) },

@@ -1,14 +1,14 @@
-import { longestSilence, type RequestPoint, requestPoints } from '../results/runs/request-points.js';
-import { exampleRuns, namesIn, type OneRun, runByName } from '../results/runs/run.js';
+import { longestGapS, type RequestPoint, requestPoints } from '../results/runs/request-points.js';
+import { exampleRuns, type RunDetails, runByName, splitRunNames } from '../results/runs/run.js';
 import { DURATION_LABEL, powersOfTen } from './parts/axis.js';
 import { figure, type Layer, type Plot, type Spec } from './parts/figure.js';
 import { databaseLabels, wrapLabel } from './parts/labels.js';
 import { layersWithRows, legendLayer } from './parts/layers.js';
 import { faultWindowLayer, secondsAxis, WINDOW_MARK } from './parts/run.js';
-import { durationWords, faultOnRole, listed, roleAndFaultWords, round } from './parts/words.js';
+import { commaList, durationWords, faultOnRole, roleAndFaultWords, round } from './parts/words.js';
 
 interface RunRequests {
-  run: OneRun;
+  run: RunDetails;
   points: RequestPoint[];
   /** The longest time in which no request succeeded; null if unknown. */
   outageS: number | null;
@@ -34,13 +34,13 @@ export default figure<RunRequests[]>({
   ofRun: true,
   query: async (data, { run: names }) => {
     const runs = names
-      ? await Promise.all((await namesIn(data, names)).map((name) => runByName(data, name)))
+      ? await Promise.all((await splitRunNames(data, names)).map((name) => runByName(data, name)))
       : await exampleRuns(data);
     return Promise.all(
       runs.map(async (run) => ({
         run,
         points: await requestPoints(data, run),
-        outageS: await longestSilence(data, run),
+        outageS: await longestGapS(data, run),
       })),
     );
   },
@@ -91,7 +91,7 @@ function spec(all: readonly RunRequests[]): Spec {
   const duration_s = Math.max(...all.map(({ run }) => run.duration_s));
   const plot = (one: RunRequests, i: number): Plot => {
     const { run } = one;
-    const title = listed(roleAndFaultWords(run), databaseOf(run));
+    const title = commaList(roleAndFaultWords(run), databaseOf(run));
     const isLast = i === all.length - 1;
     const x = { ...secondsAxis({ duration_s }, isLast), field: 's' };
     const endNotes = run.duration_s < duration_s ? [{ s: run.duration_s, text: 'end of this run' }] : [];

@@ -1,9 +1,9 @@
 import { evidenceByRun, type NodeUse, nodeUse } from '../results/runs/evidence.js';
-import { type OneRun, runByName, typicalRun } from '../results/runs/run.js';
-import { isEvidence } from '../vocabulary/evidence.js';
+import { type RunDetails, runByName, typicalRun } from '../results/runs/run.js';
+import { confirmsFault } from '../vocabulary/evidence.js';
 import { FAULT_KINDS } from '../vocabulary/faults.js';
 import { PERCENT_LABEL, plotHeading, styleEncoding } from './parts/axis.js';
-import { figure, MissingData, orNone, type Plot, type Queryable, type Spec } from './parts/figure.js';
+import { figure, MissingData, orEmpty, type Plot, type Queryable, type Spec } from './parts/figure.js';
 import { layersWithRows } from './parts/layers.js';
 import { faultWindowLayer, secondsAxis } from './parts/run.js';
 import { evidenceWords, MB, roleAndFaultWords, round } from './parts/words.js';
@@ -30,7 +30,7 @@ export default figure({
   },
   spec: ({ run, use }) => spec(run, use),
   caption: ({ run, evidence }) => {
-    const confirmation = run.fault_confirmed && evidence.find(isEvidence);
+    const confirmation = run.fault_confirmed && evidence.find(confirmsFault);
     return confirmation
       ? `The fault took effect: ${evidenceWords(confirmation)}.`
       : `What each node used in run ${run.run_id}.`;
@@ -38,17 +38,17 @@ export default figure({
 });
 
 /** Chooses a run with a fault. Prefers a CPU limit or a memory limit, and then a fault on a follower. */
-async function chooseRun(data: Queryable): Promise<OneRun> {
+async function chooseRun(data: Queryable): Promise<RunDetails> {
   const limits = FAULT_KINDS.filter((kind) => kind.endsWith('-limit'));
   for (const kinds of [limits, FAULT_KINDS])
     for (const role of ['follower', 'leader', 'newcomer', 'several']) {
-      const [run] = await orNone(typicalRun(data, kinds, role).then((one) => [one]));
+      const [run] = await orEmpty(typicalRun(data, kinds, role).then((one) => [one]));
       if (run) return run;
     }
   throw new MissingData('no usable run with a fault');
 }
 
-function spec(run: OneRun, use: readonly NodeUse[]): Spec {
+function spec(run: RunDetails, use: readonly NodeUse[]): Spec {
   const targets = run.target_node?.split(';') ?? [];
   const groupOf = (node: string) => (targets.includes(node) ? 'target' : node === 'client' ? node : 'others');
   const values = use.map(({ node, ...one }) => ({

@@ -1,14 +1,14 @@
 import { groupBy } from '../common/group.js';
-import { mainSetting, ofOneDatabase, repeats2022 } from '../results/core/setting.js';
+import { keepOneDatabase, mainSetting, repeats2022 } from '../results/core/setting.js';
 import type { Configuration } from '../results/derived/configurations.js';
-import { type Estimates, ratios } from '../results/derived/estimates.js';
+import { type Estimates, ratioEstimates } from '../results/derived/estimates.js';
 import { effectsCsv, type FaultRow, hardestEffects } from '../results/derived/hardest-effects.js';
-import { losses } from '../results/derived/losses.js';
-import { isPublishedAs, type Published, published } from '../results/derived/published.js';
+import { leaderLosses } from '../results/derived/losses.js';
+import { matchesPublished, type PublishedValue, published } from '../results/derived/published.js';
 import { type FaultKind, severityRank } from '../vocabulary/faults.js';
 import { type FaultPlot, faultCaption, faultSpec } from './parts/fault-plot.js';
-import { figure, MissingData, orNone, type Queryable } from './parts/figure.js';
-import { capital, onRole } from './parts/words.js';
+import { figure, MissingData, orEmpty, type Queryable } from './parts/figure.js';
+import { capitalize, onRole } from './parts/words.js';
 
 /** These figures show all faults on one role. */
 const ROLE_FIGURES = [
@@ -45,7 +45,7 @@ const FIGURES = [
   ...ROLE_FIGURES.map((one) => ({
     ...one,
     fault: null,
-    title: `${capital(one.measure)} with a fault ${onRole(one.role)}`,
+    title: `${capitalize(one.measure)} with a fault ${onRole(one.role)}`,
     question: `${MEASURES[one.measure].question} with a fault ${onRole(one.role)}?`,
   })),
   ...SEVERITY_FIGURES.map((one) => ({ ...one, role: 'leader', measure: 'throughput' }) as const),
@@ -57,7 +57,7 @@ export default FIGURES.map(({ role, measure, fault, ...metadata }) =>
     file: 'faults',
     query: async (data, { without2022 }) => {
       const of2022 = without2022 ? [] : published().filter((one) => one.figure === metadata.name);
-      if (fault) return { role, measure, rows: rowsBySeverity(await ratios(data), fault, of2022) };
+      if (fault) return { role, measure, rows: rowsBySeverity(await ratioEstimates(data), fault, of2022) };
       return { role, measure, rows: await rowsByFault(data, role, of2022) };
     },
     spec: faultSpec,
@@ -66,13 +66,13 @@ export default FIGURES.map(({ role, measure, fault, ...metadata }) =>
   }),
 );
 
-async function rowsByFault(data: Queryable, role: FaultPlot['role'], of2022: Published[]) {
+async function rowsByFault(data: Queryable, role: FaultPlot['role'], of2022: PublishedValue[]) {
   // if several releases were measured, prefer the one that the other figures show
   const { debian_release } = await mainSetting(data);
   const preference = (one: Configuration) => Number(one.debian_release === debian_release);
-  const effects = (await ratios(data)).toSorted((a, b) => preference(b) - preference(a));
-  const leaderLosses = (await orNone(losses(data))).sort((a, b) => preference(b) - preference(a));
-  const rows = hardestEffects(effects, leaderLosses, role, of2022);
+  const effects = (await ratioEstimates(data)).toSorted((a, b) => preference(b) - preference(a));
+  const losses = (await orEmpty(leaderLosses(data))).sort((a, b) => preference(b) - preference(a));
+  const rows = hardestEffects(effects, losses, role, of2022);
   if (rows.length > 0) return rows;
   throw new MissingData(
     `no usable run with a fault ${onRole(role)}, or no equally long run without a fault: add the scenario “baseline” to the campaign`,
@@ -80,8 +80,8 @@ async function rowsByFault(data: Queryable, role: FaultPlot['role'], of2022: Pub
 }
 
 /** Returns a row for each severity of a fault on the leader, the mildest first. Each row has the configuration with the most trials. */
-function rowsBySeverity(all: readonly Estimates[], fault: FaultKind, of2022: Published[]): FaultRow[] {
-  const onLeader = ofOneDatabase(all.filter((one) => one.fault === fault && one.target_role === 'leader'));
+function rowsBySeverity(all: readonly Estimates[], fault: FaultKind, of2022: PublishedValue[]): FaultRow[] {
+  const onLeader = keepOneDatabase(all.filter((one) => one.fault === fault && one.target_role === 'leader'));
   const groups = [...groupBy(onLeader, ({ severity }) => severity)].sort(
     ([a], [b]) => severityRank(fault, a) - severityRank(fault, b),
   );
@@ -93,7 +93,7 @@ function rowsBySeverity(all: readonly Estimates[], fault: FaultKind, of2022: Pub
     const configuration = group.reduce((a, b) => (b.trials.length > a.trials.length ? b : a));
     const values2022 = repeats2022(configuration) ? of2022.filter((one) => one.fault === fault) : [];
     const exactMatch = (rows: readonly Estimates[]) =>
-      values2022.find((value) => isPublishedAs(rows[0]!, value));
+      values2022.find((value) => matchesPublished(rows[0]!, value));
     // if the dataset has none of the severities of 2022, they are paired by rank: the hardest with the hardest, and so on
     const match = groups.some(([, rows]) => exactMatch(rows))
       ? exactMatch(group)

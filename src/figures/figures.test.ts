@@ -2,13 +2,13 @@ import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { after, test } from 'node:test';
 import { packagePath } from '../common/paths.js';
-import { askEither, openClient } from '../testing/open-client.js';
+import { openClientDataset, queryFigureInAny } from '../testing/open-client.js';
 import { openSynthetic } from '../testing/synthetic-dataset.js';
 import { figures } from './index.js';
 import { captionsOf } from './parts/figure.js';
 
 const benchmark = await openSynthetic({ after }, { operations: 60_000 });
-const client = await openClient({ after });
+const client = await openClientDataset({ after });
 
 test('figures have different names and places, and each has a file', () => {
   const names = figures.map((one) => one.name);
@@ -28,7 +28,7 @@ test('a question ends with a question mark, and a title without a full stop', ()
 
 for (const figure of figures) {
   test(`${figure.name}: the same answer gives the same spec, and captions are complete sentences`, async () => {
-    const answer = await askEither(figure, benchmark, client);
+    const answer = await queryFigureInAny(figure, benchmark, client);
     const before = JSON.stringify(answer);
     const spec = JSON.stringify(figure.spec(answer));
     assert.equal(JSON.stringify(figure.spec(answer)), spec);
@@ -47,7 +47,7 @@ for (const figure of figures) {
 // `published` compares dqlite with the dqlite of 2022
 for (const figure of figures.filter(({ name, drawnAs }) => !drawnAs && name !== 'published')) {
   test(`${figure.name}: picture and caption name the database, unless it is dqlite`, async () => {
-    const answer = JSON.stringify(await askEither(figure, benchmark, client));
+    const answer = JSON.stringify(await queryFigureInAny(figure, benchmark, client));
     const of = (database: string) =>
       JSON.parse(answer, (name, value) => (name === 'database' ? database : value));
     for (const [database, named] of [

@@ -1,12 +1,12 @@
 import { groupBy } from '../common/group.js';
-import { ofOneDatabase } from '../results/core/setting.js';
-import { type Distribution, distributions } from '../results/derived/latency-distributions.js';
+import { keepOneDatabase } from '../results/core/setting.js';
+import { type Distribution, latencyDistributions } from '../results/derived/latency-distributions.js';
 import { KINDS, type Kind } from '../results/derived/levels.js';
-import { LOSSES, NO_FAULT, severityRank } from '../vocabulary/faults.js';
+import { NO_FAULT, severityRank, UNAVAILABILITY_FAULTS } from '../vocabulary/faults.js';
 import { DURATION_LABEL, powersOfTen, styleEncoding } from './parts/axis.js';
 import { figure, type Plot, type Queryable, type Spec } from './parts/figure.js';
 import { faultLabels } from './parts/labels.js';
-import { capital, faultOnRole, faultVariantWords, onRole, p99Words, round } from './parts/words.js';
+import { capitalize, faultOnRole, faultVariantWords, onRole, p99Words, round } from './parts/words.js';
 
 /** More lines in one plot would be hard to tell apart. */
 const MAX_FAULTS = 2;
@@ -38,7 +38,7 @@ export default figure<Distribution[]>({
 
 /** Returns for each role the faults with the longest waits, at their hardest severity, and the runs without a fault. */
 async function query(data: Queryable): Promise<Distribution[]> {
-  const all = ofOneDatabase(await distributions(data));
+  const all = keepOneDatabase(await latencyDistributions(data));
   const rankOf = ({ fault, severity }: Distribution) => severityRank(fault, severity);
   return (['leader', 'follower'] as const).flatMap((role) => {
     const withFault = all.filter((one) => one.role === role && one.fault !== NO_FAULT);
@@ -57,7 +57,7 @@ async function query(data: Queryable): Promise<Distribution[]> {
 /** Gives a fault the same colour in every dataset. */
 function colourOf(fault: string): string {
   if (fault === NO_FAULT) return '$line';
-  if ((LOSSES as readonly string[]).includes(fault)) return '$published';
+  if ((UNAVAILABILITY_FAULTS as readonly string[]).includes(fault)) return '$published';
   if (fault.startsWith('cpu')) return '$strong';
   return fault.startsWith('network') ? '$second' : '$third';
 }
@@ -95,7 +95,7 @@ function spec(all: readonly Distribution[]): Spec {
   const plot = (role: string, kind: Kind): Plot => ({
     height: roles.length > 1 ? 44 : 62,
     title: {
-      text: `${capital(kind)}s, fault ${onRole(role)}`,
+      text: `${capitalize(kind)}s, fault ${onRole(role)}`,
       fontSize: 9,
       offset: 4,
     },

@@ -1,16 +1,21 @@
-import { capital } from '../common/capital.js';
+import { capitalize } from '../common/capital.js';
 import { groupBy } from '../common/group.js';
 import type { Estimate } from '../results/core/interval.js';
-import { COMPARABLE, ofOneDatabase } from '../results/core/setting.js';
+import { keepOneDatabase, SETTING_COLUMNS } from '../results/core/setting.js';
 import { isControl } from '../results/derived/baseline.js';
 import type { Configuration } from '../results/derived/configurations.js';
-import { csvOf, type Estimates, ratios, values } from '../results/derived/estimates.js';
+import {
+  absoluteEstimates,
+  type Estimates,
+  estimatesCsv,
+  ratioEstimates,
+} from '../results/derived/estimates.js';
 import { KINDS, type Kind } from '../results/derived/levels.js';
-import { losses, takesLeader } from '../results/derived/losses.js';
-import { lengthOf } from '../results/derived/trials.js';
+import { causesLeaderLoss, leaderLosses } from '../results/derived/losses.js';
+import { faultDurationS } from '../results/derived/trials.js';
 import { severityRank } from '../vocabulary/faults.js';
 import { minRowHeight, noteBelow, plotHeading, rowAxis } from './parts/axis.js';
-import { figure, MissingData, orNone, type Plot, type Queryable, type Spec } from './parts/figure.js';
+import { figure, MissingData, orEmpty, type Plot, type Queryable, type Spec } from './parts/figure.js';
 import { faultLabels, wrapLabel } from './parts/labels.js';
 import { dumbbells, layersWithRows, outlinedTexts } from './parts/layers.js';
 import { faultOnRole, faultVariantWords, outageWords, percent, round, scaleEstimate } from './parts/words.js';
@@ -40,7 +45,7 @@ export default figure<Service[]>({
   question: 'Does it matter whether a fault is on the leader or on a follower?',
   query,
   spec,
-  tables: (all) => csvOf(all, 'served', 'in_time'),
+  tables: (all) => estimatesCsv(all, 'served', 'in_time'),
   caption: (all) => {
     const worst = all
       .filter(({ target_role }) => target_role === 'leader')
@@ -62,8 +67,8 @@ function servedShare({ served, wait }: Service): number {
 
 /** Returns the costliest faults, each at the hardest severity that was measured both on the leader and on a follower. */
 async function query(data: Queryable): Promise<Service[]> {
-  const absolute = await values(data);
-  const withShare = (await ratios(data))
+  const absolute = await absoluteEstimates(data);
+  const withShare = (await ratioEstimates(data))
     .filter((one) => !isControl(one) && one.target_role in MARKS)
     .flatMap((one): Service[] => {
       const { served } = one.estimates;
@@ -71,13 +76,13 @@ async function query(data: Queryable): Promise<Service[]> {
       const match = absolute.find(({ trials, kind }) => trials === one.trials && kind === one.kind);
       return match?.estimates.in_time ? [{ ...match, served: match.estimates.in_time }] : [];
     });
-  const outages = (await orNone(losses(data))).filter(takesLeader);
+  const outages = (await orEmpty(leaderLosses(data))).filter(causesLeaderLoss);
   const withOutage = outages.flatMap((one) =>
     KINDS.map((kind): Service => ({ ...one, kind, rows: [], served: ZERO, wait: outageWords(one, kind) })),
   );
-  const pairColumns = [...COMPARABLE, 'workers', 'fault', 'severity'] as const;
-  const keyOf = (one: Service) => [lengthOf(one), ...pairColumns.map((name) => one[name])].join('\n');
-  const pairs = [...groupBy(ofOneDatabase([...withOutage, ...withShare]), keyOf).values()]
+  const pairColumns = [...SETTING_COLUMNS, 'workers', 'fault', 'severity'] as const;
+  const keyOf = (one: Service) => [faultDurationS(one), ...pairColumns.map((name) => one[name])].join('\n');
+  const pairs = [...groupBy(keepOneDatabase([...withOutage, ...withShare]), keyOf).values()]
     // reads, or writes, are kept only if they were measured for both roles
     .map((all) => all.filter((a) => all.some((b) => b.kind === a.kind && b.target_role !== a.target_role)))
     .filter((pair) => pair.length > 0);
@@ -122,7 +127,7 @@ function spec(all: readonly Service[]): Spec {
     } as const;
     return {
       height: { step: Math.max(15, minRowHeight(labels)) },
-      title: plotHeading(`${capital(kind)}s ${isOpen ? 'within 1 s' : 'served'}`),
+      title: plotHeading(`${capitalize(kind)}s ${isOpen ? 'within 1 s' : 'served'}`),
       layer: layersWithRows([
         ...dumbbells(ownDots, Object.values(MARKS), x, y),
         ...outlinedTexts(outageDots, { x: { ...x, field: 'value' }, y }, { dx: 7 }),

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { packagePath } from '../common/paths.js';
-import { textBoxes } from '../testing/text-boxes.js';
+import { textLayoutOf } from '../testing/text-boxes.js';
 
 for (const [figure, named] of [
   ['figures/baseline', ['reads', 'reads in 2022', '95 % interval']],
@@ -28,5 +28,5 @@ for (const [figure, named] of [
 /** Returns the texts in a committed figure. Another test compares its spec with the data. */
 async function textsOf(figure: string): Promise<string[]> {
   const spec = JSON.parse(await readFile(packagePath(`${figure}.vl.json`), 'utf8'));
-  return (await textBoxes(spec)).texts.map(({ text }) => text);
+  return (await textLayoutOf(spec)).texts.map(({ text }) => text);
 }

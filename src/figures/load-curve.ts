@@ -1,5 +1,5 @@
 import { meanOf } from '../results/core/interval.js';
-import { csvOf } from '../results/derived/estimates.js';
+import { estimatesCsv } from '../results/derived/estimates.js';
 import { loadCurve } from '../results/derived/load-curve.js';
 import { figure, MissingData } from './parts/figure.js';
 import { type Curve, type CurvePoint, curvesOf, loadSpec } from './parts/load-plot.js';
@@ -28,7 +28,7 @@ export default figure({
       ['Throughput (lowest load = 1)', ({ relative }) => relative.answered],
       ['Latency (lowest load = 1)', ({ relative }) => relative.mean_ms],
     ]),
-  tables: ({ points }) => csvOf(points, 'answered', 'mean_ms'),
+  tables: ({ points }) => estimatesCsv(points, 'answered', 'mean_ms'),
   caption: ({ curves }) => {
     const msOf = (one: CurvePoint) => one.estimates.mean_ms!.value;
     const latencyGrowth = ({ points }: Curve) => msOf(points.at(-1)!) / msOf(points[0]!);

@@ -1,6 +1,6 @@
 import { mainSetting } from '../results/core/setting.js';
-import type { Waited } from '../results/core/waits.js';
-import { type Loss, losses } from '../results/derived/losses.js';
+import type { Wait } from '../results/core/waits.js';
+import { type LeaderLoss, leaderLosses } from '../results/derived/losses.js';
 import { figure, MissingData } from './parts/figure.js';
 import { faultLabels, wrapLabel } from './parts/labels.js';
 import { medianTrial, medianWaitS, outageRows, waitForService } from './parts/outage-rows.js';
@@ -13,22 +13,22 @@ const MAX_LINE_LENGTH = 30;
 const MIN_WAIT_S = 0.05;
 
 /** Shifts the waits to count from the leader loss instead of the injection, because some faults take the leader away only after a while. */
-function fromLeaderLoss(one: Loss): Loss {
+function fromLeaderLoss(one: LeaderLoss): LeaderLoss {
   const recovered = one.recovered.map((trial) => {
-    const shift = ({ time, censored }: Waited) => ({ time: Math.max(0, time - trial.lost_s), censored });
+    const shift = ({ time, censored }: Wait) => ({ time: Math.max(0, time - trial.lost_s), censored });
     const { newLeader, served, back } = trial;
     return { ...trial, newLeader: shift(newLeader), served: shift(served), back: back && shift(back) };
   });
   return { ...one, recovered };
 }
 
-export default figure<Loss[]>({
+export default figure<LeaderLoss[]>({
   name: 'outage-anatomy',
   order: 55,
   title: 'How long clients wait when the leader is lost',
   question: 'How long do clients wait when the leader is lost, and for what?',
   query: async (data) => {
-    const all = (await losses(data))
+    const all = (await leaderLosses(data))
       .map(fromLeaderLoss)
       .filter(({ recovered }) => recovered.some(({ served }) => served.time > MIN_WAIT_S));
     // too many rows are narrowed down to the release that the other figures show, and then to the campaign that they show
@@ -47,12 +47,13 @@ export default figure<Loss[]>({
     // if all rows have the same fault, the axis names it, and the labels do not
     const commonFault = others.length === 0 && all.length > 1 ? fault! : null;
     const fullLabel = faultLabels(all);
-    const labelOf = (one: Loss) => wrapLabel(fullLabel(one).replace(`${commonFault}, `, ''), MAX_LINE_LENGTH);
+    const labelOf = (one: LeaderLoss) =>
+      wrapLabel(fullLabel(one).replace(`${commonFault}, `, ''), MAX_LINE_LENGTH);
     const title = `Seconds after the leader was lost${commonFault ? `: ${uncapitalize(commonFault)}` : ''}`;
     return outageRows(all, labelOf, title);
   },
   caption: (all) => {
-    const waitAfterElection = (one: Loss) => medianWaitS(one) - medianTrial(one).newLeader.time;
+    const waitAfterElection = (one: LeaderLoss) => medianWaitS(one) - medianTrial(one).newLeader.time;
     const worst = all.toSorted((a, b) => waitAfterElection(b) - waitAfterElection(a))[0]!;
     const { newLeader, served } = medianTrial(worst);
     const end = waitForService(medianTrial(worst));

@@ -7,16 +7,20 @@ import { logTicks } from './parts/axis.js';
 import { figure, MissingData, type Plot, type Spec } from './parts/figure.js';
 import { dumbbells, layersWithRows } from './parts/layers.js';
 import {
-  methodMark,
   roleAndFaultWords,
   round,
   scaleEstimate,
-  UNPAIRED,
-  UNPAIRED_WORDS,
+  UNPAIRED_EXPLANATION,
+  UNPAIRED_MARK,
+  unpairedMark,
 } from './parts/words.js';
 
 const RATIO_MARK = { name: 'measured', shape: 'circle', fill: '$measured', size: 40 };
-const MEANS_MARK = { ...RATIO_MARK, name: `measured, means of all runs ${UNPAIRED}`, shape: 'triangle-up' };
+const MEANS_MARK = {
+  ...RATIO_MARK,
+  name: `measured, means of all runs ${UNPAIRED_MARK}`,
+  shape: 'triangle-up',
+};
 const MARK_2022 = { name: '2022', shape: 'diamond', fill: '$published', size: 24 };
 
 export default figure({
@@ -54,7 +58,7 @@ export default figure({
 function spec(rows: readonly Comparison[]): Spec {
   const dotsOf = (row: Comparison) => {
     const label = labelOf(row);
-    const { name: mark } = methodMark(row.oursRatio) ? MEANS_MARK : RATIO_MARK;
+    const { name: mark } = unpairedMark(row.oursRatio) ? MEANS_MARK : RATIO_MARK;
     return [
       { label, mark, ...scaleEstimate(row.oursRatio!) },
       { label, mark: MARK_2022.name, value: round(row.ratio), low: null, high: null },
@@ -137,7 +141,7 @@ function publishedTex(rows: readonly Comparison[]): string {
     return `${rule}${cells.map(escapeLatex).join(' & ')} \\\\`;
   });
   return `% Needs booktabs. Ratios of 2022 are relative to the baseline of 2022, and ratios measured here to the baseline measured here. Brackets have 95 % intervals over trials.
-% ${UNPAIRED}: ${UNPAIRED_WORDS}.
+% ${UNPAIRED_MARK}: ${UNPAIRED_EXPLANATION}.
 {\\scriptsize\\setlength{\\tabcolsep}{4pt}%
 \\begin{tabular}{lllrrrl}
 \\toprule
@@ -153,7 +157,7 @@ ${lines.join('\n')}
 
 function ratioWords({ value, low, high, method }: Ratio): string {
   const interval = low === null || high === null ? '' : ` [${low.toFixed(2)}, ${high.toFixed(2)}]`;
-  return `${value.toFixed(2)}${methodMark({ method })}${interval}`;
+  return `${value.toFixed(2)}${unpairedMark({ method })}${interval}`;
 }
 
 function formatValue(value: number): string {

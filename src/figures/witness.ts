@@ -3,7 +3,7 @@ import { plotHeading, styleEncoding } from './parts/axis.js';
 import { figure, type Layer, type Spec } from './parts/figure.js';
 import { layersWithRows } from './parts/layers.js';
 import { eventBars, faultWindowLayer, leadersIn, secondsAxis } from './parts/run.js';
-import { capital, roleAndFaultWords, round } from './parts/words.js';
+import { capitalize, roleAndFaultWords, round } from './parts/words.js';
 
 const BAR_STYLES = {
   read: { name: 'reads', colour: '$ok' },
@@ -36,7 +36,7 @@ export default figure<Witness>({
   query: (data, { run }) => witnessOf(data, run),
   spec,
   caption: ({ run, reason }) =>
-    `${capital(reason.split(/[:;]/)[0]!)} in run ${run.run_id}. Each bar is one of the operations that show it. The bar begins when the operation was sent, and ends with its answer.`,
+    `${capitalize(reason.split(/[:;]/)[0]!)} in run ${run.run_id}. Each bar is one of the operations that show it. The bar begins when the operation was sent, and ends with its answer.`,
 });
 
 function spec({ run, operations }: Witness): Spec {

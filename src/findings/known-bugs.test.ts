@@ -7,7 +7,7 @@ import { ingestInto } from '../testing/made-up-dataset.js';
 import { START_NS, temporaryFolder, writeCapture } from '../testing/made-up-runs.js';
 import { KNOWN_BUGS } from '../vocabulary/known-bugs.js';
 import { RELEASES } from '../vocabulary/releases.js';
-import { TABLES } from './tables.js';
+import { FINDINGS_TABLES } from './tables.js';
 
 /** Makes an operation read `result` from register 1. Operation 1 wrote 2 into it, and operation 11 wrote 12. */
 const reads = (operation: number, result: string) => (attempts: string) =>
@@ -49,14 +49,14 @@ test('a known bug is as expected if it shows in all runs of the affected release
   for (const scenario of scenarios)
     for (const release of RELEASES) {
       const there = KNOWN_BUGS.filter((bug) => bug.scenario === scenario && bug.releases.includes(release));
-      const signs = there.map(({ sign }) => sign);
+      const signs = there.map(({ symptom }) => symptom);
       const capture = captureWith(signs, { scenario, debian_release: release });
       writeCapture(join(folder, 'in', `${scenario}-${release}-t1`), capture);
     }
   await ingestInto(folder, join(folder, 'data'));
   const data = await openDataset(join(folder, 'data'));
   context.after(() => data.close());
-  const rows = await TABLES['known-bugs'].rows(data);
+  const rows = await FINDINGS_TABLES['known-bugs'].rows(data);
   assert.deepEqual(
     rows.map((row) => [row.scenario, row['as expected'], row.found]),
     KNOWN_BUGS.map(({ scenario, releases }) => [

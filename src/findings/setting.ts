@@ -1,15 +1,15 @@
 import { naturalOrder } from '../common/natural-order.js';
 import type { Row } from '../dataset/schema.js';
-import { listed } from '../figures/parts/words.js';
+import { commaList } from '../figures/parts/words.js';
 import { allRuns } from '../results/runs/run.js';
 import { databaseLabel } from '../vocabulary/databases.js';
-import { OTHER_CPU_LIMIT } from '../vocabulary/flags.js';
+import { MAX_OTHER_CPU_FRACTION } from '../vocabulary/flags.js';
 import { RELEASES, releaseRank } from '../vocabulary/releases.js';
 import { RUNTIMES } from '../vocabulary/runtimes.js';
-import type { Table } from './table.js';
+import type { FindingsTable } from './table.js';
 
 /** The software, hardware and settings of the runs. If the runs differ, a row lists all values. */
-export const settingTable: Table = {
+export const settingTable: FindingsTable = {
   title: 'What was measured, and on what',
   about:
     'The tables of the dataset are CSV and Parquet files in its folder. `datapackage.json` describes their columns. Some requests may be left out to save space. The tables in `results/` were computed from all requests. Data: CC-BY-4.0.',
@@ -25,20 +25,21 @@ export const settingTable: Table = {
       Runs: runs.length,
       'Not complete': count(({ status }) => status !== 'complete'),
       'Fault not confirmed': count((run) => run.fault_confirmed === false && run.status !== 'failed'),
-      [`Disturbed: other programs used over ${100 * OTHER_CPU_LIMIT} % of the CPU`]: count(isDisturbed),
+      [`Disturbed: other programs used over ${100 * MAX_OTHER_CPU_FRACTION} % of the CPU`]:
+        count(isDisturbed),
       Dates: distinct(({ started_at }) => started_at?.slice(0, 10) ?? null),
       Campaign: distinct((run) => run.campaign),
       Database: distinct((run) => {
         const { database_version: version, debian_release: release } = run;
         const system = release && (releaseRank(release) < RELEASES.length ? `Debian ${release}` : release);
-        return listed(`${databaseLabel(run)} ${version ?? ''}`.trim(), system);
+        return commaList(`${databaseLabel(run)} ${version ?? ''}`.trim(), system);
       }),
       'go-dqlite': distinct((run) => run.go_dqlite_version),
       'Nodes ran in': distinct(({ runtime }) => (runtime === 'unknown' ? null : RUNTIMES[runtime].label)),
       Workload: distinct(({ workload }) => (workload === 'unknown' ? null : workload)),
       'Length of a run': distinct(({ duration_s }) => `${duration_s} s`),
       Host: distinct(({ host_cpus: cpus, host_cpu_model: model, host_memory_bytes: memory }) =>
-        listed(cpus && `${cpus} CPUs`, model, memory && `${(memory / 2 ** 30).toFixed(1)} GiB memory`),
+        commaList(cpus && `${cpus} CPUs`, model, memory && `${(memory / 2 ** 30).toFixed(1)} GiB memory`),
       ),
       Kernel: distinct((run) => run.kernel),
       Results: distinct(({ source }) =>

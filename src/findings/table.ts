@@ -1,18 +1,18 @@
-import { methodMark, number, waitWords } from '../figures/parts/words.js';
+import { number, unpairedMark, waitWords } from '../figures/parts/words.js';
 import type { Estimate, Ratio } from '../results/core/interval.js';
 import type { Queryable } from '../results/core/query.js';
 import type { Waits } from '../results/core/waits.js';
 
 /** A table for pages and reports. Its rows are objects with a value for each column. */
-export interface Table {
+export interface FindingsTable {
   readonly title: string;
   /** Explains the columns. */
   readonly about: string;
   /** Returns no rows, or throws MissingData, if the dataset has no data for the table. */
-  rows(data: Queryable): Promise<Row[]>;
+  rows(data: Queryable): Promise<FindingsRow[]>;
 }
 
-export type Row = Readonly<Record<string, Cell>>;
+export type FindingsRow = Readonly<Record<string, Cell>>;
 export type Cell = string | number | null | Estimate | Ratio | Waits;
 
 /** Returns a cell as text, such as `0.97 (0.95 to 1.00)` for an estimate with its interval. */
@@ -23,7 +23,7 @@ export function cellText(cell: Cell): string {
   if ('waits' in cell) return waitWords(cell, '');
   const { value, low, high } = cell;
   const interval = low === null || high === null ? '' : ` (${formatNumber(low)} to ${formatNumber(high)})`;
-  return `${formatNumber(value)}${'method' in cell ? methodMark(cell) : ''}${interval}`;
+  return `${formatNumber(value)}${'method' in cell ? unpairedMark(cell) : ''}${interval}`;
 }
 
 function formatNumber(value: number): string {
@@ -31,6 +31,6 @@ function formatNumber(value: number): string {
 }
 
 /** Returns the names of the columns that have a value in at least one row. */
-export function columnsOf(rows: readonly Row[]): string[] {
+export function filledColumns(rows: readonly FindingsRow[]): string[] {
   return Object.keys(rows[0] ?? {}).filter((name) => rows.some((row) => row[name] !== null));
 }

@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { packagePath } from '../common/paths.js';
 import { withDataset } from '../results/core/open.js';
-import { TABLES } from './tables.js';
+import { FINDINGS_TABLES } from './tables.js';
 
 test('the severities of a fault stand from the mildest to the hardest', async () => {
-  const rows = await withDataset(packagePath('data/reference'), TABLES.faults.rows);
+  const rows = await withDataset(packagePath('data/reference'), FINDINGS_TABLES.faults.rows);
   const faults = rows.filter((row) => row['on the'] === 'follower').map(({ fault }) => String(fault));
   assert.deepEqual(
     faults.filter((fault) => fault.startsWith('CPU limit')),

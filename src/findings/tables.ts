@@ -1,34 +1,40 @@
 import { groupBy } from '../common/group.js';
 import { naturalOrder } from '../common/natural-order.js';
 import { databaseLabels, faultLabels, settingLabels } from '../figures/parts/labels.js';
-import { faultWords, listed, severityWords, UNPAIRED, UNPAIRED_WORDS } from '../figures/parts/words.js';
+import {
+  commaList,
+  faultWords,
+  severityWords,
+  UNPAIRED_EXPLANATION,
+  UNPAIRED_MARK,
+} from '../figures/parts/words.js';
 import { sumOf } from '../results/core/interval.js';
 import { MissingData } from '../results/core/query.js';
 import { repeats2022 } from '../results/core/setting.js';
-import { type Waited, waitsOf } from '../results/core/waits.js';
+import { type Wait, waitsOf } from '../results/core/waits.js';
 import { claims } from '../results/derived/claims.js';
-import { type Estimates, ratios } from '../results/derived/estimates.js';
+import { type Estimates, ratioEstimates } from '../results/derived/estimates.js';
 import { knownBugs } from '../results/derived/known-bugs.js';
-import { losses } from '../results/derived/losses.js';
+import { leaderLosses } from '../results/derived/losses.js';
 import { sweeps } from '../results/derived/sweep.js';
 import { countVerdicts, hasHistory, type RunCategory } from '../results/derived/verdict-counts.js';
 import { runWrites } from '../results/derived/writes.js';
 import { allRuns } from '../results/runs/run.js';
 import { NO_FAULT, severityRank } from '../vocabulary/faults.js';
-import { readable } from '../vocabulary/severity-units.js';
+import { displayName } from '../vocabulary/severity-units.js';
 import { settingTable } from './setting.js';
-import type { Cell, Table } from './table.js';
+import type { Cell, FindingsTable } from './table.js';
 
-const RATIO_NOTE = `Brackets have the 95 % interval of a ratio over its trials. “${UNPAIRED}” is ${UNPAIRED_WORDS}.`;
+const RATIO_NOTE = `Brackets have the 95 % interval of a ratio over its trials. “${UNPAIRED_MARK}” is ${UNPAIRED_EXPLANATION}.`;
 
 /** The tables of dataset pages and reports, by name. */
-export const TABLES = {
+export const FINDINGS_TABLES = {
   setting: settingTable,
   faults: {
     title: 'What each fault costs while it lasts',
     about: `Each value compares the time of the fault with the same seconds of runs without a fault. For example, “served” 0.50 is half the throughput, and “latency” 2.00 is twice the 99th percentile. “lost”: more than 1 in 100 requests failed. “control”: the tool that injects the fault ran, but was set to have no effect. Other severities of this fault are compared with the control. In open loops, served requests succeed within 1 s of being due. Faults that take the leader away have a table of their own, in seconds. ${RATIO_NOTE}`,
     rows: async (data) => {
-      const all = (await ratios(data)).filter(({ fault }) => fault !== NO_FAULT);
+      const all = (await ratioEstimates(data)).filter(({ fault }) => fault !== NO_FAULT);
       const labelOf = faultLabels(all);
       const sorted = all.toSorted(
         (a, b) =>
@@ -56,7 +62,7 @@ export const TABLES = {
     about:
       'Seconds from the fault until there was a new leader, until writes succeeded again, and until service was back. Service is back when 90 % of what is due succeeds within 1 s. Trials with similar times form a group, followed by its number of trials. “≥”: clients were still waiting when the fault was lifted or the run ended. “new leader” leaves out trials without a new leader. In old datasets, “served again” counts reads, too.',
     rows: async (data) => {
-      const all = await losses(data);
+      const all = await leaderLosses(data);
       const labelOf = faultLabels(all);
       return all.map((one) => ({
         'leader lost by': labelOf(one),
@@ -76,11 +82,11 @@ export const TABLES = {
     rows: async (data) => {
       const all = await sweeps(data);
       const settingOf = settingLabels(all);
-      const mixOf = ({ reads }: (typeof all)[number]) => `${Math.round(100 * reads)} % reads`;
+      const mixOf = ({ readShare }: (typeof all)[number]) => `${Math.round(100 * readShare)} % reads`;
       const hasSeveralMixes = new Set(all.map(mixOf)).size > 1;
       return all.flatMap((one) =>
         one.points.map(({ severity, trials, read, write }) => ({
-          fault: listed(
+          fault: commaList(
             faultWords(one.fault),
             severityWords({ ...one, severity }),
             hasSeveralMixes && mixOf(one),
@@ -89,8 +95,8 @@ export const TABLES = {
           'on the': one.target_role,
           'for, s': one.for_s,
           trials,
-          'reads lost': read?.lost ?? null,
-          'writes lost': write?.lost ?? null,
+          'reads lost': read?.during ?? null,
+          'writes lost': write?.during ?? null,
           'reads lost after the lift': read?.after ?? null,
           'writes lost after the lift': write?.after ?? null,
         })),
@@ -107,7 +113,7 @@ export const TABLES = {
         (run) => hasHistory(run) && !(run.repeated && run.status === 'failed'),
       );
       const databaseOf = databaseLabels(runs);
-      return [...groupBy(runs, (run) => listed(faultWords(run.fault), databaseOf(run)))]
+      return [...groupBy(runs, (run) => commaList(faultWords(run.fault), databaseOf(run)))]
         .toSorted(([a], [b]) => naturalOrder(a, b))
         .map(([fault, same]) => {
           const counts = countVerdicts(same);
@@ -174,7 +180,7 @@ export const TABLES = {
         parts.map((part, i) => ({
           claim: i === 0 ? claim : '',
           ratio:
-            readable(part.words) + part.substitutes.map((one) => `; here ${severityWords(one)}`).join(''),
+            displayName(part.words) + part.substitutes.map((one) => `; here ${severityWords(one)}`).join(''),
           'in 2022': part.published.toFixed(2),
           'holds if': `${part.is} ${part.bound.toFixed(2)}`,
           here: part.ours,
@@ -183,13 +189,13 @@ export const TABLES = {
       );
     },
   },
-} as const satisfies Record<string, Table>;
+} as const satisfies Record<string, FindingsTable>;
 
 function ratioCell(one: Estimates | undefined, measure: 'served' | 'p99_ms'): Cell {
   const ratio = one?.estimates[measure];
   return ratio === null ? 'lost' : (ratio ?? null);
 }
 
-function waitsCell(waits: readonly Waited[]): Cell {
+function waitsCell(waits: readonly Wait[]): Cell {
   return waits.length > 0 ? waitsOf(waits) : null;
 }

@@ -9,7 +9,7 @@ import { verify } from '../sharing/verify/verify.js';
 import { madeUpClient } from '../testing/made-up-client.js';
 import { ingestInto } from '../testing/made-up-dataset.js';
 import { type MadeUpCapture, START_NS, temporaryFolder, writeCapture } from '../testing/made-up-runs.js';
-import { rejects } from '../testing/rejects.js';
+import { assertUserError } from '../testing/rejects.js';
 
 const folder = temporaryFolder({ after });
 const write = (run: string, capture: MadeUpCapture) => writeCapture(join(folder, 'in', run), capture);
@@ -157,7 +157,7 @@ test('a number of attempts that differs from the client’s count is refused', a
     ...capture,
     results: { ...capture.results, 'attempts.csv': `${cut}\n` },
   });
-  await rejects(
+  await assertUserError(
     ingestInto(folder, join(folder, 'data')),
     /attempts\.csv: the client counted 200 requests \(offered\), but the file has 18\d/,
   );
@@ -171,7 +171,7 @@ test('the error for one damaged file of several names it', async (context) => {
   const results = { ...capture.results, 'attempts.csv': broken };
   writeCapture(join(folder, 'in/good-1'), capture);
   writeCapture(join(folder, 'in/broken-[1]'), { ...capture, results });
-  await rejects(
+  await assertUserError(
     ingestInto(folder, join(folder, 'data')),
     /in\/broken-\[1\]\/results\/attempts\.csv .*Line: 9/,
   );
@@ -185,5 +185,5 @@ test('the error for a client that was killed says so', async (context) => {
     ...capture,
     results: { ...capture.results, 'client.json': JSON.stringify(unended) },
   });
-  await rejects(ingestInto(folder, join(folder, 'data')), /attempts\.csv: the client was stopped/);
+  await assertUserError(ingestInto(folder, join(folder, 'data')), /attempts\.csv: the client was stopped/);
 });

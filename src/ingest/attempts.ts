@@ -4,10 +4,10 @@ import { z } from '../common/bundled/zod.js';
 import { checksum } from '../common/checksum.js';
 import { UserError } from '../common/errors.js';
 import { parseJson } from '../common/parse-json.js';
-import { ask, type Duck, literal, openDuck, PARQUET, tableIn } from '../dataset/duck.js';
-import { ASKED_BY_CLIENTS } from '../dataset/requests.js';
+import { type Duck, literal, openDuck, PARQUET_OPTIONS, readFilesSql, runSql } from '../dataset/duck.js';
+import { CLIENT_REQUESTS_SQL } from '../dataset/requests.js';
 import { type Row, TABLES } from '../dataset/schema.js';
-import { readCsv, selected } from '../dataset/views.js';
+import { readCsvSql, selectList } from '../dataset/views.js';
 import type { RequestFacts } from './interpret.js';
 import { changedFileError, type RunToIngest, sourceRowOf } from './run.js';
 
@@ -66,10 +66,10 @@ async function describeFiles(duck: Duck, clientRuns: readonly ClientRun[]): Prom
   const paths = clientRuns.map(({ path }) => path);
   // reads each line as one field, whatever it contains
   const csvOptions = `filename = true, header = false, auto_detect = false, delim = chr(1), quote = '', escape = '', columns = {line: 'VARCHAR'}`;
-  const rows = await ask<{ filename: string; lines: bigint; layout: bigint }>(
+  const rows = await runSql<{ filename: string; lines: bigint; layout: bigint }>(
     duck,
     `SELECT filename, count(*) AS lines, count(*) FILTER (starts_with(line, '${COMMENT_PREFIX}') OR starts_with(line, '${COLUMNS[0]}')) AS layout
-     FROM ${tableIn(paths, csvOptions)} GROUP BY filename`,
+     FROM ${readFilesSql(paths, csvOptions)} GROUP BY filename`,
   );
   const byPath = new Map(rows.map((row) => [row.filename, row]));
   const sources: Row<'sources'>[] = [];
@@ -98,15 +98,20 @@ async function writeParquet(duck: Duck, clientRuns: readonly ClientRun[], outPat
     return `(${literal(path)}, ${literal(run.row.run_id)}, ${anchor.unix_ns - BigInt(anchor.reading_ns)}, [${addresses}])`;
   });
   const paths = clientRuns.map(({ path }) => path);
-  const rows = readCsv(paths, COLUMNS, TABLES.attempts, `, comment = '${COMMENT_PREFIX}', filename = true`);
+  const rows = readCsvSql(
+    paths,
+    COLUMNS,
+    TABLES.attempts,
+    `, comment = '${COMMENT_PREFIX}', filename = true`,
+  );
   const attempts =
     clientRuns.length > 0
       ? `SELECT run_id, ${SELECT_LIST.join(', ')} FROM ${rows}
          JOIN (VALUES ${clients.join(', ')}) clients(filename, run_id, offset_ns, addresses) USING (filename)
          ORDER BY ${TABLES.attempts.sortedBy.join(', ')}`
-      : `SELECT ${selected(TABLES.attempts, [])} WHERE false`;
+      : `SELECT ${selectList(TABLES.attempts, [])} WHERE false`;
   try {
-    await duck.connection.run(`COPY (${attempts}) TO ${literal(outPath)} (${PARQUET})`);
+    await duck.connection.run(`COPY (${attempts}) TO ${literal(outPath)} (${PARQUET_OPTIONS})`);
   } catch (cause) {
     const { message } = cause as Error;
     const [, path] = /^ {2}file = (.*)$/m.exec(message) ?? [];
@@ -124,12 +129,12 @@ async function summarizeRequests(
   clientRuns: readonly ClientRun[],
   path: string,
 ): Promise<Map<string, RequestFacts>> {
-  const rows = await ask<{ run_id: string } & Record<string, bigint>>(
+  const rows = await runSql<{ run_id: string } & Record<string, bigint>>(
     duck,
-    `WITH attempts AS (FROM ${tableIn(path)})
+    `WITH attempts AS (FROM ${readFilesSql(path)})
      SELECT run_id, min(due_ns) AS first_ns, count(*) FILTER (outcome = 'ok' AND kind = 'write') AS acknowledged, count(*) AS offered,
        ${['ok', 'fail', 'unknown', 'dropped'].map((one) => `count(*) FILTER (outcome = '${one}') AS ${one}`).join(', ')}
-     FROM (${ASKED_BY_CLIENTS}) GROUP BY run_id`,
+     FROM (${CLIENT_REQUESTS_SQL}) GROUP BY run_id`,
   );
   const byRun = new Map(rows.map((row) => [row.run_id, row]));
   for (const { run, path, client } of clientRuns) {

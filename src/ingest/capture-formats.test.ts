@@ -6,7 +6,7 @@ import { type TestContext, test } from 'node:test';
 import { CAPTURE_FORMAT } from '../../collect/capture/format.js';
 import { packagePath } from '../common/paths.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
-import { rejects } from '../testing/rejects.js';
+import { assertUserError } from '../testing/rejects.js';
 import { readCapture } from './capture.js';
 import { ingest } from './ingest.js';
 
@@ -89,7 +89,7 @@ test('the error for a newer format says what to do', async (t) => {
     'manifest.json',
     json((manifest) => Object.assign(manifest, { format: 3 })),
   );
-  await rejects(
+  await assertUserError(
     readCapture(newer),
     /has format 3, and this version .* reads formats 1 to 2: install a newer version/,
   );
@@ -109,14 +109,14 @@ test('a missing optional column is null, and an unknown column is refused', asyn
     'manifest.json',
     json(({ run }) => Object.assign(run, { colour: 'red' })),
   );
-  await rejects(readCapture(other), /run.*: .*colour/s);
+  await assertUserError(readCapture(other), /run.*: .*colour/s);
   const without = edited(
     t,
     2,
     'manifest.json',
     json(({ run }) => delete run['workers']),
   );
-  await rejects(readCapture(without), /run.workers/);
+  await assertUserError(readCapture(without), /run.workers/);
 });
 
 test('the columns of a table may be in any order, and optional ones may be missing', async (t) => {
@@ -137,5 +137,5 @@ test('the columns of a table may be in any order, and optional ones may be missi
     whole.map((row) => ({ ...row, [column!]: null })),
   );
   const renamed = edited(t, 2, 'samples.csv', (text) => text.replace('cpu_ns', 'cpu_time'));
-  await rejects(readCapture(renamed), /samples.csv, line 1: expected the columns/);
+  await assertUserError(readCapture(renamed), /samples.csv, line 1: expected the columns/);
 });

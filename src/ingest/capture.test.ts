@@ -3,16 +3,16 @@ import { cpSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 import {
-  contents,
-  madeUpResults,
+  contentsByPath,
+  madeUpOutput,
   START_NS,
   temporaryFolder,
   writeCapture,
-  writeResults,
+  writeOutputFiles,
 } from '../testing/made-up-runs.js';
-import { rejects } from '../testing/rejects.js';
-import { replaceIn } from '../testing/replace-in.js';
-import { resultsText } from '../testing/results-text.js';
+import { assertUserError } from '../testing/rejects.js';
+import { replaceInFile } from '../testing/replace-in.js';
+import { formatOutputFile } from '../testing/results-text.js';
 import { type IngestOptions, ingest } from './ingest.js';
 
 const bad: Record<string, [spoil: (capture: string) => void, message: RegExp]> = {
@@ -29,16 +29,16 @@ const bad: Record<string, [spoil: (capture: string) => void, message: RegExp]> =
     /0-exec-1700000060, line 1: the header says n is 4/,
   ],
   'results that changed since': [
-    (c) => writeFileSync(join(c, 'results/1-exec-1700000060'), resultsText(madeUpResults(2))),
+    (c) => writeFileSync(join(c, 'results/1-exec-1700000060'), formatOutputFile(madeUpOutput(2))),
     /1-exec-1700000060 was changed: .*manifest.json/,
   ],
   'events that changed since': [replacing('events.csv', 'raft1', 'raft3'), /events.csv was changed/],
   'a results file too many': [
-    (c) => writeResults(join(c, 'results'), { '2-exec-1700000060': madeUpResults(1) }),
+    (c) => writeOutputFiles(join(c, 'results'), { '2-exec-1700000060': madeUpOutput(1) }),
     /2-exec-1700000060 is not in .*manifest.json/,
   ],
   'a worker twice': [
-    (c) => writeResults(join(c, 'results'), { '1-exec-1700000061': madeUpResults(1) }),
+    (c) => writeOutputFiles(join(c, 'results'), { '1-exec-1700000061': madeUpOutput(1) }),
     /worker 1 has two exec files/,
   ],
   'a listed file that is not there': [
@@ -64,7 +64,7 @@ const bad: Record<string, [spoil: (capture: string) => void, message: RegExp]> =
   ],
   'a column that is missing': [
     (c) => {
-      replaceIn(join(c, 'manifest.json'), /"workers": 2,\n/, '');
+      replaceInFile(join(c, 'manifest.json'), /"workers": 2,\n/, '');
     },
     /manifest.json: run.workers/,
   ],
@@ -79,14 +79,14 @@ for (const [name, [spoil, message]] of Object.entries(bad)) {
     const folder = temporaryFolder(context);
     cpSync(made, folder, { recursive: true });
     const options: IngestOptions = { paths: [join(folder, 'in')], out: join(folder, 'data') };
-    const before = contents(options.out);
+    const before = contentsByPath(options.out);
     spoil(join(folder, 'in/run'));
-    await rejects(ingest(options), message);
-    assert.deepEqual(contents(options.out), before);
+    await assertUserError(ingest(options), message);
+    assert.deepEqual(contentsByPath(options.out), before);
     assert.deepEqual(readdirSync(folder).sort(), ['data', 'in']);
   });
 }
 
 function replacing(file: string, from: string, to: string): (capture: string) => void {
-  return (capture) => replaceIn(join(capture, file), from, to);
+  return (capture) => replaceInFile(join(capture, file), from, to);
 }

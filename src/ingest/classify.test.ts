@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import type { Row } from '../dataset/schema.js';
 import { openDataset } from '../results/core/open.js';
-import { madeUpResults, START_NS, temporaryFolder, writeResults } from '../testing/made-up-runs.js';
+import { madeUpOutput, START_NS, temporaryFolder, writeOutputFiles } from '../testing/made-up-runs.js';
 import { ingest } from './ingest.js';
 
 test('error messages decide the outcome, and an unknown one is kept', async (context) => {
@@ -20,9 +20,9 @@ test('error messages decide the outcome, and an unknown one is kept', async (con
     'a database is locked by nobody',
     'context canceled',
   ];
-  writeResults(join(folder, 'in/run'), {
-    '0-exec-1': madeUpResults(1, messages),
-    '0-query-1': madeUpResults(1, [], START_NS - 1n),
+  writeOutputFiles(join(folder, 'in/run'), {
+    '0-exec-1': madeUpOutput(1, messages),
+    '0-query-1': madeUpOutput(1, [], START_NS - 1n),
   });
   await ingest({ paths: [join(folder, 'in')], out: join(folder, 'data') });
   const dataset = await openDataset(join(folder, 'data'));
@@ -53,9 +53,9 @@ test('error messages decide the outcome, and an unknown one is kept', async (con
 
 test('a time-out is only censored if it is the last operation of its worker, in either file', async (context) => {
   const folder = temporaryFolder(context);
-  writeResults(join(folder, 'in/run'), {
-    '0-exec-1': madeUpResults(1, ['context deadline exceeded']),
-    '0-query-1': madeUpResults(9, ['context deadline exceeded']),
+  writeOutputFiles(join(folder, 'in/run'), {
+    '0-exec-1': madeUpOutput(1, ['context deadline exceeded']),
+    '0-query-1': madeUpOutput(9, ['context deadline exceeded']),
   });
   await ingest({ paths: [join(folder, 'in')], out: join(folder, 'data') });
   const dataset = await openDataset(join(folder, 'data'));

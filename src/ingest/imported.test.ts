@@ -5,13 +5,13 @@ import { type TestContext, test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { readDataPackage } from '../dataset/datapackage.js';
 import {
-  madeUpResults,
+  madeUpOutput,
   START_NS,
   TWO_WORKERS,
   temporaryFolder,
-  writeResults,
+  writeOutputFiles,
 } from '../testing/made-up-runs.js';
-import { rejects } from '../testing/rejects.js';
+import { assertUserError } from '../testing/rejects.js';
 import { discoverRuns, ingest } from './ingest.js';
 import { mapping2022 } from './mapping.js';
 import { findRuns } from './source.js';
@@ -20,8 +20,8 @@ import { findRuns } from './source.js';
 function oneWorker(after = 0) {
   const start = START_NS + BigInt(after) * 1_000_000_000n;
   return {
-    [`0-exec-${1700000060 + after}`]: madeUpResults(3, [], start),
-    [`0-query-${1700000061 + after}`]: madeUpResults(5, [], start),
+    [`0-exec-${1700000060 + after}`]: madeUpOutput(3, [], start),
+    [`0-query-${1700000061 + after}`]: madeUpOutput(5, [], start),
   };
 }
 
@@ -41,7 +41,7 @@ async function imported(context: TestContext, write: (folder: string) => void, .
 }
 
 test('everything about an imported run is unknown, except what its files and a mapping say', async (context) => {
-  const { runs } = await imported(context, (folder) => writeResults(join(folder, 'mine'), TWO_WORKERS));
+  const { runs } = await imported(context, (folder) => writeOutputFiles(join(folder, 'mine'), TWO_WORKERS));
   const { fault, target_role, workload, driver_node, driver_role, runtime } = runs[0]!;
   assert.deepEqual(
     [fault, target_role, workload, driver_node, driver_role, runtime],
@@ -49,7 +49,7 @@ test('everything about an imported run is unknown, except what its files and a m
   );
   const mapped = await imported(
     context,
-    (folder) => writeResults(join(folder, 'mine'), TWO_WORKERS),
+    (folder) => writeOutputFiles(join(folder, 'mine'), TWO_WORKERS),
     `${MAPPED},workload`,
     'mine,slow,disk-throttle,follower,1000,bytes_per_s,2,30,kvreadwrite',
   );
@@ -59,7 +59,7 @@ test('everything about an imported run is unknown, except what its files and a m
 
 test('the mapping for 2022 says how those runs were made', async (context) => {
   const { runs } = await imported(context, (folder) =>
-    writeResults(join(folder, 'baseline/1_thread'), oneWorker()),
+    writeOutputFiles(join(folder, 'baseline/1_thread'), oneWorker()),
   );
   const [run] = runs;
   assert.deepEqual(
@@ -71,7 +71,7 @@ test('the mapping for 2022 says how those runs were made', async (context) => {
 
 test('several runs in one folder are told apart by the times of their files', async (context) => {
   const write = (folder: string) => {
-    writeResults(join(folder, 'results'), { ...oneWorker(), ...oneWorker(7), ...oneWorker(90_000) });
+    writeOutputFiles(join(folder, 'results'), { ...oneWorker(), ...oneWorker(7), ...oneWorker(90_000) });
   };
   const { runs, notes } = await imported(context, write);
   assert.deepEqual(
@@ -87,7 +87,7 @@ test('several runs in one folder are told apart by the times of their files', as
 
 test('a mapping names all runs of a folder, or one of them by its time', async (context) => {
   const write = (folder: string) =>
-    writeResults(join(folder, 'results'), { ...oneWorker(), ...oneWorker(90_000) });
+    writeOutputFiles(join(folder, 'results'), { ...oneWorker(), ...oneWorker(90_000) });
   const { runs } = await imported(
     context,
     write,
@@ -105,9 +105,9 @@ test('a missing file is not replaced by that of another run', async (context) =>
   const write = (folder: string) => {
     const [exec] = Object.entries(oneWorker());
     const [, query] = Object.entries(oneWorker(3600));
-    writeResults(join(folder, 'baseline/1_thread'), Object.fromEntries([exec!, query!]));
+    writeOutputFiles(join(folder, 'baseline/1_thread'), Object.fromEntries([exec!, query!]));
   };
-  await rejects(
+  await assertUserError(
     imported(context, write),
     /2 of 2 runs are incomplete:\n.*files of 1700000060: worker 0 has no query file\n.*files of 1700003661: worker 0 has no exec file/,
   );
@@ -115,7 +115,7 @@ test('a missing file is not replaced by that of another run', async (context) =>
 
 test('a folder named results gets the name of the folder around it', async (context) => {
   const { runs } = await imported(context, (folder) => {
-    for (const one of ['plain', 'disk']) writeResults(join(folder, one, 'results'), oneWorker());
+    for (const one of ['plain', 'disk']) writeOutputFiles(join(folder, one, 'results'), oneWorker());
   });
   assert.deepEqual(
     runs.map(({ run_id, scenario }) => [run_id, scenario]),
@@ -128,12 +128,12 @@ test('a folder named results gets the name of the folder around it', async (cont
 
 test('a workload that only writes has no query files, if a mapping names it', async (context) => {
   const { '0-exec-1700000060': exec } = oneWorker();
-  const write = (folder: string) => writeResults(join(folder, 'mine'), { '0-exec-1700000060': exec! });
-  await rejects(imported(context, write), /worker 0 has no query file\n.*kvwrite/);
+  const write = (folder: string) => writeOutputFiles(join(folder, 'mine'), { '0-exec-1700000060': exec! });
+  await assertUserError(imported(context, write), /worker 0 has no query file\n.*kvwrite/);
   const line = 'mine,calm,none,none,,,1,60';
   const { runs } = await imported(context, write, `${MAPPED},workload`, `${line},kvwrite`);
   assert.deepEqual([runs[0]?.workload, runs[0]?.status], ['kvwrite', 'complete']);
-  await rejects(
+  await assertUserError(
     imported(context, write, `${MAPPED},workload`, `${line},kvwrites`),
     /line 2, column workload: .*kvwrite/,
   );
@@ -141,7 +141,7 @@ test('a workload that only writes has no query files, if a mapping names it', as
 
 test('links to files are read, and an error names linked folders and archives', async (context) => {
   const folder = temporaryFolder(context);
-  writeResults(join(folder, 'real/run'), oneWorker());
+  writeOutputFiles(join(folder, 'real/run'), oneWorker());
   const linked = await imported(context, (place) => {
     mkdirSync(join(place, 'run'), { recursive: true });
     for (const name of Object.keys(oneWorker()))
@@ -149,7 +149,7 @@ test('links to files are read, and an error names linked folders and archives', 
     mkdirSync(join(place, 'run/1-exec-1700000060'));
   });
   assert.deepEqual([linked.runs.length, linked.ignored], [1, []]);
-  await rejects(
+  await assertUserError(
     imported(context, (place) => {
       mkdirSync(place);
       symlinkSync(join(folder, 'real/run'), join(place, 'run'));
@@ -161,7 +161,7 @@ test('links to files are read, and an error names linked folders and archives', 
 
 test('compressed results files are read, with a note', async (context) => {
   const folder = temporaryFolder(context);
-  writeResults(join(folder, 'in/run'), oneWorker());
+  writeOutputFiles(join(folder, 'in/run'), oneWorker());
   const file = join(folder, 'in/run/0-exec-1700000060');
   writeFileSync(`${file}.gz`, gzipSync(readFileSync(file)));
   rmSync(file);
@@ -180,28 +180,28 @@ test('compressed results files are read, with a note', async (context) => {
 });
 
 test('the unit of a severity must fit its fault, and an unknown fault gets a note', async (context) => {
-  const write = (folder: string) => writeResults(join(folder, 'mine'), oneWorker());
+  const write = (folder: string) => writeOutputFiles(join(folder, 'mine'), oneWorker());
   const run = async (fault: string, unit: string) =>
     imported(context, write, MAPPED, `mine,slow,${fault},follower,20,${unit},1,60`);
   const { runs } = await run('Network delay', '');
   assert.deepEqual([runs[0]?.fault, runs[0]?.severity_unit], ['network-delay', 'ms']);
-  await rejects(run('network-delay', 's'), /line 2, column severity_unit: expected ms, received "s"/);
-  await rejects(run('gremlins', 'furlongs'), /severity_unit: expected one of burners, .*"furlongs"/);
+  await assertUserError(run('network-delay', 's'), /line 2, column severity_unit: expected ms, received "s"/);
+  await assertUserError(run('gremlins', 'furlongs'), /severity_unit: expected one of burners, .*"furlongs"/);
   const { notes } = await run('network-dely', 'ms');
   assert.match(notes, /network-dely.*did you mean network-delay\?/);
 });
 
 test('accents in the folder names of a Mac become normal letters', async (context) => {
   const { runs } = await imported(context, (folder) =>
-    writeResults(join(folder, 're\u0301seau'), oneWorker()),
+    writeOutputFiles(join(folder, 're\u0301seau'), oneWorker()),
   );
   assert.deepEqual([runs[0]?.run_id, runs[0]?.scenario], ['r\u00e9seau', 'r\u00e9seau']);
 });
 
 test('a capture that collect has not finished is no run', (context) => {
   const folder = temporaryFolder(context);
-  writeResults(join(folder, 'done'), oneWorker());
-  writeResults(join(folder, 'crash-leader-t2.4242.tmp/results'), oneWorker(100));
+  writeOutputFiles(join(folder, 'done'), oneWorker());
+  writeOutputFiles(join(folder, 'crash-leader-t2.4242.tmp/results'), oneWorker(100));
   assert.deepEqual(
     findRuns([folder]).locations.map(({ name }) => name),
     ['done'],

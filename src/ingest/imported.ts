@@ -1,4 +1,4 @@
-import { closest } from '../common/errors.js';
+import { closestName } from '../common/errors.js';
 import { NOT_KNOWN, type OptionalColumn, type Row, TABLES } from '../dataset/schema.js';
 import { FAULT_KINDS, faultDescription, NO_FAULT } from '../vocabulary/faults.js';
 import type { Flag } from '../vocabulary/flags.js';
@@ -56,7 +56,7 @@ function importNotes(settings: RunSettings | undefined, files: BenchmarkRun['fil
       'no mapping describes this folder (see --mapping), so the scenario is named after the folder, and the duration comes from the data',
     );
   else if (settings.fault !== NO_FAULT && !faultDescription(settings.fault)) {
-    const suggestion = closest(settings.fault, FAULT_KINDS);
+    const suggestion = closestName(settings.fault, FAULT_KINDS);
     notes.push(
       `the fault ${settings.fault} is unknown here; the dataset keeps this name for it${suggestion ? ` (did you mean ${suggestion}?)` : ''}`,
     );

@@ -12,10 +12,10 @@ import {
   TWO_WORKERS,
   temporaryFolder,
   writeCapture,
-  writeResults,
+  writeOutputFiles,
 } from '../testing/made-up-runs.js';
-import { rejects } from '../testing/rejects.js';
-import { resultsText } from '../testing/results-text.js';
+import { assertUserError } from '../testing/rejects.js';
+import { formatOutputFile } from '../testing/results-text.js';
 import { ingest } from './ingest.js';
 import { describeIngest } from './report.js';
 
@@ -61,7 +61,10 @@ test('contributors may be texts, as after --by', async (context) => {
     { title: 'Josiah Carberry', path: 'https://orcid.org/0000-0002-1825-0097' },
     { title: 'Grace Hopper' },
   ]);
-  await rejects(ingest({ paths: [join(folder, 'in')], out, contributors: ['<>'] }), /contributor "<>"/);
+  await assertUserError(
+    ingest({ paths: [join(folder, 'in')], out, contributors: ['<>'] }),
+    /contributor "<>"/,
+  );
 });
 
 test('a failed run has a row, but no operations', async (context) => {
@@ -91,12 +94,12 @@ test('a failed run has a row, but no operations', async (context) => {
 test('a run with a missing or cut file needs --partial', async (context) => {
   const folder = temporaryFolder(context);
   const { '1-exec-1700000060': _, ...rest } = TWO_WORKERS;
-  const whole = resultsText(TWO_WORKERS['0-query-1700000060']!);
-  writeResults(join(folder, 'in/baseline/2_thread'), rest);
-  writeResults(join(folder, 'in/cut'), { ...TWO_WORKERS, '0-query-1700000060': whole.slice(0, 250) });
+  const whole = formatOutputFile(TWO_WORKERS['0-query-1700000060']!);
+  writeOutputFiles(join(folder, 'in/baseline/2_thread'), rest);
+  writeOutputFiles(join(folder, 'in/cut'), { ...TWO_WORKERS, '0-query-1700000060': whole.slice(0, 250) });
   const options = { paths: [join(folder, 'in')], out: join(folder, 'data') };
-  await rejects(ingest(options), /2_thread: worker 1 has no exec file[\s\S]*--partial/);
-  await rejects(
+  await assertUserError(ingest(options), /2_thread: worker 1 has no exec file[\s\S]*--partial/);
+  await assertUserError(
     ingest({ ...options, paths: [join(folder, 'in/cut')] }),
     /0-query-1700000060 is cut off after line 13[\s\S]*--partial/,
   );
@@ -113,11 +116,14 @@ test('a run with a missing or cut file needs --partial', async (context) => {
 test('a folder with other files is not replaced', async (context) => {
   const folder = temporaryFolder(context);
   writeCapture(join(folder, 'in/run'));
-  await rejects(
+  await assertUserError(
     ingest({ paths: [join(folder, 'in')], out: join(folder, 'in') }),
     /holds files but no dataset/,
   );
-  await rejects(ingest({ paths: [join(folder, 'nothing')], out: join(folder, 'data') }), /no such folder/);
+  await assertUserError(
+    ingest({ paths: [join(folder, 'nothing')], out: join(folder, 'data') }),
+    /no such folder/,
+  );
 });
 
 test('a clock set back by milliseconds is flagged; by more than a second, the run is partial', async (context) => {
@@ -132,12 +138,12 @@ test('a clock set back by milliseconds is flagged; by more than a second, the ru
       errors: [],
     },
   });
-  writeResults(join(folder, 'little'), back(30_000_000n));
-  writeResults(join(folder, 'much'), back(2_000_000_000n));
+  writeOutputFiles(join(folder, 'little'), back(30_000_000n));
+  writeOutputFiles(join(folder, 'much'), back(2_000_000_000n));
   const little = await ingest({ paths: [join(folder, 'little')], out: join(folder, 'data') });
   assert.equal(little.runs[0]?.run_flags, 'not_mapped;clock_stepped_back');
   const much = { paths: [join(folder, 'much')], out: join(folder, 'data') };
-  await rejects(ingest(much), /1-query-1700000060: the clock was set back by 2 s/);
+  await assertUserError(ingest(much), /1-query-1700000060: the clock was set back by 2 s/);
 });
 
 test('names may have quotes, spaces, dots and other signs', async (context) => {
@@ -149,7 +155,7 @@ test('names may have quotes, spaces, dots and other signs', async (context) => {
   const names = new Map(
     ["o'clock", 'a..b', '..a', 'x"y', ' z ', ...fc.sample(any, 30)].map((name) => [name.normalize(), name]),
   );
-  for (const name of names.values()) writeResults(join(folder, 'in', name), TWO_WORKERS);
+  for (const name of names.values()) writeOutputFiles(join(folder, 'in', name), TWO_WORKERS);
   await ingest({ paths: [join(folder, 'in')], out: join(folder, 'data') });
   const dataset = await openDataset(join(folder, 'data'));
   context.after(() => dataset.close());

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Row } from '../dataset/schema.js';
-import { clockWords } from '../vocabulary/clock-words.js';
+import { describeClockOffset } from '../vocabulary/clock-words.js';
 import { completeRun } from './interpret.js';
 
 const run = {
@@ -84,7 +84,7 @@ test('a run is flagged if the error of a host’s clock exceeds 10 ms', () => {
   const clock = (errorNs: bigint) => ({
     ...{ run_id: run.run_id, time_ns: 1n, time_s: null, fault_no: null, node: 'raft1' },
     event: 'clock_measured' as const,
-    detail: clockWords(2_000_000_000n, errorNs),
+    detail: describeClockOffset(2_000_000_000n, errorNs),
   });
   assert.equal(completeRun(run, [clock(9_000_000n)], facts).run.run_flags, null);
   assert.equal(completeRun(run, [clock(11_000_000n)], facts).run.run_flags, 'clock_error');

@@ -1,7 +1,7 @@
 import type { Row } from '../dataset/schema.js';
-import { CLOCK_ERROR_LIMIT_MS, clockErrorMs } from '../vocabulary/clock-words.js';
+import { MAX_CLOCK_ERROR_MS, parseClockErrorMs } from '../vocabulary/clock-words.js';
 import { usesCpu } from '../vocabulary/faults.js';
-import { type Flag, OTHER_CPU_LIMIT } from '../vocabulary/flags.js';
+import { type Flag, MAX_OTHER_CPU_FRACTION } from '../vocabulary/flags.js';
 
 export interface RequestFacts {
   /** When the first operation started (for runs of the client: was due), in ns of Unix time. Null if unknown. */
@@ -43,13 +43,13 @@ function flagsOf(
   const isRowCountOk =
     rows === null || (rows >= acknowledgedWrites && rows <= acknowledgedWrites + uncertainWrites);
   if (run.status !== 'failed' && !isRowCountOk) flags.add('writes_disagree');
-  if (run.status !== 'failed' && otherCpu > OTHER_CPU_LIMIT) flags.add('other_cpu');
+  if (run.status !== 'failed' && otherCpu > MAX_OTHER_CPU_FRACTION) flags.add('other_cpu');
   if (events.some(hasUncertainClock)) flags.add('clock_error');
   return [...flags];
 }
 
 function hasUncertainClock({ event, detail }: Row<'events'>): boolean {
-  return event === 'clock_measured' && (clockErrorMs(detail ?? '') ?? 0) > CLOCK_ERROR_LIMIT_MS;
+  return event === 'clock_measured' && (parseClockErrorMs(detail ?? '') ?? 0) > MAX_CLOCK_ERROR_MS;
 }
 
 /** Moves `workload_started` to `startNs`. Adds any missing `fault_planned` events: when each fault was due to be injected and lifted. */

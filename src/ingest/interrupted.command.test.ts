@@ -7,21 +7,21 @@ import { execa } from 'execa';
 import { packagePath } from '../common/paths.js';
 import { verify } from '../sharing/verify/verify.js';
 import {
-  contents,
-  madeUpResults,
+  contentsByPath,
+  madeUpOutput,
   TWO_WORKERS,
   temporaryFolder,
   writeCapture,
-  writeResults,
+  writeOutputFiles,
 } from '../testing/made-up-runs.js';
-import { rejects } from '../testing/rejects.js';
-import { replaceIn } from '../testing/replace-in.js';
+import { assertUserError } from '../testing/rejects.js';
+import { replaceInFile } from '../testing/replace-in.js';
 import { ingest } from './ingest.js';
 
 test('after Ctrl-C the old dataset stays, and after a kill the next ingest cleans up', async (context) => {
   const folder = temporaryFolder(context);
   // takes seconds to read
-  writeResults(join(folder, 'in/run'), { '0-exec-1': madeUpResults(20_000) });
+  writeOutputFiles(join(folder, 'in/run'), { '0-exec-1': madeUpOutput(20_000) });
   for (let i = 1; i < 1000; i++) {
     linkSync(join(folder, 'in/run/0-exec-1'), join(folder, `in/run/${i >> 1}-${i % 2 ? 'query' : 'exec'}-1`));
   }
@@ -38,7 +38,7 @@ test('after Ctrl-C the old dataset stays, and after a kill the next ingest clean
   assert.deepEqual(readdirSync(folder), ['in']);
   await stopIt('SIGKILL');
   assert.equal(readdirSync(folder).filter((name) => name.endsWith('.tmp')).length, 1);
-  writeResults(join(folder, 'small/run'), TWO_WORKERS);
+  writeOutputFiles(join(folder, 'small/run'), TWO_WORKERS);
   await ingest({ paths: [join(folder, 'small')], out });
   assert.deepEqual(readdirSync(folder).sort(), ['data', 'in', 'small']);
 });
@@ -48,11 +48,11 @@ test('the old dataset is put back if the process was killed while replacing it',
   writeCapture(join(folder, 'in/run'));
   const options = { paths: [join(folder, 'in')], out: join(folder, 'data') };
   await ingest(options);
-  const before = contents(options.out);
+  const before = contentsByPath(options.out);
   renameSync(options.out, join(folder, 'data.old.4000000-0123abcd.tmp'));
-  replaceIn(join(folder, 'in/run/results/0-exec-1700000060'), 'n 3', 'n 4');
-  await rejects(ingest(options), /the header says n is 4/);
-  assert.deepEqual(contents(options.out), before);
+  replaceInFile(join(folder, 'in/run/results/0-exec-1700000060'), 'n 3', 'n 4');
+  await assertUserError(ingest(options), /the header says n is 4/);
+  assert.deepEqual(contentsByPath(options.out), before);
   assert.deepEqual(readdirSync(folder).sort(), ['data', 'in']);
 });
 

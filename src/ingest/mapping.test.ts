@@ -2,14 +2,14 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { TWO_WORKERS, temporaryFolder, writeResults } from '../testing/made-up-runs.js';
-import { rejects } from '../testing/rejects.js';
+import { TWO_WORKERS, temporaryFolder, writeOutputFiles } from '../testing/made-up-runs.js';
+import { assertUserError } from '../testing/rejects.js';
 import { discoverRuns, ingest } from './ingest.js';
 import { mapping2022 } from './mapping.js';
 
 test('a run in the given folder itself has its name, and the mapping still finds it', async (context) => {
   const folder = temporaryFolder(context);
-  writeResults(join(folder, 'baseline/2_thread'), TWO_WORKERS);
+  writeOutputFiles(join(folder, 'baseline/2_thread'), TWO_WORKERS);
   const { runs } = await discoverRuns({ paths: [join(folder, 'baseline/2_thread')] });
   const { run_id, scenario, duration_s } = runs[0]!.row;
   assert.deepEqual([run_id, scenario, duration_s], ['2_thread', 'baseline', 60]);
@@ -17,7 +17,7 @@ test('a run in the given folder itself has its name, and the mapping still finds
 
 test('a user’s mapping describes folders', async (context) => {
   const folder = temporaryFolder(context);
-  writeResults(join(folder, 'in/mine'), TWO_WORKERS);
+  writeOutputFiles(join(folder, 'in/mine'), TWO_WORKERS);
   const mapping = join(folder, 'mapping.csv');
   const header = 'folder,scenario,fault,target_role,severity,severity_unit,workers,duration_s';
   writeFileSync(
@@ -30,15 +30,15 @@ test('a user’s mapping describes folders', async (context) => {
   assert.deepEqual([scenario, severity, duration_s], ['slow-disk', 1000, 30]);
   assert.match(notes.map(({ note }) => note).join(), /no folder matches the row for lost/);
   writeFileSync(mapping, `${header}\nmine,slow-disk,disk-throttle,follower,fast,bytes_per_s,2,30\n`);
-  await rejects(discoverRuns(options), /mapping.csv, line 2, column severity: .*received "fast"/);
+  await assertUserError(discoverRuns(options), /mapping.csv, line 2, column severity: .*received "fast"/);
   writeFileSync(mapping, 'folder,scenario\nmine,slow-disk\n');
-  await rejects(discoverRuns(options), /line 1: no column fault, target_role/);
+  await assertUserError(discoverRuns(options), /line 1: no column fault, target_role/);
 });
 
 test('folders without a mapping, and folders with the same files, get a note', async (context) => {
   const folder = temporaryFolder(context);
-  writeResults(join(folder, 'in/a'), TWO_WORKERS);
-  writeResults(join(folder, 'in/b'), TWO_WORKERS);
+  writeOutputFiles(join(folder, 'in/a'), TWO_WORKERS);
+  writeOutputFiles(join(folder, 'in/b'), TWO_WORKERS);
   const { runs, notes } = await ingest({ paths: [join(folder, 'in')], out: join(folder, 'data') });
   assert.deepEqual(
     runs.map(({ scenario, workers }) => [scenario, workers]),

@@ -1,6 +1,6 @@
 import { UserError } from '../common/errors.js';
 import {
-  nameAmong,
+  findName,
   nameIn,
   numberIn,
   positiveIn,
@@ -12,7 +12,7 @@ import type { Row } from '../dataset/schema.js';
 import { FAULTS_OF_2022 } from '../vocabulary/evaluation-2022.js';
 import { FAULT_KINDS, faultDescription, NO_FAULT } from '../vocabulary/faults.js';
 import { SEVERITY_UNITS } from '../vocabulary/severity-units.js';
-import { isOfClient, RUN_WORKLOAD_NAMES } from '../vocabulary/workloads.js';
+import { isClientWorkload, RUN_WORKLOAD_NAMES } from '../vocabulary/workloads.js';
 import { comparablePath } from './source.js';
 
 export type RunSettings = Pick<Row<'runs'>, (typeof COLUMNS)[number]> & Partial<Row<'runs'>>;
@@ -39,7 +39,7 @@ const UNITS = [
     ...Object.values(FAULTS_OF_2022).map(({ severity_unit }) => severity_unit),
   ]),
 ];
-const WORKLOADS = RUN_WORKLOAD_NAMES.filter((name) => !isOfClient(name));
+const WORKLOADS = RUN_WORKLOAD_NAMES.filter((name) => !isClientWorkload(name));
 
 export function readMapping(file: string): { mapping: Mapping; folders: string[] } {
   const rows = new Map<string, RunSettings>();
@@ -47,7 +47,7 @@ export function readMapping(file: string): { mapping: Mapping; folders: string[]
     const folder = comparablePath(textIn(row, 'folder')).replace(/^\/+|\/+$/g, '');
     if (rows.has(folder)) throw new UserError(`${row.place('folder')}: ${folder} has two rows: expected one`);
     // an unknown fault keeps its name, because imported runs may have faults that this project cannot inject
-    const fault = nameAmong([NO_FAULT, ...FAULT_KINDS], textIn(row, 'fault')) ?? textIn(row, 'fault');
+    const fault = findName([NO_FAULT, ...FAULT_KINDS], textIn(row, 'fault')) ?? textIn(row, 'fault');
     rows.set(folder, {
       scenario: textIn(row, 'scenario'),
       fault,

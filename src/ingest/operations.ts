@@ -1,5 +1,5 @@
 import { appendNumbers, createTable } from '../dataset/append.js';
-import { literal, openDuck, PARQUET } from '../dataset/duck.js';
+import { literal, openDuck, PARQUET_OPTIONS } from '../dataset/duck.js';
 import { integer, type Row, TABLES } from '../dataset/schema.js';
 import type { Flag } from '../vocabulary/flags.js';
 import { classifyError, outcomeOfError } from './classify.js';
@@ -83,7 +83,7 @@ export async function readOperations(
       `SET VARIABLE ${name} = (SELECT coalesce(list(${name} ORDER BY rowid), []) FROM ${name})`,
     );
   }
-  await duck.connection.run(`COPY (${OPERATIONS_SQL}) TO ${literal(path)} (${PARQUET})`);
+  await duck.connection.run(`COPY (${OPERATIONS_SQL}) TO ${literal(path)} (${PARQUET_OPTIONS})`);
   return sources;
 }
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder, writeCapture } from '../testing/made-up-runs.js';
-import { rejects } from '../testing/rejects.js';
+import { assertUserError } from '../testing/rejects.js';
 import { discoverRuns } from './ingest.js';
 
 /** Writes captures of some blocks of a campaign. It has four blocks of two runs, in three parts. */
@@ -45,7 +45,7 @@ test('parts of different plans are refused', async (context) => {
   const folder = temporaryFolder(context);
   writeBlocks(folder, 1, [1, 4]);
   writeBlocks(folder, 2, [2], 'other');
-  await rejects(
+  await assertUserError(
     discoverRuns({ paths: [folder] }),
     /part 1\/3 of plan abc, but .* part 2\/3 of plan other: expected parts of one plan/,
   );

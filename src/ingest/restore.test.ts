@@ -6,25 +6,25 @@ import { openDataset } from '../results/core/open.js';
 import { verify } from '../sharing/verify/verify.js';
 import { madeUpClient } from '../testing/made-up-client.js';
 import {
-  contents,
+  contentsByPath,
   TWO_WORKERS,
   temporaryFolder,
   writeCapture,
-  writeResults,
+  writeOutputFiles,
 } from '../testing/made-up-runs.js';
-import { rejects } from '../testing/rejects.js';
+import { assertUserError } from '../testing/rejects.js';
 import { ingest } from './ingest.js';
-import { restore } from './restore.js';
+import { restoreBenchmarkFiles } from './restore.js';
 
 test('output files of the 2022 benchmark can be made again byte for byte', async (context) => {
   const folder = temporaryFolder(context);
-  writeResults(join(folder, 'in/odd name, "quoted"'), TWO_WORKERS);
+  writeOutputFiles(join(folder, 'in/odd name, "quoted"'), TWO_WORKERS);
   await ingest({ paths: [join(folder, 'in')], out: join(folder, 'data') });
   assert.deepEqual(await verify(join(folder, 'data')), []);
   const dataset = await openDataset(join(folder, 'data'));
-  assert.deepEqual(await restore(dataset, join(folder, 'again')), { written: 4, skipped: [] });
+  assert.deepEqual(await restoreBenchmarkFiles(dataset, join(folder, 'again')), { written: 4, skipped: [] });
   dataset.close();
-  const withoutRoot = (root: string) => Object.values(contents(join(folder, root)));
+  const withoutRoot = (root: string) => Object.values(contentsByPath(join(folder, root)));
   assert.deepEqual(withoutRoot('again'), withoutRoot('in'));
 });
 
@@ -34,6 +34,9 @@ test('the error for a dataset of the client says that it has nothing to restore'
   await ingest({ paths: [join(folder, 'in')], out: join(folder, 'data') });
   const dataset = await openDataset(join(folder, 'data'));
   context.after(() => dataset.close());
-  await rejects(restore(dataset, join(folder, 'again')), /data has no output files of the 2022 benchmark/);
+  await assertUserError(
+    restoreBenchmarkFiles(dataset, join(folder, 'again')),
+    /data has no output files of the 2022 benchmark/,
+  );
   assert.equal(existsSync(join(folder, 'again')), false);
 });

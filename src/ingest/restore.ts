@@ -33,7 +33,7 @@ export async function restoredText(
 }
 
 /** Restores the output files of the 2022 benchmark from a dataset. Skips files that were cut off, or whose operations the dataset lacks. */
-export async function restore(
+export async function restoreBenchmarkFiles(
   dataset: Dataset,
   out: string,
 ): Promise<{ written: number; skipped: string[] }> {

@@ -7,7 +7,7 @@ import type { Row } from '../dataset/schema.js';
 import { openDataset } from '../results/core/open.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
 import { ingest } from './ingest.js';
-import { restore } from './restore.js';
+import { restoreBenchmarkFiles } from './restore.js';
 
 const SEED = packagePath('..', 'shared', 'seed-results');
 const seed = { skip: existsSync(SEED) ? false : 'the 2022 results are not at ../shared/seed-results' };
@@ -44,7 +44,7 @@ test('the results of 2022: their counts, their mapping, and every byte again', s
     ],
     ['memory-leader', 'memory-limit', 'leader', 30, 'MB', 9],
   );
-  const { written, skipped } = await restore(dataset, join(folder, 'again'));
+  const { written, skipped } = await restoreBenchmarkFiles(dataset, join(folder, 'again'));
   dataset.close();
   assert.deepEqual([written, skipped], [127, []]);
 });

@@ -6,7 +6,7 @@ import { gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { UserError } from '../common/errors.js';
 import { START_NS, temporaryFolder } from '../testing/made-up-runs.js';
-import { resultsText } from '../testing/results-text.js';
+import { formatOutputFile } from '../testing/results-text.js';
 import { type BenchmarkOutput, parseBenchmarkFile, readBenchmarkFile } from './results-file.js';
 
 /** Reads a results file, and prints it again. */
@@ -20,7 +20,7 @@ function read(written: string | Uint8Array): BenchmarkOutput & { text: string } 
   const measured = starts.length - errors.length;
   return {
     ...content,
-    text: resultsText({
+    text: formatOutputFile({
       measurements: starts.slice(0, measured).map((start, i) => [start, BigInt(latencies[i]!)] as const),
       errors: errors.map((message, i) => [starts[measured + i]!, message] as const),
     }),
@@ -51,14 +51,14 @@ test('a results file can be printed again byte for byte', () => {
 test('latencies of any length keep every nanosecond', () => {
   const latencies = [1n, 999_999n, 1_000_000n, 99_999_999n, 1_234_567_890n, 16_500_000_000_123n];
   const measurements = latencies.map((latency, i) => [START_NS + BigInt(i), latency] as const);
-  const written = resultsText({ measurements, errors: [] });
+  const written = formatOutputFile({ measurements, errors: [] });
   assert.equal(read(written).text, written);
 });
 
 test('a message may have several lines', () => {
   const messages = ['EOF', 'no leader:\n  10.0.0.1: EOF\n  x', 'EOF'];
   const errors = messages.map((message, i) => [START_NS + BigInt(i), message] as const);
-  const written = resultsText({ measurements: [], errors });
+  const written = formatOutputFile({ measurements: [], errors });
   const result = read(written);
   assert.equal(result.text, written);
   assert.deepEqual([result.errors, result.lines_kept, result.lines_layout], [messages, 5, 9]);
@@ -154,7 +154,7 @@ const results = fc
     measurements: fc.array(fc.tuple(time, latency), { maxLength: 12 }),
     errors: fc.array(fc.tuple(time, message), { maxLength: 6 }),
   })
-  .map(resultsText);
+  .map(formatOutputFile);
 
 test('property: all measurements are printed again byte for byte', () => {
   fc.assert(

@@ -2,7 +2,7 @@ import { isUtf8 } from 'node:buffer';
 import { hash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import { UserError } from '../common/errors.js';
-import { decoded } from '../common/read-text.js';
+import { decodeText } from '../common/read-text.js';
 
 /** The content of an output file of the 2022 benchmark. Its successful operations come first, then those that ended in an error. */
 export interface BenchmarkOutput {
@@ -69,7 +69,7 @@ export function readBenchmarkFile(path: string): BenchmarkOutput {
 
 /** Undoes what editors, gzip or Git on Windows may have done to a file: compression, encoding, line endings and trailing whitespace. */
 function normalizeFile(bytes: Buffer, path: string): Buffer {
-  const text = decoded(bytes, path);
+  const text = decodeText(bytes, path);
   // keeps a space right after a timestamp, because that is how the benchmark prints an error with an empty message
   return Buffer.from(text.replace(/(?<!^\d{19})[ \t]+$/gm, '').replace(/\n\s*$/, '\n'));
 }

@@ -3,7 +3,7 @@ import { basename, join, posix, relative, resolve, sep } from 'node:path';
 import { CAPTURE } from '../../collect/capture/format.js';
 import { UserError } from '../common/errors.js';
 import { naturalOrder } from '../common/natural-order.js';
-import { normalized } from '../common/read-table.js';
+import { normalizeText } from '../common/read-table.js';
 import type { Op } from '../vocabulary/outcomes.js';
 
 /** A run on the disk: a capture, or output files of the 2022 benchmark that belong to no capture. */
@@ -27,7 +27,7 @@ export function mappingPathsOf(location: RunLocation): string[] {
 
 /** Returns a path as people type it: with forward slashes, and with é as one character. File names on a Mac have é as two characters. */
 export function comparablePath(path: string): string {
-  return posix.normalize(normalized(path).replaceAll('\\', '/'));
+  return posix.normalize(normalizeText(path).replaceAll('\\', '/'));
 }
 
 export function findRuns(paths: readonly string[]): { locations: RunLocation[]; ignored: string[] } {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { relative } from 'node:path';
 import { after, test } from 'node:test';
 import { madeUpDataset } from '../testing/made-up-dataset.js';
-import { rejects } from '../testing/rejects.js';
+import { assertUserError } from '../testing/rejects.js';
 import { openDataset } from './data.js';
 
 const { data: folder } = await madeUpDataset({ after });
@@ -11,10 +11,10 @@ const data = await openDataset(relative('.', folder));
 after(() => data.close());
 
 test('errors of a query name its columns and parameters', async () => {
-  await rejects(data.sql(' -- runs'), /the query is empty/);
+  await assertUserError(data.sql(' -- runs'), /the query is empty/);
   const sql = 'select run_id from runs where run_id = $run';
-  await rejects(data.sql(sql, { rnu: 'a' }), /unknown parameter: rnu \(did you mean run\?\)/);
-  await rejects(data.sql('select run_id from runs where run_id = ?', { run: 'a' }), /pass an array/);
+  await assertUserError(data.sql(sql, { rnu: 'a' }), /unknown parameter: rnu \(did you mean run\?\)/);
+  await assertUserError(data.sql('select run_id from runs where run_id = ?', { run: 'a' }), /pass an array/);
   assert.deepEqual(await data.sql(sql, { run: 'a' }), []);
 });
 
@@ -27,9 +27,12 @@ test('the table of requests has times in seconds beside nanoseconds, as a packed
 });
 
 test('an error for a figure without single runs lists the figures that have them', async () => {
-  await rejects(data.figure('errors', { run: 'a' }), /every-request.*\n.*npm run explore/);
+  await assertUserError(data.figure('errors', { run: 'a' }), /every-request.*\n.*npm run explore/);
 });
 
 test('an error for a missing dataset says where it was searched', async () => {
-  await rejects(openDataset('./mine'), /^no dataset in .*\/mine, nor .*\n.*ingest.*\nThere are: data\//);
+  await assertUserError(
+    openDataset('./mine'),
+    /^no dataset in .*\/mine, nor .*\n.*ingest.*\nThere are: data\//,
+  );
 });

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
-import { closest, UserError, unknownName } from '../common/errors.js';
+import { closestName, UserError, unknownName } from '../common/errors.js';
 import type { Dataset, QueryParameters } from '../dataset/open.js';
-import { datasetsInReach, EXAMPLE, findDataset, REFERENCE } from '../dataset/places.js';
+import { EXAMPLE, findDataset, listDatasets, REFERENCE } from '../dataset/places.js';
 import { type FigureName, figures } from '../figures/index.js';
 import { openDataset as open } from '../results/core/open.js';
 import { QUERY_TABLES } from '../results/core/tables.js';
@@ -80,7 +80,7 @@ export function resolveDataset(folder: string): string {
   const path = findDataset(folder);
   if (path) return path;
   throw new UserError(
-    `no dataset in ${resolve(folder)}, nor at ${folder} in a folder above\nExpected: a folder that "npm run ingest" made\nThere are: ${datasetsInReach().join(', ')}`,
+    `no dataset in ${resolve(folder)}, nor at ${folder} in a folder above\nExpected: a folder that "npm run ingest" made\nThere are: ${listDatasets().join(', ')}`,
   );
 }
 
@@ -109,7 +109,8 @@ const UNKNOWN_COLUMN = /(?:Referenced column|a column named) "(\w+)".*(?:\nCandi
 function columnHint(column: string, candidates: readonly string[]): string {
   const owners = QUERY_TABLES.filter(({ columns }) => columns.some(({ name }) => name === column));
   if (owners.length > 0) return ` (it is in ${owners.map(({ name }) => name).join(', ')})`;
-  const suggestion = candidates.find((name) => name.startsWith(`${column}_`)) ?? closest(column, candidates);
+  const suggestion =
+    candidates.find((name) => name.startsWith(`${column}_`)) ?? closestName(column, candidates);
   return suggestion ? ` (did you mean ${suggestion}?)` : '';
 }
 

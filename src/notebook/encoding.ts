@@ -1,6 +1,6 @@
 import { isInstant } from '../common/instants.js';
 import { powersOfTen } from '../figures/parts/axis.js';
-import { SERIES } from '../render/theme.js';
+import { SERIES_COLOURS } from '../render/theme.js';
 import { loadVega } from '../render/view.js';
 import type { Channel } from './plot-options.js';
 import type { DataRow } from './rows.js';
@@ -95,9 +95,9 @@ export function encodeColour(color: PlotChannel, mark: string, values: readonly 
   }
   const categories = distinctValues(color.field, values);
   const second = SECOND_CHANNEL[mark];
-  if (!second || categories.length <= SERIES.length) return { color: base };
+  if (!second || categories.length <= SERIES_COLOURS.length) return { color: base };
   const { channel, range, legend = {} } = second;
-  const styles = categories.map((_, i) => range[Math.floor(i / SERIES.length) % range.length]);
+  const styles = categories.map((_, i) => range[Math.floor(i / SERIES_COLOURS.length) % range.length]);
   return { color: { ...base, legend }, [channel]: { ...base, scale: { range: styles }, legend } };
 }
 

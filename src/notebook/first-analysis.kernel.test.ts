@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { execa } from 'execa';
 import { EXAMPLE } from '../dataset/places.js';
-import { askKernel, jupytersPython, said } from '../testing/jupyter-client.js';
+import { findJupyterPython, printedText, runCellsInJupyter } from '../testing/jupyter-client.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
-import { ownKernel } from './kernel-spec.js';
+import { installLocalKernel } from './kernel-spec.js';
 
 const CELLS = `
 import { baselineOf, configurations, openDataset, plot, ratioToBaseline } from 'dqlite-reliability';
@@ -57,9 +57,9 @@ waits[['run_id', 'fault', 'longest_wait_s']].to_csv('waits.csv', index=False)`;
 test('a first analysis in an empty folder takes no more lines than in pandas, and gives the same numbers', async (context) => {
   assert.ok(linesOf(CELLS).length <= linesOf(PANDAS).length);
   const cwd = temporaryFolder(context);
-  const env = { ...(await ownKernel()), DATASET: EXAMPLE };
+  const env = { ...(await installLocalKernel()), DATASET: EXAMPLE };
   const cells = [...CELLS.split('\n\n'), 'JSON.stringify([ratio.value, ratio.low, ratio.high])'];
-  const answers = await askKernel(cells, cwd, cwd, env);
+  const answers = await runCellsInJupyter(cells, cwd, cwd, env);
   assert.deepEqual(
     answers.map(({ status }) => status),
     cells.map(() => 'ok'),
@@ -68,7 +68,7 @@ test('a first analysis in an empty folder takes no more lines than in pandas, an
   const shown = answers.flatMap(({ outputs }) => outputs);
   assert.equal(shown.filter((one) => 'data' in one && 'image/png' in one.data).length, 3);
 
-  const python = await jupytersPython();
+  const python = await findJupyterPython();
   if ((await execa(python, ['-c', 'import pandas, scipy'], { reject: false })).failed)
     return context.diagnostic('without pandas and scipy, its numbers are not compared');
   const { stdout } = await execa(python, ['-'], {
@@ -82,7 +82,7 @@ test('a first analysis in an empty folder takes no more lines than in pandas, an
   });
   const [, numbers, isEqual] = /(.*) (\w+)$/.exec(stdout)!;
   assert.equal(isEqual, 'True');
-  const [theirs, ours] = [numbers!, said(answers.at(-1)!)].map((text) => JSON.parse(text) as number[]);
+  const [theirs, ours] = [numbers!, printedText(answers.at(-1)!)].map((text) => JSON.parse(text) as number[]);
   assert.ok(Math.abs(ours![0]! - theirs![0]!) < 1e-12, stdout);
   // our interval may be wider, because it allows more scatter with a fault than without
   const [low, high] = [theirs![1]! + 1e-6, theirs![2]! - 1e-6];

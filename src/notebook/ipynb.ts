@@ -1,6 +1,6 @@
 import { UserError } from '../common/errors.js';
 import { writeFileWhole } from '../common/files.js';
-import { readJson } from '../common/parse-json.js';
+import { parseLenientJson } from '../common/parse-json.js';
 import { readText } from '../common/read-text.js';
 
 /** A notebook file (nbformat 4). Fields that are not declared here are preserved. */
@@ -25,7 +25,7 @@ export type Output =
 export function readNotebook(path: string): Notebook {
   const text = readText(path);
   try {
-    const notebook = readJson(text) as Notebook;
+    const notebook = parseLenientJson(text) as Notebook;
     if (notebook.nbformat !== 4 || !Array.isArray(notebook.cells))
       throw new Error('expected "nbformat": 4 and a list of cells, as Jupyter saves them');
     return notebook;

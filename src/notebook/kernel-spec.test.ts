@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { test } from 'node:test';
-import { KERNEL, ownKernel } from './kernel-spec.js';
+import { installLocalKernel, KERNEL } from './kernel-spec.js';
 
 test('Jupyter finds the kernel by its present and its former name', async () => {
-  const [place] = (await ownKernel())['JUPYTER_PATH']!.split(delimiter);
+  const [place] = (await installLocalKernel())['JUPYTER_PATH']!.split(delimiter);
   const [argv, former] = [KERNEL, 'tslab'].map(
     (name) => JSON.parse(readFileSync(join(place!, 'kernels', name, 'kernel.json'), 'utf8')).argv,
   );

@@ -12,7 +12,7 @@ import { MODULE_PATHS } from './module-resolution.js';
 export const KERNEL = 'dqlite-reliability';
 
 /** Installs the kernel in `.cache` of the current folder. Returns the environment variables that let Jupyter find it there. */
-export async function ownKernel(): Promise<Record<string, string>> {
+export async function installLocalKernel(): Promise<Record<string, string>> {
   const dataDir = resolve('.cache/jupyter');
   // the kernel is also installed as `tslab`, the name that notebooks of this project's first release ask for
   for (const name of [KERNEL, 'tslab']) await writeKernel(dataDir, name);

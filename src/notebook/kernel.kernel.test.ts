@@ -6,10 +6,10 @@ import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { execa } from 'execa';
 import { packagePath } from '../common/paths.js';
-import { type Answered, askKernel, said } from '../testing/jupyter-client.js';
+import { type CellReply, printedText, runCellsInJupyter } from '../testing/jupyter-client.js';
 import { writeSyntheticDataset } from '../testing/synthetic-dataset.js';
 import { mergeStreams, type Output, readNotebook, sourceOf, withOutputs } from './ipynb.js';
-import { KERNEL, ownKernel } from './kernel-spec.js';
+import { installLocalKernel, KERNEL } from './kernel-spec.js';
 import { chooseNotebooks, runNotebook } from './run.js';
 
 let dataset: string;
@@ -63,8 +63,8 @@ test('the installed kernel runs in any folder, shows last expressions, and short
   assert.match(JSON.stringify(grouped!.outputs), /<th[^>]*>workers_median/);
   assert.match(JSON.stringify(unawaited!.outputs), /<th[^>]*>one/);
   assert.equal(misspelt!.status, 'error');
-  assert.equal(said(misspelt!), 'no such column: scenari (did you mean scenario?)\n');
-  assert.match(said(wrong!), /^unknown figure: baselin \(did you mean baseline\?\)\n[^\n]*\n$/);
+  assert.equal(printedText(misspelt!), 'no such column: scenari (did you mean scenario?)\n');
+  assert.match(printedText(wrong!), /^unknown figure: baselin \(did you mean baseline\?\)\n[^\n]*\n$/);
   await execa({ env: { JUPYTER_DATA_DIR } })`node ${main} kernel uninstall`;
   assert.equal(existsSync(join(JUPYTER_DATA_DIR, 'kernels', KERNEL)), false);
 });
@@ -80,16 +80,19 @@ test('in an empty folder, Node has types, all printed lines arrive, and the cell
     undefined,
     folder,
   );
-  assert.equal(said(printed!).match(/^\d+ object function function function$/gm)?.length, 5000);
-  assert.equal(said(after!), '2\n');
+  assert.equal(printedText(printed!).match(/^\d+ object function function function$/gm)?.length, 5000);
+  assert.equal(printedText(after!), '2\n');
 });
 
 async function ask(
   cells: string[],
   env?: Record<string, string>,
   cwd = packagePath('notebooks'),
-): Promise<Answered[]> {
-  return askKernel(cells, cwd, dataset, { ...(env ?? (await ownKernel())), DATASET: dataset });
+): Promise<CellReply[]> {
+  return runCellsInJupyter(cells, cwd, dataset, {
+    ...(env ?? (await installLocalKernel())),
+    DATASET: dataset,
+  });
 }
 
 /** The part of an output that a notebook file keeps. */

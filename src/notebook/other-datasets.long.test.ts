@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { temporaryFolder } from '../testing/made-up-runs.js';
-import { openClient } from '../testing/open-client.js';
+import { openClientDataset } from '../testing/open-client.js';
 import { type SyntheticOptions, writeSyntheticDataset } from '../testing/synthetic-dataset.js';
 import type { Notebook } from './ipynb.js';
 import { chooseNotebooks, runNotebook } from './run.js';
@@ -15,7 +15,7 @@ test('every notebook runs on single trials, which have no intervals', async (con
 });
 
 test('every notebook runs on a campaign with the client', async (context) => {
-  await runOn((await openClient(context)).folder);
+  await runOn((await openClientDataset(context)).folder);
 });
 
 test('a section without data says so', async (context) => {

@@ -3,9 +3,9 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { danfojs } from '../common/danfo.js';
-import { sizeOf } from '../render/svg.js';
+import { svgSize } from '../render/svg.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
-import { textBoxes, textFaults } from '../testing/text-boxes.js';
+import { textLayoutOf, textProblems } from '../testing/text-boxes.js';
 import type { Drawing } from './drawing.js';
 import { plot } from './plot.js';
 import { vegaLite } from './vega-lite.js';
@@ -37,7 +37,7 @@ test('draws a danfojs frame like rows, in the given width', async () => {
   const spans = frame['resample'](1, { on: 'latency_ms_mean' }).col(['latency_ms_mean']).max();
   const latest = { mark: 'bar', x: 'latency_ms_mean', y: 'latency_ms_mean_max' } as const;
   assert.ok('svg' in (await plot(spans, latest)));
-  assert.ok(Math.abs(sizeOf(svg)[0] - 400) <= 1);
+  assert.ok(Math.abs(svgSize(svg)[0] - 400) <= 1);
 });
 
 test('a facet makes a row or a table of small plots', async () => {
@@ -56,8 +56,8 @@ test('texts of small plots do not overlap, and a logarithmic axis has ticks at p
     y: { field: 'share', title: 'Share of all writes' },
   });
   assert.ok('svg' in drawn);
-  const scene = await textBoxes(drawn.spec);
-  assert.deepEqual(textFaults(scene), []);
+  const scene = await textLayoutOf(drawn.spec);
+  assert.deepEqual(textProblems(scene), []);
   const labels = scene.texts.map(({ text }) => text).filter((text) => /^[\d,]+$|^0\.1$/.test(text));
   assert.deepEqual([...new Set(labels)], ['0.1', '1', '10', '100', '1,000', '10,000']);
 });
@@ -187,7 +187,7 @@ test('draws any Vega-Lite spec, from rows or from its own data', async () => {
   };
   assert.equal(bars(svgOf(await vegaLite(beside))), 6);
   const own = svgOf(await vegaLite({ mark: 'bar', encoding, width: 100, data: { values: rows } }));
-  assert.ok(sizeOf(own)[0] < 200);
+  assert.ok(svgSize(own)[0] < 200);
 });
 
 test('draws an interactive spec in its first state', async () => {

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { after, test } from 'node:test';
 import { packagePath } from '../common/paths.js';
-import { notebookOf } from '../testing/notebook-of.js';
+import { writeTestNotebook } from '../testing/notebook-of.js';
 import type { Notebook } from './ipynb.js';
 import { runNotebook } from './run.js';
 
@@ -14,7 +14,7 @@ after(() => rmSync(folder, { recursive: true, force: true }));
 
 test('every error names its cell', async () => {
   const fails = async (...cells: string[]) =>
-    (await runNotebook(await notebookOf(folder, cells), {})).problem;
+    (await runNotebook(await writeTestNotebook(folder, cells), {})).problem;
   assert.match((await fails('1 + 1', 'throw new Error("out of luck")'))!, /^code cell 2 .*out of luck/s);
   assert.match((await fails('Promise.reject(new Error("nobody waits"));', '1'))!, /nobody waits/);
   assert.match((await fails('const n: number = "one";', '1'))!, /code cell 1 .*\n1:7 - Type 'string'/);
@@ -22,7 +22,7 @@ test('every error names its cell', async () => {
 });
 
 test('writes outputs only on request, and compares them with those in the file', async () => {
-  const path = await notebookOf(folder, [`console.log('one');\nconsole.log('two');`, '6 * 7']);
+  const path = await writeTestNotebook(folder, [`console.log('one');\nconsole.log('two');`, '6 * 7']);
   const before = await readFile(path, 'utf8');
   assert.match((await runNotebook(path, { check: true })).problem!, /code cell 1/);
   assert.equal(await readFile(path, 'utf8'), before);

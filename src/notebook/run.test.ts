@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { UserError } from '../common/errors.js';
 import { packagePath } from '../common/paths.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
-import { notebookOf } from '../testing/notebook-of.js';
+import { writeTestNotebook } from '../testing/notebook-of.js';
 import { mergeStreams, readNotebook, sourceOf } from './ipynb.js';
 import { chooseNotebooks } from './run.js';
 
@@ -28,7 +28,7 @@ test('joins neighbouring outputs of one stream', () => {
 });
 
 test('reads notebooks in the encodings of other programs', async (context) => {
-  const path = await notebookOf(temporaryFolder(context), ['const size = "Größe";']);
+  const path = await writeTestNotebook(temporaryFolder(context), ['const size = "Größe";']);
   const text = readFileSync(path, 'utf8');
   writeFileSync(path, `\ufeff${text}`, 'utf16le');
   assert.equal(sourceOf(readNotebook(path).cells[0]!), 'const size = "Größe";');

@@ -28,7 +28,7 @@ export interface RunOptions {
 }
 
 /** Returns the folder `./notebooks`. If it does not exist, first copies the package's notebooks there, so that users can edit them. */
-export function notebooksHere(): string {
+export function ensureNotebooksFolder(): string {
   const folder = resolve('notebooks');
   if (!existsSync(folder)) {
     cpSync(packagePath('notebooks'), folder, { recursive: true });
@@ -41,7 +41,7 @@ export function notebooksHere(): string {
 export function chooseNotebooks(names: readonly string[]): string[] {
   const paths = (names.length > 0 ? names : ['']).flatMap((name) => {
     if (name.endsWith('.ipynb') && existsSync(name)) return resolve(name);
-    const folder = notebooksHere();
+    const folder = ensureNotebooksFolder();
     const files = readdirSync(folder).filter((file) => file.endsWith('.ipynb'));
     const matches = files.filter((file) => file.startsWith(basename(name)));
     const knownNames = files.map((file) => file.replace(/\.ipynb$/, ''));

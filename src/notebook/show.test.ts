@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { afterEach, beforeEach, test } from 'node:test';
-import { sizeOf } from '../render/svg.js';
+import { svgSize } from '../render/svg.js';
 import { type MimeBundle, tslabJupyter } from './display.js';
 import { plot } from './plot.js';
 import { say, show } from './show.js';
@@ -39,7 +39,7 @@ test('shows a plot as a picture with double resolution, and as Vega-Lite', async
   await show(drawn);
   const [bundle] = shown;
   const png = Buffer.from(String(bundle!['image/png']), 'base64');
-  const [width, height] = sizeOf(drawn.svg);
+  const [width, height] = svgSize(drawn.svg);
   assert.deepEqual([png.readUInt32BE(16), png.readUInt32BE(20)], [2 * width, 2 * height].map(Math.ceil));
   const spec = bundle!['application/vnd.vegalite.v5+json'] as { $schema: string; data: { values: object[] } };
   assert.match(spec.$schema, /\/v5\.json$/);

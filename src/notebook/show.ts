@@ -3,7 +3,7 @@ import { escapeHtml } from '../common/html.js';
 import { dateToJson } from '../common/instants.js';
 import { textTable } from '../common/table.js';
 import { number } from '../figures/parts/words.js';
-import { sizeOf } from '../render/svg.js';
+import { svgSize } from '../render/svg.js';
 import { currentDisplay, type Display, type MimeBundle } from './display.js';
 import type { Drawing } from './drawing.js';
 import { isFrame, type TableLike, tableColumns, tableRows } from './rows.js';
@@ -72,7 +72,7 @@ async function showDrawing(drawing: Drawing, display: Display): Promise<void> {
     return;
   }
   const { title, caption, svg, spec, png } = drawing;
-  const [width, height] = sizeOf(svg);
+  const [width, height] = svgSize(svg);
   const json = JSON.stringify({ ...spec, $schema: VEGA_LITE_5 });
   display(
     {

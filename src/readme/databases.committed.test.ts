@@ -1,23 +1,23 @@
 import { after } from 'node:test';
-import { comparesNumbers, partsOf } from '../testing/pages.js';
-import { closeShipped, times } from '../testing/stated.js';
+import { passagesOf, testNumbersOnPage } from '../testing/pages.js';
+import { closeCommitted, recoveryRange } from '../testing/stated.js';
 
 // Compares the numbers in data/DATABASES.md with the data. Settings of clients come from the sources that the page links to.
 
 const PAGE = 'data/DATABASES.md';
-after(closeShipped);
+after(closeCommitted);
 
 const killed = (database: string, timeouts: 'default' | 'short', digits = 0) =>
-  times(
+  recoveryRange(
     'shipped/databases',
     'new_leader_s',
     `scenario = 'killed' AND database = '${database}' AND node_settings LIKE '%"${timeouts}"%'`,
     digits,
   );
 
-comparesNumbers(
+testNumbersOnPage(
   PAGE,
-  partsOf(PAGE).filter((part) => !/^(\||<img)/.test(part)),
+  passagesOf(PAGE).filter((part) => !/^(\||<img)/.test(part)),
   {
     '**dqlite** has': async () => [
       await killed('dqlite', 'default'),
@@ -27,7 +27,7 @@ comparesNumbers(
     ],
     '**etcd** has': async () => [
       await killed('etcd', 'default'),
-      await times('shipped/databases', 'back_s', "scenario = 'frozen' AND database = 'etcd'"),
+      await recoveryRange('shipped/databases', 'back_s', "scenario = 'frozen' AND database = 'etcd'"),
       '10 s',
     ],
     '**PostgreSQL** with': async () => ['30 s', '20 s'],

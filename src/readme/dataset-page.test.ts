@@ -3,12 +3,12 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { temporaryFolder } from '../testing/made-up-runs.js';
-import { openClient } from '../testing/open-client.js';
-import { rejects } from '../testing/rejects.js';
+import { openClientDataset } from '../testing/open-client.js';
+import { assertUserError } from '../testing/rejects.js';
 import { datasetPage, pageFromData } from './dataset-page.js';
 import { markdownTable } from './markdown.js';
 
-const client = await openClient({ after });
+const client = await openClientDataset({ after });
 const page = await datasetPage(client);
 
 const row = (start: string) => page.split('\n').find((line) => line.startsWith(`| ${start} |`)) ?? '';
@@ -57,7 +57,7 @@ test('the notes of a page from version 0.1.0 are kept', async () => {
 test('a page in an old code page is refused, since its letters would be lost', async (context) => {
   const folder = temporaryFolder(context);
   writeFileSync(join(folder, 'README.md'), 'Größe\n', 'latin1');
-  await rejects(pageFromData(folder), /README\.md, line 1: expected text in UTF-8/);
+  await assertUserError(pageFromData(folder), /README\.md, line 1: expected text in UTF-8/);
 });
 
 test('signs with a meaning in Markdown are escaped in tables', () => {

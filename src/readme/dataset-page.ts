@@ -1,18 +1,18 @@
 import { existsSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
-import { asCalled } from '../common/as-called.js';
+import { adaptCommands } from '../common/as-called.js';
 import { writeFileWhole } from '../common/files.js';
 import { escapeHtml } from '../common/html.js';
 import { readText } from '../common/read-text.js';
-import { PAGE_FILE, readDataPackage } from '../dataset/datapackage.js';
+import { README_FILE, readDataPackage } from '../dataset/datapackage.js';
 import type { Dataset } from '../dataset/open.js';
 import { figuresFolder } from '../dataset/places.js';
 import { figures } from '../figures/index.js';
 import { captionsOf } from '../figures/parts/figure.js';
-import type { Table } from '../findings/table.js';
-import { TABLES } from '../findings/tables.js';
+import type { FindingsTable } from '../findings/table.js';
+import { FINDINGS_TABLES } from '../findings/tables.js';
 import { withDataset } from '../results/core/open.js';
-import { orNone } from '../results/core/query.js';
+import { orEmpty } from '../results/core/query.js';
 import { emptyMarkers, escapeMarkdown, fillMarkers, hasMarkers, markdownTable } from './markdown.js';
 
 export interface PageUpdate {
@@ -23,7 +23,7 @@ export interface PageUpdate {
 
 /** Returns a dataset's README.md before and after its tables are regenerated. Writes no file. */
 export async function pageFromData(folder: string): Promise<PageUpdate> {
-  const path = resolve(folder, PAGE_FILE);
+  const path = resolve(folder, README_FILE);
   const before = existsSync(path) ? readText(path) : '';
   const after = await withDataset(folder, (data) => datasetPage(data, before));
   return { path, before, after };
@@ -35,7 +35,9 @@ export async function datasetPage(data: Dataset, before = ''): Promise<string> {
     if (name === 'title') return `# ${escapeMarkdown(title)}`;
     if (name.startsWith(FIGURE_MARKER_PREFIX))
       return figureSection(name.slice(FIGURE_MARKER_PREFIX.length), data);
-    return name in TABLES ? tableSection(TABLES[name as keyof typeof TABLES], data) : undefined;
+    return name in FINDINGS_TABLES
+      ? tableSection(FINDINGS_TABLES[name as keyof typeof FINDINGS_TABLES], data)
+      : undefined;
   });
 }
 
@@ -53,7 +55,7 @@ export async function writePage(folder: string): Promise<string> {
 /** A page shows the figure NAME at the marker `<!-- figure-NAME -->`. */
 const FIGURE_MARKER_PREFIX = 'figure-';
 
-const HINT = asCalled(
+const HINT = adaptCommands(
   '<!-- "npm run dataset -- page" updates the text between two markers from the data. The rest is yours. -->',
 );
 
@@ -64,7 +66,7 @@ const NOTES_OF_VERSION_0_1 = /^<!-- Made from the data by [\s\S]*<!-- notes: .*-
 function withMarkers(page: string): string {
   if (hasMarkers(page)) return page;
   const notes = NOTES_OF_VERSION_0_1.exec(page)?.[1];
-  const tables = Object.keys(TABLES).map(emptyMarkers);
+  const tables = Object.keys(FINDINGS_TABLES).map(emptyMarkers);
   const parts =
     notes === undefined && page
       ? [page.trim(), HINT, ...tables]
@@ -72,9 +74,11 @@ function withMarkers(page: string): string {
   return `${parts.join('\n\n').trim()}\n`;
 }
 
-async function tableSection({ title, about, rows }: Table, data: Dataset): Promise<string> {
-  const tableRows = await orNone(rows(data));
-  return tableRows.length === 0 ? '' : `## ${title}\n\n${asCalled(about)}\n\n${markdownTable(tableRows)}`;
+async function tableSection({ title, about, rows }: FindingsTable, data: Dataset): Promise<string> {
+  const tableRows = await orEmpty(rows(data));
+  return tableRows.length === 0
+    ? ''
+    : `## ${title}\n\n${adaptCommands(about)}\n\n${markdownTable(tableRows)}`;
 }
 
 async function figureSection(name: string, data: Dataset): Promise<string | undefined> {

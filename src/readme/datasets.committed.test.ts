@@ -2,41 +2,41 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { isControl } from '../results/derived/baseline.js';
 import { claims } from '../results/derived/claims.js';
-import { ratios } from '../results/derived/estimates.js';
-import { comparesNumbers, partsOf } from '../testing/pages.js';
+import { ratioEstimates } from '../results/derived/estimates.js';
+import { passagesOf, testNumbersOnPage } from '../testing/pages.js';
 import {
-  closeShipped,
-  count,
-  JUDGED,
-  readAfterLoss,
-  requests,
-  shipped,
-  times,
-  waited,
-  writeTook,
+  closeCommitted,
+  countRuns,
+  countRunsReadingNewLeader,
+  firstWriteRange,
+  IS_CONFIRMED_AND_CHECKED,
+  medianWriteMs,
+  openCommitted,
+  ratesDuringFault,
+  recoveryRange,
 } from '../testing/stated.js';
-import { LOSSES } from '../vocabulary/faults.js';
+import { UNAVAILABILITY_FAULTS } from '../vocabulary/faults.js';
 import { COMMITTED_DATASETS } from './shipped.js';
 
 // Compares the numbers in the text of dataset pages with the data, or with the plan of the runs.
 
-after(closeShipped);
+after(closeCommitted);
 
-const lost = (scenario: string) => waited('leader-lost', `scenario = '${scenario}'`);
-const library = (release: string) => waited('library', `campaign = 'library-${release}'`, 1);
+const lost = (scenario: string) => firstWriteRange('leader-lost', `scenario = '${scenario}'`);
+const library = (release: string) => firstWriteRange('library', `campaign = 'library-${release}'`, 1);
 const writes = (name: string, fault: string, severity: number) =>
-  requests(
+  ratesDuringFault(
     name,
     `kind = 'write' AND target_role = 'leader' AND fault = '${fault}' AND severity = ${severity}`,
   );
 
 /** The expected numbers, by dataset and by a text that occurs in only one paragraph or list item of its page. */
-const NUMBERS: Readonly<Record<string, Parameters<typeof comparesNumbers>[2]>> = {
+const NUMBERS: Readonly<Record<string, Parameters<typeof testNumbersOnPage>[2]>> = {
   'leader-lost': {
     'six ways': async () => [await lost('killed'), await lost('host-gone'), await lost('cut-off'), '20 s'],
     'handed over': async () => [
-      await count('leader-lost', "scenario = 'handed-over' AND unknown_writes > 0"),
-      await count('leader-lost', "scenario = 'handed-over'"),
+      await countRuns('leader-lost', "scenario = 'handed-over' AND unknown_writes > 0"),
+      await countRuns('leader-lost', "scenario = 'handed-over'"),
     ],
     'of what the cluster can do': async () => ['50', '6 %'],
   },
@@ -53,11 +53,11 @@ const NUMBERS: Readonly<Record<string, Parameters<typeof comparesNumbers>[2]>> =
         await writes('faults', 'network-delay', 10),
         await writes('faults', 'disk-slow', 5),
       ];
-      const took = await writeTook(
+      const took = await medianWriteMs(
         'faults',
         "target_role = 'leader' AND fault = 'network-delay' AND severity = 10",
       );
-      return ['10 ms', `${Math.round(took)} ms`, late.got, '5 ms', slow.got, slow.asked];
+      return ['10 ms', `${Math.round(took)} ms`, late.served, '5 ms', slow.served, slow.offered];
     },
   },
   sweeps: {
@@ -65,12 +65,12 @@ const NUMBERS: Readonly<Record<string, Parameters<typeof comparesNumbers>[2]>> =
       const all =
         "kind = 'write' AND target_role = 'leader' AND (fault = 'network-delay' AND severity = 5 OR fault = 'network-loss' AND severity = 5 OR fault = 'cpu-limit' AND severity = 0.05)";
       return [
-        (await requests('sweeps', all)).asked,
-        (await writes('sweeps', 'network-delay', 5)).got,
+        (await ratesDuringFault('sweeps', all)).offered,
+        (await writes('sweeps', 'network-delay', 5)).served,
         '5 ms',
-        (await writes('sweeps', 'network-loss', 5)).got,
+        (await writes('sweeps', 'network-loss', 5)).served,
         '5 %',
-        (await writes('sweeps', 'cpu-limit', 0.05)).got,
+        (await writes('sweeps', 'cpu-limit', 0.05)).served,
         '0.05 CPU',
         '1 s',
       ];
@@ -82,29 +82,29 @@ const NUMBERS: Readonly<Record<string, Parameters<typeof comparesNumbers>[2]>> =
     'to the leader’s disk': async () => {
       const fit = async (releases: string) => {
         const slow = `fault = 'disk-slow' AND kind = 'write' AND debian_release IN (${releases})`;
-        return (await requests('releases', slow)).got;
+        return (await ratesDuringFault('releases', slow)).served;
       };
       return ['100 ms', await fit("'bookworm'"), await fit("'trixie', 'sid'")];
     },
   },
   verdicts: {
     'no such table”, although': async () => [
-      await count('verdicts', `${JUDGED} AND consistency <> 'valid'`),
-      (await count('verdicts', JUDGED)).toLocaleString('en-US'),
+      await countRuns('verdicts', `${IS_CONFIRMED_AND_CHECKED} AND consistency <> 'valid'`),
+      (await countRuns('verdicts', IS_CONFIRMED_AND_CHECKED)).toLocaleString('en-US'),
     ],
-    'No acknowledged write': async () => [await readAfterLoss()],
+    'No acknowledged write': async () => [await countRunsReadingNewLeader()],
   },
   reference: {
     'claims of 2022 hold': async () => {
-      const all = await claims(await shipped('reference'));
-      const lost = LOSSES.map((fault) => `'${fault}'`);
+      const all = await claims(await openCommitted('reference'));
+      const lost = UNAVAILABILITY_FAULTS.map((fault) => `'${fault}'`);
       const told = `workload = 'kvreadwrite' AND target_role = 'leader' AND fault IN (${lost})`;
       const counted = 'rows_found IS NOT NULL AND acknowledged_writes > 0';
-      assert.equal(await count('reference', `${counted} AND rows_found < acknowledged_writes`), 0);
+      assert.equal(await countRuns('reference', `${counted} AND rows_found < acknowledged_writes`), 0);
       return [
         all.filter(({ verdict }) => verdict === 'holds').length,
         all.length,
-        await count('reference', `${counted} AND ${told}`),
+        await countRuns('reference', `${counted} AND ${told}`),
       ];
     },
   },
@@ -112,12 +112,12 @@ const NUMBERS: Readonly<Record<string, Parameters<typeof comparesNumbers>[2]>> =
     'chain with the leader at its end': async () => {
       const chain = "scenario = 'partition-chained-leader'";
       return [
-        await count('partial-failures', `${chain} AND back_s > lift_s`),
-        await count('partial-failures', chain),
+        await countRuns('partial-failures', `${chain} AND back_s > lift_s`),
+        await countRuns('partial-failures', chain),
       ];
     },
     'leads on for some seconds': async () => [
-      await times(
+      await recoveryRange(
         'partial-failures',
         'without_service_s',
         "scenario = 'disk-full-leader-busy' AND new_leader_s IS NOT NULL",
@@ -127,18 +127,18 @@ const NUMBERS: Readonly<Record<string, Parameters<typeof comparesNumbers>[2]>> =
   },
   settings: {
     'With short ones': async () => {
-      const short = await waited('settings', "campaign = 'leader-lost-short-timeouts'", 1);
+      const short = await firstWriteRange('settings', "campaign = 'leader-lost-short-timeouts'", 1);
       return [short.split(' to ')[1]!];
     },
   },
   'silent-loss': {
     'no connection is reset': async () => [
-      await waited('silent-loss', "scenario = 'silent-loss-leader-long'"),
-      await waited('silent-loss', "scenario = 'cut-off-long'"),
+      await firstWriteRange('silent-loss', "scenario = 'silent-loss-leader-long'"),
+      await firstWriteRange('silent-loss', "scenario = 'cut-off-long'"),
     ],
     'With MicroK8s’s settings, on sid': async () => ['18 minutes', '5'],
     'keep-alive': async () => {
-      const first = (await waited('silent-loss', "scenario = 'cut-off-long'")).split(' ')[0];
+      const first = (await firstWriteRange('silent-loss', "scenario = 'cut-off-long'")).split(' ')[0];
       return ['15 minutes', '15', '13 s', '5', '150 s', `${first} s`, '5'];
     },
   },
@@ -147,7 +147,7 @@ const NUMBERS: Readonly<Record<string, Parameters<typeof comparesNumbers>[2]>> =
 
 /** The median time of a read before the fault. */
 async function readTook(release: string): Promise<string> {
-  const [row] = await (await shipped('releases')).query<{ ms: number }>(
+  const [row] = await (await openCommitted('releases')).query<{ ms: number }>(
     `SELECT median(since_sent_ns) / 1e6 AS ms FROM latencies JOIN runs USING (run_id)
      WHERE latencies.part = 'before' AND kind = 'read' AND share = 0.5 AND repeated IS NOT TRUE AND debian_release = '${release}'`,
   );
@@ -156,7 +156,7 @@ async function readTook(release: string): Promise<string> {
 
 /** Returns all numbers in the plans of the runs: severities, lengths, rates and settings. */
 async function planned(name: string): Promise<Set<number>> {
-  const rows = await (await shipped(name)).query(
+  const rows = await (await openCommitted(name)).query(
     `SELECT DISTINCT severity, inject_at_s, lift_at_s, lift_at_s - inject_at_s AS for_s, duration_s, duration_s - lift_at_s AS rest_s,
        workers, faults, client_settings, node_settings FROM runs`,
   );
@@ -169,13 +169,13 @@ async function planned(name: string): Promise<Set<number>> {
 
 for (const name of COMMITTED_DATASETS) {
   const page = `data/${name}/README.md`;
-  comparesNumbers(page, partsOf(page), NUMBERS[name] ?? {}, () => planned(name));
+  testNumbersOnPage(page, passagesOf(page), NUMBERS[name] ?? {}, () => planned(name));
 }
 
 test('what a slow follower costs writes', async () => {
-  const all = await ratios(await shipped('slow-follower'));
+  const all = await ratioEstimates(await openCommitted('slow-follower'));
   const writes = all.filter((one) => one.kind === 'write' && !isControl(one));
   assert.ok(writes.length > 0);
   for (const { estimates } of writes) assert.ok(estimates.p99_ms!.high! <= 1.25);
-  assert.equal((await requests('slow-follower', "kind = 'write'")).inTime, 1);
+  assert.equal((await ratesDuringFault('slow-follower', "kind = 'write'")).minShareInTime, 1);
 });

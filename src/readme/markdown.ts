@@ -1,4 +1,4 @@
-import { cellText, columnsOf, type Row } from '../findings/table.js';
+import { cellText, type FindingsRow, filledColumns } from '../findings/table.js';
 
 /** Escapes a text for Markdown, and puts it on one line. Backticks stay, so that they can mark code. */
 export function escapeMarkdown(text: string): string {
@@ -7,9 +7,9 @@ export function escapeMarkdown(text: string): string {
     .replace(/[\\*|<[$~]|&(?=#?\w+;)|(?<![\p{L}\p{N}])_|_(?![\p{L}\p{N}])/gu, '\\$&');
 }
 
-export function markdownTable(rows: readonly Row[]): string {
+export function markdownTable(rows: readonly FindingsRow[]): string {
   const line = (cells: readonly string[]) => `| ${cells.map(escapeMarkdown).join(' | ')} |`;
-  const names = columnsOf(rows);
+  const names = filledColumns(rows);
   return [
     line(names),
     line(names.map(() => '---')),

@@ -1,22 +1,22 @@
 import { after } from 'node:test';
-import { SERVED_SHARE } from '../results/recovery.js';
-import { comparesNumbers, partsOf } from '../testing/pages.js';
-import { closeShipped, count, shipped, waited } from '../testing/stated.js';
+import { MIN_SERVED_SHARE } from '../results/recovery.js';
+import { passagesOf, testNumbersOnPage } from '../testing/pages.js';
+import { closeCommitted, countRuns, firstWriteRange, openCommitted } from '../testing/stated.js';
 
 // Compares the numbers in data/OPERATORS.md with the data. Deadlines of programs come from the sources that the page links to.
 
 const PAGE = 'data/OPERATORS.md';
-after(closeShipped);
+after(closeCommitted);
 
 const as = (program: string, scenario: string) =>
-  waited('settings', `scenario = '${scenario}' AND client_settings LIKE '%"policy":"${program}-%'`);
-const silent = (where: string) => waited('silent-loss', where);
+  firstWriteRange('settings', `scenario = '${scenario}' AND client_settings LIKE '%"policy":"${program}-%'`);
+const silent = (where: string) => firstWriteRange('silent-loss', where);
 const SHORT = "campaign = 'leader-lost-short-timeouts'";
-const library = (release: string) => waited('library', `campaign = 'library-${release}'`, 1);
+const library = (release: string) => firstWriteRange('library', `campaign = 'library-${release}'`, 1);
 
-comparesNumbers(
+testNumbersOnPage(
   PAGE,
-  partsOf(PAGE).filter((part) => !part.startsWith('|')),
+  passagesOf(PAGE).filter((part) => !part.startsWith('|')),
   {
     '**LXD**': async () => [await as('lxd', 'killed'), await as('lxd', 'cut-off'), '10 s', '30 s'],
     '**MicroK8s**': async () => {
@@ -25,20 +25,20 @@ comparesNumbers(
         await as('kine', 'killed'),
         await silent("scenario = 'cut-off-long'"),
         await silent(sysctl),
-        await count('silent-loss', `${sysctl} AND first_write_s < lift_s`),
-        await count('silent-loss', sysctl),
+        await countRuns('silent-loss', `${sysctl} AND first_write_s < lift_s`),
+        await countRuns('silent-loss', sysctl),
       ];
     },
     '**Juju 4**': async () => ['30 s'],
     '**All of them**': async () => [
-      await count('leader-lost', "scenario = 'handed-over' AND unknown_writes > 0"),
-      await count('leader-lost', "scenario = 'handed-over'"),
-      await waited('shipped/databases', "scenario = 'frozen' AND database = 'dqlite'"),
+      await countRuns('leader-lost', "scenario = 'handed-over' AND unknown_writes > 0"),
+      await countRuns('leader-lost', "scenario = 'handed-over'"),
+      await firstWriteRange('shipped/databases', "scenario = 'frozen' AND database = 'dqlite'"),
     ],
-    'Until a write succeeded again': async () => [`${100 * SERVED_SHARE} %`, '1 s'],
+    'Until a write succeeded again': async () => [`${100 * MIN_SERVED_SHARE} %`, '1 s'],
     'Own programs': async () => ['10 s'],
     '**Short time-outs**': async () => {
-      const [row] = await (await shipped('settings')).query<{ set: string; most: number }>(
+      const [row] = await (await openCommitted('settings')).query<{ set: string; most: number }>(
         `SELECT any_value(client_settings) AS set, max(first_write_s) AS most FROM recovery JOIN runs USING (run_id) WHERE ${SHORT}`,
       );
       const { dial_timeout_s, probe_timeout_s, attempt_timeout_s } = JSON.parse(row!.set);

@@ -1,9 +1,9 @@
 import { loadScenario } from '../../collect/read-scenario.js';
 import { packagePath } from '../common/paths.js';
 import { withDataset } from '../results/core/open.js';
-import type { Waited } from '../results/core/waits.js';
+import type { Wait } from '../results/core/waits.js';
 import { type LivingLeader, livingLeaders } from '../results/derived/living-leaders.js';
-import { type Loss, losses, type Recovered } from '../results/derived/losses.js';
+import { type LeaderLoss, leaderLosses, type TrialRecovery } from '../results/derived/losses.js';
 import { DATABASES, databaseLabel } from '../vocabulary/databases.js';
 import { markdownTable } from './markdown.js';
 
@@ -11,7 +11,7 @@ import { markdownTable } from './markdown.js';
 const LEADER_LOSSES = ['handed-over', 'stopped', 'killed', 'host-gone', 'cut-off', 'frozen'];
 /** The real program that each client policy imitates. */
 const PROGRAM_BY_POLICY: Readonly<Record<string, string>> = { 'lxd-2022': 'LXD', 'kine-2025': 'MicroK8s' };
-const WAIT_ROWS: Readonly<Record<string, (one: Recovered) => Waited | null>> = {
+const WAIT_ROWS: Readonly<Record<string, (one: TrialRecovery) => Wait | null>> = {
   'a write succeeds': ({ served }) => served,
   'service is back': ({ back }) => back,
 };
@@ -19,7 +19,7 @@ const WAIT_ROWS: Readonly<Record<string, (one: Recovered) => Waited | null>> = {
 /** Returns a table of how long clients of dqlite waited. If a scenario NAME also has runs as NAME-long, those are used instead. */
 export async function waitsTable(): Promise<string> {
   const datasets = ['settings', 'leader-lost', 'silent-loss'].map((name) =>
-    withDataset(packagePath('data', name), losses),
+    withDataset(packagePath('data', name), leaderLosses),
   );
   const all = (await Promise.all(datasets)).flat();
   return markdownTable(
@@ -33,9 +33,10 @@ export async function waitsTable(): Promise<string> {
 
 /** Returns a table of how long clients of each database waited. In the last rows, time-outs are as short as possible. */
 export async function databasesTable(): Promise<string> {
-  const all = await withDataset(packagePath('data/shipped/databases'), losses);
+  const all = await withDataset(packagePath('data/shipped/databases'), leaderLosses);
   const columns = Object.values(DATABASES).map(({ label }) => label);
-  const timeoutsOf = ({ node_settings }: Loss) => JSON.parse(node_settings ?? '{}').timeouts ?? 'default';
+  const timeoutsOf = ({ node_settings }: LeaderLoss) =>
+    JSON.parse(node_settings ?? '{}').timeouts ?? 'default';
   const scenarioRows = (name: string, timeouts: 'default' | 'short') => {
     const runs = all.filter((one) => one.scenario === name && timeoutsOf(one) === timeouts);
     if (runs.length === 0) return [];
@@ -50,8 +51,8 @@ export async function databasesTable(): Promise<string> {
 function waitRows(
   label: string,
   columns: readonly string[],
-  runs: readonly Loss[],
-  columnOf: (one: Loss) => string,
+  runs: readonly LeaderLoss[],
+  columnOf: (one: LeaderLoss) => string,
 ): Record<string, string>[] {
   return Object.entries(WAIT_ROWS).map(([until, waitOf], i) => {
     const cell = (column: string) => {
@@ -62,14 +63,14 @@ function waitRows(
   });
 }
 
-function clientLabel({ client_settings, dqlite_version }: Loss): string {
+function clientLabel({ client_settings, dqlite_version }: LeaderLoss): string {
   const { policy, attempt_timeout_s } = JSON.parse(client_settings!);
   const variant = attempt_timeout_s ? 'short time-outs' : `dqlite ${dqlite_version!.split('-')[0]}`;
   return PROGRAM_BY_POLICY[policy] ?? `own program, ${variant}`;
 }
 
 /** Returns waits in words, such as `5 to 10 s, 1 of 10 over 22 s`. */
-function describeWaits(waits: readonly Waited[]): string {
+function describeWaits(waits: readonly Wait[]): string {
   const [censoredS, completeS] = [true, false].map((censored) =>
     waits.filter((one) => one.censored === censored).map(({ time }) => Math.round(time)),
   ) as [number[], number[]];

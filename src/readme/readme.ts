@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { writeFileWhole } from '../common/files.js';
 import { packagePath } from '../common/paths.js';
 import { FAULT_KINDS, FAULTS } from '../vocabulary/faults.js';
-import { readable } from '../vocabulary/severity-units.js';
+import { displayName } from '../vocabulary/severity-units.js';
 import { type PageUpdate, pageFromData } from './dataset-page.js';
 import { fillMarkers, markdownTable } from './markdown.js';
 import { databasesTable, livingLeaderTable, waitsTable } from './operators.js';
@@ -37,7 +37,7 @@ function faultKindsTable(): string {
   return markdownTable(
     FAULT_KINDS.map((kind) => ({
       kind: `\`${kind}\``,
-      'severity in': FAULTS[kind].unit && readable(FAULTS[kind].unit),
+      'severity in': FAULTS[kind].unit && displayName(FAULTS[kind].unit),
       'what happens': FAULTS[kind].about,
     })),
   );

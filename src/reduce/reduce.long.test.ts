@@ -3,8 +3,8 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { behindProxies } from '../testing/node-proxy.js';
-import { play } from '../testing/play.js';
+import { proxiedRuntime } from '../testing/node-proxy.js';
+import { runScenarios } from '../testing/play.js';
 import { type Candidate, reduce } from './reduce.js';
 import { hasInvalidRun, writeScenario } from './rerun.js';
 import { candidateOf } from './trial-of.js';
@@ -18,7 +18,7 @@ test('a smaller campaign shows the stale reads of a faulty node again', async (c
     fault: { kind: 'pause', target: 'follower', inject_at: 2, lift_at: 4 },
   };
   const made = async (trial: { scenario: object; durationS: number }) =>
-    (await play(folder, behindProxies(true), [trial]))[0]!;
+    (await runScenarios(folder, proxiedRuntime(true), [trial]))[0]!;
   const first = candidateOf((await made({ scenario, durationS: 8 })).run);
   assert.equal(first.scenario.faults?.length, 1);
   const run = async (trial: Candidate) => hasInvalidRun((await made(trial)).data);

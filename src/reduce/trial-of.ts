@@ -2,12 +2,12 @@ import { UserError } from '../common/errors.js';
 import type { Row } from '../dataset/schema.js';
 import { faultDescription, NO_FAULT } from '../vocabulary/faults.js';
 import { EXPECTED_MODEL } from '../vocabulary/models.js';
-import { isOfClient } from '../vocabulary/workloads.js';
+import { isClientWorkload } from '../vocabulary/workloads.js';
 import type { Candidate, CandidateFault } from './reduce.js';
 
 /** Rebuilds the scenario and duration of a run from its row in the dataset. @throws UserError for a run of the 2022 benchmark */
 export function candidateOf(run: Row<'runs'>): Candidate {
-  if (!isOfClient(run.workload) || run.client_settings === null) {
+  if (!isClientWorkload(run.workload) || run.client_settings === null) {
     throw new UserError(
       `${run.run_id} was made with the 2022 benchmark. --reduce needs a run with another workload, such as registers`,
     );

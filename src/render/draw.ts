@@ -13,7 +13,7 @@ import { refuseUnknownFields } from './fields.js';
 import { fixTextWidths } from './fitted.js';
 import type { Fonts } from './fonts.js';
 import { type Rendered, type RenderOptions, renderSpec, TooNarrow } from './render.js';
-import { sizeOf } from './svg.js';
+import { svgSize } from './svg.js';
 import { loadVega } from './view.js';
 
 export interface FigureNotes {
@@ -93,7 +93,7 @@ export async function renderPictures({ svg, pdf, png }: Rendered, title: string,
 const MAX_COLUMN_HEIGHT_PX = 720;
 
 function heightWarning(svg: string, { width = 'column' }: DrawOptions): string | undefined {
-  const [, height] = sizeOf(svg);
+  const [, height] = svgSize(svg);
   if (width !== 'column' || height <= MAX_COLUMN_HEIGHT_PX) return undefined;
   return `${Math.round(height)} px high, but a column has room for ${MAX_COLUMN_HEIGHT_PX} px: try --width full, or draw fewer runs with \`npm run dataset -- subset\``;
 }

@@ -6,10 +6,10 @@ import { after, beforeEach, test } from 'node:test';
 import { figures } from '../figures/index.js';
 import { type Figure, figure, MissingData } from '../figures/parts/figure.js';
 import { openSynthetic } from '../testing/synthetic-dataset.js';
-import { checkFigures, chooseFigures, type Job, renderFigures } from './figures.js';
+import { checkFigures, chooseFigures, type FigureJob, renderFigures } from './figures.js';
 import { INTER, readFonts } from './fonts.js';
 import { readPalette } from './palette.js';
-import { sizeOf } from './svg.js';
+import { svgSize } from './svg.js';
 import { parseWidth } from './width.js';
 
 const data = await openSynthetic({ after }, { operations: 30_000 });
@@ -23,9 +23,9 @@ beforeEach(async () => {
 after(() => rm(out, { recursive: true, force: true }));
 
 const some = chooseFigures(figures, ['baseline', 'evidence', 'published']);
-const job = (changes: Partial<Job> = {}): Job => ({
+const job = (changes: Partial<FigureJob> = {}): FigureJob => ({
   chosen: some,
-  all: true,
+  hasAllFigures: true,
   out,
   dataset: 'mine',
   open: async () => data,
@@ -68,7 +68,7 @@ test('the user can choose font, colours and width', async () => {
   const svg = await readFile(join(own, 'baseline.svg'), 'utf8');
   assert.match(svg, /#123456/);
   assert.match(svg, /font-family="'?Inter Black'?, /);
-  assert.ok(Math.abs(sizeOf(svg)[0] - (120 / 25.4) * 96) < 3, `${sizeOf(svg)[0]} px`);
+  assert.ok(Math.abs(svgSize(svg)[0] - (120 / 25.4) * 96) < 3, `${svgSize(svg)[0]} px`);
   await assert.rejects(
     renderFigures(job({ out: own, width: 90 })),
     /no figure could be rendered.*\n.*baseline: it needs more width than 90 px \(24 mm\)/,
@@ -124,7 +124,7 @@ test('if only some figures are drawn, the pages keep their entries of the others
       [...index.matchAll(/<section id="([\w-]+)"/g)],
     ].map((found) => found.map((match) => match[1]));
   };
-  const alone = (name: string) => job({ chosen: chooseFigures(figures, [name]), all: false });
+  const alone = (name: string) => job({ chosen: chooseFigures(figures, [name]), hasAllFigures: false });
   await renderFigures(alone('evidence'));
   assert.deepEqual(await entries(), [['evidence'], ['evidence']]);
   await renderFigures(alone('published'));
@@ -139,13 +139,13 @@ test('if only some figures are drawn, the pages keep their entries of the others
 
 test('the user’s own figure stays on the pages when all others are drawn again', async () => {
   const mine: Figure = { ...some[0]!, name: 'mine', order: 900 };
-  await renderFigures(job({ chosen: [mine], all: false }));
+  await renderFigures(job({ chosen: [mine], hasAllFigures: false }));
   await renderFigures(job());
   assert.match(await readFile(join(out, 'captions.tex'), 'utf8'), /dqfigadd\{mine\}\{mine\}/);
 });
 
 test('a former name still has a caption', async () => {
-  await renderFigures(job({ chosen: chooseFigures(figures, ['baseline']), all: false }));
+  await renderFigures(job({ chosen: chooseFigures(figures, ['baseline']), hasAllFigures: false }));
   assert.match(await readFile(join(out, 'captions.tex'), 'utf8'), /dqfigadd\{mine\}\{capacity\}/);
 });
 
@@ -190,7 +190,7 @@ test('if one figure fails, the others are drawn', async () => {
 
 test('the figure of a chosen run has the run in its file name', async () => {
   const chosen = chooseFigures(figures, ['every-request']);
-  await renderFigures(job({ chosen, all: false, run: 'crash-leader-bookworm-w9-t3' }));
+  await renderFigures(job({ chosen, hasAllFigures: false, run: 'crash-leader-bookworm-w9-t3' }));
   assert.ok((await readdir(out)).includes('every-request-crash-leader-bookworm-w9-t3.svg'));
 });
 

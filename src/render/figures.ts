@@ -7,19 +7,19 @@ import { writeFileWhole } from '../common/files.js';
 import { parseJson } from '../common/parse-json.js';
 import type { Figure, Queryable } from '../figures/parts/figure.js';
 import { type DrawOptions, drawFigures, fileStem } from './draw.js';
-import { type Outcome, pagesOf } from './pages.js';
+import { type FigureOutcome, pagesOf } from './pages.js';
 
 const SPEC_EXTENSION = '.vl.json';
 
-export interface Job extends DrawOptions {
+export interface FigureJob extends DrawOptions {
   open(): Promise<Queryable>;
   /** The name of the dataset's folder. With it, a LaTeX document can tell apart figures of the same name from several datasets. */
   dataset: string;
   out: string;
   chosen: readonly Figure[];
   /** Whether `chosen` has all figures. If not, the pages keep their entries for the other figures. */
-  all: boolean;
-  done?(outcome: Outcome): void;
+  hasAllFigures: boolean;
+  onOutcome?(outcome: FigureOutcome): void;
 }
 
 /**
@@ -40,7 +40,7 @@ export function chooseFigures(
 }
 
 /** Makes the specs again, and returns how the files in `out` differ from them. */
-export async function checkFigures(job: Job): Promise<string[]> {
+export async function checkFigures(job: FigureJob): Promise<string[]> {
   const differences: string[] = [];
   const outcomes = await renderFigures({ ...job, skipPictures: true }, async (path, content) => {
     if (!path.endsWith(SPEC_EXTENSION)) return;
@@ -60,8 +60,8 @@ export async function checkFigures(job: Job): Promise<string[]> {
 }
 
 /** Draws the figures and their pages, and passes each file to `write` as soon as it is ready. */
-export async function renderFigures(job: Job, write = writeFileWhole): Promise<Outcome[]> {
-  const outcomes: Outcome[] = [];
+export async function renderFigures(job: FigureJob, write = writeFileWhole): Promise<FigureOutcome[]> {
+  const outcomes: FigureOutcome[] = [];
   const writeAll = (files: Readonly<Record<string, string | Uint8Array>>) =>
     Promise.all(Object.entries(files).map(([name, content]) => write(join(job.out, name), content)));
   for await (const { figure, drawn } of drawFigures(job.open, job.chosen, job)) {
@@ -69,7 +69,7 @@ export async function renderFigures(job: Job, write = writeFileWhole): Promise<O
     await writeAll(files);
     const outcome = { figure, files: Object.keys(files), ...notes };
     outcomes.push(outcome);
-    job.done?.(outcome);
+    job.onOutcome?.(outcome);
   }
   if (outcomes.every(({ missing }) => missing !== undefined)) {
     const reasons = outcomes.map(({ figure, missing }) => `  ${figure.name}: ${missing}`);

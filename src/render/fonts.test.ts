@@ -5,7 +5,7 @@ import { type TestContext, test } from 'node:test';
 import opentype from 'opentype.js';
 import type { Spec } from '../figures/parts/figure.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
-import { lettersOf } from '../testing/pdf-letters.js';
+import { copyableCharactersOf } from '../testing/pdf-letters.js';
 import { type Fonts, INTER, readFonts } from './fonts.js';
 import { renderSpec } from './render.js';
 
@@ -23,7 +23,7 @@ test('a PDF embeds the user’s .otf font, and Inter for signs that it lacks', a
   );
   assert.deepEqual([...new Set(fonts)].sort(), ['Inter-Regular', 'PaperTwelveRegular']);
   assert.doesNotMatch(page.toString('latin1'), /\/Type3/);
-  assert.equal(lettersOf(page), ' 37bdeilmops−');
+  assert.equal(copyableCharactersOf(page), ' 37bdeilmops−');
   assert.match(svg, />−73 pp</);
 });
 

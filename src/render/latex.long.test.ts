@@ -6,7 +6,7 @@ import { after, before, test } from 'node:test';
 import { execa } from 'execa';
 import { packagePath } from '../common/paths.js';
 import { figures } from '../figures/index.js';
-import { openClient } from '../testing/open-client.js';
+import { openClientDataset } from '../testing/open-client.js';
 import { renderFigures } from './figures.js';
 import { captionsTex, type Entry } from './pages.js';
 
@@ -33,8 +33,8 @@ before(async () => {
     await writeFile(join(folder, 'captions.tex'), captionsTex(entries, nameOf(folder)));
   }
   folders = [...found.map((file) => join(reference, dirname(file))), client];
-  const data = await openClient({ after });
-  const job = { chosen: figures, all: true, out: client, dataset: 'client' };
+  const data = await openClientDataset({ after });
+  const job = { chosen: figures, hasAllFigures: true, out: client, dataset: 'client' };
   await renderFigures({ ...job, open: async () => data });
 });
 after(() => rm(temporary, { recursive: true, force: true }));

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Spec } from '../figures/parts/figure.js';
 import { renderSpec } from './render.js';
-import { sizeOf } from './svg.js';
+import { svgSize } from './svg.js';
 
 test('a long legend has as many columns as fit', async () => {
   const values = Array.from({ length: 30 }, (_, i) => ({
@@ -15,8 +15,8 @@ test('a long legend has as many columns as fit', async () => {
     encoding: { x: { field: 'ms', type: 'quantitative' }, color: { field: 'scenario', type: 'nominal' } },
   };
   const [narrow, wide] = [await renderSpec(spec), await renderSpec(spec, { width: 'full' })];
-  const [width, height] = sizeOf(narrow.svg);
+  const [width, height] = svgSize(narrow.svg);
   assert.ok(width <= 320, `${width} px wide`);
-  assert.ok(height > sizeOf(wide.svg)[1], 'the wider one has more columns');
+  assert.ok(height > svgSize(wide.svg)[1], 'the wider one has more columns');
   assert.match(narrow.svg, /a scenario of some length 29/);
 });

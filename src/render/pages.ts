@@ -5,7 +5,7 @@ import { html, htmlPage } from '../common/html.js';
 import { escapeLatex } from '../common/latex.js';
 import { FORMER_NAMES } from '../compat/former-figures.js';
 import { figures } from '../figures/index.js';
-import { byReason, type Captions, type Figure, type FigureOptions } from '../figures/parts/figure.js';
+import { type Captions, type Figure, type FigureOptions, groupByReason } from '../figures/parts/figure.js';
 import { type FigureNotes, fileStem } from './draw.js';
 
 /** What `captions.json` keeps about a figure, for `index.html` and `captions.tex`. `missing` says why a figure was not drawn. */
@@ -16,7 +16,7 @@ export interface Entry extends Pick<Figure, 'name' | 'order' | 'title' | 'questi
 
 const CAPTIONS_FILE = 'captions.json';
 
-export interface Outcome extends FigureNotes {
+export interface FigureOutcome extends FigureNotes {
   figure: Figure;
   /** Empty if the figure was left out. */
   files: string[];
@@ -27,8 +27,8 @@ export interface Outcome extends FigureNotes {
  * figures, this applies only to the user's own figures and to those drawn with `--run`.
  */
 export async function pagesOf(
-  job: FigureOptions & { out: string; dataset: string; all: boolean },
-  outcomes: readonly Outcome[],
+  job: FigureOptions & { out: string; dataset: string; hasAllFigures: boolean },
+  outcomes: readonly FigureOutcome[],
 ): Promise<Record<string, string>> {
   const newEntries = outcomes.map(({ figure, files, captions, missing }): Entry => {
     const { order, title, question } = figure;
@@ -36,7 +36,7 @@ export async function pagesOf(
   });
   const oldJson = await readFile(join(job.out, CAPTIONS_FILE), 'utf8').catch(() => '[]');
   const oldEntries: Entry[] = JSON.parse(oldJson);
-  const replaced = new Set([...newEntries, ...(job.all ? figures : [])].map(({ name }) => name));
+  const replaced = new Set([...newEntries, ...(job.hasAllFigures ? figures : [])].map(({ name }) => name));
   const exists = (file: string) => existsSync(join(job.out, file));
   const kept = oldEntries.filter(({ name, files }) => !replaced.has(name) && files.every(exists));
   const entries = [...kept, ...newEntries].sort((a, b) => a.order - b.order || (a.name < b.name ? -1 : 1));
@@ -62,7 +62,7 @@ function indexPage(entries: readonly Entry[]): string {
 </section>
 `;
   });
-  const leftOut = byReason(entries).map(
+  const leftOut = groupByReason(entries).map(
     ([reason, group]) => html`<li>${reason}: ${group.map(({ title }) => title).join('; ')}</li>\n`,
   );
   const body = html`<h1>Figures</h1>

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Spec } from '../figures/parts/figure.js';
-import { lettersOf } from '../testing/pdf-letters.js';
+import { copyableCharactersOf } from '../testing/pdf-letters.js';
 import { renderSpec } from './render.js';
-import { sizeOf } from './svg.js';
+import { svgSize } from './svg.js';
 import { parseWidth } from './width.js';
 
 /** A bar for each category, and a legend with dashed lines. */
@@ -36,7 +36,7 @@ test('text beside dashed lines stays text in an embedded font', async () => {
 test('text copied from a PDF has all its signs', async () => {
   const mark = { type: 'text', text: '−73 ±0 +0.1 2×4 10:30 (a)' } as const;
   const { pdf } = await renderSpec({ data: { values: [{}] }, mark } as Spec);
-  assert.equal(lettersOf(await pdf('signs')), ' ()+.012347:a±×−');
+  assert.equal(copyableCharactersOf(await pdf('signs')), ' ()+.012347:a±×−');
 });
 
 test('text with an outline stays text, on a rectangle', async () => {
@@ -49,7 +49,7 @@ test('text with an outline stays text, on a rectangle', async () => {
 test('a figure can have the \\columnwidth of LaTeX', async () => {
   const width = parseWidth('252pt')!;
   const { svg, pdf } = await renderSpec(bars(['slow', 'fast']), { width });
-  assert.ok(Math.abs(sizeOf(svg)[0] - (252 / 72.27) * 96) < 0.01, `${sizeOf(svg)[0]} px`);
+  assert.ok(Math.abs(svgSize(svg)[0] - (252 / 72.27) * 96) < 0.01, `${svgSize(svg)[0]} px`);
   // of 1/72 inch, 251.06 with the rest of one that a page does not have
   assert.match(Buffer.from(await pdf('')).toString('latin1'), /\/MediaBox \[0 0 251 /);
 });

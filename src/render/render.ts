@@ -1,14 +1,14 @@
 import type { View } from 'vega';
 import type { Config } from 'vega-lite';
 import { UserError } from '../common/errors.js';
-import { inUtc } from '../common/instants.js';
+import { assumeUtc } from '../common/instants.js';
 import type { Spec } from '../figures/parts/figure.js';
 import { viewToPdf, viewToPng } from './canvas.js';
 import { type Fonts, glyphWarning } from './fonts.js';
-import { sizeOf } from './svg.js';
-import { coloured, type Palette, type Theme, themeConfig } from './theme.js';
+import { svgSize } from './svg.js';
+import { type Palette, resolveColours, type Theme, themeConfig } from './theme.js';
 import { compileView, sameStyleWarning, viewWidth } from './view.js';
-import { pxOf, SLIDE, type Width } from './width.js';
+import { SLIDE, type Width, widthInPx } from './width.js';
 
 /** A narrower plot cannot be read. */
 const MIN_PLOT_WIDTH_PX = 30;
@@ -45,9 +45,9 @@ export async function renderSpec(spec: Spec, options: RenderOptions = {}): Promi
   const { text: subtitle } = Object(spec.title);
   const title = { text: options.title, subtitle, subtitleFontSize: 8, subtitleColor: '$muted' };
   const titled = options.title ? { ...spec, title } : spec;
-  const themed = coloured(timesInUtc(titled as Spec), theme, palette);
+  const themed = resolveColours(timesInUtc(titled as Spec), theme, palette);
   const draw = (px: number, scale = 1) => fitLegends(themed, { width: px, scale }, config, fonts);
-  const { fitted, ...pictures } = width === 'slide' ? await fitSlide(draw) : await draw(pxOf(width));
+  const { fitted, ...pictures } = width === 'slide' ? await fitSlide(draw) : await draw(widthInPx(width));
   const schema = 'https://vega.github.io/schema/vega-lite/v6.json';
   return { ...pictures, spec: { $schema: schema, ...fitted } as Spec };
 }
@@ -60,14 +60,14 @@ export async function renderRaw(
   const isSinglePlot = 'mark' in spec || 'layer' in spec;
   if (isSinglePlot && !('width' in spec)) return renderSpec(spec, { width: 'full', ...options });
   const { theme = 'light' } = options;
-  const [themed, config] = [coloured(timesInUtc(spec), theme), themeConfig(theme)];
+  const [themed, config] = [resolveColours(timesInUtc(spec), theme), themeConfig(theme)];
   const { view } = await compileView(themed, config);
   try {
     const svg = await svgOf(view, 1);
     const { mergeConfig } = await import('../common/bundled/vega.js');
     return {
       svg,
-      png: (dotsPerPx) => viewToPng(view, sizeOf(svg), 1, dotsPerPx),
+      png: (dotsPerPx) => viewToPng(view, svgSize(svg), 1, dotsPerPx),
       spec: { ...themed, config: mergeConfig<Config>(config, themed.config ?? {}) } as Spec,
     };
   } finally {
@@ -77,10 +77,10 @@ export async function renderRaw(
 
 /** Draws a figure for a slide. If the picture is too tall, it is drawn wider and then scaled down, in up to four tries. */
 async function fitSlide(draw: (px: number, scale: number) => ReturnType<typeof fitLegends>) {
-  let px = pxOf('slide');
+  let px = widthInPx('slide');
   for (let tries = 1; ; tries++) {
     const picture = await draw(px, SLIDE.width / px);
-    const overflow = sizeOf(picture.svg)[1] / SLIDE.height;
+    const overflow = svgSize(picture.svg)[1] / SLIDE.height;
     if (overflow <= 1 || tries === 4) return picture;
     px = Math.ceil(px * overflow);
   }
@@ -144,8 +144,8 @@ async function fitWidth(spec: Spec, size: Size, config: Config, fonts?: Fonts) {
         }
         const svg = await svgOf(view, size.scale);
         // these two run after view.finalize(), which does not keep a view from being drawn
-        const pdf = (title: string) => viewToPdf(view, title, sizeOf(svg), size.scale);
-        const png = (dotsPerPx?: number) => viewToPng(view, sizeOf(svg), size.scale, dotsPerPx);
+        const pdf = (title: string) => viewToPdf(view, title, svgSize(svg), size.scale);
+        const png = (dotsPerPx?: number) => viewToPng(view, svgSize(svg), size.scale, dotsPerPx);
         const notes = [sameStyleWarning(view, styleScales), await glyphWarning(svg, fonts), ...warnings];
         const note = notes.filter(Boolean).join('; ') || undefined;
         return { svg, pdf, png, note, fitted: withWidth(spec, width) };
@@ -206,7 +206,7 @@ function timesInUtc(spec: Spec): Spec {
     };
   });
   return JSON.parse(JSON.stringify(withUtcScales), (name, value) =>
-    timeFields.has(name) && typeof value === 'string' ? inUtc(value) : value,
+    timeFields.has(name) && typeof value === 'string' ? assumeUtc(value) : value,
   );
 }
 

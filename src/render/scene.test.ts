@@ -2,19 +2,19 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { figures as all } from '../figures/index.js';
 import { captionsOf } from '../figures/parts/figure.js';
-import { answerOf, askEither, openClient } from '../testing/open-client.js';
+import { openClientDataset, queryFigure, queryFigureInAny } from '../testing/open-client.js';
 import { openSynthetic } from '../testing/synthetic-dataset.js';
-import { assertFits, textBoxes, textFaults } from '../testing/text-boxes.js';
+import { assertFits, textLayoutOf, textProblems } from '../testing/text-boxes.js';
 import { renderSpec } from './render.js';
 
 // former names draw the same figures
 const figures = all.filter(({ drawnAs }) => !drawnAs);
 const benchmark = await openSynthetic({ after }, { operations: 60_000 });
-const client = await openClient({ after });
+const client = await openClientDataset({ after });
 
 for (const figure of figures)
   test(`${figure.name}: in a column, no text is cut or lies on another`, async () => {
-    await assertFits(figure, await askEither(figure, benchmark, client), 'column');
+    await assertFits(figure, await queryFigureInAny(figure, benchmark, client), 'column');
   });
 
 test('a dataset with single trials, and none with one worker, has figures', async (context) => {
@@ -22,10 +22,10 @@ test('a dataset with single trials, and none with one worker, has figures', asyn
     trial === 1 && [2, 9, 16].includes(workers);
   const sparse = await openSynthetic(context, { operations: 20_000, keep });
   for (const figure of figures) {
-    const answer = await answerOf(figure, sparse);
+    const answer = await queryFigure(figure, sparse);
     if (answer === undefined) continue;
     const { spec } = await renderSpec(figure.spec(answer));
-    assert.deepEqual(textFaults(await textBoxes(spec)), [], figure.name);
+    assert.deepEqual(textProblems(await textLayoutOf(spec)), [], figure.name);
     const { short, long } = captionsOf(figure, answer);
     assert.doesNotMatch(`${short} ${long}`, /NaN|undefined|null|Infinity/);
     assert.ok(short.split(/\s+/).length <= 60, short);
@@ -41,7 +41,7 @@ test('finds a text that is cut or lies on another', () => {
     bottom: top + 10,
   });
   const texts = [box('a', 0, 0), box('b', 15, 5), box('c', 90, 50)];
-  assert.deepEqual(textFaults({ width: 100, height: 100, texts }), ['"c" is cut', '"a" lies on "b"']);
+  assert.deepEqual(textProblems({ width: 100, height: 100, texts }), ['"c" is cut', '"a" lies on "b"']);
 });
 
 test('a warning of Vega becomes a note on the figure', async () => {

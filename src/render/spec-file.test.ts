@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { packagePath } from '../common/paths.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
-import { rejects } from '../testing/rejects.js';
+import { assertUserError } from '../testing/rejects.js';
 import { drawSpecFile } from './spec-file.js';
 
 const SPEC = readFileSync(packagePath('figures/outage-anatomy.vl.json'), 'utf8');
@@ -30,9 +30,9 @@ test('an edited spec is drawn beside its file, in the style of the figures', asy
 test('the error for a file that is no spec names the file', async (context) => {
   const file = join(temporaryFolder(context), 'a.vl.json');
   writeFileSync(file, '{ "mark": ');
-  await rejects(drawSpecFile(file), /a\.vl\.json: not JSON/);
+  await assertUserError(drawSpecFile(file), /a\.vl\.json: not JSON/);
   writeFileSync(file, '{ "marks": "bar" }');
-  await rejects(drawSpecFile(file), /a\.vl\.json cannot be drawn: Invalid specification/);
+  await assertUserError(drawSpecFile(file), /a\.vl\.json cannot be drawn: Invalid specification/);
 });
 
 test('the user’s own spec has the colours of the figures, and random numbers are the same each time', async (context) => {
@@ -51,5 +51,5 @@ test('the user’s own spec has the colours of the figures, and random numbers a
   for (const colour of ['#0b5c94', '#b3470f', '#2e7d5b']) assert.ok(dots.includes(colour), colour);
   const interval = { mark: { type: 'errorbar', extent: 'ci' }, encoding: { x, y } };
   assert.equal(await draw(interval), await draw(interval));
-  await rejects(draw({ mark: 'barr' }), /unknown mark: barr \(did you mean bar\?\)/);
+  await assertUserError(draw({ mark: 'barr' }), /unknown mark: barr \(did you mean bar\?\)/);
 });

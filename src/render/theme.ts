@@ -35,12 +35,12 @@ const PALETTE = {
   $heathigh: { light: '#08306b', dark: '#d8ecff' },
 } as const;
 
-export const SERIES = ['$strong', '$published', '$third', '$unknown', '$muted', '$second'] as const;
+export const SERIES_COLOURS = ['$strong', '$published', '$third', '$unknown', '$muted', '$second'] as const;
 
 export const COLOUR_NAMES: readonly string[] = Object.keys(PALETTE).map((name) => name.slice(1));
 
 /** Replaces each name of a colour in a spec, such as `$ink`, with its value in `overrides`, or else in the theme. */
-export function coloured(spec: Spec, theme: Theme, overrides: Palette = {}): Spec {
+export function resolveColours(spec: Spec, theme: Theme, overrides: Palette = {}): Spec {
   const palette = themeColours(theme, overrides);
   return JSON.parse(JSON.stringify(spec), (_, value) => {
     if (typeof value !== 'string' || !/^\$[a-z]+$/.test(value)) return value;
@@ -75,7 +75,12 @@ export function themeConfig(theme: Theme, overrides: Palette = {}, fonts: Fonts 
     // with axes and a legend, a figure with one plot of this height is at most 60 mm high
     view: { stroke: null, continuousHeight: 150, discreteHeight: { step: 17 } },
     mark: { color: colour.$strong },
-    range: { category: SERIES.map((name) => colour[name]), ramp: shades, heatmap: shades, ordinal: shades },
+    range: {
+      category: SERIES_COLOURS.map((name) => colour[name]),
+      ramp: shades,
+      heatmap: shades,
+      ordinal: shades,
+    },
     axis: {
       ...textStyle,
       titleFontSize: 9.5,

@@ -30,7 +30,7 @@ export function parseWidth(input: string): Width | number | undefined {
 }
 
 /** Returns a width in px. A slide is drawn smaller and then enlarged, so that people can read it from a distance. */
-export function pxOf(width: Width | number): number {
+export function widthInPx(width: Width | number): number {
   if (typeof width === 'number') return width;
   return width === 'slide' ? SLIDE.width / 1.6 : WIDTHS_PX[width];
 }

@@ -1,18 +1,18 @@
-import { asCalled } from '../common/as-called.js';
+import { adaptCommands } from '../common/as-called.js';
 import { groupBy } from '../common/group.js';
 import { naturalOrder } from '../common/natural-order.js';
 import { say } from '../common/say.js';
 import type { Dataset } from '../dataset/open.js';
 import { figures } from '../figures/index.js';
-import { evidenceWords, faultWords, listed, severityWords } from '../figures/parts/words.js';
-import { cellText, type Row } from '../findings/table.js';
-import { TABLES } from '../findings/tables.js';
-import { orNone } from '../results/core/query.js';
+import { commaList, evidenceWords, faultWords, severityWords } from '../figures/parts/words.js';
+import { cellText, type FindingsRow } from '../findings/table.js';
+import { FINDINGS_TABLES } from '../findings/tables.js';
+import { orEmpty } from '../results/core/query.js';
 import { summary } from '../results/derived/summary.js';
 import { evidenceByRun } from '../results/runs/evidence.js';
-import { allRuns, runsOverTime, slowestRun } from '../results/runs/run.js';
+import { allRuns, runsWithTimeline, slowestRun } from '../results/runs/run.js';
 import { releaseOf } from '../vocabulary/databases.js';
-import { type PageFigure, pageFigure } from './page-figure.js';
+import { type PageFigure, prepareFigure } from './page-figure.js';
 import { type Tabular, toTabular } from './tabular.js';
 
 /** A section of a report. It has figures, a table, or runs from which the reader chooses one. */
@@ -37,7 +37,7 @@ const MAX_RUNS = 60;
 export async function reportSections(data: Dataset): Promise<Section[]> {
   const pageFigures: PageFigure[] = [];
   for (const figure of figures.filter(({ drawnAs }) => !drawnAs)) {
-    const prepared = pageFigure(data, figure).catch((error: Error) => {
+    const prepared = prepareFigure(data, figure).catch((error: Error) => {
       say(`left out: ${figure.name} could not be drawn: ${error.message}`);
       return [];
     });
@@ -47,13 +47,13 @@ export async function reportSections(data: Dataset): Promise<Section[]> {
   const isRunFigure = ({ name }: PageFigure) => name === RUN_FIGURE;
   const runs: PageFigure[] = [];
   const runFigure = figures.find(({ name }) => name === RUN_FIGURE);
-  const slowest = await orNone(slowestRun(data).then((run) => [run]));
-  for (const run of new Set([...slowest, ...(await runsOverTime(data, MAX_RUNS))]))
-    if (runFigure) runs.push(...(await pageFigure(data, runFigure, run)));
-  const tableSection = async (id: keyof typeof TABLES): Promise<Section> => {
-    const { title, about, rows } = TABLES[id];
-    const textRows = (await orNone<Row>(rows(data))).map(withTextCells);
-    return { id, title, about: asCalled(about), table: toTabular(textRows) };
+  const slowest = await orEmpty(slowestRun(data).then((run) => [run]));
+  for (const run of new Set([...slowest, ...(await runsWithTimeline(data, MAX_RUNS))]))
+    if (runFigure) runs.push(...(await prepareFigure(data, runFigure, run)));
+  const tableSection = async (id: keyof typeof FINDINGS_TABLES): Promise<Section> => {
+    const { title, about, rows } = FINDINGS_TABLES[id];
+    const textRows = (await orEmpty<FindingsRow>(rows(data))).map(withTextCells);
+    return { id, title, about: adaptCommands(about), table: toTabular(textRows) };
   };
   const sections: Section[] = [
     ...pageFigures
@@ -77,7 +77,7 @@ export async function reportSections(data: Dataset): Promise<Section[]> {
 const RUNS_NOTE =
   'All runs of the dataset. Figures leave out incomplete runs, and runs with a fault but no evidence that it took effect.';
 
-function withTextCells(row: Row): object {
+function withTextCells(row: FindingsRow): object {
   const cells = Object.entries(row).map(([name, cell]) => [
     name,
     typeof cell === 'object' && cell !== null ? cellText(cell) : cell,
@@ -88,7 +88,7 @@ function withTextCells(row: Row): object {
 async function runTableRows(data: Dataset): Promise<object[]> {
   const evidence = await evidenceByRun(data);
   const summaries = groupBy(await summary(data), ({ run_id }) => run_id);
-  const joinOrNull = (...parts: Parameters<typeof listed>) => listed(...parts) || null;
+  const joinOrNull = (...parts: Parameters<typeof commaList>) => commaList(...parts) || null;
   return (await allRuns(data))
     .toSorted((a, b) => naturalOrder(a.run_id, b.run_id))
     .map((run) => {

@@ -1,7 +1,7 @@
 import { captionsOf, type Figure, type Queryable, type Spec } from '../figures/parts/figure.js';
 import { renderSpec, TooNarrow } from '../render/render.js';
-import { orNone } from '../results/core/query.js';
-import type { OneRun } from '../results/runs/run.js';
+import { orEmpty } from '../results/core/query.js';
+import type { RunDetails } from '../results/runs/run.js';
 import { findRunRows, type Tabular, toTabular } from './tabular.js';
 
 export interface PageFigure extends Pick<Figure, 'name' | 'title' | 'question'> {
@@ -14,7 +14,7 @@ export interface PageFigure extends Pick<Figure, 'name' | 'title' | 'question'> 
 }
 
 /** Returns a list with the prepared figure, or an empty list if the dataset has no data for it. `run` is for figures of a single run. */
-export async function pageFigure(data: Queryable, figure: Figure, run?: string): Promise<PageFigure[]> {
+export async function prepareFigure(data: Queryable, figure: Figure, run?: string): Promise<PageFigure[]> {
   const { name, title, question } = figure;
   const prepare = async (queryResult: unknown) => {
     const original = figure.spec(queryResult);
@@ -23,9 +23,9 @@ export async function pageFigure(data: Queryable, figure: Figure, run?: string):
       throw error;
     });
     const texts = { name, title, question, caption: captionsOf(figure, queryResult).long };
-    const runId = run ?? (queryResult as { run?: OneRun }).run?.run_id;
+    const runId = run ?? (queryResult as { run?: RunDetails }).run?.run_id;
     const runs = findRunRows(queryResult);
     return [{ ...texts, run: runId, spec, ...(runs.length > 1 && { rows: toTabular(runs) }) }];
   };
-  return orNone(figure.query(data, run ? { run } : {}).then(prepare));
+  return orEmpty(figure.query(data, run ? { run } : {}).then(prepare));
 }

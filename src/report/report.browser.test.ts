@@ -8,7 +8,7 @@ import { chromium, type Page } from 'playwright-core';
 import { openDataset } from '../results/core/open.js';
 import { chromiumPath } from '../testing/chromium.js';
 import { writeSyntheticDataset } from '../testing/synthetic-dataset.js';
-import { report } from './report.js';
+import { renderReport } from './report.js';
 
 const EVIL = `<script>document.title = 'owned'</script>`;
 const DESK = { width: 1440, height: 900 };
@@ -149,7 +149,7 @@ async function reportInBrowser(scenario: string): Promise<ReportInBrowser> {
   await writeFile(runs, (await readFile(runs, 'utf8')).replaceAll(',memory-follower,', `,"${scenario}",`));
   const data = await openDataset(folder);
   const file = join(folder, 'report.html');
-  await writeFile(file, await report(data).finally(() => data.close()));
+  await writeFile(file, await renderReport(data).finally(() => data.close()));
   const browser = await chromium.launch({ executablePath: chromiumPath(), args: ['--no-sandbox'] });
   return {
     file,

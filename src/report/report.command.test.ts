@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { openClient } from '../testing/open-client.js';
+import { openClientDataset } from '../testing/open-client.js';
 import { reportSections } from './content.js';
 import { reportTitle, summaryOfRuns } from './report.js';
 
-const sections = await reportSections(await openClient({ after }));
+const sections = await reportSections(await openClientDataset({ after }));
 
 test('a report has no empty sections', () => {
   const ids = sections.map(({ id }) => id);

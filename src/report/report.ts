@@ -7,13 +7,13 @@ import { isDisturbed } from '../findings/setting.js';
 import { allRuns } from '../results/runs/run.js';
 import { databaseLabels } from '../vocabulary/databases.js';
 import { reportSections, type Section } from './content.js';
-import { pageScript } from './script.js';
+import { bundleScript } from './script.js';
 
 /** The content security policy of the page. It allows only what the file itself contains, so that the page sends no requests. */
 const POLICY =
   "default-src 'none'; script-src 'unsafe-inline' 'unsafe-eval'; style-src 'unsafe-inline'; img-src data: blob:";
 
-export async function report(data: Dataset): Promise<string> {
+export async function renderReport(data: Dataset): Promise<string> {
   const runs = await allRuns(data);
   const sections = await reportSections(data);
   const title = reportTitle(runs, data.folder);
@@ -32,7 +32,7 @@ ${sections.map(
 )}</main>
 <footer>Made by dqlite-reliability. This file works offline, and sends no requests.</footer>
 <script type="application/json" id="content">${content}</script>
-<script type="module">${new Html(await pageScript('dist/src/report/browser/main.js'))}</script>`;
+<script type="module">${new Html(await bundleScript('dist/src/report/browser/main.js'))}</script>`;
   return htmlPage(title, head, body);
 }
 

@@ -1,7 +1,7 @@
 import { build } from 'esbuild';
 import { packagePath } from '../common/paths.js';
 
-export async function pageScript(path: string): Promise<string> {
+export async function bundleScript(path: string): Promise<string> {
   const { outputFiles } = await build({
     entryPoints: [packagePath(path)],
     bundle: true,

@@ -1,4 +1,4 @@
-import { playable } from '../../collect/collect.js';
+import { runnableScenarios } from '../../collect/collect.js';
 import { UserError } from '../common/errors.js';
 import { Interrupted } from '../common/interrupt.js';
 import { indent } from '../common/say.js';
@@ -43,7 +43,7 @@ async function selectScenarios(
   failure?: UserError,
 ): Promise<Setup> {
   if (runtime === DEFAULT_RUNTIME) return { runtime, scenarios: [...names], notice: '' };
-  const { scenarios, refused } = await playable(names, runtime);
+  const { scenarios, refused } = await runnableScenarios(names, runtime);
   const reason = failure
     ? `, because ${DEFAULT_RUNTIME} cannot be used:\n${indent(failure.message)}\n`
     : '.\n';

@@ -3,7 +3,7 @@ import { rm } from 'node:fs/promises';
 import { relative, resolve } from 'node:path';
 import { campaignPaths } from '../../collect/campaign.js';
 import { lockCampaign } from '../../collect/lock.js';
-import { SCENARIOS_2022, SCENARIOS_QUICK, SCENARIOS_TODAY } from '../../collect/read-scenario.js';
+import { SCENARIOS_2022, SCENARIOS_OPEN_LOOP, SCENARIOS_QUICK } from '../../collect/read-scenario.js';
 import { runFigures } from '../cli/figures.js';
 import { say } from '../common/say.js';
 import { describeIngest } from '../ingest/report.js';
@@ -16,7 +16,7 @@ import { faultCostsTable, publishedTable, summarise } from './results.js';
 /** A run lasts `durationS`, or longer if its scenario has a larger `at_least_s`. */
 const QUICK = { scenarios: SCENARIOS_QUICK, durationS: 1, trials: 5 };
 const FULL = { scenarios: SCENARIOS_2022, durationS: 60, trials: 3 };
-const TODAY = { scenarios: SCENARIOS_TODAY, durationS: 10, trials: 1 };
+const TODAY = { scenarios: SCENARIOS_OPEN_LOOP, durationS: 10, trials: 1 };
 
 export interface ReproduceOptions {
   full?: boolean;

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { openClient } from '../testing/open-client.js';
+import { openClientDataset } from '../testing/open-client.js';
 import { summarise } from './results.js';
 
 test('the summary names the best load and the costliest faults', async () => {
-  const lines = (await summarise(await openClient({ after }))).split('\n');
+  const lines = (await summarise(await openClientDataset({ after }))).split('\n');
   assert.ok(lines.length > 0);
   for (const line of lines)
     assert.match(

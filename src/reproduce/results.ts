@@ -1,18 +1,18 @@
 import { textTable } from '../common/table.js';
 import type { Dataset } from '../dataset/open.js';
-import { faultOnRole, number, typicalWait } from '../figures/parts/words.js';
+import { faultOnRole, medianWaitWords, number } from '../figures/parts/words.js';
 import { publishedRows } from '../figures/published.js';
-import { cellText, columnsOf } from '../findings/table.js';
-import { TABLES } from '../findings/tables.js';
-import { orNone } from '../results/core/query.js';
-import { ratios } from '../results/derived/estimates.js';
+import { cellText, filledColumns } from '../findings/table.js';
+import { FINDINGS_TABLES } from '../findings/tables.js';
+import { orEmpty } from '../results/core/query.js';
+import { ratioEstimates } from '../results/derived/estimates.js';
 import { loadCurve } from '../results/derived/load-curve.js';
-import { losses, takesLeader } from '../results/derived/losses.js';
+import { causesLeaderLoss, leaderLosses } from '../results/derived/losses.js';
 import { comparePublished } from '../results/derived/published.js';
 
 /** Returns up to four sentences: the peak throughput, the worst fault on the leader and on a follower, and an outage. */
 export async function summarise(data: Dataset): Promise<string> {
-  const reads = (await ratios(data)).filter(({ kind }) => kind === 'read');
+  const reads = (await ratioEstimates(data)).filter(({ kind }) => kind === 'read');
   const describeWorstFault = (role: string) =>
     reads
       .filter(({ target_role }) => target_role === role)
@@ -23,15 +23,15 @@ export async function summarise(data: Dataset): Promise<string> {
         (one) =>
           `${faultOnRole(one)}: in ${number(one.to_s - one.from_s)} s, ${number(one.ratio)} times as many reads as without a fault.`,
       );
-  const peaks = (await orNone(loadCurve(data).then(({ points }) => points)))
+  const peaks = (await orEmpty(loadCurve(data).then(({ points }) => points)))
     .filter(({ kind }) => kind === 'read')
     .toSorted((a, b) => b.served.value - a.served.value)
     .slice(0, 1);
-  const outages = (await orNone(losses(data)))
-    .filter(takesLeader)
+  const outages = (await orEmpty(leaderLosses(data)))
+    .filter(causesLeaderLoss)
     .map(
       (one) =>
-        `${faultOnRole(one)}: no answer for ${typicalWait(one.recovered.map(({ served }) => served))}.`,
+        `${faultOnRole(one)}: no answer for ${medianWaitWords(one.recovered.map(({ served }) => served))}.`,
     );
   return [
     ...peaks.map(
@@ -55,9 +55,9 @@ export async function publishedTable(data: Dataset): Promise<string> {
 }
 
 export async function faultCostsTable(data: Dataset): Promise<string> {
-  const rows = await orNone(TABLES.faults.rows(data));
+  const rows = await orEmpty(FINDINGS_TABLES.faults.rows(data));
   const cells = rows.map((row) =>
     Object.fromEntries(Object.entries(row).map(([name, cell]) => [name, cellText(cell)])),
   );
-  return textTable(columnsOf(rows), cells);
+  return textTable(filledColumns(rows), cells);
 }

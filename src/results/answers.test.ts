@@ -3,11 +3,11 @@ import { after, test } from 'node:test';
 import { groupBy } from '../common/group.js';
 import { outages } from '../compat/outages.js';
 import type { Row } from '../dataset/schema.js';
-import { openSynthetic, type Plan, plans } from '../testing/synthetic-dataset.js';
+import { defaultPlans, openSynthetic, type Plan } from '../testing/synthetic-dataset.js';
 import { MissingData, type Queryable } from './core/query.js';
 import { mainSetting } from './core/setting.js';
 import { mainConfigurations } from './derived/configurations.js';
-import { ratios, values } from './derived/estimates.js';
+import { absoluteEstimates, ratioEstimates } from './derived/estimates.js';
 import { percentileFinder } from './derived/latency-distributions.js';
 import { OUTCOME_SHARES, type OutcomeShare } from './derived/levels.js';
 import { trials } from './derived/trials.js';
@@ -237,7 +237,7 @@ function measured(
   return { seconds, reads_per_s: done.length / seconds, p99 };
 }
 
-const readEffects = async (of: Queryable) => (await ratios(of)).filter(({ kind }) => kind === 'read');
+const readEffects = async (of: Queryable) => (await ratioEstimates(of)).filter(({ kind }) => kind === 'read');
 
 interface Window {
   run_id: string;
@@ -327,7 +327,7 @@ test('reads without an answer count as the slowest: if they are more than 1 %, t
 });
 
 test('a baseline has the same workload, and if possible the same role of the driver', async (context) => {
-  const kept = plans()
+  const kept = defaultPlans()
     .filter((plan) => plan.workers === 9 && ['baseline', 'crash-leader'].includes(plan.scenario))
     .map((plan) => (plan.fault === 'crash' ? { ...plan, fault: 'disk-full' } : plan));
   const trixie = kept.filter((plan) => plan.debian_release === 'trixie');
@@ -396,7 +396,7 @@ test('the heat map has every successful request once, in the right cell', async 
 });
 
 test('shares of outcomes are means over trials, and add up to 1', async () => {
-  const crash = (await values(data)).filter((one) => one.fault === 'crash');
+  const crash = (await absoluteEstimates(data)).filter((one) => one.fault === 'crash');
   assert.ok(crash.length > 0);
   for (const { kind, trials, estimates } of crash) {
     const shares = SHARE_NAMES.map((outcome) => estimates[outcome]?.value ?? 0);

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { openClient } from '../testing/open-client.js';
-import { ratios, values } from './derived/estimates.js';
+import { openClientDataset } from '../testing/open-client.js';
+import { absoluteEstimates, ratioEstimates } from './derived/estimates.js';
 import { OUTCOME_SHARES, type OutcomeShare } from './derived/levels.js';
-import { losses } from './derived/losses.js';
+import { leaderLosses } from './derived/losses.js';
 
-const data = await openClient({ after });
+const data = await openClientDataset({ after });
 
 const close = (found: number | null, expected: number, within = 1e-6) =>
   assert.ok(found !== null && Math.abs(found - expected) <= within, `${found} is not ${expected}`);
@@ -52,7 +52,7 @@ test('a closed loop hides the latency that an open loop shows', async () => {
 });
 
 test('recovery is measured from the fault, and censored by the lift', async () => {
-  const of = async (name: string) => (await losses(data)).find(({ scenario }) => scenario === name)!;
+  const of = async (name: string) => (await leaderLosses(data)).find(({ scenario }) => scenario === name)!;
   for (const { newLeader, served } of (await of('pause-leader')).recovered) {
     close(newLeader.time, 2);
     close(served.time, 4.005);
@@ -98,7 +98,7 @@ test('a fault is compared with the same seconds of runs without one', async () =
 });
 
 test('reads and writes have separate ratios, within blocks', async () => {
-  const all = await ratios(data);
+  const all = await ratioEstimates(data);
   const of = (scenario: string, kind: string) =>
     all.find((one) => one.scenario === scenario && one.kind === kind)!;
   const slow = of('disk-throttle-follower', 'write');
@@ -116,7 +116,7 @@ test('reads and writes have separate ratios, within blocks', async () => {
 });
 
 test('the shares of outcomes during a fault add up to 1', async () => {
-  const all = await values(data);
+  const all = await absoluteEstimates(data);
   const sharesOf = ({ estimates }: (typeof all)[number]) =>
     (Object.keys(OUTCOME_SHARES) as OutcomeShare[]).reduce(
       (sum, outcome) => sum + (estimates[outcome]?.value ?? 0),

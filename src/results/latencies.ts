@@ -1,5 +1,5 @@
 import { double, varchar } from '../dataset/schema.js';
-import { count, kind, maybe, result } from './core/result.js';
+import { asOptional, count, kind, result } from './core/result.js';
 
 /** The percentiles in the curves of figures, as shares from 0 to 0.9999. They are evenly spaced in log(1 - share). */
 export const CURVE_SHARES: readonly number[] = Array.from({ length: 41 }, (_, i) => 1 - 10 ** (-i / 10));
@@ -15,7 +15,7 @@ export const SUMMARY_SHARES: readonly number[] = [0.5, 0.9, 0.99, 0.999, 1];
 const STORED_SHARES = [...new Set([...CURVE_SHARES, ...NAMED_SHARES])].sort((a, b) => a - b);
 
 const latencyColumn = <const N extends string>(name: N, about: string) =>
-  maybe({ ...count(name, about), unit: 'ns' });
+  asOptional({ ...count(name, about), unit: 'ns' });
 
 export const latencies = result({
   name: 'latencies',
@@ -35,7 +35,7 @@ export const latencies = result({
     }),
     latencyColumn('since_due_ns', 'Latency from when a request was due'),
     latencyColumn('since_sent_ns', 'Latency from when a request was first sent; null for the 2022 benchmark'),
-    maybe(count('n', 'Number of successful requests')),
+    asOptional(count('n', 'Number of successful requests')),
   ],
   perRun: `
     WITH waits AS (

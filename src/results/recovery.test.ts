@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { packagePath } from '../common/paths.js';
-import { openLoads } from '../testing/open-client.js';
+import { openDatasetOfLoads } from '../testing/open-client.js';
 import { withDataset } from './core/open.js';
-import { losses } from './derived/losses.js';
+import { leaderLosses } from './derived/losses.js';
 
 const run = { fault: 'memory-limit', target_role: 'leader' } as const;
-const data = await openLoads(
+const data = await openDatasetOfLoads(
   { after },
   {
     // the memory limit kills the node after 2 s, and there is no answer for 4 s
@@ -21,7 +21,7 @@ const data = await openLoads(
 );
 
 test('if requests still succeed after the fault, recovery is the end of the last second without a success', async () => {
-  const late = (await losses(data)).find(({ scenario }) => scenario === 'late')!;
+  const late = (await leaderLosses(data)).find(({ scenario }) => scenario === 'late')!;
   const [again] = late.recovered;
   // requests that were due in the last second of the outage succeed within 1 s
   assert.deepEqual(again!.served, { time: 5, censored: false });

@@ -1,12 +1,12 @@
 import { NO_FAULT } from '../vocabulary/faults.js';
-import { amount, count, maybe, result } from './core/result.js';
+import { amount, asOptional, count, result } from './core/result.js';
 
 /** A second counts as served if at least this share of its requests succeeded within 1 s. */
-export const SERVED_SHARE = 0.9;
+export const MIN_SERVED_SHARE = 0.9;
 /** A time without a success is an outage only if it is at least this long, in ns. */
 const MIN_OUTAGE_NS = 250_000_000;
 
-const duration = <const N extends string>(name: N, about: string) => maybe(amount(name, 's', about));
+const duration = <const N extends string>(name: N, about: string) => asOptional(amount(name, 's', about));
 
 /**
  * How each run recovered. A time such as `new_leader_s` is null if the event never happened. The exceptions are `outage_s` and
@@ -28,7 +28,7 @@ export const recovery = result({
       'outage_s',
       'Until requests succeeded again, after the first gap of at least 0.25 s without a success. 0 if there is no such gap. If no request succeeded again: until the end of the workload',
     ),
-    maybe({ name: 'recovered', type: 'BOOLEAN', about: 'Whether the outage ended during the workload' }),
+    asOptional({ name: 'recovered', type: 'BOOLEAN', about: 'Whether the outage ended during the workload' }),
     duration('longest_gap_s', 'Longest time without a success after the fault; exact to 1 ms'),
     duration(
       'back_s',
@@ -40,7 +40,7 @@ export const recovery = result({
       'longest_wait_s',
       'Longest latency of the requests that were due after the fault, or under way when it came',
     ),
-    maybe(count('unknown_writes', 'Number of writes that may or may not have happened')),
+    asOptional(count('unknown_writes', 'Number of writes that may or may not have happened')),
   ],
   perRun: `
     WITH faulty AS (
@@ -72,8 +72,8 @@ export const recovery = result({
       FROM requests JOIN faulty USING (run_id)
       WHERE arrivals = 'open' AND due_ns >= from_ns AND from_ns + ((due_ns - from_ns) // 1000000000 + 1) * 1000000000 <= end_ns GROUP BY ALL
     ), degradation AS (
-      SELECT run_id, max(second) AS last_second, max(second) FILTER (served < ${SERVED_SHARE} * offered) AS last_degraded,
-        count(*) FILTER (served < ${SERVED_SHARE} * offered) AS degraded_s, count(*) FILTER (served = 0) AS without_service_s
+      SELECT run_id, max(second) AS last_second, max(second) FILTER (served < ${MIN_SERVED_SHARE} * offered) AS last_degraded,
+        count(*) FILTER (served < ${MIN_SERVED_SHARE} * offered) AS degraded_s, count(*) FILTER (served = 0) AS without_service_s
       FROM each_second GROUP BY run_id
     )
     SELECT run_id, (end_ns - from_ns) / 1e9 AS until_s, (lift_ns - from_ns) / 1e9 AS lift_s, (lost_ns - from_ns) / 1e9 AS leader_lost_s,

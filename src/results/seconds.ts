@@ -1,4 +1,4 @@
-import { count, kind, maybe, result } from './core/result.js';
+import { asOptional, count, kind, result } from './core/result.js';
 
 const dueColumn = <const N extends string>(name: N, outcome: string) =>
   count(name, `Requests due in this second that ${outcome}`);
@@ -20,7 +20,7 @@ export const seconds = result({
     dueColumn('within_100ms', 'succeeded within 100 ms of when they were due'),
     dueColumn('within_1s', 'succeeded within 1 s of when they were due'),
     count('attempts', 'Attempts of all requests due in this second'),
-    maybe(count('served', 'Requests that succeeded in this second, whenever they were due')),
+    asOptional(count('served', 'Requests that succeeded in this second, whenever they were due')),
   ],
   perRun: `
     WITH request_counts AS MATERIALIZED (

@@ -1,7 +1,7 @@
 import { NO_FAULT } from '../vocabulary/faults.js';
 import type { Queryable } from './core/query.js';
-import { amount, count, kind, maybe, result } from './core/result.js';
-import { COMPARABLE, CONFIRMED, NOT_CALIBRATION, NOT_REPEATED } from './core/setting.js';
+import { amount, asOptional, count, kind, result } from './core/result.js';
+import { CONFIRMED, NOT_CALIBRATION, NOT_REPEATED, SETTING_COLUMNS } from './core/setting.js';
 
 const percentile = <const N extends string>(name: N, percent: number, since: string) =>
   amount(
@@ -11,7 +11,7 @@ const percentile = <const N extends string>(name: N, percent: number, since: str
   );
 
 const dueColumn = <const N extends string>(name: N, outcome: string) =>
-  maybe(count(name, `Requests due in the window that ${outcome}`));
+  asOptional(count(name, `Requests due in the window that ${outcome}`));
 
 /** SQL for the window of a run: the planned time of its fault, or the whole run if there is none. */
 export const WINDOW =
@@ -24,7 +24,7 @@ export const COMPARABLE_RUNS = `
 
 /** A run without a fault is also measured in the windows of comparable runs with a fault. The two runs may differ in these columns. */
 const MAY_DIFFER: readonly string[] = ['node_address', 'client_settings', 'node_settings'];
-const IS_COMPARABLE = [...COMPARABLE.filter((name) => !MAY_DIFFER.includes(name)), 'workers']
+const IS_COMPARABLE = [...SETTING_COLUMNS.filter((name) => !MAY_DIFFER.includes(name)), 'workers']
   .map((name) => `faulty.${name} IS NOT DISTINCT FROM measured.${name}`)
   .join(' AND ');
 
@@ -66,7 +66,7 @@ export const serviceLevels = result({
     kind,
     amount('seconds', 's', 'Measured length of the window'),
     count('served', 'Requests that succeeded in the window, whenever they were due'),
-    maybe(count('offered', 'Requests that were due in the window')),
+    asOptional(count('offered', 'Requests that were due in the window')),
     dueColumn('ok', 'succeeded, however late'),
     dueColumn('fail', 'failed, and had no effect'),
     dueColumn('unknown', 'may have had an effect or not'),
@@ -123,7 +123,7 @@ export const serviceLevels = result({
 });
 
 /** Finds runs that have no row for the window of a fault, and have no stored requests to compute them from. */
-export async function missingWindows(data: Queryable): Promise<string[]> {
+export async function runsMissingWindows(data: Queryable): Promise<string[]> {
   const rows = await data.query<{ run_id: string }>(
     `SELECT DISTINCT run_id FROM (${PLANNED_WINDOWS}) p
      WHERE run_id NOT IN (SELECT run_id FROM operations UNION SELECT run_id FROM attempts)

@@ -1,5 +1,5 @@
-import { LOSSES } from '../vocabulary/faults.js';
-import { amount, count, maybe, result } from './core/result.js';
+import { UNAVAILABILITY_FAULTS } from '../vocabulary/faults.js';
+import { amount, asOptional, count, result } from './core/result.js';
 
 const WIDTHS_S = [1, 0.5, 0.25, 0.1, 0.05, 0.02];
 
@@ -19,15 +19,15 @@ export const timelines = result({
     amount('width_s', 's', 'Length of the bucket: 1 s, or about an eighth of a short outage'),
     count('ok', 'Requests that succeeded'),
     count('errors', 'Requests that did not succeed'),
-    maybe(amount('p50_ms', 'ms', 'Median latency of the successful requests; null if there were none')),
-    maybe(amount('p99_ms', 'ms', '99th percentile of the latency of the successful requests')),
-    maybe(amount('max_ms', 'ms', 'Longest latency of the successful requests')),
+    asOptional(amount('p50_ms', 'ms', 'Median latency of the successful requests; null if there were none')),
+    asOptional(amount('p99_ms', 'ms', '99th percentile of the latency of the successful requests')),
+    asOptional(amount('max_ms', 'ms', 'Longest latency of the successful requests')),
   ],
   perRun: `
     WITH span AS (
       SELECT *, (width_s * 1e9)::BIGINT AS width_ns FROM (
         SELECT runs.run_id, start_ns, duration_s, (${WIDTH_SQL})::DOUBLE AS width_s
-        FROM runs JOIN load_times l ON l.run_id = runs.run_id LEFT JOIN recovery r ON r.run_id = runs.run_id AND fault IN (${LOSSES.map((kind) => `'${kind}'`).join(', ')})
+        FROM runs JOIN load_times l ON l.run_id = runs.run_id LEFT JOIN recovery r ON r.run_id = runs.run_id AND fault IN (${UNAVAILABILITY_FAULTS.map((kind) => `'${kind}'`).join(', ')})
         WHERE runs.run_id IN (SELECT DISTINCT run_id FROM requests)
       )
     ), ended AS (

@@ -29,7 +29,7 @@ export function baseImage(release: string): Requirement {
       say(`pulling ${image} …`);
       const pullError = await pull(host, image);
       if (pullError === null) return undefined;
-      if (!host.root || !(which(host, 'mmdebstrap') || canInstall(host)))
+      if (!host.isRoot || !(which(host, 'mmdebstrap') || canInstall(host)))
         return `docker pull ${image} failed: ${pullError}
 fix this problem, or avoid the registry: install mmdebstrap, and repeat the command as root`;
       say(`making ${image} with mmdebstrap (half a minute), because it cannot be pulled: ${pullError}`);

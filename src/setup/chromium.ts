@@ -16,7 +16,7 @@ export const chromium: Requirement = {
     const customPath = process.env['CHROMIUM'];
     if (customPath)
       return `the variable CHROMIUM names a missing file: ${customPath}\ncorrect or unset this variable`;
-    const advice = host.debian
+    const advice = host.isDebian
       ? 'sudo apt-get install chromium (Ubuntu: chromium-browser)'
       : 'install Chromium or Chrome';
     return `not found: ${COMMANDS.join(', ')}\n${advice}, or set CHROMIUM to its path`;

@@ -23,8 +23,8 @@ export const dockerEngine: Requirement = {
     if (!which(host, 'docker') || (host.platform === 'linux' && !which(host, 'dockerd')))
       return `not installed: ${howToGetDocker(host)}`;
     if (host.platform !== 'linux') return 'not running: start Docker Desktop';
-    if (!host.root)
-      return `not running: sudo ${host.systemd ? 'systemctl start docker' : 'service docker start'}`;
+    if (!host.isRoot)
+      return `not running: sudo ${host.hasSystemd ? 'systemctl start docker' : 'service docker start'}`;
     say('starting the Docker engine …');
     await startEngine(host, async () => (await engineStatus(host)).version !== null);
     return undefined;
@@ -38,7 +38,7 @@ async function engineStatus(host: Host): Promise<{ version: string | null; reaso
 }
 
 function howToGetDocker(host: Host): string {
-  if (host.debian) return 'sudo apt-get install docker.io';
+  if (host.isDebian) return 'sudo apt-get install docker.io';
   if (host.platform === 'linux') return 'https://docs.docker.com/engine/install/';
   return 'https://docs.docker.com/desktop/';
 }
@@ -57,7 +57,7 @@ export const compose: Requirement = {
   },
   packages: async (host) => [(await firstAvailable(host, COMPOSE_PACKAGES)) ?? 'docker-compose'],
   install: async (host) =>
-    host.debian
+    host.isDebian
       ? 'not found: sudo apt-get install docker-compose (on Ubuntu docker-compose-v2)'
       : 'not found: https://docs.docker.com/compose/install/',
 };

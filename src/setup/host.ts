@@ -6,10 +6,10 @@ export interface Host {
   /** The folders with commands, in the format of PATH. */
   readonly path: string;
   readonly platform: NodeJS.Platform;
-  readonly root: boolean;
+  readonly isRoot: boolean;
   /** Whether the system is Debian, Ubuntu or based on one of them, and has apt. */
-  readonly debian: boolean;
-  readonly systemd: boolean;
+  readonly isDebian: boolean;
+  readonly hasSystemd: boolean;
 }
 
 /** Describes this machine. A plain `su` leaves folders such as /usr/sbin out of PATH, so `path` adds them. */
@@ -17,14 +17,14 @@ export function thisHost(): Host {
   return {
     path: [process.env['PATH'] ?? '', '/usr/local/sbin', '/usr/sbin', '/sbin'].join(delimiter),
     platform: process.platform,
-    root: process.getuid?.() === 0,
-    debian: existsSync('/usr/bin/apt-get') && isDebian(readIfThere('/etc/os-release') ?? ''),
-    systemd: existsSync('/run/systemd/system'),
+    isRoot: process.getuid?.() === 0,
+    isDebian: existsSync('/usr/bin/apt-get') && isDebian(readIfThere('/etc/os-release') ?? ''),
+    hasSystemd: existsSync('/run/systemd/system'),
   };
 }
 
 export function canInstall(host: Host): boolean {
-  return host.debian && host.root;
+  return host.isDebian && host.isRoot;
 }
 
 export function which(host: Host, command: string): string | undefined {

@@ -18,7 +18,7 @@ export function programs(name: string, packages: Record<string, string>, otherAd
       missing(host).length > 0 ? null : names.filter((one) => !isAbsolute(one)).join(', '),
     packages: async (host) => missingPackages(host),
     install: async (host) => {
-      const advice = host.debian ? `sudo apt-get install ${missingPackages(host).join(' ')}` : otherAdvice;
+      const advice = host.isDebian ? `sudo apt-get install ${missingPackages(host).join(' ')}` : otherAdvice;
       return `not found: ${missing(host).join(', ')}\n${advice}`;
     },
   };

@@ -26,9 +26,12 @@ async function complaint(host: Host, requirements = all): Promise<string> {
 test('without apt, one error names everything missing and how to get it', async (t) => {
   const message = await complaint(fakeHost(t, {}));
   assert.match(message, /Docker engine\n {2}not installed: https:\/\/docs\.docker\.com/);
-  assert.match(message, /Compose\n {2}not found: https:\/\/docs\.docker\.com/);
+  assert.match(message, /Compose\n {2}not description: https:\/\/docs\.docker\.com/);
   assert.match(message, /Base image debian:trixie-slim\n {2}needs the Docker engine/);
-  assert.match(message, /Jupyter\n {2}not found: python3, jupyter-notebook\n {2}python3 -m pip install/);
+  assert.match(
+    message,
+    /Jupyter\n {2}not description: python3, jupyter-notebook\n {2}python3 -m pip install/,
+  );
 });
 
 test('an engine with unreachable containers is refused, with the alternatives', async (t) => {
@@ -42,7 +45,7 @@ test('an engine with unreachable containers is refused, with the alternatives', 
 });
 
 test('on Debian without root, the error names the packages', async (t) => {
-  const message = await complaint(fakeHost(t, {}, { debian: true }));
+  const message = await complaint(fakeHost(t, {}, { isDebian: true }));
   assert.match(message, /sudo apt-get install docker\.io\n/);
   assert.match(message, /sudo apt-get install python3 jupyter-notebook/);
 });
@@ -54,16 +57,19 @@ test('either Jupyter Lab or the classic notebook is enough', async (t) => {
     (await satisfy([jupyter], fakeHost(t, { ...client, 'jupyter-notebook': '' }), silent)).length,
     1,
   );
-  assert.match(await complaint(fakeHost(t, client), [jupyter]), /not found: jupyter-notebook\n.*jupyterlab/);
+  assert.match(
+    await complaint(fakeHost(t, client), [jupyter]),
+    /not description: jupyter-notebook\n.*jupyterlab/,
+  );
 });
 
 test('on Debian as root, one call of apt installs everything', async (t) => {
   const install = `[ "$1" = update ] || for command in jq yq; do cp "$0" "$BIN/$command"; done`;
-  const host = fakeHost(t, { 'apt-get': install }, { debian: true, root: true });
+  const host = fakeHost(t, { 'apt-get': install }, { isDebian: true, isRoot: true });
   const tools = ['jq', 'yq'].map((name) => programs(name, { [name]: `${name}-package` }, 'no way'));
   assert.deepEqual(await satisfy(tools, host, silent), [
-    { name: 'jq', found: 'jq' },
-    { name: 'yq', found: 'yq' },
+    { name: 'jq', description: 'jq' },
+    { name: 'yq', description: 'yq' },
   ]);
   assert.equal(host.calls().length, 2);
   assert.match(host.calls()[1]!, /^apt-get install .* --no-remove .* jq-package yq-package$/);
@@ -71,7 +77,7 @@ test('on Debian as root, one call of apt installs everything', async (t) => {
 
 test('when apt fails, the end of its output is shown', async (t) => {
   const broken = `[ "$1" = update ] || { echo "E: no space left" >&2; exit 100; }`;
-  const host = fakeHost(t, { 'apt-get': broken }, { debian: true, root: true });
+  const host = fakeHost(t, { 'apt-get': broken }, { isDebian: true, isRoot: true });
   assert.match(await complaint(host, [jupyter]), /apt-get install .* failed:\n {2}E: no space left/);
 });
 
@@ -79,12 +85,12 @@ test('nothing is installed on a machine that has everything', async (t) => {
   const host = fakeHost(
     t,
     { docker: DOCKER, 'docker-compose': 'exit 1', 'apt-get': 'exit 1' },
-    { debian: true, root: true },
+    { isDebian: true, isRoot: true },
   );
   assert.deepEqual(await satisfy([dockerEngine, compose, baseImage('sid')], host, silent), [
-    { name: 'Docker engine', found: '26.1' },
-    { name: 'Compose', found: `${host.path}/docker-compose` },
-    { name: 'Base image debian:sid-slim', found: '0123456789ab' },
+    { name: 'Docker engine', description: '26.1' },
+    { name: 'Compose', description: `${host.path}/docker-compose` },
+    { name: 'Base image debian:sid-slim', description: '0123456789ab' },
   ]);
   assert.ok(!host.calls().some((call) => call.startsWith('apt-get')));
 });
@@ -92,7 +98,7 @@ test('nothing is installed on a machine that has everything', async (t) => {
 test('an image that exists is neither pulled nor made once the engine runs', async (t) => {
   const docker = `[ -e "$FOLDER/engine-runs" ] || exit 1\n${DOCKER}`;
   const systemctl = 'touch "$FOLDER/engine-runs"';
-  const host = fakeHost(t, { docker, dockerd: '', systemctl }, { root: true, systemd: true });
+  const host = fakeHost(t, { docker, dockerd: '', systemctl }, { isRoot: true, hasSystemd: true });
   await satisfy([dockerEngine, baseImage('trixie')], host, silent);
   assert.ok(!host.calls().some((call) => call.startsWith('docker pull')));
 });
@@ -105,13 +111,13 @@ test('Compose is installed by the name that the archive has for it', async (t) =
     'apt-cache': `${policy}printf "docker-compose:\\n  Installed: (none)\\n  Candidate: 1.29.2-3\\n"`,
     'apt-get': '[ "$1" = update ] || cp "$0" "$BIN/docker-compose"',
   };
-  const host = fakeHost(t, commands, { debian: true, root: true });
+  const host = fakeHost(t, commands, { isDebian: true, isRoot: true });
   await satisfy([compose], host, silent);
   assert.match(host.calls().find((call) => call.startsWith('apt-get install'))!, / docker-compose$/);
 });
 
 test('only the missing one of Docker’s engine and client is installed', async (t) => {
-  const root: Partial<Host> = { debian: true, root: true };
+  const root: Partial<Host> = { isDebian: true, isRoot: true };
   const noEngine = fakeHost(t, { docker: 'exit 1', 'apt-cache': POLICY }, root);
   assert.deepEqual(await dockerEngine.packages(noEngine), ['docker.io']);
   const noClient = fakeHost(t, { dockerd: '', 'apt-cache': POLICY }, root);

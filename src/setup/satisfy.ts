@@ -43,7 +43,7 @@ export async function satisfy(
   return Promise.all(
     requirements.map(async (requirement, i) => ({
       name: requirement.name,
-      found: initialChecks[i] ?? (await requirement.check(host)) ?? '',
+      description: initialChecks[i] ?? (await requirement.check(host)) ?? '',
     })),
   );
 }

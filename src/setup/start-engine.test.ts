@@ -43,7 +43,7 @@ test('a killed engine’s old PID file does not stop the next one', async (t) =>
 });
 
 test('systemd starts the engine if it runs', async (t) => {
-  const host = fakeHost(t, { systemctl: 'touch "$FOLDER/answers"' }, { systemd: true });
+  const host = fakeHost(t, { systemctl: 'touch "$FOLDER/answers"' }, { hasSystemd: true });
   await startEngine(host, async () => existsSync(join(host.folder, 'answers')), paths(host));
   assert.deepEqual(host.calls(), ['systemctl start docker']);
 });

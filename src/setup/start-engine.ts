@@ -21,7 +21,7 @@ export async function startEngine(
   isAnswering: () => Promise<boolean>,
   { log, enginePid, containerdPid } = PATHS,
 ): Promise<void> {
-  if (host.systemd) {
+  if (host.hasSystemd) {
     await run(host, 'systemctl', ['start', 'docker']);
     const never = () => false;
     return waitForEngine(isAnswering, never, () => 'to see why, type systemctl status docker');

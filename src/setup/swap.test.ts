@@ -25,7 +25,7 @@ function machine(host: FakeHost, list = HEAD) {
 }
 
 test('a machine without swap gets a swap file, which can be removed', async (t) => {
-  const host = fakeHost(t, COMMANDS, { root: true });
+  const host = fakeHost(t, COMMANDS, { isRoot: true });
   const { paths, said, say } = machine(host);
   await addSwap(host, 64, say, paths);
   assert.deepEqual(host.calls(), [
@@ -49,14 +49,14 @@ test('a swap file on btrfs is not copied on write', async (t) => {
     chattr: '[ -s "$2" ] || touch "$2.nocow"',
     swapon: `[ -e "$1.nocow" ] || { echo "swapon failed: Invalid argument" >&2; exit 1; }; ${COMMANDS.swapon}`,
   };
-  const host = fakeHost(t, btrfs, { root: true });
+  const host = fakeHost(t, btrfs, { isRoot: true });
   const { paths, say } = machine(host);
   writeFileSync(paths.file, 'left by a set-up that was killed');
   assert.ok(await addSwap(host, 64, say, paths));
 });
 
 test('a machine with swap is not changed', async (t) => {
-  const host = fakeHost(t, {}, { root: true });
+  const host = fakeHost(t, {}, { isRoot: true });
   const { paths, said, say } = machine(host, `${HEAD}/dev/sda2 partition 1024 0 -2\n`);
   await addSwap(host, 64, say, paths);
   assert.deepEqual(said, ['this machine already has swap (/dev/sda2), so no swap file was made']);
@@ -66,7 +66,7 @@ test('a swap file that the kernel refuses is removed', async (t) => {
   const host = fakeHost(
     t,
     { ...COMMANDS, swapon: 'echo "swapon failed: Invalid argument" >&2; exit 1' },
-    { root: true },
+    { isRoot: true },
   );
   const { paths, say } = machine(host);
   await assert.rejects(

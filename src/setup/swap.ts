@@ -61,7 +61,7 @@ export async function removeSwap(host: Host, say: (message: string) => void, pat
 }
 
 function requireRoot(host: Host, verb: string): void {
-  if (!host.root) throw new UserError(`only root can ${verb} a swap file: run the command with sudo`);
+  if (!host.isRoot) throw new UserError(`only root can ${verb} a swap file: run the command with sudo`);
 }
 
 function activeSwapAreas({ list }: typeof PATHS): string[] {

@@ -1,6 +1,6 @@
 import { UserError } from '../common/errors.js';
 import { parseContributor } from '../dataset/contributors.js';
-import { changeDataPackage } from '../dataset/datapackage.js';
+import { updateDataPackage } from '../dataset/datapackage.js';
 
 /** The changes to the description of a dataset. Omitted fields stay unchanged. `by` lists the authors. */
 export interface DescribeOptions {
@@ -11,7 +11,7 @@ export interface DescribeOptions {
 }
 
 /** Changes the description of a dataset, and returns the changes as text. @throws UserError for an invalid author, version or DOI */
-export async function describe(
+export async function changeDescription(
   folder: string,
   { title, by, dataVersion: version, doi }: DescribeOptions,
 ): Promise<string> {
@@ -24,6 +24,6 @@ export async function describe(
   const changes = Object.entries({ title, contributors, version, id }).filter(([, one]) => one !== undefined);
   if (changes.length === 0)
     throw new UserError('nothing to change: expected --title, --by, --data-version or --doi');
-  await changeDataPackage(folder, Object.fromEntries(changes));
+  await updateDataPackage(folder, Object.fromEntries(changes));
   return `${folder}: ${changes.map(([name, value]) => `${name} is ${JSON.stringify(value)}`).join('\n')}\n`;
 }

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { parse } from 'yaml';
 import { packagePath } from '../common/paths.js';
 import { readDataPackage } from '../dataset/datapackage.js';
-import { ask, openDuck } from '../dataset/duck.js';
+import { openDuck, runSql } from '../dataset/duck.js';
 import { TABLES } from '../dataset/schema.js';
 import { madeUpClient } from '../testing/made-up-client.js';
 import { ingestInto } from '../testing/made-up-dataset.js';
@@ -40,7 +40,7 @@ test('the example for DuckDB works with each kind of dataset', async (context) =
     const [, sql = ''] = /```sql\n(.*?)```/s.exec(packedDictionary(resources)) ?? [];
     const duck = await openDuck();
     context.after(() => duck.close());
-    const rows = await ask<{ p99_ms: number }>(duck, sql.replace(/'(\w+\.csv)'/g, `'${data}/$1'`));
+    const rows = await runSql<{ p99_ms: number }>(duck, sql.replace(/'(\w+\.csv)'/g, `'${data}/$1'`));
     assert.ok(rows.length > 0 && rows.every((row) => row.p99_ms > 0), name);
   }
 });

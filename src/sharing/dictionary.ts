@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { packagePath } from '../common/paths.js';
 import { REQUESTS } from '../dataset/requests.js';
-import type { Column, Table } from '../dataset/schema.js';
-import { PACKED_TABLES, TABLES_NOW } from '../results/core/tables.js';
+import type { Column, TableDef } from '../dataset/schema.js';
+import { CURRENT_TABLES, PACKED_TABLES } from '../results/core/tables.js';
 
 /** Returns the data dictionary, data/README.md, with current descriptions of the tables. */
-export function dictionary(tables: readonly Table[] = TABLES_NOW): string {
+export function dictionary(tables: readonly TableDef[] = CURRENT_TABLES): string {
   const sections: Record<string, string> = { tables: tableIndex(tables), columns: tableSections(tables) };
   const page = readFileSync(packagePath('data/README.md'), 'utf8');
   return page.replace(
@@ -59,12 +59,12 @@ select scenario, kind, quantile_cont(latency_ms, 0.99) as p99_ms from '${request
 `;
 }
 
-function tableIndex(tables: readonly Table[]): string {
+function tableIndex(tables: readonly TableDef[]): string {
   const rows = tables.map(({ name, file, row }) => `| [${name}](#${name}) | \`${file}\` | ${row} |`);
   return ['| table | file | a row is |', '| --- | --- | --- |', ...rows].join('\n');
 }
 
-function tableSections(tables: readonly Table[]): string {
+function tableSections(tables: readonly TableDef[]): string {
   const view = `## ${REQUESTS.name}
 
 A view of \`operations\` and \`attempts\`, with the same columns for all requests. A packed dataset has this view as the file
@@ -77,7 +77,7 @@ ${columnTable(REQUESTS.columns)}
     .trim();
 }
 
-function tableSection(table: Table): string {
+function tableSection(table: TableDef): string {
   const key = table.key ? ` The key is ${codeList(table.key)}.` : '';
   return `## ${table.name}
 

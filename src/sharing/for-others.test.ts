@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { packagePath } from '../common/paths.js';
 import { readTable } from '../common/read-table.js';
 import { readDataPackage } from '../dataset/datapackage.js';
-import { ask, openDuck, tableIn } from '../dataset/duck.js';
+import { openDuck, readFilesSql, runSql } from '../dataset/duck.js';
 import { ingestInto } from '../testing/made-up-dataset.js';
 import { temporaryFolder, writeCapture } from '../testing/made-up-runs.js';
 import { copyForSharing } from './for-others.js';
@@ -25,7 +25,7 @@ test('a packed dataset has a table of requests, results under former names, and 
   const duck = await openDuck();
   context.after(() => duck.close());
   const columns = `count(*) > 10_000 as many, count(reason) = count(*) as whole, round(min(due_s)) as first_s`;
-  const [found] = await ask(duck, `select ${columns} from ${tableIn(join(out, 'requests.csv'))}`);
+  const [found] = await runSql(duck, `select ${columns} from ${readFilesSql(join(out, 'requests.csv'))}`);
   assert.deepEqual(found, { many: true, whole: true, first_s: 0 });
 });
 

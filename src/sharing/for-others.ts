@@ -2,16 +2,16 @@ import { readFileSync } from 'node:fs';
 import { copyFile, mkdir, symlink, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { checksum } from '../common/checksum.js';
-import { readJson } from '../common/parse-json.js';
+import { parseLenientJson } from '../common/parse-json.js';
 import { readText } from '../common/read-text.js';
 import { FORMER_RESULTS } from '../compat/former-results.js';
 import { toCsv } from '../dataset/csv.js';
 import { type DataPackage, readDataPackage, resourceOf } from '../dataset/datapackage.js';
 import { defineTables } from '../dataset/define-tables.js';
-import { ask, type Duck, openDuck, tableIn } from '../dataset/duck.js';
+import { type Duck, openDuck, readFilesSql, runSql } from '../dataset/duck.js';
 import { PACKAGE_FILE } from '../dataset/files.js';
 import { PACKED_REQUESTS, PACKED_REQUESTS_SQL } from '../dataset/requests.js';
-import { type Row, TABLES, type Table } from '../dataset/schema.js';
+import { type Row, TABLES, type TableDef } from '../dataset/schema.js';
 import { writeTable } from '../dataset/write-table.js';
 import { defineResults } from '../results/core/open.js';
 
@@ -21,7 +21,7 @@ const MAX_SPREADSHEET_ROWS = 1_048_575;
 /** Copies a dataset for other tools and spreadsheets. Adds a table of all requests, and the result tables of older versions. */
 export async function copyForSharing(folder: string, out: string): Promise<void> {
   const { name, title, format } = await readDataPackage(folder);
-  const content = readJson(readText(join(folder, PACKAGE_FILE))) as Pick<DataPackage, 'resources'>;
+  const content = parseLenientJson(readText(join(folder, PACKAGE_FILE))) as Pick<DataPackage, 'resources'>;
   const { resources } = content;
   await mkdir(join(out, 'results'), { recursive: true });
   using duck = await openDuck({ threads: '1' }); // several threads could write the same rows as different bytes
@@ -33,19 +33,19 @@ export async function copyForSharing(folder: string, out: string): Promise<void>
     if (await isEmpty(duck, from)) continue;
     const needsSeconds = resource.path === TABLES.events.file && format > 1 && !hasSeconds(from);
     if (needsSeconds)
-      await writeFile(to, forSpreadsheets(toCsv('events', await ask<Row<'events'>>(duck, 'FROM events'))));
+      await writeFile(to, forSpreadsheets(toCsv('events', await runSql<Row<'events'>>(duck, 'FROM events'))));
     else if (to.endsWith('.csv')) await writeFile(to, forSpreadsheets(readFileSync(from, 'utf8')));
     else await symlink(from, to).catch(() => copyFile(from, to)); // FAT and exFAT have no symbolic links
     const { bytes, sha256 } = await checksum(to);
     const newSchema = needsSeconds ? await resourceOf(out, TABLES.events) : {};
     newResources.push({ ...resource, ...newSchema, bytes, hash: `sha256:${sha256}` });
   }
-  const [count] = await ask<{ n: bigint }>(duck, 'SELECT count(*) AS n FROM requests');
+  const [count] = await runSql<{ n: bigint }>(duck, 'SELECT count(*) AS n FROM requests');
   const file = count!.n > MAX_SPREADSHEET_ROWS ? 'requests.parquet' : PACKED_REQUESTS.file;
   const requests = { ...PACKED_REQUESTS, file };
-  const isStored = ({ name }: Table) => resources.some((one) => one.name === name);
+  const isStored = ({ name }: TableDef) => resources.some((one) => one.name === name);
   for (const table of [requests, ...Object.values(FORMER_RESULTS)].filter((one) => !isStored(one))) {
-    if (table !== requests && (await ask(duck, `FROM ${table.name} LIMIT 1`)).length === 0) continue;
+    if (table !== requests && (await runSql(duck, `FROM ${table.name} LIMIT 1`)).length === 0) continue;
     await writeTable(duck, table, out, table === requests ? `(${PACKED_REQUESTS_SQL})` : table.name);
     newResources.push(await resourceOf(out, table));
   }
@@ -55,7 +55,7 @@ export async function copyForSharing(folder: string, out: string): Promise<void>
 
 async function isEmpty(duck: Duck, path: string): Promise<boolean> {
   if (path.endsWith('.csv')) return !/\n./.test(readFileSync(path, 'utf8'));
-  return (await ask(duck, `SELECT 1 FROM ${tableIn(path)} LIMIT 1`)).length === 0;
+  return (await runSql(duck, `SELECT 1 FROM ${readFilesSql(path)} LIMIT 1`)).length === 0;
 }
 
 /** Whether a file of events has times in seconds. Older files only have nanoseconds since 1970, which spreadsheets round. */

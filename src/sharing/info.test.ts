@@ -1,20 +1,20 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { madeUpDataset } from '../testing/made-up-dataset.js';
-import { openClient } from '../testing/open-client.js';
-import { info } from './info.js';
+import { openClientDataset } from '../testing/open-client.js';
+import { datasetInfo } from './info.js';
 
 test('info gives an overview of a dataset', async (context) => {
   const { data } = await madeUpDataset(context);
-  const text = await info(data);
+  const text = await datasetInfo(data);
   assert.match(text, /3 runs, 70,041 operations of dqlite-benchmark, \d/);
   assert.match(text, /crash-leader +crash/);
   assert.ok(text.split('\n').length < 40);
 });
 
 test('info counts the outcomes of requests', async (context) => {
-  const data = await openClient(context);
-  const text = await info(data.folder);
+  const data = await openClientDataset(context);
+  const text = await datasetInfo(data.folder);
   const [attempts] = await data.query('select count(*) as n from attempts');
   assert.match(
     text,

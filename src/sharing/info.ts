@@ -3,7 +3,7 @@ import { readDataPackage } from '../dataset/datapackage.js';
 import { withDataset } from '../results/core/open.js';
 
 /** Returns an overview of a dataset for the terminal. Despite its name, the table `errors` counts all requests, by outcome. */
-export async function info(folder: string): Promise<string> {
+export async function datasetInfo(folder: string): Promise<string> {
   const description = await readDataPackage(folder);
   return withDataset(folder, async (dataset) => {
     const counts = await dataset.query<{ n: number; what: string }>(

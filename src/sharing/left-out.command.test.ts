@@ -7,19 +7,19 @@ import { readDataPackage, writeDataPackage } from '../dataset/datapackage.js';
 import { openDataset } from '../results/core/open.js';
 import { MissingData, type Queryable } from '../results/core/query.js';
 import { ALL_TABLES } from '../results/core/tables.js';
-import { ratios } from '../results/derived/estimates.js';
-import { distributions } from '../results/derived/latency-distributions.js';
+import { ratioEstimates } from '../results/derived/estimates.js';
+import { latencyDistributions } from '../results/derived/latency-distributions.js';
 import { summary } from '../results/derived/summary.js';
 import { trials } from '../results/derived/trials.js';
 import { runWrites } from '../results/derived/writes.js';
-import { heatCells, longestSilence, requestPoints } from '../results/runs/request-points.js';
+import { heatCells, longestGapS, requestPoints } from '../results/runs/request-points.js';
 import { runByName, typicalRun } from '../results/runs/run.js';
-import { missingWindows } from '../results/service-levels.js';
-import { filesOf, madeUpDataset } from '../testing/made-up-dataset.js';
+import { runsMissingWindows } from '../results/service-levels.js';
+import { contentsByFileName, madeUpDataset } from '../testing/made-up-dataset.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
-import { replaceIn } from '../testing/replace-in.js';
+import { replaceInFile } from '../testing/replace-in.js';
 import { writeSyntheticDataset } from '../testing/synthetic-dataset.js';
-import { incomparable, merge } from './rewrite/merge.js';
+import { incomparableRuns, merge } from './rewrite/merge.js';
 import { subset } from './rewrite/subset.js';
 import { verify } from './verify/verify.js';
 
@@ -51,14 +51,14 @@ test('leaving out the operations of later trials changes no estimate', async (co
     rows('percentiles'),
   ])
     assert.deepEqual(await query(after), await query(before));
-  for (const query of [ratios, distributions])
+  for (const query of [ratioEstimates, latencyDistributions])
     assert.equal(JSON.stringify(await query(after)), JSON.stringify(await query(before)));
-  assert.deepEqual(await missingWindows(after), []);
+  assert.deepEqual(await runsMissingWindows(after), []);
 
   const run = await typicalRun(after, ['crash'], 'leader');
   assert.equal(run.trial, 1);
   const second = run.run_id.replace('-t1', '-t2');
-  for (const query of [longestSilence, heatCells])
+  for (const query of [longestGapS, heatCells])
     assert.deepEqual(
       await query(after, await runByName(after, second)),
       await query(before, await runByName(before, second)),
@@ -83,9 +83,9 @@ test('a dataset without some of its operations is sound, and its description men
   await subset(small, rest, { run: ['large-1'] });
   await subset(small, join(folder, 'others'), { run: ['baseline-1', 'crash-1'] });
   await merge([rest, join(folder, 'others')], again);
-  assert.deepEqual(filesOf(again), filesOf(small));
+  assert.deepEqual(contentsByFileName(again), contentsByFileName(small));
 
-  replaceIn(join(small, 'results/errors.csv'), /^(large-1,read,ok,none,none,)7/m, '$19');
+  replaceInFile(join(small, 'results/errors.csv'), /^(large-1,read,ok,none,none,)7/m, '$19');
   await renewPackage(small);
   assert.match((await verify(small)).map(({ problem }) => problem).join('\n'), /lines were kept/);
 });
@@ -99,17 +99,17 @@ test('a merge warns of baselines that cannot be compared with another part', asy
       keep: (run) => run.scenario === scenario && (scenario !== 'baseline' || run.workers === 9),
     });
   await merge([part('baseline'), part('pause-leader')], part('both'), 'one');
-  assert.deepEqual(await incomparable(part('both')), []);
+  assert.deepEqual(await incomparableRuns(part('both')), []);
 
   await subset(part('baseline'), part('small'), { operationsOfTrials: 1 });
   await merge([part('small'), part('pause-leader')], part('again'), 'one');
-  const left = await incomparable(part('again'));
+  const left = await incomparableRuns(part('again'));
   assert.ok(left.length > 0 && left.every((run) => /baseline.*-t[^1]/.test(run)), left.join(', '));
 });
 
 test('verify finds stored results that differ from the operations', async (context) => {
   const { data } = await madeUpDataset(context);
-  replaceIn(join(data, 'results/errors.csv'), /^(baseline-1,read,ok,none,none,10,)1/m, '$12');
+  replaceInFile(join(data, 'results/errors.csv'), /^(baseline-1,read,ok,none,none,10,)1/m, '$12');
   await renewPackage(data);
   const found = (await verify(data)).map(({ file, problem }) => `${file}: ${problem}`).join('\n');
   assert.match(found, /results\/errors.csv: the row baseline-1, read, ok, none, none /);

@@ -9,10 +9,10 @@ import fc from 'fast-check';
 import tar from 'tar-stream';
 import { UserError } from '../common/errors.js';
 import { packagePath } from '../common/paths.js';
-import { filesOf, madeUpDataset } from '../testing/made-up-dataset.js';
+import { contentsByFileName, madeUpDataset } from '../testing/made-up-dataset.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
-import { rejects } from '../testing/rejects.js';
-import { describe } from './describe.js';
+import { assertUserError } from '../testing/rejects.js';
+import { changeDescription } from './describe.js';
 import { DOCUMENTS } from './documents/documents.js';
 import { pack } from './pack.js';
 import { unpack } from './unpack.js';
@@ -21,8 +21,8 @@ const page = async () => '# A dataset\n';
 const { folder: whole, data } = await madeUpDataset({ after });
 writeFileSync(join(whole, 'a.tar.4194305-720d8e90.tmp'), 'half');
 writeFileSync(join(whole, 'my-a.tar.4194305-720d8e90.tmp'), 'of another');
-await describe(data, { doi: '10.5281/zenodo.1234567' });
-const { address } = await pack(data, join(whole, 'a.tar'), page);
+await changeDescription(data, { doi: '10.5281/zenodo.1234567' });
+const { doiUrl } = await pack(data, join(whole, 'a.tar'), page);
 const packed = readFileSync(join(whole, 'a.tar'));
 
 /** A folder with the package of a dataset: `a.tar`. */
@@ -47,16 +47,16 @@ test('packing and unpacking a dataset changes nothing', async (context) => {
 
 test('the name of a package tells its format', async (context) => {
   const folder = withPackage(context);
-  await rejects(
+  await assertUserError(
     pack(data, join(folder, 'a.zip'), page),
     /a\.zip: expected a name that ends in \.tar or \.tar\.gz/,
   );
   writeFileSync(join(folder, 'a.tar.gz'), gzipSync(packed).subarray(0, 2000));
-  await rejects(unpack(join(folder, 'a.tar.gz'), join(folder, 'cut')), /a\.tar\.gz/);
+  await assertUserError(unpack(join(folder, 'a.tar.gz'), join(folder, 'cut')), /a\.tar\.gz/);
 });
 
 test('a package has the DOI of its dataset', () => {
-  assert.match(address!, /10\.5281\/zenodo\.1234567$/);
+  assert.match(doiUrl!, /10\.5281\/zenodo\.1234567$/);
 });
 
 test('pack removes the temporary files of a killed process', () => {
@@ -70,7 +70,7 @@ test('an old package without documents or a folder can be unpacked', async (cont
     .filter(([{ name }]) => !(DOCUMENTS as readonly string[]).includes(basename(name)));
   writeFileSync(join(folder, 'b.tar'), await tarOf(tables));
   await unpack(join(folder, 'b.tar'), join(folder, 'theirs'));
-  assert.deepEqual(filesOf(join(folder, 'theirs')), await tablesIn(packed));
+  assert.deepEqual(contentsByFileName(join(folder, 'theirs')), await tablesIn(packed));
 });
 
 test('a package can be unpacked after people renamed its folder, and systems added files', async (context) => {
@@ -96,11 +96,11 @@ test('pack tells how to add a DOI to a dataset', async (context) => {
 test('unpack recognises other kinds of file', async (context) => {
   const folder = temporaryFolder(context);
   writeFileSync(join(folder, 'sent.zip'), Buffer.from('PK\x03\x04…'));
-  await rejects(
+  await assertUserError(
     unpack(join(folder, 'sent.zip'), join(folder, 'a')),
     /sent\.zip is not a complete tar file.*such as \.zip, unpack it with another program/s,
   );
-  await rejects(unpack(folder, folder), /is a folder/);
+  await assertUserError(unpack(folder, folder), /is a folder/);
 });
 
 test('sha256sum confirms the checksums in a package', async (context) => {
@@ -109,7 +109,7 @@ test('sha256sum confirms the checksums in a package', async (context) => {
   const theirs = join(folder, TOP);
   const { stdout } = await execa('sha256sum', ['--check', '--strict', 'SHA256SUMS'], { cwd: theirs });
   const found = stdout.split('\n').map((line) => basename(line));
-  const files = Object.keys(filesOf(theirs)).filter((name) => name !== 'SHA256SUMS');
+  const files = Object.keys(contentsByFileName(theirs)).filter((name) => name !== 'SHA256SUMS');
   assert.deepEqual(found.sort(), files.map((name) => `${name}: OK`).sort());
 });
 
@@ -193,16 +193,19 @@ for (const [name, [change, message]] of Object.entries(packages)) {
     const entries = await entriesOf(packed);
     writeFileSync(join(folder, 'b.tar'), await tarOf(change(entries)));
     const before = readdirSync(folder, { recursive: true });
-    await rejects(unpack(join(folder, 'b.tar'), join(folder, 'theirs')), message);
+    await assertUserError(unpack(join(folder, 'b.tar'), join(folder, 'theirs')), message);
     assert.deepEqual(readdirSync(folder, { recursive: true }), before);
   });
 }
 
 test('unpack refuses a package that is too large, and a folder that exists', async (context) => {
   const folder = withPackage(context);
-  await rejects(unpack(join(folder, 'a.tar'), join(folder, 'theirs'), 1000), /makes the package too large/);
-  await rejects(unpack(join(folder, 'a.tar'), data), /exists already/);
-  await rejects(pack(data, join(folder, 'a.tar'), page), /exists already/);
+  await assertUserError(
+    unpack(join(folder, 'a.tar'), join(folder, 'theirs'), 1000),
+    /makes the package too large/,
+  );
+  await assertUserError(unpack(join(folder, 'a.tar'), data), /exists already/);
+  await assertUserError(pack(data, join(folder, 'a.tar'), page), /exists already/);
 });
 
 test('property: a damaged package is refused, or its tables are unharmed', async (context) => {
@@ -236,7 +239,9 @@ test('property: a damaged package is refused, or its tables are unharmed', async
 /** The files of a dataset without the documents that `pack` added. */
 function tablesOf(folder: string): Record<string, string> {
   const documents = new Set<string>(DOCUMENTS);
-  return Object.fromEntries(Object.entries(filesOf(folder)).filter(([name]) => !documents.has(name)));
+  return Object.fromEntries(
+    Object.entries(contentsByFileName(folder)).filter(([name]) => !documents.has(name)),
+  );
 }
 
 /** The same files in a package. */

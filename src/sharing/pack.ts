@@ -11,19 +11,19 @@ import { type DataPackage, readDataPackage } from '../dataset/datapackage.js';
 import { PACKAGE_FILE } from '../dataset/files.js';
 import { documentsOf } from './documents/documents.js';
 import { copyForSharing } from './for-others.js';
-import { requireSound } from './verify/verify.js';
+import { requireValid } from './verify/verify.js';
 
 /** Packs a dataset into a tar file. The same dataset gives the same bytes. */
 export async function pack(
   folder: string,
   file: string,
   makeReadme: (folder: string) => Promise<string>,
-): Promise<{ files: number; bytes: number; address: string | undefined }> {
+): Promise<{ files: number; bytes: number; doiUrl: string | undefined }> {
   const isCompressed = /\.(tar\.gz|tgz)$/i.test(file);
   if (!isCompressed && /\.(zip|gz|xz|bz2|zst|7z|rar)$/i.test(file))
     throw new UserError(`${file}: expected a name that ends in .tar or .tar.gz`);
   if (existsSync(file)) throw new UserError(`${file} exists already: choose another name`);
-  await requireSound(folder);
+  await requireValid(folder);
   const target = resolve(file);
   return writeWithLock(target, async (temporary) => {
     const copy = join(temporary, 'copy');
@@ -49,7 +49,7 @@ export async function pack(
     })();
     await Promise.all([writing, adding]);
     await rename(join(temporary, 'package'), target);
-    return { files: tables.length + documents.size, bytes: statSync(target).size, address: dataPackage.id };
+    return { files: tables.length + documents.size, bytes: statSync(target).size, doiUrl: dataPackage.id };
   });
 }
 

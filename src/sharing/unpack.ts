@@ -9,7 +9,7 @@ import tar from 'tar-stream';
 import { checksum } from '../common/checksum.js';
 import { UserError } from '../common/errors.js';
 import { readText } from '../common/read-text.js';
-import { refusedBySystem } from '../common/refused-by-system.js';
+import { fileErrorMessage } from '../common/refused-by-system.js';
 import { createDataset } from '../dataset/create.js';
 import { type DataPackage, parseDataPackage } from '../dataset/datapackage.js';
 import { PACKAGE_FILE } from '../dataset/files.js';
@@ -110,7 +110,7 @@ async function* entriesOf(file: string): AsyncGenerator<TarEntry> {
 
 /** Reports an error as a damaged package, unless it is already a UserError or came from the operating system. */
 function toReadError(file: string, error: unknown): unknown {
-  if (error instanceof UserError || refusedBySystem(error)) return error;
+  if (error instanceof UserError || fileErrorMessage(error)) return error;
   return new UserError(
     `${file} is not a complete tar file: ${(error as Error).message}\nIf it is another kind of archive, such as .zip, unpack it with another program`,
     { cause: error },

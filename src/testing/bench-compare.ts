@@ -3,12 +3,12 @@ import { parse } from 'yaml';
 import { loadScenario } from '../../collect/read-scenario.js';
 import { groupBy } from '../common/group.js';
 import { packagePath } from '../common/paths.js';
-import { randomFrom } from '../common/random.js';
+import { createRandom } from '../common/random.js';
 import { textTable } from '../common/table.js';
 import { judge, type Point } from '../compare/judge.js';
 import { withDataset } from '../results/core/open.js';
-import { nameOf } from '../results/derived/configurations.js';
-import { type Measured, measures } from '../results/derived/measures.js';
+import { configurationKey } from '../results/derived/configurations.js';
+import { type MeasuredValues, measures } from '../results/derived/measures.js';
 import { NO_FAULT } from '../vocabulary/faults.js';
 import { reportMetric } from './compared.js';
 
@@ -33,15 +33,15 @@ export async function run(): Promise<void> {
   const { trials, scenarios } = campaign as { trials: number; scenarios: string[] };
   const baseline = scenarios.map((one) => loadScenario(one)).find(({ faults }) => faults.length === 0)!;
   const runs = await withDataset(packagePath(DATASET), measures);
-  const configurations = [...groupBy(runs, ({ configuration }) => nameOf(configuration)).values()].flatMap(
-    (configurationRuns) => {
-      const pairs = consecutivePairs(configurationRuns);
-      const perBlock = configurationRuns[0]!.configuration.fault === NO_FAULT ? baseline.per_block : 1;
-      return pairs.length >= MIN_PAIRS ? [{ pairs, perBlock }] : [];
-    },
-  );
+  const configurations = [
+    ...groupBy(runs, ({ configuration }) => configurationKey(configuration)).values(),
+  ].flatMap((configurationRuns) => {
+    const pairs = consecutivePairs(configurationRuns);
+    const perBlock = configurationRuns[0]!.configuration.fault === NO_FAULT ? baseline.per_block : 1;
+    return pairs.length >= MIN_PAIRS ? [{ pairs, perBlock }] : [];
+  });
   const rows = [3, 5, 7, trials, 2 * trials].map((blocks) => {
-    const percentDifferent = (change: (one: Measured) => Measured) =>
+    const percentDifferent = (change: (one: MeasuredValues) => MeasuredValues) =>
       (100 * countDifferences(configurations, blocks, change)) / COMPARISONS;
     return {
       blocks,
@@ -56,11 +56,11 @@ export async function run(): Promise<void> {
 }
 
 /** The measures of a run, for its reads and for its writes. */
-type RunMeasures = readonly Measured[];
+type RunMeasures = readonly MeasuredValues[];
 type RunPair = readonly [RunMeasures, RunMeasures];
 
 /** Returns pairs of runs with the same configuration that were made one after the other in the same session. */
-function consecutivePairs(configurationRuns: readonly Measured[]): RunPair[] {
+function consecutivePairs(configurationRuns: readonly MeasuredValues[]): RunPair[] {
   const trials = new Map(configurationRuns[0]!.configuration.trials.map((trial) => [trial.run_id, trial]));
   const runs = [...groupBy(configurationRuns, ({ run_id }) => run_id)]
     .map(([id, run]) => ({ ...trials.get(id)!, run }))
@@ -73,9 +73,9 @@ function consecutivePairs(configurationRuns: readonly Measured[]): RunPair[] {
 function countDifferences(
   configurations: readonly { pairs: readonly RunPair[]; perBlock: number }[],
   blocks: number,
-  change: (one: Measured) => Measured,
+  change: (one: MeasuredValues) => MeasuredValues,
 ): number {
-  const random = randomFrom(blocks);
+  const random = createRandom(blocks);
   const draw = (pairs: readonly RunPair[], condition: string, block: string): Point[] => {
     const pair = pairs[Math.floor(random() * pairs.length)]!;
     const [a, b] = random() < 0.5 ? pair : [pair[1], pair[0]];
@@ -93,7 +93,7 @@ function countDifferences(
 }
 
 /** Returns what a run would have measured if each request had taken longer. A closed loop then serves fewer requests. */
-function slowDown(one: Measured): Measured {
+function slowDown(one: MeasuredValues): MeasuredValues {
   const lengthen = (wait: number | null) => wait && wait * (1 + SLOWDOWN);
   const served = one.configuration.arrivals === 'open' ? one.served : one.served / (1 + SLOWDOWN);
   return { ...one, served, median_ms: lengthen(one.median_ms), p99_ms: lengthen(one.p99_ms) };

@@ -1,8 +1,8 @@
 import { chromium } from 'playwright-core';
-import { openExplored } from '../explore/database.js';
+import { openExplorerData } from '../explore/database.js';
 import { serve } from '../explore/server.js';
 import { chromiumPath } from '../setup/chromium.js';
-import { brush, counted } from './brush.js';
+import { dragSelection, waitForStableCount } from './brush.js';
 import { percentile, reportMetric } from './compared.js';
 import { writeSyntheticDataset } from './synthetic-dataset.js';
 
@@ -15,17 +15,17 @@ export async function run(folder: string): Promise<void> {
   console.log(`writing a dataset of ${OPERATIONS.toLocaleString('en-US')} operations …`);
   await writeSyntheticDataset(folder, { operations: OPERATIONS });
   const start = performance.now();
-  const data = await openExplored(folder);
+  const data = await openExplorerData(folder);
   reportMetric('open the dataset', performance.now() - start, 'ms');
   const server = await serve(data);
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
   try {
     const pageStart = performance.now();
     await page.goto(server.url);
-    await counted(page);
+    await waitForStableCount(page);
     reportMetric('draw the first charts', performance.now() - pageStart, 'ms');
     await page.waitForLoadState('networkidle');
-    const [first, ...others] = await brush(page, MOUSE_MOVES);
+    const [first, ...others] = await dragSelection(page, MOUSE_MOVES);
     reportMetric('react to the first move of a selection', first!, 'ms');
     reportMetric('react to a later move, median', percentile(others, 0.5), 'ms');
     reportMetric('react to a later move, slowest', Math.max(...others), 'ms');

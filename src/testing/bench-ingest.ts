@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { run as benchAttempts, compareWithPandas } from './bench-attempts.js';
-import { madeUpResults, writeResults } from './made-up-runs.js';
-import { resultsText } from './results-text.js';
+import { madeUpOutput, writeOutputFiles } from './made-up-runs.js';
+import { formatOutputFile } from './results-text.js';
 
 const RUNS = 50;
 const WORKERS = 9;
@@ -28,7 +28,7 @@ export async function run(folder: string): Promise<void> {
       [`${worker}-query-1700000060`, reads],
       [`${worker}-exec-1700000060`, writes],
     ]);
-    writeResults(join(outputFolder, `run-${i}`), Object.fromEntries(files.flat()));
+    writeOutputFiles(join(outputFolder, `run-${i}`), Object.fromEntries(files.flat()));
   }
   await compareWithPandas(outputFolder, PANDAS_SCRIPT, MAX_RATIO_TO_PANDAS);
   await benchAttempts(folder);
@@ -36,7 +36,7 @@ export async function run(folder: string): Promise<void> {
 
 function madeUpFileText(operations: number): string {
   const errors = Math.round(operations * 0.03);
-  return resultsText(
-    madeUpResults(Math.round(operations) - errors, new Array(errors).fill('database is locked')),
+  return formatOutputFile(
+    madeUpOutput(Math.round(operations) - errors, new Array(errors).fill('database is locked')),
   );
 }

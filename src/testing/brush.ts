@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core';
 
 /** Waits until the explorer's count of operations no longer changes, and returns the text of the count. */
-export async function counted(page: Page): Promise<string> {
+export async function waitForStableCount(page: Page): Promise<string> {
   await page.waitForFunction(() => / operations$/.test(document.getElementById('count')!.textContent!));
   let previous = '';
   for (;;) {
@@ -13,7 +13,7 @@ export async function counted(page: Page): Promise<string> {
 }
 
 /** Drags a selection over the explorer's first chart. Returns how long the explorer took to react to each mouse move, in ms. */
-export async function brush(page: Page, moves: number): Promise<number[]> {
+export async function dragSelection(page: Page, moves: number): Promise<number[]> {
   const chart = page.locator('#overview svg .background').first();
   await chart.scrollIntoViewIfNeeded();
   const plot = (await chart.boundingBox())!;

@@ -18,7 +18,7 @@ export class FakeClock implements Clock {
     return this.elapsed;
   }
 
-  setWall(byMs: number): void {
+  shiftWallClock(byMs: number): void {
     this.wallOffsetMs += byMs;
   }
 
@@ -41,7 +41,7 @@ export class FakeClock implements Clock {
     });
   }
 
-  async during<T>(work: Promise<T>): Promise<T> {
+  async advanceUntilDone<T>(work: Promise<T>): Promise<T> {
     let isDone = false;
     const markDone = () => {
       isDone = true;

@@ -18,7 +18,7 @@ export function fakeHost(t: TestContext, commands: Record<string, string>, host:
     writeFileSync(join(bin, name), `${head}${logCall}${script}\n`, { mode: 0o755 });
   }
   return {
-    ...({ path: bin, platform: 'linux', root: false, debian: false, systemd: false, ...host } as Host),
+    ...({ path: bin, platform: 'linux', isRoot: false, isDebian: false, hasSystemd: false, ...host } as Host),
     folder,
     calls: (): string[] => readFileSync(join(folder, 'calls'), 'utf8').trim().split('\n'),
   };

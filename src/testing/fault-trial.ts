@@ -6,10 +6,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { MECHANICS } from '../../collect/faults/index.js';
 import { RUNTIME_KINDS } from '../../collect/runtimes/index.js';
 import type { EventName } from '../vocabulary/events.js';
-import { type EvidenceMetric, isEvidence } from '../vocabulary/evidence.js';
+import { confirmsFault, type EvidenceMetric } from '../vocabulary/evidence.js';
 import type { FaultKind } from '../vocabulary/faults.js';
 import type { Target } from '../vocabulary/targets.js';
-import { play, type RecordedRun } from './play.js';
+import { type RecordedRun, runScenarios } from './play.js';
 
 /** Runs are retried because, on a busy machine, a fault may have no effect, or a node may not recover before the workload ends. */
 const MAX_TRIES = 3;
@@ -28,14 +28,14 @@ type Fault = readonly [
 /** A runtime of this machine, or the hosts file for the runtime `hosts`. */
 type Placement = keyof typeof RUNTIME_KINDS | { hosts: string };
 
-export async function trial(where: Placement, ...fault: Fault): Promise<RecordedRun> {
+export async function runFault(where: Placement, ...fault: Fault): Promise<RecordedRun> {
   const load = MECHANICS[fault[0]].needsClientNodes ? CLIENT_LOAD : BENCHMARK_LOAD;
-  const [run] = await trials(where, [fault], load);
+  const [run] = await runFaults(where, [fault], load);
   return run;
 }
 
 /** Makes a run for each fault. The runs belong to one campaign and share clusters. */
-export async function trials<const Faults extends readonly Fault[]>(
+export async function runFaults<const Faults extends readonly Fault[]>(
   where: Placement,
   faults: Faults,
   load: object = FULL_LOAD,
@@ -78,12 +78,12 @@ async function runEachOnce(where: Placement, faults: readonly Fault[], load: obj
     },
     durationS: liftAtS + AFTER_LIFT_S[MECHANICS[kind].liftStartsNode ? 'startsNode' : 'sameNode'],
   }));
-  const opened = RUNTIME_KINDS[runtime].open(trialCampaign, () => {}, { hosts });
+  const opened = RUNTIME_KINDS[runtime].open(TEST_CAMPAIGN, () => {}, { hosts });
   const folder = await mkdtemp(join(tmpdir(), 'trial-'));
-  return play(folder, opened, scenarios).finally(() => rm(folder, { recursive: true }));
+  return runScenarios(folder, opened, scenarios).finally(() => rm(folder, { recursive: true }));
 }
 
-export const trialCampaign = `test-faults-${process.pid}`;
+export const TEST_CAMPAIGN = `test-faults-${process.pid}`;
 
 export function timeOf({ events }: RecordedRun, event: EventName): bigint {
   const lastRow = events.findLast((row) => row.event === event);
@@ -98,7 +98,7 @@ const FINAL_EVENTS: readonly EventName[] = [LIFT_EVENTS, KILL_EVENTS].map((list)
 
 export function assertConfirmedAndEnded(result: RecordedRun, ...metrics: readonly EvidenceMetric[]): void {
   assert.equal(result.run.status, 'complete', result.run.status_reason ?? '');
-  const confirmation = result.evidence.find((row) => metrics.includes(row.metric) && isEvidence(row));
+  const confirmation = result.evidence.find((row) => metrics.includes(row.metric) && confirmsFault(row));
   assert.ok(confirmation, `expected ${metrics.join(' or ')} among ${JSON.stringify(result.evidence)}`);
   const events = confirmation.metric === 'memory_kills' ? KILL_EVENTS : LIFT_EVENTS;
   const timesNs = events.map((event) => timeOf(result, event));
@@ -110,7 +110,7 @@ export function assertConfirmedAndEnded(result: RecordedRun, ...metrics: readonl
 
 type Counter = 'cpu_ns' | 'cpu_throttled_ns' | 'sent_bytes';
 
-export function growth(result: RecordedRun, column: Counter, from: EventName, to: EventName): number {
+export function increaseOf(result: RecordedRun, column: Counter, from: EventName, to: EventName): number {
   const [start, end] = [timeOf(result, from), timeOf(result, to)];
   const values = result.samples
     .filter(({ node, time_ns }) => node === result.run.target_node && time_ns >= start && time_ns <= end)

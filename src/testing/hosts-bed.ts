@@ -6,7 +6,7 @@ import { packagePath } from '../common/paths.js';
 const SCRIPT = packagePath('src/testing/hosts-bed.sh');
 
 /** Simulates four hosts on this machine: three for nodes, and one for the client. Fails if the machine already has such hosts. */
-export async function hostsBed() {
+export async function startSimulatedHosts() {
   const folder = join(tmpdir(), `hosts-bed-${process.pid}`);
   // there are no pipes, because the Docker engines outlive the script and would keep them open
   const runScript = async (action: string, ...host: string[]) => {

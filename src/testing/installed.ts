@@ -7,15 +7,15 @@ import { execa, type ResultPromise } from 'execa';
 import { packagePath } from '../common/paths.js';
 
 /** An installed copy of the package, and how to call its command line. */
-export interface Installed {
+export interface Installation {
   /** The working directory, which has no files of this project. */
   readonly folder: string;
   readonly command: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
 }
 
-export function typed(
-  { folder, command, env = {} }: Installed,
+export function runCli(
+  { folder, command, env = {} }: Installation,
   ...args: readonly string[]
 ): ResultPromise<{ reject: false; all: true }> {
   const [program, ...prefix] = command;
@@ -35,12 +35,12 @@ const [, README_EXAMPLE] = /```ts\n(?:import [^\n]*\n)+(.*?)```/s.exec(
 const OWN_FIGURE = `import { figure, type Trial, trials } from 'dqlite-reliability';\n${README_EXAMPLE}`;
 
 /** Checks that `figures` and `report` use the example dataset, even for a user's own figure, and that errors name `programName`. */
-export async function assertShowsExample(installation: Installed, programName: string): Promise<void> {
+export async function assertShowsExample(installation: Installation, programName: string): Promise<void> {
   const { folder } = installation;
   await writeFile(join(folder, 'my-figure.ts'), OWN_FIGURE);
   await writeFile(join(folder, 'broken.ts'), 'export default figure({');
   const selection = ['--only', 'baseline,reads-by-fault'];
-  const figures = await typed(installation, 'figures', 'my-figure.ts', 'broken.ts', ...selection);
+  const figures = await runCli(installation, 'figures', 'my-figure.ts', 'broken.ts', ...selection);
   assert.equal(figures.exitCode, 0, figures.all);
   assert.match(
     figures.all,
@@ -50,16 +50,16 @@ export async function assertShowsExample(installation: Installed, programName: s
   for (const name of ['baseline.svg', 'baseline.pdf', 'reads-by-fault.png'])
     assert.ok(files.includes(name), name);
 
-  const report = await typed(installation, 'report', '--out', 'report.html');
+  const report = await runCli(installation, 'report', '--out', 'report.html');
   assert.equal(report.exitCode, 0, report.all);
   assert.match(await readFile(join(folder, 'report.html'), 'utf8'), /^<!doctype html>.*vega/is);
 
-  const { all } = await typed(installation, 'summary', '--data', 'nothing');
+  const { all } = await runCli(installation, 'summary', '--data', 'nothing');
   assert.match(all, new RegExp(`expected a folder that "${programName} ingest" made`));
 }
 
-export async function assertExplores(installation: Installed): Promise<void> {
-  const explorer = typed(installation, 'explore', '--no-open');
+export async function assertExplores(installation: Installation): Promise<void> {
+  const explorer = runCli(installation, 'explore', '--no-open');
   try {
     const [line] = await once(explorer.stdout!, 'data');
     const address = new URL(String(line).trim());
@@ -86,7 +86,7 @@ console.log(all.length > 0, mean > 0, 'svg' in drawing, typeof figure);
 data.close();
 `;
 
-export async function assertCompiles({ folder }: Installed): Promise<void> {
+export async function assertCompiles({ folder }: Installation): Promise<void> {
   const compilerOptions = {
     target: 'es2022',
     module: 'nodenext',

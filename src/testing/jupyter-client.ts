@@ -20,20 +20,20 @@ manager.shutdown_kernel(now=True)
 with open(job['answers'], 'w') as file: json.dump(answers, file)
 `;
 
-export interface Answered {
+export interface CellReply {
   readonly status: string;
   readonly outputs: Output[];
 }
 
 /** Runs cells with Jupyter's own client. `env` must let Jupyter find the kernel. Temporary files go to the folder `scratch`. */
-export async function askKernel(
+export async function runCellsInJupyter(
   cells: readonly string[],
   cwd: string,
   scratch: string,
   env: Readonly<Record<string, string>>,
-): Promise<Answered[]> {
+): Promise<CellReply[]> {
   const answers = join(scratch, 'answers.json');
-  await execa(await jupytersPython(), ['-c', CLIENT_SCRIPT], {
+  await execa(await findJupyterPython(), ['-c', CLIENT_SCRIPT], {
     input: JSON.stringify({ cells, answers, cwd }),
     env: { ...env, TZ: 'UTC', NO_COLOR: '1' },
     timeout: 600_000,
@@ -42,12 +42,12 @@ export async function askKernel(
 }
 
 /** Returns what a cell printed to stdout and stderr. */
-export function said({ outputs }: Answered): string {
+export function printedText({ outputs }: CellReply): string {
   return outputs.map((output) => (output.output_type === 'stream' ? output.text : '')).join('');
 }
 
 /** Returns the Python that Jupyter uses, which is not always the first on the PATH. */
-export async function jupytersPython(): Promise<string> {
+export async function findJupyterPython(): Promise<string> {
   const { stdout: launcher } = await execa('sh', [
     '-c',
     'command -v jupyter-lab || command -v jupyter-notebook',

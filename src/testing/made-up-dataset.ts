@@ -2,7 +2,7 @@ import { cpSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { ingest } from '../ingest/ingest.js';
 import { makeSharedFolder } from './made-up-once.js';
-import { type Cleanup, contents, madeUpResults, temporaryFolder, writeCapture } from './made-up-runs.js';
+import { type Cleanup, contentsByPath, madeUpOutput, temporaryFolder, writeCapture } from './made-up-runs.js';
 
 export async function ingestInto(folder: string, out: string): Promise<void> {
   await ingest({ paths: [join(folder, 'in')], out });
@@ -17,7 +17,7 @@ export async function madeUpDataset(context: Cleanup): Promise<{ folder: string;
     });
     writeCapture(join(folder, 'in/large-1'), {
       run: { workers: 1, trial: 2, status_reason: 'a "doubt", or two' },
-      results: { '0-query-1700000060': madeUpResults(70_000, ['EOF', 'a, "new" one', 'EOF']) },
+      results: { '0-query-1700000060': madeUpOutput(70_000, ['EOF', 'a, "new" one', 'EOF']) },
     });
     await ingestInto(folder, join(folder, 'data'));
   });
@@ -26,8 +26,8 @@ export async function madeUpDataset(context: Cleanup): Promise<{ folder: string;
   return { folder, data: join(folder, 'data') };
 }
 
-export function filesOf(data: string): Record<string, string> {
+export function contentsByFileName(data: string): Record<string, string> {
   return Object.fromEntries(
-    Object.entries(contents(data)).map(([path, content]) => [basename(path), content]),
+    Object.entries(contentsByPath(data)).map(([path, content]) => [basename(path), content]),
   );
 }

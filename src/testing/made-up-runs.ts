@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { CAPTURE_FORMAT, type CapturedRun, type Manifest } from '../../collect/capture/format.js';
 import { toCsv } from '../../collect/capture/write.js';
-import { type OutputFile, resultsText } from './results-text.js';
+import { formatOutputFile, type OutputFile } from './results-text.js';
 
 /** Registers clean-up. Pass a test's context to clean up after that test, or `{ after }` of node:test to do so after the whole file. */
 export interface Cleanup {
@@ -22,7 +22,7 @@ export const START_NS = 1_700_000_000_000_000_000n;
 export const toNs = (seconds: number) => BigInt(Math.round(seconds * 1e9));
 
 /** Makes `okCount` successful operations, then a failed one for each error. They start 1 ms apart, and operation i takes 1 ms + i ns. */
-export function madeUpResults(okCount: number, errors: readonly string[] = [], start = START_NS): OutputFile {
+export function madeUpOutput(okCount: number, errors: readonly string[] = [], start = START_NS): OutputFile {
   const startOf = (i: number): bigint => start + BigInt(i) * 1_000_000n;
   return {
     measurements: Array.from({ length: okCount }, (_, i) => [startOf(i), 1_000_000n + BigInt(i)] as const),
@@ -30,19 +30,19 @@ export function madeUpResults(okCount: number, errors: readonly string[] = [], s
   };
 }
 
-export function writeResults(folder: string, files: Readonly<Record<string, OutputFile | string>>): void {
+export function writeOutputFiles(folder: string, files: Readonly<Record<string, OutputFile | string>>): void {
   for (const [name, results] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
-    writeFileSync(join(folder, name), typeof results === 'string' ? results : resultsText(results));
+    writeFileSync(join(folder, name), typeof results === 'string' ? results : formatOutputFile(results));
   }
 }
 
 /** Two workers, each with three writes and five reads that succeed. */
 export const TWO_WORKERS: Readonly<Record<string, OutputFile>> = {
-  '0-exec-1700000060': madeUpResults(3, ['database is locked', 'database is locked']),
-  '0-query-1700000060': madeUpResults(5, ['context deadline exceeded'], START_NS + 1_000_000_000n),
-  '1-exec-1700000060': madeUpResults(3),
-  '1-query-1700000060': madeUpResults(5, [], START_NS + 1_000_000_000n),
+  '0-exec-1700000060': madeUpOutput(3, ['database is locked', 'database is locked']),
+  '0-query-1700000060': madeUpOutput(5, ['context deadline exceeded'], START_NS + 1_000_000_000n),
+  '1-exec-1700000060': madeUpOutput(3),
+  '1-query-1700000060': madeUpOutput(5, [], START_NS + 1_000_000_000n),
 };
 
 export interface MadeUpCapture {
@@ -61,9 +61,9 @@ export function writeCapture(folder: string, capture: MadeUpCapture = {}): void 
     ...(capture.evidence && { 'evidence.csv': capture.evidence }),
   };
   for (const [name, results] of Object.entries(capture.results ?? TWO_WORKERS)) {
-    files[`results/${name}`] = typeof results === 'string' ? results : resultsText(results);
+    files[`results/${name}`] = typeof results === 'string' ? results : formatOutputFile(results);
   }
-  writeResults(folder, files);
+  writeOutputFiles(folder, files);
   const manifest: Manifest = {
     format: CAPTURE_FORMAT,
     run: { ...DEFAULT_RUN, run_id: folder.split('/').at(-1)!, ...capture.run },
@@ -76,7 +76,7 @@ export function writeCapture(folder: string, capture: MadeUpCapture = {}): void 
   writeFileSync(join(folder, 'manifest.json'), JSON.stringify(manifest, null, 2));
 }
 
-export function contents(folder: string): Record<string, string> {
+export function contentsByPath(folder: string): Record<string, string> {
   const paths = readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) => join(entry.parentPath, entry.name));

@@ -8,26 +8,26 @@ import { temporaryFolder } from './made-up-runs.js';
 export async function mockEngine(
   t: TestContext,
   responses: Record<string, unknown>,
-  { least = '1.12', most = '1.41' }: { least?: string; most?: string } = {},
-): Promise<{ engine: Engine; asked: string[] }> {
+  { minVersion = '1.12', maxVersion = '1.41' }: { minVersion?: string; maxVersion?: string } = {},
+): Promise<{ engine: Engine; requests: string[] }> {
   const socket = join(temporaryFolder(t), 'docker.sock');
   const requests: string[] = [];
   const minor = (version: string) => Number(version.split('.')[1]);
   const server = createServer(({ method, url }, response) => {
-    const [, version = most, path = ''] = /^(?:\/v(1\.\d+))?(\/[^?]*)/.exec(url!)!;
+    const [, version = maxVersion, path = ''] = /^(?:\/v(1\.\d+))?(\/[^?]*)/.exec(url!)!;
     requests.push(`${method} ${url!.replace(/\?.*/, '')}`);
-    if (minor(version) < minor(least) || minor(version) > minor(most)) {
+    if (minor(version) < minor(minVersion) || minor(version) > minor(maxVersion)) {
       response.statusCode = 400;
       response.end(JSON.stringify({ message: `client version ${version} is too old or too new` }));
       return;
     }
     const allResponses: Record<string, unknown> = {
-      '/version': { ApiVersion: most, MinAPIVersion: least },
+      '/version': { ApiVersion: maxVersion, MinAPIVersion: minVersion },
       ...responses,
     };
     response.end(method === 'GET' ? JSON.stringify(allResponses[path]) : '');
   });
   await new Promise<void>((resolve) => server.listen(socket, resolve));
   t.after(() => server.close().closeAllConnections());
-  return { engine: new Engine(async () => socket), asked: requests };
+  return { engine: new Engine(async () => socket), requests };
 }

@@ -1,12 +1,12 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import {
+  encodeRequest,
+  encodeText,
   REQUEST,
   RESPONSE,
   readText,
-  request,
   takeMessage,
-  text,
 } from '../../collect/databases/dqlite/wire.js';
 import type { Address } from '../../collect/databases/parts/database.js';
 import type { Runtime } from '../../collect/runtimes/parts/runtime.js';
@@ -17,7 +17,7 @@ import { addTo } from '../common/group.js';
  * Runs nodes as processes of this machine. The client reaches each node through a proxy. With `hasStaleReads`, the proxy of the first node
  * answers some reads as the node did 300 ms earlier. The first node is chosen because it is the leader unless there is a fault.
  */
-export function behindProxies(hasStaleReads: boolean): Runtime {
+export function proxiedRuntime(hasStaleReads: boolean): Runtime {
   const runtime = processRuntime(`test-proxies-${process.pid}`, () => {});
   return {
     ...runtime,
@@ -108,7 +108,7 @@ function forwardMessages(
   // at most one query is pending, because a client waits for each answer
   let query: string | null = null;
   let answer: Buffer[] = [];
-  const onClientData = splitInto((type, raw, body) => {
+  const onClientData = messageSplitter((type, raw, body) => {
     query = null;
     if (type === REQUEST.execSql) inTransaction = isOpenAfter(readText(body, 8).value, inTransaction);
     if (type === REQUEST.querySql && !inTransaction) {
@@ -118,7 +118,7 @@ function forwardMessages(
     }
     node.write(raw);
   });
-  const onNodeData = splitInto((type, raw, body) => {
+  const onNodeData = messageSplitter((type, raw, body) => {
     if (type === RESPONSE.node) return void client.write(replaceLeaderAddress(body, toProxy));
     client.write(raw);
     if (query === null || type !== RESPONSE.rows) return;
@@ -137,7 +137,7 @@ function forwardMessages(
 }
 
 /** Returns a function that takes the bytes of a stream, and calls `onMessage` for each complete message. */
-export function splitInto(onMessage: (type: number, raw: Buffer, body: Buffer) => void) {
+export function messageSplitter(onMessage: (type: number, raw: Buffer, body: Buffer) => void) {
   let buffered: Buffer = Buffer.alloc(0);
   return (bytes: Buffer): void => {
     buffered = Buffer.concat([buffered, bytes]);
@@ -157,5 +157,5 @@ function isOpenAfter(sql: string, wasOpen: boolean): boolean {
 
 function replaceLeaderAddress(body: Buffer, toProxy: (leader: string) => string): Buffer {
   const leader = readText(body, 8).value;
-  return request(RESPONSE.node, body.subarray(0, 8), text(leader === '' ? '' : toProxy(leader)));
+  return encodeRequest(RESPONSE.node, body.subarray(0, 8), encodeText(leader === '' ? '' : toProxy(leader)));
 }

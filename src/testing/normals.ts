@@ -1,5 +1,5 @@
 /** Draws `n` normally distributed numbers by the Box–Muller method. `random` returns numbers between 0 and 1. */
-export function normals(random: () => number, n: number, mean: number, deviation: number): Float64Array {
+export function drawNormals(random: () => number, n: number, mean: number, deviation: number): Float64Array {
   const values = new Float64Array(n);
   for (let i = 0; i < n; i += 2) {
     const radius = deviation * Math.sqrt(-2 * Math.log(random()));

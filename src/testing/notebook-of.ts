@@ -2,7 +2,7 @@ import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { writeNotebook } from '../notebook/ipynb.js';
 
-export async function notebookOf(folder: string, sources: readonly string[]): Promise<string> {
+export async function writeTestNotebook(folder: string, sources: readonly string[]): Promise<string> {
   const path = join(mkdtempSync(join(folder, 'notebook-')), 'made.ipynb');
   const cells = sources.map((source) => ({
     cell_type: 'code' as const,

@@ -4,7 +4,7 @@ import type { Dataset } from '../dataset/open.js';
 import type { Figure } from '../figures/parts/figure.js';
 import { ingest } from '../ingest/ingest.js';
 import { openDataset, withDataset } from '../results/core/open.js';
-import { orNone, type Queryable } from '../results/core/query.js';
+import { orEmpty, type Queryable } from '../results/core/query.js';
 import { type MadeUpLoad, madeUpClient } from './made-up-client.js';
 import { writeClientCampaign } from './made-up-client-campaign.js';
 import { ingestInto } from './made-up-dataset.js';
@@ -12,7 +12,7 @@ import { makeSharedFolder } from './made-up-once.js';
 import { type Cleanup, temporaryFolder, writeCapture } from './made-up-runs.js';
 
 /** Opens the dataset of a made-up campaign that used the client. Tests share the dataset, so no test may change it. */
-export async function openClient(context: Cleanup): Promise<Dataset> {
+export async function openClientDataset(context: Cleanup): Promise<Dataset> {
   const folder = await makeSharedFolder(context, 'client', async (sharedFolder) => {
     const captures = temporaryFolder(context);
     writeClientCampaign(captures);
@@ -24,7 +24,7 @@ export async function openClient(context: Cleanup): Promise<Dataset> {
 }
 
 /** Opens a dataset that has a made-up run for each of `loads`. */
-export async function openLoads(
+export async function openDatasetOfLoads(
   context: Cleanup,
   loads: Readonly<Record<string, MadeUpLoad>>,
 ): Promise<Dataset> {
@@ -38,16 +38,20 @@ export async function openLoads(
 }
 
 /** Returns the data of a figure, or undefined if the dataset has none. */
-export async function answerOf(figure: Figure, data: Queryable): Promise<unknown> {
-  const [answer] = await orNone(figure.query(data, {}).then((one) => [one]));
+export async function queryFigure(figure: Figure, data: Queryable): Promise<unknown> {
+  const [answer] = await orEmpty(figure.query(data, {}).then((one) => [one]));
   return answer;
 }
 
 /** Returns the data of a figure from the first dataset that has any: `benchmark`, `client`, or data/shipped/databases. */
-export async function askEither(figure: Figure, benchmark: Queryable, client: Queryable): Promise<unknown> {
+export async function queryFigureInAny(
+  figure: Figure,
+  benchmark: Queryable,
+  client: Queryable,
+): Promise<unknown> {
   return (
-    (await answerOf(figure, benchmark)) ??
-    (await answerOf(figure, client)) ??
+    (await queryFigure(figure, benchmark)) ??
+    (await queryFigure(figure, client)) ??
     withDataset(packagePath('data/shipped/databases'), (data) => figure.query(data, {}))
   );
 }

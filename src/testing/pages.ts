@@ -6,7 +6,7 @@ import { packagePath } from '../common/paths.js';
 // Some numbers in the Markdown pages are typed by hand. Tests use these functions to compare those numbers with the data.
 
 /** Returns the paragraphs, list items and table rows of a page, without code and generated text. `heading` selects one section. */
-export function partsOf(page: string, heading?: string): string[] {
+export function passagesOf(page: string, heading?: string): string[] {
   const handwritten = readFileSync(packagePath(page), 'utf8')
     .replace(/<!-- ([\w-]+) -->\n[\s\S]*?<!-- \/\1 -->/g, '')
     .replace(/```[\s\S]*?```/g, '');
@@ -31,7 +31,7 @@ export function numbersIn(text: string): string[] {
  * Defines tests that compare the numbers on a page with the data. Each key of `expectations` must occur in exactly one passage, and its
  * function returns the numbers expected there. All other passages may contain only `allowedNumbers`, such as settings of the runs.
  */
-export function comparesNumbers(
+export function testNumbersOnPage(
   page: string,
   passages: readonly string[],
   expectations: Readonly<Record<string, () => Promise<readonly (string | number)[]>>>,

@@ -1,7 +1,7 @@
 import { inflateSync } from 'node:zlib';
 
 /** Returns the distinct characters that can be copied from a PDF, sorted. They are read from the ToUnicode maps of its fonts. */
-export function lettersOf(pdf: Uint8Array): string {
+export function copyableCharactersOf(pdf: Uint8Array): string {
   const bytes = Buffer.from(pdf);
   const codes = inflateStreams(bytes).flatMap((text) => [...parseSingles(text), ...parseRanges(text)]);
   return [...new Set(codes)]

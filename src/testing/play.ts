@@ -21,7 +21,7 @@ export interface RecordedRun {
 }
 
 /** Runs scenarios as one campaign, so that they can share clusters. All files go into `folder`. `scenario` is a parsed scenario file. */
-export async function play(
+export async function runScenarios(
   folder: string,
   runtime: Runtime,
   settings: readonly { scenario: object; durationS: number }[],

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
 
-export function rejects(promise: Promise<unknown>, message: RegExp): Promise<void> {
+export function assertUserError(promise: Promise<unknown>, message: RegExp): Promise<void> {
   return assert.rejects(promise, { name: 'UserError', message });
 }

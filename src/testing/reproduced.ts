@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { EXAMPLE } from '../dataset/places.js';
 import { withDataset } from '../results/core/open.js';
-import { ratios } from '../results/derived/estimates.js';
+import { ratioEstimates } from '../results/derived/estimates.js';
 import { published } from '../results/derived/published.js';
 import { NO_FAULT } from '../vocabulary/faults.js';
 
@@ -25,7 +25,7 @@ export async function wrongWithReproduced(dataset: string, pictures: string): Pr
 
 /** For each fault, returns the rate of successful requests with the fault, divided by the rate without a fault. */
 async function throughputRatiosOf(dataset: string): Promise<Map<string, number>> {
-  const rows = await withDataset(dataset, ratios);
+  const rows = await withDataset(dataset, ratioEstimates);
   return new Map(
     rows.flatMap(({ scenario, fault, severity, kind, estimates }) =>
       fault === NO_FAULT || !estimates.answered

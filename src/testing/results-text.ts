@@ -7,7 +7,7 @@ export interface OutputFile {
 }
 
 /** Returns the text of an output file, exactly as dqlite-benchmark prints it. */
-export function resultsText({ measurements, errors }: OutputFile): string {
+export function formatOutputFile({ measurements, errors }: OutputFile): string {
   const [successes, failures] = [[...measurements], [...errors]];
   const latencies = successes.map(([, latency]) => latency);
   const sum = latencies.reduce((a, b) => a + b, 0n);

@@ -3,7 +3,7 @@ import { availableParallelism } from 'node:os';
 import { finished } from 'node:stream/promises';
 import { run } from 'node:test';
 import { dot, spec } from 'node:test/reporters';
-import { FOR_SECONDS } from '../common/for-seconds.js';
+import { SHORT_PROCESS_V8_FLAGS } from '../common/for-seconds.js';
 import { type Batch, WITH_CLUSTERS } from './kinds.js';
 
 export class Counts {
@@ -53,7 +53,7 @@ export async function runFiles(
 
 export function prepareEnvironment(): void {
   // Node starts test files with the flags of this process
-  process.execArgv.push(...FOR_SECONDS);
+  process.execArgv.push(...SHORT_PROCESS_V8_FLAGS);
   // an unusual time zone exposes code that wrongly depends on the time zone
   process.env['TZ'] = 'Asia/Kathmandu';
   // with source maps, stack traces name the TypeScript files

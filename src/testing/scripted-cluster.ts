@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { initialNodes, nodeNames, rolesOf, votersOf } from '../../collect/load/node-roles.js';
+import { initialNodes, initialRolesOf, nodeNames, voterCountOf } from '../../collect/load/node-roles.js';
 import {
   CLIENT,
   type Cluster,
@@ -29,9 +29,9 @@ interface Behaviour {
   /** How the driver exits; null if it never does. By default, it exits with code 0 after the workload. */
   driver: { afterMs?: number; code?: number; killedForMemory?: boolean } | null;
   /** Whether the driver writes an output file. */
-  results: boolean;
+  writesOutput: boolean;
   /** What successive calls of `countRows` return; undefined means no answer. The final value is repeated. */
-  rows: readonly (number | undefined)[];
+  rowCounts: readonly (number | undefined)[];
   clientAheadMs: number;
   /** The share of the host's CPU that other programs use. */
   others: number;
@@ -47,8 +47,8 @@ interface Behaviour {
 export type Script = Partial<Behaviour>;
 
 const DEFAULT_BEHAVIOUR: Behaviour = {
-  ...{ effective: true, restarts: true, joins: true, elects: true, results: true },
-  ...{ leader: 'raft1', beginsAfterMs: 200, driver: {}, rows: [100] },
+  ...{ effective: true, restarts: true, joins: true, elects: true, writesOutput: true },
+  ...{ leader: 'raft1', beginsAfterMs: 200, driver: {}, rowCounts: [100] },
   ...{ clientAheadMs: 0, others: 0, failing: {}, at: [] },
 };
 
@@ -64,7 +64,7 @@ export class ScriptedCluster implements Cluster {
   readonly driverExit: Promise<number>;
   readonly startClient?: () => Promise<void>;
   /** When the first write succeeded, as Unix time in ms. */
-  begunAt: number | null = null;
+  firstWriteAtMs: number | null = null;
   leader: ScriptedNode | null = null;
   leaderChanged: (leader: Node | null) => void = () => {};
   /** The calls that change something, such as `freeze raft1 true`. */
@@ -73,7 +73,7 @@ export class ScriptedCluster implements Cluster {
   /** Nodes that were started while another node still waited for its role. In a real cluster, they could take that role. */
   readonly startedTooEarly: string[] = [];
   isDown = false;
-  cpuHogsLeft = 0;
+  activeCpuHogs = 0;
   openedShells = 0;
   private version = 1;
   private readonly hogs: { one: ScriptedNode; count: number }[] = [];
@@ -91,8 +91,8 @@ export class ScriptedCluster implements Cluster {
       const node = new ScriptedNode(name, { host: '127.0.0.1', port: 9001 + i }, clock);
       return Object.assign(node, { effective });
     });
-    for (const node of this.nodes.slice(initialNodes(this.nodes, nodeSettings).length)) node.votes = false;
-    for (const node of this.nodes.slice(votersOf(nodeSettings), rolesOf(nodeSettings).length))
+    for (const node of this.nodes.slice(initialNodes(this.nodes, nodeSettings).length)) node.isVoter = false;
+    for (const node of this.nodes.slice(voterCountOf(nodeSettings), initialRolesOf(nodeSettings).length))
       node.running = false;
     const isClient = spec.driver === CLIENT;
     this.driver = isClient
@@ -101,7 +101,7 @@ export class ScriptedCluster implements Cluster {
     this.driverExit = new Promise((resolve) => {
       this.resolveDriverExit = resolve;
     });
-    this.lead(leader);
+    this.setLeader(leader);
     if (isClient) {
       this.startClient = async () => {
         this.recordCall('startClient', CLIENT);
@@ -115,7 +115,7 @@ export class ScriptedCluster implements Cluster {
     return [...this.nodes, this.driver].find((node) => node.name === name)!;
   }
 
-  lead(name: string | null): void {
+  setLeader(name: string | null): void {
     this.leader = name === null ? null : this.node(name);
     this.leaderChanged(this.leader);
   }
@@ -123,7 +123,7 @@ export class ScriptedCluster implements Cluster {
   /** Transfers leadership, as a fault does. */
   transfer(to: Node): void {
     this.recordCall('signal', 'transfer', to.name);
-    if (this.script.effective) this.lead(to.name);
+    if (this.script.effective) this.setLeader(to.name);
   }
 
   endDriver(code: number, killedForMemory = false): void {
@@ -134,7 +134,7 @@ export class ScriptedCluster implements Cluster {
   }
 
   get hasQuorum(): boolean {
-    return this.nodes.filter((node) => node.answers).length > this.nodes.length / 2;
+    return this.nodes.filter((node) => node.isResponsive).length > this.nodes.length / 2;
   }
 
   hasJoined({ running, startedAt }: ScriptedNode): boolean {
@@ -142,7 +142,7 @@ export class ScriptedCluster implements Cluster {
   }
 
   /** Returns the CPU time of a host with two cores. Other programs use `otherCpuShare` of the total. */
-  cpuWith(otherCpuShare: number) {
+  hostCpuTime(otherCpuShare: number) {
     const totalNs = 2 * this.clock.elapsedMs() * 1e6;
     const processes = [...this.nodes.map((one) => ({ one, count: 1 })), ...this.hogs];
     const otherNs = totalNs * otherCpuShare;
@@ -171,12 +171,12 @@ export class ScriptedCluster implements Cluster {
     if (!this.script.restarts) return;
     const node = this.node(name);
     // if all nodes had ended, the first ones that run again elect a leader
-    if (this.nodes.every(({ answers }) => !answers)) this.electSoon(node);
+    if (this.nodes.every(({ isResponsive }) => !isResponsive)) this.electSoon(node);
     node.begin();
-    node.votes ||= this.script.effective;
+    node.isVoter ||= this.script.effective;
   }
 
-  startAs(node: Node) {
+  restartWith(node: Node) {
     this.version += 1;
     return this.start(node);
   }
@@ -215,14 +215,14 @@ export class ScriptedCluster implements Cluster {
     this.recordCall('startCpuHogs', count, cpu);
     const hog = new ScriptedNode('cpu-hog', { host: '', port: 0 }, this.clock);
     hog.set('frozen', true);
-    this.cpuHogsLeft += count;
+    this.activeCpuHogs += count;
     this.hogs.push({ one: hog, count });
     return {
       run: async () => hog.set('frozen', !this.script.effective),
       pause: async () => hog.set('frozen', true),
       cpuNs: async () => Array.from({ length: count }, () => Number(hog.usage().cpu_ns)),
       end: async () => {
-        this.cpuHogsLeft -= count;
+        this.activeCpuHogs -= count;
       },
     };
   }
@@ -256,9 +256,9 @@ export class ScriptedCluster implements Cluster {
     return this.nodes.filter(({ running }) => running).map((node) => node.usage());
   }
 
-  async copyResults(folder: string) {
-    this.recordCall('copyResults');
-    if (this.script.results) writeFileSync(join(folder, '0-exec-1700000000'), 'n 0\n');
+  async copyDriverOutput(folder: string) {
+    this.recordCall('copyDriverOutput');
+    if (this.script.writesOutput) writeFileSync(join(folder, '0-exec-1700000000'), 'n 0\n');
   }
 
   async log(_node: Node) {
@@ -280,7 +280,7 @@ export class ScriptedCluster implements Cluster {
       return;
     }
     this.schedule(beginsAfterMs, () => {
-      this.begunAt = this.clock.nowMs();
+      this.firstWriteAtMs = this.clock.nowMs();
     });
     const endsAfterMs = afterMs ?? this.spec.durationS * 1000 + 50;
     if (driver) this.schedule(beginsAfterMs + endsAfterMs, () => this.endDriver(code, killedForMemory));
@@ -293,15 +293,15 @@ export class ScriptedCluster implements Cluster {
 
   private replaceIfLeader(node: ScriptedNode): void {
     if (this.leader !== node || !(node.effective || node === this.driver)) return;
-    this.lead(null);
+    this.setLeader(null);
     this.electSoon(node);
   }
 
   private electSoon(oldLeader: ScriptedNode): void {
     if (!this.script.elects) return;
     this.schedule(ELECTION_MS, () => {
-      const next = this.nodes.find((other) => other !== oldLeader && other.answers);
-      if (next && !this.leader) this.lead(next.name);
+      const next = this.nodes.find((other) => other !== oldLeader && other.isResponsive);
+      if (next && !this.leader) this.setLeader(next.name);
     });
   }
 
@@ -309,7 +309,7 @@ export class ScriptedCluster implements Cluster {
   private recordCall(method: keyof Cluster, ...details: unknown[]): void {
     if (details.length > 0) this.calls.push([method, ...details].join(' '));
     if (this.isDown) this.callsWhenDown.push(method);
-    const isStart = this.begunAt === null && (method === 'start' || method === 'startClient');
+    const isStart = this.firstWriteAtMs === null && (method === 'start' || method === 'startClient');
     if (isStart && !this.nodes.every((node) => !node.running || this.hasJoined(node)))
       this.startedTooEarly.push(details.join(' '));
     const error = this.script.failing[method];

@@ -22,13 +22,13 @@ export class ScriptedNode implements Node {
   /** Whether faults have an effect on this node. */
   effective = true;
   frozen = false;
-  votes = true;
+  isVoter = true;
   startedAt: number;
   cpuLimit: number | null = null;
   memoryLimit: number | null = null;
   diskLimit: number | null = null;
   network: 'free' | 'limited' | 'cut' = 'free';
-  traced = false;
+  isTraced = false;
   /** The comment that the latest fault put on its firewall rules. */
   private ruleComment = '';
   readonly volume = scriptedVolume(this);
@@ -45,7 +45,7 @@ export class ScriptedNode implements Node {
     this.startedAt = this.accruedUntilMs;
   }
 
-  get answers(): boolean {
+  get isResponsive(): boolean {
     return this.running && !(this.effective && (this.frozen || this.network === 'cut'));
   }
 
@@ -122,9 +122,9 @@ export class ScriptedNode implements Node {
       close: async () => {},
       run: async (command) => {
         onCommand(command);
-        if (command.startsWith('strace')) this.traced = true;
-        if (command.startsWith('pkill')) this.traced = false;
-        if (command.startsWith('grep')) return `TracerPid:\t${this.traced ? 9 : 0}\n`;
+        if (command.startsWith('strace')) this.isTraced = true;
+        if (command.startsWith('pkill')) this.isTraced = false;
+        if (command.startsWith('grep')) return `TracerPid:\t${this.isTraced ? 9 : 0}\n`;
         if (command.startsWith('tail')) return this.straceOutput();
         return command.startsWith('ls') ? '7\n8\n' : '7 ep_poll\n';
       },

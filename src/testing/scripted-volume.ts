@@ -8,7 +8,7 @@ export function scriptedVolume(node: { readonly effective: boolean }) {
   };
   return {
     folder: '/volume',
-    spaceLeft: async () => (state === 'ENOSPC' ? 0 : 4096),
+    bytesLeft: async () => (state === 'ENOSPC' ? 0 : 4096),
     fill: transitionTo('ENOSPC'),
     free: transitionTo('fine'),
     tryWrite: async () => (state === 'fine' ? undefined : state),

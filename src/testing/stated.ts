@@ -8,29 +8,34 @@ import { openDataset } from '../results/core/open.js';
 const openDatasets = new Map<string, Dataset>();
 
 /** Opens a dataset in `data/` by its name. It stays open until {@link closeCommitted} is called. */
-export async function shipped(dataset: string): Promise<Dataset> {
+export async function openCommitted(dataset: string): Promise<Dataset> {
   const data = openDatasets.get(dataset) ?? (await openDataset(packagePath('data', dataset)));
   openDatasets.set(dataset, data);
   return data;
 }
 
-export function closeShipped(): void {
+export function closeCommitted(): void {
   for (const data of openDatasets.values()) data.close();
   openDatasets.clear();
 }
 
-export const JUDGED = 'fault_confirmed AND consistency IS NOT NULL';
+export const IS_CONFIRMED_AND_CHECKED = 'fault_confirmed AND consistency IS NOT NULL';
 
-export async function count(dataset: string, where: string): Promise<number> {
-  const [row] = await (await shipped(dataset)).query<{ n: number }>(
+export async function countRuns(dataset: string, where: string): Promise<number> {
+  const [row] = await (await openCommitted(dataset)).query<{ n: number }>(
     `SELECT count(*)::INTEGER AS n FROM runs LEFT JOIN recovery USING (run_id) WHERE repeated IS NOT TRUE AND (${where})`,
   );
   return row!.n;
 }
 
 /** Returns the range of a column of `recovery` in the runs that `where` selects, such as `5 to 17 s`. */
-export async function times(dataset: string, column: string, where: string, digits = 0): Promise<string> {
-  const rows = await (await shipped(dataset)).query<{ s: number }>(
+export async function recoveryRange(
+  dataset: string,
+  column: string,
+  where: string,
+  digits = 0,
+): Promise<string> {
+  const rows = await (await openCommitted(dataset)).query<{ s: number }>(
     `SELECT ${column} AS s FROM recovery JOIN runs USING (run_id) WHERE ${column} IS NOT NULL AND repeated IS NOT TRUE AND (${where})`,
   );
   const seconds = rows.map(({ s }) => s);
@@ -38,8 +43,8 @@ export async function times(dataset: string, column: string, where: string, digi
 }
 
 /** Returns how long clients waited for a successful write. Runs without a successful write before the lift are left out. */
-export function waited(dataset: string, where: string, digits = 0): Promise<string> {
-  return times(
+export function firstWriteRange(dataset: string, where: string, digits = 0): Promise<string> {
+  return recoveryRange(
     dataset,
     'first_write_s',
     `first_write_s < coalesce(lift_s, until_s) - 0.05 AND (${where})`,
@@ -48,25 +53,25 @@ export function waited(dataset: string, where: string, digits = 0): Promise<stri
 }
 
 /** Returns the ranges of due and of successful requests per second during a fault, and the lowest share answered within 1 s. */
-export async function requests(
+export async function ratesDuringFault(
   dataset: string,
   where: string,
-): Promise<{ asked: string; got: string; inTime: number }> {
-  const rows = await (await shipped(dataset)).query<Record<string, number>>(
+): Promise<{ offered: string; served: string; minShareInTime: number }> {
+  const rows = await (await openCommitted(dataset)).query<Record<string, number>>(
     `SELECT offered / seconds AS offered_rate, served / seconds AS served_rate, within_1s / offered AS in_time FROM service_levels JOIN runs USING (run_id)
      WHERE from_s = inject_at_s AND to_s = least(coalesce(lift_at_s, duration_s), duration_s)
        AND fault_confirmed AND repeated IS NOT TRUE AND (${where})`,
   );
   return {
-    asked: formatRange(rows.map((row) => row.offered_rate!)),
-    got: formatRange(rows.map((row) => row.served_rate!)),
-    inTime: Math.min(...rows.map((row) => row.in_time!)),
+    offered: formatRange(rows.map((row) => row.offered_rate!)),
+    served: formatRange(rows.map((row) => row.served_rate!)),
+    minShareInTime: Math.min(...rows.map((row) => row.in_time!)),
   };
 }
 
 /** Returns the median duration of a write during a fault, in ms. Runs are left out if the dataset lacks their requests. */
-export async function writeTook(dataset: string, where: string): Promise<number> {
-  const [row] = await (await shipped(dataset)).query<{ ms: number }>(
+export async function medianWriteMs(dataset: string, where: string): Promise<number> {
+  const [row] = await (await openCommitted(dataset)).query<{ ms: number }>(
     `SELECT median(done_ns - sent_ns) / 1e6 AS ms FROM requests JOIN runs USING (run_id) JOIN load_times USING (run_id)
      WHERE kind = 'write' AND outcome = 'ok' AND sent_ns > fault_ns AND done_ns < fault_ns + (lift_at_s - inject_at_s) * 1e9 AND (${where})`,
   );
@@ -74,8 +79,8 @@ export async function writeTook(dataset: string, where: string): Promise<number>
 }
 
 /** Counts the runs of the dataset `verdicts` in which clients read from the new leader. Only such runs can reveal a lost write. */
-export async function readAfterLoss(): Promise<number> {
-  const [row] = await (await shipped('verdicts')).query<{ n: number }>(
+export async function countRunsReadingNewLeader(): Promise<number> {
+  const [row] = await (await openCommitted('verdicts')).query<{ n: number }>(
     `SELECT count(DISTINCT run_id)::INTEGER AS n FROM runs JOIN recovery USING (run_id) JOIN seconds USING (run_id)
      WHERE fault_confirmed AND leader_lost_s IS NOT NULL AND kind = 'read' AND ok > 0 AND second >= ceil(inject_at_s + new_leader_s)`,
   );

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { toCsv } from '../../collect/capture/write.js';
-import { randomFrom } from '../common/random.js';
+import { createRandom } from '../common/random.js';
 import type { Dataset } from '../dataset/open.js';
 import type { Row } from '../dataset/schema.js';
 import { ingest } from '../ingest/ingest.js';
@@ -60,7 +60,7 @@ const CASES: readonly (Partial<Plan> & { scenario: string })[] = [
 ];
 
 /** Returns three trials of each case, or five if the case has an outage. Rates and outages differ slightly between trials. */
-export function plans(): Plan[] {
+export function defaultPlans(): Plan[] {
   return CASES.flatMap((one) => {
     const { workers = 9, debian_release = 'trixie', outage_s = null } = one;
     const severity = one.severity == null ? '' : `-${one.severity}`;
@@ -105,7 +105,7 @@ export async function writeSyntheticDataset(dir: string, options: SyntheticOptio
 
 function selectPlans({ keep = () => true, change = (plan) => plan, ...options }: SyntheticOptions): Plan[] {
   // runs are made block by block, as in a campaign
-  return (options.plans ?? plans())
+  return (options.plans ?? defaultPlans())
     .filter(keep)
     .map(change)
     .sort((a, b) => a.trial - b.trial);
@@ -126,7 +126,7 @@ function captureOf({ reads_per_s, outage_s, ...run }: Plan, position: number, sh
   const { workers, duration_s, fault, target_node: node } = run;
   const start = START_NS + BigInt(position * 60) * 1_000_000_000n;
   const atNs = (s: number) => start + toNs(s);
-  const random = randomFrom(position);
+  const random = createRandom(position);
   const latency = (factor: number) => BigInt(Math.round((factor * workers * 1e9) / reads_per_s));
   const faultAtS = run.inject_at_s ?? duration_s;
   const outageEndS = Math.min(faultAtS + (outage_s ?? 0), duration_s);

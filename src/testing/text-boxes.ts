@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import type { Scene as Mark, SceneGroup, SceneText } from 'vega';
 import type { Figure, Spec } from '../figures/parts/figure.js';
 import { renderSpec } from '../render/render.js';
-import { sizeOf } from '../render/svg.js';
+import { svgSize } from '../render/svg.js';
 import { compileView } from '../render/view.js';
-import { pxOf, SLIDE, type Width } from '../render/width.js';
+import { SLIDE, type Width, widthInPx } from '../render/width.js';
 
 /** A text in a picture, with its edges in px. */
 interface TextBox {
@@ -26,16 +26,16 @@ export async function assertFits(figure: Figure, data: unknown, width: Width): P
   const title = width === 'slide' ? figure.title : undefined;
   const { svg, spec, note } = await renderSpec(figure.spec(data), { width, title });
   assert.equal(note, undefined);
-  const expected = width === 'slide' ? SLIDE.width : pxOf(width);
-  const [actual, height] = sizeOf(svg);
+  const expected = width === 'slide' ? SLIDE.width : widthInPx(width);
+  const [actual, height] = svgSize(svg);
   assert.ok(actual <= expected && actual > expected - 8, `${actual} px wide, not ${expected}`);
   if (width === 'slide') assert.ok(height <= SLIDE.height, `the slide is ${height} px high`);
-  const layout = await textBoxes(spec);
+  const layout = await textLayoutOf(spec);
   assert.ok(layout.texts.length >= 4, 'fewer than four texts');
-  assert.deepEqual(textFaults(layout), [], `${figure.name}, ${width}`);
+  assert.deepEqual(textProblems(layout), [], `${figure.name}, ${width}`);
 }
 
-export async function textBoxes(spec: Spec): Promise<TextLayout> {
+export async function textLayoutOf(spec: Spec): Promise<TextLayout> {
   const { config, ...rest } = spec as Spec & { config: object };
   const { view } = await compileView(rest as Spec, config);
   const svg = await view.toSVG();
@@ -58,7 +58,7 @@ export async function textBoxes(spec: Spec): Promise<TextLayout> {
   return { width: width!, height: height!, texts };
 }
 
-export function textFaults({ width, height, texts }: TextLayout): string[] {
+export function textProblems({ width, height, texts }: TextLayout): string[] {
   const cutOff = texts.filter(
     (box) => box.left < 0 || box.top < 0 || box.right > width || box.bottom > height,
   );

@@ -10,11 +10,11 @@ export interface Selector {
 }
 
 /** One condition of a claim: the ratio of `measure` between configurations must be at least, or at most, `bound`. */
-export interface Part {
+export interface ClaimPart {
   /** Says what is compared. Datasets store this text in `estimates.claim`, so it must not change. A “burner” is a CPU hog. */
   words: string;
   /** The ratio is the second configuration divided by the first. With more than two, it is the average ratio from one to the next. */
-  steps: readonly Selector[];
+  selectors: readonly Selector[];
   measure: 'reads_per_s' | 'read_mean_ms';
   is: 'at least' | 'at most';
   bound: number;
@@ -32,9 +32,15 @@ const leaderMemory = (megabytes: number) => withFault('memory-leader', megabytes
 const slowFollower = withFault('slow-cpu-follower', 0.25);
 
 const ratioCondition =
-  (measure: Part['measure']) =>
-  (words: string, numerator: Selector, denominator: Selector, is: Part['is'], bound: number): Part => {
-    return { words, steps: [denominator, numerator], measure, is, bound };
+  (measure: ClaimPart['measure']) =>
+  (
+    words: string,
+    numerator: Selector,
+    denominator: Selector,
+    is: ClaimPart['is'],
+    bound: number,
+  ): ClaimPart => {
+    return { words, selectors: [denominator, numerator], measure, is, bound };
   };
 const rate = ratioCondition('reads_per_s');
 const latency = ratioCondition('read_mean_ms');
@@ -48,7 +54,7 @@ const UPPER = 1 + MARGIN;
  * What the figures of 2022 claim, and the conditions under which each claim holds. We chose the bounds, because the figures state none.
  * Datasets identify a claim by its text, so the texts must not change. In them, “costs reads” means “lowers the read throughput”.
  */
-export const CLAIMS: readonly { claim: string; parts: readonly Part[] }[] = [
+export const CLAIMS: readonly { claim: string; parts: readonly ClaimPart[] }[] = [
   {
     claim: 'More workers read more a second until the cores are busy, and less beyond that.',
     parts: [
@@ -69,7 +75,7 @@ export const CLAIMS: readonly { claim: string; parts: readonly Part[] }[] = [
     parts: [
       {
         words: 'each burner more, from 0 to 3',
-        steps: [noFault(), cpuHogs(1), cpuHogs(2), cpuHogs(3)],
+        selectors: [noFault(), cpuHogs(1), cpuHogs(2), cpuHogs(3)],
         measure: 'reads_per_s',
         is: 'at most',
         bound: LOWER,

@@ -15,4 +15,4 @@ export const EVENTS = [
 export type EventName = (typeof EVENTS)[number];
 
 /** Detecting the leader takes up to this long. So a leader first seen this soon after the workload began counts as the initial leader. */
-export const FIRST_LEADER_MS = 400;
+export const LEADER_DETECTION_MS = 400;

@@ -1,5 +1,5 @@
 import { bytes, number } from '../common/quantities.js';
-import { readable } from './severity-units.js';
+import { displayName } from './severity-units.js';
 
 interface MetricDescription {
   readonly about: string;
@@ -64,18 +64,18 @@ interface Measurement {
   threshold: number;
 }
 
-export function isEvidence({ metric, during, threshold }: Omit<Measurement, 'node' | 'before'>): boolean {
+export function confirmsFault({ metric, during, threshold }: Omit<Measurement, 'node' | 'before'>): boolean {
   return EVIDENCE_METRICS[metric].confirms === 'at most' ? during <= threshold : during >= threshold;
 }
 
 /** Describes a measurement: `raft1: bytes a second that the node wrote: 120 kB/s, 1 MB/s before`. */
 export function describeEvidence({ metric, node, before, during }: Omit<Measurement, 'threshold'>): string {
-  const earlier = before === null ? '' : `, ${evidenceValue(metric, before)} before`;
-  return `${readable(node)}: ${EVIDENCE_METRICS[metric].about}: ${evidenceValue(metric, during)}${earlier}`;
+  const earlier = before === null ? '' : `, ${formatEvidenceValue(metric, before)} before`;
+  return `${displayName(node)}: ${EVIDENCE_METRICS[metric].about}: ${formatEvidenceValue(metric, during)}${earlier}`;
 }
 
 /** Returns a measured value, or a threshold, with its unit. */
-export function evidenceValue(metric: EvidenceMetric, value: number): string {
+export function formatEvidenceValue(metric: EvidenceMetric, value: number): string {
   const { unit } = EVIDENCE_METRICS[metric];
   switch (unit) {
     case 'share':

@@ -19,7 +19,7 @@ interface FaultDescription {
   /** Whether the tool that injects the fault uses CPU time itself, as strace does. This raises the run's `other_cpu_fraction`. */
   readonly usesCpu?: true;
   /** A severity at which the injecting tool runs, but has no effect. Runs with it are the baseline for the other severities. */
-  readonly control?: number;
+  readonly controlSeverity?: number;
   /** The fault is confirmed if one of these measurements passes its threshold. */
   readonly evidence: readonly [EvidenceMetric, ...EvidenceMetric[]];
 }
@@ -210,7 +210,7 @@ const FAULT_ENTRIES = {
     about: 'each write of the node’s log takes a given time longer',
     unit: 'ms',
     usesCpu: true,
-    control: 0.001,
+    controlSeverity: 0.001,
     evidence: ['write_time'],
   },
   'disk-full': {
@@ -245,7 +245,9 @@ export const FAULTS = Object.fromEntries(
 ) as Record<FaultKind, FaultDescription>;
 
 /** The faults during which the node cannot answer. If such a fault hits the leader, the leader is lost. */
-export const LOSSES: readonly FaultKind[] = FAULT_KINDS.filter((kind) => FAULTS[kind].unavailable);
+export const UNAVAILABILITY_FAULTS: readonly FaultKind[] = FAULT_KINDS.filter(
+  (kind) => FAULTS[kind].unavailable,
+);
 
 /** The value of the column `fault` in runs without a fault. */
 export const NO_FAULT = 'none';

@@ -10,4 +10,4 @@ export const FLAGS = {
 export type Flag = keyof typeof FLAGS;
 
 /** A run is flagged if other programs used a larger share of the host's CPU time. */
-export const OTHER_CPU_LIMIT = 0.05;
+export const MAX_OTHER_CPU_FRACTION = 0.05;

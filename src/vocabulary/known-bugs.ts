@@ -9,7 +9,7 @@ export interface KnownBug {
   /** The releases that have the bug. */
   readonly releases: readonly Release[];
   /** The bug occurred if this text appears in a client's error, a verdict's reason, or a `node_exited` event. */
-  readonly sign: string;
+  readonly symptom: string;
 }
 
 export const KNOWN_BUGS: readonly KnownBug[] = [
@@ -18,41 +18,41 @@ export const KNOWN_BUGS: readonly KnownBug[] = [
     about: 'Just after its start, a leader answers from an empty database',
     source: 'before 1.12: https://github.com/canonical/dqlite/issues/210',
     releases: ['bookworm'],
-    sign: 'was told “no such table: ',
+    symptom: 'was told “no such table: ',
   },
   {
     scenario: 'stale-leader',
     about: 'A leader that was cut off still answers reads after a new leader has committed writes',
     source: 'all: https://canonical.com/dqlite/docs/explanation/consistency-model',
     releases: ['bookworm', 'trixie', 'sid'],
-    sign: ' was met after ',
+    symptom: ' was met after ',
   },
   {
     scenario: 'handover-error',
     about: 'While leadership is handed over, writes fail with “no more rows available”',
     source: 'before 1.18.2: https://github.com/canonical/dqlite/pull/757',
     releases: ['bookworm', 'trixie'],
-    sign: 'no more rows available (7)',
+    symptom: 'no more rows available (7)',
   },
   {
     scenario: 'returning',
     about: 'A write with RETURNING is acknowledged, but lost at once',
     source: 'before 1.15: https://github.com/canonical/go-dqlite/issues/141',
     releases: ['bookworm'],
-    sign: ' was met after ',
+    symptom: ' was met after ',
   },
   {
     scenario: 'returning',
     about: 'A write with RETURNING ends the leader’s process',
     source: 'before 1.18.2: https://github.com/canonical/go-dqlite/issues/192',
     releases: ['bookworm', 'trixie'],
-    sign: 'Assertion `wal->n_tx == 0',
+    symptom: 'Assertion `wal->n_tx == 0',
   },
   {
     scenario: 'membership-rollback',
     about: 'If a leader adds a member while it is cut off, it crashes when it is connected again',
     source: 'before raft 0.17.1: https://github.com/canonical/raft/issues/250',
     releases: ['bookworm'],
-    sign: 'it ended with 139',
+    symptom: 'it ended with 139',
   },
 ];

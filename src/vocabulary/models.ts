@@ -12,6 +12,6 @@ export type Model = (typeof MODELS)[number];
 /** The model that is expected unless the scenario or the database names another. For registers, this is linearizability. */
 export const EXPECTED_MODEL: Model = 'strict serializability';
 
-export function isAsStrong(model: Model, other: Model): boolean {
+export function isAtLeastAsStrong(model: Model, other: Model): boolean {
   return MODELS.indexOf(model) <= MODELS.indexOf(other);
 }

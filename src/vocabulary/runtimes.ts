@@ -22,7 +22,7 @@ export const RUNTIMES = {
 export type RuntimeName = keyof typeof RUNTIMES;
 
 /** Whether a dead node's IP address stayed reachable or vanished, by runtime. Used for old captures and campaigns, which do not say. */
-export const FORMER_ADDRESS: Partial<Record<string, 'stays' | 'goes'>> = {
+export const LEGACY_NODE_ADDRESS: Partial<Record<string, 'stays' | 'goes'>> = {
   compose: 'goes',
   hosts: 'stays',
   process: 'stays',

@@ -10,18 +10,18 @@ export const SEVERITY_UNITS = {
 export type SeverityUnit = keyof typeof SEVERITY_UNITS;
 
 /** Datasets call a CPU hog a “burner”. For display, `burners` becomes `CPU hogs`, and `burner2` becomes `CPU hog 2`. */
-export function readable(storedText: string): string {
+export function displayName(storedText: string): string {
   return storedText.replace(/burner(?=\d)/, 'CPU hog ').replace('burner', 'CPU hog');
 }
 
 /** The severities that a scenario may have, by unit. A value outside of these limits is most likely a typo. */
 export const SEVERITY_LIMITS: Readonly<
-  Record<SeverityUnit, { whole?: boolean; least?: number; most: number }>
+  Record<SeverityUnit, { isInteger?: boolean; min?: number; max: number }>
 > = {
-  burners: { whole: true, most: 1024 },
-  cpus: { least: 0.01, most: 1024 }, // the kernel refuses a limit below 0.01
-  MB: { most: 2 ** 20 },
-  bytes_per_s: { most: 1e11 },
-  ms: { most: 60_000 },
-  percent: { most: 100 },
+  burners: { isInteger: true, max: 1024 },
+  cpus: { min: 0.01, max: 1024 }, // the kernel refuses a limit below 0.01
+  MB: { max: 2 ** 20 },
+  bytes_per_s: { max: 1e11 },
+  ms: { max: 60_000 },
+  percent: { max: 100 },
 };

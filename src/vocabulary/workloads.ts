@@ -66,13 +66,13 @@ type RunWorkload = keyof typeof RUN_WORKLOADS;
 export const RUN_WORKLOAD_NAMES = Object.keys(RUN_WORKLOADS) as RunWorkload[];
 
 /** The workloads that repeat what 2022 measured. Figures that can show only one workload prefer these. */
-export const ASKED_IN_2022: readonly RunWorkload[] = ['write100-then-read', 'reads'];
+export const WORKLOADS_OF_2022: readonly RunWorkload[] = ['write100-then-read', 'reads'];
 
 /** Whether the client makes the load. The client records every attempt, and is not a node of the cluster. */
-export function isOfClient(workload: RunWorkload): boolean {
+export function isClientWorkload(workload: RunWorkload): boolean {
   const description = RUN_WORKLOADS[workload];
   return 'program' in description && description.program === 'client';
 }
 
 /** A scenario without a file. Its runs measure the cluster's capacity, from which rates such as 50% are computed for other runs. */
-export const CALIBRATION = 'calibration';
+export const CALIBRATION_SCENARIO = 'calibration';

@@ -8,6 +8,6 @@ export default {
     run: 'libcowsql0',
     imports: 'github.com/cowsql/go-cowsql/app',
   },
-  sharesWith: ['dqlite'],
+  sharedFolders: ['dqlite'],
   connect: dqlite.connect,
 } satisfies Database;

@@ -1,15 +1,15 @@
 import { connect, type Socket } from 'node:net';
 import { type Address, MEMBER_ROLES, type MemberRole, type NodeClient } from '../parts/database.js';
 import {
+  encodeRequest,
+  encodeText,
+  encodeWord,
   type Message,
   REQUEST,
   RESPONSE,
   readIntegers,
   readText,
-  request,
   takeMessage,
-  text,
-  word,
 } from './wire.js';
 
 const FORMAT_WITH_ROLES = 1n;
@@ -26,12 +26,12 @@ export class DqliteClient implements NodeClient {
   ) {}
 
   async leader(): Promise<string | undefined> {
-    const { body } = await this.call(RESPONSE.node, REQUEST.leader, word(0n));
+    const { body } = await this.call(RESPONSE.node, REQUEST.leader, encodeWord(0n));
     return readText(body, 8).value || undefined;
   }
 
   async members(): Promise<Map<string, { id: bigint; role: MemberRole }>> {
-    const { body } = await this.call(RESPONSE.nodes, REQUEST.cluster, word(FORMAT_WITH_ROLES));
+    const { body } = await this.call(RESPONSE.nodes, REQUEST.cluster, encodeWord(FORMAT_WITH_ROLES));
     const members = new Map<string, { id: bigint; role: MemberRole }>();
     let offset = 8;
     for (let i = body.readBigUInt64LE(0); i > 0n; i--) {
@@ -44,28 +44,33 @@ export class DqliteClient implements NodeClient {
   }
 
   async transferTo(id: bigint): Promise<void> {
-    await this.call(RESPONSE.empty, REQUEST.transfer, word(id));
+    await this.call(RESPONSE.empty, REQUEST.transfer, encodeWord(id));
   }
 
   async remove(id: bigint): Promise<void> {
-    await this.call(RESPONSE.empty, REQUEST.remove, word(id));
+    await this.call(RESPONSE.empty, REQUEST.remove, encodeWord(id));
   }
 
   async addSpare(id: bigint, address: string): Promise<void> {
-    await this.call(RESPONSE.empty, REQUEST.add, word(id), text(address));
+    await this.call(RESPONSE.empty, REQUEST.add, encodeWord(id), encodeText(address));
   }
 
   /** Resolves only after the leader has brought the member's log up to date. */
   async makeVoter(id: bigint): Promise<void> {
-    await this.call(RESPONSE.empty, REQUEST.assign, word(id), word(BigInt(MEMBER_ROLES.indexOf('voter'))));
+    await this.call(
+      RESPONSE.empty,
+      REQUEST.assign,
+      encodeWord(id),
+      encodeWord(BigInt(MEMBER_ROLES.indexOf('voter'))),
+    );
   }
 
   async queryIntegers(database: string, sql: string): Promise<bigint[]> {
-    await this.call(RESPONSE.welcome, REQUEST.client, word(0n));
-    const openArguments = [text(database), word(0n), text('volatile')];
+    await this.call(RESPONSE.welcome, REQUEST.client, encodeWord(0n));
+    const openArguments = [encodeText(database), encodeWord(0n), encodeText('volatile')];
     const openResponse = await this.call(RESPONSE.database, REQUEST.open, ...openArguments);
-    const databaseId = word(BigInt(openResponse.body.readUInt32LE(0)));
-    const { body } = await this.call(RESPONSE.rows, REQUEST.querySql, databaseId, text(sql));
+    const databaseId = encodeWord(BigInt(openResponse.body.readUInt32LE(0)));
+    const { body } = await this.call(RESPONSE.rows, REQUEST.querySql, databaseId, encodeText(sql));
     this.close(); // the next query needs a new connection, because a connection can open a database only once
     return readIntegers(body);
   }
@@ -78,7 +83,7 @@ export class DqliteClient implements NodeClient {
     const socket = this.open();
     const timer = setTimeout(() => this.fail(new Error('no answer in time')), this.timeoutMs);
     const answer = new Promise<Message>((resolve, reject) => this.pendingCalls.push({ resolve, reject }));
-    socket.write(request(requestType, ...parts));
+    socket.write(encodeRequest(requestType, ...parts));
     const message = await answer.finally(() => clearTimeout(timer));
     if (message.type === responseType) return message;
     if (message.type !== RESPONSE.failure) throw new Error(`unexpected answer of type ${message.type}`);
@@ -90,7 +95,7 @@ export class DqliteClient implements NodeClient {
     const { host, port, socket: path } = this.address;
     const socket = connect(path ? { path } : { host, port, noDelay: true });
     this.socket = socket;
-    socket.write(word(1n)); // the handshake: the version of the protocol
+    socket.write(encodeWord(1n)); // the handshake: the version of the protocol
     socket.on('data', (bytes) => {
       this.unparsedBytes = Buffer.concat([this.unparsedBytes, bytes]);
       for (let split = takeMessage(this.unparsedBytes); split; split = takeMessage(this.unparsedBytes)) {

@@ -1,5 +1,5 @@
 import { rethrowBugs } from '../../environment-error.js';
-import { until } from '../../observe/clock.js';
+import { pollUntil } from '../../observe/clock.js';
 import { addressOf, type Node } from '../../runtimes/parts/runtime.js';
 import { knowsLeader } from '../parts/cluster-questions.js';
 import { DqliteClient } from './client.js';
@@ -53,7 +53,7 @@ async function leaderOf(nodes: readonly Node[]): Promise<Node | undefined> {
 
 async function withLeader<T>(nodes: readonly Node[], task: (leader: DqliteClient) => Promise<T>) {
   // nodes need a moment to learn of a new leader
-  const leader = await until(() => leaderOf(nodes), { everyMs: 50, forMs: TIMEOUT_MS });
+  const leader = await pollUntil(() => leaderOf(nodes), { everyMs: 50, forMs: TIMEOUT_MS });
   if (!leader) throw new Error('no node knows a leader');
   return withClient(leader, task);
 }

@@ -22,18 +22,18 @@ export interface Message {
   body: Buffer;
 }
 
-export function word(value: bigint): Buffer {
+export function encodeWord(value: bigint): Buffer {
   const buffer = Buffer.alloc(8);
   buffer.writeBigUInt64LE(value);
   return buffer;
 }
 
-export function text(value: string): Buffer {
+export function encodeText(value: string): Buffer {
   const bytes = Buffer.from(`${value}\0`);
   return Buffer.concat([bytes, Buffer.alloc((8 - (bytes.length % 8)) % 8)]);
 }
 
-export function request(type: number, ...parts: Buffer[]): Buffer {
+export function encodeRequest(type: number, ...parts: Buffer[]): Buffer {
   const body = Buffer.concat(parts);
   const header = Buffer.alloc(8);
   header.writeUInt32LE(body.length / 8);

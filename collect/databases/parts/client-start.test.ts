@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Cluster } from '../../runtimes/parts/runtime.js';
-import { clientStart } from './cluster-questions.js';
+import { clientStartMs } from './cluster-questions.js';
 
 const STARTED =
   '{"anchor":{"reading_ns":9000000,"unix_ns":1795819799579292329,"monotonic_ns":1,"uncertainty_ns":205},"event":"started","started_ns":29000000}';
 
-const startIn = (text: string) => clientStart({ driver: {}, log: async () => text } as unknown as Cluster);
+const startIn = (text: string) => clientStartMs({ driver: {}, log: async () => text } as unknown as Cluster);
 
 test('the first operation is due 20 ms after the client has read both of its clocks', async () => {
   const log = `2026-11-27T22:49:59.600068054Z connected\n2026-11-27T22:49:59.6Z ${STARTED}\n{"event":"ended"}\n`;

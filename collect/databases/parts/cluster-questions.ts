@@ -20,7 +20,7 @@ export async function haveRoles(nodes: readonly Node[], roles?: readonly MemberR
 }
 
 /** Returns the start of the client's load, as Unix time in ms on this machine's clock; undefined before the start. */
-export async function clientStart(cluster: Cluster): Promise<number | undefined> {
+export async function clientStartMs(cluster: Cluster): Promise<number | undefined> {
   const log = await cluster.log(cluster.driver);
   const line = log.split('\n').find((one) => one.includes('"event":"started"'));
   if (line === undefined) return undefined;

@@ -36,6 +36,6 @@ export interface Database {
     readonly imports: string;
   };
   /** The folders of other databases whose Go files this database also uses. For example, cowsql uses those of `dqlite`. */
-  readonly sharesWith?: readonly string[];
+  readonly sharedFolders?: readonly string[];
   connect(address: Address, timeoutMs: number): NodeClient;
 }

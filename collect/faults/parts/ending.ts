@@ -7,7 +7,7 @@ export function signalFault(signal: EndingSignal): Fault {
     needs: ['signals'],
     needsClientNodes: signal === 'SIGHUP' || signal === 'SIGUSR1',
     // only a node of dqlite can close without transferring its role, which is what SIGHUP asks for
-    onlyDqlite: signal === 'SIGHUP',
+    needsDqlite: signal === 'SIGHUP',
     liftStartsNode: true,
     prepare: async ({ cluster }) => ({
       inject: (node) => cluster.signal(node, signal),

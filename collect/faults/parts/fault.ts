@@ -13,7 +13,7 @@ export interface Fault {
   /** Whether the nodes must run dqlite-client rather than the 2022 benchmark. Default: false. */
   readonly needsClientNodes?: boolean;
   /** Whether the database must be dqlite or its fork cowsql. Default: false. */
-  readonly onlyDqlite?: boolean;
+  readonly needsDqlite?: boolean;
   prepare(context: FaultContext): Promise<Injection>;
 }
 
@@ -38,11 +38,11 @@ export interface Measurement {
 /** A fault that is ready to be injected. `prepare` has already done all slow work, so that `inject` takes effect without delay. */
 export interface Injection {
   /** Called when the workload begins, to measure what the nodes do without the fault. Default: nothing is measured. */
-  workloadBegins?(): Promise<void>;
+  onWorkloadStart?(): Promise<void>;
   /** @param leader the current leader, or null if it is unknown */
   inject(target: Node, leader: Node | null): Promise<void>;
   /** Describes how the fault was injected, if there are several ways or other nodes are involved. */
-  how?(): string;
+  describeInjection?(): string;
   /** Polled until the lift. The final call can overlap with `lift`. Returns an empty list if there is nothing to measure. */
   measure(target: Node): Promise<readonly Measurement[]>;
   lift(target: Node): Promise<unknown>;

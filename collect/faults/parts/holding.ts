@@ -74,7 +74,7 @@ export function delayFault(options: DelayOptions): Fault {
           other = otherEnd(cluster, node, leader);
           await run(node, commands.inject(sender()));
         },
-        how: () => `by ${commands.name}${sender() ? `, from ${other.name}` : ''}`,
+        describeInjection: () => `by ${commands.name}${sender() ? `, from ${other.name}` : ''}`,
         async measure(node): Promise<readonly Measurement[]> {
           const during = await measureRoundTrips(node, other);
           if (during === null) return [];

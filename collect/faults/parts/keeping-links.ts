@@ -50,7 +50,7 @@ export function partitionFault(linksToKeep: (nodes: PartitionNodes) => readonly 
           cutLinks = links.filter(([a, b]) => !keptLinks.some((one) => one.includes(a) && one.includes(b)));
           await runOnEachNode(changeRules('-I'));
         },
-        how: () => `of ${cutLinks.map(([a, b]) => `${a.name}-${b.name}`).join(', ')}`,
+        describeInjection: () => `of ${cutLinks.map(([a, b]) => `${a.name}-${b.name}`).join(', ')}`,
         async measure(target) {
           const during = await countDeadLinks();
           return [{ metric: 'links_cut', node: target.name, before: 0, during, threshold: cutLinks.length }];

@@ -19,7 +19,7 @@ export async function checkHosts(file: string, release: string) {
 async function checkHost(forward: Forward, forwards: readonly Forward[], release: string) {
   const { engine } = forward;
   const report = await reportOn(forward);
-  if (report.lacks) return { ...report, found: {} };
+  if (report.problem) return { ...report, facts: {} };
   const info = await engine.call<DetailedEngineInfo>('GET', '/info');
   const hasImage = (await findImage(engine, imageName('network-tools', release))) !== undefined;
   const facts = {
@@ -31,7 +31,7 @@ async function checkHost(forward: Forward, forwards: readonly Forward[], release
     'control groups': `version ${info.CgroupVersion}`,
     ...(hasImage && (await checkFromInside(forward, forwards, release))),
   };
-  return { ...report, found: facts };
+  return { ...report, facts };
 }
 
 /** Checks what only a container on the host can see: its disk, its clock, and the other hosts. */

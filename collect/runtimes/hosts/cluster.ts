@@ -58,7 +58,7 @@ export async function hostsCluster(
     networkTools: imageName('network-tools', spec.release),
     volumes: new Map(),
     multiHostMethods: {
-      lost: () => lossReason,
+      whyHostLost: () => lossReason,
       async hostCpu() {
         const cpuTimes = await Promise.all(
           hosts.map(async ({ helper }) => hostCpu(await helper.ask('head -1 /proc/stat'))),

@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { execa } from 'execa';
 import { UserError } from '../../../src/common/errors.js';
 import { Engine } from '../../docker/api.js';
-import { until } from '../../observe/clock.js';
+import { pollUntil } from '../../observe/clock.js';
 import { NODE_PORT } from './firewall.js';
 import { type Host, readHosts } from './hosts-file.js';
 
@@ -66,7 +66,7 @@ async function forward(host: Host, sshConfig: string | undefined) {
       (error: Error) => (existsSync(socket) || !sshError ? error.message : `ssh ${host.ssh}: ${sshError}`),
     );
   const hasConnectedOrFailed = async () => (await whyUnusable()) === undefined || sshError !== '';
-  await until(hasConnectedOrFailed, { everyMs: 50, forMs: 10_000 });
+  await pollUntil(hasConnectedOrFailed, { everyMs: 50, forMs: 10_000 });
   const close = () => {
     closing.abort();
     return connectionLoop;
@@ -74,10 +74,10 @@ async function forward(host: Host, sshConfig: string | undefined) {
   return { host, socket, nodeSocket, engine, whyUnusable, close };
 }
 
-export const reportOn = async ({ host, whyUnusable }: Forward) => ({ host, lacks: await whyUnusable() });
+export const reportOn = async ({ host, whyUnusable }: Forward) => ({ host, problem: await whyUnusable() });
 
 /** @throws UserError that names every host that cannot be used */
-export function requireAll(reports: readonly Awaited<ReturnType<typeof reportOn>>[]): void {
-  const problems = reports.flatMap(({ host, lacks }) => (lacks ? [`host ${host.name}: ${lacks}`] : []));
+export function requireUsableHosts(reports: readonly Awaited<ReturnType<typeof reportOn>>[]): void {
+  const problems = reports.flatMap(({ host, problem }) => (problem ? [`host ${host.name}: ${problem}`] : []));
   if (problems.length > 0) throw new UserError(problems.join('\n'));
 }

@@ -28,20 +28,20 @@ export async function openHelper(
   const shell = await openShell('docker', command, { detached: true });
   if (hasFirewall) await shell.run(`trap '${REMOVE_CHAINS}' EXIT; ${CREATE_CHAINS}`);
   const succeeds = async (commands: string) =>
-    (await shell.ask(`{ ${commands} && echo done; } 2>/dev/null || true`)).includes('done');
+    (await shell.runBuffered(`{ ${commands} && echo done; } 2>/dev/null || true`)).includes('done');
   const writeSettings = (settings: readonly Setting[]) =>
     succeeds(settings.map(([path, value]) => `echo '${value}' > '${path}'`).join(' && '));
   const machine: Machine = {
     ...{ engine, info },
     async groupOf(pid) {
-      const text = await shell.ask(`cat /proc/${pid}/cgroup 2>/dev/null || true`);
+      const text = await shell.runBuffered(`cat /proc/${pid}/cgroup 2>/dev/null || true`);
       return cgroupOf(pid, () => text || undefined, version);
     },
     async usage(node, pid, group) {
       const network = `/proc/${pid}/net/dev`;
       const paths = [...usageFilesOf(group, version), network];
       const sentNs = preciseUnixNs();
-      const answer = await shell.ask(`date +%s%N; ${printFilesCommand(paths)}`);
+      const answer = await shell.runBuffered(`date +%s%N; ${printFilesCommand(paths)}`);
       const receivedNs = preciseUnixNs();
       const [remoteNs = '', ...rest] = answer.split('\n');
       const files = parsePrintedFiles(rest.join('\n'));
@@ -75,8 +75,8 @@ export async function openHelper(
   return {
     ...machine,
     clock,
-    ask: shell.ask,
-    now: async () => BigInt(await shell.ask('date +%s%N')),
+    ask: shell.runBuffered,
+    now: async () => BigInt(await shell.runBuffered('date +%s%N')),
     ended: shell.ended,
     /** Removes the firewall rules and ends the container. */
     close: shell.close,

@@ -2,7 +2,7 @@ import { readdir, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { Engine } from '../../docker/api.js';
 import { imageName } from '../../image/build.js';
-import { until } from '../../observe/clock.js';
+import { pollUntil } from '../../observe/clock.js';
 import { NODE_DATA_FOLDER, nodeArguments } from './node-arguments.js';
 import type { ClusterSpec, Node } from './runtime.js';
 import type { Volume } from './volume.js';
@@ -32,7 +32,7 @@ export async function replaceContainer(
   const { engine, spec, nodes, volumes } = place;
   const inspect = () => engine.call<ContainerDetails>('GET', `/containers/${oldId}/json`);
   const hasEnded = async () => !(await inspect()).State.Running;
-  if (mode !== 'reset') await until(hasEnded, { everyMs: 20, forMs: EXIT_TIMEOUT_MS });
+  if (mode !== 'reset') await pollUntil(hasEnded, { everyMs: 20, forMs: EXIT_TIMEOUT_MS });
   const { Config, HostConfig, NetworkSettings } = await inspect();
   const release = typeof mode === 'object' && 'release' in mode ? mode.release : undefined;
   const nodesToJoin = mode === 'reset' ? undefined : nodes.filter((one) => one !== node);

@@ -1,5 +1,5 @@
 import { NODE_DATA_FOLDER, nodeArguments } from './node-arguments.js';
-import { addressGoes, CLIENT, type ClusterSpec, type Node } from './runtime.js';
+import { CLIENT, type ClusterSpec, losesAddress, type Node } from './runtime.js';
 import type { Volume } from './volume.js';
 
 export interface ComposeOptions {
@@ -19,7 +19,7 @@ const holderOf = ({ name }: Pick<Node, 'name'>) => `${name}-address`;
 export const CLIENT_HOLDER = holderOf({ name: CLIENT });
 
 export function holdersOf(nodes: readonly Node[], spec: ClusterSpec): string[] {
-  return [...(addressGoes(spec) ? [] : nodes.map(holderOf)), ...(spec.load ? [CLIENT_HOLDER] : [])];
+  return [...(losesAddress(spec) ? [] : nodes.map(holderOf)), ...(spec.load ? [CLIENT_HOLDER] : [])];
 }
 
 /** Returns the Compose file of a cluster. dqlite has no authentication, so no port is published. */
@@ -33,7 +33,7 @@ export function composeFile({ nodes, spec, image, subnet, campaign, volumes }: C
   const services: Record<string, object> = {};
   for (const node of nodes) {
     const volume = volumes.get(node.name);
-    const holderName = !addressGoes(spec) && holderOf(node);
+    const holderName = !losesAddress(spec) && holderOf(node);
     // the address is fixed, because dqlite binds to an IP address and not to a host name
     const network = networkOf({ ipv4_address: node.address.host }, spec.nodeSettings?.tcp_retries2);
     services[node.name] = {

@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { containerLog, copyOut, createContainer } from '../../docker/containers.js';
 import { openTraceShell } from '../../docker/network-shell.js';
 import type { Load } from '../../load/config.js';
-import { votersOf } from '../../load/node-roles.js';
+import { voterCountOf } from '../../load/node-roles.js';
 import type { CgroupFolders } from '../../observe/cgroup.js';
-import { until } from '../../observe/clock.js';
+import { pollUntil } from '../../observe/clock.js';
 import { diskLimitIn, diskOf, limitDiskIn } from '../../observe/disk.js';
 import { EXIT_TIMEOUT_MS, replaceContainer } from './another-container.js';
 import { engineLimits } from './cgroup-limits.js';
@@ -40,7 +40,7 @@ interface ContainerClusterOptions {
   readonly label: string;
   /** Rejects when a host is lost. Undefined for a cluster on one machine. */
   readonly hostLoss?: Promise<never>;
-  readonly multiHostMethods?: Pick<Cluster, 'lost' | 'hostCpu' | 'clocks'>;
+  readonly multiHostMethods?: Pick<Cluster, 'whyHostLost' | 'hostCpu' | 'clocks'>;
   readonly down: () => Promise<void>;
 }
 
@@ -67,7 +67,7 @@ export async function containerCluster(options: ContainerClusterOptions): Promis
   };
   const diskFor = (node: Node) => diskOf(containerOf(node).machine.info.DockerRootDir);
   const waitForExit = (node: Node, forMs: number) =>
-    until(async () => !(await inspect(node)).Running, { everyMs: 20, forMs });
+    pollUntil(async () => !(await inspect(node)).Running, { everyMs: 20, forMs });
   /** Tries `changeCgroup` first, because the engine takes up to 250 ms. If that is not possible, posts `verb` and `body` to the engine. */
   const applyChange = async (
     node: Node,
@@ -93,7 +93,7 @@ export async function containerCluster(options: ContainerClusterOptions): Promis
     const { machine, id } = containerOf(node);
     containers.set(node.name, { machine, id, pid, group: await machine.groupOf(pid) });
   };
-  const startVoters = () => startInTurn(nodes.slice(0, votersOf(spec.nodeSettings)), start);
+  const startVoters = () => startInTurn(nodes.slice(0, voterCountOf(spec.nodeSettings)), start);
   const replace = async (node: Node, mode: Parameters<typeof replaceContainer>[2]) => {
     const { machine, id } = containerOf(node);
     if (mode !== 'reset') logsOfReplaced.set(node.name, await log(node));
@@ -163,7 +163,7 @@ export async function containerCluster(options: ContainerClusterOptions): Promis
       if (signal === 'SIGKILL') await waitForExit(node, 1000); // wait, because the node can answer requests until it is dead
     },
     start,
-    async startAs(node, mode) {
+    async restartWith(node, mode) {
       await replace(node, mode);
       await start(node);
     },
@@ -195,7 +195,7 @@ export async function containerCluster(options: ContainerClusterOptions): Promis
     },
     startCpuHogs: (count, cpu) =>
       containerCpuHogs(count, cpu, { machine: containerOf(nodes[0]!).machine, image: options.image, label }),
-    async copyResults(folder) {
+    async copyDriverOutput(folder) {
       const { machine, id } = containerOf(driver);
       const { host, port } = driver.address;
       const outputFolder = client ? CLIENT_OUTPUT : `/tmp/dqlite-benchmark/${host}:${port}/results`;

@@ -1,5 +1,5 @@
 import { execa } from 'execa';
-import { until } from '../../observe/clock.js';
+import { pollUntil } from '../../observe/clock.js';
 import { isStopped, processUsage } from '../../observe/process.js';
 import { makeGroup, removeGroup } from './process-cgroup.js';
 import type { CpuHogs } from './runtime.js';
@@ -37,7 +37,7 @@ export async function hostCpuHogs(
     if (campaign !== null) for (const name of names) removeGroup(campaign, name);
   };
   const areReady = () => processes.every(({ pid }) => pid && isStopped(pid));
-  if (!(await until(areReady, { everyMs: 2, forMs: START_TIMEOUT_MS }))) {
+  if (!(await pollUntil(areReady, { everyMs: 2, forMs: START_TIMEOUT_MS }))) {
     await end();
     const results = await Promise.all(processes);
     if (results.some(({ code }) => code === 'ENOENT'))

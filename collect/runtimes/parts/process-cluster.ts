@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { openShell } from '../../docker/network-shell.js';
 import type { Load } from '../../load/config.js';
-import { votersOf } from '../../load/node-roles.js';
+import { voterCountOf } from '../../load/node-roles.js';
 import { type CgroupFolders, cgroupUsage } from '../../observe/cgroup.js';
-import { nowNs, until } from '../../observe/clock.js';
+import { nowNs, pollUntil } from '../../observe/clock.js';
 import { diskLimitIn, diskOf, limitDiskIn } from '../../observe/disk.js';
 import { allowedCpus, isStopped, processUsage } from '../../observe/process.js';
 import { cpuSettings, limitMemoryIn, writeSettings } from './cgroup-limits.js';
@@ -90,7 +90,7 @@ export async function processCluster(options: ProcessClusterOptions): Promise<Cl
   };
 
   mkdirSync(folder, { mode: 0o700 });
-  await startInTurn(nodes.slice(0, votersOf(spec.nodeSettings)), async (node) => launch(node));
+  await startInTurn(nodes.slice(0, voterCountOf(spec.nodeSettings)), async (node) => launch(node));
   const clientFor = (load: Load): Pick<Cluster, 'driverExit' | 'startClient'> => {
     let onStarted = () => {};
     const driverExit = new Promise<void>((resolve) => {
@@ -135,7 +135,7 @@ export async function processCluster(options: ProcessClusterOptions): Promise<Cl
       launch(node);
     },
     // the change is always `empty`, because this runtime does not have the capability `releases`
-    async startAs(node) {
+    async restartWith(node) {
       await processes.get(node.name)?.exit;
       await rm(dataFolderOf(node), { recursive: true, force: true });
       const others = nodes.filter((one) => one !== node);
@@ -144,7 +144,8 @@ export async function processCluster(options: ProcessClusterOptions): Promise<Cl
     async freeze(node, frozen) {
       const { pid } = processOf(node);
       process.kill(pid, frozen ? 'SIGSTOP' : 'SIGCONT');
-      if (await until(() => isStopped(pid) === frozen, { everyMs: 1, forMs: REACTION_TIMEOUT_MS })) return;
+      if (await pollUntil(() => isStopped(pid) === frozen, { everyMs: 1, forMs: REACTION_TIMEOUT_MS }))
+        return;
       throw new Error(`${node.name} did not ${frozen ? 'stop' : 'continue'} in time`);
     },
     async pin(node, cpu) {
@@ -156,7 +157,7 @@ export async function processCluster(options: ProcessClusterOptions): Promise<Cl
         return list === cpuList && others.length === 0;
       };
       // taskset misses threads that start meanwhile, so taskset is repeated until all threads are bound
-      if (await until(tryPin, { everyMs: 1, forMs: REACTION_TIMEOUT_MS })) return;
+      if (await pollUntil(tryPin, { everyMs: 1, forMs: REACTION_TIMEOUT_MS })) return;
       throw new Error(`${node.name} could not be bound to CPU ${cpuList}`);
     },
     limitCpu: async (node, cpus) => writeSettings(cpuSettings(groupOf(node), cpus)),
@@ -182,7 +183,7 @@ export async function processCluster(options: ProcessClusterOptions): Promise<Cl
       });
     },
     startCpuHogs: (count, cpu) => hostCpuHogs(count, cpu, hasGroups ? campaign : null),
-    async copyResults(to) {
+    async copyDriverOutput(to) {
       const { host, port } = driver.address;
       const from = client ? clientOutput : join(folder, driver.name, `${host}:${port}`, 'results');
       await cp(from, to, { recursive: true });

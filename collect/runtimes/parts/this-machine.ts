@@ -1,7 +1,7 @@
 import type { Engine } from '../../docker/api.js';
 import { openNetworkShell } from '../../docker/network-shell.js';
 import { cgroupOf, cgroupUsage, networkUsage } from '../../observe/cgroup.js';
-import { nowNs, until } from '../../observe/clock.js';
+import { nowNs, pollUntil } from '../../observe/clock.js';
 import { processUsage } from '../../observe/process.js';
 import { cpuSettings, freezeSettings, limitMemoryIn, pinSettings, writeSettings } from './cgroup-limits.js';
 import type { EngineInfo, Machine } from './machine.js';
@@ -19,7 +19,7 @@ export async function thisMachine(engine: Engine, networkTools: string, label: s
     async signal(pid, _container, signal) {
       if (!tryChange(() => process.kill(pid, signal))) return false;
       // wait, because a node can answer requests until it is dead
-      if (signal === 'SIGKILL') await until(() => !processUsage(pid), { everyMs: 1, forMs: 100 });
+      if (signal === 'SIGKILL') await pollUntil(() => !processUsage(pid), { everyMs: 1, forMs: 100 });
       return true;
     },
     freeze: async (group, frozen) => tryChange(() => writeSettings(freezeSettings(group, frozen))),

@@ -3,7 +3,7 @@ import { mkdir, open, readFile, rm, statfs, truncate, writeFile } from 'node:fs/
 import { basename, join } from 'node:path';
 import { execa } from 'execa';
 import { requireSystemError } from '../../environment-error.js';
-import { until } from '../../observe/clock.js';
+import { pollUntil } from '../../observe/clock.js';
 
 /** A file system that holds the data of one node and nothing else. */
 export type Volume = Omit<HostVolume, 'make' | 'unmount'>;
@@ -29,7 +29,7 @@ export class HostVolume {
     await this.mount();
   }
 
-  async spaceLeft(): Promise<number> {
+  async bytesLeft(): Promise<number> {
     const { bavail, bsize } = await statfs(this.folder);
     return bavail * bsize;
   }
@@ -37,7 +37,7 @@ export class HostVolume {
   async fill(): Promise<void> {
     const ballast = join(this.folder, `${BALLAST_PREFIX}-${process.hrtime.bigint()}`);
     // leave one block for the file's own metadata
-    const bytes = (await this.spaceLeft()) - BLOCK.length;
+    const bytes = (await this.bytesLeft()) - BLOCK.length;
     if (bytes > 0) await execa('fallocate', ['-l', String(bytes), ballast], { reject: false });
     const file = await open(ballast, 'a');
     try {
@@ -103,7 +103,7 @@ export class HostVolume {
       if (isMounted && (await execa('umount', [this.folder], { reject: false })).failed) return false;
       return loopDevicesOf(this.image).length === 0;
     };
-    if (await until(tryRelease, { everyMs: 20, forMs: 5000 })) return;
+    if (await pollUntil(tryRelease, { everyMs: 20, forMs: 5000 })) return;
     throw new Error(`the file system of ${this.folder} is still in use: end the programs that use it`);
   }
 

@@ -42,18 +42,18 @@ Examples:
   npm run check -- --data data/my-dataset --run pause-leader-registers-w08-t1 --reduce data/reduced`,
     )
     .action(async (dir: string | undefined, options: CheckOptions) => {
-      const { warnOfChanges } = await import('../../sharing/verify/changed.js');
-      await warnOfChanges(options.data);
+      const { printChangesWarning } = await import('../../sharing/verify/changed.js');
+      await printChangesWarning(options.data);
       if (options.export !== undefined) return exportHistories(options, dir);
       if (options.reduce) return reduceInvalidRun(options, dir);
       if (dir !== undefined)
         program.error(`unexpected argument ${dir}: leave it out, or add --export or --reduce to write there`);
       const { checkDataset } = await import('../../consistency/check-dataset.js');
-      const { shownVerdict } = await import('../../consistency/show.js');
+      const { formatVerdict } = await import('../../consistency/show.js');
       const { verdictSummary } = await import('../verdict-summary.js');
       const checkedRuns: CheckedRun[] = [];
       for await (const checked of checkDataset(options.data, options.run, { view: options.view })) {
-        process.stdout.write(shownVerdict(checked));
+        process.stdout.write(formatVerdict(checked));
         checkedRuns.push(checked);
       }
       if (checkedRuns.length === 0)

@@ -1,11 +1,11 @@
 import { rateSchema } from '../../../collect/load/settings.js';
 import { parsePart } from '../../../collect/part.js';
-import { levelOf, type Until } from '../../../collect/until.js';
+import { confidenceLevelOf, type Until } from '../../../collect/until.js';
 import { UserError, unknownName } from '../../common/errors.js';
 import { OTHER_DATABASES } from '../../vocabulary/databases.js';
 import { RELEASES } from '../../vocabulary/releases.js';
 import { DEFAULT_RUNTIME, RUNTIME_NAMES } from '../../vocabulary/runtimes.js';
-import { isOfClient, WORKLOAD_NAMES, type WorkloadName } from '../../vocabulary/workloads.js';
+import { isClientWorkload, WORKLOAD_NAMES, type WorkloadName } from '../../vocabulary/workloads.js';
 import {
   BUILD,
   choice,
@@ -145,9 +145,9 @@ Examples:
       const runtime = options.runtime ?? (options.hosts && 'hosts');
       const { collect } = await import('../../../collect/collect.js');
       if (options.listFaults) {
-        const { CANNOT_BE_HAD, listFaults } = await import('../../../collect/list-faults.js');
+        const { NO_CLOCK_FAULT_NOTE, listFaults } = await import('../../../collect/list-faults.js');
         process.stdout.write(await listFaults(runtime ?? DEFAULT_RUNTIME, process.stdout.columns));
-        process.stderr.write(`${CANNOT_BE_HAD}\n`);
+        process.stderr.write(`${NO_CLOCK_FAULT_NOTE}\n`);
         return;
       }
       const { setUpCampaign } = await import('../../setup/setup.js');
@@ -160,7 +160,7 @@ Examples:
         runtime,
         until: untilOption(options),
         halfWidths: async (captures: string, until: Until) =>
-          (await import('../interval-widths.js')).halfWidthsOf(captures, levelOf(until)),
+          (await import('../interval-widths.js')).halfWidthsOf(captures, confidenceLevelOf(until)),
         builds: options.build,
         setUp: setUpCampaign,
       });
@@ -174,7 +174,7 @@ function untilOption({ until, maxTrials }: { until?: number; maxTrials?: number 
 }
 
 function parseWorkloads(text: string): WorkloadName[] {
-  const clientWorkloads: readonly string[] = WORKLOAD_NAMES.filter(isOfClient);
+  const clientWorkloads: readonly string[] = WORKLOAD_NAMES.filter(isClientWorkload);
   const unknown = commaList(text).find((name) => !clientWorkloads.includes(name));
   if (unknown) throw unknownName('workload of the client', unknown, clientWorkloads);
   return commaList(text) as WorkloadName[];

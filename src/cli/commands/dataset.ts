@@ -23,18 +23,18 @@ export const dataset: DefineCommand = (program) => {
   commandOnDataset('verify', 'verify data/reference')
     .description('check that a dataset is complete and unchanged')
     .action(async (dir: string) => {
-      const { requireSound } = await import('../../sharing/verify/verify.js');
-      await requireSound(dir);
+      const { requireValid } = await import('../../sharing/verify/verify.js');
+      await requireValid(dir);
       process.stdout.write(`${dir} is sound: complete and unchanged\n`);
     });
 
   commandOnDataset('info', 'info data/reference')
     .description('print a short overview of a dataset')
     .action(async (dir: string) => {
-      const { info } = await import('../../sharing/info.js');
-      const { warnOfChanges } = await import('../../sharing/verify/changed.js');
-      await warnOfChanges(dir);
-      process.stdout.write(await info(dir));
+      const { datasetInfo } = await import('../../sharing/info.js');
+      const { printChangesWarning } = await import('../../sharing/verify/changed.js');
+      await printChangesWarning(dir);
+      process.stdout.write(await datasetInfo(dir));
     });
 
   commandOnDataset(
@@ -47,16 +47,16 @@ export const dataset: DefineCommand = (program) => {
     .option('--data-version <version>', 'version of the data, such as 1.1.0')
     .option('--doi <doi>', 'DOI of the published dataset, such as 10.5281/zenodo.1234567')
     .action(async (dir: string, options: DescribeOptions) => {
-      const { describe } = await import('../../sharing/describe.js');
-      process.stdout.write(await describe(dir, options));
+      const { changeDescription } = await import('../../sharing/describe.js');
+      process.stdout.write(await changeDescription(dir, options));
     });
 
   commandOnDataset('page', 'page data/reference')
     .description('update the generated tables in a dataset’s README.md, and keep your own text')
     .action(async (dir: string) => {
       const { writePage } = await import('../../readme/dataset-page.js');
-      const { warnOfChanges } = await import('../../sharing/verify/changed.js');
-      await warnOfChanges(dir);
+      const { printChangesWarning } = await import('../../sharing/verify/changed.js');
+      await printChangesWarning(dir);
       process.stdout.write(`${await writePage(dir)}\n`);
     });
 
@@ -68,11 +68,11 @@ export const dataset: DefineCommand = (program) => {
       const { pack } = await import('../../sharing/pack.js');
       const { pageFromData, withoutPictures } = await import('../../readme/dataset-page.js');
       const target = file ?? `${basename(resolve(dir))}.tar`;
-      const { files, bytes, address } = await pack(dir, target, async (folder) =>
+      const { files, bytes, doiUrl } = await pack(dir, target, async (folder) =>
         withoutPictures((await pageFromData(folder)).after),
       );
       process.stdout.write(`${target}: ${files} files, ${bytes} bytes\n`);
-      if (address === undefined)
+      if (doiUrl === undefined)
         say(
           `note: the dataset has no DOI. You only need one if you publish the dataset. To add it, run this command, and then pack again under a new name: npm run dataset -- describe ${dir} --doi DOI`,
         );
@@ -102,12 +102,12 @@ export const dataset: DefineCommand = (program) => {
     )
     .option(...FORCE_OPTION)
     .action(async (dirs: string[], { out, campaign, force }: MergeOptions) => {
-      const { incomparable, merge } = await import('../../sharing/rewrite/merge.js');
+      const { incomparableRuns, merge } = await import('../../sharing/rewrite/merge.js');
       process.stdout.write(`${out}: ${counted(await merge(dirs, out, campaign, force), 'run')}\n`);
-      const incomparableRuns = await incomparable(out);
-      if (incomparableRuns.length > 0)
+      const runs = await incomparableRuns(out);
+      if (runs.length > 0)
         process.stderr.write(
-          `note: ${counted(incomparableRuns.length, 'run')} cannot be compared with runs of other datasets, because their individual requests were left out (the first such run is ${incomparableRuns[0]}). To compare all runs, first merge the complete datasets, and then make the subset.\n`,
+          `note: ${counted(runs.length, 'run')} cannot be compared with runs of other datasets, because their individual requests were left out (the first such run is ${runs[0]}). To compare all runs, first merge the complete datasets, and then make the subset.\n`,
         );
     });
 
@@ -147,8 +147,8 @@ export const dataset: DefineCommand = (program) => {
     .requiredOption('--out <dir>', 'folder for the files; it must not exist yet')
     .action(async (dir: string, { out }: { out: string }) => {
       const { withDataset } = await import('../../results/core/open.js');
-      const { restore } = await import('../../ingest/restore.js');
-      const { written, skipped } = await withDataset(dir, (data) => restore(data, out));
+      const { restoreBenchmarkFiles } = await import('../../ingest/restore.js');
+      const { written, skipped } = await withDataset(dir, (data) => restoreBenchmarkFiles(data, out));
       process.stdout.write(`${out}: ${written} files, all with their original SHA-256\n`);
       for (const name of skipped)
         process.stderr.write(

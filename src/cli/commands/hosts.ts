@@ -1,6 +1,6 @@
-import { asCalled } from '../../common/as-called.js';
+import { adaptCommands } from '../../common/as-called.js';
 import { say } from '../../common/say.js';
-import { isOfClient, WORKLOAD_NAMES } from '../../vocabulary/workloads.js';
+import { isClientWorkload, WORKLOAD_NAMES } from '../../vocabulary/workloads.js';
 import { commaList, type DefineCommand } from '../options.js';
 
 export const hosts: DefineCommand = (program) => {
@@ -13,15 +13,15 @@ export const hosts: DefineCommand = (program) => {
     .addHelpText('after', '\nExample:\n  npm run hosts -- check hosts.yml')
     .action(async (file: string, { release }: { release: string }) => {
       const { checkHosts } = await import('../../../collect/runtimes/hosts/check.js');
-      const { requireAll } = await import('../../../collect/runtimes/hosts/forward.js');
+      const { requireUsableHosts } = await import('../../../collect/runtimes/hosts/forward.js');
       const reports = await checkHosts(file, release);
-      for (const { host, lacks, found } of reports) {
+      for (const { host, problem, facts } of reports) {
         console.log(`${host.name} (${host.role}, ${host.address})`);
-        if (lacks) console.log('  cannot be used');
-        for (const [property, value] of Object.entries(found))
-          console.log(asCalled(`  ${property.padEnd(15)} ${value}`));
+        if (problem) console.log('  cannot be used');
+        for (const [property, value] of Object.entries(facts))
+          console.log(adaptCommands(`  ${property.padEnd(15)} ${value}`));
       }
-      requireAll(reports);
+      requireUsableHosts(reports);
     });
   group
     .command('prepare')
@@ -33,7 +33,7 @@ export const hosts: DefineCommand = (program) => {
       const { RUNTIME_KINDS } = await import('../../../collect/runtimes/index.js');
       const { setUpCampaign } = await import('../../setup/setup.js');
       const kind = RUNTIME_KINDS.hosts;
-      const workloads = new Set(WORKLOAD_NAMES.filter(isOfClient));
+      const workloads = new Set(WORKLOAD_NAMES.filter(isClientWorkload));
       const releaseNames = kind.releases(releases);
       await setUpCampaign({ runtime: 'hosts', releases: releaseNames, workloads });
       const runtime = kind.open(`prepare-${process.pid}`, say, { hosts: file });

@@ -4,12 +4,12 @@ import { test } from 'node:test';
 import { execa } from 'execa';
 import { packagePath } from '../../common/paths.js';
 import { temporaryFolder, writeCapture } from '../../testing/made-up-runs.js';
-import { replaceIn } from '../../testing/replace-in.js';
+import { replaceInFile } from '../../testing/replace-in.js';
 
 test('an error is one line without a stack trace', async (context) => {
   const folder = temporaryFolder(context);
   writeCapture(join(folder, 'in/run'));
-  replaceIn(join(folder, 'in/run/results/0-exec-1700000060'), 'n 3', 'n 4');
+  replaceInFile(join(folder, 'in/run/results/0-exec-1700000060'), 'n 3', 'n 4');
   const args = ['ingest', join(folder, 'in'), '--out', join(folder, 'data')];
   const { exitCode, stderr } = await execa(process.execPath, [packagePath('dist/src/cli/main.js'), ...args], {
     reject: false,

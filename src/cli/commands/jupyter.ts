@@ -14,16 +14,16 @@ export const jupyter: DefineCommand = (program) => {
 
 async function openJupyter(options: { data?: string; port?: string; browser: boolean }): Promise<void> {
   const { execa } = await import('execa');
-  const { ownKernel } = await import('../../notebook/kernel-spec.js');
-  const { notebooksHere } = await import('../../notebook/run.js');
+  const { installLocalKernel } = await import('../../notebook/kernel-spec.js');
+  const { ensureNotebooksFolder } = await import('../../notebook/run.js');
   const { thisHost, which } = await import('../../setup/host.js');
   const { setUp } = await import('../../setup/setup.js');
   const dataset = await notebookDataset(options.data);
   await setUp('jupyter');
-  const environment = await ownKernel();
+  const environment = await installLocalKernel();
   const program = which(thisHost(), 'jupyter-lab') ? 'jupyter-lab' : 'jupyter-notebook';
   const args = [
-    `--notebook-dir=${notebooksHere()}`,
+    `--notebook-dir=${ensureNotebooksFolder()}`,
     ...(options.browser ? [] : ['--no-browser']),
     ...(options.port ? [`--port=${options.port}`] : []),
     ...(process.getuid?.() === 0 ? ['--allow-root'] : []),

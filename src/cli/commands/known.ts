@@ -17,7 +17,7 @@ Examples:
   npm run check:known -- --trials 1 --out data/known-again`,
     )
     .action(async ({ trials, out }: { trials: number; out: string }) => {
-      const { TABLES } = await import('../../findings/tables.js');
+      const { FINDINGS_TABLES } = await import('../../findings/tables.js');
       const { measure } = await import('../../measure.js');
       const { markdownTable } = await import('../../readme/markdown.js');
       const { withDataset } = await import('../../results/core/open.js');
@@ -29,7 +29,7 @@ Examples:
         // remove the trailing slash that tab completion adds
         ...{ campaign: `${out.replace(/\/+$/, '')}-campaign`, dataset: out },
       });
-      const rows = await withDataset(out, (data) => TABLES['known-bugs'].rows(data));
+      const rows = await withDataset(out, (data) => FINDINGS_TABLES['known-bugs'].rows(data));
       process.stdout.write(`${markdownTable(rows)}\n`);
       if (rows.some((row) => row['as expected'] === 'no')) process.exitCode = 1;
     });

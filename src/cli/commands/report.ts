@@ -11,10 +11,10 @@ export const report: DefineCommand = (program) => {
     .action(async (options: { data?: string; out: string }) => {
       const folder = dataOrExample(options.data);
       const { withDataset } = await import('../../results/core/open.js');
-      const { warnOfChanges } = await import('../../sharing/verify/changed.js');
-      const { report: renderReport } = await import('../../report/report.js');
+      const { printChangesWarning } = await import('../../sharing/verify/changed.js');
+      const { renderReport } = await import('../../report/report.js');
       const { writeFileWhole } = await import('../../common/files.js');
-      await warnOfChanges(folder);
+      await printChangesWarning(folder);
       const page = await withDataset(folder, renderReport);
       await writeFileWhole(options.out, page);
       console.log(`${options.out}  ${(Buffer.byteLength(page) / 1e6).toFixed(1)} MB`);

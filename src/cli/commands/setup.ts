@@ -34,6 +34,6 @@ Examples:
       if (options.swap !== undefined) return void (await setUpSwap(options.swap || null));
       const requirements = await setUp(options.for, options.release);
       const width = Math.max(...requirements.map(({ name }) => name.length));
-      for (const one of requirements) console.log(`${one.name.padEnd(width)}  ${one.found}`);
+      for (const one of requirements) console.log(`${one.name.padEnd(width)}  ${one.description}`);
     });
 };

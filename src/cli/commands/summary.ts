@@ -25,13 +25,15 @@ Example:
     )
     .action(async ({ data, format }: { data: string; format: 'table' | 'csv' | 'json' }) => {
       const { withDataset } = await import('../../results/core/open.js');
-      const { warnOfChanges } = await import('../../sharing/verify/changed.js');
-      const { runsWithoutOperations, SUMMARY, summary } = await import('../../results/derived/summary.js');
+      const { printChangesWarning } = await import('../../sharing/verify/changed.js');
+      const { runsWithoutOperations, SUMMARY_SQL, summary } = await import(
+        '../../results/derived/summary.js'
+      );
       const { csv } = await import('../../common/csv.js');
       const { textTable } = await import('../../common/table.js');
-      await warnOfChanges(data);
+      await printChangesWarning(data);
       const [rows, columns, emptyRuns] = await withDataset(data, (dataset) =>
-        Promise.all([summary(dataset), dataset.columns(SUMMARY), runsWithoutOperations(dataset)]),
+        Promise.all([summary(dataset), dataset.columns(SUMMARY_SQL), runsWithoutOperations(dataset)]),
       );
       for (const { run_id, status_reason } of emptyRuns)
         process.stderr.write(`note: ${run_id} has no requests: ${status_reason ?? 'none were recorded'}\n`);

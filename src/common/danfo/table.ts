@@ -1,7 +1,7 @@
 import type { DataFrame } from 'danfojs-node';
 import { UserError } from '../errors.js';
 import { dateToJson, toUnixMs } from '../instants.js';
-import { randomFrom, shuffled } from '../random.js';
+import { createRandom, shuffled } from '../random.js';
 import { contentOf, type FrameOrSeries, fromContent, lazyColumn } from './cells.js';
 import { toCSV } from './csv.js';
 import { selectRows } from './places.js';
@@ -21,7 +21,7 @@ export const sharedMethods: ThisType<FrameOrSeries> & object = {
     const content = contentOf(this);
     if (count > content.rowCount || count < -1)
       throw new UserError(`cannot sample ${count} rows: expected 0 to ${content.rowCount}, or -1 for all`);
-    const positions = shuffled([...new Array(content.rowCount).keys()], randomFrom(seed));
+    const positions = shuffled([...new Array(content.rowCount).keys()], createRandom(seed));
     const selected = count === -1 ? positions : positions.slice(0, count);
     return fromContent(this.constructor as typeof DataFrame, selectRows(content, selected));
   },

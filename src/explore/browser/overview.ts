@@ -1,7 +1,7 @@
 import type { View } from 'vega';
 import type { TopLevelSpec } from 'vega-lite';
-import { byId, make } from '../../report/browser/dom.js';
-import { draw } from '../../report/browser/draw.js';
+import { byId, element } from '../../report/browser/dom.js';
+import { drawSpec } from '../../report/browser/draw.js';
 import { queryRows, sqlLiteral } from './asking.js';
 import { fillRunMenu } from './runs.js';
 
@@ -55,18 +55,18 @@ export async function showOverview(): Promise<void> {
 
   const menus = Object.entries(MENUS).map(async ([column, title]) => {
     const values = await queryRows(`SELECT DISTINCT ${column}::VARCHAR FROM kinds ORDER BY ALL`);
-    const menu = make('select', {
+    const menu = element('select', {
       onchange: () => setFilter(title, menu.value && `${column} = ${sqlLiteral(menu.value)}`),
     });
     menu.append(new Option('All', ''), ...values.map(([value]) => new Option(String(value))));
-    return make('label', {}, title, menu);
+    return element('label', {}, title, menu);
   });
   byId('filters').replaceChildren(...(await Promise.all(menus)));
   byId('overview').replaceChildren();
   for (const [column, spec] of Object.entries(specs)) {
-    const container = make('div', { className: 'drawing' });
-    byId('overview').append(make('article', {}, container));
-    const view = await draw(container, spec);
+    const container = element('div', { className: 'drawing' });
+    byId('overview').append(element('article', {}, container));
+    const view = await drawSpec(container, spec);
     views.set(column, view);
     view.addSignalListener('chosen', (_, { [column]: values }: Record<string, unknown[] | undefined>) => {
       if (!values) return setFilter(column, undefined);

@@ -1,7 +1,7 @@
 import type { TopLevelSpec } from 'vega-lite';
-import { byId, save } from '../../report/browser/dom.js';
-import { draw } from '../../report/browser/draw.js';
-import { table } from '../../report/browser/table.js';
+import { byId, downloadFile } from '../../report/browser/dom.js';
+import { drawSpec } from '../../report/browser/draw.js';
+import { dataTable } from '../../report/browser/table.js';
 import type { Tabular } from '../../report/tabular.js';
 import { post } from './asking.js';
 
@@ -26,7 +26,7 @@ export function setUpQueryForm(): void {
     const query = sql.value;
     const result: Tabular & { total: number } = await (await post('/rows', { sql: query })).json();
     const { names, rows, total } = result;
-    const resultTable = table('rows', result, async () => (await post('/csv', { sql: query })).blob());
+    const resultTable = dataTable('rows', result, async () => (await post('/csv', { sql: query })).blob());
     byId('answer').replaceChildren(resultTable);
     if (rows.length < total) byId('answer').prepend(`The first ${rows.length} of ${total} rows`);
     const numericColumns = names.filter((_, i) => rows.some((row) => typeof row[i] === 'number'));
@@ -43,10 +43,10 @@ export function setUpQueryForm(): void {
   onClick('draw', async () => {
     const options = ['mark', 'x', 'y', 'color'].map((id) => [id, byId<HTMLSelectElement>(id).value]);
     spec = await (await post('/plot', { sql: sql.value, ...Object.fromEntries(options) })).json();
-    await draw(byId('drawn'), spec);
+    await drawSpec(byId('drawn'), spec);
     byId<HTMLButtonElement>('spec').disabled = false;
   });
-  onClick('spec', async () => save('figure.vl.json', JSON.stringify(spec, null, 2)));
+  onClick('spec', async () => downloadFile('figure.vl.json', JSON.stringify(spec, null, 2)));
   sql.onkeydown = ({ key, ctrlKey, metaKey }) => {
     if (key === 'Enter' && (ctrlKey || metaKey)) byId('ask').click();
   };

@@ -1,6 +1,6 @@
-import { byId, make } from '../../report/browser/dom.js';
+import { byId, element } from '../../report/browser/dom.js';
 import { showFigure } from '../../report/browser/figure.js';
-import { table } from '../../report/browser/table.js';
+import { dataTable } from '../../report/browser/table.js';
 import type { PageFigure } from '../../report/page-figure.js';
 import { post, queryRows, sqlLiteral } from './asking.js';
 
@@ -23,12 +23,12 @@ export async function showRun(run?: string): Promise<void> {
   const current = run ?? first?.run ?? '';
   if (run === undefined) menu.replaceChildren(new Option(current));
   byId('found').textContent = first?.caption ?? '';
-  const articles = figures.map(() => make('article'));
+  const articles = figures.map(() => element('article'));
   byId('run-figures').replaceChildren(...articles);
   for (const [i, figure] of figures.entries())
     await showFigure(articles[i]!, figure === first ? { ...figure, caption: '' } : figure);
   const names = ['t_s', 'event', 'node', 'detail'];
   const runId = sqlLiteral(menu.value || current);
   const rows = await queryRows(`SELECT ${names} FROM marks WHERE run_id = ${runId}`);
-  byId('marks').replaceChildren(table('events', { names, rows }));
+  byId('marks').replaceChildren(dataTable('events', { names, rows }));
 }

@@ -1,4 +1,4 @@
-import { capital } from '../../common/capital.js';
+import { capitalize } from '../../common/capital.js';
 import { meanOf, type Ratio } from '../../results/core/interval.js';
 import type { FaultRow } from '../../results/derived/hardest-effects.js';
 import { KINDS, type Kind } from '../../results/derived/levels.js';
@@ -20,14 +20,14 @@ import {
   faultWords,
   LATENCY_LABELS,
   latencyMeasureFor,
-  methodMark,
   number,
   onRole,
   outageWords,
   round,
   severityWords,
-  UNPAIRED,
+  UNPAIRED_MARK,
   uncapitalize,
+  unpairedMark,
 } from './words.js';
 
 export interface FaultPlot {
@@ -138,7 +138,7 @@ export function faultSpec({ role, measure, rows: allRows }: FaultPlot): Spec {
     const barsWithValue = ownBars.filter((one) => one.value !== null);
     return {
       height: { step: rowHeight },
-      title: plotHeading(`${capital(kind)}s${measure === 'latency' ? ' (ms)' : ' a second'}`),
+      title: plotHeading(`${capitalize(kind)}s${measure === 'latency' ? ' (ms)' : ' a second'}`),
       layer: layersWithRows([
         ...(bars.length > 0 ? [legend] : []),
         {
@@ -184,7 +184,7 @@ export function faultSpec({ role, measure, rows: allRows }: FaultPlot): Spec {
     `Each fault is ${onRole(role)}.`,
     ...(severities2022.length > 0 ? [`Severities of 2022: ${severities2022.join('; ')}`] : []),
     ...(hasMark('lost') ? ['lost: over 1 % of the requests failed'] : []),
-    ...(hasMark(UNPAIRED) ? [`${UNPAIRED}: ratio of the means over all runs`] : []),
+    ...(hasMark(UNPAIRED_MARK) ? [`${UNPAIRED_MARK}: ratio of the means over all runs`] : []),
   ];
   return {
     title: noteBelow(notes),
@@ -210,5 +210,5 @@ function rowsToDraw(rows: readonly FaultRow[]): FaultRow[] {
 /** Returns a ratio as `× 0.45` or `× 3,130`. */
 function ratioText({ value, method }: Ratio): string {
   const digits = value >= 9.95 ? 0 : value >= 1.995 ? 1 : 2;
-  return `×\u2009${digits === 0 ? number(value) : value.toFixed(digits)}${value === 0 ? '' : methodMark({ method })}`;
+  return `×\u2009${digits === 0 ? number(value) : value.toFixed(digits)}${value === 0 ? '' : unpairedMark({ method })}`;
 }

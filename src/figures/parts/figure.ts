@@ -1,11 +1,11 @@
 import type { TopLevelSpec } from 'vega-lite';
 import { groupBy } from '../../common/group.js';
-import { unbroken } from '../../common/unbroken.js';
-import { MissingData, orNone, type Queryable } from '../../results/core/query.js';
+import { withNoBreakSpaces } from '../../common/unbroken.js';
+import { MissingData, orEmpty, type Queryable } from '../../results/core/query.js';
 import { DATABASES, type DatabaseName } from '../../vocabulary/databases.js';
 import { noteBelow } from './axis.js';
 
-export { MissingData, orNone, type Queryable };
+export { MissingData, orEmpty, type Queryable };
 
 /** A Vega-Lite spec with its data. Width, fonts and colours come from the theme. */
 export type Spec = TopLevelSpec;
@@ -53,7 +53,8 @@ export type Captions = Record<'short' | 'long', string>;
 /** Returns the short and the long caption. They name the database unless it is dqlite, and keep each number on one line with its unit. */
 export function captionsOf<A>({ short, caption }: Pick<Figure<A>, 'short' | 'caption'>, answer: A): Captions {
   const database = otherDatabase(answer);
-  const finish = (words: string) => unbroken(database ? `${words.replace(/\.$/, '')} (${database}).` : words);
+  const finish = (words: string) =>
+    withNoBreakSpaces(database ? `${words.replace(/\.$/, '')} (${database}).` : words);
   const long = finish(caption(answer));
   return { short: short ? finish(short(answer)) : long, long };
 }
@@ -97,7 +98,7 @@ function withDatabaseNote(spec: Spec, database: string | undefined): Spec {
 }
 
 /** Groups the figures that were left out by their reason (`missing`), ignoring a hint in parentheses at its end. */
-export function byReason<T extends { missing?: string }>(all: readonly T[]): [string, T[]][] {
+export function groupByReason<T extends { missing?: string }>(all: readonly T[]): [string, T[]][] {
   const missing = all.filter((one) => one.missing !== undefined);
   return [...groupBy(missing, (one) => one.missing!.replace(/ \([^()]*\)$/, ''))];
 }

@@ -1,9 +1,9 @@
-import type { Waited } from '../../results/core/waits.js';
-import type { Loss, Recovered } from '../../results/derived/losses.js';
+import type { Wait } from '../../results/core/waits.js';
+import type { LeaderLoss, TrialRecovery } from '../../results/derived/losses.js';
 import { minRowHeight, rowAxis, styleEncoding } from './axis.js';
 import type { Plot, Spec } from './figure.js';
 import { textsAtRight } from './layers.js';
-import { round, typicalWait } from './words.js';
+import { medianWaitWords, round } from './words.js';
 
 const PHASES = [
   { name: 'no leader', colour: '$muted' },
@@ -11,20 +11,20 @@ const PHASES = [
   { name: 'some answers', colour: '$none' },
 ];
 
-export function medianTrial({ recovered }: Loss): Recovered {
+export function medianTrial({ recovered }: LeaderLoss): TrialRecovery {
   return sortByRecovery(recovered)[Math.ceil(recovered.length / 2) - 1]!;
 }
 
-export const medianWaitS = (leaderLoss: Loss) => waitForService(medianTrial(leaderLoss)).time;
+export const medianWaitS = (leaderLoss: LeaderLoss) => waitForService(medianTrial(leaderLoss)).time;
 
-export const serviceWaitWords = ({ recovered }: Loss) => typicalWait(recovered.map(waitForService));
+export const serviceWaitWords = ({ recovered }: LeaderLoss) => medianWaitWords(recovered.map(waitForService));
 
-function sortByRecovery(trials: readonly Recovered[]): Recovered[] {
+function sortByRecovery(trials: readonly TrialRecovery[]): TrialRecovery[] {
   return trials.toSorted((a, b) => waitForService(a).time - waitForService(b).time);
 }
 
 /** Returns the wait until service was back. That is unknown for a closed loop, which gets the wait until writes succeeded again. */
-export function waitForService({ back, served }: Recovered): Waited {
+export function waitForService({ back, served }: TrialRecovery): Wait {
   return back ?? served;
 }
 
@@ -37,8 +37,8 @@ type LayeredPlot = Extract<Spec, { layer: unknown }> & Extract<Plot, { layer: un
  * @param totalRows the number of rows in all plots of the figure, which share its height
  */
 export function outageRows(
-  leaderLosses: readonly Loss[],
-  labelOf: (one: Loss) => string,
+  leaderLosses: readonly LeaderLoss[],
+  labelOf: (one: LeaderLoss) => string,
   title: string | null,
   totalRows = leaderLosses.length,
 ): LayeredPlot {

@@ -1,11 +1,11 @@
-import type { Mark, OneRun } from '../../results/runs/run.js';
-import { FIRST_LEADER_MS } from '../../vocabulary/events.js';
+import type { Mark, RunDetails } from '../../results/runs/run.js';
+import { LEADER_DETECTION_MS } from '../../vocabulary/events.js';
 import type { Layer, Plot } from './figure.js';
 import { layersWithRows } from './layers.js';
 import { round } from './words.js';
 
 /** Returns the time axis of a run. Of stacked plots, only the one at the bottom has labels. */
-export function secondsAxis(run: Pick<OneRun, 'duration_s'>, atBottom: boolean) {
+export function secondsAxis(run: Pick<RunDetails, 'duration_s'>, atBottom: boolean) {
   return {
     type: 'quantitative' as const,
     title: null,
@@ -17,7 +17,7 @@ export function secondsAxis(run: Pick<OneRun, 'duration_s'>, atBottom: boolean) 
 export const WINDOW_MARK = { name: 'while the fault lasts', shape: 'square', fill: '$window' };
 
 /** Shades the time of the fault. If the fault was never lifted, the shade ends with the run. */
-export function faultWindowLayer({ window }: OneRun, x: object): Layer {
+export function faultWindowLayer({ window }: RunDetails, x: object): Layer {
   return {
     data: { values: window ? [{ from: round(window.from_s), to: round(window.to_s) }] : [] },
     mark: { type: 'rect', color: WINDOW_MARK.fill },
@@ -30,7 +30,7 @@ const CHAR_WIDTH_PX = 4.9;
 const PLOT_WIDTH_PX = 235;
 
 /** Draws a bar for the fault, and a bar for each leader. If a bar is too short for the name of its node, the name is left out. */
-export function eventBars(run: OneRun): Plot[] {
+export function eventBars(run: RunDetails): Plot[] {
   const { window, duration_s, target_node } = run;
   const leaders = leadersIn(run);
   const bars = [
@@ -76,11 +76,11 @@ export function eventBars(run: OneRun): Plot[] {
 }
 
 /** Returns the leaders of a run in order. Each led from its `time_s` until the next began. A mark without a node means no leader. */
-export function leadersIn({ marks, duration_s }: OneRun): Mark[] {
+export function leadersIn({ marks, duration_s }: RunDetails): Mark[] {
   const changes = marks.filter(({ event }) => event === 'leader_changed');
   const beforeStart = changes.findLast(({ time_s }) => time_s <= 0);
   // the first leader may have been recorded shortly after the workload began
-  const afterStart = changes.find(({ time_s: s, node }) => node && s > 0 && s * 1000 <= FIRST_LEADER_MS);
+  const afterStart = changes.find(({ time_s: s, node }) => node && s > 0 && s * 1000 <= LEADER_DETECTION_MS);
   const first = beforeStart?.node ? beforeStart : (afterStart ?? beforeStart);
   const later = changes.filter((one) => one !== first && one.time_s > 0 && one.time_s <= duration_s);
   return [...(first ? [{ ...first, time_s: 0 }] : []), ...later];

@@ -1,18 +1,18 @@
-import { capital } from '../../common/capital.js';
+import { capitalize } from '../../common/capital.js';
 import { bytes, number } from '../../common/quantities.js';
 import type { Estimate, Ratio } from '../../results/core/interval.js';
 import { repeats2022 } from '../../results/core/setting.js';
-import { kaplanMeier, type Waited, type Waits } from '../../results/core/waits.js';
+import { kaplanMeier, type Wait, type Waits } from '../../results/core/waits.js';
 import type { Configuration } from '../../results/derived/configurations.js';
 import type { Latencies } from '../../results/derived/latency-distributions.js';
-import type { Loss } from '../../results/derived/losses.js';
+import type { LeaderLoss } from '../../results/derived/losses.js';
 import type { Evidence } from '../../results/runs/evidence.js';
-import { describeEvidence, EVIDENCE_METRICS, evidenceValue } from '../../vocabulary/evidence.js';
+import { describeEvidence, EVIDENCE_METRICS, formatEvidenceValue } from '../../vocabulary/evidence.js';
 import { faultDescription, NO_FAULT } from '../../vocabulary/faults.js';
 
-export { capital, number };
+export { capitalize, number };
 
-export function listed(...words: (string | number | false | null | undefined)[]): string {
+export function commaList(...words: (string | number | false | null | undefined)[]): string {
   return words.filter(Boolean).join(', ');
 }
 
@@ -71,7 +71,7 @@ export function faultOnRole(target: FaultOnRole): string {
 /** Returns a role with its fault: `Leader: crash` or `Follower: CPU limit, 0.05 CPU`. */
 export function roleAndFaultWords(target: FaultOnRole): string {
   if (target.fault === NO_FAULT || target.fault === 'unknown') return faultWords(target.fault);
-  return `${capital(target.target_role)}: ${listed(uncapitalize(faultVariantWords(target)), severityWords(target))}`;
+  return `${capitalize(target.target_role)}: ${commaList(uncapitalize(faultVariantWords(target)), severityWords(target))}`;
 }
 
 export const LATENCY_LABELS = { mean_ms: 'mean latency', p99_ms: '99th percentile' } as const;
@@ -106,7 +106,7 @@ export function p99Words(points: Latencies['points']): string {
  */
 export function severityWords({ fault, severity, severity_unit: unit }: FaultSeverity): string {
   if (severity === null || unit === null || faultDescription(fault)?.unit === null) return '';
-  if (severity === faultDescription(fault)?.control) return 'control';
+  if (severity === faultDescription(fault)?.controlSeverity) return 'control';
   const amount = severity.toLocaleString('en-US', { maximumSignificantDigits: 15 });
   if (unit.startsWith('burners')) return `${amount} CPU ${severity === 1 ? 'hog' : 'hogs'}`;
   if (unit === 'bytes_per_s') return `${bytes(severity)}/s`;
@@ -126,12 +126,12 @@ export function percent(share: number): string {
 }
 
 /** The footnote mark for a ratio whose runs could not be paired by block. `UNPAIRED_EXPLANATION` is the footnote. */
-export const UNPAIRED = '†';
-export const UNPAIRED_WORDS =
+export const UNPAIRED_MARK = '†';
+export const UNPAIRED_EXPLANATION =
   'a ratio of the means over all runs, used if too few of the compared runs were in the same block';
 
-export function methodMark(ratio: { method?: Ratio['method'] } | null): string {
-  return ratio?.method === 'unpaired means' ? UNPAIRED : '';
+export function unpairedMark(ratio: { method?: Ratio['method'] } | null): string {
+  return ratio?.method === 'unpaired means' ? UNPAIRED_MARK : '';
 }
 
 /** Rounds to `digits` significant digits, so that floating-point error does not change a committed spec. */
@@ -152,7 +152,7 @@ export function uncapitalize(words: string): string {
 /** Describes a measurement with its threshold: `raft1: packets dropped: 12 packets (the fault is confirmed by at least 5 packets)`. */
 export function evidenceWords(evidence: Evidence): string {
   const { confirms = 'at least', unit } = EVIDENCE_METRICS[evidence.metric];
-  const threshold = evidenceValue(evidence.metric, evidence.threshold);
+  const threshold = formatEvidenceValue(evidence.metric, evidence.threshold);
   const condition = unit === 'flag' ? threshold : unit === 'code' ? 'any code' : `${confirms} ${threshold}`;
   return `${describeEvidence(evidence)} (the fault is confirmed by ${condition})`;
 }
@@ -174,7 +174,7 @@ export function waitWords({ waits, humps }: Waits, unit = ' s'): string {
 }
 
 /** Returns the median wait: `5.4 s`, or `≥ 10.5 s` if most waits were cut short. */
-export function typicalWait(waits: readonly Waited[]): string {
+export function medianWaitWords(waits: readonly Wait[]): string {
   // floating-point error can put a share of one half slightly below 0.5
   const median = kaplanMeier(waits).find(({ share }) => share > 0.5 - 1e-9);
   if (median) return secondsRange([median.time]);
@@ -182,8 +182,8 @@ export function typicalWait(waits: readonly Waited[]): string {
 }
 
 /** Returns the median time from a leader loss until writes, or reads, succeeded again. */
-export function outageWords({ recovered }: Loss, kind: 'read' | 'write' = 'write'): string {
-  return typicalWait(recovered.map(({ read, served }) => (kind === 'read' ? read : served)));
+export function outageWords({ recovered }: LeaderLoss, kind: 'read' | 'write' = 'write'): string {
+  return medianWaitWords(recovered.map(({ read, served }) => (kind === 'read' ? read : served)));
 }
 
 /** Returns `5.2 to 15.6 s`, or `5.2 s` if the shortest and the longest time round to the same number. */

@@ -5,7 +5,7 @@ export function byId<E extends HTMLElement>(id: string): E {
 }
 
 /** Strings in `children` become text, never HTML. */
-export function make<T extends keyof HTMLElementTagNameMap>(
+export function element<T extends keyof HTMLElementTagNameMap>(
   tag: T,
   properties: Partial<HTMLElementTagNameMap[T]> = {},
   ...children: readonly (Node | string)[]
@@ -16,11 +16,11 @@ export function make<T extends keyof HTMLElementTagNameMap>(
 }
 
 export function button(textContent: string, onclick: () => void): HTMLButtonElement {
-  return make('button', { type: 'button', textContent, onclick });
+  return element('button', { type: 'button', textContent, onclick });
 }
 
-export function save(name: string, content: BlobPart): void {
+export function downloadFile(name: string, content: BlobPart): void {
   const href = URL.createObjectURL(new Blob([content]));
-  make('a', { href, download: name }).click();
+  element('a', { href, download: name }).click();
   setTimeout(() => URL.revokeObjectURL(href), 10_000);
 }

@@ -8,7 +8,7 @@ const tooltips = new Handler();
 const font = "Inter, 'Helvetica Neue', Arial, sans-serif";
 
 /** Draws a Vega-Lite spec into `container`. All marks except text show their data in a tooltip. */
-export async function draw(container: HTMLElement, spec: TopLevelSpec): Promise<View> {
+export async function drawSpec(container: HTMLElement, spec: TopLevelSpec): Promise<View> {
   const { config = {} } = spec;
   const mark = { ...config.mark, tooltip: { content: 'data' } as const };
   const pageSpec = { ...spec, config: { ...config, font, mark, text: { ...config.text, tooltip: null } } };

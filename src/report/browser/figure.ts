@@ -1,23 +1,23 @@
 import { read } from 'vega';
 import type { PageFigure } from '../page-figure.js';
 import { type Tabular, toTabular } from '../tabular.js';
-import { button, make, save } from './dom.js';
-import { draw } from './draw.js';
-import { table } from './table.js';
+import { button, downloadFile, element } from './dom.js';
+import { drawSpec } from './draw.js';
+import { dataTable } from './table.js';
 
 export async function showFigure(container: HTMLElement, figure: PageFigure): Promise<void> {
   const { name, title, question, caption, spec, rows } = figure;
-  const drawing = make('div', { className: 'drawing' });
-  const details = make('details', {}, make('summary', { textContent: 'Data' }));
+  const drawing = element('div', { className: 'drawing' });
+  const details = element('details', {}, element('summary', { textContent: 'Data' }));
   container.replaceChildren(
-    make('h3', { textContent: title }),
-    make('p', { textContent: question }),
-    make('figure', {}, drawing, make('figcaption', { textContent: caption })),
+    element('h3', { textContent: title }),
+    element('p', { textContent: question }),
+    element('figure', {}, drawing, element('figcaption', { textContent: caption })),
     details,
   );
-  const view = await draw(drawing, { ...spec, description: title });
-  const svgButton = button('SVG', async () => save(`${name}.svg`, await view.toSVG()));
-  const showData = () => details.append(svgButton, table(name, rows ?? tableOfSpec(spec)));
+  const view = await drawSpec(drawing, { ...spec, description: title });
+  const svgButton = button('SVG', async () => downloadFile(`${name}.svg`, await view.toSVG()));
+  const showData = () => details.append(svgButton, dataTable(name, rows ?? tableOfSpec(spec)));
   details.addEventListener('toggle', showData, { once: true });
 }
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { table } from './table.js';
+import { dataTable } from './table.js';
 
 /** As much of a DOM element as the search of a table uses. */
 class FakeElement {
@@ -34,7 +34,7 @@ function search(rows: unknown[][], query: string): string[][] {
   const elements: FakeElement[] = [];
   const createElement = (tag: string) => elements[elements.push(new FakeElement(tag)) - 1];
   Object.assign(globalThis, { document: { createElement } });
-  table('test', { names: ['a', 'b'], rows });
+  dataTable('test', { names: ['a', 'b'], rows });
   const input = elements.find(({ tag }) => tag === 'input')!;
   input.value = query;
   input.oninput();

@@ -1,6 +1,6 @@
 import { csvLine } from '../../common/csv.js';
 import type { Tabular } from '../tabular.js';
-import { button, make, save } from './dom.js';
+import { button, downloadFile, element } from './dom.js';
 
 /** Longer tables get a search field. */
 const MAX_ROWS_WITHOUT_SEARCH = 20;
@@ -9,11 +9,11 @@ const MAX_ROWS_WITHOUT_SEARCH = 20;
  * Creates a table that can be sorted, searched and downloaded as CSV. By default, the download has the rows of the table. A caller that
  * shows only the first rows of its data passes `toCsv` to supply all of them.
  */
-export function table(name: string, { names, rows }: Tabular, toCsv = tableToCsv): HTMLElement {
-  const tableRows = rows.map((row) => make('tr', {}, ...row.map(cellElement)));
-  const body = make('tbody', {}, ...tableRows);
+export function dataTable(name: string, { names, rows }: Tabular, toCsv = tableToCsv): HTMLElement {
+  const tableRows = rows.map((row) => element('tr', {}, ...row.map(cellElement)));
+  const body = element('tbody', {}, ...tableRows);
   const sortButtons = names.map((title, column) => button(title, () => sort(column)));
-  const headings = sortButtons.map((sortButton) => make('th', {}, sortButton));
+  const headings = sortButtons.map((sortButton) => element('th', {}, sortButton));
   const sort = (column: number) => {
     const order = headings[column]!.ariaSort === 'ascending' ? 'descending' : 'ascending';
     for (const [i, heading] of headings.entries()) heading.ariaSort = i === column ? order : null;
@@ -21,7 +21,7 @@ export function table(name: string, { names, rows }: Tabular, toCsv = tableToCsv
     const text = (tr: HTMLTableRowElement) => tr.cells[column]!.textContent!;
     body.append(...tableRows.toSorted((a, b) => sign * compareCells(text(a), text(b))));
   };
-  const count = make('output');
+  const count = element('output');
   const filterRows = () => {
     const words = search.value.toLowerCase().split(/\s+/);
     for (const tr of tableRows) {
@@ -31,14 +31,18 @@ export function table(name: string, { names, rows }: Tabular, toCsv = tableToCsv
     }
     count.value = `${tableRows.filter((tr) => !tr.hidden).length} of ${tableRows.length} rows`;
   };
-  const search = make('input', { type: 'search', placeholder: 'Find words in a row', oninput: filterRows });
+  const search = element('input', {
+    type: 'search',
+    placeholder: 'Find words in a row',
+    oninput: filterRows,
+  });
   search.ariaLabel = search.placeholder;
-  const download = button('CSV', async () => save(`${name}.csv`, await toCsv({ names, rows })));
-  const tools = make('p', { className: 'tools' }, download);
+  const download = button('CSV', async () => downloadFile(`${name}.csv`, await toCsv({ names, rows })));
+  const tools = element('p', { className: 'tools' }, download);
   if (rows.length > MAX_ROWS_WITHOUT_SEARCH) tools.prepend(search, count);
-  const head = make('thead', {}, make('tr', {}, ...headings));
-  const scroll = make('div', { className: 'scroll', tabIndex: 0 }, make('table', {}, head, body));
-  return make('div', {}, tools, scroll);
+  const head = element('thead', {}, element('tr', {}, ...headings));
+  const scroll = element('div', { className: 'scroll', tabIndex: 0 }, element('table', {}, head, body));
+  return element('div', {}, tools, scroll);
 }
 
 async function tableToCsv({ names, rows }: Tabular): Promise<BlobPart> {
@@ -50,9 +54,9 @@ const INTEGER_FORMAT = new Intl.NumberFormat('en-US');
 const FRACTION_FORMAT = new Intl.NumberFormat('en-US', { maximumSignificantDigits: 6 });
 
 function cellElement(value: unknown): HTMLTableCellElement {
-  if (typeof value !== 'number') return make('td', { textContent: String(value ?? '') });
+  if (typeof value !== 'number') return element('td', { textContent: String(value ?? '') });
   const format = Number.isInteger(value) ? INTEGER_FORMAT : FRACTION_FORMAT;
-  return make('td', { className: 'n', textContent: format.format(value) });
+  return element('td', { className: 'n', textContent: format.format(value) });
 }
 
 /** Compares the texts of two cells. Numbers are compared by value, even inside of a word: w9 comes before w10, and 0.02 before 0.1. */

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { groupBy } from '../../common/group.js';
-import { randomFrom, shuffled } from '../../common/random.js';
-import { normals } from '../../testing/normals.js';
+import { createRandom, shuffled } from '../../common/random.js';
+import { drawNormals } from '../../testing/normals.js';
 import { fitBlocks, type Observation } from './block-model.js';
 
 const observation = (
@@ -64,7 +64,7 @@ test('a trend is the common factor of all steps', () => {
 });
 
 test('93 to 97 of 100 intervals of a trend contain the truth', () => {
-  const random = randomFrom(9);
+  const random = createRandom(9);
   const rounds = 1500;
   let held = 0;
   for (let i = 0; i < rounds; i++) {
@@ -86,14 +86,14 @@ test('the model corrects for other programs if there are enough runs', () => {
 });
 
 test('a run alone in its block changes nothing', () => {
-  const runs = simulated(randomFrom(5), 4, { a: 1.5, b: 1 });
+  const runs = simulated(createRandom(5), 4, { a: 1.5, b: 1 });
   const more = [...runs, observation('a', 77, 1000), observation('c', 78, 1)];
   const [among, alone] = [fitBlocks(more).ratio('a', 'b'), fitBlocks(runs).ratio('a', 'b')];
   assert.ok(Math.abs(among.low! - alone.low!) < 1e-9 && Math.abs(among.high! - alone.high!) < 1e-9);
 });
 
 test('a test against a bound is at 5 % where the 95 % interval ends', () => {
-  const runs = simulated(randomFrom(7), 4, { a: 1.5, b: 1, c: 1 });
+  const runs = simulated(createRandom(7), 4, { a: 1.5, b: 1, c: 1 });
   const model = fitBlocks(runs);
   const { low, high } = model.ratio('a', 'b');
   assert.ok(Math.abs(model.test('a', 'b', low!)! - 0.05) < 1e-6);
@@ -119,7 +119,7 @@ const apart = (a: Iterable<number>, b: Iterable<number>) =>
   );
 
 test('without common blocks, 93 to 97 of 100 intervals contain the truth, and the test agrees with them', () => {
-  const random = randomFrom(1);
+  const random = createRandom(1);
   for (const [n, above, below] of [
     [3, 0.03, 0.03],
     [5, 0.1, 0.02],
@@ -127,7 +127,9 @@ test('without common blocks, 93 to 97 of 100 intervals contain the truth, and th
   ] as const) {
     let held = 0;
     for (let i = 0; i < 1500; i++) {
-      const model = fitBlocks(apart(normals(random, n, 0.4, 0.4 * above), normals(random, n, 1, below)));
+      const model = fitBlocks(
+        apart(drawNormals(random, n, 0.4, 0.4 * above), drawNormals(random, n, 1, below)),
+      );
       const { low, high } = model.ratio('a', 'b');
       held += low! <= 0.4 && high! >= 0.4 ? 1 : 0;
       if (i === 0) assert.ok(Math.abs(model.test('a', 'b', low!)! - 0.05) < 1e-6);
@@ -143,9 +145,9 @@ test('without common blocks, 93 to 97 of 100 intervals contain the truth, and th
 });
 
 test('the test agrees with a permutation test', () => {
-  const runs = simulated(randomFrom(3), 8, { a: 1.25, b: 1 });
+  const runs = simulated(createRandom(3), 8, { a: 1.25, b: 1 });
   const chance = fitBlocks(runs).test('a', 'b', 1)!;
-  const random = randomFrom(11);
+  const random = createRandom(11);
   const observed = fitBlocks(runs).ratio('a', 'b').value;
   const rounds = 1000;
   let beyond = 0;
@@ -173,7 +175,7 @@ test('if every block has the same order, a drift looks like an effect', () => {
 
 /** The number of intervals in 100 that contain the truth. */
 function coverage(blocks: number, inShuffledOrder: boolean): number {
-  const random = randomFrom(blocks);
+  const random = createRandom(blocks);
   const rounds = 1500;
   let held = 0;
   for (let i = 0; i < rounds; i++) {
@@ -195,11 +197,11 @@ function simulated(
   inShuffledOrder = true,
 ): Observation[] {
   return Array.from({ length: blocks }, (_, block) => {
-    const [drift, slope] = [normals(random, 1, 0, 0.2)[0]!, normals(random, 1, 0.2, 0.2)[0]!];
+    const [drift, slope] = [drawNormals(random, 1, 0, 0.2)[0]!, drawNormals(random, 1, 0.2, 0.2)[0]!];
     const order = inShuffledOrder ? shuffled(Object.keys(truth), random) : Object.keys(truth);
     let walked = 0;
     return order.map((configuration, position) => {
-      const [scatter, step] = normals(random, 2, 0, 1);
+      const [scatter, step] = drawNormals(random, 2, 0, 1);
       walked += 0.03 * step!;
       const within = slope * (position / order.length) + walked;
       const others = 0.05 * random();

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { randomFrom } from '../../common/random.js';
-import { normals } from '../../testing/normals.js';
+import { createRandom } from '../../common/random.js';
+import { drawNormals } from '../../testing/normals.js';
 import { type CurvePoint, crossingOf } from './crossing.js';
 import { meanEstimate } from './interval.js';
 
@@ -30,11 +30,11 @@ test('a level that all or no severities reach has no crossing', () => {
 });
 
 test('the interval contains the true severity in about 95 of 100 campaigns', () => {
-  const random = randomFrom(7);
+  const random = createRandom(7);
   const truth = (severity: number) => 0.4 * Math.log10(severity); // reaches 0.5 at 10^1.25
   const held = Array.from({ length: 60 }, () => {
     const points = [1, 3, 10, 30, 100, 300].map((severity) =>
-      point(severity, ...normals(random, 5, truth(severity), 0.08)),
+      point(severity, ...drawNormals(random, 5, truth(severity), 0.08)),
     );
     const { low, high } = crossingOf(points, 0.5);
     return Number(low) <= 10 ** 1.25 && Number(high) >= 10 ** 1.25;

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { randomFrom } from '../../common/random.js';
-import { normals } from '../../testing/normals.js';
+import { createRandom } from '../../common/random.js';
+import { drawNormals } from '../../testing/normals.js';
 import { type Estimate, meanEstimate } from './interval.js';
 
 /** 97.5 % quantiles of Student's t by degrees of freedom, from a printed table. */
@@ -38,10 +38,10 @@ function assertCovers(percent: number, what: string): void {
   assert.ok(percent >= 93 && percent <= 97, `${what}: covers ${percent.toFixed(1)} %, not 93 to 97 %`);
 }
 
-const random = randomFrom(1);
-const normal = (n: number, mean: number, spread: number) => [...normals(random, n, mean, mean * spread)];
+const random = createRandom(1);
+const normal = (n: number, mean: number, spread: number) => [...drawNormals(random, n, mean, mean * spread)];
 const lognormal = (n: number, spread: number) =>
-  [...normals(random, n, -(spread ** 2) / 2, spread)].map((value) => Math.exp(value));
+  [...drawNormals(random, n, -(spread ** 2) / 2, spread)].map((value) => Math.exp(value));
 const exponential = (n: number) => Array.from({ length: n }, () => -Math.log(random()));
 
 test('95 % intervals of means contain the truth in 93 to 97 of 100 campaigns', () => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { randomFrom } from '../../common/random.js';
-import { normals } from '../../testing/normals.js';
+import { createRandom } from '../../common/random.js';
+import { drawNormals } from '../../testing/normals.js';
 import { fitBlocks } from './block-model.js';
 
 const ROUNDS = 4000;
@@ -12,11 +12,11 @@ const TRUTH = 0.4 * Math.exp(-0.3186 * Math.SQRT2 * SCATTER);
 
 for (const blocks of [3, 5, 6, 10, 20])
   test(`if one run in five measures 0, at least 90 of 100 intervals from ${blocks} blocks contain the truth`, () => {
-    const random = randomFrom(blocks);
+    const random = createRandom(blocks);
     let [held, known] = [0, 0];
     for (let i = 0; i < ROUNDS; i++) {
       const runs = Array.from({ length: blocks }, (_, block) => {
-        const [drift, a, b] = normals(random, 3, 0, 1) as unknown as [number, number, number];
+        const [drift, a, b] = drawNormals(random, 3, 0, 1) as unknown as [number, number, number];
         const machine = Math.exp(0.25 * drift);
         const fails = random() < FAILING;
         return [

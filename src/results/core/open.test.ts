@@ -6,7 +6,7 @@ import type { Row } from '../../dataset/schema.js';
 import { verify } from '../../sharing/verify/verify.js';
 import { ingestInto, madeUpDataset } from '../../testing/made-up-dataset.js';
 import { temporaryFolder, writeCapture } from '../../testing/made-up-runs.js';
-import { rejects } from '../../testing/rejects.js';
+import { assertUserError } from '../../testing/rejects.js';
 import { openDataset } from './open.js';
 
 test('whole numbers are numbers, nanoseconds are bigint, and queries take parameters', async (context) => {
@@ -74,7 +74,7 @@ test('a frame has the rows of a table or of a query, unless they are too many', 
   assert.ok(n > 10_000);
   assert.equal(all.shape[0], n);
   const endless = `select if(i > 1e6, error('read on'), i) from range(10000000) as t(i)`;
-  await rejects(dataset.query(endless, {}, 100), /too many rows.*100\n[\s\S]*group by/);
+  await assertUserError(dataset.query(endless, {}, 100), /too many rows.*100\n[\s\S]*group by/);
   const empty = await dataset.frame('select run_id, workers from runs where false');
   assert.deepEqual(empty.columns, ['run_id', 'workers']);
 });

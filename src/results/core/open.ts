@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { defineFormerResults, FORMER_RESULTS } from '../../compat/former-results.js';
 import { defineOldNames } from '../../compat/old-names.js';
 import { defineStored1 } from '../../compat/results-1.js';
-import { storedSql, TRANSLATED, translatedSql } from '../../compat/translated.js';
+import { storedSql, TRANSLATED_VERSION, translatedSql } from '../../compat/translated.js';
 import { createTable } from '../../dataset/append.js';
-import { ask, type Duck } from '../../dataset/duck.js';
-import { type Dataset, openTables, type Prepare } from '../../dataset/open.js';
+import { type Duck, runSql } from '../../dataset/duck.js';
+import { type BeforeQuery, type Dataset, openTables } from '../../dataset/open.js';
 import { defineTable } from '../../dataset/views.js';
 import { ESTIMATES, ESTIMATES_VERSION } from '../derived/estimates.js';
 import { makeEstimates } from '../derived/make-estimates.js';
@@ -27,7 +27,7 @@ export async function withDataset<T>(folder: string, use: (data: Dataset) => Pro
 }
 
 /** Defines every result as a view. Call the returned function before each query: it computes the table `estimates` if needed. */
-export async function defineResults(duck: Duck, folder: string, format: number): Promise<Prepare> {
+export async function defineResults(duck: Duck, folder: string, format: number): Promise<BeforeQuery> {
   const results: readonly Result[] = Object.values(RESULTS);
   for (const result of [...results, ...Object.values(FORMER_RESULTS)]) {
     const view = `stored_${result.name}`;
@@ -46,7 +46,7 @@ export async function defineResults(duck: Duck, folder: string, format: number):
     const { name, version, from, ofRuns } = result;
     const [stored, computed, translated] = [storedSql(result), rowsSql(result), translatedSql(result)];
     // translated rows count as current, because there are no requests to compute them from
-    const outdatedRows = `FROM stored_${name} WHERE definition NOT IN (${version}, ${TRANSLATED})`;
+    const outdatedRows = `FROM stored_${name} WHERE definition NOT IN (${version}, ${TRANSLATED_VERSION})`;
     const isCurrent = isStored(result) && (await isEmpty(duck, outdatedRows));
     // a result that only shows single runs may mix versions, so it is recomputed for each run that has requests
     if (isStored(result) && ofRuns && !(hasNewTables && isCurrent))
@@ -64,11 +64,11 @@ export async function defineResults(duck: Duck, folder: string, format: number):
 }
 
 async function isEmpty(duck: Duck, rows: string): Promise<boolean> {
-  return (await ask(duck, `${rows} LIMIT 1`)).length === 0;
+  return (await runSql(duck, `${rows} LIMIT 1`)).length === 0;
 }
 
 /** Missing or outdated estimates are not computed until a query names the table, because the computation takes long. */
-async function defineEstimates(duck: Duck, folder: string): Promise<Prepare> {
+async function defineEstimates(duck: Duck, folder: string): Promise<BeforeQuery> {
   await defineTable(duck, folder, ESTIMATES, 'stored_estimates');
   const currentRows = `FROM stored_estimates WHERE definition = ${ESTIMATES_VERSION}`;
   await duck.connection.run(`CREATE VIEW estimates AS ${currentRows}`);
@@ -87,7 +87,7 @@ async function defineEstimates(duck: Duck, folder: string): Promise<Prepare> {
 async function computeEstimates(duck: Duck): Promise<void> {
   const withoutBigints = (row: object) =>
     Object.fromEntries(Object.entries(row).map(([name, v]) => [name, typeof v === 'bigint' ? Number(v) : v]));
-  const query = async <R extends object>(sql: string) => (await ask(duck, sql)).map(withoutBigints) as R[];
+  const query = async <R extends object>(sql: string) => (await runSql(duck, sql)).map(withoutBigints) as R[];
   const rows = await makeEstimates({ query });
   await duck.connection.run('DROP VIEW estimates');
   await createTable(duck, ESTIMATES, ESTIMATES.name, rows);

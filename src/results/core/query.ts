@@ -11,7 +11,7 @@ export class MissingData extends Error {
 }
 
 /** Awaits a list. Returns an empty list in place of a `MissingData` error. */
-export async function orNone<T>(list: Promise<readonly T[]>): Promise<T[]> {
+export async function orEmpty<T>(list: Promise<readonly T[]>): Promise<T[]> {
   try {
     return [...(await list)];
   } catch (error) {

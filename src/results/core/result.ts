@@ -1,9 +1,9 @@
-import { type Column, integer, runId, type Table, varchar } from '../../dataset/schema.js';
+import { type Column, integer, runId, type TableDef, varchar } from '../../dataset/schema.js';
 
-export { amount, count, maybe } from '../../dataset/schema.js';
+export { amount, asOptional, count } from '../../dataset/schema.js';
 
 /** A table that is computed from the requests or samples of each run. A dataset that stores it can leave out the requests. */
-export interface Result extends Table {
+export interface Result extends TableDef {
   /** The version of `perRun`. Raise it with every change that gives other rows for the same requests. */
   readonly version: number;
   /**

@@ -5,7 +5,7 @@ import { ingestInto } from '../../testing/made-up-dataset.js';
 import { type MadeUpCapture, temporaryFolder, writeCapture } from '../../testing/made-up-runs.js';
 import { trials } from '../derived/trials.js';
 import { openDataset } from './open.js';
-import { mainSetting, ofOneDatabase } from './setting.js';
+import { keepOneDatabase, mainSetting } from './setting.js';
 
 /** A dataset with these runs. */
 async function madeOf(runs: readonly MadeUpCapture['run'][], context: TestContext) {
@@ -40,6 +40,6 @@ test('figures prefer dqlite, even if another database has more runs', async (t) 
 
 test('without dqlite, figures show one of the other databases', () => {
   const rows = (['postgres', 'etcd', 'postgres'] as const).map((database) => ({ database }));
-  assert.deepEqual(ofOneDatabase(rows), [{ database: 'etcd' }]);
-  assert.deepEqual(ofOneDatabase([]), []);
+  assert.deepEqual(keepOneDatabase(rows), [{ database: 'etcd' }]);
+  assert.deepEqual(keepOneDatabase([]), []);
 });

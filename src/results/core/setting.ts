@@ -2,7 +2,7 @@ import type { Row } from '../../dataset/schema.js';
 import { DATABASES } from '../../vocabulary/databases.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { DEFAULT_RUNTIME } from '../../vocabulary/runtimes.js';
-import { ASKED_IN_2022, CALIBRATION } from '../../vocabulary/workloads.js';
+import { CALIBRATION_SCENARIO, WORKLOADS_OF_2022 } from '../../vocabulary/workloads.js';
 import { cached, MissingData } from './query.js';
 
 /** SQL that picks one runtime, preferably the default one. Figures leave out the runs of all other runtimes. */
@@ -15,13 +15,13 @@ export const CONFIRMED = `(fault = '${NO_FAULT}' OR fault_confirmed OR (source =
 export const NOT_REPEATED = 'repeated IS NOT TRUE';
 
 /** SQL that excludes calibrations. These runs only measured the capacity, so that the load of other runs can be a share of it. */
-export const NOT_CALIBRATION = `scenario <> '${CALIBRATION}'`;
+export const NOT_CALIBRATION = `scenario <> '${CALIBRATION_SCENARIO}'`;
 
 /** SQL for whether figures use a run. */
 export const USABLE = `status = 'complete' AND ${NOT_REPEATED} AND runtime = ${RUNTIME} AND ${CONFIRMED} AND ${NOT_CALIBRATION}`;
 
 /** Two runs can be compared if these columns are equal. */
-export const COMPARABLE = [
+export const SETTING_COLUMNS = [
   'campaign',
   'source',
   'runtime',
@@ -35,10 +35,10 @@ export const COMPARABLE = [
 ] as const;
 
 /** What comparable runs have in common: their campaign, software, workload and options. */
-export type Setting = Pick<Row<'runs'>, (typeof COMPARABLE)[number]>;
+export type Setting = Pick<Row<'runs'>, (typeof SETTING_COLUMNS)[number]>;
 
 export function isComparable(a: Setting, b: Setting): boolean {
-  return COMPARABLE.every((name) => a[name] === b[name]);
+  return SETTING_COLUMNS.every((name) => a[name] === b[name]);
 }
 
 type WithDatabase = Partial<Pick<Setting, 'database'>>;
@@ -46,14 +46,14 @@ type WithDatabase = Partial<Pick<Setting, 'database'>>;
 const hasDatabase = ({ database }: WithDatabase, name: string | undefined) => (database ?? 'dqlite') === name;
 
 /** Keeps the rows of only one database, preferably dqlite. A baseline or an axis for several databases would mislead. */
-export function ofOneDatabase<T extends WithDatabase>(all: readonly T[]): T[] {
+export function keepOneDatabase<T extends WithDatabase>(all: readonly T[]): T[] {
   const database = Object.keys(DATABASES).find((name) => all.some((one) => hasDatabase(one, name)));
   return all.filter((one) => hasDatabase(one, database));
 }
 
 /** Whether these runs repeat the workload of 2022. Figures can then show the published values beside the measured values. */
 export function repeats2022(one: Pick<Setting, 'workload'> & WithDatabase): boolean {
-  return ASKED_IN_2022.includes(one.workload) && hasDatabase(one, 'dqlite');
+  return WORKLOADS_OF_2022.includes(one.workload) && hasDatabase(one, 'dqlite');
 }
 
 /**
@@ -61,14 +61,14 @@ export function repeats2022(one: Pick<Setting, 'workload'> & WithDatabase): bool
  * most configurations, then the one with the most runs.
  */
 export const mainSetting = cached(async (data): Promise<Setting> => {
-  const workloads2022 = ASKED_IN_2022.map((name) => `'${name}'`).join(', ');
+  const workloads2022 = WORKLOADS_OF_2022.map((name) => `'${name}'`).join(', ');
   const settings = await data.query<Setting>(
-    `SELECT ${COMPARABLE.join(', ')}
-     FROM runs WHERE ${USABLE} GROUP BY ${COMPARABLE.join(', ')}
+    `SELECT ${SETTING_COLUMNS.join(', ')}
+     FROM runs WHERE ${USABLE} GROUP BY ${SETTING_COLUMNS.join(', ')}
      ORDER BY workload IN (${workloads2022}) DESC, count(DISTINCT (scenario, severity, workers)) DESC, count(*) DESC,
        campaign DESC, debian_release DESC`,
   );
-  const [setting] = ofOneDatabase(settings);
+  const [setting] = keepOneDatabase(settings);
   if (!setting) throw new MissingData('no usable run');
   return setting;
 });

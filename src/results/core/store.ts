@@ -2,10 +2,10 @@ import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { appendRows, createTable } from '../../dataset/append.js';
 import { defineTables } from '../../dataset/define-tables.js';
-import { ask, type Duck, literal, openDuck } from '../../dataset/duck.js';
+import { type Duck, literal, openDuck, runSql } from '../../dataset/duck.js';
 import { FORMAT } from '../../dataset/format.js';
 import type { Dataset } from '../../dataset/open.js';
-import { EVERY_REQUEST } from '../../dataset/requests.js';
+import { ALL_REQUESTS_SQL } from '../../dataset/requests.js';
 import { writeTable } from '../../dataset/write-table.js';
 import { ESTIMATES } from '../derived/estimates.js';
 import { defineResults } from './open.js';
@@ -59,7 +59,7 @@ export async function makeResults(duck: Duck, folder: string): Promise<string[]>
   await defineTables(duck, folder, FORMAT);
   await connection.run('CREATE TABLE times AS FROM load_times');
   await connection.run('CREATE OR REPLACE VIEW load_times AS FROM times');
-  await connection.run(`CREATE OR REPLACE VIEW requests AS ${EVERY_REQUEST}`);
+  await connection.run(`CREATE OR REPLACE VIEW requests AS ${ALL_REQUESTS_SQL}`);
   // A join keeps one side in memory. DuckDB misjudges the size of views, and would keep the requests. With this optimizer disabled, it
   // keeps the right-hand side, which is the smaller one in all of our queries.
   await connection.run("SET disabled_optimizers = 'build_side_probe_side'");
@@ -71,7 +71,7 @@ export async function makeResults(duck: Duck, folder: string): Promise<string[]>
   };
   await compute('samples');
   // a batch ends with the run that fills it
-  const batches = await ask<{ runs: string[] }>(
+  const batches = await runSql<{ runs: string[] }>(
     duck,
     `SELECT list(run_id ORDER BY run_id) AS runs FROM (
        SELECT run_id, (sum(count(*)) OVER (ORDER BY run_id) - count(*)) // ${BATCH_REQUESTS} AS batch

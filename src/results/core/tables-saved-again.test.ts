@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { madeUpDataset } from '../../testing/made-up-dataset.js';
-import { rejects } from '../../testing/rejects.js';
+import { assertUserError } from '../../testing/rejects.js';
 import { openDataset } from './open.js';
 
 /** The formats in which other programs save a table. */
@@ -36,7 +36,7 @@ test('a table that another program saved again has the same rows', async (contex
     assert.deepEqual(await rows(), before, program);
   }
   writeFileSync(file, text.replace('run_id', '"run"'));
-  await rejects(rows(), /node_usage.csv, line 1: no column run_id/);
+  await assertUserError(rows(), /node_usage.csv, line 1: no column run_id/);
 });
 
 test('refuses what a spreadsheet added or rounded, and names the place', async (context) => {
@@ -51,15 +51,15 @@ test('refuses what a spreadsheet added or rounded, and names the place', async (
       writeFileSync(file, text);
     }
   };
-  await rejects(
+  await assertUserError(
     change('runs.csv', (text) => `${text}Total${','.repeat(text.split('\n')[0]!.split(',').length - 1)}\n`),
     /runs.csv, line \d+, column campaign: expected a value/,
   );
-  await rejects(
+  await assertUserError(
     change('runs.csv', (text) => text.replace(/\b\d{4}-\d\d-\d\dT[\d:.]+Z/, '01/05/2026 12:00')),
     /runs.csv, line \d+, column \w+_at: expected an instant .* received 01.05.2026 12:00/,
   );
-  await rejects(
+  await assertUserError(
     change('events.csv', (text) => text.replace(/\b1\d{18}\b/, '1.70000E+18')),
     /events.csv, line \d+, column \w+_ns: .* received 1.70000E\+18: a spreadsheet has changed/,
   );

@@ -1,6 +1,6 @@
 import { FORMER_RESULTS } from '../../compat/former-results.js';
 import { PACKED_REQUESTS, REQUESTS } from '../../dataset/requests.js';
-import { TABLES, type Table } from '../../dataset/schema.js';
+import { TABLES, type TableDef } from '../../dataset/schema.js';
 import { ESTIMATES } from '../derived/estimates.js';
 import { RESULTS } from '../index.js';
 import type { Result } from './result.js';
@@ -8,10 +8,10 @@ import type { Result } from './result.js';
 export const RESULT_TABLES: readonly Result[] = Object.values(RESULTS);
 
 /** The tables that a new dataset has. */
-export const TABLES_NOW: readonly Table[] = [...Object.values(TABLES), ESTIMATES, ...RESULT_TABLES];
+export const CURRENT_TABLES: readonly TableDef[] = [...Object.values(TABLES), ESTIMATES, ...RESULT_TABLES];
 
 /** The tables that a dataset may have. `FORMER_RESULTS` are in older datasets, and in every packed dataset. */
-export const ALL_TABLES: readonly Table[] = [...TABLES_NOW, ...Object.values(FORMER_RESULTS)];
+export const ALL_TABLES: readonly TableDef[] = [...CURRENT_TABLES, ...Object.values(FORMER_RESULTS)];
 /** The tables that SQL can query. `requests` is a view. */
-export const QUERY_TABLES: readonly Table[] = [REQUESTS, ...ALL_TABLES];
-export const PACKED_TABLES: readonly Table[] = [PACKED_REQUESTS, ...ALL_TABLES];
+export const QUERY_TABLES: readonly TableDef[] = [REQUESTS, ...ALL_TABLES];
+export const PACKED_TABLES: readonly TableDef[] = [PACKED_REQUESTS, ...ALL_TABLES];

@@ -1,5 +1,5 @@
 /** A waiting time in s. A censored wait was cut short, so its time is only a lower bound. */
-export interface Waited {
+export interface Wait {
   readonly time: number;
   readonly censored: boolean;
 }
@@ -13,7 +13,7 @@ const MAX_GAP_S = 2.5;
  * Describes how long clients waited in each trial of a configuration. Waits of similar length form groups (`humps`). If there are several
  * groups, the mean and the median may be far from every trial. Censored waits belong to no group. `steps` is the Kaplan-Meier curve.
  */
-export function waitsOf(waits: readonly Waited[]) {
+export function waitsOf(waits: readonly Wait[]) {
   const humps: { least: number; most: number; trials: number }[] = [];
   const times = waits.filter((one) => !one.censored).map(({ time }) => time);
   for (const time of times.sort((a, b) => a - b)) {
@@ -31,7 +31,7 @@ const Z_95 = 1.959964;
  * Estimates the share of waits that are over by each time (Kaplan and Meier 1958). Each share has its own 95 % interval, by Greenwood's
  * variance. The log(-log) scale keeps the interval between 0 and 1. Where the share is 1, `low` and `high` are null.
  */
-export function kaplanMeier(waits: readonly Waited[]) {
+export function kaplanMeier(waits: readonly Wait[]) {
   const endTimes = waits.filter((one) => !one.censored).map(({ time }) => time);
   const times = [...new Set(endTimes)].sort((a, b) => a - b);
   let [survival, greenwood] = [1, 0];
@@ -54,7 +54,7 @@ const MAX_LIFT_DELAY_S = 0.05;
  * @param endS when the wait ended; null if it never did
  * @param cutoffS when the fault was lifted or the run ended; null if neither is known
  */
-export function waitUntil(endS: number | null, cutoffS: number | null): Waited {
+export function waitUntil(endS: number | null, cutoffS: number | null): Wait {
   if (endS !== null && (cutoffS === null || endS < cutoffS - MAX_LIFT_DELAY_S))
     return { time: endS, censored: false };
   return { time: cutoffS ?? 0, censored: true };

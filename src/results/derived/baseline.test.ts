@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { openClient } from '../../testing/open-client.js';
+import { openClientDataset } from '../../testing/open-client.js';
 import { baselineOf } from './baseline.js';
 import { type Configuration, configurations } from './configurations.js';
 import { trials } from './trials.js';
 
-const groups = configurations(await trials(await openClient({ after })));
+const groups = configurations(await trials(await openClientDataset({ after })));
 
 const slow = (severity: number, target_role: 'leader' | 'follower' = 'follower'): Configuration => ({
   ...groups.find(({ scenario }) => scenario === 'disk-throttle-follower')!,

@@ -1,8 +1,8 @@
 import { faultDescription, NO_FAULT } from '../../vocabulary/faults.js';
-import { COMPARABLE } from '../core/setting.js';
+import { SETTING_COLUMNS } from '../core/setting.js';
 import type { Configuration } from './configurations.js';
 
-const SHARED_COLUMNS = COMPARABLE.filter((name) => name !== 'client_settings');
+const SHARED_COLUMNS = SETTING_COLUMNS.filter((name) => name !== 'client_settings');
 const FAULT_COLUMNS = ['scenario', 'fault', 'target_role', 'inject_at_s', 'lift_at_s'] as const;
 
 /** Returns `one` and all configurations that can be compared with `one`. Faults and client settings may differ. */
@@ -47,7 +47,7 @@ export function loadCurveKey(one: Configuration): string {
 
 /** Whether the fault is injected at a severity that does nothing, which shows the side effects of injecting it. */
 export function isControl({ fault, severity }: Pick<Configuration, 'fault' | 'severity'>): boolean {
-  return severity !== null && severity === faultDescription(fault)?.control;
+  return severity !== null && severity === faultDescription(fault)?.controlSeverity;
 }
 
 function clientSettingsKey({ client_settings }: Configuration): string {

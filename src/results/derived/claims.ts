@@ -1,4 +1,4 @@
-import { CLAIMS, type Part, type Selector } from '../../vocabulary/claims-2022.js';
+import { CLAIMS, type ClaimPart, type Selector } from '../../vocabulary/claims-2022.js';
 import { severityRank } from '../../vocabulary/faults.js';
 import { slopeWeights } from '../core/block-fit.js';
 import { holm } from '../core/holm.js';
@@ -7,7 +7,7 @@ import type { Queryable } from '../core/query.js';
 import { evidenceByRun } from '../runs/evidence.js';
 import { type Configuration, configurationsOrNone, usualWorkerCount } from './configurations.js';
 import { type EstimateRow, estimateOfRow } from './estimates.js';
-import { FAULT_WORKERS_2022, isPublishedAs, published } from './published.js';
+import { FAULT_WORKERS_2022, matchesPublished, published } from './published.js';
 
 /**
  * Finds the configurations of this dataset that the claims of 2022 compare. Each part of a claim is a bound on a ratio, and its
@@ -32,14 +32,14 @@ export async function measuredClaimParts(data: Queryable) {
     );
     if (severity === undefined) return matches[0];
     const rank = (one: Configuration) => severityRank(fault, one.severity);
-    const isPublished = (one: Configuration) => publishedValues.some((value) => isPublishedAs(one, value));
+    const isPublished = (one: Configuration) => publishedValues.some((value) => matchesPublished(one, value));
     const harder = matches.filter((one) => rank(one) > severityRank(fault, severity) && !isPublished(one));
     return matches.find((one) => one.severity === severity) ?? harder.sort((a, b) => rank(a) - rank(b))[0];
   };
   return CLAIMS.flatMap(({ claim, parts }) =>
     parts.flatMap((part) => {
-      const configurations = part.steps.flatMap((selector) => find(selector) ?? []);
-      if (configurations.length < part.steps.length || configurations.some(hasSharedCgroup)) return [];
+      const configurations = part.selectors.flatMap((selector) => find(selector) ?? []);
+      if (configurations.length < part.selectors.length || configurations.some(hasSharedCgroup)) return [];
       // one substitute may stand for both the numerator and the denominator, which leaves nothing to compare
       if (configurations[0] === configurations.at(-1)) return [];
       return [{ claim: `${claim} ${part.words}`, part, configurations }];
@@ -47,10 +47,10 @@ export async function measuredClaimParts(data: Queryable) {
   );
 }
 
-function publishedRatio({ steps, measure }: Part): number {
+function publishedRatio({ selectors, measure }: ClaimPart): number {
   const all = published();
-  const weights = slopeWeights([...steps.keys()]);
-  const logs = steps.map(({ fault, role, severity, workers = FAULT_WORKERS_2022 }, i) => {
+  const weights = slopeWeights([...selectors.keys()]);
+  const logs = selectors.map(({ fault, role, severity, workers = FAULT_WORKERS_2022 }, i) => {
     const { value } = all.find(
       (one) =>
         one.fault === fault &&
@@ -71,16 +71,16 @@ export async function claims(data: Queryable) {
   const claimResults = CLAIMS.map(({ claim, parts }) => ({
     claim,
     parts: parts.map((part) => {
-      const { words, is, bound, steps } = part;
+      const { words, is, bound, selectors } = part;
       const row = rows.find((one) => one.claim === `${claim} ${words}`);
       const configurations = (row && measuredParts.find((one) => one.part === part)?.configurations) ?? [];
       const substitutes = configurations.filter(
-        ({ severity }, i) => steps[i]!.severity !== undefined && severity !== steps[i]!.severity,
+        ({ severity }, i) => selectors[i]!.severity !== undefined && severity !== selectors[i]!.severity,
       );
       const ours = row ? estimateOfRow(row) : null;
       // The test proves nothing if a substitute may be what pushed the ratio above or below the bound. A harder fault lowers throughput and
       // raises latency. In the denominator, whose weight is negative, it moves the ratio the other way.
-      const weights = slopeWeights([...steps.keys()]);
+      const weights = slopeWeights([...selectors.keys()]);
       const faultSign = part.measure === 'reads_per_s' ? -1 : 1;
       const isBiased = (one: Configuration) =>
         ours !== null && faultSign * weights[configurations.indexOf(one)]! * (ours.value - bound) > 0;
@@ -95,7 +95,7 @@ export async function claims(data: Queryable) {
 /** `not tested`: a part of the claim has no runs like those of 2022, or too few of these runs confirmed the fault. */
 type Verdict = 'holds' | 'does not hold' | 'undecided' | 'not tested';
 
-interface PartResult extends Pick<Part, 'is' | 'bound'> {
+interface PartResult extends Pick<ClaimPart, 'is' | 'bound'> {
   /** Our ratio; null if the part was not tested. */
   ours: Ratio | null;
   /** The p-value of our ratio against the bound. Null if there are too few trials. */

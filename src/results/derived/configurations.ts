@@ -1,9 +1,9 @@
 import { groupBy } from '../../common/group.js';
 import { NO_FAULT, severityRank } from '../../vocabulary/faults.js';
 import { type Estimate, meanEstimate } from '../core/interval.js';
-import { cached, orNone, type Queryable } from '../core/query.js';
-import { COMPARABLE, CONFIRMED, isComparable, mainSetting, NOT_REPEATED } from '../core/setting.js';
-import { lengthOf, type Trial, trials } from './trials.js';
+import { cached, orEmpty, type Queryable } from '../core/query.js';
+import { CONFIRMED, isComparable, mainSetting, NOT_REPEATED, SETTING_COLUMNS } from '../core/setting.js';
+import { faultDurationS, type Trial, trials } from './trials.js';
 
 export type TrialMeasure = 'reads_per_s' | 'read_mean_ms' | 'steady_reads_per_s' | 'steady_read_mean_ms';
 
@@ -14,7 +14,14 @@ export interface Configuration extends Omit<Trial, 'run_id' | 'trial' | TrialMea
 }
 
 /** All trials of a configuration have equal values in these columns. */
-const KEY_COLUMNS = [...COMPARABLE, 'driver_role', 'fault', 'target_role', 'severity', 'workers'] as const;
+const KEY_COLUMNS = [
+  ...SETTING_COLUMNS,
+  'driver_role',
+  'fault',
+  'target_role',
+  'severity',
+  'workers',
+] as const;
 /** Trials with a fault must also have equal values in these columns. Trials without a fault may have different scenarios. */
 const FAULT_COLUMNS = ['scenario', 'inject_at_s', 'lift_at_s', 'faults'] as const;
 
@@ -32,7 +39,7 @@ export async function mainConfigurations(data: Queryable): Promise<Configuration
   const keyOf = (one: Configuration) => {
     const { scenario, workload, fault, target_role, severity, workers, lifted } = one;
     const name = fault === 'unknown' ? scenario : fault;
-    return [name, workload, target_role, severity, workers, lifted && lengthOf(one)].join('\n');
+    return [name, workload, target_role, severity, workers, lifted && faultDurationS(one)].join('\n');
   };
   const best = [...groupBy(all, keyOf).values()].map((same) =>
     same.reduce((a, b) => (unconfirmedShare(b) < unconfirmedShare(a) ? b : a)),
@@ -41,7 +48,7 @@ export async function mainConfigurations(data: Queryable): Promise<Configuration
 }
 
 export function configurationsOrNone(data: Queryable): Promise<Configuration[]> {
-  return orNone(mainConfigurations(data));
+  return orEmpty(mainConfigurations(data));
 }
 
 /**
@@ -53,15 +60,15 @@ export const confirmedConfigurations = cached(async (data) => {
     `SELECT ${[...KEY_COLUMNS, ...FAULT_COLUMNS].join(', ')}, count(*)::DOUBLE AS runs FROM runs
      WHERE status = 'complete' AND ${NOT_REPEATED} AND NOT ${CONFIRMED} GROUP BY ALL`,
   );
-  const counts = new Map(unconfirmed.map((one) => [nameOf(one), one.runs]));
+  const counts = new Map(unconfirmed.map((one) => [configurationKey(one), one.runs]));
   return configurations(await trials(data))
-    .map((one) => ({ ...one, missed: counts.get(nameOf(one)) ?? 0 }))
+    .map((one) => ({ ...one, missed: counts.get(configurationKey(one)) ?? 0 }))
     .filter((one) => one.trials.length > one.missed);
 });
 
 /** Groups trials by configuration. Sorts those without a fault first, and then by scenario, workers and severity. */
 export function configurations(all: readonly Trial[]): Configuration[] {
-  return [...groupBy(all, nameOf).values()]
+  return [...groupBy(all, configurationKey).values()]
     .map((group) => ({ ...group[0]!, trials: group, missed: 0 }))
     .sort(
       (a, b) =>
@@ -77,7 +84,7 @@ export function estimate(one: Configuration, measure: TrialMeasure): Estimate {
   return meanEstimate(one.trials.map((trial) => trial[measure]).filter((value) => value !== null));
 }
 
-export function nameOf(one: KeyFields): string {
+export function configurationKey(one: KeyFields): string {
   const faultColumns = one.fault === NO_FAULT ? [] : FAULT_COLUMNS;
   return [...KEY_COLUMNS, ...faultColumns].map((column) => one[column]).join('\n');
 }

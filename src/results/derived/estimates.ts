@@ -1,6 +1,6 @@
 import { csv } from '../../common/csv.js';
 import { groupBy } from '../../common/group.js';
-import { described, double, integer, type RowOf, type Table, varchar } from '../../dataset/schema.js';
+import { double, integer, legendOf, type RowOf, type TableDef, varchar } from '../../dataset/schema.js';
 import { METHODS, type Ratio } from '../core/interval.js';
 import { cached } from '../core/query.js';
 import { type Configuration, confirmedConfigurations } from './configurations.js';
@@ -31,7 +31,7 @@ export const ESTIMATES = {
     double('severity?', 'As in runs'),
     varchar('role', 'As target_role in runs'),
     varchar('kind', 'read or write', { oneOf: KINDS }),
-    varchar('measure', `${described(RATES)}. Shares of all requests: ${described(REQUEST_SHARES)}`, {
+    varchar('measure', `${legendOf(RATES)}. Shares of all requests: ${legendOf(REQUEST_SHARES)}`, {
       oneOf: Object.keys({ ...RATES, ...REQUEST_SHARES }),
     }),
     double('value?', 'The estimate; null for p99_ms if over 1 % of a trial’s requests did not succeed'),
@@ -47,7 +47,7 @@ export const ESTIMATES = {
     double('chance?', 'The p-value of the ratio against the bound of the claim'),
     integer('definition', 'Version of the rules that made the row', { minimum: 1 }),
   ],
-} as const satisfies Table;
+} as const satisfies TableDef;
 
 export type EstimateRow = RowOf<typeof ESTIMATES>;
 
@@ -99,7 +99,7 @@ export function ratioToItself({ trials }: Configuration): Ratio {
 }
 
 /** Returns the table rows behind these estimates as CSV. Figures offer this CSV, so that readers can trace every number. */
-export function csvOf(
+export function estimatesCsv(
   all: readonly Pick<Estimates, 'rows'>[],
   ...measures: Measure[]
 ): Record<string, string> {
@@ -109,7 +109,11 @@ export function csvOf(
 }
 
 /** Returns the estimates that are ratios to a baseline: the effects of faults, and of a higher load. */
-export const ratios = cached(async (data) => (await allEstimates(data)).filter(({ baseline }) => baseline));
+export const ratioEstimates = cached(async (data) =>
+  (await allEstimates(data)).filter(({ baseline }) => baseline),
+);
 
 /** Returns the estimates that are measured values, with and without faults. */
-export const values = cached(async (data) => (await allEstimates(data)).filter(({ baseline }) => !baseline));
+export const absoluteEstimates = cached(async (data) =>
+  (await allEstimates(data)).filter(({ baseline }) => !baseline),
+);

@@ -2,20 +2,20 @@ import { groupBy } from '../../common/group.js';
 import { releaseOf } from '../../vocabulary/databases.js';
 import { faultDescription, severityRank } from '../../vocabulary/faults.js';
 import { sumOf } from '../core/interval.js';
-import { COMPARABLE, ofOneDatabase, repeats2022 } from '../core/setting.js';
+import { keepOneDatabase, repeats2022, SETTING_COLUMNS } from '../core/setting.js';
 import { isControl } from './baseline.js';
 import type { Configuration } from './configurations.js';
-import { csvOf, type Estimates, type Measure } from './estimates.js';
-import { type Loss, takesLeader } from './losses.js';
-import { isPublishedAs, matchesFaultAndRole, type Published } from './published.js';
+import { type Estimates, estimatesCsv, type Measure } from './estimates.js';
+import { causesLeaderLoss, type LeaderLoss } from './losses.js';
+import { matchesFaultAndRole, matchesPublished, type PublishedValue } from './published.js';
 
 /** A fault at one severity on one role. If the fault took the leader away, `loss` has the outage, and `effects` is empty. */
 export interface FaultRow {
   configuration: Configuration;
   effects: readonly Estimates[];
-  loss: Loss | null;
+  loss: LeaderLoss | null;
   /** The value of 2022 for this fault, possibly at another severity. */
-  published: Published | null;
+  published: PublishedValue | null;
 }
 
 /**
@@ -27,13 +27,16 @@ export interface FaultRow {
  */
 export function hardestEffects(
   effects: readonly Estimates[],
-  losses: readonly Loss[],
+  losses: readonly LeaderLoss[],
   role: 'leader' | 'follower',
-  published: readonly Published[],
+  published: readonly PublishedValue[],
 ): FaultRow[] {
-  const measurements = ofOneDatabase<Estimates | Loss>([...effects, ...losses.filter(takesLeader)]);
+  const measurements = keepOneDatabase<Estimates | LeaderLoss>([
+    ...effects,
+    ...losses.filter(causesLeaderLoss),
+  ]);
   const all = [...groupBy(measurements, ({ trials }) => trials).values()].map((same): FaultRow => {
-    const [configuration] = same as [Estimates | Loss];
+    const [configuration] = same as [Estimates | LeaderLoss];
     const loss = 'recovered' in configuration ? configuration : null;
     return { configuration, effects: loss ? [] : (same as Estimates[]), loss, published: null };
   });
@@ -43,7 +46,7 @@ export function hardestEffects(
       sumOf(groups.get(keyOf(row))!.map(({ configuration }) => configuration.trials.length));
   };
   const settingTrials = trialCounter(({ configuration }) =>
-    [...COMPARABLE, 'workers' as const].map((name) => configuration[name]).join('\n'),
+    [...SETTING_COLUMNS, 'workers' as const].map((name) => configuration[name]).join('\n'),
   );
   const releaseTrials = trialCounter(({ configuration }) => releaseOf(configuration));
   const rankOf = ({ configuration: { fault, severity } }: FaultRow) => severityRank(fault, severity);
@@ -53,12 +56,12 @@ export function hardestEffects(
     (lifted && faultDescription(fault)?.liftedLabel) || fault;
   const rows = [...groupBy(roleRows, faultKindOf).values()].map((same): FaultRow => {
     const rowsLike2022 = same.filter(({ configuration }) => repeats2022(configuration));
-    const findPublished = (matches: typeof isPublishedAs) =>
+    const findPublished = (matches: typeof matchesPublished) =>
       published.find((value) => rowsLike2022.some(({ configuration }) => matches(configuration, value)));
-    const exactValue = findPublished(isPublishedAs);
+    const exactValue = findPublished(matchesPublished);
     const exactRow = rowsLike2022
       .toSorted((a, b) => settingTrials(b) - settingTrials(a))
-      .find(({ configuration }) => exactValue && isPublishedAs(configuration, exactValue));
+      .find(({ configuration }) => exactValue && matchesPublished(configuration, exactValue));
     const value = exactValue ?? findPublished(matchesFaultAndRole) ?? null;
     const [fallbackRow] = (value ? rowsLike2022 : same).toSorted(
       (a, b) =>
@@ -75,5 +78,5 @@ export function hardestEffects(
 
 export function effectsCsv(rows: readonly FaultRow[], ...measures: Measure[]): Record<string, string> {
   const effects = rows.flatMap((row) => row.effects);
-  return csvOf(effects, ...measures);
+  return estimatesCsv(effects, ...measures);
 }

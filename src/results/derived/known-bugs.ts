@@ -15,7 +15,7 @@ export const knownBugs = cached(async (data) => {
       (SELECT string_agg(detail, chr(10)) FROM events WHERE events.run_id = runs.run_id AND event = 'node_exited')) AS messages
     FROM runs WHERE status = 'complete' AND coalesce(database, 'dqlite') = 'dqlite' AND run_id IN (SELECT run_id FROM attempts)`);
   return KNOWN_BUGS.flatMap((bug) => {
-    const hasBug = ({ messages }: { messages: string }) => messages.includes(bug.sign);
+    const hasBug = ({ messages }: { messages: string }) => messages.includes(bug.symptom);
     const bugRuns = runs.filter((run) => run.scenario === bug.scenario && (run.had_fault || hasBug(run)));
     if (bugRuns.length === 0) return [];
     const counts = RELEASES.map((release) => {

@@ -2,7 +2,7 @@ import { groupBy } from '../../common/group.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { type Estimate, geometricEstimate } from '../core/interval.js';
 import { cached, MissingData, type Queryable } from '../core/query.js';
-import { ofOneDatabase } from '../core/setting.js';
+import { keepOneDatabase } from '../core/setting.js';
 import { CURVE_SHARES, NAMED_SHARES } from '../latencies.js';
 import { baselineOf } from './baseline.js';
 import {
@@ -12,8 +12,8 @@ import {
   inOneSession,
 } from './configurations.js';
 import { KINDS, type Kind } from './levels.js';
-import { takesLeader } from './losses.js';
-import { lengthOf, trials } from './trials.js';
+import { causesLeaderLoss } from './losses.js';
+import { faultDurationS, trials } from './trials.js';
 
 /** The latency of successful reads, or writes, during a fault or without one. */
 export interface Latencies extends Configuration {
@@ -58,14 +58,14 @@ export async function percentileFinder(data: Queryable, shares: readonly number[
  * send nothing while they wait, so hardly any request would show the outage.
  * @throws MissingData if no fault has a baseline
  */
-export const distributions = cached(async (data): Promise<Distribution[]> => {
+export const latencyDistributions = cached(async (data): Promise<Distribution[]> => {
   const pointsOf = await percentileFinder(data, CURVE_SHARES, 1);
   const all = await confirmedConfigurations(data);
   const candidates = all.flatMap((one): Distribution[] => {
     const { target_role: role } = one;
     const base = baselineOf(one, all);
     if (!base || (role !== 'leader' && role !== 'follower')) return [];
-    if (one.arrivals !== 'open' && takesLeader(one)) return [];
+    if (one.arrivals !== 'open' && causesLeaderLoss(one)) return [];
     return KINDS.flatMap((kind) => [
       { ...base, kind, role, points: pointsOf(base, kind) },
       { ...one, kind, role, points: pointsOf(one, kind) },
@@ -88,10 +88,10 @@ export async function loopPairs(data: Queryable): Promise<LoopPair[]> {
   const pointsOf = await percentileFinder(data, NAMED_SHARES, 0);
   const withLatency = (one: Configuration) =>
     KINDS.map((kind) => ({ ...one, kind, points: pointsOf(one, kind) }));
-  const faultTrials = ofOneDatabase(await trials(data)).filter(({ fault }) => fault !== NO_FAULT);
+  const faultTrials = keepOneDatabase(await trials(data)).filter(({ fault }) => fault !== NO_FAULT);
   const faults = groupBy(inOneSession(configurations(faultTrials)), (one) =>
     [
-      ...[one.fault, one.target_role, one.severity, lengthOf(one), one.workload, one.debian_release],
+      ...[one.fault, one.target_role, one.severity, faultDurationS(one), one.workload, one.debian_release],
       ...[one.node_address, one.node_settings, settingsWithoutArrivals(one)],
     ].join('\n'),
   );

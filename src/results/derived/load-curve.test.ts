@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { madeUpClient } from '../../testing/made-up-client.js';
 import { ingestInto } from '../../testing/made-up-dataset.js';
 import { temporaryFolder, writeCapture } from '../../testing/made-up-runs.js';
-import { openClient } from '../../testing/open-client.js';
+import { openClientDataset } from '../../testing/open-client.js';
 import { openDataset } from '../core/open.js';
 import { type LoadCurve, loadCurve } from './load-curve.js';
 
@@ -12,7 +12,7 @@ const loadsOf = ({ points }: LoadCurve) =>
   points.filter(({ kind }) => kind === 'read').map(({ load }) => load);
 
 test('loads are shares of the capacity if the cluster reached it', async (t) => {
-  const curve = await loadCurve(await openClient(t));
+  const curve = await loadCurve(await openClientDataset(t));
   assert.deepEqual([curve.served_all, curve.capacity_unsure], [false, null]);
   assert.ok(loadsOf(curve).every((load) => load.endsWith('%')));
   // each load asks for a multiple of the lowest, and the cluster serves up to 60 % of the capacity in full

@@ -1,12 +1,12 @@
 import { groupBy } from '../../common/group.js';
 import type { Row } from '../../dataset/schema.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
-import { CALIBRATION } from '../../vocabulary/workloads.js';
+import { CALIBRATION_SCENARIO } from '../../vocabulary/workloads.js';
 import { type Estimate, meanOf, sumOf } from '../core/interval.js';
 import { cached, MissingData, type Queryable } from '../core/query.js';
-import { NOT_REPEATED, ofOneDatabase, repeats2022 } from '../core/setting.js';
+import { keepOneDatabase, NOT_REPEATED, repeats2022 } from '../core/setting.js';
 import { loadCurveKey, lowestLoad } from './baseline.js';
-import { type Estimates, ratios, ratioToItself, values } from './estimates.js';
+import { absoluteEstimates, type Estimates, ratioEstimates, ratioToItself } from './estimates.js';
 
 export interface LoadPoint extends Estimates {
   /** The number of workers, or the offered rate, such as `60%` of the capacity or `439/s`. */
@@ -39,18 +39,18 @@ const rateLabel = (one: Estimates) => `${Math.round(offeredPerS(one))}/s`;
  * @throws MissingData if there are fewer than two loads
  */
 export const loadCurve = cached(async (data): Promise<LoadCurve> => {
-  const withoutFault = (await values(data)).filter(({ fault }) => fault === NO_FAULT);
+  const withoutFault = (await absoluteEstimates(data)).filter(({ fault }) => fault === NO_FAULT);
   const countLoads = (one: readonly Estimates[]) => new Set(one.map(loadLabel)).size;
   const curves = [...groupBy(withoutFault, loadCurveKey).values()].filter((one) => countLoads(one) >= 2);
   const rank = (one: readonly Estimates[]) => countLoads(one) + (repeats2022(one[0]!) ? 1000 : 0);
-  const [first] = ofOneDatabase(curves.sort((a, b) => rank(b) - rank(a)).map(([one]) => one!));
+  const [first] = keepOneDatabase(curves.sort((a, b) => rank(b) - rank(a)).map(([one]) => one!));
   if (!first)
     throw new MissingData('fewer than two loads without a fault: add the scenario capacity to the campaign');
   const best = curves.find(([one]) => one === first)!;
   const isServed = (same: readonly Estimates[]) =>
     sumOf(same.map(({ estimates }) => estimates.answered?.value ?? 0)) >= MIN_SHARE * offeredPerS(same[0]!);
   const served_all = first.arrivals === 'open' && [...groupBy(best, loadLabel).values()].every(isServed);
-  const loadRatios = await ratios(data);
+  const loadRatios = await ratioEstimates(data);
   const points = best.flatMap((one): LoadPoint[] => {
     const { answered: served } = one.estimates;
     if (!served?.value) return [];
@@ -73,7 +73,7 @@ export const loadCurve = cached(async (data): Promise<LoadCurve> => {
 async function capacityDoubt(data: Queryable, point: Estimates): Promise<string | null> {
   const doubts = await data.query<Pick<Row<'runs'>, (typeof CALIBRATION_COLUMNS)[number] | 'status_reason'>>(
     `SELECT ${CALIBRATION_COLUMNS.join(', ')}, status_reason FROM runs
-     WHERE scenario = '${CALIBRATION}' AND status = 'complete' AND ${NOT_REPEATED} AND status_reason IS NOT NULL
+     WHERE scenario = '${CALIBRATION_SCENARIO}' AND status = 'complete' AND ${NOT_REPEATED} AND status_reason IS NOT NULL
      ORDER BY other_cpu_fraction DESC, run_id`,
   );
   const doubt = doubts.find((one) => CALIBRATION_COLUMNS.every((name) => one[name] === point[name]));

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { openLoads } from '../../testing/open-client.js';
+import { openDatasetOfLoads } from '../../testing/open-client.js';
 import { openSynthetic } from '../../testing/synthetic-dataset.js';
-import { losses } from './losses.js';
+import { leaderLosses } from './losses.js';
 
 const run = { fault: 'pause', target_role: 'leader' } as const;
 // the leader is lost after 5 s, and nobody is answered for 2 s
 const outage = { fromS: 5, toS: 7 };
-const data = await openLoads(
+const data = await openDatasetOfLoads(
   { after },
   {
     partly: { outage, hanging: { fromS: 7, toS: 15 }, run: { ...run, scenario: 'partly' } },
@@ -23,7 +23,7 @@ const data = await openLoads(
     closed: { outage, arrivals: 'closed', run: { ...run, scenario: 'closed' } },
   },
 );
-const all = await losses(data);
+const all = await leaderLosses(data);
 
 /** The first success after the fault, in whole seconds, and when service was back. */
 const of = (name: string) => {
@@ -54,6 +54,6 @@ test('readers of the 2022 benchmark wait for the whole outage, even if a read su
     operations: 20_000,
     keep: ({ scenario }) => scenario === 'crash-leader',
   });
-  const recovered = (await losses(benchmark)).flatMap((one) => one.recovered);
+  const recovered = (await leaderLosses(benchmark)).flatMap((one) => one.recovered);
   assert.ok(recovered.length > 0 && recovered.every(({ served }) => served.time > 4 && !served.censored));
 });

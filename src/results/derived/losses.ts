@@ -1,31 +1,31 @@
 import { groupBy } from '../../common/group.js';
 import { faultDescription } from '../../vocabulary/faults.js';
 import { cached, MissingData } from '../core/query.js';
-import { type Waited, waitUntil } from '../core/waits.js';
-import { SERVED_SHARE } from '../recovery.js';
+import { type Wait, waitUntil } from '../core/waits.js';
+import { MIN_SERVED_SHARE } from '../recovery.js';
 import { type Configuration, configurations } from './configurations.js';
 import { trials } from './trials.js';
 
 /** How long a trial took to recover from the loss of its leader, in s from the fault. */
-export interface Recovered {
+export interface TrialRecovery {
   run: string;
   /** How long the leader still served requests after the fault, in s. 0 if the fault always takes the leader away. */
   lost_s: number;
-  newLeader: Waited;
+  newLeader: Wait;
   /**
    * Until writes succeeded again, or reads if no write was due after the fault. In older datasets, this wait and `read` both last until any
    * request succeeded again.
    */
-  served: Waited;
+  served: Wait;
   /** Until reads succeeded again. */
-  read: Waited;
+  read: Wait;
   /** Until 90 % of the requests succeeded within 1 s again. Null for a closed loop, which sends no requests while it waits. */
-  back: Waited | null;
+  back: Wait | null;
 }
 
 /** A configuration whose fault took the leader away, with the recovery of each trial. */
-export interface Loss extends Configuration {
-  recovered: Recovered[];
+export interface LeaderLoss extends Configuration {
+  recovered: TrialRecovery[];
 }
 
 /** Times of a run, in s from the fault. After `cutoff_s`, the lift may be what brings service back; see `CUTOFF_MARGIN_S`. */
@@ -40,7 +40,10 @@ const STABLE_S = 3;
 const CUTOFF_MARGIN_S = 1.5;
 
 /** Whether a fault always leaves the cluster without a leader. Throughput then mostly depends on how long the fault lasts. */
-export function takesLeader({ fault, target_role }: Pick<Configuration, 'fault' | 'target_role'>): boolean {
+export function causesLeaderLoss({
+  fault,
+  target_role,
+}: Pick<Configuration, 'fault' | 'target_role'>): boolean {
   return target_role === 'leader' && fault.split('+').some((kind) => faultDescription(kind)?.unavailable);
 }
 
@@ -59,7 +62,7 @@ function firstSuccessSql(kind: 'read' | 'write'): string {
  * The faults that took the leader away before the lift, in at least one trial.
  * @throws MissingData if there are none
  */
-export const losses = cached(async (data): Promise<Loss[]> => {
+export const leaderLosses = cached(async (data): Promise<LeaderLoss[]> => {
   // a node that shuts down cleanly hands over leadership before the fault is recorded, so `new_leader_s` is 0 if another node already led
   const rows = await data.query<RecoveryRow>(
     `WITH leaders AS (
@@ -89,20 +92,20 @@ export const losses = cached(async (data): Promise<Loss[]> => {
     `SELECT run_id, second - (fault_ns - start_ns) / 1e9 AS from_s
      FROM seconds JOIN load_times USING (run_id) JOIN recovery USING (run_id)
      WHERE from_s > -1 AND from_s + ${CUTOFF_MARGIN_S} <= least(lift_s, until_s)
-     GROUP BY ALL HAVING sum(within_1s) < ${SERVED_SHARE} * sum(offered) ORDER BY run_id, from_s`,
+     GROUP BY ALL HAVING sum(within_1s) < ${MIN_SERVED_SHARE} * sum(offered) ORDER BY run_id, from_s`,
   );
   const byRun = new Map(rows.map((row) => [row.run_id, row]));
   const degradedByRun = groupBy(degraded, ({ run_id }) => run_id);
-  const allLosses = configurations(await trials(data)).flatMap((one): Loss[] => {
+  const allLosses = configurations(await trials(data)).flatMap((one): LeaderLoss[] => {
     const trialRows = one.trials.flatMap(({ run_id }) => byRun.get(run_id) ?? []);
-    const isLeaderLost = takesLeader(one) || trialRows.some((row) => row.leader_lost_s !== null);
+    const isLeaderLost = causesLeaderLoss(one) || trialRows.some((row) => row.leader_lost_s !== null);
     if (!isLeaderLost || trialRows.length === 0) return [];
-    const recovered = trialRows.map((row): Recovered => {
+    const recovered = trialRows.map((row): TrialRecovery => {
       // after writing its keys, the 2022 benchmark sends nothing but reads, so reads stand in if no write was due after the fault
       const served = waitUntil(row.write_s ?? (row.has_writes ? null : row.read_s), row.ended_s);
       return {
         run: row.run_id,
-        lost_s: takesLeader(one) ? 0 : row.lost_s,
+        lost_s: causesLeaderLoss(one) ? 0 : row.lost_s,
         newLeader: waitUntil(row.new_leader_s, row.ended_s),
         served,
         read: waitUntil(row.read_s, row.ended_s),
@@ -119,11 +122,7 @@ export const losses = cached(async (data): Promise<Loss[]> => {
  * Returns when service was back, but never a time before `served`. Usually, this is `back_s` of the table `recovery`. If a later
  * disturbance moved `back_s`, the time is the end of the last degraded second before `STABLE_S` seconds of service.
  */
-function waitUntilBack(
-  row: RecoveryRow,
-  served: Waited,
-  degraded: readonly { from_s: number }[],
-): Waited | null {
+function waitUntilBack(row: RecoveryRow, served: Wait, degraded: readonly { from_s: number }[]): Wait | null {
   const { cutoff_s, back_s, degraded_s } = row;
   if (degraded_s === null) return null;
   let { time } = served;

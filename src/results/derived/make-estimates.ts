@@ -5,7 +5,12 @@ import type { Queryable } from '../core/query.js';
 import { isComparable } from '../core/setting.js';
 import { baselineOf, comparableWith, lowestLoad } from './baseline.js';
 import { measuredClaimParts } from './claims.js';
-import { type Configuration, confirmedConfigurations, inOneSession, nameOf } from './configurations.js';
+import {
+  type Configuration,
+  configurationKey,
+  confirmedConfigurations,
+  inOneSession,
+} from './configurations.js';
 import { ESTIMATES_VERSION, type EstimateRow, type Measure, RATES, type Rate } from './estimates.js';
 import {
   KINDS,
@@ -15,7 +20,7 @@ import {
   type ServiceLevel,
   serviceLevelFinder,
 } from './levels.js';
-import { takesLeader } from './losses.js';
+import { causesLeaderLoss } from './losses.js';
 import { RATE_OF_2022 } from './published.js';
 
 /**
@@ -33,8 +38,8 @@ export async function makeEstimates(data: Queryable, confidence = 0.95): Promise
   const levelsOf = await serviceLevelFinder(data);
   const sharesOf = await outcomeShareFinder(data);
   const modelOf = modelFinder(all, levelsOf);
-  const names = new Map(all.map((one) => [nameOf(one), one.trials[0]!.run_id]));
-  const ratesOf = (one: Configuration) => (takesLeader(one) ? [] : (Object.keys(RATES) as Rate[]));
+  const names = new Map(all.map((one) => [configurationKey(one), one.trials[0]!.run_id]));
+  const ratesOf = (one: Configuration) => (causesLeaderLoss(one) ? [] : (Object.keys(RATES) as Rate[]));
   const valuesOf = (one: Configuration, kind: Kind, rate: Rate, window?: Configuration) =>
     one.trials.flatMap((trial) => levelsOf(trial, kind, window).map((row) => rateValue(rate, one, row)));
 
@@ -50,11 +55,11 @@ export async function makeEstimates(data: Queryable, confidence = 0.95): Promise
     const without = base && meanOverRuns(measure, valuesOf(base, kind, measure as Rate, one));
     return [
       {
-        configuration: names.get(nameOf(one))!,
+        configuration: names.get(configurationKey(one))!,
         ...{ fault: one.fault, severity: one.severity, role: one.target_role, kind, measure },
         ...{ value: round(estimate?.value), low: round(estimate?.low), high: round(estimate?.high) },
         trials: estimate?.trials ?? one.trials.length,
-        baseline: base ? names.get(nameOf(base))! : null,
+        baseline: base ? names.get(configurationKey(base))! : null,
         without: round(without?.value),
         method: estimate?.method ?? null,
         ...{ claim: null, chance: null, definition: ESTIMATES_VERSION },
@@ -85,7 +90,8 @@ export async function makeEstimates(data: Queryable, confidence = 0.95): Promise
     return KINDS.flatMap((kind) =>
       ratesOf(one).flatMap((rate) => {
         const model = modelOf(one, base, kind, rate);
-        const ratio = model === null ? null : model?.ratio(nameOf(one), nameOf(base), confidence);
+        const ratio =
+          model === null ? null : model?.ratio(configurationKey(one), configurationKey(base), confidence);
         return estimateRows(one, kind, rate, ratio, base);
       }),
     );
@@ -94,11 +100,14 @@ export async function makeEstimates(data: Queryable, confidence = 0.95): Promise
     const [to, of] = [configurations[0]!, configurations.at(-1)!];
     const rate = RATE_OF_2022[part.measure];
     const model = modelOf(of, to, 'read', rate);
-    const keys = configurations.map(nameOf);
+    const keys = configurations.map(configurationKey);
     const [ratio, pValue] =
       keys.length > 2
         ? [model?.trend(keys), model?.testTrend(keys, part.bound)]
-        : [model?.ratio(nameOf(of), nameOf(to), confidence), model?.test(nameOf(of), nameOf(to), part.bound)];
+        : [
+            model?.ratio(configurationKey(of), configurationKey(to), confidence),
+            model?.test(configurationKey(of), configurationKey(to), part.bound),
+          ];
     return estimateRows(of, 'read', rate, ratio, to).map((row) => ({ ...row, claim, chance: round(pValue) }));
   });
   return [...values, ...ratios, ...claimRows];
@@ -162,7 +171,11 @@ function modelFinder(
     const measured = included.flatMap((other) =>
       other.trials.flatMap((trial) =>
         levelsOf(trial, kind, one).map((row) => ({
-          ...{ configuration: nameOf(other), block: trial.in_block, value: rateValue(rate, other, row) },
+          ...{
+            configuration: configurationKey(other),
+            block: trial.in_block,
+            value: rateValue(rate, other, row),
+          },
           otherCpu: usesCpu(other.fault) ? null : trial.other_cpu_fraction,
         })),
       ),
@@ -170,14 +183,14 @@ function modelFinder(
     const runs = measured.filter(({ value }) => value !== undefined);
     const valuesOf = (key: string) =>
       runs.filter((run) => run.configuration === key).map(({ value }) => value);
-    const [own, baseline] = [valuesOf(nameOf(one)), valuesOf(nameOf(base))];
+    const [own, baseline] = [valuesOf(configurationKey(one)), valuesOf(configurationKey(base))];
     if (own.length === 0 || baseline.includes(null) || baseline.every((value) => value === 0))
       return undefined;
     if (own.includes(null)) return null;
     // a configuration stays out of the model if too many requests did not succeed in one of its runs
     const excluded = new Set(runs.flatMap((run) => (run.value === null ? [run.configuration] : [])));
     const window = one.fault === NO_FAULT ? [] : [one.from_s, one.to_s];
-    const first = nameOf(included[0]!);
+    const first = configurationKey(included[0]!);
     const key = [kind, rate, ...window, included.length, first, base.driver_role].join('\n');
     const model =
       models.get(key) ??

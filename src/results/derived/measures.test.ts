@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { openClient } from '../../testing/open-client.js';
-import { type Measured, measures } from './measures.js';
+import { openClientDataset } from '../../testing/open-client.js';
+import { type MeasuredValues, measures } from './measures.js';
 
-const all = await measures(await openClient({ after }));
+const all = await measures(await openClientDataset({ after }));
 
 /** The measures of the first trial of a scenario. */
 function of(
   scenario: string,
   kind: 'read' | 'write',
-): Omit<Measured, 'configuration' | 'block' | 'kind' | 'run_id' | 'censored'> {
+): Omit<MeasuredValues, 'configuration' | 'block' | 'kind' | 'run_id' | 'censored'> {
   const { served, median_ms, p99_ms, first_write_s, back_s } = all.find(
     (one) => one.run_id === `${scenario}-t1` && one.kind === kind,
   )!;

@@ -1,8 +1,8 @@
-import { cached, orNone } from '../core/query.js';
-import type { Waited } from '../core/waits.js';
+import { cached, orEmpty } from '../core/query.js';
+import type { Wait } from '../core/waits.js';
 import { type Configuration, confirmedConfigurations } from './configurations.js';
 import { KINDS, type Kind, serviceLevelFinder } from './levels.js';
-import { losses, takesLeader } from './losses.js';
+import { causesLeaderLoss, leaderLosses } from './losses.js';
 
 type TimeMeasure = 'median_ms' | 'p99_ms' | 'first_write_s' | 'back_s';
 
@@ -12,7 +12,7 @@ type TimeMeasure = 'median_ms' | 'p99_ms' | 'first_write_s' | 'back_s';
  * `first_write_s` is the time from the fault until a write succeeded, and `back_s` until service was back. Only writes have these times,
  * and only if the fault took the leader away.
  */
-export interface Measured extends Record<TimeMeasure, number | null> {
+export interface MeasuredValues extends Record<TimeMeasure, number | null> {
   configuration: Configuration;
   run_id: string;
   block: string;
@@ -24,14 +24,14 @@ export interface Measured extends Record<TimeMeasure, number | null> {
 }
 
 /** Returns the measures by which `npm run compare` judges two releases, builds or datasets. */
-export const measures = cached(async (data): Promise<Measured[]> => {
+export const measures = cached(async (data): Promise<MeasuredValues[]> => {
   const serviceLevelsOf = await serviceLevelFinder(data);
-  const recoveries = (await orNone(losses(data))).flatMap((one) => one.recovered);
+  const recoveries = (await orEmpty(leaderLosses(data))).flatMap((one) => one.recovered);
   const byRun = new Map(recoveries.map((one) => [one.run, one]));
   return (await confirmedConfigurations(data)).flatMap((configuration) => {
     const isOpen = configuration.arrivals === 'open';
     // a closed loop sends nothing during an outage, so its latency would mislead
-    const hasLatency = isOpen || !takesLeader(configuration);
+    const hasLatency = isOpen || !causesLeaderLoss(configuration);
     const levels = configuration.trials.flatMap((trial) =>
       KINDS.flatMap((kind) =>
         serviceLevelsOf(trial, kind)
@@ -40,8 +40,8 @@ export const measures = cached(async (data): Promise<Measured[]> => {
           .map((level) => ({ ...level, block: trial.in_block })),
       ),
     );
-    return levels.map(({ run_id, block, kind, ...level }): Measured => {
-      const latency = (ms: number | null): Waited | null => {
+    return levels.map(({ run_id, block, kind, ...level }): MeasuredValues => {
+      const latency = (ms: number | null): Wait | null => {
         if (!hasLatency || (ms === null && !level.offered)) return null;
         // requests that never succeeded count as if they had waited for the whole window
         return { time: ms ?? 1000 * level.seconds, censored: ms === null };

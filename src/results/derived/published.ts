@@ -2,17 +2,17 @@ import { groupBy } from '../../common/group.js';
 import { packagePath } from '../../common/paths.js';
 import { readTable } from '../../common/read-table.js';
 import { faultDescription, NO_FAULT } from '../../vocabulary/faults.js';
-import { isOfClient } from '../../vocabulary/workloads.js';
+import { isClientWorkload } from '../../vocabulary/workloads.js';
 import type { Estimate, Ratio } from '../core/interval.js';
-import { MissingData, orNone, type Queryable } from '../core/query.js';
+import { MissingData, orEmpty, type Queryable } from '../core/query.js';
 import { repeats2022 } from '../core/setting.js';
 import { type Configuration, mainConfigurations, usualWorkerCount } from './configurations.js';
-import { type Estimates, ratios, ratioToItself, values } from './estimates.js';
+import { absoluteEstimates, type Estimates, ratioEstimates, ratioToItself } from './estimates.js';
 
-export type Published = ReturnType<typeof published>[number];
+export type PublishedValue = ReturnType<typeof published>[number];
 
 /** A published value, and our own. `ours` is null if the dataset has no such value. */
-export interface Comparison extends Published {
+export interface Comparison extends PublishedValue {
   ours: Estimate | null;
   /** Our value, divided by the value of our own baseline. */
   oursRatio: Ratio | null;
@@ -62,20 +62,20 @@ export function published() {
 
 export async function comparePublished(data: Queryable): Promise<Comparison[]> {
   const all = await mainConfigurations(data);
-  if (all.every((one) => isOfClient(one.workload) && !repeats2022(one)))
+  if (all.every((one) => isClientWorkload(one.workload) && !repeats2022(one)))
     throw new MissingData(
       'no run like those of 2022: add the scenario 2022/baseline or reproduce/load to the campaign',
     );
   const usualWorkers = usualWorkerCount(all);
-  const measured = await values(data);
+  const measured = await absoluteEstimates(data);
   // in the load curve, a ratio is comparable with the published one only if its baseline has one worker
-  const comparableRatios = (await ratios(data)).filter(
+  const comparableRatios = (await ratioEstimates(data)).filter(
     ({ fault, baseline }) => fault !== NO_FAULT || baseline!.workers === 1,
   );
   return published().map((one) => {
     const workers = one.figure === LOAD_CURVE_FIGURE ? one.workers : usualWorkers;
     const match = all.find(
-      (other) => isPublishedAs(other, one) && (one.fault !== NO_FAULT || other.workers === workers),
+      (other) => matchesPublished(other, one) && (one.fault !== NO_FAULT || other.workers === workers),
     );
     const rate = RATE_OF_2022[one.measure];
     const findEstimate = (list: readonly Estimates[]) =>
@@ -86,16 +86,16 @@ export async function comparePublished(data: Queryable): Promise<Comparison[]> {
 }
 
 export function comparePublishedOrNone(data: Queryable): Promise<Comparison[]> {
-  return orNone(comparePublished(data));
+  return orEmpty(comparePublished(data));
 }
 
 /** Whether a published value is for the same fault on the same role, at any severity. */
-export function matchesFaultAndRole(configuration: Configuration, one: Published): boolean {
+export function matchesFaultAndRole(configuration: Configuration, one: PublishedValue): boolean {
   return configuration.fault === one.fault && configuration.target_role === one.target_role;
 }
 
 /** Whether a published value is for the same fault, role and severity. If a fault has no severities, fault and role are enough. */
-export function isPublishedAs(configuration: Configuration, one: Published): boolean {
+export function matchesPublished(configuration: Configuration, one: PublishedValue): boolean {
   const hasSeverity = faultDescription(one.fault)?.unit != null;
   return matchesFaultAndRole(configuration, one) && (!hasSeverity || configuration.severity === one.severity);
 }
@@ -103,7 +103,7 @@ export function isPublishedAs(configuration: Configuration, one: Published): boo
 export function publishedCurve(): { workers: number; reads_per_s: number; read_mean_ms: number }[] {
   const all = published().filter(({ figure }) => figure === LOAD_CURVE_FIGURE);
   return [...groupBy(all, ({ workers }) => workers)].map(([workers, same]) => {
-    const value = (measure: Published['measure']) => same.find((one) => one.measure === measure)!.value;
+    const value = (measure: PublishedValue['measure']) => same.find((one) => one.measure === measure)!.value;
     return { workers, reads_per_s: value('reads_per_s'), read_mean_ms: value('read_mean_ms') };
   });
 }

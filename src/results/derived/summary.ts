@@ -28,7 +28,7 @@ export interface SummaryRow {
 
 const countWhere = (condition: string) => `coalesce(sum(n) FILTER (${condition}), 0)`;
 
-export const SUMMARY = `
+export const SUMMARY_SQL = `
   WITH percentile_lists AS (
     SELECT run_id, kind, list(since_due_ns / 1e6 ORDER BY share) AS ms FROM latencies
     WHERE part = 'all' AND share IN (${SUMMARY_SHARES.join(', ')}) GROUP BY run_id, kind
@@ -46,7 +46,7 @@ export const SUMMARY = `
 
 /** Summarises the reads and the writes of each run, in the order of run_id. Failed runs are left out. */
 export function summary(dataset: Queryable): Promise<SummaryRow[]> {
-  return dataset.query<SummaryRow>(SUMMARY);
+  return dataset.query<SummaryRow>(SUMMARY_SQL);
 }
 
 /** Returns the runs without any requests. `status_reason` says why, if that is known. */

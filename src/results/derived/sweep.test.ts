@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { packagePath } from '../../common/paths.js';
-import { openClient } from '../../testing/open-client.js';
+import { openClientDataset } from '../../testing/open-client.js';
 import { openDataset } from '../core/open.js';
 import { KINDS } from './levels.js';
 import { sweeps } from './sweep.js';
 
-const all = await sweeps(await openClient({ after }));
+const all = await sweeps(await openClientDataset({ after }));
 
 const of = (role: string, forS: number) =>
   all.find(({ target_role, for_s }) => target_role === role && for_s === forS)!;
@@ -14,7 +14,7 @@ const of = (role: string, forS: number) =>
 test('a sweep has the share of lost requests by severity, for each role and length', () => {
   const near = (role: string, forS: number, expected: readonly number[]) => {
     for (const kind of KINDS) {
-      const found = of(role, forS).points.map((point) => point[kind]!.lost.value);
+      const found = of(role, forS).points.map((point) => point[kind]!.during.value);
       // a write that is due a second before the end of an outage is answered a moment too late
       assert.ok(
         found.every((value, i) => Math.abs(value - expected[i]!) < 0.015),
@@ -25,14 +25,14 @@ test('a sweep has the share of lost requests by severity, for each role and leng
   near('leader', 10, [0, 0.3, 0.8]);
   near('leader', 4, [0, 0.25, 0.5]);
   near('follower', 10, [0, 0, 0.1]);
-  assert.ok(all.every(({ reads }) => Math.abs(reads - 0.5) < 0.01));
+  assert.ok(all.every(({ readShare }) => Math.abs(readShare - 0.5) < 0.01));
 });
 
 test('a danger zone has the severities at which a tenth, and half, of the requests are lost', () => {
-  const { tenth, half } = of('leader', 10).danger.write!;
+  const { tenth, half } = of('leader', 10).criticalSeverities.write!;
   assert.ok(Math.abs(Number(tenth.value) - 5 * 10 ** (1 / 3)) < 0.3, String(tenth.value));
   assert.ok(Math.abs(Number(half.value) - 50 * 10 ** (2 / 5)) < 3, String(half.value));
-  assert.equal(of('follower', 4).danger.read!.tenth.value, 'beyond');
+  assert.equal(of('follower', 4).criticalSeverities.read!.tenth.value, 'beyond');
 });
 
 test('a severity is left out if most of its runs were not confirmed', () => {
@@ -49,13 +49,13 @@ test('lost writes and lost reads are counted separately, as in the table estimat
     ({ fault, target_role }) => fault === 'cpu-limit' && target_role === 'leader',
   );
   const half = cpu!.points.find(({ severity }) => severity === 0.05);
-  assert.ok(half!.read!.lost.value < 0.01 && half!.write!.lost.value > 0.9);
+  assert.ok(half!.read!.during.value < 0.01 && half!.write!.during.value > 0.9);
   const rows = await data.query<{ severity: number; kind: 'read' | 'write'; lost: number }>(
     `SELECT severity, kind, 1 - value AS lost FROM estimates
      WHERE fault = 'cpu-limit' AND role = 'leader' AND measure = 'in_time'`,
   );
   const all = (await sweeps(data)).flatMap(({ points }) =>
-    points.flatMap(({ read, write }) => [read!.lost, write!.lost]),
+    points.flatMap(({ read, write }) => [read!.during, write!.during]),
   );
   const whole = all.filter(({ value }) => value === 1);
   assert.ok(
@@ -65,6 +65,6 @@ test('lost writes and lost reads are counted separately, as in the table estimat
   assert.equal(rows.length, 2 * cpu!.points.length);
   for (const { severity, kind, lost } of rows) {
     const point = cpu!.points.find((one) => one.severity === severity);
-    assert.ok(Math.abs(point![kind]!.lost.value - lost) < 1e-9, `${severity}, ${kind}s`);
+    assert.ok(Math.abs(point![kind]!.during.value - lost) < 1e-9, `${severity}, ${kind}s`);
   }
 });

@@ -3,15 +3,20 @@ import { NO_FAULT } from '../../vocabulary/faults.js';
 import { crossingOf } from '../core/crossing.js';
 import { type Estimate, shareEstimate, sumOf } from '../core/interval.js';
 import { cached, MissingData } from '../core/query.js';
-import { type Configuration, confirmedConfigurations, inOneSession, nameOf } from './configurations.js';
-import { values } from './estimates.js';
+import {
+  type Configuration,
+  configurationKey,
+  confirmedConfigurations,
+  inOneSession,
+} from './configurations.js';
+import { absoluteEstimates } from './estimates.js';
 import { KINDS, type Kind, serviceLevelFinder } from './levels.js';
-import { lengthOf, type Trial } from './trials.js';
+import { faultDurationS, type Trial } from './trials.js';
 
 /** The shares of reads, or of writes, that were not served within 1 s. */
 interface LostShares {
   /** The share among the requests that were due during the fault. */
-  lost: Estimate;
+  during: Estimate;
   /** The share among the requests that were due after the lift. Null if the fault lasted to the end of the run. */
   after: Estimate | null;
 }
@@ -21,14 +26,16 @@ export interface Sweep extends Configuration {
   /** How long the fault lasted, in s. */
   for_s: number;
   /** The share of reads among all requests. */
-  reads: number;
+  readShare: number;
   /** What each severity costs, from the mildest to the hardest. */
   points: (Partial<Record<Kind, LostShares>> & { severity: number; trials: number })[];
   /** The severities at which a tenth, and half, of the requests are lost. */
-  danger: Partial<Record<Kind, Record<keyof typeof DANGER_LEVELS, ReturnType<typeof crossingOf>>>>;
+  criticalSeverities: Partial<
+    Record<Kind, Record<keyof typeof CRITICAL_SHARES, ReturnType<typeof crossingOf>>>
+  >;
 }
 
-export const DANGER_LEVELS = { tenth: 0.1, half: 0.5 } as const;
+export const CRITICAL_SHARES = { tenth: 0.1, half: 0.5 } as const;
 
 /** A scenario is a sweep if it has at least this many severities, or if its faults have several durations. */
 const MIN_SEVERITIES = 5;
@@ -46,10 +53,13 @@ export const sweeps = cached(async (data): Promise<Sweep[]> => {
   );
   const lostAfterLift = new Map(afterLift.map(({ run_id, kind, lost }) => [`${run_id} ${kind}`, lost]));
   const inTime = new Map(
-    (await values(data)).map((one) => [`${nameOf(one)} ${one.kind}`, one.estimates.in_time]),
+    (await absoluteEstimates(data)).map((one) => [
+      `${configurationKey(one)} ${one.kind}`,
+      one.estimates.in_time,
+    ]),
   );
   const lostShareOf = (one: Configuration, kind: Kind): Estimate | undefined => {
-    const served = inTime.get(`${nameOf(one)} ${kind}`);
+    const served = inTime.get(`${configurationKey(one)} ${kind}`);
     if (!served) return undefined;
     const { value, low, high, trials } = served;
     const complement = (share: number | null) => (share === null ? null : 1 - share);
@@ -68,7 +78,7 @@ export const sweeps = cached(async (data): Promise<Sweep[]> => {
   const sweepScenarios = [...scenarios.values()].filter(
     (same) =>
       new Set(same.map(({ severity }) => severity)).size >= MIN_SEVERITIES ||
-      new Set(same.map(lengthOf)).size > 1,
+      new Set(same.map(faultDurationS)).size > 1,
   );
   if (sweepScenarios.length === 0)
     throw new MissingData(
@@ -84,7 +94,9 @@ export const sweeps = cached(async (data): Promise<Sweep[]> => {
       return [mix, reads / (reads + countOffered(trials, 'write'))] as const;
     }),
   );
-  const curves = groupBy(sweepScenarios.flat(), (one) => nameOf({ ...one, severity: null, faults: null }));
+  const curves = groupBy(sweepScenarios.flat(), (one) =>
+    configurationKey({ ...one, severity: null, faults: null }),
+  );
   return [...curves.values()]
     .map((severities): Sweep => {
       const trials = severities.flatMap((one) => one.trials);
@@ -95,16 +107,20 @@ export const sweeps = cached(async (data): Promise<Sweep[]> => {
         ...{ severity: one.severity!, trials: one.trials.length },
         ...mapKinds((kind): LostShares => {
           const after = one.trials.flatMap(({ run_id }) => lostAfterLift.get(`${run_id} ${kind}`) ?? []);
-          return { lost: lostShareOf(one, kind)!, after: after.length === 0 ? null : shareEstimate(after) };
+          return { during: lostShareOf(one, kind)!, after: after.length === 0 ? null : shareEstimate(after) };
         }),
       }));
       return {
         ...severities[0]!,
-        ...{ trials, for_s: lengthOf(severities[0]!)!, reads: readShareByMix.get(mixOf(severities[0]!))! },
+        ...{
+          trials,
+          for_s: faultDurationS(severities[0]!)!,
+          readShare: readShareByMix.get(mixOf(severities[0]!))!,
+        },
         points,
-        danger: mapKinds((kind) => {
-          const curve = points.map((one) => ({ severity: one.severity, ...one[kind]!.lost }));
-          const { tenth, half } = DANGER_LEVELS;
+        criticalSeverities: mapKinds((kind) => {
+          const curve = points.map((one) => ({ severity: one.severity, ...one[kind]!.during }));
+          const { tenth, half } = CRITICAL_SHARES;
           return { tenth: crossingOf(curve, tenth), half: crossingOf(curve, half) };
         }),
       };
@@ -113,7 +129,7 @@ export const sweeps = cached(async (data): Promise<Sweep[]> => {
       (a, b) =>
         a.fault.localeCompare(b.fault, 'en') ||
         b.target_role.localeCompare(a.target_role, 'en') ||
-        b.reads - a.reads ||
+        b.readShare - a.readShare ||
         a.for_s - b.for_s,
     );
 });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { ask, openDuck } from '../../dataset/duck.js';
+import { openDuck, runSql } from '../../dataset/duck.js';
 import { ingestInto } from '../../testing/made-up-dataset.js';
 import { temporaryFolder, writeCapture } from '../../testing/made-up-runs.js';
 import { openDataset } from '../core/open.js';
@@ -29,11 +29,11 @@ test('a run that was repeated after the end of its block gets a block of its own
         `('${name}', 'c', ${seed}, 'h', NULL, ${block}, ${at ? `'${at}'` : 'NULL::VARCHAR'}, ${durationS})`,
     )
     .join(', ');
-  await ask(
+  await runSql(
     duck,
     `CREATE TABLE runs AS FROM (VALUES ${values}) t(run_id, campaign, seed, host, part, block, started_at, duration_s)`,
   );
-  const found = await ask<{ run_id: string; in_block: string }>(duck, `FROM ${BLOCKS_SQL}`);
+  const found = await runSql<{ run_id: string; in_block: string }>(duck, `FROM ${BLOCKS_SQL}`);
   const of = (name: string) => found.find(({ run_id }) => run_id === name)!;
   const together = (a: string, b: string) => of(a).in_block === of(b).in_block;
   assert.ok(together('a1', 'b1') && together('a2', 'b2') && together('not dated', 'nor this'));

@@ -1,10 +1,18 @@
 import type { Row } from '../../dataset/schema.js';
 import { cached } from '../core/query.js';
-import { COMPARABLE, USABLE } from '../core/setting.js';
+import { SETTING_COLUMNS, USABLE } from '../core/setting.js';
 import { WINDOW } from '../service-levels.js';
 
 const COLUMNS = [
-  ...(['run_id', ...COMPARABLE, 'scenario', 'fault', 'target_role', 'severity', 'severity_unit'] as const),
+  ...([
+    'run_id',
+    ...SETTING_COLUMNS,
+    'scenario',
+    'fault',
+    'target_role',
+    'severity',
+    'severity_unit',
+  ] as const),
   ...(['workers', 'trial', 'host_cpu_model', 'other_cpu_fraction', 'duration_s', 'inject_at_s'] as const),
   ...(['lift_at_s', 'block', 'dqlite_version', 'offered_per_s', 'capacity_per_s', 'driver_role'] as const),
   'faults',
@@ -74,7 +82,7 @@ export const trials = cached((data) =>
 );
 
 /** The planned length of a fault in s; null if it was not lifted. */
-export function lengthOf(one: Pick<Trial, 'inject_at_s' | 'lift_at_s'>): number | null {
+export function faultDurationS(one: Pick<Trial, 'inject_at_s' | 'lift_at_s'>): number | null {
   if (one.inject_at_s === null || one.lift_at_s === null) return null;
   return Math.round((one.lift_at_s - one.inject_at_s) * 1000) / 1000;
 }

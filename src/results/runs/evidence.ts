@@ -1,7 +1,7 @@
 import { groupBy } from '../../common/group.js';
 import type { Row } from '../../dataset/schema.js';
 import { cached, MissingData, type Queryable } from '../core/query.js';
-import type { OneRun } from './run.js';
+import type { RunDetails } from './run.js';
 
 export type Evidence = Row<'evidence'>;
 
@@ -22,7 +22,7 @@ export interface NodeUse {
 }
 
 /** Finds what each node used during the workload. The first rate after a restart is null, because the counters begin at 0 again. */
-export async function nodeUse(data: Queryable, run: OneRun): Promise<NodeUse[]> {
+export async function nodeUse(data: Queryable, run: RunDetails): Promise<NodeUse[]> {
   const rows = await data.query<NodeUse>(
     `WITH deltas AS (
        SELECT *, (time_ns - lag(time_ns) OVER w)::DOUBLE AS elapsed_ns, cpu_ns - lag(cpu_ns) OVER w AS cpu_delta,

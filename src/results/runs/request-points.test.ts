@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { openClient } from '../../testing/open-client.js';
-import { longestSilence, requestPoints } from './request-points.js';
+import { openClientDataset } from '../../testing/open-client.js';
+import { longestGapS, requestPoints } from './request-points.js';
 import { exampleRuns, runByName } from './run.js';
 
-const data = await openClient({ after });
+const data = await openClientDataset({ after });
 
 test('selects few of many requests, always the same, with the slowest and the failures', async () => {
   const runs = await exampleRuns(data);
@@ -23,6 +23,6 @@ test('selects few of many requests, always the same, with the slowest and the fa
 test('selects a follower, a leader, and a leader that was lost', async () => {
   const runs = await exampleRuns(data);
   assert.equal(runs.at(-1)!.target_role, 'leader');
-  assert.ok((await longestSilence(data, runs.at(-1)!))! > 1);
+  assert.ok((await longestGapS(data, runs.at(-1)!))! > 1);
   assert.equal((await runByName(data, `${runs[0]!.run_id},${runs[1]!.run_id}`)).run_id, runs[0]!.run_id);
 });

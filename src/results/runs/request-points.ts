@@ -1,5 +1,5 @@
 import { MissingData, type Queryable } from '../core/query.js';
-import type { OneRun } from './run.js';
+import type { RunDetails } from './run.js';
 
 export interface RequestPoint {
   /** Null if the dataset has only counts of requests. */
@@ -20,7 +20,7 @@ const GRID = { columns: 160, rowsPerDecade: 8 };
 const IS_HARMLESS = `done_ns IS NULL AND (reason = 'busy' OR reason = 'run_ended' AND due_ns > $start::BIGINT + ($length - 1) * 1e9)`;
 
 /** Selects the slowest request in each cell of a grid, so that a plot has few points but still shows rare requests. */
-export async function requestPoints(data: Queryable, run: OneRun): Promise<RequestPoint[]> {
+export async function requestPoints(data: Queryable, run: RunDetails): Promise<RequestPoint[]> {
   const points = await data.query<RequestPoint>(
     `WITH waits AS (
        SELECT kind, (due_ns - $start::BIGINT) / 1e9 AS due_s, if(outcome = 'ok', greatest(done_ns - due_ns, 1000) / 1e6, NULL) AS wait_ms
@@ -47,7 +47,7 @@ export async function requestPoints(data: Queryable, run: OneRun): Promise<Reque
   });
 }
 
-export function heatCells(data: Queryable, { run_id }: OneRun) {
+export function heatCells(data: Queryable, { run_id }: RunDetails) {
   return data.query<Record<'time_s' | 'width_s' | 'from_ms' | 'to_ms' | 'operations', number>>(
     `SELECT time_s, width_s, from_ms, to_ms, operations::DOUBLE AS operations FROM latency_heat
      WHERE run_id = $run ORDER BY time_s, from_ms`,
@@ -56,7 +56,7 @@ export function heatCells(data: Queryable, { run_id }: OneRun) {
 }
 
 /** The longest time without a success, in s; null if unknown. The time before the first success does not count. */
-export async function longestSilence(data: Queryable, { run_id }: OneRun): Promise<number | null> {
+export async function longestGapS(data: Queryable, { run_id }: RunDetails): Promise<number | null> {
   const [row] = await data.query<{ silence: number | null }>(
     `WITH successes AS (
        SELECT done_ns FROM requests WHERE run_id = $run AND outcome = 'ok'

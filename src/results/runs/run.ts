@@ -1,13 +1,13 @@
-import { closest, UserError } from '../../common/errors.js';
+import { closestName, UserError } from '../../common/errors.js';
 import { groupBy } from '../../common/group.js';
 import type { Row } from '../../dataset/schema.js';
 import { releaseOf } from '../../vocabulary/databases.js';
-import { LOSSES, NO_FAULT, severityRank } from '../../vocabulary/faults.js';
+import { NO_FAULT, severityRank, UNAVAILABILITY_FAULTS } from '../../vocabulary/faults.js';
 import { cached, MissingData, type Queryable } from '../core/query.js';
-import { mainSetting, ofOneDatabase, USABLE } from '../core/setting.js';
+import { keepOneDatabase, mainSetting, USABLE } from '../core/setting.js';
 
 /** A single run for a figure. Seconds are from the start of its workload. */
-export interface OneRun extends Row<'runs'> {
+export interface RunDetails extends Row<'runs'> {
   /** Start of the workload in Unix time. It is a string, because the number of nanoseconds exceeds 2^53. */
   start_ns: string;
   /** The time of the fault; null if there was none. If the fault was never lifted, the window ends with the run. */
@@ -25,7 +25,7 @@ export interface Mark {
 export const allRuns = cached((data) => data.query<Row<'runs'>>('SELECT * FROM runs ORDER BY run_id'));
 
 /** Splits a list of run names at its commas. Imported runs may have commas in their names, so the name of a known run is not split. */
-export async function namesIn(data: Queryable, list: string): Promise<string[]> {
+export async function splitRunNames(data: Queryable, list: string): Promise<string[]> {
   return (await allRuns(data)).some(({ run_id }) => run_id === list) ? [list] : list.split(',');
 }
 
@@ -33,13 +33,13 @@ export async function namesIn(data: Queryable, list: string): Promise<string[]> 
  * Finds a run by its name. Of a comma-separated list, only the first name is used.
  * @throws UserError if the dataset has no such run
  */
-export async function runByName(data: Queryable, names: string): Promise<OneRun> {
-  const [name = ''] = await namesIn(data, names);
+export async function runByName(data: Queryable, names: string): Promise<RunDetails> {
+  const [name = ''] = await splitRunNames(data, names);
   const runs = await allRuns(data);
   const run = runs.find(({ run_id }) => run_id === name);
   if (run) return withTimes(data, run);
   const runIds = runs.map(({ run_id }) => run_id);
-  const suggestion = closest(name, runIds);
+  const suggestion = closestName(name, runIds);
   throw new UserError(
     `unknown run: ${name}${suggestion ? ` (did you mean ${suggestion}?)` : ''}\nThe dataset has ${runs.length} runs; "npm run summary -- --data DIR" lists them`,
   );
@@ -50,13 +50,17 @@ export async function runByName(data: Queryable, names: string): Promise<OneRun>
  * the release that `mainSetting` picks, and harder severities. Always takes the first trial, so that nobody can pick the best-looking run.
  * @throws MissingData if there is none
  */
-export async function typicalRun(data: Queryable, faults: readonly string[], role: string): Promise<OneRun> {
+export async function typicalRun(
+  data: Queryable,
+  faults: readonly string[],
+  role: string,
+): Promise<RunDetails> {
   const setting = await mainSetting(data);
   const rows = await data.query<Row<'runs'>>(
     `FROM runs WHERE ${USABLE} AND target_role = $role AND run_id IN (SELECT run_id FROM timelines) ORDER BY trial, run_id`,
     { role },
   );
-  const [run] = ofOneDatabase(rows.filter(({ fault }) => faults.includes(fault))).sort(
+  const [run] = keepOneDatabase(rows.filter(({ fault }) => faults.includes(fault))).sort(
     (a, b) =>
       Number(b.campaign === setting.campaign) - Number(a.campaign === setting.campaign) ||
       faults.indexOf(a.fault) - faults.indexOf(b.fault) ||
@@ -68,7 +72,7 @@ export async function typicalRun(data: Queryable, faults: readonly string[], rol
   throw new MissingData(`no usable run with ${faultText} on the ${role}`);
 }
 
-async function withTimes(data: Queryable, run: Row<'runs'>): Promise<OneRun> {
+async function withTimes(data: Queryable, run: Row<'runs'>): Promise<RunDetails> {
   const parameters = { run: run.run_id };
   const [start] = await data.query<{ start_ns: string }>(
     'SELECT start_ns::VARCHAR AS start_ns FROM load_times WHERE run_id = $run',
@@ -112,14 +116,14 @@ async function candidates(data: Queryable): Promise<Candidate[]> {
      ORDER BY campaign = $campaign DESC, debian_release = $debian_release DESC, trial, run_id`,
     { campaign, debian_release },
   );
-  const runs = ofOneDatabase(all);
+  const runs = keepOneDatabase(all);
   if (runs.length === 0) throw new MissingData('no usable run with the times of its requests');
   const withRequests = runs.filter(({ has_requests }) => has_requests);
   return withRequests.length > 0 ? withRequests : runs;
 }
 
 /** Selects up to `limit` runs that have a timeline. Each fault of a scenario gets one run before any fault gets a second run. */
-export async function runsOverTime(data: Queryable, limit: number): Promise<string[]> {
+export async function runsWithTimeline(data: Queryable, limit: number): Promise<string[]> {
   const rows = await data.query<{ run_id: string }>(
     `SELECT run_id FROM runs WHERE run_id IN (SELECT run_id FROM timelines)
      ORDER BY row_number() OVER (PARTITION BY scenario, fault, target_role, severity ORDER BY trial, run_id), run_id LIMIT ${limit}`,
@@ -136,14 +140,15 @@ export async function slowestRun(data: Queryable): Promise<string> {
  * the fault with the longest wait among those that leave their node answering. If the dataset lacks such runs, it falls back on other
  * faults, and then on a run without a fault.
  */
-export async function exampleRuns(data: Queryable): Promise<OneRun[]> {
+export async function exampleRuns(data: Queryable): Promise<RunDetails[]> {
   const runs = await candidates(data);
   const groups = groupBy(runs, (one) => [one.fault, one.severity, one.target_role, one.setting].join('\n'));
   const faultRuns = [...groups.values()].map(([first]) => first!).filter(({ fault }) => fault !== NO_FAULT);
   const byLongestWait = faultRuns.toSorted((a, b) => b.wait_s - a.wait_s);
   const leaderRuns = byLongestWait.filter(({ target_role }) => target_role === 'leader');
   const followerRuns = byLongestWait.filter(({ target_role }) => target_role === 'follower');
-  const stopsAnswering = ({ fault }: Candidate) => (LOSSES as readonly string[]).includes(fault);
+  const stopsAnswering = ({ fault }: Candidate) =>
+    (UNAVAILABILITY_FAULTS as readonly string[]).includes(fault);
   const pairs = leaderRuns.flatMap((one) => {
     const other = followerRuns.find(
       ({ fault, severity, setting }) =>
@@ -151,7 +156,9 @@ export async function exampleRuns(data: Queryable): Promise<OneRun[]> {
     );
     return other && !stopsAnswering(one) ? [[other, one]] : [];
   });
-  const leaderLosses = LOSSES.flatMap((kind) => leaderRuns.find(({ fault }) => fault === kind) ?? []);
+  const leaderLosses = UNAVAILABILITY_FAULTS.flatMap(
+    (kind) => leaderRuns.find(({ fault }) => fault === kind) ?? [],
+  );
   const firstChoices = [...(pairs[0] ?? []), ...leaderLosses.slice(0, 1), ...followerRuns.slice(0, 1)];
   const byPreference = [...firstChoices, ...leaderRuns, ...followerRuns, ...faultRuns];
   const chosen = [...groupBy(byPreference, (one) => `${one.fault} ${one.target_role}`).values()]

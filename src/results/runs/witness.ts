@@ -1,6 +1,6 @@
 import type { Row } from '../../dataset/schema.js';
 import { MissingData, type Queryable } from '../core/query.js';
-import { allRuns, namesIn, runByName } from './run.js';
+import { allRuns, runByName, splitRunNames } from './run.js';
 
 /** One of the operations that prove an inconsistency. Seconds are from the start of the workload. */
 export interface WitnessOperation
@@ -22,7 +22,7 @@ export type Witness = Awaited<ReturnType<typeof witnessOf>>;
  * @throws MissingData if there is none
  */
 export async function witnessOf(data: Queryable, names?: string) {
-  const [name] = names === undefined ? [] : await namesIn(data, names);
+  const [name] = names === undefined ? [] : await splitRunNames(data, names);
   const witnesses = (await allRuns(data)).flatMap((run) => {
     const { run_id, consistency, consistency_witness: witness } = run;
     const isCandidate = consistency === 'invalid' && (name === undefined || run_id === name);

@@ -1,5 +1,5 @@
 import type { DataPackage } from '../../dataset/datapackage.js';
-import type { Column, SqlType, Table } from '../../dataset/schema.js';
+import type { Column, SqlType, TableDef } from '../../dataset/schema.js';
 import { PACKED_TABLES } from '../../results/core/tables.js';
 import { personOf } from './ro-crate.js';
 
@@ -39,7 +39,7 @@ export function croissant(dataPackage: DataPackage): string {
   return `${JSON.stringify(content, null, 2)}\n`;
 }
 
-function recordSet(table: Table, path: string): object {
+function recordSet(table: TableDef, path: string): object {
   return {
     '@type': 'cr:RecordSet',
     '@id': table.name,
@@ -50,7 +50,7 @@ function recordSet(table: Table, path: string): object {
   };
 }
 
-function field(table: Table, column: Column, path: string): object {
+function field(table: TableDef, column: Column, path: string): object {
   return {
     '@type': 'cr:Field',
     '@id': `${table.name}/${column.name}`,

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import jsonld from 'jsonld';
 import { readDataPackage } from '../../dataset/datapackage.js';
-import { ask, literal, openDuck } from '../../dataset/duck.js';
+import { literal, openDuck, runSql } from '../../dataset/duck.js';
 import { madeUpDataset } from '../../testing/made-up-dataset.js';
-import { describe } from '../describe.js';
+import { changeDescription } from '../describe.js';
 import { type DocumentName, documentsOf } from './documents.js';
 
 const require = createRequire(import.meta.url);
@@ -68,7 +68,7 @@ test('every field in croissant.json is a column of its file', async (context) =>
   assert.deepEqual(distribution.map((one) => one['@id']).sort(), tablesOf(documents).sort());
   for (const { field } of recordSet) {
     const file = field[0]!.source.fileObject['@id'];
-    const columns = await ask<{ column_name: string }>(duck, `DESCRIBE FROM ${literal(join(data, file))}`);
+    const columns = await runSql<{ column_name: string }>(duck, `DESCRIBE FROM ${literal(join(data, file))}`);
     assert.deepEqual(
       field.map(({ source }) => source.extract.column),
       columns.map(({ column_name }) => column_name),
@@ -108,7 +108,7 @@ type Crate = { '@graph': Record<string, unknown>[] };
 
 async function sample(context: TestContext) {
   const { data } = await madeUpDataset(context);
-  await describe(data, {
+  await changeDescription(data, {
     title: 'Runs: a "test"',
     by: ['Ada Lovelace <0000-0002-1825-0097>', 'Grace Hopper'],
     dataVersion: '1.2.0',

@@ -2,7 +2,7 @@ import type { Contributor } from '../../dataset/contributors.js';
 import type { DataPackage } from '../../dataset/datapackage.js';
 import { describeRuns } from '../../dataset/describe-runs.js';
 import { withDataset } from '../../results/core/open.js';
-import { missingWindows } from '../../results/service-levels.js';
+import { runsMissingWindows } from '../../results/service-levels.js';
 import { rewrite } from './rewrite.js';
 
 /** Merges datasets, and returns the number of runs. If `campaign` is given, all runs become one campaign, and can be compared. */
@@ -23,8 +23,8 @@ export async function merge(
  * Returns the baseline runs that cannot be compared with a fault from another dataset: they have no results for the window of that
  * fault, and their requests, from which such results are computed, are not stored.
  */
-export function incomparable(folder: string): Promise<string[]> {
-  return withDataset(folder, missingWindows);
+export function incomparableRuns(folder: string): Promise<string[]> {
+  return withDataset(folder, runsMissingWindows);
 }
 
 function distinctPeople(packages: readonly DataPackage[]): Contributor[] {

@@ -10,11 +10,11 @@ import type { Row } from '../../dataset/schema.js';
 import { openDataset } from '../../results/core/open.js';
 import { ALL_TABLES } from '../../results/core/tables.js';
 import { madeUpClient } from '../../testing/made-up-client.js';
-import { filesOf, ingestInto, madeUpDataset } from '../../testing/made-up-dataset.js';
+import { contentsByFileName, ingestInto, madeUpDataset } from '../../testing/made-up-dataset.js';
 import { temporaryFolder, writeCapture } from '../../testing/made-up-runs.js';
-import { rejects } from '../../testing/rejects.js';
-import { replaceIn } from '../../testing/replace-in.js';
-import { describe } from '../describe.js';
+import { assertUserError } from '../../testing/rejects.js';
+import { replaceInFile } from '../../testing/replace-in.js';
+import { changeDescription } from '../describe.js';
 import { verify } from '../verify/verify.js';
 import { merge } from './merge.js';
 import { subset } from './subset.js';
@@ -23,14 +23,14 @@ import { upgrade } from './upgrade.js';
 test('a dataset has the same bytes after another ingest, and after a split and a merge', async (context) => {
   const { folder, data } = await madeUpDataset(context);
   await ingestInto(folder, join(folder, 'again'));
-  assert.deepEqual(filesOf(join(folder, 'again')), filesOf(data));
+  assert.deepEqual(contentsByFileName(join(folder, 'again')), contentsByFileName(data));
   assert.equal(await subset(data, join(folder, 'crash'), { scenario: ['crash-leader'] }), 1);
   assert.equal(
     await subset(data, join(folder, 'rest'), { run: ['large-1', 'baseline-1'], status: ['complete'] }),
     2,
   );
   assert.equal(await merge([join(folder, 'rest'), join(folder, 'crash')], join(folder, 'whole')), 3);
-  assert.deepEqual(filesOf(join(folder, 'whole')), filesOf(data));
+  assert.deepEqual(contentsByFileName(join(folder, 'whole')), contentsByFileName(data));
 });
 
 test('two campaigns whose runs have the same names are merged under the names of the campaigns', async (context) => {
@@ -71,7 +71,7 @@ test('a subset can keep the operations of some runs, and the results of all', as
     assert.ok(outcomes > 0, scenario);
   }
   const unknown = { operationsOfRuns: ['crash-11'] };
-  await rejects(subset(data, join(folder, 'none'), unknown), /did you mean crash-1\?/);
+  await assertUserError(subset(data, join(folder, 'none'), unknown), /did you mean crash-1\?/);
 });
 
 test('parts of one campaign are merged under its name', async (context) => {
@@ -87,22 +87,22 @@ test('parts of one campaign are merged under its name', async (context) => {
 test('merge and subset explain what they cannot do', async (context) => {
   const { folder, data } = await madeUpDataset(context);
   const out = join(folder, 'out');
-  await rejects(merge([data, data], out), /the run baseline-1 is in both/);
-  await rejects(subset(data, out, { scenario: ['crash-leder'] }), /did you mean crash-leader\?/);
-  await rejects(subset(data, out, { scenario: ['baseline'], run: ['crash-1'] }), /no run matches/);
+  await assertUserError(merge([data, data], out), /the run baseline-1 is in both/);
+  await assertUserError(subset(data, out, { scenario: ['crash-leder'] }), /did you mean crash-leader\?/);
+  await assertUserError(subset(data, out, { scenario: ['baseline'], run: ['crash-1'] }), /no run matches/);
   assert.equal(existsSync(out), false);
 });
 
 test('an upgrade keeps the title, authors and version, and other files', async (context) => {
   const { data } = await madeUpDataset(context);
-  await describe(data, { title: 'A crash', dataVersion: '2.1.0', doi: '10.5281/zenodo.1234567' });
+  await changeDescription(data, { title: 'A crash', dataVersion: '2.1.0', doi: '10.5281/zenodo.1234567' });
   writeFileSync(join(data, 'README.md'), 'notes');
   mkdirSync(join(data, 'mine'));
   writeFileSync(join(data, 'mine/notes.txt'), 'by hand');
-  const { 'datapackage.json': described, ...before } = filesOf(data);
+  const { 'datapackage.json': described, ...before } = contentsByFileName(data);
   writeFileSync(join(data, 'SHA256SUMS'), 'of the tables before');
   assert.equal(await upgrade(data), 3);
-  const { 'datapackage.json': after, ...files } = filesOf(data);
+  const { 'datapackage.json': after, ...files } = contentsByFileName(data);
   assert.deepEqual(files, before);
   assert.deepEqual(read(after!), read(described!));
 });
@@ -148,25 +148,25 @@ test('an existing dataset is replaced only with --force', async (context) => {
   const other = join(folder, 'other');
   cpSync(data, other, { recursive: true });
   writeFileSync(join(other, 'README.md'), 'notes');
-  const before = [filesOf(data), filesOf(other)];
+  const before = [contentsByFileName(data), contentsByFileName(other)];
   const there = /has a dataset already.* --force/;
-  await rejects(subset(data, data, { run: ['crash-1'] }), there);
-  await rejects(subset(data, other, {}), there);
-  await rejects(merge([data], other), there);
-  await rejects(upgrade(data, other), there);
-  assert.deepEqual([filesOf(data), filesOf(other)], before);
+  await assertUserError(subset(data, data, { run: ['crash-1'] }), there);
+  await assertUserError(subset(data, other, {}), there);
+  await assertUserError(merge([data], other), there);
+  await assertUserError(upgrade(data, other), there);
+  assert.deepEqual([contentsByFileName(data), contentsByFileName(other)], before);
   await merge([data], other, undefined, true);
-  assert.deepEqual(filesOf(other), filesOf(data));
+  assert.deepEqual(contentsByFileName(other), contentsByFileName(data));
 });
 
 test('a dataset that was changed by hand cannot be merged, reduced or upgraded', async (context) => {
   const { folder, data } = await madeUpDataset(context);
   const out = join(folder, 'out');
-  replaceIn(join(data, 'runs.csv'), 'crash-1,made-up', 'crash-1,made-by');
+  replaceInFile(join(data, 'runs.csv'), 'crash-1,made-up', 'crash-1,made-by');
   const changed = /data was changed .*nothing was written:\n {2}runs.csv was changed: its SHA-256/;
-  await rejects(subset(data, out, { run: ['crash-1'] }), changed);
-  await rejects(merge([data], out), changed);
-  await rejects(upgrade(data), changed);
+  await assertUserError(subset(data, out, { run: ['crash-1'] }), changed);
+  await assertUserError(merge([data], out), changed);
+  await assertUserError(upgrade(data), changed);
   assert.equal(existsSync(out), false);
 });
 

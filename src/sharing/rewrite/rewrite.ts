@@ -2,24 +2,24 @@ import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { UserError } from '../../common/errors.js';
-import { TRANSLATED } from '../../compat/translated.js';
+import { TRANSLATED_VERSION } from '../../compat/translated.js';
 import { createDataset } from '../../dataset/create.js';
 import { toCsv } from '../../dataset/csv.js';
 import {
   type DataPackage,
-  type Description,
+  type DatasetMetadata,
   readDataPackage,
   writeDataPackage,
 } from '../../dataset/datapackage.js';
 import { literal, openDuck } from '../../dataset/duck.js';
 import { PACKAGE_FILE } from '../../dataset/files.js';
 import type { Dataset } from '../../dataset/open.js';
-import { type Row, TABLES, type Table, type TableName } from '../../dataset/schema.js';
+import { type Row, TABLES, type TableDef, type TableName } from '../../dataset/schema.js';
 import { defineTable } from '../../dataset/views.js';
 import { writeTable } from '../../dataset/write-table.js';
 import { openDataset } from '../../results/core/open.js';
 import { type KeptRuns, storeEstimates, storeResults } from '../../results/core/store.js';
-import { TABLES_NOW } from '../../results/core/tables.js';
+import { CURRENT_TABLES } from '../../results/core/tables.js';
 import { requireUnchanged } from '../verify/changed.js';
 import { withUniqueRunIds } from './names.js';
 
@@ -38,7 +38,7 @@ export interface RewriteOptions {
   choose?: (runs: readonly Row<'runs'>[]) => readonly Row<'runs'>[];
   /** The name of a campaign for all runs. Default: they keep their campaigns. */
   campaign?: string | undefined;
-  describe: (packages: readonly DataPackage[], runs: readonly Row<'runs'>[]) => Description;
+  describe: (packages: readonly DataPackage[], runs: readonly Row<'runs'>[]) => DatasetMetadata;
   /** Whether to copy the requests of a run. The new dataset has the run's results in any case. Default: true. */
   keepsRequests?: (run: Row<'runs'>) => boolean;
   updateVerdicts?: (folder: string, runs: readonly Row<'runs'>[]) => Promise<void>;
@@ -78,7 +78,7 @@ export async function rewrite(folders: readonly string[], out: string, options: 
       const leftOutCount = chosen.filter(({ isTrimmed }) => isTrimmed).length;
       if (leftOutCount > 0)
         description.description += ` To save space, the operations of ${leftOutCount} of the ${runs.length} runs are not stored, only their results in results/.`;
-      await writeDataPackage(folder, description, TABLES_NOW);
+      await writeDataPackage(folder, description, CURRENT_TABLES);
       await copyOtherFiles?.(folder);
     });
     return chosen.length;
@@ -113,7 +113,7 @@ async function chosenRuns(
 /** Writes a Parquet table with the rows of some runs. Writes nothing if no dataset has this table. */
 async function writeParquet(
   folder: string,
-  table: Table,
+  table: TableDef,
   runs: readonly ChosenRun[],
   datasets: readonly Dataset[],
 ): Promise<void> {
@@ -142,7 +142,9 @@ async function runIdsIn(dataset: Dataset, table: string): Promise<Set<string>> {
  * or all runs if the dataset's results were translated from an older format.
  */
 async function runsWithCopiedResults(chosen: readonly ChosenRun[], dataset: Dataset): Promise<KeptRuns> {
-  const translated = await dataset.query(`select 1 from errors where definition = ${TRANSLATED} limit 1`);
+  const translated = await dataset.query(
+    `select 1 from errors where definition = ${TRANSLATED_VERSION} limit 1`,
+  );
   const runs = chosen.filter((one) => one.dataset === dataset && (translated.length > 0 || !one.hasRequests));
   return { dataset, runs };
 }

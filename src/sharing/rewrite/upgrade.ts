@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { judgeRuns } from '../../consistency/judge-runs.js';
-import { keepOthers } from '../../dataset/create.js';
+import { copyUserFiles } from '../../dataset/create.js';
 import { describeRuns } from '../../dataset/describe-runs.js';
 import { rewrite } from './rewrite.js';
 
@@ -13,6 +13,6 @@ export async function upgrade(folder: string, out = folder, replace = false): Pr
       const { title, contributors, version, keywords, id } = oldPackage!;
       return { ...describeRuns(runs, { title, contributors }), version, keywords, id };
     },
-    copyOtherFiles: (newFolder) => keepOthers(folder, newFolder),
+    copyOtherFiles: (newFolder) => copyUserFiles(folder, newFolder),
   });
 }

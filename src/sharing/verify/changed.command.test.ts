@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { execa } from 'execa';
 import { packagePath } from '../../common/paths.js';
 import { madeUpDataset } from '../../testing/made-up-dataset.js';
-import { warningOfChanges } from './changed.js';
+import { changesWarning } from './changed.js';
 
 const MAIN = packagePath('dist/src/cli/main.js');
 const COMMANDS = {
@@ -20,7 +20,7 @@ const COMMANDS = {
 for (const [command, options] of Object.entries(COMMANDS)) {
   test(`${command} warns of a dataset that was changed since it was made`, async (context) => {
     const { folder, data } = await madeUpDataset(context);
-    assert.equal(await warningOfChanges(data), '');
+    assert.equal(await changesWarning(data), '');
     truncateSync(join(data, 'runs.csv'), 100); // so that the command ends where it reads this
     const { stderr } = await execa(process.execPath, [MAIN, ...command.split(' '), ...options, data], {
       cwd: folder,

@@ -1,6 +1,6 @@
 import { existsSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { asCalled } from '../../common/as-called.js';
+import { adaptCommands } from '../../common/as-called.js';
 import { checksum } from '../../common/checksum.js';
 import { UserError } from '../../common/errors.js';
 import { whyAbsent } from '../../dataset/absent.js';
@@ -13,19 +13,19 @@ import type { Problem } from './problem.js';
 const MAX_HASHED_BYTES = 100e6;
 
 /** Returns a warning if files differ from the checksums in datapackage.json. Empty if none does, or if there is no dataset. */
-export async function warningOfChanges(folder: string): Promise<string> {
+export async function changesWarning(folder: string): Promise<string> {
   const changes = await describeChanges(folder, MAX_HASHED_BYTES).catch((error) => {
     if (!(error instanceof UserError)) throw error;
   });
   if (!changes) return '';
-  return asCalled(
+  return adaptCommands(
     `warning: ${folder} was changed or is incomplete, so its results may be wrong:\n${changes}\nFor details: npm run dataset -- verify ${folder}\n`,
   );
 }
 
 /** Call this before opening a dataset, because opening a changed dataset can fail. */
-export async function warnOfChanges(folder: string): Promise<void> {
-  process.stderr.write(await warningOfChanges(folder));
+export async function printChangesWarning(folder: string): Promise<void> {
+  process.stderr.write(await changesWarning(folder));
 }
 
 /** @throws UserError if a file was changed. A dataset made from it would get new checksums, which hide the change. */

@@ -1,17 +1,21 @@
-import { ask, type Duck, literal } from '../../dataset/duck.js';
+import { type Duck, literal, runSql } from '../../dataset/duck.js';
 import { IS_READ } from '../../dataset/requests.js';
-import { type Column, TABLES, type Table } from '../../dataset/schema.js';
+import { type Column, TABLES, type TableDef } from '../../dataset/schema.js';
 import { RESULTS } from '../../results/index.js';
 import { ERROR_CLASSES } from '../../vocabulary/outcomes.js';
 import type { Check } from './problem.js';
 
 /** Returns the checks of a table's values, references, unique key and row order. `readable` names the tables that could be loaded. */
-export async function tableChecks(duck: Duck, table: Table, readable: ReadonlySet<string>): Promise<Check[]> {
+export async function tableChecks(
+  duck: Duck,
+  table: TableDef,
+  readable: ReadonlySet<string>,
+): Promise<Check[]> {
   const { name, file, key, columns, sortedBy } = table;
   const rules = [...columns.flatMap((column) => columnRules(column, readable)), ...(TABLE_RULES[name] ?? [])];
   // one query for all rules is enough in the usual case that none is broken. If it finds a row or fails, each rule gets its own query
   const anyViolation = `select 1 from ${name} where ${rules.map(([, condition]) => condition).join(' or ')} limit 1`;
-  const violations = await ask(duck, anyViolation).catch(() => ['unreadable']);
+  const violations = await runSql(duck, anyViolation).catch(() => ['unreadable']);
   const ruleQueries = (violations.length === 0 ? [] : rules).map(
     ([column, condition, problem]) => `
       select min(_row) as row, '${column}' as "column",

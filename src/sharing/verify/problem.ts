@@ -1,4 +1,4 @@
-import { ask, type Duck } from '../../dataset/duck.js';
+import { type Duck, runSql } from '../../dataset/duck.js';
 
 export interface Problem {
   file: string;
@@ -17,7 +17,10 @@ export interface Check {
 /** Returns the first five problems that a check finds. If its query fails, the problem is that the file cannot be read. */
 export async function runCheck(duck: Duck, { file, sql }: Check): Promise<Problem[]> {
   try {
-    const rows = await ask<{ row: bigint }>(duck, `FROM (${sql}) WHERE row IS NOT NULL ORDER BY row LIMIT 5`);
+    const rows = await runSql<{ row: bigint }>(
+      duck,
+      `FROM (${sql}) WHERE row IS NOT NULL ORDER BY row LIMIT 5`,
+    );
     return rows.map((one) => ({ file, problem: '', ...one, row: Number(one.row) }));
   } catch (error) {
     return [{ file, problem: `cannot be read: ${(error as Error).message.split('\n')[0]}` }];

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { defineFormerResults, FORMER_RESULTS } from '../../compat/former-results.js';
-import { TRANSLATED } from '../../compat/translated.js';
-import { ask, openDuck } from '../../dataset/duck.js';
+import { TRANSLATED_VERSION } from '../../compat/translated.js';
+import { openDuck, runSql } from '../../dataset/duck.js';
 import { defineTable } from '../../dataset/views.js';
 import type { Result } from '../../results/core/result.js';
 import { makeResults } from '../../results/core/store.js';
@@ -18,20 +18,24 @@ export async function checkResults(folder: string): Promise<Problem[]> {
   await defineFormerResults(duck);
   await defineTable(duck, folder, RESULTS.errors, 'stored_before');
   const isTranslated =
-    (await ask(duck, `SELECT 1 FROM stored_before WHERE definition = ${TRANSLATED} LIMIT 1`)).length > 0;
+    (await runSql(duck, `SELECT 1 FROM stored_before WHERE definition = ${TRANSLATED_VERSION} LIMIT 1`))
+      .length > 0;
   // older datasets have the results in `FORMER_RESULTS` instead of the present ones
   const hasCurrentResults = existsSync(join(folder, RESULTS.service_levels.file));
   for (const result of [...RESULT_TABLES, ...(Object.values(FORMER_RESULTS) as Result[])]) {
     const { file, name, key, columns, from, version } = result;
     if (!existsSync(join(folder, file)) || (!hasCurrentResults && from === 'requests')) continue;
     await defineTable(duck, folder, result, `stored_${name}`);
-    const outdated = await ask(duck, `SELECT 1 FROM stored_${name} WHERE definition <> ${version} LIMIT 1`);
+    const outdated = await runSql(
+      duck,
+      `SELECT 1 FROM stored_${name} WHERE definition <> ${version} LIMIT 1`,
+    );
     if (outdated.length > 0 || (isTranslated && from !== 'samples')) continue;
     const keySql = `concat_ws(', ', ${key!.map((column) => `"${column}"`).join(', ')})`;
     const columnList = columns.map((column) => `"${column.name}"`).join(', ');
     const runFilter = from === 'samples' ? '' : 'WHERE run_id IN (SELECT run_id FROM errors)';
     // a computed row counts 1 and a stored row -1, so equal rows cancel out
-    const mismatches = await ask<{ row_key: string; problem: string }>(
+    const mismatches = await runSql<{ row_key: string; problem: string }>(
       duck,
       `SELECT ${keySql} AS row_key, min(if(surplus > 0, 'is missing', 'differs from the recorded data')) AS problem FROM (
          SELECT ${columnList}, sum(weight) AS surplus FROM (SELECT ${columnList}, 1 AS weight FROM ${name} UNION ALL SELECT ${columnList}, -1 FROM stored_${name} ${runFilter})

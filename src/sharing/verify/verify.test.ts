@@ -7,8 +7,8 @@ import { readDataPackage, writeDataPackage } from '../../dataset/datapackage.js'
 import { describeRuns } from '../../dataset/describe-runs.js';
 import { ALL_TABLES } from '../../results/core/tables.js';
 import { madeUpDataset } from '../../testing/made-up-dataset.js';
-import { rejects } from '../../testing/rejects.js';
-import { replaceIn } from '../../testing/replace-in.js';
+import { assertUserError } from '../../testing/rejects.js';
+import { replaceInFile } from '../../testing/replace-in.js';
 import { pack } from '../pack.js';
 import { checkChecksums } from './changed.js';
 import { describeProblems } from './problem.js';
@@ -105,8 +105,8 @@ test('verify finds a changed byte, and a file cut short', async (context) => {
 
 test('pack refuses a dataset with errors', async (context) => {
   const { data } = await madeUpDataset(context);
-  replaceIn(join(data, 'runs.csv'), 'crash-1,', 'crash-2,');
-  await rejects(
+  replaceInFile(join(data, 'runs.csv'), 'crash-1,', 'crash-2,');
+  await assertUserError(
     pack(data, `${data}.tar`, async () => ''),
     /runs.csv: was changed/,
   );
@@ -145,5 +145,5 @@ function flip(path: string, at: number): void {
 }
 
 function edit(file: string, from: string | RegExp, to: string): Spoil {
-  return (data) => replaceIn(join(data, file), from, to);
+  return (data) => replaceInFile(join(data, file), from, to);
 }

@@ -3,9 +3,9 @@ import { join, resolve } from 'node:path';
 import { UserError } from '../../common/errors.js';
 import { whyAbsent } from '../../dataset/absent.js';
 import { readDataPackage } from '../../dataset/datapackage.js';
-import { type Duck, literal, openDuck, tableIn } from '../../dataset/duck.js';
-import type { Table } from '../../dataset/schema.js';
-import { columnsIn, headerOf, readCsv, selected } from '../../dataset/views.js';
+import { type Duck, literal, openDuck, readFilesSql } from '../../dataset/duck.js';
+import type { TableDef } from '../../dataset/schema.js';
+import { readColumnTypes, readCsvHeader, readCsvSql, selectList } from '../../dataset/views.js';
 import { openDataset } from '../../results/core/open.js';
 import { ALL_TABLES } from '../../results/core/tables.js';
 import { checkChecksums } from './changed.js';
@@ -28,7 +28,7 @@ export async function verify(folder: string): Promise<Problem[]> {
   return problems.length > 0 ? problems : checkResults(path);
 }
 
-export async function requireSound(folder: string): Promise<void> {
+export async function requireValid(folder: string): Promise<void> {
   const problems = await verify(folder);
   if (problems.length > 0) throw new UserError(`${folder} has errors:\n${describeProblems(problems)}`);
 }
@@ -36,7 +36,7 @@ export async function requireSound(folder: string): Promise<void> {
 async function checkTables(folder: string, changed: ReadonlySet<string>): Promise<Problem[]> {
   using duck = await openDuck();
   const problems: Problem[] = [];
-  const readable: Table[] = [];
+  const readable: TableDef[] = [];
   for (const table of ALL_TABLES) {
     // a changed Parquet file is skipped, because the checks can locate the damage only in a CSV file
     if (changed.has(table.file) && table.file.endsWith('.parquet')) continue;
@@ -54,28 +54,30 @@ async function checkTables(folder: string, changed: ReadonlySet<string>): Promis
 }
 
 /** Loads a table into DuckDB, with the row number (from 1) in the column `_row`. Returns the problems with its columns and types. */
-async function loadTable(duck: Duck, folder: string, table: Table): Promise<Problem[]> {
+async function loadTable(duck: Duck, folder: string, table: TableDef): Promise<Problem[]> {
   const { file, name, columns } = table;
   const path = join(folder, file);
   const define = (kind: string, row: string, names: readonly string[], from: string) =>
-    duck.connection.run(`create ${kind} ${name} as select ${row} as _row, ${selected(table, names)} ${from}`);
+    duck.connection.run(
+      `create ${kind} ${name} as select ${row} as _row, ${selectList(table, names)} ${from}`,
+    );
   if (!existsSync(path)) {
     await define('view', '0', [], 'where false');
     return [];
   }
   try {
     if (file.endsWith('.csv')) {
-      const header = headerOf(path);
+      const header = readCsvHeader(path);
       if (!header) return [{ file, problem: 'was saved again by another program: use the original file' }];
       const problems = columnProblems(table, header);
       if (problems.length > 0) return problems;
-      const rows = readCsv(path, header, table, ', store_rejects = true');
+      const rows = readCsvSql(path, header, table, ', store_rejects = true');
       await define('table', 'row_number() over ()', header, `from ${rows}`);
       const rejectsSql = `select line - 1 as row, column_name as "column", regexp_replace(error_message, '^[^.]*\\. ', '') as problem
         from reject_errors join reject_scans using (scan_id, file_id) where file_path = ${literal(path)}`;
       return await runCheck(duck, { file, sql: rejectsSql });
     }
-    const fileColumns = await columnsIn(duck, path);
+    const fileColumns = await readColumnTypes(duck, path);
     const names = fileColumns.map((column) => column.name);
     const problems = columnProblems(table, names);
     for (const { name: column, type } of columns) {
@@ -83,7 +85,7 @@ async function loadTable(duck: Duck, folder: string, table: Table): Promise<Prob
       if (actual && actual.type !== type)
         problems.push({ file, column, problem: `expected ${type}; found ${actual.type}` });
     }
-    const rows = tableIn(path, 'file_row_number = true');
+    const rows = readFilesSql(path, 'file_row_number = true');
     if (problems.length === 0) await define('view', 'file_row_number + 1', names, `from ${rows}`);
     return problems;
   } catch (error) {
@@ -92,7 +94,7 @@ async function loadTable(duck: Duck, folder: string, table: Table): Promise<Prob
 }
 
 /** Optional columns may be missing, because older files lack them. */
-function columnProblems({ file, columns }: Table, fileColumns: readonly string[]): Problem[] {
+function columnProblems({ file, columns }: TableDef, fileColumns: readonly string[]): Problem[] {
   const names = columns.map(({ name }) => name);
   const missing = columns.filter(({ name, optional }) => !optional && !fileColumns.includes(name));
   const unknown = fileColumns.filter((name) => !names.includes(name));
