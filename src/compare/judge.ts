@@ -77,7 +77,7 @@ export function hasCommonBlock(points: readonly Point[]): boolean {
 /** Returns the ratio B / A of a measure, and the p-value for the hypothesis that it is 1. The ratio is null if A or B has no value. */
 function compareSides(points: readonly Point[], measure: Measure) {
   const pointsWithValue = points.filter((point) => point[measure] !== null);
-  if (new Set(pointsWithValue.map(({ side }) => side)).size < 2) return { ratio: null, pValue: 1 };
+  if (new Set(pointsWithValue.map(({ side }) => side)).size < 2) return { ratio: null, pValue: null };
   // if A and B have no block in common, all runs count as one block
   const hasBlocks = hasCommonBlock(pointsWithValue);
   const runs = pointsWithValue.map((point) => ({
@@ -93,7 +93,7 @@ function compareSides(points: readonly Point[], measure: Measure) {
     pointsWithValue.some((point) => point.side === side && point.censored?.some((one) => one === measure)),
   );
   const ratio = { ...model.ratio('B', 'A'), a: meanOf('A'), b: meanOf('B'), censored };
-  return { ratio, pValue: censored.length < 2 ? (model.test('B', 'A', 1) ?? 1) : 1 };
+  return { ratio, pValue: censored.length < 2 ? (model.test('B', 'A', 1) ?? null) : null };
 }
 
 function verdictOfRatio(

@@ -115,9 +115,10 @@ export function judgeClaims(claims: readonly (readonly PartResult[])[]): Verdict
     const pAgainst = Math.min(...parts.map((part) => (meetsBound(part) ? 1 : (part.pValue ?? 1))));
     return { pFor, pAgainst: pAgainst * parts.length };
   });
-  const pValues = tests.map(({ pFor, pAgainst }) => Math.min(pFor, pAgainst));
-  const testCount = claims.filter((parts) => parts.some(({ pValue }) => pValue !== null)).length;
-  return holm(pValues, testCount).map((isSignificant, i) => {
+  const pValues = tests.map(({ pFor, pAgainst }, i) =>
+    claims[i]!.some(({ pValue }) => pValue !== null) ? Math.min(pFor, pAgainst) : null,
+  );
+  return holm(pValues).map((isSignificant, i) => {
     if (isSignificant) return tests[i]!.pFor < tests[i]!.pAgainst ? 'holds' : 'does not hold';
     return claims[i]!.some(({ ours }) => ours === null) ? 'not tested' : 'undecided';
   });

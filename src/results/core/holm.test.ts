@@ -1,0 +1,13 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { holm } from './holm.js';
+
+test('the smallest of n p-values must be within 0.05 / n, the next within 0.05 / (n - 1)', () => {
+  assert.deepEqual(holm([0.04, 0.01]), [true, true]);
+  assert.deepEqual(holm([0.04, 0.03]), [false, false]);
+});
+
+test('a test with a p-value of 1 counts, and a test that could not be made does not', () => {
+  assert.deepEqual(holm([0.04, 1]), [false, false]);
+  assert.deepEqual(holm([0.04, null]), [true, false]);
+});
