@@ -8,9 +8,9 @@ import type { Runtime } from './runtimes/parts/runtime.js';
 const options = { releases: ['trixie'], trials: 1, durationS: 10, seed: 7 };
 
 function without(missing: string): Runtime {
-  const lacks = async (capability: string) =>
+  const whyUnavailable = async (capability: string) =>
     capability === missing ? 'nodes share the host’s kernel' : undefined;
-  return { lacks } as unknown as Runtime;
+  return { whyUnavailable } as unknown as Runtime;
 }
 
 test('TCP settings of nodes and clients are refused if the runtime cannot set them', async () => {
@@ -25,11 +25,11 @@ test('TCP settings of nodes and clients are refused if the runtime cannot set th
 });
 
 test('a scenario with more nodes than hosts is refused before the first run', async () => {
-  const lacks = async () => undefined;
+  const whyUnavailable = async () => undefined;
   const whyTooManyNodes = (count: number) => (count > 3 ? 'the hosts file has 3' : undefined);
   const refused = (name: string) =>
     runtimeObstacles(planCampaign({ ...options, scenarios: [loadScenario(name)] }), {
-      lacks,
+      whyUnavailable,
       whyTooManyNodes,
     } as unknown as Runtime);
   assert.deepEqual(await refused('crash-leader'), []);

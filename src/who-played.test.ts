@@ -22,11 +22,13 @@ test('no result, figure or page asks whether the 2022 benchmark or the client pl
 test('the question is found, however it is written', () => {
   assert.ok(asks(`runs.filter((run) => run.driver_role === 'client')`));
   assert.ok(asks(`WHERE driver_role <> 'client'`));
-  assert.ok(asks('runs.filter(({ workload }) => isOfClient(workload))'));
+  assert.ok(asks('runs.filter(({ workload }) => isClientWorkload(workload))'));
   assert.ok(asks('trial.client_settings !== null'));
   assert.ok(!asks(`one.driver_role === other.driver_role && one.arrivals === 'open'`));
 });
 
 function asks(text: string): boolean {
-  return /driver_role\W+'client'|\bisOfClient\b|client_settings (?:[!=]==|IS(?: NOT)?) null/i.test(text);
+  return /driver_role\W+'client'|\bisClientWorkload\b|client_settings (?:[!=]==|IS(?: NOT)?) null/i.test(
+    text,
+  );
 }

@@ -45,8 +45,8 @@ test('the error for a new folder on a read-only disk says that the disk is read-
   const folder = temporaryFolder(context);
   const make = `
     import { mkdirSync } from 'node:fs';
-    import { refusedBySystem } from ${JSON.stringify(new URL('./refused-by-system.js', import.meta.url).href)};
-    try { mkdirSync('${folder}/a/b', { recursive: true }); } catch (error) { console.log(refusedBySystem(error)); }`;
+    import { fileErrorMessage } from ${JSON.stringify(new URL('./refused-by-system.js', import.meta.url).href)};
+    try { mkdirSync('${folder}/a/b', { recursive: true }); } catch (error) { console.log(fileErrorMessage(error)); }`;
   const mounted = `mount -t tmpfs -o ro none '${folder}' && exec "$0" --input-type=module --eval "$1"`;
   const args = ['--map-root-user', '--mount', 'sh', '-c', mounted, process.execPath, make];
   const { failed, stdout } = await execa('unshare', args, { reject: false });

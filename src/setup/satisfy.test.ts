@@ -26,12 +26,9 @@ async function complaint(host: Host, requirements = all): Promise<string> {
 test('without apt, one error names everything missing and how to get it', async (t) => {
   const message = await complaint(fakeHost(t, {}));
   assert.match(message, /Docker engine\n {2}not installed: https:\/\/docs\.docker\.com/);
-  assert.match(message, /Compose\n {2}not description: https:\/\/docs\.docker\.com/);
+  assert.match(message, /Compose\n {2}not found: https:\/\/docs\.docker\.com/);
   assert.match(message, /Base image debian:trixie-slim\n {2}needs the Docker engine/);
-  assert.match(
-    message,
-    /Jupyter\n {2}not description: python3, jupyter-notebook\n {2}python3 -m pip install/,
-  );
+  assert.match(message, /Jupyter\n {2}not found: python3, jupyter-notebook\n {2}python3 -m pip install/);
 });
 
 test('an engine with unreachable containers is refused, with the alternatives', async (t) => {
@@ -57,10 +54,7 @@ test('either Jupyter Lab or the classic notebook is enough', async (t) => {
     (await satisfy([jupyter], fakeHost(t, { ...client, 'jupyter-notebook': '' }), silent)).length,
     1,
   );
-  assert.match(
-    await complaint(fakeHost(t, client), [jupyter]),
-    /not description: jupyter-notebook\n.*jupyterlab/,
-  );
+  assert.match(await complaint(fakeHost(t, client), [jupyter]), /not found: jupyter-notebook\n.*jupyterlab/);
 });
 
 test('on Debian as root, one call of apt installs everything', async (t) => {
