@@ -44,9 +44,18 @@ export function* obstaclesOf(run: PlannedRun): Generator<string> {
 }
 
 const DQLITE_SETTINGS: ReadonlySet<string> = new Set([
-  ...['network_latency_ms', 'snapshot_threshold', 'snapshot_trailing', 'busy_timeout_ms'],
-  ...['count', 'voters', 'standbys', 'newcomers'],
-  ...['release', 'remember_leader', 'returning', 'tcp_user_timeout_s'],
+  'network_latency_ms',
+  'snapshot_threshold',
+  'snapshot_trailing',
+  'busy_timeout_ms',
+  'count',
+  'voters',
+  'standbys',
+  'newcomers',
+  'release',
+  'remember_leader',
+  'returning',
+  'tcp_user_timeout_s',
 ]);
 
 /** Lists the capabilities that a run needs from the runtime, each with the fault or setting that needs it. */

@@ -40,7 +40,10 @@ function faultVariantsOf(fault: ScenarioFault) {
   return fault.target.flatMap((target) =>
     (fault.severity ?? [null]).flatMap((severity) =>
       lengths.map((forS) => ({
-        ...{ fault, target, severity, forS },
+        fault,
+        target,
+        severity,
+        forS,
         nameParts: [
           ...(fault.target.length > 1 ? [target] : []),
           ...(severity === null ? [] : [`${severity}${unit}`]),

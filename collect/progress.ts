@@ -66,7 +66,9 @@ export function createProgressReporter(stream: NodeJS.WriteStream) {
       note(`${counter()} ${run.run_id}: ${describeFindings(run, findings)}`);
       skip(run);
     },
-    ...{ skip, note, end },
+    skip,
+    note,
+    end,
   };
 }
 

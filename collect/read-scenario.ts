@@ -60,7 +60,9 @@ export const SCENARIOS_QUICK = [
 
 /** These answer the questions of the 2022 evaluation with the client in an open loop. */
 export const SCENARIOS_OPEN_LOOP = [
-  ...['baseline', 'cpu-contention', 'cpu-limit-follower'],
+  'baseline',
+  'cpu-contention',
+  'cpu-limit-follower',
   ...onEachRole('crash', 'memory'),
 ];
 

@@ -148,7 +148,9 @@ function summarizeCampaign(runs: readonly CapturedRun[], made: number) {
     ({ scenario, status_reason }) => scenario === CALIBRATION_SCENARIO && status_reason,
   );
   return {
-    ...{ made, skipped: runs.length - made, failed },
+    made,
+    skipped: runs.length - made,
+    failed,
     unconfirmed: others.filter(({ fault_confirmed }) => fault_confirmed === false),
     uncertain,
     disturbed: runs.filter((run) => isDisturbed(run) && !uncertain.includes(run)),
@@ -199,7 +201,16 @@ function plannedColumns(planned: PlannedRun, { name, seed, runtime, part }: Camp
   const { database, debian } = parseRelease(planned.release);
   const { promises: promisedModel } = databaseDescription(database);
   return {
-    ...{ run_id, campaign: name, scenario, workload, workers, trial, block, position, seed, runtime },
+    run_id,
+    campaign: name,
+    scenario,
+    workload,
+    workers,
+    trial,
+    block,
+    position,
+    seed,
+    runtime,
     ...faultColumns(planned.faults),
     duration_s: planned.durationS,
     node_settings: Object.keys(settings).length > 0 ? JSON.stringify(settings) : null,

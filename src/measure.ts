@@ -14,8 +14,13 @@ interface MeasureOptions
 /** Runs a campaign, or continues one that was stopped, and makes a dataset of its captures. A finished campaign is not run again. */
 export async function measure({ campaign, dataset, ...options }: MeasureOptions): Promise<IngestReport> {
   const captures = await collect({
-    ...{ ...options, out: campaign, resume: existsSync(campaignPaths(campaign).plan) },
-    ...{ retries: 2, repeatDisturbed: false, dryRun: false, setUp: setUpCampaign },
+    ...options,
+    out: campaign,
+    resume: existsSync(campaignPaths(campaign).plan),
+    retries: 2,
+    repeatDisturbed: false,
+    dryRun: false,
+    setUp: setUpCampaign,
   });
   return ingest({ paths: [captures], out: dataset });
 }

@@ -31,9 +31,15 @@ export async function measureBoth(args: readonly [string, string]): Promise<[Sou
   const folder = join('data', name);
   const { within: withinS, ...campaignOptions } = parse(readText(packagePath('collect/compare.yml')));
   await measure({
-    ...{ ...campaignOptions, withinS, durationS: withinS, seed: 2022 },
-    ...{ releases: [a.name, b.name], builds: Object.fromEntries(buildPaths) },
-    ...{ name, campaign: `${folder}-captures`, dataset: folder },
+    ...campaignOptions,
+    withinS,
+    durationS: withinS,
+    seed: 2022,
+    releases: [a.name, b.name],
+    builds: Object.fromEntries(buildPaths),
+    name,
+    campaign: `${folder}-captures`,
+    dataset: folder,
   });
   return [
     { folder, release: a.name },

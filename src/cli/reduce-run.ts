@@ -60,7 +60,8 @@ export async function reduceRun(
     );
   const path = relative(process.cwd(), await writeScenario(folder, smallest));
   const clusterFlags = [
-    ...[`--runtime ${runtime}`, ...(network ? [`--network ${network}`] : [])],
+    `--runtime ${runtime}`,
+    ...(network ? [`--network ${network}`] : []),
     ...Object.entries(builds).map(([build, buildPath]) => `--build ${build}=${buildPath}`),
     ...(release === null ? [] : [`--releases ${release}`]),
   ].join(' ');

@@ -39,7 +39,10 @@ const sqlList = (shares: readonly number[]) => `[${shares.map((share) => share.t
 /** The tables of results in our earlier releases. Programs and notebooks can still query them, and packed datasets have them as files. */
 export const FORMER_RESULTS = {
   availability: result({
-    ...{ name: 'availability', version: 2, from: 'results', key: [] },
+    name: 'availability',
+    version: 2,
+    from: 'results',
+    key: [],
     row: 'a run with the client and a fault (the table recovery has more)',
     columns: [
       ...pickColumns(recovery, 'until_s', 'lift_s', 'leader_lost_s', 'new_leader_s', 'first_write_s'),
@@ -49,7 +52,10 @@ export const FORMER_RESULTS = {
     perRun: `SELECT r.* FROM recovery r ${CLIENT_RUNS}`,
   }),
   client_windows: result({
-    ...{ name: 'client_windows', version: 2, from: 'results', key: ['from_s', 'to_s', 'kind'] },
+    name: 'client_windows',
+    version: 2,
+    from: 'results',
+    key: ['from_s', 'to_s', 'kind'],
     row: 'the reads, or the writes, in the window of a fault, in a run with the client (the table service_levels has more)',
     columns: [
       ...pickNotNull(serviceLevels, 'from_s', 'to_s', 'kind', 'seconds', 'served', 'offered', 'ok', 'fail'),
@@ -59,7 +65,10 @@ export const FORMER_RESULTS = {
     perRun: `SELECT s.* FROM service_levels s ${CLIENT_RUNS} AND ${NOT_CALIBRATION} AND NOT (from_s = 0 AND to_s = duration_s)`,
   }),
   outages: result({
-    ...{ name: 'outages', version: 1, from: 'results', key: [] },
+    name: 'outages',
+    version: 1,
+    from: 'results',
+    key: [],
     row: 'a run of the 2022 benchmark in which a node was lost (the table recovery has more)',
     columns: [
       ...pickNotNull(recovery, 'outage_s', 'recovered', 'longest_gap_s'),
@@ -69,7 +78,10 @@ export const FORMER_RESULTS = {
       AND fault IN (${UNAVAILABILITY_FAULTS.map((kind) => `'${kind}'`).join(', ')})`,
   }),
   outcomes: result({
-    ...{ name: 'outcomes', version: 1, from: 'results', key: ['op', 'outcome', 'error_class'] },
+    name: 'outcomes',
+    version: 1,
+    from: 'results',
+    key: ['op', 'outcome', 'error_class'],
     row: 'the operations of a run of the 2022 benchmark with the same outcome and error (the table errors has more)',
     columns: [
       op,
@@ -83,7 +95,11 @@ export const FORMER_RESULTS = {
       FROM errors ${BENCHMARK_RUNS}`,
   }),
   percentiles: result({
-    ...{ name: 'percentiles', version: 1, from: 'results', key: ['op', 'share'], large: true },
+    name: 'percentiles',
+    version: 1,
+    from: 'results',
+    key: ['op', 'share'],
+    large: true,
     row: 'a percentile of latency of a run of the 2022 benchmark (the table latencies has more)',
     columns: [
       op,
@@ -94,13 +110,11 @@ export const FORMER_RESULTS = {
       AND list_contains(if(kind = 'read', ${sqlList([...CURVE_SHARES, ...SUMMARY_SHARES])}, ${sqlList(SUMMARY_SHARES)}), share)`,
   }),
   response_times: result({
-    ...{
-      name: 'response_times',
-      version: 2,
-      from: 'results',
-      key: ['part', 'kind', 'since', 'share'],
-      large: true,
-    },
+    name: 'response_times',
+    version: 2,
+    from: 'results',
+    key: ['part', 'kind', 'since', 'share'],
+    large: true,
     row: 'a percentile of latency of the reads, or the writes, in a part of a run with the client (the table latencies has more)',
     columns: [
       ...pickColumns(latencies, 'part', 'kind'),
@@ -116,7 +130,11 @@ export const FORMER_RESULTS = {
         UNPIVOT (time_ns FOR since IN (due, sent)) l ${CLIENT_RUNS} AND share IN (${NAMED_SHARES.join(', ')})`,
   }),
   service: result({
-    ...{ name: 'service', version: 2, from: 'results', key: ['second', 'kind'], large: true },
+    name: 'service',
+    version: 2,
+    from: 'results',
+    key: ['second', 'kind'],
+    large: true,
     row: 'the reads, or the writes, of a second of a run with the client (the table seconds has more)',
     columns: [
       ...pickNotNull(seconds, 'second', 'kind', 'offered', 'ok', 'fail', 'unknown', 'dropped'),
@@ -125,7 +143,10 @@ export const FORMER_RESULTS = {
     perRun: `SELECT s.* FROM seconds s ${CLIENT_RUNS} AND offered > 0`,
   }),
   steady: result({
-    ...{ name: 'steady', version: 2, from: 'results', key: [] },
+    name: 'steady',
+    version: 2,
+    from: 'results',
+    key: [],
     row: 'a run of the 2022 benchmark in which every worker read (the table service_levels has more)',
     columns: [
       amount('seconds', 's', 'From the last worker’s first read to the workload’s end'),
@@ -138,7 +159,10 @@ export const FORMER_RESULTS = {
       FROM service_levels ${BENCHMARK_RUNS} AND from_s = 0 AND to_s = duration_s AND kind = 'read'`,
   }),
   windows: result({
-    ...{ name: 'windows', version: 2, from: 'results', key: ['from_s', 'to_s'] },
+    name: 'windows',
+    version: 2,
+    from: 'results',
+    key: ['from_s', 'to_s'],
     row: 'the window of a fault in a run of the 2022 benchmark (the table service_levels has more)',
     columns: [
       ...pickNotNull(serviceLevels, 'from_s', 'to_s', 'seconds'),

@@ -15,7 +15,14 @@ export function formatVerdict({ run_id, model, expected, verdict, reason, witnes
 
 function witnessTable(witness: readonly WitnessOperation[]): string {
   const rows = witness.map(({ operation, client, node, op, key, argument, result, outcome, ...times }) => ({
-    ...{ operation, client, node, op, key, argument: tailOf(argument), result: tailOf(result), outcome },
+    operation,
+    client,
+    node,
+    op,
+    key,
+    argument: tailOf(argument),
+    result: tailOf(result),
+    outcome,
     sent_ms: times.sent_ns / 1e6,
     done_ms: times.done_ns === null ? null : times.done_ns / 1e6,
   }));

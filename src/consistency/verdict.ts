@@ -56,7 +56,9 @@ export function shortestOfEachName<C extends Conflict>(conflicts: readonly C[]):
 export function toAnomaly({ operations, ...conflict }: Conflict): Anomaly {
   const witness = operations.toSorted((a, b) => a.invoked_ns - b.invoked_ns);
   return {
-    ...{ allowedBy: ANOMALIES[conflict.name], ...conflict },
-    ...{ witness: witness.slice(0, MAX_WITNESS_SIZE), isComplete: witness.length <= MAX_WITNESS_SIZE },
+    allowedBy: ANOMALIES[conflict.name],
+    ...conflict,
+    witness: witness.slice(0, MAX_WITNESS_SIZE),
+    isComplete: witness.length <= MAX_WITNESS_SIZE,
   };
 }

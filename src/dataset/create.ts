@@ -32,7 +32,9 @@ export async function copyUserFiles(target: string, folder: string): Promise<voi
   generated.delete(README_FILE);
   // the trailing slash makes `cp` follow `target` if it is a symbolic link
   await cp(`${target}/`, folder, {
-    ...{ recursive: true, force: false, verbatimSymlinks: true },
+    recursive: true,
+    force: false,
+    verbatimSymlinks: true,
     filter: (path) => !generated.has(relative(target, path)),
   });
 }

@@ -27,14 +27,32 @@ export default figure<Sweep[]>({
       KINDS.flatMap((kind) =>
         Object.entries(sweep.criticalSeverities[kind] ?? {}).map(([level, { value, low, high }]) => ({
           ...sweep,
-          ...{ role: sweep.target_role, reads: round(sweep.readShare), unit: sweep.severity_unit, kind },
-          ...{ level: CRITICAL_SHARES[level as keyof typeof CRITICAL_SHARES], severity: value, low, high },
+          role: sweep.target_role,
+          reads: round(sweep.readShare),
+          unit: sweep.severity_unit,
+          kind,
+          level: CRITICAL_SHARES[level as keyof typeof CRITICAL_SHARES],
+          severity: value,
+          low,
+          high,
         })),
       ),
     );
     const columns = [
-      ...['campaign', 'debian_release', 'workers', 'fault', 'role', 'for_s', 'reads', 'unit'],
-      ...['kind', 'level', 'severity', 'low', 'high', 'database'],
+      'campaign',
+      'debian_release',
+      'workers',
+      'fault',
+      'role',
+      'for_s',
+      'reads',
+      'unit',
+      'kind',
+      'level',
+      'severity',
+      'low',
+      'high',
+      'database',
     ];
     return { csv: csv(columns, rows) };
   },
@@ -81,7 +99,8 @@ function heatMap(title: string, all: readonly Sweep[], isLast: boolean): Plot {
       .map((one) => ({
         severity: severityWords(one),
         row: `${kind}s${all.length > 1 ? `, for ${number(one.for_s)} s` : ''}`,
-        ...{ lost: round(one.lost), percent: String(Math.round(100 * one.lost)) },
+        lost: round(one.lost),
+        percent: String(Math.round(100 * one.lost)),
       })),
   );
   const rankOf = ({ fault, severity }: (typeof shares)[number]) => severityRank(fault, severity);

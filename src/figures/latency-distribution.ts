@@ -86,8 +86,11 @@ function spec(all: readonly Distribution[]): Spec {
   });
   const rows = visible.flatMap((one) =>
     one.points.map(({ share, ms }) => ({
-      ...{ role: one.role, kind: one.kind, name: labelOf(one) },
-      ...{ nines: round(-Math.log10(1 - share)), ms: round(ms.value) },
+      role: one.role,
+      kind: one.kind,
+      name: labelOf(one),
+      nines: round(-Math.log10(1 - share)),
+      ms: round(ms.value),
     })),
   );
   const ticks = powersOfTen(rows.map(({ ms }) => ms));

@@ -106,7 +106,9 @@ function spec(all: readonly Service[]): Spec {
   const labelOf = (one: Service) => wrapLabel(faultLabel(one), 25);
   const labels = [...new Set(all.map(labelOf))];
   const dots = all.map((one) => ({
-    ...{ label: labelOf(one), kind: one.kind, mark: MARKS[one.target_role as keyof typeof MARKS].name },
+    label: labelOf(one),
+    kind: one.kind,
+    mark: MARKS[one.target_role as keyof typeof MARKS].name,
     ...scaleEstimate(one.served, 100),
     text: one.wait ? `none for ${one.wait}` : '',
   }));

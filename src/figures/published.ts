@@ -117,10 +117,19 @@ export function publishedRows(all: readonly Comparison[]) {
   const cell = (value: number | null | undefined) =>
     value === undefined || Number.isNaN(value) ? null : round(value);
   return all.map(({ figure, label, measure, unit, value, ratio, ours, oursRatio }) => ({
-    ...{ figure, label, measure, unit, published: cell(value), published_ratio: cell(ratio) },
-    ...{ measured: cell(ours?.value), measured_low: cell(ours?.low), measured_high: cell(ours?.high) },
-    ...{ measured_ratio: cell(oursRatio?.value), measured_ratio_low: cell(oursRatio?.low) },
-    ...{ measured_ratio_high: cell(oursRatio?.high), measured_ratio_method: oursRatio?.method ?? null },
+    figure,
+    label,
+    measure,
+    unit,
+    published: cell(value),
+    published_ratio: cell(ratio),
+    measured: cell(ours?.value),
+    measured_low: cell(ours?.low),
+    measured_high: cell(ours?.high),
+    measured_ratio: cell(oursRatio?.value),
+    measured_ratio_low: cell(oursRatio?.low),
+    measured_ratio_high: cell(oursRatio?.high),
+    measured_ratio_method: oursRatio?.method ?? null,
     trials: ours?.trials ?? null,
   }));
 }

@@ -146,7 +146,10 @@ export function parseBenchmarkFile(path: string, bytes: Buffer): BenchmarkOutput
     latencies: latencies.subarray(0, rowCount),
     errors,
     isComplete,
-    ...{ lines: line + lines_cut, lines_kept, lines_layout: line - lines_kept, lines_cut },
+    lines: line + lines_cut,
+    lines_kept,
+    lines_layout: line - lines_kept,
+    lines_cut,
     bytes: bytes.length,
     sha256: hash('sha256', bytes),
   };

@@ -19,8 +19,14 @@ export function clusterRunner(folder: string, cluster: ClusterOptions, options?:
       const scenario = await writeScenario(runFolder, candidate);
       const dataset = join(runFolder, 'data');
       await measure({
-        ...{ ...cluster, scenarios: [scenario], durationS: candidate.durationS, trials: 1, seed: 1 },
-        ...{ name: `reduce-${process.pid}`, campaign: join(runFolder, 'campaign'), dataset },
+        ...cluster,
+        scenarios: [scenario],
+        durationS: candidate.durationS,
+        trials: 1,
+        seed: 1,
+        name: `reduce-${process.pid}`,
+        campaign: join(runFolder, 'campaign'),
+        dataset,
       });
       // a failed run recorded no requests, so it cannot be invalid
       if (!existsSync(join(dataset, TABLES.attempts.file))) return false;

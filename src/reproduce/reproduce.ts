@@ -58,8 +58,15 @@ export async function reproduce(options: ReproduceOptions): Promise<void> {
   const { report, notice } = await withSwap(setup, async ({ runtime, scenarios, notice }) => ({
     notice,
     report: await measure({
-      ...{ durationS, trials, scenarios, name, runtime, campaign, dataset },
-      ...{ seed: 2022, network: options.network },
+      durationS,
+      trials,
+      scenarios,
+      name,
+      runtime,
+      campaign,
+      dataset,
+      seed: 2022,
+      network: options.network,
     }),
   }));
 

@@ -81,7 +81,9 @@ async function makeBaseImage(host: Host, release: string, image: string): Promis
     ...[...APT_NO_CACHES, ...(await dateCheckOverrides(host))].map((setting) => `--aptopt=${setting}`),
     ...(mirror?.startsWith('https:') ? ['--include=ca-certificates'] : []),
     '--customize-hook=echo "$APT_DELETE_DEBS" > "$1/etc/apt/apt.conf.d/no-packages"',
-    ...[release, '-', ...(mirror ? [mirror] : [])],
+    release,
+    '-',
+    ...(mirror ? [mirror] : []),
   ];
   const message = `minbase of ${release} from ${mirror ?? 'the default mirror'}`;
   const { env, stdin } = execaOptionsFor(host);
@@ -89,9 +91,14 @@ async function makeBaseImage(host: Host, release: string, image: string): Promis
     execa('mmdebstrap', args, {
       // avoid /tmp, which can be in memory or forbid device files
       env: { ...env, APT_DELETE_DEBS, TMPDIR: '/var/tmp' },
-      ...{ stdin, cancelSignal, buffer: { stdout: false }, reject: false },
+      stdin,
+      cancelSignal,
+      buffer: { stdout: false },
+      reject: false,
     }).pipe('docker', ['import', '--change', 'CMD ["bash"]', '--message', message, '-', image], {
-      ...{ env, cancelSignal, reject: false },
+      env,
+      cancelSignal,
+      reject: false,
     }),
   );
   const results = [...result.pipedFrom, result];

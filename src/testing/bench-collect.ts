@@ -20,8 +20,17 @@ export async function run(folder: string): Promise<void> {
   const captures = join(folder, 'captures');
   const trials = process.env['BENCH_REPEATS'] ?? '3';
   const campaign = ownCommand(
-    ...['collect', ...SCENARIOS, '--hardest', '--trials', trials, '--duration', '10'],
-    ...['--name', `bench-${process.pid}`, '--out', captures],
+    'collect',
+    ...SCENARIOS,
+    '--hardest',
+    '--trials',
+    trials,
+    '--duration',
+    '10',
+    '--name',
+    `bench-${process.pid}`,
+    '--out',
+    captures,
   );
   const { s } = await measureCommand(campaign, { stdio: 'inherit' });
   const runs = await timesOfRuns(captures, join(folder, 'data'));

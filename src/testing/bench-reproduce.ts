@@ -25,8 +25,11 @@ export async function run(folder: string): Promise<void> {
     [dataset, packagePath('data/reference')].map((data) => withDataset(data, comparePublished)),
   );
   const rows = quick!.map(({ figure, label, ratio, oursRatio }, i) => ({
-    ...{ figure, label, in_2022: ratio },
-    ...{ here: formatRatio(oursRatio), reference: formatRatio(reference![i]!.oursRatio) },
+    figure,
+    label,
+    in_2022: ratio,
+    here: formatRatio(oursRatio),
+    reference: formatRatio(reference![i]!.oursRatio),
   }));
   console.log(textTable(['figure', 'label', 'in_2022', 'here', 'reference'], rows, 2));
 }

@@ -68,10 +68,16 @@ export function writeClientCampaign(folder: string): void {
     for (const [delayMs, outages] of Object.entries(severities))
       for (const [faultS, outageS] of Object.entries(outages))
         write(`sweep-network-delay-${target_role}-${delayMs}ms-${faultS}s`, 2, () => ({
-          ...{ durationS: 16, perS: 40, outage: { fromS: SWEEP_AT_S, toS: SWEEP_AT_S + outageS } },
+          durationS: 16,
+          perS: 40,
+          outage: { fromS: SWEEP_AT_S, toS: SWEEP_AT_S + outageS },
           run: {
-            ...{ scenario: 'sweep-network-delay', fault: 'network-delay', fault_confirmed: delayMs !== '1' },
-            ...{ target_role: target_role as 'leader', severity: Number(delayMs), severity_unit: 'ms' },
+            scenario: 'sweep-network-delay',
+            fault: 'network-delay',
+            fault_confirmed: delayMs !== '1',
+            target_role: target_role as 'leader',
+            severity: Number(delayMs),
+            severity_unit: 'ms',
             lift_at_s: SWEEP_AT_S + Number(faultS),
           },
         }));

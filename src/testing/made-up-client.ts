@@ -123,10 +123,16 @@ function attemptsCsv(rows: readonly MadeUpOperation[], stale?: number): string {
     const key = valuesRead.has(operation) ? 1 : operation % 10;
     const wasSent = outcome !== 'dropped';
     return {
-      ...{ operation, attempt: Number(wasSent), client: Math.floor(operation / 2) % WORKERS, key, outcome },
+      operation,
+      attempt: Number(wasSent),
+      client: Math.floor(operation / 2) % WORKERS,
+      key,
+      outcome,
       ...(isRead(operation) ? { op: 'read' } : { op: 'write', argument: operation + 1 }),
       ...(isRead(operation) && outcome === 'ok' && { result: valuesRead.get(operation) ?? 'null' }),
-      ...{ intended_ns: toClientClock(due), sent_ns: toClientClock(sent), done_ns: toClientClock(done) },
+      intended_ns: toClientClock(due),
+      sent_ns: toClientClock(sent),
+      done_ns: toClientClock(done),
       ...(outcome === 'unknown' && { reason: 'lost', error: 'read: timeout, after "10 s"' }),
       ...(wasSent && { node: 'a:1' }),
       final: 1,

@@ -48,7 +48,8 @@ export async function runScenarios(
         const rows = <R extends object>(table: string) =>
           dataset.query<R>(`FROM ${table} WHERE run_id = $run_id`, { run_id });
         return {
-          ...{ data, run: (await rows<Row<'runs'>>('runs'))[0]! },
+          data,
+          run: (await rows<Row<'runs'>>('runs'))[0]!,
           events: await rows('(FROM events ORDER BY time_ns)'),
           evidence: await rows('evidence'),
           samples: await rows('(FROM samples ORDER BY time_ns)'),

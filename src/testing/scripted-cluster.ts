@@ -47,9 +47,19 @@ interface Behaviour {
 export type Script = Partial<Behaviour>;
 
 const DEFAULT_BEHAVIOUR: Behaviour = {
-  ...{ effective: true, restarts: true, joins: true, elects: true, writesOutput: true },
-  ...{ leader: 'raft1', beginsAfterMs: 200, driver: {}, rowCounts: [100] },
-  ...{ clientAheadMs: 0, others: 0, failing: {}, at: [] },
+  effective: true,
+  restarts: true,
+  joins: true,
+  elects: true,
+  writesOutput: true,
+  leader: 'raft1',
+  beginsAfterMs: 200,
+  driver: {},
+  rowCounts: [100],
+  clientAheadMs: 0,
+  others: 0,
+  failing: {},
+  at: [],
 };
 
 /** How long a node takes to get its role in the cluster after its start. */

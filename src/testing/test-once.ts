@@ -72,7 +72,11 @@ async function bundleCode(modules: readonly string[]): Promise<string> {
     absWorkingDir: packageRoot,
     entryPoints: modules.map((module) => fileURLToPath(module)),
     outdir: 'dist',
-    ...{ bundle: true, minify: true, write: false, format: 'esm', platform: 'node' },
+    bundle: true,
+    minify: true,
+    write: false,
+    format: 'esm',
+    platform: 'node',
     packages: 'external',
     // these bundles contain only third-party packages, whose changes already show in the lock files
     external: [packagePath('dist/src/common/bundled/*')],

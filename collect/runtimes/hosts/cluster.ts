@@ -51,7 +51,12 @@ export async function hostsCluster(
   );
   hostLoss.catch(() => {}); // avoids an unhandled rejection if the cluster does not start
   return containerCluster({
-    ...{ nodes, spec, image, label, down, hostLoss },
+    nodes,
+    spec,
+    image,
+    label,
+    down,
+    hostLoss,
     containers: new Map(containers),
     client: { machine: hosts.at(-1)!.helper, network: 'host' },
     clientImage: imageName(program, spec.load?.settings.release ?? spec.release),

@@ -38,8 +38,12 @@ async function forward(host: Host, sshConfig: string | undefined) {
   const args = [
     ...(sshConfig ? ['-F', sshConfig] : []),
     ...Object.entries(SSH_OPTIONS).flatMap(([name, value]) => ['-o', `${name}=${value}`]),
-    ...['-L', `${socket}:${host.socket}`, '-L', `${nodeSocket}:${host.address}:${NODE_PORT}`],
-    ...['-N', host.ssh],
+    '-L',
+    `${socket}:${host.socket}`,
+    '-L',
+    `${nodeSocket}:${host.address}:${NODE_PORT}`,
+    '-N',
+    host.ssh,
   ];
   const closing = new AbortController();
   let sshError = '';

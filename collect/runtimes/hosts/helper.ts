@@ -32,7 +32,8 @@ export async function openHelper(
   const writeSettings = (settings: readonly Setting[]) =>
     succeeds(settings.map(([path, value]) => `echo '${value}' > '${path}'`).join(' && '));
   const machine: Machine = {
-    ...{ engine, info },
+    engine,
+    info,
     async groupOf(pid) {
       const text = await shell.runBuffered(`cat /proc/${pid}/cgroup 2>/dev/null || true`);
       return cgroupOf(pid, () => text || undefined, version);

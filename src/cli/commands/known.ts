@@ -25,9 +25,14 @@ Examples:
       const { RELEASES } = await import('../../vocabulary/releases.js');
       await measure({
         scenarios: [...new Set(KNOWN_BUGS.map(({ scenario }) => `known/${scenario}`))],
-        ...{ name: 'known', releases: RELEASES, trials, durationS: 10, seed: 1 },
+        name: 'known',
+        releases: RELEASES,
+        trials,
+        durationS: 10,
+        seed: 1,
         // remove the trailing slash that tab completion adds
-        ...{ campaign: `${out.replace(/\/+$/, '')}-campaign`, dataset: out },
+        campaign: `${out.replace(/\/+$/, '')}-campaign`,
+        dataset: out,
       });
       const rows = await withDataset(out, (data) => FINDINGS_TABLES['known-bugs'].rows(data));
       process.stdout.write(`${markdownTable(rows)}\n`);

@@ -89,8 +89,12 @@ export function faultSpec({ role, measure, rows: allRows }: FaultPlot): Spec {
     return [
       { ...baselineBar, kind, label: BASELINE_LABEL, baseline, value: toValue(1) },
       ...ofKind.map(({ row, ratio }) => ({
-        ...{ kind, label: labelOf(row), baseline },
-        ...{ value: toValue(ratio?.value), low: toValue(ratio?.low), high: toValue(ratio?.high) },
+        kind,
+        label: labelOf(row),
+        baseline,
+        value: toValue(ratio?.value),
+        low: toValue(ratio?.low),
+        high: toValue(ratio?.high),
         published: kind === 'read' ? toValue(row.published?.ratio) : null,
         text: ratio ? ratioText(ratio) : ratio === null ? 'lost' : 'not measured',
       })),
@@ -145,7 +149,9 @@ export function faultSpec({ role, measure, rows: allRows }: FaultPlot): Spec {
           data: { values: barsWithValue.map((one) => ({ ...one, from: isLog ? round(one.baseline) : 0 })) },
           mark: { type: 'bar', height: { band: 0.6 } },
           encoding: {
-            ...{ y, x: { ...x, field: 'from' }, x2: { field: 'value' } },
+            y,
+            x: { ...x, field: 'from' },
+            x2: { field: 'value' },
             color: {
               condition: { test: `datum.label === '${BASELINE_LABEL}'`, value: '$muted' },
               value: '$measured',

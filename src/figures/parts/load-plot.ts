@@ -34,7 +34,9 @@ export function curvesOf({ points }: LoadCurve, without2022 = false): Curve[] {
   if (!points.every((one) => repeats2022(one) && one.arrivals !== 'open'))
     return [curveOf('read'), curveOf('write')].filter((one) => one.points.length > 0);
   const points2022 = publishedCurve().map(({ workers, reads_per_s, read_mean_ms }, _, [lowest]) => ({
-    ...{ load: String(workers), offered: workers, served: meanEstimate([reads_per_s]) },
+    load: String(workers),
+    offered: workers,
+    served: meanEstimate([reads_per_s]),
     estimates: { mean_ms: meanEstimate([read_mean_ms]) },
     relative: {
       answered: meanEstimate([reads_per_s / lowest!.reads_per_s]),
@@ -91,7 +93,8 @@ export function loadSpec(
           data: { values: rows },
           mark: { type: 'line', strokeWidth: 1.6, point: { size: 14 } },
           encoding: {
-            ...{ x, y: { ...y, field: 'value' } },
+            x,
+            y: { ...y, field: 'value' },
             color: styleEncoding('curve', styles, 'colour'),
             strokeDash: styleEncoding('curve', styles, 'dash'),
           },

@@ -36,11 +36,17 @@ export function eventBars(run: RunDetails): Plot[] {
   const bars = [
     ...(window ? [{ row: 'Fault', ...window, text: target_node ?? '', colour: WINDOW_MARK.fill }] : []),
     ...leaders.map(({ node, time_s }, i) => ({
-      ...{ row: 'Leader', from_s: time_s, to_s: leaders[i + 1]?.time_s ?? duration_s },
-      ...{ text: node || 'none', colour: node ? '$neutral' : '$none' },
+      row: 'Leader',
+      from_s: time_s,
+      to_s: leaders[i + 1]?.time_s ?? duration_s,
+      text: node || 'none',
+      colour: node ? '$neutral' : '$none',
     })),
   ].map(({ from_s: from, to_s: to, ...one }) => ({
-    ...{ ...one, from: round(from), to: round(to), middle: round((from + to) / 2) },
+    ...one,
+    from: round(from),
+    to: round(to),
+    middle: round((from + to) / 2),
   }));
   if (bars.length === 0) return [];
   const textFits = ({ text, from, to }: (typeof bars)[number]) =>
@@ -61,7 +67,9 @@ export function eventBars(run: RunDetails): Plot[] {
           data: { values: bars },
           mark: { type: 'bar', height: { band: 0.86 }, stroke: '$paper', strokeWidth: 1 },
           encoding: {
-            ...{ x: { ...x, field: 'from' }, x2: { field: 'to' }, y },
+            x: { ...x, field: 'from' },
+            x2: { field: 'to' },
+            y,
             color: { field: 'colour', type: 'nominal', scale: null },
           },
         },

@@ -82,7 +82,10 @@ const allEstimates = cached(async (data): Promise<Estimates[]> => {
     return [...groups.values()].map((same): Estimates => {
       const { kind, baseline } = same[0]!;
       return {
-        ...{ ...one, kind, baseline: baseline === null ? null : configurations.get(baseline)!, rows: same },
+        ...one,
+        kind,
+        baseline: baseline === null ? null : configurations.get(baseline)!,
+        rows: same,
         estimates: Object.fromEntries(same.map((row) => [row.measure, estimateOfRow(row)])),
         without: Object.fromEntries(same.map(({ measure, without }) => [measure, without])),
       };

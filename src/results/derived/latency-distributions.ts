@@ -91,8 +91,15 @@ export async function loopPairs(data: Queryable): Promise<LoopPair[]> {
   const faultTrials = keepOneDatabase(await trials(data)).filter(({ fault }) => fault !== NO_FAULT);
   const faults = groupBy(inOneSession(configurations(faultTrials)), (one) =>
     [
-      ...[one.fault, one.target_role, one.severity, faultDurationS(one), one.workload, one.debian_release],
-      ...[one.node_address, one.node_settings, settingsWithoutArrivals(one)],
+      one.fault,
+      one.target_role,
+      one.severity,
+      faultDurationS(one),
+      one.workload,
+      one.debian_release,
+      one.node_address,
+      one.node_settings,
+      settingsWithoutArrivals(one),
     ].join('\n'),
   );
   const pairs = [...faults.values()].flatMap((same): LoopPair[] => {

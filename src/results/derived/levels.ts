@@ -67,7 +67,9 @@ export const outcomeShareFinder = cached(async (data) => {
           within_100ms: level.within_100ms!,
           within_1s: level.within_1s! - level.within_100ms!,
           late: level.ok! - level.within_1s!,
-          ...{ unknown: level.unknown!, fail: level.fail!, dropped: level.dropped! },
+          unknown: level.unknown!,
+          fail: level.fail!,
+          dropped: level.dropped!,
         }
       : wholeRunCounts.get(`${trial.run_id}\n${kind}`);
     if (!counts) return [];

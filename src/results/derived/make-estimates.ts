@@ -56,13 +56,21 @@ export async function makeEstimates(data: Queryable, confidence = 0.95): Promise
     return [
       {
         configuration: names.get(configurationKey(one))!,
-        ...{ fault: one.fault, severity: one.severity, role: one.target_role, kind, measure },
-        ...{ value: round(estimate?.value), low: round(estimate?.low), high: round(estimate?.high) },
+        fault: one.fault,
+        severity: one.severity,
+        role: one.target_role,
+        kind,
+        measure,
+        value: round(estimate?.value),
+        low: round(estimate?.low),
+        high: round(estimate?.high),
         trials: estimate?.trials ?? one.trials.length,
         baseline: base ? names.get(configurationKey(base))! : null,
         without: round(without?.value),
         method: estimate?.method ?? null,
-        ...{ claim: null, chance: null, definition: ESTIMATES_VERSION },
+        claim: null,
+        chance: null,
+        definition: ESTIMATES_VERSION,
       },
     ];
   };
@@ -171,11 +179,9 @@ function modelFinder(
     const measured = included.flatMap((other) =>
       other.trials.flatMap((trial) =>
         levelsOf(trial, kind, one).map((row) => ({
-          ...{
-            configuration: configurationKey(other),
-            block: trial.in_block,
-            value: rateValue(rate, other, row),
-          },
+          configuration: configurationKey(other),
+          block: trial.in_block,
+          value: rateValue(rate, other, row),
           otherCpu: usesCpu(other.fault) ? null : trial.other_cpu_fraction,
         })),
       ),

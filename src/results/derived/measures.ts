@@ -52,7 +52,10 @@ export const measures = cached(async (data): Promise<MeasuredValues[]> => {
       const names = Object.keys(waits) as TimeMeasure[];
       const times = names.map((name) => [name, waits[name]?.time ?? null]);
       return {
-        ...{ configuration, run_id, block, kind },
+        configuration,
+        run_id,
+        block,
+        kind,
         ...(Object.fromEntries(times) as Record<TimeMeasure, number | null>),
         served: isOpen ? level.within_1s! / level.offered! : level.served / level.seconds,
         censored: names.filter((name) => waits[name]?.censored),

@@ -50,7 +50,9 @@ export function published() {
       fault: row['fault']!,
       severity: row['severity'] ? Number(row['severity']) : null,
       workers: Number(row['workers']),
-      ...{ measure, unit, value: Number(row['value']) / seconds },
+      measure,
+      unit,
+      value: Number(row['value']) / seconds,
     };
   });
   const bases = values.filter(isBaseline);

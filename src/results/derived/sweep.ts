@@ -104,7 +104,8 @@ export const sweeps = cached(async (data): Promise<Sweep[]> => {
       const mapKinds = <T>(make: (kind: Kind) => T) =>
         Object.fromEntries(kinds.map((kind) => [kind, make(kind)])) as Partial<Record<Kind, T>>;
       const points = severities.map((one) => ({
-        ...{ severity: one.severity!, trials: one.trials.length },
+        severity: one.severity!,
+        trials: one.trials.length,
         ...mapKinds((kind): LostShares => {
           const after = one.trials.flatMap(({ run_id }) => lostAfterLift.get(`${run_id} ${kind}`) ?? []);
           return { during: lostShareOf(one, kind)!, after: after.length === 0 ? null : shareEstimate(after) };
@@ -112,11 +113,10 @@ export const sweeps = cached(async (data): Promise<Sweep[]> => {
       }));
       return {
         ...severities[0]!,
-        ...{
-          trials,
-          for_s: faultDurationS(severities[0]!)!,
-          readShare: readShareByMix.get(mixOf(severities[0]!))!,
-        },
+
+        trials,
+        for_s: faultDurationS(severities[0]!)!,
+        readShare: readShareByMix.get(mixOf(severities[0]!))!,
         points,
         criticalSeverities: mapKinds((kind) => {
           const curve = points.map((one) => ({ severity: one.severity, ...one[kind]!.during }));
