@@ -63,12 +63,14 @@ function hasStableLeader(faults: readonly (readonly PlannedFault[])[]): boolean 
 }
 
 function conflicts(other: FaultSpan, span: FaultSpan): boolean {
+  if (span.fromS >= other.toS || other.fromS >= span.toS) return false;
   const isSameNode = other.node === span.node || other.node === 'all';
-  if (!isSameNode || span.fromS >= other.toS || other.fromS >= span.toS) return false;
+  const restartsTooEarly =
+    FAULTS_ENDED_BY_RESTART.includes(other.kind) && FAULTS[span.kind].endsProcess && span.toS < other.toS;
+  if (restartsTooEarly) return isSameNode || span.node === 'all';
+  if (!isSameNode) return false;
   if (other.kind === span.kind) return true;
   if (PACKET_DELAY_FAULTS.includes(other.kind) && PACKET_DELAY_FAULTS.includes(span.kind)) return true;
-  if (FAULTS_ENDED_BY_RESTART.includes(other.kind) && FAULTS[span.kind].endsProcess && span.toS < other.toS)
-    return true;
   const needsProcess = FAULTS[span.kind].endsProcess || FAULTS_NEEDING_PROCESS.includes(span.kind);
   return FAULTS[other.kind].endsProcess === true && needsProcess && span.fromS >= other.fromS;
 }

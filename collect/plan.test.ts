@@ -354,6 +354,9 @@ faults:
     'the restarted node has no limit any more',
   );
   assert.match(restart(25), /cpu-limit .*; crash/);
+  const powerCut = 'kind: power-cut, target: all, inject_at: 9, lift_at: 12';
+  assert.throws(() => planned(powerCut, limit), /power-cut .* faults\[0\] .*cpu-limit/);
+  assert.match(planned(powerCut, 'kind: crash'), /crash .*; power-cut/, 'it skips nodes that are down');
   const next = 'kind: crash, target: leader, inject_at: 9';
   assert.match(
     planned(next, 'kind: crash'),
