@@ -9,7 +9,7 @@ import type { Capability, Runtime } from './runtimes/parts/runtime.js';
 export async function runtimeObstacles(runs: readonly PlannedRun[], runtime: Runtime): Promise<string[]> {
   const lines = new Set(runs.flatMap((run) => [...obstaclesOf(run)]));
   const reasons = new Map<Capability, string | undefined>();
-  for (const [feature, capability] of runs.flatMap(neededCapabilities)) {
+  for (const [feature, capability] of runs.flatMap((run) => [...neededCapabilities(run)])) {
     if (!reasons.has(capability)) reasons.set(capability, await runtime.whyUnavailable(capability));
     const reason = reasons.get(capability);
     if (reason) lines.add(`  "${feature}" needs ${capability}: ${reason}`);
@@ -26,6 +26,7 @@ export async function runtimeObstacles(runs: readonly PlannedRun[], runtime: Run
 export function* obstaclesOf(run: PlannedRun): Generator<string> {
   const { release, workload, faults, nodeSettings, client } = run;
   for (const { kind } of faults) {
+    // such a fault needs nodes that run this project's program. Without a client, the nodes run the 2022 benchmark instead
     if (!client && MECHANICS[kind].needsClientNodes)
       yield `  ${kind} does not work with the workload ${workload}: choose registers, lists or reads`;
   }
@@ -38,7 +39,7 @@ export function* obstaclesOf(run: PlannedRun): Generator<string> {
   if (!client)
     yield `  the workload ${workload} only works with dqlite, not with ${label}: choose the workload registers or lists`;
   const kinds = faults.map(({ kind }) => kind).filter((kind) => MECHANICS[kind].needsDqlite);
-  const settings = listSettings({ ...nodeSettings, ...client }).filter((name) => DQLITE_SETTINGS.has(name));
+  const settings = Object.keys({ ...nodeSettings, ...client }).filter((name) => DQLITE_SETTINGS.has(name));
   for (const feature of [...kinds, ...settings])
     yield `  ${feature} only works with dqlite, not with ${label}: leave out ${feature} or ${label}`;
 }
@@ -58,24 +59,13 @@ const DQLITE_SETTINGS: ReadonlySet<string> = new Set([
   'tcp_user_timeout_s',
 ]);
 
-/** Lists the capabilities that a run needs from the runtime, each with the fault or setting that needs it. */
-function neededCapabilities({ faults, nodeSettings, client }: PlannedRun): (readonly [string, Capability])[] {
-  const settingNames = [nodeSettings, client].flatMap(listSettings);
-  return [
-    ...faults.flatMap(({ kind }) => MECHANICS[kind].needs.map((capability) => [kind, capability] as const)),
-    ...SETTING_CAPABILITIES.filter(([setting]) => settingNames.includes(setting)),
-  ];
-}
-
-const SETTING_CAPABILITIES: readonly (readonly [string, Capability])[] = [
-  ['volume_MB', 'volumes'],
-  ['tcp_retries2', 'tcp-settings'],
-  ['address: goes', 'own-address'],
-];
-
-/** Lists the settings that have a value, each as `name` and as `name: value`, because SETTING_CAPABILITIES has both forms. */
-function listSettings(settings: object | null | undefined): string[] {
-  return Object.entries(settings ?? {}).flatMap(([name, value]) =>
-    value === undefined ? [] : [name, `${name}: ${value}`],
-  );
+/** Yields each fault or setting of a run that needs a capability of the runtime, together with that capability. */
+function* neededCapabilities({ faults, nodeSettings, client }: PlannedRun): Generator<[string, Capability]> {
+  for (const { kind } of faults) {
+    for (const capability of MECHANICS[kind].needs) yield [kind, capability];
+  }
+  if (nodeSettings?.volume_MB) yield ['volume_MB', 'volumes'];
+  if (nodeSettings?.tcp_retries2 || client?.tcp_retries2) yield ['tcp_retries2', 'tcp-settings'];
+  // `goes` means that the address goes away when its node ends, which is impossible if others share the address
+  if (nodeSettings?.address === 'goes') yield ['address: goes', 'own-address'];
 }

@@ -10,6 +10,7 @@ import {
   type CampaignNeeds,
   campaignPaths,
   needsOf,
+  RESUME_ADVICE,
   readCampaign,
   withDebianReleases,
   writeCampaign,
@@ -23,42 +24,41 @@ import { type Part, partName, takePart } from './part.js';
 import { describePlan, planCampaign } from './plan.js';
 import { createProgressReporter, expectedDurationS } from './progress.js';
 import { loadScenario, type RawClientSettings, scenarioWarnings } from './read-scenario.js';
-import { runCampaign } from './run-campaign.js';
+import { type CampaignRunOptions, runCampaign } from './run-campaign.js';
 import { RUNTIME_KINDS } from './runtimes/index.js';
 import type { Runtime } from './runtimes/parts/runtime.js';
 import { createUntil, requireComparison, type Until } from './until.js';
 import { everyFaultScenarios, type Variation, variantsOf } from './variants.js';
 
-export interface CollectOptions extends Variation {
+export interface CollectOptions extends Variation, Pick<CampaignRunOptions, 'halfWidths'> {
   scenarios: readonly string[];
   /** Adds the scenarios for all faults that this machine can inject. */
-  everyFault?: boolean | undefined;
+  everyFault?: boolean;
   out: string;
   name: string;
   /** The releases that nodes run. Default: the default release of the runtime, and all `builds`. */
-  releases?: readonly string[] | undefined;
+  releases?: readonly string[];
   trials: number;
-  /** Adds blocks until all confidence intervals are narrow enough. Default: exactly `trials` blocks. */
-  until?: Pick<Until, 'reach' | 'most'> | undefined;
-  halfWidths?: Parameters<typeof runCampaign>[2]['halfWidths'];
+  /** Adds blocks until all confidence intervals are within ± `reach`, or until there are `most` blocks. Default: `trials` blocks. */
+  until?: Pick<Until, 'reach' | 'most'>;
   /** Folders with earlier runs of the campaign: datasets, or folders that `collect` wrote. New runs are numbered after the earlier runs. */
-  after?: readonly string[] | undefined;
-  part?: Pick<Part, 'number' | 'of'> | undefined;
+  after?: readonly string[];
+  part?: Pick<Part, 'number' | 'of'>;
   durationS: number;
-  faultWorkers?: number | undefined;
+  faultWorkers?: number;
   seed: number;
   retries: number;
   repeatDisturbed: boolean;
   /** Default: compose; with `resume`, the runtime that the campaign began with. */
-  runtime?: Runtime['name'] | undefined;
+  runtime?: Runtime['name'];
   /** The path of the hosts file, for the runtime `hosts`. */
-  hosts?: string | undefined;
+  hosts?: string;
   /** The address range of the nodes, such as 198.18.0.0/16. Default: see `docker/subnet.ts`. */
-  network?: string | undefined;
+  network?: string;
   /** The folders of the user's own builds of dqlite. Each key is a build's name in `releases`. */
-  builds?: Readonly<Record<string, string>> | undefined;
+  builds?: Readonly<Record<string, string>>;
   /** Settings of the client. They override the scenarios' settings. */
-  client?: RawClientSettings | undefined;
+  client?: RawClientSettings;
   resume: boolean;
   dryRun: boolean;
   /** Installs what the campaign needs. It is called before the first file is written. */
@@ -74,12 +74,14 @@ export async function collect(options: CollectOptions): Promise<string> {
   }
   const folder = resolve(options.out);
   const { captures, plan } = campaignPaths(folder);
-  const campaign = options.resume ? await resumeCampaign(folder, options) : await createCampaign(options);
+  const campaign = options.resume ? await readCampaign(folder) : await createCampaign(options);
+  const conflict = options.resume && whyNotResumable(campaign, folder, options);
+  if (conflict) throw new UserError(conflict);
   if (options.dryRun) {
     const missing = missingPlots(campaign.runs).map((line) => `  ${line}\n`);
     const figuresNote = missing.length > 0 ? `These figures will be missing:\n${missing.join('')}` : '';
-    const seconds = campaign.runs.reduce((sum, run) => sum + expectedDurationS(run), 0);
-    const totals = `${campaign.until ? 'at most ' : ''}${counted(campaign.runs.length, 'run')}, about ${Math.ceil(seconds / 60)} min, seed ${campaign.seed}`;
+    const minutes = Math.ceil(expectedDurationS(campaign.runs) / 60);
+    const totals = `${campaign.until ? 'at most ' : ''}${counted(campaign.runs.length, 'run')}, about ${minutes} min, seed ${campaign.seed}`;
     process.stdout.write(`${describePlan(campaign.runs)}\n${totals}\n${figuresNote}`);
     return captures;
   }
@@ -98,8 +100,10 @@ export async function collect(options: CollectOptions): Promise<string> {
   try {
     const summary = await interruptible((signal) => {
       signal.addEventListener('abort', () => {
-        const hint = existsSync(plan) ? '. If the command is collect, add --resume' : '';
-        progress.note(`stopping the cluster. To continue a campaign, type the same command again${hint}`);
+        const advice = existsSync(plan)
+          ? RESUME_ADVICE
+          : 'No run has begun yet: to start over, run your command again';
+        progress.note(`stopping the cluster. ${advice}`);
       });
       const { retries, repeatDisturbed, halfWidths, resume } = options;
       const beforeFirstRun = resume ? undefined : () => writeCampaign(campaign, folder);
@@ -171,57 +175,36 @@ async function createCampaign(options: CollectOptions): Promise<Campaign> {
   };
 }
 
-/** Reads the campaign that --resume continues. @throws UserError if the options contradict its plan */
-async function resumeCampaign(folder: string, options: CollectOptions): Promise<Campaign> {
+/** Returns how the options of --resume contradict the plan of the campaign in `folder`; undefined if they agree with it. */
+function whyNotResumable(campaign: Campaign, folder: string, options: CollectOptions): string | undefined {
   const { runtime, part, scenarios, trials, until } = options;
-  const campaign = await readCampaign(folder);
   const plannedScenarios = new Set(campaign.runs.map(({ scenario }) => scenario));
   const newScenario = scenarios.find((name) => !plannedScenarios.has(loadScenario(name).name));
-  if (newScenario !== undefined) {
-    throw new UserError(
-      `the campaign in ${folder} was planned without the scenario ${newScenario}: start a new campaign with another --out (in reproduce, with --fresh)`,
-    );
-  }
+  if (newScenario !== undefined)
+    return `the campaign in ${folder} was planned without the scenario ${newScenario}: start a new campaign with another --out (in reproduce, with --fresh)`;
   const newRelease = options.releases?.find((name) => !campaign.runs.some((run) => run.release === name));
-  if (newRelease !== undefined) {
-    throw new UserError(
-      `the campaign in ${folder} was planned without the release ${newRelease}: start a new campaign with another --out`,
-    );
-  }
+  if (newRelease !== undefined)
+    return `the campaign in ${folder} was planned without the release ${newRelease}: start a new campaign with another --out`;
   // --trials is compared with the number of blocks, because per_block and --after can make trial numbers higher than that
   const plannedBlocks = new Set(campaign.runs.map(({ block }) => block)).size;
-  if (!campaign.part && trials > plannedBlocks) {
-    throw new UserError(
-      `--trials ${trials}: the campaign in ${folder} was planned with ${plannedBlocks}. Choose another --out. To add to the old trials, also replace --resume by --after ${folder} (only in collect)`,
-    );
-  }
-  if (until && (until.reach !== campaign.until?.reach || until.most !== campaign.until?.most)) {
-    throw new UserError(
-      `--until: the campaign in ${folder} was planned with another --until or --max-trials: leave out --until and --max-trials, or choose another --out`,
-    );
-  }
+  if (!campaign.part && trials > plannedBlocks)
+    return `--trials ${trials}: the campaign in ${folder} was planned with ${plannedBlocks}. Choose another --out. To add trials to that campaign, run collect with another --out, and replace --resume by --after ${folder}`;
+  if (until && (until.reach !== campaign.until?.reach || until.most !== campaign.until?.most))
+    return `--until: the campaign in ${folder} was planned with another --until or --max-trials: leave out --until and --max-trials, or choose another --out`;
   const plannedPart = campaign.part ? `part ${partName(campaign.part)}` : 'a whole campaign';
-  if (part && plannedPart !== `part ${partName(part)}`) {
-    throw new UserError(
-      `--part ${partName(part)}: ${folder} has ${plannedPart}: leave --part out to continue it, or choose another --out`,
-    );
-  }
-  if (!runtime || runtime === campaign.runtime) return campaign;
-  throw new UserError(
-    `--runtime ${runtime}: the campaign in ${folder} was begun with the runtime ${campaign.runtime}: leave --runtime out, or choose another --out`,
-  );
+  if (part && plannedPart !== `part ${partName(part)}`)
+    return `--part ${partName(part)}: ${folder} has ${plannedPart}: leave --part out to continue it, or choose another --out`;
+  if (runtime && runtime !== campaign.runtime)
+    return `--runtime ${runtime}: the campaign in ${folder} was begun with the runtime ${campaign.runtime}: leave --runtime out, or choose another --out`;
+  return undefined;
 }
 
 /** Returns the scenarios that a runtime can run on this machine. `refused` says why each other scenario cannot run. */
-export async function runnableScenarios(
-  scenarios: readonly string[],
-  runtime: Runtime['name'],
-  hosts?: string,
-) {
+export async function runnableScenarios(names: readonly string[], runtime: Runtime['name'], hosts?: string) {
   const instance = RUNTIME_KINDS[runtime].open(`trial-${process.pid}`, () => {}, { hosts });
   const sample = { releases: RUNTIME_KINDS[runtime].releases(undefined), trials: 1, durationS: 60, seed: 0 };
   const result = { scenarios: [] as string[], refused: [] as string[] };
-  for (const name of scenarios) {
+  for (const name of names) {
     const runs = planCampaign({ ...sample, scenarios: [loadScenario(name)] });
     const reasons = await runtimeObstacles(runs, instance);
     if (reasons.length === 0) result.scenarios.push(name);
@@ -237,7 +220,7 @@ function printSummary(summary: Awaited<ReturnType<typeof runCampaign>>): void {
   for (const { run_id } of unconfirmed)
     say(`  NOT TESTED ${run_id}: no measurement shows that its fault took effect`);
   for (const { run_id, status_reason: reason } of uncertain)
-    say(`  UNCERTAIN ${run_id}: ${reason}. The next runs take their request rates from this capacity`);
+    say(`  UNCERTAIN ${run_id}: ${reason}. Later runs take their rates from this measured maximum`);
   for (const { run_id, other_cpu_fraction: fraction } of disturbed)
     say(`  DISTURBED ${run_id}: other programs used ${(100 * fraction!).toFixed(0)} % of the host's CPU`);
 }

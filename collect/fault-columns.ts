@@ -24,11 +24,11 @@ function faultToJson({ kind, target, severity, unit, injectAtS, liftAtS }: Plann
   return { kind, target, severity, severity_unit: unit, inject_at_s: injectAtS, lift_at_s: liftAtS };
 }
 
-/** The role that a target has when the fault hits it. `same` adds no role, because it is the node of the previous fault. */
+/** The value of `target_role` for each target. `same` has none of its own, because it is the node of the previous fault. */
 const TARGET_ROLES: Record<Target, Row<'runs'>['target_role'] | null> = {
   leader: 'leader',
   follower: 'follower',
-  // a run with `another-follower` or `another` usually hits several nodes
+  // these two targets choose a node that no earlier fault has hit, so the run as a whole usually hits several nodes
   'another-follower': 'several',
   another: 'several',
   newcomer: 'newcomer',

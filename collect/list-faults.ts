@@ -6,9 +6,9 @@ import { MECHANICS } from './faults/index.js';
 import { loadScenario, scenarioNames } from './read-scenario.js';
 import { RUNTIME_KINDS } from './runtimes/index.js';
 
-/** This note follows the list of faults, because users may search the list for a fault that changes the clock. */
+/** The command prints this note after the list of faults, because users may search the list for a fault that changes the clock. */
 export const NO_CLOCK_FAULT_NOTE =
-  'No fault sets the clock of a single node, because all nodes on a machine share the clock of its kernel. Two tools do not help. Time namespaces only change the clocks that count from the start of the machine. libfaketime has no effect on Go programs, because they do not ask the C library for the time.';
+  'No fault sets the clock of a single node, because all nodes on a machine share the clock of its kernel. Time namespaces cannot fake it, because they only change the clocks that count from the start of the machine. libfaketime has no effect on Go programs, because they do not ask the C library for the time.';
 
 const help = new Help();
 const INDENT = '    ';

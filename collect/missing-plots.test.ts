@@ -16,11 +16,11 @@ const plan = (...names: string[]) =>
 test('a plan lists the figures that will be missing, and what to add', () => {
   assert.deepEqual(missingPlots(plan('baseline', 'capacity', 'crash-leader', 'cpu-limit-follower')), []);
   assert.deepEqual(missingPlots(plan('baseline', 'crash-leader')), [
-    'baseline: add the scenario capacity',
+    'baseline: this figure needs two loads without a fault: add the scenario “capacity”',
     'follower-throughput, follower-latency: add a scenario with a fault on a follower',
   ]);
   assert.deepEqual(missingPlots(plan('capacity', 'crash-leader', 'cpu-limit-follower')), [
-    'follower-throughput, follower-latency: add a scenario without a fault, but with the same load and settings, such as baseline',
+    'follower-throughput, follower-latency: add a scenario that has no fault, but the load and settings of the runs with a fault',
   ]);
 });
 

@@ -7,20 +7,21 @@ export function missingPlots(runs: readonly PlannedRun[]): string[] {
   const measuredRuns = runs.filter(({ calibrates }) => !calibrates);
   const withoutFault = measuredRuns.filter(({ faults }) => faults.length === 0);
   const loads = new Set(withoutFault.map(({ client, workers }) => `${client?.rate ?? ''} ${workers}`));
-  const missing = loads.size < 2 ? ['baseline: add the scenario capacity'] : [];
+  const missing =
+    loads.size < 2
+      ? ['baseline: this figure needs two loads without a fault: add the scenario “capacity”']
+      : [];
   for (const role of ['leader', 'follower'] as const) {
     const runsOnRole = measuredRuns.filter(({ faults }) => faultColumns(faults).target_role === role);
     // a leader loss needs no baseline, because the figures show its outage
     const isPlottable = (one: PlannedRun) =>
       one.faults.some(isLeaderLoss) || withoutFault.some((other) => isComparable(one, other));
     const plots = `${role}-throughput, ${role}-latency`;
-    if (runsOnRole.length === 0)
-      missing.push(
-        `${plots}: add a scenario with a fault on ${role === 'leader' ? 'the leader' : 'a follower'}`,
-      );
+    const node = role === 'leader' ? 'the leader' : 'a follower';
+    if (runsOnRole.length === 0) missing.push(`${plots}: add a scenario with a fault on ${node}`);
     else if (!runsOnRole.some(isPlottable))
       missing.push(
-        `${plots}: add a scenario without a fault, but with the same load and settings, such as baseline`,
+        `${plots}: add a scenario that has no fault, but the load and settings of the runs with a fault`,
       );
   }
   return missing;

@@ -1,10 +1,11 @@
 import { findName } from '../src/common/read-table.js';
+import { firstRepeated } from '../src/common/repeated.js';
 import { FAULT_KINDS, faultDescription } from '../src/vocabulary/faults.js';
 import { MODELS } from '../src/vocabulary/models.js';
 import { TARGET_NAMES } from '../src/vocabulary/targets.js';
 import { WORKLOAD_NAMES } from '../src/vocabulary/workloads.js';
 
-/** Maps the unit of a field to the units that users can write in it, with their factors. In a field in seconds, `2 min` becomes 2 × 60. */
+/** The suffixes that users can write after a number, by the unit of the field. If a field expects seconds, `2 min` becomes 2 × 60. */
 const UNIT_FACTORS: Record<string, Record<string, number>> = {
   s: { s: 1, sec: 1, second: 1, seconds: 1, ms: 0.001, m: 60, min: 60, minute: 60, minutes: 60, h: 3600 },
   ms: { ms: 1, millisecond: 1, milliseconds: 1, s: 1000, second: 1000, seconds: 1000 },
@@ -34,13 +35,14 @@ export function normalizeInput(input: unknown, names: readonly string[], unit = 
   }
   if (typeof input !== 'object' || input === null) return input;
   const fields = Object.entries(input).map(([key, value]) => [findName(names, key) ?? key, value] as const);
+  // if a field is there in two spellings, such as `lift_at` and `lift-at`, converting would drop one value. Let the schema refuse it
+  if (firstRepeated(fields.map(([name]) => name)) !== undefined) return input;
   const { kind } = Object.fromEntries(fields);
   const normalizedFields = fields.map(([name, value]) => [
     name,
     FREE_TEXT_FIELDS.includes(name) ? asText(value) : normalizeInput(value, names, unitOfField(name, kind)),
   ]);
-  const hasDuplicateField = new Set(fields.map(([name]) => name)).size < fields.length;
-  return hasDuplicateField ? input : Object.fromEntries(normalizedFields);
+  return Object.fromEntries(normalizedFields);
 }
 
 /** Converts a number back into a string, because YAML reads a title such as 2022 as a number. */

@@ -29,8 +29,11 @@ const FAULTS_MOVING_LEADER: readonly FaultKind[] = ['transfer', 'remove', 'upgra
 /** The time from the first injection of a fault to its last lift, in seconds from the start of the workload. */
 interface FaultSpan {
   kind: FaultKind;
-  /** The target, if it means the same node during the whole run. Otherwise, the index of the fault that chose the node. */
-  node: number | PlannedFault['target'];
+  /**
+   * Spans with equal keys hit one node. The key is the target if that is a fixed node, such as a leader that never changes. Otherwise it
+   * is the fault's index in the scenario, which is only shared by later faults with the target `same`.
+   */
+  nodeKey: number | PlannedFault['target'];
   fromS: number;
   toS: number;
 }
@@ -42,8 +45,8 @@ export function refuseOverlaps(faults: readonly (readonly PlannedFault[])[], sce
   const spans: FaultSpan[] = [];
   for (const [i, repetitions] of faults.entries()) {
     const { kind, target, injectAtS: fromS } = repetitions[0]!;
-    const node = target === 'same' ? spans[i - 1]!.node : isFixedNode(target) ? target : i;
-    const span = { kind, node, fromS, toS: repetitions.at(-1)!.liftAtS ?? Number.POSITIVE_INFINITY };
+    const nodeKey = target === 'same' ? spans[i - 1]!.nodeKey : isFixedNode(target) ? target : i;
+    const span = { kind, nodeKey, fromS, toS: repetitions.at(-1)!.liftAtS ?? Number.POSITIVE_INFINITY };
     const conflictIndex = spans.findIndex((one) => conflicts(one, span) || conflicts(span, one));
     if (conflictIndex >= 0) {
       throw new UserError(
@@ -62,12 +65,13 @@ function hasStableLeader(faults: readonly (readonly PlannedFault[])[]): boolean 
   });
 }
 
+/** Whether `span` cannot work during `other`. Some rules only apply in one direction, so callers must try both. */
 function conflicts(other: FaultSpan, span: FaultSpan): boolean {
   if (span.fromS >= other.toS || other.fromS >= span.toS) return false;
-  const isSameNode = other.node === span.node || other.node === 'all';
+  const isSameNode = other.nodeKey === span.nodeKey || other.nodeKey === 'all';
   const restartsTooEarly =
     FAULTS_ENDED_BY_RESTART.includes(other.kind) && FAULTS[span.kind].endsProcess && span.toS < other.toS;
-  if (restartsTooEarly) return isSameNode || span.node === 'all';
+  if (restartsTooEarly) return isSameNode || span.nodeKey === 'all';
   if (!isSameNode) return false;
   if (other.kind === span.kind) return true;
   if (PACKET_DELAY_FAULTS.includes(other.kind) && PACKET_DELAY_FAULTS.includes(span.kind)) return true;

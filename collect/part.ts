@@ -33,10 +33,10 @@ export function takePart(
   const blocks = new Set(runs.map(({ block }) => block)).size;
   if (of > blocks) {
     throw new UserError(
-      `--part ${number}/${of}: expected at most ${blocks} parts, because the campaign has ${blocks} trials: choose fewer parts, or more --trials`,
+      `--part ${number}/${of}: expected at most ${blocks} parts, because each part needs a whole block: choose fewer parts, or more --trials (each adds a block)`,
     );
   }
-  const json = JSON.stringify({ settled: identity, runs }); // the key `settled` must stay, because datasets store the hash
+  const json = JSON.stringify({ settled: identity, runs }); // renaming the key `settled` would change the hashes that datasets store
   const plan = createHash('sha256').update(json).digest('hex').slice(0, 16);
   return {
     part: { number, of, plan, blocks },

@@ -1,6 +1,7 @@
 import { UserError } from '../src/common/errors.js';
 import { FAULTS, UNAVAILABILITY_FAULTS } from '../src/vocabulary/faults.js';
 import { displayName } from '../src/vocabulary/severity-units.js';
+import { combinationsOf } from './combinations.js';
 import { refuseOverlaps } from './overlaps.js';
 import type { PlannedFault } from './planned.js';
 import type { Scenario, ScenarioFault } from './scenario.js';
@@ -12,14 +13,10 @@ const MIN_AFTER_FAULT_S = 10;
 export function planFaults(scenario: Scenario, defaultDurationS: number) {
   const variants = scenario.faults.map(faultVariantsOf);
   checkRunCount(variants.reduce((count, { length }) => count * length, 1));
-  const combinations = variants.reduce<FaultVariant[][]>(
-    (all, list) => all.flatMap((prefix) => list.map((one) => [...prefix, one])),
-    [[]],
-  );
-  return combinations.map((combination) => {
+  return combinationsOf(...variants).map((combination) => {
     const hasLength = combination.some(({ forS }) => forS !== null);
     const neededS = combination.map(({ fault, forS }) => {
-      // a percentage counts as 0 s, because it fits into a workload of any length
+      // a time can be a percentage of the workload, such as '30%'. It counts as 0 s here, because it fits into a workload of any length
       const [from, to] = [fault.inject_at, fault.lift_at].map((at) => (typeof at === 'number' ? at : 0));
       return Math.max(from! + (forS ?? 0), to!) + MIN_AFTER_FAULT_S;
     });
@@ -37,21 +34,14 @@ type FaultVariant = ReturnType<typeof faultVariantsOf>[number];
 function faultVariantsOf(fault: ScenarioFault) {
   const unit = FAULTS[fault.kind].unit?.replace('_per_', '') ?? '';
   const lengths = fault.for ?? [null];
-  return fault.target.flatMap((target) =>
-    (fault.severity ?? [null]).flatMap((severity) =>
-      lengths.map((forS) => ({
-        fault,
-        target,
-        severity,
-        forS,
-        nameParts: [
-          ...(fault.target.length > 1 ? [target] : []),
-          ...(severity === null ? [] : [`${severity}${unit}`]),
-          ...(lengths.length > 1 ? [`${forS}s`] : []),
-        ],
-      })),
-    ),
-  );
+  return combinationsOf(fault.target, fault.severity ?? [null], lengths).map(([target, severity, forS]) => {
+    const nameParts = [
+      ...(fault.target.length > 1 ? [target] : []),
+      ...(severity === null ? [] : [`${severity}${unit}`]),
+      ...(lengths.length > 1 ? [`${forS}s`] : []),
+    ];
+    return { fault, target, severity, forS, nameParts };
+  });
 }
 
 /** A larger campaign is refused as a probable mistake, because it would take days. */
@@ -121,7 +111,7 @@ export function describeFaults(faults: readonly PlannedFault[]): string {
 /** Lengths that differ by less than this count as equal, because planned times are rounded to ms. */
 const EPSILON_S = 0.0025;
 
-/** Whether a fault repeats `prior`: it hits the same node in the same way, and both faults last as long as the pause between them. */
+/** Whether a fault repeats `prior`: it hits the same node in the same way, and both faults last as long as the gap between them. */
 function isFlap({ target, kind, severity, injectAtS, liftAtS }: PlannedFault, prior: PlannedFault): boolean {
   if (target !== 'same' || kind !== prior.kind || severity !== prior.severity) return false;
   if (liftAtS === null || prior.liftAtS === null) return false;

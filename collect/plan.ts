@@ -4,12 +4,13 @@ import { createRandom, shuffled } from '../src/common/random.js';
 import { firstRepeated } from '../src/common/repeated.js';
 import { databaseDescription, parseRelease } from '../src/vocabulary/databases.js';
 import { DEFAULT_RELEASE } from '../src/vocabulary/releases.js';
+import { combinationsOf } from './combinations.js';
 import { calibrationsOf } from './load/calibration.js';
 import { nodeVariantsOf } from './load/node-settings.js';
 import type { ClientSettings } from './load/settings.js';
 import { checkRunCount, describeFaults, isLeaderLoss, planFaults } from './plan-faults.js';
 import { type EarlierRun, isComparable, type NamedConfiguration, type PlannedRun } from './planned.js';
-import { nodesNeeded } from './run/kept-clusters.js';
+import { clusterUseOf } from './run/kept-clusters.js';
 import type { Scenario } from './scenario.js';
 
 interface CampaignOptions {
@@ -73,11 +74,11 @@ function hasNoBaseline({ client, faults }: NamedConfiguration): boolean {
 
 /**
  * Puts the runs of a fault-free scenario next to each other. They form one load curve, which a change in the host's speed between them
- * would distort. They keep the scenario's order, because a node is faster for a while after a light load.
+ * would distort. A node is faster for a while after a light load, so shuffling would add noise: the loads stay in the order of the file.
  */
 function groupLoadCurves(block: readonly NamedConfiguration[], plannedOrder: readonly NamedConfiguration[]) {
   const curves = groupBy(block, ({ scenario, release, faults, perBlock }) =>
-    faults.length === 0 && perBlock === 1 ? `${scenario} ${release}` : {},
+    faults.length === 0 && perBlock === 1 ? `${scenario} ${release}` : Symbol('a group of its own'),
   );
   return [...curves.values()].flatMap((curve) =>
     curve.toSorted((a, b) => plannedOrder.indexOf(a) - plannedOrder.indexOf(b)),
@@ -89,7 +90,7 @@ function groupLoadCurves(block: readonly NamedConfiguration[], plannedOrder: rea
  * cluster start. It saves nothing in a block with calibrations, because they come first.
  */
 function rotateToNewNodes(block: readonly NamedConfiguration[]): NamedConfiguration[] {
-  const index = block.findIndex((one) => nodesNeeded(one) === 'new');
+  const index = block.findIndex((one) => clusterUseOf(one) === 'renewed');
   const first = Math.max(index, 0);
   return [...block.slice(first), ...block.slice(0, first)];
 }
@@ -97,7 +98,7 @@ function rotateToNewNodes(block: readonly NamedConfiguration[]): NamedConfigurat
 function configurationsOf(scenario: Scenario, release: string, options: CampaignOptions) {
   const { workload, driver: driverRole, consistency, per_block: perBlock } = scenario;
   const { recoversWithinS = 0, speaksDqlite } = databaseDescription(parseRelease(release).database);
-  // this also refuses the user's own builds, because their images have the go-dqlite of the default release
+  // only the go-dqlite of sid has this setting. The user's own builds lack it, because they use the go-dqlite of the default release
   if (scenario.nodes?.busy_timeout_ms && speaksDqlite && release !== 'sid')
     throw new UserError(
       `${scenario.name}: nodes.busy_timeout_ms needs the go-dqlite of Debian sid, which ${release} does not have: choose --releases sid`,
@@ -105,34 +106,28 @@ function configurationsOf(scenario: Scenario, release: string, options: Campaign
   const hasFault = scenario.faults.length > 0;
   const workerCounts = (hasFault && options.faultWorkers && [options.faultWorkers]) || scenario.workers;
   const faultPlans = planFaults(scenario, options.durationS);
-  const configurations: NamedConfiguration[] = [];
-  for (const workers of workerCounts) {
-    for (const { nodes, nameParts: nodeParts } of nodeVariantsOf(scenario.nodes)) {
-      for (const { faults, durationS: baseS, nameParts: faultParts } of faultPlans) {
-        const losses = faults.filter(isLeaderLoss);
-        const durationS = Math.max(baseS, ...losses.map(({ injectAtS }) => injectAtS + recoversWithinS));
-        for (const { client, nameParts: clientParts } of clientVariantsOf(scenario)) {
-          const releaseParts = release === DEFAULT_RELEASE ? [] : [release];
-          const parts = [scenario.name, ...faultParts, ...nodeParts, ...clientParts];
-          configurations.push({
-            name: [...parts, `w${String(workers).padStart(2, '0')}`, ...releaseParts].join('-'),
-            perBlock,
-            scenario: scenario.name,
-            release,
-            workload,
-            workers,
-            driverRole,
-            durationS,
-            client,
-            ...(Object.keys(nodes).length > 0 && { nodeSettings: nodes }),
-            ...(consistency && { consistency }),
-            faults,
-          });
-        }
-      }
-    }
-  }
-  return configurations;
+  const nodeVariants = nodeVariantsOf(scenario.nodes);
+  const variants = combinationsOf(workerCounts, nodeVariants, faultPlans, clientVariantsOf(scenario));
+  return variants.map(([workers, nodeVariant, faultPlan, clientVariant]): NamedConfiguration => {
+    const { faults } = faultPlan;
+    const recoveryTimesS = faults.filter(isLeaderLoss).map(({ injectAtS }) => injectAtS + recoversWithinS);
+    const parts = [faultPlan, nodeVariant, clientVariant].flatMap(({ nameParts }) => nameParts);
+    const releaseParts = release === DEFAULT_RELEASE ? [] : [release];
+    return {
+      name: [scenario.name, ...parts, `w${String(workers).padStart(2, '0')}`, ...releaseParts].join('-'),
+      perBlock,
+      scenario: scenario.name,
+      release,
+      workload,
+      workers,
+      driverRole,
+      durationS: Math.max(faultPlan.durationS, ...recoveryTimesS),
+      client: clientVariant.client,
+      ...(Object.keys(nodeVariant.nodes).length > 0 && { nodeSettings: nodeVariant.nodes }),
+      ...(consistency && { consistency }),
+      faults,
+    };
+  });
 }
 
 /** Returns the client's settings for each combination of mix, rate and deadline. `nameParts` goes into the names of the runs. */
@@ -143,35 +138,26 @@ function clientVariantsOf(scenario: Scenario): { client: ClientSettings | null; 
   const mixes = Array.isArray(mixOrMixes) ? mixOrMixes : [mixOrMixes];
   const rates = [rateOrRates].flat();
   const deadlines = [deadline].flat();
-  return mixes.flatMap((mix) =>
-    rates.flatMap((rate) =>
-      deadlines.map((operation_timeout_s) => {
-        const suffix = operation_timeout_s === 'none' ? 'no-deadline' : `deadline${operation_timeout_s}s`;
-        const shares = Object.entries(mix ?? {}).flat();
-        const mixPart = typeof mix === 'string' ? mix : shares.join('');
-        return {
-          client: { ...rest, rate, operation_timeout_s, ...(mix && { mix }) },
-          nameParts: [
-            workload,
-            ...(mixes.length > 1 ? [mixPart] : []),
-            ...(rates.length > 1 ? [typeof rate === 'number' ? `${rate}s` : rate.replace('%', 'pct')] : []),
-            ...(deadlines.length > 1 ? [suffix] : []),
-          ],
-        };
-      }),
-    ),
-  );
+  return combinationsOf(mixes, rates, deadlines).map(([mix, rate, operation_timeout_s]) => {
+    const suffix = operation_timeout_s === 'none' ? 'no-deadline' : `deadline${operation_timeout_s}s`;
+    const shares = Object.entries(mix ?? {}).flat();
+    const nameParts = [
+      workload,
+      ...(mixes.length > 1 ? [typeof mix === 'string' ? mix : shares.join('')] : []),
+      ...(rates.length > 1 ? [typeof rate === 'number' ? `${rate}s` : rate.replace('%', 'pct')] : []),
+      ...(deadlines.length > 1 ? [suffix] : []),
+    ];
+    return { client: { ...rest, rate, operation_timeout_s, ...(mix && { mix }) }, nameParts };
+  });
 }
 
 export function describePlan(runs: readonly PlannedRun[]): string {
   const width = Math.max(...runs.map(({ run_id }) => run_id.length));
-  return runs
-    .map((run) => {
-      const load = run.driverRole === 'client' ? describeClient(run) : `benchmark on the ${run.driverRole}`;
-      const faults = describeFaults(run.faults);
-      return `${String(run.position).padStart(4)}  ${run.run_id.padEnd(width)}  ${run.durationS} s, ${load}, ${faults}`;
-    })
-    .join('\n');
+  const lines = runs.map((run) => {
+    const load = run.driverRole === 'client' ? describeClient(run) : `benchmark on the ${run.driverRole}`;
+    return `${String(run.position).padStart(4)}  ${run.run_id.padEnd(width)}  ${run.durationS} s, ${load}, ${describeFaults(run.faults)}`;
+  });
+  return lines.join('\n');
 }
 
 function describeClient({ client, workers }: PlannedRun): string {

@@ -25,6 +25,7 @@ export interface PlannedRun {
   faults: readonly PlannedFault[];
   trial: number;
   block: number;
+  /** The place of the run in the whole campaign, from 1. */
   position: number;
 }
 
@@ -44,7 +45,8 @@ export function isComparable(one: Configuration, other: Configuration): boolean 
   const comparisonKey = ({ release, workload, workers, client, nodeSettings }: Configuration) => {
     // `final_reads` may differ too, because those reads come after the workload
     const fields = Object.entries(client ?? {}).filter(([name]) => !/_timeout_s$|^final_reads$/.test(name));
-    return JSON.stringify([release, workload, workers, fields.sort(), { address: 'stays', ...nodeSettings }]);
+    const nodes = { address: 'stays', ...nodeSettings }; // a missing `address` equals its default
+    return JSON.stringify([release, workload, workers, fields.sort(), nodes]);
   };
   return comparisonKey(one) === comparisonKey(other);
 }

@@ -4,7 +4,7 @@ import type { PlannedRun } from './planned.js';
 import { createProgressReporter } from './progress.js';
 import type { Findings } from './run/findings.js';
 
-test('nothing is written after a run is done, even if it took several attempts', (t) => {
+test('nothing is written after a run is done, even if it took several tries', (t) => {
   t.mock.timers.enable({ apis: ['setInterval', 'Date'] });
   const written: string[] = [];
   const stream = { isTTY: true, columns: 80, write: (text: string) => written.push(text) > 0 };
@@ -19,7 +19,7 @@ test('nothing is written after a run is done, even if it took several attempts',
   progress.start(run, 1);
   progress.start(run, 2);
   t.mock.timers.tick(1000);
-  assert.match(written.at(-1)!, /crash-leader-t1, attempt 2 {2}1 s/);
+  assert.match(written.at(-1)!, /crash-leader-t1, try 2 {2}1 s/);
   progress.done(run, { status: 'complete' } as Findings);
   const lines = written.length;
   t.mock.timers.tick(5000);

@@ -3,20 +3,20 @@ import { describeEvidence } from '../src/vocabulary/evidence.js';
 import { isClientWorkload } from '../src/vocabulary/workloads.js';
 import type { PlannedRun } from './planned.js';
 import type { Findings } from './run/findings.js';
-import { nodesNeeded } from './run/kept-clusters.js';
+import { clusterUseOf } from './run/kept-clusters.js';
 
 export type Progress = ReturnType<typeof createProgressReporter>;
 
-/** Estimates how long a run takes: its workload, plus 1 s if it can reuse nodes, or 5 s if it must start new ones. */
-export function expectedDurationS(run: PlannedRun): number {
-  return run.durationS + (isClientWorkload(run.workload) && nodesNeeded(run) === 'any' ? 1 : 5);
+/** Estimates how long runs take in total. Besides its workload, a run needs 1 s if it can reuse nodes, or 5 s if it must start new ones. */
+export function expectedDurationS(runs: readonly PlannedRun[]): number {
+  const reusesNodes = (run: PlannedRun) => isClientWorkload(run.workload) && clusterUseOf(run) === 'shared';
+  return runs.reduce((sum, run) => sum + run.durationS + (reusesNodes(run) ? 1 : 5), 0);
 }
 
 /** On a terminal, the reporter keeps updating the line of the current run. Elsewhere, it prints a line when a run starts or ends. */
 export function createProgressReporter(stream: NodeJS.WriteStream) {
-  let total = 0;
+  let runs: readonly PlannedRun[] = [];
   let finished = 0;
-  let leftS = 0;
   let startedAt = 0;
   /** Sums over the finished runs. `actualS / expectedS` corrects the estimate for the remaining runs. */
   const finishedTime = { expectedS: 0, actualS: 0 };
@@ -25,35 +25,31 @@ export function createProgressReporter(stream: NodeJS.WriteStream) {
   const note = (text: string): void => {
     stream.write(stream.isTTY ? `\r\x1b[K${text}\n` : `${text}\n`);
   };
-  const formatTimeLeft = () => {
+  const formatTimeLeft = (expectedS: number) => {
     const elapsedS = (Date.now() - startedAt) / 1000;
     const pace = finishedTime.expectedS > 0 ? finishedTime.actualS / finishedTime.expectedS : 1;
-    return formatDuration(Math.max(0, leftS * pace - elapsedS));
+    return formatDuration(Math.max(0, expectedS * pace - elapsedS));
   };
-  const counter = () => `[${finished + 1}/${total}]`;
+  const counter = () => `[${finished + 1}/${runs.length}]`;
   const end = () => {
     if (ticker) stream.write('\r\x1b[K'); // clear the line of the run, because other text follows
     clearInterval(ticker);
     ticker = undefined;
   };
-  const skip = (run: PlannedRun) => {
-    finished += 1;
-    leftS -= expectedDurationS(run);
-  };
 
   return {
-    begin(runs: readonly PlannedRun[]) {
-      total = runs.length;
-      leftS = runs.reduce((sum, run) => sum + expectedDurationS(run), 0);
+    begin(allRuns: readonly PlannedRun[]) {
+      runs = allRuns;
     },
-    start(run: PlannedRun, attempt: number) {
-      end(); // stop the ticker of the previous attempt: `done` is called only for the final attempt
+    start(run: PlannedRun, tryNumber: number) {
+      end(); // if the run is being repeated, the ticker of its previous try is still going, because `done` was not called
       startedAt = Date.now();
-      const label = `${counter()} ${run.run_id}${attempt > 1 ? `, attempt ${attempt}` : ''}`;
-      if (!stream.isTTY) return note(`${label}, ${formatTimeLeft()} left`);
+      const leftS = expectedDurationS(runs.slice(finished));
+      const label = `${counter()} ${run.run_id}${tryNumber > 1 ? `, try ${tryNumber}` : ''}`;
+      if (!stream.isTTY) return note(`${label}, ${formatTimeLeft(leftS)} left`);
       const show = () => {
         const seconds = ((Date.now() - startedAt) / 1000).toFixed(0);
-        const text = `${label}  ${seconds} s, ${formatTimeLeft()} left`;
+        const text = `${label}  ${seconds} s, ${formatTimeLeft(leftS)} left`;
         stream.write(`\r\x1b[K${text.slice(0, Math.max(20, (stream.columns ?? 80) - 1))}`);
       };
       show();
@@ -62,11 +58,13 @@ export function createProgressReporter(stream: NodeJS.WriteStream) {
     done(run: PlannedRun, findings: Findings) {
       end();
       finishedTime.actualS += (Date.now() - startedAt) / 1000;
-      finishedTime.expectedS += expectedDurationS(run);
+      finishedTime.expectedS += expectedDurationS([run]);
       note(`${counter()} ${run.run_id}: ${describeFindings(run, findings)}`);
-      skip(run);
+      finished += 1;
     },
-    skip,
+    skip() {
+      finished += 1;
+    },
     note,
     end,
   };

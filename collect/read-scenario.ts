@@ -72,7 +72,7 @@ export type RawClientSettings = Readonly<Record<string, string>>;
 /** Loads a built-in scenario by its name, or any scenario file by its path. `client` overrides the client's settings in the scenario. */
 export function loadScenario(nameOrPath: string, client?: RawClientSettings): Scenario {
   if (/\.ya?ml$/i.test(nameOrPath)) {
-    refusePathOfRoleName(nameOrPath);
+    refusePathOfDerivedScenario(nameOrPath);
     return parseScenario(readText(nameOrPath), nameOrPath, client);
   }
   if (extname(nameOrPath))
@@ -85,13 +85,13 @@ export function loadScenario(nameOrPath: string, client?: RawClientSettings): Sc
   throw unknownName('scenario', nameOrPath, scenarioNames());
 }
 
-/** A built-in scenario such as `pause-leader` has no file of its own. @throws UserError with its name, if it is given as a path */
-function refusePathOfRoleName(path: string): void {
+/** `pause-leader` is derived from `pause`, and has no file. If the user gives the path of such a file, the error says which name to use. */
+function refusePathOfDerivedScenario(path: string): void {
   const name = relative(SCENARIO_FOLDER, resolve(path))
     .replace(/\.ya?ml$/i, '')
     .replaceAll(sep, '/');
   if (existsSync(path) || !scenarioNames().includes(name)) return;
-  throw new UserError(`${path} does not exist: type the name of the scenario instead, ${name}`);
+  throw new UserError(`${path} does not exist: instead of a path, type the name of the scenario: ${name}`);
 }
 
 /** @throws UserError with the field, the expected and the received value */

@@ -7,14 +7,14 @@ import { usesCpu } from '../src/vocabulary/faults.js';
 import { MAX_OTHER_CPU_FRACTION } from '../src/vocabulary/flags.js';
 import { EXPECTED_MODEL } from '../src/vocabulary/models.js';
 import { CALIBRATION_SCENARIO } from '../src/vocabulary/workloads.js';
-import { type Campaign, campaignPaths, needsOf } from './campaign.js';
+import { type Campaign, campaignPaths, needsOf, RESUME_ADVICE } from './campaign.js';
 import { runtimeObstacles } from './capabilities.js';
 import { CAPTURE, type CapturedRun, type Manifest } from './capture/format.js';
 import { sealCapture } from './capture/write.js';
 import { rethrowBugs } from './environment-error.js';
 import { faultColumns } from './fault-columns.js';
 import { hostFacts } from './host-facts.js';
-import { planForAttempt, readCapacity, whyUncertain } from './load/calibration.js';
+import { planForTry, readCapacity, whyUncertain } from './load/calibration.js';
 import { type Load, requestRateOf } from './load/config.js';
 import { partName } from './part.js';
 import type { PlannedRun } from './planned.js';
@@ -26,7 +26,7 @@ import { canEndCampaign, type Until } from './until.js';
 
 const MIN_FREE_BYTES = 500e6;
 
-interface CampaignRunOptions {
+export interface CampaignRunOptions {
   runtime: Runtime;
   retries: number;
   repeatDisturbed?: boolean;
@@ -40,12 +40,13 @@ interface CampaignRunOptions {
 
 /**
  * Makes the runs of a campaign one after the other, and skips runs that have a capture. A failed run or an uncertain calibration is
- * repeated up to `retries` times. All attempts are kept, but only the final one counts. With `repeatDisturbed`, a run is also repeated
+ * repeated up to `retries` times. Every try is kept, but only the last one counts. With `repeatDisturbed`, a run is also repeated
  * if other programs used more CPU than {@link MAX_OTHER_CPU_FRACTION}.
  * @throws UserError before the first run if this machine lacks something that a fault needs
  */
 export async function runCampaign(campaign: Campaign, folder: string, options: CampaignRunOptions) {
   const { runtime, retries, progress, signal } = options;
+  const { until } = campaign;
   const { captures } = campaignPaths(folder);
   await mkdir(captures, { recursive: true });
   const unfinished = (await readdir(captures)).filter((name) => name.endsWith('.tmp'));
@@ -73,26 +74,26 @@ export async function runCampaign(campaign: Campaign, folder: string, options: C
   progress.begin(campaign.runs);
   await using clusters = new KeptClusters(runtime);
   for (const [i, planned] of campaign.runs.entries()) {
+    const finalFolder = join(captures, planned.run_id);
+    const hasCapture = existsSync(finalFolder);
     if (i > 0 && planned.block !== campaign.runs[i - 1]!.block) {
       clusters.beginBlock();
       // skip the check of --until if a resumed campaign already has captures of this block, because the intervals would include them
-      const hasCapture = existsSync(join(captures, planned.run_id));
-      if (!hasCapture && (await isPreciseEnough(campaign, i, captures, options))) break;
+      if (until && !hasCapture && (await isPreciseEnough(until, planned.block - 1, captures, options))) break;
     }
-    const finalFolder = join(captures, planned.run_id);
-    if (existsSync(finalFolder)) {
+    if (hasCapture) {
       const manifest: Manifest = JSON.parse(await readFile(join(finalFolder, CAPTURE.manifest), 'utf8'));
       capturedRuns.push(manifest.run);
-      progress.skip(planned);
+      progress.skip();
       continue;
     }
     const capacity = await readCapacity(planned, campaign.runs, captures);
     const earlier = (await readdir(captures)).filter((name) => name.replace(/-a\d+$/, '') === planned.run_id);
-    for (let attempt = earlier.length + 1; ; attempt++) {
+    for (let tryNumber = earlier.length + 1; ; tryNumber++) {
       await requireFreeSpace(folder);
-      progress.start(planned, attempt);
+      progress.start(planned, tryNumber);
       const tmpFolder = `${finalFolder}.${process.pid}.tmp`;
-      const run = planForAttempt(planned, attempt);
+      const run = planForTry(planned, tryNumber);
       const load = loadOf(run, capacity, campaign.seed);
       const findings = await makeRun(run, clusters, tmpFolder, signal, { ...options.run, load });
       const uncertainty = run.calibrates && !findings.failure ? whyUncertain(findings, tmpFolder) : undefined;
@@ -111,12 +112,12 @@ export async function runCampaign(campaign: Campaign, folder: string, options: C
       };
       const retryReason = uncertainty ?? retryReasonOf(row, options.repeatDisturbed ?? false);
       const isEngineGone = findings.failure === 'engine_failed';
-      if (retryReason && attempt <= retries) {
-        const run_id = `${planned.run_id}-a${attempt}`;
+      if (retryReason && tryNumber <= retries) {
+        const run_id = `${planned.run_id}-a${tryNumber}`;
         await sealCapture(tmpFolder, join(captures, run_id), { ...row, run_id, repeated: true });
         progress.note(`trying ${planned.run_id} again: ${retryReason}`);
         if (isEngineGone) {
-          // remove the leftovers of this attempt, which would block the next one
+          // remove the leftovers of this try, which would block the next one
           await cleanUp().catch((error) => {
             const { message } = rethrowBugs(error);
             progress.note(`the remains of the failed run could not be removed: ${message}`);
@@ -127,7 +128,7 @@ export async function runCampaign(campaign: Campaign, folder: string, options: C
       // this run is not kept, so that --resume repeats it once the container engine answers again
       if (isEngineGone) {
         throw new UserError(
-          `${planned.run_id} could not be made: ${findings.status_reason}\nAll finished runs are kept. Fix the problem and type the same command again. If the command is collect, add --resume`,
+          `${planned.run_id} could not be made: ${findings.status_reason}\nAll finished runs are kept. Fix the problem first. ${RESUME_ADVICE}`,
         );
       }
       await sealCapture(tmpFolder, finalFolder, row);
@@ -144,9 +145,7 @@ export async function runCampaign(campaign: Campaign, folder: string, options: C
 function summarizeCampaign(runs: readonly CapturedRun[], made: number) {
   const failed = runs.filter(({ status }) => status === 'failed');
   const others = runs.filter(({ status }) => status !== 'failed');
-  const uncertain = others.filter(
-    ({ scenario, status_reason }) => scenario === CALIBRATION_SCENARIO && status_reason,
-  );
+  const uncertain = others.filter((run) => run.scenario === CALIBRATION_SCENARIO && run.status_reason);
   return {
     made,
     skipped: runs.length - made,
@@ -157,15 +156,10 @@ function summarizeCampaign(runs: readonly CapturedRun[], made: number) {
   };
 }
 
-/** Whether --until can end the campaign before the run at `nextIndex`. */
-async function isPreciseEnough(
-  { until, runs }: Campaign,
-  nextIndex: number,
-  captures: string,
-  { halfWidths, progress }: CampaignRunOptions,
-): Promise<boolean> {
-  const blocks = new Set(runs.slice(0, nextIndex).map(({ block }) => block)).size;
-  if (!until || !halfWidths || blocks < until.first) return false;
+/** Whether --until can end the campaign after this many blocks. */
+async function isPreciseEnough(until: Until, blocks: number, captures: string, options: CampaignRunOptions) {
+  const { halfWidths, progress } = options;
+  if (!halfWidths || blocks < until.first) return false;
   const allWidths = await halfWidths(captures, until);
   const knownWidths = allWidths.filter((halfWidth) => halfWidth !== null);
   const widest = `; the widest is ± ${(100 * Math.max(...knownWidths)).toFixed(0)} % of the throughput without a fault`;
@@ -182,7 +176,7 @@ function loadOf(planned: PlannedRun, capacity: number | null, seed: number): Loa
   return { workload, workers, durationS, settings, ratePerS, seed: seed + position };
 }
 
-/** Whether other programs used too much CPU. Always false if the fault has a tool that uses CPU, which would count as another program. */
+/** Whether other programs used too much CPU. Always false if the fault itself uses CPU, as CPU hogs do: it looks like another program. */
 function isDisturbed({ fault, other_cpu_fraction }: CapturedRun): boolean {
   return !usesCpu(fault) && (other_cpu_fraction ?? 0) > MAX_OTHER_CPU_FRACTION;
 }
@@ -228,6 +222,6 @@ async function requireFreeSpace(folder: string): Promise<void> {
   const { bavail, bsize } = await statfs(folder);
   if (bavail * bsize >= MIN_FREE_BYTES) return;
   throw new UserError(
-    `less than ${MIN_FREE_BYTES / 1e6} MB are free on the disk of ${folder}. All finished runs are kept. Free some space and type the same command again. If the command is collect, add --resume`,
+    `less than ${MIN_FREE_BYTES / 1e6} MB are free on the disk of ${folder}. All finished runs are kept. Free some space first. ${RESUME_ADVICE}`,
   );
 }

@@ -1,3 +1,4 @@
+import { stringify } from 'yaml';
 import type { z } from '../src/common/bundled/zod.js';
 import { closestName } from '../src/common/errors.js';
 import { faultDescription } from '../src/vocabulary/faults.js';
@@ -9,7 +10,7 @@ export function describeIssue(outerIssue: z.core.$ZodIssue, data: unknown): stri
   const issue = mostSpecificIssue(outerIssue);
   const { input, path } = issue;
   const keys = path.filter((part) => typeof part === 'string');
-  // only faults are shown with their index: in other lists, the received value shows which entry is wrong
+  // an entry of the list `faults` is named by its index. In other lists, the received value shows which entry is wrong
   const isInFaults = path[0] === 'faults' && typeof path[1] === 'number';
   const field =
     (isInFaults ? [`faults[${String(path[1])}]`, ...keys.slice(1)] : keys).join('.') || 'the file';
@@ -19,17 +20,12 @@ export function describeIssue(outerIssue: z.core.$ZodIssue, data: unknown): stri
       (key) => `${field}: unknown field ${key}${didYouMean(key, fields)}, expected ${fields.join(', ')}`,
     );
   }
-  const received = input === undefined ? 'nothing' : formatValue(input);
+  // numbers are written as YAML, because JSON would turn .inf and .nan into null
+  const received = typeof input === 'number' ? stringify(input).trim() : (JSON.stringify(input) ?? 'nothing');
   const unit = issue.code === 'invalid_type' && issue.expected === 'number' && severityUnitAt(path, data);
   return [
     `${field}: expected ${expectedText(issue)}${unit ? ` of ${unit}` : ''}, received ${received}${didYouMean(input, allowedValuesOf(issue))}`,
   ];
-}
-
-/** Formats a value as JSON, except for YAML's .inf and .nan, which JSON would turn into null. */
-function formatValue(input: unknown): string {
-  if (typeof input !== 'number' || Number.isFinite(input)) return JSON.stringify(input);
-  return Number.isNaN(input) ? '.nan' : input > 0 ? '.inf' : '-.inf';
 }
 
 /** Returns the unit of a severity, which depends on the kind of fault; undefined for other fields. */

@@ -11,10 +11,11 @@ export function scenarioProblems(
   faults: readonly ScenarioFault[],
   faultPaths: readonly string[],
 ): string[] {
+  const newcomerPaths = faultPaths.filter((_, i) => faults[i]?.target.includes('newcomer'));
   return [
     ...workloadProblems(fields),
     ...faults.flatMap((fault, i) => [...faultProblems(fault, faultPaths[i]!, i === 0, fields.driver)]),
-    ...newcomerProblems(fields, faults, faultPaths),
+    ...newcomerProblems(fields, newcomerPaths),
   ];
 }
 
@@ -52,8 +53,11 @@ function* faultProblems(
     yield `${path}.target: ${kind} expects ${expected}, received ${wrongTarget}`;
   }
   if (kind === 'partition-constrained' && target.includes('leader')) {
-    yield `${path}.target: expected the follower that keeps all its connections, received leader`;
+    yield `${path}.target: expected “follower”, because ${kind} cuts off the leader, and its target is the one node that still reaches the rest, received “leader”`;
   }
+  const member = target.find((one) => one !== 'newcomer' && one !== 'same');
+  if (kind === 'join' && member)
+    yield `${path}.target: expected newcomer, because ${member} is already a member, received ${member}`;
   if (unit && !severity)
     yield `${path}.severity: expected a number of ${displayName(unit)}, received nothing`;
   if (!unit && severity) yield `${path}.severity: ${kind} has no severity, received ${severity}`;
@@ -68,7 +72,7 @@ function* faultProblems(
     }
   }
   if (isFirst && target.includes('same')) {
-    yield `${path}.target: same means the node of the previous fault, and the first fault has none`;
+    yield `${path}.target: “same” stands for the node of the previous fault, but this is the first fault`;
   }
   if (lengths && lift_at !== undefined)
     yield `${path}.for: expected either \`for\` or \`lift_at\`, received both`;
@@ -88,18 +92,8 @@ function* faultProblems(
   }
 }
 
-/** Finds problems of nodes that join later, and of faults that target them. */
-function* newcomerProblems(
-  { workload, nodes }: ScenarioFields,
-  faults: readonly ScenarioFault[],
-  faultPaths: readonly string[],
-): Generator<string> {
-  for (const [i, { kind, target }] of faults.entries()) {
-    const member = target.find((one) => one !== 'newcomer' && one !== 'same');
-    if (kind === 'join' && member)
-      yield `${faultPaths[i]}.target: expected newcomer, because ${member} is already a member, received ${member}`;
-  }
-  const newcomerPaths = faultPaths.filter((_, i) => faults[i]?.target.includes('newcomer'));
+/** Finds problems of nodes that join later. `newcomerPaths` has the paths of the faults that target such a node. */
+function* newcomerProblems({ workload, nodes }: ScenarioFields, newcomerPaths: readonly string[]) {
   if (newcomerPaths.length > 0 && !isClientWorkload(workload)) {
     yield `${newcomerPaths[0]}.target: the workload ${workload} has no newcomers: choose registers, lists or reads`;
     return;

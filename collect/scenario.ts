@@ -31,7 +31,7 @@ const faultSchema = z.strictObject({
   lift_at: timeSchema.optional(),
   /** The length of the fault in seconds, instead of `lift_at`. The workload then lasts as long as necessary, whatever --duration says. */
   for: oneOrMore(z.number().positive()).optional(),
-  /** Injects and lifts the fault this many times until `lift_at` or the end of `for`. Faults and pauses are equally long. */
+  /** Injects and lifts the fault this many times until `lift_at` or the end of `for`. Each gap lasts as long as each fault. */
   flaps: z.int().min(2).max(1000).optional(),
 });
 
@@ -71,7 +71,7 @@ export const KNOWN_NAMES: Readonly<Record<string, readonly string[]>> = {
 
 export type ScenarioFields = z.infer<typeof scenarioSchema>;
 
-/** A scenario read from its file. `name` is the file's name, such as `crash`. `crash-leader` is `crash` with only the leader as target. */
+/** `name` is the name of the file, such as `crash`. If only one of its targets was chosen, that is appended, as in `crash-leader`. */
 export type Scenario = Omit<ScenarioFields, 'driver' | 'fault' | 'faults'> & {
   name: string;
   driver: 'leader' | 'follower' | 'client';

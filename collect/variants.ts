@@ -7,13 +7,13 @@ import type { Scenario, ScenarioFault } from './scenario.js';
 
 /** Options that change all scenarios of a campaign, so that a variant of a scenario needs no file of its own. */
 export interface Variation {
-  readonly workloads?: readonly WorkloadName[] | undefined;
+  readonly workloads?: readonly WorkloadName[];
   /** The rate of every open loop: requests per second, or a share of the capacity. Default: the scenario's. */
-  readonly rate?: ClientSettings['rate'] | undefined;
-  /** The length of a workload, unless a fault has `for`. If a scenario's `at_least_s` is longer, its fault times are scaled down to fit. */
-  readonly withinS?: number | undefined;
+  readonly rate?: ClientSettings['rate'];
+  /** Replaces --duration. A scenario that asks for more time (`at_least_s`) is shortened, by scaling down the times of its faults. */
+  readonly withinS?: number;
   /** Whether to keep only the hardest of several severities. Default: false. */
-  readonly hardest?: boolean | undefined;
+  readonly hardest?: boolean;
 }
 
 /** Applies the options to a scenario, and returns one variant per workload. Only `hardest` and `withinS` affect the 2022 benchmark. */
@@ -40,7 +40,7 @@ export function everyFaultScenarios(): string[] {
     const scenario = loadScenario(name);
     const { workload, faults, client } = scenario;
     if (workload !== 'registers') return false;
-    // leave out scenarios with several targets, such as `pause`: the list also has `pause-leader` and `pause-follower`
+    // leave out a scenario with several targets, such as `pause`, because `pause-leader` and `pause-follower` are kept in its place
     if (faults.length === 0 || faults.some(({ target }) => target.length > 1)) return false;
     // leave out closed loops, whose rate cannot be chosen, and variants that only change the client's release, which add no new fault
     if (client?.arrivals === 'closed' || client?.release !== undefined) return false;

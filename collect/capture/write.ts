@@ -15,11 +15,11 @@ export function toCsv(table: 'events' | 'evidence' | 'samples', rows: readonly o
   return csv(columns, rows);
 }
 
-/** Writes the manifest, and then gives the folder its final name. A folder with its final name is complete, and never changes. */
+/** Writes the manifest, and only then renames `tmpFolder` to `folder`, so that a capture with its final name is always complete. */
 export async function sealCapture(tmpFolder: string, folder: string, run: CapturedRun): Promise<void> {
   const manifest: Manifest = { format: CAPTURE_FORMAT, run, files: await checksums(tmpFolder) };
   await writeFile(join(tmpFolder, CAPTURE.manifest), `${JSON.stringify(manifest, null, 2)}\n`);
-  await rm(folder, { recursive: true, force: true });
+  await rm(folder, { recursive: true, force: true }); // the name of a failed try can recur, if the user has deleted an earlier try
   await rename(tmpFolder, folder);
 }
 

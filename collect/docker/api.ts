@@ -67,15 +67,9 @@ export class Engine {
         buffer(response).then((bytes) => reject(Object.assign(apiError(bytes), { status })), reject);
       });
       call.on('error', (error: NodeJS.ErrnoException) => reject(this.explain(socketPath, error)));
-      if (!isContainerWait(path)) {
-        call.setTimeout(RESPONSE_TIMEOUT_MS, () =>
-          call.destroy(
-            new UserError(
-              `${this.describe(socketPath)} has not answered ${method} ${path} within ${RESPONSE_TIMEOUT_MS / 1000} s: restart it`,
-            ),
-          ),
-        );
-      }
+      const timeoutMessage = `${this.describe(socketPath)} has not answered ${method} ${path} within ${RESPONSE_TIMEOUT_MS / 1000} s: restart it`;
+      if (!isContainerWait(path))
+        call.setTimeout(RESPONSE_TIMEOUT_MS, () => call.destroy(new UserError(timeoutMessage)));
       call.end(payload);
     });
   }
@@ -106,8 +100,7 @@ export function localEngine(): Engine {
 function errorText(bytes: Buffer): string {
   try {
     return JSON.parse(bytes.toString()).message;
-  } catch (error) {
-    if (!(error instanceof SyntaxError)) throw error;
+  } catch {
     return bytes.toString();
   }
 }

@@ -1,10 +1,10 @@
 import { execa } from 'execa';
 import { UserError } from '../../src/common/errors.js';
 
-let cachedCompose: Promise<{ command: readonly string[]; version: string }> | undefined;
+let cachedCompose: ReturnType<typeof probeCompose> | undefined;
 
 /** Finds the command for Compose, which is `docker compose` or `docker-compose`, and its version. */
-export function findCompose(): Promise<{ command: readonly string[]; version: string }> {
+export function findCompose() {
   cachedCompose ??= probeCompose();
   return cachedCompose;
 }
@@ -15,5 +15,7 @@ async function probeCompose() {
     const { failed, stdout } = await execa(command[0]!, args, { reject: false });
     if (!failed) return { command, version: stdout.trim().replace(/^v/, '') };
   }
-  throw new UserError('neither `docker compose` nor `docker-compose` works: type npm run setup');
+  throw new UserError(
+    'neither `docker compose` nor `docker-compose` works. To install Compose, run: npm run setup',
+  );
 }

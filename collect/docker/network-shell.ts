@@ -25,21 +25,12 @@ export async function openTraceShell(container: string, image: string, label: st
   };
 }
 
-interface CommandShell extends NetworkShell {
-  readonly ended: Promise<void>;
-  /**
-   * Like `run`, but faster over ssh, because the output is sent in one piece. Nagle's algorithm would delay a second small piece by 40 ms.
-   * Variables that the command sets are lost.
-   */
-  runBuffered(command: string): Promise<string>;
-}
-
 /** Runs a command that starts a shell, and returns the shell. Concurrent calls of `run` and `runBuffered` are queued. */
 export async function openShell(
   command: string,
   args: readonly string[],
   options: { env?: Record<string, string>; detached?: boolean } = {},
-): Promise<CommandShell> {
+) {
   const shell = execa(command, args, { ...options, reject: false, buffer: false, stderr: 'ignore' });
   let received = '';
   let onData = () => {};
@@ -74,7 +65,11 @@ export async function openShell(
   await run('true');
   return {
     run,
-    runBuffered: (line) =>
+    /**
+     * Like `run`, but faster over ssh, because the output is sent in one piece. Nagle's algorithm would delay a second small piece by
+     * 40 ms. Variables that the command sets are lost.
+     */
+    runBuffered: (line: string) =>
       enqueue(line, `reply=$( { ${line} ; } 2>&1 ); printf '%s\\n<end %s>\\n' "$reply" $?`),
     ended: shell.then(() => {}),
     async close() {

@@ -9,12 +9,8 @@ import { packagePath } from '../../src/common/paths.js';
 import { buildLogTail, CLIENT_FOLDER, hashClientSources, type ImageTarget } from './build.js';
 import { type OwnBuild, packUnchangedBuild } from './own-build.js';
 
-/** Builds a program from this `version` of Debian's packages, or reuses an earlier build. Returns the path of the program. */
-export async function buildOnHost(
-  program: ImageTarget,
-  version: string,
-  say: (text: string) => void,
-): Promise<string> {
+/** Builds a program and returns its path. An earlier build is reused if the sources and the `version` of Debian's packages are the same. */
+export async function buildOnHost(program: ImageTarget, version: string, say: (text: string) => void) {
   const isClient = program === 'client';
   const script = isClient
     ? join(CLIENT_FOLDER, 'build.sh')
@@ -22,8 +18,8 @@ export async function buildOnHost(
   const sources = isClient ? await hashClientSources() : await readFile(script, 'utf8');
   const sourceHash = createHash('sha256').update(sources).update(version).digest('hex').slice(0, 16);
   const advice =
-    'type npm run setup -- --for process to install what the build needs, or choose scenarios with the workload kvreadwrite, which needs no build';
-  const label = `${program}, which a workload needs,`;
+    'choose scenarios with the workload kvreadwrite, which needs no build, or install what the build needs: npm run setup -- --for process';
+  const label = `the program ${program}`;
   return buildCached(`${program}-${sourceHash}`, label, advice, say, (out, folder) => {
     const env = { GOPATH: join(folder, 'go'), GOCACHE: join(folder, 'cache'), GOTMPDIR: folder };
     return execa('sh', [script, out], { env, reject: false, all: true });
@@ -31,12 +27,13 @@ export async function buildOnHost(
 }
 
 /** Builds the user's own dqlite. Returns the `env` with which programs load it, and its version in the format of dpkg-query. */
-export async function buildLibraryOnHost(own: OwnBuild, say: (text: string) => void) {
+export async function buildLibraryOnHost(userBuild: OwnBuild, say: (text: string) => void) {
   const advice =
     'packages may be missing: apt-get install autoconf automake libtool make gcc libc6-dev pkg-config libuv1-dev liblz4-dev libsqlite3-dev';
-  const label = `the dqlite in ${own.path}`;
-  const cachedPath = await buildCached(`dqlite-${own.content}`, label, advice, say, async (out, folder) => {
-    await execa('tar', ['-x', '-C', folder], { input: await packUnchangedBuild(own) });
+  const label = `the dqlite in ${userBuild.path}`;
+  const name = `dqlite-${userBuild.content}`;
+  const cachedPath = await buildCached(name, label, advice, say, async (out, folder) => {
+    await execa('tar', ['-x', '-C', folder], { input: await packUnchangedBuild(userBuild) });
     const args = [join(folder, 'build-dqlite.sh'), join(folder, 'source'), out];
     return execa('sh', args, { reject: false, all: true });
   });
@@ -59,7 +56,7 @@ async function buildCached(
   const cache = join(process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'dqlite-reliability');
   const cachedPath = join(cache, name);
   if (existsSync(cachedPath)) return cachedPath;
-  say(`building ${label} takes half a minute, but only once …`);
+  say(`building ${label}, which takes half a minute, but only once …`);
   await mkdir(cache, { recursive: true });
   const folder = await mkdtemp(join(tmpdir(), 'dqlite-reliability-build-'));
   const temporaryPath = `${cachedPath}.${process.pid}.tmp`;

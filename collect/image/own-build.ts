@@ -24,10 +24,7 @@ export async function readOwnBuild(folder: string): Promise<OwnBuild> {
 }
 
 /** @throws UserError if a folder has no dqlite, or if the runtime is `hosts`, which supports only Debian's releases */
-export async function readOwnBuilds(
-  folders: Readonly<Record<string, string>> = {},
-  runtime: RuntimeName,
-): Promise<Record<string, OwnBuild>> {
+export async function readOwnBuilds(folders: Readonly<Record<string, string>> = {}, runtime: RuntimeName) {
   const builds: Record<string, OwnBuild> = {};
   for (const [name, folder] of Object.entries(folders)) builds[name] = await readOwnBuild(folder);
   if (runtime !== 'hosts' || Object.keys(builds).length === 0) return builds;

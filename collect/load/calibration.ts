@@ -4,6 +4,7 @@ import { UserError } from '../../src/common/errors.js';
 import { readIfThere } from '../../src/common/read-if-there.js';
 import { DEFAULT_RELEASE } from '../../src/vocabulary/releases.js';
 import { CALIBRATION_SCENARIO } from '../../src/vocabulary/workloads.js';
+import { RESUME_ADVICE } from '../campaign.js';
 import { CAPTURE } from '../capture/format.js';
 import type { Configuration, NamedConfiguration, PlannedRun } from '../planned.js';
 import type { Findings } from '../run/findings.js';
@@ -16,10 +17,10 @@ const MAX_DURATION_S = 40;
 /** A calibration is uncertain if its relative error, or the share of the CPU that other programs used, is larger than this. */
 const MAX_ERROR = 0.1;
 
-/** Returns the plan for one attempt of a run. Each further attempt of a calibration lasts longer. */
-export function planForAttempt(planned: PlannedRun, attempt: number): PlannedRun {
+/** Returns the plan for a run that is being made for the nth time, from 1. Only a calibration changes: it lasts longer each time. */
+export function planForTry(planned: PlannedRun, tryNumber: number): PlannedRun {
   if (!planned.calibrates) return planned;
-  return { ...planned, durationS: Math.min(DURATION_S * 2 ** (attempt - 1), MAX_DURATION_S) };
+  return { ...planned, durationS: Math.min(DURATION_S * 2 ** (tryNumber - 1), MAX_DURATION_S) };
 }
 
 export function whyUncertain({ other_cpu_fraction: others }: Findings, capture: string): string | undefined {
@@ -65,14 +66,12 @@ export function calibrationsOf(configurations: readonly NamedConfiguration[]): N
   }
   return [...calibrations.values()].map((one, i) => {
     const suffix = one.release === DEFAULT_RELEASE ? [] : [one.release];
-    return {
-      ...one,
-      name: [CALIBRATION_SCENARIO, one.workload, ...(i > 0 ? [i + 1] : []), ...suffix].join('-'),
-    };
+    const name = [CALIBRATION_SCENARIO, one.workload, ...(i > 0 ? [i + 1] : []), ...suffix].join('-');
+    return { ...one, name };
   });
 }
 
-/** Returns a key for the settings that the capacity depends on. A calibration has no fault, so time-outs do not matter. */
+/** Returns a key for the settings that the capacity depends on. Time-outs that only expire during a fault are not among them. */
 function loadKey({ release, workload, workers, client, nodeSettings = {} }: Configuration): string {
   const { count, voters, volume_MB, busy_timeout_ms } = nodeSettings;
   const { mix, keys, zipf, value_bytes, policy, release: clientRelease = release } = client!;
@@ -81,11 +80,7 @@ function loadKey({ release, workload, workers, client, nodeSettings = {} }: Conf
 }
 
 /** Reads the capacity, in requests per second, from the calibration in the same block. Returns null if the run does not need it. */
-export async function readCapacity(
-  planned: PlannedRun,
-  runs: readonly PlannedRun[],
-  captures: string,
-): Promise<number | null> {
+export async function readCapacity(planned: PlannedRun, runs: readonly PlannedRun[], captures: string) {
   if (!planned.client || shareOfCapacity(planned.client) === null) return null;
   const calibration = runs.find(
     (run) => run.calibrates && run.block === planned.block && loadKey(run) === loadKey(planned),
@@ -95,6 +90,6 @@ export async function readCapacity(
   const { started_ns, ended_ns, totals } = JSON.parse(text);
   if (totals?.ok > 0) return totals.ok / ((ended_ns - started_ns) / 1e9);
   throw new UserError(
-    `${planned.run_id} needs the capacity that ${calibration.run_id} failed to measure. Remove the folder ${folder}, and type the same command again. If the command is collect, add --resume`,
+    `${planned.run_id} needs the capacity that ${calibration.run_id} failed to measure. Remove the folder ${folder}. ${RESUME_ADVICE}`,
   );
 }

@@ -1,4 +1,5 @@
 import { z } from '../../src/common/bundled/zod.js';
+import { combinationsOf } from '../combinations.js';
 
 const logEntryCount = z.int().min(1).max(1_000_000);
 
@@ -10,8 +11,9 @@ export const nodeSettingsSchema = z.strictObject({
   snapshot_threshold: logEntryCount.optional(),
   /** dqlite keeps this many log entries after a snapshot. */
   snapshot_trailing: logEntryCount.optional(),
+  /** The number of nodes. Default: 3. */
   count: z.int().min(3).max(9).optional(),
-  /** The first nodes are voters, the next are standbys, the rest are spares. Default: 3 voters and 3 standbys. */
+  /** Up to `voters` nodes become voters, up to `standbys` further nodes become standbys, and the rest are spares. Both default to 3. */
   voters: z.literal([3, 5, 7, 9]).optional(),
   standbys: z.int().min(0).max(9).optional(),
   /** The number of nodes, at the end of the list, that do not start until a fault adds them to the cluster. Default: 0. */
@@ -33,31 +35,26 @@ export const nodeSettingsSchema = z.strictObject({
 
 export type NodeSettings = z.infer<typeof nodeSettingsSchema>;
 
-type Shape = typeof nodeSettingsSchema.shape;
-
 /** The node settings of a scenario. Each setting may have a list of values. Each combination of values is a configuration. */
 export const scenarioNodeSettingsSchema = z.strictObject(
   Object.fromEntries(
-    Object.entries(nodeSettingsSchema.shape).map(([name, value]) => [name, oneOrMore<z.ZodType>(value)]),
-  ) as { [Name in keyof Shape]: ReturnType<typeof oneOrMore<Extract<Shape[Name], z.ZodType>>> },
+    Object.entries(nodeSettingsSchema.shape).map(([name, value]) => [name, oneOrMore(value)]),
+  ),
 );
 
-function oneOrMore<T extends z.ZodType>(value: T) {
+function oneOrMore(value: z.ZodType) {
   return z.union([value, z.array(value).min(1)]).optional();
 }
 
 /** Returns every combination of node settings. `nameParts`, such as `latency50`, tell the configurations apart in their names. */
-export function nodeVariantsOf(settings: z.infer<typeof scenarioNodeSettingsSchema> | undefined) {
-  let combinations: { nodes: NodeSettings; nameParts: string[] }[] = [{ nodes: {}, nameParts: [] }];
-  for (const [name, value] of Object.entries(settings ?? {})) {
-    const values = [value].flat();
+export function nodeVariantsOf(settings: Record<string, unknown> = {}) {
+  const choices = Object.entries(settings).map(([name, oneOrMany]) => {
+    const values = [oneOrMany].flat();
     const label = name.replace(/_ms$|^network_|^snapshot_/g, '');
-    combinations = combinations.flatMap(({ nodes, nameParts }) =>
-      values.map((one) => ({
-        nodes: { ...nodes, [name]: one },
-        nameParts: values.length > 1 ? [...nameParts, `${label}${one}`] : nameParts,
-      })),
-    );
-  }
-  return combinations;
+    return values.map((value) => ({ name, value, nameParts: values.length > 1 ? [`${label}${value}`] : [] }));
+  });
+  return combinationsOf(...choices).map((chosen) => ({
+    nodes: Object.fromEntries(chosen.map(({ name, value }) => [name, value])) as NodeSettings,
+    nameParts: chosen.flatMap(({ nameParts }) => nameParts),
+  }));
 }

@@ -1,6 +1,5 @@
 import { existsSync } from 'node:fs';
 import { readIfThere } from '../../src/common/read-if-there.js';
-import type { Usage } from '../runtimes/parts/runtime.js';
 
 export const cgroupVersion: 1 | 2 = existsSync('/sys/fs/cgroup/cgroup.controllers') ? 2 : 1;
 
@@ -14,7 +13,7 @@ type ReadFile = (path: string) => string | undefined;
 
 export function cgroupOf(
   pid: number,
-  read: ReadFile = readIfThere,
+  read = readIfThere,
   version = cgroupVersion,
 ): CgroupFolders | undefined {
   const lines = read(`/proc/${pid}/cgroup`)?.trim().split('\n');
@@ -30,11 +29,7 @@ export function cgroupOf(
 }
 
 /** Reads a cgroup's resource usage; undefined if the cgroup no longer exists. Values that the kernel does not report are null. */
-export function cgroupUsage(
-  folders: CgroupFolders,
-  read: ReadFile = readIfThere,
-  version = cgroupVersion,
-): Omit<Usage, 'received_bytes' | 'sent_bytes'> | undefined {
+export function cgroupUsage(folders: CgroupFolders, read = readIfThere, version = cgroupVersion) {
   return version === 2 ? usageV2(folders('cpu'), read) : usageV1(folders, read);
 }
 
@@ -75,7 +70,7 @@ function usageV2(folder: string, read: ReadFile) {
 }
 
 /** Reads the bytes received and sent in a process's network namespace, excluding the loopback device. */
-export function networkUsage(pid: number, read: ReadFile = readIfThere) {
+export function networkUsage(pid: number, read = readIfThere) {
   const listing = read(`/proc/${pid}/net/dev`);
   // after the name of a device, the first number is the bytes received, and the ninth the bytes sent
   return {

@@ -13,7 +13,7 @@ export interface Clock {
 export const systemClock: Clock = {
   nowMs: () => Date.now(),
   elapsedMs: () => performance.now(),
-  sleep: (ms, signal) => sleep(ms, undefined, signal ? { signal } : {}),
+  sleep: (ms, signal) => sleep(ms, undefined, { signal }),
 };
 
 /** Returns Unix time in ns, rounded up to the next ms, so that a request with a later timestamp certainly started after this call. */

@@ -5,7 +5,7 @@ import { cgroupVersion } from './cgroup.js';
 /** Returns the device number (major:minor) of the whole disk that holds a path, because a partition cannot be limited on its own. */
 export function diskOf(path: string): string {
   const { dev } = statSync(path);
-  const major = ((dev >> 8) & 0xfff) | 0;
+  const major = (dev >> 8) & 0xfff;
   const minor = (dev & 0xff) | ((dev >> 12) & 0xfff00);
   const folder = `/sys/dev/block/${major}:${minor}`;
   if (!existsSync(`${folder}/partition`)) return `${major}:${minor}`;

@@ -28,13 +28,9 @@ export function measureOtherCpu(
       readings.push(reading);
     },
     async otherFraction(): Promise<number | null> {
-      try {
-        const [from, to] = await Promise.all(readings);
-        return from && to ? otherCpuShare(from.host, to.host, to.experimentNs - from.experimentNs) : null;
-      } catch (error) {
-        rethrowBugs(error); // the runtime did not answer, so the share is unknown
-        return null;
-      }
+      // a reading fails if the runtime does not answer. The share is then unknown
+      const [from, to] = (await Promise.all(readings).catch((error) => void rethrowBugs(error))) ?? [];
+      return from && to ? otherCpuShare(from.host, to.host, to.experimentNs - from.experimentNs) : null;
     },
   };
 }

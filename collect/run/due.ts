@@ -1,4 +1,4 @@
-import type { RunState } from './state.js';
+import { isActive, type RunState } from './state.js';
 
 /** How long a run waits for its workload to start. */
 export const START_TIMEOUT_MS = 120_000;
@@ -34,13 +34,6 @@ export function faultDueAt({ plan, faults, beganAt, pending }: RunState, fault: 
   const { injectAtS, liftAtS } = plan.faults[fault]!;
   const isInProgress = pending.some((one) => one.do !== 'measure' && 'fault' in one && one.fault === fault);
   if (isInProgress) return null;
-  switch (faults[fault]!.stage) {
-    case 'planned':
-      return beganAt! + injectAtS * 1000;
-    case 'injected':
-    case 'confirmed':
-      return liftAtS === null ? null : beganAt! + liftAtS * 1000;
-    default:
-      return null;
-  }
+  if (faults[fault]!.stage === 'planned') return beganAt! + injectAtS * 1000;
+  return isActive(faults[fault]!) && liftAtS !== null ? beganAt! + liftAtS * 1000 : null;
 }

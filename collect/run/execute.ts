@@ -32,12 +32,12 @@ type Untimed<T = Observation> = T extends Observation ? Omit<T, 'at'> : never;
 /** Executes a command of the run's state machine. `await_driver` has no result, because the run loop itself observes the driver's exit. */
 export async function execute(command: Command, context: CommandContext): Promise<Untimed | undefined> {
   const { cluster, injections, surroundings, state } = context;
-  const { clock, questions } = surroundings;
+  const { clock, questions: clusterApi } = surroundings;
   const node = (name: string) => cluster.nodes.find((one) => one.name === name)!;
   const targetOf = (fault: number) => node(state().faults[fault]!.target!);
   const leader = () => cluster.nodes.find(({ name }) => name === state().leader) ?? null;
-  const doneResult = (isDone: boolean, extra: { value?: number; detail?: string | undefined } = {}) =>
-    ({ type: 'done', command, isDone, ...extra }) as const;
+  const doneResult = (hadEffect: boolean, extra: { value?: number; detail?: string } = {}) =>
+    ({ type: 'done', command, hadEffect, ...extra }) as const;
   switch (command.do) {
     case 'inject': {
       const injection = injections[command.fault]!;
@@ -46,7 +46,7 @@ export async function execute(command: Command, context: CommandContext): Promis
     }
     case 'measure': {
       const { fault } = command;
-      // the first measurement comes sooner, because a node that has ended may soon be started again
+      // the first measurement comes sooner: the evidence of a crash is the exit code, which is gone once the node is started again
       const isFirst = state().faults[fault]!.measurements.length === 0;
       await clock.sleep(isFirst ? FIRST_MEASURE_PAUSE_MS : MEASURE_PAUSE_MS, context.closing);
       if (!isMeasurable(state(), fault)) return { type: 'measured', fault, measurements: [] };
@@ -59,10 +59,9 @@ export async function execute(command: Command, context: CommandContext): Promis
     case 'lift': {
       const { kind } = context.plan.faults[command.fault]!;
       const target = targetOf(command.fault);
-      // if the node has exited, the fault counts as lifted only if the lift restarts the node
       const isNodeDown = !MECHANICS[kind].liftStartsNode && !(await cluster.state(target)).running;
-      // some faults are lifted even then, because they would disturb later runs: network faults and CPU hogs outlive the node's process,
-      // and the container engine can apply a limit again when the node restarts
+      // If the node stays down, no lift is recorded. Some faults must be removed anyway, or they would disturb later runs: network faults
+      // and CPU hogs outlive the node's process, and Docker can apply a limit again when the node restarts
       const lastingCapabilities = ['network', 'cpu-hogs', 'cpu-limit', 'memory-limit'];
       const outlivesNode = MECHANICS[kind].needs.some((one) => lastingCapabilities.includes(one));
       if (!isNodeDown) await injections[command.fault]!.lift(target);
@@ -72,7 +71,7 @@ export async function execute(command: Command, context: CommandContext): Promis
     case 'recover':
       return doneResult(await awaitRecovery(command.fault, targetOf(command.fault), context));
     case 'transfer_leadership':
-      return doneResult(await questions.transferLeadership(cluster, leader(), nodesHit(state()).map(node)));
+      return doneResult(await clusterApi.transferLeadership(cluster, leader(), nodesHit(state()).map(node)));
     case 'restart': {
       const target = node(command.node);
       const detail = await crashReasonOf(cluster, target);
@@ -87,8 +86,8 @@ export async function execute(command: Command, context: CommandContext): Promis
       return doneResult(true, { value: readdirSync(context.outputFolder).length });
     case 'count': {
       await clock.sleep(COUNT_PAUSE_MS, context.closing);
-      const rows = await questions.countRows(leader(), cluster.driver);
-      return rows === undefined ? doneResult(false) : doneResult(true, { value: rows });
+      const rows = await clusterApi.countRows(leader(), cluster.driver);
+      return doneResult(rows !== undefined, { value: rows });
     }
   }
 }
@@ -99,7 +98,7 @@ export async function execute(command: Command, context: CommandContext): Promis
  */
 export async function awaitWorkloadStart(context: CommandContext): Promise<number> {
   const { plan, cluster, closing } = context;
-  const { clock, questions } = context.surroundings;
+  const { clock, questions: clusterApi } = context.surroundings;
   if (cluster.startClient) {
     const voters = plan.roles.filter((role) => role === 'voter').length;
     // start standbys and spares one at a time, because dqlite gives out roles in the order in which nodes join. The voters already run
@@ -107,14 +106,14 @@ export async function awaitWorkloadStart(context: CommandContext): Promise<numbe
       const joined = cluster.nodes.slice(0, count);
       const newestNode = joined.at(-1)!;
       if (count > voters && !(await cluster.state(newestNode)).running) await cluster.start(newestNode);
-      while (!(await questions.haveRoles(joined, plan.roles))) await clock.sleep(START_POLL_MS, closing);
+      while (!(await clusterApi.haveRoles(joined, plan.roles))) await clock.sleep(START_POLL_MS, closing);
       closing.throwIfAborted();
     }
     await cluster.startClient();
   }
   const readStartTime = async () => {
-    if (cluster.startClient) return questions.clientStartMs(cluster);
-    return (await questions.workloadHasBegun(cluster.nodes[0]!)) ? clock.nowMs() : undefined;
+    if (cluster.startClient) return clusterApi.clientStartMs(cluster);
+    return (await clusterApi.workloadHasBegun(cluster.nodes[0]!)) ? clock.nowMs() : undefined;
   };
   let earliestStart = clock.nowMs();
   for (;;) {
@@ -141,13 +140,14 @@ export async function crashReasonOf(cluster: Cluster, node: Node): Promise<strin
  */
 async function awaitRecovery(fault: number, target: Node, context: CommandContext): Promise<boolean> {
   const { injections, surroundings, closing, state } = context;
-  const pollOptions = { forMs: RECOVERY_TIMEOUT_MS, signal: closing, clock: surroundings.clock };
+  const { clock, questions: clusterApi } = surroundings;
+  const pollOptions = { forMs: RECOVERY_TIMEOUT_MS, signal: closing, clock };
   const injection = injections[fault]!;
   const isRepeated = () =>
     injections.some((one, i) => i > fault && one === injection && state().faults[i]!.target !== null);
   const hasEnded = () => injection.hasEnded(target).catch((error) => void rethrowBugs(error));
   const isEnded = await pollUntil(() => isRepeated() || hasEnded(), { everyMs: 200, ...pollOptions });
   if (!isEnded || isRepeated()) return false;
-  const knowsLeader = () => surroundings.questions.knowsLeader(target);
+  const knowsLeader = () => clusterApi.knowsLeader(target);
   return (await pollUntil(knowsLeader, { everyMs: 50, ...pollOptions })) ?? false;
 }

@@ -2,12 +2,12 @@ import { confirmsFault, describeEvidence } from '../../src/vocabulary/evidence.j
 import type { Failure } from '../../src/vocabulary/failures.js';
 import { FAULTS } from '../../src/vocabulary/faults.js';
 import { faultDueAt, LEADER_TIMEOUT_MS, NEXT_LEADER_TIMEOUT_MS } from './due.js';
-import { type Command, nodesHit, type Observation, type RunEvent, type RunState } from './state.js';
-import { eventAt, fail, isPending, issue, noChange, type Transition, withEvents } from './transitions.js';
+import { type Command, isActive, nodesHit, type Observed, type RunEvent, type RunState } from './state.js';
+import { eventAt, fail, goTo, isPending, issue, type Transition, withEvents } from './transitions.js';
 
 export function onFaultTime(state: RunState, fault: number, at: number): Transition {
   const due = faultDueAt(state, fault);
-  if (due === null || at < due) return noChange(state);
+  if (due === null || at < due) return goTo(state);
   return state.faults[fault]!.stage === 'planned'
     ? inject(state, fault, at)
     : issue(state, { do: 'lift', fault });
@@ -24,7 +24,7 @@ function inject(state: RunState, fault: number, at: number): Transition {
   if (choice === 'wait') {
     const timeoutMs = nodesHit(state).length > 0 ? NEXT_LEADER_TIMEOUT_MS : LEADER_TIMEOUT_MS;
     const deadlineMs = Math.min(injectAtS * 1000 + timeoutMs, (liftAtS ?? Number.POSITIVE_INFINITY) * 1000);
-    if (at < beganAt! + deadlineMs) return noChange(state);
+    if (at < beganAt! + deadlineMs) return goTo(state);
     return giveUp('no_leader', 'no leader was seen in time: see the logs of the nodes in logs/');
   }
   const { node } = choice;
@@ -33,11 +33,8 @@ function inject(state: RunState, fault: number, at: number): Transition {
   return issue(updateFault(state, fault, { target: node }), { do: 'inject', fault, node });
 }
 
-/** The node to hit; `wait` if it is not known yet, `nobody` if there is no such node. */
-type TargetChoice = { readonly node: string } | 'wait' | 'nobody';
-
-/** Chooses the node that a fault hits now (see src/vocabulary/targets.ts). The driver is never chosen as a follower. */
-function chooseTarget(state: RunState, fault: number): TargetChoice {
+/** Chooses the node that a fault hits now (see src/vocabulary/targets.ts); `wait` if it is not known yet, `nobody` if there is none. */
+function chooseTarget(state: RunState, fault: number): { node: string } | 'wait' | 'nobody' {
   const { plan, leader, faults } = state;
   const { target } = plan.faults[fault]!;
   if (target === 'same') {
@@ -49,7 +46,7 @@ function chooseTarget(state: RunState, fault: number): TargetChoice {
   if (target === 'leader' || target === 'all') return { node: leader };
   const hitNodes = nodesHit(state);
   const voters = plan.nodes.filter((_, i) => plan.roles[i] === 'voter');
-  // a former leader that is still killed, frozen or cut off does not count as a follower
+  // neither the driver, nor a former leader that is still killed, frozen or cut off, counts as a follower
   const isLostLeader = (node: string) =>
     faults.some((one, i) => {
       const { kind, target: role } = plan.faults[i]!;
@@ -66,19 +63,15 @@ function chooseTarget(state: RunState, fault: number): TargetChoice {
   return node === undefined ? 'nobody' : { node };
 }
 
-export const isActive = ({ stage }: RunState['faults'][number]) => ['injected', 'confirmed'].includes(stage);
-
 /** A fault is not measured during its lift, because its effect may already have ended. */
 export function isMeasurable(state: RunState, fault: number): boolean {
   const isBeingLifted = isPending(state, { do: 'lift', fault });
   return state.phase === 'workload' && isActive(state.faults[fault]!) && !isBeingLifted;
 }
 
-export function onMeasured(
-  state: RunState,
-  { fault, measurements, measureError, at }: Extract<Observation, { type: 'measured' }>,
-): Transition {
-  if (!isMeasurable(state, fault)) return noChange(state);
+export function onMeasured(state: RunState, observation: Observed<'measured'>): Transition {
+  const { fault, measurements, measureError, at } = observation;
+  if (!isMeasurable(state, fault)) return goTo(state);
   const { stage, target, measurements: previous } = state.faults[fault]!;
   const latest = measurements.length > 0 ? measurements : previous;
   const after = updateFault(state, fault, { measurements: latest, measureError: measureError ?? null });
@@ -93,21 +86,19 @@ export function onMeasured(
 
 type FaultCommand = Extract<Command, { fault: number }>;
 
-export function onFaultDone(state: RunState, command: FaultCommand, isDone: boolean): Transition {
+export function onFaultDone(state: RunState, command: FaultCommand, hadEffect: boolean): Transition {
   const { fault } = command;
   if (command.do === 'inject')
     return issue(updateFault(state, fault, { stage: 'injected' }), { do: 'measure', fault });
-  if (command.do === 'recover' && isDone) return noChange(updateFault(state, fault, { stage: 'recovered' }));
+  if (command.do === 'recover' && hadEffect) return goTo(updateFault(state, fault, { stage: 'recovered' }));
   const lifted = updateFault(state, fault, { stage: 'lifted' });
-  // if the node is still down after the lift, `isDone` is false, and the run does not wait for a recovery
-  return command.do === 'lift' && isDone ? issue(lifted, { do: 'recover', fault }) : noChange(lifted);
+  // a lift has no effect on a node that stays down, so there is no recovery to wait for
+  return command.do === 'lift' && hadEffect ? issue(lifted, { do: 'recover', fault }) : goTo(lifted);
 }
 
-export function commandEvents(
-  state: RunState,
-  { command, isDone, at, detail }: Extract<Observation, { type: 'done' }>,
-): RunEvent[] {
-  if (!isDone) return [];
+export function commandEvents(state: RunState, observation: Observed<'done'>): RunEvent[] {
+  const { command, hadEffect, at, detail } = observation;
+  if (!hadEffect) return [];
   if (command.do === 'restart') {
     const crash = detail ? [eventAt(at, 'node_exited', command.node, detail)] : [];
     return [...crash, eventAt(at, 'node_started', command.node)];

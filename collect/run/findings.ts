@@ -4,7 +4,7 @@ import { nodesHit, type RunState } from './state.js';
 
 export type Findings = ReturnType<typeof findingsOf>;
 
-/** Returns a run's evidence and its measured columns of `runs`. `driver_role` is the planned role if no leader was known at the start. */
+/** Returns what a run has measured: its evidence, and part of its row in the table `runs`. */
 export function findingsOf(
   state: RunState,
   plannedRole: Row<'runs'>['driver_role'],
@@ -12,7 +12,7 @@ export function findingsOf(
 ) {
   const { plan, faults, failure, beganAt, firstLeader } = state;
   const observedRole = firstLeader === plan.driver ? 'leader' : 'follower';
-  const usesPlannedRole = firstLeader === null || plannedRole === 'client';
+  const usesPlannedRole = firstLeader === null || plannedRole === 'client'; // without a known leader, no role can be observed
   const evidence = faults.flatMap(({ measurements }, i) =>
     measurements.map((one) => ({ fault_no: i + 1, ...one, unit: EVIDENCE_METRICS[one.metric].unit })),
   );
@@ -26,7 +26,7 @@ export function findingsOf(
     failure: failure?.kind ?? null,
     fault_confirmed:
       faults.length === 0 ? null : faults.every(({ measurements }) => measurements.some(confirmsFault)),
-    rows_found: state.rows,
+    rows_found: state.phase === 'complete' ? state.rowCount : null,
     other_cpu_fraction: otherCpuFraction,
   } satisfies Partial<Row<'runs'>>;
   return { ...columns, evidence };

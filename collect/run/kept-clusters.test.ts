@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Cluster, ClusterSpec } from '../runtimes/parts/runtime.js';
-import { KeptClusters, nodesNeeded } from './kept-clusters.js';
+import { clusterUseOf, KeptClusters } from './kept-clusters.js';
 
 const client = (workers: number) => ({ workers, settings: {} });
 const registers = { release: 'trixie', workload: 'registers', load: client(1) } as ClusterSpec;
@@ -29,23 +29,23 @@ function noted({ breaks = false } = {}) {
 
 test('an intact cluster is reused for the next run with the same nodes', async () => {
   const { notes, clusters } = noted();
-  await (await clusters.up(registers, 'any')).down(true);
+  await (await clusters.up(registers, 'shared')).down(true);
   const lists = { ...registers, workload: 'lists', load: client(2) } as ClusterSpec;
-  await (await clusters.up(lists, 'any')).down(true);
-  await (await clusters.up({ ...registers, release: 'sid' }, 'any')).down(false);
+  await (await clusters.up(lists, 'shared')).down(true);
+  await (await clusters.up({ ...registers, release: 'sid' }, 'shared')).down(false);
   assert.deepEqual(notes, ['1 up', '1 with 2', '1 down', '2 up', '2 down']);
 });
 
 test('a run that needs its own nodes gets new ones', async () => {
   const { notes, clusters } = noted();
-  await (await clusters.up(registers, 'any')).down(true);
-  await clusters.up(registers, 'own');
+  await (await clusters.up(registers, 'shared')).down(true);
+  await clusters.up(registers, 'exclusive');
   assert.deepEqual(notes, ['1 up', '1 down', '2 up']);
 });
 
 test('a run that needs new nodes replaces those of the last run, and later runs reuse them', async () => {
   const { notes, clusters } = noted();
-  for (const needed of ['any', 'new', 'any'] as const)
+  for (const needed of ['shared', 'renewed', 'shared'] as const)
     await (await clusters.up(registers, needed)).down(true);
   assert.deepEqual(notes, ['1 up', '1 renewed', '1 with 1', '1 with 1']);
 });
@@ -54,14 +54,14 @@ test('each block begins with new nodes', async () => {
   const { notes, clusters } = noted();
   for (let block = 0; block < 2; block++) {
     clusters.beginBlock();
-    for (let run = 0; run < 2; run++) await (await clusters.up(registers, 'any')).down(true);
+    for (let run = 0; run < 2; run++) await (await clusters.up(registers, 'shared')).down(true);
   }
   assert.deepEqual(notes, ['1 up', '1 with 1', '1 renewed', '1 with 1', '1 with 1']);
 });
 
 test('the last cluster is taken down at the end', async () => {
   const { notes, clusters } = noted();
-  await (await clusters.up(registers, 'any')).down(true);
+  await (await clusters.up(registers, 'shared')).down(true);
   await clusters.end();
   await clusters.end();
   assert.deepEqual(notes, ['1 up', '1 down']);
@@ -69,14 +69,14 @@ test('the last cluster is taken down at the end', async () => {
 
 test('a cluster that cannot take another client is replaced', async () => {
   const { notes, clusters } = noted({ breaks: true });
-  await (await clusters.up(registers, 'any')).down(true);
-  await clusters.up(registers, 'any');
+  await (await clusters.up(registers, 'shared')).down(true);
+  await clusters.up(registers, 'shared');
   assert.deepEqual(notes, ['1 up', '1 down', '2 up']);
 });
 
 test('after a fault in a cluster with standbys, the next run gets nodes with the planned roles', () => {
   const needed = (nodeSettings: object) =>
-    nodesNeeded({ release: 'trixie', faults: [{ kind: 'shutdown' }], nodeSettings } as never);
-  assert.equal(needed({ count: 5 }), 'own');
-  assert.notEqual(needed({ count: 5, voters: 5 }), 'own');
+    clusterUseOf({ release: 'trixie', faults: [{ kind: 'shutdown' }], nodeSettings } as never);
+  assert.equal(needed({ count: 5 }), 'exclusive');
+  assert.notEqual(needed({ count: 5, voters: 5 }), 'exclusive');
 });

@@ -7,21 +7,21 @@ import type { Configuration } from '../planned.js';
 import type { Cluster, ClusterSpec, Runtime } from '../runtimes/parts/runtime.js';
 
 /**
- * The nodes that a run needs:
- * - `any`: nodes may have served other runs.
- * - `new`: nodes must be new, because the effect of a memory limit depends on how much memory they already use.
- * - `own`: no other run may use the nodes, because they may not recover from this run.
+ * How a run uses its cluster:
+ * - `shared`: the nodes may have served other runs.
+ * - `renewed`: the nodes must be new, because the effect of a memory limit depends on how much memory they already use.
+ * - `exclusive`: no other run may use the nodes, because they may not recover from this run.
  */
-type NodesNeeded = 'any' | 'new' | 'own';
+type ClusterUse = 'shared' | 'renewed' | 'exclusive';
 
-export function nodesNeeded({ faults, release, nodeSettings }: Configuration): NodesNeeded {
+export function clusterUseOf({ faults, release, nodeSettings }: Configuration): ClusterUse {
   // a fault can permanently promote a standby or spare to voter, but the next run needs the planned roles
-  if (faults.length > 0 && initialRolesOf(nodeSettings).some((role) => role !== 'voter')) return 'own';
+  if (faults.length > 0 && initialRolesOf(nodeSettings).some((role) => role !== 'voter')) return 'exclusive';
   // nodes of other databases may still be recovering when a run ends
-  if (!databaseDescription(parseRelease(release).database).speaksDqlite) return 'own';
+  if (!databaseDescription(parseRelease(release).database).speaksDqlite) return 'exclusive';
   const needs = new Set(faults.flatMap(({ kind }) => MECHANICS[kind].needs));
-  if (needs.has('members') || needs.has('releases') || needs.has('volumes')) return 'own';
-  return needs.has('memory-limit') ? 'new' : 'any';
+  if (needs.has('members') || needs.has('releases') || needs.has('volumes')) return 'exclusive';
+  return needs.has('memory-limit') ? 'renewed' : 'shared';
 }
 
 /** Starts a cluster for each run, or reuses the cluster of the previous run if it is intact and has the right nodes. */
@@ -30,20 +30,18 @@ export class KeptClusters {
 
   constructor(private readonly runtime: Pick<Runtime, 'up'>) {}
 
-  async up(spec: ClusterSpec, needed: NodesNeeded): Promise<Cluster> {
+  async up(spec: ClusterSpec, use: ClusterUse): Promise<Cluster> {
     const key = clusterKey(spec);
-    const reusable = needed !== 'own' && this.kept?.key === key;
-    const reused = reusable ? await this.reuse(spec, needed) : undefined;
+    const canReuse = use !== 'exclusive' && this.kept?.key === key;
+    const reused = canReuse ? await this.reuse(spec, use) : undefined;
     if (!reused) await this.end();
     const cluster = reused ?? (await this.runtime.up(spec));
     if (!cluster.withLoad) return cluster;
-    return {
-      ...cluster,
-      down: async (reusable) => {
-        if (reusable) this.kept = { key, cluster };
-        else await cluster.down();
-      },
+    const down = async (keepForNextRun?: boolean) => {
+      if (keepForNextRun) this.kept = { key, cluster };
+      else await cluster.down();
     };
+    return { ...cluster, down };
   }
 
   /** Makes the next run start with new nodes. Blocks that shared nodes would not be statistically independent. */
@@ -61,9 +59,9 @@ export class KeptClusters {
     return this.end();
   }
 
-  private async reuse({ load }: ClusterSpec, needed: NodesNeeded): Promise<Cluster | undefined> {
+  private async reuse({ load }: ClusterSpec, use: ClusterUse): Promise<Cluster | undefined> {
     const { cluster, fromEarlierBlock } = this.kept!;
-    const needsRenewal = needed === 'new' || fromEarlierBlock;
+    const needsRenewal = use === 'renewed' || fromEarlierBlock;
     if (needsRenewal && !cluster.renew) return undefined;
     try {
       if (needsRenewal) await cluster.renew!();

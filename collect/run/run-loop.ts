@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { rethrowBugs } from '../environment-error.js';
 import type { Cluster } from '../runtimes/parts/runtime.js';
 import { dueAt } from './due.js';
@@ -14,10 +15,8 @@ export interface RunLoopOptions extends Omit<CommandContext, 'state' | 'closing'
 /** The event loop of a run. It executes the commands of the state machine (`step`), and feeds their results and the time back to it. */
 export class RunLoop {
   private state: RunState;
-  private bug: { error: unknown } | undefined;
-  private wake = () => {};
   private timer = new AbortController();
-  /** Aborts pending commands when the run ends. */
+  /** Is aborted when the run ends, which stops the pending commands. After an interrupt or a bug, its reason is the error. */
   private readonly closing = new AbortController();
   private readonly context: CommandContext;
 
@@ -29,47 +28,41 @@ export class RunLoop {
   /** Returns the final state of the run. @throws the signal's reason if it is aborted, and any bug */
   async run(): Promise<RunState> {
     const { cluster, signal } = this.options;
-    signal.addEventListener('abort', () => this.wake(), { signal: this.closing.signal });
+    signal.addEventListener('abort', () => this.abort(signal.reason), { signal: this.closing.signal });
     const driverExit = cluster.driverExit.then((code) => this.onDriverExit(code));
     const workloadStart = awaitWorkloadStart(this.context).then((at) => this.observe({ type: 'began', at }));
     for (const promise of [driverExit, workloadStart]) this.reportFailure({ do: 'await_driver' }, promise);
     this.setTimer();
-    try {
-      while (!isOver(this.state)) {
-        signal.throwIfAborted();
-        if (this.bug) throw this.bug.error;
-        await new Promise<void>((resolve) => {
-          this.wake = resolve;
-        });
-      }
-      return this.state;
-    } finally {
-      this.timer.abort();
-      this.closing.abort();
-    }
+    if (signal.aborted) this.abort(signal.reason);
+    else await once(this.closing.signal, 'abort');
+    this.timer.abort();
+    if (isOver(this.state)) return this.state;
+    throw this.closing.signal.reason;
   }
 
   observe(observation: Observation): void {
-    if (this.isClosed) return;
+    if (this.closing.signal.aborted) return;
     const previousPhase = this.state.phase;
     const { state, commands, events } = step(this.state, observation);
     this.state = state;
     for (const event of events) this.options.record(event);
     if (state.phase !== previousPhase) this.options.onPhaseChange(state);
-    if (!this.isClosed) {
-      for (const command of commands) {
-        const execution = execute(command, this.context).then((result) => {
-          if (result) this.observe({ ...result, at: this.nowMs() });
-        });
-        this.reportFailure(command, execution);
-      }
-      this.setTimer();
+    if (isOver(this.state)) {
+      this.closing.abort();
+      return;
     }
-    this.wake();
+    for (const command of commands) {
+      const execution = execute(command, this.context).then((result) => {
+        if (result) this.observe({ ...result, at: this.nowMs() });
+      });
+      this.reportFailure(command, execution);
+    }
+    this.setTimer();
   }
 
-  private get isClosed(): boolean {
-    return isOver(this.state) || this.closing.signal.aborted;
+  /** Ends the run at once, and makes `run` throw the error. */
+  abort(error: unknown): void {
+    this.closing.abort(error);
   }
 
   private nowMs(): number {
@@ -87,7 +80,7 @@ export class RunLoop {
         () => this.observe({ type: 'time', at: this.nowMs() }),
         () => {}, // another timer has replaced this one, or the run is over
       )
-      .catch((bug) => this.endWithBug(bug));
+      .catch((bug) => this.abort(bug));
   }
 
   /** Turns the error of a command into an observation. A bug ends the run instead. */
@@ -96,16 +89,11 @@ export class RunLoop {
       .catch((error) => {
         this.observe({ type: 'failed', command, reason: rethrowBugs(error).message, at: this.nowMs() });
       })
-      .catch((bug) => this.endWithBug(bug));
-  }
-
-  endWithBug(error: unknown): void {
-    this.bug = { error };
-    this.wake();
+      .catch((bug) => this.abort(bug));
   }
 
   private async onDriverExit(code: number): Promise<void> {
-    if (this.isClosed) return;
+    if (this.closing.signal.aborted) return;
     const { cluster } = this.options;
     const { killedForMemory } = await cluster.state(cluster.driver);
     const logExcerpt = code === 0 && this.state.phase !== 'prepared' ? '' : await driverLogExcerpt(cluster);

@@ -14,7 +14,7 @@ import { CLIENT, type Cluster, type Node } from '../runtimes/parts/runtime.js';
 import { measureOtherCpu } from './cpu-use.js';
 import { crashReasonOf } from './execute.js';
 import { type Findings, findingsOf } from './findings.js';
-import { type KeptClusters, nodesNeeded } from './kept-clusters.js';
+import { clusterUseOf, type KeptClusters } from './kept-clusters.js';
 import { RunLoop, type RunLoopOptions } from './run-loop.js';
 import { initState, type RunEvent, type RunPlan } from './state.js';
 import { realSurroundings, type Surroundings } from './surroundings.js';
@@ -43,12 +43,11 @@ export async function makeRun(
   const volumeMB = settings.volume_MB ?? (needsVolumes ? DEFAULT_VOLUME_MB : null);
   let cluster: Cluster;
   try {
-    cluster = await clusters.up({ ...planned, driver, load, volumeMB }, nodesNeeded(planned));
+    cluster = await clusters.up({ ...planned, driver, load, volumeMB }, clusterUseOf(planned));
   } catch (error) {
     if (signal.aborted) throw error;
-    const failedFindings = engineFailure(error, plan, planned);
     await writeTables(folder, [], [], []);
-    return failedFindings;
+    return runtimeFailure(error, plan, planned);
   }
   const events: RunEvent[] = [];
   const sampler = new Sampler(cluster);
@@ -59,7 +58,7 @@ export async function makeRun(
     findings = await runExperiment(planned, loopOptions, sampler, events);
     await writeLogs(cluster, folder);
     const hasCrashed = events.some(({ event, fault_no }) => event === 'node_exited' && fault_no === null);
-    isReusable = findings.status === 'complete' && nodesNeeded(planned) !== 'own' && !hasCrashed;
+    isReusable = findings.status === 'complete' && clusterUseOf(planned) !== 'exclusive' && !hasCrashed;
   } finally {
     sampler.end();
     await cluster.down(isReusable).catch((error) => {
@@ -80,8 +79,8 @@ async function runExperiment(
   const { plan, cluster, signal, surroundings } = loopOptions;
   const { clock, membership } = surroundings;
   const injections: Injection[] = [];
-  const clockOffset = () => clock.nowMs() - clock.elapsedMs();
-  const offsetBefore = clockOffset();
+  const wallClockLeadMs = () => clock.nowMs() - clock.elapsedMs(); // changes only if the system's clock jumps
+  const initialLeadMs = wallClockLeadMs();
   const otherCpu = measureOtherCpu(surroundings, cluster, sampler, injections);
   let stopLeaderWatch = () => {};
   try {
@@ -92,7 +91,7 @@ async function runExperiment(
       // repetitions of a fault on the same node share an injection
       injections.push(isRepetition ? injections[i - 1]! : await MECHANICS[kind].prepare(context));
     }
-    const onBug = (error: unknown) => loop.endWithBug(error);
+    const onBug = (error: unknown) => loop.abort(error);
     const loop: RunLoop = new RunLoop({
       ...loopOptions,
       injections,
@@ -106,7 +105,8 @@ async function runExperiment(
         }
         if (phase === 'ending') {
           otherCpu.read();
-          loop.observe({ type: 'clock_set', byMs: clockOffset() - offsetBefore, at: clock.nowMs() });
+          const jumpMs = wallClockLeadMs() - initialLeadMs;
+          loop.observe({ type: 'clock_checked', jumpMs, at: clock.nowMs() });
         }
       },
     });
@@ -121,33 +121,31 @@ async function runExperiment(
     // record how far the clocks of other hosts were off. The times in a capture are corrected for their offsets
     for (const { node, offsetNs, errorNs } of cluster.clocks?.() ?? [])
       events.push(eventAt(now, 'clock_measured', node, describeClockOffset(offsetNs, errorNs)));
-    if (endState.phase === 'counted') events.push(...(await unplannedExits(cluster, now)));
+    if (endState.phase === 'complete') events.push(...(await unplannedExits(cluster, now)));
     // if a host was lost, that is reported as the cause of the failure, even if another error came first
     const reason = endState.phase === 'failed' && cluster.whyHostLost?.();
     const state = reason ? { ...endState, failure: { kind: 'engine_failed' as const, reason } } : endState;
     return findingsOf(state, planned.driverRole, await otherCpu.otherFraction());
   } catch (error) {
     if (signal.aborted) throw error;
-    return engineFailure(error, plan, planned);
+    return runtimeFailure(error, plan, planned);
   } finally {
     stopLeaderWatch();
     for (const injection of new Set(injections)) await injection.cleanUp?.().catch(rethrowBugs);
   }
 }
 
-function engineFailure(error: unknown, plan: RunPlan, { driverRole }: PlannedRun): Findings {
+/** The stored value `engine_failed` is named after the Docker engine, but stands for every failure of a runtime or a host. */
+function runtimeFailure(error: unknown, plan: RunPlan, { driverRole }: PlannedRun): Findings {
   const failure = { kind: 'engine_failed' as const, reason: rethrowBugs(error).message };
   return findingsOf({ ...initState(plan, 0), phase: 'failed', failure }, driverRole, null);
 }
 
-/** Returns an event for each node that crashed by itself. Nodes with a fault are running again, and their exits are already recorded. */
+/** Returns an event for each node that is down after the run. It crashed by itself, because the run restarts nodes that faults hit. */
 async function unplannedExits(cluster: Cluster, at: number): Promise<RunEvent[]> {
   const others = cluster.nodes.filter((node) => node !== cluster.driver);
-  const exitEvents = others.map(async (node) => {
-    const reason = await crashReasonOf(cluster, node);
-    return reason ? [eventAt(at, 'node_exited', node.name, reason)] : [];
-  });
-  return (await Promise.all(exitEvents)).flat();
+  const reasons = await Promise.all(others.map((node) => crashReasonOf(cluster, node)));
+  return others.flatMap(({ name }, i) => (reasons[i] ? eventAt(at, 'node_exited', name, reasons[i]) : []));
 }
 
 async function writeTables(

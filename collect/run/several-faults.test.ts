@@ -26,8 +26,8 @@ const planOf = (...faults: PlannedFault[]): RunPlan => ({
 type Seen = Observation extends infer O ? (O extends Observation ? Omit<O, 'at'> : never) : never;
 const time: Seen = { type: 'time' };
 const leads = (node: string | null): Seen => ({ type: 'leader', node });
-const done = (what: 'inject' | 'lift' | 'recover', at: number, isDone = true): Seen => ({
-  ...{ type: 'done', command: { do: what, fault: at, node: '' } as Command, isDone },
+const done = (what: 'inject' | 'lift' | 'recover', at: number, hadEffect = true): Seen => ({
+  ...{ type: 'done', command: { do: what, fault: at, node: '' } as Command, hadEffect },
 });
 const frozen = (at: number): Seen => ({
   type: 'measured',
@@ -206,12 +206,12 @@ test('at the end all faults in force are lifted, and each node that was hit is s
     [5000, time],
     [5001, done('lift', 2)],
     [100_000, time],
-    [100_001, { type: 'done', command: { do: 'transfer_leadership' }, isDone: false }],
+    [100_001, { type: 'done', command: { do: 'transfer_leadership' }, hadEffect: false }],
     [100_002, done('lift', 0)],
     [100_003, done('lift', 1)],
     [100_004, done('recover', 2)],
-    [100_005, { type: 'done', command: { do: 'restart', node: 'raft1' }, isDone: false }],
-    [100_006, { type: 'done', command: { do: 'restart', node: 'raft2' }, isDone: true }],
+    [100_005, { type: 'done', command: { do: 'restart', node: 'raft1' }, hadEffect: false }],
+    [100_006, { type: 'done', command: { do: 'restart', node: 'raft2' }, hadEffect: true }],
   );
   assert.deepEqual(told.slice(-9), [
     '100001: do lift 0',

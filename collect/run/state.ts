@@ -16,7 +16,7 @@ interface FaultState {
 /** The part of a plan that the run's state machine needs. */
 export interface RunPlan {
   readonly nodes: readonly string[];
-  /** The role of each node. Nodes beyond the end of this list join later. */
+  /** Whether each initial node is a voter, standby or spare. `nodes` is longer than this list if there are newcomers, which join later. */
   readonly roles: readonly MemberRole[];
   /** The name of the node or client that runs the workers. */
   readonly driver: string;
@@ -27,8 +27,8 @@ export interface RunPlan {
 
 /** The state of a run. Times are Unix time in ms. */
 export interface RunState {
-  /** A successful run goes through the first four phases, and ends in `counted` even if it counts no rows. Other runs end in `failed`. */
-  readonly phase: 'prepared' | 'workload' | 'ending' | 'counted' | 'failed';
+  /** A run goes through the first three phases in order, and ends in `complete`. It can end in `failed` at any time. */
+  readonly phase: 'prepared' | 'workload' | 'ending' | 'complete' | 'failed';
   readonly plan: RunPlan;
   readonly upAt: number;
   /** When the workload began, and when it should end. */
@@ -42,10 +42,9 @@ export interface RunState {
   readonly driverEnd: DriverEnd | null;
   /** The commands that must still finish after the workload, in order. */
   readonly remaining: readonly Command[];
-  /** The latest count of the rows in the database; null if no leader answered. */
-  readonly lastCount: number | null;
+  /** After the 2022 benchmark, the rows that it wrote are counted. This is the latest count; null if no leader has answered. */
+  readonly rowCount: number | null;
   readonly countStartedAt: number | null;
-  readonly rows: number | null;
   readonly failure: { readonly kind: Failure; readonly reason: string } | null;
 }
 
@@ -62,34 +61,31 @@ export type Observation = { at: number } & (
   | { type: 'began' }
   | { type: 'leader'; node: string | null }
   | { type: 'driver_ended'; end: DriverEnd }
-  | { type: 'clock_set'; byMs: number }
+  | { type: 'clock_checked'; jumpMs: number }
   | { type: 'measured'; fault: number; measurements: readonly Measurement[]; measureError?: string }
-  /** `isDone` is false if the command did nothing or timed out. `detail` says how a fault was injected or why a node crashed. */
-  | { type: 'done'; command: Command; isDone: boolean; value?: number; detail?: string | undefined }
+  /** A command has returned, perhaps without effect, as after a time-out. `detail` says how a fault was injected or why a node crashed. */
+  | { type: 'done'; command: Command; hadEffect: boolean; value?: number; detail?: string }
   | { type: 'failed'; command: Command; reason: string }
 );
+
+export type Observed<Type> = Extract<Observation, { type: Type }>;
 
 export type Command =
   | { readonly do: 'inject'; readonly fault: number; readonly node: string }
   /** Measures the fault after a short pause. */
   | { readonly do: 'measure'; readonly fault: number }
   | { readonly do: 'lift'; readonly fault: number }
-  /** Waits until the fault has ended and its node knows the leader. `isDone` is false after a time-out. */
+  /** Waits until the fault has ended and its node knows the leader. `hadEffect` is false after a time-out. */
   | { readonly do: 'recover'; readonly fault: number }
-  /** If the driver leads, transfers leadership to another node, because the driver is about to end. */
+  /** The node that runs the 2022 benchmark exits with the workload. If it is the leader, this makes another node the leader first. */
   | { readonly do: 'transfer_leadership' }
   /** Starts a node that a fault has hit, if it is not running, so that there is a quorum. */
   | { readonly do: 'restart'; readonly node: string }
   | { readonly do: 'await_driver' }
   /** Copies the driver's output files. The observation's `value` is the number of files. */
   | { readonly do: 'copy' }
-  /** Counts the rows in the database after a short pause. `isDone` is false if no leader answers. */
+  /** Counts the rows in the database after a short pause. The observation's `value` is the count, or missing if no leader answers. */
   | { readonly do: 'count' };
-
-export function isSameCommand(a: Command, b: Command): boolean {
-  const subjectOf = (one: Command) => ('fault' in one ? one.fault : 'node' in one ? one.node : null);
-  return a.do === b.do && subjectOf(a) === subjectOf(b);
-}
 
 export interface RunEvent {
   readonly at: number;
@@ -114,12 +110,13 @@ export function initState(plan: RunPlan, upAt: number): RunState {
     pending: [],
     driverEnd: null,
     remaining: [],
-    lastCount: null,
+    rowCount: null,
     countStartedAt: null,
-    rows: null,
     failure: null,
   };
 }
+
+export const isActive = ({ stage }: FaultState) => stage === 'injected' || stage === 'confirmed';
 
 export function nodesHit({ plan, faults }: RunState): string[] {
   const nodes = faults.flatMap(({ target }, i) => {
@@ -130,5 +127,5 @@ export function nodesHit({ plan, faults }: RunState): string[] {
 }
 
 export function isOver({ phase }: RunState): boolean {
-  return phase === 'counted' || phase === 'failed';
+  return phase === 'complete' || phase === 'failed';
 }

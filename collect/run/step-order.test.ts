@@ -36,7 +36,7 @@ const time: Seen = { type: 'time' };
 const done = (did: Command['do'], value?: number): Seen => ({
   type: 'done',
   command: commandOf(did),
-  isDone: true,
+  hadEffect: true,
   ...(value === undefined ? {} : { value }),
 });
 const cpu = (during: number): Seen => ({

@@ -43,8 +43,8 @@ const commandOf = (what: string): Command => {
   return (what === 'restart' ? { do: what, node: 'raft1' } : { do: what }) as Command;
 };
 const at = (ms: number): Observation => ({ type: 'time', at: ms });
-const done = (did: string, value?: number, isDone = true) =>
-  ({ type: 'done', command: commandOf(did), isDone, value }) as Seen;
+const done = (did: string, value?: number, hadEffect = true) =>
+  ({ type: 'done', command: commandOf(did), hadEffect, value }) as Seen;
 const failed = (did: string, reason = 'the engine is gone') =>
   ({ type: 'failed', command: commandOf(did), reason }) as Seen;
 const leads = (node: string | null) => ({ type: 'leader', node }) as Seen;
@@ -98,7 +98,7 @@ test('a run goes through all phases in their order', () => {
     'lifted',
     'recovered',
     'ending',
-    'counted',
+    'complete',
   ]);
   const { told, events, state } = play(plan(), ...counted);
   assert.deepEqual(told, [
@@ -166,7 +166,7 @@ const failures: Record<string, [seen: (Observation | Seen)[], kind: string, of?:
     ],
     'not_counted',
   ],
-  'the clock is set': [[...recovered, { type: 'clock_set', byMs: -80 } as Seen], 'clock_stepped'],
+  'the clock is set': [[...recovered, { type: 'clock_checked', jumpMs: -80 } as Seen], 'clock_stepped'],
 };
 
 for (const [name, [seen, kind, of = plan()]] of Object.entries(failures)) {
@@ -181,7 +181,8 @@ for (const [name, [seen, kind, of = plan()]] of Object.entries(failures)) {
 }
 
 test('a tiny change of the clock is no failure', () => {
-  const set = (byMs: number) => play(plan(), began, { type: 'clock_set', byMs } as Seen).state.phase;
+  const set = (byMs: number) =>
+    play(plan(), began, { type: 'clock_checked', jumpMs: byMs } as Seen).state.phase;
   assert.deepEqual([set(MAX_CLOCK_JUMP_MS), set(-MAX_CLOCK_JUMP_MS)], ['workload', 'workload']);
   assert.equal(set(MAX_CLOCK_JUMP_MS + 1), 'failed');
 });
@@ -189,7 +190,7 @@ test('a tiny change of the clock is no failure', () => {
 test('a fault without evidence is not confirmed, and the run continues', () => {
   const seen = [...hit, measured(), at(BEGAN + 5000), done('lift'), done('recover'), ...counted.slice(-7)];
   const { state, events } = play(plan(), ...seen.slice(0, -7), at(END), ...counted.slice(-6));
-  assert.equal(state.phase, 'counted');
+  assert.equal(state.phase, 'complete');
   assert.equal(findingsOf(state, 'follower', 0).fault_confirmed, false);
   assert.ok(!events.includes('fault_confirmed raft1'));
 });
@@ -287,7 +288,7 @@ test('the number of rows counts once two results in a row agree', () => {
     play(plan(), ...closing, ended(0), done('copy', 8), ...rows.map((n) => done('count', n)));
   assert.equal(counts(9, 10, 12).state.phase, 'ending');
   const { state } = counts(9, 10, 12, 12);
-  assert.deepEqual([state.phase, state.rows], ['counted', 12]);
+  assert.deepEqual([state.phase, state.rowCount], ['complete', 12]);
   const gap = play(
     plan(),
     ...closing,

@@ -1,18 +1,18 @@
 import { LEADER_DETECTION_MS } from '../../src/vocabulary/events.js';
 import type { Failure } from '../../src/vocabulary/failures.js';
 import { DRIVER_EXIT_TIMEOUT_MS, dueAt, ENDING_TIMEOUT_MS, START_TIMEOUT_MS } from './due.js';
-import { commandEvents, isActive, onFaultDone, onFaultTime, onMeasured } from './fault-steps.js';
-import { type Command, isOver, isSameCommand, nodesHit, type Observation, type RunState } from './state.js';
-import { eventAt, fail, issue, noChange, type Transition, withEvents } from './transitions.js';
+import { commandEvents, onFaultDone, onFaultTime, onMeasured } from './fault-steps.js';
+import { type Command, isActive, isOver, nodesHit, type Observation, type RunState } from './state.js';
+import { eventAt, fail, goTo, isSameCommand, issue, type Transition, withEvents } from './transitions.js';
 
-/** The driver is allowed to exit this long before the planned end, because the run notices the start late, and so plans the end late. */
+/** The driver may exit this much before the planned end: this program notices the start of the workload late, so its plan is late too. */
 export const MAX_EARLY_EXIT_MS = 2000;
 /** A run fails if the system's clock is changed by more than this, because its timestamps are then useless. */
 export const MAX_CLOCK_JUMP_MS = 50;
 
 /** The state machine of a run: returns how the run reacts to an observation. It has no side effects, so that tests need no cluster. */
 export function step(state: RunState, observation: Observation): Transition {
-  if (isOver(state)) return noChange(state);
+  if (isOver(state)) return goTo(state);
   switch (observation.type) {
     case 'time':
       return onTime(state, observation.at);
@@ -22,9 +22,9 @@ export function step(state: RunState, observation: Observation): Transition {
       return onLeader(state, observation.node, observation.at);
     case 'driver_ended':
       return onDriverEnd({ ...state, driverEnd: observation.end }, observation.at);
-    case 'clock_set': {
-      if (Math.abs(observation.byMs) <= MAX_CLOCK_JUMP_MS) return noChange(state);
-      const reason = `the system's clock was changed by ${observation.byMs.toFixed(0)} ms during the run: check this machine's time service`;
+    case 'clock_checked': {
+      if (Math.abs(observation.jumpMs) <= MAX_CLOCK_JUMP_MS) return goTo(state);
+      const reason = `the system's clock was changed by ${observation.jumpMs.toFixed(0)} ms during the run: check this machine's time service`;
       return fail(state, 'clock_stepped', reason);
     }
     case 'measured':
@@ -37,14 +37,14 @@ export function step(state: RunState, observation: Observation): Transition {
 }
 
 function onTime(state: RunState, at: number): Transition {
-  if (at < dueAt(state)) return noChange(state);
+  if (at < dueAt(state)) return goTo(state);
   if (state.phase === 'prepared') {
     const reason = `the workload did not start within ${START_TIMEOUT_MS / 1000} s: a node may have failed to join, see its log in logs/`;
     return fail(state, 'workload_not_started', reason);
   }
   if (state.phase === 'ending') return onEndingTime(state);
   if (at >= state.endAt!) return beginEnding(state, at);
-  let combined = noChange(state);
+  let combined = goTo(state);
   for (const fault of state.faults.keys()) {
     const next = withEvents(onFaultTime(combined.state, fault, at), combined.events);
     combined = { ...next, commands: [...combined.commands, ...next.commands] };
@@ -57,20 +57,20 @@ function onBegin(state: RunState, at: number): Transition {
   const { plan, leader: firstLeader } = state;
   const endAt = at + plan.durationS * 1000;
   const after: RunState = { ...state, phase: 'workload', beganAt: at, endAt, firstLeader };
-  return withEvents(noChange(after), [eventAt(at, 'workload_started', plan.driver)]);
+  return withEvents(goTo(after), [eventAt(at, 'workload_started', plan.driver)]);
 }
 
 function onLeader(state: RunState, node: string | null, at: number): Transition {
   const isNearStart = state.beganAt !== null && at - state.beganAt <= LEADER_DETECTION_MS;
   const firstLeader = state.firstLeader ?? (isNearStart ? node : null);
   const event = eventAt(at, 'leader_changed', node, node ? null : 'no leader');
-  return withEvents(noChange({ ...state, leader: node, firstLeader }), [event]);
+  return withEvents(goTo({ ...state, leader: node, firstLeader }), [event]);
 }
 
 function onDriverEnd(state: RunState, at: number): Transition {
   const { code, killedForMemory, logExcerpt } = state.driverEnd!;
   const failDriver = (problem: string, kind: Failure = 'driver_failed') =>
-    fail(state, kind, `the load generator (${state.plan.driver}) ${problem}`);
+    fail(state, kind, `the driver (${state.plan.driver}) ${problem}`);
   if (killedForMemory) return failDriver('was killed because it ran out of memory', 'killed_for_memory');
   if (code !== 0) return failDriver(`ended with exit code ${code}; its log says: ${logExcerpt}`);
   if (state.phase === 'prepared')
@@ -82,14 +82,14 @@ function onDriverEnd(state: RunState, at: number): Transition {
 }
 
 function onDone(state: RunState, observation: Extract<Observation, { type: 'done' }>): Transition {
-  const { command, isDone, value, at } = observation;
-  if (command.do === 'count') return onCount(state, isDone ? value! : null, at);
-  if (command.do === 'copy' && value === 0)
-    return fail(state, 'no_results', 'the load generator wrote no results');
+  const { command, hadEffect, value, at } = observation;
+  if (command.do === 'count') return onCount(state, value ?? null, at);
+  const hasNoFiles = command.do === 'copy' && value === 0;
+  if (hasNoFiles) return fail(state, 'no_results', 'the driver wrote no output files');
   const events = commandEvents(state, observation);
   if (state.phase === 'ending') return withEvents(complete(state, command, at), events);
   // during the workload, every command is for a fault
-  return 'fault' in command ? withEvents(onFaultDone(state, command, isDone), events) : noChange(state);
+  return 'fault' in command ? withEvents(onFaultDone(state, command, hadEffect), events) : goTo(state);
 }
 
 /** Enters the phase after the workload. The run waits for injections and recoveries in progress, and lifts all faults. */
@@ -100,7 +100,7 @@ function beginEnding(state: RunState, at: number): Transition {
     isActive(faultState) || injections.some((one) => one.fault === fault) ? [{ do: 'lift', fault }] : [],
   );
   const remaining: Command[] = [
-    { do: 'transfer_leadership' },
+    { do: 'transfer_leadership' }, // away from the node that runs the 2022 benchmark, if it leads, because it is about to exit
     ...injections,
     ...lifts,
     ...pending.filter((one) => one.do === 'recover'),
@@ -110,7 +110,7 @@ function beginEnding(state: RunState, at: number): Transition {
       .map((node) => ({ do: 'restart', node }) as const),
     { do: 'await_driver' },
     { do: 'copy' },
-    // count the rows if a node is the driver, because the 2022 benchmark does not record what it wrote
+    // the 2022 benchmark, which runs on a node, does not record what it wrote, so the rows in its table are counted
     ...(plan.nodes.includes(plan.driver) ? [{ do: 'count' } as const] : []),
   ];
   return issueNext({ ...state, phase: 'ending', remaining }, at);
@@ -127,7 +127,7 @@ function withoutPending(state: RunState, command: Command): RunState {
 
 function issueNext(state: RunState, at: number): Transition {
   const [first] = state.remaining;
-  if (first === undefined) return noChange({ ...state, phase: 'counted' });
+  if (first === undefined) return goTo({ ...state, phase: 'complete' });
   if (first.do === 'await_driver' && state.driverEnd) return complete(state, first, at);
   const transition = issue(state, first);
   const startsCopy = transition.commands.some((one) => one.do === 'copy');
@@ -136,10 +136,10 @@ function issueNext(state: RunState, at: number): Transition {
 
 /** Counts the rows again until the number stays the same, because writes may still be arriving. */
 function onCount(state: RunState, rows: number | null, at: number): Transition {
-  const after = { ...state, countStartedAt: state.countStartedAt ?? at, lastCount: rows };
-  if (rows === null || rows !== state.lastCount) return issue(after, { do: 'count' });
+  const after = { ...state, countStartedAt: state.countStartedAt ?? at, rowCount: rows };
+  if (rows === null || rows !== state.rowCount) return issue(after, { do: 'count' });
   const event = eventAt(at, 'count_taken', state.leader, `${rows} rows`);
-  return withEvents(noChange({ ...after, phase: 'counted', rows }), [event]);
+  return withEvents(goTo({ ...after, phase: 'complete' }), [event]);
 }
 
 function onEndingTime(state: RunState): Transition {
@@ -150,10 +150,10 @@ function onEndingTime(state: RunState): Transition {
   }
   const { do: action } = state.remaining[0]!;
   if (action === 'await_driver') {
-    const reason = `the load generator was still running ${DRIVER_EXIT_TIMEOUT_MS / 1000} s after the end of the workload: see its log in logs/`;
+    const reason = `the driver was still running ${DRIVER_EXIT_TIMEOUT_MS / 1000} s after the end of the workload: see its log in logs/`;
     return fail(state, 'not_ended', reason);
   }
-  const reason = `the step ${action} had not finished ${ENDING_TIMEOUT_MS / 1000} s after the workload`;
+  const reason = `the action ${action} had not finished ${ENDING_TIMEOUT_MS / 1000} s after the workload`;
   return fail(state, failureKindOf(action), reason);
 }
 

@@ -7,6 +7,7 @@ import { watchLeader } from '../observe/leader-watch.js';
 /** What a run uses besides the methods of its `Cluster`. Tests replace these parts. */
 export const realSurroundings = {
   clock: systemClock,
+  /** The requests that a run itself sends to the nodes, such as counting rows or transferring leadership. */
   questions,
   membership,
   watchLeader,

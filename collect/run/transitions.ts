@@ -1,5 +1,5 @@
 import type { Failure } from '../../src/vocabulary/failures.js';
-import { type Command, isSameCommand, type RunEvent, type RunState } from './state.js';
+import type { Command, RunEvent, RunState } from './state.js';
 
 /** How a run reacts to an observation: its next state, the commands to execute, and the events to record. */
 export interface Transition {
@@ -8,12 +8,13 @@ export interface Transition {
   readonly events: readonly RunEvent[];
 }
 
-export function noChange(state: RunState): Transition {
+/** Goes to `state`, which may be the current one, without any commands or events. */
+export function goTo(state: RunState): Transition {
   return { state, commands: [], events: [] };
 }
 
 export function issue(state: RunState, command: Command): Transition {
-  if (isPending(state, command)) return noChange(state);
+  if (isPending(state, command)) return goTo(state);
   return { state: { ...state, pending: [...state.pending, command] }, commands: [command], events: [] };
 }
 
@@ -21,8 +22,13 @@ export function isPending({ pending }: RunState, command: Command): boolean {
   return pending.some((one) => isSameCommand(one, command));
 }
 
+export function isSameCommand(a: Command, b: Command): boolean {
+  const subjectOf = (one: Command) => ('fault' in one ? one.fault : 'node' in one ? one.node : null);
+  return a.do === b.do && subjectOf(a) === subjectOf(b);
+}
+
 export function fail(state: RunState, kind: Failure, reason: string): Transition {
-  return noChange({ ...state, phase: 'failed', failure: { kind, reason } });
+  return goTo({ ...state, phase: 'failed', failure: { kind, reason } });
 }
 
 export function withEvents(transition: Transition, events: readonly RunEvent[]): Transition {

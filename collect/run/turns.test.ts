@@ -446,7 +446,7 @@ test('a driver that ends slightly too early has completed the workload', async (
 });
 
 test('if the driver leaves no results, the run fails', async (t) => {
-  await fails(t, 'no_results', /no results/, { writesOutput: false });
+  await fails(t, 'no_results', /no output files/, { writesOutput: false });
 });
 
 test('rows are counted until two results agree', async (t) => {
