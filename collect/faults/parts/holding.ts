@@ -51,7 +51,7 @@ export function delayFault(options: DelayOptions): Fault {
   return {
     needs: ['network', options.from === 'all' ? 'delay' : 'packet-queue'],
     async prepare({ cluster, severity }) {
-      const { running, run, close } = await openShells(cluster);
+      const { running, run, dropStale, close } = await openShells(cluster);
       const usesNetem = options.from === 'all' && /netem/.test(await run(running[0]!, NETEM_PROBE));
       const { minMs, spreadMs } = options.delayRange(severity);
       const commands = (usesNetem ? netemCommands : queueCommands)(minMs, spreadMs);
@@ -72,6 +72,7 @@ export function delayFault(options: DelayOptions): Fault {
       return {
         async inject(node, leader) {
           other = otherEnd(cluster, node, leader);
+          await dropStale();
           await run(node, commands.inject(sender()));
         },
         describeInjection: () => `by ${commands.name}${sender() ? `, from ${other.name}` : ''}`,

@@ -18,7 +18,7 @@ export function partitionFault(linksToKeep: (nodes: PartitionNodes) => readonly 
   return {
     needs: ['network'],
     async prepare({ cluster }) {
-      const { running: runningBefore, run, close } = await openShells(cluster);
+      const { running: runningBefore, run, dropStale, close } = await openShells(cluster);
       let nodes: readonly Node[] = [];
       let links: readonly Link[] = [];
       let cutLinks: readonly Link[] = [];
@@ -48,6 +48,7 @@ export function partitionFault(linksToKeep: (nodes: PartitionNodes) => readonly 
           others.sort((a, b) => Number(b === leader) - Number(a === leader));
           const keptLinks = linksToKeep({ target, leader, others });
           cutLinks = links.filter(([a, b]) => !keptLinks.some((one) => one.includes(a) && one.includes(b)));
+          await dropStale();
           await runOnEachNode(changeRules('-I'));
         },
         describeInjection: () => `of ${cutLinks.map(([a, b]) => `${a.name}-${b.name}`).join(', ')}`,

@@ -13,11 +13,12 @@ interface NetworkFault {
 
 /** Prepares a fault that runs commands in the target's network namespace. The target is not known yet, so every node gets a shell. */
 export async function networkInjection({ cluster }: FaultContext, fault: NetworkFault): Promise<Injection> {
-  const { run, close } = await openShells(cluster);
+  const { run, dropStale, close } = await openShells(cluster);
   let other: Node;
   return {
     async inject(target, leader) {
       other = otherEnd(cluster, target, leader);
+      await dropStale();
       await run(target, fault.inject(target, other));
     },
     async measure(target) {
@@ -36,18 +37,27 @@ export function otherEnd({ nodes }: Pick<Cluster, 'nodes'>, node: Node, leader: 
 }
 
 /** Opens a shell in the network namespace of each running node. For a node that starts later, the first command opens the shell. */
-export async function openShells(cluster: Pick<Cluster, 'nodes' | 'networkShell' | 'state'>) {
+export async function openShells(cluster: Cluster) {
   const shells = new Map<Node, NetworkShell>();
+  const allShells: NetworkShell[] = [];
   const shellOf = async (node: Node) => {
-    const shell = shells.get(node) ?? (await cluster.networkShell(node));
-    shells.set(node, shell);
-    return shell;
+    if (!shells.has(node)) {
+      const shell = await cluster.networkShell(node);
+      shells.set(node, shell);
+      allShells.push(shell);
+    }
+    return shells.get(node)!;
   };
   const running = await runningNodes(cluster);
   await Promise.all(running.map(shellOf));
   return {
     running,
     run: async (node: Node, command: string) => (await shellOf(node)).run(command),
-    close: () => Promise.all([...shells.values()].map((shell) => shell.close())),
+    /** Makes restarted nodes get a shell in their new network. Call it only before an injection: a lift needs the injection's shell. */
+    async dropStale() {
+      for (const [node, shell] of shells)
+        if (shell.isStale?.() && (await cluster.state(node)).running) shells.delete(node);
+    },
+    close: () => Promise.all(allShells.map((shell) => shell.close())),
   };
 }

@@ -12,7 +12,14 @@ import { engineLimits } from './cgroup-limits.js';
 import { containerCpuHogs } from './container-cpu-hogs.js';
 import type { Machine } from './machine.js';
 import { clientConfigJson } from './node-arguments.js';
-import { CLIENT, type Cluster, type ClusterSpec, type Node, type NodeUsage } from './runtime.js';
+import {
+  CLIENT,
+  type Cluster,
+  type ClusterSpec,
+  losesAddress,
+  type Node,
+  type NodeUsage,
+} from './runtime.js';
 import { startInTurn } from './start-in-turn.js';
 import { cutPower, type Volume } from './volume.js';
 
@@ -182,7 +189,12 @@ export async function containerCluster(options: ContainerClusterOptions): Promis
     limitDisk: async (node, bytesPerS) =>
       limitDiskIn(containerOf(node).group!('blkio'), diskFor(node), bytesPerS),
     diskLimit: async (node) => diskLimitIn(containerOf(node).group!('blkio'), diskFor(node)),
-    networkShell: (node) => containerOf(node).machine.networkShell(containerOf(node).id),
+    async networkShell(node) {
+      const container = containerOf(node);
+      const shell = await container.machine.networkShell(container.id);
+      // a container that loses its address gets a new network at each start
+      return { ...shell, isStale: () => losesAddress(spec) && containerOf(node).pid !== container.pid };
+    },
     traceShell: (node) => openTraceShell(containerOf(node).id, networkTools, label),
     volume: (node) => volumes.get(node.name)!,
     cutPower: () => cutPower([...volumes.values()]),
