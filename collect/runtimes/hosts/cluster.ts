@@ -11,7 +11,7 @@ import type { Forward } from './forward.js';
 import type { Helper } from './helper.js';
 
 /** A host, and its helper: a container that makes changes and measurements there. */
-export type OpenHost = Forward & { readonly helper: Helper };
+type OpenHost = Forward & { readonly helper: Helper };
 
 /**
  * Runs a node on each host. If there is a client, the last host runs only the client. Nodes use the network of their host, because dqlite
