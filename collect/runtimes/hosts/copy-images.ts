@@ -13,14 +13,12 @@ export async function copyImages(
   for (const [image, id] of images) if ((await findImage(engine, image))?.Id !== id) missing.push(image);
   if (missing.length === 0) return;
   say(`copying ${missing.join(', ')} to ${host.name} …`);
-  const save = execa('docker', ['save', ...missing], { buffer: false, encoding: 'buffer', reject: false });
-  const load = await execa('docker', ['-H', `unix://${socket}`, 'load'], {
-    input: save.stdout,
-    reject: false,
-    all: true,
-  });
-  if (!(await save).failed && !load.failed) return;
+  const save = execa('docker', ['save', ...missing], { buffer: { stdout: false }, reject: false });
+  const load = await save.pipe('docker', ['-H', `unix://${socket}`, 'load'], { reject: false });
+  const failures = Object.entries({ save: await save, load }).filter(([, { failed }]) => failed);
+  if (failures.length === 0) return;
+  const reasons = failures.map(([verb, { stderr }]) => `docker ${verb}: ${stderr.trim().split('\n').at(-1)}`);
   throw new UserError(
-    `the images could not be copied to host ${host.name}: ${load.all.trim().split('\n').at(-1)}; check that its disk has enough space`,
+    `the images could not be copied to host ${host.name}: ${reasons.join('; ')}; check that both machines have enough disk space`,
   );
 }
