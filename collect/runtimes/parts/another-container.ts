@@ -48,13 +48,14 @@ export async function replaceContainer(
     },
   });
   const folder = volumes.get(node.name)?.folder;
-  if (!release && folder) {
-    for (const name of await readdir(folder)) await rm(join(folder, name), { recursive: true, force: true });
-  }
   if (release && !folder) {
     const data = await engine.bytes('GET', `/containers/${oldId}/archive?path=${NODE_DATA_FOLDER}`);
     await engine.bytes('PUT', `/containers/${Id}/archive?path=${dirname(NODE_DATA_FOLDER)}`, data);
   }
   await engine.call('DELETE', `/containers/${oldId}?force=1&v=1`);
+  // the data is removed only now, because the old node could write until its container was deleted
+  if (!release && folder) {
+    for (const name of await readdir(folder)) await rm(join(folder, name), { recursive: true, force: true });
+  }
   return Id;
 }
