@@ -185,7 +185,7 @@ export async function processCluster(options: ProcessClusterOptions): Promise<Cl
     startCpuHogs: (count, cpu) => hostCpuHogs(count, cpu, hasGroups ? campaign : null),
     async copyDriverOutput(to) {
       const { host, port } = driver.address;
-      const from = client ? clientOutput : join(folder, driver.name, `${host}:${port}`, 'results');
+      const from = client ? clientOutput : join(dataFolderOf(driver), `${host}:${port}`, 'results');
       await cp(from, to, { recursive: true });
     },
     log: (node) => readFile(logFileOf(node), 'utf8'),
