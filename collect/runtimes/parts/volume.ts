@@ -1,7 +1,8 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { mkdir, open, readFile, rm, statfs, truncate, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { execa } from 'execa';
+import { readIfThere } from '../../../src/common/read-if-there.js';
 import { requireSystemError } from '../../environment-error.js';
 import { pollUntil } from '../../observe/clock.js';
 
@@ -135,10 +136,8 @@ export function mountsBelow(folder: string): string[] {
 /** Lists the loop devices whose backing file is `path`, or is inside the folder `path`. */
 export function loopDevicesOf(path: string): string[] {
   return readdirSync('/sys/block').filter((name) => {
-    const backing = `/sys/block/${name}/loop/backing_file`;
-    if (!name.startsWith('loop') || !existsSync(backing)) return false;
-    const file = readFileSync(backing, 'utf8').trim();
-    return file === path || file.startsWith(`${path}/`);
+    const file = readIfThere(`/sys/block/${name}/loop/backing_file`)?.trim();
+    return file === path || file?.startsWith(`${path}/`);
   });
 }
 
