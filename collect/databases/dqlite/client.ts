@@ -57,12 +57,8 @@ export class DqliteClient implements NodeClient {
 
   /** Resolves only after the leader has brought the member's log up to date. */
   async makeVoter(id: bigint): Promise<void> {
-    await this.call(
-      RESPONSE.empty,
-      REQUEST.assign,
-      encodeWord(id),
-      encodeWord(BigInt(MEMBER_ROLES.indexOf('voter'))),
-    );
+    const role = BigInt(MEMBER_ROLES.indexOf('voter'));
+    await this.call(RESPONSE.empty, REQUEST.assign, encodeWord(id), encodeWord(role));
   }
 
   async queryIntegers(database: string, sql: string): Promise<bigint[]> {

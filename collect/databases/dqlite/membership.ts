@@ -1,7 +1,7 @@
-import { rethrowBugs } from '../../environment-error.js';
 import { pollUntil } from '../../observe/clock.js';
 import { addressOf, type Node } from '../../runtimes/parts/runtime.js';
 import { knowsLeader } from '../parts/cluster-questions.js';
+import { tryRequest } from '../parts/connect.js';
 import { DqliteClient } from './client.js';
 
 const TIMEOUT_MS = 5000;
@@ -10,7 +10,7 @@ const LEADER_TIMEOUT_MS = 1000;
 
 export type Membership = typeof membership;
 
-/** Reads and changes the membership of a cluster. The parameter `nodes` always lists all nodes of the cluster. */
+/** Reads and changes the membership of a cluster. Callers pass all nodes of the cluster as `nodes`. */
 export const membership = {
   knowsLeader,
   leaderOf,
@@ -40,26 +40,25 @@ export const membership = {
 
 const nodesExcept = (node: Node, nodes: readonly Node[]) => nodes.filter((one) => one !== node);
 
-/** Asks the nodes in turn who leads. Returns the first answer that is one of `nodes`; undefined if there is none. */
-async function leaderOf(nodes: readonly Node[]): Promise<Node | undefined> {
-  for (const node of nodes) {
-    const answer = withClient(node, (client) => client.leader(), LEADER_TIMEOUT_MS);
-    const address = await answer.catch((error) => void rethrowBugs(error));
-    const leader = nodes.find((one) => addressOf(one) === address);
+/** Asks the candidates in turn who leads. Returns the first answer that is itself a candidate; undefined if there is none. */
+async function leaderOf(candidates: readonly Node[]): Promise<Node | undefined> {
+  for (const { address } of candidates) {
+    const answer = await tryRequest(new DqliteClient(address, LEADER_TIMEOUT_MS), (one) => one.leader());
+    const leader = candidates.find((one) => addressOf(one) === answer);
     if (leader) return leader;
   }
   return undefined;
 }
 
-async function withLeader<T>(nodes: readonly Node[], task: (leader: DqliteClient) => Promise<T>) {
+async function withLeader<T>(candidates: readonly Node[], task: (leader: DqliteClient) => Promise<T>) {
   // nodes need a moment to learn of a new leader
-  const leader = await pollUntil(() => leaderOf(nodes), { everyMs: 50, forMs: TIMEOUT_MS });
+  const leader = await pollUntil(() => leaderOf(candidates), { everyMs: 50, forMs: TIMEOUT_MS });
   if (!leader) throw new Error('no node knows a leader');
   return withClient(leader, task);
 }
 
-function withClient<T>(node: Node, task: (client: DqliteClient) => Promise<T>, timeoutMs = TIMEOUT_MS) {
-  const client = new DqliteClient(node.address, timeoutMs);
+function withClient<T>(node: Node, task: (client: DqliteClient) => Promise<T>) {
+  const client = new DqliteClient(node.address, TIMEOUT_MS);
   return task(client).finally(() => client.close());
 }
 

@@ -1,12 +1,7 @@
 import type { Address } from './database.js';
 
 /** Returns the node's response, parsed as JSON. @throws if the node refuses the request, or does not answer in time */
-export async function postJson<T>(
-  { host, port }: Address,
-  path: string,
-  timeoutMs: number,
-  body: object = {},
-): Promise<T> {
+export async function postJson<T>({ host, port }: Address, path: string, timeoutMs: number, body = {}) {
   const response = await fetch(`http://${host}:${port}${path}`, {
     method: 'POST',
     body: JSON.stringify(body),

@@ -1,8 +1,7 @@
-import { rethrowBugs } from '../../environment-error.js';
 import { addressOf, type Cluster, type Node, runningNodes } from '../../runtimes/parts/runtime.js';
 import { DqliteClient } from '../dqlite/client.js';
-import { connectTo } from './connect.js';
-import type { MemberRole, NodeClient } from './database.js';
+import { connectTo, tryRequest } from './connect.js';
+import type { MemberRole } from './database.js';
 
 /** Whether the workload of the 2022 benchmark has written something. */
 export async function workloadHasBegun(leader: Node): Promise<boolean> {
@@ -26,10 +25,11 @@ export async function clientStartMs(cluster: Cluster): Promise<number | undefine
   if (line === undefined) return undefined;
   const { anchor, started_ns } = JSON.parse(line.slice(line.indexOf('{')));
   const { offsetNs = 0n } = cluster.clocks?.().find(({ node }) => node === cluster.driver.name) ?? {};
+  // `started_ns` is on the client's monotonic clock, which showed `anchor.reading_ns` at the Unix time `anchor.unix_ns`
   return Math.round((anchor.unix_ns + started_ns - anchor.reading_ns - Number(offsetNs)) / 1e6);
 }
 
-/** Counts the rows in the database; undefined if no leader answers, or if the leader was the driver and so has ended with the workload. */
+/** Counts the rows after the workload; undefined if no leader answers. The driver cannot be asked, because it has exited by then. */
 export async function countRows(leader: Node | null, driver: Node): Promise<number | undefined> {
   if (!leader || leader === driver) return undefined;
   const [rows] = (await queryBenchmark(leader, 'SELECT count(*) FROM model')) ?? [];
@@ -40,11 +40,17 @@ export async function knowsLeader(node: Node): Promise<boolean> {
   return (await tryRequest(connectTo(node.address, 500), (client) => client.leader())) !== undefined;
 }
 
-/** Moves leadership away from the driver, which ends with the workload. Prefers nodes that are not among the `targets` of faults. */
-export async function transferLeadership(cluster: Cluster, leader: Node | null, targets: readonly Node[]) {
+/** Moves leadership away from the driver, because the driver exits when the workload ends. Prefers nodes that had no fault. */
+export async function transferLeadership(
+  cluster: Cluster,
+  leader: Node | null,
+  faultyNodes: readonly Node[],
+) {
   if (leader !== cluster.driver) return false;
   const others = (await runningNodes(cluster)).filter((node) => node !== leader);
-  const candidates = others.toSorted((a, b) => Number(targets.includes(a)) - Number(targets.includes(b)));
+  const candidates = others.toSorted(
+    (a, b) => Number(faultyNodes.includes(a)) - Number(faultyNodes.includes(b)),
+  );
   const hasTransferred = await tryRequest(new DqliteClient(leader.address, 2000), async (client) => {
     const members = await client.members();
     const ids = candidates.flatMap((node) => members.get(addressOf(node))?.id ?? []);
@@ -56,11 +62,4 @@ export async function transferLeadership(cluster: Cluster, leader: Node | null, 
 
 function queryBenchmark(node: Node, sql: string): Promise<bigint[] | undefined> {
   return tryRequest(new DqliteClient(node.address, 1000), (client) => client.queryIntegers('benchmark', sql));
-}
-
-/** Sends a request and closes the client. Returns undefined if the node refuses the request or does not answer. */
-function tryRequest<T, C extends NodeClient>(client: C, request: (client: C) => Promise<T>) {
-  return request(client)
-    .catch((error) => void rethrowBugs(error))
-    .finally(() => client.close?.());
 }

@@ -3,6 +3,7 @@ import {
   type DatabaseName,
   databaseDescription,
 } from '../../../src/vocabulary/databases.js';
+import { rethrowBugs } from '../../environment-error.js';
 import { DATABASE_FOLDERS } from '../index.js';
 import type { Address, Database, NodeClient } from './database.js';
 
@@ -16,4 +17,11 @@ export function databaseByName(database: DatabaseName): Database {
 
 export function folderNameOf(database: DatabaseName): DatabaseFolder {
   return (databaseDescription(database).folder ?? database) as DatabaseFolder;
+}
+
+/** Sends a request and closes the client. Returns undefined if the node refuses the request or does not answer. */
+export function tryRequest<T, C extends NodeClient>(client: C, request: (client: C) => Promise<T>) {
+  return request(client)
+    .catch((error) => void rethrowBugs(error))
+    .finally(() => client.close?.());
 }

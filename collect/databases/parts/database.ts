@@ -24,7 +24,7 @@ export interface NodeClient {
   close?(): void;
 }
 
-/** What the collector needs to know about a database. The code that runs its nodes and its client is in Go files of the same folder. */
+/** How to build and query a database. Each has a folder, such as `../etcd/`, with this object and the Go code of its nodes and client. */
 export interface Database {
   /** The arguments for `collect/databases/Dockerfile`. dqlite leaves them out, because it has images of its own. */
   readonly image?: {

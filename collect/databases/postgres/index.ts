@@ -37,15 +37,16 @@ function connect({ host, port, database }: Address, timeoutMs: number): NodeClie
       const [leader] = await readValues('leader');
       return leader && `${leader}:${port}`;
     },
-    /** A replica counts as a voter only once it receives every write. Until then, a leader loss would lose writes. */
+    /** Uses dqlite's names for roles: `voter` is a member that is ready, and `standby` one that is not ready yet. */
     async members() {
       // 0 follows / in ASCII, so this range has all keys that begin with members/
       const members = (await readValues('members/', 'members0')).map((text) => JSON.parse(text) as Member);
-      // in synchronous mode, no node may take over until Patroni has chosen a synchronous standby
+      // in synchronous mode, no node may take over until Patroni has chosen a synchronous replica
       const [sync = '{}'] = await readValues('sync');
       const canFailOver = database !== 'postgres-sync' || JSON.parse(sync).sync_standby;
       return new Map(
         members.map(({ conn_url, state, role, replication_state }): [string, { role: MemberRole }] => {
+          // until a replica receives every write, a leader loss would lose writes
           const isReady = state === 'running' && (role !== 'replica' || replication_state === 'streaming');
           return [new URL(conn_url).host, { role: canFailOver && isReady ? 'voter' : 'standby' }];
         }),
