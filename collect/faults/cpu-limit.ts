@@ -7,34 +7,36 @@ const MIN_SHARE = 0.05;
 export default {
   needs: ['cpu-limit'],
   async prepare({ cluster, severity }) {
-    let reference: { timeNs: bigint; throttledNs: bigint } | undefined;
+    /** During the fault, this is the first reading. After the lift, it is the latest one. */
+    let earlier: Awaited<ReturnType<typeof readThrottling>>;
     const readThrottling = async (node: Node) => {
       const usage = await usageOf(cluster, node);
       return usage && { timeNs: usage.time_ns, throttledNs: usage.cpu_throttled_ns ?? 0n };
     };
     return {
       async inject(node) {
-        // the first call of `measure` sets `reference`, because reading the counter here would delay the limit
-        reference = undefined;
+        // `measure` takes the first reading, because reading the counter here would delay the limit
+        earlier = undefined;
         await cluster.limitCpu(node, severity);
       },
       async measure(node) {
         const now = await readThrottling(node);
-        reference ??= now;
-        if (!now || !reference || now.timeNs <= reference.timeNs) return [];
-        const during =
-          Number(now.throttledNs - reference.throttledNs) / Number(now.timeNs - reference.timeNs);
+        earlier ??= now;
+        if (!now || !earlier || now.timeNs <= earlier.timeNs) return [];
+        const during = Number(now.throttledNs - earlier.throttledNs) / Number(now.timeNs - earlier.timeNs);
         return [{ metric: 'throttled_share', node: node.name, before: null, during, threshold: MIN_SHARE }];
       },
       async lift(node) {
         await cluster.limitCpu(node, null);
-        reference = (await readThrottling(node)) ?? reference;
+        earlier = (await readThrottling(node)) ?? earlier;
       },
+      /** The fault has ended when the throttled time no longer grows from one reading to the next. */
       async hasEnded(node) {
         const now = await readThrottling(node);
-        const last = reference;
-        reference = now ?? last;
-        return !!now && !!last && now.timeNs > last.timeNs && now.throttledNs === last.throttledNs;
+        const previous = earlier;
+        earlier = now ?? previous;
+        if (!now || !previous) return false;
+        return now.timeNs > previous.timeNs && now.throttledNs === previous.throttledNs;
       },
     };
   },

@@ -1,5 +1,5 @@
-import { type Node, runningNodes, type TraceShell } from '../runtimes/parts/runtime.js';
-import type { Fault, Measurement } from './parts/fault.js';
+import { type Cluster, type Node, runningNodes } from '../runtimes/parts/runtime.js';
+import type { Fault } from './parts/fault.js';
 
 /** The fault is confirmed if writes take at least this share of the delay. */
 const MIN_DELAY_SHARE = 0.9;
@@ -17,20 +17,11 @@ export default {
   needsDqlite: true,
   needsClientNodes: true,
   async prepare({ cluster, severity }) {
-    const processes = new Map<string, TracedProcess>();
-    const openShell = async (node: Node) => {
-      const shell = await cluster.traceShell(node);
-      const pid = await shell.pid();
-      processes.set(node.name, { shell, pid, networkThreads: await findNetworkThreads(shell, pid) });
-    };
-    /** Whether the node has no shell for its current process. A shell in a container ends with its node, and `shell.pid` then rejects. */
-    const needsNewShell = async (node: Node) => {
-      const traced = processes.get(node.name);
-      return !traced || (await traced.shell.pid().catch(() => null)) !== traced.pid;
-    };
-    await Promise.all((await runningNodes(cluster)).map(openShell));
+    const nodes = await runningNodes(cluster);
+    const inspections = nodes.map(async (node) => [node, await inspectProcess(cluster, node)] as const);
+    const processes = new Map(await Promise.all(inspections));
     let target: Node;
-    const shell = () => processes.get(target.name)!.shell;
+    const shell = () => processes.get(target)!.shell;
     const traceFile = () => `${shell().folder}/${target.name}.trace`;
     const isTraced = async () => {
       const pid = await shell().pid();
@@ -40,20 +31,23 @@ export default {
     const lift = () => shell().run('pkill -TERM -P $$ strace || true');
     return {
       async inject(node) {
-        if (await needsNewShell(node)) {
-          await processes.get(node.name)?.shell.close();
-          await openShell(node);
+        const known = processes.get(node);
+        // the node may have started or restarted since `prepare`. In a container, a restart also ends the shell, and `pid()` rejects
+        const nodePid = await known?.shell.pid().catch(() => null);
+        if (!known || nodePid !== known.pid) {
+          await known?.shell.close();
+          processes.set(node, await inspectProcess(cluster, node));
         }
         target = node;
-        const { pid, networkThreads } = processes.get(node.name)!;
+        const { pid, networkThreads } = processes.get(node)!;
         const threads = (await shell().run(`ls /proc/${pid}/task`)).trim().split(/\s+/).map(Number);
-        const threadsToDelay = threads.filter((thread) => !networkThreads.has(thread));
+        const threadsToDelay = threads.filter((thread) => !networkThreads.includes(thread));
         const straceOptions = `-e trace=io_submit,io_getevents,write -e inject=io_getevents:delay_exit=${Math.round(severity * 1000)}`;
         await shell().run(
           `strace -q -ttt -s 8 -o ${traceFile()} ${straceOptions} ${threadsToDelay.map((thread) => `-p ${thread}`).join(' ')} </dev/null >/dev/null 2>&1 & sleep 0.05`,
         );
       },
-      async measure(): Promise<readonly Measurement[]> {
+      async measure() {
         const trace = await shell().run(`tail -c ${TAIL_BYTES} ${traceFile()} 2>/dev/null || true`);
         const times = writeTimesMs(trace);
         if (times.length === 0 || !(await isTraced())) return [];
@@ -71,22 +65,19 @@ export default {
   },
 } satisfies Fault;
 
-interface TracedProcess {
-  readonly shell: TraceShell;
-  readonly pid: number;
-  /** The threads that wait for the network. The fault does not delay them. */
-  readonly networkThreads: ReadonlySet<number>;
-}
-
-async function findNetworkThreads(shell: TraceShell, pid: number): Promise<ReadonlySet<number>> {
+/** Opens a shell that can trace the node's process, and finds the threads that wait for the network, which the fault must not delay. */
+async function inspectProcess(cluster: Cluster, node: Node) {
+  const shell = await cluster.traceShell(node);
+  const pid = await shell.pid();
   const inspection = `for t in /proc/${pid}/task/*; do echo "\${t##*/} $(cat $t/wchan)"; done; sleep 0.01;`;
   const output = await shell.run(`for i in $(seq ${INSPECTIONS}); do ${inspection} done`);
-  return new Set([...output.matchAll(/^(\d+) \w*ep_poll/gm)].map(([, thread]) => Number(thread)));
+  const networkThreads = [...output.matchAll(/^(\d+) \w*ep_poll/gm)].map(([, thread]) => Number(thread));
+  return { shell, pid, networkThreads };
 }
 
 const TRACE_LINE = /^(\d+)\s+(\d+\.\d+)\s+(?:<\.\.\. )?(\w+)/;
 
-/** Returns the durations of disk writes, sorted. A disk write begins with `io_submit`, and ends when `write` wakes the event loop. */
+/** Returns the sorted durations of disk writes. A thread calls `io_submit`, waits, and then notifies the event loop by calling `write`. */
 function writeTimesMs(trace: string): number[] {
   const pendingWrites = new Map<string, { startMs: number; hasWaited: boolean }>();
   const times: number[] = [];

@@ -33,7 +33,7 @@ export default {
       },
       async inject(node) {
         from = await readCounter(node);
-        // keep the rate from before the first injection, because later rates would include throttled time
+        // a repetition hits the same node. It keeps the first rate, because a later rate would include throttled time
         before ??= bytesPerS(countersAtStart.get(node.name), from);
         await cluster.limitDisk(node, severity);
       },

@@ -1,3 +1,3 @@
 import { constantDelayFault } from './parts/holding.js';
 
-export default constantDelayFault('all');
+export default constantDelayFault('all-links');

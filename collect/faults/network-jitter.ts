@@ -5,13 +5,13 @@ const DEVIATION_PER_RANGE = 1 / Math.sqrt(12);
 
 /** Delays each packet by a random time between 0 and the severity, so that some packets overtake others. */
 export default delayFault({
-  from: 'all',
+  scope: 'all-links',
   delayRange: (ms) => ({ minMs: 0, spreadMs: ms }),
   metric: 'round_trip_deviation',
   pingCount: 20,
   summarize: standardDeviation,
   expectedIncreaseMs: (ms) => ms * DEVIATION_PER_RANGE,
-  // low, because the standard deviation of only 20 values varies a lot
+  // 60 % of the expected increase confirms the fault, because the standard deviation of only 20 pings varies a lot
   minShare: 0.6,
 });
 

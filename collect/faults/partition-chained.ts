@@ -1,7 +1,7 @@
-import { partitionFault } from './parts/keeping-links.js';
+import { partitionKeeping } from './parts/keeping-links.js';
 
 /** Keeps only the links of a chain through all nodes. The chain begins with the target, followed by the leader if another node leads. */
-export default partitionFault(({ target, others }) => {
+export default partitionKeeping(({ target, others }) => {
   const chain = [target, ...others];
   return others.map((other, i) => [chain[i]!, other]);
 });

@@ -1,6 +1,6 @@
-import { partitionFault } from './parts/keeping-links.js';
+import { partitionKeeping } from './parts/keeping-links.js';
 
-/** Isolates the leader, and connects the other nodes only through the target. */
-export default partitionFault(({ target, leader, others }) =>
+/** Keeps only the links between the target and the other followers, so that the leader can reach no node. */
+export default partitionKeeping(({ target, leader, others }) =>
   others.filter((other) => other !== leader).map((other) => [target, other]),
 );

@@ -1,4 +1,4 @@
-import { partitionFault } from './parts/keeping-links.js';
+import { partitionKeeping } from './parts/keeping-links.js';
 
-/** Keeps only the links of the target. In a cluster of five voters, only the target can then lead. */
-export default partitionFault(({ target, others }) => others.map((other) => [target, other]));
+/** The other nodes can reach the target of the fault, but not each other. Of five voters, only the target then reaches a quorum. */
+export default partitionKeeping(({ target, others }) => others.map((other) => [target, other]));

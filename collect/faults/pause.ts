@@ -6,14 +6,13 @@ export default {
   needs: ['freezer'],
   async prepare({ cluster }) {
     let frozenNode: Node | null = null;
-    let previousNs: number | null = null;
+    let latestNs: bigint | null | undefined;
     /** Returns the CPU time that the node has used since the last call. Returns null at the first call, or if the usage is unknown. */
     const cpuNsSinceLastCall = async (node: Node) => {
-      const cpuNs = (await usageOf(cluster, node))?.cpu_ns;
-      const currentNs = cpuNs == null ? null : Number(cpuNs);
-      const usedNs = currentNs === null || previousNs === null ? null : currentNs - previousNs;
-      previousNs = currentNs;
-      return usedNs;
+      const usage = await usageOf(cluster, node);
+      const previousNs = latestNs;
+      latestNs = usage?.cpu_ns;
+      return latestNs == null || previousNs == null ? null : Number(latestNs - previousNs);
     };
     const thaw = async () => {
       if (frozenNode) await cluster.freeze(frozenNode, false);

@@ -14,7 +14,7 @@ export default {
   liftStartsNode: true,
   async prepare({ cluster }) {
     let nodes: readonly Node[] = [];
-    const onEachNode = (action: (node: Node) => Promise<void>) => Promise.all(nodes.map(action));
+    const onEachNode = <T>(action: (node: Node) => Promise<T>) => Promise.all(nodes.map(action));
     return {
       async inject() {
         nodes = await runningNodes(cluster);
@@ -29,25 +29,21 @@ export default {
         // the power cut has also stopped the file systems of nodes that were not running, so repair all file systems
         await Promise.all(cluster.nodes.map((node) => cluster.volume(node).repair()));
       },
-      async measure(): Promise<readonly Measurement[]> {
-        const measurementsByNode = await Promise.all(
-          nodes.map(async (node): Promise<Measurement[]> => {
-            const common = { node: node.name, before: null, threshold: 0 };
-            const { running, exitCode } = await cluster.state(node);
-            const survivingBytes = await cluster.volume(node).unsyncedBytes();
-            if (running || survivingBytes === undefined) return [];
-            return [
-              { ...common, metric: 'unsynced_bytes', before: UNSYNCED_BYTES, during: survivingBytes },
-              { ...common, metric: 'exit_code', during: exitCode ?? 0 },
-            ];
-          }),
-        );
-        // the measurements count as evidence only if all nodes have died
-        return measurementsByNode.every((rows) => rows.length > 0) ? measurementsByNode.flat() : [];
+      async measure() {
+        const measurements: Measurement[] = [];
+        for (const node of nodes) {
+          const { running, exitCode } = await cluster.state(node);
+          const during = await cluster.volume(node).unsyncedBytes();
+          // the measurements count as evidence only if all nodes have died
+          if (running || during === undefined) return [];
+          const common = { node: node.name, threshold: 0 };
+          measurements.push({ ...common, metric: 'unsynced_bytes', before: UNSYNCED_BYTES, during });
+          measurements.push({ ...common, metric: 'exit_code', before: null, during: exitCode ?? 0 });
+        }
+        return measurements;
       },
       lift: () => onEachNode((node) => cluster.start(node)),
-      hasEnded: async () =>
-        (await Promise.all(nodes.map((node) => cluster.state(node)))).every(({ running }) => running),
+      hasEnded: async () => (await onEachNode((node) => cluster.state(node))).every(({ running }) => running),
     };
   },
 } satisfies Fault;

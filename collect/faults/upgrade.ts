@@ -3,7 +3,7 @@ import { rethrowBugs } from '../environment-error.js';
 import type { Node } from '../runtimes/parts/runtime.js';
 import type { Fault } from './parts/fault.js';
 
-/** Restarts the node with the next Debian release. The fault is confirmed when the node reports a newer version of dqlite. */
+/** Restarts the node with the next Debian release. The evidence is that the node reports a newer version of dqlite. */
 export default {
   needs: ['releases', 'signals'],
   needsDqlite: true,
@@ -25,7 +25,7 @@ export default {
     return {
       async inject(node) {
         [oldVersion, restartPromise] = [await readVersion(node), undefined];
-        await cluster.signal(node, 'SIGUSR1');
+        await cluster.signal(node, 'SIGUSR1'); // begins a graceful shutdown. `measure` restarts the node as soon as it has exited
       },
       async measure(node) {
         // do not wait for the old process here, because it takes a while to end if it has to transfer leadership
@@ -33,8 +33,8 @@ export default {
         await restart(node);
         const during = await readVersion(node);
         if (oldVersion === undefined || during === undefined) return [];
-        const common = { node: node.name, before: oldVersion, threshold: oldVersion + 1 };
-        return [{ metric: 'library_version', ...common, during }];
+        const threshold = oldVersion + 1;
+        return [{ metric: 'library_version', node: node.name, before: oldVersion, during, threshold }];
       },
       lift: restart,
       hasEnded: async (node) => restartPromise !== undefined && (await cluster.state(node)).running,

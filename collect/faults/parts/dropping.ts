@@ -14,7 +14,7 @@ export function packetDropFault(rulesFor: (link: { severity: number; other: Node
     prepare(context) {
       // each fault tags its rules with an iptables comment, so that overlapping faults do not count each other's packets
       const tag = `fault-${++faultCount}`;
-      const changeRules = (verb: string) => (_: Node, other: Node) => {
+      const changeRules = (verb: string) => (other: Node) => {
         const rules = rulesFor({ severity: context.severity, other });
         return rules.map((rule) => `iptables -w ${verb} ${rule} -m comment --comment ${tag}`).join(' && ');
       };

@@ -1,12 +1,12 @@
 import type { EndingSignal } from '../../runtimes/parts/runtime.js';
 import type { Fault } from './fault.js';
 
-/** Defines a fault that ends the node's process with a signal. The lift starts the node again, once the process has ended. */
+/** Defines a fault that makes the node's process exit on a signal. The lift restarts the node, and the fault has ended when it runs. */
 export function signalFault(signal: EndingSignal): Fault {
   return {
     needs: ['signals'],
     needsClientNodes: signal === 'SIGHUP' || signal === 'SIGUSR1',
-    // only a node of dqlite can close without transferring its role, which is what SIGHUP asks for
+    // SIGHUP asks for a clean shutdown without a handover of leadership, which only dqlite's nodes support
     needsDqlite: signal === 'SIGHUP',
     liftStartsNode: true,
     prepare: async ({ cluster }) => ({

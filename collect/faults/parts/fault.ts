@@ -10,7 +10,7 @@ export interface Fault {
    * hogs, which are always lifted. Default: false.
    */
   readonly liftStartsNode?: boolean;
-  /** Whether the nodes must run dqlite-client rather than the 2022 benchmark. Default: false. */
+  /** Whether the workload must be one of the client's, because the 2022 benchmark's nodes do not support the fault. Default: false. */
   readonly needsClientNodes?: boolean;
   /** Whether the database must be dqlite or its fork cowsql. Default: false. */
   readonly needsDqlite?: boolean;
@@ -41,7 +41,7 @@ export interface Injection {
   onWorkloadStart?(): Promise<void>;
   /** @param leader the current leader, or null if it is unknown */
   inject(target: Node, leader: Node | null): Promise<void>;
-  /** Describes how the fault was injected, if there are several ways or other nodes are involved. */
+  /** Returns the words that follow the fault's name in its event, such as `by netem` or `of raft1-raft2`. Default: none. */
   describeInjection?(): string;
   /** Polled until the lift. The final call can overlap with `lift`. Returns an empty list if there is nothing to measure. */
   measure(target: Node): Promise<readonly Measurement[]>;

@@ -3,8 +3,7 @@ import type { Fault, Measurement } from './fault.js';
 import { openShells, otherEnd } from './network.js';
 
 interface DelayOptions {
-  /** Delays packets on `all` links of the node, or only packets from the `other-end` of one link. */
-  readonly from: 'all' | 'other-end';
+  readonly scope: 'all-links' | 'one-link';
   /** Each packet is delayed by `minMs`, plus a random time of up to `spreadMs`. */
   delayRange(severity: number): { minMs: number; spreadMs: number };
   readonly metric: Measurement['metric'];
@@ -28,7 +27,7 @@ const netemCommands = (minMs: number, spreadMs: number) => ({
 /** Each fault gets its own queue, because faults can overlap. The numbers wrap around, because the kernel allows none above 65,535. */
 let lastQueueNumber = 0;
 
-/** Returns the commands for an NFQUEUE that delays incoming packets. The rules of another fault can still drop a delayed packet. */
+/** Returns the commands for an NFQUEUE that delays incoming packets. The table `mangle` lets other faults drop them after the delay. */
 function queueCommands(minMs: number, spreadMs: number) {
   lastQueueNumber = (lastQueueNumber % 60_000) + 1;
   const number = lastQueueNumber;
@@ -46,13 +45,13 @@ function queueCommands(minMs: number, spreadMs: number) {
 const NETEM_PROBE =
   'tc qdisc add dev lo root netem delay 1ms 2>/dev/null && tc qdisc del dev lo root && echo netem || true';
 
-/** Defines a fault that delays packets. It uses netem for `all` links if the kernel has netem, and an NFQUEUE in every other case. */
+/** Defines a fault that delays packets. It uses netem for `all-links` if the kernel has netem, and an NFQUEUE in every other case. */
 export function delayFault(options: DelayOptions): Fault {
   return {
-    needs: ['network', options.from === 'all' ? 'delay' : 'packet-queue'],
+    needs: ['network', options.scope === 'all-links' ? 'delay' : 'packet-queue'],
     async prepare({ cluster, severity }) {
       const { running, run, dropStale, close } = await openShells(cluster);
-      const usesNetem = options.from === 'all' && /netem/.test(await run(running[0]!, NETEM_PROBE));
+      const usesNetem = options.scope === 'all-links' && /netem/.test(await run(running[0]!, NETEM_PROBE));
       const { minMs, spreadMs } = options.delayRange(severity);
       const commands = (usesNetem ? netemCommands : queueCommands)(minMs, spreadMs);
       const expectedMs = options.expectedIncreaseMs(severity);
@@ -68,7 +67,7 @@ export function delayFault(options: DelayOptions): Fault {
         valuesBefore.set(node.name, await measureRoundTrips(node, otherEnd(cluster, node, null)));
       }
       let other: Node;
-      const sender = () => (options.from === 'all' ? null : other);
+      const sender = () => (options.scope === 'all-links' ? null : other);
       return {
         async inject(node, leader) {
           other = otherEnd(cluster, node, leader);
@@ -76,7 +75,7 @@ export function delayFault(options: DelayOptions): Fault {
           await run(node, commands.inject(sender()));
         },
         describeInjection: () => `by ${commands.name}${sender() ? `, from ${other.name}` : ''}`,
-        async measure(node): Promise<readonly Measurement[]> {
+        async measure(node) {
           const during = await measureRoundTrips(node, other);
           if (during === null) return [];
           const valueBefore = valuesBefore.get(node.name) ?? null;
@@ -95,18 +94,14 @@ export function delayFault(options: DelayOptions): Fault {
 }
 
 /** Defines a fault that delays each packet by the severity, in ms. The evidence is the median round-trip time of a few pings. */
-export function constantDelayFault(from: DelayOptions['from']): Fault {
+export function constantDelayFault(scope: DelayOptions['scope']): Fault {
   return delayFault({
-    from,
+    scope,
     delayRange: (ms) => ({ minMs: ms, spreadMs: 0 }),
     metric: 'round_trip_time',
     pingCount: 5,
-    summarize: median,
+    summarize: (times) => times.toSorted((a, b) => a - b)[Math.floor(times.length / 2)] ?? null,
     expectedIncreaseMs: (ms) => ms,
     minShare: 0.9,
   });
-}
-
-function median(values: readonly number[]): number | null {
-  return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? null;
 }

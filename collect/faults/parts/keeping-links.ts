@@ -2,7 +2,7 @@ import { type Node, runningNodes } from '../../runtimes/parts/runtime.js';
 import type { Fault } from './fault.js';
 import { openShells } from './network.js';
 
-export type Link = readonly [Node, Node];
+type Link = readonly [Node, Node];
 
 interface PartitionNodes {
   readonly target: Node;
@@ -14,7 +14,7 @@ interface PartitionNodes {
 const PING_TIMEOUT_S = 0.3;
 
 /** Defines a fault that cuts all links between nodes, except `linksToKeep`. The evidence is the number of links on which a ping fails. */
-export function partitionFault(linksToKeep: (nodes: PartitionNodes) => readonly Link[]): Fault {
+export function partitionKeeping(linksToKeep: (nodes: PartitionNodes) => readonly Link[]): Fault {
   return {
     needs: ['network'],
     async prepare({ cluster }) {
@@ -36,7 +36,8 @@ export function partitionFault(linksToKeep: (nodes: PartitionNodes) => readonly 
         const pings = (node: Node) =>
           `for host in ${peerHosts(links, node).join(' ')}; do ${ping} & done; wait`;
         const outputs = await runOnEachNode(pings);
-        return links.length - outputs.join('').split('reached').length + 1;
+        const reachedCount = outputs.join('').match(/reached/g)?.length ?? 0;
+        return links.length - reachedCount;
       };
       return {
         async inject(target, leader) {

@@ -3,8 +3,8 @@ import type { FaultContext, Injection, Measurement } from './fault.js';
 
 interface NetworkFault {
   /** Returns the command that injects the fault. `other` is the node at the other end of the link, for faults of a single link. */
-  inject(target: Node, other: Node): string;
-  lift(target: Node, other: Node): string;
+  inject(other: Node): string;
+  lift(other: Node): string;
   statsCommand: string;
   metric: Measurement['metric'];
   /** Returns the number of affected packets from the output of `statsCommand`; 0 without the fault. */
@@ -19,20 +19,20 @@ export async function networkInjection({ cluster }: FaultContext, fault: Network
     async inject(target, leader) {
       other = otherEnd(cluster, target, leader);
       await dropStale();
-      await run(target, fault.inject(target, other));
+      await run(target, fault.inject(other));
     },
     async measure(target) {
       const during = fault.countPackets(await run(target, fault.statsCommand));
       return [{ metric: fault.metric, node: target.name, before: null, during, threshold: 1 }];
     },
-    lift: (target) => run(target, fault.lift(target, other)),
+    lift: (target) => run(target, fault.lift(other)),
     hasEnded: async (target) => fault.countPackets(await run(target, fault.statsCommand)) === 0,
     cleanUp: close,
   };
 }
 
 /** Picks the other end for a fault of a single link: the leader, or the first other node if `node` leads or no leader is known. */
-export function otherEnd({ nodes }: Pick<Cluster, 'nodes'>, node: Node, leader: Node | null): Node {
+export function otherEnd({ nodes }: Cluster, node: Node, leader: Node | null): Node {
   return leader && leader !== node ? leader : nodes.find((other) => other !== node)!;
 }
 
