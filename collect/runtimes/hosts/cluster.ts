@@ -23,8 +23,7 @@ export async function hostsCluster(
   label: string,
   down: () => Promise<void>,
 ): Promise<Cluster> {
-  const { program } = WORKLOADS[spec.workload];
-  const image = imageName(program, spec.release);
+  const imageOf = (release: string) => imageName(WORKLOADS[spec.workload].program, release);
   const nodes = nodeNames(spec.nodeSettings).map((name, i) => {
     const { host, nodeSocket } = hosts[i]!;
     return { name, address: { host: host.address, port: NODE_PORT, socket: nodeSocket } };
@@ -33,7 +32,7 @@ export async function hostsCluster(
     nodes.map(async (node, i) => {
       const { engine, helper } = hosts[i]!;
       const id = await createContainer(engine, label, {
-        Image: image,
+        Image: imageOf(spec.release),
         Cmd: nodeArguments(node, nodes, spec),
         Labels: { 'dqlite-reliability.node': node.name },
         HostConfig: { NetworkMode: 'host', Init: true },
@@ -53,14 +52,13 @@ export async function hostsCluster(
   return containerCluster({
     nodes,
     spec,
-    image,
+    imageOf,
     label,
     down,
     hostLoss,
     containers: new Map(containers),
     client: { machine: hosts.at(-1)!.helper, network: 'host' },
-    clientImage: imageName(program, spec.load?.settings.release ?? spec.release),
-    networkTools: imageName('network-tools', spec.release),
+    toolsImage: imageName('network-tools', spec.release),
     volumes: new Map(),
     multiHostMethods: {
       whyHostLost: () => lossReason,

@@ -4,11 +4,8 @@ import { findImage } from '../../image/build.js';
 import type { Forward } from './forward.js';
 
 /** Copies missing or outdated images to a host. They are sent in one archive, so that shared layers are sent only once. */
-export async function copyImages(
-  { host, socket, engine }: Forward,
-  images: ReadonlyMap<string, string>,
-  say: (text: string) => void,
-): Promise<void> {
+export async function copyImages(to: Forward, images: Map<string, string>, say: (text: string) => void) {
+  const { host, socket, engine } = to;
   const missing: string[] = [];
   for (const [image, id] of images) if ((await findImage(engine, image))?.Id !== id) missing.push(image);
   if (missing.length === 0) return;

@@ -49,7 +49,7 @@ async function forward(host: Host, sshConfig: string | undefined) {
   let sshError = '';
   const keepConnected = async () => {
     while (!closing.signal.aborted) {
-      // ssh is detached so that it survives Ctrl-C, because the collector needs it to clean up. setpriv ends it with the collector
+      // ssh is detached so that it survives Ctrl-C, because the clean-up needs it. setpriv makes ssh exit when this program exits
       const ssh = await execa('setpriv', ['--pdeathsig', 'TERM', 'ssh', ...args], {
         stdin: 'ignore',
         detached: true,

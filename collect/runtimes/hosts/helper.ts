@@ -10,7 +10,7 @@ import { parsePrintedFiles, printFilesCommand } from './printed-files.js';
 
 export type Helper = Awaited<ReturnType<typeof openHelper>>;
 
-/** Starts a container with access to its host's network, processes and cgroups. It removes its firewall rules if the collector dies. */
+/** Starts a helper: a container with access to its host's network, processes and cgroups. */
 export async function openHelper(
   { engine, socket }: Forward,
   { campaign, release, hasFirewall }: { campaign: string; release: string; hasFirewall: boolean },
@@ -26,6 +26,7 @@ export async function openHelper(
   const run = ['run', '--rm', '-i', '--name', name, ...namespaces, ...options];
   const command = [...engineOptions, ...run, imageName('network-tools', release), 'sh'];
   const shell = await openShell('docker', command, { detached: true });
+  // the firewall chains for faults are removed when the shell exits, which it also does if this program dies
   if (hasFirewall) await shell.run(`trap '${REMOVE_CHAINS}' EXIT; ${CREATE_CHAINS}`);
   const succeeds = async (commands: string) =>
     (await shell.runBuffered(`{ ${commands} && echo done; } 2>/dev/null || true`)).includes('done');
@@ -71,7 +72,7 @@ export async function openHelper(
       return { ...ownShell, run: (command) => ownShell.run(restrictToCluster(command)) };
     },
     convertTimes: (outputFile) => convertDriverTimes(outputFile, clock),
-    beginRun: () => void clock.offsets.splice(0, clock.offsets.length - 1),
+    forgetOldClockOffsets: () => void clock.offsets.splice(0, clock.offsets.length - 1),
   };
   return {
     ...machine,
@@ -79,7 +80,6 @@ export async function openHelper(
     ask: shell.runBuffered,
     now: async () => BigInt(await shell.runBuffered('date +%s%N')),
     ended: shell.ended,
-    /** Removes the firewall rules and ends the container. */
     close: shell.close,
   };
 }

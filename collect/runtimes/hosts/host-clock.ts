@@ -51,12 +51,12 @@ function driftNs(previous: Offset, next: Offset): bigint {
 export class HostClock {
   readonly offsets: Offset[] = [];
 
-  /** Adds a measurement. If the last one was at least as precise and the clock has not drifted since, repeats its offset instead. */
+  /** Adds a measurement. The new entry reuses the previous offset if that was at least as precise, and the clock has not drifted since. */
   add(sentNs: bigint, remoteNs: bigint, receivedNs: bigint): void {
     const offset = offsetOf(sentNs, remoteNs, receivedNs);
     const last = this.offsets.at(-1);
-    const isLastBetter = last && last.errorNs <= offset.errorNs && driftNs(last, offset) === 0n;
-    this.offsets.push(isLastBetter ? { ...last, atNs: offset.atNs } : offset);
+    const canReuseLast = last && last.errorNs <= offset.errorNs && driftNs(last, offset) === 0n;
+    this.offsets.push(canReuseLast ? { ...last, atNs: offset.atNs } : offset);
   }
 
   toLocalNs(remoteNs: bigint): bigint {

@@ -48,8 +48,6 @@ export function readHosts(path: string): z.infer<typeof fileSchema> {
     const duplicate = firstRepeated(hosts.map((one) => one[key]));
     if (duplicate) throw new UserError(`${path}: two hosts have the same ${key}, ${duplicate}`);
   }
-  return {
-    hosts,
-    ...(ssh_config && { ssh_config: resolve(dirname(path), ssh_config.replace(/^~(?=\/)/, homedir())) }),
-  };
+  const configPath = ssh_config?.replace(/^~(?=\/)/, homedir());
+  return { hosts, ssh_config: configPath && resolve(dirname(path), configPath) };
 }

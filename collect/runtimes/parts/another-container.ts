@@ -2,16 +2,12 @@ import { readdir, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { Engine } from '../../docker/api.js';
 import { imageName } from '../../image/build.js';
-import { pollUntil } from '../../observe/clock.js';
 import { NODE_DATA_FOLDER, nodeArguments } from './node-arguments.js';
 import type { ClusterSpec, Node } from './runtime.js';
 import type { Volume } from './volume.js';
 
-/** How long to wait for a node to close and exit. Transferring its role alone takes up to 10 s. */
-export const EXIT_TIMEOUT_MS = 30_000;
-
-interface ContainerDetails {
-  State: { Running: boolean };
+export interface ContainerDetails {
+  State: { Running: boolean; Pid: number; ExitCode: number; OOMKilled: boolean };
   Config: { Image: string; Cmd: string[]; Labels: Record<string, string> };
   HostConfig: object;
   NetworkSettings: { Networks: Record<string, { IPAMConfig: object }> };
@@ -30,10 +26,8 @@ export async function replaceContainer(
   place: { engine: Engine; spec: ClusterSpec; nodes: readonly Node[]; volumes: ReadonlyMap<string, Volume> },
 ): Promise<string> {
   const { engine, spec, nodes, volumes } = place;
-  const inspect = () => engine.call<ContainerDetails>('GET', `/containers/${oldId}/json`);
-  const hasEnded = async () => !(await inspect()).State.Running;
-  if (mode !== 'reset') await pollUntil(hasEnded, { everyMs: 20, forMs: EXIT_TIMEOUT_MS });
-  const { Config, HostConfig, NetworkSettings } = await inspect();
+  const details = await engine.call<ContainerDetails>('GET', `/containers/${oldId}/json`);
+  const { Config, HostConfig, NetworkSettings } = details;
   const release = typeof mode === 'object' && 'release' in mode ? mode.release : undefined;
   const nodesToJoin = mode === 'reset' ? undefined : nodes.filter((one) => one !== node);
   // the list is empty if the container uses another container's network

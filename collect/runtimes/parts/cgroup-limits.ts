@@ -58,7 +58,7 @@ function applyMemoryLimit(limit: Setting, triesLeft = 10): void {
     if (requireSystemError(cause).code !== 'EBUSY') throw cause;
     if (triesLeft === 1)
       throw new Error(
-        `the kernel refused a memory limit of ${limit[1]} bytes, because the node uses more, and swap is short: type npm run setup -- --swap 2048`,
+        `the kernel refused a memory limit of ${limit[1]} bytes, because the node uses more, and there is too little swap. To add some: npm run setup -- --swap 2048`,
         { cause },
       );
     applyMemoryLimit(limit, triesLeft - 1);

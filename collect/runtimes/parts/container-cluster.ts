@@ -7,7 +7,7 @@ import { voterCountOf } from '../../load/node-roles.js';
 import type { CgroupFolders } from '../../observe/cgroup.js';
 import { pollUntil } from '../../observe/clock.js';
 import { diskLimitIn, diskOf, limitDiskIn } from '../../observe/disk.js';
-import { EXIT_TIMEOUT_MS, replaceContainer } from './another-container.js';
+import { type ContainerDetails, replaceContainer } from './another-container.js';
 import { engineLimits } from './cgroup-limits.js';
 import { containerCpuHogs } from './container-cpu-hogs.js';
 import type { Machine } from './machine.js';
@@ -24,6 +24,8 @@ import { startInTurn } from './start-in-turn.js';
 import { cutPower, type Volume } from './volume.js';
 
 const CLIENT_OUTPUT = '/results';
+/** How long to wait for a node to exit. In a graceful shutdown, the handover of leadership can already take 10 s. */
+const EXIT_TIMEOUT_MS = 30_000;
 
 interface Container {
   readonly machine: Machine;
@@ -37,12 +39,12 @@ interface ContainerClusterOptions {
   readonly nodes: readonly Node[];
   readonly spec: ClusterSpec;
   readonly containers: ReadonlyMap<string, Container>;
-  readonly image: string;
+  /** Returns the name of the image for a release. The client can have another release than the nodes. */
+  readonly imageOf: (release: string) => string;
   /** Where the client runs, if there is one: its machine, and the network that it joins. */
   readonly client: { readonly machine: Machine; readonly network: string };
-  /** Differs from `image` if the client has another release than the nodes. */
-  readonly clientImage: string;
-  readonly networkTools: string;
+  /** The name of the image that has iptables, tc and strace. */
+  readonly toolsImage: string;
   readonly volumes: ReadonlyMap<string, Volume>;
   readonly label: string;
   /** Rejects when a host is lost. Undefined for a cluster on one machine. */
@@ -51,27 +53,22 @@ interface ContainerClusterOptions {
   readonly down: () => Promise<void>;
 }
 
-interface ContainerDetails {
-  State: { Running: boolean; Pid: number; ExitCode: number; OOMKilled: boolean };
-}
-
 /** Runs the nodes of a cluster in containers that the caller has created, on one machine or on several. */
 export async function containerCluster(options: ContainerClusterOptions): Promise<Cluster> {
-  const { nodes, spec, volumes, label, networkTools, hostLoss = new Promise<never>(() => {}) } = options;
+  const { nodes, spec, volumes, label, imageOf, hostLoss = new Promise<never>(() => {}) } = options;
+  const image = imageOf(spec.release);
   const containers = new Map(options.containers);
   const logsOfReplaced = new Map<string, string>();
   const client: Node | null = spec.load ? { name: CLIENT, address: { host: CLIENT, port: 0 } } : null;
   const driver = client ?? nodes.find(({ name }) => name === spec.driver)!;
 
   const containerOf = (node: Node) => containers.get(node.name)!;
-  const post = async (node: Node, verb: string, body?: unknown) => {
+  const call = <T>(node: Node, method: string, path: string, body?: unknown) => {
     const { machine, id } = containerOf(node);
-    await machine.engine.call('POST', `/containers/${id}/${verb}`, body);
+    return machine.engine.call<T>(method, `/containers/${id}${path}`, body);
   };
-  const inspect = async (node: Node) => {
-    const { machine, id } = containerOf(node);
-    return (await machine.engine.call<ContainerDetails>('GET', `/containers/${id}/json`)).State;
-  };
+  const post = (node: Node, verb: string, body?: unknown) => call(node, 'POST', `/${verb}`, body);
+  const inspect = async (node: Node) => (await call<ContainerDetails>(node, 'GET', '/json')).State;
   const diskFor = (node: Node) => diskOf(containerOf(node).machine.info.DockerRootDir);
   const waitForExit = (node: Node, forMs: number) =>
     pollUntil(async () => !(await inspect(node)).Running, { everyMs: 20, forMs });
@@ -103,14 +100,13 @@ export async function containerCluster(options: ContainerClusterOptions): Promis
   const startVoters = () => startInTurn(nodes.slice(0, voterCountOf(spec.nodeSettings)), start);
   const replace = async (node: Node, mode: Parameters<typeof replaceContainer>[2]) => {
     const { machine, id } = containerOf(node);
-    if (mode !== 'reset') logsOfReplaced.set(node.name, await log(node));
     const place = { engine: machine.engine, spec, nodes, volumes };
     containers.set(node.name, { machine, id: await replaceContainer(id, node, mode, place) });
   };
   const addClient = async (load: Load) => {
     const { machine, network } = options.client;
     const id = await createContainer(machine.engine, label, {
-      Image: options.clientImage,
+      Image: imageOf(load.settings.release ?? spec.release),
       // the configuration is passed in the environment, because copying a file into the container would take another request to the engine
       Env: [`CONFIG=${clientConfigJson(nodes, { ...spec, load })}`],
       Entrypoint: ['sh', '-c'],
@@ -122,10 +118,9 @@ export async function containerCluster(options: ContainerClusterOptions): Promis
     containers.set(CLIENT, { machine, id });
   };
   const exitOfDriver = () => {
-    const { machine, id } = containerOf(driver);
-    // without this condition, a client that has not been started yet would count as ended
-    const path = `/containers/${id}/wait${client ? '?condition=next-exit' : ''}`;
-    const answer = machine.engine.call<{ StatusCode: number }>('POST', path);
+    // without `next-exit`, the engine would report a client that has not been started yet as ended
+    const path = client ? '/wait?condition=next-exit' : '/wait';
+    const answer = call<{ StatusCode: number }>(driver, 'POST', path);
     const exit = Promise.race([answer.then(({ StatusCode }) => StatusCode), hostLoss]);
     exit.catch(() => {}); // avoids an unhandled rejection if the run has already failed
     return exit;
@@ -148,10 +143,9 @@ export async function containerCluster(options: ContainerClusterOptions): Promis
     ...(client && {
       startClient: () => start(client),
       async withLoad(load) {
-        const { machine, id } = containerOf(client);
-        await machine.engine.call('DELETE', `/containers/${id}?force=1&v=1`);
+        await call(client, 'DELETE', '?force=1&v=1');
         await addClient(load);
-        for (const one of containers.values()) one.machine.beginRun?.();
+        for (const one of containers.values()) one.machine.forgetOldClockOffsets?.();
         return { ...cluster, driverExit: exitOfDriver() };
       },
       async renew() {
@@ -171,6 +165,8 @@ export async function containerCluster(options: ContainerClusterOptions): Promis
     },
     start,
     async restartWith(node, mode) {
+      await waitForExit(node, EXIT_TIMEOUT_MS);
+      logsOfReplaced.set(node.name, await log(node));
       await replace(node, mode);
       await start(node);
     },
@@ -195,7 +191,7 @@ export async function containerCluster(options: ContainerClusterOptions): Promis
       // a container that loses its address gets a new network at each start
       return { ...shell, isStale: () => losesAddress(spec) && containerOf(node).pid !== container.pid };
     },
-    traceShell: (node) => openTraceShell(containerOf(node).id, networkTools, label),
+    traceShell: (node) => openTraceShell(containerOf(node).id, options.toolsImage, label),
     volume: (node) => volumes.get(node.name)!,
     cutPower: () => cutPower([...volumes.values()]),
     async usage() {
@@ -206,7 +202,7 @@ export async function containerCluster(options: ContainerClusterOptions): Promis
       return pendingUsage;
     },
     startCpuHogs: (count, cpu) =>
-      containerCpuHogs(count, cpu, { machine: containerOf(nodes[0]!).machine, image: options.image, label }),
+      containerCpuHogs(count, cpu, { machine: containerOf(nodes[0]!).machine, image, label }),
     async copyDriverOutput(folder) {
       const { machine, id } = containerOf(driver);
       const { host, port } = driver.address;

@@ -9,15 +9,14 @@ const MAX_ATTEMPTS = 200;
 /** Finds ports on which nothing listens. The search begins at a random port, so that concurrent campaigns rarely pick the same ports. */
 export async function freePorts(host: string, count: number): Promise<number[]> {
   const ports: number[] = [];
-  let port = randomInt(MIN_PORT, MAX_PORT - MAX_ATTEMPTS);
-  for (let i = 0; i < MAX_ATTEMPTS && ports.length < count; i++, port++) {
+  const first = randomInt(MIN_PORT, MAX_PORT - MAX_ATTEMPTS);
+  for (let port = first; port < first + MAX_ATTEMPTS; port++) {
     if (await isFree(host, port)) ports.push(port);
+    if (ports.length === count) return ports;
   }
-  if (ports.length < count)
-    throw new UserError(
-      `expected ${count} free ports on ${host} between ${port - MAX_ATTEMPTS} and ${port - 1}, found ${ports.length}: try again`,
-    );
-  return ports;
+  throw new UserError(
+    `expected ${count} free ports on ${host} between ${first} and ${first + MAX_ATTEMPTS - 1}, found ${ports.length}: try again`,
+  );
 }
 
 function isFree(host: string, port: number): Promise<boolean> {

@@ -2,13 +2,12 @@ import { execa } from 'execa';
 import { pollUntil } from '../../observe/clock.js';
 import { isStopped, processUsage } from '../../observe/process.js';
 import { makeGroup, removeGroup } from './process-cgroup.js';
-import type { CpuHogs } from './runtime.js';
 
 /** A shell script that enters the cgroups listed before `--`, stops itself until SIGCONT, and then runs a busy loop. */
 const HOG_SCRIPT =
   'while [ "$1" != -- ]; do echo $$ >"$1" || exit 125; shift; done; kill -STOP $$; while :; do :; done';
-// ends a CPU hog together with the collector, even if the collector is killed or the CPU hog is stopped
-const END_WITH_COLLECTOR = ['setpriv', '--pdeathsig', 'KILL'];
+/** Kills a CPU hog when this program exits, even if this program is killed or the CPU hog is stopped. */
+const DIE_WITH_PARENT = ['setpriv', '--pdeathsig', 'KILL'];
 const START_TIMEOUT_MS = 5000;
 
 /**
@@ -16,13 +15,9 @@ const START_TIMEOUT_MS = 5000;
  * @param cpu the core to which all CPU hogs are pinned. Default: they can use all cores.
  * @param campaign the campaign's name, for the cgroups of the CPU hogs. Null if cgroups cannot be created on this machine.
  */
-export async function hostCpuHogs(
-  count: number,
-  cpu: number | undefined,
-  campaign: string | null,
-): Promise<CpuHogs> {
+export async function hostCpuHogs(count: number, cpu: number | undefined, campaign: string | null) {
   const pinCommand = cpu === undefined ? [] : ['taskset', '-c', String(cpu)];
-  const [command = '', ...args] = [...END_WITH_COLLECTOR, ...pinCommand, 'sh', '-c', HOG_SCRIPT, 'cpu-hog'];
+  const [command = '', ...args] = [...DIE_WITH_PARENT, ...pinCommand, 'sh', '-c', HOG_SCRIPT, 'cpu-hog'];
   const names = Array.from({ length: count }, (_, i) => `cpu-hog${i + 1}`);
   const processes = names.map((name) => {
     const procsFiles = campaign === null ? [] : makeGroup(campaign, name).procsFiles;

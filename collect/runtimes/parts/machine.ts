@@ -17,7 +17,7 @@ export interface Machine {
   readonly engine: Engine;
   readonly info: EngineInfo;
   groupOf(pid: number): Promise<CgroupFolders | undefined>;
-  /** Reads a node's resource usage, with the time on the collector's clock; undefined if the node has ended. */
+  /** Reads a node's resource usage, with the time on this program's clock; undefined if the node has ended. */
   usage(node: string, pid: number, group: CgroupFolders): Promise<NodeUsage | undefined>;
   /** Sends a signal to a container's process. After SIGKILL, waits at most 1 s for the process to die. */
   signal(pid: number, container: string, signal: EndingSignal): Promise<boolean>;
@@ -28,8 +28,8 @@ export interface Machine {
   limitCpu(group: CgroupFolders, cpus: number | null): Promise<boolean>;
   limitMemory(group: CgroupFolders, bytes: number | null): Promise<boolean>;
   networkShell(container: string): Promise<NetworkShell>;
-  /** Converts the times in an output file of the driver to the collector's clock. Only machines of the runtime `hosts` have this method. */
+  /** Converts the times in an output file of the driver to this program's clock. Only a remote host has this method. */
   convertTimes?(path: string): Promise<void>;
-  /** Forgets all measurements of the machine's clock except the last, so that a run's clock error does not include earlier runs. */
-  beginRun?(): void;
+  /** A remote clock is measured again and again. This keeps only the newest measurement, so that a new run reports only its own errors. */
+  forgetOldClockOffsets?(): void;
 }

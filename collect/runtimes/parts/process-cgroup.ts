@@ -45,7 +45,7 @@ export function removeGroups(campaign: string): boolean {
 
 export function whyNoGroups(campaign: string): string | undefined {
   try {
-    const { folders } = makeGroup(campaign, 'trial');
+    const { folders } = makeGroup(campaign, 'probe');
     const limits = cgroupVersion === 2 ? ['cpu.max', 'memory.max'] : ['cpu.cfs_quota_us'];
     const missing = limits.find((file) => !existsSync(join(folders('cpu'), file)));
     return missing && `this kernel's control groups have no ${missing}`;

@@ -1,3 +1,4 @@
+import { EventEmitter, once } from 'node:events';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { cp, readFile, rm } from 'node:fs/promises';
 import { constants } from 'node:os';
@@ -54,7 +55,7 @@ export async function processCluster(options: ProcessClusterOptions): Promise<Cl
   const processOf = (node: Node) => processes.get(node.name)!;
   const groupOf = (node: Node) => processOf(node).folders!;
   const logFileOf = (node: Node) => join(folder, `${node.name}.log`);
-  const allCpus = [...allowedCpus(process.pid)][0]!;
+  const [unpinnedCpuList] = allowedCpus(process.pid); // such as `0-3`
 
   const clientConfig = join(folder, 'client.json');
   const clientOutput = join(folder, 'client-results');
@@ -71,7 +72,7 @@ export async function processCluster(options: ProcessClusterOptions): Promise<Cl
     const args = ['-c', LAUNCH_SCRIPT, logFileOf(node), ...(group?.procsFiles ?? []), '--', ...command];
     // create the log now, because it can be read before the process has opened it
     writeFileSync(logFileOf(node), '', { flag: 'a' });
-    // with `detached`, Ctrl-C reaches only the collector, which then stops the cluster
+    // with `detached`, Ctrl-C reaches only this program, which then stops the cluster
     const child = execa('sh', args, { detached: true, reject: false, stdio: 'ignore', env });
     const exit = child.then(({ exitCode, signal }) => exitCode ?? 128 + constants.signals[signal!]);
     const state: NodeProcess = { pid: child.pid!, folders: group?.folders, exitCode: null, exit };
@@ -91,18 +92,15 @@ export async function processCluster(options: ProcessClusterOptions): Promise<Cl
 
   mkdirSync(folder, { mode: 0o700 });
   await startInTurn(nodes.slice(0, voterCountOf(spec.nodeSettings)), async (node) => launch(node));
-  const clientFor = (load: Load): Pick<Cluster, 'driverExit' | 'startClient'> => {
-    let onStarted = () => {};
-    const driverExit = new Promise<void>((resolve) => {
-      onStarted = resolve;
-    }).then(() => processOf(driver).exit);
+  const clientFor = (load: Load) => {
+    const events = new EventEmitter();
     return {
-      driverExit,
+      driverExit: once(events, 'start').then(() => processOf(driver).exit),
       async startClient() {
         mkdirSync(clientOutput, { recursive: true });
         writeFileSync(clientConfig, clientConfigJson(nodes, { ...spec, load }));
         launch(driver);
-        onStarted();
+        events.emit('start');
       },
     };
   };
@@ -110,9 +108,8 @@ export async function processCluster(options: ProcessClusterOptions): Promise<Cl
   const cluster: Cluster = {
     nodes,
     driver,
-    driverExit: spec.load ? new Promise(() => {}) : processOf(driver).exit,
-    ...(spec.load && {
-      ...clientFor(spec.load),
+    ...(spec.load ? clientFor(spec.load) : { driverExit: processOf(driver).exit }),
+    ...(client && {
       async withLoad(load) {
         processes.delete(CLIENT);
         await rm(clientOutput, { recursive: true });
@@ -134,7 +131,7 @@ export async function processCluster(options: ProcessClusterOptions): Promise<Cl
       await processes.get(node.name)?.exit;
       launch(node);
     },
-    // the change is always `empty`, because this runtime does not have the capability `releases`
+    // always restarts the node without data: the alternative, another release, is not available in this runtime
     async restartWith(node) {
       await processes.get(node.name)?.exit;
       await rm(dataFolderOf(node), { recursive: true, force: true });
@@ -144,13 +141,13 @@ export async function processCluster(options: ProcessClusterOptions): Promise<Cl
     async freeze(node, frozen) {
       const { pid } = processOf(node);
       process.kill(pid, frozen ? 'SIGSTOP' : 'SIGCONT');
-      if (await pollUntil(() => isStopped(pid) === frozen, { everyMs: 1, forMs: REACTION_TIMEOUT_MS }))
-        return;
+      const hasReacted = () => isStopped(pid) === frozen;
+      if (await pollUntil(hasReacted, { everyMs: 1, forMs: REACTION_TIMEOUT_MS })) return;
       throw new Error(`${node.name} did not ${frozen ? 'stop' : 'continue'} in time`);
     },
     async pin(node, cpu) {
       const { pid } = processOf(node);
-      const cpuList = cpu === null ? allCpus : String(cpu);
+      const cpuList = cpu === null ? unpinnedCpuList! : String(cpu);
       const tryPin = async () => {
         await execa('taskset', ['-a', '-c', '-p', cpuList, String(pid)], { reject: false });
         const [list, ...others] = allowedCpus(pid);
@@ -168,7 +165,7 @@ export async function processCluster(options: ProcessClusterOptions): Promise<Cl
       throw new Error(`${node.name} has no network of its own`);
     },
     async traceShell(node) {
-      // with `detached`, Ctrl-C reaches only the collector. The shell ends when the collector ends
+      // with `detached`, Ctrl-C reaches only this program. setpriv makes the shell exit when this program exits
       const shell = await openShell('setpriv', ['--pdeathsig', 'TERM', 'sh'], { env, detached: true });
       return { ...shell, folder, pid: async () => processOf(node).pid };
     },

@@ -6,7 +6,7 @@ import { processUsage } from '../../observe/process.js';
 import { cpuSettings, freezeSettings, limitMemoryIn, pinSettings, writeSettings } from './cgroup-limits.js';
 import type { EngineInfo, Machine } from './machine.js';
 
-export async function thisMachine(engine: Engine, networkTools: string, label: string): Promise<Machine> {
+export async function thisMachine(engine: Engine, toolsImage: string, label: string): Promise<Machine> {
   return {
     engine,
     info: await engine.call<EngineInfo>('GET', '/info'),
@@ -26,7 +26,7 @@ export async function thisMachine(engine: Engine, networkTools: string, label: s
     pin: async (group, cpus) => tryChange(() => writeSettings(pinSettings(group, cpus))),
     limitCpu: async (group, cpus) => tryChange(() => writeSettings(cpuSettings(group, cpus))),
     limitMemory: async (group, bytes) => tryChange(() => limitMemoryIn(group, bytes)),
-    networkShell: (container) => openNetworkShell(container, networkTools, label),
+    networkShell: (container) => openNetworkShell(container, toolsImage, label),
   };
 }
 

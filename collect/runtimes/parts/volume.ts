@@ -15,17 +15,17 @@ const BLOCK = Buffer.alloc(4096);
 
 /** A file system that is stored in a file on this host. */
 export class HostVolume {
-  readonly folder: string;
+  private readonly image: string;
 
-  constructor(private readonly image: string) {
-    this.folder = image.slice(0, -'.img'.length);
+  constructor(readonly folder: string) {
+    this.image = `${folder}.img`;
   }
 
   /** Creates and mounts an empty file system. Its image is a sparse file, which takes space on the host only as data is written. */
   async make(sizeMiB: number): Promise<void> {
     await writeFile(this.image, '');
     await truncate(this.image, sizeMiB * 2 ** 20);
-    // 4096 is the usual block size of large disks. `-m 0` reserves no blocks for root: nodes run as root, but `bavail` omits such blocks
+    // 4096 is the usual block size of large disks. `-m 0` reserves no blocks for root, or nodes could still write when no bytes seem left
     await execa('mkfs.ext4', ['-q', '-F', '-b', '4096', '-m', '0', this.image]);
     await this.mount();
   }
@@ -58,7 +58,7 @@ export class HostVolume {
 
   /** Writes a block and removes it again. Returns the error code if that fails, such as ENOSPC or EROFS. */
   async tryWrite(): Promise<string | undefined> {
-    const path = join(this.folder, '.trial');
+    const path = join(this.folder, '.probe');
     try {
       await writeFile(path, BLOCK, { flush: true });
       await rm(path);

@@ -18,7 +18,7 @@ export const volumesFolder = (campaign: string) => {
 export async function makeVolumes(campaign: string, names: readonly string[], sizeMiB: number) {
   const folder = volumesFolder(campaign);
   await mkdir(folder, { recursive: true, mode: 0o700 });
-  const volumes = names.map((name) => [name, new HostVolume(join(folder, `${name}.img`))] as const);
+  const volumes = names.map((name) => [name, new HostVolume(join(folder, name))] as const);
   await Promise.all(volumes.map(([, volume]) => volume.make(sizeMiB)));
   return new Map(volumes);
 }
@@ -27,8 +27,8 @@ export async function makeVolumes(campaign: string, names: readonly string[], si
 export async function removeVolumes(campaign: string): Promise<string[]> {
   const folder = volumesFolder(campaign);
   const mountPoints = mountsBelow(folder);
-  for (const mountPoint of mountPoints) await new HostVolume(`${mountPoint}.img`).unmount();
-  // a collector that was killed may have left loop devices that were never mounted
+  for (const mountPoint of mountPoints) await new HostVolume(mountPoint).unmount();
+  // a campaign that was killed may have left loop devices that were never mounted
   for (const loop of loopDevicesOf(folder)) await execa('losetup', ['-d', `/dev/${loop}`], { reject: false });
   if (!existsSync(folder)) return mountPoints;
   await rm(folder, { recursive: true, force: true });
@@ -36,9 +36,9 @@ export async function removeVolumes(campaign: string): Promise<string[]> {
 }
 
 export async function whyNoVolumes(campaign: string): Promise<string | undefined> {
-  const probeCampaign = `${campaign}-trial`;
+  const probeCampaign = `${campaign}-probe`;
   try {
-    await makeVolumes(probeCampaign, ['trial'], PROBE_MIB);
+    await makeVolumes(probeCampaign, ['probe'], PROBE_MIB);
     return undefined;
   } catch (error) {
     const reason = rethrowBugs(error).message.trim().split('\n').at(-1);
