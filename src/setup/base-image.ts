@@ -25,7 +25,7 @@ export function baseImage(release: string): Requirement {
       return result.failed ? null : result.stdout.replace('sha256:', '').slice(0, 12);
     },
     packages: async () => [],
-    install: async (host, say) => {
+    fixOrExplain: async (host, say) => {
       say(`pulling ${image} …`);
       const pullError = await pull(host, image);
       if (pullError === null) return undefined;

@@ -12,7 +12,7 @@ export const chromium: Requirement = {
   name: 'Chromium',
   check: async (host) => findChromium(host) ?? null,
   packages: async (host) => [(await firstAvailable(host, ['chromium'])) ?? 'chromium-browser'],
-  install: async (host) => {
+  fixOrExplain: async (host) => {
     const customPath = process.env['CHROMIUM'];
     if (customPath)
       return `the variable CHROMIUM names a missing file: ${customPath}\ncorrect or unset this variable`;

@@ -4,12 +4,7 @@ import { indent } from '../common/say.js';
 import type { Host } from './host.js';
 
 /** Runs a command and returns its standard output. @throws UserError with the command and the end of its output */
-export async function run(
-  host: Host,
-  command: string,
-  args: readonly string[],
-  options: Options = {},
-): Promise<string> {
+export async function run(host: Host, command: string, args: readonly string[], options: Options = {}) {
   try {
     const { stdout } = await execa(command, args, { ...execaOptionsFor(host), all: true, ...options });
     return String(stdout);

@@ -13,13 +13,13 @@ export const dockerEngine: Requirement = {
     if (!which(host, 'docker')) packages.push((await firstAvailable(host, ['docker-cli'])) ?? 'docker.io');
     return [...new Set(packages)];
   },
-  install: async (host, say) => {
+  fixOrExplain: async (host, say) => {
     const { reason } = await engineStatus(host);
     const { DOCKER_HOST } = process.env;
     if (DOCKER_HOST && which(host, 'docker'))
       return `no engine answers at DOCKER_HOST=${DOCKER_HOST}: ${reason}\nstart the engine there, or unset DOCKER_HOST to use the engine of this machine`;
     if (/permission denied/i.test(reason))
-      return `this user has no right to use the engine: type sudo usermod -aG docker "$USER", then log in again`;
+      return `this user has no right to use the engine. Run this command, and then log in again: sudo usermod -aG docker "$USER"`;
     if (!which(host, 'docker') || (host.platform === 'linux' && !which(host, 'dockerd')))
       return `not installed: ${howToGetDocker(host)}`;
     if (host.platform !== 'linux') return 'not running: start Docker Desktop';
@@ -56,7 +56,7 @@ export const compose: Requirement = {
     return which(host, 'docker-compose') ?? null;
   },
   packages: async (host) => [(await firstAvailable(host, COMPOSE_PACKAGES)) ?? 'docker-compose'],
-  install: async (host) =>
+  fixOrExplain: async (host) =>
     host.isDebian
       ? 'not found: sudo apt-get install docker-compose (on Ubuntu docker-compose-v2)'
       : 'not found: https://docs.docker.com/compose/install/',
@@ -73,7 +73,7 @@ export const reachableContainers: Requirement = {
   name: 'Containers that can be reached',
   check: async (host) => ((await whyUnreachable(host)) ? null : 'at their own addresses'),
   packages: async () => [],
-  install: async (host) =>
+  fixOrExplain: async (host) =>
     `this Docker engine ${await whyUnreachable(host)}, so campaigns cannot reach the containers
 choose --runtime process for campaigns, or use the system's engine: export DOCKER_HOST=unix:///var/run/docker.sock`,
 };

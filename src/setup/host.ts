@@ -36,10 +36,7 @@ export function which(host: Host, command: string): string | undefined {
 }
 
 export function isDebian(osRelease: string): boolean {
-  const names = [...osRelease.matchAll(/^(?:ID|ID_LIKE)=["']?([^"'\n]*)/gm)].flatMap(([, ids]) =>
-    ids!.split(' '),
-  );
-  return names.includes('debian') || names.includes('ubuntu');
+  return /^ID(_LIKE)?=.*\b(debian|ubuntu)\b/m.test(osRelease);
 }
 
 function isExecutable(file: string): boolean {

@@ -17,7 +17,7 @@ export function programs(name: string, packages: Record<string, string>, otherAd
     check: async (host) =>
       missing(host).length > 0 ? null : names.filter((one) => !isAbsolute(one)).join(', '),
     packages: async (host) => missingPackages(host),
-    install: async (host) => {
+    fixOrExplain: async (host) => {
       const advice = host.isDebian ? `sudo apt-get install ${missingPackages(host).join(' ')}` : otherAdvice;
       return `not found: ${missing(host).join(', ')}\n${advice}`;
     },
@@ -88,5 +88,5 @@ export const jupyter: Requirement = {
   name: 'Jupyter',
   check: (host) => labOrNotebook(host).check(host),
   packages: (host) => labOrNotebook(host).packages(host),
-  install: (host, say) => labOrNotebook(host).install(host, say),
+  fixOrExplain: (host, say) => labOrNotebook(host).fixOrExplain(host, say),
 };

@@ -4,6 +4,8 @@ import { indent } from '../common/say.js';
 import { aptInstall, aptUpdate } from './command.js';
 import { canInstall, type Host } from './host.js';
 
+export type Say = (message: string) => void;
+
 export interface Requirement {
   readonly name: string;
   readonly needs?: Requirement;
@@ -12,23 +14,17 @@ export interface Requirement {
   /** Returns the missing Debian packages. Called after `apt-get update`, and only if apt can install packages. */
   packages(host: Host): Promise<string[]>;
   /** Does what apt cannot do, such as starting Docker. Returns undefined on success, or else what is wrong and what the user can do. */
-  install(host: Host, say: (message: string) => void): Promise<string | undefined>;
+  fixOrExplain(host: Host, say: Say): Promise<string | undefined>;
 }
 
 /** Installs all missing packages at once if apt can be used, and then meets the other requirements one by one. */
-export async function satisfy(
-  requirements: readonly Requirement[],
-  host: Host,
-  say: (message: string) => void,
-) {
+export async function satisfy(requirements: readonly Requirement[], host: Host, say: Say) {
   const initialChecks = await Promise.all(requirements.map((requirement) => requirement.check(host)));
   const missing = requirements.filter((_, i) => initialChecks[i] === null);
   const problems = new Map<Requirement, string>();
 
-  let aptProblem: string | undefined;
-  if (missing.length > 0 && canInstall(host)) {
-    aptProblem = await problemOf(installPackages(missing, host, say));
-  }
+  const canUseApt = missing.length > 0 && canInstall(host);
+  const aptProblem = canUseApt ? await problemOf(installPackages(missing, host, say)) : undefined;
   for (const requirement of missing) {
     if (requirement.needs && problems.has(requirement.needs)) {
       problems.set(requirement, `needs the ${requirement.needs.name} first`);
@@ -36,10 +32,14 @@ export async function satisfy(
     }
     // an installed package or an earlier requirement may already have met this one
     if ((await requirement.check(host)) !== null) continue;
-    const problem = await problemOf(requirement.install(host, say));
+    const problem = await problemOf(requirement.fixOrExplain(host, say));
     if (problem) problems.set(requirement, problem);
   }
-  if (problems.size > 0) throw new UserError(errorMessage(problems, aptProblem));
+  if (problems.size > 0) {
+    const list = [...problems].map(([{ name }, problem]) => `${name}\n${indent(problem)}`);
+    const paragraphs = ['some requirements are still missing:', aptProblem, ...list];
+    throw new UserError(paragraphs.filter(Boolean).join('\n\n'));
+  }
   return Promise.all(
     requirements.map(async (requirement, i) => ({
       name: requirement.name,
@@ -48,11 +48,7 @@ export async function satisfy(
   );
 }
 
-async function installPackages(
-  missing: readonly Requirement[],
-  host: Host,
-  say: (message: string) => void,
-): Promise<undefined> {
+async function installPackages(missing: readonly Requirement[], host: Host, say: Say): Promise<undefined> {
   await aptUpdate(host);
   const lists = await Promise.all(missing.map((requirement) => requirement.packages(host)));
   const packages = new Set(lists.flat());
@@ -66,9 +62,4 @@ async function problemOf(work: Promise<string | undefined>): Promise<string | un
     if (error instanceof UserError && !(error instanceof Interrupted)) return error.message;
     throw error;
   });
-}
-
-function errorMessage(problems: ReadonlyMap<Requirement, string>, aptProblem: string | undefined): string {
-  const list = [...problems].map(([{ name }, problem]) => `${name}\n${indent(problem)}`);
-  return ['some requirements are still missing:', ...(aptProblem ? [aptProblem] : []), ...list].join('\n\n');
 }

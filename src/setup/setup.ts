@@ -11,16 +11,16 @@ import { benchmarkSource, dqlite, jupyter, latex, multiMachineTools, ssh } from 
 import { type Requirement, satisfy } from './satisfy.js';
 import { addSwap, removeSwap } from './swap.js';
 
+/** The values of `setup --for`. `test` is for `npm test`, and `long` for `npm run test:long`. */
 const PURPOSES: Record<string, (releases: readonly string[]) => Requirement[]> = {
   collect: (releases) => [dockerEngine, reachableContainers, compose, ...releases.map(baseImage)],
   hosts: (releases) => [dockerEngine, ssh, ...releases.map(baseImage)],
   process: () => [dqlite, benchmarkSource],
   jupyter: () => [jupyter],
   chromium: () => [chromium],
-  test: (releases) => TEST_PURPOSES.flatMap((one) => PURPOSES[one]!(releases)),
+  test: (releases) => [...PURPOSES['collect']!(releases), dqlite, benchmarkSource, jupyter, chromium],
   long: (releases) => [...PURPOSES['test']!(releases), multiMachineTools, latex],
 };
-const TEST_PURPOSES = ['collect', 'process', 'jupyter', 'chromium'];
 
 export async function setUp(purpose: string, releases: readonly string[] = [DEFAULT_RELEASE]) {
   const requirements = PURPOSES[purpose];

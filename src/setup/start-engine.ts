@@ -1,4 +1,4 @@
-import { existsSync, rmSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { execa } from 'execa';
 import { UserError } from '../common/errors.js';
@@ -16,34 +16,30 @@ const PATHS = {
 };
 
 /** Starts the Docker engine and waits until it answers. Without systemd, the engine is a process that outlives this program. */
-export async function startEngine(
-  host: Host,
-  isAnswering: () => Promise<boolean>,
-  { log, enginePid, containerdPid } = PATHS,
-): Promise<void> {
-  if (host.hasSystemd) {
-    await run(host, 'systemctl', ['start', 'docker']);
-    const never = () => false;
-    return waitForEngine(isAnswering, never, () => 'to see why, type systemctl status docker');
+export async function startEngine(host: Host, isAnswering: () => Promise<boolean>, paths = PATHS) {
+  if (host.hasSystemd) await run(host, 'systemctl', ['start', 'docker']);
+  const hasExited = host.hasSystemd ? () => false : startWithoutSystemd(host, paths);
+  const details = () => (host.hasSystemd ? 'to see why: systemctl status docker' : describeLog(paths.log));
+  const deadline = Date.now() + TIMEOUT_S * 1000;
+  while (!(await isAnswering())) {
+    if (hasExited()) throw new UserError(`ended right after its start; ${details()}`);
+    if (Date.now() > deadline) throw new UserError(`did not answer within ${TIMEOUT_S} s; ${details()}`);
+    await sleep(200);
   }
+}
+
+function describeLog(log: string): string {
+  const warningsAndErrors = (readIfThere(log) ?? '').replace(/^.*\blevel=(?:debug|info)\b.*\n/gm, '');
+  return `the last lines of ${log}:\n${indent(tail(warningsAndErrors))}`;
+}
+
+/** Starts an engine unless one is running. Returns a function that tells whether the engine has exited. */
+function startWithoutSystemd(host: Host, { log, enginePid, containerdPid }: typeof PATHS): () => boolean {
   const isEngineRunning = () => isRunning(enginePid, 'dockerd');
-  removeStalePidFile(enginePid, 'dockerd');
-  removeStalePidFile(containerdPid, 'containerd');
-  const hasOursEnded = isEngineRunning() ? () => true : spawnEngine(host, log);
-  // another program may have started an engine a moment earlier. Then ours ends at once, but the other engine will answer
-  const isGone = () => hasOursEnded() && !isEngineRunning();
-  await waitForEngine(
-    isAnswering,
-    isGone,
-    () => `the last lines of ${log}:\n${indent(tail(warningsAndErrors(readIfThere(log) ?? '')))}`,
-  );
-}
-
-function warningsAndErrors(log: string): string {
-  return log.replace(/^.*\blevel=(?:debug|info)\b.*\n/gm, '');
-}
-
-function spawnEngine(host: Host, log: string): () => boolean {
+  // remove the PID files that killed processes left, or the engine refuses to start if another process now has the same number
+  if (!isRunning(containerdPid, 'containerd')) rmSync(containerdPid, { force: true });
+  if (isEngineRunning()) return () => !isEngineRunning();
+  rmSync(enginePid, { force: true });
   const proxies = Object.entries(process.env).filter(([name]) => /^(https?|no)_proxy$/i.test(name));
   // a shell redirects the output to the log, because the engine outlives this process and so cannot write to a pipe
   const engine = execa('/bin/sh', ['-c', 'exec dockerd >>"$0" 2>&1', log], {
@@ -55,30 +51,9 @@ function spawnEngine(host: Host, log: string): () => boolean {
     reject: false,
     stdio: 'ignore',
   });
-  let hasEnded = false;
-  engine.finally(() => {
-    hasEnded = true;
-  });
   engine.unref();
-  return () => hasEnded;
-}
-
-async function waitForEngine(
-  isAnswering: () => Promise<boolean>,
-  isGone: () => boolean,
-  details: () => string,
-): Promise<void> {
-  const deadline = Date.now() + TIMEOUT_S * 1000;
-  while (!(await isAnswering())) {
-    if (isGone()) throw new UserError(`ended right after its start; ${details()}`);
-    if (Date.now() > deadline) throw new UserError(`did not answer within ${TIMEOUT_S} s; ${details()}`);
-    await sleep(200);
-  }
-}
-
-/** Removes the PID file that a killed process left. Otherwise the engine refuses to start if another process now has the same number. */
-function removeStalePidFile(file: string, name: string): void {
-  if (existsSync(file) && !isRunning(file, name)) rmSync(file, { force: true });
+  // another program may have started an engine a moment earlier. Then ours exits at once, but the other engine will answer
+  return () => (engine.exitCode ?? engine.signalCode) !== null && !isEngineRunning();
 }
 
 function isRunning(file: string, name: string): boolean {

@@ -6,6 +6,7 @@ import { UserError } from '../common/errors.js';
 import { interruptible } from '../common/interrupt.js';
 import { execaOptionsFor, run } from './command.js';
 import type { Host } from './host.js';
+import type { Say } from './satisfy.js';
 
 const PATHS = { file: '/var/lib/dqlite-reliability/swap', list: '/proc/swaps' };
 
@@ -13,12 +14,7 @@ const PATHS = { file: '/var/lib/dqlite-reliability/swap', list: '/proc/swaps' };
  * Makes a swap file unless the machine has swap, and returns whether it did. The file is in use until the machine restarts. Swap lets a
  * memory limit slow a node down instead of killing it.
  */
-export async function addSwap(
-  host: Host,
-  megabytes: number,
-  say: (message: string) => void,
-  paths = PATHS,
-): Promise<boolean> {
+export async function addSwap(host: Host, megabytes: number, say: Say, paths = PATHS): Promise<boolean> {
   const existingAreas = activeSwapAreas(paths);
   if (existingAreas.length > 0) {
     say(`this machine already has swap (${existingAreas.join(', ')}), so no swap file was made`);
@@ -49,7 +45,7 @@ export async function addSwap(
   return true;
 }
 
-export async function removeSwap(host: Host, say: (message: string) => void, paths = PATHS): Promise<void> {
+export async function removeSwap(host: Host, say: Say, paths = PATHS): Promise<void> {
   if (!existsSync(paths.file)) {
     say(`there is no swap file ${paths.file}: nothing to remove`);
     return;
