@@ -46,6 +46,10 @@ const WRITTEN: Record<string, [text: string, args: string[]]> = {
     'scenarios:\nbuild: { old: ../a, new: ../b }',
     ['--build=old=../a', '--build=new=../b'],
   ],
+  'with two builds on one line': [
+    'scenarios:\nbuild: old=../a, new=../b',
+    ['--build=old=../a', '--build=new=../b'],
+  ],
 };
 
 for (const [how, [text, args]] of Object.entries(WRITTEN)) {

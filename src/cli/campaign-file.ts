@@ -56,7 +56,7 @@ function toArguments(campaign: YamlMapping, file: string): string[] {
     }
     if (/^(~|null)?$/i.test(text)) return [];
     // --build takes only one build, so repeat the option
-    if (name === 'build') return text.split(/,(?=[^,=]+=)/).map((one) => `--build=${one}`);
+    if (name === 'build') return text.split(/,(?=[^,=]+=)/).map((one) => `--build=${one.trim()}`);
     if (option.isBoolean()) return parseBoolean(text, `${file}: ${name}`) ? [`--${name}`] : [];
     return `--${name}=${option.flags.endsWith('<file>') ? findFile(text, file) : text}`;
   });
