@@ -79,6 +79,21 @@ test('--export writes the histories for other checkers', async (context) => {
   assert.match((await check('--data', folder, '--export', 'elle')).stderr, /expected a folder/);
 });
 
+test('--export and --reduce cannot be combined', async (context) => {
+  const folder = temporaryFolder(context);
+  await writeAttempts(folder, { a: [WRITE, STALE] });
+  const { exitCode, stderr } = await check(
+    '--data',
+    folder,
+    '--export',
+    'elle',
+    '--reduce',
+    join(folder, 'out'),
+  );
+  assert.equal(exitCode, 1);
+  assert.match(stderr, /--export.* cannot be used with .*--reduce/);
+});
+
 function check(...args: string[]) {
   return execa(process.execPath, [packagePath('dist/src/cli/main.js'), 'check', ...args], { reject: false });
 }

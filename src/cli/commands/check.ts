@@ -16,7 +16,11 @@ export const check: DefineCommand = (program) => {
         'attempts',
       ),
     )
-    .addOption(choice('--export <tool>', 'export the requests for another checker', ['elle', 'porcupine']))
+    .addOption(
+      choice('--export <tool>', 'export the requests for another checker', ['elle', 'porcupine']).conflicts(
+        'reduce',
+      ),
+    )
     .option(
       '--reduce',
       'repeat the invalid run named by --run with fewer faults, fewer connections, less time and so on, to find the smallest scenario that is still invalid',
