@@ -1,8 +1,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { commaList } from './options.js';
+import { BUILD, commaList } from './options.js';
 
 test('a list of names may have spaces around its commas, if it is one argument', () => {
   assert.deepEqual(commaList('baseline, errors ,impact'), ['baseline', 'errors', 'impact']);
   assert.throws(() => commaList('baseline,'), /after a comma/);
+});
+
+test('the error for a build’s name states the rule that the name breaks', () => {
+  const [, , addBuild] = BUILD;
+  assert.throws(() => addBuild('2fix=../dqlite'), /must begin with a letter/);
 });

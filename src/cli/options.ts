@@ -42,7 +42,7 @@ function addBuild(text: string, builds: Record<string, string> = {}): Record<str
   const [, name = '', path = ''] = /^([a-z][a-z0-9.]*)=(.+)$/.exec(text) ?? [];
   if (path && !(RELEASES as readonly string[]).includes(name)) return { ...builds, [name]: path };
   throw new InvalidArgumentError(
-    'expected NAME=PATH, such as mine=../dqlite. The name can have lower-case letters and digits, but cannot be a Debian release.',
+    'expected NAME=PATH, such as mine=../dqlite. The name must begin with a letter, can have only lower-case letters, digits and dots, and cannot be a Debian release.',
   );
 }
 
