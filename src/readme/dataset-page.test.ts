@@ -66,3 +66,8 @@ test('signs with a meaning in Markdown are escaped in tables', () => {
   const signs = markdownTable([{ scenario: '$x$ &lt;b&gt; R&D ~~y~~' }]);
   assert.equal(signs.split('\n').at(-1), '| \\$x\\$ \\&lt;b\\&gt; R&D \\~\\~y\\~\\~ |');
 });
+
+test('code between backticks is not escaped, except for the bars that would end a cell', () => {
+  const table = markdownTable([{ scenario: '`count(*)` * `a|b`', fault: '`a``b` <b> `' }]);
+  assert.equal(table.split('\n').at(-1), '| `count(*)` \\* `a\\|b` | `a``b` \\<b> ` |');
+});
