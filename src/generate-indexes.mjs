@@ -22,12 +22,12 @@ ${[...folders, 'parts']
   .map((one) =>
     one === 'parts'
       ? "import type { Database } from './parts/database.js';\n"
-      : `import ${one} from './${one}/index.js';\n`,
+      : `import ${importName(one)} from './${one}/index.js';\n`,
   )
   .join('')}
 /** What the collector needs to know about each database, by the name of its folder. */
 export const DATABASE_FOLDERS: Readonly<Record<DatabaseFolder, Database>> = {
-${folders.map((folder) => `  ${folder},\n`).join('')}} satisfies Record<DatabaseFolder, Database>;
+${folders.map((folder) => `  ${propertyForFile(folder)},\n`).join('')}} satisfies Record<DatabaseFolder, Database>;
 `,
   'collect/runtimes': (files) => `import type { RuntimeName } from '../../src/vocabulary/runtimes.js';
 ${files.map(importDefault).join('')}import type { RuntimeKind } from './parts/runtime.js';

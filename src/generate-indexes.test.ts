@@ -26,8 +26,8 @@ test('a file that is added to a folder is in its list after the next build, and 
   }
   assert.match(await list('src/figures'), /\| 'brand-new'/);
   // each database has a folder, not a file
-  await mkdir(join(root, 'collect/databases/tiny'));
-  await writeFile(join(root, 'collect/databases/tiny/index.ts'), '');
+  await mkdir(join(root, 'collect/databases/tiny-db'));
+  await writeFile(join(root, 'collect/databases/tiny-db/index.ts'), '');
   writeIndexes(root);
-  assert.match(await list('collect/databases'), /import tiny from '\.\/tiny\/index\.js';/);
+  assert.match(await list('collect/databases'), /import tinyDb from '\.\/tiny-db\/index\.js';/);
 });
