@@ -7,7 +7,7 @@ import { execa } from 'execa';
 import { packagePath } from './common/paths.js';
 import { ingest } from './ingest/ingest.js';
 import { openDataset } from './results/core/open.js';
-import { RUNTIME_NAMES, RUNTIMES } from './vocabulary/runtimes.js';
+import { RUNTIME_NAMES } from './vocabulary/runtimes.js';
 
 const CLI = packagePath('dist', 'src', 'cli', 'main.js');
 const SCENARIO = `title: In good order, and not
@@ -23,7 +23,7 @@ faults:
   - { kind: pause, target: follower, inject_at: 48, lift_at: 63, flaps: 3 }
 `;
 
-for (const runtime of RUNTIME_NAMES.filter((name) => !('elsewhere' in RUNTIMES[name]))) {
+for (const runtime of RUNTIME_NAMES.filter((name) => name !== 'hosts')) {
   test(`leadership moves, members come and go, and nodes end in good order, in one run (${runtime})`, async (context) => {
     const folder = await mkdtemp(join(tmpdir(), 'orderly-'));
     context.after(() => rm(folder, { recursive: true }));
