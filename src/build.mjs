@@ -21,7 +21,7 @@ export async function build() {
   const stamp = sourcesStamp();
   installPackages('bundled');
   say('building …');
-  // A failed build can leave dist/ incomplete, so remove the old stamp. Otherwise, deleting a new, broken file would make it match again.
+  // a failed build can leave dist/ incomplete, which must not count as built, even if the user then deletes the file that broke it
   rmSync(join(root, 'dist/.built'), { force: true });
   removeStaleOutputs(stamp);
   compile();
@@ -72,17 +72,11 @@ export function isInstalled(folder) {
 export function installPackages(folder) {
   if (isInstalled(folder)) return;
   say(`installing npm packages${folder === '.' ? '' : ` in ${folder}`} …`);
-  // override any settings that `npm ci` would inherit, as environment variables, from the npm that started this script
-  const settings = [
-    '--no-global',
-    '--no-dry-run',
-    '--include=dev',
-    '--no-audit',
-    '--no-fund',
-    '--loglevel=error',
-  ];
+  // `npm ci` would inherit these settings, as environment variables, from the npm that started this script
+  const overrides = ['--no-global', '--no-dry-run', '--include=dev'];
+  const quietFlags = ['--no-audit', '--no-fund', '--loglevel=error'];
   const options = { cwd: join(root, folder), stdio: ['ignore', 2, 2] };
-  const { status } = spawnSync('npm', ['ci', ...settings], options);
+  const { status } = spawnSync('npm', ['ci', ...overrides, ...quietFlags], options);
   if (status !== 0) fail('npm ci failed: see its message above');
   markInstalled(folder);
 }
@@ -169,7 +163,7 @@ function writeLicences(files) {
   writeFileSync(join(root, 'dist/LICENSES.txt'), texts.join(`\n${'-'.repeat(80)}\n\n`));
 }
 
-/** Imports in the types of danfojs whose packages are not installed. The build points them to `bundled/absent-types.d.ts`. */
+/** The types of danfojs import these packages, which are not installed. The build redirects the imports to `bundled/absent-types.d.ts`. */
 const MISSING_IMPORTS = /from (["'])(table|plotly\.js-dist-min|node-fetch|papaparse|xlsx|request)\1/g;
 
 /**
@@ -233,12 +227,10 @@ function removeStaleOutputs(stamp) {
   }
 }
 
+/** Skips hidden files, because Emacs puts a dangling symlink, such as .#mine.ts, beside each file with unsaved changes. */
 function typescriptFiles(folder) {
-  return (
-    readdirSync(join(root, folder), { recursive: true })
-      // skip hidden files: Emacs puts a dangling symlink, such as .#mine.ts, beside each file with unsaved changes
-      .filter((file) => /(^|\/)[^/.][^/]*\.ts$/.test(file))
-      .map((file) => join(folder, file))
-      .sort()
-  );
+  return readdirSync(join(root, folder), { recursive: true })
+    .filter((file) => /(^|\/)[^/.][^/]*\.ts$/.test(file))
+    .map((file) => join(folder, file))
+    .sort();
 }

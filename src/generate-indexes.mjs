@@ -3,59 +3,49 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-const HEADER = '// Made from the files beside it by src/generate-indexes.mjs, with every build.\n';
+const HEADER = `// Made from the files beside it by src/generate-indexes.mjs, with every build.
+// biome-ignore-all assist/source/organizeImports: the imports are generated
+`;
 
 const FIGURES = 'src/figures';
 
 /** For each folder, makes its index from the file names (without `.ts`), the files' contents, and the compiler errors of figures. */
 const INDEXES = {
   'collect/faults': (files) => `import type { FaultKind } from '../../src/vocabulary/faults.js';
-${files.map(importDefault).join('')}import type { Fault } from './parts/fault.js';
-
+import type { Fault } from './parts/fault.js';
+${files.map(importDefault).join('')}
 /** How each kind of fault is injected, measured and lifted. */
 export const MECHANICS: Readonly<Record<FaultKind, Fault>> = {
-${files.map((file) => `  ${propertyForFile(file)},\n`).join('')}} satisfies Record<FaultKind, Fault>;
+${files.map(property).join('')}} satisfies Record<FaultKind, Fault>;
 `,
   'collect/databases': (folders) => `import type { DatabaseFolder } from '../../src/vocabulary/databases.js';
-${[...folders, 'parts']
-  .sort()
-  .map((one) =>
-    one === 'parts'
-      ? "import type { Database } from './parts/database.js';\n"
-      : `import ${importName(one)} from './${one}/index.js';\n`,
-  )
-  .join('')}
+import type { Database } from './parts/database.js';
+${folders.map((folder) => `import ${importName(folder)} from './${folder}/index.js';\n`).join('')}
 /** What the collector needs to know about each database, by the name of its folder. */
 export const DATABASE_FOLDERS: Readonly<Record<DatabaseFolder, Database>> = {
-${folders.map((folder) => `  ${propertyForFile(folder)},\n`).join('')}} satisfies Record<DatabaseFolder, Database>;
+${folders.map(property).join('')}} satisfies Record<DatabaseFolder, Database>;
 `,
   'collect/runtimes': (files) => `import type { RuntimeName } from '../../src/vocabulary/runtimes.js';
-${files.map(importDefault).join('')}import type { RuntimeKind } from './parts/runtime.js';
-
+import type { RuntimeKind } from './parts/runtime.js';
+${files.map(importDefault).join('')}
 /** What nodes can run in. */
 export const RUNTIME_KINDS: Readonly<Record<RuntimeName, RuntimeKind>> = {
-${files.map((file) => `  ${propertyForFile(file)},\n`).join('')}} satisfies Record<RuntimeName, RuntimeKind>;
+${files.map(property).join('')}} satisfies Record<RuntimeName, RuntimeKind>;
 `,
   'src/cli/commands': (files) => `import type { DefineCommand } from '../options.js';
-${files.map((file) => `import { ${camelCase(file)} } from './${file}.js';\n`).join('')}
+${files.map(importNamed).join('')}
 /** Every subcommand, by its name; each imports what it needs only when it is called. */
 export const COMMANDS: Readonly<Record<string, DefineCommand>> = {
 ${files.map((file) => `  ${camelCase(file)},\n`).join('')}};
 `,
-  'src/results': (
-    files,
-  ) => `${files.map((file) => `import { ${camelCase(file)} } from './${file}.js';\n`).join('')}
+  'src/results': (files) => `${files.map(importNamed).join('')}
 /** Every result that a dataset stores, by the name of its view. */
 export const RESULTS = {
-${files.map((file) => `  ${property(file.replaceAll('-', '_'), camelCase(file))},\n`).join('')}} as const;
+${files.map((file) => `  ${file.replaceAll('-', '_')}: ${camelCase(file)},\n`).join('')}} as const;
 `,
-  [FIGURES]: (
-    files,
-    sources,
-    errors,
-  ) => `${files.map(importDefault).join('')}import type { Figure } from './parts/figure.js';
+  [FIGURES]: (files, sources, errors) => `import type { Figure } from './parts/figure.js';
 import { type FormerName, withFormerNames } from '../compat/former-figures.js';
-
+${files.map(importDefault).join('')}
 const all: (Figure | Figure[])[] = [
 ${files.map((file) => `  ${importName(file)},\n`).join('')}];
 
@@ -65,9 +55,7 @@ export const figures: readonly Figure[] = withFormerNames(all.flat().sort((a, b)
 /** The names of all figures. */
 export type FigureName =
   | FormerName
-${figureNames(sources)
-  .map((name) => `  | '${name}'`)
-  .join('\n')};
+  | ${figureNames(sources).join(' | ')};
 
 /** The compiler's errors for the figures that the build left out. A user may have written such a figure, so the build goes on. */
 export const notCompiled: readonly string[] = ${JSON.stringify(errors)};
@@ -94,9 +82,9 @@ export function writeIndexes(root, errorsByFigure = {}) {
   }
 }
 
-/** Finds the names of figures in their sources. A figure is recognised by a field `name` that is followed by a field `order`. */
+/** Finds the names of figures in their sources, with the quotes. A figure is recognised by a field `name` followed by a field `order`. */
 function figureNames(sources) {
-  const matches = sources.join('\n').matchAll(/\bname: '([^']+)',\s*(?:\w+: '[^']*',\s*)*order:/g);
+  const matches = sources.join('\n').matchAll(/\bname: ('[^']+'),\s*(?:\w+: '[^']*',\s*)*order:/g);
   return Array.from(matches, ([, name]) => name).sort();
 }
 
@@ -113,10 +101,10 @@ function importDefault(file) {
   return `import ${importName(file)} from './${file}.js';\n`;
 }
 
-function propertyForFile(file) {
-  return property(/-/.test(file) ? `'${file}'` : file, importName(file));
+function importNamed(file) {
+  return `import { ${camelCase(file)} } from './${file}.js';\n`;
 }
 
-function property(name, value) {
-  return name === value ? name : `${name}: ${value}`;
+function property(file) {
+  return importName(file) === file ? `  ${file},\n` : `  '${file}': ${importName(file)},\n`;
 }
