@@ -11,7 +11,7 @@ export interface Selector {
 
 /** One condition of a claim: the ratio of `measure` between configurations must be at least, or at most, `bound`. */
 export interface ClaimPart {
-  /** Says what is compared. Datasets store this text in `estimates.claim`, so it must not change. A “burner” is a CPU hog. */
+  /** Says what is compared. Datasets store this text in `estimates.claim`, so it must not change. */
   words: string;
   /** The ratio is the second configuration divided by the first. With more than two, it is the average ratio from one to the next. */
   selectors: readonly Selector[];
@@ -31,17 +31,11 @@ const cpuHogs = (count: number) => withFault('slow-cpu-leader', count);
 const leaderMemory = (megabytes: number) => withFault('memory-leader', megabytes);
 const slowFollower = withFault('slow-cpu-follower', 0.25);
 
-const ratioCondition =
-  (measure: ClaimPart['measure']) =>
-  (
-    words: string,
-    numerator: Selector,
-    denominator: Selector,
-    is: ClaimPart['is'],
-    bound: number,
-  ): ClaimPart => {
-    return { words, selectors: [denominator, numerator], measure, is, bound };
+function ratioCondition(measure: ClaimPart['measure']) {
+  return (words: string, selectors: Selector[], is: ClaimPart['is'], bound: number): ClaimPart => {
+    return { words, selectors, measure, is, bound };
   };
+}
 const rate = ratioCondition('reads_per_s');
 const latency = ratioCondition('read_mean_ms');
 
@@ -52,67 +46,67 @@ const UPPER = 1 + MARGIN;
 
 /**
  * What the figures of 2022 claim, and the conditions under which each claim holds. We chose the bounds, because the figures state none.
- * Datasets identify a claim by its text, so the texts must not change. In them, “costs reads” means “lowers the read throughput”.
+ * Datasets identify a claim by its text, so the texts must not change. In them, “read more a second” means a higher read throughput, and
+ * “costs reads” a lower one. A “burner” is a CPU hog. “As many workers as with a fault” is a run without a fault, but with the number of
+ * workers that the runs with a fault have.
  */
 export const CLAIMS: readonly { claim: string; parts: readonly ClaimPart[] }[] = [
   {
     claim: 'More workers read more a second until the cores are busy, and less beyond that.',
     parts: [
-      rate('as many workers as with a fault, compared with one', noFault(), noFault(1), 'at least', UPPER),
-      rate('16 workers, compared with as many as with a fault', noFault(16), noFault(), 'at most', LOWER),
+      rate('as many workers as with a fault, compared with one', [noFault(1), noFault()], 'at least', UPPER),
+      rate('16 workers, compared with as many as with a fault', [noFault(), noFault(16)], 'at most', LOWER),
     ],
   },
   {
     claim: 'Each read takes longer with more workers.',
-    parts: [latency('16 workers, compared with one', noFault(16), noFault(1), 'at least', UPPER)],
+    parts: [latency('16 workers, compared with one', [noFault(1), noFault(16)], 'at least', UPPER)],
   },
   {
     claim: 'A leader short of CPU costs most of the reads.',
-    parts: [rate('3 burners', cpuHogs(3), noFault(), 'at most', 0.5)],
+    parts: [rate('3 burners', [noFault(), cpuHogs(3)], 'at most', 0.5)],
   },
   {
     claim: 'Each further core that the leader loses costs further reads, on average.',
     parts: [
-      {
-        words: 'each burner more, from 0 to 3',
-        selectors: [noFault(), cpuHogs(1), cpuHogs(2), cpuHogs(3)],
-        measure: 'reads_per_s',
-        is: 'at most',
-        bound: LOWER,
-      },
+      rate(
+        'each burner more, from 0 to 3',
+        [noFault(), cpuHogs(1), cpuHogs(2), cpuHogs(3)],
+        'at most',
+        LOWER,
+      ),
     ],
   },
   {
     claim: 'Reads take several times as long while the leader is short of CPU.',
-    parts: [latency('3 burners', cpuHogs(3), noFault(), 'at least', 2)],
+    parts: [latency('3 burners', [noFault(), cpuHogs(3)], 'at least', 2)],
   },
   {
     claim: 'A leader with little memory costs reads: none at 100 MB, some at 50, more at 30.',
     parts: [
-      rate('100 MB', leaderMemory(100), noFault(), 'at least', LOWER),
-      rate('50 MB', leaderMemory(50), noFault(), 'at most', LOWER),
-      rate('30 MB, compared with 50', leaderMemory(30), leaderMemory(50), 'at most', LOWER),
+      rate('100 MB', [noFault(), leaderMemory(100)], 'at least', LOWER),
+      rate('50 MB', [noFault(), leaderMemory(50)], 'at most', LOWER),
+      rate('30 MB, compared with 50', [leaderMemory(50), leaderMemory(30)], 'at most', LOWER),
     ],
   },
   {
     claim: 'A follower that is short of CPU costs hardly any reads.',
-    parts: [rate('a quarter of a CPU', slowFollower, noFault(), 'at least', 0.9)],
+    parts: [rate('a quarter of a CPU', [noFault(), slowFollower], 'at least', 0.9)],
   },
   {
     claim: 'A follower with little memory costs hardly any reads.',
-    parts: [rate('50 MB', withFault('memory-follower', 50), noFault(), 'at least', 0.9)],
+    parts: [rate('50 MB', [noFault(), withFault('memory-follower', 50)], 'at least', 0.9)],
   },
   {
     claim: 'The crash of a follower costs few reads.',
-    parts: [rate('crash', withFault('crash-follower'), noFault(), 'at least', 0.85)],
+    parts: [rate('crash', [noFault(), withFault('crash-follower')], 'at least', 0.85)],
   },
   {
     claim: 'CPU matters more on the leader than on a follower.',
     parts: [
       rate(
         '3 burners on the leader, compared with a quarter of a CPU on a follower',
-        cpuHogs(3),
-        slowFollower,
+        [slowFollower, cpuHogs(3)],
         'at most',
         LOWER,
       ),

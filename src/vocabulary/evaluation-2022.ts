@@ -19,7 +19,7 @@ export const FAULTS_OF_2022 = {
     target_role: 'leader',
     target_node: 'raft1',
     severity: 3,
-    severity_unit: 'burners',
+    severity_unit: 'burners', // the stored name for CPU hogs
     folder: /^(?:slow-cpu-leader|cpu_level\/\d_core_(?<severity>\d)_busybox)$/,
   },
   'slow-cpu-follower': {

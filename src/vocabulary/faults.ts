@@ -5,7 +5,7 @@ import type { SeverityUnit } from './severity-units.js';
 interface FaultDescription {
   readonly label: string;
   readonly about: string;
-  /** Null for a fault without severities. */
+  /** The unit of the severity; `burners` is the stored name for CPU hogs. Null for a fault without severities. */
   readonly unit: SeverityUnit | null;
   /** Whether a larger (`more`, the default) or a smaller (`less`) severity makes the fault harder. */
   readonly worse?: 'more' | 'less';
@@ -30,13 +30,13 @@ type FaultEntry = Partial<FaultDescription> & Pick<FaultDescription, 'label' | '
 const FAULT_ENTRIES = {
   'cpu-contention': {
     label: 'CPU contention',
-    about: 'processes on the host use all the CPU time that they get',
+    about: 'CPU hogs on the host use all the CPU time that they get',
     unit: 'burners',
     evidence: ['burner_cpu_time'],
   },
   'cpu-contention-pinned': {
     label: 'CPU contention, pinned',
-    about: 'the node is bound to one core, together with processes that use all the CPU time that they get',
+    about: 'the node is bound to one core, together with CPU hogs that use all the CPU time that they get',
     unit: 'burners',
     evidence: ['burner_cpu_time'],
   },
@@ -64,19 +64,19 @@ const FAULT_ENTRIES = {
   stop: {
     label: 'Stop',
     about:
-      'the node gets SIGTERM: etcd and PostgreSQL close, others end at once; it is started again at the lift',
+      'the node gets SIGTERM, and is started again at the lift; etcd and PostgreSQL shut down cleanly, other databases end at once',
     endsProcess: true,
     evidence: ['exit_code'],
   },
   close: {
     label: 'Close',
-    about: 'the node closes and ends without handing over its role; it is started again at the lift',
+    about: 'the node shuts down cleanly, but does not hand over its role; it is started again at the lift',
     endsProcess: true,
     evidence: ['exit_code'],
   },
   shutdown: {
     label: 'Shutdown after handover',
-    about: 'the node hands over its role, closes and ends, as in LXD; it is started again at the lift',
+    about: 'the node hands over its role and shuts down cleanly, as in LXD; it is started again at the lift',
     endsProcess: true,
     evidence: ['exit_code'],
   },
@@ -155,7 +155,8 @@ const FAULT_ENTRIES = {
   },
   'partition-constrained': {
     label: 'Partition: constrained election',
-    about: 'the leader reaches no other node; the node reaches the rest, but the rest reach only this node',
+    about:
+      'the leader is cut off; the other followers reach only the target, a follower that reaches them all',
     evidence: ['links_cut'],
   },
   'partition-chained': {

@@ -3,8 +3,10 @@ export const FLAGS = {
   other_cpu: 'other programs used more than 5 % of the host’s CPU time',
   writes_disagree: 'the number of rows after the run does not fit the number of writes',
   clock_error: 'the clock of a node’s host was measured with an error of more than 10 ms',
-  clock_stepped_back: 'the clock was set back by less than a second during the run',
-  not_mapped: 'no mapping describes this imported folder, so only its results are known',
+  clock_stepped_back:
+    'the clock was set back by up to a second during the run (a larger step makes the run partial)',
+  not_mapped:
+    'the run was imported without a row in the --mapping file, so its fault and settings are unknown',
 } as const;
 
 export type Flag = keyof typeof FLAGS;

@@ -12,6 +12,9 @@ export interface KnownBug {
   readonly symptom: string;
 }
 
+/** Part of the reason of a verdict, if clients saw an old value after a newer one: “4 was met after 5”. */
+const OLD_VALUE_AFTER_NEW = ' was met after ';
+
 export const KNOWN_BUGS: readonly KnownBug[] = [
   {
     scenario: 'empty-after-restart',
@@ -25,7 +28,7 @@ export const KNOWN_BUGS: readonly KnownBug[] = [
     about: 'A leader that was cut off still answers reads after a new leader has committed writes',
     source: 'all: https://canonical.com/dqlite/docs/explanation/consistency-model',
     releases: ['bookworm', 'trixie', 'sid'],
-    symptom: ' was met after ',
+    symptom: OLD_VALUE_AFTER_NEW,
   },
   {
     scenario: 'handover-error',
@@ -39,7 +42,7 @@ export const KNOWN_BUGS: readonly KnownBug[] = [
     about: 'A write with RETURNING is acknowledged, but lost at once',
     source: 'before 1.15: https://github.com/canonical/go-dqlite/issues/141',
     releases: ['bookworm'],
-    symptom: ' was met after ',
+    symptom: OLD_VALUE_AFTER_NEW,
   },
   {
     scenario: 'returning',

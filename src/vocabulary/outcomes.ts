@@ -1,3 +1,4 @@
+/** An `indeterminate` request ended without showing whether it took effect. A `censored` one was still waiting when the run ended. */
 export const OUTCOMES = ['ok', 'fail', 'indeterminate', 'censored'] as const;
 export type Outcome = (typeof OUTCOMES)[number];
 

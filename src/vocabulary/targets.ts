@@ -1,14 +1,12 @@
 /** What a fault can hit. The node is chosen when the fault is injected. */
-const TARGETS = {
-  leader: 'the leader',
-  follower: 'a follower',
-  'another-follower': 'a follower that no fault of the run has hit before',
-  another: 'a node that no fault of the run has hit before; the leader only if no other is left',
-  newcomer: 'a node that was not started before',
-  all: 'all nodes at once',
-  same: 'the node that the previous fault in the list has hit',
-} as const;
+export const TARGET_NAMES = [
+  'leader', // the leader
+  'follower', // a follower
+  'another-follower', // a follower that no fault of the run has hit before
+  'another', // a node that no fault of the run has hit before; the leader only if no other is left
+  'newcomer', // a node that was not started before
+  'all', // all nodes at once
+  'same', // the node that the previous fault in the list has hit
+] as const;
 
-export type Target = keyof typeof TARGETS;
-
-export const TARGET_NAMES = Object.keys(TARGETS) as Target[];
+export type Target = (typeof TARGET_NAMES)[number];

@@ -17,7 +17,7 @@ const CLIENT_WORKLOAD = { program: 'client', built: true, benchmark: null } as c
 export const WORKLOADS = {
   reads: {
     about:
-      'the reads of the 2022 evaluation, by a client outside of the cluster: each worker writes once in 500 times, so followers have work',
+      'the reads of the 2022 evaluation, by a client outside of the cluster: 1 request in 500 is a write, because only writes reach the followers',
     label: 'Reads',
     ...CLIENT_WORKLOAD,
     mix: { read: 0.998, write: 0.002 },
@@ -56,7 +56,10 @@ export const WORKLOAD_NAMES = Object.keys(WORKLOADS) as WorkloadName[];
 
 const IMPORTED_WORKLOADS = {
   kvwrite: { about: 'only writes, which is the default of dqlite-benchmark', label: 'Writes' },
-  unknown: { about: 'the workload of imported results that no mapping describes', label: 'Unknown workload' },
+  unknown: {
+    about: 'the workload of an imported run that has no row in the --mapping file',
+    label: 'Unknown workload',
+  },
 } as const;
 
 export const RUN_WORKLOADS = { ...WORKLOADS, ...IMPORTED_WORKLOADS };
