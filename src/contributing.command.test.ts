@@ -98,8 +98,8 @@ export default {
   'A runtime': {
     edits: {
       'src/vocabulary/runtimes.ts': [
-        `  process: { about`,
-        `  nowhere: { about: 'nowhere', label: 'nowhere', purpose: 'process' },\n`,
+        `  process: { label`,
+        `  nowhere: { label: 'nowhere', purpose: 'process' },\n`,
       ],
     },
     files: {

@@ -10,9 +10,7 @@ import { collect } from './commands/collect.js';
 
 /** A YAML value in which every scalar stays a string, so that 2024.10 does not become 2024.1. */
 type YamlValue = string | YamlValue[] | YamlMapping;
-interface YamlMapping {
-  [name: string]: YamlValue;
-}
+type YamlMapping = { [name: string]: YamlValue };
 
 /**
  * Replaces the path of a campaign file in `args` with the arguments that the file stands for. A campaign file is YAML with the key
@@ -26,7 +24,7 @@ export function expandCampaignFile(args: readonly string[]): readonly string[] {
   return args;
 }
 
-/** Returns undefined if the file is not a campaign file, but a scenario, for example. */
+/** Returns undefined for any other YAML file, such as a scenario. */
 function readCampaign(file: string): YamlMapping | undefined {
   const text = readText(file).replaceAll('\u00a0', ' ');
   try {
@@ -49,14 +47,14 @@ function toArguments(campaign: YamlMapping, file: string): string[] {
     if (!name) throw unknownName(`option in ${file}`, key, validKeys);
     // expand the ~ in paths such as ~/data, because no shell has done so
     const text = toArgumentText(value).replace(/(^|[,=] *)~(?=\/)/g, (_, before) => before + homedir());
-    const option = options.get(name);
-    if (!option) {
+    if (name === 'scenarios') {
       const names = text.split(',').map((one) => one.trim());
       return names.filter(Boolean).map((one) => (/\.ya?ml$/i.test(one) ? findFile(one, file) : one));
     }
     if (/^(~|null)?$/i.test(text)) return [];
     // --build takes only one build, so repeat the option
     if (name === 'build') return text.split(/,(?=[^,=]+=)/).map((one) => `--build=${one.trim()}`);
+    const option = options.get(name)!;
     if (option.isBoolean()) return parseBoolean(text, `${file}: ${name}`) ? [`--${name}`] : [];
     return `--${name}=${option.flags.endsWith('<file>') ? findFile(text, file) : text}`;
   });

@@ -11,10 +11,10 @@ import { withDataset } from '../results/core/open.js';
 import { orEmpty } from '../results/core/query.js';
 import { type Estimates, ratioEstimates } from '../results/derived/estimates.js';
 import { type LeaderLoss, leaderLosses } from '../results/derived/losses.js';
-import { type MeasuredValues, measures } from '../results/derived/measures.js';
-import type { Source } from './measure-both.js';
+import { measures } from '../results/derived/measures.js';
 
 type Pair<T> = readonly [a: T, b: T];
+type LoadedSide = Side & FigureData;
 
 export interface CompareOptions {
   data?: string;
@@ -27,7 +27,7 @@ export async function runCompare(
   args: Pair<string>,
   { data, margin, failIfWorse }: CompareOptions,
 ): Promise<void> {
-  const [a, b] = await loadSides(await sourcesOf(args, data));
+  const [a, b] = await loadSides(args, data);
   const conditions = commonConditions(a, b);
   if (conditions.length === 0)
     throw new UserError(
@@ -45,38 +45,36 @@ export async function runCompare(
   if (failIfWorse && judgements.some(({ verdict }) => verdict === 'worse')) process.exitCode = 1;
 }
 
-/** @throws UserError if A and B are the same, or only one of them is a dataset */
-async function sourcesOf([a, b]: Pair<string>, data: string | undefined): Promise<Pair<Source>> {
+/** Reads the results of A and B. Releases and builds are measured first, unless `data` names a dataset that has them. */
+async function loadSides([a, b]: Pair<string>, data: string | undefined): Promise<Pair<LoadedSide>> {
   if (resolve(a) === resolve(b)) throw new UserError(`expected A and B to differ, received ${a} twice`);
-  if (data)
-    return [
-      { folder: data, release: a },
-      { folder: data, release: b },
-    ];
+  if (data) return loadReleases(data, [a, b]);
   const [first, second] = [findDataset(a), findDataset(b)];
-  if (first && second) return [{ folder: first }, { folder: second }];
-  if (!first && !second) return (await import('./measure-both.js')).measureBoth([a, b]);
-  throw new UserError(
-    `${first ? a : b} is a dataset, but ${first ? b : a} is not: expected two datasets, or two releases or builds`,
-  );
+  if (first && second) return [await loadDataset(first, second), await loadDataset(second, first)];
+  if (first || second)
+    throw new UserError(
+      `${first ? a : b} is a dataset, but ${first ? b : a} is not: expected two datasets, or two releases or builds`,
+    );
+  const { measureBoth } = await import('./measure-both.js');
+  const { folder, releases } = await measureBoth([a, b]);
+  return loadReleases(folder, releases);
 }
 
-type LoadedSide = Side & FigureData;
-
-async function loadSides(sources: Pair<Source>): Promise<Pair<LoadedSide>> {
-  const results = new Map<string, Awaited<ReturnType<typeof readResults>>>();
-  for (const { folder } of sources) if (!results.has(folder)) results.set(folder, await readResults(folder));
-  const folderNames = sources.map(({ folder }) => basename(resolve(folder)));
-  const sideOf = ({ folder, release }: Source): LoadedSide => {
-    const { runs, ...figureData } = results.get(folder)!;
-    // if both folders have the same name, their paths tell them apart
-    const name = folderNames[0] === folderNames[1] ? relative('.', folder) || '.' : basename(resolve(folder));
-    return { ...figureData, ...(release ? ofRelease(runs, release) : ofDataset(name, runs)) };
-  };
-  return [sideOf(sources[0]), sideOf(sources[1])];
+async function loadReleases(folder: string, [a, b]: Pair<string>): Promise<Pair<LoadedSide>> {
+  const results = await readResults(folder);
+  const sideOf = (release: string) => ({ ...results, ...ofRelease(results.runs, release) });
+  return [sideOf(a), sideOf(b)];
 }
 
-function readResults(folder: string): Promise<{ runs: MeasuredValues[] } & Omit<FigureData, 'name'>> {
+/** Names the side after its folder. If the other side's folder has the same name, the path tells them apart. */
+async function loadDataset(folder: string, otherFolder: string): Promise<LoadedSide> {
+  const folderName = basename(resolve(folder));
+  const name = folderName === basename(resolve(otherFolder)) ? relative('.', folder) || '.' : folderName;
+  const results = await readResults(folder);
+  return { ...results, ...ofDataset(name, results.runs) };
+}
+
+function readResults(folder: string) {
   return withDataset(folder, async (data) => ({
     runs: await measures(data),
     effects: await ratioEstimates(data),
@@ -84,11 +82,7 @@ function readResults(folder: string): Promise<{ runs: MeasuredValues[] } & Omit<
   }));
 }
 
-async function drawComparison(
-  loadedSides: Pair<LoadedSide>,
-  conditions: readonly CommonCondition[],
-  out: string,
-): Promise<void> {
+async function drawComparison(loadedSides: Pair<LoadedSide>, conditions: CommonCondition[], out: string) {
   const sides = loadedSides.map(({ name, effects, losses }, i) => {
     const sidePoints = conditions.flatMap(({ points }) => points.filter(({ side }) => side === 'AB'[i]));
     const runs = new Set(sidePoints.map(({ run_id }) => run_id));

@@ -5,8 +5,9 @@ export const DEFAULT_DATA_HELP = `default: ${REFERENCE} if it exists, else a sma
 
 /** Returns the folder that --data names. Falls back to the reference dataset, and then to the example. */
 export function dataOrExample(dataOption: string | undefined): string {
-  const folder = dataOption ?? findDataset(REFERENCE);
-  if (folder) return dataOption ?? (relative('.', folder) || '.');
+  if (dataOption) return dataOption;
+  const reference = findDataset(REFERENCE);
+  if (reference) return relative('.', reference) || '.';
   process.stderr.write(
     `note: there is no ${REFERENCE} here, so the command uses the example ${EXAMPLE}. To use your own dataset, add --data DIR.\n`,
   );

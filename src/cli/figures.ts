@@ -6,7 +6,7 @@ import { SHORT_PROCESS_V8_FLAGS } from '../common/for-seconds.js';
 import type { Dataset } from '../dataset/open.js';
 import { figuresFolder } from '../dataset/places.js';
 import { figures, notCompiled } from '../figures/index.js';
-import { type Figure, groupByReason } from '../figures/parts/figure.js';
+import { groupByReason } from '../figures/parts/figure.js';
 import { checkFigures, chooseFigures, type FigureJob, renderFigures } from '../render/figures.js';
 import { readFonts } from '../render/fonts.js';
 import type { FigureOutcome } from '../render/pages.js';
@@ -34,7 +34,7 @@ export interface FiguresOptions {
   list?: true;
 }
 
-/** Draws the figures that `options.only` names. Without it, draws those that `files` define, or all built-in figures if there are none. */
+/** Draws the built-in figures, or the user's own if `files` is not empty. `options.only` can name figures of both kinds. */
 export async function runFigures(files: readonly string[], options: FiguresOptions): Promise<void> {
   if (options.list) return listFigures();
   for (const flag of SHORT_PROCESS_V8_FLAGS) setFlagsFromString(flag);
@@ -89,11 +89,7 @@ export async function runFigures(files: readonly string[], options: FiguresOptio
   }
 }
 
-async function selectFigures(
-  files: readonly string[],
-  { only = [], run }: FiguresOptions,
-  out: string,
-): Promise<{ chosen: readonly Figure[]; loadErrors: string[] }> {
+async function selectFigures(files: readonly string[], { only = [], run }: FiguresOptions, out: string) {
   const { userFigures, errors } = await readOwnFigures(files);
   const loadErrors = [...notCompiled, ...errors];
   // a figure of the user replaces the built-in figure of the same name

@@ -19,14 +19,13 @@ export async function halfWidthsOf(captures: string, confidenceLevel: number): P
     const throughputs = estimates.filter(
       ({ claim, fault, measure }) => claim === null && fault !== NO_FAULT && measure === 'answered',
     );
-    const ratios = throughputs.filter(({ baseline }) => baseline);
+    const ratios = throughputs.filter((one) => one.baseline);
+    const means = throughputs.filter((one) => !one.baseline);
     return ratios.map(({ configuration, kind, value, low, high }) => {
       if (low !== null && high !== null) return Math.max(value! - low, high - value!);
-      // If a fault stopped all requests in every trial, more trials never give an interval, so return 0. Detect this by the mean
-      // throughput, because the ratio can be a median, which is 0 even if a few trials had answers.
-      const mean = throughputs.find(
-        (one) => !one.baseline && one.configuration === configuration && one.kind === kind,
-      );
+      // If a fault stopped all requests in every trial, more trials will never give an interval, so the ratio counts as exact.
+      // Only the mean shows this case: the ratio may be the median over the trials, which is also 0 if just most of them had no answers.
+      const mean = means.find((one) => one.configuration === configuration && one.kind === kind);
       return mean?.value === 0 ? 0 : null;
     });
   } finally {

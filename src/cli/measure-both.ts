@@ -9,17 +9,11 @@ import { measure } from '../measure.js';
 import { RELEASES } from '../vocabulary/releases.js';
 import { DEFAULT_RUNTIME } from '../vocabulary/runtimes.js';
 
-/** Where the runs of A, or of B, come from: all runs of a dataset, or only the runs of one release. */
-export interface Source {
-  folder: string;
-  release?: string;
-}
-
 /** Measures two releases or builds in one campaign. Continues a campaign that was stopped, unless a build has changed. */
-export async function measureBoth(args: readonly [string, string]): Promise<[Source, Source]> {
+export async function measureBoth(args: readonly [string, string]) {
   const [a, b] = [parseReleaseOrBuild(args[0]), parseReleaseOrBuild(args[1])];
-  const buildPaths = [a, b].flatMap(({ name, path }) => (path ? [[name, path] as const] : []));
-  const builds = await readOwnBuilds(Object.fromEntries(buildPaths), DEFAULT_RUNTIME);
+  const buildPaths = Object.fromEntries([a, b].flatMap(({ name, path }) => (path ? [[name, path]] : [])));
+  const builds = await readOwnBuilds(buildPaths, DEFAULT_RUNTIME);
   const hashes = Object.values(builds).map(({ content }) => content.slice(0, 6));
   // with the hashes in the name, a changed build gets a new campaign
   const name = ['compare', a.name, b.name, ...hashes].join('-').replaceAll('.', '-');
@@ -30,21 +24,19 @@ export async function measureBoth(args: readonly [string, string]): Promise<[Sou
     );
   const folder = join('data', name);
   const { within: withinS, ...campaignOptions } = parse(readText(packagePath('collect/compare.yml')));
+  const releases = [a.name, b.name] as const;
   await measure({
     ...campaignOptions,
     withinS,
     durationS: withinS,
     seed: 2022,
-    releases: [a.name, b.name],
-    builds: Object.fromEntries(buildPaths),
+    releases,
+    builds: buildPaths,
     name,
-    campaign: `${folder}-captures`,
-    dataset: folder,
+    campaignFolder: `${folder}-captures`,
+    datasetFolder: folder,
   });
-  return [
-    { folder, release: a.name },
-    { folder, release: b.name },
-  ];
+  return { folder, releases };
 }
 
 function parseReleaseOrBuild(arg: string): { name: string; path?: string } {

@@ -53,7 +53,9 @@ export function suggestChoice(text: string): string {
 const NPM_OWN_OPTIONS = ['--browser', '--force', '--no-browser', '--only'];
 
 /** Throws if the user forgot the `--`, as in `npm run collect --trials 3`. npm then keeps the option, and sets `npm_config_trials`. */
-function rejectOptionsTakenByNpm(command: Command, args = process.argv.slice(2), env = process.env): void {
+function rejectOptionsTakenByNpm(command: Command): void {
+  const { env } = process;
+  const args = process.argv.slice(2);
   const { npm_lifecycle_event: script = command.name(), npm_lifecycle_script: scriptCommand = '' } = env;
   // `args` begins with the words of the script in package.json, which the user did not type
   const scriptArgs = scriptCommand.split(' ').slice(2);
@@ -69,7 +71,7 @@ function rejectOptionsTakenByNpm(command: Command, args = process.argv.slice(2),
   const names = takenOptions.map(({ long }) => long).join(', ');
   const hasValue = ({ required, optional }: Option) => required || optional;
   const missingFlags = takenOptions.map((option) => (hasValue(option) ? option.flags : option.long));
-  // npm passes the values of these options on as plain arguments, so `userArgs` could be misleading: print … instead
+  // npm leaves the value of a taken option among the user's arguments. Repeating those would mislead, so an ellipsis stands for them
   const otherArgs = takenOptions.some(hasValue) ? ['…'] : userArgs;
   const line = ['npm run', script, '--', ...otherArgs, ...missingFlags].join(' ');
   throw new UserError(`npm took ${names} for itself, so nothing was done. Type this instead:\n  ${line}`);

@@ -3,7 +3,7 @@ import { relative } from 'node:path';
 import { adaptCommands } from '../common/as-called.js';
 import { UserError, unknownName } from '../common/errors.js';
 import { say } from '../common/say.js';
-import { type ReduceOptions, reduce } from '../reduce/reduce.js';
+import { type ReduceOptions, type Runner, reduce } from '../reduce/reduce.js';
 import { type ClusterOptions, clusterRunner, writeScenario } from '../reduce/rerun.js';
 import { candidateOf } from '../reduce/trial-of.js';
 import { withDataset } from '../results/core/open.js';
@@ -11,10 +11,10 @@ import { allRuns } from '../results/runs/run.js';
 import { RELEASE_NAMES, releaseOf } from '../vocabulary/databases.js';
 import { DEFAULT_RUNTIME, type RuntimeName } from '../vocabulary/runtimes.js';
 
-type ReduceRunOptions = Omit<ReduceOptions, 'onRun'> &
+type ReduceRunOptions = ReduceOptions &
   Pick<ClusterOptions, 'builds' | 'network'> & { view: 'attempts' | 'operations' };
 
-/** Repeats an invalid run in smaller and smaller variants, and writes the smallest scenario that is still invalid to `folder`. */
+/** Repeats a run with a consistency error in ever smaller variants. Writes the smallest scenario that still has the error to `folder`. */
 export async function reduceRun(
   data: string,
   runId: string,
@@ -25,10 +25,10 @@ export async function reduceRun(
   const runIds = runs.map(({ run_id }) => run_id);
   const run = runs[runIds.indexOf(runId)];
   if (!run) throw unknownName('run', runId, runIds);
-  // the dataset stores no verdict for the view `operations`, so there is nothing to warn about in that view
+  // the stored verdict judges every attempt, so it says nothing about `--view operations`, which counts a retried request once
   if (view === 'attempts' && run.consistency !== 'invalid')
     say(
-      `note: expected an invalid run, but ${runId} is ${run.consistency ?? 'not judged'}. Its repetitions may show no error`,
+      `note: expected a run with a consistency error, but ${runId} is ${run.consistency ?? 'not judged'}. Its repetitions may show no error`,
     );
   const release = releaseOf(run);
   if (release !== null && !RELEASE_NAMES.includes(release) && !(release in builds))
@@ -42,21 +42,17 @@ export async function reduceRun(
   await mkdir(folder, { recursive: true });
   const releases = release === null ? undefined : [release];
   const rerun = clusterRunner(folder, { runtime, network, builds, releases }, { view });
-  const onRun = (change: string, isInvalid: boolean) =>
+  const rerunAndSave: Runner = async (candidate, change) => {
+    const isInvalid = await rerun(candidate, change);
     say(`${change}: ${isInvalid ? 'still invalid' : 'no error found'}`);
-  const rerunAndSave: typeof rerun = async (candidate) => {
-    const isInvalid = await rerun(candidate);
     // save the smallest scenario so far, in case the user stops the command or a later run throws
     if (isInvalid) await writeScenario(folder, candidate);
     return isInvalid;
   };
-  const { smallest, runCount, isFinished } = await reduce(original, rerunAndSave, {
-    ...options,
-    onRun,
-  });
+  const { smallest, runCount, isFinished } = await reduce(original, rerunAndSave, options);
   if (!smallest)
     throw new UserError(
-      `none of ${runCount} repetitions of ${runId} was invalid: to try more often, raise --tries and --runs`,
+      `none of ${runCount} repetitions of ${runId} had a consistency error: to try more often, raise --tries and --runs`,
     );
   const path = relative(process.cwd(), await writeScenario(folder, smallest));
   const clusterFlags = [
@@ -68,6 +64,6 @@ export async function reduceRun(
   // --duration takes whole seconds. The scenario has the exact duration as `at_least_s`, so rounding down is safe
   const lengthFlags = `--duration ${Math.floor(smallest.durationS)} --trials ${options.tries}`;
   const command = `npm run collect -- ${path} ${clusterFlags} ${lengthFlags}`;
-  const description = `the smallest invalid scenario${isFinished ? '' : ' found so far'}, after ${runCount} runs`;
+  const description = `the smallest scenario with the error${isFinished ? '' : ' so far'}, after ${runCount} runs`;
   process.stdout.write(adaptCommands(`${path} is ${description}. To repeat the scenario:\n  ${command}\n`));
 }

@@ -9,15 +9,15 @@ test('each replacement of a file is noticed', async (context) => {
   await mkdir(join(root, 'figures/parts'), { recursive: true });
   const file = join(root, 'figures/parts/a.ts');
   await writeFile(file, '0');
-  let heard: (path: string) => void = () => {};
-  const end = watchSources(root, (path) => heard(path));
+  let heard = () => {};
+  const watchers = watchSources(root, () => heard());
   context.after(() => {
-    end();
+    for (const watcher of watchers) watcher.close();
     return rm(root, { recursive: true });
   });
   for (let round = 1; round <= 3; round++) {
     const told = new Promise<void>((done) => {
-      heard = (path) => path === join('figures/parts/a.ts') && done();
+      heard = done;
     });
     await writeFile(`${file}.new`, String(round));
     await rename(`${file}.new`, file);

@@ -1,5 +1,5 @@
-import { readdirSync, watch } from 'node:fs';
-import { basename, dirname, join, relative, resolve } from 'node:path';
+import { type FSWatcher, readdirSync, watch } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
 import { execa } from 'execa';
 import { isCheckout, packagePath } from '../common/paths.js';
 
@@ -26,7 +26,7 @@ export async function watchFigures(dataset: string, files: readonly string[]): P
     clearTimeout(timer);
     timer = setTimeout(draw, DEBOUNCE_MS);
   };
-  if (isCheckout) watchSources(packagePath('src'), (path) => path.endsWith('.ts') && drawSoon());
+  if (isCheckout) watchSources(packagePath('src'), drawSoon);
   for (const folder of new Set(files.map((file) => dirname(file))))
     watch(folder, (_, name) => /\.[cm]?[jt]s$/.test(name ?? '') && drawSoon());
   watch(dataset, drawSoon);
@@ -38,16 +38,9 @@ export async function watchFigures(dataset: string, files: readonly string[]): P
 }
 
 /** Watches each folder instead of each file: editors, `sed -i` and `git checkout` replace a file, which ends a watch on that file. */
-export function watchSources(root: string, onChange: (path: string) => void): () => void {
+export function watchSources(root: string, onChange: () => void): FSWatcher[] {
   const folders = readdirSync(root, { recursive: true, withFileTypes: true })
     .filter((one) => one.isDirectory())
     .map((one) => join(one.parentPath, one.name));
-  const watchers = [root, ...folders].map((folder) =>
-    watch(folder, (_, name) => {
-      if (name !== null) onChange(relative(root, join(folder, name)));
-    }),
-  );
-  return () => {
-    for (const one of watchers) one.close();
-  };
+  return [root, ...folders].map((folder) => watch(folder, (_, name) => name?.endsWith('.ts') && onChange()));
 }

@@ -16,7 +16,7 @@ export const MEASURES = {
 type Measure = keyof typeof MEASURES;
 export const ALL_MEASURES = Object.keys(MEASURES) as Measure[];
 
-/** The measures of the reads, or of the writes, of one run. */
+/** The measures of the reads, or of the writes, of one run. A and B are the two releases, builds or datasets that are compared. */
 export interface Point extends Pick<MeasuredValues, Measure | 'kind' | 'block'> {
   side: 'A' | 'B';
   censored?: MeasuredValues['censored'];
@@ -31,7 +31,7 @@ export interface JudgedRatio extends Ratio {
   a: number;
   b: number;
   verdict: Verdict;
-  /** Which of A and B have only a lower bound as their value, because a wait was cut short by the end of the fault or the run. */
+  /** The sides whose value is only a lower bound, because clients were still waiting when the fault or the run ended. */
   censored: readonly Point['side'][];
 }
 
@@ -48,7 +48,7 @@ export interface Judgement extends Pick<Point, 'condition' | 'kind'> {
  * - "the same": the 95 % interval lies within the margin.
  * - "worse" or "better": the interval reaches beyond the margin, and the ratio differs significantly from 1. Holm's correction keeps the
  *   chance of any false "worse" or "better" at or below 5 %, so a ratio can be "undecided" although its interval does not contain 1.
- * - "undecided": everything else. This includes waits that were cut short, if the full waits could change the verdict.
+ * - "undecided": everything else. This includes values that are only lower bounds, if the true values could change the verdict.
  * @param margin how far a ratio may be from 1, as a fraction such as 0.1
  */
 export function judge(points: readonly Point[], margin: number): Judgement[] {
@@ -111,12 +111,12 @@ function verdictOfRatio(
   return value > 1 === (MEASURES[measure].worseIf === 'more') ? 'worse' : 'better';
 }
 
-/** Combines the verdicts of all measures. The 99th percentile is too noisy to be "the same", so it counts only if worse or better. */
+/** Combines the verdicts of all measures. The 99th percentile is noisy, so the result can be "the same" even if it is "undecided". */
 function overallVerdict({ p99_ms, ...others }: Judgement['measures']): Verdict {
   const verdicts = Object.values(others).flatMap((one) => one?.verdict ?? []);
   // only A, or only B, has requests of this kind
   if (verdicts.length === 0) return 'undecided';
-  const all = [...verdicts, ...(p99_ms ? [p99_ms.verdict] : [])];
+  const all = [...verdicts, p99_ms?.verdict];
   const difference = (['worse', 'better'] as const).find((verdict) => all.includes(verdict));
   return difference ?? (verdicts.every((verdict) => verdict === 'the same') ? 'the same' : 'undecided');
 }

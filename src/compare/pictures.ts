@@ -13,25 +13,15 @@ export interface FigureData {
   losses: readonly LeaderLoss[];
 }
 
-/** Returns the figures that can show A and B side by side. They are made to compare releases, so A and B are passed off as releases. */
+/** Returns the figures that show the two sides of a comparison together. */
 export function comparisonFigures(sides: readonly FigureData[]): Figure[] {
-  const relabel = <T extends Estimates | LeaderLoss>(
-    { name, effects, losses }: FigureData,
-    all: readonly T[],
-  ) => {
-    // if A or B is a dataset with several releases, the label must also name the release
-    const hasOneRelease = new Set([...effects, ...losses].map((one) => releaseOf(one))).size === 1;
-    const labelOf = (one: T) => (hasOneRelease ? name : `${name} ${releaseOf(one)}`);
-    return all.map((one) => ({ ...one, database: null, debian_release: labelOf(one) }));
-  };
+  const releases = sides.map(asRelease);
   const dataByFigure: Record<string, unknown[] | FaultPlot> = {
-    // `recovery` is the former name of the figure `outage-anatomy`
-    recovery: sides.flatMap((side) => relabel(side, side.losses)),
+    // this is the figure `outage-anatomy`. Under its former name, `compare` still writes the files that users know, such as recovery.svg
+    recovery: releases.flatMap(({ losses }) => losses),
   };
   for (const role of ['leader', 'follower'] as const) {
-    const all = sides.flatMap((side) =>
-      hardestEffects(relabel(side, side.effects), relabel(side, side.losses), role, []),
-    );
+    const all = releases.flatMap(({ effects, losses }) => hardestEffects(effects, losses, role, []));
     const byFault = groupBy(all, ({ configuration: { fault, lifted } }) => `${fault} ${lifted}`);
     const rows = [...byFault.values()].flat();
     for (const measure of ['throughput', 'latency'] as const)
@@ -42,4 +32,15 @@ export function comparisonFigures(sides: readonly FigureData[]): Figure[] {
     const isEmpty = !data || ('rows' in data ? data.rows : data).length === 0;
     return isEmpty ? [] : [{ ...figure, query: async () => data }];
   });
+}
+
+/** Labels the data of a side as a release with the side's name, because the figures can only tell releases apart. */
+function asRelease({ name, effects, losses }: FigureData) {
+  // if the side is a dataset with several releases, the label must also name the release
+  const hasOneRelease = new Set([...effects, ...losses].map(releaseOf)).size === 1;
+  const relabel = <T extends Estimates | LeaderLoss>(one: T) => {
+    const label = hasOneRelease ? name : `${name} ${releaseOf(one)}`;
+    return { ...one, database: null, debian_release: label };
+  };
+  return { effects: effects.map(relabel), losses: losses.map(relabel) };
 }

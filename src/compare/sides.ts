@@ -29,9 +29,10 @@ export function ofDataset(name: string, allRuns: readonly MeasuredValues[]): Sid
   return { name, runs: allRuns.map((run) => ({ ...run, block: `${name}\n${run.block}` })) };
 }
 
-/** A combination of fault, load and settings that both sides have measured, with the runs of both. */
+/** A combination of fault, load and settings that both sides have measured: a configuration, whatever its campaign. */
 export interface CommonCondition {
   configuration: Configuration;
+  /** The runs of both sides, each marked with its side and condition. */
   points: readonly (Point & MeasuredValues)[];
 }
 

@@ -6,7 +6,7 @@ import { cellText } from '../findings/table.js';
 import { ALL_MEASURES, hasCommonBlock, type JudgedRatio, type Judgement, MEASURES } from './judge.js';
 import type { CommonCondition } from './sides.js';
 
-/** Returns a table with a row for the reads and a row for the writes under each condition. */
+/** Returns the table of ratios B / A. Each combination of fault, load and settings (a condition) has a row for reads and one for writes. */
 export function comparisonTable(conditions: readonly CommonCondition[], judgements: readonly Judgement[]) {
   const labels = conditionLabels(conditions);
   const measures = ALL_MEASURES.filter((name) => judgements.some((one) => one.measures[name]));
@@ -25,10 +25,7 @@ export function comparisonTable(conditions: readonly CommonCondition[], judgemen
 const CSV_COLUMNS = 'fault,kind,measure,ratio,low,high,verdict,a,b,cut_short,trials,method'.split(',');
 
 /** Returns every ratio as a line of CSV, with the means of A and B, so that each number in the table can be traced. */
-export function comparisonCsv(
-  conditions: readonly CommonCondition[],
-  judgements: readonly Judgement[],
-): string {
+export function comparisonCsv(conditions: readonly CommonCondition[], judgements: readonly Judgement[]) {
   const labels = conditionLabels(conditions);
   const unpaired = conditions.filter((one) => areUnpaired([one])).map(({ points }) => points[0]!.condition);
   const rows = judgements.flatMap(({ condition, kind, measures }) =>
@@ -52,16 +49,14 @@ function areUnpaired(conditions: readonly CommonCondition[]): boolean {
 
 /** Labels each condition with its fault, and with the load and settings in which it differs from the others. */
 function conditionLabels(conditions: readonly CommonCondition[]): Map<string, string> {
-  const labelOf = faultLabels(
-    conditions.map(({ configuration }) => configuration),
-    true,
-  );
+  const configurations = conditions.map(({ configuration }) => configuration);
+  const labelOf = faultLabels(configurations, true);
   return new Map(
     conditions.map(({ configuration, points }) => [points[0]!.condition, labelOf(configuration)]),
   );
 }
 
-/** Drops an interval that is too wide to be useful. Returns null if the waits of both A and B were cut short. */
+/** Drops an interval that is too wide to be useful. Returns null if both values are only lower bounds, as their ratio is unknown. */
 function withUsefulInterval(ratio: JudgedRatio | null): JudgedRatio | null {
   if (ratio?.censored.length === 2) return null;
   const isUseful = ratio?.low && ratio.high && ratio.high / ratio.low < 1000;
@@ -94,7 +89,7 @@ export function comparisonNotes(
   const markNote = isMarked ? `“${UNPAIRED_MARK}” is ${UNPAIRED_EXPLANATION}.\n` : '';
   return `${b} is worse than ${a} in ${count('worse')} of ${judgements.length} rows, better in ${count('better')}, the same in ${count('the same')}; ${count('undecided')} undecided.
 Ratios are ${b} / ${a}, with 95 % intervals if there are enough runs.
-"The same" means that the whole interval is within ${Number((100 * margin).toPrecision(12))} % of 1. The slowest 1 % are noisy, so they count only if they are worse or better.
+"The same" means that the whole interval is within ${Number((100 * margin).toPrecision(12))} % of 1. The slowest 1 % are noisy, so a row can be "the same" even if they are undecided.
 Served: the share of requests that succeeded within 1 s of when they were due. Without a schedule (closed loop): successful requests per second.
 First write: if the leader was lost, the time from the fault until writes succeed again.
 Service back: if the leader was lost, the time until 90 % of the requests succeed within 1 s again.
@@ -102,7 +97,10 @@ A request that never succeeded counts as if it had waited for the whole fault. I
 ${sensitivityNote(judgements)}${markNote}${unpairedNote}`;
 }
 
-/** Says which differences the runs would miss at least half of the time: those up to half the interval's width, on a log scale. */
+/**
+ * Says how large a difference must be for these runs to show it. A difference that is smaller than the distance from a ratio to the ends of
+ * its confidence interval is missed at least half of the time. For each measure, the note gives the median of that factor over all rows.
+ */
 function sensitivityNote(judgements: readonly Judgement[]): string {
   const limits = ALL_MEASURES.flatMap((name) => {
     const factors = judgements.flatMap(({ measures }) => {

@@ -46,10 +46,8 @@ export function withoutPictures(page: string): Promise<string> {
   return fillMarkers(page, async (name) => (name.startsWith(FIGURE_MARKER_PREFIX) ? '' : undefined));
 }
 
-export async function writePage(folder: string): Promise<string> {
-  const { path, before, after } = await pageFromData(folder);
+export async function writePage({ path, before, after }: PageUpdate): Promise<void> {
   if (before !== after) await writeFileWhole(path, after);
-  return path;
 }
 
 /** A page shows the figure NAME at the marker `<!-- figure-NAME -->`. */
@@ -62,15 +60,15 @@ const HINT = adaptCommands(
 /** Matches the user's notes in a page written by version 0.1.0. The rest of such a page was generated, so it can be dropped. */
 const NOTES_OF_VERSION_0_1 = /^<!-- Made from the data by [\s\S]*<!-- notes: .*-->([\s\S]*)<!-- \/notes -->/;
 
-/** Adds markers for all tables if a page has none: below the user's text, or above "Notes" in a new page or one of version 0.1.0. */
+/** Returns the page with markers for all tables. A page that already has any markers is left as it is. */
 function withMarkers(page: string): string {
   if (hasMarkers(page)) return page;
   const notes = NOTES_OF_VERSION_0_1.exec(page)?.[1];
   const tables = Object.keys(FINDINGS_TABLES).map(emptyMarkers);
-  const parts =
-    notes === undefined && page
-      ? [page.trim(), HINT, ...tables]
-      : [HINT, emptyMarkers('title'), ...tables, '## Notes', notes?.trim() ?? ''];
+  const isHandWritten = page !== '' && notes === undefined;
+  const parts = isHandWritten
+    ? [page.trim(), HINT, ...tables]
+    : [HINT, emptyMarkers('title'), ...tables, '## Notes', notes?.trim() ?? ''];
   return `${parts.join('\n\n').trim()}\n`;
 }
 

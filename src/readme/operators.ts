@@ -86,8 +86,9 @@ const SLOW_LEADER_ROWS = {
     `${runs.filter(({ replaced }) => replaced).length} of ${runs.length}`,
   '1 % of writes take longer than': (runs: LivingLeader[]) => {
     const p99s = runs.flatMap(({ slowest_write_s }) => slowest_write_s ?? []);
+    // a run has no 99th percentile if more than 1 % of its writes failed
     const failed = runs.length - p99s.length;
-    return failed > 0 ? `more than 1 % fail in ${failed} of ${runs.length}` : `${formatRange(p99s)} s`;
+    return failed > 0 ? `(over 1 % fail in ${failed} of ${runs.length} runs)` : `${formatRange(p99s)} s`;
   },
 };
 const RATE_ROWS = {
@@ -99,7 +100,7 @@ const RATE_ROWS = {
 const SCENARIO_ROWS = { 'cpu-starved': SLOW_LEADER_ROWS, 'slow-disk': SLOW_LEADER_ROWS, capacity: RATE_ROWS };
 
 /** Returns a table of what clients of each database notice while its leader is slow, or while there is no fault. */
-export async function livingLeaderTable(): Promise<string> {
+export async function slowLeaderTable(): Promise<string> {
   const all = await withDataset(packagePath('data/shipped/databases'), livingLeaders);
   return markdownTable(
     Object.entries(SCENARIO_ROWS).flatMap(([name, rows]) =>

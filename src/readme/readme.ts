@@ -1,32 +1,23 @@
 import { readFile } from 'node:fs/promises';
-import { writeFileWhole } from '../common/files.js';
 import { packagePath } from '../common/paths.js';
 import { FAULT_KINDS, FAULTS } from '../vocabulary/faults.js';
 import { displayName } from '../vocabulary/severity-units.js';
 import { type PageUpdate, pageFromData } from './dataset-page.js';
 import { fillMarkers, markdownTable } from './markdown.js';
-import { databasesTable, livingLeaderTable, waitsTable } from './operators.js';
+import { databasesTable, slowLeaderTable, waitsTable } from './operators.js';
 import { COMMITTED_DATASETS } from './shipped.js';
 
 export async function pagesFromData(): Promise<PageUpdate[]> {
   const pages = [
     await fillTables('collect/scenarios/README.md', { kinds: faultKindsTable }),
     await fillTables('data/OPERATORS.md', { waits: waitsTable }),
-    await fillTables('data/DATABASES.md', { waits: databasesTable, 'living-leader': livingLeaderTable }),
+    await fillTables('data/DATABASES.md', { waits: databasesTable, 'living-leader': slowLeaderTable }),
   ];
   for (const name of COMMITTED_DATASETS) pages.push(await pageFromData(packagePath('data', name)));
   return pages;
 }
 
-export async function updatePages(): Promise<void> {
-  for (const { path, before, after } of await pagesFromData())
-    if (before !== after) await writeFileWhole(path, after);
-}
-
-async function fillTables(
-  page: string,
-  tables: Readonly<Record<string, () => string | Promise<string>>>,
-): Promise<PageUpdate> {
+async function fillTables(page: string, tables: Record<string, () => string | Promise<string>>) {
   const path = packagePath(page);
   const before = await readFile(path, 'utf8');
   const after = await fillMarkers(before, async (name) => tables[name]?.());

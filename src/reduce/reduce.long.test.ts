@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { proxiedRuntime } from '../testing/node-proxy.js';
 import { runScenarios } from '../testing/play.js';
 import { type Candidate, reduce } from './reduce.js';
-import { hasInvalidRun, writeScenario } from './rerun.js';
+import { hasConsistencyError, writeScenario } from './rerun.js';
 import { candidateOf } from './trial-of.js';
 
 test('a smaller campaign shows the stale reads of a faulty node again', async (context) => {
@@ -21,7 +21,7 @@ test('a smaller campaign shows the stale reads of a faulty node again', async (c
     (await runScenarios(folder, proxiedRuntime(true), [trial]))[0]!;
   const first = candidateOf((await made({ scenario, durationS: 8 })).run);
   assert.equal(first.scenario.faults?.length, 1);
-  const run = async (trial: Candidate) => hasInvalidRun((await made(trial)).data);
+  const run = async (trial: Candidate) => hasConsistencyError((await made(trial)).data);
   const { smallest, runCount } = await reduce(first, run, { tries: 2, maxRuns: 8 });
   assert.ok(smallest, `nothing was wrong in ${runCount} runs`);
   assert.equal(smallest.scenario.faults, undefined, 'it is not the fault that does it');

@@ -17,60 +17,44 @@ export interface Candidate {
   readonly durationS: number;
 }
 
-/** Runs a candidate once, and returns whether the run was invalid, that is, whether clients saw a consistency error. */
-export type Runner = (candidate: Candidate) => Promise<boolean>;
+/** Runs a candidate once, and returns whether clients saw a consistency error. `change` says how the candidate was made smaller. */
+export type Runner = (candidate: Candidate, change: string) => Promise<boolean>;
 
 export interface ReduceOptions {
   /** The maximum number of runs per candidate. One run is not enough, because an error need not occur every time. */
   readonly tries: number;
   readonly maxRuns: number;
-  /** Called after each run. `change` says how the candidate was made smaller. */
-  readonly onRun?: (change: string, isInvalid: boolean) => void;
 }
 
-export interface Reduction {
-  /** The smallest candidate that had an invalid run, or null if not even the original had one. */
-  readonly smallest: Candidate | null;
-  readonly runCount: number;
-  /** False if `maxRuns` cut the search short. */
-  readonly isFinished: boolean;
-}
-
-/** Shrinks a scenario one change at a time. Keeps each change after which the error still occurs, until no change is left to try. */
-export async function reduce(
-  original: Candidate,
-  run: Runner,
-  { tries, maxRuns, onRun = () => {} }: ReduceOptions,
-): Promise<Reduction> {
+/**
+ * Shrinks a scenario one change at a time, and keeps each change after which the consistency error still occurs. In the result, `smallest`
+ * is null if not even the original showed the error, and `isFinished` is false if `maxRuns` cut the search short.
+ */
+export async function reduce(original: Candidate, run: Runner, { tries, maxRuns }: ReduceOptions) {
   let runCount = 0;
+  let isFinished = true;
   const reproducesError = async (candidate: Candidate, change: string) => {
-    for (let i = 0; i < tries && runCount < maxRuns; i++) {
+    const allowedTries = Math.min(tries, maxRuns - runCount);
+    for (let i = 0; i < allowedTries; i++) {
       runCount += 1;
-      const isInvalid = await run(candidate);
-      onRun(change, isInvalid);
-      if (isInvalid) return true;
+      if (await run(candidate, change)) return true;
     }
+    if (allowedTries < tries) isFinished = false;
     return false;
   };
-  if (!(await reproducesError(original, 'unchanged')))
-    return { smallest: null, runCount, isFinished: tries <= maxRuns };
+  if (!(await reproducesError(original, 'unchanged'))) return { smallest: null, runCount, isFinished };
   let smallest = original;
   for (let hasShrunk = true; hasShrunk; ) {
     hasShrunk = false;
     for (const [change, shrink] of Object.entries(REDUCTIONS)) {
       for (let next = shrink(smallest); next; next = shrink(smallest)) {
-        if (runCount >= maxRuns) return { smallest, runCount, isFinished: false };
-        const isCutShort = runCount + tries > maxRuns;
-        if (!(await reproducesError(next, change))) {
-          if (isCutShort) return { smallest, runCount, isFinished: false };
-          break;
-        }
+        if (!(await reproducesError(next, change))) break;
         smallest = next;
         hasShrunk = true;
       }
     }
   }
-  return { smallest, runCount, isFinished: true };
+  return { smallest, runCount, isFinished };
 }
 
 // both limits are arbitrary

@@ -25,12 +25,12 @@ export function clusterRunner(folder: string, cluster: ClusterOptions, options?:
         trials: 1,
         seed: 1,
         name: `reduce-${process.pid}`,
-        campaign: join(runFolder, 'campaign'),
-        dataset,
+        campaignFolder: join(runFolder, 'campaign'),
+        datasetFolder: dataset,
       });
-      // a failed run recorded no requests, so it cannot be invalid
+      // a run that failed has recorded no requests, so there is no consistency error to find
       if (!existsSync(join(dataset, TABLES.attempts.file))) return false;
-      return await hasInvalidRun(dataset, options);
+      return await hasConsistencyError(dataset, options);
     } finally {
       await rm(runFolder, { recursive: true, force: true });
     }
@@ -39,7 +39,7 @@ export function clusterRunner(folder: string, cluster: ClusterOptions, options?:
 
 type CheckOptions = Parameters<typeof checkDataset>[2];
 
-export async function hasInvalidRun(data: string, options?: CheckOptions): Promise<boolean> {
+export async function hasConsistencyError(data: string, options?: CheckOptions): Promise<boolean> {
   for await (const { verdict } of checkDataset(data, undefined, options))
     if (verdict === 'invalid') return true;
   return false;

@@ -6,7 +6,7 @@ import { setUp, setUpSwap } from '../setup/setup.js';
 import { DEFAULT_RUNTIME, RUNTIMES, type RuntimeName } from '../vocabulary/runtimes.js';
 
 /** How the campaign can run on this machine. */
-export interface Setup {
+interface Setup {
   runtime: RuntimeName;
   scenarios: string[];
   /** A message for the user about what differs from the default, and why. Empty if nothing does. */
@@ -28,20 +28,14 @@ export async function setUpRuntime(names: readonly string[], requested?: Runtime
       failures.push({ runtime, error });
     }
   }
-  const reasons = failures.map(
-    ({ runtime, error }) => `${runtime} (${RUNTIMES[runtime].about}): ${error.message}`,
-  );
+  const reasons = failures.map(({ runtime, error }) => `With ${RUNTIMES[runtime].label}: ${error.message}`);
   throw new UserError(`this machine cannot run a cluster.\n${reasons.join('\n\n')}`, {
     cause: failures[0]?.error,
   });
 }
 
 /** Keeps the scenarios that the runtime can run. `failure` says why the default runtime could not be used. */
-async function selectScenarios(
-  names: readonly string[],
-  runtime: RuntimeName,
-  failure?: UserError,
-): Promise<Setup> {
+async function selectScenarios(names: readonly string[], runtime: RuntimeName, failure?: UserError) {
   if (runtime === DEFAULT_RUNTIME) return { runtime, scenarios: [...names], notice: '' };
   const { scenarios, refused } = await runnableScenarios(names, runtime);
   const reason = failure
@@ -61,19 +55,16 @@ async function selectScenarios(
 const SWAP_MB = 512;
 
 /**
- * Calls `work`, with temporary swap if a scenario limits memory: without swap, the limit would kill the node. If swap cannot be set up,
- * leaves out those scenarios.
+ * Creates a swap file if a scenario limits memory, because without swap the limit would kill the node. If that fails, leaves out those
+ * scenarios, and returns a notice that says so. If `hasAddedSwap` is true, the caller must remove the file.
  */
-export async function withSwap<T>(setup: Setup, work: (setup: Setup) => Promise<T>): Promise<T> {
-  const scenarios = setup.scenarios.filter((name) => !name.includes('memory'));
-  if (scenarios.length === setup.scenarios.length) return work(setup);
-  let hasAddedSwap = false;
+export async function addSwapIfNeeded(scenarios: readonly string[]) {
+  const needsSwap = (name: string) => name.includes('memory');
   try {
-    hasAddedSwap = await setUpSwap(SWAP_MB);
+    return { scenarios, hasAddedSwap: scenarios.some(needsSwap) && (await setUpSwap(SWAP_MB)) };
   } catch (error) {
     if (!(error instanceof UserError) || error instanceof Interrupted) throw error;
-    const notice = `${setup.notice && `${setup.notice}\n`}NOTE: scenarios with a memory limit are left out, because there is no swap:\n${indent(error.message)}`;
-    return work({ ...setup, scenarios, notice });
+    const swapNotice = `NOTE: scenarios with a memory limit are left out, because there is no swap:\n${indent(error.message)}`;
+    return { scenarios: scenarios.filter((name) => !needsSwap(name)), swapNotice };
   }
-  return work(setup).finally(() => (hasAddedSwap ? setUpSwap(null) : undefined));
 }

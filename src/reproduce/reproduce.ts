@@ -1,6 +1,5 @@
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
-import { relative, resolve } from 'node:path';
 import { campaignPaths } from '../../collect/campaign.js';
 import { lockCampaign } from '../../collect/lock.js';
 import { SCENARIOS_2022, SCENARIOS_OPEN_LOOP, SCENARIOS_QUICK } from '../../collect/read-scenario.js';
@@ -9,8 +8,9 @@ import { say } from '../common/say.js';
 import { describeIngest } from '../ingest/report.js';
 import { measure } from '../measure.js';
 import { withDataset } from '../results/core/open.js';
+import { setUpSwap } from '../setup/setup.js';
 import { DEFAULT_RUNTIME, type RuntimeName } from '../vocabulary/runtimes.js';
-import { setUpRuntime, withSwap } from './place.js';
+import { addSwapIfNeeded, setUpRuntime } from './place.js';
 import { faultCostsTable, publishedTable, summarise } from './results.js';
 
 /** A run lasts `durationS`, or longer if its scenario has a larger `at_least_s`. */
@@ -23,8 +23,8 @@ export interface ReproduceOptions {
   /** Whether to replace the load of 2022 with reads and writes that are sent on a fixed schedule (open loop). */
   today?: boolean;
   fresh?: boolean;
-  runtime?: RuntimeName | undefined;
-  network?: string | undefined;
+  runtime?: RuntimeName;
+  network?: string;
 }
 
 /**
@@ -43,58 +43,52 @@ export async function reproduce(options: ReproduceOptions): Promise<void> {
     ...(options.today ? ['today'] : []),
     ...(setup.runtime === DEFAULT_RUNTIME ? [] : [setup.runtime]),
   ].join('-');
-  const campaign = resolve('data', `${name}-captures`);
-  const dataset = resolve('data', name);
-  const figuresFolder = resolve('figures', name);
+  const campaignFolder = `data/${name}-captures`;
+  const datasetFolder = `data/${name}`;
+  const figuresFolder = `figures/${name}`;
 
   printHeading('campaign');
   if (options.fresh) {
     const unlock = lockCampaign(name); // fails if another process is running this campaign
-    await rm(campaign, { recursive: true, force: true });
+    await rm(campaignFolder, { recursive: true, force: true });
     unlock();
   }
-  if (existsSync(campaignPaths(campaign).plan))
-    say(`using the runs in ${relativePath(campaign)}; to measure again, add --fresh`);
-  const { report, notice } = await withSwap(setup, async ({ runtime, scenarios, notice }) => ({
-    notice,
-    report: await measure({
-      durationS,
-      trials,
-      scenarios,
-      name,
-      runtime,
-      campaign,
-      dataset,
-      seed: 2022,
-      network: options.network,
-    }),
-  }));
+  if (existsSync(campaignPaths(campaignFolder).plan))
+    say(`using the runs in ${campaignFolder}; to measure again, add --fresh`);
+  const { scenarios, hasAddedSwap, swapNotice } = await addSwapIfNeeded(setup.scenarios);
+  const report = await measure({
+    durationS,
+    trials,
+    scenarios,
+    name,
+    runtime: setup.runtime,
+    campaignFolder,
+    datasetFolder,
+    seed: 2022,
+    network: options.network,
+  }).finally(() => hasAddedSwap && setUpSwap(null));
 
   printHeading('dataset');
-  say(describeIngest(report, relativePath(dataset)).trimEnd());
+  say(describeIngest(report, datasetFolder).trimEnd());
 
   printHeading('figures');
-  await runFigures([], { data: dataset, out: relativePath(figuresFolder), width: 'column', theme: 'light' });
+  await runFigures([], { data: datasetFolder, out: figuresFolder, width: 'column', theme: 'light' });
 
   printHeading(options.today ? 'what each fault costs' : 'results of 2022, and results measured here');
-  process.stdout.write(await withDataset(dataset, options.today ? faultCostsTable : publishedTable));
+  process.stdout.write(await withDataset(datasetFolder, options.today ? faultCostsTable : publishedTable));
   if (!options.today)
     say(
       '\nThe machines differ, so compare only the ratios. Each ratio is a value divided by the baseline from the same machine.',
     );
 
   printHeading('summary');
-  say(await withDataset(dataset, summarise));
-  if (notice) say(`\n${notice}`);
+  say(await withDataset(datasetFolder, summarise));
+  for (const notice of [setup.notice, swapNotice]) if (notice) say(`\n${notice}`);
   say(`
-The figures are in ${relativePath(figuresFolder)}; begin with ${options.today ? 'every-request' : 'baseline'}.png. To see all figures on one page: npm run report -- --data ${relativePath(dataset)}
+The figures are in ${figuresFolder}; begin with ${options.today ? 'every-request' : 'baseline'}.png. To see all figures on one page: npm run report -- --data ${datasetFolder}
 Next, choose other scenarios (npm run collect -- --list)${options.full ? '' : ', or measure long enough for a paper (npm run reproduce -- --full)'}.`);
 }
 
 function printHeading(title: string): void {
   say(`\n── ${title}`);
-}
-
-function relativePath(path: string): string {
-  return relative(process.cwd(), path) || '.';
 }

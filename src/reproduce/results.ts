@@ -1,6 +1,6 @@
 import { textTable } from '../common/table.js';
 import type { Dataset } from '../dataset/open.js';
-import { faultOnRole, medianWaitWords, number } from '../figures/parts/words.js';
+import { faultOnRole, number, outageWords } from '../figures/parts/words.js';
 import { publishedRows } from '../figures/published.js';
 import { cellText, filledColumns } from '../findings/table.js';
 import { FINDINGS_TABLES } from '../findings/tables.js';
@@ -13,45 +13,39 @@ import { comparePublished } from '../results/derived/published.js';
 /** Returns up to four sentences: the peak throughput, the worst fault on the leader and on a follower, and an outage. */
 export async function summarise(data: Dataset): Promise<string> {
   const reads = (await ratioEstimates(data)).filter(({ kind }) => kind === 'read');
-  const describeWorstFault = (role: string) =>
-    reads
+  const describeWorstFault = (role: string) => {
+    const [worst] = reads
       .filter(({ target_role }) => target_role === role)
       .flatMap((one) => (one.estimates.answered ? [{ ...one, ratio: one.estimates.answered.value }] : []))
-      .sort((a, b) => a.ratio - b.ratio)
-      .slice(0, 1)
-      .map(
-        (one) =>
-          `${faultOnRole(one)}: in ${number(one.to_s - one.from_s)} s, ${number(one.ratio)} times as many reads as without a fault.`,
-      );
-  const peaks = (await orEmpty(loadCurve(data).then(({ points }) => points)))
+      .sort((a, b) => a.ratio - b.ratio);
+    if (!worst) return undefined;
+    return `${faultOnRole(worst)}: in ${number(worst.to_s - worst.from_s)} s, ${number(worst.ratio)} times as many reads as without a fault.`;
+  };
+  const [peak] = (await orEmpty(loadCurve(data).then(({ points }) => points)))
     .filter(({ kind }) => kind === 'read')
-    .toSorted((a, b) => b.served.value - a.served.value)
-    .slice(0, 1);
-  const outages = (await orEmpty(leaderLosses(data)))
-    .filter(causesLeaderLoss)
-    .map(
-      (one) =>
-        `${faultOnRole(one)}: no answer for ${medianWaitWords(one.recovered.map(({ served }) => served))}.`,
-    );
-  return [
-    ...peaks.map(
-      ({ load, served }) =>
-        `Without a fault, throughput peaks at ${load} workers: ${number(served.value)} reads per second.`,
-    ),
-    ...describeWorstFault('leader'),
-    ...describeWorstFault('follower'),
-    ...outages.slice(0, 1),
-  ].join('\n');
+    .sort((a, b) => b.served.value - a.served.value);
+  const outage = (await orEmpty(leaderLosses(data))).find(causesLeaderLoss);
+  const sentences = [
+    peak &&
+      `Without a fault, throughput peaks at ${peak.load} workers: ${number(peak.served.value)} reads per second.`,
+    describeWorstFault('leader'),
+    describeWorstFault('follower'),
+    outage && `${faultOnRole(outage)}: no answer for ${outageWords(outage)}.`,
+  ];
+  return sentences.filter(Boolean).join('\n');
 }
 
 /** Puts the values published in 2022 beside those of a dataset. */
 export async function publishedTable(data: Dataset): Promise<string> {
-  const columns = [
-    ...(['figure', 'label', 'unit', 'published', 'measured', 'published_ratio', 'measured_ratio'] as const),
-    ...(['measured_ratio_low', 'measured_ratio_high', 'trials'] as const),
-  ];
+  const valueColumns = ['figure', 'label', 'unit', 'published', 'measured'] as const;
+  const ratioColumns = [
+    'published_ratio',
+    'measured_ratio',
+    'measured_ratio_low',
+    'measured_ratio_high',
+  ] as const;
   const comparisons = (await comparePublished(data)).filter(({ ours }) => ours);
-  return textTable(columns, publishedRows(comparisons), 2);
+  return textTable([...valueColumns, ...ratioColumns, 'trials'], publishedRows(comparisons), 2);
 }
 
 export async function faultCostsTable(data: Dataset): Promise<string> {

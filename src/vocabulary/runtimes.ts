@@ -1,22 +1,14 @@
 /** What the nodes run in. Each runtime has its file in `collect/runtimes/`. */
 interface RuntimeDescription {
-  readonly about: string;
   readonly label: string;
   /** The value for `npm run setup -- --for`. */
   readonly purpose: 'collect' | 'process' | 'hosts';
-  /** Whether the nodes run on other machines, which --hosts names. */
-  readonly isRemote?: boolean;
 }
 
 export const RUNTIMES = {
-  compose: { about: 'containers', label: 'containers (Docker Compose)', purpose: 'collect' },
-  hosts: {
-    about: 'containers on several hosts, which --hosts names',
-    label: 'containers on several hosts',
-    purpose: 'hosts',
-    isRemote: true,
-  },
-  process: { about: 'processes, without Docker', label: 'processes of one host', purpose: 'process' },
+  compose: { label: 'containers (Docker Compose)', purpose: 'collect' },
+  hosts: { label: 'containers on several hosts', purpose: 'hosts' },
+  process: { label: 'processes of one host', purpose: 'process' },
 } as const satisfies Record<string, RuntimeDescription>;
 
 export type RuntimeName = keyof typeof RUNTIMES;

@@ -13,12 +13,13 @@ export const bench: DefineCommand = (program) => {
     .command('bench')
     .description('benchmark one part of dqlite-reliability itself')
     .argument('<part>', `one of: ${PARTS.join(', ')}`)
-    .addHelpText('after', '\nExample:\n  npm run bench:ingest')
+    .addHelpText(
+      'after',
+      '\nEach part has an npm script, bench:<part>, that runs this command.\n\nExample:\n  npm run bench:ingest',
+    )
     .action(async (part: string) => {
       if (!PARTS.includes(part)) throw unknownName('benchmark', part, PARTS);
-      const { run } = (await import(packagePath(`dist/src/testing/bench-${part}.js`))) as {
-        run(folder: string): Promise<void>;
-      };
+      const { run } = await import(packagePath(`dist/src/testing/bench-${part}.js`));
       const folder = await mkdtemp(join(tmpdir(), `bench-${part}-`));
       await run(folder).finally(() => rm(folder, { recursive: true, force: true }));
     });

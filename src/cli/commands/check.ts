@@ -23,7 +23,7 @@ export const check: DefineCommand = (program) => {
     )
     .option(
       '--reduce',
-      'repeat the invalid run named by --run with fewer faults, fewer connections, less time and so on, to find the smallest scenario that is still invalid',
+      'find the smallest scenario that still gets the verdict “invalid”: repeat the run named by --run with fewer faults, fewer connections, less time and so on',
     )
     .option('--runs <n>', 'with --reduce: maximum number of runs in total', positiveInteger, 40)
     .option('--tries <n>', 'with --reduce: maximum number of runs for each scenario', positiveInteger, 3)

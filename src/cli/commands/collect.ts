@@ -59,12 +59,12 @@ export const collect: DefineCommand = (program) => {
     .option(...BUILD)
     .option(...NETWORK)
 
-    .optionsGroup('Changes to all scenarios:')
+    .optionsGroup('Changes to the scenarios:')
     .option('--hardest', 'use only the hardest severity of each fault')
     .option('--every-fault', 'add every kind of fault that works on this machine; implies --hardest')
     .option(
       '--workers <n>',
-      'number of workers in scenarios with a fault; a worker is a connection that sends one request at a time',
+      'number of workers in the scenarios with a fault; scenarios without a fault keep their own numbers. A worker is a connection that sends one request at a time',
       positiveInteger,
     )
     .option('--workloads <list>', 'workloads for each scenario, such as registers,lists', parseWorkloads)
@@ -80,7 +80,7 @@ export const collect: DefineCommand = (program) => {
     )
     .option(
       '--within <s>',
-      'seconds per run, overriding both --duration and the scenario’s minimum. In a shortened scenario, the faults come earlier. A run is still extended if its database needs more time to replace a lost leader',
+      'like --duration, but also shortens scenarios that have a longer minimum; their faults then come earlier. A run is still extended if its database needs more time to replace a lost leader',
       parseSeconds,
     )
 
@@ -93,7 +93,7 @@ export const collect: DefineCommand = (program) => {
     .option('--max-trials <n>', 'with --until: stop after this many trials; default: 20', positiveInteger)
     .option(
       '--after <dirs>',
-      'add trials to the earlier campaign in these folders or datasets; --name must match its name. The new trials are written to --out, and numbered after the earlier ones',
+      'write further trials of an earlier campaign to --out, numbered after the trials in these folders or datasets. --name must be the name of that campaign',
       commaList,
     )
     .option(
@@ -119,7 +119,7 @@ Releases:
   ${RELEASES.join(', ').padEnd(40)}the dqlite of that Debian release
   ${OTHER_DATABASES.join(', ').padEnd(40)}another database
   ${'the name of a --build'.padEnd(40)}your own dqlite
-With --runtime process, you can only measure your own builds and this machine's release, which is then the default instead of trixie.
+With --runtime process, you can measure only the dqlite that is installed on this machine (the default), and your own builds.
 
 In the default scenarios, the 2022 benchmark makes the load. These scenarios ignore --workloads and --rate, and refuse --client.
 
@@ -167,6 +167,7 @@ Examples:
     });
 };
 
+/** Converts the options to the fields of campaign.json: `reach` is the precision to reach, and `most` is the maximum number of trials. */
 function untilOption({ until, maxTrials }: { until?: number; maxTrials?: number }) {
   if (until !== undefined) return { reach: until, most: maxTrials ?? 20 };
   if (maxTrials === undefined) return undefined;

@@ -1,3 +1,4 @@
+import { basename, resolve } from 'node:path';
 import type { Command } from 'commander';
 import { counted } from '../../common/counted.js';
 import { say } from '../../common/say.js';
@@ -54,17 +55,18 @@ export const dataset: DefineCommand = (program) => {
   commandOnDataset('page', 'page data/reference')
     .description('update the generated tables in a dataset’s README.md, and keep your own text')
     .action(async (dir: string) => {
-      const { writePage } = await import('../../readme/dataset-page.js');
+      const { pageFromData, writePage } = await import('../../readme/dataset-page.js');
       const { printChangesWarning } = await import('../../sharing/verify/changed.js');
       await printChangesWarning(dir);
-      process.stdout.write(`${await writePage(dir)}\n`);
+      const page = await pageFromData(dir);
+      await writePage(page);
+      console.log(page.path);
     });
 
   commandOnDataset('pack', 'pack data/reference reference.tar')
     .description('pack a dataset into one file, to send or publish')
     .argument('[file]', '.tar or .tar.gz file to write; default: <name of the dataset’s folder>.tar')
     .action(async (dir: string, file?: string) => {
-      const { basename, resolve } = await import('node:path');
       const { pack } = await import('../../sharing/pack.js');
       const { pageFromData, withoutPictures } = await import('../../readme/dataset-page.js');
       const target = file ?? `${basename(resolve(dir))}.tar`;
@@ -107,7 +109,7 @@ export const dataset: DefineCommand = (program) => {
       const runs = await incomparableRuns(out);
       if (runs.length > 0)
         process.stderr.write(
-          `note: ${counted(runs.length, 'run')} cannot be compared with runs of other datasets, because their individual requests were left out (the first such run is ${runs[0]}). To compare all runs, first merge the complete datasets, and then make the subset.\n`,
+          `note: ${counted(runs.length, 'run')} cannot be compared with runs of other datasets, because “dataset subset” left out their individual requests (the first such run is ${runs[0]}). To compare all runs, merge the complete datasets, and then make a subset of the result.\n`,
         );
     });
 

@@ -11,12 +11,12 @@ export const figures: DefineCommand = (program) => {
     .option('--data <dir>', `folder of the dataset; ${DEFAULT_DATA_HELP}`)
     .option(
       '--out <dir>',
-      'output folder; default: figures/<name of the dataset’s folder>, except that data/reference is drawn to figures/',
+      'output folder; default: figures/NAME for a dataset in a folder NAME. The figures of data/reference go directly into figures/',
     )
     .option('--only <names>', 'draw only these figures (comma-separated names from --list)', commaList)
     .option(
       '--run <ids>',
-      'draw the figures “evidence”, “witness” and “every-request” for this run. “every-request” accepts several runs, separated by commas',
+      'the run to show in the figures of single runs: “evidence”, “witness” and “every-request”. Other figures are not drawn, unless --only names them. “every-request” accepts several runs, separated by commas',
     )
     .option(
       '--width <width>',

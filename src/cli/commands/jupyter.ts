@@ -9,32 +9,30 @@ export const jupyter: DefineCommand = (program) => {
     .option('--port <number>', 'port for Jupyter')
     .option('--no-browser', 'only print the address, to connect from VS Code or another machine')
     .addHelpText('after', '\nExample:\n  npm run jupyter -- --data data/reference')
-    .action(openJupyter);
+    .action(async (options: { data?: string; port?: string; browser: boolean }) => {
+      const { execa } = await import('execa');
+      const { installLocalKernel } = await import('../../notebook/kernel-spec.js');
+      const { ensureNotebooksFolder } = await import('../../notebook/run.js');
+      const { thisHost, which } = await import('../../setup/host.js');
+      const { setUp } = await import('../../setup/setup.js');
+      const dataset = await notebookDataset(options.data);
+      await setUp('jupyter');
+      const environment = await installLocalKernel();
+      const program = which(thisHost(), 'jupyter-lab') ? 'jupyter-lab' : 'jupyter-notebook';
+      const args = [
+        `--notebook-dir=${ensureNotebooksFolder()}`,
+        ...(options.browser ? [] : ['--no-browser']),
+        ...(options.port ? [`--port=${options.port}`] : []),
+        ...(process.getuid?.() === 0 ? ['--allow-root'] : []),
+      ];
+      process.stderr.write(
+        `the notebooks use ${dataset ?? 'their default datasets; choose another with --data'}. Ctrl-C stops Jupyter.\n`,
+      );
+      const { exitCode = 1 } = await execa(program, args, {
+        env: { ...environment, DATASET: dataset },
+        stdio: 'inherit',
+        reject: false,
+      });
+      process.exitCode = exitCode;
+    });
 };
-
-async function openJupyter(options: { data?: string; port?: string; browser: boolean }): Promise<void> {
-  const { execa } = await import('execa');
-  const { installLocalKernel } = await import('../../notebook/kernel-spec.js');
-  const { ensureNotebooksFolder } = await import('../../notebook/run.js');
-  const { thisHost, which } = await import('../../setup/host.js');
-  const { setUp } = await import('../../setup/setup.js');
-  const dataset = await notebookDataset(options.data);
-  await setUp('jupyter');
-  const environment = await installLocalKernel();
-  const program = which(thisHost(), 'jupyter-lab') ? 'jupyter-lab' : 'jupyter-notebook';
-  const args = [
-    `--notebook-dir=${ensureNotebooksFolder()}`,
-    ...(options.browser ? [] : ['--no-browser']),
-    ...(options.port ? [`--port=${options.port}`] : []),
-    ...(process.getuid?.() === 0 ? ['--allow-root'] : []),
-  ];
-  process.stderr.write(
-    `the notebooks use ${dataset ?? 'their default datasets; choose another with --data'}. Ctrl-C stops Jupyter.\n`,
-  );
-  const { exitCode = 1 } = await execa(program, args, {
-    env: { ...environment, ...(dataset === undefined ? {} : { DATASET: dataset }) },
-    stdio: 'inherit',
-    reject: false,
-  });
-  process.exitCode = exitCode;
-}

@@ -31,8 +31,8 @@ Examples:
         durationS: 10,
         seed: 1,
         // remove the trailing slash that tab completion adds
-        campaign: `${out.replace(/\/+$/, '')}-campaign`,
-        dataset: out,
+        campaignFolder: `${out.replace(/\/+$/, '')}-campaign`,
+        datasetFolder: out,
       });
       const rows = await withDataset(out, (data) => FINDINGS_TABLES['known-bugs'].rows(data));
       process.stdout.write(`${markdownTable(rows)}\n`);

@@ -6,7 +6,10 @@ export const notebooks: DefineCommand = (program) => {
   program
     .command('notebooks')
     .description('run notebooks from start to end, and fail if a cell fails')
-    .argument('[names...]', '.ipynb files, or numbers of the notebooks in notebooks/; default: all of those')
+    .argument(
+      '[names...]',
+      '.ipynb files, or prefixes such as 02 of files in notebooks/; default: every file in notebooks/',
+    )
     .option('--data <dir>', 'dataset to use; default: $DATASET if set, else each notebook’s own default')
     .option('--write', 'save the outputs in the notebooks')
     .option('--check', 'fail if new outputs differ from the saved outputs')
@@ -14,24 +17,18 @@ export const notebooks: DefineCommand = (program) => {
       'after',
       '\nExamples:\n  npm run notebooks -- --data data/reference 02 03\n  npm run notebooks -- mine.ipynb',
     )
-    .action(runNotebooks);
+    .action(async (names: string[], options: { data?: string; write?: boolean; check?: boolean }) => {
+      const { chooseNotebooks, runNotebook } = await import('../../notebook/run.js');
+      const dataset = await notebookDataset(options.data);
+      const failures: string[] = [];
+      for (const path of chooseNotebooks(names)) {
+        const { name, seconds, problem } = await runNotebook(path, { ...options, dataset });
+        process.stdout.write(`${name.padEnd(26)} ${problem ? 'FAILED' : 'ok'}  ${seconds.toFixed(1)} s\n`);
+        if (problem) failures.push(`${relative('.', path)}, ${problem}`);
+      }
+      if (failures.length > 0) throw new UserError(failures.join('\n\n'));
+    });
 };
-
-/** Runs notebooks one after another. If a cell fails, the remaining notebooks still run. */
-async function runNotebooks(
-  names: readonly string[],
-  options: { data?: string; write?: boolean; check?: boolean },
-): Promise<void> {
-  const { chooseNotebooks, runNotebook } = await import('../../notebook/run.js');
-  const dataset = await notebookDataset(options.data);
-  const failures: string[] = [];
-  for (const path of chooseNotebooks(names)) {
-    const { name, seconds, problem } = await runNotebook(path, { ...options, dataset });
-    process.stdout.write(`${name.padEnd(26)} ${problem ? 'FAILED' : 'ok'}  ${seconds.toFixed(1)} s\n`);
-    if (problem) failures.push(`${relative('.', path)}, ${problem}`);
-  }
-  if (failures.length > 0) throw new UserError(failures.join('\n\n'));
-}
 
 /** Returns the dataset that --data or $DATASET names. Without either, returns undefined, and each notebook uses its own default. */
 export async function notebookDataset(data: string | undefined): Promise<string | undefined> {

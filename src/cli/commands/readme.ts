@@ -6,7 +6,8 @@ export const readme: DefineCommand = (program) => {
     .description('update the generated tables in the project’s Markdown pages')
     .addHelpText('after', '\nExample:\n  npm run readme')
     .action(async () => {
-      const { updatePages } = await import('../../readme/readme.js');
-      await updatePages();
+      const { pagesFromData } = await import('../../readme/readme.js');
+      const { writePage } = await import('../../readme/dataset-page.js');
+      for (const page of await pagesFromData()) await writePage(page);
     });
 };

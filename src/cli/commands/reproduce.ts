@@ -1,5 +1,5 @@
 import type { ReproduceOptions } from '../../reproduce/reproduce.js';
-import { RUNTIME_NAMES, RUNTIMES } from '../../vocabulary/runtimes.js';
+import { RUNTIME_NAMES } from '../../vocabulary/runtimes.js';
 import { choice, type DefineCommand, NETWORK } from '../options.js';
 
 export const reproduce: DefineCommand = (program) => {
@@ -8,7 +8,7 @@ export const reproduce: DefineCommand = (program) => {
     .description('repeat the 2022 evaluation of dqlite on a real cluster (5 minutes by default)')
     .option(
       '--full',
-      'measure long enough for a paper: 3 trials of 60 s for each fault and load (about 90 minutes). The original 2022 benchmark makes the load, unless you add --today',
+      'measure long enough for a paper: 3 trials of 60 s for each fault and load (about 90 minutes)',
     )
     .option(
       '--today',
@@ -19,7 +19,7 @@ export const reproduce: DefineCommand = (program) => {
       choice(
         '--runtime <name>',
         'start nodes in containers (compose), or as processes without Docker (process); default: compose if possible, else process',
-        RUNTIME_NAMES.filter((name) => !('isRemote' in RUNTIMES[name])),
+        RUNTIME_NAMES.filter((name) => name !== 'hosts'),
       ),
     )
     .option(...NETWORK)
@@ -28,6 +28,7 @@ export const reproduce: DefineCommand = (program) => {
       `
 By default, the command makes 5 short trials for each fault and load. This project's client imitates the load of 2022: nearly all
 requests are reads, and each connection waits for an answer before it sends the next request (closed loop).
+With --full and without --today, the original 2022 benchmark makes the load instead of the client.
 
 Examples:
   npm run reproduce

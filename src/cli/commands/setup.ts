@@ -5,7 +5,11 @@ export const setup: DefineCommand = (program) => {
     .command('setup')
     .description('install what the other commands need, such as Docker')
     .option('--for <purpose>', 'what to prepare the machine for: one of the purposes below', 'collect')
-    .option('--release <names...>', 'Debian releases that the campaign will use', ['trixie'])
+    .option(
+      '--release <names...>',
+      'the Debian releases to prepare, such as sid; not databases, such as etcd',
+      ['trixie'],
+    )
     .option(
       '--swap <MB>',
       'instead of installing programs, create a swap file of this size if the machine has no swap. Without swap, a memory limit kills a node instead of slowing it down',
