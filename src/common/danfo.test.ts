@@ -183,6 +183,12 @@ test('the deviation in a window is exact for large numbers, too', () => {
   assert.equal(frame['rolling'](3).std().column('ms_std').values.at(-1), 1);
 });
 
+test('a large value does not disturb the windows after it', () => {
+  const windows = (first: number) => new DataFrame({ ms: [first, 1, 2, 3] })['rolling'](2);
+  assert.deepEqual(windows(1e9).var().column('ms_var').values.slice(2), [0.5, 0.5]);
+  assert.deepEqual(windows(1e17).sum().column('ms_sum').values.slice(2), [3, 5]);
+});
+
 test('an infinite value counts as missing in a window, and does not disturb the next ones', () => {
   const frame = new DataFrame({ ratio: [1, Number.POSITIVE_INFINITY, 2, 4] });
   assert.deepEqual(frame['rolling'](2).mean().column('ratio_mean').values.slice(-1), [3]);

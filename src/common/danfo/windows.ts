@@ -2,7 +2,7 @@ import { UserError, unknownName } from '../errors.js';
 import { toUnixMs } from '../instants.js';
 import { type Grouping, groupingOf } from './groups.js';
 import { percentileFraction, presentNumbers, quantileBy } from './statistics.js';
-import { isMissing, sortedPositions } from './values.js';
+import { isMissing } from './values.js';
 
 const UNIT_MS: Record<string, number> = { ms: 1, s: 1000, min: 60_000, h: 3_600_000, d: 86_400_000 };
 /** Spans are limited because each one takes memory, even if it has no rows. */
@@ -59,16 +59,26 @@ export function windowsOf(values: readonly unknown[] | undefined, width: Width, 
       `${width} is not a valid number of rows: for a span of time, name the column of times with the option "on"`,
     );
   const starts = values?.length ? windowStarts(axisOf(values, width)) : undefined;
-  const startOf = (row: number) => starts?.[row] ?? row + 1 - Number(width);
+  const minCount = starts ? 1 : Number(width);
   return {
-    keys: [values ?? Array.from({ length: rowCount }, (_, i) => i)],
+    keys: [values ?? new Array(rowCount).fill(0).map((_, i) => i)],
     rows: [],
     aggregate: (column, name, source) => {
       presentNumbers(column, source); // throws if a value is not numeric
-      // as in pandas, infinite values count as missing, because they could not be subtracted from the window's sum again
-      const isUsable = (value: unknown) => !isMissing(value) && Number.isFinite(Number(value));
-      const values = column.map((value) => (isUsable(value) ? Number(value) : Number.NaN));
-      return windowStatistics(values, name, startOf, starts ? 1 : Number(width));
+      const usable = new Float64Array(rowCount);
+      const usableBefore = new Int32Array(rowCount + 1);
+      let count = 0;
+      for (let row = 0; row < rowCount; row++) {
+        const value = Number(column[row] ?? Number.NaN);
+        if (Number.isFinite(value)) usable[count++] = value; // as in pandas, infinite values count as missing
+        usableBefore[row + 1] = count;
+      }
+      const statistic = movingStatistic(usable.subarray(0, count), name);
+      return column.map((_, row) => {
+        const from = usableBefore[starts?.[row] ?? Math.max(0, row + 1 - Number(width))]!;
+        const to = usableBefore[row + 1]!;
+        return to - from < minCount ? Number.NaN : statistic(from, to);
+      });
     },
   };
 }
@@ -91,69 +101,75 @@ function windowStarts({ coordinates, width }: Axis): number[] {
 
 const QUANTILES: Readonly<Record<string, number>> = { min: 0, median: 0.5, max: 1 };
 
-/** Computes a statistic of each window with at least `minCount` values. Each value is added and removed once, whatever the width. */
-function windowStatistics(
-  values: readonly number[],
-  name: string,
-  startOf: (row: number) => number,
-  minCount: number,
-): number[] {
-  let start = 0;
-  let count = 0;
-  let sum = 0;
-  let squares = 0;
-  // `squares` sums (value - origin)² rather than value², because the squares of large values would lose digits
-  const origin = values.find((value) => !Number.isNaN(value)) ?? 0;
-  const variance = () =>
-    count > 1 ? Math.max(0, squares - (sum - count * origin) ** 2 / count) / (count - 1) : Number.NaN;
-  const formulas: Readonly<Record<string, () => number>> = {
-    count: () => count,
-    sum: () => sum,
-    mean: () => sum / count,
-    var: variance,
-    std: () => Math.sqrt(variance()),
-  };
+/** Computes a statistic of the values from position `from` up to, but not including, `to`. Neither may decrease from call to call. */
+type MovingStatistic = (from: number, to: number) => number;
+
+function movingStatistic(values: Float64Array, name: string): MovingStatistic {
   const fraction = QUANTILES[name] ?? percentileFraction(name);
-  const sorted = fraction === undefined ? undefined : sortedWindow(values);
-  const compute = sorted ? () => quantileBy(sorted.valueAt, count, fraction!) : formulas[name];
-  if (!compute)
-    throw unknownName('statistic of a window', name, [...Object.keys({ ...formulas, ...QUANTILES }), 'p99']);
-  const update = (row: number, sign: 1 | -1) => {
-    const value = values[row]!;
-    if (Number.isNaN(value)) return;
-    count += sign;
-    // an empty window resets the sums, so that rounding errors do not carry over
-    sum = count === 0 ? 0 : sum + sign * value;
-    squares = count === 0 ? 0 : squares + sign * (value - origin) ** 2;
-    sorted?.update(row, sign);
+  if (fraction !== undefined) return movingQuantile(values, fraction);
+  const sum = movingSum(values, (value) => value);
+  // the variance is computed from distances to a value in the window, because the squares of large values would lose digits
+  const distances = movingSum(values, (value, origin) => value - origin);
+  const squares = movingSum(values, (value, origin) => (value - origin) ** 2);
+  const variance: MovingStatistic = (from, to) =>
+    Math.max(0, squares(from, to) - distances(from, to) ** 2 / (to - from)) / (to - from - 1);
+  const formulas: Readonly<Record<string, MovingStatistic>> = {
+    count: (from, to) => to - from,
+    sum,
+    mean: (from, to) => sum(from, to) / (to - from),
+    var: variance,
+    std: (from, to) => Math.sqrt(variance(from, to)),
   };
-  return values.map((_, row) => {
-    update(row, 1);
-    for (const from = startOf(row); start < from; start++) update(start, -1);
-    return count < minCount ? Number.NaN : compute();
-  });
+  if (formulas[name]) return formulas[name];
+  throw unknownName('statistic of a window', name, [...Object.keys({ ...formulas, ...QUANTILES }), 'p99']);
 }
 
-/** Keeps the values of a window in a Fenwick tree, which finds the n-th smallest value in logarithmic time. */
-function sortedWindow(values: readonly number[]) {
-  const order = sortedPositions(values);
+/**
+ * Sums a term for each value. It never subtracts a value that leaves the window, because 1e17 + 1 - 1e17 gives 0. Instead, it sums
+ * outwards in both directions from `origin`, a position in the window, and starts again once the window has moved past that position.
+ */
+function movingSum(
+  values: Float64Array,
+  term: (value: number, originValue: number) => number,
+): MovingStatistic {
+  const leftSums = new Float64Array(values.length);
+  let [origin, end, rightSum] = [-1, 0, 0];
+  return (from, to) => {
+    if (from > origin) {
+      origin = to - 1;
+      for (let i = origin - 1; i >= from; i--)
+        leftSums[i] = leftSums[i + 1]! + term(values[i]!, values[origin]!);
+      end = origin;
+      rightSum = 0;
+    }
+    while (end < to) rightSum += term(values[end++]!, values[origin]!);
+    return leftSums[from]! + rightSum;
+  };
+}
+
+/** Counts the values of the window by rank in a Fenwick tree, which finds the n-th smallest value in logarithmic time. */
+function movingQuantile(values: Float64Array, fraction: number): MovingStatistic {
+  const order = [...values.keys()].sort((a, b) => values[a]! - values[b]!);
   const ranks = new Int32Array(values.length);
-  for (const [rank, row] of order.entries()) ranks[row] = rank;
+  for (const [rank, position] of order.entries()) ranks[position] = rank;
   const size = 2 ** Math.ceil(Math.log2(values.length + 1));
   const counts = new Int32Array(size + 1);
-  return {
-    update(row: number, sign: 1 | -1) {
-      for (let i = ranks[row]! + 1; i <= size; i += i & -i) counts[i]! += sign;
-    },
-    valueAt(nth: number) {
-      let [rank, remaining] = [0, nth];
-      for (let step = size; step >= 1; step /= 2) {
-        const next = rank + step;
-        if (next > size || counts[next]! > remaining) continue;
-        rank = next;
-        remaining -= counts[next]!;
-      }
-      return values[order[rank]!]!;
-    },
+  const update = (position: number, sign: 1 | -1) => {
+    for (let i = ranks[position]! + 1; i <= size; i += i & -i) counts[i]! += sign;
+  };
+  const nthSmallest = (nth: number) => {
+    let [rank, remaining] = [0, nth];
+    for (let step = size / 2; step >= 1; step /= 2) {
+      if (counts[rank + step]! > remaining) continue;
+      rank += step;
+      remaining -= counts[rank]!;
+    }
+    return values[order[rank]!]!;
+  };
+  let [start, end] = [0, 0];
+  return (from, to) => {
+    while (end < to) update(end++, 1);
+    while (start < from) update(start++, -1);
+    return quantileBy(nthSmallest, to - from, fraction);
   };
 }
