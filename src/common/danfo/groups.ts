@@ -64,11 +64,11 @@ export function groupOperation(name: string): (typeof statistics)[string] {
   throw unknownName('group operation', name, [...Object.keys(operations), 'p99']);
 }
 
-/** Joins a group's keys by `-`, as danfojs does. If there are several, each `-` in a key is doubled, so (a-b, c) differs from (a, b-c). */
+/** Joins a group's keys by `-`, as danfojs does. Several keys are escaped, so that (a-b, c) and (a, b-c) get different names. */
 const groupName = (keys: readonly unknown[]) => {
   // Dates are written as JSON, because `String` would drop their milliseconds
   const names = keys.map((key) => String(dateToJson(key)));
-  return names.length === 1 ? names[0]! : names.map((name) => name.replaceAll('-', '--')).join('-');
+  return names.length === 1 ? names[0]! : names.map((name) => name.replace(/[-\\]/g, '\\$&')).join('-');
 };
 
 const groupNames = ({ keys, rows }: Grouping) =>
