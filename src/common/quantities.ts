@@ -1,7 +1,8 @@
 /** Returns a number of bytes with a decimal prefix: `1.5 MB`. */
 export function bytes(value: number): string {
-  const power = Math.min(3, Math.max(0, Math.floor(Math.log10(Math.max(value, 1)) / 3)));
-  return `${Number((value / 1000 ** power).toPrecision(3))} ${['B', 'kB', 'MB', 'GB'][power]}`;
+  const rounded = Number(value.toPrecision(3));
+  const power = Math.min(3, Math.floor(Math.log10(Math.max(rounded, 1)) / 3));
+  return `${rounded / 1000 ** power} ${['B', 'kB', 'MB', 'GB'][power]}`;
 }
 
 /** Returns a number as text, with three significant digits, and commas between thousands. */
