@@ -47,6 +47,14 @@ test('a PIVOT counts as one statement, and several statements are refused', asyn
     await assert.rejects(rows(several), /single SELECT|syntax error/);
 });
 
+test('EXPLAIN is accepted only before a SELECT, because EXPLAIN ANALYZE runs its statement', async (context) => {
+  const { rows } = await asking(context);
+  for (const explain of ['EXPLAIN', '-- why so slow?\nexplain analyze', 'EXPLAIN (ANALYZE, FORMAT json)']) {
+    assert.equal((await rows(`${explain} SELECT count(*) FROM ops`)).total, 1);
+    await assert.rejects(rows(`${explain} DELETE FROM ops`), /single SELECT/);
+  }
+});
+
 test('nanoseconds and timestamps are exact, in the table and in the CSV file', async (context) => {
   const { rows, csv } = await asking(context);
   const ns = 1_795_997_971_687_617_856n;

@@ -64,7 +64,12 @@ export async function openExplorerData(folder: string, maxOperations?: number): 
   };
 }
 
-async function requireSelect({ connection }: Duck, sql: string): Promise<void> {
+/** Matches `EXPLAIN` with its options, and any comment lines before it. */
+const EXPLAIN = /^(\s|--.*\n)*EXPLAIN\b\s*(ANALY[SZ]E\b|\((ANALY[SZ]E|FORMAT)[\w\s,]*\))?/i;
+
+async function requireSelect({ connection }: Duck, text: string): Promise<void> {
+  // EXPLAIN ANALYZE runs the statement that follows it, so that statement is the one to check
+  const sql = text.replace(EXPLAIN, '');
   const statements = await orUserError(connection.extractStatements(sql));
   // DuckDB counts a PIVOT as two statements. It is accepted because, unlike a real list of statements, it also parses as a subquery
   const asSubquery = `FROM (${sql.replace(/;\s*$/, '')}\n)`;
@@ -73,7 +78,7 @@ async function requireSelect({ connection }: Duck, sql: string): Promise<void> {
     const statement = await orUserError(statements.prepare(0));
     const { statementType } = statement;
     statement.destroySync();
-    if ([StatementType.SELECT, StatementType.EXPLAIN].includes(statementType)) return;
+    if (statementType === StatementType.SELECT) return;
   }
   throw new UserError('expected a single SELECT statement');
 }
