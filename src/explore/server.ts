@@ -51,7 +51,7 @@ async function respond(
   // another site could point its own host name at this machine (DNS rebinding), so only loopback names are accepted
   if (!LOOPBACK.test(host))
     return refuse(403, `expected the host name 127.0.0.1 or localhost, received ${host}`);
-  const { pathname, searchParams } = new URL(request.url ?? '/', `http://${host}`);
+  const { pathname, searchParams } = new URL(`http://localhost${request.url}`);
   if (request.method === 'GET') {
     if (pathname === '/') {
       if (!matchesSecret(searchParams.get('token'), token)) return refuse(403, BAD_TOKEN);
