@@ -1,5 +1,5 @@
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { execa } from 'execa';
 import { openExplorerData } from './database.js';
 import { serve } from './server.js';
 
@@ -18,12 +18,17 @@ export async function explore({ data, port, warning, open, signal }: ExploreOpti
     const server = await serve({ ...dataset, warning }, port);
     process.stdout.write(`${server.url}\n`);
     process.stderr.write('Ctrl-C ends the explorer.\n');
-    const browser = process.platform === 'darwin' ? 'open' : 'xdg-open';
-    // a failure to open the browser is ignored, because the URL is also printed
-    if (open) await execa(browser, [server.url], { reject: false, stdio: 'ignore', timeout: 10_000 });
+    if (open) openBrowser(server.url);
     if (!signal.aborted) await once(signal, 'abort');
     await server.close();
   } finally {
     dataset.close();
   }
+}
+
+/** Starts the browser detached, so that it outlives the explorer. A failure is ignored, because the URL is also printed. */
+function openBrowser(url: string): void {
+  const program = process.platform === 'darwin' ? 'open' : 'xdg-open';
+  const child = spawn(program, [url], { detached: true, stdio: 'ignore' });
+  child.on('error', () => {}).unref();
 }
