@@ -34,7 +34,7 @@ function tsType(name: string, type: string): string {
   if (/^(U?(TINY|SMALL)?INT(EGER)?|FLOAT|DOUBLE|DECIMAL\(.*\))$/.test(type)) return 'number';
   if (/^(VARCHAR|ENUM\(.*\))$/.test(type)) return 'string';
   if (type === 'BOOLEAN') return 'boolean';
-  return /^(DATE|TIMESTAMP.*)$/.test(type) ? 'Date' : 'any';
+  return /^(DATE|TIMESTAMP[\w ]*)$/.test(type) ? 'Date' : 'any';
 }
 
 /** Returns the declarations after a failed cell: those in `before` for the variables in `unassigned`, and those in `after` for the rest. */
