@@ -24,11 +24,12 @@ async function execute(sources: readonly string[]): Promise<ExecutionResult> {
   const uncaught: unknown[] = [];
   const record = (output: Output) => outputs.at(-1)?.push(output);
   for (const name of ['stdout', 'stderr'] as const)
-    process[name].write = ((chunk: string | Uint8Array) => {
-      const text = typeof chunk === 'string' ? chunk : Buffer.from(chunk).toString();
-      record({ output_type: 'stream', name, text });
+    process[name].write = (chunk: string | Uint8Array, ...rest: unknown[]) => {
+      record({ output_type: 'stream', name, text: Buffer.from(chunk).toString() });
+      const callback = rest.at(-1);
+      if (typeof callback === 'function') process.nextTick(callback);
       return true;
-    }) as typeof process.stdout.write;
+    };
   process.on('unhandledRejection', (reason) => uncaught.push(reason));
   process.on('uncaughtException', (error) => uncaught.push(error));
   tslabJupyter.lastWriteDisplayData = ({ data, metadata }) =>

@@ -31,3 +31,12 @@ test('writes outputs only on request, and compares them with those in the file',
   assert.deepEqual(cells[0]!.outputs, [{ output_type: 'stream', name: 'stdout', text: ['one\n', 'two\n'] }]);
   assert.deepEqual(cells[1]!.outputs, [{ output_type: 'stream', name: 'stdout', text: ['42\n'] }]);
 });
+
+test('a cell can wait until its text is written', async () => {
+  const cell = `const isWritten = await new Promise((done) => {
+    process.stdout.write('x', () => done(true));
+    setTimeout(done, 1000, false);
+  });
+  if (!isWritten) throw new Error('the callback was not called');`;
+  assert.equal((await runNotebook(await writeTestNotebook(folder, [cell]), {})).problem, undefined);
+});
