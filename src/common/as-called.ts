@@ -4,7 +4,7 @@ import { isCheckout, packageRoot } from './paths.js';
 
 const NAME = 'dqlite-reliability';
 
-/** An installed package has no npm scripts, so there this rewrites `npm run X` in a text to `[npx --no-install] dqlite-reliability X`. */
+/** Rewrites `npm run X` in a text to `[npx --no-install] dqlite-reliability X` if the package is installed, and so has no npm scripts. */
 export function adaptCommands(text: string): string {
   if (isCheckout) return text;
   const modules = dirname(packageRoot);

@@ -1,4 +1,4 @@
-/** Formats rows as CSV with a header. Null becomes an empty field, and an empty string `""`. Numbers are not rounded. Lines end in LF. */
+/** Formats rows as CSV with a header and LF line ends. Null is written as an empty field, and an empty string is written as `""`. */
 export function csv(columns: readonly string[], rows: readonly object[]): string {
   const cells = rows.map((row) => columns.map((name) => (row as Record<string, unknown>)[name]));
   return [columns, ...cells].map((line) => `${csvLine(line)}\n`).join('');

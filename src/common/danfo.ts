@@ -32,13 +32,13 @@ export function frameFromColumns(
 /** Patches danfojs so that it works as documented, like pandas. */
 function patchDanfo(danfo: Danfo, papa: Papa): Danfo {
   const { DataFrame, Series, NDframe, Utils, Dt } = danfo;
-  // methods of DataFrame and Series return instances of their parent classes, so most patches go to the parents
+  // most patches go to the parent classes. Methods return instances of those, which would lack a patch on DataFrame or Series itself
   const frameParent = Object.getPrototypeOf(DataFrame.prototype);
   const seriesParent = Object.getPrototypeOf(Series.prototype);
   const groupsOf = patchGroups(danfo);
   patch(NDframe.prototype, storageMethods(danfo), { toJSON: DataFrame.prototype.toJSON });
   patch(frameParent, frameMethods(danfo, groupsOf));
-  patch(seriesParent, seriesMethods(danfo, { ...seriesParent }));
+  patch(seriesParent, seriesMethods(danfo));
   for (const parent of [frameParent, seriesParent]) patch(parent, sharedMethods, printMethods(parent));
   for (const { prototype } of [DataFrame, Series]) patch(prototype, sharedMethods);
   patch(Dt.prototype, timeMethods);

@@ -13,9 +13,8 @@ export async function writeFileWhole(path: string, content: string | Uint8Array)
   try {
     await writeFile(temporary, content);
     await rename(temporary, path);
-  } catch (error) {
+  } finally {
     await rm(temporary, { force: true });
-    throw error;
   }
 }
 

@@ -12,7 +12,7 @@ export async function interruptible<T>(work: (signal: AbortSignal) => Promise<T>
     process.exitCode = 128 + constants.signals[name];
     const hint =
       name === 'SIGHUP'
-        ? ', which comes when a terminal closes. nohup cannot prevent this in Node\nStart long commands in tmux, or with setsid'
+        ? ', which comes when a terminal closes. Node.js receives this signal even under nohup\nStart long commands in tmux, or with setsid'
         : '';
     controller.abort(new Interrupted(`stopped by ${name}${hint}`));
   };

@@ -11,7 +11,7 @@ export function parseJson<S extends z.ZodType>(text: string, source: string, sch
   return validateJson(content, source, schema);
 }
 
-/** Validates `content` against a schema. Errors name `source`, then the field's path after `parentPath`, such as `['run']`. */
+/** Validates `content` against a schema. An error names `source` and the field: `run.seed` if `parentPath` is `['run']`. */
 export function validateJson<S extends z.ZodType>(
   content: unknown,
   source: string,

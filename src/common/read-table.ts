@@ -57,7 +57,7 @@ export function normalizeText(input: string): string {
     .trim();
 }
 
-/** Picks the separator that splits the header into the most required columns. */
+/** Tries each separator on the header, and picks the one that finds the largest number of required columns. */
 function separatorOf(header: string, required: readonly string[]): string {
   const countRequired = (separator: string) =>
     namesIn(header, separator).filter((name) => required.includes(name)).length;

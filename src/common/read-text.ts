@@ -6,32 +6,28 @@ import { fileErrorMessage } from './refused-by-system.js';
 
 /** Reads a text file in UTF-8 or UTF-16, which may be gzipped. Removes the byte-order mark, and converts line ends to LF. */
 export function readText(path: string): string {
-  let bytes: Buffer;
   try {
-    bytes = readFileSync(path);
+    return decodeText(readFileSync(path), path);
   } catch (cause) {
+    if (cause instanceof UserError) throw cause;
     const { code, message } = cause as NodeJS.ErrnoException;
     const reason = code === 'EISDIR' ? 'it is a folder' : message;
-    // sets the system call to `read`, because for `open`, `fileErrorMessage` has to guess whether the file was read or written
+    // labels the error as that of a read. Otherwise `fileErrorMessage` could take the failed `open` for an attempt to write
     const explanation = fileErrorMessage(Object.assign(cause as Error, { syscall: 'read' }));
     throw new UserError(explanation ?? `cannot read ${path}: ${reason}`, { cause });
   }
-  return decodeText(bytes, path);
 }
 
 export function decodeText(bytes: Buffer, source: string): string {
-  if (startsWith(bytes, 0x1f, 0x8b)) return decodeText(gunzip(bytes, source), source);
-  if (startsWith(bytes, 0x50, 0x4b, 3, 4) || startsWith(bytes, 0xd0, 0xcf, 0x11, 0xe0))
+  const signature = bytes.toString('hex', 0, 4);
+  if (signature.startsWith('1f8b')) return decodeText(gunzip(bytes, source), source);
+  if (signature === '504b0304' || signature === 'd0cf11e0')
     throw new UserError(
       `${source} is a workbook or an archive, not text. Save the sheet of a workbook as “CSV UTF-8”`,
     );
-  const utf16 = startsWith(bytes, 0xff, 0xfe) ? 'utf-16le' : startsWith(bytes, 0xfe, 0xff) && 'utf-16be';
+  const utf16 = signature.startsWith('fffe') ? 'utf-16le' : signature.startsWith('feff') && 'utf-16be';
   if (!utf16 && !isUtf8(bytes)) throw notUtf8Error(bytes, source);
   return new TextDecoder(utf16 || 'utf-8').decode(bytes).replace(/\r\n?/g, '\n');
-}
-
-function startsWith(bytes: Buffer, ...signature: number[]): boolean {
-  return signature.every((byte, i) => bytes[i] === byte);
 }
 
 function gunzip(bytes: Buffer, source: string): Buffer {

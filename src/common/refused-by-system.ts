@@ -48,9 +48,7 @@ export function fileErrorMessage(error: unknown): string | undefined {
   return `cannot write to ${existsSync(target) && !dest ? target : dirname(target)}: ${reason}`;
 }
 
-interface FileError extends NodeJS.ErrnoException {
-  dest?: string;
-}
+type FileError = NodeJS.ErrnoException & { dest?: string };
 
 function parseDuckdbError(message: string): FileError | undefined {
   const [, path, systemMessage = ''] = /^IO Error: .*"(.+)": (.+)/.exec(message) ?? [];
@@ -62,25 +60,21 @@ function parseDuckdbError(message: string): FileError | undefined {
 function isOpenedToWrite(code: string, path: string): boolean {
   if (TEMPORARY_OR_LOCK.test(path) || code === 'EROFS' || NO_SPACE_CODES.includes(code)) return true;
   if (code === 'ENOENT') return !existsSync(dirname(path));
-  return isAllowed(dirname(path), constants.X_OK) && (!existsSync(path) || isAllowed(path, constants.R_OK));
-}
-
-function isAllowed(path: string, mode: number): boolean {
-  try {
-    accessSync(path, mode);
-    return true;
-  } catch {
-    return false;
-  }
+  if (accessError(dirname(path), constants.X_OK)) return false;
+  return !existsSync(path) || !accessError(path, constants.R_OK);
 }
 
 /** Returns the nearest existing ancestor of a path if its file system is read-only. In that case, Node itself only reports ENOENT. */
 function readOnlyAncestor(path: string): string | undefined {
   if (!existsSync(path)) return path === dirname(path) ? undefined : readOnlyAncestor(dirname(path));
+  return accessError(path, constants.W_OK)?.code === 'EROFS' ? path : undefined;
+}
+
+function accessError(path: string, mode: number): FileError | undefined {
   try {
-    accessSync(path, constants.W_OK);
+    accessSync(path, mode);
     return undefined;
   } catch (error) {
-    return (error as NodeJS.ErrnoException).code === 'EROFS' ? path : undefined;
+    return error as FileError;
   }
 }

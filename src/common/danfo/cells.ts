@@ -5,7 +5,7 @@ import { type Danfo, dtypeOf, normalizeColumn } from './values.js';
 export type FrameOrSeries = DataFrame | Series;
 export type Label = string | number;
 
-/** Returns the values of a column. They may be computed only at the first call, because most columns of a wide frame are never used. */
+/** Returns the values of a column. Computing them can wait until the first call, because most columns of a wide frame are never used. */
 export type LazyColumn = () => readonly unknown[];
 
 /** The content of a DataFrame or Series. Its arrays are never changed, so several frames can share them. */
@@ -27,15 +27,11 @@ export interface ContentInit extends Omit<Content, 'cells' | 'rowCount' | 'colum
   readonly dtypes?: readonly (string | undefined)[] | undefined;
 }
 
-/** Returns a column that calls `compute` at its first use, and caches the values. */
-export function lazyColumn(compute: LazyColumn): LazyColumn {
-  let values: readonly unknown[] | undefined;
-  let pending: LazyColumn | undefined = compute;
+/** Returns a column that is computed at its first use. The values then replace the function, which frees all that it refers to. */
+export function lazyColumn(source: LazyColumn | readonly unknown[]): LazyColumn {
   return () => {
-    values ??= pending!();
-    // drops the function, so that everything it refers to can be garbage collected
-    pending = undefined;
-    return values;
+    if (typeof source === 'function') source = source();
+    return source;
   };
 }
 
@@ -80,7 +76,7 @@ export function returnOrUpdate<T extends FrameOrSeries>(target: FrameOrSeries, r
   return undefined;
 }
 
-/** Returns methods that make frames store values by column, and by row only on demand. Unpatched, danfojs always stores both. */
+/** Returns methods that store a frame's values by column, and build its rows only when asked. Unpatched, danfojs always stores both. */
 export function storageMethods({ NDframe }: Danfo): ThisType<Internals> & object {
   const { $setIndex, $setValues } = NDframe.prototype as unknown as Originals;
   return {
@@ -124,11 +120,8 @@ export function storageMethods({ NDframe }: Danfo): ThisType<Internals> & object
         throw new UserError(`expected ${cells.length} column names, received ${columns.length}`);
       if (!this.$isSeries && new Set(columns).size < columns.length)
         throw new UserError(`two columns have the same name: ${columns.join(', ')}`);
-      const [first = []] = cells;
-      this[CONTENT] = {
-        cells: cells.map((column) => (typeof column === 'function' ? column : () => column)),
-        rowCount: rowCount ?? (typeof first === 'function' ? first() : first).length,
-      };
+      const lazyCells = cells.map((column) => (typeof column === 'function' ? column : () => column));
+      this[CONTENT] = { cells: lazyCells, rowCount: rowCount ?? lazyCells[0]?.().length ?? 0 };
       this.$columns = columns;
       this[ROWS] = undefined;
       this[DTYPES] = dtypes;
@@ -160,23 +153,21 @@ export function storageMethods({ NDframe }: Danfo): ThisType<Internals> & object
     loadObjectIntoNdframe({ data, columns, ...init }: ContentInit & { data: object }) {
       const wrapper = data as { [INIT]?: ContentInit };
       if (wrapper[INIT]) return this.$setContent(wrapper[INIT]);
-      const load = (names: readonly string[], cells: unknown[][]) => {
-        this.$setContent({ ...init, columns: columns ?? names, cells });
-        this.$setIndex(init.index);
-      };
-      if (!Array.isArray(data)) {
-        const cells = Object.values(data).map(normalizeColumn);
-        const lengths = cells.map((values) => values.length);
-        if (new Set(lengths).size > 1) throw new UserError(`columns of different lengths: ${lengths}`);
-        return load(Object.keys(data), cells);
-      }
-      // unlike the original method, this looks up values by name, because the rows may list their keys in different orders
-      const keys = new Set<string>();
-      for (const row of data) for (const name of Object.keys(row)) keys.add(name);
-      const cells = [...keys].map((name) => normalizeColumn(data.map((row) => row[name])));
-      load([...keys], cells);
+      const byName = Array.isArray(data) ? objectsToColumns(data) : Object.entries(data);
+      const cells = byName.map(([, values]) => normalizeColumn(values));
+      const lengths = cells.map((values) => values.length);
+      if (new Set(lengths).size > 1) throw new UserError(`columns of different lengths: ${lengths}`);
+      this.$setContent({ ...init, columns: columns ?? byName.map(([name]) => name), cells });
+      this.$setIndex(init.index);
     },
   };
+}
+
+/** Looks up values by name, which danfojs does not, because the rows may list their keys in different orders. */
+function objectsToColumns(rows: readonly Record<string, unknown>[]): [string, unknown[]][] {
+  const names = new Set<string>();
+  for (const row of rows) for (const name of Object.keys(row)) names.add(name);
+  return [...names].map((name) => [name, rows.map((row) => row[name])]);
 }
 
 function rowsToColumns(rows: readonly unknown[]): unknown[][] {

@@ -1,7 +1,7 @@
 import type { DataFrame, Series } from 'danfojs-node';
 import { UserError, unknownName } from '../errors.js';
 import { dateToJson } from '../instants.js';
-import { type Content, type ContentInit, contentOf, fromContent, returnOrUpdate } from './cells.js';
+import { type ContentInit, contentOf, fromContent, returnOrUpdate } from './cells.js';
 import { type GroupsOf, groupingBy } from './groups.js';
 import { type JoinType, joinFrames } from './joined.js';
 import { positionsOf, positionsOfLabels, type Selector, selectColumns, selectRows } from './places.js';
@@ -28,7 +28,7 @@ export function frameMethods(
     return [name, method];
   });
 
-  const columnIndex = ({ columns }: Content, name: string) => {
+  const columnIndex = ({ columns }: DataFrame, name: string) => {
     if (!columns.includes(name)) throw unknownName('column', name, columns);
     return columns.indexOf(name);
   };
@@ -40,8 +40,8 @@ export function frameMethods(
     const content = contentOf(frame);
     const cells = [...content.cells];
     for (const [i, name] of names.entries()) {
-      const values = normalizeColumn(transform(cells[columnIndex(content, name)]!(), i));
-      cells[columnIndex(content, name)] = () => values;
+      const values = normalizeColumn(transform(cells[columnIndex(frame, name)]!(), i));
+      cells[columnIndex(frame, name)] = () => values;
     }
     return frameOf({ ...content, cells });
   };
@@ -156,13 +156,11 @@ export function frameMethods(
       data: Series | unknown[],
       { inplace = false, atIndex }: InPlace & { atIndex?: number | string } = {},
     ) {
-      const content = contentOf(this);
-      const { columns, cells, index } = content;
+      const { columns, cells, index } = contentOf(this);
       const values = normalizeColumn(Array.isArray(data) ? data : (data.values as unknown[]));
       if (columns.length > 0 && values.length !== this.shape[0])
         throw new UserError(`addColumn: expected ${this.shape[0]} values, received ${values.length}`);
-      const position =
-        typeof atIndex === 'string' ? columnIndex(content, atIndex) : (atIndex ?? columns.length);
+      const position = typeof atIndex === 'string' ? columnIndex(this, atIndex) : (atIndex ?? columns.length);
       const column = () => values;
       if (columns.includes(name)) return returnOrUpdate(this, mapColumns(this, [name], column), inplace);
       const names = columns.toSpliced(position, 0, name);
@@ -175,7 +173,7 @@ export function frameMethods(
 
     $getColumnData(name: string, asSeries = true) {
       const content = contentOf(this);
-      const column = content.cells[columnIndex(content, name)]!;
+      const column = content.cells[columnIndex(this, name)]!;
       return asSeries ? fromContent(Series, { ...content, columns: [name], cells: [column] }) : column();
     },
     // makes each column a property of the frame, unless its name would hide a getter that danfojs needs, such as `index` or `values`

@@ -14,11 +14,11 @@ const operations: typeof statistics = {
 
 type Cells = readonly (readonly unknown[])[];
 
-/** How rows are divided into groups: by equal values (`groupby`), by spans (`resample`), or by moving windows (`rolling`). */
+/** How rows are grouped: by equal values (`groupby`), by intervals of time or numbers (`resample`), or by moving windows (`rolling`). */
 export interface Grouping {
   /** One array per key column, with a value for each group. */
   readonly keys: Cells;
-  /** The positions of the rows in each group. Empty for moving windows, whose rows only `aggregate` knows. */
+  /** The positions of the rows in each group. It is empty for moving windows, which overlap and would take too much memory. */
   readonly rows: readonly (readonly number[])[];
   /** Computes the statistic `name` of a column for each group. `source` names the column in errors. */
   readonly aggregate: (values: readonly unknown[], name: string, source: string) => unknown[];
@@ -38,7 +38,7 @@ export interface Groups {
 /** Groups the rows of a frame. Without `grouping`, rows with the same values in the columns `by` form a group. */
 export type GroupsOf = (frame: DataFrame, by: readonly string[], grouping?: Grouping) => Groups;
 
-/** Groups rows by key columns. As in pandas, rows with a missing key are left out. Groups of a single numeric key are sorted by it. */
+/** Groups rows by key columns. As in pandas, rows with a missing key are left out. With one numeric key, the groups are sorted. */
 export function groupingBy(cells: Cells): Grouping {
   const rows = groupEqualRows(cells).filter(([first]) => !cells.some((values) => isMissing(values[first!])));
   const firstKey = ([first]: readonly number[] = []) => cells[0]![first!];
@@ -76,7 +76,6 @@ const groupNames = ({ keys, rows }: Grouping) =>
 
 /** Patches danfojs's class of groups, and returns a factory for groups. The class is not exported, so we take it from an instance. */
 export function patchGroups({ concat, DataFrame }: Danfo): GroupsOf {
-  const { groupby } = Object.getPrototypeOf(DataFrame.prototype);
   const prototype = Object.getPrototypeOf(new DataFrame([[0]], { columns: ['key'] }).groupby(['key']));
   const { concatGroups } = prototype;
 
@@ -88,10 +87,6 @@ export function patchGroups({ concat, DataFrame }: Danfo): GroupsOf {
   const valuesIn = (data: DataFrame, name: string): readonly unknown[] => data['$getColumnData'](name, false);
 
   const methods: ThisType<Groups> & object = {
-    // danfojs's `groupby` calls this to group the rows. Nothing is left to do, because `grouping` holds the groups
-    group() {
-      return this;
-    },
     get colDict() {
       const { keys, rows } = this.grouping;
       if (rows.length < keys[0]!.length)
@@ -105,20 +100,15 @@ export function patchGroups({ concat, DataFrame }: Danfo): GroupsOf {
       Object.defineProperty(this, 'colDict', { value: dict });
       return dict;
     },
-    // ignores the empty object that danfojs's constructor assigns
-    set colDict(_) {},
     get keyToValue() {
       return byGroupName(this, (i) => this.grouping.keys.map((values) => values[i]));
     },
-    set keyToValue(_) {},
     colKeyDict: Object.keys,
 
     col(selected?: readonly string[]) {
       const names = selected ?? valueColumns(this);
-      const { data, keyCol, columnName, grouping } = this;
-      for (const name of names) valuesIn(data, name); // throws if the column does not exist
-      const members = { data, keyCol, columnName, grouping, groupColNames: names };
-      return Object.assign(Object.create(prototype), members);
+      for (const name of names) valuesIn(this.data, name); // throws if the column does not exist
+      return Object.assign(Object.create(prototype), this, { groupColNames: names });
     },
     agg(namesByColumn: Parameters<Groups['agg']>[0]) {
       const { data, keyCol, grouping } = this;
@@ -168,7 +158,6 @@ export function patchGroups({ concat, DataFrame }: Danfo): GroupsOf {
   };
   Object.defineProperties(prototype, Object.getOwnPropertyDescriptors(methods));
 
-  // danfojs's `groupby` only stores `values` as `data`. Passing the frame itself there avoids building its rows
   return (data, by, grouping = groupingBy(by.map((name) => valuesIn(data, name)))) =>
-    Object.assign(groupby.call({ columns: data.columns, values: data }, by), { grouping });
+    Object.assign(Object.create(prototype), { data, keyCol: by, columnName: data.columns, grouping });
 }

@@ -50,15 +50,13 @@ function matchRows(first: readonly number[], second: readonly number[], how: Joi
   return [firsts.concat(unmatched.map(() => NO_ROW)), seconds.concat(unmatched)];
 }
 
-/** Not derived from danfojs's `concat`: the build replaces the type of that function by `Concat`, which would then refer to itself. */
-type Axis = 0 | 1;
-
+/** The build gives this type to danfojs's `concat`, so it must not be derived from the type of that function. */
 export interface Concat {
-  (options: { dfList: DataFrame[]; axis: Axis }): DataFrame;
-  (options: { dfList: (DataFrame | Series)[]; axis: Axis }): DataFrame | Series;
+  (options: { dfList: DataFrame[]; axis: 0 | 1 }): DataFrame;
+  (options: { dfList: (DataFrame | Series)[]; axis: 0 | 1 }): DataFrame | Series;
 }
 
-/** Returns a replacement for danfojs's `concat`, which changes its first frame, and turns frames with a single column into a Series. */
+/** Replaces danfojs's `concat`. The original wrongly changes its first frame, and turns frames with a single column into a Series. */
 export function createConcat({ DataFrame, Series }: Danfo): Concat {
   return ({ dfList, axis }) => {
     const content = concatenate(dfList, axis);
@@ -68,7 +66,7 @@ export function createConcat({ DataFrame, Series }: Danfo): Concat {
 }
 
 /** Stacks frames (axis 0), matching columns by name, or puts them side by side (axis 1). Gaps are filled with missing values. */
-function concatenate(frames: readonly FrameOrSeries[], axis: Axis): ContentInit & { columns: string[] } {
+function concatenate(frames: readonly FrameOrSeries[], axis: 0 | 1): ContentInit & { columns: string[] } {
   const contents = frames.map(contentOf);
   const missing = (length: number) => new Array(length).fill(null);
   if (axis === 1) {

@@ -8,7 +8,7 @@ export type Selector = readonly (string | number | boolean)[] | Series;
 
 const itemsOf = (selector: Selector) => (Array.isArray(selector) ? selector : (selector as Series).values);
 
-/** The error for an unknown label looks for a similar one among the first labels, up to this many. */
+/** To suggest a label in place of an unknown one (“did you mean …?”), at most this many labels are searched. */
 const MAX_LABELS = 1000;
 
 export function valuesAt<T>(values: readonly T[], positions: readonly number[]): T[] {
@@ -42,8 +42,7 @@ export function selectColumns({ columns, cells, ...rest }: Content, positions: r
 export function positionsOf(selector: Selector, length: number): number[] {
   const items = itemsOf(selector);
   const [, from, to] = (items.length === 1 && /^(-?\d*):(-?\d*)$/.exec(String(items[0]))) || [];
-  if (from !== undefined)
-    return positionsInSlice(from === '' ? 0 : Number(from), to === '' ? length : Number(to), length);
+  if (from !== undefined) return [...new Array(length).keys()].slice(Number(from), Number(to || length));
   const positions = positionsOfMask(items) ?? (items as number[]);
   const invalid = positions.find((i) => !(Number.isInteger(i) && i >= 0 && i < length));
   if (invalid !== undefined)
@@ -57,7 +56,7 @@ export function positionsOfLabels(selector: Selector, labels: readonly Label[], 
   if (positionsOfMask(items)) return positionsOf(selector, labels.length);
   // building a map pays off only if several labels are looked up
   const positions = items.length > 1 ? new Map(labels.map((label, i) => [label, i])) : undefined;
-  const find = (label: Label) => positions?.get(label) ?? (positions ? -1 : labels.indexOf(label));
+  const find = (label: Label) => (positions ? (positions.get(label) ?? -1) : labels.indexOf(label));
   const positionOf = (label: Label) => {
     const unquoted = String(label).replace(/^(['"`])(.*)\1$/, '$2');
     const found = [label, unquoted, Number(unquoted)].map(find).find((position) => position >= 0);
@@ -67,7 +66,7 @@ export function positionsOfLabels(selector: Selector, labels: readonly Label[], 
   const wanted = items as Label[];
   const [from, to] = String(wanted[0]).split(':');
   if (wanted.length > 1 || to === undefined || labels.includes(wanted[0]!)) return wanted.map(positionOf);
-  return positionsInSlice(from ? positionOf(from) : 0, to ? positionOf(to) : labels.length, labels.length);
+  return [...labels.keys()].slice(from ? positionOf(from) : 0, to ? positionOf(to) : labels.length);
 }
 
 /** Returns the positions of `true`, or undefined if `items` is not a mask of booleans. */
@@ -75,8 +74,4 @@ function positionsOfMask(items: readonly unknown[]): number[] | undefined {
   // a missing value counts as false. For example, `fault_confirmed` is missing in runs without a fault
   const isMask = items.length > 0 && items.every((one) => typeof one === 'boolean' || isMissing(one));
   return isMask ? [...items.keys()].filter((position) => items[position]) : undefined;
-}
-
-function positionsInSlice(from: number, to: number, length: number): number[] {
-  return [...new Array(length).keys()].slice(from, to);
 }

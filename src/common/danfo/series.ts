@@ -13,10 +13,9 @@ import {
   toComparable,
 } from './values.js';
 
-/** Returns patched methods of Series. `originals` holds the unpatched methods. */
-export function seriesMethods({ Series }: Danfo, originals: Series): ThisType<Series> & object {
-  const { sub } = originals;
-  const boolOps = originals['boolOps'] as (this: object, ...args: unknown[]) => Series;
+/** Returns patched methods of Series. */
+export function seriesMethods({ Series }: Danfo): ThisType<Series> & object {
+  const { sub, boolOps } = Object.getPrototypeOf(Series.prototype); // the unpatched methods
   const seriesOf = (init: ContentInit) => fromContent(Series, init);
   const rowsAt = (series: Series, rows: readonly number[]) => seriesOf(selectRows(contentOf(series), rows));
   return {

@@ -7,9 +7,9 @@ import { toCSV } from './csv.js';
 import { selectRows } from './places.js';
 import { type Danfo, isMissing } from './values.js';
 
-/** Methods for both DataFrame and Series. */
+/** Methods that replace or add to those of danfojs, in both DataFrame and Series. */
 export const sharedMethods: ThisType<FrameOrSeries> & object = {
-  /** Implements `Frame.danfo`, which is only a cast: it gives TypeScript a plain DataFrame, whose methods accept any column name. */
+  /** In notebooks, TypeScript checks the column names of a frame. `frame.danfo` is the same frame, with a type that accepts any name. */
   get danfo() {
     return this;
   },
@@ -60,7 +60,7 @@ function parseDate(value: unknown): UtcDate {
 /** Makes `series.dt` work in UTC. */
 export const timeMethods = { processData: (values: readonly unknown[]) => values.map(parseDate) };
 
-/** Returns a `toString` that prints Dates in UTC. The original prints them in local time. */
+/** Returns a `toString` that prints Dates in UTC. That of danfojs prints them in local time. */
 export function printMethods({ toString: original }: FrameOrSeries): ThisType<FrameOrSeries> & object {
   return {
     toString() {
@@ -73,7 +73,7 @@ export function printMethods({ toString: original }: FrameOrSeries): ThisType<Fr
 
 const DATE_FIELDS = { Y: 'FullYear', M: 'Month', D: 'Date', H: 'Hours', m: 'Minutes', s: 'Seconds' } as const;
 
-/** Returns evenly spaced times in UTC. The original returns local times, and too few if the range crosses into a new month, day or hour. */
+/** Returns evenly spaced times in UTC. danfojs returns local times, and too few if the range crosses into a new month, day or hour. */
 export const dateRange: Danfo['dateRange'] = ({ start, end, period = 1, offset = 1, freq = 'D' }) => {
   const [, stepSize = offset, unit] = /^(\d+)?([YMDHms])$/.exec(freq) ?? [];
   const first = parseDate(start ?? end);

@@ -5,30 +5,24 @@ import { percentileFraction, presentNumbers, quantileBy } from './statistics.js'
 import { isMissing } from './values.js';
 
 const UNIT_MS: Record<string, number> = { ms: 1, s: 1000, min: 60_000, h: 3_600_000, d: 86_400_000 };
-/** Spans are limited because each one takes memory, even if it has no rows. */
+/** `resample` divides a column into spans of equal width. Their number is limited, because even a span without rows takes memory. */
 const MAX_SPANS = 10_000_000;
 
 /** The width of a window or span: a number of rows, a number in the unit of the column, or a text such as `10s` for times. */
 export type Width = number | string;
 
-interface Axis {
-  readonly coordinates: readonly number[];
-  readonly width: number;
-  valueOf(coordinate: number): unknown;
-}
-
-/** Converts a column and a width to coordinates on one axis. Times become milliseconds. */
-function axisOf(values: readonly unknown[], width: Width): Axis {
+/** Converts a column and a width to coordinates on one axis. Times become milliseconds. `valueOf` converts a coordinate back. */
+function axisOf(values: readonly unknown[], width: Width) {
   const hasValues = (coordinates: number[]) => coordinates.some((one) => !Number.isNaN(one));
   if (typeof width === 'number') {
     const coordinates = values.map((value) => (typeof value === 'number' ? value : Number.NaN));
-    if (width > 0 && hasValues(coordinates)) return { coordinates, width, valueOf: (one) => one };
+    if (width > 0 && hasValues(coordinates)) return { coordinates, width, valueOf: (one: number) => one };
   }
   const [, count, unit = ''] = /^(\d*\.?\d*) ?(ms|s|min|h|d)$/i.exec(String(width)) ?? [];
   const widthMs = Number(count || 1) * (UNIT_MS[unit.toLowerCase()] ?? 0);
   const coordinates = values.map(toUnixMs);
   if (widthMs > 0 && hasValues(coordinates))
-    return { coordinates, width: widthMs, valueOf: (ms) => new Date(ms) };
+    return { coordinates, width: widthMs, valueOf: (ms: number) => new Date(ms) };
   throw new UserError(
     `the width ${width} does not fit a column with values such as ${values.find((value) => !isMissing(value))}\nFor numbers, expected a number above 0. For times, expected a text such as 500ms, 10s, 5min, 1h or 1d`,
   );
@@ -46,9 +40,7 @@ export function spansOf(values: readonly unknown[], width: Width): Grouping {
   if (length > MAX_SPANS)
     throw new UserError(`${width} gives ${length} spans, more than ${MAX_SPANS}: choose a longer width`);
   const rows = Array.from({ length }, (): number[] => []);
-  spans.forEach((span, row) => {
-    rows[span - first]?.push(row);
-  });
+  for (let row = 0; row < spans.length; row++) rows[spans[row]! - first]?.push(row);
   return groupingOf([rows.map((_, i) => axis.valueOf((first + i) * axis.width))], rows);
 }
 
@@ -84,7 +76,7 @@ export function windowsOf(values: readonly unknown[] | undefined, width: Width, 
 }
 
 /** Returns, for each row, the position of the first row in its window. */
-function windowStarts({ coordinates, width }: Axis): number[] {
+function windowStarts({ coordinates, width }: ReturnType<typeof axisOf>): number[] {
   if (coordinates.some(Number.isNaN))
     throw new UserError('the option "on" needs a value in each row: leave out the other rows with .dropNa()');
   let start = 0;
