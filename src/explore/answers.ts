@@ -5,17 +5,18 @@ import { figures } from '../figures/index.js';
 import { plot } from '../notebook/plot.js';
 import type { PlotOptions } from '../notebook/plot-options.js';
 import { type PageFigure, prepareFigure } from '../report/page-figure.js';
+import type { Tabular } from '../report/tabular.js';
 import { orEmpty } from '../results/core/query.js';
 import { slowestRun } from '../results/runs/run.js';
-import type { ExplorerData, QueryResult } from './database.js';
+import type { ExplorerData } from './database.js';
 
-/** The page shows or draws at most this many rows of a user's query. The CSV download has all rows. */
+/** The page shows or draws at most this many rows of a user's query. The CSV download and the page's own queries get all rows. */
 const MAX_ROWS = 5_000;
 
 const HANDLERS: Record<string, (data: ExplorerData, request: Record<string, string>) => Promise<unknown>> = {
-  '/rows': async (data, { sql = '', unlimited }) => {
+  '/rows': async (data, { sql = '', allRows }) => {
     const { names, rows } = await data.select(sql);
-    return { names, rows: unlimited ? rows : rows.slice(0, MAX_ROWS), total: rows.length };
+    return { names, rows: allRows ? rows : rows.slice(0, MAX_ROWS), total: rows.length };
   },
   '/csv': async (data, { sql = '' }) => {
     const result = await data.select(sql);
@@ -30,11 +31,11 @@ const HANDLERS: Record<string, (data: ExplorerData, request: Record<string, stri
     if ('missing' in drawing) throw new UserError(`there is nothing to draw: ${drawing.missing}`);
     return drawing.spec;
   },
-  '/run': async (data, request) => {
-    const slowest = async () => (await orEmpty(slowestRun(data).then((one) => [one])))[0];
-    const run = request['run'] ?? (await slowest());
+  '/run': async (data, { run: requested }) => {
+    const [run] = requested ? [requested] : await orEmpty(Promise.all([slowestRun(data)]));
     const runFigures: PageFigure[] = [];
     if (run === undefined) return runFigures;
+    // a figure with `drawnAs` is only the former name of another figure
     for (const figure of figures.filter(({ ofRun, drawnAs }) => ofRun && !drawnAs))
       runFigures.push(...(await prepareFigure(data, figure, run)));
     return runFigures;
@@ -43,7 +44,7 @@ const HANDLERS: Record<string, (data: ExplorerData, request: Record<string, stri
 
 /** Handles a request of the page, and returns CSV or JSON. @throws UserError for an unknown path, a malformed request, or a DuckDB error */
 export async function handleRequest(data: ExplorerData, path: string, body: unknown): Promise<string> {
-  const handler = Object.hasOwn(HANDLERS, path) ? HANDLERS[path] : undefined;
+  const handler = HANDLERS[path];
   const { success, data: request } = z.record(z.string(), z.string()).safeParse(body);
   if (!handler || !success) throw new UserError(`unknown or malformed request: ${path}`);
   const response = await handler(data, request);
@@ -51,6 +52,6 @@ export async function handleRequest(data: ExplorerData, path: string, body: unkn
   return JSON.stringify(response, (_, one) => (typeof one === 'bigint' ? String(one) : one));
 }
 
-function asObjects({ names, rows }: QueryResult): Record<string, unknown>[] {
+function asObjects({ names, rows }: Tabular): Record<string, unknown>[] {
   return rows.map((row) => Object.fromEntries(names.map((name, i) => [name, row[i]])));
 }

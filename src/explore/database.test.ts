@@ -70,7 +70,7 @@ test('the page tells how many runs have results but no operations', async (conte
   await subset(data, small, { operationsOfTrials: 1 });
   for (const [dir, words] of [
     [data, /operations of 3 runs\. Drag/],
-    [small, /operations of 2 runs\. Of 1 other run, the dataset has only results/],
+    [small, /operations of 2 runs\. To save space, the dataset leaves out the operations of 1 other run/],
   ] as const) {
     const explored = await openExplorerData(dir);
     context.after(() => explored.close());

@@ -5,7 +5,8 @@ import { UserError } from '../common/errors.js';
 import { readDataPackage } from '../dataset/datapackage.js';
 import type { Duck } from '../dataset/duck.js';
 import { createFlatTables, type FlatCounts, restrictFiles } from '../dataset/flat.js';
-import { type createQueryQueue, type Dataset, openTables } from '../dataset/open.js';
+import { type Dataset, openTables } from '../dataset/open.js';
+import type { Tabular } from '../report/tabular.js';
 import { defineResults } from '../results/core/open.js';
 
 const { DuckDBDecimalValue, DuckDBTimestampTZValue, DuckDBTimestampValue, StatementType } = duckdb;
@@ -13,55 +14,40 @@ const { DuckDBDecimalValue, DuckDBTimestampTZValue, DuckDBTimestampValue, Statem
 /** A query that returns more rows is refused before they fill the memory. A million rows take about a gigabyte. */
 const MAX_ROWS = 1_000_000;
 
-export interface QueryResult {
-  readonly names: string[];
-  readonly rows: Cell[][];
-}
-
-/** Integers above 2^53 are bigints, and decimals are numbers. Dates, lists and other objects are strings. */
-export type Cell = string | number | bigint | boolean | null;
-
 export interface ExplorerData extends FlatCounts, Dataset {
   readonly title: string;
   /** Runs a query. @throws UserError if it is not a single SELECT, or if DuckDB refuses it */
-  select(sql: string): Promise<QueryResult>;
+  select(sql: string): Promise<Tabular>;
 }
 
 /** Opens a dataset and adds the explorer's tables `ops`, `kinds` and `marks`. Queries can read only the dataset's files, and write none. */
 export async function openExplorerData(folder: string, maxOperations?: number): Promise<ExplorerData> {
-  let opened:
-    | { duck: Duck; flat: FlatCounts; queue: ReturnType<typeof createQueryQueue>; title: string }
-    | undefined;
+  let additions!: Omit<ExplorerData, keyof Dataset>;
   const data = await openTables(folder, async (duck, path, format, queue) => {
     const prepare = await defineResults(duck, path, format);
     await prepare('estimates');
     const { resources, title } = await readDataPackage(path);
-    opened = { duck, flat: await createFlatTables(duck, maxOperations), queue, title };
+    const counts = await createFlatTables(duck, maxOperations);
+    additions = { ...counts, title, select: (sql) => queue.enqueue(() => select(duck, sql)) };
     const files = resources.map((one) => join(path, one.path));
     await restrictFiles(duck, path, files);
     return prepare;
   });
-  const { duck, flat, queue, title } = opened!;
-  return {
-    ...data,
-    ...flat,
-    title,
-    select: (sql) =>
-      queue.enqueue(async () => {
-        await requireSelect(duck, sql);
-        const reader = await orUserError(duck.connection.runAndReadUntil(sql, MAX_ROWS + 1));
-        if (reader.currentRowCount > MAX_ROWS)
-          throw new UserError(
-            `more than ${MAX_ROWS.toLocaleString('en-US')} rows: aggregate them in SQL, or add a LIMIT`,
-          );
-        const rows = reader.getRows().map((row) => row.map(toCell));
-        return { names: reader.deduplicatedColumnNames(), rows };
-      }),
-    close() {
-      data.interrupt();
-      data.close();
-    },
+  const close = () => {
+    data.interrupt();
+    data.close();
   };
+  return { ...data, ...additions, close };
+}
+
+async function select(duck: Duck, sql: string): Promise<Tabular> {
+  await requireSelect(duck, sql);
+  const reader = await orUserError(duck.connection.runAndReadUntil(sql, MAX_ROWS + 1));
+  if (reader.currentRowCount > MAX_ROWS)
+    throw new UserError(
+      `more than ${MAX_ROWS.toLocaleString('en-US')} rows: aggregate them in SQL, or add a LIMIT`,
+    );
+  return { names: reader.deduplicatedColumnNames(), rows: reader.getRows().map((row) => row.map(toCell)) };
 }
 
 /** Matches `EXPLAIN` with its options, and any comment lines before it. */
@@ -89,7 +75,8 @@ function orUserError<T>(promise: Promise<T>): Promise<T> {
   });
 }
 
-function toCell(value: DuckDBValue): Cell {
+/** Integers above 2^53 stay bigints, and other integers and decimals become numbers. Dates, lists and other objects become strings. */
+function toCell(value: DuckDBValue) {
   if (typeof value === 'bigint') return Number.isSafeInteger(Number(value)) ? Number(value) : value;
   if (value === null || typeof value !== 'object') return value;
   if (value instanceof DuckDBDecimalValue) return value.toDouble();

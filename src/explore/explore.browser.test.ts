@@ -9,13 +9,13 @@ import { dragSelection, waitForStableCount } from '../testing/brush.js';
 import { chromiumPath } from '../testing/chromium.js';
 import { type Plan, writeSyntheticDataset } from '../testing/synthetic-dataset.js';
 import { type ExplorerData, openExplorerData } from './database.js';
-import { type Server, serve } from './server.js';
+import { serve } from './server.js';
 
 const EVIL = `<img src=x onerror="document.title='owned'">`;
 
 let folder: string;
 let data: ExplorerData;
-let server: Server;
+let server: Awaited<ReturnType<typeof serve>>;
 let browser: Browser;
 let page: Page;
 const troubles: string[] = [];

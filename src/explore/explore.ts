@@ -15,7 +15,7 @@ export async function explore({ data, port, warning, open, signal }: ExploreOpti
   process.stderr.write(`reading ${data} …\n`);
   const dataset = await openExplorerData(data);
   try {
-    const server = await serve({ ...dataset, warning }, port);
+    const server = await serve(dataset, port, warning);
     process.stdout.write(`${server.url}\n`);
     process.stderr.write('Ctrl-C ends the explorer.\n');
     if (open) openBrowser(server.url);

@@ -10,12 +10,7 @@ export const CONTENT_SECURITY_POLICY =
 
 export const SCRIPT_PATH = '/explore.js';
 
-export interface PageInfo extends FlatCounts {
-  readonly title: string;
-  readonly warning?: string | undefined;
-}
-
-export function explorerPage({ title, warning, ...counts }: PageInfo): string {
+export function explorerPage({ title, ...counts }: FlatCounts & { title: string }, warning = ''): string {
   const marks = 'bar point line area boxplot tick'.split(' ').map((mark) => html`<option>${mark}</option>`);
   const body = html`<header>
 <h1>${title}</h1>
@@ -51,7 +46,7 @@ function describeOperations({ operations, every, runs, summarised }: FlatCounts)
   const count = operations.toLocaleString('en-US');
   const summary = `${every === 1 ? `All ${count} operations` : `One in ${every} of ${count} operations`} of ${counted(runs, 'run')}.`;
   if (summarised === 0) return html`${summary}`;
-  return html`${summary} Of ${counted(summarised, 'other run')}, the dataset has only results, to save space: <a href="#own">query the results with SQL</a>.`;
+  return html`${summary} To save space, the dataset leaves out the operations of ${counted(summarised, 'other run')}, and keeps what was computed from them: <a href="#own">query these results with SQL</a>.`;
 }
 
 const OPERATIONS = { field: 'n', aggregate: 'sum', type: 'quantitative' } as const;
@@ -63,7 +58,7 @@ const BAR_CHART = {
   autosize: { type: 'fit-x', resize: true },
 };
 
-/** The overview's charts, by the column of the table `kinds` that each shows. The parameter `chosen` holds the user's selection. */
+/** The overview's charts. Each counts operations by the column that is its key. The parameter `chosen` holds the user's selection. */
 const CHARTS: Readonly<Record<string, Spec>> = {
   log10_ms: histogram('log10_ms', 0.1, {
     title: 'Latency of successful operations (ms, logarithmic)',

@@ -8,19 +8,15 @@ import { UserError } from '../common/errors.js';
 import { bundleScript } from '../report/script.js';
 import { handleRequest } from './answers.js';
 import type { ExplorerData } from './database.js';
-import { CONTENT_SECURITY_POLICY, explorerPage, type PageInfo, SCRIPT_PATH } from './page.js';
-
-export interface Server {
-  readonly url: string;
-  close(): Promise<void>;
-}
+import { CONTENT_SECURITY_POLICY, explorerPage, SCRIPT_PATH } from './page.js';
 
 /** Serves the explorer on loopback. Every request needs the random token in the returned URL, except the one for the page's script. */
-export async function serve(data: ExplorerData & PageInfo, port = 0): Promise<Server> {
+export async function serve(data: ExplorerData, port = 0, warning = '') {
   const token = randomBytes(24).toString('base64url');
   const script = await bundleScript('dist/src/explore/browser/main.js');
+  const site = { data, page: explorerPage(data, warning), script, token };
   const server = createServer((request, response) => {
-    respond({ data, script, token }, request, response).catch((error: Error) => {
+    respond(site, request, response).catch((error: Error) => {
       if (error instanceof UserError) return send(response, 400, 'text/plain', error.message);
       send(response, 500, 'text/plain', 'the explorer failed: see the error in its terminal');
       console.error(error);
@@ -31,9 +27,8 @@ export async function serve(data: ExplorerData & PageInfo, port = 0): Promise<Se
     const isTaken = code === 'EADDRINUSE';
     throw new UserError(isTaken ? `port ${port} is in use: choose another with --port` : message);
   });
-  const { port: actualPort } = server.address() as AddressInfo;
   return {
-    url: `http://127.0.0.1:${actualPort}/?token=${token}`,
+    url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/?token=${token}`,
     async close() {
       server.close().closeAllConnections();
       await once(server, 'close');
@@ -42,7 +37,7 @@ export async function serve(data: ExplorerData & PageInfo, port = 0): Promise<Se
 }
 
 async function respond(
-  { data, script, token }: { data: ExplorerData & PageInfo; script: string; token: string },
+  { data, page, script, token }: { data: ExplorerData; page: string; script: string; token: string },
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
@@ -53,12 +48,10 @@ async function respond(
     return refuse(403, `expected the host name 127.0.0.1 or localhost, received ${host}`);
   const { pathname, searchParams } = new URL(`http://localhost${request.url}`);
   if (request.method === 'GET') {
-    if (pathname === '/') {
-      if (!matchesSecret(searchParams.get('token'), token)) return refuse(403, BAD_TOKEN);
-      return send(response, 200, 'text/html', explorerPage(data));
-    }
-    if (pathname !== SCRIPT_PATH) return refuse(404, 'no such page');
-    return send(response, 200, 'text/javascript', script);
+    if (pathname === SCRIPT_PATH) return send(response, 200, 'text/javascript', script);
+    if (pathname !== '/') return refuse(404, 'no such page');
+    if (!matchesSecret(searchParams.get('token'), token)) return refuse(403, BAD_TOKEN);
+    return send(response, 200, 'text/html', page);
   }
   if (request.method !== 'POST') return refuse(405, 'expected GET or POST');
   if (!matchesSecret(request.headers.authorization, `Bearer ${token}`)) return refuse(403, BAD_TOKEN);

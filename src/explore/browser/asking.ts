@@ -14,7 +14,7 @@ export async function post(path: string, request: object): Promise<Response> {
 }
 
 export async function queryRows(sql: string): Promise<unknown[][]> {
-  return (await (await post('/rows', { sql, unlimited: 'yes' })).json()).rows;
+  return (await (await post('/rows', { sql, allRows: 'yes' })).json()).rows;
 }
 
 export function sqlLiteral(value: unknown): string {

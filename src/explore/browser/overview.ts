@@ -5,7 +5,7 @@ import { drawSpec } from '../../report/browser/draw.js';
 import { queryRows, sqlLiteral } from './asking.js';
 import { fillRunMenu } from './runs.js';
 
-/** The columns that get a filter menu, with the menu's label. The table `kinds` counts operations (`n`) with the same properties. */
+/** The columns that get a filter menu, with the menu's label. */
 const MENUS = {
   scenario: 'Scenario',
   fault: 'Fault',
@@ -16,7 +16,10 @@ const MENUS = {
   op: 'Kind',
 };
 
-/** Shows charts and menus for all operations. A selection filters the list of runs and all charts, except the chart it was made in. */
+/**
+ * Shows charts and menus for all operations. A selection filters the list of runs and all charts, except the chart it was made in. The
+ * numbers come from the table `kinds`, which has a row for each combination of run, outcome and so on, and counts its operations in `n`.
+ */
 export async function showOverview(): Promise<void> {
   const specs: Record<string, TopLevelSpec> = JSON.parse(byId('specs').textContent!);
   const views = new Map<string, View>();

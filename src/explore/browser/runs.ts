@@ -7,6 +7,7 @@ import { post, queryRows, sqlLiteral } from './asking.js';
 const menu = byId<HTMLSelectElement>('run');
 menu.onchange = () => showRun(menu.value);
 
+/** Lists the runs whose operations match the overview's filters. The table `kinds` has the counts of operations behind the overview. */
 export async function fillRunMenu(where: string): Promise<void> {
   const runs = await queryRows(`SELECT DISTINCT run_id::VARCHAR FROM kinds WHERE ${where} ORDER BY ALL`);
   const current = menu.value;
