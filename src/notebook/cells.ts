@@ -8,13 +8,13 @@ import { isFrame, isGroups } from './rows.js';
 import { shortDiagnostics, shortError } from './short-error.js';
 import { isDrawing, OutputPromise, type Showable, show, waitForOutputs } from './show.js';
 
-// errors quote the cell's failing line, which they find in the stack trace. The default of 10 frames may not reach that line
+// our error messages show the cell's failing line, which is looked up in the stack trace. The default of 10 frames may not reach it
 Error.stackTraceLimit = 50;
 
 // must run before a compiler is created, because the compiler copies the functions that this call replaces
 patchTypeResolution();
 
-/** Extends tslab's executor: a cell shows its last value and waits for its outputs, errors are short, and names complete in strings. */
+/** Extends tslab's executor. It shows a cell's last value, waits for its outputs, shortens errors, and completes names inside strings. */
 export function createCellExecutor(folder: string, converters: ConverterSet): Executor {
   const { node } = converters;
   /** The JavaScript that the current cell was compiled to. */
@@ -86,7 +86,7 @@ export function createCellExecutor(folder: string, converters: ConverterSet): Ex
         ok = await execute(source);
         if (newTypes !== undefined) {
           const newQueryTypes = await declareQueries(source, executor.locals);
-          // a cell that opens a dataset has typed queries only after it has run, so its declarations are compiled again
+          // if this cell opened the dataset, the types of its queries were unknown until now, so it is compiled again to declare them
           if (newQueryTypes !== queryTypes)
             newTypes = node.convert(nodeTypes + newQueryTypes + knownTypes, source).declOutput ?? newTypes;
           knownTypes = ok

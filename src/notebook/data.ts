@@ -7,7 +7,7 @@ import { openDataset as open } from '../results/core/open.js';
 import { QUERY_TABLES } from '../results/core/tables.js';
 import type { Rows } from './declarations.js';
 import { type Drawing, type DrawingOptions, drawFigure } from './drawing.js';
-import { asTypedFrame, type Frame } from './frame.js';
+import type { Frame } from './frame.js';
 
 /** `sql` and `query` refuse queries with more rows than this. A million rows take about a gigabyte. */
 const MAX_ROWS = 1_000_000;
@@ -58,8 +58,8 @@ export async function openDataset(folder: string = defaultDataset()): Promise<Da
       openDatasets.delete(dataset);
       dataset.close();
     },
-    frame: (async (text: string, parameters?: QueryParameters) =>
-      asTypedFrame(await explainErrors(dataset.frame(text, parameters), text, parameters))) as Data['frame'],
+    frame: ((text, parameters) =>
+      explainErrors(dataset.frame(text, parameters), text, parameters)) as Data['frame'],
     figure: async (name, options = {}) => {
       const figure = figures.find((one) => one.name === name);
       const names = figures.map((one) => one.name);
@@ -80,7 +80,7 @@ export function resolveDataset(folder: string): string {
   const path = findDataset(folder);
   if (path) return path;
   throw new UserError(
-    `no dataset in ${resolve(folder)}, nor at ${folder} in a folder above\nExpected: a folder that "npm run ingest" made\nThere are: ${listDatasets().join(', ')}`,
+    `no dataset in ${resolve(folder)}, nor in ${folder} relative to any parent folder\nExpected: a folder that "npm run ingest" made\nThere are: ${listDatasets().join(', ')}`,
   );
 }
 

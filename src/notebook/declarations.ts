@@ -22,11 +22,10 @@ export async function declareQueries(source: string, locals: Locals): Promise<st
     const columns = await lookup.catch(() => undefined); // `name` is not a dataset, or the query is invalid
     if (!columns) continue;
     const row = Object.entries(columns).map(([name, sql]) => `${JSON.stringify(name)}: ${tsType(name, sql)}`);
-    rowTypes.set(text, `{ ${row.join('; ')} }`);
+    rowTypes.set(text, `${JSON.stringify(text)}: { ${row.join('; ')} };`);
   }
   if (rowTypes.size === 0) return '';
-  const rows = [...rowTypes].map(([text, type]) => `${JSON.stringify(text)}: ${type};`);
-  return `declare global { interface QueryRows { ${rows.join(' ')} } }\n`;
+  return `declare global { interface QueryRows { ${[...rowTypes.values()].join(' ')} } }\n`;
 }
 
 function tsType(name: string, type: string): string {
@@ -37,14 +36,13 @@ function tsType(name: string, type: string): string {
   return /^(DATE|TIMESTAMP[\w ]*)$/.test(type) ? 'Date' : 'any';
 }
 
-/** Returns the declarations after a failed cell: those in `before` for the variables in `unassigned`, and those in `after` for the rest. */
+/** Merges the declarations from `before` and `after` a cell that failed. A variable left unassigned keeps its earlier type. */
 export function mergeDeclarations(before: string, after: string, unassigned: ReadonlySet<string>): string {
   const isUnassigned = (statement: string) =>
     unassigned.has(/^declare (?:const|let|var|class) (\w+)/.exec(statement)?.[1] ?? '');
-  return [
-    ...splitStatements(after).filter((one) => !isUnassigned(one)),
-    ...splitStatements(before).filter(isUnassigned),
-  ].join('');
+  const statements = (declarations: string) => declarations.split(/^(?=\w)/m);
+  const assigned = statements(after).filter((one) => !isUnassigned(one));
+  return [...assigned, ...statements(before).filter(isUnassigned)].join('');
 }
 
 /** After a cell failed, restores the earlier values of the variables that it did not assign. Returns the names of these variables. */
@@ -52,8 +50,4 @@ export function restoreUnassigned(locals: Locals, before: Locals): Set<string> {
   const names = Object.keys(locals).filter((name) => locals[name] === undefined);
   for (const name of names) locals[name] = before[name];
   return new Set(names);
-}
-
-function splitStatements(declarations: string): string[] {
-  return declarations.split(/^(?=\w)/m);
 }

@@ -14,7 +14,8 @@ export type DrawnRows = Awaited<ReturnType<typeof drawnRows>>;
 /** Bins and aggregates the columns, and returns only the values that the plot shows. Other values would bloat the notebook file. */
 export async function drawnRows(columns: Columns, options: PlotOptions<DataRow>) {
   const [first = []] = columns.values();
-  const cells = new Map(facetsOf(options).map((field) => [field, columns.get(field)!]));
+  /** The columns by which rows are grouped. */
+  const keys = new Map(facetsOf(options).map((field) => [field, columns.get(field)!]));
   const aggregates = new Map<string, (rows: readonly number[]) => unknown>();
   const binsByField = new Map<string, Bins>();
 
@@ -31,37 +32,40 @@ export async function drawnRows(columns: Columns, options: PlotOptions<DataRow>)
     if (aggregate || field === undefined) {
       const name = aggregate ?? 'count';
       const combine = groupOperation(OPERATION_NAMES[name] ?? name);
+      const nameInErrors = 'values that are not numbers';
       aggregates.set(defaultTitle, (rows) =>
-        field === undefined ? rows.length : combine(valuesAt(column, rows), 'values that are not numbers'),
+        field === undefined ? rows.length : combine(valuesAt(column, rows), nameInErrors),
       );
       return { ...settings, field: defaultTitle };
     }
-    if (!binsByField.has(field)) cells.set(field, column);
+    if (!binsByField.has(field)) keys.set(field, column);
     if (!bin) return { ...settings, field };
     if (column.some((value) => !isMissing(value) && typeof value !== 'number'))
       throw new UserError(
         `"bin" needs numbers, but ${field} has other values: leave out "bin", or choose another column`,
       );
-    const bins = await binsOf(column, scale, bin);
+    const bins = await binsOf(column, bin === true ? 10 : bin, scale === 'log');
     const indexes = column.map((value) => (isMissing(value) ? null : bins.indexOf(value as number)));
-    cells.set(field, indexes);
+    keys.set(field, indexes);
     binsByField.set(field, bins);
     return { ...settings, field, bins };
   };
   const [x, y] = [await prepare(options.x), await prepare(options.y)];
   const color = options.color ? await prepare(options.color) : undefined;
 
-  const equalRows = () => (cells.size > 0 ? groupEqualRows([...cells.values()]) : [[...first.keys()]]);
+  const equalRows = () => (keys.size > 0 ? groupEqualRows([...keys.values()]) : [[...first.keys()]]);
   const groups = aggregates.size > 0 ? equalRows() : first.map((_, row) => [row]);
   const values = groups.map((rows) => {
     const row: DataRow = {};
-    for (const [field, column] of cells) row[field] = column[rows[0]!];
+    for (const [field, column] of keys) row[field] = column[rows[0]!];
     for (const [field, combine] of aggregates) row[field] = combine(rows);
     for (const [field, bins] of binsByField) {
       if (isMissing(row[field])) continue;
       const { from, middle, to } = bins.at(row[field] as number);
       const edges = edgeFields(field);
-      Object.assign(row, { [field]: middle }, bins.bin ? {} : { [edges.from]: from, [edges.to]: to });
+      row[field] = middle;
+      // Vega-Lite computes the edges itself if it has an option for these bins
+      if (!bins.vegaLiteOption) Object.assign(row, { [edges.from]: from, [edges.to]: to });
     }
     return toVegaRow(row);
   });

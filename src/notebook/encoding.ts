@@ -5,18 +5,19 @@ import { loadVega } from '../render/view.js';
 import type { Channel } from './plot-options.js';
 import type { DataRow } from './rows.js';
 
-/** The x, y or colour channel of a plot, from `drawnRows`. The column `field` holds values, aggregates, or the midpoints of bins. */
+/** A plot's x, y or colour, after binning and aggregating. The column `field` holds values, aggregates, or the midpoints of bins. */
 export interface PlotChannel extends Pick<Exclude<Channel<DataRow>, string>, 'scale' | 'zero' | 'aggregate'> {
   readonly field: string;
   readonly title: string | null;
   readonly bins?: Bins;
 }
 
-function encodeChannel({ field, title, scale, zero, bins }: PlotChannel, rows: readonly DataRow[]): Encoding {
+function encodeChannel(channel: PlotChannel, rows: DataRow[]): Record<string, unknown> {
+  const { field, title, scale, zero, bins } = channel;
   const base = { field: vegaName(field), title };
-  if (bins?.bin) {
+  if (bins?.vegaLiteOption) {
     const axis = bins.areIntegers ? { format: ',d' } : undefined;
-    return { ...base, type: 'quantitative', bin: bins.bin, axis };
+    return { ...base, type: 'quantitative', bin: bins.vegaLiteOption, axis };
   }
   const column = rows.map((row) => row[field]);
   const isNumber = column.some((value) => typeof value === 'number');
@@ -31,8 +32,6 @@ function encodeChannel({ field, title, scale, zero, bins }: PlotChannel, rows: r
   const axis = { values: powersOfTen(column.map((value) => Number(value ?? 0))) };
   return { ...base, type: 'quantitative', scale: { type: 'log', nice: true }, axis };
 }
-
-type Encoding = Record<string, unknown>;
 
 /** Shows times of day as 14:30, as tables do. Days and months keep Vega's default format. */
 const TIME_FORMATS = { hours: '%H:%M', minutes: '%H:%M' };
@@ -51,23 +50,16 @@ const MIN_BAR_PX = 12;
 export const edgeFields = (field: string) => ({ from: `${field} (from)`, to: `${field} (to)` });
 
 /** Encodes x or y. A logarithmic axis has no 0, so bars and areas begin at its lower end. A binned bar or rectangle spans its whole bin. */
-export function encodePosition(
-  name: 'x' | 'y',
-  channel: PlotChannel,
-  mark: string,
-  values: readonly DataRow[],
-): Record<string, Encoding> {
+export function encodePosition(name: 'x' | 'y', channel: PlotChannel, mark: string, values: DataRow[]) {
   const encoded = encodeChannel(channel, values);
   const { scale, bins, field, aggregate } = channel;
-  if (scale === 'log' && bins) {
-    if (!['bar', 'rect'].includes(mark)) return { [name]: encoded };
+  if (name === 'x' && encoded['type'] === 'nominal') encoded['axis'] = { labelOverlap: 'greedy' }; // hides labels that would overlap
+  if (scale === 'log' && bins && ['bar', 'rect'].includes(mark)) {
     const { from, to } = edgeFields(field);
-    return {
-      [name]: { ...encoded, field: vegaName(from), bin: 'binned' },
-      [`${name}2`]: { field: vegaName(to) },
-    };
+    const start = { ...encoded, field: vegaName(from), bin: 'binned' };
+    return { [name]: start, [`${name}2`]: { field: vegaName(to) } };
   }
-  if (scale === 'log' && ZERO_BASED_MARKS.includes(mark)) {
+  if (scale === 'log' && !bins && ZERO_BASED_MARKS.includes(mark)) {
     const logScale = { type: 'log', nice: !aggregate, padding: MIN_BAR_PX };
     return { [name]: { ...encoded, stack: null, scale: logScale } };
   }
@@ -87,7 +79,7 @@ const SECOND_CHANNEL: Record<string, { channel: string; range: readonly unknown[
 };
 
 /** Returns the Vega-Lite encoding of colours. Names get distinct colours. Numbers get shades of one colour. */
-export function encodeColour(color: PlotChannel, mark: string, values: readonly DataRow[]): object {
+export function encodeColour(color: PlotChannel, mark: string, values: DataRow[]): object {
   const base = encodeChannel(color, values);
   if (base['type'] !== 'nominal') {
     const { type } = (base['scale'] ?? {}) as { type?: string };
@@ -110,27 +102,22 @@ export interface Bins {
   indexOf(value: number): number;
   at(index: number): { from: number; middle: number; to: number };
   /** The option `bin` of Vega-Lite that makes the same bins. Undefined on a logarithmic scale, where Vega-Lite cannot bin. */
-  readonly bin?: object;
+  readonly vegaLiteOption?: object;
   readonly areIntegers?: boolean;
 }
 
-export async function binsOf(
-  column: readonly unknown[],
-  scale: string | undefined,
-  binOption: true | number,
-): Promise<Bins> {
+export async function binsOf(column: readonly unknown[], maxbins: number, isLog: boolean): Promise<Bins> {
   const { bin, extent } = await loadVega();
   const numbers = column.filter((value) => typeof value === 'number' && !Number.isNaN(value)) as number[];
   const [low = 0, high = 0] = extent(numbers);
-  const maxbins = binOption === true ? 10 : binOption;
-  if (scale === 'log') return logarithmicBins(Math.log10(low), Math.log10(high), maxbins);
+  if (isLog) return logarithmicBins(Math.log10(low), Math.log10(high), maxbins);
   const areIntegers = numbers.every(Number.isInteger);
   // without `+ 1`, the last bin would hold one more integer than the others
   const domain = areIntegers ? { extent: [low, high + 1], minstep: 1 } : { extent: [low, high] };
   const { start, stop, step } = bin({ maxbins, ...domain });
   return {
     areIntegers,
-    bin: { extent: [start, stop], step },
+    vegaLiteOption: { extent: [start, stop], step },
     indexOf: (value) => Math.floor((Math.min(value, stop - step) - start) / step + 1e-14),
     at(index) {
       const from = start + step * index;

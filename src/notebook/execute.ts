@@ -1,4 +1,4 @@
-/** The child process that runs a notebook's cells. Jupyter's own runner would report success for cells that tslab skips (`abort`). */
+/** The child process that runs a notebook's cells. Jupyter's own runner is not used, because it reports skipped cells as successful. */
 import { setImmediate } from 'node:timers/promises';
 import { createConverter } from 'tslab/dist/converter.js';
 import { createCellExecutor } from './cells.js';

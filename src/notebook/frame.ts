@@ -48,9 +48,5 @@ interface TypedFrame<R extends object> extends DataFrame {
 
 /** Makes a danfojs DataFrame from rows. Missing numbers become NaN, and bigints, such as nanoseconds, become text. */
 export function frame<R extends object>(rows: readonly R[]): Frame<R> {
-  return asTypedFrame(new (danfojs().DataFrame)(rows));
-}
-
-export function asTypedFrame<R extends object>(danfo: DataFrame): Frame<R> {
-  return danfo as unknown as Frame<R>;
+  return new (danfojs().DataFrame)(rows) as unknown as Frame<R>;
 }

@@ -5,8 +5,6 @@ import { JupyterHandlerImpl } from 'tslab/dist/jupyter.js';
 import { startKernel } from 'tslab/dist/main.js';
 import { createCellExecutor } from './cells.js';
 
-type WriteStream = Parameters<JupyterHandlerImpl['handleExecute']>[1];
-
 /** After an error, tslab skips cells that arrive within this time. The error reply is delayed by this time, so the next cell runs. */
 const SKIP_AFTER_ERROR_MS = 200;
 
@@ -17,24 +15,13 @@ const { prototype } = JupyterHandlerImpl;
 const { handleExecute } = prototype;
 
 /** Batches printed text, because tslab loses output once a thousand messages are queued. */
-prototype.handleExecute = async function (request, stream, display) {
-  const batch = batchWrites(stream);
-  const reply = await handleExecute.call(this, request, batch.write, (...message) => {
-    batch.flush();
-    display(...message);
-  });
-  batch.flush();
-  if (reply.status === 'error') await pause(SKIP_AFTER_ERROR_MS);
-  return reply;
-};
-
-function batchWrites(send: WriteStream): { write: WriteStream; flush: () => void } {
+prototype.handleExecute = async function (request, send, display) {
   let [stream, text, startMs] = ['', '', 0];
   const flush = () => {
     if (text !== '') send(stream, text);
     text = '';
   };
-  const write: WriteStream = (name, chunk) => {
+  const write: typeof send = (name, chunk) => {
     if (name !== stream || performance.now() - startMs > BATCH_MS) flush();
     if (text === '') {
       startMs = performance.now();
@@ -43,8 +30,14 @@ function batchWrites(send: WriteStream): { write: WriteStream; flush: () => void
     stream = name;
     text += chunk;
   };
-  return { write, flush };
-}
+  const reply = await handleExecute.call(this, request, write, (...message) => {
+    flush();
+    display(...message);
+  });
+  flush();
+  if (reply.status === 'error') await pause(SKIP_AFTER_ERROR_MS);
+  return reply;
+};
 
 tslabExecutor.createExecutor = createCellExecutor;
 startKernel({ configPath: process.argv[2], enableFindLocal: false });

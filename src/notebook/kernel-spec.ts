@@ -6,7 +6,7 @@ import { execa } from 'execa';
 import { UserError } from '../common/errors.js';
 import { writeFileWhole } from '../common/files.js';
 import { packagePath } from '../common/paths.js';
-import { MODULE_PATHS } from './module-resolution.js';
+import { MODULE_PATHS, NODE_FLAGS } from './module-resolution.js';
 
 /** The name of the kernel in Jupyter and in notebooks. It differs from tslab's own, so that both can be installed. */
 export const KERNEL = 'dqlite-reliability';
@@ -15,14 +15,9 @@ export const KERNEL = 'dqlite-reliability';
 export async function installLocalKernel(): Promise<Record<string, string>> {
   const dataDir = resolve('.cache/jupyter');
   // the kernel is also installed as `tslab`, the name that notebooks of this project's first release ask for
-  for (const name of [KERNEL, 'tslab']) await writeKernel(dataDir, name);
+  for (const name of [KERNEL, 'tslab']) await installKernel(dataDir, name);
   const existing = process.env['JUPYTER_PATH'];
   return { JUPYTER_PATH: existing ? `${dataDir}${delimiter}${existing}` : dataDir };
-}
-
-/** `dataDir` is a data folder of Jupyter, such as `share/jupyter` in a virtual environment. Default: the user's own data folder. */
-export async function installKernel(dataDir?: string): Promise<string> {
-  return writeKernel(dataDir ?? (await userDataDir()));
 }
 
 export async function uninstallKernel(dataDir?: string): Promise<string> {
@@ -35,20 +30,16 @@ export async function uninstallKernel(dataDir?: string): Promise<string> {
   return folder;
 }
 
-async function writeKernel(dataDir: string, name = KERNEL): Promise<string> {
+/** `dataDir` is a data folder of Jupyter, such as `share/jupyter` in a virtual environment. Default: the user's own data folder. */
+export async function installKernel(dataDir?: string, name = KERNEL): Promise<string> {
+  const main = packagePath('dist/src/notebook/kernel-main.js');
   const spec = {
-    argv: [
-      process.execPath,
-      // cells import ES modules by require(), and Node 20 would warn that this is experimental
-      '--disable-warning=ExperimentalWarning',
-      packagePath('dist/src/notebook/kernel-main.js'),
-      '{connection_file}',
-    ],
+    argv: [process.execPath, ...NODE_FLAGS, main, '{connection_file}'],
     display_name: `TypeScript (${name})`,
     language: 'typescript',
     env: MODULE_PATHS,
   };
-  const folder = join(dataDir, 'kernels', name);
+  const folder = join(dataDir ?? (await userDataDir()), 'kernels', name);
   await writeFileWhole(join(folder, 'kernel.json'), `${JSON.stringify(spec, null, 1)}\n`);
   return folder;
 }

@@ -11,6 +11,9 @@ const moduleFolders = (require.resolve.paths('tslab') ?? []).filter(existsSync);
 /** These environment variables let a notebook in any folder import the dependencies of this package. */
 export const MODULE_PATHS = { NODE_PATH: moduleFolders.join(delimiter) };
 
+/** Cells import ES modules by require(). Without this flag, Node 20 would warn that this is experimental. */
+export const NODE_FLAGS = ['--disable-warning=ExperimentalWarning'];
+
 /** The modules that cells always import from this package. A second copy of a module would not recognise the objects of the first. */
 const OWN_MODULES: Readonly<Record<string, { types: string; load(): unknown }>> = {
   'danfojs-node': { types: packagePath('dist/src/common/bundled/danfojs-node'), load: danfojs },
@@ -20,8 +23,7 @@ const OWN_MODULES: Readonly<Record<string, { types: string; load(): unknown }>> 
 /** Returns a `require` for cells. It loads our own modules from this package, and all others from the folder of the notebook. */
 export function requireFromPackage(original: NodeJS.Require): NodeJS.Require {
   return new Proxy(original, {
-    apply: (_, self, [name, ...rest]) =>
-      OWN_MODULES[name]?.load() ?? Reflect.apply(original, self, [name, ...rest]),
+    apply: (_, __, [name]) => OWN_MODULES[name]?.load() ?? original(name),
   });
 }
 
@@ -47,7 +49,7 @@ export function patchTypeResolution(): void {
     const original = sys[name];
     sys[name] = (path, ...rest) => original(redirect(path), ...rest);
   }
-  // hides the folders in this package's @types. Otherwise the compiler would load all of them when it starts
+  // at its start, the compiler lists node_modules/@types and loads all that it finds. An empty list for our module folders prevents this
   sys.getDirectories = (path) => (moduleFolders.includes(dirname(path)) ? [] : getDirectories(path));
 }
 

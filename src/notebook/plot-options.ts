@@ -33,7 +33,7 @@ export interface PlotOptions<R> {
   /** If `facet` is the name of a column: how many small plots are side by side. Default: 3. */
   readonly columns?: number;
   readonly title?: string;
-  /** The width of the whole picture: `column`, `full` (the width of a page, and the default), `slide`, or a number of px. */
+  /** The width of the whole picture: `full` (a page, the default), `column` (a text column of a paper), `slide`, or a number of px. */
   readonly width?: Width | number;
   /** The height of each plot in px. Default: enough for the names on the y axis or, if it has no names, the usual height of a figure. */
   readonly height?: number;

@@ -7,7 +7,7 @@ import { type DrawnRows, drawnRows } from './drawn-rows.js';
 import { distinctValues, encodeColour, encodePosition, vegaName, ZERO_BASED_MARKS } from './encoding.js';
 import { AGGREGATES, channelOptions, facetsOf, MARKS, type PlotOptions } from './plot-options.js';
 import { type Columns, type DataRow, type RowOfTable, type TableLike, tableColumns } from './rows.js';
-import { throwVegaError } from './vega-lite.js';
+import { emptyPlot, throwVegaError } from './vega-lite.js';
 
 /** The distance in px between a small plot and its title. It leaves room for the title of the y axis, which stands between them. */
 const FACET_LABEL_PADDING_PX = 18;
@@ -25,17 +25,15 @@ export async function plot<T extends TableLike>(
   const columns = tableColumns(await table);
   const { title = '', width = 'full' } = options;
   const untyped = options as PlotOptions<DataRow>;
-  const emptyPlot = (reason: string) => ({ name: 'plot', title: title || 'This plot', missing: reason });
-  if ([...columns.values()].every(({ length }) => length === 0)) return emptyPlot('no rows for it');
+  if ([...columns.values()].every(({ length }) => length === 0)) return emptyPlot(title);
   validateOptions(untyped, columns);
-  for (const { field, scale, aggregate } of [channelOptions(untyped.x), channelOptions(untyped.y)]) {
+  for (const name of ['x', 'y', 'color'] as const) {
+    const { field, scale, aggregate } = channelOptions(untyped[name] ?? {});
     if (field === undefined) continue;
     const column = columns.get(field)!;
-    if (column.every(isMissing)) return emptyPlot(`no value in ${field}`);
+    if (name !== 'color' && column.every(isMissing)) return emptyPlot(title, `no value in ${field}`);
     if (scale === 'log' && !aggregate) requireLogValues(field, column);
   }
-  const { field, scale, aggregate } = channelOptions(untyped.color ?? {});
-  if (field !== undefined && scale === 'log' && !aggregate) requireLogValues(field, columns.get(field)!);
   const rows = await drawnRows(columns, untyped);
   for (const channel of [rows.x, rows.y, rows.color]) {
     if (channel?.scale !== 'log' || !channel.aggregate) continue;
@@ -55,7 +53,6 @@ function specOf(
   { mark, facet, height, columns = 3 }: PlotOptions<DataRow>,
   { values, x, y, color }: DrawnRows,
 ): object {
-  const [horizontal, vertical] = [encodePosition('x', x, mark, values), encodePosition('y', y, mark, values)];
   const unit = {
     mark: {
       type: mark,
@@ -66,11 +63,8 @@ function specOf(
     },
     height,
     encoding: {
-      // hides axis labels that would overlap
-      ...(horizontal['x']!['type'] === 'nominal'
-        ? { x: { ...horizontal['x'], axis: { labelOverlap: 'greedy' } } }
-        : horizontal),
-      ...vertical,
+      ...encodePosition('x', x, mark, values),
+      ...encodePosition('y', y, mark, values),
       ...(color ? encodeColour(color, mark, values) : {}),
     },
   };

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { danfojs } from '../common/danfo.js';
-import { asTypedFrame, frame } from './frame.js';
+import { type Frame, frame } from './frame.js';
 import { tableRows } from './rows.js';
 
 const { DataFrame } = danfojs();
@@ -13,13 +13,11 @@ interface Run {
 }
 
 const runs = () =>
-  asTypedFrame<Run>(
-    new DataFrame([
-      { scenario: 'pause', workers: 3, severity: Number.NaN },
-      { scenario: 'crash', workers: 7, severity: 2 },
-      { scenario: 'pause', workers: 5, severity: 1 },
-    ]),
-  );
+  new DataFrame([
+    { scenario: 'pause', workers: 3, severity: Number.NaN },
+    { scenario: 'crash', workers: 7, severity: 2 },
+    { scenario: 'pause', workers: 5, severity: 1 },
+  ]) as unknown as Frame<Run>;
 
 test('every result of danfojs is a table, in which missing values are null', () => {
   const all = runs();

@@ -10,7 +10,7 @@ interface DanfoTable {
   readonly getColumnData: readonly unknown[];
 }
 
-/** The result of `groupby`. It cannot be shown, but `TableLike` accepts it, because the runtime error is clearer than the compiler’s. */
+/** The result of `groupby`. It is no table, but `TableLike` accepts it, so that users get our helpful error instead of the compiler's. */
 interface Groups {
   readonly ngroups: number;
 }
@@ -63,9 +63,7 @@ export function tableRows(table: unknown, maxRows = Infinity): readonly Record<s
   if (isFrame(table)) {
     const columns = [...tableColumns(table)];
     return Array.from({ length: Math.min(table.index.length, maxRows) }, (_, row) =>
-      Object.fromEntries(
-        columns.map(([name, cells]) => [name, Number.isNaN(cells[row]) ? null : cells[row]]),
-      ),
+      Object.fromEntries(columns.map(([name, cells]) => [name, isMissing(cells[row]) ? null : cells[row]])),
     );
   }
   if (Array.isArray(table) && table.every((row) => typeof row === 'object' && row !== null)) return table;

@@ -6,7 +6,7 @@ import { unknownName } from '../common/errors.js';
 import { packagePath } from '../common/paths.js';
 import type { ExecutionResult } from './execute.js';
 import { type Cell, type Notebook, readNotebook, sourceOf, withOutputs, writeNotebook } from './ipynb.js';
-import { MODULE_PATHS } from './module-resolution.js';
+import { MODULE_PATHS, NODE_FLAGS } from './module-resolution.js';
 
 const TIMEOUT_MINUTES = 10;
 
@@ -65,11 +65,9 @@ export async function runNotebook(path: string, { dataset, write, check }: RunOp
   const isChanged = (cell: Cell, i: number) => !isDeepStrictEqual(cell.outputs, code[i]!.outputs);
   const firstChanged = codeCellsOf(updated).findIndex(isChanged);
   if (!check || firstChanged < 0) return { ...run, notebook: updated };
-  return {
-    ...run,
-    notebook: updated,
-    problem: `the outputs of ${describeCell(firstChanged)} differ from the saved ones: ${write ? 'the file now has' : '--write saves'} the new ones`,
-  };
+  const advice = write ? 'the file now has the new ones' : '--write saves the new ones';
+  const problem = `the outputs of ${describeCell(firstChanged)} differ from the saved ones: ${advice}`;
+  return { ...run, notebook: updated, problem };
 }
 
 function codeCellsOf({ cells }: Notebook): Cell[] {
@@ -79,8 +77,7 @@ function codeCellsOf({ cells }: Notebook): Cell[] {
 async function execute(path: string, sources: string[], dataset?: string): Promise<ExecutionResult> {
   const child = execa(packagePath('dist/src/notebook/execute.js'), {
     node: true,
-    // cells import ES modules by require(), and Node 20 would warn that this is experimental
-    nodeOptions: ['--disable-warning=ExperimentalWarning'],
+    nodeOptions: NODE_FLAGS,
     ipc: true,
     serialization: 'json',
     cwd: dirname(path),

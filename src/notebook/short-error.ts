@@ -21,7 +21,7 @@ export function shortError(error: unknown, script = '', locals: Record<string, u
   return (line ? [...lines.slice(0, MAX_LINES - 1), `at: ${line}`] : lines.slice(0, MAX_LINES)).join('\n');
 }
 
-/** Shortens compiler errors to three lines, the first line of each error. A single error also keeps its last line, the most specific. */
+/** Keeps the first line of each compiler error, for up to three errors. A single error also keeps its last line, the most specific. */
 export function shortDiagnostics(texts: readonly string[]): string {
   const lines = [...new Set(texts.map(explainMissingAwait).flatMap(linesOf))];
   if (lines.length <= MAX_LINES) return lines.join('\n');

@@ -25,15 +25,13 @@ export function show(content: Showable | Promise<Showable>): Promise<void> {
   const work = async () => {
     const display = currentDisplay();
     const value = await content;
-    // waits for the previous output, to keep the order of the calls. An awaited output skips this, because the previous one may depend
-    // on it. Calling `Promise.prototype.then` directly avoids marking the previous output as awaited
-    if (previous && !promise.isAwaited) await Promise.prototype.then.call(previous, null, () => {});
+    // outputs appear in the order of the calls. An awaited output does not queue, because that could deadlock: in `show(f())`, the
+    // function `f` may itself await a later `show`
+    if (previous && !promise.isAwaited) await previous.settled;
     if (isDrawing(value)) await showDrawing(value, display);
     else display(tableBundle(value));
   };
   const promise: OutputPromise = new OutputPromise((resolve, reject) => work().then(resolve, reject));
-  // prevents an unhandled rejection: the cell or `waitForOutputs` throws the error instead
-  Promise.prototype.then.call(promise, null, () => {});
   pendingOutputs.push(promise);
   return promise;
 }
@@ -93,32 +91,27 @@ export class OutputPromise extends Promise<void> {
   /** If true, the cell awaits this output, and receives its error. Otherwise `waitForOutputs` throws the error. */
   isAwaited = false;
 
+  /** Resolves when the output has succeeded or failed, so a failure is no unhandled rejection. Awaiting it does not set `isAwaited`. */
+  readonly settled = super.then(null, () => {});
+
   // makes `then` and `catch` return ordinary promises
-  static override get [Symbol.species]() {
-    return Promise;
-  }
+  static override readonly [Symbol.species] = Promise;
 
   // biome-ignore lint/suspicious/noThenProperty: `await` calls `then`, which reveals that the cell awaits the output
-  override then<A = void, B = never>(
-    // biome-ignore lint/suspicious/noConfusingVoidType: the signature must match that of Promise<void>
-    onFulfilled?: ((value: void) => A | PromiseLike<A>) | null,
-    onRejected?: ((reason: unknown) => B | PromiseLike<B>) | null,
-  ): Promise<A | B> {
+  override then: Promise<void>['then'] = (onFulfilled, onRejected) => {
     this.isAwaited = true;
     return super.then(onFulfilled, onRejected);
-  }
+  };
 }
 
 /** Waits for all outputs. @throws the first error of an output that the cell did not await */
 export async function waitForOutputs(): Promise<void> {
-  const errors: unknown[] = [];
+  const unawaited: OutputPromise[] = [];
   for (let next = pendingOutputs.shift(); next; next = pendingOutputs.shift()) {
-    const { isAwaited } = next;
-    await next.catch((error) => {
-      if (!isAwaited) errors.push(error);
-    });
+    if (!next.isAwaited) unawaited.push(next);
+    await next.settled;
   }
-  if (errors.length > 0) throw errors[0];
+  for (const output of unawaited) await output;
 }
 
 const MAX_ROWS = 50;
@@ -128,9 +121,7 @@ function tableBundle(table: TableLike): MimeBundle {
   const total = isFrame(table) ? table.index.length : (table as readonly object[]).length;
   if (rows.length === 0) return { 'text/plain': 'no rows' };
   // a frame supplies its own column order, because its rows, as objects, list numeric keys first
-  const names = isFrame(table)
-    ? [...tableColumns(table).keys()]
-    : [...new Set(rows.flatMap((row) => Object.keys(row)))];
+  const names = [...tableColumns(isFrame(table) ? table : rows).keys()];
   const isNumber = names.map((name) => rows.some((row) => typeof row[name] === 'number'));
   const htmlCell = (tag: 'th' | 'td') => (text: string, i: number) =>
     `<${tag} style="text-align:${isNumber[i] ? 'right' : 'left'}">${escapeHtml(text)}</${tag}>`;

@@ -21,7 +21,7 @@ export async function vegaLite(
   const { title: specTitle } = spec as { title?: string | { text?: string } };
   const title = typeof specTitle === 'string' ? specTitle : (specTitle?.text ?? '');
   const values = table === undefined ? undefined : tableRows(await table).map(toVegaRow);
-  if (values?.length === 0) return { name: 'plot', title: title || 'This plot', missing: 'no rows for it' };
+  if (values?.length === 0) return emptyPlot(title);
   const text = JSON.stringify(spec, (_, value) => bigintToNumber(value));
   if (!values && !/"data":/.test(text))
     throw new UserError('the spec has no data: pass the rows as the second argument, or in its field "data"');
@@ -30,6 +30,11 @@ export async function vegaLite(
   const fullSpec = { ...JSON.parse(text), ...(values ? { data: { values } } : {}) } as Spec;
   refuseUnknownFields(fullSpec, 'this spec');
   return { name: 'plot', title, ...(await renderRaw(fullSpec, options).catch(throwVegaError)) };
+}
+
+/** `show` displays this as “This plot: left out, since this dataset has no rows for it.” */
+export function emptyPlot(title: string, missing = 'no rows for it'): Drawing {
+  return { name: 'plot', title: title || 'This plot', missing };
 }
 
 export function throwVegaError(cause: Error): never {
