@@ -2,7 +2,7 @@ import type { Model } from '../vocabulary/models.js';
 
 /**
  * Every anomaly, with the strongest consistency model that allows it. Parentheses give its name in the literature (Adya 1999, Elle,
- * Berenson). An operation on a register counts as a transaction, so a linearizable register is strictly serializable.
+ * Berenson). Serializability ignores real time, so it allows the anomalies that only contradict real time, in registers as in lists.
  */
 export const ANOMALIES = {
   /** A read returned an old state, although a newer one was acknowledged or read before the read began (G-single-realtime). */
@@ -48,7 +48,7 @@ export const ANOMALIES = {
   'vanished append': 'read uncommitted',
   /** A read returned what nobody had written. */
   'unwritten value': 'none',
-  /** No order of the operations explains their results. Without compare-and-set, `anomalyWithoutOrder` reports serializability instead. */
+  /** No order of the operations explains their results. On a register without compare-and-set, serializability allows this. */
   'no order': 'none',
 } as const satisfies Record<string, Model>;
 

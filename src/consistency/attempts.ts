@@ -7,20 +7,19 @@ const NO_CLIENT = -1;
 
 /**
  * What counts as one operation. `operations`: a request with all its attempts, as the caller sees it. `attempts`: each attempt that may
- * have had an effect, as the database sees it. A retry that wrote twice is an error only with `operations`.
+ * have had an effect, as the database sees it. A retried request that wrote twice is an anomaly only in the view `operations`.
  */
 export type View = 'operations' | 'attempts';
 
 /** Builds a history from recorded attempts. @throws UserError if an argument or a result has the wrong form for its `op` */
 export function historyOf(rows: readonly AttemptRow[], view: View = 'operations'): History {
-  const history: Operation[] = rows.filter(isNoSuchTable).map((row) => {
-    return attemptToOperation(toEmptyRead(row), `${row.operation}.${row.attempt}`);
-  });
+  const history = rows.filter(isNoSuchTable).map((row) => toOperation(toEmptyRead(row), attemptId(row)));
   const otherRows = rows.filter((row) => !isNoSuchTable(row));
   for (const attempts of groupBy(otherRows, ({ operation }) => operation).values()) {
     if (attempts.length > 1) attempts.sort((a, b) => a.attempt - b.attempt);
-    if (view === 'operations') history.push(mergeAttempts(attempts));
-    else history.push(...splitAttempts(attempts));
+    const final = attempts.find(({ outcome }) => outcome === 'ok') ?? attempts.at(-1)!;
+    if (view === 'operations') history.push(mergeAttempts(attempts, final));
+    else history.push(...splitAttempts(attempts, final));
   }
   return history;
 }
@@ -50,18 +49,12 @@ function toEmptyRead(row: AttemptRow): AttemptRow {
 }
 
 /** Merges all attempts of a request into one operation, which lasts from the start of the first attempt to the last answer. */
-function mergeAttempts(attempts: readonly AttemptRow[]): Operation {
-  const final = finalAttemptOf(attempts);
-  const outcome = mergedOutcome(attempts, final);
+function mergeAttempts(attempts: readonly AttemptRow[], final: AttemptRow): Operation {
   const sentTimes = attempts.flatMap(({ sent_ns }) => sent_ns ?? []);
   const doneTimes = attempts.flatMap(({ done_ns }) => done_ns ?? []);
-  const invoked = sentTimes.length > 0 ? Math.min(...sentTimes) : final.intended_ns;
-  const completed = outcome === 'unknown' || doneTimes.length === 0 ? null : Math.max(...doneTimes);
-  return makeOperation(final, final.operation, outcome, invoked, completed);
-}
-
-function finalAttemptOf(attempts: readonly AttemptRow[]): AttemptRow {
-  return attempts.find(({ outcome }) => outcome === 'ok') ?? attempts.at(-1)!;
+  const sent_ns = sentTimes.length > 0 ? Math.min(...sentTimes) : null;
+  const done_ns = doneTimes.length > 0 ? Math.max(...doneTimes) : null;
+  return toOperation(final, final.operation, { outcome: mergedOutcome(attempts, final), sent_ns, done_ns });
 }
 
 function mergedOutcome(attempts: readonly AttemptRow[], final: AttemptRow): Outcome {
@@ -75,26 +68,20 @@ function mergedOutcome(attempts: readonly AttemptRow[], final: AttemptRow): Outc
 }
 
 /** Makes an operation of each attempt that may have had an effect. If none succeeded, the last attempt becomes an operation, too. */
-function splitAttempts(attempts: readonly AttemptRow[]): Operation[] {
-  const final = finalAttemptOf(attempts);
-  const relevantRows = attempts.filter((row) => row === final || row.outcome === 'unknown');
-  return relevantRows.map((row) =>
-    attemptToOperation(row, relevantRows.length > 1 ? `${row.operation}.${row.attempt}` : row.operation),
-  );
+function splitAttempts(attempts: readonly AttemptRow[], final: AttemptRow): Operation[] {
+  const rows = attempts.filter((row) => row === final || row.outcome === 'unknown');
+  return rows.map((row) => toOperation(row, rows.length > 1 ? attemptId(row) : row.operation));
 }
 
-function attemptToOperation(row: AttemptRow, id: Operation['id']): Operation {
-  const completed = row.outcome === 'unknown' ? null : row.done_ns;
-  return makeOperation(row, id, row.outcome, row.sent_ns ?? row.intended_ns, completed);
-}
+const attemptId = ({ operation, attempt }: AttemptRow) => `${operation}.${attempt}`;
 
-function makeOperation(
-  row: AttemptRow,
-  id: Operation['id'],
-  outcome: Outcome,
-  invoked_ns: number,
-  completed_ns: number | null,
-): Operation {
+type OutcomeAndTimes = Pick<AttemptRow, 'outcome' | 'sent_ns' | 'done_ns'>;
+
+/** Makes an operation of the attempt in `row`. If it stands for all attempts of a request, `overall` has their outcome and times. */
+function toOperation(row: AttemptRow, id: Operation['id'], overall: OutcomeAndTimes = row): Operation {
+  const { outcome } = overall;
+  const invoked_ns = overall.sent_ns ?? row.intended_ns;
+  const completed_ns = outcome === 'unknown' ? null : overall.done_ns;
   for (const ns of [invoked_ns, completed_ns ?? 0])
     if (!Number.isSafeInteger(ns))
       throw new UserError(

@@ -1,8 +1,9 @@
 import { groupBy } from '../common/group.js';
 import { type Duck, literal, openDuck, runSql } from '../dataset/duck.js';
-import type { Row } from '../dataset/schema.js';
+import { type Row, TABLES } from '../dataset/schema.js';
+import { defineTable } from '../dataset/views.js';
 import { type JudgeOptions, judgeRun, type RunVerdict } from './judge.js';
-import { readRunAttempts, readRuns, runsWithAttempts } from './read-attempts.js';
+import { readRunAttempts, runsWithAttempts } from './read-attempts.js';
 
 export interface CheckedRun extends RunVerdict {
   readonly run_id: string;
@@ -13,39 +14,41 @@ export interface CheckedRun extends RunVerdict {
 }
 
 /** Yields the verdict on each run of a dataset. If `run` is given, only that run is checked. */
-export async function* checkDataset(
-  folder: string,
-  run?: string,
-  options: JudgeOptions = {},
-): AsyncGenerator<CheckedRun> {
+export async function* checkDataset(folder: string, run?: string, options: JudgeOptions = {}) {
   using duck = await openDuck();
   const runs = await runsWithAttempts(duck, folder, run);
-  const runRows = await readRuns(duck, folder);
+  await defineTable(duck, folder, TABLES.runs);
+  const runRows = await runSql<Row<'runs'>>(duck, 'from runs');
+  const runRowsById = new Map(runRows.map((row) => [row.run_id, row]));
   for (const batchRuns of groupBy(runs, ({ batch }) => batch).values()) {
     const runIds = batchRuns.map(({ run_id }) => run_id);
     const unproven = options.view === 'operations' ? undefined : await findUnprovenKeys(duck, runIds);
     for (const batchRun of batchRuns) {
-      const about = runRows.get(batchRun.run_id) ?? null;
-      const { keys, hasProvenRegister } = unproven?.get(batchRun.run_id) ?? {};
+      const { run_id, first_ns } = batchRun;
+      const runRow = runRowsById.get(run_id) ?? null;
+      const { keys, hasProvenRegister } = unproven?.get(run_id) ?? {};
       const rows = keys?.length === 0 ? [] : await readRunAttempts(duck, batchRun, keys);
-      const expected = about?.consistency_expected;
-      const verdict = judgeRun(rows, { expected, hasProvenRegister, ...options });
-      yield { run_id: batchRun.run_id, runRow: about, first_ns: batchRun.first_ns, ...verdict };
+      const verdict = judgeRun(rows, {
+        expected: runRow?.consistency_expected,
+        hasProvenRegister,
+        ...options,
+      });
+      yield { run_id, runRow, first_ns, ...verdict } satisfies CheckedRun;
     }
   }
 }
 
 interface UnprovenKeys {
-  /** The keys of the registers and lists that still need a check. The key null selects all transactions, since they have several keys. */
+  /** The keys of the registers and lists that still need a check. Null stands for all transactions, whose column `key` is null. */
   readonly keys: readonly (number | null)[];
-  /** Whether a register that SQL proved linearizable has a successful read, or a write that may have happened. */
+  /** Whether any register outside of `keys` was read, or may have been written. `judgeRun` cannot tell, as it does not get those rows. */
   readonly hasProvenRegister: boolean;
 }
 
 /**
- * Finds the registers and lists that must be checked operation by operation. The query proves all other registers linearizable by their
- * zones (see registers/zones.ts). It cannot do so for a register with a compare-and-set, a value that was written twice, or the answer “no
- * such table”. `runIds` must be sorted.
+ * Finds the registers and lists that must be checked operation by operation. `runIds` must be sorted. The query proves the other registers
+ * linearizable, as registers/zones.ts does: a register must hold a value from the first end to the last start of the operations on that
+ * value, and these zones must not overlap. This proof fails with a compare-and-set, a value written twice, or the answer “no such table”.
  */
 async function findUnprovenKeys(duck: Duck, runIds: readonly string[]): Promise<Map<string, UnprovenKeys>> {
   const rows = await runSql<UnprovenKeys & { run_id: string }>(

@@ -31,7 +31,7 @@ export interface JudgeOptions extends CheckOptions {
   readonly expected?: Model | null | undefined;
   /** With `operations`, a retried request that wrote twice is an anomaly. With `attempts` (the default), it is not. */
   readonly view?: View;
-  /** Whether the caller left out the operations of a register that it has proven linearizable. If so, the run never counts as empty. */
+  /** Whether the caller left out operations that it has proven linearizable. The run can then be valid even if no other had an effect. */
   readonly hasProvenRegister?: boolean | undefined;
 }
 
@@ -42,17 +42,15 @@ export function judgeRun(rows: readonly AttemptRow[], options: JudgeOptions = {}
   const verdict = checkHistory(history, options);
   const defaults = { model: expected, expected, reason: null, witness: [] };
   if (verdict.verdict === 'unknown') return { ...defaults, verdict: 'unknown', reason: verdict.reason };
-  if (!options.hasProvenRegister && !history.some(mayHaveHappened))
-    return {
-      ...defaults,
-      verdict: 'unknown',
-      reason: 'no operation had an effect: all failed, or were never sent',
-    };
+  if (!options.hasProvenRegister && !history.some(mayHaveHappened)) {
+    const reason = 'no operation had an effect: all failed, or were never sent';
+    return { ...defaults, verdict: 'unknown', reason };
+  }
   const { model } = verdict;
   if (verdict.verdict === 'valid') return { ...defaults, model, verdict: 'valid' };
   const worst = verdict.anomalies.find(({ isComplete }) => isComplete) ?? verdict.anomalies[0]!;
   const otherNames = verdict.anomalies.filter((anomaly) => anomaly !== worst).map(({ name }) => name);
-  // only the answer “no such table” turns an attempt with an error into a successful read (see attempts.ts)
+  // an operation that is ok despite an error was told “no such table”, which `historyOf` counts as a read that found nothing
   const noTableRead = worst.witness.find(({ row, outcome }) => row!.error !== null && outcome === 'ok');
   return {
     model,
@@ -68,9 +66,8 @@ export function judgeRun(rows: readonly AttemptRow[], options: JudgeOptions = {}
   };
 }
 
-function toWitnessOperation(operation: Operation): WitnessOperation {
-  const { id, client, invoked_ns, completed_ns, outcome, row } = operation;
+function toWitnessOperation({ id, client, invoked_ns, completed_ns, outcome, row }: Operation) {
   const { op, key, argument, result, node } = row!;
-  const times = { sent_ns: invoked_ns, done_ns: outcome === 'unknown' ? null : completed_ns };
+  const times = { sent_ns: invoked_ns, done_ns: completed_ns };
   return { operation: String(id), client, op, key, argument, result, ...times, outcome, node };
 }

@@ -4,7 +4,7 @@ import { UserError, unknownName } from '../common/errors.js';
 import { whyAbsentFrom } from '../dataset/absent.js';
 import { readDataPackage } from '../dataset/datapackage.js';
 import { type Duck, literal, runSql } from '../dataset/duck.js';
-import { type Row, TABLES } from '../dataset/schema.js';
+import { TABLES } from '../dataset/schema.js';
 import { defineTable } from '../dataset/views.js';
 import type { AttemptRow } from './history.js';
 
@@ -24,9 +24,9 @@ export interface RunWithAttempts {
 /** Returns the runs that have attempts, or only `run` if it is given. Also defines the table that {@link readRunAttempts} queries. */
 export async function runsWithAttempts(duck: Duck, folder: string, run?: string): Promise<RunWithAttempts[]> {
   const path = join(folder, ATTEMPTS_FILE);
-  // a file that the dataset lists but lacks gets a better error from the query of `attempts`, which says how to fetch it
+  // if the file is missing although the dataset lists it, go on: the query below then fails, and says how to fetch the file
   if (!existsSync(path) && !(await whyAbsentFrom(folder, ATTEMPTS_FILE))) {
-    await readDataPackage(folder);
+    await readDataPackage(folder); // throws a better error if the folder is no dataset at all
     throw new UserError(
       `${folder} has no ${ATTEMPTS_FILE}, so its runs cannot be checked\nThe runs failed, or were made with the 2022 benchmark, which records no keys and values\nCollect other runs, for example with "npm run collect -- crash-leader --workloads registers,lists"`,
     );
@@ -43,13 +43,6 @@ export async function runsWithAttempts(duck: Duck, folder: string, run?: string)
   if (matches.length > 0) return matches;
   const runIds = runs.map(({ run_id }) => run_id);
   throw unknownName('run with attempts', run, runIds);
-}
-
-/** Returns the rows of the table `runs` by their run_id. The map is empty if the dataset has no such table. */
-export async function readRuns(duck: Duck, folder: string): Promise<Map<string, Row<'runs'>>> {
-  await defineTable(duck, folder, TABLES.runs, 'known_runs');
-  const rows = await runSql<Row<'runs'>>(duck, 'from known_runs');
-  return new Map(rows.map((row) => [row.run_id, row]));
 }
 
 /** Reads the attempts of a run. If `keys` is given, reads only the attempts on these keys; the key null selects transactions. */

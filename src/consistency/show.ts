@@ -4,7 +4,7 @@ import { EXPECTED_MODEL } from '../vocabulary/models.js';
 import type { CheckedRun } from './check-dataset.js';
 import type { WitnessOperation } from './judge.js';
 
-/** Formats a run's verdict as one line, followed by the reason and the witness, if any. Times are in ms since the run's first request. */
+/** Formats a run's verdict as one line, then the reason, and the operations that prove it. Times are in ms since the first request. */
 export function formatVerdict({ run_id, model, expected, verdict, reason, witness }: CheckedRun): string {
   const expectation = verdict === 'invalid' || expected !== EXPECTED_MODEL ? `, expected ${expected}` : '';
   const line = `${run_id}  ${model}  ${verdict}${expectation}\n`;
@@ -14,19 +14,15 @@ export function formatVerdict({ run_id, model, expected, verdict, reason, witnes
 }
 
 function witnessTable(witness: readonly WitnessOperation[]): string {
-  const rows = witness.map(({ operation, client, node, op, key, argument, result, outcome, ...times }) => ({
-    operation,
-    client,
-    node,
-    op,
-    key,
-    argument: tailOf(argument),
-    result: tailOf(result),
-    outcome,
-    sent_ms: times.sent_ns / 1e6,
-    done_ms: times.done_ns === null ? null : times.done_ns / 1e6,
+  const rows = witness.map((one) => ({
+    ...one,
+    argument: tailOf(one.argument),
+    result: tailOf(one.result),
+    sent_ms: one.sent_ns / 1e6,
+    done_ms: one.done_ns === null ? null : one.done_ns / 1e6,
   }));
-  return textTable(Object.keys(rows[0]!) as 'op'[], rows);
+  const requestColumns = ['operation', 'client', 'node', 'op', 'key', 'argument'] as const;
+  return textTable([...requestColumns, 'result', 'outcome', 'sent_ms', 'done_ms'], rows);
 }
 
 /** Keeps only the end of a long list, because that is where two reads of a list differ. */

@@ -17,7 +17,7 @@ export function shrink<T>(items: readonly T[], predicate: (subset: readonly T[])
       } else from += chunkSize;
     }
     if (chunkSize === 1 && !hasShrunk) break;
-    chunkSize = chunkSize === 1 ? 1 : Math.ceil(chunkSize / 2);
+    chunkSize = Math.ceil(chunkSize / 2);
   }
   return remaining;
 }

@@ -10,7 +10,7 @@ export interface Conflict<O extends Operation = Operation> {
   readonly name: AnomalyName;
   /** The register or list that has the contradiction; null if it involves several lists. */
   readonly key: Key | null;
-  /** The strongest model that allows it. Default: the model that {@link ANOMALIES} gives for its name. */
+  /** The strongest consistency model that allows it. Default: the model that {@link ANOMALIES} gives for its name. */
   readonly allowedBy?: Model;
   readonly explanation: string;
   readonly operations: readonly O[];
@@ -32,7 +32,7 @@ export interface Anomaly extends Omit<Conflict, 'operations'> {
   readonly isComplete: boolean;
 }
 
-/** Whether a history is strictly serializable, regardless of what its database promises. `model` is the strongest model that holds. */
+/** Whether a history is strictly serializable, whatever its database promises. `model` is the strongest consistency model that holds. */
 export type Verdict =
   | { readonly verdict: 'valid'; readonly model: Model }
   | {

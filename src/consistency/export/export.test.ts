@@ -5,7 +5,7 @@ import { temporaryFolder } from '../../testing/made-up-runs.js';
 import { historyOf } from '../attempts.js';
 import { attempt, writeAttempts } from '../fixtures/attempts-dataset.js';
 import { simulate } from '../fixtures/simulate.js';
-import type { Operation } from '../history.js';
+import { isRegisterOperation, type Operation } from '../history.js';
 import { ednHistory, jsonHistory } from './elle.js';
 import { type JepsenEvent, listEvents, registerEvents } from './events.js';
 import { porcupineHistory } from './porcupine.js';
@@ -108,7 +108,7 @@ test('the answer “no such table” is exported as a read of nothing', () => {
   ]);
   assert.match(ednHistory(listEvents(history)), /:type :ok, :f :txn, :value \[\[:r 7 \[\]\]\]/);
   assert.match(ednHistory(registerEvents(history).get(7)!), /:type :ok, :f :read, :value 0/);
-  const [read] = JSON.parse(porcupineHistory(history)) as { Output: object }[];
+  const [read] = JSON.parse(porcupineHistory(history.filter(isRegisterOperation))) as { Output: object }[];
   assert.deepEqual(read!.Output, { Unknown: false, Value: null });
 });
 
@@ -147,7 +147,7 @@ test('all attempts of an append are one for Elle, which refuses an element that 
 });
 
 test('registers are exported with Porcupine’s fields, and unanswered operations never end', () => {
-  const text = porcupineHistory([
+  const history = [
     operation({
       client: 4,
       kind: 'write',
@@ -158,7 +158,8 @@ test('registers are exported with Porcupine’s fields, and unanswered operation
     }),
     operation({ client: 5, kind: 'read', result: 1, invoked_ns: 20, completed_ns: 30 }),
     operation({ client: 6, kind: 'read', result: 1, invoked_ns: 40, completed_ns: 50, outcome: 'fail' }),
-  ]);
+  ];
+  const text = porcupineHistory(history.filter(isRegisterOperation));
   assert.deepEqual(JSON.parse(text), [
     {
       ClientId: 4,

@@ -1,17 +1,8 @@
-import {
-  endOf,
-  type History,
-  isRegisterOperation,
-  mayHaveHappened,
-  type RegisterOperation,
-} from '../history.js';
+import { endOf, mayHaveHappened, type RegisterOperation } from '../history.js';
 
 /** Returns the operations on registers as JSON for the Go program in `porcupine/`, with the fields of Porcupine's `Operation`. */
-export function porcupineHistory(history: History): string {
-  const operations = history
-    .filter(isRegisterOperation)
-    .filter(mayHaveHappened)
-    .sort((a, b) => a.invoked_ns - b.invoked_ns);
+export function porcupineHistory(history: readonly RegisterOperation[]): string {
+  const operations = history.filter(mayHaveHappened).sort((a, b) => a.invoked_ns - b.invoked_ns);
   return `[\n${operations.map((operation) => JSON.stringify(toPorcupine(operation))).join(',\n')}\n]\n`;
 }
 

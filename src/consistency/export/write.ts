@@ -26,7 +26,8 @@ export async function writeHistories(
     const attempts = await readRunAttempts(duck, selectedRun);
     const history = historyOf(attempts, 'attempts');
     if (tool === 'porcupine') {
-      if (history.some(isRegisterOperation)) await write(`${id}.json`, porcupineHistory(history));
+      const operations = history.filter(isRegisterOperation);
+      if (operations.length > 0) await write(`${id}.json`, porcupineHistory(operations));
       continue;
     }
     // all attempts of a request are one operation here, because Elle refuses a history in which an element is appended twice

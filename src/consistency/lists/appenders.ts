@@ -8,13 +8,9 @@ export interface Append {
   readonly step: number;
 }
 
-/** An element that a read returned, although no append explains it. */
-export interface InvalidElement {
-  readonly value: StoredValue;
-  readonly anomaly: 'aborted read' | 'unwritten value' | 'duplicate append';
-}
-
-const NO_APPENDS: readonly Append[] = [];
+/** Why no append explains an element that a read returned. */
+type ElementAnomaly = 'aborted read' | 'unwritten value' | 'duplicate append';
+type OnInvalid = (value: StoredValue, anomaly: ElementAnomaly) => void;
 
 /** An index of all appends, whatever their outcome, by list and element. After a retry, an element has several appends. */
 export class AppendIndex {
@@ -40,7 +36,7 @@ export class AppendIndex {
   }
 
   appendsOf(key: Key, value: StoredValue): readonly Append[] {
-    return this.byKey.get(key)?.get(value) ?? NO_APPENDS;
+    return this.byKey.get(key)?.get(value) ?? [];
   }
 
   /** Returns the appends that may have put an element into a list: those that succeeded, or whose outcome is unknown. */
@@ -49,21 +45,19 @@ export class AppendIndex {
     return appends.every(isCandidate) ? appends : appends.filter(isCandidate);
   }
 
-  /** Splits the result of a read into the elements that an append explains and those that none does. */
-  validate(key: Key, list: readonly StoredValue[]) {
+  /** Returns the elements of a read that an append explains. Calls `onInvalid` for each other element. */
+  validElements(key: Key, list: readonly StoredValue[], onInvalid?: OnInvalid): StoredValue[] {
     const counts = new Map<StoredValue, number>();
-    const invalidElements: InvalidElement[] = [];
-    const validElements = list.filter((value) => {
+    return list.filter((value) => {
       const count = (counts.get(value) ?? 0) + 1;
       counts.set(value, count);
       const anomaly = this.anomalyOf(key, value, count);
-      if (anomaly) invalidElements.push({ value, anomaly });
+      if (anomaly) onInvalid?.(value, anomaly);
       return !anomaly;
     });
-    return { validElements, invalidElements };
   }
 
-  private anomalyOf(key: Key, value: StoredValue, count: number): InvalidElement['anomaly'] | undefined {
+  private anomalyOf(key: Key, value: StoredValue, count: number): ElementAnomaly | undefined {
     const candidateCount = this.candidatesOf(key, value).length;
     if (candidateCount > 0) return count > candidateCount ? 'duplicate append' : undefined;
     const hasFailed = this.appendsOf(key, value).some(({ operation }) => operation.outcome === 'fail');

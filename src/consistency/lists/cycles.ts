@@ -3,9 +3,9 @@ import type { Model } from '../../vocabulary/models.js';
 import { ANOMALIES, type AnomalyName } from '../anomalies.js';
 import { endOf } from '../history.js';
 import type { DependencyGraph, Edge } from './edges.js';
-import { type DirectedEdge, edgesOnCycles, shortestPath } from './graph.js';
+import { edgesOnCycles, shortestPath } from './graph.js';
 
-/** An edge of a cycle that leads from one operation straight to another, without helper nodes. */
+/** An edge of a cycle from one operation straight to another. The graph also has helper nodes, left by `via` edges; a hop skips them. */
 export type Hop = Edge & { readonly kind: Exclude<Edge['kind'], 'via'> };
 
 /** A contradiction: each operation must come before the next, and the last before the first. */
@@ -56,19 +56,7 @@ export function findCycles(graph: DependencyGraph): Cycle[] {
   return cycles;
 }
 
-/**
- * An edge between search states. To keep `rw` edges apart, each node has two states: 2 × node + 1 if the path reached it by an `rw` edge
- * (not counting `via` edges), so that no `rw` may follow, and 2 × node otherwise.
- */
-interface Transition extends DirectedEdge {
-  readonly edge: Edge;
-}
-
-function* searchCycles(
-  nodeCount: number,
-  edges: readonly Edge[],
-  usedEdges: ReadonlySet<Edge>,
-): Generator<readonly Edge[]> {
+function* searchCycles(nodeCount: number, edges: readonly Edge[], usedEdges: ReadonlySet<Edge>) {
   for (const { firstKind, otherKinds, isRwApart = false } of SEARCHES) {
     const allowedEdges = edges.filter(({ kind }) => kind === firstKind || otherKinds.includes(kind));
     const allTransitions = allowedEdges.flatMap((edge) => transitionsOf(edge, isRwApart));
@@ -83,7 +71,11 @@ function* searchCycles(
   }
 }
 
-function transitionsOf(edge: Edge, isRwApart: boolean): Transition[] {
+/**
+ * Turns an edge into edges between search states. To keep `rw` edges apart, each node of the graph has two states: 2 × node + 1 if the path
+ * reached it by an `rw` edge (not counting `via` edges), so that no `rw` may follow, and 2 × node otherwise.
+ */
+function transitionsOf(edge: Edge, isRwApart: boolean) {
   const [from, to] = [2 * edge.from, 2 * edge.to];
   if (!isRwApart) return [{ from, to, edge }];
   if (edge.kind === 'rw') return [{ from, to: to + 1, edge }];
@@ -95,7 +87,7 @@ function transitionsOf(edge: Edge, isRwApart: boolean): Transition[] {
 
 /**
  * Yields paths that lead back in time: the last operation must come after the first, but had ended before the first began. One real-time
- * edge makes such a path a cycle. Cycles with several real-time edges need no search, because they can be shortened to such a cycle.
+ * edge makes such a path a cycle. This finds enough, because a cycle with several real-time edges can be shortened until it has only one.
  */
 function* pathsBackInTime(graph: DependencyGraph): Generator<readonly Edge[]> {
   const { operations, edges } = graph;
@@ -115,8 +107,8 @@ function findLateNodes({ operations, nodeCount, edges }: DependencyGraph, endTim
   for (const { from, to } of edges) predecessors[to]!.push(from);
   const distance = new Int32Array(nodeCount).fill(-1);
   const lateNodes: number[] = [];
-  // Searches backwards from each operation, the earliest end first. One visit per node is enough: if a node began before the earliest end
-  // among its successors, it also began before the later ends.
+  // Searches backwards from each operation, the earliest end first. One visit per node is enough: the first visit compares the node with
+  // the earliest end among its successors, and a node that is not late for that end is not late for any other.
   for (const first of [...endTimes.keys()].sort((a, b) => endTimes[a]! - endTimes[b]!)) {
     if (distance[first]! >= 0) continue;
     distance[first] = 0;
@@ -133,19 +125,18 @@ function findLateNodes({ operations, nodeCount, edges }: DependencyGraph, endTim
   return lateNodes.sort((a, b) => distance[a]! - distance[b]!);
 }
 
-/** Skips helper nodes, and merges consecutive edges along one list: A → B → C becomes A → C. */
+/** Merges consecutive edges along one list, which also skips helper nodes: `ww ww` gives `ww`, `ww wr` gives `wr`, `rw ww` gives `rw`. */
 function toHops(path: readonly Edge[]): Hop[] {
   const hops: Edge[] = [];
   for (const edge of path) {
     const last = hops.at(-1);
     const { to, kind, listIndex, elementIndex } = edge;
-    const isSameHop =
-      last?.listIndex === listIndex &&
-      last.kind !== 'wr' &&
-      last.elementIndex <= elementIndex &&
-      last.from !== to;
-    if (!isSameHop || kind === 'rw' || (kind === 'wr' && last.kind === 'rw')) hops.push(edge);
-    else hops.splice(-1, 1, { ...edge, from: last.from, kind: last.kind === 'ww' ? kind : last.kind });
+    const isSameList = last?.listIndex === listIndex;
+    const movesOn = isSameList && last.elementIndex <= elementIndex && last.from !== to;
+    const canMerge = movesOn && last.kind !== 'wr' && kind !== 'rw' && !(last.kind === 'rw' && kind === 'wr');
+    if (canMerge)
+      hops.splice(-1, 1, { ...edge, from: last.from, kind: last.kind === 'ww' ? kind : last.kind });
+    else hops.push(edge);
   }
   return hops as Hop[];
 }

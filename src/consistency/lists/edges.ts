@@ -7,13 +7,12 @@ export interface Edge {
   readonly to: number;
   /**
    * Why `from` comes before `to`. `ww`: `from` appended before `to` did. `wr`: `to` read what `from` appended. `rw`: `from` read the list
-   * without the append of `to` (or those that the helper node `to` leads to). `rt`: `from` ended before `to` began. `via`: `from` is a
-   * helper node.
+   * without the append of `to`. `rt`: `from` ended before `to` began. `via`: `from` is a helper node, which passes an `rw` edge on.
    */
   readonly kind: 'ww' | 'wr' | 'rw' | 'rt' | 'via';
   /** The index of the list that shows this order; -1 for `rt`. */
   readonly listIndex: number;
-  /** The element that shows this order: for `ww`, the later of the two. For an unread element, the length of the longest read. */
+  /** The index of the element that shows this order; for `ww`, of the later one. Unread elements get the index after the last one read. */
   readonly elementIndex: number;
   /** Whether the edge leads to an append that nobody read. */
   readonly isUnread: boolean;

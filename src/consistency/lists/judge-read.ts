@@ -1,6 +1,6 @@
 import type { Key, ListOperation, StoredValue } from '../history.js';
 import type { Reporter } from '../verdict.js';
-import type { AppendIndex, InvalidElement } from './appenders.js';
+import type { AppendIndex } from './appenders.js';
 
 export interface ListRead {
   readonly operation: ListOperation;
@@ -9,15 +9,15 @@ export interface ListRead {
   readonly ownCount: number;
 }
 
-const EXPLANATIONS: Readonly<Record<InvalidElement['anomaly'], string>> = {
+const EXPLANATIONS = {
   'aborted read': 'was read, but its append had failed',
   'unwritten value': 'was read, but nobody appended it',
   'duplicate append': 'stands in a list more than once',
 };
 
 /**
- * Checks that a read is a prefix of the longest read, and reports any anomalies. Returns how many elements the read saw, not
- * counting its transaction's own appends, or undefined if the two reads contradict each other.
+ * Checks that a read returned a prefix of the longest list that was read from its key, and reports any anomalies. Returns how many elements
+ * the read saw, not counting its transaction's own appends, or undefined if the two lists contradict each other.
  */
 export function judgeRead(
   { operation, list, ownCount }: ListRead,
@@ -27,11 +27,10 @@ export function judgeRead(
   report: Reporter,
 ): number | undefined {
   if (firstDifference(list, longest.list) === list.length) return list.length - ownCount;
-  const { validElements, invalidElements } = appends.validate(key, list);
-  for (const { anomaly, value } of invalidElements) {
+  const validElements = appends.validElements(key, list, (value, anomaly) => {
     const sources = appends.appendsOf(key, value).map((source) => source.operation);
     report(anomaly, `${JSON.stringify(value)} ${EXPLANATIONS[anomaly]}`, [...sources.slice(0, 2), operation]);
-  }
+  });
   const mismatch = firstDifference(validElements, longest.list);
   if (mismatch === validElements.length) return validElements.length - ownCount;
 

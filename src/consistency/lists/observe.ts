@@ -11,18 +11,12 @@ export interface ListOrder {
   /** The operation that appended each element, in the list's order; see {@link inferWriters}. */
   readonly writers: readonly ListOperation[];
   readonly reads: readonly PrefixRead[];
-  /**
-   * Maps each operation that certainly appended an element that no read saw to the proof of this, from `proveUnread` in writers.ts. Such an
-   * element comes after all elements that were read.
-   */
+  /** The appends that happened but were never read, each with the operations that prove this. They come after all `writers`. */
   readonly unreadAppends: ReadonlyMap<ListOperation, readonly ListOperation[]>;
 }
 
 /** Derives the order of each list from its reads, and finds the contradictions that involve only one list. */
-export function inferOrders(operations: readonly ListOperation[]): {
-  lists: ListOrder[];
-  conflicts: Conflict[];
-} {
+export function inferOrders(operations: readonly ListOperation[]) {
   const appends = new AppendIndex(operations);
   const conflicts: Conflict[] = [];
   const reads = readsByKey(operations, conflicts);
@@ -30,12 +24,12 @@ export function inferOrders(operations: readonly ListOperation[]): {
   const drafts = [...keys].map((key) =>
     inferOrder(key, reads.get(key) ?? [], appends, reporterFor(key, conflicts)),
   );
-  const readWriters = new Set(drafts.flatMap(({ writers }) => writers));
+  const seenWriters = new Set(drafts.flatMap(({ writers }) => writers));
   const lists = drafts.map(({ proveUnread, ...draft }): ListOrder => {
     const unreadAppends = new Map<ListOperation, readonly ListOperation[]>();
     for (const value of appends.values(draft.key)) {
       for (const { operation } of appends.candidatesOf(draft.key, value)) {
-        const hasHappened = endOf(operation) < Number.POSITIVE_INFINITY || readWriters.has(operation);
+        const hasHappened = endOf(operation) < Number.POSITIVE_INFINITY || seenWriters.has(operation);
         const proof = hasHappened ? proveUnread(operation, value) : undefined;
         if (proof) unreadAppends.set(operation, proof);
       }
@@ -45,9 +39,7 @@ export function inferOrders(operations: readonly ListOperation[]): {
   return { lists, conflicts };
 }
 
-type Draft = Omit<ListOrder, 'unreadAppends'> & Pick<ReturnType<typeof inferWriters>, 'proveUnread'>;
-
-function inferOrder(key: Key, reads: readonly ListRead[], appends: AppendIndex, report: Reporter): Draft {
+function inferOrder(key: Key, reads: readonly ListRead[], appends: AppendIndex, report: Reporter) {
   const longest = longestValidRead(key, reads, appends);
   const order = longest?.list ?? [];
   const prefixReads: PrefixRead[] = [];
@@ -75,12 +67,12 @@ function inferOrder(key: Key, reads: readonly ListRead[], appends: AppendIndex, 
   return { key, writers, reads: validReads, proveUnread };
 }
 
-/** Returns the read that is longest after its invalid elements are removed. */
+/** Returns the read with the longest list, after the invalid elements of each list are removed. */
 function longestValidRead(key: Key, reads: readonly ListRead[], appends: AppendIndex): ListRead | undefined {
   let longest: ListRead | undefined;
   for (const read of [...reads].sort((a, b) => b.list.length - a.list.length)) {
     if (longest && read.list.length <= longest.list.length) break;
-    const list = appends.validate(key, read.list).validElements;
+    const list = appends.validElements(key, read.list);
     if (!longest || list.length > longest.list.length) longest = { ...read, list };
   }
   return longest;

@@ -2,7 +2,7 @@ import { groupBy } from '../../common/group.js';
 import { endOf, type ListOperation, type StoredValue } from '../history.js';
 import type { Append } from './appenders.js';
 
-/** A read that agrees with the longest read of its list: it returned a prefix of that read. */
+/** A read that returned a prefix of the longest list that was read from its key. */
 export interface PrefixRead {
   readonly operation: ListOperation;
   /** How many elements the read returned, not counting those that its own transaction had appended. */
@@ -11,26 +11,16 @@ export interface PrefixRead {
   readonly ownCount: number;
 }
 
-interface ListWriters {
-  /** The operation that appended each element, in the list's order. */
-  readonly writers: readonly ListOperation[];
-  /**
-   * Proves that no read saw the `value` that `operation` appended. The proof is empty if the list lacks the value. Otherwise it has the
-   * writer and the first read of each equal element. Returns undefined if `operation` may have appended one of these elements.
-   */
-  readonly proveUnread: (operation: ListOperation, value: StoredValue) => ListOperation[] | undefined;
-}
-
 /**
- * Infers which operation appended each element of a list. Usually only one operation tried to append the value. After a retry, several
- * attempts did, and the times of the reads must decide between them. If they cannot, the writer is a copy of one attempt with the outcome
- * `unknown`. The checker then relies on when that attempt began, but not on when it ended.
+ * Infers which operation appended each element of a list. Usually only one tried to append the value. After a retry, each attempt is an
+ * operation of its own, and the times of the reads must decide between them. If they cannot, one attempt is copied, and the copy's outcome
+ * is changed to `unknown`. The checker then relies on when that attempt began, but not on when it ended.
  */
 export function inferWriters(
   elements: readonly StoredValue[],
   candidatesOf: (value: StoredValue) => readonly Append[],
   reads: readonly PrefixRead[],
-): ListWriters {
+) {
   // for each value that several attempts may have appended, the indexes at which the list has it
   const ambiguousIndexes = groupBy<StoredValue, number>(
     [...elements.keys()].filter((index) => candidatesOf(elements[index]!).length > 1),
@@ -43,17 +33,18 @@ export function inferWriters(
   for (const { operation, prefixLength, ownCount } of reads)
     for (let index = prefixLength; index < prefixLength + ownCount; index++) knownWriters[index] = operation;
   const timelineReads = ambiguousIndexes.size === 0 ? [] : reads; // without ambiguity, the timeline is never used
-  const { firstReads, existedBefore, isMissingAfter } = elementTimeline(elements.length, timelineReads);
+  const timeline = elementTimeline(elements.length, timelineReads);
+  const { firstReads, existedBefore, isMissingAfter, hasReadAfter } = timeline;
   const writers = [...knownWriters] as ListOperation[];
   for (const [value, indexes] of ambiguousIndexes) {
     const attempts = candidatesOf(value).map(({ operation }) => operation);
     const isAssigned = (operation: ListOperation) => indexes.some((i) => knownWriters[i] === operation);
-    for (const operation of attempts) {
-      // Pass 1: an attempt must be in the list if it succeeded and a read began afterwards. Assign it if only one element fits its times.
-      // If no free element appeared early enough, assign the first anyway, so that the search for cycles reports the anomaly.
-      if (isAssigned(operation) || !isMissingAfter(operation, elements.length)) continue;
-      const freeIndexes = indexes.filter((index) => !knownWriters[index] && !existedBefore(operation, index));
-      const [first = freeIndexes[0], ...others] = freeIndexes.filter((i) => !isMissingAfter(operation, i));
+    // Pass 1: a successful attempt must be in the list if a read began afterwards. Assign it to an element if only one fits its times.
+    for (const operation of attempts.filter(hasReadAfter)) {
+      if (isAssigned(operation)) continue;
+      const openIndexes = indexes.filter((index) => !knownWriters[index] && !existedBefore(operation, index));
+      // if all of these elements appeared too late, take the first of them anyway, so that the search for cycles reports the anomaly
+      const [first = openIndexes[0], ...others] = openIndexes.filter((i) => !isMissingAfter(operation, i));
       if (first !== undefined && others.length === 0) knownWriters[first] = operation;
     }
     // Pass 2: assign each element that only one of the remaining attempts can have appended.
@@ -62,13 +53,17 @@ export function inferWriters(
       const [first, ...others] = unassigned().filter((operation) => !existedBefore(operation, index));
       if (others.length === 0) knownWriters[index] ??= first;
     }
-    // Pass 3: pair the rest in order of start. This is safe, because n attempts must have begun before the value is in the list n times.
+    // Pass 3: give the nth remaining element to the attempt that began nth. Whichever attempts wrote n elements, n had begun by then.
     const remaining = unassigned().sort((a, b) => a.invoked_ns - b.invoked_ns);
     const unanswered = { outcome: 'unknown', completed_ns: null, result: null } as const;
     for (const index of indexes)
       writers[index] = knownWriters[index] ?? { ...remaining.shift()!, ...unanswered };
   }
   const listValues = new Set(elements);
+  /**
+   * Returns the operations which prove that no read saw this append, or undefined if a read may have seen it. If the list lacks the value,
+   * none are needed. If other attempts put the value there, the proof is those attempts, and the first read of each of their elements.
+   */
   const proveUnread = (operation: ListOperation, value: StoredValue) => {
     const indexes = ambiguousIndexes.get(value) ?? [];
     if (indexes.length === 0) return listValues.has(value) ? undefined : [];
@@ -102,5 +97,6 @@ function elementTimeline(length: number, reads: readonly PrefixRead[]) {
       (firstReads[index] && endOf(firstReads[index]) < operation.invoked_ns),
     /** Whether a read that began after the operation had ended still lacked the element. */
     isMissingAfter: (operation: ListOperation, index: number) => missingUntilNs[index]! > endOf(operation),
+    hasReadAfter: (operation: ListOperation) => missingUntilNs[length]! > endOf(operation),
   };
 }

@@ -14,10 +14,7 @@ const MAX_SEARCH_CPU_S = 60;
 const MAX_SHRINK_STEPS = 20_000;
 
 /** Checks that each register is linearizable. The slow search for an order is only needed after compare-and-set or a repeated value. */
-export function checkRegisters(
-  operations: readonly RegisterOperation[],
-  maxSteps: number,
-): { anomalies: Anomaly[]; undecided: string[] } {
+export function checkRegisters(operations: readonly RegisterOperation[], maxSteps: number) {
   const allConflicts: Conflict<RegisterOperation>[] = [];
   let orderAnomaly: Anomaly | undefined;
   const undecided: string[] = [];
@@ -27,7 +24,7 @@ export function checkRegisters(
     const conflicts = findConflicts(history);
     allConflicts.push(...conflicts);
     if (conflicts.length > 0 || !needsSearch(history)) continue;
-    // a search only checks the deadline when an operation ends, so each further search could still use up all of its steps
+    // check the deadline here too, because a search may take all of its steps before it first looks at the clock
     if (cpuSeconds() > deadlineCpuS) {
       undecided.push(`register ${key}: no time was left for its search`);
       continue;
@@ -51,8 +48,8 @@ export function checkRegisters(
 
 function needsSearch(history: KeyHistory): boolean {
   const hasCas = history.effects.some(
-    ({ readValue, absentValue, newValue }) =>
-      absentValue !== undefined || (readValue !== undefined && newValue !== undefined),
+    ({ readValue, refusedValue, newValue }) =>
+      refusedValue !== undefined || (readValue !== undefined && newValue !== undefined),
   );
   return hasCas || !history.hasUniqueValues;
 }
@@ -70,7 +67,7 @@ function anomalyWithoutOrder({ key, effects }: KeyHistory, failedAt: Effect): An
   const { name, explanation } = describeWitness(witness);
   const isComplete = witness.length === proof.length;
   // Without compare-and-set, the history is serializable: order each write before the reads of its value, and ignore real time. With
-  // compare-and-set, the search cannot tell, since it respects real time. The anomaly's name then determines the model.
+  // compare-and-set, nothing here shows whether it is, so the anomaly gets the consistency model that is listed for its name.
   const hasCas = effects.some(({ operation }) => operation.kind === 'cas');
   const allowedBy = hasCas ? ANOMALIES[name] : 'serializability';
   return { name, explanation, key, allowedBy, witness, isComplete };
@@ -84,7 +81,7 @@ function haveNoOrder(subset: readonly Effect[], allEffects: readonly Effect[]): 
     if (effect.newValue !== undefined && !members.has(effect)) outsideValues.add(effect.newValue);
   }
   const relaxed = subset.flatMap((effect): Effect[] => {
-    const value = effect.readValue ?? effect.absentValue;
+    const value = effect.readValue ?? effect.refusedValue;
     if (!outsideValues.has(value!)) return [effect];
     return effect.newValue === undefined ? [] : [{ ...effect, readValue: undefined }];
   });

@@ -1,5 +1,5 @@
 import type { AnomalyName } from '../anomalies.js';
-import type { RegisterOperation, StoredValue } from '../history.js';
+import type { Key, RegisterOperation, StoredValue } from '../history.js';
 import { type Conflict, reporterFor } from '../verdict.js';
 import type { Effect, KeyHistory } from './key-history.js';
 import { findOverlaps, type Overlap, type Zone, zonesOf } from './zones.js';
@@ -28,28 +28,28 @@ export function findConflicts(history: KeyHistory): Conflict<RegisterOperation>[
     report('read before write', explanation, [operation, writer.operation]);
   }
   for (const { value, writer, readers } of zones.values()) {
+    // the value was written only once, so at most one compare-and-set can have replaced it
     const swaps = readers.filter(({ newValue }) => newValue !== undefined);
     if (swaps.length < 2) continue;
     const explanation = `${JSON.stringify(value)} was there once, and replaced by compare-and-set more than once`;
     report('lost update', explanation, operationsOf([writer, ...swaps.slice(0, 2)]));
   }
   for (const effect of effects) {
-    const zone = effect.absentValue === undefined ? undefined : zones.get(effect.absentValue);
+    const zone = effect.refusedValue === undefined ? undefined : zones.get(effect.refusedValue);
     if (!zone || zone.start >= effect.begin || effect.end >= zone.end) continue;
     const explanation = `a compare-and-set that expected ${JSON.stringify(zone.value)} was refused while the register held it`;
     report('stale read', explanation, operationsOf([zone.writer, zone.firstToEnd, effect, zone.lastToBegin]));
   }
-  for (const overlap of findOverlaps(zones.values())) conflicts.push(explainOverlap(history, zones, overlap));
+  for (const overlap of findOverlaps(zones.values())) conflicts.push(explainOverlap(key, zones, overlap));
   return conflicts;
 }
 
-/** Explains an overlap of two zones: an operation found the older value after the newer one had replaced it. */
-function explainOverlap(
-  { key }: KeyHistory,
-  zones: ReadonlyMap<StoredValue, Zone>,
-  { outer, inner }: Overlap,
-): Conflict<RegisterOperation> {
-  // if `inner` is a backward zone, its value counts as the newer one, because the register held the value of `outer` before and after
+/**
+ * Explains why a register cannot have held two values in the times that it must have (their zones): an operation saw the older value after
+ * the newer one had replaced it. Explanations say “met” for “seen by a read or a compare-and-set”. Datasets store them, so the word stays.
+ */
+function explainOverlap(key: Key, zones: ReadonlyMap<StoredValue, Zone>, { outer, inner }: Overlap) {
+  // if `inner` is a mere instant within `outer` (start >= end), its value replaced that of `outer`, which was nevertheless seen again
   const [older, newer] = inner.start >= inner.end || isOlder(outer, inner) ? [outer, inner] : [inner, outer];
   const staleRead = older.lastToBegin!;
   const operations = [older, newer].flatMap((zone) => [zone.writer, zone.firstToEnd, zone.lastToBegin]);
@@ -69,7 +69,7 @@ function explainOverlap(
   return conflict('lost write', ' had been confirmed, and no read ever returned the newer value');
 }
 
-/** Finds a value newer than that of `older`, whose write began before `staleRead`, and that was read after `staleRead` had ended. */
+/** Finds a newer value than that of `older`. Its write must have begun before `staleRead`, and it must have been read afterwards. */
 function findLaterZone(zones: Iterable<Zone>, older: Zone, staleRead: Effect): Zone | undefined {
   for (const zone of zones) {
     if (zone === older || !zone.writer || zone.writer.begin >= staleRead.begin) continue;
@@ -80,10 +80,7 @@ function findLaterZone(zones: Iterable<Zone>, older: Zone, staleRead: Effect): Z
   return undefined;
 }
 
-/**
- * Whether `a` has the older value. If the writes overlap, the value found first counts as older. If neither value was found, the write that
- * was answered first counts as older.
- */
+/** Whether `a` has the older value. If the writes overlap, the value that was read first is older, or else the one acknowledged first. */
 function isOlder(a: Zone, b: Zone): boolean {
   if (!a.writer || !b.writer) return !a.writer;
   if (a.writer.end < b.writer.begin) return true;

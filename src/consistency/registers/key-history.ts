@@ -5,10 +5,10 @@ export interface Effect {
   readonly operation: RegisterOperation;
   readonly begin: number;
   readonly end: number;
-  /** The value that the register held: the result of a read, or what a compare-and-set expected, unless it was refused. */
+  /** The value that the register held. For a read, this is its result. For a compare-and-set that was not refused, the expected value. */
   readonly readValue?: StoredValue;
-  /** A value that the register did not hold: what a refused compare-and-set expected. */
-  readonly absentValue?: StoredValue;
+  /** The value that a refused compare-and-set expected, and that the register therefore did not hold. */
+  readonly refusedValue?: StoredValue;
   readonly newValue?: StoredValue;
   /** Whether the operation may have had no effect. */
   readonly isOptional: boolean;
@@ -61,12 +61,14 @@ function effectOf(operation: RegisterOperation): Effect | undefined {
   const { expect, swap } = operation.argument;
   if (isOptional || operation.result === null)
     return { ...base, end: Number.POSITIVE_INFINITY, isOptional: true, readValue: expect, newValue: swap };
-  return operation.result ? { ...base, readValue: expect, newValue: swap } : { ...base, absentValue: expect };
+  return operation.result
+    ? { ...base, readValue: expect, newValue: swap }
+    : { ...base, refusedValue: expect };
 }
 
 /** Drops unanswered writes whose value nobody read. Keeps them all if a compare-and-set was refused, since any may have caused that. */
 function dropUnreadWrites(effects: readonly Effect[]): readonly Effect[] {
-  if (effects.some(({ absentValue }) => absentValue !== undefined)) return effects;
+  if (effects.some(({ refusedValue }) => refusedValue !== undefined)) return effects;
   let remaining = effects;
   for (;;) {
     const readValues = new Set(remaining.map(({ readValue }) => readValue));

@@ -26,7 +26,7 @@ export function cpuSeconds(): number {
 const UNNEEDED = Symbol('a value that no operation needs');
 type RegisterValue = StoredValue | typeof UNNEEDED;
 
-/** A possible value of the register, with the pending operations that have taken effect. Each operation is a bit in one of two masks. */
+/** A possible value of the register, and which operations in progress have already taken effect. Each is a bit in one of two masks. */
 interface SearchState {
   readonly value: RegisterValue;
   /** The mask for operations that will get an answer, and so must take effect before they end. */
@@ -118,14 +118,14 @@ function advance(
       const after = applyReads(next, reads);
       if (isNew(after)) queue.push(after);
     };
-    // optional writes of unneeded values all lead to the same state, so try only one unconditional write and one compare-and-set
-    const triedValues = new Set<StoredValue | undefined>();
+    // optional writes of unneeded values all lead to the same state, so try only one for each expected value (undefined: any value)
+    const triedExpectations = new Set<StoredValue | undefined>();
     for (const { effect, bit: ownBit } of writes) {
       if ((effect.isOptional ? optionalBits : requiredBits) & ownBit || !canApply(effect, value)) continue;
       const nextValue = demand.isNeeded(effect.newValue!) ? effect.newValue! : UNNEEDED;
       if (effect.isOptional && nextValue === UNNEEDED) {
-        if (value === UNNEEDED || triedValues.has(effect.readValue)) continue;
-        triedValues.add(effect.readValue);
+        if (value === UNNEEDED || triedExpectations.has(effect.readValue)) continue;
+        triedExpectations.add(effect.readValue);
       }
       const doneBits = effect.readValue === undefined ? requiredBits | unneededBits : requiredBits;
       visit({
@@ -142,19 +142,19 @@ function advance(
 /** Tracks which values are still needed: those that an operation that has not ended yet reads or expects. */
 function trackDemand(effects: readonly Effect[]) {
   const counts = new Map<StoredValue, number>();
-  const change = ({ readValue, absentValue }: Effect, delta: number) => {
-    const value = readValue === undefined ? absentValue : readValue;
+  const change = ({ readValue, refusedValue }: Effect, delta: number) => {
+    const value = readValue === undefined ? refusedValue : readValue;
     if (value !== undefined) counts.set(value, (counts.get(value) ?? 0) + delta);
   };
   for (const effect of effects) change(effect, 1);
   return {
-    hasRefusedCas: effects.some(({ absentValue }) => absentValue !== undefined),
+    hasRefusedCas: effects.some(({ refusedValue }) => refusedValue !== undefined),
     isNeeded: (value: StoredValue) => (counts.get(value) ?? 0) > 0,
     release: (effect: Effect) => change(effect, -1),
   };
 }
 
-/** Returns a filter that accepts each state once. It also rejects a state that equals an earlier one but for additional optional bits. */
+/** Returns a filter that rejects a known state, even if it has used up more optional writes: that cannot make it explain more. */
 function newStateFilter() {
   const byValue = new Map<RegisterValue, Map<bigint, bigint[]>>();
   return ({ value, requiredBits, optionalBits }: SearchState): boolean => {
@@ -172,8 +172,8 @@ function applyReads(state: SearchState, reads: readonly PendingEffect[]): Search
   return { value, requiredBits, optionalBits };
 }
 
-function canApply({ readValue, absentValue }: Effect, value: RegisterValue): boolean {
-  return (readValue === undefined || readValue === value) && absentValue !== value;
+function canApply({ readValue, refusedValue }: Effect, value: RegisterValue): boolean {
+  return (readValue === undefined || readValue === value) && refusedValue !== value;
 }
 
 /** Returns the starts and ends of operations, by time. At equal times, starts come first, so that the operations count as concurrent. */

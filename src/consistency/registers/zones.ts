@@ -3,9 +3,9 @@ import type { StoredValue } from '../history.js';
 import type { Effect, KeyHistory } from './key-history.js';
 
 /**
- * The time in which a register must have held a value (Gibbons and Korach 1997). Among the operations that wrote or read the value, `start`
- * is when the first one ended, and `end` is when the last one began. In a forward zone, `start` < `end`, and the register held the value
- * all that time. In a backward zone, the operations all overlap, and it held the value at some instant from `end` to `start`.
+ * The time in which a register must have held a value (Gibbons and Korach 1997). Each operation that wrote or read the value took effect
+ * between its beginning and its end. So the value had arrived by their earliest end (`start`), and stayed until their latest beginning
+ * (`end`). In a forward zone, `start` < `end`. In a backward zone, all overlap, and the value was there at some instant between the two.
  */
 export interface Zone {
   readonly value: StoredValue;
