@@ -159,7 +159,7 @@ test('a number of attempts that differs from the client’s count is refused', a
   });
   await assertUserError(
     ingestInto(folder, join(folder, 'data')),
-    /attempts\.csv: the client counted 200 requests \(offered\), but the file has 18\d/,
+    /attempts\.csv: the client counted 200 requests as “offered”, but the file has 18\d/,
   );
   assert.ok(!existsSync(join(folder, 'data')));
 });

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from '../common/bundled/zod.js';
 import { checksum } from '../common/checksum.js';
@@ -25,9 +25,7 @@ const clientSchema = z.object({
     .optional(),
 });
 
-function readClientFile(path: string): z.infer<typeof clientSchema> {
-  if (!existsSync(path))
-    throw new UserError(`${path} is missing: copy the capture again from where it was made`);
+function readClientFile(path: string) {
   // puts Unix time in quotes, because JSON.parse would round numbers above 2^53
   const text = readFileSync(path, 'utf8').replace(/("unix_ns":\s*)(\d+)/g, '$1"$2"');
   return parseJson(text, path, clientSchema);
@@ -36,21 +34,17 @@ function readClientFile(path: string): z.infer<typeof clientSchema> {
 interface ClientRun {
   run: RunToIngest;
   path: string;
-  client: ReturnType<typeof readClientFile>;
+  client: z.infer<typeof clientSchema>;
 }
 
 /** Converts the attempts.csv of all runs into one Parquet file at `path`, with Unix times. Writes no file if no run used the client. */
-export async function readAttempts(
-  runs: readonly RunToIngest[],
-  path: string,
-  signal?: AbortSignal,
-): Promise<{ facts: Map<string, RequestFacts>; sources: Row<'sources'>[] }> {
+export async function readAttempts(runs: readonly RunToIngest[], path: string, signal?: AbortSignal) {
   const clientRuns = runs.flatMap((run): ClientRun[] => {
     if (run.clientFolder === null) return [];
     const client = readClientFile(join(run.clientFolder, 'client.json'));
     return [{ run, path: join(run.clientFolder, ATTEMPTS_FILE), client }];
   });
-  if (clientRuns.length === 0) return { facts: new Map(), sources: [] };
+  if (clientRuns.length === 0) return { facts: new Map<string, RequestFacts>(), sources: [] };
   using duck = await openDuck({ threads: '2', memory_limit: '300MB', temp_directory: `${path}.spilled` });
   const sources = await describeFiles(duck, clientRuns);
   signal?.throwIfAborted();
@@ -66,9 +60,10 @@ async function describeFiles(duck: Duck, clientRuns: readonly ClientRun[]): Prom
   const paths = clientRuns.map(({ path }) => path);
   // reads each line as one field, whatever it contains
   const csvOptions = `filename = true, header = false, auto_detect = false, delim = chr(1), quote = '', escape = '', columns = {line: 'VARCHAR'}`;
-  const rows = await runSql<{ filename: string; lines: bigint; layout: bigint }>(
+  const rows = await runSql<{ filename: string; lines: bigint; headers_and_comments: bigint }>(
     duck,
-    `SELECT filename, count(*) AS lines, count(*) FILTER (starts_with(line, '${COMMENT_PREFIX}') OR starts_with(line, '${COLUMNS[0]}')) AS layout
+    `SELECT filename, count(*) AS lines,
+       count(*) FILTER (starts_with(line, '${COMMENT_PREFIX}') OR starts_with(line, '${COLUMNS[0]}')) AS headers_and_comments
      FROM ${readFilesSql(paths, csvOptions)} GROUP BY filename`,
   );
   const byPath = new Map(rows.map((row) => [row.filename, row]));
@@ -76,8 +71,9 @@ async function describeFiles(duck: Duck, clientRuns: readonly ClientRun[]): Prom
   for (const { run, path } of clientRuns) {
     const { bytes, sha256 } = await checksum(path);
     if (run.checksums.get(ATTEMPTS_FILE) !== sha256) throw changedFileError(path, run.folder);
-    const [lines, layout] = [Number(byPath.get(path)?.lines ?? 0), Number(byPath.get(path)?.layout ?? 0)];
-    const counts = { lines, lines_kept: lines - layout, lines_layout: layout, lines_cut: 0 };
+    const lines = Number(byPath.get(path)?.lines ?? 0);
+    const lines_layout = Number(byPath.get(path)?.headers_and_comments ?? 0);
+    const counts = { lines, lines_kept: lines - lines_layout, lines_layout, lines_cut: 0 };
     sources.push(sourceRowOf(run, { worker: null, op: null, file: ATTEMPTS_FILE, bytes, sha256, ...counts }));
   }
   return sources;
@@ -98,12 +94,8 @@ async function writeParquet(duck: Duck, clientRuns: readonly ClientRun[], outPat
     return `(${literal(path)}, ${literal(run.row.run_id)}, ${anchor.unix_ns - BigInt(anchor.reading_ns)}, [${addresses}])`;
   });
   const paths = clientRuns.map(({ path }) => path);
-  const rows = readCsvSql(
-    paths,
-    COLUMNS,
-    TABLES.attempts,
-    `, comment = '${COMMENT_PREFIX}', filename = true`,
-  );
+  const csvOptions = `, comment = '${COMMENT_PREFIX}', filename = true`;
+  const rows = readCsvSql(paths, COLUMNS, TABLES.attempts, csvOptions);
   const attempts =
     clientRuns.length > 0
       ? `SELECT run_id, ${SELECT_LIST.join(', ')} FROM ${rows}
@@ -124,11 +116,7 @@ async function writeParquet(duck: Duck, clientRuns: readonly ClientRun[], outPat
 }
 
 /** Sums up the requests of each run. @throws UserError if the totals in client.json are missing, or differ from attempts.csv */
-async function summarizeRequests(
-  duck: Duck,
-  clientRuns: readonly ClientRun[],
-  path: string,
-): Promise<Map<string, RequestFacts>> {
+async function summarizeRequests(duck: Duck, clientRuns: readonly ClientRun[], path: string) {
   const rows = await runSql<{ run_id: string } & Record<string, bigint>>(
     duck,
     `WITH attempts AS (FROM ${readFilesSql(path)})
@@ -146,11 +134,11 @@ async function summarizeRequests(
       const fileCount = byRun.get(run.row.run_id)?.[name] ?? 0n;
       if (BigInt(count) === fileCount) continue;
       throw new UserError(
-        `${path}: the client counted ${count} requests (${name}), but the file has ${fileCount}. The file is damaged: repeat the run`,
+        `${path}: the client counted ${count} requests as “${name}”, but the file has ${fileCount}. The file is damaged: repeat the run`,
       );
     }
   }
-  return new Map(
+  return new Map<string, RequestFacts>(
     rows.map(({ run_id, first_ns, acknowledged }) => [
       run_id,
       { firstStartNs: first_ns!, acknowledgedWrites: Number(acknowledged), uncertainWrites: 0 },

@@ -1,19 +1,17 @@
 import { closestName } from '../common/errors.js';
-import { NOT_KNOWN, type OptionalColumn, type Row, TABLES } from '../dataset/schema.js';
+import { NOT_KNOWN, type Row } from '../dataset/schema.js';
 import { FAULT_KINDS, faultDescription, NO_FAULT } from '../vocabulary/faults.js';
 import type { Flag } from '../vocabulary/flags.js';
-import type { Mapping, RunSettings } from './mapping.js';
-import { type RunToIngest, workersWithoutFiles } from './run.js';
-import { mappingPathsOf, type RunLocation } from './source.js';
+import { findSettings, type Mapping, type RunSettings } from './mapping.js';
+import { EMPTY_COLUMNS, type RunToIngest, workersWithoutFiles } from './run.js';
+import type { RunLocation } from './source.js';
 
 type BenchmarkRun = Extract<RunLocation, { kind: 'benchmark' }>;
 
 /** Describes a run that has no capture, only output files of the 2022 benchmark. A mapping supplies settings that these files lack. */
-export function describeImportedRun(location: BenchmarkRun, mappings: readonly Mapping[]): RunToIngest {
+export function describeImportedRun(location: BenchmarkRun, mapping: Mapping): RunToIngest {
   const { folder, name, files, writtenAtS } = location;
-  const settings = mappingPathsOf(location)
-    .flatMap((path) => mappings.map((mapping) => mapping(path)))
-    .find(Boolean);
+  const settings = findSettings(location, mapping);
   const row: Row<'runs'> = {
     ...EMPTY_COLUMNS,
     run_id: name,
@@ -82,7 +80,3 @@ function fileProblems({ workers, workload }: Row<'runs'>, files: BenchmarkRun['f
   }
   return problems;
 }
-
-const EMPTY_COLUMNS = Object.fromEntries(
-  TABLES.runs.columns.filter((column) => 'optional' in column).map(({ name }) => [name, null]),
-) as Pick<Row<'runs'>, OptionalColumn<'runs'>>;

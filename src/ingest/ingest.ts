@@ -15,7 +15,7 @@ import { CURRENT_TABLES } from '../results/core/tables.js';
 import { readAttempts } from './attempts.js';
 import { readCapture } from './capture.js';
 import { describeImportedRun } from './imported.js';
-import { mapping2022, readMapping } from './mapping.js';
+import { type Mapping, readMapping } from './mapping.js';
 import { readOperations } from './operations.js';
 import { checkParts } from './parts.js';
 import type { RunToIngest } from './run.js';
@@ -45,7 +45,7 @@ export interface IngestReport {
   notes: { about: string; note: string }[];
 }
 
-/** Makes a dataset from captures, from output files of the 2022 benchmark, or from both. An error leaves a dataset at `out` unchanged. */
+/** Makes a dataset from captures, output files of the 2022 benchmark, or both. After an error, whatever was at `out` is unchanged. */
 export async function ingest(options: IngestOptions): Promise<IngestReport> {
   const contributors = options.contributors?.map((one) =>
     typeof one === 'string' ? parseContributor(one) : one,
@@ -88,19 +88,14 @@ export async function ingest(options: IngestOptions): Promise<IngestReport> {
 export async function discoverRuns(options: Omit<IngestOptions, 'out'>) {
   const { locations, ignored } = findRuns(options.paths);
   const notes: IngestReport['notes'] = [];
-  const mappings = [mapping2022];
-  if (options.mapping) {
-    const { mapping, folders } = readMapping(options.mapping);
-    mappings.unshift(mapping);
-    for (const folder of folders) {
-      if (!locations.some((run) => mappingPathsOf(run).some((path) => `/${path}`.endsWith(`/${folder}`)))) {
-        notes.push({ about: options.mapping, note: `no folder matches the row for ${folder}` });
-      }
-    }
+  const mapping: Mapping = options.mapping ? readMapping(options.mapping) : new Map();
+  for (const folder of mapping.keys()) {
+    if (!locations.some((run) => mappingPathsOf(run).some((path) => `/${path}`.endsWith(`/${folder}`))))
+      notes.push({ about: options.mapping!, note: `no folder matches the row for ${folder}` });
   }
   const runs: RunToIngest[] = [];
   for (const run of locations) {
-    runs.push(run.kind === 'capture' ? await readCapture(run.folder) : describeImportedRun(run, mappings));
+    runs.push(run.kind === 'capture' ? await readCapture(run.folder) : describeImportedRun(run, mapping));
   }
   for (const [folder, folderRuns] of groupBy(locations, (run) => run.folder)) {
     if (folderRuns.length > 1)

@@ -7,16 +7,12 @@ export interface RequestFacts {
   /** When the first operation started (for runs of the client: was due), in ns of Unix time. Null if unknown. */
   firstStartNs: bigint | null;
   acknowledgedWrites: number;
-  /** Writes that ended in an error, but may have taken effect. Always 0 for runs of the client, whose rows are not counted afterwards. */
+  /** Writes that ended in an error, but may have added a row to the database. 0 for runs of the client, which have no `rows_found`. */
   uncertainWrites: number;
 }
 
 /** Completes a run's row and events with what its requests show: the acknowledged writes, the flags, and times since the first request. */
-export function completeRun(
-  run: Row<'runs'>,
-  events: readonly Row<'events'>[],
-  facts: RequestFacts,
-): { run: Row<'runs'>; events: Row<'events'>[] } {
+export function completeRun(run: Row<'runs'>, events: readonly Row<'events'>[], facts: RequestFacts) {
   const startNs = facts.firstStartNs;
   // the requests of a failed run of the client are not read, so its times count from the event `workload_started`
   const zeroNs = startNs ?? events.find(({ event }) => event === 'workload_started')?.time_ns ?? null;
@@ -32,11 +28,8 @@ export function completeRun(
   };
 }
 
-function flagsOf(
-  run: Row<'runs'>,
-  events: readonly Row<'events'>[],
-  { acknowledgedWrites, uncertainWrites }: RequestFacts,
-): Flag[] {
+function flagsOf(run: Row<'runs'>, events: readonly Row<'events'>[], facts: RequestFacts): Flag[] {
+  const { acknowledgedWrites, uncertainWrites } = facts;
   const { rows_found: rows, other_cpu_fraction, fault } = run;
   const otherCpu = usesCpu(fault) ? 0 : (other_cpu_fraction ?? 0);
   const flags = new Set((run.run_flags?.split(';') ?? []) as Flag[]);
@@ -53,11 +46,7 @@ function hasUncertainClock({ event, detail }: Row<'events'>): boolean {
 }
 
 /** Moves `workload_started` to `startNs`. Adds any missing `fault_planned` events: when each fault was due to be injected and lifted. */
-function withStartAndPlan(
-  run: Row<'runs'>,
-  events: readonly Row<'events'>[],
-  startNs: bigint,
-): Row<'events'>[] {
+function withStartAndPlan(run: Row<'runs'>, events: readonly Row<'events'>[], startNs: bigint) {
   const { run_id, faults, inject_at_s, lift_at_s } = run;
   const singleFault = [{ inject_at_s, lift_at_s }];
   const schedule: typeof singleFault = faults ? JSON.parse(faults) : singleFault;

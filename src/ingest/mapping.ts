@@ -13,15 +13,12 @@ import { FAULTS_OF_2022 } from '../vocabulary/evaluation-2022.js';
 import { FAULT_KINDS, faultDescription, NO_FAULT } from '../vocabulary/faults.js';
 import { SEVERITY_UNITS } from '../vocabulary/severity-units.js';
 import { isClientWorkload, RUN_WORKLOAD_NAMES } from '../vocabulary/workloads.js';
-import { comparablePath } from './source.js';
+import { comparablePath, mappingPathsOf, type RunLocation } from './source.js';
 
 export type RunSettings = Pick<Row<'runs'>, (typeof COLUMNS)[number]> & Partial<Row<'runs'>>;
 
-/**
- * Returns the settings of the run in a folder, or undefined if the mapping does not list the folder. `path` has forward slashes. A suffix
- * of the path is enough for a match: an entry for `b/c` matches `a/b/c`.
- */
-export type Mapping = (path: string) => RunSettings | undefined;
+/** The settings of runs by folder, from the file of `ingest --mapping`. The end of a path is enough: `b/c` matches `a/b/c`. */
+export type Mapping = ReadonlyMap<string, RunSettings>;
 
 const COLUMNS = [
   'scenario',
@@ -33,15 +30,11 @@ const COLUMNS = [
   'duration_s',
 ] as const;
 
-const UNITS = [
-  ...new Set([
-    ...Object.keys(SEVERITY_UNITS),
-    ...Object.values(FAULTS_OF_2022).map(({ severity_unit }) => severity_unit),
-  ]),
-];
+const UNITS_OF_2022 = Object.values(FAULTS_OF_2022).map(({ severity_unit }) => severity_unit);
+const UNITS = [...new Set([...Object.keys(SEVERITY_UNITS), ...UNITS_OF_2022])];
 const WORKLOADS = RUN_WORKLOAD_NAMES.filter((name) => !isClientWorkload(name));
 
-export function readMapping(file: string): { mapping: Mapping; folders: string[] } {
+export function readMapping(file: string): Mapping {
   const rows = new Map<string, RunSettings>();
   for (const row of readTable(file, ['folder', ...COLUMNS])) {
     const folder = comparablePath(textIn(row, 'folder')).replace(/^\/+|\/+$/g, '');
@@ -59,13 +52,14 @@ export function readMapping(file: string): { mapping: Mapping; folders: string[]
       ...(row.fields['workload'] && { workload: nameIn(row, 'workload', WORKLOADS) }),
     });
   }
-  return {
-    mapping: (path) =>
-      pathSuffixes(path)
-        .map((suffix) => rows.get(suffix))
-        .find(Boolean),
-    folders: [...rows.keys()],
-  };
+  return rows;
+}
+
+/** Looks a run up in the user's mapping, and then among the folders of the 2022 evaluation. */
+export function findSettings(location: RunLocation, mapping: Mapping): RunSettings | undefined {
+  return mappingPathsOf(location)
+    .flatMap((path) => [...pathSuffixes(path).map((suffix) => mapping.get(suffix)), mapping2022(path)])
+    .find(Boolean);
 }
 
 /** Returns the row's severity unit. A fault that this project knows must have its usual unit, which is also the default. */
@@ -76,7 +70,7 @@ function severityUnitIn(row: TableRow, fault: string): string | null {
 }
 
 /** The built-in mapping, which recognises the folder names of the 2022 evaluation. */
-export const mapping2022: Mapping = (path) => {
+export function mapping2022(path: string): RunSettings | undefined {
   for (const suffix of pathSuffixes(path)) {
     const workers = /^baseline\/(\d+)_thread$/.exec(suffix)?.[1];
     if (workers) return { ...BASE_2022, workers: Number(workers) };
@@ -89,7 +83,7 @@ export const mapping2022: Mapping = (path) => {
     }
   }
   return undefined;
-};
+}
 
 const BASE_2022: RunSettings = {
   workload: 'write100-then-read',

@@ -17,7 +17,7 @@ const operationColumns = (...names: (keyof Operation)[]) =>
 const FILES = { columns: [...operationColumns('run_id', 'worker', 'op'), integer('first_row', 'Row')] };
 const ENDINGS = { columns: operationColumns('outcome', 'error', 'error_class') };
 
-/** Builds the table `operations`. The lookup tables are indexed as lists, because a join would not keep the order of the rows. */
+/** Builds the table `operations`. It reads the lookup tables as lists, by position, because a join would reorder the rows. */
 const OPERATIONS_SQL = `
   SELECT f.run_id, f.worker, f.op, (row - f.first_row)::INTEGER AS seq, seconds::BIGINT * 1000000000 + nanoseconds AS start_ns,
     if(ending = 0, latency::BIGINT, NULL) AS latency_ns, e.outcome, e.error, e.error_class
@@ -64,7 +64,7 @@ export async function readOperations(
       const lastStartNs = lastStartOf(runFiles.filter((other) => other.file.worker === file.worker));
       const ending = new Int32Array(rows);
       for (const [i, message] of errors.entries()) {
-        const row = rows - errors.length + i;
+        const row = rows - errors.length + i; // a file lists its failed operations after the successful ones
         ending[row] = endingIndexOf(message, startAt(content, row) === lastStartNs);
       }
       const fileNumbers = new Int32Array(rows).fill(files.length);
@@ -91,8 +91,9 @@ export async function readOperations(
 function lastStartOf(files: readonly ParsedFile[]): bigint | null {
   if (!files.every(({ content }) => content.isComplete)) return null;
   const starts = files.flatMap(({ content }) => {
-    const rows = content.seconds.length;
-    return [rows - content.errors.length, rows].map((end) => (end > 0 ? startAt(content, end - 1) : 0n));
+    const lastRow = content.seconds.length - 1;
+    const lastSuccessRow = lastRow - content.errors.length;
+    return [lastSuccessRow, lastRow].map((row) => (row >= 0 ? startAt(content, row) : 0n));
   });
   return starts.reduce((a, b) => (a > b ? a : b));
 }
@@ -101,10 +102,8 @@ function startAt({ seconds, nanoseconds }: BenchmarkOutput, row: number): bigint
   return BigInt(seconds[row]!) * 1_000_000_000n + BigInt(nanoseconds[row]!);
 }
 
-/** A chosen limit. A larger step back of the clock makes the run partial, since its times are unreliable. A smaller one adds a flag. */
+/** If the clock was set back by more than this chosen limit, the run's times are unreliable, and it is partial. Less only adds a flag. */
 const MAX_SET_BACK_NS = 1e9;
-
-const NO_REQUESTS: RequestFacts = { firstStartNs: null, acknowledgedWrites: 0, uncertainWrites: 0 };
 
 interface ParsedFile {
   file: BenchmarkFile;
@@ -114,7 +113,7 @@ interface ParsedFile {
 /** Reads the benchmark's output files of a run, if it has any, and completes the run's row and events. */
 function readRun(run: RunToIngest, clientFacts?: RequestFacts): ParsedFile[] {
   const files = run.benchmarkFiles.map((file) => ({ file, content: readBenchmarkFile(file.path) }));
-  const facts = { ...NO_REQUESTS, ...clientFacts };
+  const facts = { firstStartNs: null, acknowledgedWrites: 0, uncertainWrites: 0, ...clientFacts };
   let lastNs: bigint | null = null;
   for (const { file, content } of files) {
     const times = startTimesOf(content);
@@ -163,10 +162,8 @@ function checkFile(run: RunToIngest, file: BenchmarkFile, content: BenchmarkOutp
   if (!content.isComplete) run.problems.push(`${file.name} is cut off after line ${content.lines}`);
   if (setBackNs > MAX_SET_BACK_NS)
     run.problems.push(`${file.name}: the clock was set back by ${setBackNs / 1e9} s`);
-  else if (setBackNs > 0) addFlag(run, 'clock_stepped_back');
-}
-
-function addFlag(run: RunToIngest, name: Flag): void {
-  const flags = new Set(run.row.run_flags?.split(';') ?? []);
-  run.row.run_flags = [...flags.add(name)].join(';');
+  else if (setBackNs > 0) {
+    const flags = new Set(run.row.run_flags?.split(';')).add('clock_stepped_back' satisfies Flag);
+    run.row.run_flags = [...flags].join(';');
+  }
 }

@@ -49,21 +49,19 @@ const HEADER = [
   [/^measurements \[timestamp in ns\] \[ms\]()$/, 'measurements [timestamp in ns] [ms]'],
 ] as const;
 
-/** Parses a file as it is, if possible. Otherwise undoes changes by other programs first, unless the file is too large for that. */
+/** Parses a file. If it was compressed, or an editor changed its encoding or whitespace, undoes that first, except in a huge file. */
 export function readBenchmarkFile(path: string): BenchmarkOutput {
   if (statSync(path).size > MAX_FILE_BYTES)
     throw new UserError(
       `${path} is larger than 2 GiB, the limit for one worker’s file: run the benchmark for a shorter time`,
     );
   const bytes = readFileSync(path);
-  const isHuge = bytes.length > MAX_TEXT_BYTES;
+  if (bytes.length > MAX_TEXT_BYTES) return parseBenchmarkFile(path, bytes);
+  // parsing does not always fail on gzip: a small gzip file without a line break would pass as a file that is cut off
+  const isGzip = bytes[0] === 0x1f;
   try {
-    // gzip is recognised by its first byte, because a small gzip file without a line break would parse as a file that is cut off
-    const isGzip = bytes[0] === 0x1f;
-    if (isHuge || !(isGzip || bytes.includes(RETURN))) return parseBenchmarkFile(path, bytes);
-  } catch (error) {
-    if (isHuge) throw error;
-  }
+    if (!isGzip && !bytes.includes(RETURN)) return parseBenchmarkFile(path, bytes);
+  } catch {} // if normalizing does not help, the second attempt throws
   return parseBenchmarkFile(path, normalizeFile(bytes, path));
 }
 
@@ -77,10 +75,6 @@ function normalizeFile(bytes: Buffer, path: string): Buffer {
 /** Accepts only the benchmark's exact format, so that the file can be restored from the dataset byte for byte. The end may be cut off. */
 export function parseBenchmarkFile(path: string, bytes: Buffer): BenchmarkOutput {
   const end = bytes.lastIndexOf(NEWLINE) + 1;
-  const maxRows = Math.ceil(bytes.length / MIN_LINE_BYTES);
-  const seconds = new Uint32Array(maxRows);
-  const nanoseconds = new Uint32Array(maxRows);
-  const latencies = new Float64Array(maxRows);
   /** The byte offset of the next line, and the number of lines before it. */
   let [offset, line] = [0, 0];
   const textTo = (newline: number) => bytes.toString('utf8', offset, newline);
@@ -99,7 +93,7 @@ export function parseBenchmarkFile(path: string, bytes: Buffer): BenchmarkOutput
     offset = newline + 1;
     line++;
   }
-  const { successes, nextOffset } = parseSuccesses(bytes, offset, end, seconds, nanoseconds, latencies);
+  const { seconds, nanoseconds, latencies, successes, nextOffset } = parseSuccesses(bytes, offset, end);
   offset = nextOffset;
   line += successes;
   const hasAllSuccesses = offset < end;
@@ -156,17 +150,14 @@ export function parseBenchmarkFile(path: string, bytes: Buffer): BenchmarkOutput
 }
 
 /**
- * Parses lines of the form `<start> <ms>` into the arrays, up to the first line of another form. It works on bytes, because nearly all
- * lines have this form, and a string or an object for each would be too slow.
+ * Parses lines of the form `<start> <ms>`, up to the first line of another form. It works on bytes, because nearly all lines have this
+ * form, and a string or an object for each would be too slow. The arrays have room for the failed operations, too.
  */
-function parseSuccesses(
-  bytes: Buffer,
-  from: number,
-  end: number,
-  seconds: Uint32Array,
-  nanoseconds: Uint32Array,
-  latencies: Float64Array,
-): { successes: number; nextOffset: number } {
+function parseSuccesses(bytes: Buffer, from: number, end: number) {
+  const maxRows = Math.ceil(bytes.length / MIN_LINE_BYTES);
+  const seconds = new Uint32Array(maxRows);
+  const nanoseconds = new Uint32Array(maxRows);
+  const latencies = new Float64Array(maxRows);
   let offset = from;
   let row = 0;
   for (; offset < end && bytes[offset] !== NEWLINE; row++) {
@@ -190,7 +181,7 @@ function parseSuccesses(
     latencies[row] = latency;
     offset = point + 8;
   }
-  return { successes: row, nextOffset: offset };
+  return { seconds, nanoseconds, latencies, successes: row, nextOffset: offset };
 }
 
 /** A number of the header, recomputed from the operations. If some of them are cut off, it is only a lower bound. */

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { CAPTURE } from '../../collect/capture/format.js';
 import { UserError } from '../common/errors.js';
-import type { Row } from '../dataset/schema.js';
+import { type OptionalColumn, type Row, TABLES } from '../dataset/schema.js';
 import type { BenchmarkFile } from './source.js';
 
 /** A run while it is being ingested. Its row is filled in as its files are read. */
@@ -17,10 +17,15 @@ export interface RunToIngest {
   events: Row<'events'>[];
   evidence: Row<'evidence'>[];
   samples: Row<'samples'>[];
-  /** What is missing or unreliable. Any entry makes the run partial, unless it failed. */
+  /** What is missing or unreliable. A run with a problem gets the status `partial`, unless its status is `failed`. */
   problems: string[];
   notes: string[];
 }
+
+/** The optional columns of `runs`, all set to null. */
+export const EMPTY_COLUMNS = Object.fromEntries(
+  TABLES.runs.columns.filter((column) => 'optional' in column).map(({ name }) => [name, null]),
+) as Pick<Row<'runs'>, OptionalColumn<'runs'>>;
 
 /** Returns the row of the table `sources` for a file. The operations of a failed run are not used, so their lines count as refused. */
 export function sourceRowOf(

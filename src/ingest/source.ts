@@ -89,13 +89,11 @@ function isFile(entry: Dirent): boolean {
 
 function ignoredFileHints(ignored: readonly string[]): string {
   const archive = ignored.find((path) => /\.(gz|tgz|zip|tar|xz|bz2|zst|7z)$/i.test(path));
-  const folderLink = ignored.find((path) => statSync(path, { throwIfNoEntry: false })?.isDirectory());
-  return [
-    archive && `\n${archive} is compressed: unpack it first`,
-    folderLink && `\n${folderLink} is a link, and links to folders are not followed: give the folder itself`,
-  ]
-    .filter(Boolean)
-    .join('');
+  const link = ignored.find((path) => statSync(path, { throwIfNoEntry: false })?.isDirectory());
+  let hints = '';
+  if (archive) hints += `\n${archive} is compressed: unpack it first`;
+  if (link) hints += `\n${link} is a link, and links to folders are not followed: give the folder itself`;
+  return hints;
 }
 
 /** An output file of the 2022 benchmark. It has the writes (`exec`) or the reads (`query`) of one worker. */
@@ -132,7 +130,8 @@ function splitRuns(files: readonly BenchmarkFile[]): BenchmarkFile[][] {
   for (const file of files.toSorted((a, b) => a.writtenAtS - b.writtenAtS || naturalOrder(a.name, b.name))) {
     const run = runs.at(-1);
     const gapS = run ? file.writtenAtS - run.at(-1)!.writtenAtS : Number.POSITIVE_INFINITY;
-    // very short runs may end within MAX_GAP_S of each other. A second file with the same worker and op then shows that a new run began
+    // Very short runs may end within MAX_GAP_S of each other, so a second file of the same worker and op also begins a new run. But after
+    // a gap of 1 s or less, it is unclear where that run begins, and `sortFiles` refuses the files.
     const isNewRun = gapS > MAX_GAP_S || (gapS > 1 && run!.some((other) => sameWorkerAndOp(file, other)));
     if (isNewRun) runs.push([file]);
     else run!.push(file);
