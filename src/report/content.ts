@@ -46,10 +46,10 @@ export async function reportSections(data: Dataset): Promise<Section[]> {
   const isMain = ({ name }: PageFigure) => MAIN.includes(name);
   const isRunFigure = ({ name }: PageFigure) => name === RUN_FIGURE;
   const runs: PageFigure[] = [];
-  const runFigure = figures.find(({ name }) => name === RUN_FIGURE);
+  const runFigure = figures.find(({ name }) => name === RUN_FIGURE)!;
   const slowest = await orEmpty(slowestRun(data).then((run) => [run]));
   for (const run of new Set([...slowest, ...(await runsWithTimeline(data, MAX_RUNS))]))
-    if (runFigure) runs.push(...(await prepareFigure(data, runFigure, run)));
+    runs.push(...(await prepareFigure(data, runFigure, run)));
   const tableSection = async (id: keyof typeof FINDINGS_TABLES): Promise<Section> => {
     const { title, about, rows } = FINDINGS_TABLES[id];
     const textRows = (await orEmpty<FindingsRow>(rows(data))).map(withTextCells);
