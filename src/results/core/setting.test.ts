@@ -33,6 +33,11 @@ test('figures use the runtime process if there is no other', async (t) => {
   assert.equal((await mainSetting(data)).runtime, 'process');
 });
 
+test('figures use the runtime process if no run of the runtime compose is usable', async (t) => {
+  const data = await madeOf([{ runtime: 'compose', repeated: true }, { runtime: 'process' }], t);
+  assert.equal((await mainSetting(data)).runtime, 'process');
+});
+
 test('figures prefer dqlite, even if another database has more runs', async (t) => {
   const data = await madeOf([{ database: 'etcd' }, { database: 'dqlite' }, { database: 'etcd' }], t);
   assert.equal((await mainSetting(data)).database, 'dqlite');

@@ -5,9 +5,6 @@ import { DEFAULT_RUNTIME } from '../../vocabulary/runtimes.js';
 import { CALIBRATION_SCENARIO, WORKLOADS_OF_2022 } from '../../vocabulary/workloads.js';
 import { cached, MissingData } from './query.js';
 
-/** SQL that picks one runtime, preferably the default one. Figures leave out the runs of all other runtimes. */
-const RUNTIME = `(SELECT runtime FROM runs WHERE status = 'complete' ORDER BY runtime = '${DEFAULT_RUNTIME}' DESC LIMIT 1)`;
-
 /** SQL for whether the fault of a run was confirmed. Runs without a fault count as confirmed, and so do imported runs without evidence. */
 export const CONFIRMED = `(fault = '${NO_FAULT}' OR fault_confirmed OR (source = 'imported' AND fault_confirmed IS NULL))`;
 
@@ -17,8 +14,12 @@ export const NOT_REPEATED = 'repeated IS NOT TRUE';
 /** SQL that excludes calibrations. These runs only measured the capacity, so that the load of other runs can be a share of it. */
 export const NOT_CALIBRATION = `scenario <> '${CALIBRATION_SCENARIO}'`;
 
-/** SQL for whether figures use a run. */
-export const USABLE = `status = 'complete' AND ${NOT_REPEATED} AND runtime = ${RUNTIME} AND ${CONFIRMED} AND ${NOT_CALIBRATION}`;
+/** SQL for whether a run can be compared with others. */
+export const COUNTS_AS_TRIAL = `status = 'complete' AND ${NOT_REPEATED} AND ${CONFIRMED} AND ${NOT_CALIBRATION}`;
+
+/** SQL for whether figures use a run. They show only one runtime, preferably the default one. */
+export const USABLE = `${COUNTS_AS_TRIAL}
+  AND runtime = (SELECT runtime FROM runs WHERE ${COUNTS_AS_TRIAL} ORDER BY runtime = '${DEFAULT_RUNTIME}' DESC LIMIT 1)`;
 
 /** Two runs can be compared if these columns are equal. */
 export const SETTING_COLUMNS = [
