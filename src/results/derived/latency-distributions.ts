@@ -47,7 +47,8 @@ export async function percentileFinder(data: Queryable, shares: readonly number[
     shares.flatMap((share) => {
       const values = trials.flatMap(({ run_id }) => {
         const row = rows.get([run_id, kind, share].join('\n'));
-        return row && (row.n ?? Infinity) * (1 - share) >= minSlower ? [row.ms] : [];
+        // the margin allows for rounding: 10 * (1 - 0.9) is just below 1
+        return row && (row.n ?? Infinity) * (1 - share) >= minSlower - 1e-9 ? [row.ms] : [];
       });
       return values.length === trials.length ? [{ share, ms: geometricEstimate(values) }] : [];
     });
