@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { openClientDataset } from '../../testing/open-client.js';
+import { openClientDataset, openDatasetOfLoads } from '../../testing/open-client.js';
 import { longestGapS, requestPoints } from './request-points.js';
 import { exampleRuns, runByName } from './run.js';
 
@@ -25,4 +25,21 @@ test('selects a follower, a leader, and a leader that was lost', async () => {
   assert.equal(runs.at(-1)!.target_role, 'leader');
   assert.ok((await longestGapS(data, runs.at(-1)!))! > 1);
   assert.equal((await runByName(data, `${runs[0]!.run_id},${runs[1]!.run_id}`)).run_id, runs[0]!.run_id);
+});
+
+test('pairs a fault on the leader only with a follower that has the same workers and node settings', async (t) => {
+  const load = (target_role: 'leader' | 'follower', outageS: number, settings = {}) => ({
+    outage: { fromS: 5, toS: 5 + outageS },
+    run: { fault: 'network-delay', target_role, lift_at_s: 11, ...settings },
+  });
+  const mixed = await openDatasetOfLoads(t, {
+    leader: load('leader', 4),
+    follower: load('follower', 1),
+    '5-nodes': load('follower', 2, { node_settings: '{"nodes":5}' }),
+    '3-workers': load('follower', 3, { workers: 3 }),
+  });
+  assert.deepEqual(
+    (await exampleRuns(mixed)).map(({ run_id }) => run_id),
+    ['follower', 'leader'],
+  );
 });

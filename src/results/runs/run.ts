@@ -108,8 +108,8 @@ interface Candidate extends Pick<Row<'runs'>, 'run_id' | 'fault' | 'severity' | 
 async function candidates(data: Queryable): Promise<Candidate[]> {
   const { campaign, debian_release } = await mainSetting(data);
   const all = await data.query<Candidate>(
-    `SELECT run_id, fault, severity, target_role, database, concat_ws(' ', campaign, debian_release, client_settings, inject_at_s, lift_at_s) AS setting,
-       greatest(longest_wait_s, longest_gap_s, 0) AS wait_s,
+    `SELECT run_id, fault, severity, target_role, database, greatest(longest_wait_s, longest_gap_s, 0) AS wait_s,
+       concat_ws(' ', campaign, debian_release, workers, client_settings, node_settings, inject_at_s, lift_at_s) AS setting,
        run_id IN (SELECT run_id FROM operations UNION SELECT run_id FROM attempts) AS has_requests
      FROM runs LEFT JOIN recovery USING (run_id)
      WHERE ${USABLE} AND run_id IN (SELECT run_id FROM latency_heat)
