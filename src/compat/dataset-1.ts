@@ -7,8 +7,8 @@ import { confirmsFault } from '../vocabulary/evidence.js';
 import { evidence1 } from './evidence-1.js';
 
 /**
- * Defines the current tables for a dataset in format 1. In this format, `runs` has a sentence about each fault, in place of the table
- * `evidence`. The names `fault_proven` and `flags` are now `fault_confirmed` and `run_flags`.
+ * Presents a dataset in the old format 1 as the tables of the current format. Format 1 has no table `evidence`; instead, `runs` describes
+ * the evidence in an English sentence. Its columns `fault_proven` and `flags` are now `fault_confirmed` and `run_flags`.
  */
 export async function defineTables1(duck: Duck, folder: string): Promise<void> {
   for (const table of [TABLES.operations, TABLES.attempts, TABLES.samples, TABLES.sources])
@@ -28,23 +28,19 @@ export async function defineTables1(duck: Duck, folder: string): Promise<void> {
     FROM runs_1`);
 }
 
-type Run1 = Pick<Row<'runs'>, 'run_id' | 'fault' | 'target_node' | 'fault_confirmed' | 'failure'>;
-
 async function evidenceOfRuns(duck: Duck): Promise<Row<'evidence'>[]> {
-  const runs = await runSql<Run1 & { fault_evidence: string | null }>(
+  const runs = await runSql<Parameters<typeof evidence1>[0] & { fault_evidence: string | null }>(
     duck,
     `SELECT run_id, fault, target_node, fault_proven AS fault_confirmed, fault_evidence,
        if(flags LIKE '%driver_killed_for_memory%', 'killed_for_memory', NULL) AS failure
      FROM runs_1 WHERE fault_proven IS NOT NULL ORDER BY run_id`,
   );
   // only the evidence of a CPU limit needs events and samples
-  const hasCpuLimit = `run_id IN (SELECT run_id FROM runs_1 WHERE fault = 'cpu-limit')`;
-  const runIdOf = ({ run_id }: { run_id: string }) => run_id;
-  const events = groupBy(
-    await runSql<Row<'events'>>(duck, `FROM events WHERE ${hasCpuLimit} ORDER BY time_ns`),
-    runIdOf,
-  );
-  const samples = groupBy(await runSql<Row<'samples'>>(duck, `FROM samples WHERE ${hasCpuLimit}`), runIdOf);
+  const rowsByRun = async <T extends 'events' | 'samples'>(table: T) => {
+    const sql = `FROM ${table} WHERE run_id IN (SELECT run_id FROM runs_1 WHERE fault = 'cpu-limit') ORDER BY time_ns`;
+    return groupBy(await runSql<Row<T> & { run_id: string }>(duck, sql), ({ run_id }) => run_id);
+  };
+  const [events, samples] = [await rowsByRun('events'), await rowsByRun('samples')];
   return runs.flatMap((run) =>
     evidence1(run, run.fault_evidence, events.get(run.run_id) ?? [], samples.get(run.run_id) ?? []),
   );

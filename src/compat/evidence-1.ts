@@ -2,8 +2,8 @@ import type { Row } from '../dataset/schema.js';
 import { EVIDENCE_METRICS, type EvidenceMetric } from '../vocabulary/evidence.js';
 
 /**
- * Makes evidence from the sentence that format 1 has for each fault. For a CPU limit, the samples are better evidence, because they show
- * how long the node was throttled. For a memory limit, the only evidence is a driver that was killed for its memory.
+ * Captures and datasets in the old format 1 describe evidence in a sentence, such as `… 12 packets dropped`. This turns it into a row.
+ * A CPU limit is judged by the samples instead, which show the throttling, and a memory limit by whether it killed the driver.
  */
 export function evidence1(
   run: Pick<Row<'runs'>, 'run_id' | 'fault' | 'target_node' | 'fault_confirmed' | 'failure'>,
@@ -55,8 +55,6 @@ function throttledShare(
   if (from === undefined || to === undefined || to <= from) return null;
   const throttled = samples
     .filter((one) => one.node === node && one.time_ns >= from && one.time_ns <= to)
-    .flatMap((one) => one.cpu_throttled_ns ?? []);
-  if (throttled.length < 2) return null;
-  const sorted = throttled.toSorted((a, b) => (a < b ? -1 : 1));
-  return Number(sorted.at(-1)! - sorted[0]!) / Number(to - from);
+    .flatMap(({ cpu_throttled_ns: ns }) => (ns === null ? [] : Number(ns)));
+  return throttled.length < 2 ? null : (Math.max(...throttled) - Math.min(...throttled)) / Number(to - from);
 }

@@ -1,11 +1,11 @@
 import type { Duck } from '../dataset/duck.js';
-import { boolean, type Column, double, varchar } from '../dataset/schema.js';
-import { amount, asOptional, count, type Result, result, rowsSql } from '../results/core/result.js';
+import { boolean, type Column, double, nanoseconds, varchar } from '../dataset/schema.js';
+import { amount, count, type Result, result, rowsSql } from '../results/core/result.js';
 import { NOT_CALIBRATION } from '../results/core/setting.js';
 import { CURVE_SHARES, latencies, NAMED_SHARES, SUMMARY_SHARES } from '../results/latencies.js';
 import { recovery } from '../results/recovery.js';
 import { seconds } from '../results/seconds.js';
-import { COMPARABLE_RUNS, serviceLevels } from '../results/service-levels.js';
+import { serviceLevels, TRIALS_WITH_WINDOW } from '../results/service-levels.js';
 import { NO_FAULT, UNAVAILABILITY_FAULTS } from '../vocabulary/faults.js';
 import { ERROR_CLASSES, OPS, OUTCOMES } from '../vocabulary/outcomes.js';
 
@@ -19,15 +19,10 @@ function pickColumns<const R extends Result, N extends R['columns'][number]['nam
   return names.map((name) => columns.find((column) => column.name === name) as ColumnOf<R, N>);
 }
 
-/** Selects columns and declares them as not null, as they are in a former result. */
-function pickNotNull<const R extends Result, N extends R['columns'][number]['name']>(
-  from: R,
-  ...names: N[]
-): NotNull<ColumnOf<R, N>>[] {
-  return pickColumns(from, ...names).map(
-    ({ optional: _, ...column }: Column) => column as NotNull<ColumnOf<R, N>>,
-  );
-}
+/** Declares a column as not null, because a former result always had a value there. */
+const notNull = <C extends Column>({ optional: _, ...column }: C) => column as NotNull<C>;
+
+const formerResult: typeof result = (declaration) => result({ ...declaration, from: 'results' });
 
 const CLIENT_RUNS = `JOIN runs USING (run_id) WHERE driver_role = 'client'`;
 const BENCHMARK_RUNS = `JOIN runs USING (run_id) WHERE driver_role <> 'client'`;
@@ -36,51 +31,48 @@ const op = varchar('op', 'exec is a write, query a read', { oneOf: OPS });
 const OP = `if(kind = 'read', 'query', 'exec') AS op`;
 const sqlList = (shares: readonly number[]) => `[${shares.map((share) => share.toExponential()).join(', ')}]`;
 
-/** The tables of results in our earlier releases. Programs and notebooks can still query them, and packed datasets have them as files. */
+/** The results of earlier versions of this project. SQL can still query them, and datasets packed for others have them as files. */
 export const FORMER_RESULTS = {
-  availability: result({
+  availability: formerResult({
     name: 'availability',
     version: 2,
-    from: 'results',
     key: [],
     row: 'a run with the client and a fault (the table recovery has more)',
     columns: [
       ...pickColumns(recovery, 'until_s', 'lift_s', 'leader_lost_s', 'new_leader_s', 'first_write_s'),
       ...pickColumns(recovery, 'first_read_s', 'back_s', 'degraded_s', 'without_service_s', 'longest_wait_s'),
-      ...pickNotNull(recovery, 'unknown_writes'),
+      ...pickColumns(recovery, 'unknown_writes').map(notNull),
     ],
     perRun: `SELECT r.* FROM recovery r ${CLIENT_RUNS}`,
   }),
-  client_windows: result({
+  client_windows: formerResult({
     name: 'client_windows',
     version: 2,
-    from: 'results',
     key: ['from_s', 'to_s', 'kind'],
     row: 'the reads, or the writes, in the window of a fault, in a run with the client (the table service_levels has more)',
     columns: [
-      ...pickNotNull(serviceLevels, 'from_s', 'to_s', 'kind', 'seconds', 'served', 'offered', 'ok', 'fail'),
-      ...pickNotNull(serviceLevels, 'unknown', 'dropped', 'within_100ms', 'within_1s'),
+      ...pickColumns(serviceLevels, 'from_s', 'to_s', 'kind', 'seconds', 'served'),
+      ...pickColumns(serviceLevels, 'offered', 'ok', 'fail', 'unknown', 'dropped').map(notNull),
+      ...pickColumns(serviceLevels, 'within_100ms', 'within_1s').map(notNull),
       ...pickColumns(serviceLevels, 'p50_due_ms', 'p99_due_ms', 'p50_sent_ms', 'p99_sent_ms'),
     ],
     perRun: `SELECT s.* FROM service_levels s ${CLIENT_RUNS} AND ${NOT_CALIBRATION} AND NOT (from_s = 0 AND to_s = duration_s)`,
   }),
-  outages: result({
+  outages: formerResult({
     name: 'outages',
     version: 1,
-    from: 'results',
     key: [],
     row: 'a run of the 2022 benchmark in which a node was lost (the table recovery has more)',
     columns: [
-      ...pickNotNull(recovery, 'outage_s', 'recovered', 'longest_gap_s'),
+      ...pickColumns(recovery, 'outage_s', 'recovered', 'longest_gap_s').map(notNull),
       ...pickColumns(recovery, 'new_leader_s', 'lift_s'),
     ],
     perRun: `SELECT r.* FROM recovery r ${BENCHMARK_RUNS} AND target_role <> 'none' AND status <> 'failed'
       AND fault IN (${UNAVAILABILITY_FAULTS.map((kind) => `'${kind}'`).join(', ')})`,
   }),
-  outcomes: result({
+  outcomes: formerResult({
     name: 'outcomes',
     version: 1,
-    from: 'results',
     key: ['op', 'outcome', 'error_class'],
     row: 'the operations of a run of the 2022 benchmark with the same outcome and error (the table errors has more)',
     columns: [
@@ -88,31 +80,25 @@ export const FORMER_RESULTS = {
       varchar('outcome', 'As in operations', { oneOf: OUTCOMES }),
       varchar('error_class', 'As in operations, or none', { oneOf: [...ERROR_CLASSES, 'none'] }),
       { ...count('n', 'Number of operations'), minimum: 1 },
-      asOptional({ ...count('latency_ns', 'Sum of their latencies; null unless ok'), unit: 'ns' }),
+      nanoseconds('latency_ns?', 'Sum of their latencies; null unless ok'),
     ],
     perRun: `SELECT run_id, ${OP}, error_class, n, wait_ns AS latency_ns,
         if(reason = 'run_ended', 'censored', if(outcome = 'unknown', 'indeterminate', outcome)) AS outcome
       FROM errors ${BENCHMARK_RUNS}`,
   }),
-  percentiles: result({
+  percentiles: formerResult({
     name: 'percentiles',
     version: 1,
-    from: 'results',
     key: ['op', 'share'],
     large: true,
     row: 'a percentile of latency of a run of the 2022 benchmark (the table latencies has more)',
-    columns: [
-      op,
-      ...pickColumns(latencies, 'share'),
-      { ...count('latency_ns', 'A latency that occurred'), unit: 'ns' },
-    ],
+    columns: [op, ...pickColumns(latencies, 'share'), nanoseconds('latency_ns', 'A latency that occurred')],
     perRun: `SELECT run_id, ${OP}, share, since_due_ns AS latency_ns FROM latencies l ${BENCHMARK_RUNS} AND l.part = 'all'
       AND list_contains(if(kind = 'read', ${sqlList([...CURVE_SHARES, ...SUMMARY_SHARES])}, ${sqlList(SUMMARY_SHARES)}), share)`,
   }),
-  response_times: result({
+  response_times: formerResult({
     name: 'response_times',
     version: 2,
-    from: 'results',
     key: ['part', 'kind', 'since', 'share'],
     large: true,
     row: 'a percentile of latency of the reads, or the writes, in a part of a run with the client (the table latencies has more)',
@@ -122,61 +108,56 @@ export const FORMER_RESULTS = {
         oneOf: ['due', 'sent'],
       }),
       ...pickColumns(latencies, 'share'),
-      { ...count('time_ns', 'Latency'), unit: 'ns' },
-      ...pickNotNull(latencies, 'n'),
+      nanoseconds('time_ns', 'Latency'),
+      ...pickColumns(latencies, 'n').map(notNull),
     ],
     perRun: `SELECT run_id, l.part, kind, since, share, time_ns, n
       FROM (SELECT run_id, part, kind, share, n, since_due_ns AS due, since_sent_ns AS sent FROM latencies)
         UNPIVOT (time_ns FOR since IN (due, sent)) l ${CLIENT_RUNS} AND share IN (${NAMED_SHARES.join(', ')})`,
   }),
-  service: result({
+  service: formerResult({
     name: 'service',
     version: 2,
-    from: 'results',
     key: ['second', 'kind'],
     large: true,
     row: 'the reads, or the writes, of a second of a run with the client (the table seconds has more)',
     columns: [
-      ...pickNotNull(seconds, 'second', 'kind', 'offered', 'ok', 'fail', 'unknown', 'dropped'),
-      ...pickNotNull(seconds, 'within_100ms', 'within_1s', 'attempts'),
+      ...pickColumns(seconds, 'second', 'kind', 'offered', 'ok', 'fail', 'unknown', 'dropped'),
+      ...pickColumns(seconds, 'within_100ms', 'within_1s', 'attempts'),
     ],
     perRun: `SELECT s.* FROM seconds s ${CLIENT_RUNS} AND offered > 0`,
   }),
-  steady: result({
+  steady: formerResult({
     name: 'steady',
     version: 2,
-    from: 'results',
     key: [],
     row: 'a run of the 2022 benchmark in which every worker read (the table service_levels has more)',
     columns: [
       amount('seconds', 's', 'From the last worker’s first read to the workload’s end'),
       double('reads_per_s', 'Number of successful reads, divided by seconds', { minimum: 0 }),
-      asOptional(
-        amount('read_mean_ms', 'ms', 'Mean latency of the successful reads; null if there were none'),
-      ),
+      amount('read_mean_ms?', 'ms', 'Mean latency of the successful reads; null if there were none'),
     ],
     perRun: `SELECT run_id, seconds, served / seconds AS reads_per_s, mean_ms AS read_mean_ms
       FROM service_levels ${BENCHMARK_RUNS} AND from_s = 0 AND to_s = duration_s AND kind = 'read'`,
   }),
-  windows: result({
+  windows: formerResult({
     name: 'windows',
     version: 2,
-    from: 'results',
     key: ['from_s', 'to_s'],
     row: 'the window of a fault in a run of the 2022 benchmark (the table service_levels has more)',
     columns: [
-      ...pickNotNull(serviceLevels, 'from_s', 'to_s', 'seconds'),
+      ...pickColumns(serviceLevels, 'from_s', 'to_s', 'seconds'),
       double('reads_per_s', 'Successful reads per second in the window', { minimum: 0 }),
-      double(
-        'p99_ms',
+      amount(
+        'p99_ms?',
+        'ms',
         '99th percentile of latency of the reads under way in the window; null if there were none, or if less than 99 % succeeded',
-        { unit: 'ms', optional: true, minimum: 0 },
       ),
-      boolean('p99_at_least', 'Whether less than 99 % of the reads succeeded'),
+      boolean('p99_at_least', 'Whether p99_ms is unknown, because over 1 % of the reads did not succeed'),
     ],
     perRun: `SELECT run_id, s.from_s, s.to_s, seconds, served / seconds AS reads_per_s, p99_due_ms AS p99_ms,
         coalesce(p99_due_ms IS NULL AND offered > 0, false) AS p99_at_least
-      FROM service_levels s JOIN (${COMPARABLE_RUNS}) own USING (run_id) WHERE kind = 'read' AND driver_role <> 'client'
+      FROM service_levels s JOIN (${TRIALS_WITH_WINDOW}) own USING (run_id) WHERE kind = 'read' AND driver_role <> 'client'
         AND (fault = '${NO_FAULT}' OR (s.from_s = own.from_s AND s.to_s = own.to_s))`,
   }),
 } as const;

@@ -6,19 +6,19 @@ import { FORMER_RESULTS } from './former-results.js';
 /** All results that a dataset can be queried for. */
 export const RESULTS = { ...RESULTS_NOW, ...FORMER_RESULTS } as const;
 
-// The tables and columns below have the names of our first release. Older notebooks and programs use them in SQL and in TypeScript.
+// The tables and columns below have the names of this project's first version. Older notebooks and programs still use them.
 const [run_id, op, outcome, error_class, n, latency_ns] = RESULTS.outcomes.columns;
 
 const OLD_RUN_COLUMNS = [
-  { name: 'fault_proven', type: 'BOOLEAN', about: 'fault_confirmed', optional: true },
-  { name: 'fault_evidence', type: 'VARCHAR', about: 'The table evidence as a text', optional: true },
-  { name: 'flags', type: 'VARCHAR', about: 'run_flags', optional: true },
+  { name: 'fault_proven', type: 'BOOLEAN', about: 'Now called fault_confirmed', optional: true },
+  { name: 'fault_evidence', type: 'VARCHAR', about: 'The run’s evidence, as text', optional: true },
+  { name: 'flags', type: 'VARCHAR', about: 'Now called run_flags', optional: true },
 ] as const;
 
 const tallies = {
   ...RESULTS.outcomes,
   name: 'tallies',
-  row: 'a count of operations with the same outcome and error, if only this count is stored',
+  row: 'a count of operations with the same outcome and error, for runs whose single operations are not stored',
   columns: [run_id, op, outcome, { ...error_class, optional: true }, n, latency_ns],
 } as const;
 

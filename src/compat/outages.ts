@@ -2,7 +2,7 @@ import jstat from 'jstat';
 import { groupBy } from '../common/group.js';
 import { naturalOrder } from '../common/natural-order.js';
 import type { Row, RowOf } from '../dataset/schema.js';
-import { cached, MissingData, type Queryable } from '../results/core/query.js';
+import { MissingData, type Queryable } from '../results/core/query.js';
 import { USABLE } from '../results/core/setting.js';
 import { type Waits, waitsOf, waitUntil } from '../results/core/waits.js';
 import type { FORMER_RESULTS } from './former-results.js';
@@ -13,7 +13,7 @@ export type OutageTrial = Omit<RowOf<typeof FORMER_RESULTS.outages>, 'definition
     lifted: boolean;
   };
 
-/** A median in s. @deprecated if trials form several groups, the median may be far from every trial; use `humps` of {@link Waits} */
+/** A median in s. @deprecated it may be far from every trial; `humps` of {@link Waits} has the ranges in which the times cluster */
 export interface Median {
   readonly value: number;
   readonly low: null;
@@ -32,18 +32,16 @@ export interface OutageGroup
   longest_gap: Median;
 }
 
-/** The trials of the 2022 benchmark in which a node was lost. */
-const outageTrials = cached((data) =>
-  data.query<OutageTrial>(
-    `SELECT * EXCLUDE (definition) FROM outages JOIN (
-       SELECT *, coalesce(lift_at_s < duration_s, false) AS lifted FROM runs WHERE ${USABLE}
-     ) USING (run_id) ORDER BY scenario, debian_release, trial, run_id`,
-  ),
-);
-
-/** Groups outages by scenario and Debian release, like version 0.1.0. A group keeps only its campaign and workload with the most trials. */
+/**
+ * Groups the outages of the 2022 benchmark by scenario and Debian release, like version 0.1.0. If the trials of a group differ in campaign
+ * or workload, only those of the most frequent combination are kept.
+ */
 export async function outages(data: Queryable, role = 'leader'): Promise<OutageGroup[]> {
-  const all = (await outageTrials(data)).filter((trial) => trial.target_role === role);
+  const all = await data.query<OutageTrial>(
+    `SELECT * EXCLUDE (definition), coalesce(lift_at_s < duration_s, false) AS lifted FROM outages JOIN runs USING (run_id)
+     WHERE ${USABLE} AND target_role = $role ORDER BY scenario, debian_release, trial, run_id`,
+    { role },
+  );
   const comparableTrials = largestGroup(all, (t) => [t.source, t.runtime]);
   if (comparableTrials.length === 0)
     throw new MissingData(`no usable run of the 2022 benchmark in which the ${role} was lost`);

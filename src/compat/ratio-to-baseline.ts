@@ -8,7 +8,7 @@ import {
 import { usesCpu } from '../vocabulary/faults.js';
 
 /**
- * Compares a measure with the baseline, over whole runs. The configurations in `all` show how fast the machine was in each block.
+ * Compares a measure with the baseline, over whole runs. The runs of `all` serve to correct for blocks in which the machine was slower.
  * @deprecated use the table `estimates`. Its ratios are for the time of the fault, and figures show them
  */
 export function ratioToBaseline(
@@ -21,9 +21,8 @@ export function ratioToBaseline(
     other.trials.flatMap((trial) => {
       const value = trial[measure];
       const otherCpu = usesCpu(other.fault) ? null : trial.other_cpu_fraction;
-      return value === null
-        ? []
-        : [{ configuration: configurationKey(other), block: trial.in_block, value, otherCpu }];
+      if (value === null) return [];
+      return { configuration: configurationKey(other), block: trial.in_block, value, otherCpu };
     }),
   );
   return fitBlocks(runs).ratio(configurationKey(one), configurationKey(base));

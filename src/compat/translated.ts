@@ -3,7 +3,7 @@ import type { Column } from '../dataset/schema.js';
 import type { Result } from '../results/core/result.js';
 
 /**
- * Corrects the former result `windows`, and leaves out runs without reads. If a fault was lifted late, `windows` included reads after
+ * Corrects `windows`, a table of older datasets, and leaves out runs without reads. If a fault was lifted late, it included reads after
  * the planned window. If an outage filled the planned window, those were the only reads, so the rate becomes 0 and the latency null.
  */
 const CORRECTED_WINDOWS = `
@@ -24,12 +24,12 @@ export function storedSql({ name }: Result): string {
 }
 
 /**
- * SQL that makes each present result from the stored rows of former results (`stored_NAME`). Datasets that lack the requests of some
- * runs need this SQL. A former result covered either the client or the 2022 benchmark, so most present results combine several.
- * Values that were not stored become null.
+ * SQL that makes each present result from the tables that older datasets store (`FORMER_RESULTS`, here as `stored_NAME`), for datasets that
+ * lack the requests of some runs. Each old table covers either the client or the 2022 benchmark. Values that were not stored become null.
  */
 const TRANSLATIONS: Readonly<Record<string, string>> = {
   service_levels: `
+    -- the 2022 benchmark: whole runs, and windows of faults
     SELECT run_id, coalesce(w.from_s, 0) AS from_s, coalesce(w.to_s, duration_s) AS to_s, 'read' AS kind, coalesce(w.seconds, s.seconds) AS seconds,
       round(coalesce(w.reads_per_s * w.seconds, s.reads_per_s * s.seconds))::BIGINT AS served, read_mean_ms AS mean_ms,
       ms[1] AS p50_due_ms, if(w.run_id IS NULL, ms[2], if(p99_at_least, NULL, p99_ms)) AS p99_due_ms
@@ -40,11 +40,12 @@ const TRANSLATIONS: Readonly<Record<string, string>> = {
         WHERE op = 'query' AND share IN (0.5, 0.99) GROUP BY ALL
       ) USING (run_id, from_s, to_s)
     UNION ALL BY NAME
-    -- in a closed loop, the former percentiles left out the requests that waited during an outage, so they are dropped
+    -- the client: windows of faults. The old percentiles of a closed loop are dropped, as they left out requests that waited in an outage
     SELECT * REPLACE (if(arrivals = 'open', p50_due_ms, NULL) AS p50_due_ms, if(arrivals = 'open', p99_due_ms, NULL) AS p99_due_ms,
       if(arrivals = 'open', p50_sent_ms, NULL) AS p50_sent_ms, if(arrivals = 'open', p99_sent_ms, NULL) AS p99_sent_ms)
     FROM (SELECT w.*, arrivals FROM stored_client_windows w JOIN runs USING (run_id))
     UNION ALL BY NAME
+    -- the client: whole runs
     SELECT run_id, 0 AS from_s, duration_s AS to_s, kind, duration_s AS seconds, ok AS served, s.* EXCLUDE (run_id, kind),
       ms[1] AS p50_due_ms, ms[2] AS p99_due_ms
     FROM (

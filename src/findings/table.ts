@@ -22,12 +22,9 @@ export function cellText(cell: Cell): string {
   if (typeof cell === 'number') return cell.toLocaleString('en-US');
   if ('waits' in cell) return waitWords(cell, '');
   const { value, low, high } = cell;
-  const interval = low === null || high === null ? '' : ` (${formatNumber(low)} to ${formatNumber(high)})`;
-  return `${formatNumber(value)}${'method' in cell ? unpairedMark(cell) : ''}${interval}`;
-}
-
-function formatNumber(value: number): string {
-  return value >= 10 ? number(value) : value.toFixed(2);
+  const format = (one: number) => (one >= 10 ? number(one) : one.toFixed(2));
+  const interval = low === null || high === null ? '' : ` (${format(low)} to ${format(high)})`;
+  return `${format(value)}${'method' in cell ? unpairedMark(cell) : ''}${interval}`;
 }
 
 /** Returns the names of the columns that have a value in at least one row. */

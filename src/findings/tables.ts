@@ -13,6 +13,7 @@ import { MissingData } from '../results/core/query.js';
 import { repeats2022 } from '../results/core/setting.js';
 import { type Wait, waitsOf } from '../results/core/waits.js';
 import { claims } from '../results/derived/claims.js';
+import { configurationKey } from '../results/derived/configurations.js';
 import { type Estimates, ratioEstimates } from '../results/derived/estimates.js';
 import { knownBugs } from '../results/derived/known-bugs.js';
 import { leaderLosses } from '../results/derived/losses.js';
@@ -32,7 +33,7 @@ export const FINDINGS_TABLES = {
   setting: settingTable,
   faults: {
     title: 'What each fault costs while it lasts',
-    about: `Each value compares the time of the fault with the same seconds of runs without a fault. For example, “served” 0.50 is half the throughput, and “latency” 2.00 is twice the 99th percentile. “lost”: more than 1 in 100 requests failed. “control”: the tool that injects the fault ran, but was set to have no effect. Other severities of this fault are compared with the control. In open loops, served requests succeed within 1 s of being due. Faults that take the leader away have a table of their own, in seconds. ${RATIO_NOTE}`,
+    about: `Each value compares the time of the fault with the same seconds of runs without a fault. For example, “served” 0.50 is half the throughput, and “latency” 2.00 is twice the 99th percentile. “lost”: more than 1 in 100 requests failed. “control”: the tool that injects the fault ran, but was set to have no effect. If a fault has a control, its other rows are compared with the control instead. In open loops, served requests succeed within 1 s of being due. Faults that take the leader away have a table of their own, in seconds. ${RATIO_NOTE}`,
     rows: async (data) => {
       const all = (await ratioEstimates(data)).filter(({ fault }) => fault !== NO_FAULT);
       const labelOf = faultLabels(all);
@@ -43,12 +44,12 @@ export const FINDINGS_TABLES = {
           severityRank(a.fault, a.severity) - severityRank(b.fault, b.severity) ||
           naturalOrder(labelOf(a), labelOf(b)),
       );
-      return [...groupBy(sorted, ({ trials }) => trials)].map(([trials, same]) => {
+      return [...groupBy(sorted, configurationKey).values()].map((same) => {
         const [reads, writes] = ['read', 'write'].map((kind) => same.find((one) => one.kind === kind));
         return {
           fault: labelOf(same[0]!),
           'on the': same[0]!.target_role,
-          trials: trials.length,
+          trials: same[0]!.trials.length,
           'reads served': ratioCell(reads, 'served'),
           'reads: latency': ratioCell(reads, 'p99_ms'),
           'writes served': ratioCell(writes, 'served'),
@@ -60,7 +61,7 @@ export const FINDINGS_TABLES = {
   recovery: {
     title: 'Time without service after the loss of the leader',
     about:
-      'Seconds from the fault until there was a new leader, until writes succeeded again, and until service was back. Service is back when 90 % of what is due succeeds within 1 s. Trials with similar times form a group, followed by its number of trials. “≥”: clients were still waiting when the fault was lifted or the run ended. “new leader” leaves out trials without a new leader. In old datasets, “served again” counts reads, too.',
+      'Seconds from the fault until there was a new leader, until writes succeeded again (“served again”), and until service was back. Service is back when 90 % of what is due succeeds within 1 s. If the times of the trials fall into separate ranges, a cell lists each range with its number of trials. “≥”: clients were still waiting when the fault was lifted or the run ended. “new leader” leaves out trials without a new leader. In old datasets, “served again” counts reads, too.',
     rows: async (data) => {
       const all = await leaderLosses(data);
       const labelOf = faultLabels(all);
@@ -108,7 +109,7 @@ export const FINDINGS_TABLES = {
     about:
       'Each run is judged by the requests of its clients and the answers to them. Valid: the answers fit the consistency model that the scenario expects. Not tested: nothing was wrong, but no measurement shows that the fault took effect. `npm run check` judges the runs again, and shows the operations behind each error.',
     rows: async (data) => {
-      // of the runs that were repeated, only failed ones are left out, because a disturbed run may still show an inconsistency
+      // a run is made again if it failed, or if other programs used too much CPU. In the second case, it can still show an inconsistency
       const runs = (await allRuns(data)).filter(
         (run) => hasHistory(run) && !(run.repeated && run.status === 'failed'),
       );
@@ -179,8 +180,8 @@ export const FINDINGS_TABLES = {
       return judged.flatMap(({ claim, parts, verdict }) =>
         parts.map((part, i) => ({
           claim: i === 0 ? claim : '',
-          ratio:
-            displayName(part.words) + part.substitutes.map((one) => `; here ${severityWords(one)}`).join(''),
+          // `substitutes` are configurations that were measured in place of the severities of 2022
+          ratio: [displayName(part.words), ...part.substitutes.map(severityWords)].join('; here '),
           'in 2022': part.published.toFixed(2),
           'holds if': `${part.is} ${part.bound.toFixed(2)}`,
           here: part.ours,

@@ -1,5 +1,5 @@
 import { double, varchar } from '../dataset/schema.js';
-import { asOptional, count, kind, result } from './core/result.js';
+import { count, kind, nanoseconds, result } from './core/result.js';
 
 /** The percentiles in the curves of figures, as shares from 0 to 0.9999. They are evenly spaced in log(1 - share). */
 export const CURVE_SHARES: readonly number[] = Array.from({ length: 41 }, (_, i) => 1 - 10 ** (-i / 10));
@@ -13,9 +13,6 @@ export const NAMED_SHARES: readonly number[] = [
 export const SUMMARY_SHARES: readonly number[] = [0.5, 0.9, 0.99, 0.999, 1];
 
 const STORED_SHARES = [...new Set([...CURVE_SHARES, ...NAMED_SHARES])].sort((a, b) => a - b);
-
-const latencyColumn = <const N extends string>(name: N, about: string) =>
-  asOptional({ ...count(name, about), unit: 'ns' });
 
 export const latencies = result({
   name: 'latencies',
@@ -33,12 +30,13 @@ export const latencies = result({
     double('share', 'Share of the requests up to this percentile, such as 0.99 (nearest rank)', {
       minimum: 0,
     }),
-    latencyColumn('since_due_ns', 'Latency from when a request was due'),
-    latencyColumn('since_sent_ns', 'Latency from when a request was first sent; null for the 2022 benchmark'),
-    asOptional(count('n', 'Number of successful requests')),
+    nanoseconds('since_due_ns?', 'Latency from when a request was due'),
+    nanoseconds('since_sent_ns?', 'Latency from when a request was first sent; null for the 2022 benchmark'),
+    count('n?', 'Number of successful requests'),
   ],
   perRun: `
     WITH waits AS (
+      -- arrivals is null for the 2022 benchmark, which does not record when a request was sent
       SELECT run_id, kind, done_ns - due_ns AS due_wait, if(arrivals IS NULL, NULL, done_ns - sent_ns) AS sent_wait,
         CASE WHEN fault_ns IS NULL OR done_ns < fault_ns THEN 'before'
           WHEN lift_ns IS NULL OR due_ns < lift_ns THEN 'during' ELSE 'after' END AS part

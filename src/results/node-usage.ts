@@ -1,4 +1,4 @@
-import { amount, asOptional, count, result } from './core/result.js';
+import { amount, count, result } from './core/result.js';
 
 export const nodeUsage = result({
   name: 'node_usage',
@@ -8,11 +8,9 @@ export const nodeUsage = result({
   from: 'samples',
   columns: [
     { name: 'node', type: 'VARCHAR', about: 'The node' },
-    asOptional(
-      amount('cores', 'cores', 'CPU time used, divided by the time from the first sample to the last'),
-    ),
-    asOptional({ ...count('most_memory_bytes', 'Largest memory in use in a sample'), unit: 'bytes' }),
-    asOptional({ ...count('major_faults', 'Page faults that had to read from disk'), unit: 'faults' }),
+    amount('cores?', 'cores', 'CPU time used, divided by the time from the first sample to the last'),
+    { ...count('most_memory_bytes?', 'Largest memory in use in a sample'), unit: 'bytes' },
+    { ...count('major_faults?', 'Page faults that had to read from disk'), unit: 'faults' },
   ],
   // a restart sets the counters of a node back to 0, so if a counter has dropped, its whole value is the increase
   perRun: `

@@ -1,12 +1,13 @@
+import { boolean } from '../dataset/schema.js';
 import { NO_FAULT } from '../vocabulary/faults.js';
-import { amount, asOptional, count, result } from './core/result.js';
+import { amount, count, result } from './core/result.js';
 
 /** A second counts as served if at least this share of its requests succeeded within 1 s. */
 export const MIN_SERVED_SHARE = 0.9;
 /** A time without a success is an outage only if it is at least this long, in ns. */
 const MIN_OUTAGE_NS = 250_000_000;
 
-const duration = <const N extends string>(name: N, about: string) => asOptional(amount(name, 's', about));
+const duration = <const N extends string>(name: N, about: string) => amount(`${name}?`, 's', about);
 
 /**
  * How each run recovered. A time such as `new_leader_s` is null if the event never happened. The exceptions are `outage_s` and
@@ -28,11 +29,11 @@ export const recovery = result({
       'outage_s',
       'Until requests succeeded again, after the first gap of at least 0.25 s without a success. 0 if there is no such gap. If no request succeeded again: until the end of the workload',
     ),
-    asOptional({ name: 'recovered', type: 'BOOLEAN', about: 'Whether the outage ended during the workload' }),
+    boolean('recovered?', 'Whether the outage ended during the workload'),
     duration('longest_gap_s', 'Longest time without a success after the fault; exact to 1 ms'),
     duration(
       'back_s',
-      'Until the end of the last second in which less than 90 % of the requests succeeded within 1 s. 0 if there was none. Null if it was the last second of the workload, and for a closed loop',
+      'Until service was back: from then on, in every second 90 % of the requests succeeded within 1 s. 0 if that was always so. Null if service never came back, and for a closed loop',
     ),
     duration('degraded_s', 'Number of seconds in which less than 90 % of the requests succeeded within 1 s'),
     duration('without_service_s', 'Number of seconds in which no request succeeded within 1 s'),
@@ -40,7 +41,7 @@ export const recovery = result({
       'longest_wait_s',
       'Longest latency of the requests that were due after the fault, or under way when it came',
     ),
-    asOptional(count('unknown_writes', 'Number of writes that may or may not have happened')),
+    count('unknown_writes?', 'Number of writes that may or may not have happened'),
   ],
   perRun: `
     WITH faulty AS (
@@ -59,7 +60,7 @@ export const recovery = result({
       SELECT run_id, first_ns AS until_ns, first_ns - coalesce(lag(last_ns) OVER (PARTITION BY run_id ORDER BY ms), from_ns) AS gap_ns
       FROM successes
     ), gap_summary AS (
-      SELECT run_id, max(gap_ns) AS longest_ns, min(until_ns) FILTER (gap_ns >= ${MIN_OUTAGE_NS}) AS back_ns FROM gaps GROUP BY run_id
+      SELECT run_id, max(gap_ns) AS longest_ns, min(until_ns) FILTER (gap_ns >= ${MIN_OUTAGE_NS}) AS outage_end_ns FROM gaps GROUP BY run_id
     ), waits AS (
       SELECT run_id, min(done_ns) FILTER (due_ns >= from_ns AND outcome = 'ok' AND kind = 'read') AS read_ns,
         min(done_ns) FILTER (due_ns >= from_ns AND outcome = 'ok' AND kind = 'write') AS write_ns,
@@ -78,7 +79,7 @@ export const recovery = result({
     )
     SELECT run_id, (end_ns - from_ns) / 1e9 AS until_s, (lift_ns - from_ns) / 1e9 AS lift_s, (lost_ns - from_ns) / 1e9 AS leader_lost_s,
       (leader_ns - from_ns) / 1e9 AS new_leader_s, (read_ns - from_ns) / 1e9 AS first_read_s, (write_ns - from_ns) / 1e9 AS first_write_s,
-      coalesce(back_ns - from_ns, 0) / 1e9 AS outage_s, back_ns IS DISTINCT FROM end_ns AS recovered, longest_ns / 1e9 AS longest_gap_s,
+      coalesce(outage_end_ns - from_ns, 0) / 1e9 AS outage_s, outage_end_ns IS DISTINCT FROM end_ns AS recovered, longest_ns / 1e9 AS longest_gap_s,
       if(last_second IS NULL OR last_degraded = last_second, NULL, coalesce(last_degraded + 1, 0)) AS back_s, degraded_s, without_service_s,
       wait_ns / 1e9 AS longest_wait_s, unknown_writes
     FROM faulty JOIN gap_summary USING (run_id) JOIN waits USING (run_id) LEFT JOIN degradation USING (run_id) LEFT JOIN cluster USING (run_id)`,

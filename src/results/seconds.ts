@@ -1,7 +1,4 @@
-import { asOptional, count, kind, result } from './core/result.js';
-
-const dueColumn = <const N extends string>(name: N, outcome: string) =>
-  count(name, `Requests due in this second that ${outcome}`);
+import { count, kind, result } from './core/result.js';
 
 export const seconds = result({
   name: 'seconds',
@@ -13,14 +10,14 @@ export const seconds = result({
     { name: 'second', type: 'INTEGER', about: 'Second of the workload, from 0', minimum: 0 },
     kind,
     count('offered', 'Requests that were due in this second'),
-    dueColumn('ok', 'succeeded, however late'),
-    dueColumn('fail', 'failed, and had no effect'),
-    dueColumn('unknown', 'may have had an effect or not'),
-    dueColumn('dropped', 'were never sent'),
-    dueColumn('within_100ms', 'succeeded within 100 ms of when they were due'),
-    dueColumn('within_1s', 'succeeded within 1 s of when they were due'),
+    count('ok', 'Requests due in this second that succeeded, however late'),
+    count('fail', 'Requests due in this second that failed, and had no effect'),
+    count('unknown', 'Requests due in this second that may have had an effect or not'),
+    count('dropped', 'Requests due in this second that were never sent'),
+    count('within_100ms', 'Requests due in this second that succeeded within 100 ms of when they were due'),
+    count('within_1s', 'Requests due in this second that succeeded within 1 s of when they were due'),
     count('attempts', 'Attempts of all requests due in this second'),
-    asOptional(count('served', 'Requests that succeeded in this second, whenever they were due')),
+    count('served?', 'Requests that succeeded in this second, however late, even if due in an earlier one'),
   ],
   perRun: `
     WITH request_counts AS MATERIALIZED (

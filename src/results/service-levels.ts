@@ -1,7 +1,7 @@
 import { NO_FAULT } from '../vocabulary/faults.js';
 import type { Queryable } from './core/query.js';
-import { amount, asOptional, count, kind, result } from './core/result.js';
-import { CONFIRMED, NOT_CALIBRATION, NOT_REPEATED, SETTING_COLUMNS } from './core/setting.js';
+import { amount, count, kind, result } from './core/result.js';
+import { COUNTS_AS_TRIAL, SETTING_COLUMNS } from './core/setting.js';
 
 const percentile = <const N extends string>(name: N, percent: number, since: string) =>
   amount(
@@ -10,21 +10,16 @@ const percentile = <const N extends string>(name: N, percent: number, since: str
     `${percent}th percentile of latency, from ${since}. Requests that did not succeed count as the slowest; null if the percentile falls on one of them`,
   );
 
-const dueColumn = <const N extends string>(name: N, outcome: string) =>
-  asOptional(count(name, `Requests due in the window that ${outcome}`));
-
 /** SQL for the window of a run: the planned time of its fault, or the whole run if there is none. */
 export const WINDOW =
   'coalesce(inject_at_s, 0) AS from_s, least(coalesce(lift_at_s, duration_s), duration_s) AS to_s';
 
-/** SQL for the runs that can be compared, each with its window. */
-export const COMPARABLE_RUNS = `
-  SELECT *, ${WINDOW}
-  FROM runs WHERE status = 'complete' AND ${NOT_REPEATED} AND ${CONFIRMED} AND ${NOT_CALIBRATION}`;
+/** SQL for the runs that count as trials, each with its window. */
+export const TRIALS_WITH_WINDOW = `SELECT *, ${WINDOW} FROM runs WHERE ${COUNTS_AS_TRIAL}`;
 
-/** A run without a fault is also measured in the windows of comparable runs with a fault. The two runs may differ in these columns. */
+/** A run without a fault is also measured in the window of each fault that has the same setting, apart from these columns. */
 const MAY_DIFFER: readonly string[] = ['node_address', 'client_settings', 'node_settings'];
-const IS_COMPARABLE = [...SETTING_COLUMNS.filter((name) => !MAY_DIFFER.includes(name)), 'workers']
+const HAS_SAME_SETTING = [...SETTING_COLUMNS.filter((name) => !MAY_DIFFER.includes(name)), 'workers']
   .map((name) => `faulty.${name} IS NOT DISTINCT FROM measured.${name}`)
   .join(' AND ');
 
@@ -34,10 +29,10 @@ const MIN_COVERAGE = 0.9;
 /** SQL with a row for each run and each window of a fault in which the run is measured. */
 const PLANNED_WINDOWS = `
   SELECT DISTINCT measured.run_id, faulty.from_s, faulty.to_s
-  FROM (${COMPARABLE_RUNS}) faulty JOIN (${COMPARABLE_RUNS}) measured ON ${IS_COMPARABLE} AND faulty.fault <> '${NO_FAULT}' AND (measured.fault = '${NO_FAULT}' OR measured.run_id = faulty.run_id)
+  FROM (${TRIALS_WITH_WINDOW}) faulty JOIN (${TRIALS_WITH_WINDOW}) measured ON ${HAS_SAME_SETTING} AND faulty.fault <> '${NO_FAULT}' AND (measured.fault = '${NO_FAULT}' OR measured.run_id = faulty.run_id)
     AND least(measured.duration_s, faulty.to_s) - faulty.from_s >= ${MIN_COVERAGE} * (faulty.to_s - faulty.from_s)`;
 
-/** Shorter windows have too few requests to compute a rate. A window of 1 s is long enough, even if clients start a few ms late. */
+/** Shorter windows have too few requests to compute a rate. The limit is just under 1 s, so that 1 s passes if clients start late. */
 const MIN_WINDOW_NS = 900_000_000;
 
 /** Stands for the latency of a request that did not succeed. It is the largest BIGINT, so that such requests sort last. */
@@ -65,19 +60,15 @@ export const serviceLevels = result({
     amount('to_s', 's', 'Planned end of the window. 0 to duration_s is the whole run'),
     kind,
     amount('seconds', 's', 'Measured length of the window'),
-    count('served', 'Requests that succeeded in the window, whenever they were due'),
-    asOptional(count('offered', 'Requests that were due in the window')),
-    dueColumn('ok', 'succeeded, however late'),
-    dueColumn('fail', 'failed, and had no effect'),
-    dueColumn('unknown', 'may have had an effect or not'),
-    dueColumn('dropped', 'were never sent'),
-    dueColumn('within_100ms', 'succeeded within 100 ms of when they were due'),
-    dueColumn('within_1s', 'succeeded within 1 s of when they were due'),
-    amount(
-      'mean_ms?',
-      'ms',
-      'Mean latency of the served requests; null if there were none, or if it was not recorded',
-    ),
+    count('served', 'Requests that succeeded in the window, however late, even if they were due before it'),
+    count('offered?', 'Requests that were due in the window'),
+    count('ok?', 'Requests due in the window that succeeded, however late'),
+    count('fail?', 'Requests due in the window that failed, and had no effect'),
+    count('unknown?', 'Requests due in the window that may have had an effect or not'),
+    count('dropped?', 'Requests due in the window that were never sent'),
+    count('within_100ms?', 'Requests due in the window that succeeded within 100 ms of when they were due'),
+    count('within_1s?', 'Requests due in the window that succeeded within 1 s of when they were due'),
+    amount('mean_ms?', 'ms', 'Mean latency of the successes in the window; null if none, or not recorded'),
     percentile('p50_due_ms?', 50, 'when requests were due'),
     percentile('p99_due_ms?', 99, 'when requests were due'),
     percentile('p50_sent_ms?', 50, 'when requests were first sent'),
@@ -90,15 +81,15 @@ export const serviceLevels = result({
     ), clients AS (
       SELECT run_id, client, min(due_ns) FILTER (kind = 'read') AS first_ns FROM requests GROUP BY run_id, client
     ), reading AS (
-      SELECT run_id, max(first_ns) AS reading_ns, count(first_ns) IN (0, count(*)) AS all_read FROM clients GROUP BY run_id
+      SELECT run_id, max(first_ns) AS reading_ns, count(first_ns) IN (0, count(*)) AS all_or_none_read FROM clients GROUP BY run_id
     ), starts AS (
-      SELECT run_id, from_s, to_s, arrivals, arrivals IS NOT DISTINCT FROM 'open' AS is_open, start_ns, end_ns, reading_ns, all_read,
-        if(fault = '${NO_FAULT}' OR from_s <> coalesce(inject_at_s, 0), start_ns + (from_s * 1e9)::BIGINT, fault_ns) AS from_ns
+      SELECT run_id, from_s, to_s, arrivals, arrivals IS NOT DISTINCT FROM 'open' AS is_open, start_ns, end_ns, reading_ns, all_or_none_read,
+        if(fault = '${NO_FAULT}' OR from_s <> coalesce(inject_at_s, 0), start_ns + (from_s * 1e9)::BIGINT, fault_ns) AS planned_ns
       FROM planned JOIN runs USING (run_id) JOIN load_times USING (run_id) JOIN reading USING (run_id)
     ), bounds AS MATERIALIZED (
-      SELECT run_id, from_s, to_s, arrivals, is_open, greatest(from_ns, start_ns, if(is_open, NULL, reading_ns)) AS from_ns,
-        least(from_ns + ((to_s - from_s) * 1e9)::BIGINT, end_ns) AS to_ns
-      FROM starts WHERE is_open OR all_read
+      SELECT run_id, from_s, to_s, arrivals, is_open, greatest(planned_ns, start_ns, if(is_open, NULL, reading_ns)) AS from_ns,
+        least(planned_ns + ((to_s - from_s) * 1e9)::BIGINT, end_ns) AS to_ns
+      FROM starts WHERE is_open OR all_or_none_read
     ), window_requests AS (
       SELECT run_id, from_s, to_s, kind, outcome, due_ns >= from_ns AS is_due, is_due OR NOT is_open AS has_latency,
         outcome = 'ok' AND done_ns >= from_ns AND done_ns < to_ns AS is_served,

@@ -1,5 +1,5 @@
 import { UNAVAILABILITY_FAULTS } from '../vocabulary/faults.js';
-import { amount, asOptional, count, result } from './core/result.js';
+import { amount, count, result } from './core/result.js';
 
 const WIDTHS_S = [1, 0.5, 0.25, 0.1, 0.05, 0.02];
 
@@ -13,15 +13,15 @@ export const timelines = result({
   row: 'a bucket of time, with the requests that ended in it (or were due in it, if their end is unknown)',
   key: ['time_s'],
   large: true,
-  ofRuns: true,
+  ofRuns: true, // only for pictures of single runs
   columns: [
     amount('time_s', 's', 'Start of the bucket, from the start of the workload'),
     amount('width_s', 's', 'Length of the bucket: 1 s, or about an eighth of a short outage'),
     count('ok', 'Requests that succeeded'),
     count('errors', 'Requests that did not succeed'),
-    asOptional(amount('p50_ms', 'ms', 'Median latency of the successful requests; null if there were none')),
-    asOptional(amount('p99_ms', 'ms', '99th percentile of the latency of the successful requests')),
-    asOptional(amount('max_ms', 'ms', 'Longest latency of the successful requests')),
+    amount('p50_ms?', 'ms', 'Median latency of the successful requests; null if there were none'),
+    amount('p99_ms?', 'ms', '99th percentile of the latency of the successful requests'),
+    amount('max_ms?', 'ms', 'Longest latency of the successful requests'),
   ],
   perRun: `
     WITH span AS (

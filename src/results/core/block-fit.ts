@@ -10,7 +10,7 @@ export interface Observation {
   readonly otherCpu: number | null;
 }
 
-/** The estimated difference between two configurations. For a longer list, `value` is the slope from each configuration to the next. */
+/** The estimated difference between two configurations. For three or more in a row, `value` is the slope of a line fitted through them. */
 export interface Difference extends Pick<Ratio, 'method'> {
   value: number;
   /** Standard error by HC2 (MacKinnon and White 1985), which remains valid if some configurations scatter more than others. */
@@ -78,7 +78,7 @@ export function fitDifferences(runs: readonly Observation[]) {
     // unknown if a run that has weight is always fitted exactly (leverage 1), because its residual then says nothing about the scatter.
     const hasWeight = weights.map((weight) => Math.abs(weight) > 1e-9);
     const hasExactFit = hasWeight.some((one, i) => one && 1 - hat[i]![i]! < 1e-9);
-    // within a single block, an unknown standard error is acceptable, because the runs were made one after another
+    // with several blocks, the caller then falls back on means over all of them. With one block, that would gain nothing
     const blocks = new Set(runs.flatMap((run) => (positions.has(run.configuration) ? run.block : [])));
     if (hasExactFit && blocks.size > 1) return undefined;
     const scales = weights.map((weight, i) => (hasWeight[i] ? weight ** 2 / (1 - hat[i]![i]!) : 0));
@@ -95,8 +95,8 @@ export function fitDifferences(runs: readonly Observation[]) {
 }
 
 /**
- * The slope for the CPU use of other programs is fitted only if they used the CPU in this many runs, and if the runs outnumber the blocks
- * and configurations together by this many. With fewer runs, the slope would only fit the scatter.
+ * The effect of other programs is fitted only with enough runs, because it would otherwise fit the scatter. Other programs must have used
+ * the CPU in at least this many runs, and `runs - (blocks + configurations)` must be at least as large.
  */
 const MIN_RUNS_FOR_SLOPE = 8;
 
@@ -105,13 +105,12 @@ const MIN_RUNS_FOR_SLOPE = 8;
  * programs, one more column has their share of the CPU. Blocks come first, because there are many, with few runs each. Most of the matrix
  * then stays 0 while it is solved.
  *
- * The share is the CPU time by the kernel's ticks minus that of the nodes' cgroups. Without other programs, it is negative, and depends
- * only on the load of the nodes. A negative share therefore counts as 0.
+ * The share of other programs is the CPU time of the whole machine minus that of the nodes. The kernel's ticks undercount the machine's
+ * time, so on a quiet machine the share is negative, and only reflects the load of the nodes. A negative share therefore counts as 0.
  */
 function designMatrix(runs: readonly Observation[]) {
   const blocks = [...new Set(runs.map(({ block }) => block))];
   const configurations = [...new Set(runs.map(({ configuration }) => configuration))];
-  const columnOfBlock = new Map(blocks.map((name, i) => [name, i]));
   const columnOf = new Map(configurations.map((name, i) => [name, blocks.length + i]));
   const slopeColumn = blocks.length + configurations.length;
   const cpuShares = runs.map(({ otherCpu }) => (otherCpu === null ? null : Math.max(0, otherCpu)));
@@ -121,7 +120,7 @@ function designMatrix(runs: readonly Observation[]) {
   const hasSlope =
     Math.min(runs.length - slopeColumn, disturbedRuns) >= MIN_RUNS_FOR_SLOPE && new Set(knownShares).size > 1;
   const rows = runs.map(({ configuration, block }, i) => {
-    const indicators = [columnOfBlock.get(block)!, columnOf.get(configuration)!];
+    const indicators = [blocks.indexOf(block), columnOf.get(configuration)!];
     if (!hasSlope) return { columns: indicators, values: [1, 1] };
     return { columns: [...indicators, slopeColumn], values: [1, 1, (cpuShares[i] ?? mean) - mean] };
   });

@@ -22,9 +22,9 @@ export function fitBlocks(observations: readonly Observation[]) {
     observations.filter(({ configuration }) => configuration === name).map(({ value }) => value);
   const withZero = new Set(observations.flatMap((one) => (one.value <= 0 ? one.configuration : [])));
   const positiveRuns = observations.filter(({ configuration }) => !withZero.has(configuration));
-  const differenceIn = fitDifferences(positiveRuns.map((one) => ({ ...one, value: Math.log(one.value) })));
-  const differenceOf = (of: string, to: string) =>
-    differenceIn([to, of]) ?? unpairedDifference(valuesOf(of), valuesOf(to));
+  const withinBlocks = fitDifferences(positiveRuns.map((one) => ({ ...one, value: Math.log(one.value) })));
+  const differenceByAnyMethod = (of: string, to: string) =>
+    withinBlocks([to, of]) ?? unpairedDifference(valuesOf(of), valuesOf(to));
   const ratiosOf = (of: string, to: string) =>
     withZero.has(of) || withZero.has(to) ? ratiosInBlocks(observations, of, to) : [];
   return {
@@ -33,37 +33,31 @@ export function fitBlocks(observations: readonly Observation[]) {
       const ratios = ratiosOf(of, to);
       const trials = valuesOf(of).length;
       if (ratios.length > 0) return medianRatio(ratios, trials, confidence);
-      return toRatio(differenceOf(of, to), trials, confidence);
+      return toRatio(differenceByAnyMethod(of, to), trials, confidence);
     },
-    /** Returns the p-value of a ratio against a bound. Undefined if the standard error is unknown; a median of blocks needs none. */
+    /** Returns the p-value of a ratio against a bound. Undefined if the test needs a standard error, and there is none. */
     test(of: string, to: string, bound: number): number | undefined {
       const ratios = ratiosOf(of, to);
-      return ratios.length > 0 ? signTest(ratios, bound) : tTest(differenceOf(of, to), bound);
+      return ratios.length > 0 ? signTest(ratios, bound) : tTest(differenceByAnyMethod(of, to), bound);
     },
     /** Returns the average ratio from each configuration to the next. Undefined if they share too few blocks, or if a run measured 0. */
     trend(configurations: readonly string[]): Ratio | undefined {
-      const difference = differenceIn(configurations);
+      const difference = withinBlocks(configurations);
       const trials = Math.min(...configurations.map((name) => valuesOf(name).length));
-      return difference && toRatio(difference, trials, 0.95);
+      return difference && toRatio(difference, trials);
     },
     testTrend(configurations: readonly string[], bound: number): number | undefined {
-      const difference = differenceIn(configurations);
+      const difference = withinBlocks(configurations);
       return difference && tTest(difference, bound);
     },
   };
 }
 
-function toRatio(difference: Difference, trials: number, confidence: number): Ratio {
-  const { value, standardError, df, method } = difference;
+function toRatio({ value, standardError, df, method }: Difference, trials: number, confidence = 0.95): Ratio {
   if (Number.isNaN(standardError)) return { value: Math.exp(value), low: null, high: null, trials, method };
   const margin = standardError && standardError * jstat.studentt.inv((1 + confidence) / 2, df);
-  return {
-    value: Math.exp(value),
-    low: Math.exp(value - margin),
-    high: Math.exp(value + margin),
-    trials,
-    method,
-  };
+  const [low, high] = [Math.exp(value - margin), Math.exp(value + margin)];
+  return { value: Math.exp(value), low, high, trials, method };
 }
 
 /** Returns the p-value of a two-sided test of a ratio against a bound. */

@@ -11,25 +11,22 @@ export interface CurvePoint extends Pick<Estimate, 'value' | 'low' | 'high'> {
  * @param points from the mildest to the hardest severity
  */
 export function crossingOf(points: readonly CurvePoint[], threshold: number) {
-  const crossingFor = (end: 'value' | 'low' | 'high') => {
-    const curve = points.flatMap(({ severity, [end]: value }) => (value === null ? [] : { severity, value }));
-    return curve.length < points.length ? null : interpolateCrossing(curve, threshold);
-  };
-  return { value: crossingFor('value')!, low: crossingFor('high'), high: crossingFor('low') };
+  const value = interpolate(points, 'value', threshold);
+  if (points.some(({ low }) => low === null)) return { value, low: null, high: null };
+  // the upper edge of the curve reaches the threshold first, so it gives the mild end of the interval
+  const low = interpolate(points, 'high', threshold);
+  return { value, low, high: interpolate(points, 'low', threshold) };
 }
 
 /**
  * Interpolates between the measured severities on a logarithmic scale. `mildest`: the curve already reaches the threshold at the mildest
  * severity that was measured. `beyond`: no measured severity is hard enough.
  */
-function interpolateCrossing(
-  points: readonly { severity: number; value: number }[],
-  threshold: number,
-): number | 'mildest' | 'beyond' {
-  const index = points.findIndex(({ value }) => value >= threshold);
+function interpolate(points: readonly CurvePoint[], line: 'value' | 'low' | 'high', threshold: number) {
+  const index = points.findIndex((point) => point[line]! >= threshold);
   if (index < 0) return 'beyond';
   if (index === 0) return 'mildest';
   const [before, after] = [points[index - 1]!, points[index]!];
-  const fraction = (threshold - before.value) / (after.value - before.value);
+  const fraction = (threshold - before[line]!) / (after[line]! - before[line]!);
   return before.severity * (after.severity / before.severity) ** fraction;
 }

@@ -6,7 +6,7 @@ interface SparseRow {
 
 /**
  * Fits `values` to a design matrix with `width` columns by least squares. A column gets the coefficient 0 if it is a linear combination of
- * earlier columns. This choice affects neither the fitted values nor any difference of coefficients that the data determine.
+ * earlier columns. Any other choice would give the same fitted values, and the same value for every difference that can be estimated.
  */
 export function leastSquares(rows: readonly SparseRow[], width: number, values: readonly number[]) {
   const normalMatrix = Array.from({ length: width }, () => new Float64Array(width));
@@ -45,11 +45,10 @@ function invert(matrix: readonly Float64Array[]): Float64Array[] {
   const rows = matrix.map((row, i) =>
     Float64Array.from({ length: 2 * n }, (_, j) => row[j] ?? Number(j === n + i)),
   );
-  const dependent = new Set<number>();
   for (const [k, pivotRow] of rows.entries()) {
     const pivot = pivotRow[k]!;
     if (Math.abs(pivot) < 1e-9 * Math.max(1, Math.abs(matrix[k]![k]!))) {
-      dependent.add(k);
+      pivotRow.fill(0); // the column depends on earlier ones
       continue;
     }
     // nearly the whole row is 0, so skip the zeros
@@ -61,9 +60,7 @@ function invert(matrix: readonly Float64Array[]): Float64Array[] {
       for (const j of nonZeroColumns) row[j]! -= factor * pivotRow[j]!;
     }
   }
-  return rows.map((row, i) =>
-    row.slice(n).map((value, j) => (dependent.has(i) || dependent.has(j) ? 0 : value)),
-  );
+  return rows.map((row) => row.slice(n));
 }
 
 export function dot(a: ArrayLike<number>, b: ArrayLike<number>): number {

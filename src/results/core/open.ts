@@ -12,6 +12,7 @@ import { ESTIMATES, ESTIMATES_VERSION } from '../derived/estimates.js';
 import { makeEstimates } from '../derived/make-estimates.js';
 import { RESULTS } from '../index.js';
 import { type Result, rowsSql } from './result.js';
+import { RESULT_TABLES } from './tables.js';
 
 /**
  * Opens a dataset with its tables and results. Stored results are used if they have the current version. Outdated results are recomputed
@@ -28,8 +29,7 @@ export async function withDataset<T>(folder: string, use: (data: Dataset) => Pro
 
 /** Defines every result as a view. Call the returned function before each query: it computes the table `estimates` if needed. */
 export async function defineResults(duck: Duck, folder: string, format: number): Promise<BeforeQuery> {
-  const results: readonly Result[] = Object.values(RESULTS);
-  for (const result of [...results, ...Object.values(FORMER_RESULTS)]) {
+  for (const result of [...RESULT_TABLES, ...Object.values(FORMER_RESULTS)]) {
     const view = `stored_${result.name}`;
     const isDefined = format === 1 && (await defineStored1(duck, folder, result, view));
     if (!isDefined) await defineTable(duck, folder, result, view);
@@ -45,7 +45,7 @@ export async function defineResults(duck: Duck, folder: string, format: number):
   const sourceOf = async (result: Result): Promise<string> => {
     const { name, version, from, ofRuns } = result;
     const [stored, computed, translated] = [storedSql(result), rowsSql(result), translatedSql(result)];
-    // translated rows count as current, because there are no requests to compute them from
+    // stored rows with `TRANSLATED_VERSION` came from an older format. They count as current, because their requests are gone
     const outdatedRows = `FROM stored_${name} WHERE definition NOT IN (${version}, ${TRANSLATED_VERSION})`;
     const isCurrent = isStored(result) && (await isEmpty(duck, outdatedRows));
     // a result that only shows single runs may mix versions, so it is recomputed for each run that has requests
@@ -53,10 +53,10 @@ export async function defineResults(duck: Duck, folder: string, format: number):
       return `${computed} UNION ALL BY NAME ${stored} WHERE run_id NOT IN (SELECT run_id FROM requests)`;
     if (isCurrent || (isStored(result) && from === 'requests' && !hasAllRequests)) return stored;
     if (from === 'samples' || hasAllRequests) return computed;
-    // format 1 has stored results only for runs without operations
+    // in format 1, `translated` only has the runs whose requests were left out of the dataset, so the other runs are computed
     return format > 1 ? translated : `${translated} UNION ALL BY NAME ${computed}`;
   };
-  for (const result of results)
+  for (const result of RESULT_TABLES)
     await duck.connection.run(`CREATE VIEW ${result.name} AS ${await sourceOf(result)}`);
   await defineFormerResults(duck, (result) => !hasAllRequests && !hasNewTables && isStored(result));
   await defineOldNames(duck);

@@ -1,19 +1,19 @@
 import { type Column, integer, runId, type TableDef, varchar } from '../../dataset/schema.js';
 
-export { amount, asOptional, count } from '../../dataset/schema.js';
+export { amount, count, nanoseconds } from '../../dataset/schema.js';
 
 /** A table that is computed from the requests or samples of each run. A dataset that stores it can leave out the requests. */
 export interface Result extends TableDef {
   /** The version of `perRun`. Raise it with every change that gives other rows for the same requests. */
   readonly version: number;
   /**
-   * SQL that computes the rows of all runs, with every column but `definition`. It may use the tables of the dataset, and the results
-   * whose names come earlier in the alphabet. In a join, the smaller table must be on the right, because DuckDB keeps that side in memory.
+   * One query that gives the rows per run, for all runs at once, with every column but `definition`. It may use the dataset's tables, and
+   * results that come earlier in the alphabet. In a join, put the smaller table on the right, because DuckDB holds that side in memory.
    */
   readonly perRun: string;
-  /** What the rows are computed from. A dataset can leave out requests, but not samples. Only `FORMER_RESULTS` are made from `results`. */
+  /** The main input. A dataset can leave out requests, but not samples. `results` marks a view that keeps an old table name working. */
   readonly from: 'requests' | 'samples' | 'results';
-  /** Whether the result only serves to show single runs. Its rows may then have different versions, because the runs are not compared. */
+  /** Whether the result is only for pictures of single runs. Its rows may then have different versions, as the runs are not compared. */
   readonly ofRuns: boolean;
 }
 

@@ -8,13 +8,13 @@ import { cached, MissingData } from './query.js';
 /** SQL for whether the fault of a run was confirmed. Runs without a fault count as confirmed, and so do imported runs without evidence. */
 export const CONFIRMED = `(fault = '${NO_FAULT}' OR fault_confirmed OR (source = 'imported' AND fault_confirmed IS NULL))`;
 
-/** SQL that excludes runs that were repeated because they failed or were disturbed. */
+/** SQL that excludes runs that were replaced by a second try, because they failed or other programs disturbed them. */
 export const NOT_REPEATED = 'repeated IS NOT TRUE';
 
 /** SQL that excludes calibrations. These runs only measured the capacity, so that the load of other runs can be a share of it. */
 export const NOT_CALIBRATION = `scenario <> '${CALIBRATION_SCENARIO}'`;
 
-/** SQL for whether a run can be compared with others. */
+/** SQL for whether a run counts as a trial of its configuration. */
 export const COUNTS_AS_TRIAL = `status = 'complete' AND ${NOT_REPEATED} AND ${CONFIRMED} AND ${NOT_CALIBRATION}`;
 
 /** SQL for whether figures use a run. They show only one runtime, preferably the default one. */
@@ -35,7 +35,7 @@ export const SETTING_COLUMNS = [
   'node_settings',
 ] as const;
 
-/** What comparable runs have in common: their campaign, software, workload and options. */
+/** A setting is all that comparable runs have in common: their campaign, software, workload and options. Their faults may differ. */
 export type Setting = Pick<Row<'runs'>, (typeof SETTING_COLUMNS)[number]>;
 
 export function isComparable(a: Setting, b: Setting): boolean {
@@ -58,8 +58,8 @@ export function repeats2022(one: Pick<Setting, 'workload'> & WithDatabase): bool
 }
 
 /**
- * Picks one setting of a dataset, for figures that cannot mix several. Prefers dqlite, then a workload of 2022, then the setting with the
- * most configurations, then the one with the most runs.
+ * Picks one group of comparable runs, for figures that cannot mix several, and returns their values of `SETTING_COLUMNS`. Prefers dqlite,
+ * then a workload of 2022, then the group with the most configurations, then the one with the most runs.
  */
 export const mainSetting = cached(async (data): Promise<Setting> => {
   const workloads2022 = WORKLOADS_OF_2022.map((name) => `'${name}'`).join(', ');

@@ -29,6 +29,7 @@ export async function storeResults(folder: string, keptRuns: readonly KeptRuns[]
   const runIdIn = (runs: Iterable<string>) => `run_id IN (${[...runs].map(literal).join(', ')})`;
   for (const result of RESULT_TABLES.filter(({ from }) => from === 'requests')) {
     for (const { dataset, runs: all } of keptRuns) {
+      // a result for pictures of single runs may mix versions, so its fresh rows can stay. Other results are copied for all kept runs
       const runs = result.ofRuns ? all.filter(({ run }) => !computedRuns.has(run.run_id)) : all;
       if (runs.length === 0) continue; // a query would make an older dataset compute all of its results, even for no runs
       const newNames = new Map(runs.map(({ run, was }) => [was, run.run_id]));
@@ -60,8 +61,8 @@ export async function makeResults(duck: Duck, folder: string): Promise<string[]>
   await connection.run('CREATE TABLE times AS FROM load_times');
   await connection.run('CREATE OR REPLACE VIEW load_times AS FROM times');
   await connection.run(`CREATE OR REPLACE VIEW requests AS ${ALL_REQUESTS_SQL}`);
-  // A join keeps one side in memory. DuckDB misjudges the size of views, and would keep the requests. With this optimizer disabled, it
-  // keeps the right-hand side, which is the smaller one in all of our queries.
+  // A join loads one side into memory. DuckDB misjudges the size of views, and would load the huge table of requests. With this optimizer
+  // disabled, it loads the right-hand side, which is the smaller one in all of our queries.
   await connection.run("SET disabled_optimizers = 'build_side_probe_side'");
   await connection.run('SET threads = 2'); // each thread needs memory for its own copy of the values for quantiles
   for (const result of RESULT_TABLES) await createTable(duck, result, result.name);

@@ -6,7 +6,7 @@ export interface Wait {
 
 export type Waits = ReturnType<typeof waitsOf>;
 
-/** A longer gap between two waits starts a new group. This is half the time after which go-dqlite gives up connecting. */
+/** Sorted by length, waits belong to one group while neighbours differ by at most this. It is half of go-dqlite's connect time-out. */
 const MAX_GAP_S = 2.5;
 
 /**
@@ -46,7 +46,7 @@ export function kaplanMeier(waits: readonly Wait[]) {
   });
 }
 
-/** A lift is recorded up to this much too late. A wait that ends just before the record is censored, as the lift may have ended it. */
+/** The recorded time of a lift can be this late. The lift may thus have ended a wait that ends just before, so that wait is censored. */
 const MAX_LIFT_DELAY_S = 0.05;
 
 /**

@@ -14,7 +14,7 @@ export function comparableWith<T extends Configuration>(one: Configuration, all:
 /**
  * Finds the configuration that a fault is compared with. The first choice is a control: the same fault with the same client settings, at a
  * severity that does nothing, so that only the side effects of injecting it remain. A control itself, or a fault without a control, is
- * compared with a configuration without a fault. That configuration may have other time-outs, and has the same `driver_role` if possible.
+ * compared with a configuration without a fault, if possible with the same `driver_role`. The time-outs of its client may be different.
  */
 export function baselineOf<T extends Configuration>(one: Configuration, all: readonly T[]): T | undefined {
   const candidates = comparableWith(one, all);
@@ -27,7 +27,7 @@ export function baselineOf<T extends Configuration>(one: Configuration, all: rea
   const baselines = sameDriver.length > 0 ? sameDriver : healthy;
   return (
     baselines.find(hasSameClient) ??
-    baselines.find((other) => clientSettingsKey(other) === clientSettingsKey(one))
+    baselines.find((other) => loadSettingsKey(other) === loadSettingsKey(one))
   );
 }
 
@@ -50,8 +50,8 @@ export function isControl({ fault, severity }: Pick<Configuration, 'fault' | 'se
   return severity !== null && severity === faultDescription(fault)?.controlSeverity;
 }
 
-function clientSettingsKey({ client_settings }: Configuration): string {
+/** Returns the client's settings as a key, without the time-outs, and without `final_reads`, which only come after the workload. */
+function loadSettingsKey({ client_settings }: Configuration): string {
   const settings = Object.entries(JSON.parse(client_settings ?? '{}'));
-  // `final_reads` is ignored as well, because these reads come after the workload
   return JSON.stringify(settings.filter(([name]) => !/_timeout_s$|^final_reads$/.test(name)).sort());
 }

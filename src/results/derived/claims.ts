@@ -10,8 +10,8 @@ import { type EstimateRow, estimateOfRow } from './estimates.js';
 import { FAULT_WORKERS_2022, matchesPublished, published } from './published.js';
 
 /**
- * Finds the configurations of this dataset that the claims of 2022 compare. Each part of a claim is a bound on a ratio, and its
- * configurations go from the denominator to the numerator. A part is left out if the dataset did not measure it as in 2022.
+ * Finds the configurations that each part of a claim of 2022 compares. Two configurations give the ratio of the second to the first; more
+ * give the average ratio of each to the one before. A part is left out if the dataset did not measure it as in 2022.
  */
 export async function measuredClaimParts(data: Queryable) {
   const all = await configurationsOrNone(data);
@@ -24,8 +24,8 @@ export async function measuredClaimParts(data: Queryable) {
     trials.some(({ run_id }) =>
       evidence.get(run_id)?.some(({ metric, node }) => metric === 'burner_cpu_time' && node === 'host'),
     );
-  // If a fault was not confirmed at the severity of 2022, the next harder severity is its substitute, whose cost is an upper bound. A
-  // severity that has a published value of its own is never a substitute.
+  // If a fault was not confirmed at the severity of 2022, the next harder severity is its substitute, which hurts clients at least as much.
+  // A severity that has a published value of its own is never a substitute.
   const find = ({ fault, role, severity, workers = usualWorkers }: Selector): Configuration | undefined => {
     const matches = all.filter(
       (one) => one.fault === fault && one.target_role === role && one.workers === workers,
@@ -84,7 +84,8 @@ export async function claims(data: Queryable) {
       const faultSign = part.measure === 'reads_per_s' ? -1 : 1;
       const isBiased = (one: Configuration) =>
         ours !== null && faultSign * weights[configurations.indexOf(one)]! * (ours.value - bound) > 0;
-      const pValue = row?.chance == null ? null : substitutes.some(isBiased) ? 1 : row.chance;
+      const storedPValue = row?.chance ?? null;
+      const pValue = storedPValue !== null && substitutes.some(isBiased) ? 1 : storedPValue;
       return { words, is, bound, published: publishedRatio(part), ours, pValue, substitutes };
     }),
   }));
@@ -111,15 +112,14 @@ export function judgeClaims(claims: readonly (readonly PartResult[])[]): Verdict
     // the p-value of a part is evidence for the part if our ratio meets the bound, and against it otherwise
     const meetsBound = ({ ours, is, bound }: PartResult) =>
       ours && (is === 'at most' ? ours.value <= bound : ours.value >= bound);
-    const pFor = Math.max(...parts.map((part) => (meetsBound(part) ? (part.pValue ?? 1) : 1)));
-    const pAgainst = Math.min(...parts.map((part) => (meetsBound(part) ? 1 : (part.pValue ?? 1))));
-    return { pFor, pAgainst: pAgainst * parts.length };
+    const pFor = parts.every(meetsBound) ? Math.max(...parts.map(({ pValue }) => pValue ?? 1)) : 1;
+    const failingParts = parts.filter((part) => !meetsBound(part));
+    const pAgainst = parts.length * Math.min(1, ...failingParts.map(({ pValue }) => pValue ?? 1));
+    const hasTest = parts.some(({ pValue }) => pValue !== null);
+    return { pValue: hasTest ? Math.min(pFor, pAgainst) : null, isInFavour: pFor < pAgainst };
   });
-  const pValues = tests.map(({ pFor, pAgainst }, i) =>
-    claims[i]!.some(({ pValue }) => pValue !== null) ? Math.min(pFor, pAgainst) : null,
-  );
-  return holm(pValues).map((isSignificant, i) => {
-    if (isSignificant) return tests[i]!.pFor < tests[i]!.pAgainst ? 'holds' : 'does not hold';
+  return holm(tests.map(({ pValue }) => pValue)).map((isSignificant, i) => {
+    if (isSignificant) return tests[i]!.isInFavour ? 'holds' : 'does not hold';
     return claims[i]!.some(({ ours }) => ours === null) ? 'not tested' : 'undecided';
   });
 }

@@ -28,8 +28,8 @@ const FAULT_COLUMNS = ['scenario', 'inject_at_s', 'lift_at_s', 'faults'] as cons
 type KeyFields = Pick<Configuration, (typeof KEY_COLUMNS)[number] | (typeof FAULT_COLUMNS)[number]>;
 
 /**
- * Returns the configurations of the setting that `mainSetting` picks, sorted as by `configurations`. If several scenarios have the same
- * fault and load, only the scenario with the largest share of confirmed runs is kept.
+ * Returns the configurations of the dataset's main group of comparable runs (see `mainSetting`), sorted as by `configurations`. If several
+ * scenarios have the same fault and load, only the scenario with the largest share of confirmed runs is kept.
  */
 export async function mainConfigurations(data: Queryable): Promise<Configuration[]> {
   const setting = await mainSetting(data);
@@ -104,7 +104,7 @@ export function hardest<T extends { fault: string; severity: number | null }>(
 
 /**
  * Keeps only the trials of the largest session of each campaign, because the machine may change between sessions. A configuration without
- * trials in that session keeps all of its trials.
+ * trials in that session keeps all of its trials. The field `sitting` of a trial names its session.
  */
 export function inOneSession<T extends Pick<Configuration, 'campaign' | 'trials'>>(all: readonly T[]): T[] {
   const campaigns = groupBy(all, ({ campaign }) => campaign);

@@ -7,15 +7,15 @@ import { type Configuration, confirmedConfigurations } from './configurations.js
 import { KINDS, type Kind, REQUEST_SHARES } from './levels.js';
 
 /** The measures of throughput and latency. They cover the time of the fault, or the whole run if there is no fault. */
-export const RATES = {
+export const SPEED_MEASURES = {
   served: 'successful requests per second; in an open loop, only those within 1 s of when they were due',
   answered: 'successful requests per second, however late',
   mean_ms: 'mean latency of successful requests',
   p99_ms: '99th percentile of the latency of all requests',
 } as const;
-export type Rate = keyof typeof RATES;
+export type SpeedMeasure = keyof typeof SPEED_MEASURES;
 
-export type Measure = Rate | keyof typeof REQUEST_SHARES;
+export type Measure = SpeedMeasure | keyof typeof REQUEST_SHARES;
 
 /** The table of throughput, latency and outcomes over the trials of each configuration. Figures and pages show these numbers. */
 export const ESTIMATES = {
@@ -31,8 +31,8 @@ export const ESTIMATES = {
     double('severity?', 'As in runs'),
     varchar('role', 'As target_role in runs'),
     varchar('kind', 'read or write', { oneOf: KINDS }),
-    varchar('measure', `${legendOf(RATES)}. Shares of all requests: ${legendOf(REQUEST_SHARES)}`, {
-      oneOf: Object.keys({ ...RATES, ...REQUEST_SHARES }),
+    varchar('measure', `${legendOf(SPEED_MEASURES)}. Shares of all requests: ${legendOf(REQUEST_SHARES)}`, {
+      oneOf: Object.keys({ ...SPEED_MEASURES, ...REQUEST_SHARES }),
     }),
     double('value?', 'The estimate; null for p99_ms if over 1 % of a trial’s requests did not succeed'),
     double('low?', 'Lower end of the 95 % interval; null if there are too few trials'),
@@ -44,7 +44,7 @@ export const ESTIMATES = {
     double('without?', 'The value of the baseline in the same seconds; null if the value is not a ratio'),
     varchar('method?', 'How the estimate was computed', { oneOf: METHODS }),
     varchar('claim?', 'The claim of 2022 that the ratio is about, and which part of it'),
-    double('chance?', 'The p-value of the ratio against the bound of the claim'),
+    double('chance?', 'The p-value of the test that the ratio differs from the cut-off of the claim'),
     integer('definition', 'Version of the rules that made the row', { minimum: 1 }),
   ],
 } as const satisfies TableDef;
@@ -59,24 +59,21 @@ export interface Estimates extends Configuration {
   kind: Kind;
   /** The estimates are ratios to this configuration. Null if the estimates are measured values. */
   baseline: Configuration | null;
-  /** `p99_ms` is null if more than 1 % of a trial's requests did not succeed. No other estimate can be null. */
+  /** Measured values have the type `Ratio`, too. Only `p99_ms` can be null: if over 1 % of a trial's requests did not succeed. */
   estimates: Partial<Record<Measure, Ratio | null>>;
   /** The measured values of the baseline, in the same seconds. */
   without: Partial<Record<Measure, number | null>>;
   rows: EstimateRow[];
 }
 
-/** The table `estimates` names each configuration by the `run_id` of its first trial. */
-export const configurationsByName = cached(
-  async (data) => new Map((await confirmedConfigurations(data)).map((one) => [one.trials[0]!.run_id, one])),
-);
-
 const allEstimates = cached(async (data): Promise<Estimates[]> => {
   const rows = await data.query<EstimateRow>(
     'FROM estimates WHERE claim IS NULL ORDER BY kind, measure, baseline',
   );
   const rowsByName = groupBy(rows, ({ configuration }) => configuration);
-  const configurations = await configurationsByName(data);
+  // the table names each configuration by its first run
+  const all = await confirmedConfigurations(data);
+  const configurations = new Map(all.map((one) => [one.trials[0]!.run_id, one]));
   return [...configurations].flatMap(([name, one]) => {
     const groups = groupBy(rowsByName.get(name) ?? [], ({ kind, baseline }) => `${kind} ${baseline}`);
     return [...groups.values()].map((same): Estimates => {

@@ -14,15 +14,15 @@ export interface FaultRow {
   configuration: Configuration;
   effects: readonly Estimates[];
   loss: LeaderLoss | null;
-  /** The value of 2022 for this fault, possibly at another severity. */
+  /** What the 2022 evaluation published for this fault, possibly at another severity. */
   published: PublishedValue | null;
 }
 
 /**
- * Returns one row for each kind of fault on a role, all from one database. The faults of 2022 come first. Other faults follow, from the
- * worst effect to the mildest. Faults that took the leader away come last.
+ * Returns one row for each kind of fault on a role, all from one database. The faults of the 2022 evaluation come first. Others follow,
+ * from the worst effect to the mildest. Faults that took the leader away come last.
  *
- * A row shows the severity of 2022 if possible, and otherwise the hardest severity. If a fault was measured in several settings (see
+ * A row shows the severity that was used in 2022 if possible, and otherwise the hardest. If a fault was measured in several settings (see
  * `SETTING_COLUMNS`), the row is from the setting with the most trials.
  */
 export function hardestEffects(
@@ -35,6 +35,7 @@ export function hardestEffects(
     ...effects,
     ...losses.filter(causesLeaderLoss),
   ]);
+  // the estimates for the reads and for the writes of a configuration share one array of trials
   const all = [...groupBy(measurements, ({ trials }) => trials).values()].map((same): FaultRow => {
     const [configuration] = same as [Estimates | LeaderLoss];
     const loss = 'recovered' in configuration ? configuration : null;
@@ -70,10 +71,9 @@ export function hardestEffects(
     return { ...(exactRow ?? fallbackRow!), published: value };
   });
   const position = ({ published: value }: FaultRow) => (value ? published.indexOf(value) : published.length);
-  // a row without effects has the share Infinity, so leader losses come last; two such rows differ by NaN, which counts as a tie
-  const servedShare = ({ effects }: FaultRow) =>
-    Math.min(...effects.map(({ estimates }) => estimates.served?.value ?? 0));
-  return rows.sort((a, b) => position(a) - position(b) || servedShare(a) - servedShare(b) || 0);
+  const mildness = ({ effects, loss }: FaultRow) =>
+    loss ? Number.MAX_VALUE : Math.min(...effects.map(({ estimates }) => estimates.served?.value ?? 0));
+  return rows.sort((a, b) => position(a) - position(b) || mildness(a) - mildness(b));
 }
 
 export function effectsCsv(rows: readonly FaultRow[], ...measures: Measure[]): Record<string, string> {

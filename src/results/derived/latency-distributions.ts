@@ -90,19 +90,7 @@ export async function loopPairs(data: Queryable): Promise<LoopPair[]> {
   const withLatency = (one: Configuration) =>
     KINDS.map((kind) => ({ ...one, kind, points: pointsOf(one, kind) }));
   const faultTrials = keepOneDatabase(await trials(data)).filter(({ fault }) => fault !== NO_FAULT);
-  const faults = groupBy(inOneSession(configurations(faultTrials)), (one) =>
-    [
-      one.fault,
-      one.target_role,
-      one.severity,
-      faultDurationS(one),
-      one.workload,
-      one.debian_release,
-      one.node_address,
-      one.node_settings,
-      settingsWithoutArrivals(one),
-    ].join('\n'),
-  );
+  const faults = groupBy(inOneSession(configurations(faultTrials)), loopPairKey);
   const pairs = [...faults.values()].flatMap((same): LoopPair[] => {
     // open loops may have several rates, but a line in the figure can show only one, so the first is taken
     const [open, closed] = ['open', 'closed'].map((loop) => same.find(({ arrivals }) => arrivals === loop));
@@ -115,7 +103,10 @@ export async function loopPairs(data: Queryable): Promise<LoopPair[]> {
   return pairs;
 }
 
-function settingsWithoutArrivals({ client_settings, workers }: Configuration): string {
-  const { arrivals: _, rate: __, spacing: ___, ...rest } = JSON.parse(client_settings ?? '{}');
-  return JSON.stringify([workers, rest]);
+/** Returns a key that two configurations share if they differ only in how requests arrive. */
+function loopPairKey(one: Configuration): string {
+  const { arrivals: _, rate: __, spacing: ___, ...clientSettings } = JSON.parse(one.client_settings ?? '{}');
+  const fault = [one.fault, one.target_role, one.severity, faultDurationS(one)];
+  const cluster = [one.debian_release, one.node_address, one.node_settings];
+  return JSON.stringify([fault, cluster, one.workload, one.workers, clientSettings]);
 }

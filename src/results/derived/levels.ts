@@ -1,6 +1,5 @@
 import type { RowOf } from '../../dataset/schema.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
-import { sumOf } from '../core/interval.js';
 import { cached } from '../core/query.js';
 import type { serviceLevels } from '../service-levels.js';
 import type { Trial } from './trials.js';
@@ -14,17 +13,15 @@ export type ServiceLevel = RowOf<typeof serviceLevels> & { kind: Kind };
 type Window = Pick<Trial, 'from_s' | 'to_s'> & { fault?: string };
 
 /**
- * Returns a function that finds the service level of a trial in a window, such as the time of another configuration's fault. The trial's
- * own window is the default, and also replaces that of a configuration without a fault. The list is empty if the window was not measured.
+ * Returns a function that finds the service level of a trial, or undefined if it was not measured. To measure the trial in the seconds of
+ * another configuration's fault, pass that configuration as `window`. If it has no fault, or is omitted, the trial's own window is used.
  */
 export const serviceLevelFinder = cached(async (data) => {
   const keyOf = (run: string, kind: Kind, { from_s, to_s }: Window) => [run, kind, from_s, to_s].join('\n');
   const rows = await data.query<ServiceLevel>('SELECT * FROM service_levels');
   const levels = new Map(rows.map((row) => [keyOf(row.run_id, row.kind, row), row]));
-  return (trial: Trial, kind: Kind, window: Window = trial): ServiceLevel[] => {
-    const level = levels.get(keyOf(trial.run_id, kind, window.fault === NO_FAULT ? trial : window));
-    return level ? [level] : [];
-  };
+  return (trial: Trial, kind: Kind, window: Window = trial) =>
+    levels.get(keyOf(trial.run_id, kind, window.fault === NO_FAULT ? trial : window));
 });
 
 /**
@@ -52,30 +49,26 @@ type Shares = Partial<Record<keyof typeof REQUEST_SHARES, number>>;
  * run's window count. A closed loop has no schedule, so all requests of the run count.
  */
 export const outcomeShareFinder = cached(async (data) => {
-  const serviceLevelsOf = await serviceLevelFinder(data);
+  const serviceLevelOf = await serviceLevelFinder(data);
   const rows = await data.query<Shares & { run_id: string; kind: Kind }>(
-    `SELECT run_id, kind, ${['ok', 'unknown', 'fail', 'dropped'].map((one) => `coalesce(sum(n) FILTER (outcome = '${one}'), 0)::DOUBLE AS ${one}`).join(', ')}
+    `SELECT run_id, kind, ${['ok', 'unknown', 'fail', 'dropped'].map((one) => `coalesce(sum(n) FILTER (outcome = '${one}'), 0) / sum(n) AS ${one}`).join(', ')}
      FROM errors GROUP BY run_id, kind`,
   );
-  const wholeRunCounts = new Map(rows.map(({ run_id, kind, ...counts }) => [`${run_id}\n${kind}`, counts]));
-  return (trial: Trial, kind: Kind): Shares[] => {
-    const [level] = trial.arrivals === 'open' ? serviceLevelsOf(trial, kind) : [];
-    // if nothing was due in the window, there are no shares: the counts of the whole run would not describe the window
-    if (level?.offered === 0) return [];
-    const counts: Shares | undefined = level?.offered
-      ? {
-          within_100ms: level.within_100ms!,
-          within_1s: level.within_1s! - level.within_100ms!,
-          late: level.ok! - level.within_1s!,
-          unknown: level.unknown!,
-          fail: level.fail!,
-          dropped: level.dropped!,
-        }
-      : wholeRunCounts.get(`${trial.run_id}\n${kind}`);
-    if (!counts) return [];
-    const total = sumOf(Object.values(counts));
-    const shares = Object.entries(counts).map(([outcome, n]) => [outcome, n / total]);
-    const in_time = level?.offered ? { in_time: level.within_1s! / level.offered } : {};
-    return [{ ...Object.fromEntries(shares), ...in_time }];
+  const wholeRunShares = new Map(rows.map((row) => [`${row.run_id}\n${row.kind}`, row]));
+  return (trial: Trial, kind: Kind): Shares | undefined => {
+    const level = trial.arrivals === 'open' ? serviceLevelOf(trial, kind) : undefined;
+    if (level?.offered == null) return wholeRunShares.get(`${trial.run_id}\n${kind}`);
+    const { offered, within_100ms, within_1s, ok, unknown, fail, dropped } = level;
+    // if nothing was due in the window, there are no shares: those of the whole run would not describe the window
+    if (offered === 0) return undefined;
+    return {
+      within_100ms: within_100ms! / offered,
+      within_1s: (within_1s! - within_100ms!) / offered,
+      late: (ok! - within_1s!) / offered,
+      unknown: unknown! / offered,
+      fail: fail! / offered,
+      dropped: dropped! / offered,
+      in_time: within_1s! / offered,
+    };
   };
 });

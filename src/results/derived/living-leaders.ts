@@ -10,11 +10,11 @@ export interface LivingLeader {
   replaced: boolean;
   reads_per_s: number;
   writes_per_s: number;
-  /** The 99th percentile of the latency of writes; null if more than 1 % of the writes did not succeed. */
+  /** Not the maximum, but the 99th percentile of the latency of writes; null if more than 1 % of the writes did not succeed. */
   slowest_write_s: number | null;
 }
 
-/** Measures each run during its fault. Without a fault, the whole run counts. The caller has to leave out runs that lost their leader. */
+/** Measures each run during its fault, if any. The caller must leave out faults that kill, freeze or cut off the leader. */
 export function livingLeaders(data: Queryable): Promise<LivingLeader[]> {
   return data.query<LivingLeader>(
     `WITH replaced AS (

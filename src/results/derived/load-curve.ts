@@ -13,13 +13,14 @@ export interface LoadPoint extends Estimates {
   load: string;
   /** The load as a number: requests per second, or workers. */
   offered: number;
+  /** Successful requests per second, however late they were. */
   served: Estimate;
   /** The estimates, divided by the estimates at the lowest load. */
   relative: Estimates['estimates'];
 }
 
 export interface LoadCurve {
-  /** Whether an open loop was served at every load. The measured capacity is then too low, so loads are named like `439/s`, not `60%`. */
+  /** Whether the cluster kept up even with the highest rate. Its capacity was then underestimated, so loads read `439/s`, not `60%`. */
   served_all: boolean;
   /** Why the measured capacity is uncertain, such as `the capacity is only known to ± 20 %`; null if it is certain. */
   capacity_unsure: string | null;
@@ -71,16 +72,13 @@ export const loadCurve = cached(async (data): Promise<LoadCurve> => {
  * reason, it is taken from the run in which other programs used the most CPU.
  */
 async function capacityDoubt(data: Queryable, point: Estimates): Promise<string | null> {
-  const doubts = await data.query<Pick<Row<'runs'>, (typeof CALIBRATION_COLUMNS)[number] | 'status_reason'>>(
-    `SELECT ${CALIBRATION_COLUMNS.join(', ')}, status_reason FROM runs
-     WHERE scenario = '${CALIBRATION_SCENARIO}' AND status = 'complete' AND ${NOT_REPEATED} AND status_reason IS NOT NULL
+  const doubts = await data.query<Row<'runs'>>(
+    `FROM runs WHERE scenario = '${CALIBRATION_SCENARIO}' AND status = 'complete' AND ${NOT_REPEATED} AND status_reason IS NOT NULL
      ORDER BY other_cpu_fraction DESC, run_id`,
   );
-  const doubt = doubts.find((one) => CALIBRATION_COLUMNS.every((name) => one[name] === point[name]));
-  return doubt?.status_reason ?? null;
+  const columns = ['campaign', 'database', 'debian_release', 'workload', 'workers'] as const;
+  return doubts.find((one) => columns.every((name) => one[name] === point[name]))?.status_reason ?? null;
 }
-
-const CALIBRATION_COLUMNS = ['campaign', 'database', 'debian_release', 'workload', 'workers'] as const;
 
 function loadLabel(one: Estimates): string {
   if (one.arrivals !== 'open') return String(one.workers);

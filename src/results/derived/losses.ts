@@ -9,12 +9,12 @@ import { trials } from './trials.js';
 /** How long a trial took to recover from the loss of its leader, in s from the fault. */
 export interface TrialRecovery {
   run: string;
-  /** How long the leader still served requests after the fault, in s. 0 if the fault always takes the leader away. */
+  /** When the leader was lost, if it went on serving writes for a while. 0 for a fault such as a crash, which takes it away at once. */
   lost_s: number;
   newLeader: Wait;
   /**
-   * Until writes succeeded again, or reads if no write was due after the fault. In older datasets, this wait and `read` both last until any
-   * request succeeded again.
+   * The wait for the first successful write, however late it was. If no write was due after the fault, it is the wait for a read. In older
+   * datasets, this wait and `read` both last until any request succeeded.
    */
   served: Wait;
   /** Until reads succeeded again. */
@@ -28,13 +28,16 @@ export interface LeaderLoss extends Configuration {
   recovered: TrialRecovery[];
 }
 
-/** Times of a run, in s from the fault. After `cutoff_s`, the lift may be what brings service back; see `CUTOFF_MARGIN_S`. */
+/** Times in s from the fault, except that `degraded_s` counts seconds. After `cutoff_s`, the lift may be what brings service back. */
 type RecoveryRow = { run_id: string; cutoff_s: number; has_writes: boolean; lost_s: number } & Record<
   'ended_s' | 'leader_lost_s' | 'new_leader_s' | 'write_s' | 'read_s' | 'back_s' | 'degraded_s',
   number | null
 >;
 
-/** Service is back once it lasts this many seconds. Later degraded seconds are ignored, because they also occur without a fault. */
+/**
+ * A second is degraded if less than 90 % of its requests are served. After this many good seconds in a row, service counts as back for
+ * good, because single degraded seconds also occur without a fault.
+ */
 const STABLE_S = 3;
 /** Seconds that begin less than this before the lift or the end of the run are ignored, because the lift may cause their successes. */
 const CUTOFF_MARGIN_S = 1.5;
@@ -48,14 +51,14 @@ export function causesLeaderLoss({
 }
 
 /**
- * SQL for the time from the fault until reads, or writes, succeeded again. If the leader is lost only after a while, requests succeed at
- * first, so the time lasts until the end of the last second without a served request. A closed loop sends nothing while it waits, so its
- * wait is `outage_s`. Older datasets, which have no `longest_wait_s`, also fall back on `outage_s`.
+ * SQL for the time from the fault until reads, or writes, succeeded again. That is the first success, unless it came before the leader was
+ * lost. Then the wait lasts until the end of the last second without a served request, and in a closed loop at least for `outage_s`.
  */
 function firstSuccessSql(kind: 'read' | 'write'): string {
   const closedLoopWait = "if(arrivals = 'open', NULL, outage_s)";
-  return `if(longest_wait_s IS NULL, if(recovered, outage_s, NULL),
-     if(first_${kind}_s < coalesce(leader_lost_s, ${closedLoopWait}), greatest(first_${kind}_s, ${kind}s_unserved_s, ${closedLoopWait}), first_${kind}_s)) AS ${kind}_s`;
+  return `CASE WHEN longest_wait_s IS NULL THEN if(recovered, outage_s, NULL) -- older datasets have only outage_s
+     WHEN first_${kind}_s < coalesce(leader_lost_s, ${closedLoopWait}) THEN greatest(first_${kind}_s, ${kind}s_unserved_s, ${closedLoopWait})
+     ELSE first_${kind}_s END AS ${kind}_s`;
 }
 
 /**
@@ -63,25 +66,22 @@ function firstSuccessSql(kind: 'read' | 'write'): string {
  * @throws MissingData if there are none
  */
 export const leaderLosses = cached(async (data): Promise<LeaderLoss[]> => {
-  // a node that shuts down cleanly hands over leadership before the fault is recorded, so `new_leader_s` is 0 if another node already led
   const rows = await data.query<RecoveryRow>(
     `WITH leaders AS (
        SELECT run_id, arg_max(node, time_ns) AS leader FROM events JOIN load_times USING (run_id)
        WHERE event = 'leader_changed' AND node IS NOT NULL AND time_ns <= fault_ns GROUP BY run_id
-     ), unserved_seconds AS (
-       SELECT run_id, kind, second + 1 - (fault_ns - start_ns) / 1e9 AS end_s
-       FROM seconds JOIN load_times USING (run_id) WHERE offered > 0 AND within_1s = 0
+     ), due_seconds AS (
+       SELECT run_id, kind, within_1s = 0 AS is_unserved, second + 1 - (fault_ns - start_ns) / 1e9 AS end_s
+       FROM seconds JOIN load_times USING (run_id) WHERE offered > 0
      ), unserved AS (
-       SELECT run_id, max(end_s) FILTER (kind = 'read') AS reads_unserved_s, max(end_s) FILTER (kind = 'write') AS writes_unserved_s
-       FROM unserved_seconds GROUP BY run_id
+       SELECT run_id, max(end_s) FILTER (is_unserved AND kind = 'read') AS reads_unserved_s,
+         max(end_s) FILTER (is_unserved AND kind = 'write') AS writes_unserved_s, bool_or(kind = 'write' AND end_s > 0) AS has_writes
+       FROM due_seconds GROUP BY run_id
      )
      SELECT run_id, coalesce(lift_s, until_s, if(recovered, NULL, outage_s)) AS ended_s, leader_lost_s,
+       -- a node that shuts down cleanly hands over before the fault is recorded, so another node may lead already
        if(NOT contains(target_node, leader), 0, new_leader_s) AS new_leader_s, ${firstSuccessSql('write')}, ${firstSuccessSql('read')},
-       least(lift_s, until_s) - ${CUTOFF_MARGIN_S} AS cutoff_s, back_s, degraded_s,
-       run_id IN (
-         SELECT run_id FROM seconds JOIN load_times USING (run_id)
-         WHERE kind = 'write' AND offered > 0 AND second + 1 > (fault_ns - start_ns) / 1e9
-       ) AS has_writes,
+       least(lift_s, until_s) - ${CUTOFF_MARGIN_S} AS cutoff_s, back_s, degraded_s, has_writes,
        if(first_write_s < leader_lost_s, leader_lost_s, 0) AS lost_s
      -- if the leader was lost after the lift, the fault did not cause the loss
      FROM (SELECT * REPLACE (if(leader_lost_s > lift_s, NULL, leader_lost_s) AS leader_lost_s) FROM recovery)
@@ -119,8 +119,8 @@ export const leaderLosses = cached(async (data): Promise<LeaderLoss[]> => {
 });
 
 /**
- * Returns when service was back, but never a time before `served`. Usually, this is `back_s` of the table `recovery`. If a later
- * disturbance moved `back_s`, the time is the end of the last degraded second before `STABLE_S` seconds of service.
+ * Returns when service was back, but never a time before `served`. `back_s` is the end of the run's last degraded second, and fits if few
+ * good seconds came before it. Otherwise, the time is the end of the first degraded second that `STABLE_S` good seconds follow.
  */
 function waitUntilBack(row: RecoveryRow, served: Wait, degraded: readonly { from_s: number }[]): Wait | null {
   const { cutoff_s, back_s, degraded_s } = row;

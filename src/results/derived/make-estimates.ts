@@ -1,5 +1,5 @@
 import { NO_FAULT, usesCpu } from '../../vocabulary/faults.js';
-import { type BlockModel, fitBlocks } from '../core/block-model.js';
+import { type BlockModel, fitBlocks, type Observation } from '../core/block-model.js';
 import { geometricEstimate, meanEstimate, type Ratio, shareEstimate } from '../core/interval.js';
 import type { Queryable } from '../core/query.js';
 import { isComparable } from '../core/setting.js';
@@ -11,23 +11,18 @@ import {
   confirmedConfigurations,
   inOneSession,
 } from './configurations.js';
-import { ESTIMATES_VERSION, type EstimateRow, type Measure, RATES, type Rate } from './estimates.js';
-import {
-  KINDS,
-  type Kind,
-  outcomeShareFinder,
-  REQUEST_SHARES,
-  type ServiceLevel,
-  serviceLevelFinder,
-} from './levels.js';
+import { ESTIMATES_VERSION, type EstimateRow, type Measure, SPEED_MEASURES } from './estimates.js';
+import { KINDS, type Kind, outcomeShareFinder, REQUEST_SHARES, serviceLevelFinder } from './levels.js';
 import { causesLeaderLoss } from './losses.js';
-import { RATE_OF_2022 } from './published.js';
+import { ESTIMATE_NAMES } from './published.js';
+import type { Trial } from './trials.js';
 
 /**
  * Computes the table `estimates`.
  *
- * A value is the mean over the runs of one session, because the machine differs from week to week. A ratio compares a fault to its
- * baseline, or a higher load to the lowest load, in the same blocks and the same seconds of each run. The claims of 2022 add more ratios.
+ * Some rows are measured values: means over the runs of a configuration. They use only one session, because the machine differs from week
+ * to week. The other rows are ratios: of a fault to its baseline, of a higher load to the lowest load, or for a claim of 2022. A ratio
+ * compares the same blocks, and the same seconds of each run.
  *
  * If a fault takes the leader away, the table has only the shares of outcomes, because throughput and latency would depend on how long the
  * fault lasts. `leaderLosses` has the length of the outage.
@@ -35,13 +30,11 @@ import { RATE_OF_2022 } from './published.js';
  */
 export async function makeEstimates(data: Queryable, confidence = 0.95): Promise<EstimateRow[]> {
   const all = await confirmedConfigurations(data);
-  const levelsOf = await serviceLevelFinder(data);
-  const sharesOf = await outcomeShareFinder(data);
-  const modelOf = modelFinder(all, levelsOf);
+  const valueOfRun = await runValueFinder(data);
+  const modelOf = modelFinder(all, valueOfRun);
   const names = new Map(all.map((one) => [configurationKey(one), one.trials[0]!.run_id]));
-  const ratesOf = (one: Configuration) => (causesLeaderLoss(one) ? [] : (Object.keys(RATES) as Rate[]));
-  const valuesOf = (one: Configuration, kind: Kind, rate: Rate, window?: Configuration) =>
-    one.trials.flatMap((trial) => levelsOf(trial, kind, window).map((row) => rateValue(rate, one, row)));
+  const speedMeasuresOf = (one: Configuration) =>
+    causesLeaderLoss(one) ? [] : (Object.keys(SPEED_MEASURES) as Measure[]);
 
   /** Returns a list with the row of an estimate, or an empty list if `estimate` is undefined. */
   const estimateRows = (
@@ -52,7 +45,7 @@ export async function makeEstimates(data: Queryable, confidence = 0.95): Promise
     base?: Configuration,
   ): EstimateRow[] => {
     if (estimate === undefined) return [];
-    const without = base && meanOverRuns(measure, valuesOf(base, kind, measure as Rate, one));
+    const baseValues = base?.trials.map((trial) => valueOfRun(trial, kind, measure, one)) ?? [];
     return [
       {
         configuration: names.get(configurationKey(one))!,
@@ -66,7 +59,7 @@ export async function makeEstimates(data: Queryable, confidence = 0.95): Promise
         high: round(estimate?.high),
         trials: estimate?.trials ?? one.trials.length,
         baseline: base ? names.get(configurationKey(base))! : null,
-        without: round(without?.value),
+        without: round(meanOverRuns(measure, baseValues)?.value),
         method: estimate?.method ?? null,
         claim: null,
         chance: null,
@@ -79,44 +72,34 @@ export async function makeEstimates(data: Queryable, confidence = 0.95): Promise
     inOneSession(all.filter(({ fault }) => (fault === NO_FAULT) === withoutFault)),
   );
   const values = inSession.flatMap((one) =>
-    KINDS.flatMap((kind) => {
-      const shares = one.trials.flatMap((trial) => sharesOf(trial, kind));
-      return [
-        ...ratesOf(one).flatMap((rate) =>
-          estimateRows(one, kind, rate, meanOverRuns(rate, valuesOf(one, kind, rate))),
-        ),
-        ...(Object.keys(REQUEST_SHARES) as (keyof typeof REQUEST_SHARES)[]).flatMap((measure) => {
-          const values = shares.map((share) => share[measure]);
-          return estimateRows(one, kind, measure, meanOverRuns(measure, values));
-        }),
-      ];
-    }),
+    KINDS.flatMap((kind) =>
+      [...speedMeasuresOf(one), ...(Object.keys(REQUEST_SHARES) as Measure[])].flatMap((measure) => {
+        const runValues = one.trials.map((trial) => valueOfRun(trial, kind, measure));
+        return estimateRows(one, kind, measure, meanOverRuns(measure, runValues));
+      }),
+    ),
   );
   const ratios = all.flatMap((one) => {
     const base = one.fault === NO_FAULT ? lowestLoad(one, all) : baselineOf(one, all);
     if (!base || base === one) return [];
     return KINDS.flatMap((kind) =>
-      ratesOf(one).flatMap((rate) => {
-        const model = modelOf(one, base, kind, rate);
-        const ratio =
-          model === null ? null : model?.ratio(configurationKey(one), configurationKey(base), confidence);
-        return estimateRows(one, kind, rate, ratio, base);
+      speedMeasuresOf(one).flatMap((measure) => {
+        const model = modelOf(one, base, kind, measure);
+        const ratio = model ? model.ratio(configurationKey(one), configurationKey(base), confidence) : model;
+        return estimateRows(one, kind, measure, ratio, base);
       }),
     );
   });
   const claimRows = (await measuredClaimParts(data)).flatMap(({ claim, part, configurations }) => {
-    const [to, of] = [configurations[0]!, configurations.at(-1)!];
-    const rate = RATE_OF_2022[part.measure];
-    const model = modelOf(of, to, 'read', rate);
+    const [base, one] = [configurations[0]!, configurations.at(-1)!];
+    const measure = ESTIMATE_NAMES[part.measure];
+    const model = modelOf(one, base, 'read', measure);
     const keys = configurations.map(configurationKey);
-    const [ratio, pValue] =
-      keys.length > 2
-        ? [model?.trend(keys), model?.testTrend(keys, part.bound)]
-        : [
-            model?.ratio(configurationKey(of), configurationKey(to), confidence),
-            model?.test(configurationKey(of), configurationKey(to), part.bound),
-          ];
-    return estimateRows(of, 'read', rate, ratio, to).map((row) => ({ ...row, claim, chance: round(pValue) }));
+    const isTrend = keys.length > 2;
+    const ratio = isTrend ? model?.trend(keys) : model?.ratio(keys[1]!, keys[0]!, confidence);
+    const pValue = isTrend ? model?.testTrend(keys, part.bound) : model?.test(keys[1]!, keys[0]!, part.bound);
+    const rows = estimateRows(one, 'read', measure, ratio, base);
+    return rows.map((row) => ({ ...row, claim, chance: round(pValue) }));
   });
   return [...values, ...ratios, ...claimRows];
 }
@@ -142,18 +125,22 @@ function round(value: RunValue): number | null {
 /** Shorter latencies are raised to this value, because 0 has no logarithm. */
 const MIN_LATENCY_MS = 1e-6;
 
-function rateValue(rate: Rate, { arrivals }: Configuration, row: ServiceLevel): RunValue {
-  switch (rate) {
-    case 'served':
-      return (arrivals === 'open' ? row.within_1s! : row.served) / row.seconds;
-    case 'answered':
-      return row.served / row.seconds;
-    case 'mean_ms':
-      return row.mean_ms === null ? undefined : Math.max(row.mean_ms, MIN_LATENCY_MS);
-    case 'p99_ms':
-      if (row.p99_due_ms === null) return row.offered ? null : undefined;
-      return Math.max(row.p99_due_ms, MIN_LATENCY_MS);
-  }
+/** Returns a function that finds a measure of one run. If `comparedWith` has a fault, the run is measured in the seconds of that fault. */
+async function runValueFinder(data: Queryable) {
+  const serviceLevelOf = await serviceLevelFinder(data);
+  const sharesOf = await outcomeShareFinder(data);
+  return (trial: Trial, kind: Kind, measure: Measure, comparedWith?: Configuration): RunValue => {
+    if (measure in REQUEST_SHARES) return sharesOf(trial, kind)?.[measure as keyof typeof REQUEST_SHARES];
+    const level = serviceLevelOf(trial, kind, comparedWith);
+    if (!level) return undefined;
+    // despite its name, the column `served` counts all successes, however late
+    const { served: successes, within_1s, seconds, mean_ms, p99_due_ms, offered } = level;
+    if (measure === 'served') return (trial.arrivals === 'open' ? within_1s! : successes) / seconds;
+    if (measure === 'answered') return successes / seconds;
+    if (measure === 'mean_ms') return mean_ms === null ? undefined : Math.max(mean_ms, MIN_LATENCY_MS);
+    if (p99_due_ms === null) return offered ? null : undefined;
+    return Math.max(p99_due_ms, MIN_LATENCY_MS);
+  };
 }
 
 /**
@@ -162,13 +149,10 @@ function rateValue(rate: Rate, { arrivals }: Configuration, row: ServiceLevel): 
  *
  * The function returns null if too many requests of the configuration did not succeed. It returns undefined if there is nothing to compare.
  */
-function modelFinder(
-  all: readonly Configuration[],
-  levelsOf: Awaited<ReturnType<typeof serviceLevelFinder>>,
-) {
+function modelFinder(all: readonly Configuration[], valueOfRun: Awaited<ReturnType<typeof runValueFinder>>) {
   // fitting takes long, so all faults with the same window share a model
   const models = new Map<string, BlockModel>();
-  return (one: Configuration, base: Configuration, kind: Kind, rate: Rate): BlockModel | null | undefined => {
+  return (one: Configuration, base: Configuration, kind: Kind, measure: Measure) => {
     // the points of a closed loop's load curve differ in their number of workers, which `comparableWith` would exclude
     const isCurve = one.arrivals !== 'open' && one.fault === NO_FAULT;
     const similar = isCurve ? all.filter((other) => isComparable(one, other)) : comparableWith(one, all);
@@ -177,14 +161,12 @@ function modelFinder(
       (other) => other.fault !== NO_FAULT || other.driver_role === base.driver_role,
     );
     const measured = included.flatMap((other) =>
-      other.trials.flatMap((trial) =>
-        levelsOf(trial, kind, one).map((row) => ({
-          configuration: configurationKey(other),
-          block: trial.in_block,
-          value: rateValue(rate, other, row),
-          otherCpu: usesCpu(other.fault) ? null : trial.other_cpu_fraction,
-        })),
-      ),
+      other.trials.map((trial) => ({
+        configuration: configurationKey(other),
+        block: trial.in_block,
+        value: valueOfRun(trial, kind, measure, one),
+        otherCpu: usesCpu(other.fault) ? null : trial.other_cpu_fraction,
+      })),
     );
     const runs = measured.filter(({ value }) => value !== undefined);
     const valuesOf = (key: string) =>
@@ -197,15 +179,9 @@ function modelFinder(
     const excluded = new Set(runs.flatMap((run) => (run.value === null ? [run.configuration] : [])));
     const window = one.fault === NO_FAULT ? [] : [one.from_s, one.to_s];
     const first = configurationKey(included[0]!);
-    const key = [kind, rate, ...window, included.length, first, base.driver_role].join('\n');
-    const model =
-      models.get(key) ??
-      fitBlocks(
-        runs.flatMap(({ value, ...run }) =>
-          value == null || excluded.has(run.configuration) ? [] : [{ ...run, value }],
-        ),
-      );
-    models.set(key, model);
-    return model;
+    const key = [kind, measure, ...window, included.length, first, base.driver_role].join('\n');
+    const observations = runs.filter((run) => !excluded.has(run.configuration)) as Observation[];
+    if (!models.has(key)) models.set(key, fitBlocks(observations));
+    return models.get(key);
   };
 }

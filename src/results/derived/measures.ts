@@ -3,6 +3,7 @@ import type { Wait } from '../core/waits.js';
 import { type Configuration, confirmedConfigurations } from './configurations.js';
 import { KINDS, type Kind, serviceLevelFinder } from './levels.js';
 import { causesLeaderLoss, leaderLosses } from './losses.js';
+import type { Trial } from './trials.js';
 
 type TimeMeasure = 'median_ms' | 'p99_ms' | 'first_write_s' | 'back_s';
 
@@ -25,41 +26,36 @@ export interface MeasuredValues extends Record<TimeMeasure, number | null> {
 
 /** Returns the measures by which `npm run compare` judges two releases, builds or datasets. */
 export const measures = cached(async (data): Promise<MeasuredValues[]> => {
-  const serviceLevelsOf = await serviceLevelFinder(data);
+  const serviceLevelOf = await serviceLevelFinder(data);
   const recoveries = (await orEmpty(leaderLosses(data))).flatMap((one) => one.recovered);
   const byRun = new Map(recoveries.map((one) => [one.run, one]));
-  return (await confirmedConfigurations(data)).flatMap((configuration) => {
+  const measureRun = (configuration: Configuration, trial: Trial, kind: Kind): MeasuredValues | [] => {
     const isOpen = configuration.arrivals === 'open';
-    // a closed loop sends nothing during an outage, so its latency would mislead
-    const hasLatency = isOpen || !causesLeaderLoss(configuration);
-    const levels = configuration.trials.flatMap((trial) =>
-      KINDS.flatMap((kind) =>
-        serviceLevelsOf(trial, kind)
-          // in an open loop, a run says nothing about a kind of request that was never due in its window
-          .filter(({ offered }) => !isOpen || offered)
-          .map((level) => ({ ...level, block: trial.in_block })),
-      ),
-    );
-    return levels.map(({ run_id, block, kind, ...level }): MeasuredValues => {
-      const latency = (ms: number | null): Wait | null => {
-        if (!hasLatency || (ms === null && !level.offered)) return null;
-        // requests that never succeeded count as if they had waited for the whole window
-        return { time: ms ?? 1000 * level.seconds, censored: ms === null };
-      };
-      const { served, back } = (kind === 'write' && byRun.get(run_id)) || {};
-      const [median, p99] = [latency(level.p50_due_ms), latency(level.p99_due_ms)];
-      const waits = { median_ms: median, p99_ms: p99, first_write_s: served, back_s: back };
-      const names = Object.keys(waits) as TimeMeasure[];
-      const times = names.map((name) => [name, waits[name]?.time ?? null]);
-      return {
-        configuration,
-        run_id,
-        block,
-        kind,
-        ...(Object.fromEntries(times) as Record<TimeMeasure, number | null>),
-        served: isOpen ? level.within_1s! / level.offered! : level.served / level.seconds,
-        censored: names.filter((name) => waits[name]?.censored),
-      };
-    });
-  });
+    const level = serviceLevelOf(trial, kind);
+    // in an open loop, a run says nothing about a kind of request that was never due in its window
+    if (!level || (isOpen && !level.offered)) return [];
+    const latency = (ms: number | null): Wait | null => {
+      // a closed loop sends nothing during an outage, so its latency would mislead
+      if ((!isOpen && causesLeaderLoss(configuration)) || (ms === null && !level.offered)) return null;
+      // requests that never succeeded count as if they had waited for the whole window
+      return { time: ms ?? 1000 * level.seconds, censored: ms === null };
+    };
+    const recovery = kind === 'write' ? byRun.get(trial.run_id) : undefined;
+    const [median, p99] = [latency(level.p50_due_ms), latency(level.p99_due_ms)];
+    const waits = { median_ms: median, p99_ms: p99, first_write_s: recovery?.served, back_s: recovery?.back };
+    const names = Object.keys(waits) as TimeMeasure[];
+    const times = names.map((name) => [name, waits[name]?.time ?? null]);
+    return {
+      configuration,
+      run_id: trial.run_id,
+      block: trial.in_block,
+      kind,
+      ...(Object.fromEntries(times) as Record<TimeMeasure, number | null>),
+      served: isOpen ? level.within_1s! / level.offered! : level.served / level.seconds,
+      censored: names.filter((name) => waits[name]?.censored),
+    };
+  };
+  return (await confirmedConfigurations(data)).flatMap((one) =>
+    one.trials.flatMap((trial) => KINDS.flatMap((kind) => measureRun(one, trial, kind))),
+  );
 });

@@ -26,8 +26,8 @@ const METRICS = {
   get_operations_60s: { measure: 'reads_per_s', unit: 'reads/s', seconds: 60 },
 } as const;
 
-/** The names of the published measures in the table `estimates`. */
-export const RATE_OF_2022 = { reads_per_s: 'answered', read_mean_ms: 'mean_ms' } as const;
+/** What the table `estimates` calls each published measure. */
+export const ESTIMATE_NAMES = { reads_per_s: 'answered', read_mean_ms: 'mean_ms' } as const;
 
 export const FAULT_WORKERS_2022 = 9;
 
@@ -79,9 +79,9 @@ export async function comparePublished(data: Queryable): Promise<Comparison[]> {
     const match = all.find(
       (other) => matchesPublished(other, one) && (one.fault !== NO_FAULT || other.workers === workers),
     );
-    const rate = RATE_OF_2022[one.measure];
+    const name = ESTIMATE_NAMES[one.measure];
     const findEstimate = (list: readonly Estimates[]) =>
-      list.find(({ trials, kind }) => trials === match?.trials && kind === 'read')?.estimates[rate] ?? null;
+      list.find(({ trials, kind }) => trials === match?.trials && kind === 'read')?.estimates[name] ?? null;
     const ratio = match && isBaseline(one) ? ratioToItself(match) : findEstimate(comparableRatios);
     return { ...one, ours: findEstimate(measured), oursRatio: ratio, steadyRatio: ratio };
   });

@@ -49,7 +49,7 @@ export function summary(dataset: Queryable): Promise<SummaryRow[]> {
   return dataset.query<SummaryRow>(SUMMARY_SQL);
 }
 
-/** Returns the runs without any requests. `status_reason` says why, if that is known. */
+/** Returns the runs without any requests; `status_reason` may say why. The table `errors` counts all requests, successful ones too. */
 export function runsWithoutOperations(dataset: Queryable) {
   return dataset.query<{ run_id: string; status_reason: string | null }>(
     'SELECT run_id, status_reason FROM runs WHERE run_id NOT IN (SELECT run_id FROM errors) ORDER BY run_id',

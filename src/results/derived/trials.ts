@@ -4,17 +4,25 @@ import { SETTING_COLUMNS, USABLE } from '../core/setting.js';
 import { WINDOW } from '../service-levels.js';
 
 const COLUMNS = [
-  ...([
-    'run_id',
-    ...SETTING_COLUMNS,
-    'scenario',
-    'fault',
-    'target_role',
-    'severity',
-    'severity_unit',
-  ] as const),
-  ...(['workers', 'trial', 'host_cpu_model', 'other_cpu_fraction', 'duration_s', 'inject_at_s'] as const),
-  ...(['lift_at_s', 'block', 'dqlite_version', 'offered_per_s', 'capacity_per_s', 'driver_role'] as const),
+  'run_id',
+  ...SETTING_COLUMNS,
+  'scenario',
+  'fault',
+  'target_role',
+  'severity',
+  'severity_unit',
+  'workers',
+  'trial',
+  'host_cpu_model',
+  'other_cpu_fraction',
+  'duration_s',
+  'inject_at_s',
+  'lift_at_s',
+  'block',
+  'dqlite_version',
+  'offered_per_s',
+  'capacity_per_s',
+  'driver_role',
   'faults',
 ] as const;
 
@@ -25,15 +33,16 @@ export interface Trial extends Pick<Row<'runs'>, (typeof COLUMNS)[number]> {
   /** The window, in s from the start of the workload. It is the planned time of the fault, or the whole run if there is no fault. */
   from_s: number;
   to_s: number;
-  /** `in_block` is the name of the run's block, and `sitting` is the name of its session. */
+  /** The name of the block that the run is in. */
   in_block: string;
+  /** The name of the run's session. */
   sitting: string;
   /** Successful reads, and writes, divided by the planned duration. */
   reads_per_s: number;
   writes_per_s: number;
   /** Mean latency of successful reads; null if there were none, or if it was not recorded. */
   read_mean_ms: number | null;
-  /** Rate and mean latency of reads; in a closed loop, once all workers are reading. Null if a worker never reads, or if not recorded. */
+  /** Rate and mean latency of reads. A closed loop is measured only after all workers began to read. Null if one never did, or unknown. */
   steady_reads_per_s: number | null;
   steady_read_mean_ms: number | null;
 }
@@ -42,8 +51,8 @@ export interface Trial extends Pick<Row<'runs'>, (typeof COLUMNS)[number]> {
  * SQL that assigns each run to a block (`in_block`) and to a session (`sitting`).
  *
  * A block has runs that were made one after another on one host, so that they can be compared. The plan of a campaign numbers the blocks.
- * A run also begins a new block after a pause of over 30 minutes, or if it repeats a run of an earlier block, because the machine may have
- * changed. If the start of a run is unknown, only the number in the plan counts. A session has all runs with the same campaign and seed.
+ * A run also begins a new block after a pause of over 30 minutes, or if it is the second try of a run of an earlier block, because the
+ * machine may have changed. Without a start time, only the number in the plan counts. A session is all runs of one campaign and seed.
  */
 export const BLOCKS_SQL = `(
   WITH started AS (

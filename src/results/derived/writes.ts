@@ -19,20 +19,15 @@ export interface RunWrites {
   unexplained: number;
 }
 
-/** Counts the writes of each complete run that was not repeated, sorted by run_id. Counts are 0 unless the 2022 benchmark made the load. */
+/** Counts the writes of each complete run, unless a second try replaced it. Counts are 0 unless the 2022 benchmark made the load. */
 export const runWrites = cached((data) =>
   data.query<RunWrites>(
-    `WITH write_counts AS (
-       SELECT run_id, coalesce(sum(n) FILTER (outcome = 'ok'), 0) AS acknowledged,
-         coalesce(sum(n) FILTER (error_class = 'locked'), 0) AS locked,
-         coalesce(sum(n) FILTER (outcome = 'unknown'), 0) AS in_doubt,
-         coalesce(sum(n), 0) AS tried
-       FROM errors JOIN runs USING (run_id) WHERE kind = 'write' AND driver_role <> 'client' GROUP BY run_id
-     )
-     SELECT run_id, scenario, coalesce(acknowledged, 0)::DOUBLE AS acknowledged, coalesce(locked, 0)::DOUBLE AS locked,
-       coalesce(in_doubt, 0)::DOUBLE AS in_doubt, coalesce(tried, 0)::DOUBLE AS tried, rows_found,
-       greatest(coalesce(acknowledged - rows_found, 0), 0)::DOUBLE AS lost,
-       greatest(coalesce(rows_found - acknowledged - in_doubt, 0), 0)::DOUBLE AS unexplained
-     FROM runs LEFT JOIN write_counts USING (run_id) WHERE status = 'complete' AND ${NOT_REPEATED} ORDER BY run_id`,
+    `SELECT runs.run_id, scenario, coalesce(sum(n) FILTER (outcome = 'ok'), 0)::DOUBLE AS acknowledged,
+       coalesce(sum(n) FILTER (error_class = 'locked'), 0)::DOUBLE AS locked,
+       coalesce(sum(n) FILTER (outcome = 'unknown'), 0)::DOUBLE AS in_doubt, coalesce(sum(n), 0)::DOUBLE AS tried, rows_found,
+       if(sum(n) > 0, greatest(acknowledged - rows_found, 0), 0) AS lost,
+       if(sum(n) > 0, greatest(rows_found - acknowledged - in_doubt, 0), 0) AS unexplained
+     FROM runs LEFT JOIN errors ON errors.run_id = runs.run_id AND kind = 'write' AND driver_role <> 'client'
+     WHERE status = 'complete' AND ${NOT_REPEATED} GROUP BY runs.run_id, scenario, rows_found ORDER BY runs.run_id`,
   ),
 );

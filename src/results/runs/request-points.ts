@@ -38,7 +38,7 @@ export async function requestPoints(data: Queryable, run: RunDetails): Promise<R
   if (cells.length === 0) throw new MissingData(`neither requests nor a heat map of run ${run.run_id}`);
   return cells.flatMap(({ time_s, width_s, from_ms, to_ms }) => {
     const wait_ms = Math.sqrt(from_ms * to_ms);
-    // a cell says when requests succeeded, but a point says when its request was due
+    // the heat map has the time at which requests succeeded, so subtract the latency to get when they were due
     return [0.125, 0.375, 0.625, 0.875].map((fraction) => ({
       kind: null,
       due_s: Math.max(0, time_s + fraction * width_s - wait_ms / 1000),

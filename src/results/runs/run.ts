@@ -84,7 +84,7 @@ async function withTimes(data: Queryable, run: Row<'runs'>): Promise<RunDetails>
      WHERE run_id = $run ORDER BY time_ns, event, node`,
     { ...parameters, start: start.start_ns },
   );
-  // with several faults, the window lasts from the first fault to the last lift
+  // the window lasts from the first fault to the last lift. A fault that is still active is lifted at the end of the workload
   const from_s = marks.find(({ event }) => event === 'fault_injected')?.time_s ?? run.inject_at_s;
   const lifted_s = marks.findLast(({ event }) => event === 'fault_lifted')?.time_s ?? run.lift_at_s;
   const to_s = Math.min(lifted_s ?? run.duration_s, run.duration_s);
@@ -101,8 +101,8 @@ interface Candidate extends Pick<Row<'runs'>, 'run_id' | 'fault' | 'severity' | 
 }
 
 /**
- * Finds the runs of one database that a figure can show over time; if some have their requests, only those. The campaign and release that
- * `mainSetting` picks come first. Early trials come before later ones, so that nobody can pick the best-looking run.
+ * Finds the runs of one database that a figure can show over time. If the dataset stores the single requests of some, it returns only those
+ * runs. The campaign and release of `mainSetting` come first. Early trials come first, so that nobody can pick the best-looking run.
  * @throws MissingData if there are none
  */
 async function candidates(data: Queryable): Promise<Candidate[]> {
@@ -136,9 +136,9 @@ export async function slowestRun(data: Queryable): Promise<string> {
 }
 
 /**
- * Picks up to three runs to show side by side: the same fault on a follower and on the leader, and a leader loss. For the pair, it picks
- * the fault with the longest wait among those that leave their node answering. If the dataset lacks such runs, it falls back on other
- * faults, and then on a run without a fault.
+ * Picks up to three runs to show side by side. Two have the same fault, on a follower and on the leader: of the faults that do not stop the
+ * node, the one for which clients of the leader waited longest. The third is a leader loss. If the dataset lacks such runs, other faults
+ * take their place, or else a run without a fault.
  */
 export async function exampleRuns(data: Queryable): Promise<RunDetails[]> {
   const runs = await candidates(data);
@@ -147,14 +147,12 @@ export async function exampleRuns(data: Queryable): Promise<RunDetails[]> {
   const byLongestWait = faultRuns.toSorted((a, b) => b.wait_s - a.wait_s);
   const leaderRuns = byLongestWait.filter(({ target_role }) => target_role === 'leader');
   const followerRuns = byLongestWait.filter(({ target_role }) => target_role === 'follower');
-  const stopsAnswering = ({ fault }: Candidate) =>
-    (UNAVAILABILITY_FAULTS as readonly string[]).includes(fault);
   const pairs = leaderRuns.flatMap((one) => {
     const other = followerRuns.find(
       ({ fault, severity, setting }) =>
         fault === one.fault && severity === one.severity && setting === one.setting,
     );
-    return other && !stopsAnswering(one) ? [[other, one]] : [];
+    return other && !UNAVAILABILITY_FAULTS.some((kind) => kind === one.fault) ? [[other, one]] : [];
   });
   const leaderLosses = UNAVAILABILITY_FAULTS.flatMap(
     (kind) => leaderRuns.find(({ fault }) => fault === kind) ?? [],

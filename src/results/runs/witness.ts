@@ -17,12 +17,12 @@ type StoredOp = Omit<WitnessOperation, 'sent_s' | 'done_s'> & { sent_ns: number;
 export type Witness = Awaited<ReturnType<typeof witnessOf>>;
 
 /**
- * Finds the operations that prove an inconsistency in a run, in the order in which they were sent. Without `names`, picks the run
- * with the shortest proof.
+ * Finds the operations that prove an inconsistency in a run, in the order in which they were sent.
+ * @param runNames a run's name; of a comma-separated list, only the first is used. Default: the run with the shortest proof
  * @throws MissingData if there is none
  */
-export async function witnessOf(data: Queryable, names?: string) {
-  const [name] = names === undefined ? [] : await splitRunNames(data, names);
+export async function witnessOf(data: Queryable, runNames?: string) {
+  const [name] = runNames === undefined ? [] : await splitRunNames(data, runNames);
   const witnesses = (await allRuns(data)).flatMap((run) => {
     const { run_id, consistency, consistency_witness: witness } = run;
     const isCandidate = consistency === 'invalid' && (name === undefined || run_id === name);
