@@ -38,9 +38,15 @@ test('a PNG uses the user’s font, and Inter for signs that it lacks', async (c
   assert.notEqual(await png('a', own), await png('a', INTER));
 });
 
-async function ownFont(context: TestContext): Promise<Fonts> {
+test('a font is used even if its name has no Latin letters', async (context) => {
+  const png = async (fonts: Fonts) => Buffer.from(await (await renderSpec(loss, { fonts })).png());
+  const [chinese, latin] = [await ownFont(context, '思源黑体'), await ownFont(context)];
+  assert.ok((await png(chinese)).equals(await png(latin)));
+});
+
+async function ownFont(context: TestContext, familyName = 'Paper Twelve'): Promise<Fonts> {
   const file = join(temporaryFolder(context), 'own.otf');
-  await writeFile(file, postscriptFont('Paper Twelve'));
+  await writeFile(file, postscriptFont(familyName));
   return readFonts([file]);
 }
 

@@ -32,8 +32,8 @@ export async function readFonts(files: readonly string[]): Promise<Fonts> {
     }),
   );
   const [font] = await Promise.all(fonts);
-  // drops the characters that could break a quoted name in CSS
-  return { family: font!.family.replace(/[^\w -]/g, ''), regular, semibold };
+  // the name is only used in CSS, so characters that could break a quoted name there are dropped. That can be all of them
+  return { family: font!.family.replace(/[^\w -]/g, '').trim() || 'font', regular, semibold };
 }
 
 const fontCache = new Map<string, ReturnType<typeof parseFont>>();
@@ -52,7 +52,7 @@ async function parseFont(file: string) {
   const font = createFont(content, { type, kerning: true });
   const { name, cmap: glyphs } = font.get();
   const toTrueType = () => font.write({ type: 'ttf', kerning: true, toBuffer: true }) as Buffer;
-  return { family: name.fontFamily || 'font', glyphs, toTrueType };
+  return { family: name.fontFamily ?? '', glyphs, toTrueType };
 }
 
 /** Returns a CSS `font-family`. Inter is the fallback for characters that the user's font lacks, such as a minus or an arrow. */
