@@ -90,6 +90,6 @@ export function leadersIn({ marks, duration_s }: RunDetails): Mark[] {
   // the first leader may have been recorded shortly after the workload began
   const afterStart = changes.find(({ time_s: s, node }) => node && s > 0 && s * 1000 <= LEADER_DETECTION_MS);
   const first = beforeStart?.node ? beforeStart : (afterStart ?? beforeStart);
-  const later = changes.filter((one) => one !== first && one.time_s > 0 && one.time_s <= duration_s);
+  const later = changes.filter(({ time_s: s }) => s > (first?.time_s ?? 0) && s <= duration_s);
   return [...(first ? [{ ...first, time_s: 0 }] : []), ...later];
 }
