@@ -31,7 +31,7 @@ export default figure<Distribution[]>({
   caption: (all) => {
     const slowest = all.reduce((a, b) => (p99(b) > p99(a) ? b : a));
     const isHarmlessOnFollower =
-      !rolesToDraw(all).includes('follower') && all.some(({ role }) => role === 'follower');
+      !rolesToDraw(all).includes('follower') && slowdowns(all).some(({ role }) => role === 'follower');
     return `${faultOnRole(slowest)}: one ${slowest.kind} in a hundred takes over ${p99Words(slowest.points)}.${isHarmlessOnFollower ? ' Even at its hardest, no fault on a follower makes the slowest requests take twice as long.' : ''}`;
   },
 });
@@ -66,12 +66,17 @@ function p99({ points }: Distribution): number {
   return points.findLast(({ share }) => share <= 0.99)!.ms.value;
 }
 
+/** Returns the factor by which each fault raises the 99th percentile. Skips faults whose baseline has no latencies. */
+function slowdowns(all: readonly Distribution[]) {
+  return all.flatMap((one) => {
+    const baseline = all.find((b) => b.fault === NO_FAULT && b.role === one.role && b.kind === one.kind);
+    return baseline && baseline !== one ? { role: one.role, factor: p99(one) / p99(baseline) } : [];
+  });
+}
+
 /** Returns the roles on which a fault exceeds `MIN_SLOWDOWN`. If there are none, returns the first role, so that there is a plot. */
 function rolesToDraw(all: readonly Distribution[]): Distribution['role'][] {
-  const slower = all.filter((one) => {
-    const baseline = all.find((b) => b.fault === NO_FAULT && b.role === one.role && b.kind === one.kind);
-    return baseline && p99(one) > MIN_SLOWDOWN * p99(baseline);
-  });
+  const slower = slowdowns(all).filter(({ factor }) => factor > MIN_SLOWDOWN);
   return [...new Set((slower.length > 0 ? slower : all.slice(0, 1)).map(({ role }) => role))];
 }
 
