@@ -15,17 +15,19 @@ export default figure({
   },
   spec: ({ points, curves }) => {
     const latency = latencyMeasureFor(points[0]!);
+    // the `served` of a load point counts all successful answers, however late. The table calls it `answered`
     return loadSpec(curves, [
       ['Answers a second', ({ served }) => served],
       [`${capitalize(LATENCY_LABELS[latency])} (ms)`, ({ estimates }) => estimates[latency]],
     ]);
   },
   tables: ({ points }) => estimatesCsv(points, 'answered', 'mean_ms', 'p99_ms'),
-  caption: ({ points, served_all, capacity_unsure }) => {
+  caption: ({ points, served_all, capacity_unsure: capacityDoubt }) => {
     const best = points.reduce((a, b) => (b.served.value > a.served.value ? b : a));
     const peakWords = `${number(best.served.value)} ${best.kind}s a second`;
     if (served_all) return `The cluster served every load, up to ${peakWords}, so its capacity is higher.`;
-    const caveat = capacity_unsure && best.load.endsWith('%') ? ` (${capacity_unsure})` : '';
+    const isShareOfCapacity = best.load.endsWith('%');
+    const caveat = isShareOfCapacity && capacityDoubt ? ` (${capacityDoubt})` : '';
     return `At most ${peakWords} are answered, with ${loadWords(best.load)}${caveat}.`;
   },
 });

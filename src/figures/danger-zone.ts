@@ -57,12 +57,13 @@ export default figure<Sweep[]>({
     return { csv: csv(columns, rows) };
   },
   caption: (all) => {
-    const worst = unservedShares(all).find(({ lost }) => lost >= CRITICAL_SHARES.half);
-    if (!worst) return 'No fault here cost clients half of their reads, or half of their writes.';
-    const isOnFollower = (one: Sweep) => one.fault === worst.fault && one.target_role === 'follower';
+    // describes the first severity that costs at least half of the requests
+    const critical = unservedShares(all).find(({ lost }) => lost >= CRITICAL_SHARES.half);
+    if (!critical) return 'No fault here cost clients half of their reads, or half of their writes.';
+    const isOnFollower = (one: Sweep) => one.fault === critical.fault && one.target_role === 'follower';
     const plotted = groupByTitle(all).flatMap(([, group]) => group);
     const isHarmlessOnFollower = all.some(isOnFollower) && !plotted.some(isOnFollower);
-    return `${faultOnRole(worst)}: ${percent(worst.lost)} of the ${worst.kind}s are not served within 1 s.${isHarmlessOnFollower ? ' The same fault on a follower costs nothing.' : ''}`;
+    return `${faultOnRole(critical)}: ${percent(critical.lost)} of the ${critical.kind}s are not served within 1 s.${isHarmlessOnFollower ? ' The same fault on a follower costs nothing.' : ''}`;
   },
 });
 

@@ -11,12 +11,17 @@ import { textsAtRight } from './parts/layers.js';
 import { capitalize, faultOnRole, faultVariantWords, percent, round } from './parts/words.js';
 
 const OUTCOMES = Object.keys(OUTCOME_SHARES) as OutcomeShare[];
-/**
- * The theme's colour for each of `OUTCOMES`, in order; `$unknown` is only the name of a colour, here that of `late`. In the light theme,
- * bad outcomes are darker, so that they also differ in greyscale. `ok` and `within_100ms` share a colour, because no run has both.
- */
-const COLOURS = ['$ok', '$better', '$unknown', '$ok', '$second', '$fail', '$ink'];
-const STYLES = OUTCOMES.map((id, i) => ({ outcome: id, name: OUTCOME_SHARES[id], colour: COLOURS[i]! }));
+/** In the light theme, worse outcomes are darker, so that they also differ in greyscale. No run has both `ok` and `within_100ms`. */
+const COLOURS: Record<OutcomeShare, string> = {
+  within_100ms: '$ok',
+  within_1s: '$better',
+  late: '$unknown',
+  ok: '$ok',
+  unknown: '$second',
+  fail: '$fail',
+  dropped: '$ink',
+};
+const STYLES = OUTCOMES.map((id) => ({ outcome: id, name: OUTCOME_SHARES[id], colour: COLOURS[id] }));
 /** A fault is left out if at least this share of the requests succeeded, because its bar would look like the baseline's. */
 const MAX_SERVED_SHARE = 0.99;
 const MAX_FAULTS = 7;

@@ -46,10 +46,10 @@ export default figure<RunRequests[]>({
   },
   spec,
   caption: (all) => {
-    const worst = all.at(-1)!;
+    const last = all.at(-1)!; // `exampleRuns` puts faults on the leader after those on a follower, and the longest wait last
     const follower = all.find(({ run }) => run.target_role === 'follower');
-    const sentence = `${faultOnRole(worst.run)}: ${costWords(worst)}.`;
-    return follower && follower !== worst
+    const sentence = `${faultOnRole(last.run)}: ${costWords(last)}.`;
+    return follower && follower !== last
       ? `${sentence} ${faultOnRole(follower.run)}: ${costWords(follower)}.`
       : sentence;
   },
@@ -58,15 +58,14 @@ export default figure<RunRequests[]>({
 /** Describes what a run cost its clients: `no answer for 5.4 s`, or `answers within 65 ms`. */
 function costWords({ points, outageS }: RunRequests): string {
   const slowest = Math.max(0, ...points.map(({ wait_ms }) => wait_ms ?? 0));
-  const failures = points.some(({ wait_ms }) => wait_ms === null) ? ', some fail' : '';
+  const failures = points.some(hasFailed) ? ', some fail' : '';
   return outageS !== null && outageS >= MIN_VISIBLE_OUTAGE_S
     ? `no answer for ${durationWords(1000 * outageS)}`
     : `answers within ${durationWords(slowest)}${failures}`;
 }
 
-function pointKind({ kind, wait_ms }: RequestPoint): string {
-  return wait_ms === null ? 'failed' : (kind ?? 'either');
-}
+const hasFailed = ({ wait_ms }: RequestPoint) => wait_ms === null;
+const pointKind = (point: RequestPoint) => (hasFailed(point) ? 'failed' : (point.kind ?? 'either'));
 
 function spec(all: readonly RunRequests[]): Spec {
   const points = all.flatMap((one) => one.points);
@@ -75,7 +74,7 @@ function spec(all: readonly RunRequests[]): Spec {
   const legendStyles = styles.filter(({ kind }) => kind !== 'failed');
   const legend = legendLayer([...legendStyles, ...(all.some(({ run }) => run.window) ? [WINDOW_MARK] : [])]);
   // failed requests have no latency, so they are drawn at a made-up latency above all others
-  const failedMs = legendStyles.length < styles.length ? 5 * ticks.at(-1)! : null;
+  const failedMs = points.some(hasFailed) ? 5 * ticks.at(-1)! : null;
   const labelledTicks = ticks.filter((_, i) => (ticks.length - 1 - i) % 2 === (failedMs ? 1 : 0));
   const y = {
     field: 'ms',

@@ -10,9 +10,9 @@ import { capitalize, faultOnRole, faultVariantWords, onRole, p99Words, round } f
 
 /** More lines in one plot would be hard to tell apart. */
 const MAX_FAULTS = 2;
-/** A role gets plots if a fault on it raises the 99th percentile by more than this factor. */
+/** The plots for the leader, or for a follower, are drawn only if a fault there raises the 99th percentile by more than this factor. */
 const MIN_SLOWDOWN = 2;
-/** The y axis counts nines: 4 is the 99.99th percentile, and 0 stands for all requests. The part below 0 leaves room for a label. */
+/** At y, one in 10^y requests takes longer than x: all of them at 0, and 1 in 10,000 at 4. The part below 0 leaves room for a label. */
 const NINES_DOMAIN = [4, -0.3];
 const NINES_AXIS = {
   values: [0, 1, 2, 3, 4],
@@ -54,7 +54,7 @@ async function query(data: Queryable): Promise<Distribution[]> {
   });
 }
 
-/** Gives a fault the same colour in every dataset. */
+/** Gives a fault the same colour in every dataset. `$published` is simply the theme's dark orange here. */
 function colourOf(fault: string): string {
   if (fault === NO_FAULT) return '$line';
   if ((UNAVAILABILITY_FAULTS as readonly string[]).includes(fault)) return '$published';

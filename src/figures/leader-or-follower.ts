@@ -33,9 +33,9 @@ const ZERO = { value: 0, low: null, high: null, trials: 0 };
 /** How well the reads, or the writes, were served during a fault on the leader or on a follower. */
 interface Service extends Configuration, Pick<Estimates, 'kind' | 'rows'> {
   /** In an open loop, the share of requests that succeeded within 1 s. In a closed loop, the throughput relative to the baseline. */
-  served: Estimate;
-  /** The length of the outage, such as `5.4 s`. Set only for a leader loss. */
-  wait?: string;
+  share: Estimate;
+  /** For a leader loss, how long the outage lasted, such as `5.4 s`. */
+  outageText?: string;
 }
 
 export default figure<Service[]>({
@@ -53,16 +53,16 @@ export default figure<Service[]>({
     const onFollower = all.find(
       (one) => one.target_role === 'follower' && one.fault === worst.fault && one.kind === worst.kind,
     )!;
-    const cost = worst.wait
-      ? `: no answer for ${worst.wait}`
+    const cost = worst.outageText
+      ? `: no answer for ${worst.outageText}`
       : ` leaves clients ${percent(servedShare(worst))} of their ${worst.kind}s`;
     return `${faultOnRole(worst)}${cost}. The same fault on a follower leaves clients ${percent(Math.min(1, servedShare(onFollower)))} of their ${worst.kind}s.`;
   },
 });
 
 /** Returns the share of requests that were served, or -1 for a leader loss, so that it ranks as the worst. */
-function servedShare({ served, wait }: Service): number {
-  return wait ? -1 : served.value;
+function servedShare({ share, outageText }: Service): number {
+  return outageText ? -1 : share.value;
 }
 
 /** Returns the costliest faults, each at the hardest severity that was measured both on the leader and on a follower. */
@@ -71,14 +71,16 @@ async function query(data: Queryable): Promise<Service[]> {
   const withShare = (await ratioEstimates(data))
     .filter((one) => !isControl(one) && one.target_role in MARKS)
     .flatMap((one): Service[] => {
-      const { served } = one.estimates;
-      if (one.arrivals !== 'open') return served ? [{ ...one, served }] : [];
+      const { served: throughputRatio } = one.estimates;
+      if (one.arrivals !== 'open') return throughputRatio ? [{ ...one, share: throughputRatio }] : [];
       const match = absolute.find(({ trials, kind }) => trials === one.trials && kind === one.kind);
-      return match?.estimates.in_time ? [{ ...match, served: match.estimates.in_time }] : [];
+      return match?.estimates.in_time ? [{ ...match, share: match.estimates.in_time }] : [];
     });
   const outages = (await orEmpty(leaderLosses(data))).filter(causesLeaderLoss);
   const withOutage = outages.flatMap((one) =>
-    KINDS.map((kind): Service => ({ ...one, kind, rows: [], served: ZERO, wait: outageWords(one, kind) })),
+    KINDS.map(
+      (kind): Service => ({ ...one, kind, rows: [], share: ZERO, outageText: outageWords(one, kind) }),
+    ),
   );
   const pairColumns = [...SETTING_COLUMNS, 'workers', 'fault', 'severity'] as const;
   const keyOf = (one: Service) => [faultDurationS(one), ...pairColumns.map((name) => one[name])].join('\n');
@@ -109,8 +111,8 @@ function spec(all: readonly Service[]): Spec {
     label: labelOf(one),
     kind: one.kind,
     mark: MARKS[one.target_role as keyof typeof MARKS].name,
-    ...scaleEstimate(one.served, 100),
-    text: one.wait ? `none for ${one.wait}` : '',
+    ...scaleEstimate(one.share, 100),
+    text: one.outageText ? `none for ${one.outageText}` : '',
   }));
   const isOpen = all.every(({ arrivals }) => arrivals === 'open');
   const kinds = KINDS.filter((kind) => dots.some((dot) => dot.kind === kind));

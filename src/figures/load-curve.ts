@@ -35,14 +35,12 @@ export default figure({
     const { name, points } = curves
       .filter((one) => !one.name.endsWith('2022'))
       .reduce((a, b) => (latencyGrowth(b) > latencyGrowth(a) ? b : a));
+    const answeredPerS = points.map(({ served }) => served.value);
     // throughput is noisy, so each load is compared with the mean of all higher loads, not with the next load
-    const knee = points.find(({ served }, i) => {
-      const higher = points.slice(i + 1).map((one) => one.served.value);
-      return higher.length === 0 || served.value >= KNEE_SHARE * meanOf(higher);
-    })!;
+    const isKnee = (i: number) => answeredPerS[i]! >= KNEE_SHARE * meanOf(answeredPerS.slice(i + 1));
+    const knee = points.slice(0, -1).find((_, i) => isKnee(i));
     const last = points.at(-1)!;
-    return knee === last
-      ? `Up to ${loadWords(last.load)}, throughput grows with the load.`
-      : `Beyond ${loadWords(knee.load)}, throughput hardly grows, and ${name} take up to ${(msOf(last) / msOf(knee)).toFixed(1)} times as long.`;
+    if (!knee) return `Up to ${loadWords(last.load)}, throughput grows with the load.`;
+    return `Beyond ${loadWords(knee.load)}, throughput hardly grows, and ${name} take up to ${(msOf(last) / msOf(knee)).toFixed(1)} times as long.`;
   },
 });

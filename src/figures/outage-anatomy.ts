@@ -31,7 +31,7 @@ export default figure<LeaderLoss[]>({
     const all = (await leaderLosses(data))
       .map(fromLeaderLoss)
       .filter(({ recovered }) => recovered.some(({ served }) => served.time > MIN_WAIT_S));
-    // too many rows are narrowed down to the release that the other figures show, and then to the campaign that they show
+    // if there are too many rows, keeps only the release that the other figures show, and if necessary only their campaign
     const { campaign, debian_release } = await mainSetting(data);
     const ofRelease = all.filter((one) => one.debian_release === debian_release);
     const choices = [all, ofRelease, ofRelease.filter((one) => one.campaign === campaign)];
@@ -47,22 +47,22 @@ export default figure<LeaderLoss[]>({
     // if all rows have the same fault, the axis names it, and the labels do not
     const commonFault = others.length === 0 && all.length > 1 ? fault! : null;
     const fullLabel = faultLabels(all);
-    const labelOf = (one: LeaderLoss) =>
-      wrapLabel(fullLabel(one).replace(`${commonFault}, `, ''), MAX_LINE_LENGTH);
+    const prefix = commonFault ? `${commonFault}, ` : '';
+    const labelOf = (one: LeaderLoss) => wrapLabel(fullLabel(one).replace(prefix, ''), MAX_LINE_LENGTH);
     const title = `Seconds after the leader was lost${commonFault ? `: ${uncapitalize(commonFault)}` : ''}`;
     return outageRows(all, labelOf, title);
   },
   caption: (all) => {
     const waitAfterElection = (one: LeaderLoss) => medianWaitS(one) - medianTrial(one).newLeader.time;
     const worst = all.toSorted((a, b) => waitAfterElection(b) - waitAfterElection(a))[0]!;
-    const { newLeader, served } = medianTrial(worst);
+    const { newLeader, served: firstWrite } = medianTrial(worst);
     const end = waitForService(medianTrial(worst));
     const atLeast = end.censored ? 'at least ' : '';
-    const afterElectionS = served.time - newLeader.time;
-    if (end.time - served.time > 1)
-      return `${faultOnRole(worst)}: the first write succeeds after ${served.time.toFixed(1)} s, and service is back after ${atLeast}${end.time.toFixed(1)} s.`;
+    const afterElectionS = firstWrite.time - newLeader.time;
+    if (end.time - firstWrite.time > 1)
+      return `${faultOnRole(worst)}: the first write succeeds after ${firstWrite.time.toFixed(1)} s, and service is back after ${atLeast}${end.time.toFixed(1)} s.`;
     return afterElectionS > 1
       ? `${faultOnRole(worst)}: there is a leader again, and clients wait for ${atLeast}${afterElectionS.toFixed(1)} s more.`
-      : `${faultOnRole(worst)}: clients wait ${atLeast}${served.time.toFixed(1)} s for a leader.`;
+      : `${faultOnRole(worst)}: clients wait ${atLeast}${firstWrite.time.toFixed(1)} s for a leader.`;
   },
 });

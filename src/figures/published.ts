@@ -1,4 +1,5 @@
 import { csv } from '../common/csv.js';
+import { groupBy } from '../common/group.js';
 import { escapeLatex } from '../common/latex.js';
 import type { Ratio } from '../results/core/interval.js';
 import { type Comparison, comparePublished } from '../results/derived/published.js';
@@ -15,13 +16,14 @@ import {
   unpairedMark,
 } from './parts/words.js';
 
-const RATIO_MARK = { name: 'measured', shape: 'circle', fill: '$measured', size: 40 };
-const MEANS_MARK = {
-  ...RATIO_MARK,
+const PAIRED_SYMBOL = { name: 'measured', shape: 'circle', fill: '$measured', size: 40 };
+/** For runs that could not be paired by block. Their ratio is the mean of all runs with the fault, divided by the mean of all without. */
+const UNPAIRED_SYMBOL = {
+  ...PAIRED_SYMBOL,
   name: `measured, means of all runs ${UNPAIRED_MARK}`,
   shape: 'triangle-up',
 };
-const MARK_2022 = { name: '2022', shape: 'diamond', fill: '$published', size: 24 };
+const SYMBOL_2022 = { name: '2022', shape: 'diamond', fill: '$published', size: 24 };
 
 export default figure({
   name: 'published',
@@ -33,10 +35,9 @@ export default figure({
     // if nothing succeeded, the ratio is 0 or missing, and has no place on a logarithmic scale
     const isDrawable = ({ fault, oursRatio }: Comparison) =>
       fault !== 'none' && oursRatio !== null && oursRatio.value > 0 && Number.isFinite(oursRatio.value);
-    const faults = all.filter(isDrawable);
     // the 2022 evaluation shows some faults in several figures, so duplicates are dropped
-    const key = (row: Comparison) => `${labelOf(row)}\n${row.measure}`;
-    const rows = faults.filter((row, i) => faults.findIndex((other) => key(other) === key(row)) === i);
+    const duplicates = groupBy(all.filter(isDrawable), (row) => `${labelOf(row)}\n${row.measure}`);
+    const rows = [...duplicates.values()].map(([first]) => first!);
     if (rows.length === 0)
       throw new MissingData('no fault of 2022 that can be compared with a run without a fault');
     return { all, rows };
@@ -58,16 +59,15 @@ export default figure({
 function spec(rows: readonly Comparison[]): Spec {
   const dotsOf = (row: Comparison) => {
     const label = labelOf(row);
-    const { name: mark } = unpairedMark(row.oursRatio) ? MEANS_MARK : RATIO_MARK;
+    const { name: mark } = unpairedMark(row.oursRatio) ? UNPAIRED_SYMBOL : PAIRED_SYMBOL;
     return [
       { label, mark, ...scaleEstimate(row.oursRatio!) },
-      { label, mark: MARK_2022.name, value: round(row.ratio), low: null, high: null },
+      { label, mark: SYMBOL_2022.name, value: round(row.ratio), low: null, high: null },
     ];
   };
   const dots = rows.flatMap(dotsOf);
-  const marks = [RATIO_MARK, MEANS_MARK, MARK_2022].filter(({ name }) =>
-    dots.some(({ mark }) => mark === name),
-  );
+  const usedNames = new Set(dots.map(({ mark }) => mark));
+  const marks = [PAIRED_SYMBOL, UNPAIRED_SYMBOL, SYMBOL_2022].filter(({ name }) => usedNames.has(name));
   const extremes = dots.flatMap(({ value, low, high }) => [1, value, low || value, high ?? value]);
   const domain = [Math.min(...extremes) / 1.15, Math.max(...extremes) * 1.15] as const;
   const plot = (measure: Comparison['measure'], title: string): Plot | [] => {

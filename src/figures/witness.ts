@@ -24,7 +24,7 @@ const TEXT_PLACES = {
 /** Of a longer list, only the last values are shown, because lists differ at their end. */
 const MAX_LIST_VALUES = 4;
 const MAX_TRANSACTION_STEPS = 3;
-/** A longer text would not fit into half of a column. */
+/** The text of a transaction is cut to this length, so that it takes at most half of the figure's width. */
 const MAX_TRANSACTION_LENGTH = 30;
 
 export default figure<Witness>({
@@ -36,7 +36,7 @@ export default figure<Witness>({
   query: (data, { run }) => witnessOf(data, run),
   spec,
   caption: ({ run, reason }) =>
-    `${capitalize(reason.split(/[:;]/)[0]!)} in run ${run.run_id}. Each bar is one of the operations that show it. The bar begins when the operation was sent, and ends with its answer.`,
+    `${capitalize(reason.split(/[:;]/)[0]!)} in run ${run.run_id}. Each bar is one of the operations that contradict each other. The bar begins when the operation was sent, and ends with its answer.`,
 });
 
 function spec({ run, operations }: Witness): Spec {

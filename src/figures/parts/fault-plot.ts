@@ -42,6 +42,8 @@ const MAX_LINEAR_RATIO = 20;
 /** To show intervals, an axis extends to at most this many times the largest value. Longer intervals are cut off. */
 const MAX_AXIS_STRETCH = 1.6;
 const BASELINE_LABEL = 'No fault';
+/** Stands in place of a ratio that is null because over 1 % of the requests failed. */
+const FAILED_TEXT = 'lost';
 
 const MARK_2022 = { name: '2022’s ratio', shape: 'diamond', fill: '$published', size: 40 };
 
@@ -96,7 +98,7 @@ export function faultSpec({ role, measure, rows: allRows }: FaultPlot): Spec {
         low: toValue(ratio?.low),
         high: toValue(ratio?.high),
         published: kind === 'read' ? toValue(row.published?.ratio) : null,
-        text: ratio ? ratioText(ratio) : ratio === null ? 'lost' : 'not measured',
+        text: ratio ? ratioText(ratio) : ratio === null ? FAILED_TEXT : 'not measured',
       })),
     ];
   });
@@ -115,10 +117,10 @@ export function faultSpec({ role, measure, rows: allRows }: FaultPlot): Spec {
   const plot = (kind: Kind, i: number): Plot => {
     const ownBars = bars.filter((one) => one.kind === kind);
     const published = ownBars.filter((one) => one.published !== null);
-    const outages = rows.flatMap((row) => {
-      const text = row.loss && `${hasBothKinds ? 'none' : 'no answer'} for ${outageWords(row.loss, kind)}`;
-      return text ? { label: labelOf(row), text } : [];
-    });
+    const noAnswer = hasBothKinds ? 'none' : 'no answer'; // two plots side by side have room only for the shorter word
+    const outages = rows.flatMap((row) =>
+      row.loss ? { label: labelOf(row), text: `${noAnswer} for ${outageWords(row.loss, kind)}` } : [],
+    );
     const values = ownBars.flatMap((one) => [one.value, one.published].filter((each) => each !== null));
     const [min, max] = [Math.min(...values), Math.max(...values)];
     const isLog = measure === 'latency' && max > MAX_LINEAR_RATIO * min;
@@ -189,7 +191,7 @@ export function faultSpec({ role, measure, rows: allRows }: FaultPlot): Spec {
   const notes = [
     `Each fault is ${onRole(role)}.`,
     ...(severities2022.length > 0 ? [`Severities of 2022: ${severities2022.join('; ')}`] : []),
-    ...(hasMark('lost') ? ['lost: over 1 % of the requests failed'] : []),
+    ...(hasMark(FAILED_TEXT) ? [`${FAILED_TEXT}: over 1 % of the requests failed`] : []),
     ...(hasMark(UNPAIRED_MARK) ? [`${UNPAIRED_MARK}: ratio of the means over all runs`] : []),
   ];
   return {

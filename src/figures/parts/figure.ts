@@ -32,7 +32,7 @@ export interface Figure<A = unknown> {
   question: string;
   /** @deprecated Use `question`. */
   readonly claim?: string;
-  /** Set only if `name` is a former name: the current name of the figure, such as `outage-anatomy` for `outage`. */
+  /** The current name of a renamed figure. It stays available under its former name too: `outage` is drawn as `outage-anatomy`. */
   drawnAs?: string;
   /** Whether it shows a single run, which `FigureOptions.run` can name. Default: false. */
   ofRun?: boolean;
@@ -61,7 +61,7 @@ export function captionsOf<A>({ short, caption }: Pick<Figure<A>, 'short' | 'cap
 
 /** Defines a figure, with a note that names the database unless it is dqlite. A figure whose query returns an empty list is left out. */
 export function figure<A>(definition: Figure<A>): Figure {
-  const completed: Figure<A> = {
+  return {
     ...definition,
     claim: definition.question,
     query: async (data, options) => {
@@ -70,9 +70,8 @@ export function figure<A>(definition: Figure<A>): Figure {
         throw new MissingData('no rows for the query of the figure');
       return answer;
     },
-    spec: (answer) => withDatabaseNote(definition.spec(answer), otherDatabase(answer)),
+    spec: (answer: A) => withDatabaseNote(definition.spec(answer), otherDatabase(answer)),
   };
-  return completed as Figure;
 }
 
 /** Returns the label of the one database in an answer. Undefined for dqlite, and for several databases, which the figure's labels name. */
@@ -97,7 +96,7 @@ function withDatabaseNote(spec: Spec, database: string | undefined): Spec {
   return { ...spec, title: { ...style, text: [text, `Database: ${database}`].flat() } } as Spec;
 }
 
-/** Groups the figures that were left out by their reason (`missing`), ignoring a hint in parentheses at its end. */
+/** Returns each reason (`missing`) for which figures were left out, with those figures. Ignores a final hint in parentheses. */
 export function groupByReason<T extends { missing?: string }>(all: readonly T[]): [string, T[]][] {
   const missing = all.filter((one) => one.missing !== undefined);
   return [...groupBy(missing, (one) => one.missing!.replace(/ \([^()]*\)$/, ''))];

@@ -96,14 +96,8 @@ interface Dot extends Interval {
   value: number;
 }
 
-/** Draws each row as a line from its lowest value to its highest, with a mark at each value. Later marks cover earlier marks. */
-export function dumbbells(
-  dots: readonly Dot[],
-  marks: readonly Mark[],
-  x: object,
-  y: object,
-  isLog = false,
-): Layer[] {
+/** Draws a mark for each dot, and a line that joins the dots with the same label. Later marks cover earlier marks. */
+export function dumbbells(dots: readonly Dot[], marks: readonly Mark[], x: object, y: object, isLog = false) {
   const ranges = [...groupBy(dots, ({ label }) => label)].map(([label, row]) => {
     const values = row.map(({ value }) => value);
     return { label, from: Math.min(...values), to: Math.max(...values) };

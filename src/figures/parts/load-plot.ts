@@ -13,7 +13,7 @@ const CURVE_STYLES = {
   'reads in 2022': { colour: '$published', dash: [4, 2] },
 };
 
-/** Throughput and latency at a load. The estimates in `relative` are ratios to the values at the lowest load. */
+/** Throughput and latency at a load. `served` is the answers per second, however late. `relative` has ratios to the lowest load. */
 export interface CurvePoint extends Pick<LoadPoint, 'load' | 'offered' | 'served'> {
   estimates: Partial<Record<'mean_ms' | 'p99_ms', Estimate | null>>;
   relative: Partial<Record<'answered' | 'mean_ms', Estimate | null>>;
@@ -25,7 +25,7 @@ export interface Curve {
   points: CurvePoint[];
 }
 
-/** Returns a curve of reads and one of writes. If the runs repeat the 2022 evaluation, its published reads replace the writes. */
+/** Returns the curves of reads and writes. Runs that repeat 2022 get no curve of writes, but the published one unless `without2022`. */
 export function curvesOf({ points }: LoadCurve, without2022 = false): Curve[] {
   const curveOf = (kind: LoadPoint['kind']): Curve => ({
     name: `${kind}s`,

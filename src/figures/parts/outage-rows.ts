@@ -23,9 +23,9 @@ function sortByRecovery(trials: readonly TrialRecovery[]): TrialRecovery[] {
   return trials.toSorted((a, b) => waitForService(a).time - waitForService(b).time);
 }
 
-/** Returns the wait until service was back. That is unknown for a closed loop, which gets the wait until writes succeeded again. */
-export function waitForService({ back, served }: TrialRecovery): Wait {
-  return back ?? served;
+/** Returns the wait until service was back. A closed loop cannot measure that, so the wait until a write succeeded is used instead. */
+export function waitForService({ back, served: firstWrite }: TrialRecovery): Wait {
+  return back ?? firstWrite;
 }
 
 type LayeredPlot = Extract<Spec, { layer: unknown }> & Extract<Plot, { layer: unknown }>;
@@ -46,9 +46,9 @@ export function outageRows(
   const height = Math.max(Math.min(24, 150 / totalRows), minRowHeight(labels));
   const bars = leaderLosses.flatMap((one) =>
     sortByRecovery(one.recovered).flatMap((trial, place, { length }) => {
-      const { newLeader, served } = trial;
+      const { newLeader, served: firstWrite } = trial;
       const row = { label: labelOf(one), place: (place + 0.5) / length, thick: (0.72 * height) / length };
-      const times = [Math.min(newLeader.time, served.time), served.time, waitForService(trial).time];
+      const times = [Math.min(newLeader.time, firstWrite.time), firstWrite.time, waitForService(trial).time];
       const phaseEnds = times.map((s) => round(s));
       return PHASES.flatMap(({ name: what }, i) => {
         const [from, to] = [phaseEnds[i - 1] ?? 0, phaseEnds[i]!];

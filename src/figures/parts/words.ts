@@ -25,12 +25,12 @@ export function faultWords(fault: string): string {
   return [first, ...others.map(uncapitalize)].join(' and ');
 }
 
-/** A kind of fault, whether it was lifted, and whether the address of a node disappears when its process ends (`node_address`). */
+/** `node_address` is `goes` if a node's address disappears when its process ends, which imitates the loss of its whole host. */
 type FaultVariant = Pick<Configuration, 'fault'> & Partial<Pick<Configuration, 'lifted' | 'node_address'>>;
 type FaultSeverity = Pick<Configuration, 'fault' | 'severity' | 'severity_unit'>;
 type FaultOnRole = FaultVariant & FaultSeverity & { target_role: string };
 
-/** Names the variant of a fault: `Crash`, `Crash and restart` if it was lifted, or `Crash with its host` if the address disappeared. */
+/** Names the variant of a fault: `Crash`, `Crash and restart` if it was lifted, or `Crash with its host`. */
 export function faultVariantWords(variant: FaultVariant): string {
   return `${faultOrRestartWords(variant)}${hostSuffix(variant)}`;
 }
@@ -183,7 +183,7 @@ export function medianWaitWords(waits: readonly Wait[]): string {
 
 /** Returns the median time from a leader loss until writes, or reads, succeeded again. */
 export function outageWords({ recovered }: LeaderLoss, kind: 'read' | 'write' = 'write'): string {
-  return medianWaitWords(recovered.map(({ read, served }) => (kind === 'read' ? read : served)));
+  return medianWaitWords(recovered.map(({ read, served: write }) => (kind === 'read' ? read : write)));
 }
 
 /** Returns `5.2 to 15.6 s`, or `5.2 s` if the shortest and the longest time round to the same number. */
