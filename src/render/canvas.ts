@@ -5,12 +5,7 @@ const PT_PER_PX = 0.75;
 type Size = readonly [number, number];
 
 /** Draws a view as a PDF of one page, with embedded fonts. The same view gives the same bytes. */
-export async function viewToPdf(
-  view: View,
-  title: string,
-  [width, height]: Size,
-  scale: number,
-): Promise<Uint8Array> {
+export async function viewToPdf(view: View, title: string, [width, height]: Size, scale: number) {
   const { PDFDocument } = await import('canvas');
   const name = 'dqlite-reliability';
   const document = new PDFDocument({ title, creator: name, producer: name, compressionLevel: 9 });
@@ -25,8 +20,8 @@ export async function viewToPdf(
 }
 
 /**
- * Keeps text from becoming shapes or a Type 3 font, which publishers refuse. To that end, the page draws a filled box instead of the
- * outline of a text, and turns off dashes while it draws a text.
+ * Keeps text from becoming shapes or a Type 3 font, which publishers refuse. That happens to text that is outlined, or drawn while dashes
+ * are on. Figures outline a text only to clear the background behind its letters, so a filled box can take the place of the outline.
  */
 function keepTextAsText(page: Page): void {
   page.strokeText = (text, x, y) => {
@@ -50,12 +45,7 @@ function keepTextAsText(page: Page): void {
 
 type Page = ReturnType<import('canvas').PDFDocument['beginPage']>;
 
-export async function viewToPng(
-  view: View,
-  [width, height]: Size,
-  scale: number,
-  dotsPerPx = 300 / 96,
-): Promise<Uint8Array> {
+export async function viewToPng(view: View, [width, height]: Size, scale: number, dotsPerPx = 300 / 96) {
   const { createCanvas } = await import('canvas');
   const canvas = createCanvas(Math.round(width * dotsPerPx), Math.round(height * dotsPerPx));
   await view.toCanvas(scale * dotsPerPx, { externalContext: canvas.getContext('2d') });

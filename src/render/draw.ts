@@ -54,10 +54,10 @@ export async function* drawFigures(
 }
 
 async function drawFigure(figure: Figure, query: Promise<unknown>, options: DrawOptions): Promise<Drawing> {
-  let hasAnswer = false;
+  let isQueryDone = false;
   try {
     const answer = await query;
-    hasAnswer = true;
+    isQueryDone = true;
     const fullTitle = [figure.title, otherDatabase(answer)].filter(Boolean).join(': ');
     const title = options.width === 'slide' ? fullTitle : undefined;
     const spec = figure.spec(answer);
@@ -77,7 +77,8 @@ async function drawFigure(figure: Figure, query: Promise<unknown>, options: Draw
   } catch (error) {
     if (error instanceof MissingData || error instanceof TooNarrow)
       return { missing: error.message, files: {} };
-    if (error instanceof UserError && !hasAnswer) throw error; // a wrong option, such as --run, stops all figures
+    // a UserError from the query is about an option, such as an unknown name in --run, so it stops all figures
+    if (error instanceof UserError && !isQueryDone) throw error;
     const missing = `could not be drawn: ${error instanceof Error ? error.message : error}`;
     return { missing, files: {} };
   }
@@ -95,7 +96,7 @@ const MAX_COLUMN_HEIGHT_PX = 720;
 function heightWarning(svg: string, { width = 'column' }: DrawOptions): string | undefined {
   const [, height] = svgSize(svg);
   if (width !== 'column' || height <= MAX_COLUMN_HEIGHT_PX) return undefined;
-  return `${Math.round(height)} px high, but a column has room for ${MAX_COLUMN_HEIGHT_PX} px: try --width full, or draw fewer runs with \`npm run dataset -- subset\``;
+  return `${Math.round(height)} px high, but a column has room for ${MAX_COLUMN_HEIGHT_PX} px. Try --width full, or draw a dataset with fewer runs: npm run dataset -- subset`;
 }
 
 /** Returns the name of a figure's files without extension, such as `every-request-a-t1` if the user chose the run `a-t1`. */

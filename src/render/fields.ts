@@ -26,10 +26,8 @@ export function refuseUnknownFields(spec: object, name: string, inherited: Inher
     for (const [channel, field] of channelFields(encoding))
       if (!rows.some((row) => row[field] !== undefined))
         throw unknownName(`field for ${channel} in ${name}`, field, [...new Set(rows.flatMap(Object.keys))]);
-  for (const key of ['layer', 'hconcat', 'vconcat', 'concat'])
-    for (const child of (node[key] as JsonObject[] | undefined) ?? [])
-      refuseUnknownFields(child, name, { rows, encoding });
-  if (node.spec) refuseUnknownFields(node.spec as object, name, { rows, encoding });
+  for (const key of ['layer', 'hconcat', 'vconcat', 'concat', 'spec'])
+    for (const child of [node[key] ?? []].flat()) refuseUnknownFields(child, name, { rows, encoding });
 }
 
 function inlineRows({ data, transform }: JsonObject, { rows }: Inherited): readonly JsonObject[] | undefined {

@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from '../common/bundled/zod.js';
 import { UserError, unknownName } from '../common/errors.js';
 import { writeFileWhole } from '../common/files.js';
 import { parseJson } from '../common/parse-json.js';
+import { readText } from '../common/read-text.js';
 import type { Figure, Queryable } from '../figures/parts/figure.js';
 import { type DrawOptions, drawFigures, fileStem } from './draw.js';
 import { type FigureOutcome, pagesOf } from './pages.js';
@@ -17,24 +17,17 @@ export interface FigureJob extends DrawOptions {
   dataset: string;
   out: string;
   chosen: readonly Figure[];
-  /** Whether `chosen` has all figures. If not, the pages keep their entries for the other figures. */
+  /** Whether `chosen` has all figures. If not, index.html and the files of captions keep their entries for the other figures. */
   hasAllFigures: boolean;
   onOutcome?(outcome: FigureOutcome): void;
 }
 
-/**
- * Returns the named figures. Without names, returns all figures, or with `run` all that show a single run. In that case, a former name
- * of a figure, such as `outage`, is included only if the folder `out` already has a picture of that name.
- */
-export function chooseFigures(
-  all: readonly Figure[],
-  names: readonly string[],
-  run?: string,
-  out?: string,
-): readonly Figure[] {
+/** Returns the named figures. Without names, returns all figures, or with `run` all that show a single run. */
+export function chooseFigures(all: readonly Figure[], names: readonly string[], run?: string, out?: string) {
   const known = all.map((one) => one.name);
   for (const name of names) if (!known.includes(name)) throw unknownName('figure', name, known);
   if (names.length > 0) return all.filter((one) => names.includes(one.name));
+  // `all` also has renamed figures under their former names. These are drawn only to update a picture that `out` already has
   const kept = all.filter(({ drawnAs, name }) => !drawnAs || (out && existsSync(join(out, `${name}.svg`))));
   return run ? kept.filter((one) => one.ofRun) : kept;
 }
@@ -44,11 +37,9 @@ export async function checkFigures(job: FigureJob): Promise<string[]> {
   const differences: string[] = [];
   const outcomes = await renderFigures({ ...job, skipPictures: true }, async (path, content) => {
     if (!path.endsWith(SPEC_EXTENSION)) return;
-    const storedText = await readFile(path, 'utf8').catch(() => undefined);
-    const difference =
-      storedText === undefined
-        ? 'is missing'
-        : specDifference(parseJson(storedText, path, z.unknown()), JSON.parse(String(content)));
+    const difference = existsSync(path)
+      ? specDifference(parseJson(readText(path), path, z.unknown()), JSON.parse(String(content)))
+      : 'is missing';
     if (difference) differences.push(`${path}: ${difference}`);
   });
   for (const { figure, missing } of outcomes) {
@@ -59,7 +50,7 @@ export async function checkFigures(job: FigureJob): Promise<string[]> {
   return differences;
 }
 
-/** Draws the figures and their pages, and passes each file to `write` as soon as it is ready. */
+/** Draws the figures with their index page and captions, and passes each file to `write` as soon as it is ready. */
 export async function renderFigures(job: FigureJob, write = writeFileWhole): Promise<FigureOutcome[]> {
   const outcomes: FigureOutcome[] = [];
   const writeAll = (files: Readonly<Record<string, string | Uint8Array>>) =>
@@ -75,23 +66,21 @@ export async function renderFigures(job: FigureJob, write = writeFileWhole): Pro
     const reasons = outcomes.map(({ figure, missing }) => `  ${figure.name}: ${missing}`);
     throw new UserError(`no figure could be rendered from this dataset:\n${reasons.join('\n')}`);
   }
-  await writeAll(await pagesOf(job, outcomes));
+  await writeAll(pagesOf(job, outcomes));
   return outcomes;
 }
 
-/** Numbers this close count as equal, because a floating-point sum depends on the order of its terms. Above 1, the limit is relative. */
+/** Allows for floating-point sums, which depend on the order of their terms. It is relative for numbers above 1, and else absolute. */
 const TOLERANCE = 1e-6;
 
 function specDifference(stored: unknown, expected: unknown, path = ''): string | undefined {
-  if (typeof stored === 'number' && typeof expected === 'number') {
+  if (stored === expected) return undefined;
+  if (typeof stored === 'number' && typeof expected === 'number')
     if (Math.abs(stored - expected) <= TOLERANCE * Math.max(1, Math.abs(expected))) return undefined;
-  } else if (isObject(stored) && isObject(expected)) {
-    for (const key of new Set([...Object.keys(stored), ...Object.keys(expected)])) {
-      const difference = specDifference(stored[key], expected[key], path ? `${path}.${key}` : key);
-      if (difference) return difference;
-    }
-    return undefined;
-  } else if (stored === expected) return undefined;
+  if (isObject(stored) && isObject(expected))
+    return Object.keys({ ...stored, ...expected })
+      .map((key) => specDifference(stored[key], expected[key], path ? `${path}.${key}` : key))
+      .find(Boolean);
   return `${path} is ${JSON.stringify(stored)}, but the dataset gives ${JSON.stringify(expected)}`;
 }
 

@@ -39,7 +39,7 @@ export async function readFonts(files: readonly string[]): Promise<Fonts> {
 const fontCache = new Map<string, ReturnType<typeof parseFont>>();
 
 /** Parses a font file. The result is cached, because parsing takes half a second. */
-export function openFont(file: string) {
+function openFont(file: string) {
   const font = fontCache.get(file) ?? parseFont(file);
   fontCache.set(file, font);
   return font;

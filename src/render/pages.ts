@@ -1,12 +1,13 @@
 import { existsSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { html, htmlPage } from '../common/html.js';
 import { escapeLatex } from '../common/latex.js';
+import { readIfThere } from '../common/read-if-there.js';
 import { FORMER_NAMES } from '../compat/former-figures.js';
 import { figures } from '../figures/index.js';
-import { type Captions, type Figure, type FigureOptions, groupByReason } from '../figures/parts/figure.js';
+import { type Captions, type Figure, groupByReason } from '../figures/parts/figure.js';
 import { type FigureNotes, fileStem } from './draw.js';
+import type { FigureJob } from './figures.js';
 
 /** What `captions.json` keeps about a figure, for `index.html` and `captions.tex`. `missing` says why a figure was not drawn. */
 export interface Entry extends Pick<Figure, 'name' | 'order' | 'title' | 'question'>, Partial<Captions> {
@@ -22,20 +23,14 @@ export interface FigureOutcome extends FigureNotes {
   files: string[];
 }
 
-/**
- * Returns the pages by file name. Figures that earlier commands drew stay on the pages if their files still exist. If the job draws all
- * figures, this applies only to the user's own figures and to those drawn with `--run`.
- */
-export async function pagesOf(
-  job: FigureOptions & { out: string; dataset: string; hasAllFigures: boolean },
-  outcomes: readonly FigureOutcome[],
-): Promise<Record<string, string>> {
+/** Returns index.html and the files of captions by name. They keep the figures of earlier commands whose files still exist. */
+export function pagesOf(job: FigureJob, outcomes: readonly FigureOutcome[]): Record<string, string> {
   const newEntries = outcomes.map(({ figure, files, captions, missing }): Entry => {
     const { order, title, question } = figure;
     return { name: fileStem(figure, job), order, title, question, ...captions, files, missing };
   });
-  const oldJson = await readFile(join(job.out, CAPTIONS_FILE), 'utf8').catch(() => '[]');
-  const oldEntries: Entry[] = JSON.parse(oldJson);
+  const oldEntries: Entry[] = JSON.parse(readIfThere(join(job.out, CAPTIONS_FILE)) ?? '[]');
+  // a job that draws all built-in figures replaces all of their entries, including those under former names
   const replaced = new Set([...newEntries, ...(job.hasAllFigures ? figures : [])].map(({ name }) => name));
   const exists = (file: string) => existsSync(join(job.out, file));
   const kept = oldEntries.filter(({ name, files }) => !replaced.has(name) && files.every(exists));

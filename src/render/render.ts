@@ -7,12 +7,12 @@ import { viewToPdf, viewToPng } from './canvas.js';
 import { type Fonts, glyphWarning } from './fonts.js';
 import { svgSize } from './svg.js';
 import { type Palette, resolveColours, type Theme, themeConfig } from './theme.js';
-import { compileView, sameStyleWarning, viewWidth } from './view.js';
-import { SLIDE, type Width, widthInPx } from './width.js';
+import { compileView, viewWidth } from './view.js';
+import { PX_PER_UNIT, SLIDE, type Width, widthInPx } from './width.js';
 
 /** A narrower plot cannot be read. */
 const MIN_PLOT_WIDTH_PX = 30;
-const PX_PER_MM = 96 / 25.4;
+const SCHEMA = 'https://vega.github.io/schema/vega-lite/v6.json';
 
 export interface RenderOptions {
   /** A named width, or px of 1/96 inch. Default: column. */
@@ -31,7 +31,7 @@ export interface Rendered {
   /** A warning, for example that values look alike. */
   note: string | undefined;
   pdf(title: string): Promise<Uint8Array>;
-  /** Default: 300 dots per inch. */
+  /** A px is 1/96 inch. The default, 3.125 dots per px, gives 300 dots per inch. */
   png(dotsPerPx?: number): Promise<Uint8Array>;
 }
 
@@ -47,36 +47,23 @@ export async function renderSpec(spec: Spec, options: RenderOptions = {}): Promi
   const titled = options.title ? { ...spec, title } : spec;
   const themed = resolveColours(timesInUtc(titled as Spec), theme, palette);
   const draw = (px: number, scale = 1) => fitLegends(themed, { width: px, scale }, config, fonts);
-  const { fitted, ...pictures } = width === 'slide' ? await fitSlide(draw) : await draw(widthInPx(width));
-  const schema = 'https://vega.github.io/schema/vega-lite/v6.json';
-  return { ...pictures, spec: { $schema: schema, ...fitted } as Spec };
+  return width === 'slide' ? fitSlide(draw) : draw(widthInPx(width));
 }
 
 /** Draws a user's spec with the sizes that it states. A single plot without a width gets `options.width`, or else the width of a page. */
-export async function renderRaw(
-  spec: Spec,
-  options: RenderOptions = {},
-): Promise<Pick<Rendered, 'svg' | 'png' | 'spec'>> {
+export async function renderRaw(spec: Spec, options: RenderOptions = {}) {
   const isSinglePlot = 'mark' in spec || 'layer' in spec;
   if (isSinglePlot && !('width' in spec)) return renderSpec(spec, { width: 'full', ...options });
   const { theme = 'light' } = options;
-  const [themed, config] = [resolveColours(timesInUtc(spec), theme), themeConfig(theme)];
-  const { view } = await compileView(themed, config);
-  try {
-    const svg = await svgOf(view, 1);
-    const { mergeConfig } = await import('../common/bundled/vega.js');
-    return {
-      svg,
-      png: (dotsPerPx) => viewToPng(view, svgSize(svg), 1, dotsPerPx),
-      spec: { ...themed, config: mergeConfig<Config>(config, themed.config ?? {}) } as Spec,
-    };
-  } finally {
-    view.finalize();
-  }
+  const themed = resolveColours(timesInUtc(spec), theme);
+  const { view, fullConfig } = await compileView(themed, themeConfig(theme));
+  const svg = await svgOf(view, 1);
+  const png = (dotsPerPx?: number) => viewToPng(view, svgSize(svg), 1, dotsPerPx);
+  return { svg, png, spec: { ...themed, config: fullConfig } as Spec };
 }
 
 /** Draws a figure for a slide. If the picture is too tall, it is drawn wider and then scaled down, in up to four tries. */
-async function fitSlide(draw: (px: number, scale: number) => ReturnType<typeof fitLegends>) {
+async function fitSlide(draw: (px: number, scale: number) => Promise<Rendered>) {
   let px = widthInPx('slide');
   for (let tries = 1; ; tries++) {
     const picture = await draw(px, SLIDE.width / px);
@@ -91,13 +78,10 @@ async function fitLegends(spec: Spec, size: Size, baseConfig: Config, fonts?: Fo
   let firstError: unknown;
   for (const columns of [undefined, 6, 4, 3, 2, 1]) {
     const withColumns = (base: Config) => (columns ? { ...base, legend: { ...base.legend, columns } } : base);
-    const config = withColumns(baseConfig);
     // a spec that was drawn before has its own number of columns, which may no longer fit
     const variant = spec.config ? ({ ...spec, config: withColumns(spec.config) } as Spec) : spec;
     try {
-      const { fitted, ...picture } = await fitWidth(variant, size, config, fonts);
-      const { mergeConfig } = await import('../common/bundled/vega.js');
-      return { ...picture, fitted: { ...fitted, config: mergeConfig<Config>(config, variant.config ?? {}) } };
+      return await fitWidth(variant, size, withColumns(baseConfig), fonts);
     } catch (error) {
       if (!(error instanceof TooNarrow)) throw error;
       firstError ??= error;
@@ -125,46 +109,45 @@ interface Size {
 }
 
 /** Draws a spec so that the whole picture, with axes and legends, has the requested width. */
-async function fitWidth(spec: Spec, size: Size, config: Config, fonts?: Fonts) {
+async function fitWidth(spec: Spec, size: Size, config: Config, fonts?: Fonts): Promise<Rendered> {
+  // a first guess, which counts the facets of a plot as one
   let plotsAcross = countPlotsAcross(spec);
   let width = Math.round((size.width * 0.75) / plotsAcross);
   const sized = withWidth(spec, width) as Spec;
-  const { view, widthSignals, styleScales, warnings } = await compileView(sized, config, fonts);
-  try {
-    for (let tries = 1; ; tries++) {
-      await view.runAsync(); // finishes the last layout
-      const totalWidth = viewWidth(view);
-      const excess = totalWidth - size.width;
-      // labels of an axis may appear or vanish with the width, so perhaps no width fits exactly. After 5 tries, a narrower picture will do
-      if (excess <= 0 && (excess > -plotsAcross || tries > 5)) {
-        // padding fills the rest of the width
-        if (excess < 0) {
-          const { right = 0, ...padding } = view.padding() as { right?: number };
-          await view.padding({ ...padding, right: right - excess }).runAsync();
-        }
-        const svg = await svgOf(view, size.scale);
-        // these two run after view.finalize(), which does not keep a view from being drawn
-        const pdf = (title: string) => viewToPdf(view, title, svgSize(svg), size.scale);
-        const png = (dotsPerPx?: number) => viewToPng(view, svgSize(svg), size.scale, dotsPerPx);
-        const notes = [sameStyleWarning(view, styleScales), await glyphWarning(svg, fonts), ...warnings];
-        const note = notes.filter(Boolean).join('; ') || undefined;
-        return { svg, pdf, png, note, fitted: withWidth(spec, width) };
+  const { view, widthSignals, fullConfig, warnings } = await compileView(sized, config, fonts);
+  for (let tries = 1; ; tries++) {
+    await view.runAsync(); // finishes the last layout
+    const totalWidth = viewWidth(view);
+    const excess = totalWidth - size.width;
+    // labels of an axis may appear or vanish with the width, so perhaps no width fits exactly. After 5 tries, a narrower picture will do
+    if (excess <= 0 && (excess > -plotsAcross || tries > 5)) {
+      // padding fills the rest of the width
+      if (excess < 0) {
+        const { right = 0, ...padding } = view.padding() as { right?: number };
+        await view.padding({ ...padding, right: right - excess }).runAsync();
       }
-      const oldWidth = width;
-      width -= Math.ceil(excess / plotsAcross);
-      // `plotsAcross` misses facets at first, so the step can be too large. Drawing at the minimum width reveals the true count
-      if (width < MIN_PLOT_WIDTH_PX && oldWidth > MIN_PLOT_WIDTH_PX) width = MIN_PLOT_WIDTH_PX;
-      if (tries === 10 || width < MIN_PLOT_WIDTH_PX)
-        throw new TooNarrow(
-          `it needs more width than ${Math.round(size.width)} px (${Math.round(size.width / PX_PER_MM)} mm): give a larger width`,
-        );
-      for (const name of widthSignals) view.signal(name, width);
-      await view.resize().runAsync();
-      if (width !== oldWidth)
-        plotsAcross = Math.max(1, Math.round((viewWidth(view) - totalWidth) / (width - oldWidth)));
+      const svg = await svgOf(view, size.scale);
+      return {
+        svg,
+        pdf: (title) => viewToPdf(view, title, svgSize(svg), size.scale),
+        png: (dotsPerPx) => viewToPng(view, svgSize(svg), size.scale, dotsPerPx),
+        note: [...warnings, await glyphWarning(svg, fonts)].filter(Boolean).join('; ') || undefined,
+        spec: { $schema: SCHEMA, ...withWidth(spec, width), config: fullConfig } as Spec,
+      };
     }
-  } finally {
-    view.finalize();
+    const oldWidth = width;
+    width -= Math.ceil(excess / plotsAcross);
+    // if `plotsAcross` is too low, the plots shrink too much, so the minimum width gets a try before giving up
+    if (width < MIN_PLOT_WIDTH_PX && oldWidth > MIN_PLOT_WIDTH_PX) width = MIN_PLOT_WIDTH_PX;
+    if (tries === 10 || width < MIN_PLOT_WIDTH_PX)
+      throw new TooNarrow(
+        `it needs more width than ${Math.round(size.width)} px (${Math.round(size.width / PX_PER_UNIT.mm)} mm): give a larger width`,
+      );
+    for (const name of widthSignals) view.signal(name, width);
+    await view.resize().runAsync();
+    // corrects the guess: if the picture changed three times as much as each plot, it has three plots across
+    if (width !== oldWidth)
+      plotsAcross = Math.max(1, Math.round((viewWidth(view) - totalWidth) / (width - oldWidth)));
   }
 }
 
@@ -175,12 +158,9 @@ function countPlotsAcross(spec: object): number {
 }
 
 function withWidth(spec: object, width: number): object {
-  for (const key of ['hconcat', 'vconcat', 'concat'] as const) {
-    if (key in spec) {
-      const children = (spec as Record<typeof key, object[]>)[key].map((child) => withWidth(child, width));
-      return { ...spec, [key]: children };
-    }
-  }
+  for (const [key, children] of Object.entries(spec))
+    if (['hconcat', 'vconcat', 'concat'].includes(key))
+      return { ...spec, [key]: children.map((child: object) => withWidth(child, width)) };
   if ('spec' in spec) return { ...spec, spec: withWidth(spec.spec as object, width) };
   return 'width' in spec ? spec : { ...spec, width };
 }

@@ -13,11 +13,7 @@ import { type RenderOptions, renderSpec } from './render.js';
 import { restoreColourNames } from './theme.js';
 
 /** Draws a spec that the user edited, such as the `.vl.json` of a figure. Returns the paths of the pictures. */
-export async function drawSpecFile(
-  file: string,
-  out = dirname(file),
-  options: RenderOptions = {},
-): Promise<string[]> {
+export async function drawSpecFile(file: string, out = dirname(file), options: RenderOptions = {}) {
   const json = parseJson(readText(file), file, z.looseObject({ config: z.looseObject({}).optional() }));
   const { fonts } = options;
   const spec = { ...json, config: { ...json.config, font: fontStack(fonts ?? INTER) } } as unknown as Spec;

@@ -53,9 +53,8 @@ export function resolveColours(spec: Spec, theme: Theme, overrides: Palette = {}
 
 /** Replaces the colours of the light theme by their names, so that a drawn spec can get another theme or palette. */
 export function restoreColourNames(spec: Spec): Spec {
-  const names = Object.entries(PALETTE);
-  const colourName = (value: unknown) => names.find(([, { light }]) => light === value)?.[0];
-  return JSON.parse(JSON.stringify(spec), (_, value) => colourName(value) ?? value);
+  const names = new Map<unknown, string>(Object.entries(PALETTE).map(([name, { light }]) => [light, name]));
+  return JSON.parse(JSON.stringify(spec), (_, value) => names.get(value) ?? value);
 }
 
 function themeColours(theme: Theme, overrides: Palette): Readonly<Record<string, string>> {

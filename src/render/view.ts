@@ -12,26 +12,26 @@ interface Scale {
 
 export async function compileView(spec: Spec, config: Config, fonts?: Fonts) {
   const vega = await loadVega(fonts);
-  // a fixed seed makes figures reproducible that use random numbers, such as a bootstrapped interval
+  // some figures use random numbers, such as for a bootstrapped interval. A fixed seed makes them reproducible
   vega.setRandom(vega.randomLCG(2022));
   const { logger, log, loadFailure } = createLogger(vega);
   const compiled = withShortErrors(() => vega.compile(spec, { config, logger }).spec);
   const loader = Object.assign(vega.loader(), { file: async (path: string) => readText(path) });
   const parsed = vega.parse(compiled, undefined, { ast: false });
   const view = new vega.View(parsed, { renderer: 'none', logger, loader });
+  view.finalize(); // stops the timers and listeners of an interactive spec. The view can still be resized and drawn
   await Promise.race([view.runAsync(), loadFailure]);
   const { width, signals = [], scales = [] } = compiled;
   const domains = scales.map(({ name }) => (view.scale(name) as Scale).domain());
   if (log.hasEmptyLayer && domains.flat().every((end) => end === 0 || Number.isNaN(end)))
     throw new Error('there is nothing to draw: no row has a value for each of the axes');
-  const styles = scales.filter(({ name, type }) => type === 'ordinal' && /(color|shape|Dash)$/.test(name));
+  const ordinalScales = scales.filter(({ type }) => type === 'ordinal').map(({ name }) => name);
   const widths = signals.map(({ name }) => name).filter((name) => /childWidth$|_width$/.test(name));
   return {
     view,
     widthSignals: typeof width === 'number' ? ['width'] : widths,
-    // the scales that give values their colours, shapes or dashes
-    styleScales: styles.map(({ name }) => name),
-    warnings: [...log.warnings],
+    fullConfig: vega.mergeConfig<Config>(config, spec.config ?? {}),
+    warnings: [sameStyleWarning(view, ordinalScales), ...log.warnings],
   };
 }
 
@@ -47,9 +47,11 @@ function withShortErrors<T>(work: () => T): T {
 }
 
 /** Returns a warning if several values have the same colour, shape and dashes. */
-export function sameStyleWarning(view: View, styleScales: readonly string[]): string | undefined {
-  const scales = styleScales.map((name) => view.scale(name) as Scale);
-  for (const colour of scales.filter((_, i) => styleScales[i]!.endsWith('color'))) {
+function sameStyleWarning(view: View, scaleNames: readonly string[]): string | undefined {
+  const scalesLike = (pattern: RegExp) =>
+    scaleNames.filter((name) => pattern.test(name)).map((name) => view.scale(name) as Scale);
+  const scales = scalesLike(/(color|shape|Dash)$/);
+  for (const colour of scalesLike(/color$/)) {
     const values = colour.domain();
     const related = scales.filter((scale) => scale.domain().join('\n') === values.join('\n'));
     const styleCount = new Set(values.map((value) => related.map((scale) => scale(value)).join())).size;

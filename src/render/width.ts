@@ -1,12 +1,12 @@
-export type Width = 'column' | 'full' | 'slide';
-
-/** Widths in px of 1/96 inch: one column of a page (3.33 in), and the whole page (7 in). */
-const WIDTHS_PX = { column: 320, full: 672 } as const;
-
-/** The size of a slide in px: 10 in by 5.625 in. */
+/** The size of a slide in px: 10 in by 5.625 in. An inch has 96 px. */
 export const SLIDE = { width: 960, height: 540 } as const;
 
-const PX_PER_UNIT: Readonly<Record<string, number>> = {
+/** A column is 3.33 in wide, and a page 7 in. A slide is drawn smaller and then enlarged, so that it can be read from a distance. */
+const WIDTHS_PX = { column: 320, full: 672, slide: SLIDE.width / 1.6 };
+
+export type Width = keyof typeof WIDTHS_PX;
+
+export const PX_PER_UNIT = {
   px: 1,
   // `pt` is LaTeX's point, in which it prints the width of a column. `bp` is the point of PDF
   pt: 96 / 72.27,
@@ -24,13 +24,11 @@ export function parseWidth(input: string): Width | number | undefined {
   const text = input.trim().toLowerCase();
   if (text === 'column' || text === 'full' || text === 'slide') return text;
   const [, number, unit] = LENGTH.exec(text) ?? [];
-  if (number === undefined || unit === undefined) return undefined;
-  const px = Number((Number(number) * PX_PER_UNIT[unit]!).toFixed(2));
+  if (!unit) return undefined;
+  const px = Number((Number(number) * PX_PER_UNIT[unit as keyof typeof PX_PER_UNIT]).toFixed(2));
   return px <= MAX_WIDTH_PX ? px : undefined;
 }
 
-/** Returns a width in px. A slide is drawn smaller and then enlarged, so that people can read it from a distance. */
 export function widthInPx(width: Width | number): number {
-  if (typeof width === 'number') return width;
-  return width === 'slide' ? SLIDE.width / 1.6 : WIDTHS_PX[width];
+  return typeof width === 'number' ? width : WIDTHS_PX[width];
 }
