@@ -11,10 +11,8 @@ export interface DescribeOptions {
 }
 
 /** Changes the description of a dataset, and returns the changes as text. @throws UserError for an invalid author, version or DOI */
-export async function changeDescription(
-  folder: string,
-  { title, by, dataVersion: version, doi }: DescribeOptions,
-): Promise<string> {
+export async function changeDescription(folder: string, options: DescribeOptions): Promise<string> {
+  const { title, by, dataVersion: version, doi } = options;
   if (version !== undefined && !/^\d+\.\d+\.\d+$/.test(version))
     throw new UserError(`--data-version ${version}: expected three numbers, such as 1.1.0`);
   if (doi !== undefined && !/^10\.\d{4,9}\/[^\s"<>]+$/.test(doi))

@@ -6,7 +6,7 @@ import { parseLenientJson } from '../common/parse-json.js';
 import { readText } from '../common/read-text.js';
 import { FORMER_RESULTS } from '../compat/former-results.js';
 import { toCsv } from '../dataset/csv.js';
-import { type DataPackage, readDataPackage, resourceOf } from '../dataset/datapackage.js';
+import { type DataPackage, parseDataPackage, readDataPackage, resourceOf } from '../dataset/datapackage.js';
 import { defineTables } from '../dataset/define-tables.js';
 import { type Duck, openDuck, readFilesSql, runSql } from '../dataset/duck.js';
 import { PACKAGE_FILE } from '../dataset/files.js';
@@ -19,16 +19,15 @@ import { defineResults } from '../results/core/open.js';
 const MAX_SPREADSHEET_ROWS = 1_048_575;
 
 /** Copies a dataset for other tools and spreadsheets. Adds a table of all requests, and the result tables of older versions. */
-export async function copyForSharing(folder: string, out: string): Promise<void> {
+export async function copyForSharing(folder: string, out: string): Promise<DataPackage> {
   const { name, title, format } = await readDataPackage(folder);
   const content = parseLenientJson(readText(join(folder, PACKAGE_FILE))) as Pick<DataPackage, 'resources'>;
-  const { resources } = content;
   await mkdir(join(out, 'results'), { recursive: true });
   using duck = await openDuck({ threads: '1' }); // several threads could write the same rows as different bytes
   const newResources: object[] = [];
   await defineTables(duck, folder, format);
   await defineResults(duck, folder, format);
-  for (const resource of resources) {
+  for (const resource of content.resources) {
     const [from, to] = [resolve(folder, resource.path), join(out, resource.path)];
     if (await isEmpty(duck, from)) continue;
     const needsSeconds = resource.path === TABLES.events.file && format > 1 && !hasSeconds(from);
@@ -43,7 +42,7 @@ export async function copyForSharing(folder: string, out: string): Promise<void>
   const [count] = await runSql<{ n: bigint }>(duck, 'SELECT count(*) AS n FROM requests');
   const file = count!.n > MAX_SPREADSHEET_ROWS ? 'requests.parquet' : PACKED_REQUESTS.file;
   const requests = { ...PACKED_REQUESTS, file };
-  const isStored = ({ name }: TableDef) => resources.some((one) => one.name === name);
+  const isStored = ({ name }: TableDef) => content.resources.some((one) => one.name === name);
   for (const table of [requests, ...Object.values(FORMER_RESULTS)].filter((one) => !isStored(one))) {
     if (table !== requests && (await runSql(duck, `FROM ${table.name} LIMIT 1`)).length === 0) continue;
     await writeTable(duck, table, out, table === requests ? `(${PACKED_REQUESTS_SQL})` : table.name);
@@ -51,6 +50,7 @@ export async function copyForSharing(folder: string, out: string): Promise<void>
   }
   const text = JSON.stringify({ ...content, name, title, resources: newResources }, null, 2);
   await writeFile(join(out, PACKAGE_FILE), `${text}\n`);
+  return parseDataPackage(text, PACKAGE_FILE);
 }
 
 async function isEmpty(duck: Duck, path: string): Promise<boolean> {
@@ -61,9 +61,9 @@ async function isEmpty(duck: Duck, path: string): Promise<boolean> {
 /** Whether a file of events has times in seconds. Older files only have nanoseconds since 1970, which spreadsheets round. */
 const hasSeconds = (eventsFile: string) => /^.*\btime_s\b/.test(readFileSync(eventsFile, 'utf8'));
 
-/** Replaces ’ with ', unless a run ID has one. If non-ASCII characters remain, adds a byte-order mark so that Excel reads UTF-8. */
+/** Excel misreads UTF-8 without a byte-order mark, so one is added unless the text is ASCII. Replacing ’ by ' often makes it ASCII. */
 function forSpreadsheets(text: string): string {
-  // each row begins with a run ID, which must stay the same as in the Parquet files
+  // each row begins with a run ID, which must stay the same as in the Parquet files. So if an ID has a ’, the file keeps all of them
   const isInRunId = /^("[^"\n]*|[^",\n]*)’/m.test(text);
   const cleaned = isInRunId ? text : text.replaceAll('’', "'");
   return /^[\0-\x7f]*$/.test(cleaned) || cleaned.startsWith('\ufeff') ? cleaned : `\ufeff${cleaned}`;

@@ -15,8 +15,12 @@ export async function datasetInfo(folder: string): Promise<string> {
       `select sum(n)::bigint as n, count(distinct run_id) as runs from errors
        where run_id not in (select run_id from operations union select run_id from attempts) having runs > 0`,
     );
+    // datasets store the unit “CPU hogs” as `burners`
     const scenarios = await dataset.query(
-      `select scenario, fault, array_to_string(list_transform(list_sort(list(distinct {severity: severity, unit: severity_unit}) filter (severity is not null)), one -> format('{:.12g}', one.severity) || ' ' || replace(one.unit, 'burner', 'CPU hog')), ', ') as severities,
+      `with units as (select distinct scenario, fault, severity, replace(severity_unit, 'burner', 'CPU hog') as unit from runs)
+       select scenario, fault,
+         (select string_agg(format('{:.12g} {}', severity, unit), ', ' order by severity, unit) from units
+          where scenario = runs.scenario and fault = runs.fault) as severities,
          array_to_string(list_sort(list(distinct workers)), ', ') as workers,
          count(*) as runs, count(*) filter (where status <> 'complete') as not_complete,
          count(*) filter (where fault_confirmed) as confirmed
@@ -34,7 +38,7 @@ export async function datasetInfo(folder: string): Promise<string> {
        from (select *, coalesce(database, 'dqlite') || ' ' || coalesce(database_version, 'of unknown version') as installed from runs)`,
     );
     const bytes = description.resources.reduce((sum, resource) => sum + resource.bytes, 0);
-    const formatCount = (n: number): string => n.toLocaleString('en-US');
+    const formatCount = (n: number) => n.toLocaleString('en-US');
     const recorded = counts.filter(({ n }) => n > 0).map(({ n, what }) => `${formatCount(n)} ${what}`);
     const leftOutLines = leftOut.map(
       ({ n, runs }) =>

@@ -7,18 +7,13 @@ import { createGzip } from 'node:zlib';
 import tar from 'tar-stream';
 import { UserError } from '../common/errors.js';
 import { writeWithLock } from '../common/write-with-lock.js';
-import { type DataPackage, readDataPackage } from '../dataset/datapackage.js';
 import { PACKAGE_FILE } from '../dataset/files.js';
 import { documentsOf } from './documents/documents.js';
 import { copyForSharing } from './for-others.js';
 import { requireValid } from './verify/verify.js';
 
 /** Packs a dataset into a tar file. The same dataset gives the same bytes. */
-export async function pack(
-  folder: string,
-  file: string,
-  makeReadme: (folder: string) => Promise<string>,
-): Promise<{ files: number; bytes: number; doiUrl: string | undefined }> {
+export async function pack(folder: string, file: string, makeReadme: (folder: string) => Promise<string>) {
   const isCompressed = /\.(tar\.gz|tgz)$/i.test(file);
   if (!isCompressed && /\.(zip|gz|xz|bz2|zst|7z|rar)$/i.test(file))
     throw new UserError(`${file}: expected a name that ends in .tar or .tar.gz`);
@@ -27,14 +22,12 @@ export async function pack(
   const target = resolve(file);
   return writeWithLock(target, async (temporary) => {
     const copy = join(temporary, 'copy');
-    await copyForSharing(folder, copy);
-    // reads the name from the original: for the default name `campaign`, `readDataPackage` returns the folder's name, here `copy`
-    const { name, title } = await readDataPackage(folder);
-    const dataPackage = { ...(await readDataPackage(copy)), name, title };
+    const dataPackage = await copyForSharing(folder, copy);
     const tables = [PACKAGE_FILE, ...dataPackage.resources.map(({ path }) => path)];
     const documents = documentsOf(copy, dataPackage, await makeReadme(folder));
     const rootFolder = /^[a-z0-9][a-z0-9._-]*$/.test(dataPackage.name) ? dataPackage.name : 'dataset';
-    const mtime = modificationTime(dataPackage);
+    // people may repack the files as .zip, which has no dates before 1980
+    const mtime = new Date(Math.max(Date.parse(dataPackage.created) || 0, Date.UTC(1980, 0, 2)));
     const header = (name: string, size: number) => ({ name: `${rootFolder}/${name}`, size, mtime });
     const archive = tar.pack();
     const compressor = isCompressed ? createGzip() : new PassThrough();
@@ -51,9 +44,4 @@ export async function pack(
     await rename(join(temporary, 'package'), target);
     return { files: tables.length + documents.size, bytes: statSync(target).size, doiUrl: dataPackage.id };
   });
-}
-
-/** Returns the mtime for all packed files. It is not before 1980, because people may repack them as .zip, which has no earlier dates. */
-function modificationTime({ created }: DataPackage): Date {
-  return new Date(Math.max(Date.parse(created) || 0, Date.UTC(1980, 0, 2)));
 }

@@ -86,9 +86,7 @@ async function datasetFolderIn(file: string): Promise<string> {
   throw new UserError(`${file} is not a packed dataset: it has no ${PACKAGE_FILE}`);
 }
 
-type TarEntry = tar.Extract extends AsyncIterable<infer E> ? E : never;
-
-async function* entriesOf(file: string): AsyncGenerator<TarEntry> {
+async function* entriesOf(file: string) {
   // some browsers unpack a .gz file but keep its name, so only the first bytes tell whether a file is compressed
   const isGzip = (await buffer(createReadStream(file, { end: 1 }))).equals(Buffer.of(0x1f, 0x8b));
   // no `await` may come between this line and `pipeline`: a stream error without a listener would end the process

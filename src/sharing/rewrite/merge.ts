@@ -6,12 +6,7 @@ import { runsMissingWindows } from '../../results/service-levels.js';
 import { rewrite } from './rewrite.js';
 
 /** Merges datasets, and returns the number of runs. If `campaign` is given, all runs become one campaign, and can be compared. */
-export async function merge(
-  folders: readonly string[],
-  out: string,
-  campaign?: string,
-  replace = false,
-): Promise<number> {
+export function merge(folders: readonly string[], out: string, campaign?: string, replace = false) {
   return rewrite(folders, out, {
     campaign,
     replace,
@@ -20,8 +15,8 @@ export async function merge(
 }
 
 /**
- * Returns the baseline runs that cannot be compared with a fault from another dataset: they have no results for the window of that
- * fault, and their requests, from which such results are computed, are not stored.
+ * Returns the baseline runs of a merged dataset that cannot be compared with a fault that came from another of its sources. Such a run
+ * has no results for the window of that fault, and its requests, from which they would be computed, are not stored.
  */
 export function incomparableRuns(folder: string): Promise<string[]> {
   return withDataset(folder, runsMissingWindows);

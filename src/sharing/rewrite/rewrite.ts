@@ -48,7 +48,7 @@ export interface RewriteOptions {
 
 /** Makes a dataset from the runs of other datasets, which may have older formats. Returns the number of its runs. */
 export async function rewrite(folders: readonly string[], out: string, options: RewriteOptions) {
-  const { campaign, describe, updateVerdicts, replace, copyOtherFiles } = options;
+  const { describe, updateVerdicts, replace, copyOtherFiles } = options;
   // if the folder has other files but no dataset, createDataset refuses it, even with `replace`
   if (!replace && existsSync(join(out, PACKAGE_FILE)))
     throw new UserError(`${out} has a dataset already: use a new folder, or add --force to replace it`);
@@ -56,8 +56,7 @@ export async function rewrite(folders: readonly string[], out: string, options: 
   const packages = await Promise.all(folders.map(readDataPackage));
   const datasets = await Promise.all(folders.map((folder) => openDataset(folder)));
   try {
-    const originals = await chosenRuns(datasets, options);
-    const chosen = campaign ? originals.map((one) => ({ ...one, run: { ...one.run, campaign } })) : originals;
+    const chosen = await chosenRuns(datasets, options);
     if (chosen.length === 0)
       throw new UserError('no run matches all options, so the dataset would be empty: use fewer options');
     await createDataset(out, async (folder) => {
@@ -71,8 +70,8 @@ export async function rewrite(folders: readonly string[], out: string, options: 
       if (updateVerdicts) await updateVerdicts(folder, runs).then(writeRuns);
       for (const name of ['events', 'evidence', 'sources'] as const)
         await writeFile(join(folder, TABLES[name].file), toCsv(name, await copyRows(name, chosen)));
-      const kept = await Promise.all(datasets.map((dataset) => runsWithCopiedResults(chosen, dataset)));
-      await storeResults(folder, kept);
+      const copiedResults = await Promise.all(datasets.map((one) => runsWithCopiedResults(chosen, one)));
+      await storeResults(folder, copiedResults);
       await storeEstimates(folder);
       const description = describe(packages, runs);
       const leftOutCount = chosen.filter(({ isTrimmed }) => isTrimmed).length;
@@ -87,21 +86,20 @@ export async function rewrite(folders: readonly string[], out: string, options: 
   }
 }
 
-async function chosenRuns(
-  datasets: readonly Dataset[],
-  { choose = (runs) => runs, keepsRequests = () => true }: RewriteOptions,
-): Promise<ChosenRun[]> {
+async function chosenRuns(datasets: readonly Dataset[], options: RewriteOptions): Promise<ChosenRun[]> {
+  const { choose = (runs) => runs, keepsRequests = () => true, campaign } = options;
   const sources = await Promise.all(
     datasets.map(async (dataset) => {
       const runs = choose(await dataset.query<Row<'runs'>>('select * from runs order by run_id'));
       const stored = await runIdsIn(dataset, '(from operations union all by name from attempts)');
-      const madeRequests = await runIdsIn(dataset, 'errors'); // `errors` counts the requests of every outcome
+      const madeRequests = await runIdsIn(dataset, 'errors'); // has a row for every run with requests, even if all succeeded
       return { folder: dataset.folder, dataset, runs, stored, madeRequests };
     }),
   );
   const renamed = withUniqueRunIds(sources);
   const chosen = sources.flatMap(({ dataset, runs, stored, madeRequests }, i) =>
-    renamed[i]!.map((run, j): ChosenRun => {
+    renamed[i]!.map((renamedRun, j): ChosenRun => {
+      const run = { ...renamedRun, campaign: campaign || renamedRun.campaign };
       const was = runs[j]!.run_id;
       const hasRequests = stored.has(was) && keepsRequests(run);
       return { run, was, dataset, hasRequests, isTrimmed: !hasRequests && madeRequests.has(was) };
@@ -111,12 +109,7 @@ async function chosenRuns(
 }
 
 /** Writes a Parquet table with the rows of some runs. Writes nothing if no dataset has this table. */
-async function writeParquet(
-  folder: string,
-  table: TableDef,
-  runs: readonly ChosenRun[],
-  datasets: readonly Dataset[],
-): Promise<void> {
+async function writeParquet(folder: string, table: TableDef, runs: ChosenRun[], datasets: Dataset[]) {
   if (!datasets.some((dataset) => existsSync(join(dataset.folder, table.file)))) return;
   const rawTable = { ...table, columns: table.columns.map(({ readAs, ...column }) => column) };
   using duck = await openDuck({ threads: '1' }); // several threads could write the same rows as different bytes
@@ -132,20 +125,17 @@ async function writeParquet(
   await writeTable(duck, table, folder, `(${selects.join(' UNION ALL ')})`);
 }
 
-async function runIdsIn(dataset: Dataset, table: string): Promise<Set<string>> {
-  const rows = await dataset.query<{ run_id: string }>(`select distinct run_id from ${table}`);
+async function runIdsIn(dataset: Dataset, from: string): Promise<Set<string>> {
+  const rows = await dataset.query<{ run_id: string }>(`select distinct run_id from ${from}`);
   return new Set(rows.map(({ run_id }) => run_id));
 }
 
-/**
- * Returns the runs of a dataset whose results are copied instead of computed again. These are the runs whose requests are not copied,
- * or all runs if the dataset's results were translated from an older format.
- */
+/** Returns the runs of a dataset whose results are copied instead of computed again: those without requests, or all if translated. */
 async function runsWithCopiedResults(chosen: readonly ChosenRun[], dataset: Dataset): Promise<KeptRuns> {
-  const translated = await dataset.query(
-    `select 1 from errors where definition = ${TRANSLATED_VERSION} limit 1`,
-  );
-  const runs = chosen.filter((one) => one.dataset === dataset && (translated.length > 0 || !one.hasRequests));
+  // results of an older format are translated all together, so the version (`definition`) in any one table tells
+  const translatedRuns = await runIdsIn(dataset, `errors where definition = ${TRANSLATED_VERSION}`);
+  const isTranslated = translatedRuns.size > 0;
+  const runs = chosen.filter((one) => one.dataset === dataset && (isTranslated || !one.hasRequests));
   return { dataset, runs };
 }
 

@@ -1,6 +1,5 @@
 import { unknownName } from '../../common/errors.js';
 import { describeRuns } from '../../dataset/describe-runs.js';
-import type { Row } from '../../dataset/schema.js';
 import { rewrite } from './rewrite.js';
 
 /** A run is copied if it matches each of the lists `run`, `scenario` and `status` that is given. */
@@ -10,42 +9,34 @@ export interface SubsetOptions {
   status?: readonly string[];
   /** How many trials of each configuration keep their requests. With 3, the trials 1 to 3 do. */
   operationsOfTrials?: number;
+  /** The IDs of the runs that keep their requests. Default: all. */
   operationsOfRuns?: readonly string[];
   force?: boolean;
 }
 
 /** Copies some runs of a dataset into a new one, with or without their requests. Returns the number of copied runs. */
-export async function subset(
-  folder: string,
-  out: string,
-  { run, scenario, status, operationsOfTrials = Infinity, operationsOfRuns, force }: SubsetOptions,
-): Promise<number> {
+export function subset(folder: string, out: string, options: SubsetOptions): Promise<number> {
+  const { run, scenario, status, operationsOfTrials = Infinity, operationsOfRuns, force } = options;
   return rewrite([folder], out, {
     replace: force,
     choose: (all) => {
-      const hasId = runFilter(all, 'run_id', run);
-      const hasScenario = runFilter(all, 'scenario', scenario);
-      const hasStatus = runFilter(all, 'status', status);
-      runFilter(all, 'run_id', operationsOfRuns); // only refuses unknown IDs: `operationsOfRuns` does not limit the subset
-      return all.filter((one) => hasId(one) && hasScenario(one) && hasStatus(one));
+      const ids = all.map(({ run_id }) => run_id);
+      refuseUnknown('run', [...(run ?? []), ...(operationsOfRuns ?? [])], ids);
+      refuseUnknown('scenario', scenario ?? [], [...new Set(all.map((one) => one.scenario))]);
+      refuseUnknown('status', status ?? [], ['complete', 'partial', 'failed']);
+      return all.filter(
+        (one) => allows(run, one.run_id) && allows(scenario, one.scenario) && allows(status, one.status),
+      );
     },
     describe: ([description], chosen) =>
       describeRuns(chosen, { title: description!.title, contributors: description!.contributors }),
-    keepsRequests: ({ run_id, trial }) =>
-      trial <= operationsOfTrials && (operationsOfRuns?.includes(run_id) ?? true),
+    keepsRequests: ({ run_id, trial }) => trial <= operationsOfTrials && allows(operationsOfRuns, run_id),
   });
 }
 
-/** Returns a test of whether a run's `column` is in `allowed`. Without `allowed`, all runs pass. @throws UserError for an unknown value */
-function runFilter(
-  runs: readonly Row<'runs'>[],
-  column: 'run_id' | 'scenario' | 'status',
-  allowed?: readonly string[],
-): (run: Row<'runs'>) => boolean {
-  // a status is known even if no run of this dataset has it
-  const known: string[] =
-    column === 'status' ? ['complete', 'partial', 'failed'] : [...new Set(runs.map((run) => run[column]))];
-  const unknown = allowed?.find((one) => !known.includes(one));
-  if (unknown !== undefined) throw unknownName(column === 'run_id' ? 'run' : column, unknown, known);
-  return (run) => allowed?.includes(run[column]) ?? true;
+/** A list that the user did not give allows every name. */
+const allows = (list: readonly string[] | undefined, name: string) => list?.includes(name) ?? true;
+
+function refuseUnknown(kind: string, names: readonly string[], known: readonly string[]): void {
+  for (const name of names) if (!known.includes(name)) throw unknownName(kind, name, known);
 }

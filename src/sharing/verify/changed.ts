@@ -9,7 +9,7 @@ import { PACKAGE_FILE } from '../../dataset/files.js';
 import { ALL_TABLES } from '../../results/core/tables.js';
 import type { Problem } from './problem.js';
 
-/** A warning skips the checksums of larger files, which would take longer than drawing all figures. `dataset verify` checks all files. */
+/** `changesWarning` checks only the size of larger files, because hashing them would take longer than drawing all figures. */
 const MAX_HASHED_BYTES = 100e6;
 
 /** Returns a warning if files differ from the checksums in datapackage.json. Empty if none does, or if there is no dataset. */
@@ -44,11 +44,7 @@ async function describeChanges(folder: string, maxHashedBytes?: number): Promise
 }
 
 /** Compares the size and SHA-256 of a dataset's files with datapackage.json. Files above `maxHashedBytes` are compared by size alone. */
-export async function checkChecksums(
-  folder: string,
-  { resources }: DataPackage,
-  maxHashedBytes = Number.POSITIVE_INFINITY,
-): Promise<Problem[]> {
+export async function checkChecksums(folder: string, { resources }: DataPackage, maxHashedBytes = Infinity) {
   const problems: Problem[] = [];
   for (const { path: file, bytes, hash } of resources) {
     const path = join(folder, file);

@@ -6,11 +6,7 @@ import { ERROR_CLASSES } from '../../vocabulary/outcomes.js';
 import type { Check } from './problem.js';
 
 /** Returns the checks of a table's values, references, unique key and row order. `readable` names the tables that could be loaded. */
-export async function tableChecks(
-  duck: Duck,
-  table: TableDef,
-  readable: ReadonlySet<string>,
-): Promise<Check[]> {
+export async function tableChecks(duck: Duck, table: TableDef, readable: ReadonlySet<string>) {
   const { name, file, key, columns, sortedBy } = table;
   const rules = [...columns.flatMap((column) => columnRules(column, readable)), ...(TABLE_RULES[name] ?? [])];
   // one query for all rules is enough in the usual case that none is broken. If it finds a row or fails, each rule gets its own query
@@ -35,10 +31,8 @@ export async function tableChecks(
 /** `condition` is SQL that is true for invalid rows, and `problem` is the message for such a row. */
 type Rule = readonly [column: string, condition: string, problem: string];
 
-function columnRules(
-  { name, optional, oneOf, minimum, references }: Column,
-  readable: ReadonlySet<string>,
-): Rule[] {
+function columnRules(column: Column, readable: ReadonlySet<string>): Rule[] {
+  const { name, optional, oneOf, minimum, references } = column;
   const [referenced = '', key] = references?.split('.') ?? [];
   const rules: [applies: boolean, condition: string, problem: string][] = [
     [!optional, 'is null', 'is missing'],
@@ -74,7 +68,7 @@ const TABLE_RULES: Readonly<Record<string, readonly Rule[]>> = {
 /** SQL for the number of lines that a group of requests took up in the original files. An error message can span several lines. */
 const LINE_COUNT = "count(*) + sum(coalesce(length(error) - length(replace(error, chr(10), '')), 0))";
 
-/** Checks that compare several columns, rows or tables with each other. */
+/** Checks that compare several columns, rows or tables. Despite its name, the table `errors` counts all requests, by outcome. */
 export const CROSS_CHECKS: readonly Check[] = [
   {
     file: TABLES.operations.file,

@@ -17,11 +17,9 @@ export interface Check {
 /** Returns the first five problems that a check finds. If its query fails, the problem is that the file cannot be read. */
 export async function runCheck(duck: Duck, { file, sql }: Check): Promise<Problem[]> {
   try {
-    const rows = await runSql<{ row: bigint }>(
-      duck,
-      `FROM (${sql}) WHERE row IS NOT NULL ORDER BY row LIMIT 5`,
-    );
-    return rows.map((one) => ({ file, problem: '', ...one, row: Number(one.row) }));
+    const firstProblems = `FROM (${sql}) WHERE row IS NOT NULL ORDER BY row LIMIT 5`;
+    const rows = await runSql<Omit<Problem, 'file'>>(duck, firstProblems);
+    return rows.map((one) => ({ file, ...one, row: Number(one.row) }));
   } catch (error) {
     return [{ file, problem: `cannot be read: ${(error as Error).message.split('\n')[0]}` }];
   }

@@ -16,23 +16,21 @@ export async function checkResults(folder: string): Promise<Problem[]> {
   const problems: Problem[] = [];
   await makeResults(duck, folder);
   await defineFormerResults(duck);
-  await defineTable(duck, folder, RESULTS.errors, 'stored_before');
-  const isTranslated =
-    (await runSql(duck, `SELECT 1 FROM stored_before WHERE definition = ${TRANSLATED_VERSION} LIMIT 1`))
-      .length > 0;
+  const hasRows = async (from: string) => (await runSql(duck, `FROM ${from} LIMIT 1`)).length > 0;
+  // results that were translated from an older format differ from computed ones. They are translated all together, so one table tells
+  await defineTable(duck, folder, RESULTS.errors, 'any_stored_result');
+  const isTranslated = await hasRows(`any_stored_result WHERE definition = ${TRANSLATED_VERSION}`);
   // older datasets have the results in `FORMER_RESULTS` instead of the present ones
   const hasCurrentResults = existsSync(join(folder, RESULTS.service_levels.file));
   for (const result of [...RESULT_TABLES, ...(Object.values(FORMER_RESULTS) as Result[])]) {
     const { file, name, key, columns, from, version } = result;
     if (!existsSync(join(folder, file)) || (!hasCurrentResults && from === 'requests')) continue;
     await defineTable(duck, folder, result, `stored_${name}`);
-    const outdated = await runSql(
-      duck,
-      `SELECT 1 FROM stored_${name} WHERE definition <> ${version} LIMIT 1`,
-    );
-    if (outdated.length > 0 || (isTranslated && from !== 'samples')) continue;
+    const isOutdated = await hasRows(`stored_${name} WHERE definition <> ${version}`);
+    if (isOutdated || (isTranslated && from !== 'samples')) continue;
     const keySql = `concat_ws(', ', ${key!.map((column) => `"${column}"`).join(', ')})`;
     const columnList = columns.map((column) => `"${column.name}"`).join(', ');
+    // only runs whose requests are stored can be computed again. Each of them has rows in the computed `errors`, even if all succeeded
     const runFilter = from === 'samples' ? '' : 'WHERE run_id IN (SELECT run_id FROM errors)';
     // a computed row counts 1 and a stored row -1, so equal rows cancel out
     const mismatches = await runSql<{ row_key: string; problem: string }>(

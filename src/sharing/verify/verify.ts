@@ -38,7 +38,7 @@ async function checkTables(folder: string, changed: ReadonlySet<string>): Promis
   const problems: Problem[] = [];
   const readable: TableDef[] = [];
   for (const table of ALL_TABLES) {
-    // a changed Parquet file is skipped, because the checks can locate the damage only in a CSV file
+    // a wrong checksum has been reported already. Only in a CSV file can the checks go on to find the damaged row
     if (changed.has(table.file) && table.file.endsWith('.parquet')) continue;
     const loadProblems = await loadTable(duck, folder, table);
     problems.push(...loadProblems);
@@ -67,7 +67,7 @@ async function loadTable(duck: Duck, folder: string, table: TableDef): Promise<P
   }
   try {
     if (file.endsWith('.csv')) {
-      const header = readCsvHeader(path);
+      const header = readCsvHeader(path); // undefined if the file has traces of a spreadsheet, such as semicolons or rounded numbers
       if (!header) return [{ file, problem: 'was saved again by another program: use the original file' }];
       const problems = columnProblems(table, header);
       if (problems.length > 0) return problems;
