@@ -141,15 +141,21 @@ function expandTableName(sql: string): string {
 export function createQueryQueue({ connection }: Duck, close: () => void) {
   let lastQuery: Promise<unknown> = Promise.resolve();
   let isClosed = false;
+  let interruptCount = 0;
   return {
     async enqueue<T>(runQuery: () => Promise<T>): Promise<T> {
       if (isClosed) throw new Error('the dataset was closed before this query: open it again');
-      const result = lastQuery.then(runQuery);
+      const earlierInterrupts = interruptCount;
+      const result = lastQuery.then(() => {
+        if (interruptCount > earlierInterrupts) throw new Error('the query was interrupted');
+        return runQuery();
+      });
       lastQuery = result.catch(() => {});
       return result;
     },
     interrupt(): void {
-      // DuckDB ignores an interrupt between two queries, so it is repeated until all waiting queries have ended
+      interruptCount += 1;
+      // DuckDB ignores an interrupt between two statements, so it is repeated until the running query has ended
       const timer = setInterval(() => connection.interrupt(), 20);
       lastQuery.then(() => clearInterval(timer));
       connection.interrupt();

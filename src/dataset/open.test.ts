@@ -1,0 +1,16 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { madeUpDataset } from '../testing/made-up-dataset.js';
+import { openTables } from './open.js';
+
+test('an interrupt also fails a short query that waits, but no later query', async (context) => {
+  const tables = await openTables((await madeUpDataset(context)).data);
+  context.after(() => tables.close());
+  const long = tables.query('select sum(hash(range)) from range(100000000000)');
+  const short = Array.from({ length: 5 }, () => tables.query('select 1'));
+  await new Promise((resolve) => setTimeout(resolve, 50));
+  tables.interrupt();
+  const later = tables.query('select 2 as n');
+  await Promise.all([long, ...short].map((query) => assert.rejects(query, /interrupt/i)));
+  assert.deepEqual(await later, [{ n: 2 }]);
+});
