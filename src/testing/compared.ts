@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { execa, type Options } from 'execa';
+import { addTo } from '../common/group.js';
 import { packagePath } from '../common/paths.js';
 import { textTable } from '../common/table.js';
 
@@ -33,20 +34,21 @@ export async function compareCommands(
   peers: Readonly<Record<string, Command>> = {},
   maxTimeRatio?: number,
 ): Promise<Usage> {
-  const commands = Object.entries({ 'dqlite-reliability': subject, ...peers });
-  const usages: Usage[][] = commands.map(() => []);
+  const commands = new Map(Object.entries({ 'dqlite-reliability': subject, ...peers }));
+  const usages = new Map<string, Usage[]>();
   for (let round = 0; round < ROUNDS; round++)
-    for (const [i, [name, command]] of commands.entries()) {
+    for (const [name, command] of commands) {
       const usage = await measureCommand(command).catch((error) => {
-        if (i === 0) throw error;
-        if (round === 0)
-          console.log(`${name} is left out: ${error.stderr?.split('\n').at(-1) || error.shortMessage}`);
+        if (command === subject) throw error;
+        console.log(`${name} is left out: ${error.stderr?.split('\n').at(-1) || error.shortMessage}`);
+        commands.delete(name);
       });
-      if (usage) usages[i]!.push(usage);
+      if (usage) addTo(usages, name, usage);
     }
-  const rows = commands.flatMap(([command], i) => {
-    const [s, memory] = [usages[i]!.map((one) => one.s), usages[i]!.map((one) => one.peak_MB)];
-    return s.length > 0 ? [{ command, s: percentile(s, 0.5), peak_MB: Math.max(...memory) }] : [];
+  const rows = [...commands.keys()].map((command) => {
+    const times = usages.get(command)!.map(({ s }) => s);
+    const peaks = usages.get(command)!.map(({ peak_MB }) => peak_MB);
+    return { command, s: percentile(times, 0.5), peak_MB: Math.max(...peaks) };
   });
   console.log(textTable(['command', 's', 'peak_MB'], rows, 2));
   const [first, ...others] = rows;
