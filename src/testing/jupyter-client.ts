@@ -52,6 +52,6 @@ export async function findJupyterPython(): Promise<string> {
     '-c',
     'command -v jupyter-lab || command -v jupyter-notebook',
   ]);
-  const [, python] = /^#!\s*(\S+)/.exec(await readFile(launcher, 'utf8')) ?? [];
+  const [, python] = /^#!\s*(\S*python\S*)/.exec(await readFile(launcher, 'utf8')) ?? [];
   return python ?? 'python3';
 }
