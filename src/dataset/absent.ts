@@ -15,7 +15,7 @@ export function whyAbsent(path: string): string | undefined {
     : undefined;
 }
 
-/** Like {@link whyAbsent}, for a file of a dataset. A missing file only counts as absent if datapackage.json lists it. */
+/** Returns why a file of a dataset still has to be fetched. Returns undefined if the file is present, or is not part of the dataset. */
 export async function whyAbsentFrom(folder: string, file: string): Promise<string | undefined> {
   const reason = whyAbsent(join(folder, file));
   if (!reason || existsSync(join(folder, file))) return reason;

@@ -3,21 +3,11 @@ import { duckdb } from '../common/bundled/duckdb.js';
 
 const { DuckDBTypeId, JSDuckDBValueConverter } = duckdb;
 
-export interface Columns {
-  names: string[];
-  columns: unknown[][];
-  rowCount: number;
-}
-
 /**
  * Reads a query's result into one array per column, and stops once it has more than `maxRows` rows. In columns named `…_ns`, integers
- * of 64 bits or more stay bigint. `ifNull` replaces null in all other BIGINT columns, and in those of `NUMBER_TYPES`.
+ * of 64 bits or more stay bigint. `ifNull` replaces null in columns of floats, and of integers up to BIGINT that become numbers.
  */
-export async function readColumns(
-  result: DuckDBResult,
-  maxRows: number,
-  ifNull: null | number,
-): Promise<Columns> {
+export async function readColumns(result: DuckDBResult, maxRows: number, ifNull: null | number) {
   const names = result.deduplicatedColumnNames();
   const columns: unknown[][] = names.map(() => []);
   let rowCount = 0;

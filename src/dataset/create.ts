@@ -11,11 +11,12 @@ import { PACKAGE_FILE } from './files.js';
 export async function createDataset<T>(target: string, fill: (folder: string) => Promise<T>): Promise<T> {
   const path = existsSync(target) ? realpathSync(target) : resolve(target);
   return writeWithLock(path, async (folder) => {
-    await recoverFromInterruptedReplace(path);
+    await restoreOrRemoveBackup(path); // an earlier process may have been killed between the two renames
     await requireReplaceable(path);
     await mkdir(folder);
     const result = await fill(folder);
-    await replaceFolder(path, folder);
+    if (existsSync(path)) await rename(path, temporaryBeside(`${path}.old`));
+    await rename(folder, path).finally(() => restoreOrRemoveBackup(path));
     return result;
   });
 }
@@ -25,7 +26,7 @@ export async function copyUserFiles(target: string, folder: string): Promise<voi
   const old = await readDataPackage(target).catch(() => undefined);
   if (!old) return;
   const generated = new Set<string>([PACKAGE_FILE, 'SHA256SUMS', ...old.resources.map(({ path }) => path)]);
-  // SHA256SUMS lists the documents of a packed dataset. They describe the old data, so only README.md is copied
+  // a packed dataset also has generated documents, listed in SHA256SUMS. They describe the old data, so all but README.md are left behind
   const checksumsPath = join(target, 'SHA256SUMS');
   const checksums = existsSync(checksumsPath) ? readFileSync(checksumsPath, 'utf8') : '';
   for (const [, name] of checksums.matchAll(/^[0-9a-f]{64} {2}(.+)$/gm)) generated.add(name!);
@@ -48,21 +49,8 @@ async function requireReplaceable(path: string): Promise<void> {
     throw new UserError(`${path} holds files but no dataset: choose another folder, or empty this one`);
 }
 
-async function replaceFolder(path: string, folder: string): Promise<void> {
-  if (!existsSync(path)) return rename(folder, path);
-  const backup = temporaryBeside(`${path}.old`);
-  await rename(path, backup);
-  try {
-    await rename(folder, path);
-  } catch (error) {
-    await rename(backup, path);
-    throw error;
-  }
-  await rm(backup, { recursive: true, force: true });
-}
-
-/** Cleans up after a process that was killed in `replaceFolder`: restores the old dataset, or removes it if the new one is in place. */
-async function recoverFromInterruptedReplace(path: string): Promise<void> {
+/** Restores the old dataset from its backup if `path` is missing. If the new dataset is in place, removes the backup. */
+async function restoreOrRemoveBackup(path: string): Promise<void> {
   for (const backup of await temporariesBeside(`${path}.old`)) {
     if (existsSync(path)) await rm(backup, { recursive: true, force: true });
     else await rename(backup, path);

@@ -9,7 +9,7 @@ import { readText } from '../common/read-text.js';
 import type { Contributor } from './contributors.js';
 import { PACKAGE_FILE } from './files.js';
 import { FORMAT, requireKnownFormat } from './format.js';
-import { type Column, type SqlType, TABLES, type TableDef } from './schema.js';
+import type { Column, SqlType, TableDef } from './schema.js';
 
 /** The names of SQL types in datapackage.json. Types that are not listed here are called `integer`. */
 const TYPES: Partial<Record<SqlType, string>> = { VARCHAR: 'string', DOUBLE: 'number', BOOLEAN: 'boolean' };
@@ -106,7 +106,7 @@ export async function updateDataPackage(folder: string, changes: Partial<Dataset
 export async function writeDataPackage(
   folder: string,
   metadata: DatasetMetadata,
-  tables: readonly TableDef[] = Object.values(TABLES),
+  tables: readonly TableDef[],
 ): Promise<void> {
   const tablesWithFiles = tables.filter((table) => existsSync(join(folder, table.file)));
   const resources = await Promise.all(tablesWithFiles.map((table) => resourceOf(folder, table)));

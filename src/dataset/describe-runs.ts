@@ -40,7 +40,8 @@ function datasetNameOf(campaigns: readonly string[]): string {
 
 function describeContent(runs: readonly Row<'runs'>[]): string {
   const hasClientRuns = runs.some(({ workload }) => isClientWorkload(workload));
-  const hasBenchmarkRuns = !hasClientRuns || runs.some(({ workload }) => !isClientWorkload(workload));
+  // a dataset without runs is described like one of the 2022 benchmark
+  const hasBenchmarkRuns = runs.length === 0 || runs.some(({ workload }) => !isClientWorkload(workload));
   const phrases = [
     hasBenchmarkRuns && 'every read and write that the workers of dqlite-benchmark tried on a dqlite cluster',
     hasClientRuns && `every attempt of a client to read from ${describeCluster(runs)} or to write to it`,

@@ -49,7 +49,7 @@ test('a database that may read one folder reads no other, even if the name fits 
     mkdirSync(join(folder, name));
     writeFileSync(join(folder, name, 'a.csv'), `who\n${name}\n`);
   }
-  await restrictFiles(duck, join(folder, 'data [1]'));
+  await restrictFiles(duck, join(folder, 'data [1]'), []);
   assert.deepEqual(await rows('data [1]'), [{ who: 'data [1]' }]);
   await assert.rejects(rows('data 1'), /disabled by configuration/);
 });

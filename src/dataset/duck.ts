@@ -1,8 +1,6 @@
 import type { DuckDBConnection } from '@duckdb/node-api';
 import { duckdb } from '../common/bundled/duckdb.js';
 
-const { DuckDBInstance } = duckdb;
-
 export interface Duck extends Disposable {
   connection: DuckDBConnection;
   close(): void;
@@ -10,7 +8,7 @@ export interface Duck extends Disposable {
 
 /** Opens an in-memory DuckDB. It neither downloads nor loads extensions. `using duck = …` closes it at the end of the block. */
 export async function openDuck(options: Record<string, string> = {}): Promise<Duck> {
-  const instance = await DuckDBInstance.create(':memory:', {
+  const instance = await duckdb.DuckDBInstance.create(':memory:', {
     autoinstall_known_extensions: 'false',
     autoload_known_extensions: 'false',
     preserve_insertion_order: 'true',
@@ -28,7 +26,7 @@ export async function openDuck(options: Record<string, string> = {}): Promise<Du
   return { connection, close, [Symbol.dispose]: close };
 }
 
-/** Options for COPY. They keep Parquet version 1, the default, because some readers, such as fastparquet, silently misread version 2. */
+/** Options for COPY. PARQUET_VERSION is left at its default of 1, because some readers, such as fastparquet, silently misread version 2. */
 export const PARQUET_OPTIONS = 'FORMAT parquet, COMPRESSION zstd';
 
 /** Returns the rows of a query. 64-bit integers are bigint. */

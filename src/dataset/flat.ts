@@ -18,7 +18,7 @@ export interface FlatCounts {
 /**
  * Makes three tables in memory, so that queries over many runs are fast:
  * - `ops` has each operation with the properties of its run. All attempts of a client's request count as one operation.
- * - `kinds` is a histogram of `ops`: it counts operations by those properties, second and latency, in ten bins per power of ten.
+ * - `kinds` is a histogram of `ops`. It counts a run's similar operations in bins of 1 s, with ten bins of latency per power of ten.
  * - `marks` has the events.
  *
  * Times are seconds since the workload began. Latencies are in ms, and only successful operations have one. The latency of a client's
@@ -88,16 +88,12 @@ const MARKS_SQL = `
   FROM events JOIN starts USING (run_id) ORDER BY run_id, time_ns`;
 
 /** Forbids queries to access any file except those in `folder` and `files`. This cannot be undone. */
-export async function restrictFiles(
-  duck: Duck,
-  folder: string,
-  files: readonly string[] = [],
-): Promise<void> {
+export async function restrictFiles(duck: Duck, folder: string, files: readonly string[]): Promise<void> {
   // both forms are needed: DuckDB checks the escaped path in the query, and then the path of the file that it finds
   const folders = [escapeGlob(folder), folder].map(literal).join(', ');
   await duck.connection.run(`SET allowed_directories = [${folders}]`);
   // files are allowed one by one, because they may be symbolic links that lead out of the folder, as after `git annex get`
-  if (files.length > 0) await duck.connection.run(`SET allowed_paths = [${files.map(literal).join(', ')}]`);
+  await duck.connection.run(`SET allowed_paths = [${files.map(literal).join(', ')}]`);
   await duck.connection.run('SET enable_external_access = false');
   await duck.connection.run('SET lock_configuration = true');
 }

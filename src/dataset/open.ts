@@ -3,7 +3,7 @@ import type { DuckDBValue } from '@duckdb/node-api';
 import type { DataFrame } from 'danfojs-node';
 import { frameFromColumns } from '../common/danfo.js';
 import { UserError } from '../common/errors.js';
-import { type Columns, readColumns } from './columns.js';
+import { readColumns } from './columns.js';
 import { readDataPackage } from './datapackage.js';
 import { defineTables } from './define-tables.js';
 import { type Duck, openDuck } from './duck.js';
@@ -54,7 +54,7 @@ export interface Dataset {
   close(): void;
 }
 
-/** Runs before each query, and computes the slow results that the query needs, such as `estimates`. This lets a dataset open quickly. */
+/** Is called before each query. Tables that take long to compute, such as `estimates`, can therefore wait until a query needs them. */
 export type BeforeQuery = (sql: string) => Promise<void>;
 
 /** DuckDB's `ResultReturnType.INVALID`: the query ended with an error. */
@@ -77,7 +77,7 @@ export async function openTables(
   const path = resolve(folder);
   const { format } = await readDataPackage(path);
   const duck = await openDuck(duckSettings);
-  const queue = createQueryQueue(duck, () => duck.close());
+  const queue = createQueryQueue(duck);
   let beforeQuery: BeforeQuery;
   try {
     await defineTables(duck, path, format);
@@ -87,7 +87,7 @@ export async function openTables(
     throw error;
   }
   const queryColumns = (sql: string, parameters: object = {}, maxRows = Infinity, ifNull?: number) =>
-    queue.enqueue(async (): Promise<Columns> => {
+    queue.enqueue(async () => {
       await beforeQuery(sql);
       const statement = [expandTableName(sql), parameters as Record<string, DuckDBValue>] as const;
       const result = await duck.connection.stream(...statement);
@@ -138,7 +138,7 @@ function expandTableName(sql: string): string {
  * Runs queries one after another, because a new query drops the unread rows of an older query. `close` waits for the last query, because
  * DuckDB hangs if it is closed during a query.
  */
-export function createQueryQueue({ connection }: Duck, close: () => void) {
+export function createQueryQueue({ connection, close }: Duck) {
   let lastQuery: Promise<unknown> = Promise.resolve();
   let isClosed = false;
   let interruptCount = 0;

@@ -17,7 +17,7 @@ export const REQUESTS = {
     nanoseconds('sent_ns?', 'When it was first sent; null if it never was'),
     nanoseconds(
       'done_ns?',
-      'When it ended; attempts that timed out do not count. Null if no attempt ended, or if the time was not recorded',
+      'When its successful attempt ended, or else the last attempt that did not time out. Null if there is no such attempt, or if the time was not recorded',
     ),
     count('attempts', 'Number of attempts'),
     varchar(
@@ -40,8 +40,8 @@ export const REQUESTS = {
 } as const satisfies TableDef;
 
 /**
- * `requests` for spreadsheets and pandas. The `…_ns` columns are left out, because these programs round large numbers. Missing text is
- * `none`, because these programs guess the type of a column from its first rows.
+ * `requests` for spreadsheets and pandas. The `…_ns` columns are left out, because these programs round large numbers. Missing text
+ * becomes the word "none", because these programs would take a column for numeric if its first rows were empty.
  */
 export const PACKED_REQUESTS: TableDef = {
   ...REQUESTS,

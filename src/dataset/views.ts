@@ -15,29 +15,31 @@ export async function defineTable(
   view = table.name,
 ): Promise<void> {
   const path = join(folder, table.file);
-  const define = async (kind: string, { columns, from }: RowSource): Promise<void> => {
+  const define = async (kind: string, columns: string[], from: string): Promise<void> => {
     const missing = requiredColumnsOf(table).find((name) => !columns.includes(name));
     if (missing) throw new Error(`it has no column ${missing}`);
     await duck.connection.run(`create ${kind} ${view} as select ${selectList(table, columns)} from ${from}`);
   };
   try {
-    const absence = await whyAbsentFrom(folder, table.file);
-    if (absence || !existsSync(path)) {
-      const noRows = absence ? `error(${literal(`cannot read ${path}: it ${absence}`)})::boolean` : 'false';
-      await duck.connection.run(`create view ${view} as select ${selectList(table, [])} where ${noRows}`);
+    const whyNotFetched = await whyAbsentFrom(folder, table.file);
+    if (whyNotFetched || !existsSync(path)) {
+      const message = literal(`cannot read ${path}: it ${whyNotFetched}`);
+      const condition = whyNotFetched ? `error(${message})::boolean` : 'false';
+      await duck.connection.run(`create view ${view} as select ${selectList(table, [])} where ${condition}`);
     } else if (path.endsWith('.parquet')) {
       const columns = (await readColumnTypes(duck, path)).map(({ name }) => name);
-      await define('view', { columns, from: readFilesSql(path) });
+      await define('view', columns, readFilesSql(path));
     } else {
       const columns = readCsvHeader(path);
       if (columns) {
-        const isLoaded = await define('table', { columns, from: readCsvSql(path, columns, table) })
+        const isLoaded = await define('table', columns, readCsvSql(path, columns, table))
           .then(() => hasAllRequiredValues(duck, table, view))
           .catch(() => false);
         if (isLoaded) return;
       }
       await duck.connection.run(`drop table if exists ${view}`);
-      await define('table', await loadRewrittenCsv(duck, path, table));
+      const rewritten = await loadRewrittenCsv(duck, path, table);
+      await define('table', rewritten.columns, rewritten.from);
     }
   } catch (cause) {
     if (cause instanceof UserError) throw cause;
@@ -68,11 +70,6 @@ export function selectList({ columns }: TableDef, fileColumns: readonly string[]
     .join(', ');
 }
 
-interface RowSource {
-  columns: string[];
-  from: string;
-}
-
 export function readColumnTypes(duck: Duck, path: string): Promise<{ name: string; type: string }[]> {
   return runSql(
     duck,
@@ -84,7 +81,7 @@ const DIGITS = ['a whole number with all of its digits', /^-?\d+$/] as const;
 const ISO_TIME = ['an instant such as 2026-05-01T12:00:00Z', /^\d{4}-\d\d-\d\d[T ]\d\d:/] as const;
 
 /** Loads a CSV file that a spreadsheet or another program has rewritten. The values go into a helper table, as text. */
-async function loadRewrittenCsv(duck: Duck, path: string, table: TableDef): Promise<RowSource> {
+async function loadRewrittenCsv(duck: Duck, path: string, table: TableDef) {
   const required = requiredColumnsOf(table);
   const rows = readTable(path, required);
   const fileColumns = Object.keys(rows[0]?.fields ?? {});
@@ -95,8 +92,8 @@ async function loadRewrittenCsv(duck: Duck, path: string, table: TableDef): Prom
     const text = optional ? row.fields[name] : textIn(row, name);
     if (type === 'INTEGER') return numberIn(row, name, true)?.toString();
     if (type === 'DOUBLE') {
-      // datasets have no thousands separators, so 1,667 means 1.667. The appended 0 keeps `numberIn` from refusing it as ambiguous
-      const decimal = (text ?? '').replace(/^[-+]?\d+[.,]\d{3}$/, '$&0');
+      // `numberIn` refuses 1,667, which could mean thousands. In a dataset the comma can only be a decimal comma, so we pass 1,6670
+      const decimal = (text ?? '').replace(/^[-+]?\d+[.,]\d{3}$/, (number) => `${number}0`);
       return numberIn({ ...row, fields: { [name]: decimal } }, name)?.toString();
     }
     const [expected, pattern] = (type === 'BIGINT' && DIGITS) || (name.endsWith('_at') && ISO_TIME) || [];
