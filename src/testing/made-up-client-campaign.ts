@@ -1,6 +1,4 @@
-import { join } from 'node:path';
-import { type MadeUpLoad, madeUpClient } from './made-up-client.js';
-import { writeCapture } from './made-up-runs.js';
+import type { MadeUpLoad } from './made-up-client.js';
 
 const pause = { fault: 'pause', target_role: 'leader' } as const;
 const crash = { fault: 'crash', target_role: 'leader' } as const;
@@ -10,8 +8,8 @@ const delay = { ...follower, fault: 'network-delay', severity_unit: 'ms', lift_a
 const outage = { fromS: 5, toS: 9 };
 const none = { fromS: 5, toS: 5 }; // an empty outage: the fault is injected, but clients get their answers
 
-/** The scenarios of the campaign, by default with three trials. `writesMs` gives each trial its own `writeMs`. */
-const SCENARIOS: Record<string, MadeUpLoad & { trials?: number; writesMs?: readonly number[] }> = {
+/** The scenarios of the campaign, by default with three trials. */
+const SCENARIOS: Record<string, MadeUpLoad & { trials?: number; writeMsByTrial?: readonly number[] }> = {
   baseline: { finalReads: 5 },
   'baseline-closed': { arrivals: 'closed' },
   'pause-leader': { outage, unknown: 2, run: { ...pause, lift_at_s: 11 } },
@@ -25,11 +23,11 @@ const SCENARIOS: Record<string, MadeUpLoad & { trials?: number; writesMs?: reado
     writeMs: 12,
     run: { ...follower, fault: 'disk-throttle', severity: 100_000, severity_unit: 'bytes_per_s' },
   },
-  'network-delay-follower': { outage: none, run: { ...delay, severity: 10 }, writesMs: [5, 5.01, 5] },
+  'network-delay-follower': { outage: none, run: { ...delay, severity: 10 }, writeMsByTrial: [5, 5.01, 5] },
   'network-delay-follower-far': {
     outage: none,
     run: { ...delay, severity: 100 },
-    writesMs: [6.1, 6.4, 6.25],
+    writeMsByTrial: [6.1, 6.4, 6.25],
   },
   // writes in the outage get no answer
   'quorum-lost': { trials: 2, outage, unknown: 1000, run: { ...diskFull, lift_at_s: 9 } },
@@ -46,28 +44,23 @@ const SWEEP_AT_S = 4;
 const WRITE_MS_BY_LOAD = { 20: 5, 40: 6, 60: 7, 80: 20, 120: 1500 };
 const CAPACITY_PER_S = 50;
 
-/** Writes the captures of a made-up campaign that used the client. Blocks start half an hour apart. */
-export function writeClientCampaign(folder: string): void {
-  let runCount = 0;
-  const write = (name: string, trials: number, loadOf: (trial: number) => MadeUpLoad) => {
+/** Returns the loads of a made-up campaign that used the client, by the names of their runs. Blocks start half an hour apart. */
+export function clientCampaign(): Record<string, MadeUpLoad> {
+  const loads: Record<string, MadeUpLoad> = {};
+  const addTrials = (name: string, trials: number, load: MadeUpLoad, writeMsByTrial?: readonly number[]) => {
     for (let trial = 1; trial <= trials; trial++) {
-      const { run, ...load } = loadOf(trial);
-      runCount = (runCount + 1) % 100;
-      const started = new Date(Date.UTC(2023, 10, 14) + (trial * 1800 + runCount * 15) * 1000);
-      const runFields = { ...run, trial, block: trial, started_at: started.toISOString() };
-      writeCapture(join(folder, `${name}-t${trial}`), madeUpClient({ ...load, run: runFields }));
+      const slot = (Object.keys(loads).length + 1) % 100;
+      const started = new Date(Date.UTC(2023, 10, 14) + (trial * 1800 + slot * 15) * 1000);
+      const run = { ...load.run, trial, block: trial, started_at: started.toISOString() };
+      loads[`${name}-t${trial}`] = { ...load, run, writeMs: writeMsByTrial?.[trial - 1] ?? load.writeMs };
     }
   };
-  for (const [scenario, { trials = 3, writesMs, ...load }] of Object.entries(SCENARIOS))
-    write(scenario, trials, (trial) => ({
-      ...load,
-      ...(writesMs && { writeMs: writesMs[trial - 1]! }),
-      run: { ...load.run, scenario },
-    }));
+  for (const [scenario, { trials = 3, writeMsByTrial, ...load }] of Object.entries(SCENARIOS))
+    addTrials(scenario, trials, { ...load, run: { ...load.run, scenario } }, writeMsByTrial);
   for (const [target_role, severities] of Object.entries(SWEEP_OUTAGE_S))
     for (const [delayMs, outages] of Object.entries(severities))
       for (const [faultS, outageS] of Object.entries(outages))
-        write(`sweep-network-delay-${target_role}-${delayMs}ms-${faultS}s`, 2, () => ({
+        addTrials(`sweep-network-delay-${target_role}-${delayMs}ms-${faultS}s`, 2, {
           durationS: 16,
           perS: 40,
           outage: { fromS: SWEEP_AT_S, toS: SWEEP_AT_S + outageS },
@@ -80,15 +73,12 @@ export function writeClientCampaign(folder: string): void {
             severity_unit: 'ms',
             lift_at_s: SWEEP_AT_S + Number(faultS),
           },
-        }));
-  for (const [percent, writeMs] of Object.entries(WRITE_MS_BY_LOAD))
-    write(`capacity-${percent}pct`, 3, () => {
-      const settings = { arrivals: 'open', rate: `${percent}%`, policy: 'one-writer' };
-      const run = {
-        scenario: 'capacity',
-        capacity_per_s: CAPACITY_PER_S,
-        client_settings: JSON.stringify(settings),
-      };
-      return { durationS: 10, perS: (Number(percent) * CAPACITY_PER_S) / 100, writeMs, run };
-    });
+        });
+  for (const [percent, writeMs] of Object.entries(WRITE_MS_BY_LOAD)) {
+    const client_settings = JSON.stringify({ arrivals: 'open', rate: `${percent}%`, policy: 'one-writer' });
+    const run = { scenario: 'capacity', capacity_per_s: CAPACITY_PER_S, client_settings };
+    const perS = (Number(percent) * CAPACITY_PER_S) / 100;
+    addTrials(`capacity-${percent}pct`, 3, { durationS: 10, perS, writeMs, run });
+  }
+  return loads;
 }

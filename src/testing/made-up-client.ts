@@ -14,7 +14,7 @@ export interface MadeUpLoad {
   unknown?: number;
   /** How many of the last operations are dropped. */
   dropped?: number;
-  /** The number of an operation, a multiple of 10. It reads the latest value, and the next read returns an older one (a stale read). */
+  /** Makes a stale read: with 200, operation 200 reads the latest value, and operation 202 an older one. Must be a multiple of 10. */
   stale?: number;
   /** How long a write takes, in ms. Reads are five times as fast. */
   writeMs?: number;
@@ -37,19 +37,19 @@ interface MadeUpOperation {
 /** Returns a made-up capture of the client. Reads and writes alternate at equal intervals, so that tests can predict the results. */
 export function madeUpClient(load: MadeUpLoad = {}): MadeUpCapture {
   const { durationS = 20, perS = 100, arrivals = 'open', outage, run } = load;
-  const rows = makeOperations(load);
+  const rows = makeOperations(durationS, perS, load);
   const counts = { offered: rows.length, ok: 0, fail: 0, unknown: 0, dropped: 0 };
   for (const { outcome } of rows) counts[outcome] += 1;
-  const events: [atS: number, event: string, node: string, detail?: string][] = [
-    [0, 'workload_started', 'client'],
-  ];
+  const events = [{ time_ns: START_NS, event: 'workload_started', node: 'client', detail: '' }];
+  const addEvent = (atS: number, event: string, node: string, detail = '') =>
+    events.push({ time_ns: START_NS + toNs(atS), event, node, detail });
   if (outage) {
-    events.push([outage.faultS ?? outage.fromS, 'fault_injected', 'raft1', run?.fault ?? 'pause']);
-    events.push([outage.fromS + 0.5, 'leader_changed', '', 'no leader']);
-    events.push([outage.fromS + 2, 'leader_changed', 'raft2']);
-    if (run?.lift_at_s) events.push([run.lift_at_s, 'fault_lifted', 'raft1', 'as planned']);
+    addEvent(outage.faultS ?? outage.fromS, 'fault_injected', 'raft1', run?.fault ?? 'pause');
+    addEvent(outage.fromS + 0.5, 'leader_changed', '', 'no leader');
+    addEvent(outage.fromS + 2, 'leader_changed', 'raft2');
+    if (run?.lift_at_s) addEvent(run.lift_at_s, 'fault_lifted', 'raft1', 'as planned');
   }
-  events.push([durationS, 'workload_ended', 'client']);
+  addEvent(durationS, 'workload_ended', 'client');
   return {
     run: {
       workload: 'registers',
@@ -68,43 +68,32 @@ export function madeUpClient(load: MadeUpLoad = {}): MadeUpCapture {
       'attempts.csv': attemptsCsv(rows, load.stale),
       'client.json': clientJson(counts, durationS),
     },
-    events: `time_ns,event,node,detail\n${events
-      .map(([atS, event, node, detail = '']) => `${START_NS + toNs(atS)},${event},${node},${detail}\n`)
-      .join('')}`,
+    events: csv(['time_ns', 'event', 'node', 'detail'], events),
   };
 }
 
-function makeOperations({
-  durationS = 20,
-  perS = 100,
-  arrivals = 'open',
-  outage,
-  hanging,
-  unknown = 0,
-  dropped = 0,
-  writeMs = 5,
-  finalReads = 0,
-}: MadeUpLoad): MadeUpOperation[] {
+function makeOperations(durationS: number, perS: number, load: MadeUpLoad): MadeUpOperation[] {
+  const { arrivals, outage, hanging, unknown = 0, dropped = 0, writeMs = 5, finalReads = 0 } = load;
+  const [from, to] = [toNs(outage?.fromS ?? 0), toNs(outage?.toS ?? 0)];
   const rows: MadeUpOperation[] = [];
   const total = durationS * perS;
   let blockedWorkers = 0;
   for (let i = 0; i < total; i++) {
-    const due = BigInt(Math.round((i * 1e9) / perS));
-    const latencyNs = BigInt(Math.round(writeMs * 1e6)) / (isRead(i) ? 5n : 1n);
-    const [from, to] = [BigInt((outage?.fromS ?? 0) * 1e9), BigInt((outage?.toS ?? 0) * 1e9)];
+    const due = toNs(i / perS);
+    const latencyNs = toNs(writeMs / 1000) / (isRead(i) ? 5n : 1n);
     const isInOutage = outage !== undefined && due >= from && due < to;
     if (arrivals === 'closed' && isInOutage && blockedWorkers++ >= WORKERS) continue; // all workers wait
     const row = { operation: i, due, sent: due, done: due + latencyNs, outcome: 'ok' as const };
     const isHanging = hanging && i % 3 === 0 && i >= hanging.fromS * perS && i < hanging.toS * perS;
     if (i >= total - dropped) rows.push({ ...row, sent: null, done: null, outcome: 'dropped' });
-    else if (isHanging) rows.push({ ...row, done: BigInt(hanging.toS * 1e9) + latencyNs });
+    else if (isHanging) rows.push({ ...row, done: toNs(hanging.toS) + latencyNs });
     else if (!isInOutage) rows.push(row);
     else if (!isRead(i) && i < outage.fromS * perS + 2 * unknown)
       rows.push({ ...row, done: null, outcome: 'unknown' });
     else rows.push({ ...row, sent: arrivals === 'closed' ? due : to, done: to + latencyNs });
   }
   for (let i = 0; i < finalReads; i++) {
-    const due = BigInt(durationS + 1) * 1_000_000_000n + BigInt(i) * 1_000_000n;
+    const due = toNs(durationS + 1 + i / 1000);
     rows.push({ operation: total + 2 * i, due, sent: due, done: due + 900_000n, outcome: 'ok' });
   }
   return rows;
@@ -113,11 +102,11 @@ function makeOperations({
 const isRead = (i: number) => i % 2 === 0;
 
 function attemptsCsv(rows: readonly MadeUpOperation[], stale?: number): string {
-  // From operation `stale` on, three reads of register 1 return the latest value, the one before it, and then that of the next write.
-  // All other reads find no value. Register 1 is written by operations 1, 11, 21 and so on, and operation n writes n + 1.
+  // Operation n writes the value n + 1, and operations 1, 11, 21 and so on write register 1. If `stale` is 200, three reads of that
+  // register return 192 (the latest value), 182 (the stale one) and 202 (that of the next write). All other reads find no value.
   const valuesRead = new Map<number, number>();
   if (stale !== undefined)
-    for (const [i, value] of [-8, -18, 2].entries()) valuesRead.set(stale + 2 * i, stale + value);
+    for (const [i, offset] of [-8, -18, 2].entries()) valuesRead.set(stale + 2 * i, stale + offset);
   const toClientClock = (at: bigint | null) => (at === null ? null : at + CLOCK_AT_START_NS);
   const attempts = rows.map(({ operation, due, sent, done, outcome }) => {
     const key = valuesRead.has(operation) ? 1 : operation % 10;

@@ -1,11 +1,21 @@
+import { createHash } from 'node:crypto';
 import { cpSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { ingest } from '../ingest/ingest.js';
+import { openDataset } from '../results/core/open.js';
 import { makeSharedFolder } from './made-up-once.js';
 import { type Cleanup, contentsByPath, madeUpOutput, temporaryFolder, writeCapture } from './made-up-runs.js';
 
 export async function ingestInto(folder: string, out: string): Promise<void> {
   await ingest({ paths: [join(folder, 'in')], out });
+}
+
+/** Opens the dataset that `write` makes from `inputs`. Tests with the same inputs share the dataset, so no test may change it. */
+export async function openShared(context: Cleanup, inputs: object, write: (out: string) => Promise<void>) {
+  const name = createHash('sha256').update(JSON.stringify(inputs)).digest('hex');
+  const data = await openDataset(await makeSharedFolder(context, name, write));
+  context.after(() => data.close());
+  return data;
 }
 
 /** Makes a valid dataset of three runs in `<folder>/data`, from the captures in `<folder>/in`. */

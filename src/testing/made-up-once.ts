@@ -23,19 +23,16 @@ export async function makeSharedFolder(
   name: string,
   make: (folder: string) => Promise<void>,
 ): Promise<string> {
-  const sharedRoot = process.env[SHARED_FOLDER_ENV];
-  const sharedFolder = sharedRoot && join(sharedRoot, name);
-  if (sharedFolder && existsSync(sharedFolder)) return sharedFolder;
-  const workFolder = sharedFolder ? await mkdtemp(`${sharedFolder}-`) : temporaryFolder(context);
+  const sharedFolder = join(process.env[SHARED_FOLDER_ENV] ?? temporaryFolder(context), name);
+  if (existsSync(sharedFolder)) return sharedFolder;
+  const workFolder = await mkdtemp(`${sharedFolder}-`);
   try {
     await make(workFolder);
-    if (!sharedFolder) return workFolder;
+    await rename(workFolder, sharedFolder);
+  } catch (error) {
+    await rm(workFolder, { recursive: true, force: true });
     // the rename fails if another process was faster; then `sharedFolder` already has the same files
-    await rename(workFolder, sharedFolder).catch((error) => {
-      if (!existsSync(sharedFolder)) throw error;
-    });
-    return sharedFolder;
-  } finally {
-    if (sharedFolder) await rm(workFolder, { recursive: true, force: true });
+    if (!existsSync(sharedFolder)) throw error;
   }
+  return sharedFolder;
 }

@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { toCsv } from '../../collect/capture/write.js';
@@ -6,8 +5,7 @@ import { createRandom } from '../common/random.js';
 import type { Dataset } from '../dataset/open.js';
 import type { Row } from '../dataset/schema.js';
 import { ingest } from '../ingest/ingest.js';
-import { openDataset } from '../results/core/open.js';
-import { makeSharedFolder } from './made-up-once.js';
+import { openShared } from './made-up-dataset.js';
 import { type Cleanup, type MadeUpCapture, START_NS, toNs, writeCapture } from './made-up-runs.js';
 import type { OutputFile } from './results-text.js';
 
@@ -85,7 +83,7 @@ export function defaultPlans(): Plan[] {
 export interface SyntheticOptions {
   /** The approximate number of operations in the whole dataset. Default: 150,000. */
   operations?: number;
-  /** The runs to make. Default: `plans()`. */
+  /** The runs to make. Default: `defaultPlans()`. */
   plans?: readonly Plan[];
   keep?: (plan: Plan) => boolean;
   change?: (plan: Plan) => Plan;
@@ -112,19 +110,15 @@ function selectPlans({ keep = () => true, change = (plan) => plan, ...options }:
 }
 
 /** Opens a dataset that `writeSyntheticDataset` makes. Tests with the same options share it, so no test may change it. */
-export async function openSynthetic(context: Cleanup, options: SyntheticOptions): Promise<Dataset> {
-  const cacheKey = JSON.stringify([options.operations, selectPlans(options)]);
-  const name = `synthetic-${createHash('sha256').update(cacheKey).digest('hex')}`;
-  const folder = await makeSharedFolder(context, name, (dir) => writeSyntheticDataset(dir, options));
-  const data = await openDataset(folder);
-  context.after(() => data.close());
-  return data;
+export function openSynthetic(context: Cleanup, options: SyntheticOptions): Promise<Dataset> {
+  const inputs = [options.operations, selectPlans(options)];
+  return openShared(context, inputs, (out) => writeSyntheticDataset(out, options));
 }
 
 /** Makes the capture of a run. To keep the dataset small, only a `share` of the planned reads is written. */
 function captureOf({ reads_per_s, outage_s, ...run }: Plan, position: number, share: number): MadeUpCapture {
   const { workers, duration_s, fault, target_node: node } = run;
-  const start = START_NS + BigInt(position * 60) * 1_000_000_000n;
+  const start = START_NS + toNs(position * 60);
   const atNs = (s: number) => start + toNs(s);
   const random = createRandom(position);
   const latency = (factor: number) => BigInt(Math.round((factor * workers * 1e9) / reads_per_s));
@@ -137,7 +131,7 @@ function captureOf({ reads_per_s, outage_s, ...run }: Plan, position: number, sh
     const firstS = run.workload === 'kvreadwrite' ? 0 : 2 + worker / 100;
     const reads = Array.from({ length: Math.floor(duration_s / gapS) }, (_, i) => (i + random()) * gapS);
     const successTimesS = reads.filter((s) => s >= firstS && (s < faultAtS || s >= outageEndS));
-    // a read still succeeds just after the fault
+    // an outage is measured from the last success, so a read 0.1 ms after the injection makes it begin with the fault
     if (outage_s !== null) successTimesS.push(faultAtS + 1e-4);
     const outageErrors = Array.from({ length: Math.floor(4 * (outageEndS - faultAtS)) }, (_, i) => {
       return [atNs(faultAtS + i / 4), i === 0 ? 'EOF' : 'no available dqlite leader server found'] as const;
