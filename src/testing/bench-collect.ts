@@ -8,7 +8,6 @@ import { timesOfRuns } from './times-of-runs.js';
 const SCENARIOS = ['crash', 'pause', 'cpu-contention', 'network-cut', 'disk-throttle'];
 const MAX_OVERHEAD_S = 5;
 const MAX_LATE_MS = 100;
-/** At 20 µs per attempt, the client can record 50,000 attempts per second. */
 const MAX_US_PER_ATTEMPT = 20;
 
 /** Measures how long it takes to record an attempt, how much longer a run takes than its workload, and how late faults are. */

@@ -30,7 +30,8 @@ const MIN_PAIRS = 10;
  */
 export async function run(): Promise<void> {
   const campaign = parse(readFileSync(packagePath('collect/compare.yml'), 'utf8'));
-  const { trials, scenarios } = campaign as { trials: number; scenarios: string[] };
+  // each trial of a campaign is one block
+  const { trials: plannedBlocks, scenarios } = campaign as { trials: number; scenarios: string[] };
   const baseline = scenarios.map((one) => loadScenario(one)).find(({ faults }) => faults.length === 0)!;
   const runs = await withDataset(packagePath(DATASET), measures);
   const configurations = [
@@ -40,7 +41,7 @@ export async function run(): Promise<void> {
     const perBlock = configurationRuns[0]!.configuration.fault === NO_FAULT ? baseline.per_block : 1;
     return pairs.length >= MIN_PAIRS ? [{ pairs, perBlock }] : [];
   });
-  const rows = [3, 5, 7, trials, 2 * trials].map((blocks) => {
+  const rows = [3, 5, 7, plannedBlocks, 2 * plannedBlocks].map((blocks) => {
     const percentDifferent = (change: (one: MeasuredValues) => MeasuredValues) =>
       (100 * countDifferences(configurations, blocks, change)) / COMPARISONS;
     return {
@@ -50,16 +51,16 @@ export async function run(): Promise<void> {
     };
   });
   console.log(textTable(['blocks', 'false alarms, %', 'missed, %'], rows, 1));
-  const { 'false alarms, %': alarms, 'missed, %': missed } = rows.find(({ blocks }) => blocks === trials)!;
-  reportMetric('false alarms', alarms, '%', MAX_FALSE_ALARMS);
-  reportMetric('missed', missed, '%', MAX_MISSES);
+  const planned = rows.find(({ blocks }) => blocks === plannedBlocks)!;
+  reportMetric('false alarms', planned['false alarms, %'], '%', MAX_FALSE_ALARMS);
+  reportMetric('missed', planned['missed, %'], '%', MAX_MISSES);
 }
 
 /** The measures of a run, for its reads and for its writes. */
 type RunMeasures = readonly MeasuredValues[];
 type RunPair = readonly [RunMeasures, RunMeasures];
 
-/** Returns pairs of runs with the same configuration that were made one after the other in the same session. */
+/** Returns pairs of runs with the same configuration that were made one after the other in the same session (`sitting`). */
 function consecutivePairs(configurationRuns: readonly MeasuredValues[]): RunPair[] {
   const trials = new Map(configurationRuns[0]!.configuration.trials.map((trial) => [trial.run_id, trial]));
   const runs = [...groupBy(configurationRuns, ({ run_id }) => run_id)]

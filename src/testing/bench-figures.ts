@@ -3,8 +3,9 @@ import { packagePath } from '../common/paths.js';
 import { compareCommands, ownCommand, PYTHON } from './compared.js';
 
 const MAX_RATIO_TO_MATPLOTLIB = 0.9;
-const DRAW_CHARTS_SCRIPT = `for chart in Baseline 'Cpu level' 'Memory level' 'Leader throughput' 'Follower throughput' 'Leader latency' 'Follower latency'
-do "$2" "$0" "$chart" "$1"; done`;
+const DRAW_CHARTS_SCRIPT = `python=$0 script=$1 picture=$2
+for chart in Baseline 'Cpu level' 'Memory level' 'Leader throughput' 'Follower throughput' 'Leader latency' 'Follower latency'
+do "$python" "$script" "$chart" "$picture"; done`;
 
 /** Times `figures`, which draws all figures of data/reference, against matplotlib, which draws the seven charts of the 2022 evaluation. */
 export async function run(folder: string): Promise<void> {
@@ -14,7 +15,7 @@ export async function run(folder: string): Promise<void> {
   // the folder is removed before each round, because existing figures would not be drawn again
   await compareCommands(
     ['sh', '-c', 'rm -rf "$0"; exec "$@"', out, ...figures],
-    { matplotlib: ['sh', '-ec', DRAW_CHARTS_SCRIPT, script, join(folder, 'figure.png'), PYTHON] },
+    { matplotlib: ['sh', '-ec', DRAW_CHARTS_SCRIPT, PYTHON, script, join(folder, 'figure.png')] },
     MAX_RATIO_TO_MATPLOTLIB,
   );
 }

@@ -19,7 +19,7 @@ def read(path):
     return pd.concat([ok, pd.DataFrame({'start_ns': [int(l[:19]) for l in lines], 'error': [l[20:] for l in lines]})]).assign(file=str(path))
 print(len(pd.concat([read(path) for path in pathlib.Path(sys.argv[1]).glob('*/*')])))`;
 
-/** Measures `ingest` with as many operations as the 2022 evaluation had, and then with the client's attempts. */
+/** Measures `ingest` on output files with as many operations as the 2022 evaluation had. Then runs the benchmark `attempts` too. */
 export async function run(folder: string): Promise<void> {
   const outputFolder = join(folder, 'results');
   const [reads, writes] = [madeUpFileText(OPERATIONS / RUNS / WORKERS - 1000), madeUpFileText(1000)];

@@ -25,7 +25,7 @@ type Fault = readonly [
   injectAtS?: number,
 ];
 
-/** A runtime of this machine, or the hosts file for the runtime `hosts`. */
+/** Where the nodes run: in a runtime on this machine, or on the machines that a file such as hosts.yml lists. */
 type Placement = keyof typeof RUNTIME_KINDS | { hosts: string };
 
 export async function runFault(where: Placement, ...fault: Fault): Promise<RecordedRun> {
@@ -62,8 +62,8 @@ const BENCHMARK_LOAD = { workload: 'kvreadwrite', driver: 'follower' };
 /** The largest load that the nodes can serve, so that they reach their limits. */
 const FULL_LOAD = { workload: 'registers', workers: 16, client: { arrivals: 'closed' } };
 
-/** How long the workload continues after the fault is lifted. If lifting starts a node, recovery takes longer on a busy machine. */
-const AFTER_LIFT_S = { sameNode: 3, startsNode: 9 };
+/** How long the workload continues after the fault is lifted. A restart, as after a crash, needs more time on a busy machine. */
+const AFTER_LIFT_S = { withoutRestart: 3, withRestart: 9 };
 
 async function runEachOnce(where: Placement, faults: readonly Fault[], load: object): Promise<RecordedRun[]> {
   const [runtime, hosts] = typeof where === 'string' ? [where] : (['hosts', where.hosts] as const);
@@ -76,7 +76,7 @@ async function runEachOnce(where: Placement, faults: readonly Fault[], load: obj
       ...(target === 'newcomer' && { nodes: { count: 4, voters: 5, newcomers: 1 } }),
       fault: { kind, target, severity, inject_at: injectAtS, lift_at: liftAtS },
     },
-    durationS: liftAtS + AFTER_LIFT_S[MECHANICS[kind].liftStartsNode ? 'startsNode' : 'sameNode'],
+    durationS: liftAtS + AFTER_LIFT_S[MECHANICS[kind].liftStartsNode ? 'withRestart' : 'withoutRestart'],
   }));
   const opened = RUNTIME_KINDS[runtime].open(TEST_CAMPAIGN, () => {}, { hosts });
   const folder = await mkdtemp(join(tmpdir(), 'trial-'));

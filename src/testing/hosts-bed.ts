@@ -8,7 +8,7 @@ const SCRIPT = packagePath('src/testing/hosts-bed.sh');
 /** Simulates four hosts on this machine: three for nodes, and one for the client. Fails if the machine already has such hosts. */
 export async function startSimulatedHosts() {
   const folder = join(tmpdir(), `hosts-bed-${process.pid}`);
-  // there are no pipes, because the Docker engines outlive the script and would keep them open
+  // the output is not captured: the Docker engines outlive the script and would keep its pipes open, so execa would wait forever
   const runScript = async (action: string, ...host: string[]) => {
     await execa('sh', [SCRIPT, action, folder, ...host], { stdio: ['ignore', 'ignore', 'inherit'] });
   };

@@ -67,7 +67,7 @@ export async function assertExplores(installation: Installation): Promise<void> 
     const [, script = ''] = /<script type="module" src="([^"]+)"/.exec(page) ?? [];
     const response = await fetch(new URL(script, address));
     assert.equal(response.status, 200, script);
-    assert.ok((await response.text()).length > 100_000, 'the script has its packages inside');
+    assert.ok((await response.text()).length > 100_000, 'expected a script with its dependencies bundled');
   } finally {
     explorer.kill('SIGINT');
     await explorer;

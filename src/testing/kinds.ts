@@ -7,10 +7,10 @@ import { unknownName } from '../common/errors.js';
  * Among the kinds without clusters, the slow ones come first, so that no core is idle at the end.
  */
 export const TEST_KINDS = {
-  kernel: ['jupyter'],
+  kernel: ['jupyter'], // tests of the Jupyter kernel
   browser: ['chromium'],
   command: [],
-  committed: [],
+  committed: [], // tests that files in git, such as figures, are up to date
   unit: [],
   process: ['process'],
   cluster: ['collect'],

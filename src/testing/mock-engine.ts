@@ -8,10 +8,11 @@ import { temporaryFolder } from './made-up-runs.js';
 export async function mockEngine(
   t: TestContext,
   responses: Record<string, unknown>,
-  { minVersion = '1.12', maxVersion = '1.41' }: { minVersion?: string; maxVersion?: string } = {},
+  { minVersion = '1.12', maxVersion = '1.41' } = {},
 ): Promise<{ engine: Engine; requests: string[] }> {
   const socket = join(temporaryFolder(t), 'docker.sock');
   const requests: string[] = [];
+  const versions = { ApiVersion: maxVersion, MinAPIVersion: minVersion };
   const minor = (version: string) => Number(version.split('.')[1]);
   const server = createServer(({ method, url }, response) => {
     const [, version = maxVersion, path = ''] = /^(?:\/v(1\.\d+))?(\/[^?]*)/.exec(url!)!;
@@ -21,11 +22,7 @@ export async function mockEngine(
       response.end(JSON.stringify({ message: `client version ${version} is too old or too new` }));
       return;
     }
-    const allResponses: Record<string, unknown> = {
-      '/version': { ApiVersion: maxVersion, MinAPIVersion: minVersion },
-      ...responses,
-    };
-    response.end(method === 'GET' ? JSON.stringify(allResponses[path]) : '');
+    response.end(method === 'GET' ? JSON.stringify(path === '/version' ? versions : responses[path]) : '');
   });
   await new Promise<void>((resolve) => server.listen(socket, resolve));
   t.after(() => server.close().closeAllConnections());

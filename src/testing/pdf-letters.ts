@@ -2,34 +2,18 @@ import { inflateSync } from 'node:zlib';
 
 /** Returns the distinct characters that can be copied from a PDF, sorted. They are read from the ToUnicode maps of its fonts. */
 export function copyableCharactersOf(pdf: Uint8Array): string {
-  const bytes = Buffer.from(pdf);
-  const codes = inflateStreams(bytes).flatMap((text) => [...parseSingles(text), ...parseRanges(text)]);
-  return [...new Set(codes)]
-    .sort((a, b) => a - b)
-    .map((code) => String.fromCodePoint(code))
-    .join('');
+  const streams = inflateStreams(Buffer.from(pdf)).join('\n');
+  const blocks = streams.matchAll(/beginbf(?:char|range)\n(.*?)\nendbf/gs);
+  const codes = [...blocks].flatMap(([, block]) => block!.split('\n').flatMap(codePointsIn));
+  return String.fromCodePoint(...[...new Set(codes)].sort((a, b) => a - b));
 }
 
-/** Reads lines such as `<glyph> <letter>`, in hexadecimal. */
-function parseSingles(text: string): number[] {
-  return linesOfBlocks(text, 'bfchar').map((line) => hexNumbersIn(line)[1]!);
-}
-
-/** Reads lines such as `<first glyph> <last glyph> <first letter>`. */
-function parseRanges(text: string): number[] {
-  return linesOfBlocks(text, 'bfrange').flatMap((line) => {
-    const [first, last, letter] = hexNumbersIn(line);
-    return Array.from({ length: last! - first! + 1 }, (_, i) => letter! + i);
-  });
-}
-
-function linesOfBlocks(text: string, kind: string): string[] {
-  const blocks = text.matchAll(new RegExp(`begin${kind}\\n(.*?)\\nend${kind}`, 'gs'));
-  return [...blocks].flatMap(([, block]) => block!.split('\n'));
-}
-
-function hexNumbersIn(line: string): number[] {
-  return [...line.matchAll(/<(\w+)>/g)].map(([, digits]) => Number.parseInt(digits!, 16));
+/** Reads a line of a map, in hexadecimal: either `<glyph> <letter>`, or `<first glyph> <last glyph> <first letter>`. */
+function codePointsIn(line: string): number[] {
+  const numbers = [...line.matchAll(/<(\w+)>/g)].map(([, digits]) => Number.parseInt(digits!, 16));
+  const firstLetter = numbers.pop()!;
+  const glyphCount = numbers.at(-1)! - numbers[0]! + 1;
+  return Array.from({ length: glyphCount }, (_, i) => firstLetter + i);
 }
 
 function inflateStreams(pdf: Buffer): string[] {

@@ -20,7 +20,7 @@ export interface RecordedRun {
   samples: Row<'samples'>[];
 }
 
-/** Runs scenarios as one campaign, so that they can share clusters. All files go into `folder`. `scenario` is a parsed scenario file. */
+/** Runs scenarios in `folder` as one campaign, so that they can share clusters. Each scenario is an object with the fields of its file. */
 export async function runScenarios(
   folder: string,
   runtime: Runtime,

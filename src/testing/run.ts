@@ -27,12 +27,12 @@ export async function test(options: TestOptions, filters: readonly string[]): Pr
     throw new UserError(`no test file matches: ${filters.join(', ')} (parts of paths such as src/ingest)`);
   const isUnfiltered = filters.length === 0;
   const isFullSuite = isUnfiltered && !options.unit;
-  const purposes = batches.flatMap(({ kind }) => TEST_KINDS[kind]);
+  const setUpNames = batches.flatMap(({ kind }) => TEST_KINDS[kind]);
   if (isFullSuite) {
     const suffix = options.long ? ', and the long tests take much longer' : '';
     console.log(`This takes about ${MINUTES} minutes on two cores${suffix}. Quick tests: npm run test:unit`);
   }
-  await setUpFor(isFullSuite ? [options.long ? 'long' : 'test'] : purposes);
+  await setUpFor(isFullSuite ? [options.long ? 'long' : 'test'] : setUpNames);
 
   const counts = new Counts();
   await interruptible(async (signal) => {
@@ -91,12 +91,14 @@ export async function lint(): Promise<void> {
   if (!(await interruptible(lintPasses))) process.exitCode = 1;
 }
 
-async function setUpFor(purposes: readonly string[]): Promise<void> {
+async function setUpFor(setUpNames: readonly string[]): Promise<void> {
   try {
-    for (const purpose of new Set(purposes)) await setUp(purpose);
+    for (const name of new Set(setUpNames)) await setUp(name);
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
-    throw new UserError(`${error.message}\n\nTests without set-up: npm run test:unit`, { cause: error });
+    throw new UserError(`${error.message}\n\nTo run only the tests that need no set-up: npm run test:unit`, {
+      cause: error,
+    });
   }
 }
 

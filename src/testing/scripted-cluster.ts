@@ -13,54 +13,41 @@ import {
 import type { FakeClock } from './fake-clock.js';
 import { NET_COMMANDS, ScriptedNode } from './scripted-node.js';
 
-/** How a scripted cluster behaves. Times are in ms from the start of the workload. */
-interface Behaviour {
+type Action = (cluster: ScriptedCluster) => void;
+
+/** How a scripted cluster behaves, unless its script says otherwise. Times are in ms from the start of the workload. */
+const DEFAULT_BEHAVIOUR = {
   /** Whether faults take effect. */
-  effective: boolean;
-  /** Whether nodes can be started again. */
-  restarts: boolean;
-  /** Whether nodes get their roles in the cluster. */
-  joins: boolean;
-  /** Whether another node becomes the leader when the leader is lost. */
-  elects: boolean;
-  leader: string | null;
-  /** The time from the start of the cluster or client to the first write; null if no write ever succeeds. */
-  beginsAfterMs: number | null;
-  /** How the driver exits; null if it never does. By default, it exits with code 0 after the workload. */
-  driver: { afterMs?: number; code?: number; killedForMemory?: boolean } | null;
-  /** Whether the driver writes an output file. */
-  writesOutput: boolean;
-  /** What successive calls of `countRows` return; undefined means no answer. The final value is repeated. */
-  rowCounts: readonly (number | undefined)[];
-  clientAheadMs: number;
-  /** The share of the host's CPU that other programs use. */
-  others: number;
-  /** The log of each node. Default: one line with the version of dqlite. */
-  log?: string;
-  /** The methods that throw, each with its error. */
-  failing: Partial<Record<keyof Cluster, Error>>;
-  /** Called before the run gets the cluster. */
-  prepare?: (cluster: ScriptedCluster) => void;
-  at: readonly [ms: number, happens: (cluster: ScriptedCluster) => void][];
-}
-
-export type Script = Partial<Behaviour>;
-
-const DEFAULT_BEHAVIOUR: Behaviour = {
   effective: true,
+  /** Whether nodes can be started again. */
   restarts: true,
+  /** Whether nodes get their roles in the cluster. */
   joins: true,
+  /** Whether another node becomes the leader when the leader is lost. */
   elects: true,
+  leader: 'raft1' as string | null,
+  /** The time from the start of the cluster or client to the first write; null if no write ever succeeds. */
+  beginsAfterMs: 200 as number | null,
+  /** How the driver exits; null if it never does. By default, it exits with code 0 after the workload. */
+  driver: {} as { afterMs?: number; code?: number; killedForMemory?: boolean } | null,
+  /** Whether the driver writes an output file. */
   writesOutput: true,
-  leader: 'raft1',
-  beginsAfterMs: 200,
-  driver: {},
-  rowCounts: [100],
+  /** What successive calls of `countRows` return; undefined means no answer. The final value is repeated. */
+  rowCounts: [100] as readonly (number | undefined)[],
   clientAheadMs: 0,
+  /** The share of the host's CPU that other programs use. */
   others: 0,
-  failing: {},
-  at: [],
+  /** The log of each node. Default: one line with the version of dqlite. */
+  log: undefined as string | undefined,
+  /** The methods that throw, each with its error. */
+  failing: {} as Partial<Record<keyof Cluster, Error>>,
+  /** Called before the run gets the cluster. */
+  prepare: undefined as Action | undefined,
+  /** Actions to run during the workload, each with its time. */
+  at: [] as readonly [ms: number, action: Action][],
 };
+
+export type Script = Partial<typeof DEFAULT_BEHAVIOUR>;
 
 /** How long a node takes to get its role in the cluster after its start. */
 const JOIN_MS = 50;
@@ -68,7 +55,7 @@ const ELECTION_MS = 300;
 
 /** A cluster for tests of the collector. It has no processes: its nodes only behave as the script says, on a fake clock. */
 export class ScriptedCluster implements Cluster {
-  readonly script: Behaviour;
+  readonly script: typeof DEFAULT_BEHAVIOUR;
   readonly nodes: ScriptedNode[];
   readonly driver: ScriptedNode;
   readonly driverExit: Promise<number>;
@@ -86,7 +73,7 @@ export class ScriptedCluster implements Cluster {
   activeCpuHogs = 0;
   openedShells = 0;
   private version = 1;
-  private readonly hogs: { one: ScriptedNode; count: number }[] = [];
+  private readonly hogs: ScriptedNode[] = [];
   private resolveDriverExit!: (code: number) => void;
 
   constructor(
@@ -130,7 +117,7 @@ export class ScriptedCluster implements Cluster {
     this.leaderChanged(this.leader);
   }
 
-  /** Transfers leadership, as a fault does. */
+  /** Makes a node the leader. The fault `transfer` calls this. */
   transfer(to: Node): void {
     this.recordCall('signal', 'transfer', to.name);
     if (this.script.effective) this.setLeader(to.name);
@@ -154,10 +141,8 @@ export class ScriptedCluster implements Cluster {
   /** Returns the CPU time of a host with two cores. Other programs use `otherCpuShare` of the total. */
   hostCpuTime(otherCpuShare: number) {
     const totalNs = 2 * this.clock.elapsedMs() * 1e6;
-    const processes = [...this.nodes.map((one) => ({ one, count: 1 })), ...this.hogs];
-    const otherNs = totalNs * otherCpuShare;
-    const usedNs = processes.reduce((sum, { one, count }) => sum + count * one.totalCpuNs(), otherNs);
-    return { usedNs, totalNs };
+    const clusterNs = [...this.nodes, ...this.hogs].reduce((sum, one) => sum + one.totalCpuNs(), 0);
+    return { usedNs: clusterNs + totalNs * otherCpuShare, totalNs };
   }
 
   async state(node: Node) {
@@ -226,7 +211,7 @@ export class ScriptedCluster implements Cluster {
     const hog = new ScriptedNode('cpu-hog', { host: '', port: 0 }, this.clock);
     hog.set('frozen', true);
     this.activeCpuHogs += count;
-    this.hogs.push({ one: hog, count });
+    this.hogs.push(...Array.from({ length: count }, () => hog));
     return {
       run: async () => hog.set('frozen', !this.script.effective),
       pause: async () => hog.set('frozen', true),
@@ -258,7 +243,7 @@ export class ScriptedCluster implements Cluster {
 
   async cutPower() {
     this.recordCall('cutPower');
-    for (const { volume } of this.nodes) volume.cut();
+    for (const { volume } of this.nodes) volume.cutPower();
   }
 
   async usage(): Promise<readonly NodeUsage[]> {

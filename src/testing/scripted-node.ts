@@ -49,10 +49,8 @@ export class ScriptedNode implements Node {
     return this.running && !(this.effective && (this.frozen || this.network === 'cut'));
   }
 
-  set<K extends 'frozen' | 'cpuLimit' | 'memoryLimit' | 'diskLimit' | 'network'>(
-    property: K,
-    value: this[K],
-  ): void {
+  /** Changes a property from now on. The usage until now is counted with the old value. */
+  set<K extends keyof this>(property: K, value: this[K]): void {
     this.accrueUsage();
     this[property] = value;
   }

@@ -18,8 +18,8 @@ export function scriptedVolume(node: { readonly effective: boolean }) {
     },
     unsyncedBytes: async () => unsynced,
     repair: transitionTo('fine'),
-    cut: () => {
+    cutPower: () => {
       if (node.effective) [state, unsynced] = ['EIO', 0];
     },
-  } satisfies Volume & { cut(): void };
+  } satisfies Volume & { cutPower(): void };
 }

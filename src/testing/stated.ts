@@ -7,7 +7,7 @@ import { openDataset } from '../results/core/open.js';
 
 const openDatasets = new Map<string, Dataset>();
 
-/** Opens a dataset in `data/` by its name. It stays open until {@link closeCommitted} is called. */
+/** Opens one of the datasets that are checked into git in `data/`. It stays open until {@link closeCommitted} is called. */
 export async function openCommitted(dataset: string): Promise<Dataset> {
   const data = openDatasets.get(dataset) ?? (await openDataset(packagePath('data', dataset)));
   openDatasets.set(dataset, data);
@@ -29,12 +29,7 @@ export async function countRuns(dataset: string, where: string): Promise<number>
 }
 
 /** Returns the range of a column of `recovery` in the runs that `where` selects, such as `5 to 17 s`. */
-export async function recoveryRange(
-  dataset: string,
-  column: string,
-  where: string,
-  digits = 0,
-): Promise<string> {
+export async function recoveryRange(dataset: string, column: string, where: string, digits = 0) {
   const rows = await (await openCommitted(dataset)).query<{ s: number }>(
     `SELECT ${column} AS s FROM recovery JOIN runs USING (run_id) WHERE ${column} IS NOT NULL AND repeated IS NOT TRUE AND (${where})`,
   );
@@ -42,21 +37,14 @@ export async function recoveryRange(
   return `${formatRange(seconds, digits)} s`;
 }
 
-/** Returns how long clients waited for a successful write. Runs without a successful write before the lift are left out. */
+/** Returns the range of times from the fault to the first successful write. Runs without such a write before the lift are left out. */
 export function firstWriteRange(dataset: string, where: string, digits = 0): Promise<string> {
-  return recoveryRange(
-    dataset,
-    'first_write_s',
-    `first_write_s < coalesce(lift_s, until_s) - 0.05 AND (${where})`,
-    digits,
-  );
+  const isBeforeLift = 'first_write_s < coalesce(lift_s, until_s) - 0.05';
+  return recoveryRange(dataset, 'first_write_s', `${isBeforeLift} AND (${where})`, digits);
 }
 
 /** Returns the ranges of due and of successful requests per second during a fault, and the lowest share answered within 1 s. */
-export async function ratesDuringFault(
-  dataset: string,
-  where: string,
-): Promise<{ offered: string; served: string; minShareInTime: number }> {
+export async function ratesDuringFault(dataset: string, where: string) {
   const rows = await (await openCommitted(dataset)).query<Record<string, number>>(
     `SELECT offered / seconds AS offered_rate, served / seconds AS served_rate, within_1s / offered AS in_time FROM service_levels JOIN runs USING (run_id)
      WHERE from_s = inject_at_s AND to_s = least(coalesce(lift_at_s, duration_s), duration_s)
@@ -64,7 +52,7 @@ export async function ratesDuringFault(
   );
   return {
     offered: formatRange(rows.map((row) => row.offered_rate!)),
-    served: formatRange(rows.map((row) => row.served_rate!)),
+    served: formatRange(rows.map((row) => row.served_rate!)), // like the column `served`, this includes answers after more than 1 s
     minShareInTime: Math.min(...rows.map((row) => row.in_time!)),
   };
 }

@@ -8,14 +8,13 @@ interface RunTimes {
   late_ms: number | null;
 }
 
+const TIMES_SQL = `
+  SELECT run_id,
+    (min(time_ns) FILTER (event = 'workload_ended') - min(time_ns) FILTER (event = 'workload_started')) / 1e9 AS workload_s,
+    (min(time_ns) FILTER (event = 'fault_injected') - min(time_ns) FILTER (event = 'fault_planned' AND detail = 'inject')) / 1e6 AS late_ms
+  FROM events GROUP BY run_id`;
+
 export async function timesOfRuns(campaign: string, out: string): Promise<RunTimes[]> {
   await ingest({ paths: [campaign], out });
-  const firstTimeOf = (event: string) => `min(time_ns) FILTER (event = ${event})`;
-  return withDataset(out, (data) =>
-    data.query(
-      `SELECT run_id, (${firstTimeOf(`'workload_ended'`)} - ${firstTimeOf(`'workload_started'`)}) / 1e9 AS workload_s,
-         (${firstTimeOf(`'fault_injected'`)} - ${firstTimeOf(`'fault_planned' AND detail = 'inject'`)}) / 1e6 AS late_ms
-       FROM events GROUP BY run_id`,
-    ),
-  );
+  return withDataset(out, (data) => data.query<RunTimes>(TIMES_SQL));
 }
