@@ -2,7 +2,7 @@ import { databaseDescription, parseRelease } from '../src/vocabulary/databases.j
 import { nextRelease, RELEASES } from '../src/vocabulary/releases.js';
 import { MECHANICS } from './faults/index.js';
 import { nodeNames } from './load/node-roles.js';
-import type { PlannedRun } from './planned.js';
+import type { PlannedRun } from './planned-run.js';
 import type { Capability, Runtime } from './runtimes/parts/runtime.js';
 
 /** Returns why this runtime cannot make some of the runs on this machine: one line for each reason. */
@@ -27,7 +27,7 @@ export function* obstaclesOf(run: PlannedRun): Generator<string> {
   const { release, workload, faults, nodeSettings, client } = run;
   for (const { kind } of faults) {
     // such a fault needs nodes that run this project's program. Without a client, the nodes run the 2022 benchmark instead
-    if (!client && MECHANICS[kind].needsClientNodes)
+    if (!client && MECHANICS[kind].needsClientWorkload)
       yield `  ${kind} does not work with the workload ${workload}: choose registers, lists or reads`;
   }
   if (faults.some(({ kind }) => kind === 'upgrade') && !nextRelease(release)) {

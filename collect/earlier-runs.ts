@@ -4,7 +4,7 @@ import { UserError } from '../src/common/errors.js';
 import { readTable } from '../src/common/read-table.js';
 import { TABLES } from '../src/dataset/schema.js';
 import { campaignPaths, readCampaign } from './campaign.js';
-import type { EarlierRun } from './planned.js';
+import type { EarlierRun } from './planned-run.js';
 
 /** Reads the runs of a campaign from its folder, or from a dataset. @throws UserError if there are none */
 export async function readEarlierRuns(folder: string, campaign: string): Promise<EarlierRun[]> {

@@ -1,7 +1,7 @@
 import type { Row } from '../src/dataset/schema.js';
 import { NO_FAULT } from '../src/vocabulary/faults.js';
 import type { Target } from '../src/vocabulary/targets.js';
-import type { PlannedFault } from './planned.js';
+import type { PlannedFault } from './planned-run.js';
 
 /** Returns the columns of the table `runs` that describe a run's faults. `severity` is null if the faults have different severities. */
 export function faultColumns(faults: readonly PlannedFault[]) {

@@ -20,7 +20,7 @@ export async function listFaults(runtime: RuntimeName, width = Number.POSITIVE_I
   let text = '';
   for (const kind of FAULT_KINDS) {
     const { about, unit } = FAULTS[kind];
-    const { needs, needsClientNodes } = MECHANICS[kind];
+    const { needs, needsClientWorkload } = MECHANICS[kind];
     const faultsOfKind = scenarios.flatMap(({ faults }) => faults).filter((fault) => fault.kind === kind);
     const severities = new Set(faultsOfKind.flatMap(({ severity }) => severity ?? []));
     const list = [...severities].sort((a, b) => a - b).join(', ');
@@ -30,7 +30,7 @@ export async function listFaults(runtime: RuntimeName, width = Number.POSITIVE_I
     const lines = [
       `${kind}: ${about}`,
       unit && `severity in ${displayName(unit)}: ${SEVERITY_UNITS[unit]}${list && `; scenarios use ${list}`}`,
-      `needs ${[...needs, ...(needsClientNodes ? ['workload: registers, lists or reads'] : [])].join(', ')}`,
+      `needs ${[...needs, ...(needsClientWorkload ? ['workload: registers, lists or reads'] : [])].join(', ')}`,
       reasons ? `not available here: ${reasons}` : 'available here',
     ].flatMap((line) => (line ? help.boxWrap(line, width - INDENT.length).split('\n') : []));
     text += `${lines.join(`\n${INDENT}`)}\n`;

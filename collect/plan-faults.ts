@@ -3,7 +3,7 @@ import { FAULTS, UNAVAILABILITY_FAULTS } from '../src/vocabulary/faults.js';
 import { displayName } from '../src/vocabulary/severity-units.js';
 import { combinationsOf } from './combinations.js';
 import { refuseOverlaps } from './overlaps.js';
-import type { PlannedFault } from './planned.js';
+import type { PlannedFault } from './planned-run.js';
 import type { Scenario, ScenarioFault } from './scenario.js';
 
 /** If a scenario gives a fault a length (`for`), the workload continues for at least this many seconds after the faults. */

@@ -9,7 +9,7 @@ import { calibrationsOf } from './load/calibration.js';
 import { nodeVariantsOf } from './load/node-settings.js';
 import type { ClientSettings } from './load/settings.js';
 import { checkRunCount, describeFaults, isLeaderLoss, planFaults } from './plan-faults.js';
-import { type EarlierRun, isComparable, type NamedConfiguration, type PlannedRun } from './planned.js';
+import { type EarlierRun, isComparable, type NamedConfiguration, type PlannedRun } from './planned-run.js';
 import { clusterUseOf } from './run/kept-clusters.js';
 import type { Scenario } from './scenario.js';
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { PlannedRun } from './planned.js';
+import type { PlannedRun } from './planned-run.js';
 import { createProgressReporter } from './progress.js';
 import type { Findings } from './run/findings.js';
 

@@ -1,7 +1,7 @@
 import { groupBy } from '../src/common/group.js';
 import { describeEvidence } from '../src/vocabulary/evidence.js';
 import { isClientWorkload } from '../src/vocabulary/workloads.js';
-import type { PlannedRun } from './planned.js';
+import type { PlannedRun } from './planned-run.js';
 import type { Findings } from './run/findings.js';
 import { clusterUseOf } from './run/kept-clusters.js';
 

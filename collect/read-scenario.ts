@@ -5,7 +5,7 @@ import { UserError, unknownName } from '../src/common/errors.js';
 import { packagePath } from '../src/common/paths.js';
 import { readText } from '../src/common/read-text.js';
 import { scenarioClientSchema } from './load/settings.js';
-import { normalizeInput } from './normalized.js';
+import { normalizeInput } from './normalize-input.js';
 import { KNOWN_NAMES, type Scenario, scenarioSchema } from './scenario.js';
 import { describeIssue } from './scenario-issue.js';
 import { scenarioProblems } from './scenario-problems.js';

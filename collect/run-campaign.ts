@@ -17,7 +17,7 @@ import { hostFacts } from './host-facts.js';
 import { planForTry, readCapacity, whyUncertain } from './load/calibration.js';
 import { type Load, requestRateOf } from './load/config.js';
 import { partName } from './part.js';
-import type { PlannedRun } from './planned.js';
+import type { PlannedRun } from './planned-run.js';
 import type { Progress } from './progress.js';
 import { KeptClusters } from './run/kept-clusters.js';
 import { makeRun, type RunOptions } from './run/run.js';

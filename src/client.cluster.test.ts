@@ -4,7 +4,7 @@ import { RUNTIME_KINDS } from '../collect/runtimes/index.js';
 import { openDataset } from './results/core/open.js';
 import { verify } from './sharing/verify/verify.js';
 import { temporaryFolder } from './testing/made-up-runs.js';
-import { runScenarios } from './testing/play.js';
+import { runScenarios } from './testing/run-scenarios.js';
 
 const PAUSE = {
   title: 'A short pause',

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { packagePath } from './common/paths.js';
 import { figuresFolder } from './dataset/places.js';
 import { figures as all } from './figures/index.js';
-import { DATASETS_WITH_FIGURES } from './readme/shipped.js';
+import { DATASETS_WITH_FIGURES } from './readme/committed-datasets.js';
 import { checkFigures, chooseFigures } from './render/figures.js';
 import { renderSpec } from './render/render.js';
 import { openDataset } from './results/core/open.js';

@@ -9,10 +9,10 @@ import { execa } from 'execa';
 import { campaignPaths } from '../collect/campaign.js';
 import { CAPTURE, type Manifest } from '../collect/capture/format.js';
 import { packagePath } from './common/paths.js';
-import { percentile } from './testing/compared.js';
 import { startSimulatedHosts } from './testing/hosts-bed.js';
+import { percentile } from './testing/measure-commands.js';
 import { timesOfRuns } from './testing/times-of-runs.js';
-import { parseClockErrorMs } from './vocabulary/clock-words.js';
+import { parseClockErrorMs } from './vocabulary/clock-offset.js';
 
 const CLI = packagePath('dist', 'src', 'cli', 'main.js');
 const NAME = `test-host-killed-${process.pid}`;

@@ -3,7 +3,7 @@ import { after, before, test } from 'node:test';
 import { execa } from 'execa';
 import { assertConfirmedAndEnded, runFault, timeOf } from './testing/fault-trial.js';
 import { startSimulatedHosts } from './testing/hosts-bed.js';
-import { parseClockErrorMs } from './vocabulary/clock-words.js';
+import { parseClockErrorMs } from './vocabulary/clock-offset.js';
 
 const HOSTS = [1, 2, 3, 4];
 let bed: Awaited<ReturnType<typeof startSimulatedHosts>>;

@@ -15,7 +15,7 @@ const INSPECTIONS = 20;
 export default {
   needs: ['volumes', 'tracing'],
   needsDqlite: true,
-  needsClientNodes: true,
+  needsClientWorkload: true,
   async prepare({ cluster, severity }) {
     const nodes = await runningNodes(cluster);
     const inspections = nodes.map(async (node) => [node, await inspectProcess(cluster, node)] as const);

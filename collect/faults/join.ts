@@ -5,7 +5,7 @@ import { measureVote } from './parts/members.js';
 export default {
   needs: ['members'],
   needsDqlite: true,
-  needsClientNodes: true,
+  needsClientWorkload: true,
   prepare: async (context) => ({
     inject: (node) => context.cluster.start(node),
     measure: (node) => measureVote(node, context, { isJoining: true }),

@@ -1,4 +1,4 @@
-import { packetDropFault } from './parts/dropping.js';
+import { packetDropFault } from './parts/packet-drop.js';
 
 /** Cuts the link between the node and the leader. If the node leads, cuts its link to raft1 instead (to raft2, if it is raft1). */
 export default packetDropFault(({ other: { address } }) => [

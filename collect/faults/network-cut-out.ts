@@ -1,3 +1,3 @@
-import { packetDropFault } from './parts/dropping.js';
+import { packetDropFault } from './parts/packet-drop.js';
 
 export default packetDropFault(() => ['OUTPUT ! -o lo -j DROP']);

@@ -1,3 +1,3 @@
-import { packetDropFault } from './parts/dropping.js';
+import { packetDropFault } from './parts/packet-drop.js';
 
 export default packetDropFault(() => ['INPUT ! -i lo -j DROP', 'OUTPUT ! -o lo -j DROP']);

@@ -1,3 +1,3 @@
-import { constantDelayFault } from './parts/holding.js';
+import { constantDelayFault } from './parts/packet-delay.js';
 
 export default constantDelayFault('all-links');

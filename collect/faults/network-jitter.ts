@@ -1,4 +1,4 @@
-import { delayFault } from './parts/holding.js';
+import { delayFault } from './parts/packet-delay.js';
 
 /** The standard deviation of a uniform distribution, as a share of its range. */
 const DEVIATION_PER_RANGE = 1 / Math.sqrt(12);

@@ -1,4 +1,4 @@
-import { packetDropFault } from './parts/dropping.js';
+import { packetDropFault } from './parts/packet-drop.js';
 
 /**
  * Drops incoming packets at random; the severity is the percentage. Outgoing packets are left alone, because the kernel would tell the

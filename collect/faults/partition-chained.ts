@@ -1,4 +1,4 @@
-import { partitionKeeping } from './parts/keeping-links.js';
+import { partitionKeeping } from './parts/partition.js';
 
 /** Keeps only the links of a chain through all nodes. The chain begins with the target, followed by the leader if another node leads. */
 export default partitionKeeping(({ target, others }) => {

@@ -1,4 +1,4 @@
-import { partitionKeeping } from './parts/keeping-links.js';
+import { partitionKeeping } from './parts/partition.js';
 
 /** Keeps only the links between the target and the other followers, so that the leader can reach no node. */
 export default partitionKeeping(({ target, leader, others }) =>

@@ -10,7 +10,7 @@ const UNSYNCED_BYTES = 65_536;
  */
 export default {
   needs: ['volumes', 'freezer', 'signals'],
-  needsClientNodes: true,
+  needsClientWorkload: true,
   liftStartsNode: true,
   async prepare({ cluster }) {
     let nodes: readonly Node[] = [];

@@ -5,7 +5,7 @@ import { measureVote, stepDown } from './parts/members.js';
 export default {
   needs: ['members', 'signals'],
   needsDqlite: true,
-  needsClientNodes: true,
+  needsClientWorkload: true,
   liftStartsNode: true,
   async prepare(context) {
     const { cluster, membership } = context;

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { TEST_CAMPAIGN } from '../../src/testing/fault-trial.js';
 import { temporaryFolder } from '../../src/testing/made-up-runs.js';
-import { runScenarios } from '../../src/testing/play.js';
+import { runScenarios } from '../../src/testing/run-scenarios.js';
 import { confirmsFault } from '../../src/vocabulary/evidence.js';
 import { composeRuntime } from '../runtimes/compose.js';
 

@@ -1,3 +1,3 @@
-import { signalFault } from './parts/ending.js';
+import { signalFault } from './parts/signal.js';
 
 export default signalFault('SIGTERM');

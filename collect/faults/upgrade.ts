@@ -7,7 +7,7 @@ import type { Fault } from './parts/fault.js';
 export default {
   needs: ['releases', 'signals'],
   needsDqlite: true,
-  needsClientNodes: true,
+  needsClientWorkload: true,
   liftStartsNode: true,
   async prepare({ cluster, release }) {
     const newRelease = nextRelease(release)!;

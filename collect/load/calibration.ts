@@ -6,7 +6,7 @@ import { DEFAULT_RELEASE } from '../../src/vocabulary/releases.js';
 import { CALIBRATION_SCENARIO } from '../../src/vocabulary/workloads.js';
 import { RESUME_ADVICE } from '../campaign.js';
 import { CAPTURE } from '../capture/format.js';
-import type { Configuration, NamedConfiguration, PlannedRun } from '../planned.js';
+import type { Configuration, NamedConfiguration, PlannedRun } from '../planned-run.js';
 import type { Findings } from '../run/findings.js';
 import { shareOfCapacity } from './settings.js';
 

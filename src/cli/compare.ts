@@ -1,16 +1,16 @@
 import { basename, join, relative, resolve } from 'node:path';
 import { UserError } from '../common/errors.js';
 import { writeFileWhole } from '../common/files.js';
+import { comparisonFigures, type FigureData } from '../compare/figures.js';
+import { comparisonCsv, comparisonNotes, comparisonTable } from '../compare/format.js';
 import { judge } from '../compare/judge.js';
-import { comparisonFigures, type FigureData } from '../compare/pictures.js';
 import { type CommonCondition, commonConditions, ofDataset, ofRelease, type Side } from '../compare/sides.js';
-import { comparisonCsv, comparisonNotes, comparisonTable } from '../compare/words.js';
 import { findDataset } from '../dataset/places.js';
 import { renderFigures } from '../render/figures.js';
 import { withDataset } from '../results/core/open.js';
 import { orEmpty } from '../results/core/query.js';
 import { type Estimates, ratioEstimates } from '../results/derived/estimates.js';
-import { type LeaderLoss, leaderLosses } from '../results/derived/losses.js';
+import { type LeaderLoss, leaderLosses } from '../results/derived/leader-losses.js';
 import { measures } from '../results/derived/measures.js';
 
 type Pair<T> = readonly [a: T, b: T];

@@ -1,8 +1,8 @@
 import { basename, resolve } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
-import { adaptCommands } from '../common/as-called.js';
+import { adaptCommands } from '../common/adapt-commands.js';
 import { UserError } from '../common/errors.js';
-import { SHORT_PROCESS_V8_FLAGS } from '../common/for-seconds.js';
+import { SHORT_PROCESS_V8_FLAGS } from '../common/v8-flags.js';
 import type { Dataset } from '../dataset/open.js';
 import { figuresFolder } from '../dataset/places.js';
 import { figures, notCompiled } from '../figures/index.js';
@@ -73,7 +73,7 @@ export async function runFigures(files: readonly string[], options: FiguresOptio
     },
   };
   // check in the background whether the dataset was modified, and warn at the end
-  const warning = import('../sharing/verify/changed.js').then((verify) => verify.changesWarning(data));
+  const warning = import('../sharing/verify/checksums.js').then((verify) => verify.changesWarning(data));
   try {
     const differences = options.check ? await checkFigures(job) : [];
     if (differences.length > 0)

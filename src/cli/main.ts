@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 import { closeSync, fstatSync, writeFileSync } from 'node:fs';
 import { UserError } from '../common/errors.js';
-import { fileErrorMessage } from '../common/refused-by-system.js';
+import { fileErrorMessage } from '../common/file-errors.js';
 import { expandCampaignFile } from './campaign-file.js';
 import { newProgram } from './program.js';
 

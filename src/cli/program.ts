@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { Command, type Option } from 'commander';
-import { adaptCommands } from '../common/as-called.js';
+import { adaptCommands } from '../common/adapt-commands.js';
 import { closestName, UserError } from '../common/errors.js';
 import { isCheckout, packagePath } from '../common/paths.js';
 import { COMMANDS } from './commands/index.js';

@@ -1,11 +1,11 @@
 import { mkdir } from 'node:fs/promises';
 import { relative } from 'node:path';
-import { adaptCommands } from '../common/as-called.js';
+import { adaptCommands } from '../common/adapt-commands.js';
 import { UserError, unknownName } from '../common/errors.js';
 import { say } from '../common/say.js';
+import { candidateOf } from '../reduce/candidate-of-run.js';
 import { type ReduceOptions, type Runner, reduce } from '../reduce/reduce.js';
 import { type ClusterOptions, clusterRunner, writeScenario } from '../reduce/rerun.js';
-import { candidateOf } from '../reduce/trial-of.js';
 import { withDataset } from '../results/core/open.js';
 import { allRuns } from '../results/runs/run.js';
 import { RELEASE_NAMES, releaseOf } from '../vocabulary/databases.js';

@@ -6,7 +6,7 @@ import { frameMethods } from './danfo/frames.js';
 import { patchGroups } from './danfo/groups.js';
 import { createConcat } from './danfo/joined.js';
 import { seriesMethods } from './danfo/series.js';
-import { dateRange, printMethods, refuseExcel, sharedMethods, timeMethods } from './danfo/table.js';
+import { dateRange, printMethods, refuseExcel, sharedMethods, timeMethods } from './danfo/shared-methods.js';
 import { type Danfo, normalizeColumn } from './danfo/values.js';
 
 let danfo: Danfo | undefined;

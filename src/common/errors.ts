@@ -1,4 +1,4 @@
-import { adaptCommands } from './as-called.js';
+import { adaptCommands } from './adapt-commands.js';
 
 /** A mistake that the user can correct. The command line prints only the message. The exit code is 1, or 128 + n after signal n. */
 export class UserError extends Error {

@@ -1,4 +1,4 @@
-import { withNoBreakSpaces } from './unbroken.js';
+import { withNoBreakSpaces } from './no-break-spaces.js';
 
 const ESCAPES: Record<string, string> = {
   '\\': '\\textbackslash{}',

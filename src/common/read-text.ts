@@ -2,7 +2,7 @@ import { isUtf8 } from 'node:buffer';
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { UserError } from './errors.js';
-import { fileErrorMessage } from './refused-by-system.js';
+import { fileErrorMessage } from './file-errors.js';
 
 /** Reads a text file in UTF-8 or UTF-16, which may be gzipped. Removes the byte-order mark, and converts line ends to LF. */
 export function readText(path: string): string {

@@ -1,4 +1,4 @@
-import { adaptCommands } from './as-called.js';
+import { adaptCommands } from './adapt-commands.js';
 
 /** Prints a line for the user on stderr. */
 export function say(text: string): void {

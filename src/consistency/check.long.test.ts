@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { MUTANTS } from './fixtures/mutants.js';
-import { compareWithBruteForce, falseAlarms, wrongVerdictsOn } from './fixtures/trials.js';
+import { compareWithBruteForce, falseAlarms, wrongVerdictsOn } from './fixtures/random-checks.js';
 
 for (const mutant of MUTANTS) {
   test(`of ${mutant.objects}: 500 times ${mutant.name} is found and named`, () => {

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { checkHistory } from './check.js';
 import { MUTANTS } from './fixtures/mutants.js';
+import { compareWithBruteForce, falseAlarms, wrongVerdictsOn } from './fixtures/random-checks.js';
 import { simulate } from './fixtures/simulate.js';
-import { compareWithBruteForce, falseAlarms, wrongVerdictsOn } from './fixtures/trials.js';
 import type { MicroOp, Operation } from './history.js';
 import type { Anomaly } from './verdict.js';
 

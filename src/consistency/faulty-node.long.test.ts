@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { proxiedRuntime } from '../testing/node-proxy.js';
-import { runScenarios } from '../testing/play.js';
+import { runScenarios } from '../testing/run-scenarios.js';
 import { type CheckedRun, checkDataset } from './check-dataset.js';
 import { MAX_WITNESS_SIZE } from './verdict.js';
 

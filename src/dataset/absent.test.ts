@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { fileErrorMessage } from '../common/refused-by-system.js';
+import { fileErrorMessage } from '../common/file-errors.js';
 import { madeUpDataset } from '../testing/made-up-dataset.js';
 import { openTables } from './open.js';
 

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { capitalize } from '../common/capital.js';
+import { capitalize } from '../common/capitalize.js';
 import { packagePath } from '../common/paths.js';
 import { databaseLabel } from '../vocabulary/databases.js';
 import { isClientWorkload } from '../vocabulary/workloads.js';

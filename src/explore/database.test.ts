@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { subset } from '../sharing/rewrite/subset.js';
 import { madeUpDataset } from '../testing/made-up-dataset.js';
-import { handleRequest } from './answers.js';
 import { openExplorerData } from './database.js';
+import { handleRequest } from './handlers.js';
 import { explorerPage } from './page.js';
 
 test('closing the explorer interrupts a running query', async (context) => {

@@ -3,11 +3,11 @@ import { once } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { json } from 'node:stream/consumers';
-import { adaptCommands } from '../common/as-called.js';
+import { adaptCommands } from '../common/adapt-commands.js';
 import { UserError } from '../common/errors.js';
 import { bundleScript } from '../report/script.js';
-import { handleRequest } from './answers.js';
 import type { ExplorerData } from './database.js';
+import { handleRequest } from './handlers.js';
 import { CONTENT_SECURITY_POLICY, explorerPage, SCRIPT_PATH } from './page.js';
 
 /** Serves the explorer on loopback. Every request needs the random token in the returned URL, except the one for the page's script. */

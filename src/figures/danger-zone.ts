@@ -1,6 +1,6 @@
 import { csv } from '../common/csv.js';
 import { groupBy } from '../common/group.js';
-import { KINDS } from '../results/derived/levels.js';
+import { KINDS } from '../results/derived/find-service-levels.js';
 import { CRITICAL_SHARES, type Sweep, sweeps } from '../results/derived/sweep.js';
 import { severityRank } from '../vocabulary/faults.js';
 import { plotTitle } from './parts/axis.js';

@@ -1,5 +1,5 @@
 import { groupBy } from '../common/group.js';
-import { causesLeaderLoss, type LeaderLoss, leaderLosses } from '../results/derived/losses.js';
+import { causesLeaderLoss, type LeaderLoss, leaderLosses } from '../results/derived/leader-losses.js';
 import { DATABASES, databaseLabel } from '../vocabulary/databases.js';
 import { UNAVAILABILITY_FAULTS } from '../vocabulary/faults.js';
 import { plotTitle } from './parts/axis.js';

@@ -2,7 +2,12 @@ import { groupBy } from '../common/group.js';
 import { keepOneDatabase, mainSetting } from '../results/core/setting.js';
 import { isControl } from '../results/derived/baseline.js';
 import { absoluteEstimates, type Estimates, estimatesCsv } from '../results/derived/estimates.js';
-import { KINDS, type Kind, OUTCOME_SHARES, type OutcomeShare } from '../results/derived/levels.js';
+import {
+  KINDS,
+  type Kind,
+  OUTCOME_SHARES,
+  type OutcomeShare,
+} from '../results/derived/find-service-levels.js';
 import { NO_FAULT, severityRank } from '../vocabulary/faults.js';
 import { minRowHeight, PERCENT_LABEL, plotHeading, rowAxis, styleEncoding } from './parts/axis.js';
 import { figure, MissingData, type Plot, type Queryable, type Spec } from './parts/figure.js';

@@ -3,7 +3,7 @@ import { keepOneDatabase, mainSetting, repeats2022 } from '../results/core/setti
 import type { Configuration } from '../results/derived/configurations.js';
 import { type Estimates, ratioEstimates } from '../results/derived/estimates.js';
 import { effectsCsv, type FaultRow, hardestEffects } from '../results/derived/hardest-effects.js';
-import { leaderLosses } from '../results/derived/losses.js';
+import { leaderLosses } from '../results/derived/leader-losses.js';
 import { matchesPublished, type PublishedValue, published } from '../results/derived/published.js';
 import { type FaultKind, severityRank } from '../vocabulary/faults.js';
 import { type FaultPlot, faultCaption, faultSpec } from './parts/fault-plot.js';

@@ -1,7 +1,7 @@
 import { groupBy } from '../common/group.js';
 import { keepOneDatabase } from '../results/core/setting.js';
+import { KINDS, type Kind } from '../results/derived/find-service-levels.js';
 import { type Distribution, latencyDistributions } from '../results/derived/latency-distributions.js';
-import { KINDS, type Kind } from '../results/derived/levels.js';
 import { NO_FAULT, severityRank, UNAVAILABILITY_FAULTS } from '../vocabulary/faults.js';
 import { DURATION_LABEL, powersOfTen, styleEncoding } from './parts/axis.js';
 import { figure, type Plot, type Queryable, type Spec } from './parts/figure.js';

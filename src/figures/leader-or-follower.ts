@@ -1,4 +1,4 @@
-import { capitalize } from '../common/capital.js';
+import { capitalize } from '../common/capitalize.js';
 import { groupBy } from '../common/group.js';
 import type { Estimate } from '../results/core/interval.js';
 import { keepOneDatabase, SETTING_COLUMNS } from '../results/core/setting.js';
@@ -10,8 +10,8 @@ import {
   estimatesCsv,
   ratioEstimates,
 } from '../results/derived/estimates.js';
-import { KINDS, type Kind } from '../results/derived/levels.js';
-import { causesLeaderLoss, leaderLosses } from '../results/derived/losses.js';
+import { KINDS, type Kind } from '../results/derived/find-service-levels.js';
+import { causesLeaderLoss, leaderLosses } from '../results/derived/leader-losses.js';
 import { faultDurationS } from '../results/derived/trials.js';
 import { severityRank } from '../vocabulary/faults.js';
 import { minRowHeight, noteBelow, plotHeading, rowAxis } from './parts/axis.js';

@@ -16,7 +16,7 @@ import { claims } from '../results/derived/claims.js';
 import { configurationKey } from '../results/derived/configurations.js';
 import { type Estimates, ratioEstimates } from '../results/derived/estimates.js';
 import { knownBugs } from '../results/derived/known-bugs.js';
-import { leaderLosses } from '../results/derived/losses.js';
+import { leaderLosses } from '../results/derived/leader-losses.js';
 import { sweeps } from '../results/derived/sweep.js';
 import { countVerdicts, hasHistory, type RunCategory } from '../results/derived/verdict-counts.js';
 import { runWrites } from '../results/derived/writes.js';

@@ -8,7 +8,7 @@ import { type Duck, literal, openDuck, PARQUET_OPTIONS, readFilesSql, runSql } f
 import { CLIENT_REQUESTS_SQL } from '../dataset/requests.js';
 import { type Row, TABLES } from '../dataset/schema.js';
 import { readCsvSql, selectList } from '../dataset/views.js';
-import type { RequestFacts } from './interpret.js';
+import type { RequestFacts } from './complete-run.js';
 import { changedFileError, type RunToIngest, sourceRowOf } from './run.js';
 
 /** The client writes this file into the folder `results` of a capture, beside `client.json`. */

@@ -10,9 +10,9 @@ import {
   writeCapture,
   writeOutputFiles,
 } from '../testing/made-up-runs.js';
+import { formatOutputFile } from '../testing/output-file.js';
 import { assertUserError } from '../testing/rejects.js';
 import { replaceInFile } from '../testing/replace-in.js';
-import { formatOutputFile } from '../testing/results-text.js';
 import { type IngestOptions, ingest } from './ingest.js';
 
 const bad: Record<string, [spoil: (capture: string) => void, message: RegExp]> = {

@@ -12,9 +12,9 @@ import {
   writeOutputFiles,
 } from '../testing/made-up-runs.js';
 import { assertUserError } from '../testing/rejects.js';
+import { findRuns } from './find-runs.js';
 import { discoverRuns, ingest } from './ingest.js';
 import { mapping2022 } from './mapping.js';
-import { findRuns } from './source.js';
 
 /** A run of one worker. Its files were written `after` seconds later than the others. */
 function oneWorker(after = 0) {

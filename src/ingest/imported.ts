@@ -2,9 +2,9 @@ import { closestName } from '../common/errors.js';
 import { NOT_KNOWN, type Row } from '../dataset/schema.js';
 import { FAULT_KINDS, faultDescription, NO_FAULT } from '../vocabulary/faults.js';
 import type { Flag } from '../vocabulary/flags.js';
+import type { RunLocation } from './find-runs.js';
 import { findSettings, type Mapping, type RunSettings } from './mapping.js';
 import { EMPTY_COLUMNS, type RunToIngest, workersWithoutFiles } from './run.js';
-import type { RunLocation } from './source.js';
 
 type BenchmarkRun = Extract<RunLocation, { kind: 'benchmark' }>;
 

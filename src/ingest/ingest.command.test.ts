@@ -14,8 +14,8 @@ import {
   writeCapture,
   writeOutputFiles,
 } from '../testing/made-up-runs.js';
+import { formatOutputFile } from '../testing/output-file.js';
 import { assertUserError } from '../testing/rejects.js';
-import { formatOutputFile } from '../testing/results-text.js';
 import { ingest } from './ingest.js';
 import { describeIngest } from './report.js';
 

@@ -14,12 +14,12 @@ import { storeEstimates, storeResults } from '../results/core/store.js';
 import { CURRENT_TABLES } from '../results/core/tables.js';
 import { readAttempts } from './attempts.js';
 import { readCapture } from './capture.js';
+import { findRuns, mappingPathsOf } from './find-runs.js';
 import { describeImportedRun } from './imported.js';
 import { type Mapping, readMapping } from './mapping.js';
 import { readOperations } from './operations.js';
 import { checkParts } from './parts.js';
 import type { RunToIngest } from './run.js';
-import { findRuns, mappingPathsOf } from './source.js';
 
 export interface IngestOptions {
   paths: readonly string[];

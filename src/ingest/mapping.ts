@@ -13,7 +13,7 @@ import { FAULTS_OF_2022 } from '../vocabulary/evaluation-2022.js';
 import { FAULT_KINDS, faultDescription, NO_FAULT } from '../vocabulary/faults.js';
 import { SEVERITY_UNITS } from '../vocabulary/severity-units.js';
 import { isClientWorkload, RUN_WORKLOAD_NAMES } from '../vocabulary/workloads.js';
-import { comparablePath, mappingPathsOf, type RunLocation } from './source.js';
+import { comparablePath, mappingPathsOf, type RunLocation } from './find-runs.js';
 
 export type RunSettings = Pick<Row<'runs'>, (typeof COLUMNS)[number]> & Partial<Row<'runs'>>;
 

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { CAPTURE } from '../../collect/capture/format.js';
 import { UserError } from '../common/errors.js';
 import { type OptionalColumn, type Row, TABLES } from '../dataset/schema.js';
-import type { BenchmarkFile } from './source.js';
+import type { BenchmarkFile } from './find-runs.js';
 
 /** A run while it is being ingested. Its row is filled in as its files are read. */
 export interface RunToIngest {

@@ -1,5 +1,5 @@
 import { groupOperation } from '../common/danfo/groups.js';
-import { valuesAt } from '../common/danfo/places.js';
+import { valuesAt } from '../common/danfo/positions.js';
 import { groupEqualRows, isMissing } from '../common/danfo/values.js';
 import { UserError } from '../common/errors.js';
 import { type Bins, binsOf, edgeFields, type PlotChannel } from './encoding.js';

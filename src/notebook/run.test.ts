@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { UserError } from '../common/errors.js';
 import { packagePath } from '../common/paths.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
-import { writeTestNotebook } from '../testing/notebook-of.js';
+import { writeTestNotebook } from '../testing/write-notebook.js';
 import { mergeStreams, readNotebook, sourceOf } from './ipynb.js';
 import { chooseNotebooks } from './run.js';
 

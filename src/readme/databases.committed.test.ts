@@ -1,6 +1,6 @@
 import { after } from 'node:test';
+import { closeCommitted, recoveryRange } from '../testing/committed-datasets.js';
 import { passagesOf, testNumbersOnPage } from '../testing/pages.js';
-import { closeCommitted, recoveryRange } from '../testing/stated.js';
 
 // Compares the numbers in data/DATABASES.md with the data. Settings of clients come from the sources that the page links to.
 

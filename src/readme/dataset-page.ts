@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
-import { adaptCommands } from '../common/as-called.js';
+import { adaptCommands } from '../common/adapt-commands.js';
 import { writeFileWhole } from '../common/files.js';
 import { escapeHtml } from '../common/html.js';
 import { readText } from '../common/read-text.js';

@@ -3,7 +3,6 @@ import { after, test } from 'node:test';
 import { isControl } from '../results/derived/baseline.js';
 import { claims } from '../results/derived/claims.js';
 import { ratioEstimates } from '../results/derived/estimates.js';
-import { passagesOf, testNumbersOnPage } from '../testing/pages.js';
 import {
   closeCommitted,
   countRuns,
@@ -14,9 +13,10 @@ import {
   openCommitted,
   ratesDuringFault,
   recoveryRange,
-} from '../testing/stated.js';
+} from '../testing/committed-datasets.js';
+import { passagesOf, testNumbersOnPage } from '../testing/pages.js';
 import { UNAVAILABILITY_FAULTS } from '../vocabulary/faults.js';
-import { COMMITTED_DATASETS } from './shipped.js';
+import { COMMITTED_DATASETS } from './committed-datasets.js';
 
 // Compares the numbers in the text of dataset pages with the data, or with the plan of the runs.
 

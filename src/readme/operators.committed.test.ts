@@ -1,7 +1,7 @@
 import { after } from 'node:test';
 import { MIN_SERVED_SHARE } from '../results/recovery.js';
+import { closeCommitted, countRuns, firstWriteRange, openCommitted } from '../testing/committed-datasets.js';
 import { passagesOf, testNumbersOnPage } from '../testing/pages.js';
-import { closeCommitted, countRuns, firstWriteRange, openCommitted } from '../testing/stated.js';
 
 // Compares the numbers in data/OPERATORS.md with the data. Deadlines of programs come from the sources that the page links to.
 

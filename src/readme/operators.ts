@@ -2,8 +2,8 @@ import { loadScenario } from '../../collect/read-scenario.js';
 import { packagePath } from '../common/paths.js';
 import { withDataset } from '../results/core/open.js';
 import type { Wait } from '../results/core/waits.js';
+import { type LeaderLoss, leaderLosses, type TrialRecovery } from '../results/derived/leader-losses.js';
 import { type LivingLeader, livingLeaders } from '../results/derived/living-leaders.js';
-import { type LeaderLoss, leaderLosses, type TrialRecovery } from '../results/derived/losses.js';
 import { DATABASES, databaseLabel } from '../vocabulary/databases.js';
 import { markdownTable } from './markdown.js';
 
@@ -85,7 +85,7 @@ const SLOW_LEADER_ROWS = {
   'another node leads': (runs: LivingLeader[]) =>
     `${runs.filter(({ replaced }) => replaced).length} of ${runs.length}`,
   '1 % of writes take longer than': (runs: LivingLeader[]) => {
-    const p99s = runs.flatMap(({ slowest_write_s }) => slowest_write_s ?? []);
+    const p99s = runs.flatMap(({ p99_write_s }) => p99_write_s ?? []);
     // a run has no 99th percentile if more than 1 % of its writes failed
     const failed = runs.length - p99s.length;
     return failed > 0 ? `(over 1 % fail in ${failed} of ${runs.length} runs)` : `${formatRange(p99s)} s`;

@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { packagePath } from '../common/paths.js';
 import { testOnce } from '../testing/test-once.js';
+import { COMMITTED_DATASETS } from './committed-datasets.js';
 import { pagesFromData } from './readme.js';
-import { COMMITTED_DATASETS } from './shipped.js';
 
 const folders = COMMITTED_DATASETS.map((name) => `data/${name}`);
 const pages = ['data/OPERATORS.md', 'data/DATABASES.md', 'collect/scenarios/README.md'];

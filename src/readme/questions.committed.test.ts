@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { scenarioNames } from '../../collect/read-scenario.js';
-import { passagesOf, testNumbersOnPage } from '../testing/pages.js';
 import {
   closeCommitted,
   countRuns,
@@ -12,7 +11,8 @@ import {
   openCommitted,
   ratesDuringFault,
   recoveryRange,
-} from '../testing/stated.js';
+} from '../testing/committed-datasets.js';
+import { passagesOf, testNumbersOnPage } from '../testing/pages.js';
 
 // Compares the numbers in data/QUESTIONS.md with the data.
 

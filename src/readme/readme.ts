@@ -2,10 +2,10 @@ import { readFile } from 'node:fs/promises';
 import { packagePath } from '../common/paths.js';
 import { FAULT_KINDS, FAULTS } from '../vocabulary/faults.js';
 import { displayName } from '../vocabulary/severity-units.js';
+import { COMMITTED_DATASETS } from './committed-datasets.js';
 import { type PageUpdate, pageFromData } from './dataset-page.js';
 import { fillMarkers, markdownTable } from './markdown.js';
 import { databasesTable, slowLeaderTable, waitsTable } from './operators.js';
-import { COMMITTED_DATASETS } from './shipped.js';
 
 export async function pagesFromData(): Promise<PageUpdate[]> {
   const pages = [

@@ -3,8 +3,6 @@ import { readFileSync } from 'node:fs';
 import { after, test } from 'node:test';
 import { packagePath } from '../common/paths.js';
 import { claims } from '../results/derived/claims.js';
-import { passagesOf, testNumbersOnPage } from '../testing/pages.js';
-import { MINUTES } from '../testing/run.js';
 import {
   closeCommitted,
   countRuns,
@@ -15,7 +13,9 @@ import {
   openCommitted,
   ratesDuringFault,
   recoveryRange,
-} from '../testing/stated.js';
+} from '../testing/committed-datasets.js';
+import { passagesOf, testNumbersOnPage } from '../testing/pages.js';
+import { MINUTES } from '../testing/run.js';
 
 // Compares the numbers in README.md with the data.
 

@@ -4,10 +4,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { proxiedRuntime } from '../testing/node-proxy.js';
-import { runScenarios } from '../testing/play.js';
+import { runScenarios } from '../testing/run-scenarios.js';
+import { candidateOf } from './candidate-of-run.js';
 import { type Candidate, reduce } from './reduce.js';
 import { hasConsistencyError, writeScenario } from './rerun.js';
-import { candidateOf } from './trial-of.js';
 
 test('a smaller campaign shows the stale reads of a faulty node again', async (context) => {
   const folder = await mkdtemp(join(tmpdir(), 'reduce-'));

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { candidateOf } from './candidate-of-run.js';
 import { type Candidate, reduce } from './reduce.js';
-import { candidateOf } from './trial-of.js';
 
 /** No run is made here: a function stands for the cluster. */
 const FIRST: Candidate = {

@@ -10,10 +10,10 @@ import {
   type Queryable,
 } from '../figures/parts/figure.js';
 import { refuseUnknownFields } from './fields.js';
-import { fixTextWidths } from './fitted.js';
 import type { Fonts } from './fonts.js';
 import { type Rendered, type RenderOptions, renderSpec, TooNarrow } from './render.js';
 import { svgSize } from './svg.js';
+import { fixTextWidths } from './text-widths.js';
 import { loadVega } from './view.js';
 
 export interface FigureNotes {

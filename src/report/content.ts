@@ -1,4 +1,4 @@
-import { adaptCommands } from '../common/as-called.js';
+import { adaptCommands } from '../common/adapt-commands.js';
 import { groupBy } from '../common/group.js';
 import { naturalOrder } from '../common/natural-order.js';
 import { say } from '../common/say.js';

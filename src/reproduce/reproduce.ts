@@ -10,8 +10,8 @@ import { measure } from '../measure.js';
 import { withDataset } from '../results/core/open.js';
 import { setUpSwap } from '../setup/setup.js';
 import { DEFAULT_RUNTIME, type RuntimeName } from '../vocabulary/runtimes.js';
-import { addSwapIfNeeded, setUpRuntime } from './place.js';
 import { faultCostsTable, publishedTable, summarise } from './results.js';
+import { addSwapIfNeeded, setUpRuntime } from './set-up.js';
 
 /** A run lasts `durationS`, or longer if its scenario has a larger `at_least_s`. */
 const QUICK = { scenarios: SCENARIOS_QUICK, durationS: 1, trials: 5 };

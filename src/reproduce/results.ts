@@ -6,8 +6,8 @@ import { cellText, filledColumns } from '../findings/table.js';
 import { FINDINGS_TABLES } from '../findings/tables.js';
 import { orEmpty } from '../results/core/query.js';
 import { ratioEstimates } from '../results/derived/estimates.js';
+import { causesLeaderLoss, leaderLosses } from '../results/derived/leader-losses.js';
 import { loadCurve } from '../results/derived/load-curve.js';
-import { causesLeaderLoss, leaderLosses } from '../results/derived/losses.js';
 import { comparePublished } from '../results/derived/published.js';
 
 /** Returns up to four sentences: the peak throughput, the worst fault on the leader and on a follower, and an outage. */

@@ -3,7 +3,7 @@ import { after, test } from 'node:test';
 import { packagePath } from '../common/paths.js';
 import { openDatasetOfLoads } from '../testing/open-client.js';
 import { withDataset } from './core/open.js';
-import { leaderLosses } from './derived/losses.js';
+import { leaderLosses } from './derived/leader-losses.js';
 
 const run = { fault: 'memory-limit', target_role: 'leader' } as const;
 const data = await openDatasetOfLoads(

@@ -11,8 +11,8 @@ import { madeUpClient } from '../testing/made-up-client.js';
 import { ingestInto } from '../testing/made-up-dataset.js';
 import { temporaryFolder, writeCapture } from '../testing/made-up-runs.js';
 import { ERROR_CLASSES } from '../vocabulary/outcomes.js';
+import { copyForSharing } from './copy-for-sharing.js';
 import { dictionary, packedDictionary } from './dictionary.js';
-import { copyForSharing } from './for-others.js';
 
 test('data/README.md describes the current tables', () => {
   const stored = readFileSync(packagePath('data/README.md'), 'utf8');

@@ -8,8 +8,8 @@ import tar from 'tar-stream';
 import { UserError } from '../common/errors.js';
 import { writeWithLock } from '../common/write-with-lock.js';
 import { PACKAGE_FILE } from '../dataset/files.js';
+import { copyForSharing } from './copy-for-sharing.js';
 import { documentsOf } from './documents/documents.js';
-import { copyForSharing } from './for-others.js';
 import { requireValid } from './verify/verify.js';
 
 /** Packs a dataset into a tar file. The same dataset gives the same bytes. */

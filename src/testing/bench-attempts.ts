@@ -1,7 +1,7 @@
 import { join } from 'node:path';
-import { compareCommands, ownCommand, PYTHON, reportMetric } from './compared.js';
 import { madeUpClient } from './made-up-client.js';
 import { writeCapture } from './made-up-runs.js';
+import { compareCommands, ownCommand, PYTHON, reportMetric } from './measure-commands.js';
 
 const RUNS = 90;
 const MAX_RATIO_TO_PANDAS = 2.5;

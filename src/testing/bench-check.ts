@@ -1,7 +1,7 @@
 import { attemptOf, writeAttempts } from '../consistency/fixtures/attempts-dataset.js';
 import { simulate } from '../consistency/fixtures/simulate.js';
 import type { ClientOp } from '../vocabulary/attempts.js';
-import { compareCommands, reportMetric } from './compared.js';
+import { compareCommands, reportMetric } from './measure-commands.js';
 
 /** The limits on time and memory are for 100,000 operations. 400,000 operations may take `MAX_GROWTH` times as long. */
 const [MAX_S, MAX_MB, MAX_GROWTH] = [10, 1000, 8];

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { packagePath } from '../common/paths.js';
-import { measureCommand, ownCommand, percentile, reportMetric } from './compared.js';
+import { measureCommand, ownCommand, percentile, reportMetric } from './measure-commands.js';
 import { timesOfRuns } from './times-of-runs.js';
 
 /** Each of these scenarios injects its fault in a different way. */

@@ -10,7 +10,7 @@ import { withDataset } from '../results/core/open.js';
 import { configurationKey } from '../results/derived/configurations.js';
 import { type MeasuredValues, measures } from '../results/derived/measures.js';
 import { NO_FAULT } from '../vocabulary/faults.js';
-import { reportMetric } from './compared.js';
+import { reportMetric } from './measure-commands.js';
 
 const COMPARISONS = 1000;
 const MARGIN = 0.1;

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { packagePath } from '../common/paths.js';
-import { compareCommands, ownCommand, PYTHON } from './compared.js';
+import { compareCommands, ownCommand, PYTHON } from './measure-commands.js';
 
 const MAX_RATIO_TO_MATPLOTLIB = 0.9;
 const DRAW_CHARTS_SCRIPT = `python=$0 script=$1 picture=$2

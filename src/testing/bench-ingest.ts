@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { run as benchAttempts, compareWithPandas } from './bench-attempts.js';
 import { madeUpOutput, writeOutputFiles } from './made-up-runs.js';
-import { formatOutputFile } from './results-text.js';
+import { formatOutputFile } from './output-file.js';
 
 const RUNS = 50;
 const WORKERS = 9;

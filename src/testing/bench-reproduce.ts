@@ -6,7 +6,7 @@ import { meanOf, type Ratio } from '../results/core/interval.js';
 import { withDataset } from '../results/core/open.js';
 import { loadCurve } from '../results/derived/load-curve.js';
 import { comparePublished } from '../results/derived/published.js';
-import { measureCommand, ownCommand, reportMetric } from './compared.js';
+import { measureCommand, ownCommand, reportMetric } from './measure-commands.js';
 
 const MAX_ROUGHNESS = 0.1;
 const MAX_MINUTES = 9;

@@ -9,7 +9,7 @@ import type { EventName } from '../vocabulary/events.js';
 import { confirmsFault, type EvidenceMetric } from '../vocabulary/evidence.js';
 import type { FaultKind } from '../vocabulary/faults.js';
 import type { Target } from '../vocabulary/targets.js';
-import { type RecordedRun, runScenarios } from './play.js';
+import { type RecordedRun, runScenarios } from './run-scenarios.js';
 
 /** Runs are retried because, on a busy machine, a fault may have no effect, or a node may not recover before the workload ends. */
 const MAX_TRIES = 3;
@@ -29,7 +29,7 @@ type Fault = readonly [
 type Placement = keyof typeof RUNTIME_KINDS | { hosts: string };
 
 export async function runFault(where: Placement, ...fault: Fault): Promise<RecordedRun> {
-  const load = MECHANICS[fault[0]].needsClientNodes ? CLIENT_LOAD : BENCHMARK_LOAD;
+  const load = MECHANICS[fault[0]].needsClientWorkload ? CLIENT_LOAD : BENCHMARK_LOAD;
   const [run] = await runFaults(where, [fault], load);
   return run;
 }

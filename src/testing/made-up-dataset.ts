@@ -3,8 +3,8 @@ import { cpSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { ingest } from '../ingest/ingest.js';
 import { openDataset } from '../results/core/open.js';
-import { makeSharedFolder } from './made-up-once.js';
 import { type Cleanup, contentsByPath, madeUpOutput, temporaryFolder, writeCapture } from './made-up-runs.js';
+import { makeSharedFolder } from './shared-folders.js';
 
 export async function ingestInto(folder: string, out: string): Promise<void> {
   await ingest({ paths: [join(folder, 'in')], out });

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { CAPTURE_FORMAT, type CapturedRun, type Manifest } from '../../collect/capture/format.js';
 import { toCsv } from '../../collect/capture/write.js';
-import { formatOutputFile, type OutputFile } from './results-text.js';
+import { formatOutputFile, type OutputFile } from './output-file.js';
 
 /** Registers clean-up. Pass a test's context to clean up after that test, or `{ after }` of node:test to do so after the whole file. */
 export interface Cleanup {

@@ -10,7 +10,7 @@ import { NO_FAULT } from '../vocabulary/faults.js';
 const MAX_FACTOR = 4;
 
 /** Compares the results of `npm run reproduce` with the example dataset, and returns a line for each problem. */
-export async function wrongWithReproduced(dataset: string, pictures: string): Promise<string[]> {
+export async function reproductionProblems(dataset: string, pictures: string): Promise<string[]> {
   const plots = new Set(published().map(({ figure }) => `${figure}.png`));
   const missing = [...plots].filter((plot) => !existsSync(join(pictures, plot)));
   const measured = await throughputRatiosOf(dataset);

@@ -3,7 +3,7 @@ import { availableParallelism } from 'node:os';
 import { finished } from 'node:stream/promises';
 import { run } from 'node:test';
 import { dot, spec } from 'node:test/reporters';
-import { SHORT_PROCESS_V8_FLAGS } from '../common/for-seconds.js';
+import { SHORT_PROCESS_V8_FLAGS } from '../common/v8-flags.js';
 import { type Batch, WITH_CLUSTERS } from './kinds.js';
 
 export class Counts {

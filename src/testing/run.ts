@@ -5,8 +5,8 @@ import { packagePath, packageRoot } from '../common/paths.js';
 import { notCompiled } from '../figures/index.js';
 import { setUp } from '../setup/setup.js';
 import { findTests, type Kind, TEST_KINDS, WITH_CLUSTERS, WITHOUT_CLUSTERS } from './kinds.js';
-import { withSharedDatasets } from './made-up-once.js';
 import { Counts, prepareEnvironment, runFiles } from './run-files.js';
+import { withSharedDatasets } from './shared-folders.js';
 import { RERUN_ENV, savePassedHashes } from './test-once.js';
 
 export interface TestOptions {

@@ -7,7 +7,7 @@ import type { Row } from '../dataset/schema.js';
 import { ingest } from '../ingest/ingest.js';
 import { openShared } from './made-up-dataset.js';
 import { type Cleanup, type MadeUpCapture, START_NS, toNs, writeCapture } from './made-up-runs.js';
-import type { OutputFile } from './results-text.js';
+import type { OutputFile } from './output-file.js';
 
 /** A made-up run, and what its fault does to reads. */
 export interface Plan extends Partial<Row<'runs'>> {

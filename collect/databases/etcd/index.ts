@@ -1,5 +1,5 @@
-import { postJson } from '../parts/ask.js';
 import type { Address, Database, MemberRole, NodeClient } from '../parts/database.js';
+import { postJson } from '../parts/post-json.js';
 
 interface Member {
   ID: string;

@@ -1,5 +1,5 @@
-import { postJson } from '../parts/ask.js';
 import type { Address, Database, MemberRole, NodeClient } from '../parts/database.js';
+import { postJson } from '../parts/post-json.js';
 
 /** The port of the etcd member that `node.go` runs beside Patroni. */
 const ETCD_PORT = 2379;

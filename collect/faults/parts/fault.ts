@@ -11,7 +11,7 @@ export interface Fault {
    */
   readonly liftStartsNode?: boolean;
   /** Whether the workload must be one of the client's, because the 2022 benchmark's nodes do not support the fault. Default: false. */
-  readonly needsClientNodes?: boolean;
+  readonly needsClientWorkload?: boolean;
   /** Whether the database must be dqlite or its fork cowsql. Default: false. */
   readonly needsDqlite?: boolean;
   prepare(context: FaultContext): Promise<Injection>;

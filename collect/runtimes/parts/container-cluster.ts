@@ -7,11 +7,11 @@ import { voterCountOf } from '../../load/node-roles.js';
 import type { CgroupFolders } from '../../observe/cgroup.js';
 import { pollUntil } from '../../observe/clock.js';
 import { diskLimitIn, diskOf, limitDiskIn } from '../../observe/disk.js';
-import { type ContainerDetails, replaceContainer } from './another-container.js';
 import { engineLimits } from './cgroup-limits.js';
 import { containerCpuHogs } from './container-cpu-hogs.js';
 import type { Machine } from './machine.js';
 import { clientConfigJson } from './node-arguments.js';
+import { type ContainerDetails, replaceContainer } from './replace-container.js';
 import {
   CLIENT,
   type Cluster,

@@ -46,7 +46,7 @@ Examples:
   npm run check -- --data data/my-dataset --run pause-leader-registers-w08-t1 --reduce data/reduced`,
     )
     .action(async (dir: string | undefined, options: CheckOptions) => {
-      const { printChangesWarning } = await import('../../sharing/verify/changed.js');
+      const { printChangesWarning } = await import('../../sharing/verify/checksums.js');
       await printChangesWarning(options.data);
       if (options.export !== undefined) return exportHistories(options, dir);
       if (options.reduce) return reduceInvalidRun(options, dir);

@@ -33,7 +33,7 @@ export const dataset: DefineCommand = (program) => {
     .description('print a short overview of a dataset')
     .action(async (dir: string) => {
       const { datasetInfo } = await import('../../sharing/info.js');
-      const { printChangesWarning } = await import('../../sharing/verify/changed.js');
+      const { printChangesWarning } = await import('../../sharing/verify/checksums.js');
       await printChangesWarning(dir);
       process.stdout.write(await datasetInfo(dir));
     });
@@ -56,7 +56,7 @@ export const dataset: DefineCommand = (program) => {
     .description('update the generated tables in a dataset’s README.md, and keep your own text')
     .action(async (dir: string) => {
       const { pageFromData, writePage } = await import('../../readme/dataset-page.js');
-      const { printChangesWarning } = await import('../../sharing/verify/changed.js');
+      const { printChangesWarning } = await import('../../sharing/verify/checksums.js');
       await printChangesWarning(dir);
       const page = await pageFromData(dir);
       await writePage(page);

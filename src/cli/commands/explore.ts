@@ -14,7 +14,7 @@ export const explore: DefineCommand = (program) => {
       const data = dataOrExample(options.data);
       const { interruptible } = await import('../../common/interrupt.js');
       const { explore: run } = await import('../../explore/explore.js');
-      const { changesWarning } = await import('../../sharing/verify/changed.js');
+      const { changesWarning } = await import('../../sharing/verify/checksums.js');
       const warning = await changesWarning(data);
       process.stderr.write(warning);
       await interruptible((signal) => run({ ...options, data, warning, signal }));

@@ -1,4 +1,4 @@
-import { adaptCommands } from '../../common/as-called.js';
+import { adaptCommands } from '../../common/adapt-commands.js';
 import { say } from '../../common/say.js';
 import { isClientWorkload, WORKLOAD_NAMES } from '../../vocabulary/workloads.js';
 import { commaList, type DefineCommand } from '../options.js';

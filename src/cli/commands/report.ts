@@ -11,7 +11,7 @@ export const report: DefineCommand = (program) => {
     .action(async (options: { data?: string; out: string }) => {
       const folder = dataOrExample(options.data);
       const { withDataset } = await import('../../results/core/open.js');
-      const { printChangesWarning } = await import('../../sharing/verify/changed.js');
+      const { printChangesWarning } = await import('../../sharing/verify/checksums.js');
       const { renderReport } = await import('../../report/report.js');
       const { writeFileWhole } = await import('../../common/files.js');
       await printChangesWarning(folder);

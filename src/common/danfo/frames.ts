@@ -4,7 +4,7 @@ import { dateToJson } from '../instants.js';
 import { type ContentInit, contentOf, fromContent, returnOrUpdate } from './cells.js';
 import { type GroupsOf, groupingBy } from './groups.js';
 import { type JoinType, joinFrames } from './joined.js';
-import { positionsOf, positionsOfLabels, type Selector, selectColumns, selectRows } from './places.js';
+import { positionsOf, positionsOfLabels, type Selector, selectColumns, selectRows } from './positions.js';
 import { cumulative, type Statistic, statistics } from './statistics.js';
 import { type Danfo, isMissing, normalizeColumn, sortedPositions } from './values.js';
 import { spansOf, type Width, windowsOf } from './windows.js';

@@ -2,7 +2,7 @@ import type { DataFrame } from 'danfojs-node';
 import { UserError, unknownName } from '../errors.js';
 import { dateToJson } from '../instants.js';
 import { fromContent } from './cells.js';
-import { valuesAt } from './places.js';
+import { valuesAt } from './positions.js';
 import { cumulative, percentileFraction, presentNumbers, quantile, statistics } from './statistics.js';
 import { type Danfo, frequencies, groupEqualRows, isMissing } from './values.js';
 

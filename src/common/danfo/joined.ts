@@ -1,6 +1,6 @@
 import type { DataFrame, Series } from 'danfojs-node';
 import { type ContentInit, contentOf, type FrameOrSeries, fromContent, lazyColumn } from './cells.js';
-import { valuesAt } from './places.js';
+import { valuesAt } from './positions.js';
 import { type Danfo, normalizeColumn, positionsById, rowIds } from './values.js';
 
 /** Which rows a join keeps if their keys are not in the other frame: none (`inner`), those of one frame, or all (`outer`). */

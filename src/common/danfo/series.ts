@@ -1,7 +1,7 @@
 import type { Series } from 'danfojs-node';
 import { type ContentInit, contentOf, fromContent, returnOrUpdate } from './cells.js';
 import { asType, type InPlace } from './frames.js';
-import { positionsOf, positionsOfLabels, type Selector, selectRows } from './places.js';
+import { positionsOf, positionsOfLabels, type Selector, selectRows } from './positions.js';
 import { cumulative, presentNumbers, quantile, statistics } from './statistics.js';
 import {
   type Danfo,

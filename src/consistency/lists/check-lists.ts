@@ -2,7 +2,7 @@ import type { ListOperation } from '../history.js';
 import { type Anomaly, type Conflict, shortestOfEachName, toAnomaly } from '../verdict.js';
 import { type Cycle, findCycles, type Hop } from './cycles.js';
 import { buildGraph } from './edges.js';
-import { inferOrders, type ListOrder } from './observe.js';
+import { inferOrders, type ListOrder } from './infer-orders.js';
 
 /**
  * Checks lists as Elle does (Kingsbury and Alvaro 2020). Reads and real time show which operations must come before others. A cycle (A

@@ -1,5 +1,5 @@
 import { endOf, type ListOperation } from '../history.js';
-import type { ListOrder } from './observe.js';
+import type { ListOrder } from './infer-orders.js';
 
 /** A dependency: the node `from` must come before the node `to`. A node is an operation, or a helper node that only connects others. */
 export interface Edge {

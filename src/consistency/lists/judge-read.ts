@@ -1,6 +1,6 @@
 import type { Key, ListOperation, StoredValue } from '../history.js';
 import type { Reporter } from '../verdict.js';
-import type { AppendIndex } from './appenders.js';
+import type { AppendIndex } from './append-index.js';
 
 export interface ListRead {
   readonly operation: ListOperation;

@@ -1,6 +1,6 @@
 import { groupBy } from '../../common/group.js';
 import { endOf, type ListOperation, type StoredValue } from '../history.js';
-import type { Append } from './appenders.js';
+import type { Append } from './append-index.js';
 
 /** A read that returned a prefix of the longest list that was read from its key. */
 export interface PrefixRead {

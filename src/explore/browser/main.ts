@@ -1,6 +1,6 @@
 import { byId } from '../../report/browser/dom.js';
 import { showOverview } from './overview.js';
-import { setUpQueryForm } from './question.js';
+import { setUpQueryForm } from './query-form.js';
 import { showRun } from './runs.js';
 
 const showError = (error: Error) => {

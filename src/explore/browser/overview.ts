@@ -2,7 +2,7 @@ import type { View } from 'vega';
 import type { TopLevelSpec } from 'vega-lite';
 import { byId, element } from '../../report/browser/dom.js';
 import { drawSpec } from '../../report/browser/draw.js';
-import { queryRows, sqlLiteral } from './asking.js';
+import { queryRows, sqlLiteral } from './requests.js';
 import { fillRunMenu } from './runs.js';
 
 /** The columns that get a filter menu, with the menu's label. */

@@ -2,7 +2,7 @@ import { byId, element } from '../../report/browser/dom.js';
 import { showFigure } from '../../report/browser/figure.js';
 import { dataTable } from '../../report/browser/table.js';
 import type { PageFigure } from '../../report/page-figure.js';
-import { post, queryRows, sqlLiteral } from './asking.js';
+import { post, queryRows, sqlLiteral } from './requests.js';
 
 const menu = byId<HTMLSelectElement>('run');
 menu.onchange = () => showRun(menu.value);

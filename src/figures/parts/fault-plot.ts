@@ -1,7 +1,7 @@
-import { capitalize } from '../../common/capital.js';
+import { capitalize } from '../../common/capitalize.js';
 import { meanOf, type Ratio } from '../../results/core/interval.js';
+import { KINDS, type Kind } from '../../results/derived/find-service-levels.js';
 import type { FaultRow } from '../../results/derived/hardest-effects.js';
-import { KINDS, type Kind } from '../../results/derived/levels.js';
 import { logTicks, minRowHeight, noteBelow, plotHeading, rowAxis } from './axis.js';
 import type { Plot, Spec } from './figure.js';
 import { faultLabels, wrapLabel } from './labels.js';

@@ -1,6 +1,6 @@
 import type { TopLevelSpec } from 'vega-lite';
 import { groupBy } from '../../common/group.js';
-import { withNoBreakSpaces } from '../../common/unbroken.js';
+import { withNoBreakSpaces } from '../../common/no-break-spaces.js';
 import { MissingData, orEmpty, type Queryable } from '../../results/core/query.js';
 import { DATABASES, type DatabaseName } from '../../vocabulary/databases.js';
 import { noteBelow } from './axis.js';

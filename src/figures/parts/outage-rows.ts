@@ -1,5 +1,5 @@
 import type { Wait } from '../../results/core/waits.js';
-import type { LeaderLoss, TrialRecovery } from '../../results/derived/losses.js';
+import type { LeaderLoss, TrialRecovery } from '../../results/derived/leader-losses.js';
 import { minRowHeight, rowAxis, styleEncoding } from './axis.js';
 import type { Plot, Spec } from './figure.js';
 import { textsAtRight } from './layers.js';

@@ -1,11 +1,11 @@
-import { capitalize } from '../../common/capital.js';
+import { capitalize } from '../../common/capitalize.js';
 import { bytes, number } from '../../common/quantities.js';
 import type { Estimate, Ratio } from '../../results/core/interval.js';
 import { repeats2022 } from '../../results/core/setting.js';
 import { kaplanMeier, type Wait, type Waits } from '../../results/core/waits.js';
 import type { Configuration } from '../../results/derived/configurations.js';
 import type { Latencies } from '../../results/derived/latency-distributions.js';
-import type { LeaderLoss } from '../../results/derived/losses.js';
+import type { LeaderLoss } from '../../results/derived/leader-losses.js';
 import type { Evidence } from '../../results/runs/evidence.js';
 import { describeEvidence, EVIDENCE_METRICS, formatEvidenceValue } from '../../vocabulary/evidence.js';
 import { faultDescription, NO_FAULT } from '../../vocabulary/faults.js';

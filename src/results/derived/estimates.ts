@@ -4,7 +4,7 @@ import { double, integer, legendOf, type RowOf, type TableDef, varchar } from '.
 import { METHODS, type Ratio } from '../core/interval.js';
 import { cached } from '../core/query.js';
 import { type Configuration, confirmedConfigurations } from './configurations.js';
-import { KINDS, type Kind, REQUEST_SHARES } from './levels.js';
+import { KINDS, type Kind, REQUEST_SHARES } from './find-service-levels.js';
 
 /** The measures of throughput and latency. They cover the time of the fault, or the whole run if there is no fault. */
 export const SPEED_MEASURES = {

@@ -6,7 +6,7 @@ import { keepOneDatabase, repeats2022, SETTING_COLUMNS } from '../core/setting.j
 import { isControl } from './baseline.js';
 import type { Configuration } from './configurations.js';
 import { type Estimates, estimatesCsv, type Measure } from './estimates.js';
-import { causesLeaderLoss, type LeaderLoss } from './losses.js';
+import { causesLeaderLoss, type LeaderLoss } from './leader-losses.js';
 import { matchesFaultAndRole, matchesPublished, type PublishedValue } from './published.js';
 
 /** A fault at one severity on one role. If the fault took the leader away, `loss` has the outage, and `effects` is empty. */

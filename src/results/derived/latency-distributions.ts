@@ -11,8 +11,8 @@ import {
   confirmedConfigurations,
   inOneSession,
 } from './configurations.js';
-import { KINDS, type Kind } from './levels.js';
-import { causesLeaderLoss } from './losses.js';
+import { KINDS, type Kind } from './find-service-levels.js';
+import { causesLeaderLoss } from './leader-losses.js';
 import { faultDurationS, trials } from './trials.js';
 
 /** The latency of successful reads, or writes, during a fault or without one. */

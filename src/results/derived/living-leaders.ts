@@ -10,8 +10,8 @@ export interface LivingLeader {
   replaced: boolean;
   reads_per_s: number;
   writes_per_s: number;
-  /** Not the maximum, but the 99th percentile of the latency of writes; null if more than 1 % of the writes did not succeed. */
-  slowest_write_s: number | null;
+  /** The 99th percentile of the latency of writes; null if more than 1 % of the writes did not succeed. */
+  p99_write_s: number | null;
 }
 
 /** Measures each run during its fault, if any. The caller must leave out faults that kill, freeze or cut off the leader. */
@@ -24,7 +24,7 @@ export function livingLeaders(data: Queryable): Promise<LivingLeader[]> {
      SELECT run_id, scenario, database, run_id IN (FROM replaced) AS replaced,
        max(served / seconds) FILTER (kind = 'read') AS reads_per_s,
        max(served / seconds) FILTER (kind = 'write') AS writes_per_s,
-       max(p99_due_ms) FILTER (kind = 'write') / 1000 AS slowest_write_s
+       max(p99_due_ms) FILTER (kind = 'write') / 1000 AS p99_write_s
      FROM runs JOIN service_levels USING (run_id)
      WHERE ${USABLE} AND from_s = coalesce(inject_at_s, 0) AND to_s = coalesce(lift_at_s, duration_s)
      GROUP BY ALL`,

@@ -12,8 +12,14 @@ import {
   inOneSession,
 } from './configurations.js';
 import { ESTIMATES_VERSION, type EstimateRow, type Measure, SPEED_MEASURES } from './estimates.js';
-import { KINDS, type Kind, outcomeShareFinder, REQUEST_SHARES, serviceLevelFinder } from './levels.js';
-import { causesLeaderLoss } from './losses.js';
+import {
+  KINDS,
+  type Kind,
+  outcomeShareFinder,
+  REQUEST_SHARES,
+  serviceLevelFinder,
+} from './find-service-levels.js';
+import { causesLeaderLoss } from './leader-losses.js';
 import { ESTIMATE_NAMES } from './published.js';
 import type { Trial } from './trials.js';
 

@@ -1,8 +1,8 @@
 import { cached, orEmpty } from '../core/query.js';
 import type { Wait } from '../core/waits.js';
 import { type Configuration, confirmedConfigurations } from './configurations.js';
-import { KINDS, type Kind, serviceLevelFinder } from './levels.js';
-import { causesLeaderLoss, leaderLosses } from './losses.js';
+import { KINDS, type Kind, serviceLevelFinder } from './find-service-levels.js';
+import { causesLeaderLoss, leaderLosses } from './leader-losses.js';
 import type { Trial } from './trials.js';
 
 type TimeMeasure = 'median_ms' | 'p99_ms' | 'first_write_s' | 'back_s';

@@ -3,7 +3,7 @@ import { after, test } from 'node:test';
 import { packagePath } from '../../common/paths.js';
 import { openClientDataset } from '../../testing/open-client.js';
 import { openDataset } from '../core/open.js';
-import { KINDS } from './levels.js';
+import { KINDS } from './find-service-levels.js';
 import { sweeps } from './sweep.js';
 
 const all = await sweeps(await openClientDataset({ after }));

@@ -10,7 +10,7 @@ import {
   inOneSession,
 } from './configurations.js';
 import { absoluteEstimates } from './estimates.js';
-import { KINDS, type Kind, serviceLevelFinder } from './levels.js';
+import { KINDS, type Kind, serviceLevelFinder } from './find-service-levels.js';
 import { faultDurationS, type Trial } from './trials.js';
 
 /** The shares of reads, or of writes, that were not served within 1 s. */

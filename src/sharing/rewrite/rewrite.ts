@@ -20,8 +20,8 @@ import { writeTable } from '../../dataset/write-table.js';
 import { openDataset } from '../../results/core/open.js';
 import { type KeptRuns, storeEstimates, storeResults } from '../../results/core/store.js';
 import { CURRENT_TABLES } from '../../results/core/tables.js';
-import { requireUnchanged } from '../verify/changed.js';
-import { withUniqueRunIds } from './names.js';
+import { requireUnchanged } from '../verify/checksums.js';
+import { withUniqueRunIds } from './run-ids.js';
 
 interface ChosenRun {
   run: Row<'runs'>;

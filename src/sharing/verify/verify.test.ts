@@ -10,7 +10,7 @@ import { madeUpDataset } from '../../testing/made-up-dataset.js';
 import { assertUserError } from '../../testing/rejects.js';
 import { replaceInFile } from '../../testing/replace-in.js';
 import { pack } from '../pack.js';
-import { checkChecksums } from './changed.js';
+import { checkChecksums } from './checksums.js';
 import { describeProblems } from './problem.js';
 import { verify } from './verify.js';
 

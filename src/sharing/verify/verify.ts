@@ -8,8 +8,8 @@ import type { TableDef } from '../../dataset/schema.js';
 import { readColumnTypes, readCsvHeader, readCsvSql, selectList } from '../../dataset/views.js';
 import { openDataset } from '../../results/core/open.js';
 import { ALL_TABLES } from '../../results/core/tables.js';
-import { checkChecksums } from './changed.js';
 import { CROSS_CHECKS, tableChecks } from './checks.js';
+import { checkChecksums } from './checksums.js';
 import { type Check, describeProblems, type Problem, runCheck } from './problem.js';
 import { checkResults } from './results.js';
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Row } from '../../dataset/schema.js';
-import { withUniqueRunIds } from './names.js';
+import { withUniqueRunIds } from './run-ids.js';
 
 /** A dataset in a folder, with a run of a campaign that began on a day of November. */
 const part = (folder: string, campaign: string, day: number, run_id = 'pause-1') => ({

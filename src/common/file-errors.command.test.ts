@@ -6,9 +6,9 @@ import { execa } from 'execa';
 import { madeUpDataset } from '../testing/made-up-dataset.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
 import { duckdb } from './bundled/duckdb.js';
+import { fileErrorMessage } from './file-errors.js';
 import { writeFileWhole } from './files.js';
 import { packagePath } from './paths.js';
-import { fileErrorMessage } from './refused-by-system.js';
 
 const said = async (action: () => unknown) => {
   try {
@@ -45,7 +45,7 @@ test('the error for a new folder on a read-only disk says that the disk is read-
   const folder = temporaryFolder(context);
   const make = `
     import { mkdirSync } from 'node:fs';
-    import { fileErrorMessage } from ${JSON.stringify(new URL('./refused-by-system.js', import.meta.url).href)};
+    import { fileErrorMessage } from ${JSON.stringify(new URL('./file-errors.js', import.meta.url).href)};
     try { mkdirSync('${folder}/a/b', { recursive: true }); } catch (error) { console.log(fileErrorMessage(error)); }`;
   const mounted = `mount -t tmpfs -o ro none '${folder}' && exec "$0" --input-type=module --eval "$1"`;
   const args = ['--map-root-user', '--mount', 'sh', '-c', mounted, process.execPath, make];

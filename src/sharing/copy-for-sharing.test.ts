@@ -8,7 +8,7 @@ import { readDataPackage } from '../dataset/datapackage.js';
 import { openDuck, readFilesSql, runSql } from '../dataset/duck.js';
 import { ingestInto } from '../testing/made-up-dataset.js';
 import { temporaryFolder, writeCapture } from '../testing/made-up-runs.js';
-import { copyForSharing } from './for-others.js';
+import { copyForSharing } from './copy-for-sharing.js';
 
 const example = packagePath('data/shipped/example');
 

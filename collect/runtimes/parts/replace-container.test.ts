@@ -3,7 +3,7 @@ import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../../src/testing/made-up-runs.js';
-import { replaceContainer } from './another-container.js';
+import { replaceContainer } from './replace-container.js';
 
 test('a reset leaves no data, even if the old node writes until it is killed', async (t) => {
   const folder = temporaryFolder(t);

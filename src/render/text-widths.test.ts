@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { fixTextWidths } from './fitted.js';
+import { fixTextWidths } from './text-widths.js';
 
 const text = (content: string, more = '') =>
   `<svg><text font-family="Inter" font-size="10px"${more}>${content}</text></svg>`;

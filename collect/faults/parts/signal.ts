@@ -5,7 +5,7 @@ import type { Fault } from './fault.js';
 export function signalFault(signal: EndingSignal): Fault {
   return {
     needs: ['signals'],
-    needsClientNodes: signal === 'SIGHUP' || signal === 'SIGUSR1',
+    needsClientWorkload: signal === 'SIGHUP' || signal === 'SIGUSR1',
     // SIGHUP asks for a clean shutdown without a handover of leadership, which only dqlite's nodes support
     needsDqlite: signal === 'SIGHUP',
     liftStartsNode: true,

@@ -4,7 +4,7 @@ import type { FaultPlot } from '../figures/parts/fault-plot.js';
 import type { Figure } from '../figures/parts/figure.js';
 import type { Estimates } from '../results/derived/estimates.js';
 import { hardestEffects } from '../results/derived/hardest-effects.js';
-import type { LeaderLoss } from '../results/derived/losses.js';
+import type { LeaderLoss } from '../results/derived/leader-losses.js';
 import { releaseOf } from '../vocabulary/databases.js';
 
 export interface FigureData {

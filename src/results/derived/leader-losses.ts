@@ -10,7 +10,7 @@ import { trials } from './trials.js';
 export interface TrialRecovery {
   run: string;
   /** When the leader was lost, if it went on serving writes for a while. 0 for a fault such as a crash, which takes it away at once. */
-  lost_s: number;
+  leader_survived_s: number;
   newLeader: Wait;
   /**
    * The wait for the first successful write, however late it was. If no write was due after the fault, it is the wait for a read. In older
@@ -29,7 +29,12 @@ export interface LeaderLoss extends Configuration {
 }
 
 /** Times in s from the fault, except that `degraded_s` counts seconds. After `cutoff_s`, the lift may be what brings service back. */
-type RecoveryRow = { run_id: string; cutoff_s: number; has_writes: boolean; lost_s: number } & Record<
+type RecoveryRow = {
+  run_id: string;
+  cutoff_s: number;
+  has_writes: boolean;
+  leader_survived_s: number;
+} & Record<
   'ended_s' | 'leader_lost_s' | 'new_leader_s' | 'write_s' | 'read_s' | 'back_s' | 'degraded_s',
   number | null
 >;
@@ -82,7 +87,7 @@ export const leaderLosses = cached(async (data): Promise<LeaderLoss[]> => {
        -- a node that shuts down cleanly hands over before the fault is recorded, so another node may lead already
        if(NOT contains(target_node, leader), 0, new_leader_s) AS new_leader_s, ${firstSuccessSql('write')}, ${firstSuccessSql('read')},
        least(lift_s, until_s) - ${CUTOFF_MARGIN_S} AS cutoff_s, back_s, degraded_s, has_writes,
-       if(first_write_s < leader_lost_s, leader_lost_s, 0) AS lost_s
+       if(first_write_s < leader_lost_s, leader_lost_s, 0) AS leader_survived_s
      -- if the leader was lost after the lift, the fault did not cause the loss
      FROM (SELECT * REPLACE (if(leader_lost_s > lift_s, NULL, leader_lost_s) AS leader_lost_s) FROM recovery)
        JOIN runs USING (run_id) LEFT JOIN leaders USING (run_id) LEFT JOIN unserved USING (run_id)
@@ -105,7 +110,7 @@ export const leaderLosses = cached(async (data): Promise<LeaderLoss[]> => {
       const served = waitUntil(row.write_s ?? (row.has_writes ? null : row.read_s), row.ended_s);
       return {
         run: row.run_id,
-        lost_s: causesLeaderLoss(one) ? 0 : row.lost_s,
+        leader_survived_s: causesLeaderLoss(one) ? 0 : row.leader_survived_s,
         newLeader: waitUntil(row.new_leader_s, row.ended_s),
         served,
         read: waitUntil(row.read_s, row.ended_s),

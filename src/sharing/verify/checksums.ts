@@ -1,6 +1,6 @@
 import { existsSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { adaptCommands } from '../../common/as-called.js';
+import { adaptCommands } from '../../common/adapt-commands.js';
 import { checksum } from '../../common/checksum.js';
 import { UserError } from '../../common/errors.js';
 import { whyAbsent } from '../../dataset/absent.js';

@@ -3,7 +3,7 @@ import { byId, downloadFile } from '../../report/browser/dom.js';
 import { drawSpec } from '../../report/browser/draw.js';
 import { dataTable } from '../../report/browser/table.js';
 import type { Tabular } from '../../report/tabular.js';
-import { post } from './asking.js';
+import { post } from './requests.js';
 
 const INITIAL_QUERY = `SELECT scenario, op, count(*) AS operations, quantile_cont(latency_ms, 0.99) AS p99_ms
 FROM ops WHERE outcome = 'ok'

@@ -1,7 +1,7 @@
 import { addTo } from '../../common/group.js';
 import { endOf, type Key, type ListOperation, type StoredValue } from '../history.js';
 import { type Conflict, type Reporter, reporterFor } from '../verdict.js';
-import { type Append, AppendIndex } from './appenders.js';
+import { type Append, AppendIndex } from './append-index.js';
 import { judgeRead, type ListRead } from './judge-read.js';
 import { inferWriters, type PrefixRead } from './writers.js';
 

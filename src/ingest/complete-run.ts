@@ -1,5 +1,5 @@
 import type { Row } from '../dataset/schema.js';
-import { MAX_CLOCK_ERROR_MS, parseClockErrorMs } from '../vocabulary/clock-words.js';
+import { MAX_CLOCK_ERROR_MS, parseClockErrorMs } from '../vocabulary/clock-offset.js';
 import { usesCpu } from '../vocabulary/faults.js';
 import { type Flag, MAX_OTHER_CPU_FRACTION } from '../vocabulary/flags.js';
 

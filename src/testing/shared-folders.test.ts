@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
-import { makeSharedFolder, withSharedDatasets } from './made-up-once.js';
+import { makeSharedFolder, withSharedDatasets } from './shared-folders.js';
 
 test('who shares finds what was made up before', async (context) => {
   let made = 0;

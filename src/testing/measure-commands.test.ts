@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { compareCommands, measureCommand } from './compared.js';
 import { temporaryFolder } from './made-up-runs.js';
+import { compareCommands, measureCommand } from './measure-commands.js';
 
 test('peak memory is in MB of 2^20 bytes, like memory limits', async (t) => {
   const file = join(temporaryFolder(t), 'peak');

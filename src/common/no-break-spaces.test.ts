@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { escapeLatex } from './latex.js';
-import { withNoBreakSpaces } from './unbroken.js';
+import { withNoBreakSpaces } from './no-break-spaces.js';
 
 const shown = (text: string) => withNoBreakSpaces(text).replaceAll('\u00a0', '~');
 

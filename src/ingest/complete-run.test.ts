@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Row } from '../dataset/schema.js';
-import { describeClockOffset } from '../vocabulary/clock-words.js';
-import { completeRun } from './interpret.js';
+import { describeClockOffset } from '../vocabulary/clock-offset.js';
+import { completeRun } from './complete-run.js';
 
 const run = {
   run_id: 'crash-1',

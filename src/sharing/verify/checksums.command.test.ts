@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { execa } from 'execa';
 import { packagePath } from '../../common/paths.js';
 import { madeUpDataset } from '../../testing/made-up-dataset.js';
-import { changesWarning } from './changed.js';
+import { changesWarning } from './checksums.js';
 
 const MAIN = packagePath('dist/src/cli/main.js');
 const COMMANDS = {

@@ -6,8 +6,8 @@ import { gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { UserError } from '../common/errors.js';
 import { START_NS, temporaryFolder } from '../testing/made-up-runs.js';
-import { formatOutputFile } from '../testing/results-text.js';
-import { type BenchmarkOutput, parseBenchmarkFile, readBenchmarkFile } from './results-file.js';
+import { formatOutputFile } from '../testing/output-file.js';
+import { type BenchmarkOutput, parseBenchmarkFile, readBenchmarkFile } from './benchmark-file.js';
 
 /** Reads a results file, and prints it again. */
 function read(written: string | Uint8Array): BenchmarkOutput & { text: string } {

@@ -4,7 +4,7 @@ import { dateToJson, toUnixMs } from '../instants.js';
 import { createRandom, shuffled } from '../random.js';
 import { contentOf, type FrameOrSeries, fromContent, lazyColumn } from './cells.js';
 import { toCSV } from './csv.js';
-import { selectRows } from './places.js';
+import { selectRows } from './positions.js';
 import { type Danfo, isMissing } from './values.js';
 
 /** Methods that replace or add to those of danfojs, in both DataFrame and Series. */

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { openDatasetOfLoads } from '../../testing/open-client.js';
 import { openSynthetic } from '../../testing/synthetic-dataset.js';
-import { leaderLosses } from './losses.js';
+import { leaderLosses } from './leader-losses.js';
 
 const run = { fault: 'pause', target_role: 'leader' } as const;
 // the leader is lost after 5 s, and nobody is answered for 2 s
