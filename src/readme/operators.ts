@@ -71,9 +71,9 @@ function clientLabel({ client_settings, dqlite_version }: LeaderLoss): string {
 
 /** Returns waits in words, such as `5 to 10 s, 1 of 10 over 22 s`. */
 function describeWaits(waits: readonly Wait[]): string {
-  const [censoredS, completeS] = [true, false].map((censored) =>
-    waits.filter((one) => one.censored === censored).map(({ time }) => Math.round(time)),
-  ) as [number[], number[]];
+  const completeS = waits.filter(({ censored }) => !censored).map(({ time }) => Math.round(time));
+  // a wait that was cut short is a lower bound, so rounding it up would claim too much
+  const censoredS = waits.filter(({ censored }) => censored).map(({ time }) => Math.floor(time));
   const [min, max] = [Math.min(...completeS), Math.max(...completeS)];
   const range = min === max ? `${min} s` : `${min} to ${max} s`;
   const bound = `over ${Math.min(...censoredS)} s`;
