@@ -106,7 +106,7 @@ test('with --until, blocks are added until the intervals are narrow enough, also
   const { folder, work, notes } = await make(t, [{}], { campaign, halfWidths });
   assert.equal((await work).made, 5);
   assert.deepEqual(looks, [3, 4, 5]);
-  assert.match(notes.at(-1)!, /after 5 .* 1 intervals.* 10 %/);
+  assert.match(notes.at(-1)!, /after 5 .* 1 confidence intervals.* 10 %/);
   const { made, skipped } = await (await make(t, [{}], { campaign, halfWidths, folder })).work;
   assert.deepEqual({ made, skipped }, { made: 0, skipped: 5 });
   assert.deepEqual(looks, [3, 4, 5, 5], 'only the last block is checked again');

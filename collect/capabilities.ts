@@ -26,7 +26,7 @@ export async function runtimeObstacles(runs: readonly PlannedRun[], runtime: Run
 export function* obstaclesOf(run: PlannedRun): Generator<string> {
   const { release, workload, faults, nodeSettings, client } = run;
   for (const { kind } of faults) {
-    // such a fault needs nodes that run this project's program. Without a client, the nodes run the 2022 benchmark instead
+    // some faults need this project's program on the nodes. In a run without the client, the nodes run the 2022 benchmark instead
     if (!client && MECHANICS[kind].needsClientWorkload)
       yield `  ${kind} does not work with the workload ${workload}: choose registers, lists or reads`;
   }
@@ -66,6 +66,6 @@ function* neededCapabilities({ faults, nodeSettings, client }: PlannedRun): Gene
   }
   if (nodeSettings?.volume_MB) yield ['volume_MB', 'volumes'];
   if (nodeSettings?.tcp_retries2 || client?.tcp_retries2) yield ['tcp_retries2', 'tcp-settings'];
-  // `goes` means that the address goes away when its node ends, which is impossible if others share the address
+  // with this setting, a node's IP address disappears when the node exits, so nodes cannot share one address
   if (nodeSettings?.address === 'goes') yield ['address: goes', 'own-address'];
 }

@@ -24,7 +24,7 @@ async function readRuns(folder: string): Promise<(EarlierRun & { campaign: strin
   }
   const rows = readTable(tablePath, ['run_id', 'campaign', 'trial', 'block']);
   return rows.map(({ fields: { run_id, campaign, trial, block } }) => {
-    const name = run_id!.split('/').at(-1)!; // drop the prefix that a merge of datasets can add, as in faults/a-t1
+    const name = run_id!.split('/').at(-1)!; // in a merged dataset, the run crash-t1 can have the id <campaign>/crash-t1
     return { run_id: name, campaign: campaign!, trial: Number(trial), block: Number(block) };
   });
 }

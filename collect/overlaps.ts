@@ -30,8 +30,8 @@ const FAULTS_MOVING_LEADER: readonly FaultKind[] = ['transfer', 'remove', 'upgra
 interface FaultSpan {
   kind: FaultKind;
   /**
-   * Spans with equal keys hit one node. The key is the target if that is a fixed node, such as a leader that never changes. Otherwise it
-   * is the fault's index in the scenario, which is only shared by later faults with the target `same`.
+   * Spans with equal keys hit the same node. The key is the target, such as `leader`, if that means one node during the whole run. If the
+   * node is not known in advance, the fault's index serves as a unique key. A fault with the target `same` copies the previous key.
    */
   nodeKey: number | PlannedFault['target'];
   fromS: number;

@@ -6,21 +6,21 @@ import { refuseOverlaps } from './overlaps.js';
 import type { PlannedFault } from './planned-run.js';
 import type { Scenario, ScenarioFault } from './scenario.js';
 
-/** If a scenario gives a fault a length (`for`), the workload continues for at least this many seconds after the faults. */
+/** If a fault has a duration (`for`), the workload lasts at least this long after each fault time that is given in seconds. */
 const MIN_AFTER_FAULT_S = 10;
 
-/** Plans the faults for each combination of targets, severities and lengths. `nameParts` goes into the names of the runs. */
+/** Plans the faults for each combination of targets, severities and durations. `nameParts` goes into the names of the runs. */
 export function planFaults(scenario: Scenario, defaultDurationS: number) {
   const variants = scenario.faults.map(faultVariantsOf);
-  checkRunCount(variants.reduce((count, { length }) => count * length, 1));
+  checkRunCount(variants.reduce((count, choices) => count * choices.length, 1));
   return combinationsOf(...variants).map((combination) => {
-    const hasLength = combination.some(({ forS }) => forS !== null);
+    const hasFaultDuration = combination.some(({ forS }) => forS !== null);
     const neededS = combination.map(({ fault, forS }) => {
       // a time can be a percentage of the workload, such as '30%'. It counts as 0 s here, because it fits into a workload of any length
       const [from, to] = [fault.inject_at, fault.lift_at].map((at) => (typeof at === 'number' ? at : 0));
       return Math.max(from! + (forS ?? 0), to!) + MIN_AFTER_FAULT_S;
     });
-    const minDurationS = hasLength ? Math.max(...neededS) : defaultDurationS;
+    const minDurationS = hasFaultDuration ? Math.max(...neededS) : defaultDurationS;
     const durationS = Math.max(minDurationS, scenario.at_least_s ?? 0);
     const faults = combination.map((one) => planRepetitions(one, durationS, scenario.name));
     refuseOverlaps(faults, scenario.name);
@@ -33,12 +33,13 @@ type FaultVariant = ReturnType<typeof faultVariantsOf>[number];
 
 function faultVariantsOf(fault: ScenarioFault) {
   const unit = FAULTS[fault.kind].unit?.replace('_per_', '') ?? '';
-  const lengths = fault.for ?? [null];
-  return combinationsOf(fault.target, fault.severity ?? [null], lengths).map(([target, severity, forS]) => {
+  const durations = fault.for ?? [null];
+  const combinations = combinationsOf(fault.target, fault.severity ?? [null], durations);
+  return combinations.map(([target, severity, forS]) => {
     const nameParts = [
       ...(fault.target.length > 1 ? [target] : []),
       ...(severity === null ? [] : [`${severity}${unit}`]),
-      ...(lengths.length > 1 ? [`${forS}s`] : []),
+      ...(durations.length > 1 ? [`${forS}s`] : []),
     ];
     return { fault, target, severity, forS, nameParts };
   });
@@ -78,8 +79,8 @@ function planRepetitions(
   const { kind, flaps = 1 } = fault;
   const wholeFault = { kind, target, severity, unit: FAULTS[kind].unit, injectAtS, liftAtS };
   if (liftAtS === null || flaps === 1) return [wholeFault];
-  const lengthS = (liftAtS - injectAtS) / (2 * flaps - 1);
-  const at = (part: number) => Math.round((injectAtS + part * lengthS) * 1000) / 1000;
+  const flapS = (liftAtS - injectAtS) / (2 * flaps - 1);
+  const at = (part: number) => Math.round((injectAtS + part * flapS) * 1000) / 1000;
   return Array.from({ length: flaps }, (_, i) => ({
     ...wholeFault,
     target: i === 0 ? target : 'same',
@@ -108,15 +109,15 @@ export function describeFaults(faults: readonly PlannedFault[]): string {
   return groups.map(describe).join('; ');
 }
 
-/** Lengths that differ by less than this count as equal, because planned times are rounded to ms. */
+/** Durations that differ by less than this count as equal, because planned times are rounded to ms. */
 const EPSILON_S = 0.0025;
 
 /** Whether a fault repeats `prior`: it hits the same node in the same way, and both faults last as long as the gap between them. */
 function isFlap({ target, kind, severity, injectAtS, liftAtS }: PlannedFault, prior: PlannedFault): boolean {
   if (target !== 'same' || kind !== prior.kind || severity !== prior.severity) return false;
   if (liftAtS === null || prior.liftAtS === null) return false;
-  const lengthS = prior.liftAtS - prior.injectAtS;
-  return [injectAtS - prior.liftAtS, liftAtS - injectAtS].every((s) => Math.abs(s - lengthS) < EPSILON_S);
+  const flapS = prior.liftAtS - prior.injectAtS;
+  return [injectAtS - prior.liftAtS, liftAtS - injectAtS].every((s) => Math.abs(s - flapS) < EPSILON_S);
 }
 
 function describeFault({ kind, target, severity, unit, injectAtS, liftAtS }: PlannedFault): string {

@@ -26,8 +26,8 @@ interface CampaignOptions {
 }
 
 /**
- * Plans `trials` blocks. Each block begins with its calibrations, which measure the capacity that rates such as 50% refer to. All
- * configurations follow, shuffled with the seed. A run without a fault is made as long as the longest run that is compared with it.
+ * Plans `trials` blocks. A block begins with calibrations: runs that measure the highest throughput, to which rates such as 50% refer.
+ * All configurations follow, shuffled with the seed. A run without a fault lasts as long as the longest run that is compared with it.
  */
 export function planCampaign(options: CampaignOptions): PlannedRun[] {
   const { scenarios, releases, trials, after = [], seed } = options;
@@ -73,8 +73,9 @@ function hasNoBaseline({ client, faults }: NamedConfiguration): boolean {
 }
 
 /**
- * Puts the runs of a fault-free scenario next to each other. They form one load curve, which a change in the host's speed between them
- * would distort. A node is faster for a while after a light load, so shuffling would add noise: the loads stay in the order of the file.
+ * Undoes the shuffle for the runs of a fault-free scenario, which together form one curve over several loads:
+ * - They are put next to each other, because a change in the host's speed between them would distort the curve.
+ * - They keep the order of the scenario's YAML file. A node is faster for a while after a light load, so a random order would add noise.
  */
 function groupLoadCurves(block: readonly NamedConfiguration[], plannedOrder: readonly NamedConfiguration[]) {
   const curves = groupBy(block, ({ scenario, release, faults, perBlock }) =>
@@ -141,10 +142,11 @@ function clientVariantsOf(scenario: Scenario): { client: ClientSettings | null; 
   return combinationsOf(mixes, rates, deadlines).map(([mix, rate, operation_timeout_s]) => {
     const suffix = operation_timeout_s === 'none' ? 'no-deadline' : `deadline${operation_timeout_s}s`;
     const shares = Object.entries(mix ?? {}).flat();
+    const ratePart = typeof rate === 'number' ? `${rate}s` : rate.replace('%', 'pct'); // 200s stands for 200/s, not for a time
     const nameParts = [
       workload,
       ...(mixes.length > 1 ? [typeof mix === 'string' ? mix : shares.join('')] : []),
-      ...(rates.length > 1 ? [typeof rate === 'number' ? `${rate}s` : rate.replace('%', 'pct')] : []),
+      ...(rates.length > 1 ? [ratePart] : []),
       ...(deadlines.length > 1 ? [suffix] : []),
     ];
     return { client: { ...rest, rate, operation_timeout_s, ...(mix && { mix }) }, nameParts };

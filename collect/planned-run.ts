@@ -19,7 +19,7 @@ export interface PlannedRun {
   nodeSettings?: NodeSettings;
   /** The weakest consistency model that counts as correct. Default: what the database promises, or else `EXPECTED_MODEL`. */
   consistency?: Model;
-  /** Whether this run is a calibration: it measures the capacity, from which the request rates of its block are computed. */
+  /** Whether this run is a calibration: it measures the highest throughput, from which the request rates of its block are computed. */
   calibrates?: boolean;
   /** The faults of the run, which may overlap. The target `same` is the node that the previous fault in this list hits. */
   faults: readonly PlannedFault[];

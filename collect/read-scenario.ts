@@ -50,7 +50,7 @@ const onEachRole = (...names: string[]) => names.flatMap((name) => ROLES.map((ro
 /** The scenarios of the 2022 evaluation, in which the 2022 benchmark makes the load. */
 export const SCENARIOS_2022 = ['2022/baseline', ...onEachRole('2022/slow-cpu', '2022/crash', '2022/memory')];
 
-/** These answer the questions of the 2022 evaluation in five minutes. The runs are short, use the client, and reuse nodes if possible. */
+/** Scenarios that repeat the 2022 evaluation in five minutes. The runs are short, use the client, and reuse nodes if possible. */
 export const SCENARIOS_QUICK = [
   'reproduce/load',
   ...onEachRole('reproduce/slow-cpu'),
@@ -58,7 +58,7 @@ export const SCENARIOS_QUICK = [
   ...onEachRole('reproduce/memory', 'reproduce/crash'),
 ];
 
-/** These answer the questions of the 2022 evaluation with the client in an open loop. */
+/** Scenarios that repeat the 2022 evaluation with the client in an open loop. */
 export const SCENARIOS_OPEN_LOOP = [
   'baseline',
   'cpu-contention',

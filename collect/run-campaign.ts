@@ -39,9 +39,9 @@ export interface CampaignRunOptions {
 }
 
 /**
- * Makes the runs of a campaign one after the other, and skips runs that have a capture. A failed run or an uncertain calibration is
- * repeated up to `retries` times. Every try is kept, but only the last one counts. With `repeatDisturbed`, a run is also repeated
- * if other programs used more CPU than {@link MAX_OTHER_CPU_FRACTION}.
+ * Makes the runs of a campaign one after the other, and skips runs that have a capture. A run is repeated up to `retries` times if it
+ * fails, or if it is a calibration (a run that measures the cluster's highest throughput) with an imprecise result. With `repeatDisturbed`,
+ * it is also repeated if other programs used more CPU than {@link MAX_OTHER_CPU_FRACTION}. All captures are kept, but only the last counts.
  * @throws UserError before the first run if this machine lacks something that a fault needs
  */
 export async function runCampaign(campaign: Campaign, folder: string, options: CampaignRunOptions) {
@@ -106,6 +106,7 @@ export async function runCampaign(campaign: Campaign, folder: string, options: C
         ...provenance.get(`${planned.release} ${planned.workload}`)!,
         offered_per_s: load?.ratePerS ?? null,
         capacity_per_s: capacity,
+        // whether the IP address of a node disappears when the node exits
         node_address: runtime.name === 'compose' && losesAddress({ ...planned, load }) ? 'goes' : 'stays',
         repeated: false,
         source: 'measured',
@@ -164,7 +165,7 @@ async function isPreciseEnough(until: Until, blocks: number, captures: string, o
   const knownWidths = allWidths.filter((halfWidth) => halfWidth !== null);
   const widest = `; the widest is ± ${(100 * Math.max(...knownWidths)).toFixed(0)} % of the throughput without a fault`;
   progress.note(
-    `after ${blocks} trials, ${knownWidths.length} of ${allWidths.length} intervals can be computed${knownWidths.length > 0 ? widest : ''}`,
+    `after ${blocks} blocks, ${knownWidths.length} of ${allWidths.length} confidence intervals for the effect of a fault on throughput can be computed${knownWidths.length > 0 ? widest : ''}`,
   );
   return canEndCampaign(until, blocks, allWidths);
 }

@@ -53,7 +53,7 @@ function* faultProblems(
     yield `${path}.target: ${kind} expects ${expected}, received ${wrongTarget}`;
   }
   if (kind === 'partition-constrained' && target.includes('leader')) {
-    yield `${path}.target: expected “follower”, because ${kind} cuts off the leader, and its target is the one node that still reaches the rest, received “leader”`;
+    yield `${path}.target: expected “follower”, received “leader”. ${kind} always cuts off the leader, so the target names the follower that stays connected to the other followers`;
   }
   const member = target.find((one) => one !== 'newcomer' && one !== 'same');
   if (kind === 'join' && member)

@@ -31,7 +31,7 @@ const faultSchema = z.strictObject({
   lift_at: timeSchema.optional(),
   /** The length of the fault in seconds, instead of `lift_at`. The workload then lasts as long as necessary, whatever --duration says. */
   for: oneOrMore(z.number().positive()).optional(),
-  /** Injects and lifts the fault this many times until `lift_at` or the end of `for`. Each gap lasts as long as each fault. */
+  /** Splits the fault into this many short faults, spread evenly over its duration. The short faults and the gaps are equally long. */
   flaps: z.int().min(2).max(1000).optional(),
 });
 

@@ -47,8 +47,9 @@ export function requireComparison(runs: readonly Pick<PlannedRun, 'faults' | 'ca
 }
 
 /**
- * Returns the confidence level of each check, with a Bonferroni correction that divides the 5 % among all possible checks. Any check can
- * end the campaign with a narrow but wrong interval, so at 95 % per check, more than 5 % of the final intervals could be wrong.
+ * Returns the confidence level to use in each check, so that the final intervals miss the true value at most 5 % of the time. A level of
+ * 95 % would not be enough, because each check is another chance to stop on an interval that is narrow but wrong. The allowed error of
+ * 5 % is therefore divided among all possible checks (Bonferroni correction).
  */
 export function confidenceLevelOf({ first: minBlocks, most: maxBlocks }: Until): number {
   return 1 - 0.05 / (maxBlocks - minBlocks + 1);

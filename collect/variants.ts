@@ -8,7 +8,7 @@ import type { Scenario, ScenarioFault } from './scenario.js';
 /** Options that change all scenarios of a campaign, so that a variant of a scenario needs no file of its own. */
 export interface Variation {
   readonly workloads?: readonly WorkloadName[];
-  /** The rate of every open loop: requests per second, or a share of the capacity. Default: the scenario's. */
+  /** The rate of every open loop: requests per second, or a percentage of the cluster's highest throughput. Default: the scenario's. */
   readonly rate?: ClientSettings['rate'];
   /** Replaces --duration. A scenario that asks for more time (`at_least_s`) is shortened, by scaling down the times of its faults. */
   readonly withinS?: number;

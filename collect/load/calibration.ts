@@ -10,7 +10,10 @@ import type { Configuration, NamedConfiguration, PlannedRun } from '../planned-r
 import type { Findings } from '../run/findings.js';
 import { shareOfCapacity } from './settings.js';
 
-/** A calibration is a run that measures the capacity. On a quiet machine, this duration gives the capacity to within a few per cent. */
+// A scenario can give its request rate as a percentage of the cluster's capacity, which is the highest number of requests per second that
+// the cluster can answer. A calibration is an extra run that measures this capacity.
+
+/** On a quiet machine, a calibration of this duration gives the capacity to within a few per cent. */
 const DURATION_S = 10;
 /** An uncertain calibration is repeated with twice the duration, up to this limit. */
 const MAX_DURATION_S = 40;
@@ -59,7 +62,7 @@ export function calibrationsOf(configurations: readonly NamedConfiguration[]): N
       scenario: CALIBRATION_SCENARIO,
       durationS: DURATION_S,
       faults: [],
-      // final reads are turned off, because they would count towards the capacity
+      // `final_reads` reads every key once more after the workload. It is turned off, because those reads would count towards the capacity
       client: { ...client, arrivals: 'closed', final_reads: undefined },
       calibrates: true,
     });

@@ -11,7 +11,7 @@ const MIX_NAMES = Object.keys(MIXES) as (keyof typeof MIXES)[];
 
 export const PERCENT = /^(\d+(\.\d+)?)%$/;
 
-/** Requests per second, or a share of the capacity. A number below 1 is refused, because it is probably meant as a share. */
+/** Requests per second, or a percentage of the capacity (the highest throughput). 0.5 is refused, because it probably means 50%. */
 export const rateSchema = z.custom<number | string>(
   (value) =>
     (typeof value === 'number' && value >= 1) ||
@@ -19,7 +19,7 @@ export const rateSchema = z.custom<number | string>(
   {
     error: ({ input }) =>
       typeof input === 'number' && input > 0 && input < 1
-        ? `at least 1 request per second, or ${Number((100 * input).toFixed(6))}% of the measured capacity`
+        ? `at least 1 request per second (did you mean ${Number((100 * input).toFixed(6))}% of the measured capacity?)`
         : 'requests per second, such as 200, or a percentage of the measured capacity, such as 50%',
   },
 );

@@ -32,7 +32,7 @@ type Untimed<T = Observation> = T extends Observation ? Omit<T, 'at'> : never;
 /** Executes a command of the run's state machine. `await_driver` has no result, because the run loop itself observes the driver's exit. */
 export async function execute(command: Command, context: CommandContext): Promise<Untimed | undefined> {
   const { cluster, injections, surroundings, state } = context;
-  const { clock, questions: clusterApi } = surroundings;
+  const { clock, questions: clusterApi } = surroundings; // the calls that this program makes to the database on the nodes
   const node = (name: string) => cluster.nodes.find((one) => one.name === name)!;
   const targetOf = (fault: number) => node(state().faults[fault]!.target!);
   const leader = () => cluster.nodes.find(({ name }) => name === state().leader) ?? null;
@@ -129,7 +129,7 @@ export async function awaitWorkloadStart(context: CommandContext): Promise<numbe
 /** Returns why a node crashed: a failed assertion, or else the exit code. Returns undefined if the node did not crash. */
 export async function crashReasonOf(cluster: Cluster, node: Node): Promise<string | undefined> {
   const { running, exitCode } = await cluster.state(node);
-  if (running || !exitCode) return undefined; // a newcomer that was never started has the exit code 0
+  if (running || !exitCode) return undefined; // the exit code is also 0 for a node that was to join later, but never started
   const log = await cluster.log(node).catch((error) => rethrowBugs(error).message);
   return /Assertion .*/.exec(log)?.[0] ?? `it ended with ${exitCode}`;
 }

@@ -44,7 +44,7 @@ export class KeptClusters {
     return { ...cluster, down };
   }
 
-  /** Makes the next run start with new nodes. Blocks that shared nodes would not be statistically independent. */
+  /** Makes the next run start with new nodes. If two blocks used the same nodes, their results would not be independent. */
   beginBlock(): void {
     if (this.kept) this.kept.fromEarlierBlock = true;
   }

@@ -16,7 +16,7 @@ export interface RunLoopOptions extends Omit<CommandContext, 'state' | 'closing'
 export class RunLoop {
   private state: RunState;
   private timer = new AbortController();
-  /** Is aborted when the run ends, which stops the pending commands. After an interrupt or a bug, its reason is the error. */
+  /** Stops the pending commands when the run ends. If an interrupt or a bug ended the run, `signal.reason` holds the error. */
   private readonly closing = new AbortController();
   private readonly context: CommandContext;
 

@@ -79,8 +79,8 @@ async function runExperiment(
   const { plan, cluster, signal, surroundings } = loopOptions;
   const { clock, membership } = surroundings;
   const injections: Injection[] = [];
-  const wallClockLeadMs = () => clock.nowMs() - clock.elapsedMs(); // changes only if the system's clock jumps
-  const initialLeadMs = wallClockLeadMs();
+  const clockOffsetMs = () => clock.nowMs() - clock.elapsedMs(); // wall clock minus monotonic clock: constant unless the clock is set
+  const initialOffsetMs = clockOffsetMs();
   const otherCpu = measureOtherCpu(surroundings, cluster, sampler, injections);
   let stopLeaderWatch = () => {};
   try {
@@ -105,7 +105,7 @@ async function runExperiment(
         }
         if (phase === 'ending') {
           otherCpu.read();
-          const jumpMs = wallClockLeadMs() - initialLeadMs;
+          const jumpMs = clockOffsetMs() - initialOffsetMs;
           loop.observe({ type: 'clock_checked', jumpMs, at: clock.nowMs() });
         }
       },

@@ -38,9 +38,10 @@ export interface RunState {
   /** The leader at the start of the workload, or else the first leader that is seen within `LEADER_DETECTION_MS`. */
   readonly firstLeader: string | null;
   readonly faults: readonly FaultState[];
+  /** The commands that have been started, and have not returned yet. */
   readonly pending: readonly Command[];
   readonly driverEnd: DriverEnd | null;
-  /** The commands that must still finish after the workload, in order. */
+  /** The to-do list of the phase `ending`, in order. A command is started when it is first in the list, and removed when it returns. */
   readonly remaining: readonly Command[];
   /** After the 2022 benchmark, the rows that it wrote are counted. This is the latest count; null if no leader has answered. */
   readonly rowCount: number | null;

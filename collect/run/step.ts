@@ -100,7 +100,8 @@ function beginEnding(state: RunState, at: number): Transition {
     isActive(faultState) || injections.some((one) => one.fault === fault) ? [{ do: 'lift', fault }] : [],
   );
   const remaining: Command[] = [
-    { do: 'transfer_leadership' }, // away from the node that runs the 2022 benchmark, if it leads, because it is about to exit
+    // the node that runs the 2022 benchmark is about to exit. If that node is the leader, another node must take over first
+    { do: 'transfer_leadership' },
     ...injections,
     ...lifts,
     ...pending.filter((one) => one.do === 'recover'),
