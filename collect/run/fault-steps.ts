@@ -46,10 +46,11 @@ function chooseTarget(state: RunState, fault: number): { node: string } | 'wait'
   if (target === 'leader' || target === 'all') return { node: leader };
   const hitNodes = nodesHit(state);
   const voters = plan.nodes.filter((_, i) => plan.roles[i] === 'voter');
-  // neither the driver, nor a former leader that is still killed, frozen or cut off, counts as a follower
+  // a node that was hit as the leader is no follower while it is killed, frozen or cut off. `same` has the role of the fault before it
   const isLostLeader = (node: string) =>
     faults.some((one, i) => {
-      const { kind, target: role } = plan.faults[i]!;
+      const { kind } = plan.faults[i]!;
+      const role = plan.faults.findLast((planned, j) => j <= i && planned.target !== 'same')?.target;
       return one.target === node && isActive(one) && role === 'leader' && FAULTS[kind].unavailable;
     });
   const followers = voters.filter((node) => node !== leader && node !== plan.driver && !isLostLeader(node));

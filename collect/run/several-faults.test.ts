@@ -257,3 +257,21 @@ test('measuring one fault does not count for another', () => {
   );
   assert.ok(!told.some((one) => one.includes('fault_confirmed')));
 });
+
+test('a frozen former leader is no follower, even if the target `same` has frozen it', () => {
+  const plan = planOf(
+    fault('leader', 1, 20, 'network-delay'),
+    fault('same', 2, 20),
+    fault('follower', 9, 20, 'crash'),
+  );
+  const { state } = play(
+    plan,
+    [1000, time],
+    [1001, done('inject', 0)],
+    [2000, time],
+    [2001, done('inject', 1)],
+    [6000, leads('raft2')],
+    [9000, time],
+  );
+  assert.deepEqual(hits(state), ['raft1', 'raft1', 'raft3']);
+});
