@@ -1,13 +1,13 @@
 import { type Node, usageOf } from '../runtimes/parts/runtime.js';
 import type { Fault } from './parts/fault.js';
 
-/** The fault is confirmed if the node is throttled for this share of the time. A brief burst, as at the start, stays below it. */
+/** The fault is confirmed if the node is throttled for this share of the time. Brief throttling, as at a node's start, is not enough. */
 const MIN_SHARE = 0.05;
 
 export default {
   needs: ['cpu-limit'],
   async prepare({ cluster, severity }) {
-    /** During the fault, this is the first reading. After the lift, it is the latest one. */
+    /** The reading of the throttled time to compare with: the first reading during the fault, and the latest reading after the lift. */
     let earlier: Awaited<ReturnType<typeof readThrottling>>;
     const readThrottling = async (node: Node) => {
       const usage = await usageOf(cluster, node);

@@ -29,7 +29,7 @@ export default {
         await cluster.volume(node).free();
         if (!(await cluster.state(node)).running) await cluster.start(node);
       },
-      // only half of the former free space has to be back, because the node has used some of it meanwhile
+      // expect only half of the space that was free before the fault, because the node has written more data since
       hasEnded: async (node) => (await cluster.volume(node).bytesLeft()) > freeBytesBefore / 2,
     };
   },

@@ -33,7 +33,7 @@ export default {
       },
       async inject(node) {
         from = await readCounter(node);
-        // a repetition hits the same node. It keeps the first rate, because a later rate would include throttled time
+        // a run can inject this fault several times. Measure the normal rate only once, or it would include throttled time
         before ??= bytesPerS(countersAtStart.get(node.name), from);
         await cluster.limitDisk(node, severity);
       },

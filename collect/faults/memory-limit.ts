@@ -5,7 +5,7 @@ const MIB = 2 ** 20;
 /** The limit is rounded to whole pages, because the kernel limits memory in pages. */
 const PAGE_BYTES = 4096;
 
-/** Limits the node's RAM. As in the 2022 evaluation, the node may use four times as much swap. The evidence is that it hits the limit. */
+/** Limits the node's RAM, and its swap to four times as much, as in the 2022 evaluation. The evidence is that the node hits the limit. */
 export default {
   needs: ['memory-limit'],
   async prepare({ cluster, severity }) {

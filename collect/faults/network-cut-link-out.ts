@@ -1,4 +1,4 @@
 import { packetDropFault } from './parts/packet-drop.js';
 
-/** Drops packets from the node to the leader. If the node leads, drops packets to raft1 instead (to raft2, if it is raft1). */
+/** Drops the packets that the target node sends to one peer: the leader, or the first follower if the target is itself the leader. */
 export default packetDropFault(({ other }) => [`OUTPUT -d ${other.address.host} -j DROP`]);

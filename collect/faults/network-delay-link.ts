@@ -1,4 +1,4 @@
 import { constantDelayFault } from './parts/packet-delay.js';
 
-/** Delays packets from the leader to the node. If the node leads, delays packets from raft1 instead (from raft2, if it is raft1). */
+/** Delays the packets that the target node receives from one peer: the leader, or the first follower if the target is itself the leader. */
 export default constantDelayFault('one-link');

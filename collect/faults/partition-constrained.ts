@@ -1,6 +1,6 @@
 import { partitionKeeping } from './parts/partition.js';
 
-/** Keeps only the links between the target and the other followers, so that the leader can reach no node. */
+/** Cuts the leader off from all nodes, and the followers from each other. Only one follower, the target, still reaches all followers. */
 export default partitionKeeping(({ target, leader, others }) =>
   others.filter((other) => other !== leader).map((other) => [target, other]),
 );

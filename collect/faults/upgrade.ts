@@ -28,7 +28,7 @@ export default {
         await cluster.signal(node, 'SIGUSR1'); // begins a graceful shutdown. `measure` restarts the node as soon as it has exited
       },
       async measure(node) {
-        // do not wait for the old process here, because it takes a while to end if it has to transfer leadership
+        // `measure` is polled. While the old process is still shutting down, return "no evidence yet" instead of blocking in `restart`
         if (!restartPromise && (await cluster.state(node)).running) return [];
         await restart(node);
         const during = await readVersion(node);

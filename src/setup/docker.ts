@@ -43,7 +43,7 @@ function howToGetDocker(host: Host): string {
   return 'https://docs.docker.com/desktop/';
 }
 
-/** The package with Compose has the first name on Ubuntu, the second in Docker's own archive, and the third on Debian. */
+/** The names of the Compose package on Ubuntu, in Docker's own archive, and on Debian, in this order. */
 const COMPOSE_PACKAGES = ['docker-compose-v2', 'docker-compose-plugin', 'docker-compose'];
 
 /** Compose, either as the plugin `docker compose` or as the command `docker-compose`. */

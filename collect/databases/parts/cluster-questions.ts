@@ -9,7 +9,7 @@ export async function workloadHasBegun(leader: Node): Promise<boolean> {
   return rows !== undefined && rows.length > 0;
 }
 
-/** Whether the first node knows all nodes as members. `roles` has the role that each node must have. Default: any role. */
+/** Whether the first node lists all `nodes` as members. If given, `roles` says which node must be a voter, a standby or a spare. */
 export async function haveRoles(nodes: readonly Node[], roles?: readonly MemberRole[]): Promise<boolean> {
   const members = await tryRequest(connectTo(nodes[0]!.address, 1000), (client) => client.members());
   return nodes.every((node, i) => {

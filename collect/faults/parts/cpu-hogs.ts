@@ -3,7 +3,7 @@ import type { Injection } from './fault.js';
 
 const MIN_CPU_S = 0.1;
 
-/** Lets paused CPU hogs run during the fault. The evidence is the CPU time that each of them uses. */
+/** Takes CPU hogs that were started in advance and paused, and resumes them during the fault. The evidence is each hog's CPU time. */
 export function cpuHogInjection(hogs: CpuHogs) {
   let referenceNs: readonly number[] = [];
   const usedSeconds = async () => (await hogs.cpuNs()).map((ns, i) => (ns - (referenceNs[i] ?? 0)) / 1e9);

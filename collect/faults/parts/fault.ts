@@ -6,8 +6,8 @@ import type { Capability, Cluster, Node } from '../../runtimes/parts/runtime.js'
 export interface Fault {
   readonly needs: readonly Capability[];
   /**
-   * Whether `lift` restarts a node that has ended. If not, `lift` is skipped when the node has ended, except for network faults and CPU
-   * hogs, which are always lifted. Default: false.
+   * Whether `lift` restarts the target node if its process has exited. Default: false, so that no lift is recorded for a node that is down.
+   * `collect/run/execute.ts` then calls `lift` only to remove a fault that would outlive the process, such as a firewall rule.
    */
   readonly liftStartsNode?: boolean;
   /** Whether the workload must be one of the client's, because the 2022 benchmark's nodes do not support the fault. Default: false. */

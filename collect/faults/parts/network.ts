@@ -53,7 +53,10 @@ export async function openShells(cluster: Cluster) {
   return {
     running,
     run: async (node: Node, command: string) => (await shellOf(node)).run(command),
-    /** Makes restarted nodes get a shell in their new network. Call it only before an injection: a lift needs the injection's shell. */
+    /**
+     * Forgets the shells of nodes that have restarted in a new network namespace, so that `run` opens new shells. Call this only before an
+     * injection, because a fault must be lifted in the namespace in which it was injected.
+     */
     async dropStale() {
       for (const [node, shell] of shells)
         if (shell.isStale?.() && (await cluster.state(node)).running) shells.delete(node);

@@ -27,7 +27,10 @@ const netemCommands = (minMs: number, spreadMs: number) => ({
 /** Each fault gets its own queue, because faults can overlap. The numbers wrap around, because the kernel allows none above 65,535. */
 let lastQueueNumber = 0;
 
-/** Returns the commands for an NFQUEUE that delays incoming packets. The table `mangle` lets other faults drop them after the delay. */
+/**
+ * Returns the commands that delay incoming packets in an NFQUEUE, a kernel queue from which the program nfq-delay releases them. The rule
+ * is in the iptables table `mangle`, which comes before `filter`, so that the rules of other faults can still drop a delayed packet.
+ */
 function queueCommands(minMs: number, spreadMs: number) {
   lastQueueNumber = (lastQueueNumber % 60_000) + 1;
   const number = lastQueueNumber;

@@ -7,7 +7,7 @@ type Link = readonly [Node, Node];
 interface PartitionNodes {
   readonly target: Node;
   readonly leader: Node | null;
-  /** All nodes except the target, beginning with the leader. */
+  /** All nodes except the target. If the leader is among them, it comes first. */
   readonly others: readonly Node[];
 }
 
@@ -52,6 +52,7 @@ export function partitionKeeping(linksToKeep: (nodes: PartitionNodes) => readonl
           await dropStale();
           await runOnEachNode(changeRules('-I'));
         },
+        // lists the cut links, so that the event reads, for example, "partition-chained of raft1-raft3"
         describeInjection: () => `of ${cutLinks.map(([a, b]) => `${a.name}-${b.name}`).join(', ')}`,
         async measure(target) {
           const during = await countDeadLinks();

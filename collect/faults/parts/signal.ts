@@ -1,7 +1,7 @@
 import type { EndingSignal } from '../../runtimes/parts/runtime.js';
 import type { Fault } from './fault.js';
 
-/** Defines a fault that makes the node's process exit on a signal. The lift restarts the node, and the fault has ended when it runs. */
+/** Defines a fault that sends a signal to make the node's process exit. Lifting the fault starts the node again. */
 export function signalFault(signal: EndingSignal): Fault {
   return {
     needs: ['signals'],

@@ -2,7 +2,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 
 /** A measurement of how far another host's clock is ahead of this machine's. */
 interface Offset {
-  readonly atNs: bigint;
+  readonly atNs: bigint; // when the measurement was made, on this machine's clock
   readonly offsetNs: bigint;
   readonly errorNs: bigint;
 }

@@ -1,4 +1,4 @@
-/** Returns a shell command that prints each file after a line with its path. The command skips missing files. */
+/** Returns a shell command that prints each file after a line with its path, and skips missing files. The paths must not need quoting. */
 export const printFilesCommand = (paths: readonly string[]) =>
   paths
     .map((path) => `if text=$(cat ${path} 2>/dev/null); then printf '<file ${path}>\\n%s\\n' "$text"; fi`)

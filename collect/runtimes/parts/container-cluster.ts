@@ -188,7 +188,7 @@ export async function containerCluster(options: ContainerClusterOptions): Promis
     async networkShell(node) {
       const container = containerOf(node);
       const shell = await container.machine.networkShell(container.id);
-      // a container that loses its address gets a new network at each start
+      // if nodes are set up to lose their IP address on exit, each start makes a new network namespace, but the shell stays in the old one
       return { ...shell, isStale: () => losesAddress(spec) && containerOf(node).pid !== container.pid };
     },
     traceShell: (node) => openTraceShell(containerOf(node).id, options.toolsImage, label),

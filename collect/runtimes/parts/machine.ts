@@ -30,6 +30,6 @@ export interface Machine {
   networkShell(container: string): Promise<NetworkShell>;
   /** Converts the times in an output file of the driver to this program's clock. Only a remote host has this method. */
   convertTimes?(path: string): Promise<void>;
-  /** A remote clock is measured again and again. This keeps only the newest measurement, so that a new run reports only its own errors. */
+  /** Discards all but the newest measurement of the host's clock offset, so that earlier runs do not affect a run's clock precision. */
   forgetOldClockOffsets?(): void;
 }

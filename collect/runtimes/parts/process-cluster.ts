@@ -131,7 +131,7 @@ export async function processCluster(options: ProcessClusterOptions): Promise<Cl
       await processes.get(node.name)?.exit;
       launch(node);
     },
-    // always restarts the node without data: the alternative, another release, is not available in this runtime
+    // restarts the node without its data. Callers cannot ask for another release instead, because this runtime has only one release
     async restartWith(node) {
       await processes.get(node.name)?.exit;
       await rm(dataFolderOf(node), { recursive: true, force: true });

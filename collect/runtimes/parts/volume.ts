@@ -25,7 +25,8 @@ export class HostVolume {
   async make(sizeMiB: number): Promise<void> {
     await writeFile(this.image, '');
     await truncate(this.image, sizeMiB * 2 ** 20);
-    // 4096 is the usual block size of large disks. `-m 0` reserves no blocks for root, or nodes could still write when no bytes seem left
+    // 4096 is the usual block size of large disks. Nodes run as root, so without `-m 0` they could still write to the blocks that ext4
+    // reserves for root when the file system reports no free space
     await execa('mkfs.ext4', ['-q', '-F', '-b', '4096', '-m', '0', this.image]);
     await this.mount();
   }
