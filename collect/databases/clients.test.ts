@@ -42,3 +42,12 @@ test('a node of etcd without a leader names none, and one that is gone fails', a
     message: /ECONNREFUSED/,
   });
 });
+
+test('a node that dies in the middle of its response does not count as a bug', async (t) => {
+  const server = createServer((_, response) => response.write('{"leader":', () => response.socket!.end()));
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  t.after(() => server.close());
+  const { port } = server.address() as AddressInfo;
+  const client = connectTo({ host: '127.0.0.1', port, database: 'etcd' }, 10_000);
+  await assert.rejects(client.leader(), { name: 'Error' });
+});

@@ -2,14 +2,15 @@ import type { Address } from './database.js';
 
 /** Returns the node's response, parsed as JSON. @throws if the node refuses the request, or does not answer in time */
 export async function postJson<T>({ host, port }: Address, path: string, timeoutMs: number, body = {}) {
+  // fetch reports a refused or broken connection as a TypeError, which would count as a bug of this program, so throw a plain Error
+  const throwPlainError = (error: Error) => {
+    throw new Error(`${path}: ${(error.cause as Error | undefined)?.message ?? error.message}`);
+  };
   const response = await fetch(`http://${host}:${port}${path}`, {
     method: 'POST',
     body: JSON.stringify(body),
     signal: AbortSignal.timeout(timeoutMs),
-  }).catch((error: Error) => {
-    // fetch reports a refused connection as a TypeError, which would count as a bug of this program, so it becomes a plain Error
-    throw new Error(`${path}: ${(error.cause as Error | undefined)?.message ?? error.message}`);
-  });
+  }).catch(throwPlainError);
   if (!response.ok) throw new Error(`${path}: ${response.status}`);
-  return (await response.json()) as T;
+  return JSON.parse(await response.text().catch(throwPlainError)) as T;
 }
