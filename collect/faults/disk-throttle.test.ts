@@ -33,3 +33,25 @@ test('a throttled disk is compared with what the node wrote under load, not with
   assert.deepEqual([measured?.before, measured?.during], [1_000_000, 100_000]);
   assert.ok(confirmsFault(measured!));
 });
+
+test('if the first injection comes too early to measure a rate, the next one does not compare with throttled time', async () => {
+  const clock = new FakeClock();
+  const pass = (s: number) => clock.advanceUntilDone(clock.sleep(s * 1000));
+  const spec = { release: 'trixie', workers: 1, durationS: 30, driver: 'client' };
+  const cluster = new ScriptedCluster(clock, { ...spec, workload: 'registers' }, {});
+  const leader = cluster.node('raft1');
+  const membership = {} as Membership;
+  const fault = await diskThrottle.prepare({ cluster, membership, release: 'trixie', severity: 100_000 });
+
+  await fault.onWorkloadStart();
+  await pass(0.5);
+  await fault.inject(leader);
+  await pass(5);
+  await fault.lift(leader);
+  await pass(5);
+  await fault.inject(leader);
+  await pass(3);
+
+  const [measured] = await fault.measure(leader);
+  assert.deepEqual([measured?.before, measured?.during], [1_000_000, 100_000]);
+});

@@ -43,7 +43,11 @@ export default {
         if (!before || during === undefined) return [];
         return [{ metric: 'write_rate', node: node.name, before, during, threshold: before / 2 }];
       },
-      lift: (node) => cluster.limitDisk(node, null),
+      async lift(node) {
+        await cluster.limitDisk(node, null);
+        // if the fault came too early to measure the normal rate, measure it between now and the next injection
+        if (before === undefined) countersAtStart.set(node.name, await readCounter(node));
+      },
       hasEnded: async (node) => (await cluster.diskLimit(node)) === null,
     };
   },
