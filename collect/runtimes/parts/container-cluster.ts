@@ -88,7 +88,9 @@ export async function containerCluster(options: ContainerClusterOptions): Promis
   };
 
   const start = async (node: Node) => {
-    await waitForExit(node, EXIT_TIMEOUT_MS); // the engine ignores a start while the old process is running
+    // the engine ignores a start while the old process is running
+    if (!(await waitForExit(node, EXIT_TIMEOUT_MS)))
+      throw new Error(`${node.name} cannot be restarted: it did not exit within ${EXIT_TIMEOUT_MS / 1000} s`);
     // after an OOM kill, the container can still have the fault's memory limit. Remove it, or the engine would apply it to the new process
     if ((await inspect(node)).OOMKilled)
       await post(node, 'update', engineLimits.memory(null, containerOf(node).machine.info));
