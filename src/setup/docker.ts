@@ -7,8 +7,7 @@ export const dockerEngine: Requirement = {
   name: 'Docker engine',
   check: async (host) => (await engineStatus(host)).version,
   packages: async (host) => {
-    if (process.env['DOCKER_HOST']) return [];
-    const packages = which(host, 'dockerd') ? [] : ['docker.io'];
+    const packages = process.env['DOCKER_HOST'] || which(host, 'dockerd') ? [] : ['docker.io'];
     // newer Debian releases have a separate package for the client
     if (!which(host, 'docker')) packages.push((await firstAvailable(host, ['docker-cli'])) ?? 'docker.io');
     return [...new Set(packages)];

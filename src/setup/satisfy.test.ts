@@ -132,3 +132,12 @@ exit 1`;
   assert.match(message, /docker pull debian:trixie-slim failed: toomanyrequests: rate limit\n.*mmdebstrap/);
   assert.ok(!message.includes('Docker engine\n'));
 });
+
+test('with DOCKER_HOST, a missing client is installed, but no engine', async (t) => {
+  const { env } = process;
+  t.after(() => Object.assign(process, { env }));
+  const host = fakeHost(t, { 'apt-cache': POLICY }, { isDebian: true, isRoot: true });
+  process.env = { ...env, DOCKER_HOST: `unix://${host.folder}/engine` };
+  assert.deepEqual(await dockerEngine.packages(host), ['docker-cli']);
+  assert.deepEqual(await dockerEngine.packages(fakeHost(t, { docker: '' })), []);
+});
