@@ -72,7 +72,8 @@ export function isInstalled(folder) {
 export function installPackages(folder) {
   if (isInstalled(folder)) return;
   say(`installing npm packages${folder === '.' ? '' : ` in ${folder}`} …`);
-  // `npm ci` would inherit these settings, as environment variables, from the npm that started this script
+  // The npm that started this script hands its own flags, such as --global or --omit=dev, down to `npm ci` in environment variables.
+  // Cancel those that would keep the packages from being installed here.
   const overrides = ['--no-global', '--no-dry-run', '--include=dev'];
   const quietFlags = ['--no-audit', '--no-fund', '--loglevel=error'];
   const options = { cwd: join(root, folder), stdio: ['ignore', 2, 2] };

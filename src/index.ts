@@ -25,7 +25,7 @@ export {
   configurationsOrNone as configurations,
   estimate,
   hardest,
-  inOneSession as inOneSitting,
+  inOneSession as inOneSitting, // existing notebooks know the function by this older name
 } from './results/derived/configurations.js';
 export { type Comparison, comparePublishedOrNone as comparePublished } from './results/derived/published.js';
 export { type SummaryRow, summary } from './results/derived/summary.js';

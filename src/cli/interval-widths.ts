@@ -20,12 +20,13 @@ export async function halfWidthsOf(captures: string, confidenceLevel: number): P
       ({ claim, fault, measure }) => claim === null && fault !== NO_FAULT && measure === 'answered',
     );
     const ratios = throughputs.filter((one) => one.baseline);
-    const means = throughputs.filter((one) => !one.baseline);
+    const meanThroughputs = throughputs.filter((one) => !one.baseline);
     return ratios.map(({ configuration, kind, value, low, high }) => {
       if (low !== null && high !== null) return Math.max(value! - low, high - value!);
       // If a fault stopped all requests in every trial, more trials will never give an interval, so the ratio counts as exact.
-      // Only the mean shows this case: the ratio may be the median over the trials, which is also 0 if just most of them had no answers.
-      const mean = means.find((one) => one.configuration === configuration && one.kind === kind);
+      // To detect this case, look at the mean throughput in requests per second. A ratio of 0 would not prove it: some ratios are
+      // estimated as the median of the trials, and a median is 0 as soon as more than half of the trials had no answers.
+      const mean = meanThroughputs.find((one) => one.configuration === configuration && one.kind === kind);
       return mean?.value === 0 ? 0 : null;
     });
   } finally {

@@ -61,7 +61,7 @@ export async function reduceRun(
     ...Object.entries(builds).map(([build, buildPath]) => `--build ${build}=${buildPath}`),
     ...(release === null ? [] : [`--releases ${release}`]),
   ].join(' ');
-  // --duration takes whole seconds. The scenario has the exact duration as `at_least_s`, so rounding down is safe
+  // --duration takes whole seconds. Rounding down does not shorten the run, because the scenario's `at_least_s` extends it again
   const lengthFlags = `--duration ${Math.floor(smallest.durationS)} --trials ${options.tries}`;
   const command = `npm run collect -- ${path} ${clusterFlags} ${lengthFlags}`;
   const description = `the smallest scenario with the error${isFinished ? '' : ' so far'}, after ${runCount} runs`;

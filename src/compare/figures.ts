@@ -17,7 +17,7 @@ export interface FigureData {
 export function comparisonFigures(sides: readonly FigureData[]): Figure[] {
   const releases = sides.map(asRelease);
   const dataByFigure: Record<string, unknown[] | FaultPlot> = {
-    // this is the figure `outage-anatomy`. Under its former name, `compare` still writes the files that users know, such as recovery.svg
+    // `figures` lists the figure `outage-anatomy` under the alias `recovery` as well. Use the alias, because users expect recovery.svg
     recovery: releases.flatMap(({ losses }) => losses),
   };
   for (const role of ['leader', 'follower'] as const) {

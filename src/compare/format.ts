@@ -89,7 +89,7 @@ export function comparisonNotes(
   const markNote = isMarked ? `“${UNPAIRED_MARK}” is ${UNPAIRED_EXPLANATION}.\n` : '';
   return `${b} is worse than ${a} in ${count('worse')} of ${judgements.length} rows, better in ${count('better')}, the same in ${count('the same')}; ${count('undecided')} undecided.
 Ratios are ${b} / ${a}, with 95 % intervals if there are enough runs.
-"The same" means that the whole interval is within ${Number((100 * margin).toPrecision(12))} % of 1. The slowest 1 % are noisy, so a row can be "the same" even if they are undecided.
+"The same" means that the whole interval is within ${Number((100 * margin).toPrecision(12))} % of 1. The column "${MEASURES.p99_ms.column}" is noisy, so it need not meet this condition.
 Served: the share of requests that succeeded within 1 s of when they were due. Without a schedule (closed loop): successful requests per second.
 First write: if the leader was lost, the time from the fault until writes succeed again.
 Service back: if the leader was lost, the time until 90 % of the requests succeed within 1 s again.
@@ -98,8 +98,8 @@ ${sensitivityNote(judgements)}${markNote}${unpairedNote}`;
 }
 
 /**
- * Says how large a difference must be for these runs to show it. A difference that is smaller than the distance from a ratio to the ends of
- * its confidence interval is missed at least half of the time. For each measure, the note gives the median of that factor over all rows.
+ * Says how large a difference must be for these runs to show it. If a confidence interval reaches from ratio / 1.2 to ratio × 1.2, a true
+ * difference by a factor below 1.2 is missed at least half of the time. For each measure, the note gives the rows' median factor.
  */
 function sensitivityNote(judgements: readonly Judgement[]): string {
   const limits = ALL_MEASURES.flatMap((name) => {

@@ -111,7 +111,7 @@ function verdictOfRatio(
   return value > 1 === (MEASURES[measure].worseIf === 'more') ? 'worse' : 'better';
 }
 
-/** Combines the verdicts of all measures. The 99th percentile is noisy, so the result can be "the same" even if it is "undecided". */
+/** Combines the verdicts of all measures. An "undecided" 99th percentile is ignored, because that measure is noisy. */
 function overallVerdict({ p99_ms, ...others }: Judgement['measures']): Verdict {
   const verdicts = Object.values(others).flatMap((one) => one?.verdict ?? []);
   // only A, or only B, has requests of this kind

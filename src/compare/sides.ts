@@ -29,7 +29,7 @@ export function ofDataset(name: string, allRuns: readonly MeasuredValues[]): Sid
   return { name, runs: allRuns.map((run) => ({ ...run, block: `${name}\n${run.block}` })) };
 }
 
-/** A combination of fault, load and settings that both sides have measured: a configuration, whatever its campaign. */
+/** A combination of fault, load and settings that both sides have measured. Unlike a `Configuration`, it can span campaigns. */
 export interface CommonCondition {
   configuration: Configuration;
   /** The runs of both sides, each marked with its side and condition. */

@@ -14,7 +14,7 @@ export const DATASETS_WITH_FIGURES: readonly string[] = [
   'shipped/databases',
 ];
 
-/** All datasets in the repository. Of these, only `shipped/example` is also in the npm package. */
+/** All datasets in the repository. The npm package contains only `shipped/example`; `shipped/databases` is left out despite its path. */
 export const COMMITTED_DATASETS: readonly string[] = [
   ...DATASETS_WITH_FIGURES,
   'verdicts',

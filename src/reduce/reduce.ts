@@ -67,7 +67,7 @@ const REDUCTIONS: Readonly<Record<string, (candidate: Candidate) => Candidate | 
   'without the first fault': (candidate) => withoutFault(candidate, 0),
   'in half the time': halveDuration,
   'with half the keys': (candidate) => halveSetting(candidate, 'keys', 1),
-  'with half the connections': ({ durationS, scenario }) => {
+  'with half the workers': ({ durationS, scenario }) => {
     if (scenario.workers === 1) return undefined;
     return { durationS, scenario: { ...scenario, workers: Math.floor(scenario.workers / 2) } };
   },

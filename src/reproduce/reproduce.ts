@@ -16,7 +16,7 @@ import { addSwapIfNeeded, setUpRuntime } from './set-up.js';
 /** A run lasts `durationS`, or longer if its scenario has a larger `at_least_s`. */
 const QUICK = { scenarios: SCENARIOS_QUICK, durationS: 1, trials: 5 };
 const FULL = { scenarios: SCENARIOS_2022, durationS: 60, trials: 3 };
-const TODAY = { scenarios: SCENARIOS_OPEN_LOOP, durationS: 10, trials: 1 };
+const OPEN_LOOP = { scenarios: SCENARIOS_OPEN_LOOP, durationS: 10, trials: 1 };
 
 export interface ReproduceOptions {
   full?: boolean;
@@ -28,12 +28,12 @@ export interface ReproduceOptions {
 }
 
 /**
- * Sets the machine up, runs a campaign, makes a dataset and figures, and prints the results. Unless `today` is set, the results of 2022 are
- * printed beside them. Unless `fresh` is set, a stopped campaign is resumed, and a finished one is reused.
+ * Sets the machine up, runs a campaign, makes a dataset and figures, and prints the results. If the load is that of 2022, the results of
+ * 2022 are printed beside them. Unless `fresh` is set, a stopped campaign is resumed, and a finished one is reused.
  */
 export async function reproduce(options: ReproduceOptions): Promise<void> {
   printHeading('set-up');
-  const plan = options.today ? TODAY : options.full ? FULL : QUICK;
+  const plan = options.today ? OPEN_LOOP : options.full ? FULL : QUICK;
   const { durationS, trials } = options.full ? FULL : plan;
   const setup = await setUpRuntime(plan.scenarios, options.runtime);
   if (setup.notice) say(setup.notice);

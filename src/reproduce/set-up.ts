@@ -51,7 +51,7 @@ async function selectScenarios(names: readonly string[], runtime: RuntimeName, f
   };
 }
 
-/** This is more than the nodes use. */
+/** The size of the temporary swap file. The nodes use less memory than this. */
 const SWAP_MB = 512;
 
 /**

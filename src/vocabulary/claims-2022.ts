@@ -46,11 +46,12 @@ const UPPER = 1 + MARGIN;
 
 /**
  * What the figures of 2022 claim, and the conditions under which each claim holds. We chose the bounds, because the figures state none.
- * Datasets identify a claim by its text, so the texts must not change. In them, “read more a second” means a higher read throughput, and
- * “costs reads” a lower one. A “burner” is a CPU hog. “As many workers as with a fault” is a run without a fault, but with the number of
- * workers that the runs with a fault have.
+ * Datasets identify a claim by its text, so the texts must not change. In them, “costs reads” means “lowers the read throughput”, and a
+ * “burner” is a CPU hog.
  */
 export const CLAIMS: readonly { claim: string; parts: readonly ClaimPart[] }[] = [
+  // Read throughput rises with the number of workers until the cores are busy, and then falls. All runs compared here are without a fault.
+  // They have 1 worker, 16 workers, or the number in between that the evaluation uses for its runs with faults.
   {
     claim: 'More workers read more a second until the cores are busy, and less beyond that.',
     parts: [

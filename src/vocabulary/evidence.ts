@@ -25,7 +25,7 @@ const METRICS = {
     unit: 'ns',
     confirms: 'at most',
   },
-  leadership_moved: { about: 'whether another node leads than before the fault', unit: 'flag' },
+  leadership_moved: { about: 'whether the leader has changed', unit: 'flag' },
   votes: { about: 'whether the node is a voter', unit: 'flag', confirms: 'at most' },
   votes_gained: {
     about: 'whether the new node is a voter (it becomes one once it has the whole log)',

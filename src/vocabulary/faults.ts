@@ -156,7 +156,7 @@ const FAULT_ENTRIES = {
   'partition-constrained': {
     label: 'Partition: constrained election',
     about:
-      'the leader is cut off; the other followers reach only the target, a follower that reaches them all',
+      'all links are cut except those between the node, which is a follower, and the other followers; so the leader reaches no one',
     evidence: ['links_cut'],
   },
   'partition-chained': {
@@ -173,7 +173,7 @@ const FAULT_ENTRIES = {
   },
   'network-delay-link': {
     label: 'Link delay',
-    about: 'each round trip from one other node to the node takes a given time longer',
+    about: 'on the link between the node and one of the others, each round trip takes a given time longer',
     unit: 'ms',
     usesCpu: true,
     evidence: ['round_trip_time'],

@@ -12,7 +12,7 @@ export interface KnownBug {
   readonly symptom: string;
 }
 
-/** Part of the reason of a verdict, if clients saw an old value after a newer one: “4 was met after 5”. */
+/** The consistency check writes these words if clients saw an old value after a newer one. In its messages, “met” means “seen”. */
 const OLD_VALUE_AFTER_NEW = ' was met after ';
 
 export const KNOWN_BUGS: readonly KnownBug[] = [

@@ -13,7 +13,7 @@ export const RUNTIMES = {
 
 export type RuntimeName = keyof typeof RUNTIMES;
 
-/** Whether a dead node's IP address stayed reachable or vanished, by runtime. Used for old captures and campaigns, which do not say. */
+/** Whether a dead node's IP address stayed reachable or vanished, by runtime. Used for old captures and campaigns that lack this fact. */
 export const LEGACY_NODE_ADDRESS: Partial<Record<string, 'stays' | 'goes'>> = {
   compose: 'goes',
   hosts: 'stays',

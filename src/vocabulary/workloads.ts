@@ -17,7 +17,7 @@ const CLIENT_WORKLOAD = { program: 'client', built: true, benchmark: null } as c
 export const WORKLOADS = {
   reads: {
     about:
-      'the reads of the 2022 evaluation, by a client outside of the cluster: 1 request in 500 is a write, because only writes reach the followers',
+      'the reads of the 2022 evaluation, by a client outside of the cluster: 1 request in 500 is a write, because a fault on a follower cannot affect reads, which the leader answers alone',
     label: 'Reads',
     ...CLIENT_WORKLOAD,
     mix: { read: 0.998, write: 0.002 },

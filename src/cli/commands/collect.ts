@@ -33,7 +33,7 @@ export const collect: DefineCommand = (program) => {
       positiveInteger,
       1,
     )
-    .option('--duration <s>', 'seconds per run, unless the scenario has a longer minimum', parseSeconds, 30)
+    .option('--duration <s>', 'seconds per run, unless the scenario asks for longer runs', parseSeconds, 30)
     .option('--resume', 'continue the stopped campaign in --out')
     .option('--dry-run', 'print the planned runs and how long they take, without starting them')
     .option('--list', 'list the scenarios and the question that each answers')
@@ -70,7 +70,7 @@ export const collect: DefineCommand = (program) => {
     .option('--workloads <list>', 'workloads for each scenario, such as registers,lists', parseWorkloads)
     .option(
       '--rate <rate>',
-      'requests per second, such as 200, or a percentage of the cluster’s measured capacity, such as 50%',
+      'requests per second, such as 200, or a percentage of the highest throughput that the cluster is measured to reach, such as 50%',
       parser(parseRate, 'requests per second, such as 200, or a percentage, such as 50%'),
     )
     .option(
@@ -80,7 +80,7 @@ export const collect: DefineCommand = (program) => {
     )
     .option(
       '--within <s>',
-      'like --duration, but also shortens scenarios that have a longer minimum; their faults then come earlier. A run is still extended if its database needs more time to replace a lost leader',
+      'seconds per run, even if the scenario asks for longer runs; its faults are then injected earlier. A run is still extended if its database needs more time to replace a lost leader',
       parseSeconds,
     )
 
@@ -93,7 +93,7 @@ export const collect: DefineCommand = (program) => {
     .option('--max-trials <n>', 'with --until: stop after this many trials; default: 20', positiveInteger)
     .option(
       '--after <dirs>',
-      'write further trials of an earlier campaign to --out, numbered after the trials in these folders or datasets. --name must be the name of that campaign',
+      'measure more trials for the earlier campaign that is in these folders or datasets. The new trials go to --out, and their numbers continue where that campaign ended. --name must be the name of that campaign',
       commaList,
     )
     .option(

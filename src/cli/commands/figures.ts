@@ -16,7 +16,7 @@ export const figures: DefineCommand = (program) => {
     .option('--only <names>', 'draw only these figures (comma-separated names from --list)', commaList)
     .option(
       '--run <ids>',
-      'the run to show in the figures of single runs: “evidence”, “witness” and “every-request”. Other figures are not drawn, unless --only names them. “every-request” accepts several runs, separated by commas',
+      'id of the run to draw. Three figures show individual runs (“evidence”, “witness” and “every-request”), and by default only those are then drawn. For “every-request”, you can list several ids, separated by commas',
     )
     .option(
       '--width <width>',
