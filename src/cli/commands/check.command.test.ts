@@ -94,6 +94,15 @@ test('--export and --reduce cannot be combined', async (context) => {
   assert.match(stderr, /--export.* cannot be used with .*--reduce/);
 });
 
+test('--export refuses --view, which it would ignore', async (context) => {
+  const folder = temporaryFolder(context);
+  await writeAttempts(folder, { a: [WRITE, STALE] });
+  const options = ['--export', 'elle', '--view', 'operations'];
+  const { exitCode, stderr } = await check('--data', folder, ...options, join(folder, 'out'));
+  assert.equal(exitCode, 1);
+  assert.match(stderr, /--export.* cannot be used with .*--view/);
+});
+
 function check(...args: string[]) {
   return execa(process.execPath, [packagePath('dist/src/cli/main.js'), 'check', ...args], { reject: false });
 }

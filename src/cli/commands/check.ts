@@ -17,9 +17,10 @@ export const check: DefineCommand = (program) => {
       ),
     )
     .addOption(
-      choice('--export <tool>', 'export the requests for another checker', ['elle', 'porcupine']).conflicts(
+      choice('--export <tool>', 'export the requests for another checker', ['elle', 'porcupine']).conflicts([
         'reduce',
-      ),
+        'view',
+      ]),
     )
     .option(
       '--reduce',
