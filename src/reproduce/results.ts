@@ -1,3 +1,4 @@
+import { counted } from '../common/counted.js';
 import { textTable } from '../common/table.js';
 import type { Dataset } from '../dataset/open.js';
 import { faultOnRole, number, outageWords } from '../figures/parts/words.js';
@@ -27,7 +28,7 @@ export async function summarise(data: Dataset): Promise<string> {
   const outage = (await orEmpty(leaderLosses(data))).find(causesLeaderLoss);
   const sentences = [
     peak &&
-      `Without a fault, throughput peaks at ${peak.load} workers: ${number(peak.served.value)} reads per second.`,
+      `Without a fault, throughput peaks at ${counted(peak.workers, 'worker')}: ${number(peak.served.value)} reads per second.`,
     describeWorstFault('leader'),
     describeWorstFault('follower'),
     outage && `${faultOnRole(outage)}: no answer for ${outageWords(outage)}.`,
