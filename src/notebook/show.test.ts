@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { afterEach, beforeEach, test } from 'node:test';
+import { setTimeout as pause } from 'node:timers/promises';
 import { svgSize } from '../render/svg.js';
 import { type MimeBundle, tslabJupyter } from './display.js';
 import { plot } from './plot.js';
@@ -54,4 +55,14 @@ test('a figure without data says what is missing', async () => {
 test('show fails outside of a notebook', async () => {
   tslabJupyter.lastWriteDisplayData = null;
   await assert.rejects(show(rows), /npm run jupyter/);
+});
+
+test('a function whose result is shown can itself await an output', async () => {
+  const compute = async () => {
+    await pause(1);
+    await show([{ step: 'inner' }]);
+    return [{ step: 'outer' }];
+  };
+  await show(compute());
+  assert.match(shown.map((bundle) => bundle['text/plain']).join(), /inner.*outer/s);
 });

@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises';
 import { isMissing } from '../common/danfo/values.js';
 import { escapeHtml } from '../common/html.js';
 import { dateToJson } from '../common/instants.js';
@@ -25,8 +26,10 @@ export function show(content: Showable | Promise<Showable>): Promise<void> {
   const work = async () => {
     const display = currentDisplay();
     const value = await content;
-    // outputs appear in the order of the calls. An awaited output does not queue, because that could deadlock: in `show(f())`, the
-    // function `f` may itself await a later `show`
+    // gives the caller's `await` time to set `isAwaited`, which does not happen synchronously
+    if (previous) await Promise.race([previous.settled, setImmediate()]);
+    // To appear in the order of the calls, an output waits for the previous one. An awaited output must not, because that can deadlock:
+    // if `f` contains `await show(rows)`, then the earlier output of `show(f())` is itself waiting for these rows to be shown.
     if (previous && !promise.isAwaited) await previous.settled;
     if (isDrawing(value)) await showDrawing(value, display);
     else display(tableBundle(value));
