@@ -271,3 +271,7 @@ test('a column of booleans with gaps chooses the rows in which it is true', () =
   const frame = new DataFrame({ run: [1, 2, 3], fault_confirmed: [null, true, false] });
   assert.deepEqual(frame.query(frame.column('fault_confirmed')).column('run').values, [2]);
 });
+
+test('nanoseconds are subtracted only from a column of the same length', () => {
+  assert.throws(() => new Series([10n, 20n]).sub(new Series([1n])), /expected 2 values, received 1/);
+});

@@ -1,4 +1,5 @@
 import type { Series } from 'danfojs-node';
+import { UserError } from '../errors.js';
 import { type ContentInit, contentOf, fromContent, returnOrUpdate } from './cells.js';
 import { asType, type InPlace } from './frames.js';
 import { positionsOf, positionsOfLabels, type Selector, selectRows } from './positions.js';
@@ -35,6 +36,8 @@ export function seriesMethods({ Series }: Danfo): ThisType<Series> & object {
         values.every((value) => isMissing(value) || /^-?\d+$/.test(value as string));
       if (typeof other !== 'object' || this.dtypes[0] !== 'string' || ![this, other].every(hasIntegers))
         return sub.call(this, other, { inplace });
+      if (other.shape[0] !== this.shape[0])
+        throw new UserError(`sub: expected ${this.shape[0]} values, received ${other.shape[0]}`);
       const differences = this.values.map((value, i) => {
         const subtrahend = other.values[i];
         if (isMissing(value) || isMissing(subtrahend)) return null;
