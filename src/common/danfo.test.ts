@@ -275,3 +275,7 @@ test('a column of booleans with gaps chooses the rows in which it is true', () =
 test('nanoseconds are subtracted only from a column of the same length', () => {
   assert.throws(() => new Series([10n, 20n]).sub(new Series([1n])), /expected 2 values, received 1/);
 });
+
+test('an empty label does not select the label 0', () => {
+  assert.throws(() => new Series([5, 6]).loc(['']), /unknown label/);
+});

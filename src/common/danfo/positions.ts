@@ -59,7 +59,8 @@ export function positionsOfLabels(selector: Selector, labels: readonly Label[], 
   const find = (label: Label) => (positions ? (positions.get(label) ?? -1) : labels.indexOf(label));
   const positionOf = (label: Label) => {
     const unquoted = String(label).replace(/^(['"`])(.*)\1$/, '$2');
-    const found = [label, unquoted, Number(unquoted)].map(find).find((position) => position >= 0);
+    const asNumber = unquoted === '' ? Number.NaN : Number(unquoted);
+    const found = [label, unquoted, asNumber].map(find).find((position) => position >= 0);
     if (found === undefined) throw unknownName(noun, unquoted, labels.slice(0, MAX_LABELS).map(String));
     return found;
   };
