@@ -279,3 +279,8 @@ test('nanoseconds are subtracted only from a column of the same length', () => {
 test('an empty label does not select the label 0', () => {
   assert.throws(() => new Series([5, 6]).loc(['']), /unknown label/);
 });
+
+test('a row that begins with a time can be appended', () => {
+  const frame = new DataFrame({ at: [new Date(0)], ms: [1] });
+  assert.deepEqual(frame.append([new Date(1), 2] as never, [1]).values.at(-1), [new Date(1), 2]);
+});

@@ -43,8 +43,9 @@ function patchDanfo(danfo: Danfo, papa: Papa): Danfo {
   for (const { prototype } of [DataFrame, Series]) patch(prototype, sharedMethods);
   patch(Dt.prototype, timeMethods);
   patch(Utils.prototype, {
-    // the original method wrongly returns false if the first value is undefined or a bigint
-    is1DArray: (values: unknown) => Array.isArray(values) && Object(values[0]) !== values[0],
+    // the original method wrongly returns false if the first value is undefined, a bigint or a Date
+    is1DArray: (values: unknown) =>
+      Array.isArray(values) && (Object(values[0]) !== values[0] || values[0] instanceof Date),
   });
   const merge: Danfo['merge'] = ({ left, right, ...options }) => left['merge'](right, options);
   const files = { readCSV: csvReader(danfo, papa), toCSV, readExcel: refuseExcel, toExcel: refuseExcel };
