@@ -32,7 +32,8 @@ export function frameFromColumns(
 /** Patches danfojs so that it works as documented, like pandas. */
 function patchDanfo(danfo: Danfo, papa: Papa): Danfo {
   const { DataFrame, Series, NDframe, Utils, Dt } = danfo;
-  // most patches go to the parent classes. Methods return instances of those, which would lack a patch on DataFrame or Series itself
+  // The exported DataFrame and Series are subclasses, but their methods, such as `head`, return instances of the parent classes.
+  // Most patches therefore go to the parent classes, so that these results are patched too.
   const frameParent = Object.getPrototypeOf(DataFrame.prototype);
   const seriesParent = Object.getPrototypeOf(Series.prototype);
   const groupsOf = patchGroups(danfo);

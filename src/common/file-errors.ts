@@ -28,7 +28,7 @@ const NON_FILE_SYSCALLS = /^(spawn|connect|bind|listen|kill|watch)/;
 
 /** Matches the name of one of this project's temporary files or locks, which are always opened to write. */
 const TEMPORARY_OR_LOCK = /\.(\d+-[0-9a-f]{8}\.tmp|lock(\.\d+)?)$/;
-/** Matches a path in a temporary folder. Users do not know that folder, so errors name its parent. */
+/** Matches a path inside one of this project's temporary folders, such as `data.4711-0a1b2c3d.tmp/runs.csv`. `$1` ends at the folder. */
 const IN_TEMPORARY_FOLDER = /(\.\d+-[0-9a-f]{8}\.tmp)\/.*/;
 
 /** Returns a readable message if the system refused to read or write a file or folder. Returns undefined for any other error. */
@@ -42,6 +42,7 @@ export function fileErrorMessage(error: unknown): string | undefined {
   if (path === undefined) return NO_SPACE_CODES.includes(code) ? `cannot write: ${reason}` : undefined;
   const isWrite = syscall === 'open' ? isOpenedToWrite(code, path) : !READ_SYSCALLS.includes(syscall);
   if (!isWrite) return `cannot read ${path}: ${reason}`;
+  // users do not know our temporary folders. The path is cut off after such a folder, so that `dirname` below gives a folder they know
   const target = (dest ?? path).replace(IN_TEMPORARY_FOLDER, '$1');
   const readOnlyFolder = code === 'ENOENT' && readOnlyAncestor(target);
   if (readOnlyFolder) return `cannot write to ${readOnlyFolder}: ${REASONS['EROFS']}`;
@@ -59,6 +60,7 @@ function parseDuckdbError(message: string): FileError | undefined {
 /** Guesses whether a file was opened to write, because the error does not say so. If reading is allowed, writing must have failed. */
 function isOpenedToWrite(code: string, path: string): boolean {
   if (TEMPORARY_OR_LOCK.test(path) || code === 'EROFS' || NO_SPACE_CODES.includes(code)) return true;
+  // a write fails with ENOENT only in a missing folder. Reads there are ruled out: commands check the path first, or use `readText`
   if (code === 'ENOENT') return !existsSync(dirname(path));
   if (accessError(dirname(path), constants.X_OK)) return false;
   return !existsSync(path) || !accessError(path, constants.R_OK);

@@ -35,7 +35,7 @@ const HANDLERS: Record<string, (data: ExplorerData, request: Record<string, stri
     const [run] = requested ? [requested] : await orEmpty(Promise.all([slowestRun(data)]));
     const runFigures: PageFigure[] = [];
     if (run === undefined) return runFigures;
-    // a figure with `drawnAs` is only the former name of another figure
+    // a renamed figure is also listed under its old name, with `drawnAs`. That entry is skipped, or the figure would appear twice
     for (const figure of figures.filter(({ ofRun, drawnAs }) => ofRun && !drawnAs))
       runFigures.push(...(await prepareFigure(data, figure, run)));
     return runFigures;

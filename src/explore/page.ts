@@ -58,7 +58,7 @@ const BAR_CHART = {
   autosize: { type: 'fit-x', resize: true },
 };
 
-/** The overview's charts. Each counts operations by the column that is its key. The parameter `chosen` holds the user's selection. */
+/** The charts under “All runs”, each named after the column that it shows. Their parameter `chosen` holds the user's selection. */
 const CHARTS: Readonly<Record<string, Spec>> = {
   log10_ms: histogram('log10_ms', 0.1, {
     title: 'Latency of successful operations (ms, logarithmic)',

@@ -11,7 +11,7 @@ import { isDrawing, OutputPromise, type Showable, show, waitForOutputs } from '.
 // our error messages show the cell's failing line, which is looked up in the stack trace. The default of 10 frames may not reach it
 Error.stackTraceLimit = 50;
 
-// must run before a compiler is created, because the compiler copies the functions that this call replaces
+// this call replaces functions that the TypeScript compiler copies when it is created, so the call must come first
 patchTypeResolution();
 
 /** Extends tslab's executor. It shows a cell's last value, waits for its outputs, shortens errors, and completes names inside strings. */
@@ -27,6 +27,7 @@ export function createCellExecutor(folder: string, converters: ConverterSet): Ex
     nodeTypes = NODE_TYPES;
     return nodeTypes + knownTypes;
   };
+  /** Code that declares the row types of the current cell's SQL queries. Only an open dataset can tell these types. */
   let queryTypes = '';
   let newTypes: string | undefined;
   let lastValue: unknown;
@@ -86,7 +87,8 @@ export function createCellExecutor(folder: string, converters: ConverterSet): Ex
         ok = await execute(source);
         if (newTypes !== undefined) {
           const newQueryTypes = await declareQueries(source, executor.locals);
-          // if this cell opened the dataset, the types of its queries were unknown until now, so it is compiled again to declare them
+          // A cell that opens a dataset and queries it was compiled without row types, because the dataset was not open yet.
+          // Compiling the cell again gives its variables these types, for use in later cells.
           if (newQueryTypes !== queryTypes)
             newTypes = node.convert(nodeTypes + newQueryTypes + knownTypes, source).declOutput ?? newTypes;
           knownTypes = ok

@@ -64,7 +64,7 @@ export async function drawnRows(columns: Columns, options: PlotOptions<DataRow>)
       const { from, middle, to } = bins.at(row[field] as number);
       const edges = edgeFields(field);
       row[field] = middle;
-      // Vega-Lite computes the edges itself if it has an option for these bins
+      // rows need the edges of their bin only on a logarithmic scale. On other scales, Vega-Lite computes the edges
       if (!bins.vegaLiteOption) Object.assign(row, { [edges.from]: from, [edges.to]: to });
     }
     return toVegaRow(row);

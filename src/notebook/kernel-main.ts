@@ -5,7 +5,7 @@ import { JupyterHandlerImpl } from 'tslab/dist/jupyter.js';
 import { startKernel } from 'tslab/dist/main.js';
 import { createCellExecutor } from './cells.js';
 
-/** After an error, tslab skips cells that arrive within this time. The error reply is delayed by this time, so the next cell runs. */
+/** tslab skips any cell that arrives within this time after an error. We delay the error reply as long, so that the next cell runs. */
 const SKIP_AFTER_ERROR_MS = 200;
 
 /** Text that is printed within this time is sent as one message. */

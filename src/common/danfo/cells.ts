@@ -27,7 +27,7 @@ export interface ContentInit extends Omit<Content, 'cells' | 'rowCount' | 'colum
   readonly dtypes?: readonly (string | undefined)[] | undefined;
 }
 
-/** Returns a column that is computed at its first use. The values then replace the function, which frees all that it refers to. */
+/** Returns a column that is computed at its first use. The values then replace the function, so its closure can be freed. */
 export function lazyColumn(source: LazyColumn | readonly unknown[]): LazyColumn {
   return () => {
     if (typeof source === 'function') source = source();
@@ -163,7 +163,7 @@ export function storageMethods({ NDframe }: Danfo): ThisType<Internals> & object
   };
 }
 
-/** Looks up values by name, which danfojs does not, because the rows may list their keys in different orders. */
+/** Converts rows to named columns. Rows may list their keys in different orders, so values are looked up by name (unlike in danfojs). */
 function objectsToColumns(rows: readonly Record<string, unknown>[]): [string, unknown[]][] {
   const names = new Set<string>();
   for (const row of rows) for (const name of Object.keys(row)) names.add(name);

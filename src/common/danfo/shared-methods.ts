@@ -60,7 +60,7 @@ function parseDate(value: unknown): UtcDate {
 /** Makes `series.dt` work in UTC. */
 export const timeMethods = { processData: (values: readonly unknown[]) => values.map(parseDate) };
 
-/** Returns a `toString` that prints Dates in UTC. That of danfojs prints them in local time. */
+/** Returns a `toString` that prints Dates in UTC. The original `toString` prints them in local time. */
 export function printMethods({ toString: original }: FrameOrSeries): ThisType<FrameOrSeries> & object {
   return {
     toString() {

@@ -7,7 +7,7 @@ import { post, queryRows, sqlLiteral } from './requests.js';
 const menu = byId<HTMLSelectElement>('run');
 menu.onchange = () => showRun(menu.value);
 
-/** Lists the runs whose operations match the overview's filters. The table `kinds` has the counts of operations behind the overview. */
+/** Fills the menu with the runs that match the user's filters. `where` is an SQL condition on `kinds`, a table of operation counts. */
 export async function fillRunMenu(where: string): Promise<void> {
   const runs = await queryRows(`SELECT DISTINCT run_id::VARCHAR FROM kinds WHERE ${where} ORDER BY ALL`);
   const current = menu.value;
