@@ -1,4 +1,4 @@
-import { type Dirent, readdirSync, statSync } from 'node:fs';
+import { type Dirent, existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, join, posix, relative, resolve, sep } from 'node:path';
 import { CAPTURE } from '../../collect/capture/format.js';
 import { UserError } from '../common/errors.js';
@@ -84,12 +84,13 @@ function walk(root: string, folder: string, locations: RunLocation[], ignored: s
 /** Whether an entry is a file, or a link to one. Links to folders are not followed, because a link such as `latest` would repeat a run. */
 function isFile(entry: Dirent): boolean {
   if (!entry.isSymbolicLink()) return entry.isFile();
-  return statSync(join(entry.parentPath, entry.name), { throwIfNoEntry: false })?.isFile() ?? false;
+  const path = join(entry.parentPath, entry.name);
+  return existsSync(path) && statSync(path).isFile();
 }
 
 function ignoredFileHints(ignored: readonly string[]): string {
   const archive = ignored.find((path) => /\.(gz|tgz|zip|tar|xz|bz2|zst|7z)$/i.test(path));
-  const link = ignored.find((path) => statSync(path, { throwIfNoEntry: false })?.isDirectory());
+  const link = ignored.find((path) => existsSync(path) && statSync(path).isDirectory());
   let hints = '';
   if (archive) hints += `\n${archive} is compressed: unpack it first`;
   if (link) hints += `\n${link} is a link, and links to folders are not followed: give the folder itself`;

@@ -159,6 +159,14 @@ test('links to files are read, and an error names linked folders and archives', 
   );
 });
 
+test('a link to itself is ignored, like a link to nothing', (context) => {
+  const folder = temporaryFolder(context);
+  symlinkSync('loop', join(folder, 'loop'));
+  assert.throws(() => findRuns([folder]), /contains no run/);
+  writeOutputFiles(join(folder, 'run'), oneWorker());
+  assert.deepEqual(findRuns([folder]).ignored, [join(folder, 'loop')]);
+});
+
 test('compressed results files are read, with a note', async (context) => {
   const folder = temporaryFolder(context);
   writeOutputFiles(join(folder, 'in/run'), oneWorker());
