@@ -179,7 +179,7 @@ test('the error for an impossible argument or result names the operation', () =>
   );
   assert.throws(() => historyOf([row({ op: 'cas', argument: '[1, 2]', result: '1' })]), /true or false/);
   assert.throws(() => historyOf([row({ op: 'read', result: null })]), /operation 1 \(read\).*expected JSON/);
-  assert.throws(() => historyOf([row({ sent_ns: 2 ** 60 })]), /whole ns since the first request/);
+  assert.throws(() => historyOf([row({ sent_ns: 2 ** 60 })]), /start and end as integers up to 2\^53/);
 });
 
 test('the value of an unanswered attempt may be read, even if the next attempt failed', () => {

@@ -85,7 +85,7 @@ function toOperation(row: AttemptRow, id: Operation['id'], overall: OutcomeAndTi
   for (const ns of [invoked_ns, completed_ns ?? 0])
     if (!Number.isSafeInteger(ns))
       throw new UserError(
-        `operation ${row.operation}, attempt ${row.attempt}: expected whole ns since the first request, up to 2^53, and found ${ns}`,
+        `operation ${row.operation}, attempt ${row.attempt}: expected its start and end as integers up to 2^53 (nanoseconds since the first request), and found ${ns}`,
       );
   const { op, key, client } = row;
   const isRegister = op === 'read' || op === 'write' || op === 'cas';

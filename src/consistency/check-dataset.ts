@@ -26,11 +26,11 @@ export async function* checkDataset(folder: string, run?: string, options: Judge
     for (const batchRun of batchRuns) {
       const { run_id, first_ns } = batchRun;
       const runRow = runRowsById.get(run_id) ?? null;
-      const { keys, hasProvenRegister } = unproven?.get(run_id) ?? {};
+      const { keys, hasProvenOperations } = unproven?.get(run_id) ?? {};
       const rows = keys?.length === 0 ? [] : await readRunAttempts(duck, batchRun, keys);
       const verdict = judgeRun(rows, {
         expected: runRow?.consistency_expected,
-        hasProvenRegister,
+        hasProvenOperations,
         ...options,
       });
       yield { run_id, runRow, first_ns, ...verdict } satisfies CheckedRun;
@@ -41,14 +41,15 @@ export async function* checkDataset(folder: string, run?: string, options: Judge
 interface UnprovenKeys {
   /** The keys of the registers and lists that still need a check. Null stands for all transactions, whose column `key` is null. */
   readonly keys: readonly (number | null)[];
-  /** Whether any register outside of `keys` was read, or may have been written. `judgeRun` cannot tell, as it does not get those rows. */
-  readonly hasProvenRegister: boolean;
+  /** Whether the query proved any operation linearizable. `judgeRun` needs to be told, because it only gets the rows of `keys`. */
+  readonly hasProvenOperations: boolean;
 }
 
 /**
  * Finds the registers and lists that must be checked operation by operation. `runIds` must be sorted. The query proves the other registers
- * linearizable, as registers/zones.ts does: a register must hold a value from the first end to the last start of the operations on that
- * value, and these zones must not overlap. This proof fails with a compare-and-set, a value written twice, or the answer “no such table”.
+ * linearizable, as registers/zones.ts does. Each written value has a zone: the time in which the register must have held it. The value had
+ * arrived when its write or a read of it first completed, and was still there when the last of them was sent. No two zones may overlap.
+ * This proof does not work for a register with a compare-and-set, a value written twice, or the answer “no such table”.
  */
 async function findUnprovenKeys(duck: Duck, runIds: readonly string[]): Promise<Map<string, UnprovenKeys>> {
   const rows = await runSql<UnprovenKeys & { run_id: string }>(
@@ -77,7 +78,7 @@ async function findUnprovenKeys(duck: Duck, runIds: readonly string[]): Promise<
          bool_and(is_well_formed and coalesce(earlier_zones_end_ns <= start_ns, true)) as is_linearizable
        from ordered_zones group by run_id, key)
      select run_id, coalesce(list(key) filter (not is_linearizable), []) as keys,
-       bool_or(is_linearizable and has_operations) as hasProvenRegister
+       bool_or(is_linearizable and has_operations) as hasProvenOperations
      from per_key group by run_id`,
   );
   return new Map(rows.map(({ run_id, ...unproven }) => [run_id, unproven]));

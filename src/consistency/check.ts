@@ -28,7 +28,7 @@ export function checkHistory(history: History, { maxSteps = 1_000_000 }: CheckOp
   return { verdict: 'valid', model: 'strict serializability' };
 }
 
-/** Sorts the most useful witness first: complete ones before incomplete ones, and then the shortest. */
+/** Sorts anomalies by their witness, the operations that prove them. Short witnesses come first, and truncated ones come last. */
 function compareWitnesses(a: Anomaly, b: Anomaly): number {
   return Number(b.isComplete) - Number(a.isComplete) || a.witness.length - b.witness.length;
 }

@@ -36,7 +36,7 @@ interface BaseOperation<Kind, KeyType, Argument, Result> {
   readonly argument: Argument;
   /** Meaningless unless the outcome is ok. */
   readonly result: Result;
-  /** When it was first sent, in whole ns since the run's first request (exact up to 2^53 ns, 104 days). */
+  /** When it was first sent, in ns since the run's first request (exact up to 2^53 ns, 104 days). */
   readonly invoked_ns: number;
   /** When its last attempt ended, on the same clock; null if the outcome is unknown or no end was recorded. */
   readonly completed_ns: number | null;

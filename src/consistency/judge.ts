@@ -31,8 +31,8 @@ export interface JudgeOptions extends CheckOptions {
   readonly expected?: Model | null | undefined;
   /** With `operations`, a retried request that wrote twice is an anomaly. With `attempts` (the default), it is not. */
   readonly view?: View;
-  /** Whether the caller left out operations that it has proven linearizable. The run can then be valid even if no other had an effect. */
-  readonly hasProvenRegister?: boolean | undefined;
+  /** Whether the caller left out operations that it has proven linearizable. If so, the run can be valid even if `rows` is empty. */
+  readonly hasProvenOperations?: boolean | undefined;
 }
 
 /** Judges a run by the attempts that its client recorded, in any order. */
@@ -42,7 +42,7 @@ export function judgeRun(rows: readonly AttemptRow[], options: JudgeOptions = {}
   const verdict = checkHistory(history, options);
   const defaults = { model: expected, expected, reason: null, witness: [] };
   if (verdict.verdict === 'unknown') return { ...defaults, verdict: 'unknown', reason: verdict.reason };
-  if (!options.hasProvenRegister && !history.some(mayHaveHappened)) {
+  if (!options.hasProvenOperations && !history.some(mayHaveHappened)) {
     const reason = 'no operation had an effect: all failed, or were never sent';
     return { ...defaults, verdict: 'unknown', reason };
   }
@@ -50,7 +50,7 @@ export function judgeRun(rows: readonly AttemptRow[], options: JudgeOptions = {}
   if (verdict.verdict === 'valid') return { ...defaults, model, verdict: 'valid' };
   const worst = verdict.anomalies.find(({ isComplete }) => isComplete) ?? verdict.anomalies[0]!;
   const otherNames = verdict.anomalies.filter((anomaly) => anomaly !== worst).map(({ name }) => name);
-  // an operation that is ok despite an error was told “no such table”, which `historyOf` counts as a read that found nothing
+  // if an operation has an error but is ok, the error is “no such table”: `historyOf` counts that answer as a read that found nothing
   const noTableRead = worst.witness.find(({ row, outcome }) => row!.error !== null && outcome === 'ok');
   return {
     model,

@@ -5,7 +5,7 @@ import { endOf } from '../history.js';
 import type { DependencyGraph, Edge } from './edges.js';
 import { edgesOnCycles, shortestPath } from './graph.js';
 
-/** An edge of a cycle from one operation straight to another. The graph also has helper nodes, left by `via` edges; a hop skips them. */
+/** A step of a cycle from one operation straight to the next. It skips the helper nodes that `buildGraph` adds to save edges. */
 export type Hop = Edge & { readonly kind: Exclude<Edge['kind'], 'via'> };
 
 /** A contradiction: each operation must come before the next, and the last before the first. */
@@ -35,7 +35,7 @@ const SEARCHES: readonly { firstKind: Edge['kind']; otherKinds: EdgeKinds; isRwA
   { firstKind: 'rw', otherKinds: WITH_RW },
 ];
 
-/** Finds the cycles that the lists alone show, then those that need a real-time edge (`rt`: one operation ended before another began). */
+/** Finds cycles of dependencies between transactions: first those that ignore real time, then those that need a real-time edge (`rt`). */
 export function findCycles(graph: DependencyGraph): Cycle[] {
   const usedEdges = new Set<Edge>();
   const cycles: Cycle[] = [];
@@ -87,7 +87,7 @@ function transitionsOf(edge: Edge, isRwApart: boolean) {
 
 /**
  * Yields paths that lead back in time: the last operation must come after the first, but had ended before the first began. One real-time
- * edge makes such a path a cycle. This finds enough, because a cycle with several real-time edges can be shortened until it has only one.
+ * edge makes such a path a cycle. Cycles with several real-time edges need no search, since each can be shortened to have only one.
  */
 function* pathsBackInTime(graph: DependencyGraph): Generator<readonly Edge[]> {
   const { operations, edges } = graph;
@@ -107,8 +107,9 @@ function findLateNodes({ operations, nodeCount, edges }: DependencyGraph, endTim
   for (const { from, to } of edges) predecessors[to]!.push(from);
   const distance = new Int32Array(nodeCount).fill(-1);
   const lateNodes: number[] = [];
-  // Searches backwards from each operation, the earliest end first. One visit per node is enough: the first visit compares the node with
-  // the earliest end among its successors, and a node that is not late for that end is not late for any other.
+  // Searches backwards from each operation, in the order in which they ended. Each node is thus first reached from the operation that ended
+  // earliest among those it must precede. A node that began before that one ended also began before the others ended, so one visit per node
+  // is enough.
   for (const first of [...endTimes.keys()].sort((a, b) => endTimes[a]! - endTimes[b]!)) {
     if (distance[first]! >= 0) continue;
     distance[first] = 0;

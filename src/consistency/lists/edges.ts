@@ -45,9 +45,10 @@ export function buildGraph(history: readonly ListOperation[], lists: readonly Li
     };
     for (let i = 1; i < length; i++) add(writerNodes[i - 1]!, writerNodes[i]!, 'ww', i);
     for (const node of unreadNodes) if (length > 0) add(writerNodes[length - 1]!, node, 'ww', length);
-    // A read of the whole list precedes all unread appends. An edge for each pair would be too many, so two chains of helper nodes lead to
-    // these appends: one forward, one backward. A read enters the forward chain at its start. But if its own transaction made one of the
-    // appends, the read skips that one: it enters the forward chain just after it, and the backward chain just before it.
+    // A read of the whole list precedes all unread appends. An edge for each pair would be too many, so each append gets two helper nodes
+    // that point to it. The forward helper also points to the next append's forward helper, and the backward helper to the previous
+    // append's backward helper. One edge to the first forward helper thus leads to all appends. A transaction must not precede its own
+    // append, so if it made append i, it gets edges to forward helper i + 1 and backward helper i - 1 instead.
     const [forward, backward] = [nodeCount, nodeCount + unreadCount];
     nodeCount += 2 * unreadCount;
     unreadNodes.forEach((node, i) => {

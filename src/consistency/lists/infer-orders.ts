@@ -11,7 +11,7 @@ export interface ListOrder {
   /** The operation that appended each element, in the list's order; see {@link inferWriters}. */
   readonly writers: readonly ListOperation[];
   readonly reads: readonly PrefixRead[];
-  /** The appends that happened but were never read, each with the operations that prove this. They come after all `writers`. */
+  /** Appends that happened but that no read saw, so they follow all `writers`. Each maps to the operations that prove it was not seen. */
   readonly unreadAppends: ReadonlyMap<ListOperation, readonly ListOperation[]>;
 }
 

@@ -13,8 +13,8 @@ export interface PrefixRead {
 
 /**
  * Infers which operation appended each element of a list. Usually only one tried to append the value. After a retry, each attempt is an
- * operation of its own, and the times of the reads must decide between them. If they cannot, one attempt is copied, and the copy's outcome
- * is changed to `unknown`. The checker then relies on when that attempt began, but not on when it ended.
+ * operation of its own, and the times of the reads must decide between them. If they cannot, the returned writer is a copy of the earliest
+ * unassigned attempt, with the outcome `unknown`. The checker then relies on when that attempt began, but not on when it ended.
  */
 export function inferWriters(
   elements: readonly StoredValue[],
@@ -53,7 +53,8 @@ export function inferWriters(
       const [first, ...others] = unassigned().filter((operation) => !existedBefore(operation, index));
       if (others.length === 0) knownWriters[index] ??= first;
     }
-    // Pass 3: give the nth remaining element to the attempt that began nth. Whichever attempts wrote n elements, n had begun by then.
+    // Pass 3: give the remaining elements to the remaining attempts, in the order in which the attempts began. This claims nothing false:
+    // when the list has the value for the third time, for example, at least three attempts must have begun, whichever of them took effect.
     const remaining = unassigned().sort((a, b) => a.invoked_ns - b.invoked_ns);
     const unanswered = { outcome: 'unknown', completed_ns: null, result: null } as const;
     for (const index of indexes)

@@ -73,7 +73,7 @@ function anomalyWithoutOrder({ key, effects }: KeyHistory, failedAt: Effect): An
   return { name, explanation, key, allowedBy, witness, isComplete };
 }
 
-/** Whether `subset` has no valid order, even if the other operations may write at any time. If so, `allEffects` have none either. */
+/** Whether the operations in `subset` have no valid order, no matter when the rest of `allEffects` write their values. */
 function haveNoOrder(subset: readonly Effect[], allEffects: readonly Effect[]): boolean {
   const members = new Set(subset);
   const outsideValues = new Set<StoredValue>();

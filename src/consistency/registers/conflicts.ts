@@ -45,11 +45,13 @@ export function findConflicts(history: KeyHistory): Conflict<RegisterOperation>[
 }
 
 /**
- * Explains why a register cannot have held two values in the times that it must have (their zones): an operation saw the older value after
- * the newer one had replaced it. Explanations say “met” for “seen by a read or a compare-and-set”. Datasets store them, so the word stays.
+ * Describes the anomaly behind two overlapping zones. A zone is the time in which the register must have held a value, so an overlap means
+ * that an operation saw the older value after the newer one had replaced it. The explanations say “met” for “seen by a read or a
+ * compare-and-set”. Datasets store the explanations, so their wording must not change.
  */
 function explainOverlap(key: Key, zones: ReadonlyMap<StoredValue, Zone>, { outer, inner }: Overlap) {
-  // if `inner` is a mere instant within `outer` (start >= end), its value replaced that of `outer`, which was nevertheless seen again
+  // If `inner.start >= inner.end`, the register need only have held the inner value for a moment. It held the outer value both before and
+  // after that moment, so the outer value counts as the older one.
   const [older, newer] = inner.start >= inner.end || isOlder(outer, inner) ? [outer, inner] : [inner, outer];
   const staleRead = older.lastToBegin!;
   const operations = [older, newer].flatMap((zone) => [zone.writer, zone.firstToEnd, zone.lastToBegin]);
@@ -69,7 +71,7 @@ function explainOverlap(key: Key, zones: ReadonlyMap<StoredValue, Zone>, { outer
   return conflict('lost write', ' had been confirmed, and no read ever returned the newer value');
 }
 
-/** Finds a newer value than that of `older`. Its write must have begun before `staleRead`, and it must have been read afterwards. */
+/** Finds a value newer than that of `older`, whose write began before `staleRead` began, and which was read after `staleRead` ended. */
 function findLaterZone(zones: Iterable<Zone>, older: Zone, staleRead: Effect): Zone | undefined {
   for (const zone of zones) {
     if (zone === older || !zone.writer || zone.writer.begin >= staleRead.begin) continue;

@@ -26,7 +26,7 @@ export function cpuSeconds(): number {
 const UNNEEDED = Symbol('a value that no operation needs');
 type RegisterValue = StoredValue | typeof UNNEEDED;
 
-/** A possible value of the register, and which operations in progress have already taken effect. Each is a bit in one of two masks. */
+/** A possible value of the register. The two masks have a bit set for each operation in progress that has already taken effect. */
 interface SearchState {
   readonly value: RegisterValue;
   /** The mask for operations that will get an answer, and so must take effect before they end. */
@@ -154,7 +154,10 @@ function trackDemand(effects: readonly Effect[]) {
   };
 }
 
-/** Returns a filter that rejects a known state, even if it has used up more optional writes: that cannot make it explain more. */
+/**
+ * Returns a filter that accepts each state once. It also rejects a state that differs from an earlier one only by having used up additional
+ * optional writes, because the earlier state can still do everything that such a state can.
+ */
 function newStateFilter() {
   const byValue = new Map<RegisterValue, Map<bigint, bigint[]>>();
   return ({ value, requiredBits, optionalBits }: SearchState): boolean => {

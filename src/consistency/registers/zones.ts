@@ -4,8 +4,9 @@ import type { Effect, KeyHistory } from './key-history.js';
 
 /**
  * The time in which a register must have held a value (Gibbons and Korach 1997). Each operation that wrote or read the value took effect
- * between its beginning and its end. So the value had arrived by their earliest end (`start`), and stayed until their latest beginning
- * (`end`). In a forward zone, `start` < `end`. In a backward zone, all overlap, and the value was there at some instant between the two.
+ * while it was in progress. So the value had arrived when the first of them ended (`start`), and was still there when the last of them
+ * began (`end`). If `start` < `end`, the zone is called forward. Otherwise it is backward: the operations were all in progress at once, and
+ * the register need only have held the value at one instant between `end` and `start`.
  */
 export interface Zone {
   readonly value: StoredValue;
@@ -65,6 +66,6 @@ export function findOverlaps(zones: Iterable<Zone>): Overlap[] {
     if (outer && zone.start < outer.end) pairs.push({ outer, inner: zone });
     if (isForward(zone) && (!outer || zone.end > outer.end)) outer = zone;
   }
-  // pairs of forward zones come first, because `shortestOfEachName` keeps the first of equally short proofs
+  // of equally small conflicts, only the first is reported. Pairs of forward zones come first, since reads saw both of their values
   return pairs.sort((a, b) => isForward(b.inner) - isForward(a.inner));
 }
