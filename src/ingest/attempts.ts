@@ -17,6 +17,7 @@ export const ATTEMPTS_FILE = 'attempts.csv';
 const clientSchema = z.object({
   format: z.literal(1),
   config: z.object({ addresses: z.array(z.string()) }),
+  // the client's own clock showed `reading_ns` at the Unix time `unix_ns`
   anchor: z.object({ reading_ns: z.int(), unix_ns: z.coerce.bigint() }),
   started_ns: z.int(),
   ended_ns: z.int().optional(),
@@ -72,8 +73,8 @@ async function describeFiles(duck: Duck, clientRuns: readonly ClientRun[]): Prom
     const { bytes, sha256 } = await checksum(path);
     if (run.checksums.get(ATTEMPTS_FILE) !== sha256) throw changedFileError(path, run.folder);
     const lines = Number(byPath.get(path)?.lines ?? 0);
-    const lines_layout = Number(byPath.get(path)?.headers_and_comments ?? 0);
-    const counts = { lines, lines_kept: lines - lines_layout, lines_layout, lines_cut: 0 };
+    const skippedLines = Number(byPath.get(path)?.headers_and_comments ?? 0);
+    const counts = { lines, lines_kept: lines - skippedLines, lines_layout: skippedLines, lines_cut: 0 };
     sources.push(sourceRowOf(run, { worker: null, op: null, file: ATTEMPTS_FILE, bytes, sha256, ...counts }));
   }
   return sources;

@@ -13,7 +13,7 @@ export interface BenchmarkOutput {
   latencies: Float64Array;
   /** The message of each failed operation. A message may have several lines. */
   errors: string[];
-  /** `lines` is the sum of the next three: lines with operations, lines of layout such as headings, and lines that are cut off. */
+  /** All lines: those with operations (`lines_kept`), header, heading and blank lines (`lines_layout`), and a cut-off one (`lines_cut`). */
   lines: number;
   lines_kept: number;
   lines_layout: number;
@@ -49,7 +49,7 @@ const HEADER = [
   [/^measurements \[timestamp in ns\] \[ms\]()$/, 'measurements [timestamp in ns] [ms]'],
 ] as const;
 
-/** Parses a file. If it was compressed, or an editor changed its encoding or whitespace, undoes that first, except in a huge file. */
+/** Parses a file, even if it was compressed or an editor changed its encoding or whitespace. A file above 256 MiB must be unchanged. */
 export function readBenchmarkFile(path: string): BenchmarkOutput {
   if (statSync(path).size > MAX_FILE_BYTES)
     throw new UserError(

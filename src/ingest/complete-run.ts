@@ -7,7 +7,10 @@ export interface RequestFacts {
   /** When the first operation started (for runs of the client: was due), in ns of Unix time. Null if unknown. */
   firstStartNs: bigint | null;
   acknowledgedWrites: number;
-  /** Writes that ended in an error, but may have added a row to the database. 0 for runs of the client, which have no `rows_found`. */
+  /**
+   * Writes that ended in an error, but may still have added a row. Only used to check `rows_found`, the number of rows in the database
+   * after the run. Runs of the client do not count their rows, so they leave this at 0.
+   */
   uncertainWrites: number;
 }
 

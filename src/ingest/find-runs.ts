@@ -131,8 +131,8 @@ function splitRuns(files: readonly BenchmarkFile[]): BenchmarkFile[][] {
   for (const file of files.toSorted((a, b) => a.writtenAtS - b.writtenAtS || naturalOrder(a.name, b.name))) {
     const run = runs.at(-1);
     const gapS = run ? file.writtenAtS - run.at(-1)!.writtenAtS : Number.POSITIVE_INFINITY;
-    // Very short runs may end within MAX_GAP_S of each other, so a second file of the same worker and op also begins a new run. But after
-    // a gap of 1 s or less, it is unclear where that run begins, and `sortFiles` refuses the files.
+    // Very short runs may end within MAX_GAP_S of each other, so a second file of the same worker and op also begins a new run. If that
+    // file follows the previous file within 1 s, the boundary is unclear: the files stay in one run, which `sortFiles` then refuses.
     const isNewRun = gapS > MAX_GAP_S || (gapS > 1 && run!.some((other) => sameWorkerAndOp(file, other)));
     if (isNewRun) runs.push([file]);
     else run!.push(file);

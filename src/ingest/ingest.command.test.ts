@@ -86,7 +86,7 @@ test('a failed run has a row, but no operations', async (context) => {
   assert.equal(report.runs.length, 3);
   assert.match(
     describeIngest(report, 'x'),
-    /110 lines read from 8 files = 19 operations kept \+ 72 lines of layout .* \+ 19 of failed runs/,
+    /110 lines read from 8 files = 19 operations kept \+ 72 lines of layout .* \+ 19 lines left out because their run failed/,
   );
   assert.deepEqual(await verify(join(folder, 'data')), []);
 });

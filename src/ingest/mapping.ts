@@ -17,7 +17,7 @@ import { comparablePath, mappingPathsOf, type RunLocation } from './find-runs.js
 
 export type RunSettings = Pick<Row<'runs'>, (typeof COLUMNS)[number]> & Partial<Row<'runs'>>;
 
-/** The settings of runs by folder, from the file of `ingest --mapping`. The end of a path is enough: `b/c` matches `a/b/c`. */
+/** The settings of runs by folder, from the file of `ingest --mapping`. A key matches the end of a path: `b/c` matches `a/b/c`. */
 export type Mapping = ReadonlyMap<string, RunSettings>;
 
 const COLUMNS = [

@@ -102,7 +102,7 @@ function startAt({ seconds, nanoseconds }: BenchmarkOutput, row: number): bigint
   return BigInt(seconds[row]!) * 1_000_000_000n + BigInt(nanoseconds[row]!);
 }
 
-/** If the clock was set back by more than this chosen limit, the run's times are unreliable, and it is partial. Less only adds a flag. */
+/** A run is marked as partial if the clock was set back by more than this. After a smaller step back, the run only gets a flag. */
 const MAX_SET_BACK_NS = 1e9;
 
 interface ParsedFile {

@@ -44,7 +44,7 @@ export async function restoreBenchmarkFiles(
   );
   if (sources.length === 0) {
     throw new UserError(
-      `${dataset.folder} has no output files of the 2022 benchmark, so nothing can be restored: the files of other runs are in the captures`,
+      `${dataset.folder} has no output files of the 2022 benchmark, so nothing can be restored. If its runs were made with the client, their original files are in their captures`,
     );
   }
   const skipped: string[] = [];

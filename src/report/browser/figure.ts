@@ -26,7 +26,7 @@ function tableOfSpec(spec: object): Tabular {
   const allRows: object[] = [];
   JSON.stringify(spec, (key, value) => {
     if (key === 'data' && value.values) {
-      // figures with many points store them as CSV text, with an empty row after each point; the filter drops these rows
+      // drops rows without values: a figure with many dots draws them as one line, and puts an empty row after each dot to break that line
       const rows: object[] = value.format ? read(value.values, value.format) : value.values;
       allRows.push(...rows.filter((row) => Object.values(row).some((cell) => cell !== null)));
     }
