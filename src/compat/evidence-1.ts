@@ -2,8 +2,8 @@ import type { Row } from '../dataset/schema.js';
 import { EVIDENCE_METRICS, type EvidenceMetric } from '../vocabulary/evidence.js';
 
 /**
- * Captures and datasets in the old format 1 describe evidence in a sentence, such as `… 12 packets dropped`. This turns it into a row.
- * A CPU limit is judged by the samples instead, which show the throttling, and a memory limit by whether it killed the driver.
+ * Captures and datasets in the old format 1 describe evidence in a sentence, such as `… 12 packets dropped`. This parses it into a row.
+ * Two faults use other evidence: for a CPU limit, the throttled time in the samples; for a memory limit, whether the driver was killed.
  */
 export function evidence1(
   run: Pick<Row<'runs'>, 'run_id' | 'fault' | 'target_node' | 'fault_confirmed' | 'failure'>,

@@ -19,7 +19,7 @@ function pickColumns<const R extends Result, N extends R['columns'][number]['nam
   return names.map((name) => columns.find((column) => column.name === name) as ColumnOf<R, N>);
 }
 
-/** Declares a column as not null, because a former result always had a value there. */
+/** Declares a column as not null, because the old table always had a value there. */
 const notNull = <C extends Column>({ optional: _, ...column }: C) => column as NotNull<C>;
 
 const formerResult: typeof result = (declaration) => result({ ...declaration, from: 'results' });
@@ -37,7 +37,7 @@ export const FORMER_RESULTS = {
     name: 'availability',
     version: 2,
     key: [],
-    row: 'a run with the client and a fault (the table recovery has more)',
+    row: 'a run with the client and a fault (superseded by the table recovery)',
     columns: [
       ...pickColumns(recovery, 'until_s', 'lift_s', 'leader_lost_s', 'new_leader_s', 'first_write_s'),
       ...pickColumns(recovery, 'first_read_s', 'back_s', 'degraded_s', 'without_service_s', 'longest_wait_s'),
@@ -49,7 +49,7 @@ export const FORMER_RESULTS = {
     name: 'client_windows',
     version: 2,
     key: ['from_s', 'to_s', 'kind'],
-    row: 'the reads, or the writes, in the window of a fault, in a run with the client (the table service_levels has more)',
+    row: 'the reads, or the writes, in the window of a fault, in a run with the client (superseded by the table service_levels)',
     columns: [
       ...pickColumns(serviceLevels, 'from_s', 'to_s', 'kind', 'seconds', 'served'),
       ...pickColumns(serviceLevels, 'offered', 'ok', 'fail', 'unknown', 'dropped').map(notNull),
@@ -62,7 +62,7 @@ export const FORMER_RESULTS = {
     name: 'outages',
     version: 1,
     key: [],
-    row: 'a run of the 2022 benchmark in which a node was lost (the table recovery has more)',
+    row: 'a run of the 2022 benchmark in which a node was lost (superseded by the table recovery)',
     columns: [
       ...pickColumns(recovery, 'outage_s', 'recovered', 'longest_gap_s').map(notNull),
       ...pickColumns(recovery, 'new_leader_s', 'lift_s'),
@@ -74,7 +74,7 @@ export const FORMER_RESULTS = {
     name: 'outcomes',
     version: 1,
     key: ['op', 'outcome', 'error_class'],
-    row: 'the operations of a run of the 2022 benchmark with the same outcome and error (the table errors has more)',
+    row: 'the operations of a run of the 2022 benchmark with the same outcome and error (superseded by the table errors)',
     columns: [
       op,
       varchar('outcome', 'As in operations', { oneOf: OUTCOMES }),
@@ -91,7 +91,7 @@ export const FORMER_RESULTS = {
     version: 1,
     key: ['op', 'share'],
     large: true,
-    row: 'a percentile of latency of a run of the 2022 benchmark (the table latencies has more)',
+    row: 'a percentile of latency of a run of the 2022 benchmark (superseded by the table latencies)',
     columns: [op, ...pickColumns(latencies, 'share'), nanoseconds('latency_ns', 'A latency that occurred')],
     perRun: `SELECT run_id, ${OP}, share, since_due_ns AS latency_ns FROM latencies l ${BENCHMARK_RUNS} AND l.part = 'all'
       AND list_contains(if(kind = 'read', ${sqlList([...CURVE_SHARES, ...SUMMARY_SHARES])}, ${sqlList(SUMMARY_SHARES)}), share)`,
@@ -101,7 +101,7 @@ export const FORMER_RESULTS = {
     version: 2,
     key: ['part', 'kind', 'since', 'share'],
     large: true,
-    row: 'a percentile of latency of the reads, or the writes, in a part of a run with the client (the table latencies has more)',
+    row: 'a percentile of latency of the reads, or the writes, in a part of a run with the client (superseded by the table latencies)',
     columns: [
       ...pickColumns(latencies, 'part', 'kind'),
       varchar('since', 'due: from when the request was due; sent: from when it was first sent', {
@@ -120,7 +120,7 @@ export const FORMER_RESULTS = {
     version: 2,
     key: ['second', 'kind'],
     large: true,
-    row: 'the reads, or the writes, of a second of a run with the client (the table seconds has more)',
+    row: 'the reads, or the writes, of a second of a run with the client (superseded by the table seconds)',
     columns: [
       ...pickColumns(seconds, 'second', 'kind', 'offered', 'ok', 'fail', 'unknown', 'dropped'),
       ...pickColumns(seconds, 'within_100ms', 'within_1s', 'attempts'),
@@ -131,7 +131,7 @@ export const FORMER_RESULTS = {
     name: 'steady',
     version: 2,
     key: [],
-    row: 'a run of the 2022 benchmark in which every worker read (the table service_levels has more)',
+    row: 'a run of the 2022 benchmark in which every worker read (superseded by the table service_levels)',
     columns: [
       amount('seconds', 's', 'From the last worker’s first read to the workload’s end'),
       double('reads_per_s', 'Number of successful reads, divided by seconds', { minimum: 0 }),
@@ -144,7 +144,7 @@ export const FORMER_RESULTS = {
     name: 'windows',
     version: 2,
     key: ['from_s', 'to_s'],
-    row: 'the window of a fault in a run of the 2022 benchmark (the table service_levels has more)',
+    row: 'the window of a fault in a run of the 2022 benchmark (superseded by the table service_levels)',
     columns: [
       ...pickColumns(serviceLevels, 'from_s', 'to_s', 'seconds'),
       double('reads_per_s', 'Successful reads per second in the window', { minimum: 0 }),
@@ -153,7 +153,10 @@ export const FORMER_RESULTS = {
         'ms',
         '99th percentile of latency of the reads under way in the window; null if there were none, or if less than 99 % succeeded',
       ),
-      boolean('p99_at_least', 'Whether p99_ms is unknown, because over 1 % of the reads did not succeed'),
+      boolean(
+        'p99_at_least',
+        'Despite the name: true if p99_ms is null as over 1 % of reads did not succeed',
+      ),
     ],
     perRun: `SELECT run_id, s.from_s, s.to_s, seconds, served / seconds AS reads_per_s, p99_due_ms AS p99_ms,
         coalesce(p99_due_ms IS NULL AND offered > 0, false) AS p99_at_least
@@ -162,7 +165,7 @@ export const FORMER_RESULTS = {
   }),
 } as const;
 
-/** Defines the former results as views of the present ones, or of stored rows if there is nothing to compute them from. @internal */
+/** Defines each old table as a view of the table that replaced it, or of its own stored rows if `isStored` says so. @internal */
 export async function defineFormerResults(
   { connection }: Duck,
   isStored: (result: Result) => boolean = () => false,

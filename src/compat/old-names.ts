@@ -18,7 +18,7 @@ const OLD_RUN_COLUMNS = [
 const tallies = {
   ...RESULTS.outcomes,
   name: 'tallies',
-  row: 'a count of operations with the same outcome and error, for runs whose single operations are not stored',
+  row: 'a count of operations with the same outcome and error, for runs whose operations are not stored individually',
   columns: [run_id, op, outcome, { ...error_class, optional: true }, n, latency_ns],
 } as const;
 

@@ -13,7 +13,7 @@ export type OutageTrial = Omit<RowOf<typeof FORMER_RESULTS.outages>, 'definition
     lifted: boolean;
   };
 
-/** A median in s. @deprecated it may be far from every trial; `humps` of {@link Waits} has the ranges in which the times cluster */
+/** A median in s. @deprecated times often form separate clusters, and a median may fall between them. Use `humps` of {@link Waits} */
 export interface Median {
   readonly value: number;
   readonly low: null;

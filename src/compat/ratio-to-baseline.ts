@@ -9,7 +9,7 @@ import { usesCpu } from '../vocabulary/faults.js';
 
 /**
  * Compares a measure with the baseline, over whole runs. The runs of `all` serve to correct for blocks in which the machine was slower.
- * @deprecated use the table `estimates`. Its ratios are for the time of the fault, and figures show them
+ * @deprecated use the table `estimates`, as the figures do. That table compares only the seconds in which the fault was active
  */
 export function ratioToBaseline(
   one: Configuration,

@@ -3,8 +3,8 @@ import type { Column } from '../dataset/schema.js';
 import type { Result } from '../results/core/result.js';
 
 /**
- * Corrects `windows`, a table of older datasets, and leaves out runs without reads. If a fault was lifted late, it included reads after
- * the planned window. If an outage filled the planned window, those were the only reads, so the rate becomes 0 and the latency null.
+ * Corrects the table `windows` of older datasets, and leaves out runs without reads. If an outage filled the planned window and the fault
+ * was also lifted late, the stored row describes only reads that came after that window. Its rate is set to 0, and its latency to null.
  */
 const CORRECTED_WINDOWS = `
   SELECT w.* REPLACE (if(is_lift_late, 0, reads_per_s) AS reads_per_s, if(is_lift_late, NULL, p99_ms) AS p99_ms) FROM (
@@ -24,7 +24,7 @@ export function storedSql({ name }: Result): string {
 }
 
 /**
- * SQL that makes each present result from the tables that older datasets store (`FORMER_RESULTS`, here as `stored_NAME`), for datasets that
+ * SQL that converts the old result tables (`FORMER_RESULTS`, here as `stored_NAME`) to the current ones, for older datasets that
  * lack the requests of some runs. Each old table covers either the client or the 2022 benchmark. Values that were not stored become null.
  */
 const TRANSLATIONS: Readonly<Record<string, string>> = {
@@ -73,7 +73,7 @@ const TRANSLATIONS: Readonly<Record<string, string>> = {
     GROUP BY ALL HAVING sum(n) > 0`,
 };
 
-/** The value of the column `definition` in rows that were translated from a former result. */
+/** The value of the column `definition` in rows that were converted from an old result table. */
 export const TRANSLATED_VERSION = 0;
 
 export function translatedSql({ name, columns }: Result): string {

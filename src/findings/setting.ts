@@ -14,7 +14,7 @@ export const settingTable: FindingsTable = {
   about:
     'The tables of the dataset are CSV and Parquet files in its folder. `datapackage.json` describes their columns. Some requests may be left out to save space. The tables in `results/` were computed from all requests. Data: CC-BY-4.0.',
   rows: async (data) => {
-    const runs = (await allRuns(data)).filter(({ repeated }) => !repeated);
+    const runs = (await allRuns(data)).filter(({ repeated: wasReplaced }) => !wasReplaced);
     const distinct = (value: (run: Row<'runs'>) => string | number | null) =>
       [...new Set(runs.map(value))]
         .filter((one) => one !== null && one !== '')
@@ -42,9 +42,7 @@ export const settingTable: FindingsTable = {
         commaList(cpus && `${cpus} CPUs`, model, memory && `${(memory / 2 ** 30).toFixed(1)} GiB memory`),
       ),
       Kernel: distinct((run) => run.kernel),
-      Results: distinct(({ source }) =>
-        source === 'measured' ? 'measured' : 'imported from another source',
-      ),
+      'Origin of the runs': distinct(({ source }) => (source === 'measured' ? 'measured' : 'imported')),
     }).map(([what, value]) => ({ what, value }));
   },
 };

@@ -26,14 +26,14 @@ import { displayName } from '../vocabulary/severity-units.js';
 import { settingTable } from './setting.js';
 import type { Cell, FindingsTable } from './table.js';
 
-const RATIO_NOTE = `Brackets have the 95 % interval of a ratio over its trials. “${UNPAIRED_MARK}” is ${UNPAIRED_EXPLANATION}.`;
+const RATIO_NOTE = `Each ratio is estimated from all trials, and its 95 % interval is in brackets. “${UNPAIRED_MARK}” is ${UNPAIRED_EXPLANATION}.`;
 
 /** The tables of dataset pages and reports, by name. */
 export const FINDINGS_TABLES = {
   setting: settingTable,
   faults: {
     title: 'What each fault costs while it lasts',
-    about: `Each value compares the time of the fault with the same seconds of runs without a fault. For example, “served” 0.50 is half the throughput, and “latency” 2.00 is twice the 99th percentile. “lost”: more than 1 in 100 requests failed. “control”: the tool that injects the fault ran, but was set to have no effect. If a fault has a control, its other rows are compared with the control instead. In open loops, served requests succeed within 1 s of being due. Faults that take the leader away have a table of their own, in seconds. ${RATIO_NOTE}`,
+    about: `Each value compares the time of the fault with the same seconds of runs without a fault. For example, “served” 0.50 is half the throughput, and “latency” 2.00 is twice the 99th percentile. A latency cell says “lost” instead of a number if more than 1 in 100 requests failed. “control”: the tool that injects the fault ran, but was set to have no effect. If a fault has a control, its other rows are compared with the control instead. In open loops, served requests succeed within 1 s of being due. Faults that take the leader away have a table of their own, in seconds. ${RATIO_NOTE}`,
     rows: async (data) => {
       const all = (await ratioEstimates(data)).filter(({ fault }) => fault !== NO_FAULT);
       const labelOf = faultLabels(all);
@@ -109,7 +109,7 @@ export const FINDINGS_TABLES = {
     about:
       'Each run is judged by the requests of its clients and the answers to them. Valid: the answers fit the consistency model that the scenario expects. Not tested: nothing was wrong, but no measurement shows that the fault took effect. `npm run check` judges the runs again, and shows the operations behind each error.',
     rows: async (data) => {
-      // a run is made again if it failed, or if other programs used too much CPU. In the second case, it can still show an inconsistency
+      // leave out failed runs that a rerun replaced. A run that was replaced only for a busy CPU stays, as it may show an inconsistency
       const runs = (await allRuns(data)).filter(
         (run) => hasHistory(run) && !(run.repeated && run.status === 'failed'),
       );

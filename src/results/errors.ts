@@ -10,7 +10,7 @@ export const errors = result({
     kind,
     varchar('outcome', 'As in the table requests', { oneOf: ['ok', 'fail', 'unknown', 'dropped'] }),
     varchar('reason', 'As in the table requests; “none” for successes, or if it was not recorded'),
-    varchar('error_class', 'As in the table operations, or “none”'),
+    varchar('error_class', 'As in the table requests; “none” if the request has no error class'),
     count('n', 'Number of requests'),
     nanoseconds('wait_ns?', 'Sum of the latencies, from when requests were due; null unless outcome is ok'),
   ],

@@ -16,10 +16,10 @@ const duration = <const N extends string>(name: N, about: string) => amount(`${n
 export const recovery = result({
   name: 'recovery',
   version: 2,
-  row: 'a run with a fault; times are from the fault',
+  row: 'a run with a fault; all times are counted from the injection of the fault',
   key: [],
   columns: [
-    duration('until_s', 'Until the end of the workload'),
+    duration('until_s', 'Time from the fault until the end of the workload'),
     duration('lift_s', 'Until the fault was lifted'),
     duration('leader_lost_s', 'Until no node reported a leader'),
     duration('new_leader_s', 'Until a node reported a leader again'),

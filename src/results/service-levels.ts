@@ -17,7 +17,7 @@ export const WINDOW =
 /** SQL for the runs that count as trials, each with its window. */
 export const TRIALS_WITH_WINDOW = `SELECT *, ${WINDOW} FROM runs WHERE ${COUNTS_AS_TRIAL}`;
 
-/** A run without a fault is also measured in the window of each fault that has the same setting, apart from these columns. */
+/** A run without a fault is also measured in the window of each comparable run with a fault. Here, these columns need not match. */
 const MAY_DIFFER: readonly string[] = ['node_address', 'client_settings', 'node_settings'];
 const HAS_SAME_SETTING = [...SETTING_COLUMNS.filter((name) => !MAY_DIFFER.includes(name)), 'workers']
   .map((name) => `faulty.${name} IS NOT DISTINCT FROM measured.${name}`)
@@ -32,7 +32,7 @@ const PLANNED_WINDOWS = `
   FROM (${TRIALS_WITH_WINDOW}) faulty JOIN (${TRIALS_WITH_WINDOW}) measured ON ${HAS_SAME_SETTING} AND faulty.fault <> '${NO_FAULT}' AND (measured.fault = '${NO_FAULT}' OR measured.run_id = faulty.run_id)
     AND least(measured.duration_s, faulty.to_s) - faulty.from_s >= ${MIN_COVERAGE} * (faulty.to_s - faulty.from_s)`;
 
-/** Shorter windows have too few requests to compute a rate. The limit is just under 1 s, so that 1 s passes if clients start late. */
+/** Shorter windows have too few requests to compute a rate. A window planned as 1 s is accepted even if clients start a little late. */
 const MIN_WINDOW_NS = 900_000_000;
 
 /** Stands for the latency of a request that did not succeed. It is the largest BIGINT, so that such requests sort last. */
@@ -60,7 +60,7 @@ export const serviceLevels = result({
     amount('to_s', 's', 'Planned end of the window. 0 to duration_s is the whole run'),
     kind,
     amount('seconds', 's', 'Measured length of the window'),
-    count('served', 'Requests that succeeded in the window, however late, even if they were due before it'),
+    count('served', 'All successes in the window, whenever they were due; no limit of 1 s applies here'),
     count('offered?', 'Requests that were due in the window'),
     count('ok?', 'Requests due in the window that succeeded, however late'),
     count('fail?', 'Requests due in the window that failed, and had no effect'),
@@ -113,7 +113,7 @@ export const serviceLevels = result({
     WHERE to_ns - from_ns >= ${MIN_WINDOW_NS}`,
 });
 
-/** Finds runs that have no row for the window of a fault, and have no stored requests to compute them from. */
+/** Finds runs whose row for the window of a fault is missing and cannot be computed, because their requests are not stored. */
 export async function runsMissingWindows(data: Queryable): Promise<string[]> {
   const rows = await data.query<{ run_id: string }>(
     `SELECT DISTINCT run_id FROM (${PLANNED_WINDOWS}) p

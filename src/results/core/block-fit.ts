@@ -10,7 +10,7 @@ export interface Observation {
   readonly otherCpu: number | null;
 }
 
-/** The estimated difference between two configurations. For three or more in a row, `value` is the slope of a line fitted through them. */
+/** The estimated difference between two configurations. For a longer list, `value` is the fitted change per position in the list. */
 export interface Difference extends Pick<Ratio, 'method'> {
   value: number;
   /** Standard error by HC2 (MacKinnon and White 1985), which remains valid if some configurations scatter more than others. */
@@ -78,8 +78,9 @@ export function fitDifferences(runs: readonly Observation[]) {
     // unknown if a run that has weight is always fitted exactly (leverage 1), because its residual then says nothing about the scatter.
     const hasWeight = weights.map((weight) => Math.abs(weight) > 1e-9);
     const hasExactFit = hasWeight.some((one, i) => one && 1 - hat[i]![i]! < 1e-9);
-    // with several blocks, the caller then falls back on means over all of them. With one block, that would gain nothing
     const blocks = new Set(runs.flatMap((run) => (positions.has(run.configuration) ? run.block : [])));
+    // Without a standard error, return undefined, so that the caller compares plain means and ignores the blocks. If all runs are in one
+    // block, plain means would be no better, so the difference is returned with NaN as its standard error.
     if (hasExactFit && blocks.size > 1) return undefined;
     const scales = weights.map((weight, i) => (hasWeight[i] ? weight ** 2 / (1 - hat[i]![i]!) : 0));
     const variances = scales.map((scale, i) => scale * residuals[i]! ** 2);

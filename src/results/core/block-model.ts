@@ -35,7 +35,7 @@ export function fitBlocks(observations: readonly Observation[]) {
       if (ratios.length > 0) return medianRatio(ratios, trials, confidence);
       return toRatio(differenceByAnyMethod(of, to), trials, confidence);
     },
-    /** Returns the p-value of a ratio against a bound. Undefined if the test needs a standard error, and there is none. */
+    /** Returns the two-sided p-value for the null hypothesis that the ratio equals `bound`. Undefined if the runs are too few. */
     test(of: string, to: string, bound: number): number | undefined {
       const ratios = ratiosOf(of, to);
       return ratios.length > 0 ? signTest(ratios, bound) : tTest(differenceByAnyMethod(of, to), bound);
@@ -60,7 +60,7 @@ function toRatio({ value, standardError, df, method }: Difference, trials: numbe
   return { value: Math.exp(value), low, high, trials, method };
 }
 
-/** Returns the p-value of a two-sided test of a ratio against a bound. */
+/** Returns the two-sided p-value for the null hypothesis that the ratio equals `bound`. */
 function tTest({ value, standardError, df }: Difference, bound: number): number | undefined {
   if (Number.isNaN(standardError)) return undefined;
   const distance = value - Math.log(bound);

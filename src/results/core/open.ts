@@ -41,14 +41,15 @@ export async function defineResults(duck: Duck, folder: string, format: number):
     AND run_id NOT IN (SELECT run_id FROM operations UNION SELECT run_id FROM attempts)`;
   const hasAllRequests = await isEmpty(duck, runsWithoutRequests);
 
-  /** Returns SQL for the rows of a result. These are stored rows, computed rows, or former results translated to the present columns. */
+  /** Returns SQL for the rows of a result. They are stored, or computed from requests, or converted from the tables of older datasets. */
   const sourceOf = async (result: Result): Promise<string> => {
     const { name, version, from, ofRuns } = result;
     const [stored, computed, translated] = [storedSql(result), rowsSql(result), translatedSql(result)];
     // stored rows with `TRANSLATED_VERSION` came from an older format. They count as current, because their requests are gone
     const outdatedRows = `FROM stored_${name} WHERE definition NOT IN (${version}, ${TRANSLATED_VERSION})`;
     const isCurrent = isStored(result) && (await isEmpty(duck, outdatedRows));
-    // a result that only shows single runs may mix versions, so it is recomputed for each run that has requests
+    // An `ofRuns` result is never compared between runs, so its rows need not have the same version. Runs with requests therefore get
+    // freshly computed rows, and the other runs keep their stored rows.
     if (isStored(result) && ofRuns && !(hasNewTables && isCurrent))
       return `${computed} UNION ALL BY NAME ${stored} WHERE run_id NOT IN (SELECT run_id FROM requests)`;
     if (isCurrent || (isStored(result) && from === 'requests' && !hasAllRequests)) return stored;

@@ -11,15 +11,15 @@ export interface Result extends TableDef {
    * results that come earlier in the alphabet. In a join, put the smaller table on the right, because DuckDB holds that side in memory.
    */
   readonly perRun: string;
-  /** The main input. A dataset can leave out requests, but not samples. `results` marks a view that keeps an old table name working. */
+  /** What the rows are computed from. Datasets may omit requests, but never samples. Only the old tables are made from other `results`. */
   readonly from: 'requests' | 'samples' | 'results';
-  /** Whether the result is only for pictures of single runs. Its rows may then have different versions, as the runs are not compared. */
+  /** True if figures only plot one run at a time from this table. Different runs may then have rows from different `version`s. */
   readonly ofRuns: boolean;
 }
 
 const definition = integer(
   'definition',
-  'Version of the rules that made the row; 0 if it was translated from an older format',
+  'Version of the rules that made the row; 0 if it was converted from an older format',
   { minimum: 0 },
 );
 

@@ -8,10 +8,10 @@ import { cached, MissingData } from './query.js';
 /** SQL for whether the fault of a run was confirmed. Runs without a fault count as confirmed, and so do imported runs without evidence. */
 export const CONFIRMED = `(fault = '${NO_FAULT}' OR fault_confirmed OR (source = 'imported' AND fault_confirmed IS NULL))`;
 
-/** SQL that excludes runs that were replaced by a second try, because they failed or other programs disturbed them. */
+/** SQL that excludes runs that were replaced by a rerun, because they failed or other programs disturbed them. */
 export const NOT_REPEATED = 'repeated IS NOT TRUE';
 
-/** SQL that excludes calibrations. These runs only measured the capacity, so that the load of other runs can be a share of it. */
+/** SQL that excludes calibration runs. They only measure the highest throughput, so that other runs can be given a share of it as load. */
 export const NOT_CALIBRATION = `scenario <> '${CALIBRATION_SCENARIO}'`;
 
 /** SQL for whether a run counts as a trial of its configuration. */
@@ -35,7 +35,7 @@ export const SETTING_COLUMNS = [
   'node_settings',
 ] as const;
 
-/** A setting is all that comparable runs have in common: their campaign, software, workload and options. Their faults may differ. */
+/** The values that runs must share to be comparable: campaign, software, workload and options. The fault is not one of them. */
 export type Setting = Pick<Row<'runs'>, (typeof SETTING_COLUMNS)[number]>;
 
 export function isComparable(a: Setting, b: Setting): boolean {

@@ -29,7 +29,8 @@ export async function storeResults(folder: string, keptRuns: readonly KeptRuns[]
   const runIdIn = (runs: Iterable<string>) => `run_id IN (${[...runs].map(literal).join(', ')})`;
   for (const result of RESULT_TABLES.filter(({ from }) => from === 'requests')) {
     for (const { dataset, runs: all } of keptRuns) {
-      // a result for pictures of single runs may mix versions, so its fresh rows can stay. Other results are copied for all kept runs
+      // A kept run that still has its requests was computed above as well. Its copied rows replace the computed ones, so that compared runs
+      // have the same version of the result. An `ofRuns` result is never compared between runs, so it keeps the computed rows.
       const runs = result.ofRuns ? all.filter(({ run }) => !computedRuns.has(run.run_id)) : all;
       if (runs.length === 0) continue; // a query would make an older dataset compute all of its results, even for no runs
       const newNames = new Map(runs.map(({ run, was }) => [was, run.run_id]));

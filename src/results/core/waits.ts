@@ -6,7 +6,7 @@ export interface Wait {
 
 export type Waits = ReturnType<typeof waitsOf>;
 
-/** Sorted by length, waits belong to one group while neighbours differ by at most this. It is half of go-dqlite's connect time-out. */
+/** In the sorted list of waits, a gap longer than this starts a new group (see `waitsOf`). It is half of go-dqlite's connect time-out. */
 const MAX_GAP_S = 2.5;
 
 /**
@@ -46,7 +46,7 @@ export function kaplanMeier(waits: readonly Wait[]) {
   });
 }
 
-/** The recorded time of a lift can be this late. The lift may thus have ended a wait that ends just before, so that wait is censored. */
+/** A lift is recorded up to this long after it happened. A wait that ends within this delay may have been cut short by the lift. */
 const MAX_LIFT_DELAY_S = 0.05;
 
 /**

@@ -18,14 +18,14 @@ export async function measuredClaimParts(data: Queryable) {
   const usualWorkers = usualWorkerCount(all);
   const publishedValues = published();
   const evidence = await evidenceByRun(data);
-  // In 2022, each CPU hog had its own cgroup. If the evidence names the node `host`, all hogs shared one cgroup, and together had the CPU
-  // weight of a single hog. Such runs cannot test a claim.
+  // In 2022, each CPU hog had its own cgroup. Some older runs put all hogs into one cgroup, where together they had the CPU weight of a
+  // single hog, so these runs cannot test a claim. They are recognised by their evidence, which has `host` in place of a node's name.
   const hasSharedCgroup = ({ trials }: Configuration) =>
     trials.some(({ run_id }) =>
       evidence.get(run_id)?.some(({ metric, node }) => metric === 'burner_cpu_time' && node === 'host'),
     );
-  // If a fault was not confirmed at the severity of 2022, the next harder severity is its substitute, which hurts clients at least as much.
-  // A severity that has a published value of its own is never a substitute.
+  // `all` has only confirmed faults, so it may lack the severity of 2022. The next harder severity is then used as a substitute, since it
+  // hurts clients at least as much. A severity that has a published value of its own is never a substitute.
   const find = ({ fault, role, severity, workers = usualWorkers }: Selector): Configuration | undefined => {
     const matches = all.filter(
       (one) => one.fault === fault && one.target_role === role && one.workers === workers,
@@ -99,7 +99,7 @@ type Verdict = 'holds' | 'does not hold' | 'undecided' | 'not tested';
 interface PartResult extends Pick<ClaimPart, 'is' | 'bound'> {
   /** Our ratio; null if the part was not tested. */
   ours: Ratio | null;
-  /** The p-value of our ratio against the bound. Null if there are too few trials. */
+  /** The p-value for the null hypothesis that the ratio equals `bound`. Null if there are too few trials. */
   pValue: number | null;
 }
 

@@ -9,7 +9,7 @@ export type TrialMeasure = 'reads_per_s' | 'read_mean_ms' | 'steady_reads_per_s'
 
 export interface Configuration extends Omit<Trial, 'run_id' | 'trial' | TrialMeasure | 'writes_per_s'> {
   trials: Trial[];
-  /** The number of runs left out of `trials`, because their fault was not confirmed. 0 unless `confirmedConfigurations` counted them. */
+  /** How many runs are not in `trials` because their fault was not confirmed. Only `confirmedConfigurations` fills in this field. */
   missed: number;
 }
 

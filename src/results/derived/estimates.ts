@@ -41,10 +41,10 @@ export const ESTIMATES = {
     varchar('baseline?', 'The configuration that a ratio is relative to; null if the value is not a ratio', {
       references: 'runs.run_id',
     }),
-    double('without?', 'The value of the baseline in the same seconds; null if the value is not a ratio'),
+    double('without?', 'For a ratio: the baseline’s mean during the same part of the run; otherwise null'),
     varchar('method?', 'How the estimate was computed', { oneOf: METHODS }),
     varchar('claim?', 'The claim of 2022 that the ratio is about, and which part of it'),
-    double('chance?', 'The p-value of the test that the ratio differs from the cut-off of the claim'),
+    double('chance?', 'P-value; the null hypothesis is that the ratio equals the limit that the claim sets'),
     integer('definition', 'Version of the rules that made the row', { minimum: 1 }),
   ],
 } as const satisfies TableDef;
@@ -57,11 +57,11 @@ export const ESTIMATES_VERSION = 4;
 /** The estimates for the reads, or the writes, of a configuration. */
 export interface Estimates extends Configuration {
   kind: Kind;
-  /** The estimates are ratios to this configuration. Null if the estimates are measured values. */
+  /** The estimates are ratios to this configuration. Null if they are absolute values, such as a latency in ms. */
   baseline: Configuration | null;
-  /** Measured values have the type `Ratio`, too. Only `p99_ms` can be null: if over 1 % of a trial's requests did not succeed. */
+  /** The type `Ratio` is also used for absolute values. Only `p99_ms` can be null: if over 1 % of a trial's requests did not succeed. */
   estimates: Partial<Record<Measure, Ratio | null>>;
-  /** The measured values of the baseline, in the same seconds. */
+  /** The absolute values of the baseline, during the same part of the run. */
   without: Partial<Record<Measure, number | null>>;
   rows: EstimateRow[];
 }
@@ -113,7 +113,7 @@ export const ratioEstimates = cached(async (data) =>
   (await allEstimates(data)).filter(({ baseline }) => baseline),
 );
 
-/** Returns the estimates that are measured values, with and without faults. */
+/** Returns the estimates that are absolute values, with and without faults. */
 export const absoluteEstimates = cached(async (data) =>
   (await allEstimates(data)).filter(({ baseline }) => !baseline),
 );

@@ -19,8 +19,8 @@ export interface FaultRow {
 }
 
 /**
- * Returns one row for each kind of fault on a role, all from one database. The faults of the 2022 evaluation come first. Others follow,
- * from the worst effect to the mildest. Faults that took the leader away come last.
+ * Returns one row for each kind of fault on a role, all from one database. The faults of the 2022 evaluation come first, in their
+ * published order. The remaining faults follow from the worst effect to the mildest, ending with those that took the leader away.
  *
  * A row shows the severity that was used in 2022 if possible, and otherwise the hardest. If a fault was measured in several settings (see
  * `SETTING_COLUMNS`), the row is from the setting with the most trials.
@@ -35,7 +35,7 @@ export function hardestEffects(
     ...effects,
     ...losses.filter(causesLeaderLoss),
   ]);
-  // the estimates for the reads and for the writes of a configuration share one array of trials
+  // group by configuration. Its estimates for reads and for writes refer to the same `trials` array, so that array serves as the key
   const all = [...groupBy(measurements, ({ trials }) => trials).values()].map((same): FaultRow => {
     const [configuration] = same as [Estimates | LeaderLoss];
     const loss = 'recovered' in configuration ? configuration : null;

@@ -13,8 +13,8 @@ export interface TrialRecovery {
   leader_survived_s: number;
   newLeader: Wait;
   /**
-   * The wait for the first successful write, however late it was. If no write was due after the fault, it is the wait for a read. In older
-   * datasets, this wait and `read` both last until any request succeeded.
+   * Until the first successful write. Despite the name, the limit of 1 s for “served” does not apply. If no write was due after the fault,
+   * a read counts instead. In older datasets, this wait and `read` both last until any request succeeded.
    */
   served: Wait;
   /** Until reads succeeded again. */
@@ -28,7 +28,7 @@ export interface LeaderLoss extends Configuration {
   recovered: TrialRecovery[];
 }
 
-/** Times in s from the fault, except that `degraded_s` counts seconds. After `cutoff_s`, the lift may be what brings service back. */
+/** Times are in s since the fault; `degraded_s` is explained at `STABLE_S`. After `cutoff_s`, a success may be due to the lift. */
 type RecoveryRow = {
   run_id: string;
   cutoff_s: number;
@@ -40,8 +40,8 @@ type RecoveryRow = {
 >;
 
 /**
- * A second is degraded if less than 90 % of its requests are served. After this many good seconds in a row, service counts as back for
- * good, because single degraded seconds also occur without a fault.
+ * A second is degraded if less than 90 % of its requests are served; `degraded_s` is the number of such seconds. Service counts as back
+ * after this many good seconds in a row. Later degraded seconds are ignored, because they also occur without a fault.
  */
 const STABLE_S = 3;
 /** Seconds that begin less than this before the lift or the end of the run are ignored, because the lift may cause their successes. */
@@ -56,8 +56,9 @@ export function causesLeaderLoss({
 }
 
 /**
- * SQL for the time from the fault until reads, or writes, succeeded again. That is the first success, unless it came before the leader was
- * lost. Then the wait lasts until the end of the last second without a served request, and in a closed loop at least for `outage_s`.
+ * SQL for the time from the fault until reads, or writes, succeeded again. Usually, this is the time of the first success.
+ * If that success came before the leader was lost, the wait instead ends with the latest second in which no request was served.
+ * A closed loop sends nothing while it waits, so it may have no such second. Its wait lasts at least until the outage ends (`outage_s`).
  */
 function firstSuccessSql(kind: 'read' | 'write'): string {
   const closedLoopWait = "if(arrivals = 'open', NULL, outage_s)";
@@ -124,8 +125,8 @@ export const leaderLosses = cached(async (data): Promise<LeaderLoss[]> => {
 });
 
 /**
- * Returns when service was back, but never a time before `served`. `back_s` is the end of the run's last degraded second, and fits if few
- * good seconds came before it. Otherwise, the time is the end of the first degraded second that `STABLE_S` good seconds follow.
+ * Returns when service was back: at the end of the first degraded second that `STABLE_S` good seconds follow, but never before `served`.
+ * `back_s`, the end of the run's last degraded second, is used directly if fewer than `STABLE_S` good seconds lie between the fault and it.
  */
 function waitUntilBack(row: RecoveryRow, served: Wait, degraded: readonly { from_s: number }[]): Wait | null {
   const { cutoff_s, back_s, degraded_s } = row;

@@ -2,7 +2,7 @@ import type { DatabaseName } from '../../vocabulary/databases.js';
 import type { Queryable } from '../core/query.js';
 import { USABLE } from '../core/setting.js';
 
-/** How clients were served in a run without a fault, or with a fault that left the leader running. */
+/** The measurements of one run in which the leader's process stayed alive and reachable, though it may have lost its leadership. */
 export interface LivingLeader {
   scenario: string;
   database: DatabaseName;

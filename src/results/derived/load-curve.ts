@@ -9,18 +9,18 @@ import { loadCurveKey, lowestLoad } from './baseline.js';
 import { absoluteEstimates, type Estimates, ratioEstimates, ratioToItself } from './estimates.js';
 
 export interface LoadPoint extends Estimates {
-  /** The number of workers, or the offered rate, such as `60%` of the capacity or `439/s`. */
+  /** The number of workers, or the offered rate, such as `439/s`, or `60%` of the capacity (the highest throughput measured). */
   load: string;
   /** The load as a number: requests per second, or workers. */
   offered: number;
-  /** Successful requests per second, however late they were. */
+  /** The estimate `answered`: successful requests per second. Despite this field's name, answers later than 1 s count as well. */
   served: Estimate;
   /** The estimates, divided by the estimates at the lowest load. */
   relative: Estimates['estimates'];
 }
 
 export interface LoadCurve {
-  /** Whether the cluster kept up even with the highest rate. Its capacity was then underestimated, so loads read `439/s`, not `60%`. */
+  /** Whether the cluster kept up with every rate. If so, its capacity was underestimated, and loads get labels like `439/s`, not `60%`. */
   served_all: boolean;
   /** Why the measured capacity is uncertain, such as `the capacity is only known to ± 20 %`; null if it is certain. */
   capacity_unsure: string | null;
@@ -28,7 +28,7 @@ export interface LoadCurve {
   points: LoadPoint[];
 }
 
-/** A cluster that serves a smaller share of the offered load is overloaded. */
+/** A cluster that answers a smaller share of the offered load is overloaded. */
 const MIN_SHARE = 0.95;
 
 const offeredPerS = ({ trials }: Estimates) => meanOf(trials.map(({ offered_per_s }) => offered_per_s!));
@@ -48,9 +48,9 @@ export const loadCurve = cached(async (data): Promise<LoadCurve> => {
   if (!first)
     throw new MissingData('fewer than two loads without a fault: add the scenario capacity to the campaign');
   const best = curves.find(([one]) => one === first)!;
-  const isServed = (same: readonly Estimates[]) =>
+  const keptUp = (same: readonly Estimates[]) =>
     sumOf(same.map(({ estimates }) => estimates.answered?.value ?? 0)) >= MIN_SHARE * offeredPerS(same[0]!);
-  const served_all = first.arrivals === 'open' && [...groupBy(best, loadLabel).values()].every(isServed);
+  const served_all = first.arrivals === 'open' && [...groupBy(best, loadLabel).values()].every(keptUp);
   const loadRatios = await ratioEstimates(data);
   const points = best.flatMap((one): LoadPoint[] => {
     const { answered: served } = one.estimates;

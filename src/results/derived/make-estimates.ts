@@ -26,9 +26,9 @@ import type { Trial } from './trials.js';
 /**
  * Computes the table `estimates`.
  *
- * Some rows are measured values: means over the runs of a configuration. They use only one session, because the machine differs from week
- * to week. The other rows are ratios: of a fault to its baseline, of a higher load to the lowest load, or for a claim of 2022. A ratio
- * compares the same blocks, and the same seconds of each run.
+ * Some rows are absolute values: means over the runs of a configuration. Each mean uses the runs of one session, because the machine
+ * differs from week to week. The other rows are ratios: of a fault to its baseline, of a higher load to the lowest load, or for a claim of
+ * 2022. A ratio compares the same blocks, and the same seconds of each run.
  *
  * If a fault takes the leader away, the table has only the shares of outcomes, because throughput and latency would depend on how long the
  * fault lasts. `leaderLosses` has the length of the outage.
@@ -65,15 +65,16 @@ export async function makeEstimates(data: Queryable, confidence = 0.95): Promise
         high: round(estimate?.high),
         trials: estimate?.trials ?? one.trials.length,
         baseline: base ? names.get(configurationKey(base))! : null,
-        without: round(meanOverRuns(measure, baseValues)?.value),
+        without: round(meanOverRuns(measure, baseValues)?.value), // the mean of the baseline
         method: estimate?.method ?? null,
         claim: null,
-        chance: null,
+        chance: null, // the p-value, which only the rows of claims have
         definition: ESTIMATES_VERSION,
       },
     ];
   };
 
+  // the session is chosen separately for the configurations without a fault and for those with one
   const inSession = [true, false].flatMap((withoutFault) =>
     inOneSession(all.filter(({ fault }) => (fault === NO_FAULT) === withoutFault)),
   );
@@ -110,7 +111,7 @@ export async function makeEstimates(data: Queryable, confidence = 0.95): Promise
   return [...values, ...ratios, ...claimRows];
 }
 
-/** A value of one run. Null: too many requests did not succeed. Undefined: it was not recorded, or no request has a latency. */
+/** A value of one run. Null for `p99_ms` if over 1 % of the requests did not succeed. Undefined if there was nothing to measure it by. */
 type RunValue = number | null | undefined;
 
 /** Returns the mean over the recorded values. Null if one of them is null, and undefined if none was recorded. */
@@ -153,7 +154,7 @@ async function runValueFinder(data: Queryable) {
  * Returns a function that finds the model for the ratio of a configuration to its baseline. The model also includes other comparable
  * configurations, because their runs show how fast the machine was in each block.
  *
- * The function returns null if too many requests of the configuration did not succeed. It returns undefined if there is nothing to compare.
+ * The function returns null if a run of the configuration has no 99th percentile (see `RunValue`), or undefined if nothing can be compared.
  */
 function modelFinder(all: readonly Configuration[], valueOfRun: Awaited<ReturnType<typeof runValueFinder>>) {
   // fitting takes long, so all faults with the same window share a model
@@ -181,7 +182,7 @@ function modelFinder(all: readonly Configuration[], valueOfRun: Awaited<ReturnTy
     if (own.length === 0 || baseline.includes(null) || baseline.every((value) => value === 0))
       return undefined;
     if (own.includes(null)) return null;
-    // a configuration stays out of the model if too many requests did not succeed in one of its runs
+    // a configuration stays out of the model if one of its runs has no 99th percentile
     const excluded = new Set(runs.flatMap((run) => (run.value === null ? [run.configuration] : [])));
     const window = one.fault === NO_FAULT ? [] : [one.from_s, one.to_s];
     const first = configurationKey(included[0]!);

@@ -40,9 +40,9 @@ export const measures = cached(async (data): Promise<MeasuredValues[]> => {
       // requests that never succeeded count as if they had waited for the whole window
       return { time: ms ?? 1000 * level.seconds, censored: ms === null };
     };
-    const recovery = kind === 'write' ? byRun.get(trial.run_id) : undefined;
+    const { served: firstWrite, back } = (kind === 'write' ? byRun.get(trial.run_id) : undefined) ?? {};
     const [median, p99] = [latency(level.p50_due_ms), latency(level.p99_due_ms)];
-    const waits = { median_ms: median, p99_ms: p99, first_write_s: recovery?.served, back_s: recovery?.back };
+    const waits = { median_ms: median, p99_ms: p99, first_write_s: firstWrite, back_s: back };
     const names = Object.keys(waits) as TimeMeasure[];
     const times = names.map((name) => [name, waits[name]?.time ?? null]);
     return {

@@ -37,7 +37,7 @@ export const SUMMARY_SQL = `
       ${countWhere("outcome = 'unknown' AND reason <> 'run_ended'")} AS n_indeterminate,
       ${countWhere("reason = 'run_ended'")} AS n_censored, ${countWhere("outcome = 'dropped'")} AS n_dropped,
       sum(wait_ns) / sum(n) FILTER (outcome = 'ok') / 1e6 AS mean_ms
-    FROM errors GROUP BY run_id, kind
+    FROM errors GROUP BY run_id, kind -- despite its name, this table counts successful requests as well
   )
   SELECT run_id, scenario, if(kind = 'read', 'query', 'exec') AS op, n_ok, n_fail, n_indeterminate, n_censored, n_dropped,
     n_ok / duration_s AS throughput_per_s, mean_ms, ms[1] AS p50_ms, ms[2] AS p90_ms, ms[3] AS p99_ms, ms[4] AS p999_ms, ms[5] AS max_ms

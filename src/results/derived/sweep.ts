@@ -78,7 +78,7 @@ export const sweeps = cached(async (data): Promise<Sweep[]> => {
     throw new MissingData(
       'no fault with five severities in an open loop: add a scenario such as sweep-cpu-limit to the campaign',
     );
-  // clients choose reads and writes at random, so the share of reads is pooled over all sweeps with the same mix, to give them one value
+  // The share of reads varies by chance, but sweeps are sorted and labelled by it. Sweeps with the same mix therefore get one pooled share.
   const mixOf = ({ workload, client_settings }: Configuration) =>
     `${workload} ${JSON.stringify(JSON.parse(client_settings ?? '{}').mix)}`;
   const readShareOf = (one: Configuration) => {

@@ -42,8 +42,9 @@ export interface Trial extends Pick<Row<'runs'>, (typeof COLUMNS)[number]> {
   writes_per_s: number;
   /** Mean latency of successful reads; null if there were none, or if it was not recorded. */
   read_mean_ms: number | null;
-  /** Rate and mean latency of reads. A closed loop is measured only after all workers began to read. Null if one never did, or unknown. */
+  /** Reads per second; in a closed loop, from when all workers were reading. Null if some worker never read, or if it was not recorded. */
   steady_reads_per_s: number | null;
+  /** Mean latency of the same reads. */
   steady_read_mean_ms: number | null;
 }
 
@@ -51,7 +52,7 @@ export interface Trial extends Pick<Row<'runs'>, (typeof COLUMNS)[number]> {
  * SQL that assigns each run to a block (`in_block`) and to a session (`sitting`).
  *
  * A block has runs that were made one after another on one host, so that they can be compared. The plan of a campaign numbers the blocks.
- * A run also begins a new block after a pause of over 30 minutes, or if it is the second try of a run of an earlier block, because the
+ * A run also begins a new block after a pause of over 30 minutes, or if it is the rerun of a run from an earlier block, because the
  * machine may have changed. Without a start time, only the number in the plan counts. A session is all runs of one campaign and seed.
  */
 export const BLOCKS_SQL = `(
@@ -79,7 +80,7 @@ export const trials = cached((data) =>
      ), succeeded AS (
        SELECT run_id, sum(n) FILTER (kind = 'read')::DOUBLE AS reads, sum(n) FILTER (kind = 'write')::DOUBLE AS writes,
          sum(wait_ns) FILTER (kind = 'read')::DOUBLE / 1e6 AS wait_ms
-       FROM errors WHERE outcome = 'ok' GROUP BY run_id
+       FROM errors WHERE outcome = 'ok' GROUP BY run_id -- despite its name, this table counts requests of every outcome
      ), whole_run AS (
        SELECT run_id, s.to_s AS duration_s, served / seconds AS steady_reads_per_s, mean_ms AS steady_read_mean_ms
        FROM service_levels s WHERE kind = 'read' AND s.from_s = 0

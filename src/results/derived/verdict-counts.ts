@@ -10,7 +10,7 @@ type GroupColumn = 'database' | 'debian_release' | 'scenario' | 'workload';
 export type JudgedRun = Pick<Row<'runs'>, GroupColumn | VerdictColumn>;
 export type RunCategory = ReturnType<typeof categoryOf>;
 
-/** Whether the client of a run records a history. Also true for a failed run whose history is missing. */
+/** Whether a run was meant to record a history: it has a verdict, or a consistency model was expected of it, even if the run failed. */
 export function hasHistory(run: JudgedRun): boolean {
   return run.consistency !== null || run.consistency_expected !== null;
 }

@@ -19,7 +19,7 @@ export interface RunWrites {
   unexplained: number;
 }
 
-/** Counts the writes of each complete run, unless a second try replaced it. Counts are 0 unless the 2022 benchmark made the load. */
+/** Counts the writes of each complete run, unless a rerun replaced it. Counts are 0 unless the 2022 benchmark made the load. */
 export const runWrites = cached((data) =>
   data.query<RunWrites>(
     `SELECT runs.run_id, scenario, coalesce(sum(n) FILTER (outcome = 'ok'), 0)::DOUBLE AS acknowledged,

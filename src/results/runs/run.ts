@@ -84,7 +84,7 @@ async function withTimes(data: Queryable, run: Row<'runs'>): Promise<RunDetails>
      WHERE run_id = $run ORDER BY time_ns, event, node`,
     { ...parameters, start: start.start_ns },
   );
-  // the window lasts from the first fault to the last lift. A fault that is still active is lifted at the end of the workload
+  // the window lasts from the first injection to the last lift, but ends with the workload if a fault was still active then
   const from_s = marks.find(({ event }) => event === 'fault_injected')?.time_s ?? run.inject_at_s;
   const lifted_s = marks.findLast(({ event }) => event === 'fault_lifted')?.time_s ?? run.lift_at_s;
   const to_s = Math.min(lifted_s ?? run.duration_s, run.duration_s);
@@ -101,8 +101,8 @@ interface Candidate extends Pick<Row<'runs'>, 'run_id' | 'fault' | 'severity' | 
 }
 
 /**
- * Finds the runs of one database that a figure can show over time. If the dataset stores the single requests of some, it returns only those
- * runs. The campaign and release of `mainSetting` come first. Early trials come first, so that nobody can pick the best-looking run.
+ * Finds the runs of one database that a figure can show over time. If any runs have their requests stored, only these runs are
+ * returned. The campaign and release of `mainSetting` come first, and then early trials, so that nobody can pick the best-looking run.
  * @throws MissingData if there are none
  */
 async function candidates(data: Queryable): Promise<Candidate[]> {
@@ -136,9 +136,9 @@ export async function slowestRun(data: Queryable): Promise<string> {
 }
 
 /**
- * Picks up to three runs to show side by side. Two have the same fault, on a follower and on the leader: of the faults that do not stop the
- * node, the one for which clients of the leader waited longest. The third is a leader loss. If the dataset lacks such runs, other faults
- * take their place, or else a run without a fault.
+ * Picks up to three runs to show side by side. The first two have the same fault, once on a follower and once on the leader. Among the
+ * faults that do not stop a node, this is the one that caused the longest wait when it was on the leader. The third run is a leader loss.
+ * If the dataset lacks such runs, other faults take their place, or else a run without a fault.
  */
 export async function exampleRuns(data: Queryable): Promise<RunDetails[]> {
   const runs = await candidates(data);
