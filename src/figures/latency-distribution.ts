@@ -36,7 +36,7 @@ export default figure<Distribution[]>({
   },
 });
 
-/** Returns for each role the faults with the longest waits, at their hardest severity, and the runs without a fault. */
+/** Returns for each role the runs without a fault, and each fault at its hardest severity. The faults with the longest waits come first. */
 async function query(data: Queryable): Promise<Distribution[]> {
   const all = keepOneDatabase(await latencyDistributions(data));
   const rankOf = ({ fault, severity }: Distribution) => severityRank(fault, severity);
@@ -44,13 +44,12 @@ async function query(data: Queryable): Promise<Distribution[]> {
     const withFault = all.filter((one) => one.role === role && one.fault !== NO_FAULT);
     const groups = groupBy(withFault, (one) => `${one.kind}\n${faultVariantWords(one)}`);
     const hardest = [...groups.values()].map((group) => group.toSorted((a, b) => rankOf(b) - rankOf(a))[0]!);
-    const slowest = [...groupBy(hardest, faultVariantWords).values()]
+    const slowestFirst = [...groupBy(hardest, faultVariantWords).values()]
       .sort((a, b) => Math.max(...b.map(p99)) - Math.max(...a.map(p99)))
-      .slice(0, MAX_FAULTS)
       .flat();
     const withoutFault = all.filter((one) => one.role === role && one.fault === NO_FAULT);
     const baselines = KINDS.flatMap((kind) => withoutFault.find((one) => one.kind === kind) ?? []);
-    return [...baselines, ...slowest];
+    return [...baselines, ...slowestFirst];
   });
 }
 
@@ -81,8 +80,13 @@ function rolesToDraw(all: readonly Distribution[]): Distribution['role'][] {
 }
 
 function spec(all: readonly Distribution[]): Spec {
-  const roles = rolesToDraw(all);
-  const visible = all.filter(({ role }) => roles.includes(role));
+  const limited = all.filter((one) => {
+    const faults = all.filter(({ role, fault }) => role === one.role && fault !== NO_FAULT);
+    const slowestFaults = [...new Set(faults.map(faultVariantWords))].slice(0, MAX_FAULTS);
+    return one.fault === NO_FAULT || slowestFaults.includes(faultVariantWords(one));
+  });
+  const roles = rolesToDraw(limited);
+  const visible = limited.filter(({ role }) => roles.includes(role));
   const labelOf = faultLabels(visible);
   const colours = new Map(visible.map((one) => [labelOf(one), colourOf(one.fault)]));
   const styles = [...colours].map(([name, colour], i, entries) => {
