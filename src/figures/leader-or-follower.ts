@@ -29,6 +29,9 @@ const MARKS = {
   follower: { name: 'on a follower', shape: 'diamond', fill: '$measured', size: 42 },
 };
 const ZERO = { value: 0, low: null, high: null, trials: 0 };
+/** A fault on the leader is paired with a fault on a follower that lasts as long, and has the same values in these columns. */
+const PAIR_COLUMNS = [...SETTING_COLUMNS, 'workers', 'fault', 'severity'] as const;
+const pairKey = (one: Service) => [faultDurationS(one), ...PAIR_COLUMNS.map((name) => one[name])].join('\n');
 
 /** How well the reads, or the writes, were served during a fault on the leader or on a follower. */
 interface Service extends Configuration, Pick<Estimates, 'kind' | 'rows'> {
@@ -51,7 +54,7 @@ export default figure<Service[]>({
       .filter(({ target_role }) => target_role === 'leader')
       .reduce((a, b) => (servedShare(b) < servedShare(a) ? b : a));
     const onFollower = all.find(
-      (one) => one.target_role === 'follower' && one.fault === worst.fault && one.kind === worst.kind,
+      (one) => one.target_role === 'follower' && pairKey(one) === pairKey(worst) && one.kind === worst.kind,
     )!;
     const cost = worst.outageText
       ? `: no answer for ${worst.outageText}`
@@ -82,9 +85,7 @@ async function query(data: Queryable): Promise<Service[]> {
       (kind): Service => ({ ...one, kind, rows: [], share: ZERO, outageText: outageWords(one, kind) }),
     ),
   );
-  const pairColumns = [...SETTING_COLUMNS, 'workers', 'fault', 'severity'] as const;
-  const keyOf = (one: Service) => [faultDurationS(one), ...pairColumns.map((name) => one[name])].join('\n');
-  const pairs = [...groupBy(keepOneDatabase([...withOutage, ...withShare]), keyOf).values()]
+  const pairs = [...groupBy(keepOneDatabase([...withOutage, ...withShare]), pairKey).values()]
     // reads, or writes, are kept only if they were measured for both roles
     .map((all) => all.filter((a) => all.some((b) => b.kind === a.kind && b.target_role !== a.target_role)))
     .filter((pair) => pair.length > 0);

@@ -1,0 +1,22 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import leaderOrFollower from './leader-or-follower.js';
+
+const writes = (node_address: string, target_role: string, value: number) => ({
+  fault: 'crash',
+  severity: null,
+  kind: 'write',
+  node_address,
+  target_role,
+  share: { value },
+});
+
+test('the caption compares the same variant of a fault on the leader and on a follower', () => {
+  const caption = leaderOrFollower.caption([
+    writes('stays', 'leader', 0.5),
+    writes('stays', 'follower', 0.1),
+    writes('goes', 'leader', 0.2),
+    writes('goes', 'follower', 0.9),
+  ]);
+  assert.match(caption, /with its host.* on a follower leaves clients 90.%/);
+});
