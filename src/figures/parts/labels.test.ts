@@ -100,3 +100,13 @@ test('a severity without an effect is labelled as the control', () => {
   const slow = (severity: number) => group({ fault: 'disk-slow', severity, severity_unit: 'ms' });
   assert.deepEqual(named([slow(0.001), slow(20)]), ['Slow disk, control', 'Slow disk, 20 ms']);
 });
+
+test('a label says “client’s too” only after the setting of the nodes', () => {
+  const five = JSON.stringify({ tcp_retries2: 5 });
+  const [onNodes, onBoth] = [
+    group({ node_settings: five }),
+    group({ node_settings: five, client_settings: five }),
+  ];
+  assert.deepEqual(named([onNodes, onBoth]), ['Crash', 'Crash, client’s TCP retries 5']);
+  assert.equal(named([group({}), onNodes, onBoth])[2], 'Crash, TCP retries 5, client’s too');
+});
