@@ -15,7 +15,7 @@ export default figure({
   },
   spec: ({ points, curves }) => {
     const latency = latencyMeasureFor(points[0]!);
-    // the `served` of a load point counts all successful answers, however late. The table calls it `answered`
+    // in this figure, `served` is the number of successful answers per second, including those that took longer than 1 s
     return loadSpec(curves, [
       ['Answers a second', ({ served }) => served],
       [`${capitalize(LATENCY_LABELS[latency])} (ms)`, ({ estimates }) => estimates[latency]],

@@ -15,13 +15,13 @@ export default figure<Sweep[]>({
   name: 'danger-zone',
   order: 240,
   title: 'How hard a fault must be to hurt',
-  question: 'How hard must a fault be to cost clients their reads, and their writes?',
+  question: 'At which severity of a fault are reads no longer served, and at which are writes?',
   query: sweeps,
   spec: (all) => ({
     spacing: 8,
     vconcat: groupByTitle(all).map(([title, group], i, maps) => heatMap(title, group, i === maps.length - 1)),
   }),
-  // each row has the severity at which a tenth, or half, of the requests are not served (`level`)
+  // each row has the severity at which a share of the requests is not served. The column `level` names the share: a tenth, or half
   tables: (all) => {
     const rows = all.flatMap((sweep) =>
       KINDS.flatMap((kind) =>

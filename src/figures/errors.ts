@@ -16,7 +16,10 @@ import { textsAtRight } from './parts/layers.js';
 import { capitalize, faultOnRole, faultVariantWords, percent, round } from './parts/words.js';
 
 const OUTCOMES = Object.keys(OUTCOME_SHARES) as OutcomeShare[];
-/** In the light theme, worse outcomes are darker, so that they also differ in greyscale. No run has both `ok` and `within_100ms`. */
+/**
+ * In the light theme, worse outcomes are darker, so that they also differ in greyscale.
+ * `ok` occurs only in closed loops, and `within_100ms` only in open loops, so the two can share a colour.
+ */
 const COLOURS: Record<OutcomeShare, string> = {
   within_100ms: '$ok',
   within_1s: '$better',

@@ -12,7 +12,10 @@ import { capitalize, faultOnRole, faultVariantWords, onRole, p99Words, round } f
 const MAX_FAULTS = 2;
 /** The plots for the leader, or for a follower, are drawn only if a fault there raises the 99th percentile by more than this factor. */
 const MIN_SLOWDOWN = 2;
-/** At y, one in 10^y requests takes longer than x: all of them at 0, and 1 in 10,000 at 4. The part below 0 leaves room for a label. */
+/**
+ * The y axis shows percentiles by their number of nines: 2 is the 99th percentile, labelled `1 in 100`, and 4 is the 99.99th.
+ * The axis extends a little beyond 0 (all requests), to leave room for a label.
+ */
 const NINES_DOMAIN = [4, -0.3];
 const NINES_AXIS = {
   values: [0, 1, 2, 3, 4],
@@ -53,7 +56,7 @@ async function query(data: Queryable): Promise<Distribution[]> {
   });
 }
 
-/** Gives a fault the same colour in every dataset. `$published` is simply the theme's dark orange here. */
+/** Returns the name of a colour in render/theme.ts, so that a fault has the same colour in every dataset. `$published` is dark orange. */
 function colourOf(fault: string): string {
   if (fault === NO_FAULT) return '$line';
   if ((UNAVAILABILITY_FAULTS as readonly string[]).includes(fault)) return '$published';

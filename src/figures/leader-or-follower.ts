@@ -113,6 +113,7 @@ function spec(all: readonly Service[]): Spec {
     kind: one.kind,
     mark: MARKS[one.target_role as keyof typeof MARKS].name,
     ...scaleEstimate(one.share, 100),
+    // `none for 5.4 s` stands under a heading such as `Reads served`, and means that no read was served for that long
     text: one.outageText ? `none for ${one.outageText}` : '',
   }));
   const isOpen = all.every(({ arrivals }) => arrivals === 'open');

@@ -21,7 +21,7 @@ const TEXT_PLACES = {
   before: { align: 'right', dx: -5 },
   above: { align: 'left', dy: -9 },
 } as const;
-/** Of a longer list, only the last values are shown, because lists differ at their end. */
+/** If a read returned a list, at most this many values from its end are shown. Writes append to lists, so reads differ at the end. */
 const MAX_LIST_VALUES = 4;
 const MAX_TRANSACTION_STEPS = 3;
 /** The text of a transaction is cut to this length, so that it takes at most half of the figure's width. */

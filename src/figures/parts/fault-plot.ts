@@ -42,7 +42,7 @@ const MAX_LINEAR_RATIO = 20;
 /** To show intervals, an axis extends to at most this many times the largest value. Longer intervals are cut off. */
 const MAX_AXIS_STRETCH = 1.6;
 const BASELINE_LABEL = 'No fault';
-/** Stands in place of a ratio that is null because over 1 % of the requests failed. */
+/** Shown instead of a ratio if over 1 % of the requests failed. The word refers to these requests, not to lost data or a leader loss. */
 const FAILED_TEXT = 'lost';
 
 const MARK_2022 = { name: '2022’s ratio', shape: 'diamond', fill: '$published', size: 40 };
@@ -192,6 +192,7 @@ export function faultSpec({ role, measure, rows: allRows }: FaultPlot): Spec {
     `Each fault is ${onRole(role)}.`,
     ...(severities2022.length > 0 ? [`Severities of 2022: ${severities2022.join('; ')}`] : []),
     ...(hasMark(FAILED_TEXT) ? [`${FAILED_TEXT}: over 1 % of the requests failed`] : []),
+    // a ratio normally compares runs of the same block. The marked ratios had too few such pairs of runs
     ...(hasMark(UNPAIRED_MARK) ? [`${UNPAIRED_MARK}: ratio of the means over all runs`] : []),
   ];
   return {

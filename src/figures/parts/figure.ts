@@ -32,7 +32,7 @@ export interface Figure<A = unknown> {
   question: string;
   /** @deprecated Use `question`. */
   readonly claim?: string;
-  /** The current name of a renamed figure. It stays available under its former name too: `outage` is drawn as `outage-anatomy`. */
+  /** Set only on an alias that keeps the old name of a renamed figure working: `{ name: 'outage', drawnAs: 'outage-anatomy' }`. */
   drawnAs?: string;
   /** Whether it shows a single run, which `FigureOptions.run` can name. Default: false. */
   ofRun?: boolean;

@@ -13,9 +13,10 @@ const CURVE_STYLES = {
   'reads in 2022': { colour: '$published', dash: [4, 2] },
 };
 
-/** Throughput and latency at a load. `served` is the answers per second, however late. `relative` has ratios to the lowest load. */
+/** Throughput and latency at one load. The throughput, `served`, counts all successful answers per second, even those later than 1 s. */
 export interface CurvePoint extends Pick<LoadPoint, 'load' | 'offered' | 'served'> {
   estimates: Partial<Record<'mean_ms' | 'p99_ms', Estimate | null>>;
+  /** The throughput (`answered`) and the mean latency, each divided by its value at the lowest load. */
   relative: Partial<Record<'answered' | 'mean_ms', Estimate | null>>;
 }
 
@@ -25,7 +26,10 @@ export interface Curve {
   points: CurvePoint[];
 }
 
-/** Returns the curves of reads and writes. Runs that repeat 2022 get no curve of writes, but the published one unless `without2022`. */
+/**
+ * Returns a curve of reads and a curve of writes. For runs that repeat the 2022 evaluation, returns two curves of reads instead: the
+ * measured curve, and the curve that was published in 2022. `without2022` leaves out the published curve.
+ */
 export function curvesOf({ points }: LoadCurve, without2022 = false): Curve[] {
   const curveOf = (kind: LoadPoint['kind']): Curve => ({
     name: `${kind}s`,

@@ -24,8 +24,8 @@ function sortByRecovery(trials: readonly TrialRecovery[]): TrialRecovery[] {
 }
 
 /** Returns the wait until service was back. A closed loop cannot measure that, so the wait until a write succeeded is used instead. */
-export function waitForService({ back, served: firstWrite }: TrialRecovery): Wait {
-  return back ?? firstWrite;
+export function waitForService({ back: untilServiceIsBack, served: untilFirstWrite }: TrialRecovery): Wait {
+  return untilServiceIsBack ?? untilFirstWrite;
 }
 
 type LayeredPlot = Extract<Spec, { layer: unknown }> & Extract<Plot, { layer: unknown }>;

@@ -25,7 +25,7 @@ export function faultWords(fault: string): string {
   return [first, ...others.map(uncapitalize)].join(' and ');
 }
 
-/** `node_address` is `goes` if a node's address disappears when its process ends, which imitates the loss of its whole host. */
+/** A fault, with the details that change its name: whether it was lifted, and whether the node's address disappeared with its process. */
 type FaultVariant = Pick<Configuration, 'fault'> & Partial<Pick<Configuration, 'lifted' | 'node_address'>>;
 type FaultSeverity = Pick<Configuration, 'fault' | 'severity' | 'severity_unit'>;
 type FaultOnRole = FaultVariant & FaultSeverity & { target_role: string };
@@ -39,6 +39,7 @@ function faultOrRestartWords({ fault, lifted }: FaultVariant): string {
   return (lifted && faultDescription(fault)?.liftedLabel) || faultWords(fault);
 }
 
+/** With `node_address: 'goes'`, the address of a node disappears when its process ends. That imitates the loss of the whole host. */
 function hostSuffix({ fault, node_address }: FaultVariant): string {
   return faultDescription(fault)?.endsProcess && node_address === 'goes' ? ' with its host' : '';
 }
@@ -162,10 +163,13 @@ export function evidenceWords(evidence: Evidence): string {
  * has the censored waits, which the lift of the fault or the end of the run cut short. A lone group gets no count: `5.2 to 5.6 s`.
  * @param unit the suffix of each time; pass an empty string if the heading of a table names the unit
  */
-export function waitWords({ waits, humps }: Waits, unit = ' s'): string {
+export function waitWords({ waits, humps: similarWaits }: Waits, unit = ' s'): string {
   const censored = waits.filter((one) => one.censored).map(({ time }) => time);
   const groups = [
-    ...humps.map(({ least, most, trials }) => ({ words: secondsRange([least, most], unit), trials })),
+    ...similarWaits.map(({ least: minS, most: maxS, trials }) => ({
+      words: secondsRange([minS, maxS], unit),
+      trials,
+    })),
     ...(censored.length > 0 ? [{ words: `≥ ${secondsRange(censored, unit)}`, trials: censored.length }] : []),
   ];
   if (groups.length === 1) return groups[0]!.words;
