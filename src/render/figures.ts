@@ -70,7 +70,7 @@ export async function renderFigures(job: FigureJob, write = writeFileWhole): Pro
   return outcomes;
 }
 
-/** Allows for floating-point sums, which depend on the order of their terms. It is relative for numbers above 1, and else absolute. */
+/** Numbers this close count as equal, because a floating-point sum depends on the order of its terms. Above 1, the limit is relative. */
 const TOLERANCE = 1e-6;
 
 function specDifference(stored: unknown, expected: unknown, path = ''): string | undefined {

@@ -23,14 +23,14 @@ export interface FigureOutcome extends FigureNotes {
   files: string[];
 }
 
-/** Returns index.html and the files of captions by name. They keep the figures of earlier commands whose files still exist. */
+/** Returns the contents of index.html, captions.tex and captions.json. A figure that was drawn earlier stays listed if its files exist. */
 export function pagesOf(job: FigureJob, outcomes: readonly FigureOutcome[]): Record<string, string> {
   const newEntries = outcomes.map(({ figure, files, captions, missing }): Entry => {
     const { order, title, question } = figure;
     return { name: fileStem(figure, job), order, title, question, ...captions, files, missing };
   });
   const oldEntries: Entry[] = JSON.parse(readIfThere(join(job.out, CAPTIONS_FILE)) ?? '[]');
-  // a job that draws all built-in figures replaces all of their entries, including those under former names
+  // a job that draws all built-in figures replaces all of their entries. `figures` also has the old names of renamed figures
   const replaced = new Set([...newEntries, ...(job.hasAllFigures ? figures : [])].map(({ name }) => name));
   const exists = (file: string) => existsSync(join(job.out, file));
   const kept = oldEntries.filter(({ name, files }) => !replaced.has(name) && files.every(exists));

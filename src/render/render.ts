@@ -41,7 +41,7 @@ export class TooNarrow extends UserError {}
 export async function renderSpec(spec: Spec, options: RenderOptions = {}): Promise<Rendered> {
   const { width = 'column', theme = 'light', palette, fonts } = options;
   const config = themeConfig(theme, palette, fonts);
-  // `spec.title` has the notes below a figure. If the figure gets a title, the notes become the subtitle
+  // figures use the field `title` of their spec for footnotes. If `options.title` needs that field, the footnotes become the subtitle
   const { text: subtitle } = Object(spec.title);
   const title = { text: options.title, subtitle, subtitleFontSize: 8, subtitleColor: '$muted' };
   const titled = options.title ? { ...spec, title } : spec;
@@ -51,7 +51,7 @@ export async function renderSpec(spec: Spec, options: RenderOptions = {}): Promi
 }
 
 /** Draws a user's spec with the sizes that it states. A single plot without a width gets `options.width`, or else the width of a page. */
-export async function renderRaw(spec: Spec, options: RenderOptions = {}) {
+export async function renderRaw(spec: Spec, options: Pick<RenderOptions, 'width' | 'theme'> = {}) {
   const isSinglePlot = 'mark' in spec || 'layer' in spec;
   if (isSinglePlot && !('width' in spec)) return renderSpec(spec, { width: 'full', ...options });
   const { theme = 'light' } = options;

@@ -18,7 +18,7 @@ import { defineResults } from '../results/core/open.js';
 /** The limit of Excel, without the header row. */
 const MAX_SPREADSHEET_ROWS = 1_048_575;
 
-/** Copies a dataset for other tools and spreadsheets. Adds a table of all requests, and the result tables of older versions. */
+/** Copies a dataset for other tools and spreadsheets. Adds a table of all requests, and the tables in `FORMER_RESULTS`. */
 export async function copyForSharing(folder: string, out: string): Promise<DataPackage> {
   const { name, title, format } = await readDataPackage(folder);
   const content = parseLenientJson(readText(join(folder, PACKAGE_FILE))) as Pick<DataPackage, 'resources'>;
@@ -42,6 +42,7 @@ export async function copyForSharing(folder: string, out: string): Promise<DataP
   const [count] = await runSql<{ n: bigint }>(duck, 'SELECT count(*) AS n FROM requests');
   const file = count!.n > MAX_SPREADSHEET_ROWS ? 'requests.parquet' : PACKED_REQUESTS.file;
   const requests = { ...PACKED_REQUESTS, file };
+  // `FORMER_RESULTS` are tables that earlier versions of this program wrote. They are derived from the current results
   const isStored = ({ name }: TableDef) => content.resources.some((one) => one.name === name);
   for (const table of [requests, ...Object.values(FORMER_RESULTS)].filter((one) => !isStored(one))) {
     if (table !== requests && (await runSql(duck, `FROM ${table.name} LIMIT 1`)).length === 0) continue;
@@ -61,9 +62,9 @@ async function isEmpty(duck: Duck, path: string): Promise<boolean> {
 /** Whether a file of events has times in seconds. Older files only have nanoseconds since 1970, which spreadsheets round. */
 const hasSeconds = (eventsFile: string) => /^.*\btime_s\b/.test(readFileSync(eventsFile, 'utf8'));
 
-/** Excel misreads UTF-8 without a byte-order mark, so one is added unless the text is ASCII. Replacing ’ by ' often makes it ASCII. */
+/** Excel misreads UTF-8 without a byte-order mark, so one is added unless the text is ASCII. Curly apostrophes are made ASCII first. */
 function forSpreadsheets(text: string): string {
-  // each row begins with a run ID, which must stay the same as in the Parquet files. So if an ID has a ’, the file keeps all of them
+  // the run ID that begins each row must match the Parquet files, so no apostrophe is replaced if any run ID has a curly one
   const isInRunId = /^("[^"\n]*|[^",\n]*)’/m.test(text);
   const cleaned = isInRunId ? text : text.replaceAll('’', "'");
   return /^[\0-\x7f]*$/.test(cleaned) || cleaned.startsWith('\ufeff') ? cleaned : `\ufeff${cleaned}`;

@@ -2,7 +2,7 @@ import { textTable } from '../common/table.js';
 import { readDataPackage } from '../dataset/datapackage.js';
 import { withDataset } from '../results/core/open.js';
 
-/** Returns an overview of a dataset for the terminal. Despite its name, the table `errors` counts all requests, by outcome. */
+/** Returns an overview of a dataset for the terminal. */
 export async function datasetInfo(folder: string): Promise<string> {
   const description = await readDataPackage(folder);
   return withDataset(folder, async (dataset) => {
@@ -11,6 +11,7 @@ export async function datasetInfo(folder: string): Promise<string> {
        union all select count(*), 'attempts of the client' from attempts
        union all select count(*), 'events' from events union all select count(*), 'samples' from samples`,
     );
+    // counts the requests that were made but are not stored. Despite its name, the dataset's table `errors` counts successful requests too
     const leftOut = await dataset.query<{ n: number; runs: number }>(
       `select sum(n)::bigint as n, count(distinct run_id) as runs from errors
        where run_id not in (select run_id from operations union select run_id from attempts) having runs > 0`,

@@ -15,8 +15,8 @@ export function merge(folders: readonly string[], out: string, campaign?: string
 }
 
 /**
- * Returns the baseline runs of a merged dataset that cannot be compared with a fault that came from another of its sources. Such a run
- * has no results for the window of that fault, and its requests, from which they would be computed, are not stored.
+ * After a merge, a baseline run from one dataset may be compared with a fault from another, which needs results for the fault's window.
+ * Returns the baseline runs that lack these results, and whose requests are not stored, so that the results cannot be computed.
  */
 export function incomparableRuns(folder: string): Promise<string[]> {
   return withDataset(folder, runsMissingWindows);

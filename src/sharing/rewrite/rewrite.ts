@@ -130,9 +130,12 @@ async function runIdsIn(dataset: Dataset, from: string): Promise<Set<string>> {
   return new Set(rows.map(({ run_id }) => run_id));
 }
 
-/** Returns the runs of a dataset whose results are copied instead of computed again: those without requests, or all if translated. */
+/**
+ * Returns the runs of a dataset whose results are copied instead of computed again. These are the runs whose requests are not copied.
+ * If the dataset's results were translated from the tables of an older format, the results of all runs are copied.
+ */
 async function runsWithCopiedResults(chosen: readonly ChosenRun[], dataset: Dataset): Promise<KeptRuns> {
-  // results of an older format are translated all together, so the version (`definition`) in any one table tells
+  // either all result tables were translated or none, so it is enough to check the version number (column `definition`) in one
   const translatedRuns = await runIdsIn(dataset, `errors where definition = ${TRANSLATED_VERSION}`);
   const isTranslated = translatedRuns.size > 0;
   const runs = chosen.filter((one) => one.dataset === dataset && (isTranslated || !one.hasRequests));

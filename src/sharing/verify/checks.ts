@@ -65,14 +65,14 @@ const TABLE_RULES: Readonly<Record<string, readonly Rule[]>> = {
   ],
 };
 
-/** SQL for the number of lines that a group of requests took up in the original files. An error message can span several lines. */
+/** SQL for the number of lines that a group of requests took up in the files of the capture. An error message can span several lines. */
 const LINE_COUNT = "count(*) + sum(coalesce(length(error) - length(replace(error, chr(10), '')), 0))";
 
-/** Checks that compare several columns, rows or tables. Despite its name, the table `errors` counts all requests, by outcome. */
+/** Checks that compare several columns, rows or tables with each other. */
 export const CROSS_CHECKS: readonly Check[] = [
   {
     file: TABLES.operations.file,
-    sql: `select min(_row) as row, 'seq' as "column", 'expected 0, 1, 2 and so on from here' as problem
+    sql: `select min(_row) as row, 'seq' as "column", 'the operations of the worker that begins in this row are not numbered 0, 1, 2 and so on' as problem
           from operations group by run_id, op, worker having max(seq) <> count(*) - 1`,
   },
   {
@@ -90,7 +90,7 @@ export const CROSS_CHECKS: readonly Check[] = [
           where lines_kept <> coalesce(n, 0) and s.run_id in (select run_id from counted)`,
   },
   {
-    file: RESULTS.errors.file,
+    file: RESULTS.errors.file, // despite its name, this table counts all requests by outcome, including the successful ones
     sql: `with kept as (select run_id, if(op = 'query', 'read', 'write') as kind, sum(lines_kept) as lines from sources where op is not null group by all)
           select min(t._row) as row, 'n' as "column", 'says ' || sum(n) || ', but ' || coalesce(any_value(lines), 0) || ' lines were kept' as problem
           from errors t left join kept using (run_id, kind) join runs using (run_id) where driver_role <> 'client' group by run_id, kind having sum(n) > coalesce(any_value(lines), 0)`,

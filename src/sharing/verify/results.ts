@@ -17,7 +17,8 @@ export async function checkResults(folder: string): Promise<Problem[]> {
   await makeResults(duck, folder);
   await defineFormerResults(duck);
   const hasRows = async (from: string) => (await runSql(duck, `FROM ${from} LIMIT 1`)).length > 0;
-  // results that were translated from an older format differ from computed ones. They are translated all together, so one table tells
+  // results that were translated from the tables of an older format are skipped, because they differ from computed ones.
+  // Either all result tables were translated or none, so it is enough to check one
   await defineTable(duck, folder, RESULTS.errors, 'any_stored_result');
   const isTranslated = await hasRows(`any_stored_result WHERE definition = ${TRANSLATED_VERSION}`);
   // older datasets have the results in `FORMER_RESULTS` instead of the present ones

@@ -38,7 +38,7 @@ async function checkTables(folder: string, changed: ReadonlySet<string>): Promis
   const problems: Problem[] = [];
   const readable: TableDef[] = [];
   for (const table of ALL_TABLES) {
-    // a wrong checksum has been reported already. Only in a CSV file can the checks go on to find the damaged row
+    // skips a Parquet file whose wrong checksum was already reported, because the checks can find the damaged row only in a CSV file
     if (changed.has(table.file) && table.file.endsWith('.parquet')) continue;
     const loadProblems = await loadTable(duck, folder, table);
     problems.push(...loadProblems);
