@@ -16,15 +16,12 @@ import { textsAtRight } from './parts/layers.js';
 import { capitalize, faultOnRole, faultVariantWords, percent, round } from './parts/words.js';
 
 const OUTCOMES = Object.keys(OUTCOME_SHARES) as OutcomeShare[];
-/**
- * In the light theme, worse outcomes are darker, so that they also differ in greyscale.
- * `ok` occurs only in closed loops, and `within_100ms` only in open loops, so the two can share a colour.
- */
+/** In the light theme, worse outcomes are darker, so that they also differ in greyscale. */
 const COLOURS: Record<OutcomeShare, string> = {
   within_100ms: '$ok',
   within_1s: '$better',
   late: '$unknown',
-  ok: '$ok',
+  ok: '$ok', // occurs only in closed loops, so it can share its colour with `within_100ms`, which occurs only in open loops
   unknown: '$second',
   fail: '$fail',
   dropped: '$ink',

@@ -12,11 +12,8 @@ import { capitalize, faultOnRole, faultVariantWords, onRole, p99Words, round } f
 const MAX_FAULTS = 2;
 /** The plots for the leader, or for a follower, are drawn only if a fault there raises the 99th percentile by more than this factor. */
 const MIN_SLOWDOWN = 2;
-/**
- * The y axis shows percentiles by their number of nines: 2 is the 99th percentile, labelled `1 in 100`, and 4 is the 99.99th.
- * The axis extends a little beyond 0 (all requests), to leave room for a label.
- */
-const NINES_DOMAIN = [4, -0.3];
+/** The y axis shows percentiles by their number of nines: 2 is the 99th percentile (`1 in 100`), and 4 is the 99.99th. */
+const NINES_DOMAIN = [4, -0.3]; // extends beyond 0 (all requests) to leave room for a label
 const NINES_AXIS = {
   values: [0, 1, 2, 3, 4],
   labelExpr: "datum.value === 0 ? 'all' : '1 in ' + format(pow(10, datum.value), ',')",

@@ -41,10 +41,7 @@ export function noteBelow(text: string[]) {
   return { text, orient: 'bottom', fontSize: 8, fontWeight: 'normal', color: '$muted', offset: 4 } as const;
 }
 
-/**
- * Returns an encoding that styles the data by name, with a legend.
- * For example, `styleEncoding('curve', styles, 'colour')` draws data with `curve: 'reads'` in the `colour` of the style named `reads`.
- */
+/** Returns an encoding with a legend. `('curve', styles, 'colour')` gives data with `curve: 'reads'` the colour of the style `reads`. */
 export function styleEncoding<Style extends { name: string }, K extends keyof Style>(
   field: string,
   styles: readonly Style[],

@@ -26,10 +26,7 @@ export interface Curve {
   points: CurvePoint[];
 }
 
-/**
- * Returns a curve of reads and a curve of writes. For runs that repeat the 2022 evaluation, returns two curves of reads instead: the
- * measured curve, and the curve that was published in 2022. `without2022` leaves out the published curve.
- */
+/** Returns a curve of reads and a curve of writes, unless the runs repeat the 2022 evaluation. */
 export function curvesOf({ points }: LoadCurve, without2022 = false): Curve[] {
   const curveOf = (kind: LoadPoint['kind']): Curve => ({
     name: `${kind}s`,
@@ -37,6 +34,7 @@ export function curvesOf({ points }: LoadCurve, without2022 = false): Curve[] {
   });
   if (!points.every((one) => repeats2022(one) && one.arrivals !== 'open'))
     return [curveOf('read'), curveOf('write')].filter((one) => one.points.length > 0);
+  // runs that repeat the 2022 evaluation get two curves of reads instead: the measured curve, and the curve that was published in 2022
   const points2022 = publishedCurve().map(({ workers, reads_per_s, read_mean_ms }, _, [lowest]) => ({
     load: String(workers),
     offered: workers,

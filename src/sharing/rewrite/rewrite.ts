@@ -130,12 +130,10 @@ async function runIdsIn(dataset: Dataset, from: string): Promise<Set<string>> {
   return new Set(rows.map(({ run_id }) => run_id));
 }
 
-/**
- * Returns the runs of a dataset whose results are copied instead of computed again. These are the runs whose requests are not copied.
- * If the dataset's results were translated from the tables of an older format, the results of all runs are copied.
- */
+/** Returns the runs of a dataset whose results are copied instead of computed again. Usually these are the runs without requests. */
 async function runsWithCopiedResults(chosen: readonly ChosenRun[], dataset: Dataset): Promise<KeptRuns> {
-  // either all result tables were translated or none, so it is enough to check the version number (column `definition`) in one
+  // if the results were translated from the tables of an older format, the results of all runs are copied. Either all tables were
+  // translated or none, so it is enough to check the version number (the column `definition`) in one table
   const translatedRuns = await runIdsIn(dataset, `errors where definition = ${TRANSLATED_VERSION}`);
   const isTranslated = translatedRuns.size > 0;
   const runs = chosen.filter((one) => one.dataset === dataset && (isTranslated || !one.hasRequests));
