@@ -1,5 +1,5 @@
-import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { execa } from 'execa';
 import { openExplorerData } from './database.js';
 import { serve } from './server.js';
 
@@ -29,6 +29,5 @@ export async function explore({ data, port, warning, open, signal }: ExploreOpti
 /** Starts the browser detached, so that it outlives the explorer. A failure is ignored, because the URL is also printed. */
 function openBrowser(url: string): void {
   const program = process.platform === 'darwin' ? 'open' : 'xdg-open';
-  const child = spawn(program, [url], { detached: true, stdio: 'ignore' });
-  child.on('error', () => {}).unref();
+  execa(program, [url], { detached: true, stdio: 'ignore', reject: false }).unref();
 }

@@ -6,19 +6,14 @@ import { writeFileWhole } from '../common/files.js';
 import { parseJson } from '../common/parse-json.js';
 import { readText } from '../common/read-text.js';
 import type { Figure, Queryable } from '../figures/parts/figure.js';
-import { type DrawOptions, drawFigures, fileStem } from './draw.js';
-import { type FigureOutcome, pagesOf } from './pages.js';
+import { drawFigures, fileStem } from './draw.js';
+import { type FigureOutcome, type PagesJob, pagesOf } from './pages.js';
 
 const SPEC_EXTENSION = '.vl.json';
 
-export interface FigureJob extends DrawOptions {
+export interface FigureJob extends PagesJob {
   open(): Promise<Queryable>;
-  /** The name of the dataset's folder. With it, a LaTeX document can tell apart figures of the same name from several datasets. */
-  dataset: string;
-  out: string;
   chosen: readonly Figure[];
-  /** Whether `chosen` has all figures. If not, index.html and the files of captions keep their entries for the other figures. */
-  hasAllFigures: boolean;
   onOutcome?(outcome: FigureOutcome): void;
 }
 

@@ -6,8 +6,7 @@ import { readIfThere } from '../common/read-if-there.js';
 import { FORMER_NAMES } from '../compat/former-figures.js';
 import { figures } from '../figures/index.js';
 import { type Captions, type Figure, groupByReason } from '../figures/parts/figure.js';
-import { type FigureNotes, fileStem } from './draw.js';
-import type { FigureJob } from './figures.js';
+import { type DrawOptions, type FigureNotes, fileStem } from './draw.js';
 
 /** What `captions.json` keeps about a figure, for `index.html` and `captions.tex`. `missing` says why a figure was not drawn. */
 export interface Entry extends Pick<Figure, 'name' | 'order' | 'title' | 'question'>, Partial<Captions> {
@@ -17,6 +16,14 @@ export interface Entry extends Pick<Figure, 'name' | 'order' | 'title' | 'questi
 
 const CAPTIONS_FILE = 'captions.json';
 
+export interface PagesJob extends DrawOptions {
+  /** The name of the dataset's folder. With it, a LaTeX document can tell apart figures of the same name from several datasets. */
+  dataset: string;
+  out: string;
+  /** Whether all figures are drawn. If not, index.html and the files of captions keep their entries for the other figures. */
+  hasAllFigures: boolean;
+}
+
 export interface FigureOutcome extends FigureNotes {
   figure: Figure;
   /** Empty if the figure was left out. */
@@ -24,7 +31,7 @@ export interface FigureOutcome extends FigureNotes {
 }
 
 /** Returns the contents of index.html, captions.tex and captions.json. A figure that was drawn earlier stays listed if its files exist. */
-export function pagesOf(job: FigureJob, outcomes: readonly FigureOutcome[]): Record<string, string> {
+export function pagesOf(job: PagesJob, outcomes: readonly FigureOutcome[]): Record<string, string> {
   const newEntries = outcomes.map(({ figure, files, captions, missing }): Entry => {
     const { order, title, question } = figure;
     return { name: fileStem(figure, job), order, title, question, ...captions, files, missing };
