@@ -11,6 +11,7 @@ export function passagesOf(page: string, heading?: string): string[] {
     .replace(/<!-- ([\w-]+) -->\n[\s\S]*?<!-- \/\1 -->/g, '')
     .replace(/```[\s\S]*?```/g, '');
   const sections = handwritten.split(/^#+ (.*)$/m);
+  assert.ok(!heading || sections.includes(heading), `${page} has no heading “${heading}”`);
   const text = heading
     ? sections[sections.indexOf(heading) + 1]!
     : sections.filter((_, i) => i % 2 === 0).join('\n');
@@ -25,6 +26,11 @@ const IGNORED =
 
 export function numbersIn(text: string): string[] {
   return text.replace(/\s+/g, ' ').replace(IGNORED, '').match(NUMBER) ?? [];
+}
+
+/** Whether a match of `NUMBER` is among the allowed numbers. For a range, both ends must be. */
+export function isAllowed(number: string, allowed: ReadonlySet<number>): boolean {
+  return number.split(' to ').every((end) => allowed.has(Number.parseFloat(end.replaceAll(',', ''))));
 }
 
 /**
@@ -48,7 +54,7 @@ export function testNumbersOnPage(
     const others = passages.filter(
       (one) => !Object.keys(expectations).some((phrase) => one.includes(phrase)),
     );
-    const unexpected = others.flatMap(numbersIn).filter((number) => !allowed.has(Number.parseFloat(number)));
+    const unexpected = others.flatMap(numbersIn).filter((number) => !isAllowed(number, allowed));
     assert.deepEqual(unexpected, []);
   });
 }
