@@ -70,6 +70,16 @@ test('a failure, a file that does not load and a file without a test fail the ru
   assert.equal(exitCode, 1);
 });
 
+test('a group of tests that throws, or whose hook throws, fails the run', async (t) => {
+  const { lines, exitCode } = await runFiles(t, {
+    'a.test.js': `describe('group', () => { throw new Error('broken'); });`,
+    'b.test.js': `import { after } from 'node:test';
+      describe('group', () => { after(() => assert.fail()); test('good', () => {}); });`,
+  });
+  assert.equal(lines.at(-1), '1 passed, 2 failed, 0 skipped');
+  assert.equal(exitCode, 1);
+});
+
 test('of failures alone each is shown with its place and reason, and nothing of what passes', async (t) => {
   const text = `test('good', () => {}); describe('group', () => { test('bad', () => assert.equal(1, 2)); });`;
   const { lines } = await runFiles(t, { 'a.test.js': text }, undefined, 'failures');

@@ -44,7 +44,9 @@ export async function runFiles(
     counts[skip ? 'skipped' : isEmpty ? 'failed' : 'passed'] += 1;
   });
   results.on('test:fail', ({ details }) => {
-    if (details.type !== 'suite') counts.failed += 1;
+    // a suite counts as a failure if its own code or one of its hooks threw. Its failed tests have already been counted
+    const hasFailedTests = 'failureType' in details.error && details.error.failureType === 'subtestsFailed';
+    if (details.type !== 'suite' || !hasFailedTests) counts.failed += 1;
   });
   const report = show === 'all' ? results.compose(new spec()) : results.compose(dot);
   report.pipe(process.stdout, { end: false });
