@@ -4,8 +4,9 @@ import { duckdb } from '../common/bundled/duckdb.js';
 const { DuckDBTypeId, JSDuckDBValueConverter } = duckdb;
 
 /**
- * Reads a query's result into one array per column, and stops once it has more than `maxRows` rows. In columns named `…_ns`, integers
- * of 64 bits or more stay bigint. `ifNull` replaces null in columns of floats, and of integers up to BIGINT that become numbers.
+ * Reads a query's result into one array per column, and stops once it has more than `maxRows` rows. Integers become JavaScript numbers
+ * if they fit, except that columns named `…_ns` keep bigint if their type has 64 bits or more.
+ * @param ifNull replaces null in columns of the types FLOAT, DOUBLE, INTEGER (or narrower) and BIGINT, except in those that keep bigint
  */
 export async function readColumns(result: DuckDBResult, maxRows: number, ifNull: null | number) {
   const names = result.deduplicatedColumnNames();

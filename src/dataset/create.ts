@@ -7,11 +7,11 @@ import { writeWithLock } from '../common/write-with-lock.js';
 import { README_FILE, readDataPackage } from './datapackage.js';
 import { PACKAGE_FILE } from './files.js';
 
-/** `fill` writes into a temporary folder, which then replaces `target`. After an error, `target` is unchanged. */
+/** Creates or replaces the dataset `target`. `fill` writes the files into a temporary folder, so an error leaves `target` unchanged. */
 export async function createDataset<T>(target: string, fill: (folder: string) => Promise<T>): Promise<T> {
   const path = existsSync(target) ? realpathSync(target) : resolve(target);
   return writeWithLock(path, async (folder) => {
-    await restoreOrRemoveBackup(path); // an earlier process may have been killed between the two renames
+    await restoreOrRemoveBackup(path); // an earlier process may have been killed while it replaced the dataset, and left a backup
     await requireReplaceable(path);
     await mkdir(folder);
     const result = await fill(folder);

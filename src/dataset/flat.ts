@@ -11,14 +11,15 @@ export interface FlatCounts {
   readonly every: number;
   /** The number of runs with operations in `ops`. */
   readonly runs: number;
-  /** The number of complete runs without operations in `ops`, because the dataset only has their results. */
+  /** The number of complete runs that are missing from `ops`. The dataset has no requests of these runs, only tables computed from them. */
   readonly summarised: number;
 }
 
 /**
  * Makes three tables in memory, so that queries over many runs are fast:
  * - `ops` has each operation with the properties of its run. All attempts of a client's request count as one operation.
- * - `kinds` is a histogram of `ops`. It counts a run's similar operations in bins of 1 s, with ten bins of latency per power of ten.
+ * - `kinds` is a histogram of `ops`. Each row counts the operations that have the same run, `op` and outcome, began in the same second,
+ *   and fall into the same bin of latency. There are ten such bins per power of ten.
  * - `marks` has the events.
  *
  * Times are seconds since the workload began. Latencies are in ms, and only successful operations have one. The latency of a client's

@@ -54,7 +54,7 @@ export interface Dataset {
   close(): void;
 }
 
-/** Is called before each query. Tables that take long to compute, such as `estimates`, can therefore wait until a query needs them. */
+/** A hook that runs before each query. It lets slow tables, such as `estimates`, be computed only when a query first needs them. */
 export type BeforeQuery = (sql: string) => Promise<void>;
 
 /** DuckDB's `ResultReturnType.INVALID`: the query ended with an error. */

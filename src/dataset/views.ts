@@ -92,7 +92,8 @@ async function loadRewrittenCsv(duck: Duck, path: string, table: TableDef) {
     const text = optional ? row.fields[name] : textIn(row, name);
     if (type === 'INTEGER') return numberIn(row, name, true)?.toString();
     if (type === 'DOUBLE') {
-      // `numberIn` refuses 1,667, which could mean thousands. In a dataset the comma can only be a decimal comma, so we pass 1,6670
+      // Datasets have no thousands separators, so 1,667 means 1.667. `numberIn` cannot know that, and would refuse the number as ambiguous.
+      // Appending a zero keeps the value, and the four digits after the comma no longer look like a group of thousands.
       const decimal = (text ?? '').replace(/^[-+]?\d+[.,]\d{3}$/, (number) => `${number}0`);
       return numberIn({ ...row, fields: { [name]: decimal } }, name)?.toString();
     }

@@ -5,7 +5,7 @@ import { compareCommands, reportMetric } from './measure-commands.js';
 
 /** The limits on time and memory are for 100,000 operations. 400,000 operations may take `MAX_GROWTH` times as long. */
 const [MAX_S, MAX_MB, MAX_GROWTH] = [10, 1000, 8];
-/** This is constant, so a longer history has more keys. */
+/** The number of operations per key is the same for all histories, so a longer history has more keys. */
 const OPERATIONS_PER_KEY = 5000;
 
 const WORKLOADS: Readonly<Record<string, readonly ClientOp[]>> = {

@@ -20,7 +20,7 @@ const [MAX_FALSE_ALARMS, MAX_MISSES] = [5, 20];
 
 /** This dataset is used because it has the most blocks per configuration of all datasets that were made with the client. */
 const DATASET = 'data/slow-follower';
-/** Each simulated block is a random pair of runs. Configurations with fewer pairs are skipped: their blocks would repeat too often. */
+/** A configuration needs this many pairs of runs to be used. Otherwise the simulation would draw the same pairs too often. */
 const MIN_PAIRS = 10;
 
 /**

@@ -39,6 +39,7 @@ export async function recoveryRange(dataset: string, column: string, where: stri
 
 /** Returns the range of times from the fault to the first successful write. Runs without such a write before the lift are left out. */
 export function firstWriteRange(dataset: string, where: string, digits = 0): Promise<string> {
+  // without a lift, the limit is the end of the workload (`until_s`). A lift can be recorded up to 0.05 s late, hence the margin
   const isBeforeLift = 'first_write_s < coalesce(lift_s, until_s) - 0.05';
   return recoveryRange(dataset, 'first_write_s', `${isBeforeLift} AND (${where})`, digits);
 }
@@ -46,13 +47,13 @@ export function firstWriteRange(dataset: string, where: string, digits = 0): Pro
 /** Returns the ranges of due and of successful requests per second during a fault, and the lowest share answered within 1 s. */
 export async function ratesDuringFault(dataset: string, where: string) {
   const rows = await (await openCommitted(dataset)).query<Record<string, number>>(
-    `SELECT offered / seconds AS offered_rate, served / seconds AS served_rate, within_1s / offered AS in_time FROM service_levels JOIN runs USING (run_id)
+    `SELECT offered / seconds AS offered_rate, served / seconds AS success_rate, within_1s / offered AS in_time FROM service_levels JOIN runs USING (run_id)
      WHERE from_s = inject_at_s AND to_s = least(coalesce(lift_at_s, duration_s), duration_s)
        AND fault_confirmed AND repeated IS NOT TRUE AND (${where})`,
   );
   return {
     offered: formatRange(rows.map((row) => row.offered_rate!)),
-    served: formatRange(rows.map((row) => row.served_rate!)), // like the column `served`, this includes answers after more than 1 s
+    served: formatRange(rows.map((row) => row.success_rate!)), // counts every success, even one that took more than 1 s
     minShareInTime: Math.min(...rows.map((row) => row.in_time!)),
   };
 }

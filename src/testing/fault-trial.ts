@@ -59,7 +59,7 @@ function mayHaveFailedByChance({ run, events }: RecordedRun): boolean {
 
 const CLIENT_LOAD = { workload: 'registers', client: { rate: 60 } };
 const BENCHMARK_LOAD = { workload: 'kvreadwrite', driver: 'follower' };
-/** The largest load that the nodes can serve, so that they reach their limits. */
+/** Workers send requests without a pause (a closed loop), so that nodes are busy enough to hit a fault's limit, such as one on CPU. */
 const FULL_LOAD = { workload: 'registers', workers: 16, client: { arrivals: 'closed' } };
 
 /** How long the workload continues after the fault is lifted. A restart, as after a crash, needs more time on a busy machine. */
@@ -73,6 +73,7 @@ async function runEachOnce(where: Placement, faults: readonly Fault[], load: obj
       question: 'Does it take effect, and does it end?',
       workers: 4,
       ...load,
+      // the fourth node is the newcomer, which joins during the run. Up to five nodes may be voters, so the newcomer becomes one too
       ...(target === 'newcomer' && { nodes: { count: 4, voters: 5, newcomers: 1 } }),
       fault: { kind, target, severity, inject_at: injectAtS, lift_at: liftAtS },
     },

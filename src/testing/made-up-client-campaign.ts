@@ -16,7 +16,7 @@ const SCENARIOS: Record<string, MadeUpLoad & { trials?: number; writeMsByTrial?:
   'pause-leader-closed': { outage, arrivals: 'closed', run: { ...pause, lift_at_s: 11 } },
   // the outage lasts until the lift
   'pause-leader-long': { trials: 2, outage, run: { ...pause, lift_at_s: 9 } },
-  // one read from the new leader misses an acknowledged write
+  // one read from the new leader misses an acknowledged write. `stale` is the number of an operation: 1050 is due at 10.5 s
   'crash-leader': { outage: { fromS: 5, toS: 10 }, unknown: 1, stale: 1050, run: crash },
   'disk-throttle-follower': {
     outage: none,
@@ -40,7 +40,7 @@ const SWEEP_OUTAGE_S = {
 };
 const SWEEP_AT_S = 4;
 
-/** How long a write takes, in ms, by the load in % of the capacity. */
+/** How long a write takes, in ms, by the load in % of the capacity (the most requests per second that the cluster can answer). */
 const WRITE_MS_BY_LOAD = { 20: 5, 40: 6, 60: 7, 80: 20, 120: 1500 };
 const CAPACITY_PER_S = 50;
 

@@ -14,7 +14,7 @@ export interface MadeUpLoad {
   unknown?: number;
   /** How many of the last operations are dropped. */
   dropped?: number;
-  /** Makes a stale read: with 200, operation 200 reads the latest value, and operation 202 an older one. Must be a multiple of 10. */
+  /** An operation number n, a multiple of 10. Operation n reads the latest value, and operation n + 2 an older one (a stale read). */
   stale?: number;
   /** How long a write takes, in ms. Reads are five times as fast. */
   writeMs?: number;

@@ -10,7 +10,7 @@ export async function ingestInto(folder: string, out: string): Promise<void> {
   await ingest({ paths: [join(folder, 'in')], out });
 }
 
-/** Opens the dataset that `write` makes from `inputs`. Tests with the same inputs share the dataset, so no test may change it. */
+/** Opens the dataset that `write` makes. Tests that pass equal `inputs` share one dataset, so no test may change it. */
 export async function openShared(context: Cleanup, inputs: object, write: (out: string) => Promise<void>) {
   const name = createHash('sha256').update(JSON.stringify(inputs)).digest('hex');
   const data = await openDataset(await makeSharedFolder(context, name, write));

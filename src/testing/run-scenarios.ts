@@ -20,7 +20,7 @@ export interface RecordedRun {
   samples: Row<'samples'>[];
 }
 
-/** Runs scenarios in `folder` as one campaign, so that they can share clusters. Each scenario is an object with the fields of its file. */
+/** Runs scenarios in `folder` as one campaign, so that they can share clusters. `scenario` has the fields that a YAML file would have. */
 export async function runScenarios(
   folder: string,
   runtime: Runtime,

@@ -21,7 +21,7 @@ const DEFAULT_BEHAVIOUR = {
   effective: true,
   /** Whether nodes can be started again. */
   restarts: true,
-  /** Whether nodes get their roles in the cluster. */
+  /** Whether a started node joins the cluster, which makes it a voter, a standby or a spare. */
   joins: true,
   /** Whether another node becomes the leader when the leader is lost. */
   elects: true,
@@ -49,7 +49,7 @@ const DEFAULT_BEHAVIOUR = {
 
 export type Script = Partial<typeof DEFAULT_BEHAVIOUR>;
 
-/** How long a node takes to get its role in the cluster after its start. */
+/** How long a node takes to join the cluster after its start. */
 const JOIN_MS = 50;
 const ELECTION_MS = 300;
 
@@ -67,7 +67,7 @@ export class ScriptedCluster implements Cluster {
   /** The calls that change something, such as `freeze raft1 true`. */
   readonly calls: string[] = [];
   readonly callsWhenDown: string[] = [];
-  /** Nodes that were started while another node still waited for its role. In a real cluster, they could take that role. */
+  /** Nodes that were started before an earlier node had joined. In a real cluster, they could become a voter instead of that node. */
   readonly startedTooEarly: string[] = [];
   isDown = false;
   activeCpuHogs = 0;

@@ -131,7 +131,7 @@ function captureOf({ reads_per_s, outage_s, ...run }: Plan, position: number, sh
     const firstS = run.workload === 'kvreadwrite' ? 0 : 2 + worker / 100;
     const reads = Array.from({ length: Math.floor(duration_s / gapS) }, (_, i) => (i + random()) * gapS);
     const successTimesS = reads.filter((s) => s >= firstS && (s < faultAtS || s >= outageEndS));
-    // an outage is measured from the last success, so a read 0.1 ms after the injection makes it begin with the fault
+    // Outages are measured from the last success. One more read succeeds 0.1 ms after the injection, so that the outage starts then.
     if (outage_s !== null) successTimesS.push(faultAtS + 1e-4);
     const outageErrors = Array.from({ length: Math.floor(4 * (outageEndS - faultAtS)) }, (_, i) => {
       return [atNs(faultAtS + i / 4), i === 0 ? 'EOF' : 'no available dqlite leader server found'] as const;

@@ -9,7 +9,7 @@ import { packagePath, packageRoot } from '../common/paths.js';
 /** This folder has a file for each test that passed on this machine. The file contains a hash of the test's code and data. */
 const LOCAL_HASHES = packagePath('.cache/passed');
 
-/** This committed file has the same hashes by test name, so that new clones can skip the tests. */
+/** This committed file maps the names of tests to the hashes with which they passed, so that new clones can skip these tests. */
 const COMMITTED_HASHES = packagePath('src/testing/passed.json');
 
 /** Set this environment variable to run the tests again although nothing has changed. */
@@ -66,7 +66,7 @@ function readCommitted(): Record<string, string> {
   return JSON.parse(readFileSync(COMMITTED_HASHES, 'utf8'));
 }
 
-/** Returns the modules with all that they import, minified so that comments do not count, followed by the lock files. */
+/** Returns the code to hash: the modules with all that they import, minified so that comments do not count, and then the lock files. */
 async function bundleCode(modules: readonly string[]): Promise<string> {
   const { outputFiles } = await build({
     absWorkingDir: packageRoot,
