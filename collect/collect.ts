@@ -132,7 +132,7 @@ async function createCampaign(options: CollectOptions): Promise<Campaign> {
     );
   }
   const after = await Promise.all((options.after ?? []).map((one) => readEarlierRuns(resolve(one), name)));
-  // runs with the same campaign and seed count as one session, so trials that are added with --after get another seed
+  // Trials that --after adds must count as a new session. A session is identified by its campaign and seed, so change the seed
   const seed = options.seed + Math.max(0, ...after.flat().map(({ block }) => block));
   const until = options.until && createUntil(options.until.reach, options.trials, options.until.most);
   const builds = await readOwnBuilds(options.builds, runtime);

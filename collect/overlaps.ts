@@ -30,8 +30,8 @@ const FAULTS_MOVING_LEADER: readonly FaultKind[] = ['transfer', 'remove', 'upgra
 interface FaultSpan {
   kind: FaultKind;
   /**
-   * Spans with equal keys hit the same node. The key is the target, such as `leader`, if that means one node during the whole run. If the
-   * node is not known in advance, the fault's index serves as a unique key. A fault with the target `same` copies the previous key.
+   * Spans with equal keys hit the same node. If a target, such as `leader`, refers to the same nodes throughout the run, the key is that
+   * target. A fault with the target `same` copies the key of the previous fault. Any other fault has its own index as a unique key.
    */
   nodeKey: number | PlannedFault['target'];
   fromS: number;

@@ -6,7 +6,7 @@ import { refuseOverlaps } from './overlaps.js';
 import type { PlannedFault } from './planned-run.js';
 import type { Scenario, ScenarioFault } from './scenario.js';
 
-/** If a fault has a duration (`for`), the workload lasts at least this long after each fault time that is given in seconds. */
+/** The minimum time that the workload continues after the last injection or lift. Applies only to runs in which a fault has `for`. */
 const MIN_AFTER_FAULT_S = 10;
 
 /** Plans the faults for each combination of targets, severities and durations. `nameParts` goes into the names of the runs. */

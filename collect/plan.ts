@@ -87,8 +87,8 @@ function groupLoadCurves(block: readonly NamedConfiguration[], plannedOrder: rea
 }
 
 /**
- * Rotates a block so that it begins with a run that needs new nodes. Each block starts with new nodes anyway, so this order saves one
- * cluster start. It saves nothing in a block with calibrations, because they come first.
+ * Saves one cluster start by rotating a block so that its first run is one that needs new nodes. The first run of a block gets new nodes
+ * in any case, whereas later runs can reuse the nodes of the run before. Nothing is saved if the block has calibrations, which run first.
  */
 function rotateToNewNodes(block: readonly NamedConfiguration[]): NamedConfiguration[] {
   const index = block.findIndex((one) => clusterUseOf(one) === 'renewed');

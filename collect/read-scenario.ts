@@ -22,7 +22,10 @@ function builtInFileNames(): readonly string[] {
   return cachedFileNames;
 }
 
-/** Lists the built-in scenarios. One with several targets is also listed per role: `pause-leader` is `pause` with only that target. */
+/**
+ * Lists the built-in scenarios. If a scenario tries its fault on several targets in separate runs, the list also has one name per role.
+ * For example, `pause-leader` is the scenario `pause` with the leader as its only target.
+ */
 export function scenarioNames(): string[] {
   return builtInFileNames()
     .flatMap((file) => {

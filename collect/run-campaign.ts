@@ -78,7 +78,8 @@ export async function runCampaign(campaign: Campaign, folder: string, options: C
     const hasCapture = existsSync(finalFolder);
     if (i > 0 && planned.block !== campaign.runs[i - 1]!.block) {
       clusters.beginBlock();
-      // skip the check of --until if a resumed campaign already has captures of this block, because the intervals would include them
+      // --until ends the campaign once the confidence intervals are narrow enough. The intervals must come from the earlier blocks alone,
+      // so skip the check if a resumed campaign already has a capture of the block that begins here
       if (until && !hasCapture && (await isPreciseEnough(until, planned.block - 1, captures, options))) break;
     }
     if (hasCapture) {

@@ -53,7 +53,7 @@ function* faultProblems(
     yield `${path}.target: ${kind} expects ${expected}, received ${wrongTarget}`;
   }
   if (kind === 'partition-constrained' && target.includes('leader')) {
-    yield `${path}.target: expected “follower”, received “leader”. ${kind} always cuts off the leader, so the target names the follower that stays connected to the other followers`;
+    yield `${path}.target: expected “follower”, received “leader”. ${kind} cuts every link between nodes, except the links between the target and the other followers. The target must therefore be a follower`;
   }
   const member = target.find((one) => one !== 'newcomer' && one !== 'same');
   if (kind === 'join' && member)

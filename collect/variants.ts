@@ -10,13 +10,16 @@ export interface Variation {
   readonly workloads?: readonly WorkloadName[];
   /** The rate of every open loop: requests per second, or a percentage of the cluster's highest throughput. Default: the scenario's. */
   readonly rate?: ClientSettings['rate'];
-  /** Replaces --duration. A scenario that asks for more time (`at_least_s`) is shortened, by scaling down the times of its faults. */
+  /**
+   * The duration of each run in seconds. If set, --duration is ignored. If a scenario's `at_least_s` exceeds `withinS`, the times of the
+   * scenario's faults are scaled down to fit.
+   */
   readonly withinS?: number;
   /** Whether to keep only the hardest of several severities. Default: false. */
   readonly hardest?: boolean;
 }
 
-/** Applies the options to a scenario, and returns one variant per workload. Only `hardest` and `withinS` affect the 2022 benchmark. */
+/** Returns one variant of a scenario per workload, with the options applied. Scenarios without a client ignore `workloads` and `rate`. */
 export function variantsOf(scenario: Scenario, { workloads, rate, withinS, hardest }: Variation): Scenario[] {
   const selected = hardest ? { ...scenario, faults: scenario.faults.map(withHardestSeverity) } : scenario;
   const variant = withinS === undefined ? selected : scaleFaultTimes(selected, withinS);

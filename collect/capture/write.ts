@@ -19,7 +19,7 @@ export function toCsv(table: 'events' | 'evidence' | 'samples', rows: readonly o
 export async function sealCapture(tmpFolder: string, folder: string, run: CapturedRun): Promise<void> {
   const manifest: Manifest = { format: CAPTURE_FORMAT, run, files: await checksums(tmpFolder) };
   await writeFile(join(tmpFolder, CAPTURE.manifest), `${JSON.stringify(manifest, null, 2)}\n`);
-  // `folder` can exist: repeated runs are numbered by counting their folders, so if the user deletes -a1, the next name is -a2 again
+  // Replace any capture of the same name. A repeated run can get a name that is in use if the user has deleted one of the earlier tries
   await rm(folder, { recursive: true, force: true });
   await rename(tmpFolder, folder);
 }

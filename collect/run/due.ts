@@ -13,7 +13,7 @@ export const COUNT_TIMEOUT_MS = 30_000;
 /** How long a run waits for any other command after the workload, such as a lift, counted from the planned end of the workload. */
 export const ENDING_TIMEOUT_MS = 180_000;
 
-/** Returns the Unix time in ms at which the run needs its next `time` observation; infinity if the run is over. */
+/** Returns the Unix time in ms at which a timer must next wake the run's state machine; infinity if the run is over. */
 export function dueAt(state: RunState): number {
   const { phase, upAt, endAt, countStartedAt, remaining } = state;
   switch (phase) {

@@ -32,7 +32,7 @@ type Untimed<T = Observation> = T extends Observation ? Omit<T, 'at'> : never;
 /** Executes a command of the run's state machine. `await_driver` has no result, because the run loop itself observes the driver's exit. */
 export async function execute(command: Command, context: CommandContext): Promise<Untimed | undefined> {
   const { cluster, injections, surroundings, state } = context;
-  const { clock, questions: clusterApi } = surroundings; // the calls that this program makes to the database on the nodes
+  const { clock, questions: clusterApi } = surroundings;
   const node = (name: string) => cluster.nodes.find((one) => one.name === name)!;
   const targetOf = (fault: number) => node(state().faults[fault]!.target!);
   const leader = () => cluster.nodes.find(({ name }) => name === state().leader) ?? null;

@@ -46,10 +46,11 @@ function chooseTarget(state: RunState, fault: number): { node: string } | 'wait'
   if (target === 'leader' || target === 'all') return { node: leader };
   const hitNodes = nodesHit(state);
   const voters = plan.nodes.filter((_, i) => plan.roles[i] === 'voter');
-  // a node that was hit as the leader is no follower while it is killed, frozen or cut off. `same` has the role of the fault before it
+  // a former leader must not be chosen as a follower while it is still killed, frozen or cut off
   const isLostLeader = (node: string) =>
     faults.some((one, i) => {
       const { kind } = plan.faults[i]!;
+      // a fault with the target `same` inherits its role from the fault before it
       const role = plan.faults.findLast((planned, j) => j <= i && planned.target !== 'same')?.target;
       return one.target === node && isActive(one) && role === 'leader' && FAULTS[kind].unavailable;
     });
@@ -93,7 +94,7 @@ export function onFaultDone(state: RunState, command: FaultCommand, hadEffect: b
     return issue(updateFault(state, fault, { stage: 'injected' }), { do: 'measure', fault });
   if (command.do === 'recover' && hadEffect) return goTo(updateFault(state, fault, { stage: 'recovered' }));
   const lifted = updateFault(state, fault, { stage: 'lifted' });
-  // a lift has no effect on a node that stays down, so there is no recovery to wait for
+  // wait for the node to recover only after a lift that had an effect
   return command.do === 'lift' && hadEffect ? issue(lifted, { do: 'recover', fault }) : goTo(lifted);
 }
 

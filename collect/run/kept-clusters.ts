@@ -8,9 +8,9 @@ import type { Cluster, ClusterSpec, Runtime } from '../runtimes/parts/runtime.js
 
 /**
  * How a run uses its cluster:
- * - `shared`: the nodes may have served other runs.
- * - `renewed`: the nodes must be new, because the effect of a memory limit depends on how much memory they already use.
- * - `exclusive`: no other run may use the nodes, because they may not recover from this run.
+ * - `shared`: the run may reuse the nodes of an earlier run. Later runs may reuse the nodes too.
+ * - `renewed`: the run needs new nodes, but later runs may reuse them. A memory limit's effect depends on the memory already in use.
+ * - `exclusive`: the run needs new nodes, and later runs must not reuse them. The nodes might not recover from this run.
  */
 type ClusterUse = 'shared' | 'renewed' | 'exclusive';
 

@@ -141,7 +141,7 @@ function runtimeFailure(error: unknown, plan: RunPlan, { driverRole }: PlannedRu
   return findingsOf({ ...initState(plan, 0), phase: 'failed', failure }, driverRole, null);
 }
 
-/** Returns an event for each node that is down after the run. It crashed by itself, because the run restarts nodes that faults hit. */
+/** Returns an event for each node that crashed by itself. The run has already restarted the nodes that a fault brought down. */
 async function unplannedExits(cluster: Cluster, at: number): Promise<RunEvent[]> {
   const others = cluster.nodes.filter((node) => node !== cluster.driver);
   const reasons = await Promise.all(others.map((node) => crashReasonOf(cluster, node)));

@@ -78,7 +78,7 @@ export type Command =
   | { readonly do: 'lift'; readonly fault: number }
   /** Waits until the fault has ended and its node knows the leader. `hadEffect` is false after a time-out. */
   | { readonly do: 'recover'; readonly fault: number }
-  /** The node that runs the 2022 benchmark exits with the workload. If it is the leader, this makes another node the leader first. */
+  /** Moves leadership to another node if the leader runs the 2022 benchmark. The benchmark's node exits when the workload ends. */
   | { readonly do: 'transfer_leadership' }
   /** Starts a node that a fault has hit, if it is not running, so that there is a quorum. */
   | { readonly do: 'restart'; readonly node: string }

@@ -5,7 +5,10 @@ import { commandEvents, onFaultDone, onFaultTime, onMeasured } from './fault-ste
 import { type Command, isActive, isOver, nodesHit, type Observation, type RunState } from './state.js';
 import { eventAt, fail, goTo, isSameCommand, issue, type Transition, withEvents } from './transitions.js';
 
-/** The driver may exit this much before the planned end: this program notices the start of the workload late, so its plan is late too. */
+/**
+ * How long before the planned end of the workload the driver may exit. The run loop notices the start of the workload with a delay, so
+ * the end time that the run loop computes is slightly later than the real end.
+ */
 export const MAX_EARLY_EXIT_MS = 2000;
 /** A run fails if the system's clock is changed by more than this, because its timestamps are then useless. */
 export const MAX_CLOCK_JUMP_MS = 50;

@@ -40,7 +40,10 @@ export async function knowsLeader(node: Node): Promise<boolean> {
   return (await tryRequest(connectTo(node.address, 500), (client) => client.leader())) !== undefined;
 }
 
-/** Moves leadership away from the driver, because the driver exits when the workload ends. Prefers nodes that had no fault. */
+/**
+ * Makes another node the leader if the leader is the node that runs the 2022 benchmark (`cluster.driver`). That node exits when the
+ * workload ends, which would leave the cluster without a leader. Nodes that had no fault are preferred as the new leader.
+ */
 export async function transferLeadership(
   cluster: Cluster,
   leader: Node | null,

@@ -46,7 +46,7 @@ function connect({ host, port, database }: Address, timeoutMs: number): NodeClie
       const canFailOver = database !== 'postgres-sync' || JSON.parse(sync).sync_standby;
       return new Map(
         members.map(({ conn_url, state, role, replication_state }): [string, { role: MemberRole }] => {
-          // until a replica receives every write, a leader loss would lose writes
+          // A replica counts as ready only once it is streaming from the leader. Before that, a leader loss would lose writes
           const isReady = state === 'running' && (role !== 'replica' || replication_state === 'streaming');
           return [new URL(conn_url).host, { role: canFailOver && isReady ? 'voter' : 'standby' }];
         }),

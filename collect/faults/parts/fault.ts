@@ -6,8 +6,9 @@ import type { Capability, Cluster, Node } from '../../runtimes/parts/runtime.js'
 export interface Fault {
   readonly needs: readonly Capability[];
   /**
-   * Whether `lift` restarts the target node if its process has exited. Default: false, so that no lift is recorded for a node that is down.
-   * `collect/run/execute.ts` then calls `lift` only to remove a fault that would outlive the process, such as a firewall rule.
+   * Whether `lift` restarts the target node if the node's process has exited. Default: false.
+   * If this field is false and the node is down, the run records no lift. In that case, the run calls `lift` only for a fault that
+   * outlives the process, such as a firewall rule.
    */
   readonly liftStartsNode?: boolean;
   /** Whether the workload must be one of the client's, because the 2022 benchmark's nodes do not support the fault. Default: false. */

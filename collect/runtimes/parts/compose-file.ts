@@ -15,7 +15,7 @@ export interface ComposeOptions {
 /** Names a node's holder: an idle service whose network the node joins, so that the node's IP address stays when the node dies. */
 const holderOf = ({ name }: Pick<Node, 'name'>) => `${name}-address`;
 
-/** The client's holder. The clients of later runs reuse its network, because creating one takes longer than starting a client. */
+/** The client's holder. Later runs reuse this holder, because creating a network namespace takes longer than starting a client. */
 export const CLIENT_HOLDER = holderOf({ name: CLIENT });
 
 export function holdersOf(nodes: readonly Node[], spec: ClusterSpec): string[] {

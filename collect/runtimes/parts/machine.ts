@@ -24,8 +24,9 @@ export interface Machine {
   freeze(group: CgroupFolders, frozen: boolean): Promise<boolean>;
   /** `cpus` is a list in the kernel's format, such as `0` or `0-3`. */
   pin(group: CgroupFolders, cpus: string): Promise<boolean>;
-  /** For all limits, null removes the limit. */
+  /** If `cpus` is null, the CPU limit is removed. */
   limitCpu(group: CgroupFolders, cpus: number | null): Promise<boolean>;
+  /** If `bytes` is null, the memory limit is removed. */
   limitMemory(group: CgroupFolders, bytes: number | null): Promise<boolean>;
   networkShell(container: string): Promise<NetworkShell>;
   /** Converts the times in an output file of the driver to this program's clock. Only a remote host has this method. */

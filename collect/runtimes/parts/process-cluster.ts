@@ -131,7 +131,8 @@ export async function processCluster(options: ProcessClusterOptions): Promise<Cl
       await processes.get(node.name)?.exit;
       launch(node);
     },
-    // restarts the node without its data. Callers cannot ask for another release instead, because this runtime has only one release
+    // `Cluster.restartWith` offers two changes: an empty data folder, or another release. This runtime has only one release, so the
+    // requested change is always an empty data folder
     async restartWith(node) {
       await processes.get(node.name)?.exit;
       await rm(dataFolderOf(node), { recursive: true, force: true });
