@@ -24,8 +24,8 @@ export async function halfWidthsOf(captures: string, confidenceLevel: number): P
     return ratios.map(({ configuration, kind, value, low, high }) => {
       if (low !== null && high !== null) return Math.max(value! - low, high - value!);
       // If a fault stopped all requests in every trial, more trials will never give an interval, so the ratio counts as exact.
-      // To detect this case, look at the mean throughput in requests per second. A ratio of 0 would not prove it: some ratios are
-      // estimated as the median of the trials, and a median is 0 as soon as more than half of the trials had no answers.
+      // A mean throughput of 0 proves that all requests stopped. The ratio cannot serve as this test, because some ratios are medians:
+      // a median is 0 as soon as more than half of the trials had no answers.
       const mean = meanThroughputs.find((one) => one.configuration === configuration && one.kind === kind);
       return mean?.value === 0 ? 0 : null;
     });

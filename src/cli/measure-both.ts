@@ -23,12 +23,13 @@ export async function measureBoth(args: readonly [string, string]) {
       `A and B need short, different names of lower-case letters and digits, such as old=../a new=../b. Received: ${args.join(' ')}`,
     );
   const folder = join('data', name);
-  // `within` is the length of each run in seconds. As `withinS`, it also shortens the scenarios that ask for longer runs
+  // the key `within` of compare.yml is the length of each run in seconds
   const { within: durationS, ...campaignOptions } = parse(readText(packagePath('collect/compare.yml')));
   const releases = [a.name, b.name] as const;
   await measure({
     ...campaignOptions,
     durationS,
+    // shortens the scenarios that ask for longer runs
     withinS: durationS,
     seed: 2022,
     releases,

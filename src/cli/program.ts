@@ -71,7 +71,8 @@ function rejectOptionsTakenByNpm(command: Command): void {
   const names = takenOptions.map(({ long }) => long).join(', ');
   const hasValue = ({ required, optional }: Option) => required || optional;
   const missingFlags = takenOptions.map((option) => (hasValue(option) ? option.flags : option.long));
-  // npm leaves the value of a taken option among the user's arguments. Repeating those would mislead, so an ellipsis stands for them
+  // The error suggests a corrected command line. If npm took an option that has a value, `userArgs` still contains the bare value.
+  // A stray value would make the suggestion wrong, so the suggestion then shows an ellipsis instead of `userArgs`.
   const otherArgs = takenOptions.some(hasValue) ? ['…'] : userArgs;
   const line = ['npm run', script, '--', ...otherArgs, ...missingFlags].join(' ');
   throw new UserError(`npm took ${names} for itself, so nothing was done. Type this instead:\n  ${line}`);

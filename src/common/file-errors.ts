@@ -60,7 +60,8 @@ function parseDuckdbError(message: string): FileError | undefined {
 /** Guesses whether a file was opened to write, because the error does not say so. If reading is allowed, writing must have failed. */
 function isOpenedToWrite(code: string, path: string): boolean {
   if (TEMPORARY_OR_LOCK.test(path) || code === 'EROFS' || NO_SPACE_CODES.includes(code)) return true;
-  // a write fails with ENOENT only in a missing folder. Reads there are ruled out: commands check the path first, or use `readText`
+  // A write fails with ENOENT only if the folder is missing. A read from a missing folder fails likewise, but never reaches this guess:
+  // a command either checks the path before reading, or calls `readText`, which labels its errors as read errors.
   if (code === 'ENOENT') return !existsSync(dirname(path));
   if (accessError(dirname(path), constants.X_OK)) return false;
   return !existsSync(path) || !accessError(path, constants.R_OK);

@@ -10,7 +10,7 @@ import { orEmpty } from '../results/core/query.js';
 import { slowestRun } from '../results/runs/run.js';
 import type { ExplorerData } from './database.js';
 
-/** The page shows or draws at most this many rows of a user's query. The CSV download and the page's own queries get all rows. */
+/** The page shows or draws at most this many rows of a query. CSV downloads have no such limit, nor do requests that set `allRows`. */
 const MAX_ROWS = 5_000;
 
 const HANDLERS: Record<string, (data: ExplorerData, request: Record<string, string>) => Promise<unknown>> = {

@@ -11,7 +11,7 @@ import { isDrawing, OutputPromise, type Showable, show, waitForOutputs } from '.
 // our error messages show the cell's failing line, which is looked up in the stack trace. The default of 10 frames may not reach it
 Error.stackTraceLimit = 50;
 
-// this call replaces functions that the TypeScript compiler copies when it is created, so the call must come first
+// must run before any TypeScript compiler is created, because a new compiler copies the functions that this call replaces
 patchTypeResolution();
 
 /** Extends tslab's executor. It shows a cell's last value, waits for its outputs, shortens errors, and completes names inside strings. */

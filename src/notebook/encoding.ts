@@ -68,7 +68,7 @@ export function encodePosition(name: 'x' | 'y', channel: PlotChannel, mark: stri
   return { [name]: canStack ? encoded : { ...encoded, stack: null } };
 }
 
-/** With more values than colours, a second channel tells them apart: shapes for points, dashes for lines. Other marks have none. */
+/** Tells apart categories that have to share a colour: points also differ in shape, and lines in dashes. Other marks have only colour. */
 const SECOND_CHANNEL: Record<string, { channel: string; range: readonly unknown[]; legend?: object }> = {
   point: { channel: 'shape', range: ['circle', 'square', 'triangle-up', 'diamond', 'cross'] },
   line: {

@@ -28,8 +28,9 @@ export function show(content: Showable | Promise<Showable>): Promise<void> {
     const value = await content;
     // gives the caller's `await` time to set `isAwaited`, which does not happen synchronously
     if (previous) await Promise.race([previous.settled, setImmediate()]);
-    // To appear in the order of the calls, an output waits for the previous one. An awaited output must not, because that can deadlock:
-    // if `f` contains `await show(rows)`, then the earlier output of `show(f())` is itself waiting for these rows to be shown.
+    // Waiting for the previous output keeps the outputs in the order of the calls. An awaited output skips the wait, to avoid a deadlock.
+    // For example, in `show(f())`, the outer `show` waits for `f`. If `f` later runs `await show(rows)`, the outer `show` is the previous
+    // output, so each `show` would wait for the other.
     if (previous && !promise.isAwaited) await previous.settled;
     if (isDrawing(value)) await showDrawing(value, display);
     else display(tableBundle(value));

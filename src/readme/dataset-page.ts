@@ -54,7 +54,7 @@ export async function writePage({ path, before, after }: PageUpdate): Promise<vo
 const FIGURE_MARKER_PREFIX = 'figure-';
 
 const HINT = adaptCommands(
-  '<!-- "npm run dataset -- page" updates the text between two markers from the data. The rest is yours. -->',
+  '<!-- "npm run dataset -- page" regenerates the text between each pair of markers. The rest is yours. -->',
 );
 
 /** Matches the user's notes in a page written by version 0.1.0. The rest of such a page was generated, so it can be dropped. */

@@ -9,7 +9,7 @@ import { markdownTable } from './markdown.js';
 
 /** Names of scenarios in `collect/scenarios/lost-leader/`, from the shortest wait to the longest. Most also exist in `databases/`. */
 const LEADER_LOSSES = ['handed-over', 'stopped', 'killed', 'host-gone', 'cut-off', 'frozen'];
-/** The client's setting `policy` says how it retries refused requests. These policies imitate real programs, which label the columns. */
+/** The real program that each retry policy of the client imitates. The table of waits uses the program's name as a column heading. */
 const PROGRAM_BY_POLICY: Readonly<Record<string, string>> = { 'lxd-2022': 'LXD', 'kine-2025': 'MicroK8s' };
 const WAIT_ROWS: Readonly<Record<string, (one: TrialRecovery) => Wait | null>> = {
   'a write succeeds': ({ served }) => served,

@@ -34,8 +34,8 @@ export function candidateOf(run: Row<'runs'>): Candidate {
 function faultsOf(run: Row<'runs'>): CandidateFault[] {
   const { fault, target_role, severity, inject_at_s, lift_at_s } = run;
   if (fault === NO_FAULT) return [];
-  // Recover the scenario's target from the column `target_role`. The two differ in two cases: a fault on all nodes is stored as 'leader',
-  // and the target 'another' is stored as 'several', because it is meant for runs that hit several nodes.
+  // Recovers the scenario's target from the column `target_role`. The column usually holds the target itself, with two exceptions.
+  // The target 'all' is stored as 'leader'. The target 'another' (a node that no earlier fault has hit) is stored as 'several'.
   const target = faultDescription(fault)?.hitsAll ? 'all' : target_role.replace('several', 'another');
   const singleFault = [{ kind: fault, target, severity, inject_at_s, lift_at_s }];
   const storedFaults: typeof singleFault = run.faults ? JSON.parse(run.faults) : singleFault;

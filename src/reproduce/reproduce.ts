@@ -33,14 +33,15 @@ export interface ReproduceOptions {
  */
 export async function reproduce(options: ReproduceOptions): Promise<void> {
   printHeading('set-up');
-  const plan = options.today ? OPEN_LOOP : options.full ? FULL : QUICK;
+  const isOpenLoop = options.today;
+  const plan = isOpenLoop ? OPEN_LOOP : options.full ? FULL : QUICK;
   const { durationS, trials } = options.full ? FULL : plan;
   const setup = await setUpRuntime(plan.scenarios, options.runtime);
   if (setup.notice) say(setup.notice);
 
   const name = [
     options.full ? 'full' : 'quick',
-    ...(options.today ? ['today'] : []),
+    ...(isOpenLoop ? ['today'] : []),
     ...(setup.runtime === DEFAULT_RUNTIME ? [] : [setup.runtime]),
   ].join('-');
   const campaignFolder = `data/${name}-captures`;
@@ -74,9 +75,9 @@ export async function reproduce(options: ReproduceOptions): Promise<void> {
   printHeading('figures');
   await runFigures([], { data: datasetFolder, out: figuresFolder, width: 'column', theme: 'light' });
 
-  printHeading(options.today ? 'what each fault costs' : 'results of 2022, and results measured here');
-  process.stdout.write(await withDataset(datasetFolder, options.today ? faultCostsTable : publishedTable));
-  if (!options.today)
+  printHeading(isOpenLoop ? 'what each fault costs' : 'results of 2022, and results measured here');
+  process.stdout.write(await withDataset(datasetFolder, isOpenLoop ? faultCostsTable : publishedTable));
+  if (!isOpenLoop)
     say(
       '\nThe machines differ, so compare only the ratios. Each ratio is a value divided by the baseline from the same machine.',
     );
@@ -85,7 +86,7 @@ export async function reproduce(options: ReproduceOptions): Promise<void> {
   say(await withDataset(datasetFolder, summarise));
   for (const notice of [setup.notice, swapNotice]) if (notice) say(`\n${notice}`);
   say(`
-The figures are in ${figuresFolder}; begin with ${options.today ? 'every-request' : 'baseline'}.png. To see all figures on one page: npm run report -- --data ${datasetFolder}
+The figures are in ${figuresFolder}; begin with ${isOpenLoop ? 'every-request' : 'baseline'}.png. To see all figures on one page: npm run report -- --data ${datasetFolder}
 Next, choose other scenarios (npm run collect -- --list)${options.full ? '' : ', or measure long enough for a paper (npm run reproduce -- --full)'}.`);
 }
 

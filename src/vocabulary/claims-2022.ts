@@ -50,12 +50,13 @@ const UPPER = 1 + MARGIN;
  * “burner” is a CPU hog.
  */
 export const CLAIMS: readonly { claim: string; parts: readonly ClaimPart[] }[] = [
-  // Read throughput rises with the number of workers until the cores are busy, and then falls. All runs compared here are without a fault.
-  // They have 1 worker, 16 workers, or the number in between that the evaluation uses for its runs with faults.
+  // Reads per second rise with the number of workers until the cores are busy, and then fall. No run compared here has a fault.
   {
     claim: 'More workers read more a second until the cores are busy, and less beyond that.',
     parts: [
+      // compares the default number of workers (see `Selector`) with 1 worker
       rate('as many workers as with a fault, compared with one', [noFault(1), noFault()], 'at least', UPPER),
+      // compares 16 workers with the default number of workers, which is lower
       rate('16 workers, compared with as many as with a fault', [noFault(), noFault(16)], 'at most', LOWER),
     ],
   },

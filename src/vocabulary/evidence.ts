@@ -44,7 +44,7 @@ const METRICS = {
   write_time: { about: 'median time that a write to the node’s log took', unit: 'ms' },
   writes_refused: { about: 'test writes that the node’s file system refused', unit: 'writes' },
   unsynced_bytes: {
-    about: 'bytes written just before the power cut, without waiting for the disk, and found after the cut',
+    about: 'unsynced test bytes that survived the power cut (a real cut loses them)',
     unit: 'bytes',
     confirms: 'at most',
   },

@@ -49,7 +49,8 @@ const FAULT_ENTRIES = {
   },
   'memory-limit': {
     label: 'Memory limit',
-    about: 'the node may use no more than a given amount of memory (with swap included: five times that)',
+    about:
+      'the node’s memory is limited to a given amount; memory plus swap is limited to five times that amount',
     unit: 'MB',
     worse: 'less',
     evidence: ['memory_limit_hits', 'memory_kills'],

@@ -17,7 +17,7 @@ const CLIENT_WORKLOAD = { program: 'client', built: true, benchmark: null } as c
 export const WORKLOADS = {
   reads: {
     about:
-      'the reads of the 2022 evaluation, by a client outside of the cluster: 1 request in 500 is a write, because a fault on a follower cannot affect reads, which the leader answers alone',
+      'the reads of the 2022 evaluation, by a client outside of the cluster. The leader answers reads alone, so a fault on a follower would not show in reads. To reveal such a fault, 1 request in 500 is a write',
     label: 'Reads',
     ...CLIENT_WORKLOAD,
     mix: { read: 0.998, write: 0.002 },

@@ -80,7 +80,7 @@ export const collect: DefineCommand = (program) => {
     )
     .option(
       '--within <s>',
-      'seconds per run, even if the scenario asks for longer runs; its faults are then injected earlier. A run is still extended if its database needs more time to replace a lost leader',
+      'like --duration, but also shortens the runs of scenarios that ask for more time, and injects the faults of those runs earlier. The limit applies to each run, not to the campaign. A run exceeds the limit if the database needs more time to replace a lost leader',
       parseSeconds,
     )
 
@@ -93,7 +93,7 @@ export const collect: DefineCommand = (program) => {
     .option('--max-trials <n>', 'with --until: stop after this many trials; default: 20', positiveInteger)
     .option(
       '--after <dirs>',
-      'measure more trials for the earlier campaign that is in these folders or datasets. The new trials go to --out, and their numbers continue where that campaign ended. --name must be the name of that campaign',
+      'add trials to an earlier campaign: give its folder or dataset. If trials were added before, list their folders too, separated by commas. The new trials go to --out, and are numbered after the earlier trials. --name must be the name of the earlier campaign',
       commaList,
     )
     .option(

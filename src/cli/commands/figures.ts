@@ -16,7 +16,7 @@ export const figures: DefineCommand = (program) => {
     .option('--only <names>', 'draw only these figures (comma-separated names from --list)', commaList)
     .option(
       '--run <ids>',
-      'id of the run to draw. Three figures show individual runs (“evidence”, “witness” and “every-request”), and by default only those are then drawn. For “every-request”, you can list several ids, separated by commas',
+      'id of the run to draw. --run selects the figures “evidence”, “witness” and “every-request”, which show individual runs; use --only to select fewer. The figure “every-request” accepts several ids, separated by commas',
     )
     .option(
       '--width <width>',

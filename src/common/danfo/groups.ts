@@ -64,7 +64,7 @@ export function groupOperation(name: string): (typeof statistics)[string] {
   throw unknownName('group operation', name, [...Object.keys(operations), 'p99']);
 }
 
-/** Joins a group's keys by `-`, as danfojs does. Several keys are escaped, so that (a-b, c) and (a, b-c) get different names. */
+/** Joins a group's keys by `-`, as danfojs does. With two or more keys, escapes each key, so that (a-b, c) and (a, b-c) differ. */
 const groupName = (keys: readonly unknown[]) => {
   // Dates are written as JSON, because `String` would drop their milliseconds
   const names = keys.map((key) => String(dateToJson(key)));
