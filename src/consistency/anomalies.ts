@@ -48,7 +48,7 @@ export const ANOMALIES = {
   'vanished append': 'read uncommitted',
   /** A read returned what nobody had written. */
   'unwritten value': 'none',
-  /** No order of the operations explains their results. On a register without compare-and-set, serializability allows this. */
+  /** No order of the operations both respects real time and explains their results. */
   'no order': 'none',
 } as const satisfies Record<string, Model>;
 

@@ -18,7 +18,7 @@ export async function judgeRuns(folder: string, runs: readonly Row<'runs'>[]): P
   }
 }
 
-/** Returns the witness of a run as JSON, with times in ns of Unix time; null if there is none. */
+/** Returns the operations that prove a run's anomaly (the witness) as JSON, or null if there are none. Times are Unix time in ns. */
 function witnessJson({ witness, first_ns }: CheckedRun): string | null {
   // the JSON is built by hand, because JSON.stringify refuses a bigint, and a number would round Unix time to 256 ns
   const unixNs = (ns: number | null) => (ns === null ? 'null' : String(first_ns + BigInt(ns)));

@@ -17,7 +17,7 @@ export const REQUESTS = {
     nanoseconds('sent_ns?', 'When it was first sent; null if it never was'),
     nanoseconds(
       'done_ns?',
-      'When its successful attempt ended, or else the last attempt that did not time out. Null if there is no such attempt, or if the time was not recorded',
+      'When the successful attempt ended. If no attempt succeeded, when the last attempt ended, not counting attempts that timed out. Null if there is no such attempt, or if the time was not recorded',
     ),
     count('attempts', 'Number of attempts'),
     varchar(

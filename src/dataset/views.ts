@@ -7,7 +7,10 @@ import { createTable } from './append.js';
 import { type Duck, literal, readFilesSql, runSql } from './duck.js';
 import { type Column, type TableDef, varchar } from './schema.js';
 
-/** Makes a table available to queries. A table without a file is empty, unless datapackage.json lists the file: then queries fail. */
+/**
+ * Makes a table available to queries. If the table's file is missing on disk but listed in datapackage.json, queries of the table fail. If
+ * the file is missing and not listed, the table is empty.
+ */
 export async function defineTable(
   duck: Duck,
   folder: string,

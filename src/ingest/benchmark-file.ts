@@ -13,10 +13,11 @@ export interface BenchmarkOutput {
   latencies: Float64Array;
   /** The message of each failed operation. A message may have several lines. */
   errors: string[];
-  /** All lines: those with operations (`lines_kept`), header, heading and blank lines (`lines_layout`), and a cut-off one (`lines_cut`). */
+  /** The sum of `lines_kept` (operations), `lines_layout` (the header, blank lines and the line “errors”) and `lines_cut`. */
   lines: number;
   lines_kept: number;
   lines_layout: number;
+  /** 1 if the file ends in the middle of a line, otherwise 0. */
   lines_cut: number;
   /** False if the end of the file is cut off. */
   isComplete: boolean;

@@ -109,7 +109,7 @@ test('a run with a missing or cut file needs --partial', async (context) => {
     report.runs.map(({ status }) => status),
     ['partial', 'partial'],
   );
-  assert.match(describeIngest(report, 'x'), / 1 cut off /);
+  assert.match(describeIngest(report, 'x'), / 1 incomplete last line /);
   assert.deepEqual(await verify(options.out), []);
 });
 

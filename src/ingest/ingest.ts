@@ -108,7 +108,7 @@ export async function discoverRuns(options: Omit<IngestOptions, 'out'>) {
   const clash = runs.findIndex(({ row }, i) => row.run_id === runs[i + 1]?.row.run_id);
   if (clash >= 0)
     throw new UserError(
-      `two runs are named ${runs[clash]!.row.run_id}: ${runs[clash]!.folder} and ${runs[clash + 1]!.folder}. For output files of the 2022 benchmark, ingest a folder that contains both. For captures, make two datasets, and merge them: npm run dataset -- merge`,
+      `two runs are named ${runs[clash]!.row.run_id}: ${runs[clash]!.folder} and ${runs[clash + 1]!.folder}. Runs of the 2022 benchmark are named after their paths, so ingest a common parent folder to give them different names. For captures, make two datasets, and merge them: npm run dataset -- merge`,
     );
   markIncomplete(runs, options.partial);
   notes.push(...checkParts(runs));

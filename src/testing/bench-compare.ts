@@ -30,7 +30,7 @@ const MIN_PAIRS = 10;
  */
 export async function run(): Promise<void> {
   const campaign = parse(readFileSync(packagePath('collect/compare.yml'), 'utf8'));
-  // each trial of a campaign is one block
+  // in a campaign file, the setting `trials` is the number of blocks
   const { trials: plannedBlocks, scenarios } = campaign as { trials: number; scenarios: string[] };
   const baseline = scenarios.map((one) => loadScenario(one)).find(({ faults }) => faults.length === 0)!;
   const runs = await withDataset(packagePath(DATASET), measures);

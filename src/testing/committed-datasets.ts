@@ -46,6 +46,7 @@ export function firstWriteRange(dataset: string, where: string, digits = 0): Pro
 
 /** Returns the ranges of due and of successful requests per second during a fault, and the lowest share answered within 1 s. */
 export async function ratesDuringFault(dataset: string, where: string) {
+  // in this query and in the result, `served` counts every successful request, even one that took more than 1 s
   const rows = await (await openCommitted(dataset)).query<Record<string, number>>(
     `SELECT offered / seconds AS offered_rate, served / seconds AS success_rate, within_1s / offered AS in_time FROM service_levels JOIN runs USING (run_id)
      WHERE from_s = inject_at_s AND to_s = least(coalesce(lift_at_s, duration_s), duration_s)
@@ -53,7 +54,7 @@ export async function ratesDuringFault(dataset: string, where: string) {
   );
   return {
     offered: formatRange(rows.map((row) => row.offered_rate!)),
-    served: formatRange(rows.map((row) => row.success_rate!)), // counts every success, even one that took more than 1 s
+    served: formatRange(rows.map((row) => row.success_rate!)),
     minShareInTime: Math.min(...rows.map((row) => row.in_time!)),
   };
 }

@@ -12,8 +12,8 @@ export const TEST_KINDS = {
   command: [],
   committed: [], // tests that files in git, such as figures, are up to date
   unit: [],
-  process: ['process'],
-  cluster: ['collect'],
+  process: ['process'], // tests with a cluster whose nodes are plain processes
+  cluster: ['collect'], // tests with a cluster whose nodes are containers
   long: ['long'],
 } as const;
 export type Kind = keyof typeof TEST_KINDS;

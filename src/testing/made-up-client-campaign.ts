@@ -33,7 +33,7 @@ const SCENARIOS: Record<string, MadeUpLoad & { trials?: number; writeMsByTrial?:
   'quorum-lost': { trials: 2, outage, unknown: 1000, run: { ...diskFull, lift_at_s: 9 } },
 };
 
-/** The length of the outage, by role, network delay in ms, and length of the fault in s. Runs with 1 ms are marked as not confirmed. */
+/** The length of the outage in s. The keys are the role, then the network delay in ms, then the length of the fault in s. */
 const SWEEP_OUTAGE_S = {
   leader: { 1: { 10: 0 }, 5: { 4: 0, 10: 0 }, 50: { 4: 2, 10: 4 }, 500: { 4: 3, 10: 9 } },
   follower: { 5: { 4: 0, 10: 0 }, 50: { 4: 0, 10: 0 }, 500: { 4: 0, 10: 2 } },

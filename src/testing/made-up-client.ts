@@ -102,8 +102,9 @@ function makeOperations(durationS: number, perS: number, load: MadeUpLoad): Made
 const isRead = (i: number) => i % 2 === 0;
 
 function attemptsCsv(rows: readonly MadeUpOperation[], stale?: number): string {
-  // Operation n writes the value n + 1, and operations 1, 11, 21 and so on write register 1. If `stale` is 200, three reads of that
-  // register return 192 (the latest value), 182 (the stale one) and 202 (that of the next write). All other reads find no value.
+  // To stage the stale read, three reads go to register 1. All other reads find no value. For example, if `stale` is 200, operation 200
+  // reads the latest value (192), operation 202 reads the stale value (182), and operation 204 reads a new value (202). Those values come
+  // from operations 191, 181 and 201, because each write stores its operation number plus 1.
   const valuesRead = new Map<number, number>();
   if (stale !== undefined)
     for (const [i, offset] of [-8, -18, 2].entries()) valuesRead.set(stale + 2 * i, stale + offset);

@@ -20,17 +20,17 @@ export interface RecordedRun {
   samples: Row<'samples'>[];
 }
 
-/** Runs scenarios in `folder` as one campaign, so that they can share clusters. `scenario` has the fields that a YAML file would have. */
+/** Runs scenarios in `folder` as one campaign, so that they can share clusters. Each scenario has the fields of a scenario's YAML file. */
 export async function runScenarios(
   folder: string,
   runtime: Runtime,
-  settings: readonly { scenario: object; durationS: number }[],
+  scenariosToRun: readonly { scenario: object; durationS: number }[],
 ): Promise<RecordedRun[]> {
   const out = await mkdtemp(join(folder, 'run-'));
   const { captures } = campaignPaths(out);
   const data = join(out, 'data');
   const releases = RUNTIME_KINDS[runtime.name].releases(undefined);
-  const plans = settings.map(({ scenario, durationS }, i) => {
+  const plans = scenariosToRun.map(({ scenario, durationS }, i) => {
     const scenarios = [parseScenario(JSON.stringify(scenario), `played-${i}.yml`)];
     return planCampaign({ scenarios, releases, trials: 1, durationS, seed: 1 });
   });

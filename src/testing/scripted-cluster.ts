@@ -165,7 +165,7 @@ export class ScriptedCluster implements Cluster {
     this.recordCall('start', name);
     if (!this.script.restarts) return;
     const node = this.node(name);
-    // if all nodes had ended, the first ones that run again elect a leader
+    // If no node is responsive, schedule an election. The starting node is excluded, so the winner is another node that is back by then.
     if (this.nodes.every(({ isResponsive }) => !isResponsive)) this.electSoon(node);
     node.begin();
     node.isVoter ||= this.script.effective;
@@ -292,10 +292,10 @@ export class ScriptedCluster implements Cluster {
     this.electSoon(node);
   }
 
-  private electSoon(oldLeader: ScriptedNode): void {
+  private electSoon(excludedNode: ScriptedNode): void {
     if (!this.script.elects) return;
     this.schedule(ELECTION_MS, () => {
-      const next = this.nodes.find((other) => other !== oldLeader && other.isResponsive);
+      const next = this.nodes.find((other) => other !== excludedNode && other.isResponsive);
       if (next && !this.leader) this.setLeader(next.name);
     });
   }

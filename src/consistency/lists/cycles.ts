@@ -101,15 +101,17 @@ function* pathsBackInTime(graph: DependencyGraph): Generator<readonly Edge[]> {
   }
 }
 
-/** Returns the operations that began after the end of an operation that they must precede. Those with the shortest path come first. */
+/**
+ * Returns the late operations. Operation A is late if a path of edges leads from A to an operation B, although B ended before A began. The
+ * result is sorted by the length of that path, shortest first.
+ */
 function findLateNodes({ operations, nodeCount, edges }: DependencyGraph, endTimes: Float64Array): number[] {
   const predecessors = Array.from({ length: nodeCount }, (): number[] => []);
   for (const { from, to } of edges) predecessors[to]!.push(from);
   const distance = new Int32Array(nodeCount).fill(-1);
   const lateNodes: number[] = [];
-  // Searches backwards from each operation, in the order in which they ended. Each node is thus first reached from the operation that ended
-  // earliest among those it must precede. A node that began before that one ended also began before the others ended, so one visit per node
-  // is enough.
+  // To tell whether A is late, it is enough to compare A with the B that ended earliest. So this loop takes each operation as B, earliest
+  // end first, and follows the edges backwards. The first visit to a node then comes from its earliest B, and no second visit is needed.
   for (const first of [...endTimes.keys()].sort((a, b) => endTimes[a]! - endTimes[b]!)) {
     if (distance[first]! >= 0) continue;
     distance[first] = 0;

@@ -12,7 +12,10 @@ export interface Edge {
   readonly kind: 'ww' | 'wr' | 'rw' | 'rt' | 'via';
   /** The index of the list that shows this order; -1 for `rt`. */
   readonly listIndex: number;
-  /** The index of the element that shows this order; for `ww`, of the later one. Unread elements get the index after the last one read. */
+  /**
+   * The index in the list of the element that `to` appended. For `wr`, the index of the element that `from` appended. All unread appends
+   * share one index: the length of the longest list that was read.
+   */
   readonly elementIndex: number;
   /** Whether the edge leads to an append that nobody read. */
   readonly isUnread: boolean;
@@ -45,10 +48,9 @@ export function buildGraph(history: readonly ListOperation[], lists: readonly Li
     };
     for (let i = 1; i < length; i++) add(writerNodes[i - 1]!, writerNodes[i]!, 'ww', i);
     for (const node of unreadNodes) if (length > 0) add(writerNodes[length - 1]!, node, 'ww', length);
-    // A read of the whole list precedes all unread appends. An edge for each pair would be too many, so each append gets two helper nodes
-    // that point to it. The forward helper also points to the next append's forward helper, and the backward helper to the previous
-    // append's backward helper. One edge to the first forward helper thus leads to all appends. A transaction must not precede its own
-    // append, so if it made append i, it gets edges to forward helper i + 1 and backward helper i - 1 instead.
+    // A read of the whole list needs a path to every unread append, except an append of the reader's own transaction. Direct edges would be
+    // too many, so two chains of helper nodes provide the paths. The unread appends are numbered in an arbitrary order. Node `forward + i`
+    // leads to the appends numbered i or higher. Node `backward + i` leads to the appends numbered i or lower.
     const [forward, backward] = [nodeCount, nodeCount + unreadCount];
     nodeCount += 2 * unreadCount;
     unreadNodes.forEach((node, i) => {

@@ -11,7 +11,10 @@ export interface ListOrder {
   /** The operation that appended each element, in the list's order; see {@link inferWriters}. */
   readonly writers: readonly ListOperation[];
   readonly reads: readonly PrefixRead[];
-  /** Appends that happened but that no read saw, so they follow all `writers`. Each maps to the operations that prove it was not seen. */
+  /**
+   * The appends that happened but that no read saw. They come after all `writers`. The map's value is empty, unless other attempts appended
+   * the same element. It then holds those attempts, and the reads that show that the element came from those attempts.
+   */
   readonly unreadAppends: ReadonlyMap<ListOperation, readonly ListOperation[]>;
 }
 

@@ -43,7 +43,8 @@ export function inferWriters(
     for (const operation of attempts.filter(hasReadAfter)) {
       if (isAssigned(operation)) continue;
       const openIndexes = indexes.filter((index) => !knownWriters[index] && !existedBefore(operation, index));
-      // if all of these elements appeared too late, take the first of them anyway, so that the search for cycles reports the anomaly
+      // The attempt fits no element if each open element was still missing after the attempt had ended. That is an anomaly. The attempt
+      // then gets the first open element, so that the search for cycles reports the anomaly.
       const [first = openIndexes[0], ...others] = openIndexes.filter((i) => !isMissingAfter(operation, i));
       if (first !== undefined && others.length === 0) knownWriters[first] = operation;
     }
@@ -53,8 +54,8 @@ export function inferWriters(
       const [first, ...others] = unassigned().filter((operation) => !existedBefore(operation, index));
       if (others.length === 0) knownWriters[index] ??= first;
     }
-    // Pass 3: give the remaining elements to the remaining attempts, in the order in which the attempts began. This claims nothing false:
-    // when the list has the value for the third time, for example, at least three attempts must have begun, whichever of them took effect.
+    // Pass 3: give the remaining elements to the remaining attempts, in the order in which the attempts began. This is a guess, so only
+    // each attempt's start time is kept. The start time is safe to use: the nth copy of a value cannot exist before n attempts have begun.
     const remaining = unassigned().sort((a, b) => a.invoked_ns - b.invoked_ns);
     const unanswered = { outcome: 'unknown', completed_ns: null, result: null } as const;
     for (const index of indexes)
@@ -62,8 +63,8 @@ export function inferWriters(
   }
   const listValues = new Set(elements);
   /**
-   * Returns the operations which prove that no read saw this append, or undefined if a read may have seen it. If the list lacks the value,
-   * none are needed. If other attempts put the value there, the proof is those attempts, and the first read of each of their elements.
+   * Returns a proof that no read saw this append, or undefined if a read may have seen the append. If the list lacks the value, the proof
+   * is an empty array. If other attempts put the value there, the proof is those attempts, and the first read of each of their elements.
    */
   const proveUnread = (operation: ListOperation, value: StoredValue) => {
     const indexes = ambiguousIndexes.get(value) ?? [];

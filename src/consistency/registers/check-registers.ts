@@ -13,7 +13,7 @@ const MAX_SEARCH_CPU_S = 60;
 /** The limit for each search while a witness is being shrunk. It is low, because shrinking tries many sets of operations. */
 const MAX_SHRINK_STEPS = 20_000;
 
-/** Checks that each register is linearizable. The slow search for an order is only needed after compare-and-set or a repeated value. */
+/** Checks that each register is linearizable. Only a register with a compare-and-set or a value written twice needs the slow search. */
 export function checkRegisters(operations: readonly RegisterOperation[], maxSteps: number) {
   const allConflicts: Conflict<RegisterOperation>[] = [];
   let orderAnomaly: Anomaly | undefined;

@@ -59,6 +59,7 @@ function explainOverlap(key: Key, zones: ReadonlyMap<StoredValue, Zone>, { outer
     const explanation = `${JSON.stringify(older.value)} was met after ${JSON.stringify(newer.value)}${suffix}`;
     return { name, key, explanation, operations: operationsOf([...operations, ...extra]) };
   };
+  // the compare-and-set replaced the older value
   if (staleRead.newValue !== undefined)
     return conflict('lost update', ', the newer value, and was replaced by compare-and-set');
   const laterZone = findLaterZone(zones.values(), older, staleRead);

@@ -118,7 +118,8 @@ function advance(
       const after = applyReads(next, reads);
       if (isNew(after)) queue.push(after);
     };
-    // optional writes of unneeded values all lead to the same state, so try only one for each expected value (undefined: any value)
+    // Optional writes of unneeded values all lead to the same state, so try only one such write for each `readValue`. That field is the
+    // value that a compare-and-set compares with. It is undefined for an unconditional write.
     const triedExpectations = new Set<StoredValue | undefined>();
     for (const { effect, bit: ownBit } of writes) {
       if ((effect.isOptional ? optionalBits : requiredBits) & ownBit || !canApply(effect, value)) continue;

@@ -3,10 +3,10 @@ import type { StoredValue } from '../history.js';
 import type { Effect, KeyHistory } from './key-history.js';
 
 /**
- * The time in which a register must have held a value (Gibbons and Korach 1997). Each operation that wrote or read the value took effect
- * while it was in progress. So the value had arrived when the first of them ended (`start`), and was still there when the last of them
- * began (`end`). If `start` < `end`, the zone is called forward. Otherwise it is backward: the operations were all in progress at once, and
- * the register need only have held the value at one instant between `end` and `start`.
+ * The time in which a register must have held a value (Gibbons and Korach 1997). Among the operations that wrote or read the value, `start`
+ * is the earliest time at which one ended, and `end` is the latest time at which one began. If `start` < `end`, the zone is called forward:
+ * the register held the value from `start` to `end`. Otherwise the zone is backward: the operations were all in progress at once, and the
+ * register need only have held the value at one instant between `end` and `start`.
  */
 export interface Zone {
   readonly value: StoredValue;
@@ -66,6 +66,6 @@ export function findOverlaps(zones: Iterable<Zone>): Overlap[] {
     if (outer && zone.start < outer.end) pairs.push({ outer, inner: zone });
     if (isForward(zone) && (!outer || zone.end > outer.end)) outer = zone;
   }
-  // of equally small conflicts, only the first is reported. Pairs of forward zones come first, since reads saw both of their values
+  // The caller prefers earlier pairs for its report. Pairs of two forward zones come first, because they make the clearest proof.
   return pairs.sort((a, b) => isForward(b.inner) - isForward(a.inner));
 }
