@@ -1,10 +1,7 @@
 import type { Row } from '../dataset/schema.js';
 import { EVIDENCE_METRICS, type EvidenceMetric } from '../vocabulary/evidence.js';
 
-/**
- * Captures and datasets in the old format 1 describe evidence in a sentence, such as `… 12 packets dropped`. This parses it into a row.
- * Two faults use other evidence: for a CPU limit, the throttled time in the samples; for a memory limit, whether the driver was killed.
- */
+/** Returns the evidence of a run in the old format 1. Most faults have a sentence to parse, such as `… 12 packets dropped`. */
 export function evidence1(
   run: Pick<Row<'runs'>, 'run_id' | 'fault' | 'target_node' | 'fault_confirmed' | 'failure'>,
   sentence: string | null,
@@ -18,6 +15,7 @@ export function evidence1(
     const measuredNode = metric === 'burner_cpu_time' ? 'host' : node;
     return [{ run_id: run.run_id, fault_no: 1, metric, node: measuredNode, before, during, threshold, unit }];
   };
+  // the driver is the 2022 benchmark, which runs inside a node. A driver killed for memory therefore shows that the node's limit worked
   if (run.fault === 'memory-limit')
     return run.failure === 'killed_for_memory' ? row('memory_kills', 1, 1) : [];
   if (run.fault === 'cpu-limit') {

@@ -153,10 +153,7 @@ export const FORMER_RESULTS = {
         'ms',
         '99th percentile of latency of the reads under way in the window; null if there were none, or if less than 99 % succeeded',
       ),
-      boolean(
-        'p99_at_least',
-        'Despite the name: true if p99_ms is null as over 1 % of reads did not succeed',
-      ),
+      boolean('p99_at_least', 'Whether more than 1 % of the reads did not succeed. If true, p99_ms is null'),
     ],
     perRun: `SELECT run_id, s.from_s, s.to_s, seconds, served / seconds AS reads_per_s, p99_due_ms AS p99_ms,
         coalesce(p99_due_ms IS NULL AND offered > 0, false) AS p99_at_least

@@ -17,7 +17,7 @@ export const WINDOW =
 /** SQL for the runs that count as trials, each with its window. */
 export const TRIALS_WITH_WINDOW = `SELECT *, ${WINDOW} FROM runs WHERE ${COUNTS_AS_TRIAL}`;
 
-/** A run without a fault is also measured in the window of each comparable run with a fault. Here, these columns need not match. */
+/** A run without a fault is also measured in the window of each comparable run with a fault. The two runs may differ in these settings. */
 const MAY_DIFFER: readonly string[] = ['node_address', 'client_settings', 'node_settings'];
 const HAS_SAME_SETTING = [...SETTING_COLUMNS.filter((name) => !MAY_DIFFER.includes(name)), 'workers']
   .map((name) => `faulty.${name} IS NOT DISTINCT FROM measured.${name}`)
@@ -60,7 +60,7 @@ export const serviceLevels = result({
     amount('to_s', 's', 'Planned end of the window. 0 to duration_s is the whole run'),
     kind,
     amount('seconds', 's', 'Measured length of the window'),
-    count('served', 'All successes in the window, whenever they were due; no limit of 1 s applies here'),
+    count('served', 'Successes that ended in the window. Unlike within_1s, it counts late ones too'),
     count('offered?', 'Requests that were due in the window'),
     count('ok?', 'Requests due in the window that succeeded, however late'),
     count('fail?', 'Requests due in the window that failed, and had no effect'),

@@ -10,7 +10,7 @@ export interface Observation {
   readonly otherCpu: number | null;
 }
 
-/** The estimated difference between two configurations. For a longer list, `value` is the fitted change per position in the list. */
+/** The estimated change from one configuration to the next. For three or more configurations in order, `value` is the fitted slope. */
 export interface Difference extends Pick<Ratio, 'method'> {
   value: number;
   /** Standard error by HC2 (MacKinnon and White 1985), which remains valid if some configurations scatter more than others. */
@@ -96,8 +96,8 @@ export function fitDifferences(runs: readonly Observation[]) {
 }
 
 /**
- * The effect of other programs is fitted only with enough runs, because it would otherwise fit the scatter. Other programs must have used
- * the CPU in at least this many runs, and `runs - (blocks + configurations)` must be at least as large.
+ * The effect of other programs is fitted only with enough runs, because the slope would otherwise fit the scatter. Two counts must each
+ * reach this minimum: the runs in which other programs used the CPU, and `runs - (blocks + configurations)`.
  */
 const MIN_RUNS_FOR_SLOPE = 8;
 
@@ -107,7 +107,7 @@ const MIN_RUNS_FOR_SLOPE = 8;
  * then stays 0 while it is solved.
  *
  * The share of other programs is the CPU time of the whole machine minus that of the nodes. The kernel's ticks undercount the machine's
- * time, so on a quiet machine the share is negative, and only reflects the load of the nodes. A negative share therefore counts as 0.
+ * time, so the share can be negative on a quiet machine. A negative share is an error of measurement, and counts as 0.
  */
 function designMatrix(runs: readonly Observation[]) {
   const blocks = [...new Set(runs.map(({ block }) => block))];

@@ -45,11 +45,11 @@ export async function defineResults(duck: Duck, folder: string, format: number):
   const sourceOf = async (result: Result): Promise<string> => {
     const { name, version, from, ofRuns } = result;
     const [stored, computed, translated] = [storedSql(result), rowsSql(result), translatedSql(result)];
-    // stored rows with `TRANSLATED_VERSION` came from an older format. They count as current, because their requests are gone
+    // Rows with `TRANSLATED_VERSION` came from an older format. They count as current, because they cannot be recomputed without requests.
     const outdatedRows = `FROM stored_${name} WHERE definition NOT IN (${version}, ${TRANSLATED_VERSION})`;
     const isCurrent = isStored(result) && (await isEmpty(duck, outdatedRows));
-    // An `ofRuns` result is never compared between runs, so its rows need not have the same version. Runs with requests therefore get
-    // freshly computed rows, and the other runs keep their stored rows.
+    // `ofRuns` marks a result that figures show for one run at a time. Only such a result may mix versions: runs with requests get freshly
+    // computed rows, and the other runs keep their stored rows.
     if (isStored(result) && ofRuns && !(hasNewTables && isCurrent))
       return `${computed} UNION ALL BY NAME ${stored} WHERE run_id NOT IN (SELECT run_id FROM requests)`;
     if (isCurrent || (isStored(result) && from === 'requests' && !hasAllRequests)) return stored;

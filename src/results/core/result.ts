@@ -7,13 +7,14 @@ export interface Result extends TableDef {
   /** The version of `perRun`. Raise it with every change that gives other rows for the same requests. */
   readonly version: number;
   /**
-   * One query that gives the rows per run, for all runs at once, with every column but `definition`. It may use the dataset's tables, and
-   * results that come earlier in the alphabet. In a join, put the smaller table on the right, because DuckDB holds that side in memory.
+   * The SQL that computes the whole table. It is executed once for many runs, and selects every column but `definition`. It may use the
+   * dataset's tables, and results that come earlier in the alphabet. In a join, put the smaller table on the right, because DuckDB holds
+   * that side in memory.
    */
   readonly perRun: string;
-  /** What the rows are computed from. Datasets may omit requests, but never samples. Only the old tables are made from other `results`. */
+  /** What the rows are computed from. Only the tables in compat/former-results.ts have the value 'results'. */
   readonly from: 'requests' | 'samples' | 'results';
-  /** True if figures only plot one run at a time from this table. Different runs may then have rows from different `version`s. */
+  /** Whether runs may have rows from different `version`s. Set it only if figures show one run at a time from this table. */
   readonly ofRuns: boolean;
 }
 

@@ -8,14 +8,14 @@ import { cached, MissingData } from './query.js';
 /** SQL for whether the fault of a run was confirmed. Runs without a fault count as confirmed, and so do imported runs without evidence. */
 export const CONFIRMED = `(fault = '${NO_FAULT}' OR fault_confirmed OR (source = 'imported' AND fault_confirmed IS NULL))`;
 
-/** SQL that excludes runs that were replaced by a rerun, because they failed or other programs disturbed them. */
-export const NOT_REPEATED = 'repeated IS NOT TRUE';
+/** SQL that excludes runs that a rerun replaced, because they failed or were disturbed. `repeated` marks the original, not the rerun. */
+export const NOT_REPLACED = 'repeated IS NOT TRUE';
 
 /** SQL that excludes calibration runs. They only measure the highest throughput, so that other runs can be given a share of it as load. */
 export const NOT_CALIBRATION = `scenario <> '${CALIBRATION_SCENARIO}'`;
 
 /** SQL for whether a run counts as a trial of its configuration. */
-export const COUNTS_AS_TRIAL = `status = 'complete' AND ${NOT_REPEATED} AND ${CONFIRMED} AND ${NOT_CALIBRATION}`;
+export const COUNTS_AS_TRIAL = `status = 'complete' AND ${NOT_REPLACED} AND ${CONFIRMED} AND ${NOT_CALIBRATION}`;
 
 /** SQL for whether figures use a run. They show only one runtime, preferably the default one. */
 export const USABLE = `${COUNTS_AS_TRIAL}

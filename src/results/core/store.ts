@@ -15,7 +15,10 @@ import { RESULT_TABLES } from './tables.js';
 /** Results are computed for about this many requests at once, so that memory does not grow with the dataset. */
 const BATCH_REQUESTS = 4_000_000;
 
-/** Runs whose results are copied from `dataset` rather than computed: their requests are missing, or their results have an old format. */
+/**
+ * Runs whose results are copied from `dataset`. A run without requests is among them, because its results cannot be computed. If `dataset`
+ * has results from an older format, all of its runs are among them, so that the runs stay comparable.
+ */
 export interface KeptRuns {
   dataset: Pick<Dataset, 'query'>;
   /** `was` is the run's former name, which it has in `dataset`. */
@@ -29,8 +32,8 @@ export async function storeResults(folder: string, keptRuns: readonly KeptRuns[]
   const runIdIn = (runs: Iterable<string>) => `run_id IN (${[...runs].map(literal).join(', ')})`;
   for (const result of RESULT_TABLES.filter(({ from }) => from === 'requests')) {
     for (const { dataset, runs: all } of keptRuns) {
-      // A kept run that still has its requests was computed above as well. Its copied rows replace the computed ones, so that compared runs
-      // have the same version of the result. An `ofRuns` result is never compared between runs, so it keeps the computed rows.
+      // Copied rows replace computed rows, so that all runs kept from one dataset have the same version and can be compared. `ofRuns` marks
+      // a result that figures show for one run at a time. Such a result may mix versions, so its computed rows stay.
       const runs = result.ofRuns ? all.filter(({ run }) => !computedRuns.has(run.run_id)) : all;
       if (runs.length === 0) continue; // a query would make an older dataset compute all of its results, even for no runs
       const newNames = new Map(runs.map(({ run, was }) => [was, run.run_id]));

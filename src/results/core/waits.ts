@@ -46,11 +46,11 @@ export function kaplanMeier(waits: readonly Wait[]) {
   });
 }
 
-/** A lift is recorded up to this long after it happened. A wait that ends within this delay may have been cut short by the lift. */
+/** A lift is recorded up to this long after it happened. A wait that ends this shortly before the recorded lift counts as censored. */
 const MAX_LIFT_DELAY_S = 0.05;
 
 /**
- * Returns a waiting time, which is censored if the wait lasted until the cut-off.
+ * Returns a waiting time, which is censored if the wait lasted until the cut-off. Both arguments count from the start of the wait.
  * @param endS when the wait ended; null if it never did
  * @param cutoffS when the fault was lifted or the run ended; null if neither is known
  */

@@ -13,8 +13,8 @@ export function comparableWith<T extends Configuration>(one: Configuration, all:
 
 /**
  * Finds the configuration that a fault is compared with. The first choice is a control: the same fault with the same client settings, at a
- * severity that does nothing, so that only the side effects of injecting it remain. A control itself, or a fault without a control, is
- * compared with a configuration without a fault, if possible with the same `driver_role`. The time-outs of its client may be different.
+ * severity that does nothing. The second choice is a configuration without a fault, if possible with the same `driver_role`. A control
+ * itself always gets the second choice. If no such configuration has the same client settings, other time-outs are accepted.
  */
 export function baselineOf<T extends Configuration>(one: Configuration, all: readonly T[]): T | undefined {
   const candidates = comparableWith(one, all);

@@ -24,8 +24,8 @@ export async function measuredClaimParts(data: Queryable) {
     trials.some(({ run_id }) =>
       evidence.get(run_id)?.some(({ metric, node }) => metric === 'burner_cpu_time' && node === 'host'),
     );
-  // `all` has only confirmed faults, so it may lack the severity of 2022. The next harder severity is then used as a substitute, since it
-  // hurts clients at least as much. A severity that has a published value of its own is never a substitute.
+  // The severity of 2022 may have been too mild to be confirmed, and `all` leaves out unconfirmed faults. The next harder severity is then
+  // a substitute, since it hurts clients at least as much. A severity that has a published value of its own is never a substitute.
   const find = ({ fault, role, severity, workers = usualWorkers }: Selector): Configuration | undefined => {
     const matches = all.filter(
       (one) => one.fault === fault && one.target_role === role && one.workers === workers,
@@ -78,8 +78,9 @@ export async function claims(data: Queryable) {
         ({ severity }, i) => selectors[i]!.severity !== undefined && severity !== selectors[i]!.severity,
       );
       const ours = row ? estimateOfRow(row) : null;
-      // The test proves nothing if a substitute may be what pushed the ratio above or below the bound. A harder fault lowers throughput and
-      // raises latency. In the denominator, whose weight is negative, it moves the ratio the other way.
+      // A substitute is harder than the fault of 2022, so it lowers throughput and raises latency (`faultSign`). Its weight is positive in
+      // the numerator of the ratio, and negative in the denominator. The product of both signs is the direction in which the substitute
+      // moves the ratio. If the ratio lies on that side of the bound, the substitute may be the cause, so the p-value becomes 1.
       const weights = slopeWeights([...selectors.keys()]);
       const faultSign = part.measure === 'reads_per_s' ? -1 : 1;
       const isBiased = (one: Configuration) =>

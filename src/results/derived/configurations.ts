@@ -2,7 +2,7 @@ import { groupBy } from '../../common/group.js';
 import { NO_FAULT, severityRank } from '../../vocabulary/faults.js';
 import { type Estimate, meanEstimate } from '../core/interval.js';
 import { cached, orEmpty, type Queryable } from '../core/query.js';
-import { CONFIRMED, isComparable, mainSetting, NOT_REPEATED, SETTING_COLUMNS } from '../core/setting.js';
+import { CONFIRMED, isComparable, mainSetting, NOT_REPLACED, SETTING_COLUMNS } from '../core/setting.js';
 import { faultDurationS, type Trial, trials } from './trials.js';
 
 export type TrialMeasure = 'reads_per_s' | 'read_mean_ms' | 'steady_reads_per_s' | 'steady_read_mean_ms';
@@ -58,7 +58,7 @@ export function configurationsOrNone(data: Queryable): Promise<Configuration[]> 
 export const confirmedConfigurations = cached(async (data) => {
   const unconfirmed = await data.query<KeyFields & { runs: number }>(
     `SELECT ${[...KEY_COLUMNS, ...FAULT_COLUMNS].join(', ')}, count(*)::DOUBLE AS runs FROM runs
-     WHERE status = 'complete' AND ${NOT_REPEATED} AND NOT ${CONFIRMED} GROUP BY ALL`,
+     WHERE status = 'complete' AND ${NOT_REPLACED} AND NOT ${CONFIRMED} GROUP BY ALL`,
   );
   const counts = new Map(unconfirmed.map((one) => [configurationKey(one), one.runs]));
   return configurations(await trials(data))
@@ -103,8 +103,8 @@ export function hardest<T extends { fault: string; severity: number | null }>(
 }
 
 /**
- * Keeps only the trials of the largest session of each campaign, because the machine may change between sessions. A configuration without
- * trials in that session keeps all of its trials. The field `sitting` of a trial names its session.
+ * Keeps the trials of one session per campaign, because the machine may change between sessions. Picks the session with the most
+ * configurations. A configuration without trials in that session keeps all of its trials. `sitting` names the session.
  */
 export function inOneSession<T extends Pick<Configuration, 'campaign' | 'trials'>>(all: readonly T[]): T[] {
   const campaigns = groupBy(all, ({ campaign }) => campaign);

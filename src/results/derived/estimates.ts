@@ -43,7 +43,7 @@ export const ESTIMATES = {
     }),
     double('without?', 'For a ratio: the baseline’s mean during the same part of the run; otherwise null'),
     varchar('method?', 'How the estimate was computed', { oneOf: METHODS }),
-    varchar('claim?', 'The claim of 2022 that the ratio is about, and which part of it'),
+    varchar('claim?', 'The claim of 2022 that the ratio tests, and the comparison within that claim'),
     double('chance?', 'P-value; the null hypothesis is that the ratio equals the limit that the claim sets'),
     integer('definition', 'Version of the rules that made the row', { minimum: 1 }),
   ],
@@ -108,7 +108,7 @@ export function estimatesCsv(
   return rows.length > 0 ? { csv: csv(names, rows) } : {};
 }
 
-/** Returns the estimates that are ratios to a baseline: the effects of faults, and of a higher load. */
+/** Returns the estimates that are ratios. A ratio compares a fault with its baseline, or a load with the lowest load of its load curve. */
 export const ratioEstimates = cached(async (data) =>
   (await allEstimates(data)).filter(({ baseline }) => baseline),
 );

@@ -13,8 +13,8 @@ export type ServiceLevel = RowOf<typeof serviceLevels> & { kind: Kind };
 type Window = Pick<Trial, 'from_s' | 'to_s'> & { fault?: string };
 
 /**
- * Returns a function that finds the service level of a trial, or undefined if it was not measured. To measure the trial in the seconds of
- * another configuration's fault, pass that configuration as `window`. If it has no fault, or is omitted, the trial's own window is used.
+ * Returns a function that finds the service level of a trial, or undefined if it was not measured. By default, the trial's own window is
+ * used. To use the window of another configuration, pass that configuration as `window`. A configuration without a fault is ignored.
  */
 export const serviceLevelFinder = cached(async (data) => {
   const keyOf = (run: string, kind: Kind, { from_s, to_s }: Window) => [run, kind, from_s, to_s].join('\n');

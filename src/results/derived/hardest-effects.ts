@@ -20,7 +20,7 @@ export interface FaultRow {
 
 /**
  * Returns one row for each kind of fault on a role, all from one database. The faults of the 2022 evaluation come first, in their
- * published order. The remaining faults follow from the worst effect to the mildest, ending with those that took the leader away.
+ * published order. Next come the other faults, with the worst effect first. Faults that took the leader away form a separate, last group.
  *
  * A row shows the severity that was used in 2022 if possible, and otherwise the hardest. If a fault was measured in several settings (see
  * `SETTING_COLUMNS`), the row is from the setting with the most trials.

@@ -9,12 +9,12 @@ import { trials } from './trials.js';
 /** How long a trial took to recover from the loss of its leader, in s from the fault. */
 export interface TrialRecovery {
   run: string;
-  /** When the leader was lost, if it went on serving writes for a while. 0 for a fault such as a crash, which takes it away at once. */
+  /** How long the leader went on serving writes after the fault. 0 for a fault such as a crash, which takes the leader away at once. */
   leader_survived_s: number;
   newLeader: Wait;
   /**
-   * Until the first successful write. Despite the name, the limit of 1 s for “served” does not apply. If no write was due after the fault,
-   * a read counts instead. In older datasets, this wait and `read` both last until any request succeeded.
+   * Until the first successful write, however slow. If no write was due after the fault, a read counts instead. In older datasets, this
+   * wait and `read` both last until any request succeeded.
    */
   served: Wait;
   /** Until reads succeeded again. */
@@ -57,7 +57,8 @@ export function causesLeaderLoss({
 
 /**
  * SQL for the time from the fault until reads, or writes, succeeded again. Usually, this is the time of the first success.
- * If that success came before the leader was lost, the wait instead ends with the latest second in which no request was served.
+ * A faulty leader may still answer for a while before it is lost. A success in that time does not end the wait.
+ * The wait then ends with the latest second in which no request was served.
  * A closed loop sends nothing while it waits, so it may have no such second. Its wait lasts at least until the outage ends (`outage_s`).
  */
 function firstSuccessSql(kind: 'read' | 'write'): string {
@@ -108,14 +109,14 @@ export const leaderLosses = cached(async (data): Promise<LeaderLoss[]> => {
     if (!isLeaderLost || trialRows.length === 0) return [];
     const recovered = trialRows.map((row): TrialRecovery => {
       // after writing its keys, the 2022 benchmark sends nothing but reads, so reads stand in if no write was due after the fault
-      const served = waitUntil(row.write_s ?? (row.has_writes ? null : row.read_s), row.ended_s);
+      const firstWrite = waitUntil(row.write_s ?? (row.has_writes ? null : row.read_s), row.ended_s);
       return {
         run: row.run_id,
         leader_survived_s: causesLeaderLoss(one) ? 0 : row.leader_survived_s,
         newLeader: waitUntil(row.new_leader_s, row.ended_s),
-        served,
+        served: firstWrite,
         read: waitUntil(row.read_s, row.ended_s),
-        back: waitUntilBack(row, served, degradedByRun.get(row.run_id) ?? []),
+        back: waitUntilBack(row, firstWrite, degradedByRun.get(row.run_id) ?? []),
       };
     });
     return [{ ...one, recovered }];
@@ -125,14 +126,19 @@ export const leaderLosses = cached(async (data): Promise<LeaderLoss[]> => {
 });
 
 /**
- * Returns when service was back: at the end of the first degraded second that `STABLE_S` good seconds follow, but never before `served`.
- * `back_s`, the end of the run's last degraded second, is used directly if fewer than `STABLE_S` good seconds lie between the fault and it.
+ * Returns the wait until service was back. The wait ends with the first degraded second that `STABLE_S` good seconds follow. It is never
+ * shorter than the wait for the first write.
  */
-function waitUntilBack(row: RecoveryRow, served: Wait, degraded: readonly { from_s: number }[]): Wait | null {
+function waitUntilBack(
+  row: RecoveryRow,
+  firstWrite: Wait,
+  degraded: readonly { from_s: number }[],
+): Wait | null {
   const { cutoff_s, back_s, degraded_s } = row;
   if (degraded_s === null) return null;
-  let { time } = served;
+  let { time } = firstWrite;
+  // `back_s` is the end of the last degraded second. If fewer than `STABLE_S` good seconds precede `back_s`, service was not back earlier
   if (back_s !== null && back_s <= cutoff_s && back_s - degraded_s < STABLE_S) time = Math.max(time, back_s);
   else for (const { from_s } of degraded) if (from_s - time < STABLE_S) time = Math.max(time, from_s + 1);
-  return { time, censored: served.censored || time > cutoff_s };
+  return { time, censored: firstWrite.censored || time > cutoff_s };
 }

@@ -4,7 +4,7 @@ import { NO_FAULT } from '../../vocabulary/faults.js';
 import { CALIBRATION_SCENARIO } from '../../vocabulary/workloads.js';
 import { type Estimate, meanOf, sumOf } from '../core/interval.js';
 import { cached, MissingData, type Queryable } from '../core/query.js';
-import { keepOneDatabase, NOT_REPEATED, repeats2022 } from '../core/setting.js';
+import { keepOneDatabase, NOT_REPLACED, repeats2022 } from '../core/setting.js';
 import { loadCurveKey, lowestLoad } from './baseline.js';
 import { absoluteEstimates, type Estimates, ratioEstimates, ratioToItself } from './estimates.js';
 
@@ -13,7 +13,7 @@ export interface LoadPoint extends Estimates {
   load: string;
   /** The load as a number: requests per second, or workers. */
   offered: number;
-  /** The estimate `answered`: successful requests per second. Despite this field's name, answers later than 1 s count as well. */
+  /** Successful requests per second, including those that took longer than 1 s. */
   served: Estimate;
   /** The estimates, divided by the estimates at the lowest load. */
   relative: Estimates['estimates'];
@@ -53,15 +53,15 @@ export const loadCurve = cached(async (data): Promise<LoadCurve> => {
   const served_all = first.arrivals === 'open' && [...groupBy(best, loadLabel).values()].every(keptUp);
   const loadRatios = await ratioEstimates(data);
   const points = best.flatMap((one): LoadPoint[] => {
-    const { answered: served } = one.estimates;
-    if (!served?.value) return [];
+    const { answered: throughput } = one.estimates;
+    if (!throughput?.value) return [];
     const ratio = loadRatios.find(({ trials, kind }) => trials === one.trials && kind === one.kind);
     const unity = lowestLoad(one, best)!.trials === one.trials ? ratioToItself(one) : null;
     const relative = ratio?.estimates ?? { answered: unity, mean_ms: unity };
     const rows = [...one.rows, ...(ratio?.rows ?? [])];
     const load = served_all ? rateLabel(one) : loadLabel(one);
     const offered = one.trials[0]!.offered_per_s ?? one.workers;
-    return [{ ...one, served, relative, rows, load, offered }];
+    return [{ ...one, served: throughput, relative, rows, load, offered }];
   });
   points.sort((a, b) => a.kind.localeCompare(b.kind) || a.offered - b.offered);
   return { served_all, capacity_unsure: await capacityDoubt(data, first), points };
@@ -73,7 +73,7 @@ export const loadCurve = cached(async (data): Promise<LoadCurve> => {
  */
 async function capacityDoubt(data: Queryable, point: Estimates): Promise<string | null> {
   const doubts = await data.query<Row<'runs'>>(
-    `FROM runs WHERE scenario = '${CALIBRATION_SCENARIO}' AND status = 'complete' AND ${NOT_REPEATED} AND status_reason IS NOT NULL
+    `FROM runs WHERE scenario = '${CALIBRATION_SCENARIO}' AND status = 'complete' AND ${NOT_REPLACED} AND status_reason IS NOT NULL
      ORDER BY other_cpu_fraction DESC, run_id`,
   );
   const columns = ['campaign', 'database', 'debian_release', 'workload', 'workers'] as const;

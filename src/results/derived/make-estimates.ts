@@ -111,7 +111,7 @@ export async function makeEstimates(data: Queryable, confidence = 0.95): Promise
   return [...values, ...ratios, ...claimRows];
 }
 
-/** A value of one run. Null for `p99_ms` if over 1 % of the requests did not succeed. Undefined if there was nothing to measure it by. */
+/** A measure of one run. Undefined if the run has no data for the measure. `p99_ms` is null if over 1 % of the requests did not succeed. */
 type RunValue = number | null | undefined;
 
 /** Returns the mean over the recorded values. Null if one of them is null, and undefined if none was recorded. */

@@ -41,7 +41,7 @@ export const CRITICAL_SHARES = { tenth: 0.1, half: 0.5 } as const;
 const MIN_SEVERITIES = 5;
 
 /**
- * Finds the sweeps in open loops. The share of lost requests at each severity is 1 minus `in_time` in the table `estimates`.
+ * Finds the sweeps among runs whose load is an open loop. The share of lost requests is 1 minus `in_time` in the table `estimates`.
  * @throws MissingData if there are none
  */
 export const sweeps = cached(async (data): Promise<Sweep[]> => {

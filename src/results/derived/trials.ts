@@ -33,7 +33,7 @@ export interface Trial extends Pick<Row<'runs'>, (typeof COLUMNS)[number]> {
   /** The window, in s from the start of the workload. It is the planned time of the fault, or the whole run if there is no fault. */
   from_s: number;
   to_s: number;
-  /** The name of the block that the run is in. */
+  /** A key that all runs of one block share. `block` is only the number in the plan; this key also tells hosts and pauses apart. */
   in_block: string;
   /** The name of the run's session. */
   sitting: string;
@@ -42,7 +42,7 @@ export interface Trial extends Pick<Row<'runs'>, (typeof COLUMNS)[number]> {
   writes_per_s: number;
   /** Mean latency of successful reads; null if there were none, or if it was not recorded. */
   read_mean_ms: number | null;
-  /** Reads per second; in a closed loop, from when all workers were reading. Null if some worker never read, or if it was not recorded. */
+  /** Reads per second. A closed loop is measured after its last worker began to read. Null if a worker never read, or if not recorded. */
   steady_reads_per_s: number | null;
   /** Mean latency of the same reads. */
   steady_read_mean_ms: number | null;

@@ -51,7 +51,7 @@ export function countVerdicts(runs: readonly JudgedRun[]) {
 
 function categoryOf({ consistency, fault_confirmed }: JudgedRun) {
   if (consistency === null) return 'failed';
-  // an invalid history proves an error, even if the fault was not confirmed
+  // an invalid history proves a bug in the database, even if the fault was not confirmed
   return fault_confirmed === false && consistency !== 'invalid' ? 'untested' : consistency;
 }
 

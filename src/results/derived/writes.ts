@@ -1,5 +1,5 @@
 import { cached } from '../core/query.js';
-import { NOT_REPEATED } from '../core/setting.js';
+import { NOT_REPLACED } from '../core/setting.js';
 
 /** The writes of a run, and the rows that were found after it. */
 export interface RunWrites {
@@ -28,6 +28,6 @@ export const runWrites = cached((data) =>
        if(sum(n) > 0, greatest(acknowledged - rows_found, 0), 0) AS lost,
        if(sum(n) > 0, greatest(rows_found - acknowledged - in_doubt, 0), 0) AS unexplained
      FROM runs LEFT JOIN errors ON errors.run_id = runs.run_id AND kind = 'write' AND driver_role <> 'client'
-     WHERE status = 'complete' AND ${NOT_REPEATED} GROUP BY runs.run_id, scenario, rows_found ORDER BY runs.run_id`,
+     WHERE status = 'complete' AND ${NOT_REPLACED} GROUP BY runs.run_id, scenario, rows_found ORDER BY runs.run_id`,
   ),
 );

@@ -136,9 +136,9 @@ export async function slowestRun(data: Queryable): Promise<string> {
 }
 
 /**
- * Picks up to three runs to show side by side. The first two have the same fault, once on a follower and once on the leader. Among the
- * faults that do not stop a node, this is the one that caused the longest wait when it was on the leader. The third run is a leader loss.
- * If the dataset lacks such runs, other faults take their place, or else a run without a fault.
+ * Picks up to three runs to show side by side. The first two have the same fault, once on a follower and once on the leader. That fault is
+ * the one with the longest wait on the leader, leaving out faults that stop a node. The third run is a leader loss. If the dataset lacks
+ * such runs, other faults take their place, or else a run without a fault.
  */
 export async function exampleRuns(data: Queryable): Promise<RunDetails[]> {
   const runs = await candidates(data);
