@@ -8,14 +8,13 @@ export default figure({
   name: 'baseline',
   order: 10,
   title: 'Throughput and latency without a fault',
-  question: 'How many requests are served at each load without a fault, and how long do they take?',
+  question: 'How many requests are answered at each load without a fault, and how long do they take?',
   query: async (data, { without2022 }) => {
     const measurements = await loadCurve(data);
     return { ...measurements, curves: curvesOf(measurements, without2022) };
   },
   spec: ({ points, curves }) => {
     const latency = latencyMeasureFor(points[0]!);
-    // in this figure, `served` is the number of successful answers per second, including those that took longer than 1 s
     return loadSpec(curves, [
       ['Answers a second', ({ served }) => served],
       [`${capitalize(LATENCY_LABELS[latency])} (ms)`, ({ estimates }) => estimates[latency]],
@@ -25,7 +24,8 @@ export default figure({
   caption: ({ points, served_all, capacity_unsure: capacityDoubt }) => {
     const best = points.reduce((a, b) => (b.served.value > a.served.value ? b : a));
     const peakWords = `${number(best.served.value)} ${best.kind}s a second`;
-    if (served_all) return `The cluster served every load, up to ${peakWords}, so its capacity is higher.`;
+    if (served_all)
+      return `The cluster kept up with every load, up to ${peakWords}, so its capacity is higher.`;
     const isShareOfCapacity = best.load.endsWith('%');
     const caveat = isShareOfCapacity && capacityDoubt ? ` (${capacityDoubt})` : '';
     return `At most ${peakWords} are answered, with ${loadWords(best.load)}${caveat}.`;

@@ -45,7 +45,8 @@ export default figure<Estimates[]>({
     const baseline = all.find(
       ({ fault, kind, arrivals }) => fault === NO_FAULT && kind === worst.kind && arrivals === worst.arrivals,
     );
-    const versus = baseline && baseline !== worst ? `, and ${servedPercent(baseline)} without a fault` : '';
+    const versus =
+      baseline && baseline !== worst ? `, compared with ${servedPercent(baseline)} without a fault` : '';
     return `${faultOnRole(worst)}: ${servedPercent(worst)} of ${worst.kind}s succeed${deadline}${versus}.`;
   },
 });

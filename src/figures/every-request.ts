@@ -117,7 +117,10 @@ function spec(all: readonly RunRequests[]): Spec {
   return { spacing: 6, vconcat: all.map(plot), resolve: { scale: { x: 'independent' } } };
 }
 
-/** Draws thousands of dots. To keep the files small, the dots are drawn as one line with gaps, and the data is CSV text. */
+/**
+ * Draws thousands of dots. To keep the files small, the data is CSV text, and all dots share one mark of the type `line`. An empty row
+ * after each dot breaks the line into segments of length zero. The round cap makes each segment look like a dot.
+ */
 function dotLayer(dots: readonly { s: number; ms: number }[], color: string, encoding: object): Layer {
   const rows = dots.map(({ s, ms }) => `${round(s, 4)},${round(ms, 3)}\n,\n`);
   return {

@@ -94,7 +94,7 @@ function rowsBySeverity(all: readonly Estimates[], fault: FaultKind, of2022: Pub
     const values2022 = repeats2022(configuration) ? of2022.filter((one) => one.fault === fault) : [];
     const exactMatch = (rows: readonly Estimates[]) =>
       values2022.find((value) => matchesPublished(rows[0]!, value));
-    // if the dataset has none of the severities of 2022, they are paired by rank: the hardest with the hardest, and so on
+    // if no measured severity equals a severity of 2022, the hardest measured severity is paired with the hardest of 2022, and so on
     const match = groups.some(([, rows]) => exactMatch(rows))
       ? exactMatch(group)
       : values2022.at(i - groups.length);

@@ -53,9 +53,10 @@ async function query(data: Queryable): Promise<Distribution[]> {
   });
 }
 
-/** Returns the name of a colour in render/theme.ts, so that a fault has the same colour in every dataset. `$published` is dark orange. */
+/** Returns the name of a colour in render/theme.ts, so that a fault has the same colour in every dataset. */
 function colourOf(fault: string): string {
   if (fault === NO_FAULT) return '$line';
+  // faults that make a node unavailable borrow the dark orange that other figures use for published values
   if ((UNAVAILABILITY_FAULTS as readonly string[]).includes(fault)) return '$published';
   if (fault.startsWith('cpu')) return '$strong';
   return fault.startsWith('network') ? '$second' : '$third';

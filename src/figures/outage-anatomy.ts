@@ -1,6 +1,6 @@
 import { mainSetting } from '../results/core/setting.js';
 import type { Wait } from '../results/core/waits.js';
-import { type LeaderLoss, leaderLosses } from '../results/derived/leader-losses.js';
+import { type LeaderLoss, leaderLosses, type TrialRecovery } from '../results/derived/leader-losses.js';
 import { figure, MissingData } from './parts/figure.js';
 import { faultLabels, wrapLabel } from './parts/labels.js';
 import { medianTrial, medianWaitS, outageRows, waitForService } from './parts/outage-rows.js';
@@ -14,7 +14,7 @@ const MIN_WAIT_S = 0.05;
 
 /** Shifts the waits to count from the leader loss instead of the injection, because some faults take the leader away only after a while. */
 function fromLeaderLoss(one: LeaderLoss): LeaderLoss {
-  const recovered = one.recovered.map((trial) => {
+  const recovered = one.recovered.map((trial): TrialRecovery => {
     const shift = ({ time, censored }: Wait) => ({
       time: Math.max(0, time - trial.leader_survived_s),
       censored,

@@ -20,7 +20,7 @@ const PAIRED_SYMBOL = { name: 'measured', shape: 'circle', fill: '$measured', si
 /** For runs that could not be paired by block. Their ratio is the mean of all runs with the fault, divided by the mean of all without. */
 const UNPAIRED_SYMBOL = {
   ...PAIRED_SYMBOL,
-  name: `measured, means of all runs ${UNPAIRED_MARK}`,
+  name: `measured, ratio of averages ${UNPAIRED_MARK}`,
   shape: 'triangle-up',
 };
 const SYMBOL_2022 = { name: '2022', shape: 'diamond', fill: '$published', size: 24 };

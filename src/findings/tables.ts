@@ -33,7 +33,7 @@ export const FINDINGS_TABLES = {
   setting: settingTable,
   faults: {
     title: 'What each fault costs while it lasts',
-    about: `Each value compares the time of the fault with the same seconds of runs without a fault. For example, “served” 0.50 is half the throughput, and “latency” 2.00 is twice the 99th percentile. A latency cell says “lost” instead of a number if more than 1 in 100 requests failed. “control”: the tool that injects the fault ran, but was set to have no effect. If a fault has a control, its other rows are compared with the control instead. In open loops, served requests succeed within 1 s of being due. Faults that take the leader away have a table of their own, in seconds. ${RATIO_NOTE}`,
+    about: `Each value compares the time of the fault with the same seconds of runs without a fault. For example, “served” 0.50 is half the throughput, and “latency” 2.00 is twice the 99th percentile. A latency cell says “lost” instead of a number if more than 1 in 100 requests failed. In a row labelled “control”, the tool that injects the fault ran, but was set to have no effect. If a fault has such a row, each severity of the fault is compared with the control, not with runs without a fault. In open loops, served requests succeed within 1 s of being due. For faults that take the leader away, a separate table gives the time without service. ${RATIO_NOTE}`,
     rows: async (data) => {
       const all = (await ratioEstimates(data)).filter(({ fault }) => fault !== NO_FAULT);
       const labelOf = faultLabels(all);
@@ -61,7 +61,7 @@ export const FINDINGS_TABLES = {
   recovery: {
     title: 'Time without service after the loss of the leader',
     about:
-      'Seconds from the fault until there was a new leader, until writes succeeded again (“served again”), and until service was back. Service is back when 90 % of what is due succeeds within 1 s. If the times of the trials fall into separate ranges, a cell lists each range with its number of trials. “≥”: clients were still waiting when the fault was lifted or the run ended. “new leader” leaves out trials without a new leader. In old datasets, “served again” counts reads, too.',
+      'All times are seconds since the fault. “new leader” is the time until a node led again. “first write” is the time until one write succeeded, however slowly. “service back” is the time until 90 % of the requests succeeded within 1 s again. If the times of the trials fall into separate ranges, a cell lists each range with its number of trials. “≥”: clients were still waiting when the fault was lifted or the run ended. “new leader” leaves out trials without a new leader. In old datasets, “first write” counts reads, too.',
     rows: async (data) => {
       const all = await leaderLosses(data);
       const labelOf = faultLabels(all);
@@ -71,7 +71,7 @@ export const FINDINGS_TABLES = {
         'new leader, s': waitsCell(
           one.recovered.flatMap(({ newLeader: wait }) => (wait.censored ? [] : wait)),
         ),
-        'served again, s': waitsOf(one.recovered.map(({ served }) => served)),
+        'first write, s': waitsOf(one.recovered.map(({ served }) => served)),
         'service back, s': waitsCell(one.recovered.flatMap(({ back }) => back ?? [])),
       }));
     },
@@ -109,7 +109,8 @@ export const FINDINGS_TABLES = {
     about:
       'Each run is judged by the requests of its clients and the answers to them. Valid: the answers fit the consistency model that the scenario expects. Not tested: nothing was wrong, but no measurement shows that the fault took effect. `npm run check` judges the runs again, and shows the operations behind each error.',
     rows: async (data) => {
-      // leave out failed runs that a rerun replaced. A run that was replaced only for a busy CPU stays, as it may show an inconsistency
+      // Leave out failed runs that a rerun replaced. Keep runs that were replaced because other programs disturbed them: such a run is
+      // complete, and may show an inconsistency.
       const runs = (await allRuns(data)).filter(
         (run) => hasHistory(run) && !(run.repeated && run.status === 'failed'),
       );

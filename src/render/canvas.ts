@@ -11,7 +11,7 @@ export async function viewToPdf(view: View, title: string, [width, height]: Size
   const document = new PDFDocument({ title, creator: name, producer: name, compressionLevel: 9 });
   // the library rounds to whole points, so the width is rounded down to keep the page within its column
   const page = document.beginPage(Math.floor(width * PT_PER_PX), height * PT_PER_PX);
-  // keeps a copied −73 from becoming 73: without this setting, the font Inter uses a special minus that PDF viewers cannot copy
+  // Lets people copy negative numbers out of the PDF. Without this setting, the font Inter uses a special minus that viewers cannot copy.
   page.textRendering = 'optimizeSpeed';
   keepTextAsText(page);
   await view.toCanvas(scale * PT_PER_PX, { externalContext: page });

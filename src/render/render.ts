@@ -28,7 +28,7 @@ export interface Rendered {
   svg: string;
   /** The spec with its data, colours, size and configuration, from which Vega-Lite alone draws the same picture. */
   spec: Spec;
-  /** A warning, for example that values look alike. */
+  /** A warning about the picture, for example that two series have the same colour. */
   note: string | undefined;
   pdf(title: string): Promise<Uint8Array>;
   /** A px is 1/96 inch. The default, 3.125 dots per px, gives 300 dots per inch. */

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Estimates } from '../../results/derived/estimates.js';
 import type { FaultRow } from '../../results/derived/hardest-effects.js';
+import type { TrialRecovery } from '../../results/derived/leader-losses.js';
 import { faultSpec } from './fault-plot.js';
 
 const ROW = {
@@ -46,7 +47,16 @@ for (const measure of ['throughput', 'latency'] as const)
 
 test('the loss of the leader is shown in seconds', () => {
   const waits = [5.2, 5.4, 9].map((time) => ({ time, censored: false }));
-  const recovered = waits.map((wait) => ({ run: 'a', newLeader: wait, served: wait, read: wait }));
+  const recovered = waits.map(
+    (wait): TrialRecovery => ({
+      run: 'a',
+      newLeader: wait,
+      served: wait,
+      read: wait,
+      back: null,
+      leader_survived_s: 0,
+    }),
+  );
   const loss = { ...ROW, fault: 'crash', recovered } as unknown as NonNullable<FaultRow['loss']>;
   const spec = faultSpec({
     ...{ role: 'leader', measure: 'throughput' },

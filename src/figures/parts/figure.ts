@@ -74,7 +74,7 @@ export function figure<A>(definition: Figure<A>): Figure {
   };
 }
 
-/** Returns the label of the one database in an answer. Undefined for dqlite, and for several databases, which the figure's labels name. */
+/** Returns the database's name if the answer has exactly one database, and that database is not dqlite. Otherwise returns undefined. */
 export function otherDatabase(answer: unknown): string | undefined {
   const [name, ...otherNames] = new Set(databasesIn(answer));
   return name && name !== 'dqlite' && otherNames.length === 0 ? DATABASES[name].label : undefined;

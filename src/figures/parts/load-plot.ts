@@ -13,10 +13,11 @@ const CURVE_STYLES = {
   'reads in 2022': { colour: '$published', dash: [4, 2] },
 };
 
-/** Throughput and latency at one load. The throughput, `served`, counts all successful answers per second, even those later than 1 s. */
-export interface CurvePoint extends Pick<LoadPoint, 'load' | 'offered' | 'served'> {
+/** Throughput and latency at one load. */
+export interface CurvePoint extends Pick<LoadPoint, 'load' | 'offered'> {
+  served: Estimate;
   estimates: Partial<Record<'mean_ms' | 'p99_ms', Estimate | null>>;
-  /** The throughput (`answered`) and the mean latency, each divided by its value at the lowest load. */
+  /** Estimates divided by their values at the lowest load. `answered` is the key of the throughput in the table `estimates`. */
   relative: Partial<Record<'answered' | 'mean_ms', Estimate | null>>;
 }
 
@@ -26,7 +27,10 @@ export interface Curve {
   points: CurvePoint[];
 }
 
-/** Returns a curve of reads and a curve of writes, unless the runs repeat the 2022 evaluation. */
+/**
+ * Returns the curves to draw: usually one of reads and one of writes. Runs that repeat the 2022 evaluation get two curves of reads instead:
+ * the measured curve, and the curve that was published in 2022. `without2022` leaves out the published curve.
+ */
 export function curvesOf({ points }: LoadCurve, without2022 = false): Curve[] {
   const curveOf = (kind: LoadPoint['kind']): Curve => ({
     name: `${kind}s`,
@@ -34,17 +38,18 @@ export function curvesOf({ points }: LoadCurve, without2022 = false): Curve[] {
   });
   if (!points.every((one) => repeats2022(one) && one.arrivals !== 'open'))
     return [curveOf('read'), curveOf('write')].filter((one) => one.points.length > 0);
-  // runs that repeat the 2022 evaluation get two curves of reads instead: the measured curve, and the curve that was published in 2022
-  const points2022 = publishedCurve().map(({ workers, reads_per_s, read_mean_ms }, _, [lowest]) => ({
-    load: String(workers),
-    offered: workers,
-    served: meanEstimate([reads_per_s]),
-    estimates: { mean_ms: meanEstimate([read_mean_ms]) },
-    relative: {
-      answered: meanEstimate([reads_per_s / lowest!.reads_per_s]),
-      mean_ms: meanEstimate([read_mean_ms / lowest!.read_mean_ms]),
-    },
-  }));
+  const points2022 = publishedCurve().map(
+    ({ workers, reads_per_s, read_mean_ms }, _, [lowest]): CurvePoint => ({
+      load: String(workers),
+      offered: workers,
+      served: meanEstimate([reads_per_s]),
+      estimates: { mean_ms: meanEstimate([read_mean_ms]) },
+      relative: {
+        answered: meanEstimate([reads_per_s / lowest!.reads_per_s]),
+        mean_ms: meanEstimate([read_mean_ms / lowest!.read_mean_ms]),
+      },
+    }),
+  );
   return [curveOf('read'), ...(without2022 ? [] : [{ name: 'reads in 2022', points: points2022 } as const])];
 }
 

@@ -23,9 +23,9 @@ function sortByRecovery(trials: readonly TrialRecovery[]): TrialRecovery[] {
   return trials.toSorted((a, b) => waitForService(a).time - waitForService(b).time);
 }
 
-/** Returns the wait until service was back. A closed loop cannot measure that, so the wait until a write succeeded is used instead. */
-export function waitForService({ back: untilServiceIsBack, served: untilFirstWrite }: TrialRecovery): Wait {
-  return untilServiceIsBack ?? untilFirstWrite;
+/** Returns the wait until service was back. For a run with a closed loop, returns the wait until the first successful write instead. */
+export function waitForService({ back, served: firstWrite }: TrialRecovery): Wait {
+  return back ?? firstWrite;
 }
 
 type LayeredPlot = Extract<Spec, { layer: unknown }> & Extract<Plot, { layer: unknown }>;
