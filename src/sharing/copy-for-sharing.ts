@@ -62,9 +62,12 @@ async function isEmpty(duck: Duck, path: string): Promise<boolean> {
 /** Whether a file of events has times in seconds. Older files only have nanoseconds since 1970, which spreadsheets round. */
 const hasSeconds = (eventsFile: string) => /^.*\btime_s\b/.test(readFileSync(eventsFile, 'utf8'));
 
-/** Excel misreads UTF-8 without a byte-order mark, so one is added unless the text is ASCII. Curly apostrophes are made ASCII first. */
+/**
+ * Adds a byte-order mark unless the text is ASCII, because Excel misreads UTF-8 without the mark. Curly apostrophes are replaced with
+ * straight ones first, so that more files are ASCII and need no mark.
+ */
 function forSpreadsheets(text: string): string {
-  // the run ID that begins each row must match the Parquet files, so no apostrophe is replaced if any run ID has a curly one
+  // Run IDs must match the Parquet files, which keep their curly apostrophes. So nothing is replaced if a run ID has a curly apostrophe.
   const isInRunId = /^("[^"\n]*|[^",\n]*)’/m.test(text);
   const cleaned = isInRunId ? text : text.replaceAll('’', "'");
   return /^[\0-\x7f]*$/.test(cleaned) || cleaned.startsWith('\ufeff') ? cleaned : `\ufeff${cleaned}`;

@@ -49,7 +49,6 @@ export interface RewriteOptions {
 /** Makes a dataset from the runs of other datasets, which may have older formats. Returns the number of its runs. */
 export async function rewrite(folders: readonly string[], out: string, options: RewriteOptions) {
   const { describe, updateVerdicts, replace, copyOtherFiles } = options;
-  // if the folder has other files but no dataset, createDataset refuses it, even with `replace`
   if (!replace && existsSync(join(out, PACKAGE_FILE)))
     throw new UserError(`${out} has a dataset already: use a new folder, or add --force to replace it`);
   for (const folder of new Set(folders)) await requireUnchanged(folder);

@@ -36,7 +36,7 @@ export function withUniqueRunIds(datasets: readonly DatasetRuns[]): Row<'runs'>[
 function refuseDuplicateRuns(datasets: readonly DatasetRuns[]): void {
   const startedRuns = datasets.flatMap(({ folder, runs }) =>
     runs
-      // a run is recognised by its ID and the time at which its load began. Runs that failed earlier have no such time, and are skipped
+      // a run is recognised by its ID and the time at which its load began. Runs that failed before their load began are skipped
       .filter(({ started_at }) => started_at !== null)
       .map(({ run_id, started_at }) => ({ folder, run_id, key: `${run_id.split('/').at(-1)} ${started_at}` }))
       // duplicates within one dataset are allowed: `ingest` may have read two copies of the 2022 benchmark's output files

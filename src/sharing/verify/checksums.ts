@@ -9,7 +9,7 @@ import { PACKAGE_FILE } from '../../dataset/files.js';
 import { ALL_TABLES } from '../../results/core/tables.js';
 import type { Problem } from './problem.js';
 
-/** `changesWarning` checks only the size of larger files, because hashing them would take longer than drawing all figures. */
+/** `changesWarning` checks a file above this limit by its size alone, because hashing it would take longer than drawing all figures. */
 const MAX_HASHED_BYTES = 100e6;
 
 /** Returns a warning if files differ from the checksums in datapackage.json. Empty if none does, or if there is no dataset. */

@@ -21,7 +21,7 @@ export async function checkResults(folder: string): Promise<Problem[]> {
   // Either all result tables were translated or none, so it is enough to check one
   await defineTable(duck, folder, RESULTS.errors, 'any_stored_result');
   const isTranslated = await hasRows(`any_stored_result WHERE definition = ${TRANSLATED_VERSION}`);
-  // older datasets have the results in `FORMER_RESULTS` instead of the present ones
+  // older datasets lack the current result tables. They contain the tables that `FORMER_RESULTS` lists
   const hasCurrentResults = existsSync(join(folder, RESULTS.service_levels.file));
   for (const result of [...RESULT_TABLES, ...(Object.values(FORMER_RESULTS) as Result[])]) {
     const { file, name, key, columns, from, version } = result;
