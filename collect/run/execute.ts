@@ -32,7 +32,7 @@ type Untimed<T = Observation> = T extends Observation ? Omit<T, 'at'> : never;
 /** Executes a command of the run's state machine. `await_driver` has no result, because the run loop itself observes the driver's exit. */
 export async function execute(command: Command, context: CommandContext): Promise<Untimed | undefined> {
   const { cluster, injections, surroundings, state } = context;
-  const { clock, questions: clusterApi } = surroundings;
+  const { clock, clusterApi } = surroundings;
   const node = (name: string) => cluster.nodes.find((one) => one.name === name)!;
   const targetOf = (fault: number) => node(state().faults[fault]!.target!);
   const leader = () => cluster.nodes.find(({ name }) => name === state().leader) ?? null;
@@ -98,7 +98,7 @@ export async function execute(command: Command, context: CommandContext): Promis
  */
 export async function awaitWorkloadStart(context: CommandContext): Promise<number> {
   const { plan, cluster, closing } = context;
-  const { clock, questions: clusterApi } = context.surroundings;
+  const { clock, clusterApi } = context.surroundings;
   if (cluster.startClient) {
     const voters = plan.roles.filter((role) => role === 'voter').length;
     // start standbys and spares one at a time, because dqlite gives out roles in the order in which nodes join. The voters already run
@@ -140,7 +140,7 @@ export async function crashReasonOf(cluster: Cluster, node: Node): Promise<strin
  */
 async function awaitRecovery(fault: number, target: Node, context: CommandContext): Promise<boolean> {
   const { injections, surroundings, closing, state } = context;
-  const { clock, questions: clusterApi } = surroundings;
+  const { clock, clusterApi } = surroundings;
   const pollOptions = { forMs: RECOVERY_TIMEOUT_MS, signal: closing, clock };
   const injection = injections[fault]!;
   const isRepeated = () =>

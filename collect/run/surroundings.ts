@@ -1,5 +1,5 @@
 import { membership } from '../databases/dqlite/membership.js';
-import * as clusterApi from '../databases/parts/cluster-questions.js';
+import * as clusterApi from '../databases/parts/cluster-api.js';
 import { systemClock } from '../observe/clock.js';
 import { hostCpu, ownCpuNs } from '../observe/host-cpu.js';
 import { watchLeader } from '../observe/leader-watch.js';
@@ -8,7 +8,7 @@ import { watchLeader } from '../observe/leader-watch.js';
 export const realSurroundings = {
   clock: systemClock,
   /** The requests that a run itself sends to the nodes, such as counting rows or transferring leadership. */
-  questions: clusterApi,
+  clusterApi,
   membership,
   watchLeader,
   hostCpu,

@@ -16,14 +16,14 @@ export default figure({
   spec: ({ points, curves }) => {
     const latency = latencyMeasureFor(points[0]!);
     return loadSpec(curves, [
-      ['Answers a second', ({ served }) => served],
+      ['Answers a second', ({ throughput }) => throughput],
       [`${capitalize(LATENCY_LABELS[latency])} (ms)`, ({ estimates }) => estimates[latency]],
     ]);
   },
   tables: ({ points }) => estimatesCsv(points, 'answered', 'mean_ms', 'p99_ms'),
   caption: ({ points, served_all, capacity_unsure: capacityDoubt }) => {
-    const best = points.reduce((a, b) => (b.served.value > a.served.value ? b : a));
-    const peakWords = `${number(best.served.value)} ${best.kind}s a second`;
+    const best = points.reduce((a, b) => (b.throughput.value > a.throughput.value ? b : a));
+    const peakWords = `${number(best.throughput.value)} ${best.kind}s a second`;
     if (served_all)
       return `The cluster kept up with every load, up to ${peakWords}, so its capacity is higher.`;
     const isShareOfCapacity = best.load.endsWith('%');

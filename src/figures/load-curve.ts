@@ -35,7 +35,7 @@ export default figure({
     const { name, points } = curves
       .filter((one) => !one.name.endsWith('2022'))
       .reduce((a, b) => (latencyGrowth(b) > latencyGrowth(a) ? b : a));
-    const answeredPerS = points.map(({ served }) => served.value);
+    const answeredPerS = points.map(({ throughput }) => throughput.value);
     // throughput is noisy, so each load is compared with the mean of all higher loads, not with the next load
     const isKnee = (i: number) => answeredPerS[i]! >= KNEE_SHARE * meanOf(answeredPerS.slice(i + 1));
     const knee = points.slice(0, -1).find((_, i) => isKnee(i));

@@ -19,8 +19,13 @@ function fromLeaderLoss(one: LeaderLoss): LeaderLoss {
       time: Math.max(0, time - trial.leader_survived_s),
       censored,
     });
-    const { newLeader, served, back } = trial;
-    return { ...trial, newLeader: shift(newLeader), served: shift(served), back: back && shift(back) };
+    const { newLeader, firstWrite, back } = trial;
+    return {
+      ...trial,
+      newLeader: shift(newLeader),
+      firstWrite: shift(firstWrite),
+      back: back && shift(back),
+    };
   });
   return { ...one, recovered };
 }
@@ -33,7 +38,7 @@ export default figure<LeaderLoss[]>({
   query: async (data) => {
     const all = (await leaderLosses(data))
       .map(fromLeaderLoss)
-      .filter(({ recovered }) => recovered.some(({ served }) => served.time > MIN_WAIT_S));
+      .filter(({ recovered }) => recovered.some(({ firstWrite }) => firstWrite.time > MIN_WAIT_S));
     // if there are too many rows, keeps only the release that the other figures show, and if necessary only their campaign
     const { campaign, debian_release } = await mainSetting(data);
     const ofRelease = all.filter((one) => one.debian_release === debian_release);
@@ -58,7 +63,7 @@ export default figure<LeaderLoss[]>({
   caption: (all) => {
     const waitAfterElection = (one: LeaderLoss) => medianWaitS(one) - medianTrial(one).newLeader.time;
     const worst = all.toSorted((a, b) => waitAfterElection(b) - waitAfterElection(a))[0]!;
-    const { newLeader, served: firstWrite } = medianTrial(worst);
+    const { newLeader, firstWrite } = medianTrial(worst);
     const end = waitForService(medianTrial(worst));
     const atLeast = end.censored ? 'at least ' : '';
     const afterElectionS = firstWrite.time - newLeader.time;

@@ -71,7 +71,7 @@ export const FINDINGS_TABLES = {
         'new leader, s': waitsCell(
           one.recovered.flatMap(({ newLeader: wait }) => (wait.censored ? [] : wait)),
         ),
-        'first write, s': waitsOf(one.recovered.map(({ served }) => served)),
+        'first write, s': waitsOf(one.recovered.map(({ firstWrite }) => firstWrite)),
         'service back, s': waitsCell(one.recovered.flatMap(({ back }) => back ?? [])),
       }));
     },

@@ -12,7 +12,7 @@ const LEADER_LOSSES = ['handed-over', 'stopped', 'killed', 'host-gone', 'cut-off
 /** The real program that each retry policy of the client imitates. The table of waits uses the program's name as a column heading. */
 const PROGRAM_BY_POLICY: Readonly<Record<string, string>> = { 'lxd-2022': 'LXD', 'kine-2025': 'MicroK8s' };
 const WAIT_ROWS: Readonly<Record<string, (one: TrialRecovery) => Wait | null>> = {
-  'a write succeeds': ({ served }) => served,
+  'a write succeeds': ({ firstWrite }) => firstWrite,
   'service is back': ({ back }) => back,
 };
 

@@ -24,11 +24,11 @@ export async function summarise(data: Dataset): Promise<string> {
   };
   const [peak] = (await orEmpty(loadCurve(data).then(({ points }) => points)))
     .filter(({ kind }) => kind === 'read')
-    .sort((a, b) => b.served.value - a.served.value);
+    .sort((a, b) => b.throughput.value - a.throughput.value);
   const outage = (await orEmpty(leaderLosses(data))).find(causesLeaderLoss);
   const sentences = [
     peak &&
-      `Without a fault, throughput peaks at ${counted(peak.workers, 'worker')}: ${number(peak.served.value)} reads per second.`,
+      `Without a fault, throughput peaks at ${counted(peak.workers, 'worker')}: ${number(peak.throughput.value)} reads per second.`,
     describeWorstFault('leader'),
     describeWorstFault('follower'),
     outage && `${faultOnRole(outage)}: no answer for ${outageWords(outage)}.`,

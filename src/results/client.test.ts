@@ -53,12 +53,12 @@ test('a closed loop hides the latency that an open loop shows', async () => {
 
 test('recovery is measured from the fault, and censored by the lift', async () => {
   const of = async (name: string) => (await leaderLosses(data)).find(({ scenario }) => scenario === name)!;
-  for (const { newLeader, served } of (await of('pause-leader')).recovered) {
+  for (const { newLeader, firstWrite } of (await of('pause-leader')).recovered) {
     close(newLeader.time, 2);
-    close(served.time, 4.005);
+    close(firstWrite.time, 4.005);
   }
   assert.deepEqual(
-    (await of('pause-leader-long')).recovered.map((one) => one.served),
+    (await of('pause-leader-long')).recovered.map((one) => one.firstWrite),
     [
       { time: 4, censored: true },
       { time: 4, censored: true },

@@ -24,7 +24,7 @@ test('if requests still succeed after the fault, recovery is the end of the last
   const late = (await leaderLosses(data)).find(({ scenario }) => scenario === 'late')!;
   const [again] = late.recovered;
   // requests that were due in the last second of the outage succeed within 1 s
-  assert.deepEqual(again!.served, { time: 5, censored: false });
+  assert.deepEqual(again!.firstWrite, { time: 5, censored: false });
 });
 
 test('the longest wait includes requests that were under way when the leader was lost', async () => {

@@ -21,7 +21,7 @@ export async function run(folder: string): Promise<void> {
   const names = ['quick', 'quick-process']; // without Docker, the dataset is called `quick-process`
   const dataset = names.map((name) => join(folder, 'data', name)).find((one) => existsSync(one))!;
   const { points } = await withDataset(dataset, loadCurve);
-  const reads = points.filter(({ kind }) => kind === 'read').map(({ served }) => served.value);
+  const reads = points.filter(({ kind }) => kind === 'read').map(({ throughput }) => throughput.value);
   reportMetric('roughness of the curve', roughness(reads), '', MAX_ROUGHNESS);
 
   const [quick, reference] = await Promise.all(

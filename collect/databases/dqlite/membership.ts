@@ -1,6 +1,6 @@
 import { pollUntil } from '../../observe/clock.js';
 import { addressOf, type Node } from '../../runtimes/parts/runtime.js';
-import { knowsLeader } from '../parts/cluster-questions.js';
+import { knowsLeader } from '../parts/cluster-api.js';
 import { tryRequest } from '../parts/connect.js';
 import { DqliteClient } from './client.js';
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Cluster } from '../../runtimes/parts/runtime.js';
-import { clientStartMs } from './cluster-questions.js';
+import { clientStartMs } from './cluster-api.js';
 
 const STARTED =
   '{"anchor":{"reading_ns":9000000,"unix_ns":1795819799579292329,"monotonic_ns":1,"uncertainty_ns":205},"event":"started","started_ns":29000000}';

@@ -51,7 +51,7 @@ test('the loss of the leader is shown in seconds', () => {
     (wait): TrialRecovery => ({
       run: 'a',
       newLeader: wait,
-      served: wait,
+      firstWrite: wait,
       read: wait,
       back: null,
       leader_survived_s: 0,

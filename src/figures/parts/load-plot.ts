@@ -15,7 +15,7 @@ const CURVE_STYLES = {
 
 /** Throughput and latency at one load. */
 export interface CurvePoint extends Pick<LoadPoint, 'load' | 'offered'> {
-  served: Estimate;
+  throughput: Estimate;
   estimates: Partial<Record<'mean_ms' | 'p99_ms', Estimate | null>>;
   /** Estimates divided by their values at the lowest load. `answered` is the key of the throughput in the table `estimates`. */
   relative: Partial<Record<'answered' | 'mean_ms', Estimate | null>>;
@@ -42,7 +42,7 @@ export function curvesOf({ points }: LoadCurve, without2022 = false): Curve[] {
     ({ workers, reads_per_s, read_mean_ms }, _, [lowest]): CurvePoint => ({
       load: String(workers),
       offered: workers,
-      served: meanEstimate([reads_per_s]),
+      throughput: meanEstimate([reads_per_s]),
       estimates: { mean_ms: meanEstimate([read_mean_ms]) },
       relative: {
         answered: meanEstimate([reads_per_s / lowest!.reads_per_s]),

@@ -24,7 +24,7 @@ function sortByRecovery(trials: readonly TrialRecovery[]): TrialRecovery[] {
 }
 
 /** Returns the wait until service was back. For a run with a closed loop, returns the wait until the first successful write instead. */
-export function waitForService({ back, served: firstWrite }: TrialRecovery): Wait {
+export function waitForService({ back, firstWrite }: TrialRecovery): Wait {
   return back ?? firstWrite;
 }
 
@@ -46,7 +46,7 @@ export function outageRows(
   const height = Math.max(Math.min(24, 150 / totalRows), minRowHeight(labels));
   const bars = leaderLosses.flatMap((one) =>
     sortByRecovery(one.recovered).flatMap((trial, place, { length }) => {
-      const { newLeader, served: firstWrite } = trial;
+      const { newLeader, firstWrite } = trial;
       const row = { label: labelOf(one), place: (place + 0.5) / length, thick: (0.72 * height) / length };
       const times = [Math.min(newLeader.time, firstWrite.time), firstWrite.time, waitForService(trial).time];
       const phaseEnds = times.map((s) => round(s));

@@ -187,7 +187,7 @@ export function medianWaitWords(waits: readonly Wait[]): string {
 
 /** Returns the median time from a leader loss until writes, or reads, succeeded again. */
 export function outageWords({ recovered }: LeaderLoss, kind: 'read' | 'write' = 'write'): string {
-  return medianWaitWords(recovered.map((trial) => (kind === 'read' ? trial.read : trial.served)));
+  return medianWaitWords(recovered.map((trial) => (kind === 'read' ? trial.read : trial.firstWrite)));
 }
 
 /** Returns `5.2 to 15.6 s`, or `5.2 s` if the shortest and the longest time round to the same number. */

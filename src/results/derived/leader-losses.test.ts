@@ -27,8 +27,8 @@ const all = await leaderLosses(data);
 
 /** The first success after the fault, in whole seconds, and when service was back. */
 const of = (name: string) => {
-  const { served, back } = all.find(({ scenario }) => scenario === name)!.recovered[0]!;
-  return [Math.floor(served.time), back && { ...back, time: Math.floor(back.time) }];
+  const { firstWrite, back } = all.find(({ scenario }) => scenario === name)!.recovered[0]!;
+  return [Math.floor(firstWrite.time), back && { ...back, time: Math.floor(back.time) }];
 };
 
 test('service is not back while a third of the requests hang', () => {
@@ -55,5 +55,7 @@ test('readers of the 2022 benchmark wait for the whole outage, even if a read su
     keep: ({ scenario }) => scenario === 'crash-leader',
   });
   const recovered = (await leaderLosses(benchmark)).flatMap((one) => one.recovered);
-  assert.ok(recovered.length > 0 && recovered.every(({ served }) => served.time > 4 && !served.censored));
+  assert.ok(
+    recovered.length > 0 && recovered.every(({ firstWrite }) => firstWrite.time > 4 && !firstWrite.censored),
+  );
 });

@@ -16,7 +16,7 @@ export interface TrialRecovery {
    * Until the first successful write, however slow. If no write was due after the fault, a read counts instead. In older datasets, this
    * wait and `read` both last until any request succeeded.
    */
-  served: Wait;
+  firstWrite: Wait;
   /** Until reads succeeded again. */
   read: Wait;
   /** Until 90 % of the requests succeeded within 1 s again. Null for a closed loop, which sends no requests while it waits. */
@@ -114,7 +114,7 @@ export const leaderLosses = cached(async (data): Promise<LeaderLoss[]> => {
         run: row.run_id,
         leader_survived_s: causesLeaderLoss(one) ? 0 : row.leader_survived_s,
         newLeader: waitUntil(row.new_leader_s, row.ended_s),
-        served: firstWrite,
+        firstWrite,
         read: waitUntil(row.read_s, row.ended_s),
         back: waitUntilBack(row, firstWrite, degradedByRun.get(row.run_id) ?? []),
       };

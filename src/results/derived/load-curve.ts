@@ -14,7 +14,7 @@ export interface LoadPoint extends Estimates {
   /** The load as a number: requests per second, or workers. */
   offered: number;
   /** Successful requests per second, including those that took longer than 1 s. */
-  served: Estimate;
+  throughput: Estimate;
   /** The estimates, divided by the estimates at the lowest load. */
   relative: Estimates['estimates'];
 }
@@ -61,7 +61,7 @@ export const loadCurve = cached(async (data): Promise<LoadCurve> => {
     const rows = [...one.rows, ...(ratio?.rows ?? [])];
     const load = served_all ? rateLabel(one) : loadLabel(one);
     const offered = one.trials[0]!.offered_per_s ?? one.workers;
-    return [{ ...one, served: throughput, relative, rows, load, offered }];
+    return [{ ...one, throughput, relative, rows, load, offered }];
   });
   points.sort((a, b) => a.kind.localeCompare(b.kind) || a.offered - b.offered);
   return { served_all, capacity_unsure: await capacityDoubt(data, first), points };

@@ -40,7 +40,7 @@ export const measures = cached(async (data): Promise<MeasuredValues[]> => {
       // requests that never succeeded count as if they had waited for the whole window
       return { time: ms ?? 1000 * level.seconds, censored: ms === null };
     };
-    const { served: firstWrite, back } = (kind === 'write' ? byRun.get(trial.run_id) : undefined) ?? {};
+    const { firstWrite, back } = (kind === 'write' ? byRun.get(trial.run_id) : undefined) ?? {};
     const [median, p99] = [latency(level.p50_due_ms), latency(level.p99_due_ms)];
     const waits = { median_ms: median, p99_ms: p99, first_write_s: firstWrite, back_s: back };
     const names = Object.keys(waits) as TimeMeasure[];
