@@ -74,7 +74,7 @@ function expectedText(issue: z.core.$ZodIssue): string {
     case 'invalid_union':
       return [...new Set(issue.errors.flatMap((one) => one.slice(0, 1).map(expectedOfMember)))].join(', or ');
     default:
-      return issue.message;
+      return issue.message.replace(/^expected /, '');
   }
 }
 

@@ -18,8 +18,8 @@ const timeSchema = z.custom<number | string>(
   {
     error: ({ input }) =>
       typeof input === 'string' && PERCENT.test(input)
-        ? 'less than 100%'
-        : 'seconds from the start of the workload, such as 10, or a percentage of its duration, such as 25%',
+        ? 'expected less than 100%'
+        : 'expected seconds from the start of the workload, such as 10, or a percentage of its duration, such as 25%',
   },
 );
 
@@ -71,8 +71,8 @@ export const KNOWN_NAMES: Readonly<Record<string, readonly string[]>> = {
 
 export type ScenarioFields = z.infer<typeof scenarioSchema>;
 
-/** `name` is the name of the file, such as `crash`. If only one of its targets was chosen, that is appended, as in `crash-leader`. */
 export type Scenario = Omit<ScenarioFields, 'driver' | 'fault' | 'faults'> & {
+  /** The name that the user typed: `crash` runs crash.yml with all of its targets, and `crash-leader` only with the target `leader`. */
   name: string;
   driver: 'leader' | 'follower' | 'client';
   faults: ScenarioFault[];

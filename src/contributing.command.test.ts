@@ -70,7 +70,7 @@ export const firstError = result({
     edits: {
       'src/vocabulary/workloads.ts': [
         `  'write100-then-read': {\n    about`,
-        `  kvwrite: { about: 'writes alone', label: 'Writes', program: 'kvreadwrite', built: false, benchmark: 'kvwrite' },\n`,
+        `  kvwrite: { about: 'writes alone', label: 'Writes', program: 'kvreadwrite', needsBuild: false, benchmark: 'kvwrite' },\n`,
       ],
     },
     files: {

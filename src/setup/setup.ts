@@ -33,7 +33,7 @@ export async function setUpCampaign(needs: {
   releases: readonly string[];
   workloads: ReadonlySet<WorkloadName>;
 }): Promise<void> {
-  const needsBuild = [...needs.workloads].some((name) => WORKLOADS[name].built);
+  const needsBuild = [...needs.workloads].some((name) => WORKLOADS[name].needsBuild);
   const all = PURPOSES[RUNTIMES[needs.runtime].purpose]!(needs.releases);
   const requirements = all.filter((one) => needsBuild || one !== benchmarkSource);
   await satisfy(requirements, thisHost(), say);

@@ -4,14 +4,14 @@ interface WorkloadDescription {
   /** The program that makes the load: a target of `collect/image/Dockerfile`. */
   readonly program: 'kvreadwrite' | 'write100-then-read' | 'client';
   /** Whether the program must be built. Otherwise it comes with Debian's packages. */
-  readonly built: boolean;
+  readonly needsBuild: boolean;
   /** The `--workload` of the 2022 benchmark that makes the load. Null if the client makes it. */
   readonly benchmark: string | null;
   /** The share of each kind of operation, unless the scenario has its own. */
   readonly mix?: Readonly<Record<string, number>>;
 }
 
-const CLIENT_WORKLOAD = { program: 'client', built: true, benchmark: null } as const;
+const CLIENT_WORKLOAD = { program: 'client', needsBuild: true, benchmark: null } as const;
 
 /** The workloads that a campaign can run, in the order in which figures show them. */
 export const WORKLOADS = {
@@ -26,14 +26,14 @@ export const WORKLOADS = {
     about: 'kvreadwrite as changed for the 2022 evaluation: each worker writes 100 keys, and then only reads',
     label: '2022’s reads',
     program: 'write100-then-read',
-    built: true,
+    needsBuild: true,
     benchmark: 'kvreadwrite',
   },
   kvreadwrite: {
     about: 'reads and writes half and half',
     label: 'Reads and writes',
     program: 'kvreadwrite',
-    built: false,
+    needsBuild: false,
     benchmark: 'kvreadwrite',
   },
   registers: {

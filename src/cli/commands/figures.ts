@@ -16,7 +16,7 @@ export const figures: DefineCommand = (program) => {
     .option('--only <names>', 'draw only these figures (comma-separated names from --list)', commaList)
     .option(
       '--run <ids>',
-      'id of the run to draw. --run selects the figures “evidence”, “witness” and “every-request”, which show individual runs; use --only to select fewer. The figure “every-request” accepts several ids, separated by commas',
+      'draw the figures that show individual runs, for these run ids, separated by commas. “every-request” shows all of the runs; “evidence” and “witness” show the first',
     )
     .option(
       '--width <width>',

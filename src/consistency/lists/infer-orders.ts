@@ -5,15 +5,16 @@ import { type Append, AppendIndex } from './append-index.js';
 import { judgeRead, type ListRead } from './judge-read.js';
 import { inferWriters, type PrefixRead } from './writers.js';
 
-/** The order of the operations on one list, as its reads show it. */
+/** The order of the operations on one list, as its reads show it. In a history, each attempt of a request is an operation of its own. */
 export interface ListOrder {
   readonly key: Key;
   /** The operation that appended each element, in the list's order; see {@link inferWriters}. */
   readonly writers: readonly ListOperation[];
   readonly reads: readonly PrefixRead[];
   /**
-   * The appends that happened but that no read saw. They come after all `writers`. The map's value is empty, unless other attempts appended
-   * the same element. It then holds those attempts, and the reads that show that the element came from those attempts.
+   * The operations whose append happened but was never read, so they come after all `writers`. Each maps to the operations that prove it
+   * unread. A proof is only needed after a retry: if two attempts appended 7 and reads saw one 7, the proof shows that this 7 came from the
+   * other attempt. In all other cases, the proof is empty.
    */
   readonly unreadAppends: ReadonlyMap<ListOperation, readonly ListOperation[]>;
 }
@@ -81,12 +82,12 @@ function longestValidRead(key: Key, reads: readonly ListRead[], appends: AppendI
   return longest;
 }
 
-/** Whether one transaction appended both elements, in this order, whichever of its attempts took effect. */
+/** Whether two elements come from the same transaction, in this order. Each argument lists the appends that may have written an element. */
 function isOneTxn(before: readonly Append[], after: readonly Append[]): boolean {
   return before.every(({ operation, step }, i) => operation === after[i]?.operation && step < after[i].step);
 }
 
-/** Finds a transaction whose appends are in the wrong order in the list. Skips elements that several attempts may have appended. */
+/** Finds a transaction whose appends are in the wrong order in the list. Skips elements with more than one possible writer. */
 function findReversedTxn(candidatesByIndex: readonly (readonly Append[])[]): ListOperation | undefined {
   const lastSteps = new Map<ListOperation, number>();
   for (const candidates of candidatesByIndex) {
