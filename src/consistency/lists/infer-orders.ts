@@ -12,9 +12,8 @@ export interface ListOrder {
   readonly writers: readonly ListOperation[];
   readonly reads: readonly PrefixRead[];
   /**
-   * The operations whose append happened but was never read, so they come after all `writers`. Each maps to the operations that prove it
-   * unread. A proof is only needed after a retry: if two attempts appended 7 and reads saw one 7, the proof shows that this 7 came from the
-   * other attempt. In all other cases, the proof is empty.
+   * The operations that appended an element which no read returned. In the list, their elements must come after those of
+   * `writers`. Each maps to the result of `proveUnread` in writers.ts, which is only used to explain an anomaly to the user.
    */
   readonly unreadAppends: ReadonlyMap<ListOperation, readonly ListOperation[]>;
 }
