@@ -16,7 +16,7 @@ export const figures: DefineCommand = (program) => {
     .option('--only <names>', 'draw only these figures (comma-separated names from --list)', commaList)
     .option(
       '--run <ids>',
-      'draw only the three figures that show individual runs, and use the runs with these ids, separated by commas. The figure every-request has a panel for each id. The figures evidence and witness use the first id',
+      'draw only the three figures that show individual runs, and use the runs with these ids, separated by commas. The figure “every-request” has a panel for each id. The figures “evidence” and “witness” use the first id',
     )
     .option(
       '--width <width>',

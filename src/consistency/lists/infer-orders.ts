@@ -13,7 +13,8 @@ export interface ListOrder {
   readonly reads: readonly PrefixRead[];
   /**
    * The operations that appended an element which no read returned. In the list, their elements must come after those of
-   * `writers`. Each maps to the result of `proveUnread` in writers.ts, which is only used to explain an anomaly to the user.
+   * `writers`. Each maps to an empty array, unless reads returned an equal element from another attempt. Then the array has that attempt
+   * and its first reader, so that the report of an anomaly can show where the equal element came from.
    */
   readonly unreadAppends: ReadonlyMap<ListOperation, readonly ListOperation[]>;
 }
@@ -32,8 +33,9 @@ export function inferOrders(operations: readonly ListOperation[]) {
     const unreadAppends = new Map<ListOperation, readonly ListOperation[]>();
     for (const value of appends.values(draft.key)) {
       for (const { operation } of appends.candidatesOf(draft.key, value)) {
-        const hasHappened = endOf(operation) < Number.POSITIVE_INFINITY || seenWriters.has(operation);
-        const proof = hasHappened ? proveUnread(operation, value) : undefined;
+        // an operation with an unknown outcome has no end. It is only sure to have taken effect if a read saw one of its appends
+        const surelyTookEffect = endOf(operation) < Number.POSITIVE_INFINITY || seenWriters.has(operation);
+        const proof = surelyTookEffect ? proveUnread(operation, value) : undefined;
         if (proof) unreadAppends.set(operation, proof);
       }
     }
