@@ -33,7 +33,7 @@ export function inferOrders(operations: readonly ListOperation[]) {
     const unreadAppends = new Map<ListOperation, readonly ListOperation[]>();
     for (const value of appends.values(draft.key)) {
       for (const { operation } of appends.candidatesOf(draft.key, value)) {
-        // an operation with an unknown outcome has no end. It is only sure to have taken effect if a read saw one of its appends
+        // only a successful operation has a finite end. Any other operation is known to have taken effect if a read saw one of its appends
         const surelyTookEffect = endOf(operation) < Number.POSITIVE_INFINITY || seenWriters.has(operation);
         const proof = surelyTookEffect ? proveUnread(operation, value) : undefined;
         if (proof) unreadAppends.set(operation, proof);
