@@ -61,7 +61,7 @@ export const FINDINGS_TABLES = {
   recovery: {
     title: 'Time without service after the loss of the leader',
     about:
-      'All times are seconds since the fault. “new leader” is the time until a node led again. “first write” is the time until one write succeeded, however slowly. “service back” is the time until 90 % of the requests succeeded within 1 s again. If the times of the trials fall into separate ranges, a cell lists each range with its number of trials. “≥”: clients were still waiting when the fault was lifted or the run ended. “new leader” leaves out trials without a new leader. In old datasets, “first write” counts reads, too.',
+      'All times are seconds since the fault. “new leader” is the time until a node led again. “served again” is the time until one write succeeded, however slowly. “service back” is the time until 90 % of the requests succeeded within 1 s again. If the times of the trials fall into separate ranges, a cell lists each range with its number of trials. “≥”: clients were still waiting when the fault was lifted or the run ended. “new leader” leaves out trials without a new leader. In old datasets, “served again” counts reads, too.',
     rows: async (data) => {
       const all = await leaderLosses(data);
       const labelOf = faultLabels(all);
@@ -71,7 +71,7 @@ export const FINDINGS_TABLES = {
         'new leader, s': waitsCell(
           one.recovered.flatMap(({ newLeader: wait }) => (wait.censored ? [] : wait)),
         ),
-        'first write, s': waitsOf(one.recovered.map(({ firstWrite }) => firstWrite)),
+        'served again, s': waitsOf(one.recovered.map(({ firstWrite }) => firstWrite)),
         'service back, s': waitsCell(one.recovered.flatMap(({ back }) => back ?? [])),
       }));
     },
