@@ -85,7 +85,7 @@ test('a campaign on hosts: faults are on time, and its dataset gives the figures
     return (await readdir(out)).filter((name) => name.endsWith('.svg')).sort();
   };
   const onHosts = await drawn('hosts');
-  assert.ok(onHosts.includes('recovery.svg'), onHosts.join());
+  assert.ok(onHosts.includes('outage-anatomy.svg'), onHosts.join());
   assert.deepEqual(onHosts, await drawn('compose'));
 });
 
