@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { setUp } from '../../src/setup/setup.js';
 import { assertConfirmedAndEnded, runFault } from '../../src/testing/fault-trial.js';
 
 for (const runtime of ['process', 'compose'] as const) {
@@ -19,7 +18,6 @@ for (const runtime of ['process', 'compose'] as const) {
 
 for (const role of ['leader', 'follower'] as const) {
   test(`a ${role} is upgraded, and says that it runs a newer dqlite`, async () => {
-    await setUp('collect', ['sid']);
     const result = await runFault('compose', 'upgrade', role, undefined, 18);
     assertConfirmedAndEnded(result, 'library_version');
     const [{ before, during } = {}] = result.evidence;

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { MECHANICS } from '../../collect/faults/index.js';
 import { RUNTIME_KINDS } from '../../collect/runtimes/index.js';
+import { setUp } from '../setup/setup.js';
 import type { EventName } from '../vocabulary/events.js';
 import { confirmsFault, type EvidenceMetric } from '../vocabulary/evidence.js';
 import type { FaultKind } from '../vocabulary/faults.js';
@@ -79,6 +80,8 @@ async function runEachOnce(where: Placement, faults: readonly Fault[], load: obj
     },
     durationS: liftAtS + AFTER_LIFT_S[MECHANICS[kind].liftStartsNode ? 'withRestart' : 'withoutRestart'],
   }));
+  // an upgrade goes to the dqlite of sid, whose base image the set-up of the tests does not make
+  if (runtime === 'compose' && faults.some(([kind]) => kind === 'upgrade')) await setUp('collect', ['sid']);
   const opened = RUNTIME_KINDS[runtime].open(TEST_CAMPAIGN, () => {}, { hosts });
   const folder = await mkdtemp(join(tmpdir(), 'trial-'));
   return runScenarios(folder, opened, scenarios).finally(() => rm(folder, { recursive: true }));
