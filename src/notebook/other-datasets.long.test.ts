@@ -65,7 +65,7 @@ function sentences({ cells }: Notebook): string[] {
 /** Whether a sentence has a wrong plural, a range of one value, or a gap. */
 function isBroken(sentence: string): boolean {
   return [
-    /\b1 (runs|trials|workers|files|lines|ways|scenarios|operations|reads|writes|configurations|ratios)\b/,
+    /(?<![\d.,])1 (runs|trials|workers|files|lines|ways|scenarios|operations|reads|writes|configurations|ratios)\b/,
     /(?<![\d.,])([\d.,]*\d) (to|and) \1(?![\d.,])/,
     /NaN|undefined|null|Infinity|\[object/,
     / {2}| [,.;:]|\b(of|in|from|run) (was|were|is|are|,)/,
