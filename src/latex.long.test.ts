@@ -1,14 +1,15 @@
 import assert from 'node:assert/strict';
-import { cp, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { basename, dirname, join } from 'node:path';
+import { basename, join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { execa } from 'execa';
-import { packagePath } from '../common/paths.js';
-import { figures } from '../figures/index.js';
-import { openClientDataset } from '../testing/open-client.js';
-import { renderFigures } from './figures.js';
-import { captionsTex, type Entry } from './pages.js';
+import { packagePath } from './common/paths.js';
+import { figures } from './figures/index.js';
+import { DATASETS_WITH_FIGURES } from './readme/committed-datasets.js';
+import { renderFigures } from './render/figures.js';
+import type { Entry } from './render/pages.js';
+import { openClientDataset } from './testing/open-client.js';
 
 /** The usual columns with the least height: articles in two columns, on US letter and on A4. */
 const PAPERS = ['letterpaper', 'a4paper'];
@@ -22,17 +23,14 @@ before(async () => {
   temporary = await mkdtemp(join(tmpdir(), 'latex-'));
   reference = join(temporary, 'package');
   client = join(temporary, 'client');
-  await cp(packagePath('figures'), reference, { recursive: true });
-  const found = (await readdir(reference, { recursive: true })).filter((file) =>
-    /\bcaptions\.json$/.test(file),
-  );
-  assert.ok(found.length >= 5, `${found.length} datasets with figures`);
-  for (const file of found) {
-    const folder = join(reference, dirname(file));
-    const entries: Entry[] = JSON.parse(await readFile(join(folder, 'captions.json'), 'utf8'));
-    await writeFile(join(folder, 'captions.tex'), captionsTex(entries, nameOf(folder)));
+  folders = [client];
+  // only specs are committed, so the pictures and captions have to be drawn
+  for (const name of DATASETS_WITH_FIGURES) {
+    const out = name === 'reference' ? reference : join(reference, name);
+    const options = ['--data', packagePath('data', name), '--out', out];
+    await execa(process.execPath, [packagePath('dist/src/cli/main.js'), 'figures', ...options]);
+    folders.push(out);
   }
-  folders = [...found.map((file) => join(reference, dirname(file))), client];
   const data = await openClientDataset({ after });
   const job = { chosen: figures, hasAllFigures: true, out: client, dataset: 'client' };
   await renderFigures({ ...job, open: async () => data });
@@ -72,7 +70,10 @@ test('LaTeX accepts all long captions and the table of published values', async 
 test('the error for an unknown figure names the known ones', async () => {
   const { exitCode, log } = await typeset(reference, '10pt', [String.raw`\figcaption{baselin}`]);
   assert.notEqual(exitCode, 0);
-  assert.match(unwrapped(log), /^! No figure is called 'baselin'; there are: baseline, .*published/m);
+  assert.match(
+    unwrapped(log),
+    /^! No figure is called 'baselin'; there are: every-request, baseline, .*published/m,
+  );
 });
 
 test('with two datasets, a name means the first, unless it begins with the folder', async () => {
@@ -92,11 +93,6 @@ test('with two datasets, a name means the first, unless it begins with the folde
   assert.equal(texts[0], texts[1]);
   assert.notEqual(texts[0], texts[2]);
 });
-
-/** Returns the dataset whose figures are in a folder. */
-function nameOf(folder: string): string {
-  return folder === reference ? 'reference' : basename(folder);
-}
 
 /** TeX breaks the lines of its log after 79 letters. */
 function unwrapped(log: string): string {
