@@ -26,7 +26,7 @@ export async function runtimeObstacles(runs: readonly PlannedRun[], runtime: Run
 export function* obstaclesOf(run: PlannedRun): Generator<string> {
   const { release, workload, faults, nodeSettings, client } = run;
   for (const { kind } of faults) {
-    // some faults need this project's program on the nodes. In a run without the client, the nodes run the 2022 benchmark instead
+    // in a run without the client, the nodes run the 2022 benchmark, which does not support every fault
     if (!client && MECHANICS[kind].needsClientWorkload)
       yield `  ${kind} does not work with the workload ${workload}: choose registers, lists or reads`;
   }

@@ -39,7 +39,7 @@ export interface CollectOptions extends Variation, Pick<CampaignRunOptions, 'hal
   /** The releases that nodes run. Default: the default release of the runtime, and all `builds`. */
   releases?: readonly string[];
   trials: number;
-  /** Keeps adding blocks until the confidence intervals are narrow enough (see {@link Until}). Default: exactly `trials` blocks. */
+  /** Adds blocks until the half width of every confidence interval is at most `reach`, or there are `most` blocks. Default: adds none. */
   until?: Pick<Until, 'reach' | 'most'>;
   /** Folders with earlier runs of the campaign: datasets, or folders that `collect` wrote. New runs are numbered after the earlier runs. */
   after?: readonly string[];
@@ -181,7 +181,7 @@ function whyNotResumable(campaign: Campaign, folder: string, options: CollectOpt
   const plannedScenarios = new Set(campaign.runs.map(({ scenario }) => scenario));
   const newScenario = scenarios.find((name) => !plannedScenarios.has(loadScenario(name).name));
   if (newScenario !== undefined)
-    return `the campaign in ${folder} was planned without the scenario ${newScenario}: start a new campaign with another --out (in reproduce, with --fresh)`;
+    return `the campaign in ${folder} was planned without the scenario ${newScenario}: start a new campaign with another --out, or with “npm run reproduce -- --fresh”`;
   const newRelease = options.releases?.find((name) => !campaign.runs.some((run) => run.release === name));
   if (newRelease !== undefined)
     return `the campaign in ${folder} was planned without the release ${newRelease}: start a new campaign with another --out`;

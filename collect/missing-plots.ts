@@ -2,7 +2,7 @@ import { faultColumns } from './fault-columns.js';
 import { isLeaderLoss } from './plan-faults.js';
 import { isComparable, type PlannedRun } from './planned-run.js';
 
-/** Lists the baseline, throughput and latency figures for which a campaign will have no data, each with the scenario to add. */
+/** Lists the main figures for which a campaign will have no data, each with the scenario to add. */
 export function missingPlots(runs: readonly PlannedRun[]): string[] {
   const measuredRuns = runs.filter(({ calibrates }) => !calibrates);
   const withoutFault = measuredRuns.filter(({ faults }) => faults.length === 0);

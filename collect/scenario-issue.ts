@@ -53,7 +53,7 @@ function allowedValuesOf(issue: z.core.$ZodIssue): string[] {
 }
 
 const TYPE_DESCRIPTIONS: Record<string, string> = {
-  array: 'one or more',
+  array: 'a list',
   int: 'a whole number',
   object: 'fields with values',
   record: 'fields with values',

@@ -42,7 +42,7 @@ export function requireComparison(runs: readonly Pick<PlannedRun, 'faults' | 'ca
   }
   if (measuredRuns.every(({ faults }) => faults.length === 0 || faults.some(isLeaderLoss)))
     say(
-      'Note: all faults take the leader away, so --until has no throughput to compare, and cannot end the campaign early',
+      'Note: --until cannot end this campaign early. It ignores faults that take the leader away, and the campaign has no other faults',
     );
 }
 

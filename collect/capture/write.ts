@@ -19,7 +19,7 @@ export function toCsv(table: 'events' | 'evidence' | 'samples', rows: readonly o
 export async function sealCapture(tmpFolder: string, folder: string, run: CapturedRun): Promise<void> {
   const manifest: Manifest = { format: CAPTURE_FORMAT, run, files: await checksums(tmpFolder) };
   await writeFile(join(tmpFolder, CAPTURE.manifest), `${JSON.stringify(manifest, null, 2)}\n`);
-  // Replace any capture of the same name. A repeated run can get a name that is in use if the user has deleted one of the earlier tries
+  // Discarded tries of a run are numbered by counting the earlier ones. If the user has deleted one, the new number may be taken
   await rm(folder, { recursive: true, force: true });
   await rename(tmpFolder, folder);
 }

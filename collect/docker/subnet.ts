@@ -33,9 +33,7 @@ export function freeSubnet(
   }
   const subnet = free[skip];
   if (subnet !== undefined) return [subnet >>> 16, (subnet >>> 8) & 255, subnet & 255].join('.');
-  throw new UserError(
-    `all /24 networks from ${range.replace('/', ' to the end of its /')} range are taken: ${NO_FREE_SUBNET_ADVICE}`,
-  );
+  throw new UserError(`no free /24 network is left in the range ${range}: ${NO_FREE_SUBNET_ADVICE}`);
 }
 
 /** Parses /proc/net/route. Leaves out the default route, and the two /1 routes with which some VPNs replace it. */

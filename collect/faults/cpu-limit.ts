@@ -7,7 +7,7 @@ const MIN_SHARE = 0.05;
 export default {
   needs: ['cpu-limit'],
   async prepare({ cluster, severity }) {
-    /** The reading of the throttled time to compare with: the first reading during the fault, and the latest reading after the lift. */
+    /** An earlier reading of the throttled time. `measure` and `hasEnded` compare their new reading with it. */
     let earlier: Awaited<ReturnType<typeof readThrottling>>;
     const readThrottling = async (node: Node) => {
       const usage = await usageOf(cluster, node);

@@ -1,4 +1,4 @@
 import { signalFault } from './parts/signal.js';
 
-/** On SIGUSR1, a node that runs dqlite-client hands over its leadership and its vote, and then shuts down cleanly. */
+/** On SIGUSR1, a node hands over its leadership and its vote, and then shuts down cleanly. */
 export default signalFault('SIGUSR1');

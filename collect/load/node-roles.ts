@@ -13,7 +13,7 @@ export function initialNodes<T>(nodes: readonly T[], { newcomers = 0 }: NodeSett
   return nodes.slice(0, nodes.length - newcomers);
 }
 
-/** Returns the role of each initial node, in the order of their names. */
+/** Returns whether each initial node is a voter, a standby or a spare, in the order of their names. */
 export function initialRolesOf(settings: NodeSettings = {}): MemberRole[] {
   const voters = voterCountOf(settings);
   return initialNodes(nodeNames(settings), settings).map((_, i) => {

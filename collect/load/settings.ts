@@ -28,7 +28,7 @@ const seconds = z.number().positive();
 const deadline = z.union([seconds, z.literal('none')]);
 const mix = z.union([z.enum(MIX_NAMES), z.partialRecord(z.enum(CLIENT_OPS), share)]);
 
-/** Expands the short name of a retry policy to the dated name that runs record. The programs kine and LXD change their policies. */
+/** The client can imitate the retries of kine or LXD. Those programs change over time, so the full name of such a policy has a year. */
 const CURRENT_POLICY: Readonly<Record<string, string>> = { kine: 'kine-2025', lxd: 'lxd-2022' };
 
 /** The client's settings. The name of a setting ends with its unit. */

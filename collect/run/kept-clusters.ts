@@ -9,7 +9,8 @@ import type { Cluster, ClusterSpec, Runtime } from '../runtimes/parts/runtime.js
 /**
  * How a run uses its cluster:
  * - `shared`: the run may reuse the nodes of an earlier run. Later runs may reuse the nodes too.
- * - `renewed`: the run needs new nodes, but later runs may reuse them. A memory limit's effect depends on the memory already in use.
+ * - `renewed`: the run needs new nodes, but later runs may reuse them. This is for runs that limit memory, because reused nodes still
+ *   hold memory from earlier runs.
  * - `exclusive`: the run needs new nodes, and later runs must not reuse them. The nodes might not recover from this run.
  */
 type ClusterUse = 'shared' | 'renewed' | 'exclusive';

@@ -16,7 +16,7 @@ export interface RunLoopOptions extends Omit<CommandContext, 'state' | 'closing'
 export class RunLoop {
   private state: RunState;
   private timer = new AbortController();
-  /** Stops the pending commands when the run ends. If an interrupt or a bug ended the run, `signal.reason` holds the error. */
+  /** Stops the pending commands when the run ends. If an interrupt or a bug ended the run, `closing.signal.reason` holds the error. */
   private readonly closing = new AbortController();
   private readonly context: CommandContext;
 

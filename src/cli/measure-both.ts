@@ -45,6 +45,7 @@ function parseReleaseOrBuild(arg: string): { name: string; path?: string } {
   const [, name, path] = /^([^=/]+)=(.+)$/.exec(arg) ?? [];
   if (name && path) return { name, path };
   if ((RELEASES as readonly string[]).includes(arg)) return { name: arg };
+  // the caller has found no dataset of this name either, so the user may have mistyped one
   const suggestions = [...RELEASES, 'NAME=PATH for a build of your own', ...listDatasets()];
   throw unknownName('release, dataset or build', arg, suggestions);
 }

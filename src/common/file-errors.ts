@@ -28,7 +28,7 @@ const NON_FILE_SYSCALLS = /^(spawn|connect|bind|listen|kill|watch)/;
 
 /** Matches the name of one of this project's temporary files or locks, which are always opened to write. */
 const TEMPORARY_OR_LOCK = /\.(\d+-[0-9a-f]{8}\.tmp|lock(\.\d+)?)$/;
-/** Matches a path inside one of this project's temporary folders, such as `data.4711-0a1b2c3d.tmp/runs.csv`. `$1` ends at the folder. */
+/** Matches a path inside one of this project's temporary folders, such as `data.4711-0a1b2c3d.tmp/runs.csv`. */
 const IN_TEMPORARY_FOLDER = /(\.\d+-[0-9a-f]{8}\.tmp)\/.*/;
 
 /** Returns a readable message if the system refused to read or write a file or folder. Returns undefined for any other error. */
@@ -44,6 +44,7 @@ export function fileErrorMessage(error: unknown): string | undefined {
   if (!isWrite) return `cannot read ${path}: ${reason}`;
   // users do not know our temporary folders. The path is cut off after such a folder, so that `dirname` below gives a folder they know
   const target = (dest ?? path).replace(IN_TEMPORARY_FOLDER, '$1');
+  // on a read-only file system, Node's recursive mkdir reports ENOENT instead of EROFS
   const readOnlyFolder = code === 'ENOENT' && readOnlyAncestor(target);
   if (readOnlyFolder) return `cannot write to ${readOnlyFolder}: ${REASONS['EROFS']}`;
   return `cannot write to ${existsSync(target) && !dest ? target : dirname(target)}: ${reason}`;
@@ -67,7 +68,7 @@ function isOpenedToWrite(code: string, path: string): boolean {
   return !existsSync(path) || !accessError(path, constants.R_OK);
 }
 
-/** Returns the nearest existing ancestor of a path if its file system is read-only. In that case, Node itself only reports ENOENT. */
+/** Returns the nearest existing ancestor of a path if its file system is read-only. */
 function readOnlyAncestor(path: string): string | undefined {
   if (!existsSync(path)) return path === dirname(path) ? undefined : readOnlyAncestor(dirname(path));
   return accessError(path, constants.W_OK)?.code === 'EROFS' ? path : undefined;

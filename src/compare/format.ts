@@ -56,8 +56,9 @@ function conditionLabels(conditions: readonly CommonCondition[]): Map<string, st
   );
 }
 
-/** Drops an interval that is too wide to be useful. Returns null if both values are only lower bounds, as their ratio is unknown. */
+/** Drops the interval of a ratio if it is too wide to be useful. */
 function withUsefulInterval(ratio: JudgedRatio | null): JudgedRatio | null {
+  // if numerator and denominator are both only lower bounds, their ratio is unknown
   if (ratio?.censored.length === 2) return null;
   const isUseful = ratio?.low && ratio.high && ratio.high / ratio.low < 1000;
   return ratio && !isUseful ? { ...ratio, low: null, high: null } : ratio;

@@ -131,7 +131,7 @@ export const FORMER_RESULTS = {
     name: 'steady',
     version: 2,
     key: [],
-    row: 'a run of the 2022 benchmark in which every worker read (superseded by the table service_levels)',
+    row: 'a run of the 2022 benchmark in which each worker made at least one read (superseded by the table service_levels)',
     columns: [
       amount('seconds', 's', 'From the last worker’s first read to the workload’s end'),
       double('reads_per_s', 'Number of successful reads, divided by seconds', { minimum: 0 }),
@@ -153,7 +153,10 @@ export const FORMER_RESULTS = {
         'ms',
         '99th percentile of latency of the reads under way in the window; null if there were none, or if less than 99 % succeeded',
       ),
-      boolean('p99_at_least', 'Whether more than 1 % of the reads did not succeed. If true, p99_ms is null'),
+      boolean(
+        'p99_at_least',
+        'Whether the 99th percentile is too long to be known, because over 1 % of the reads did not succeed',
+      ),
     ],
     perRun: `SELECT run_id, s.from_s, s.to_s, seconds, served / seconds AS reads_per_s, p99_due_ms AS p99_ms,
         coalesce(p99_due_ms IS NULL AND offered > 0, false) AS p99_at_least

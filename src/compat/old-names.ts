@@ -5,6 +5,8 @@ import { FORMER_RESULTS } from './former-results.js';
 
 /** All results that a dataset can be queried for. */
 export const RESULTS = { ...RESULTS_NOW, ...FORMER_RESULTS } as const;
+// older programs know the field `mayMixVersions` as `ofRuns`
+for (const result of Object.values(RESULTS)) Object.assign(result, { ofRuns: result.mayMixVersions });
 
 // The tables and columns below have the names of this project's first version. Older notebooks and programs still use them.
 const [run_id, op, outcome, error_class, n, latency_ns] = RESULTS.outcomes.columns;

@@ -13,7 +13,7 @@ export type OutageTrial = Omit<RowOf<typeof FORMER_RESULTS.outages>, 'definition
     lifted: boolean;
   };
 
-/** A median in s. @deprecated A median can fall between a group of short waits and a group of long ones. Use `humps` of {@link Waits} */
+/** A median in s. @deprecated A median can fall between groups of short and long waits. {@link Waits.humps} has these groups */
 export interface Median {
   readonly value: number;
   readonly low: null;

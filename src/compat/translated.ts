@@ -3,9 +3,9 @@ import type { Column } from '../dataset/schema.js';
 import type { Result } from '../results/core/result.js';
 
 /**
- * Corrects the table `windows` of older datasets, and leaves out runs without reads. A stored row counts reads until the actual lift, which
- * could come after the planned window. If an outage filled the planned window, all of those reads came too late. The rate is then set to 0,
- * and the latency to null.
+ * Corrects the table `windows` of older datasets, and leaves out runs without reads. Those datasets counted successful reads until the
+ * actual lift, even if that came after the end of the window. If an outage filled the whole window, none of the counted reads belongs to
+ * the window. The rate is then set to 0, and the latency to null.
  */
 const CORRECTED_WINDOWS = `
   SELECT w.* REPLACE (if(is_lift_late, 0, reads_per_s) AS reads_per_s, if(is_lift_late, NULL, p99_ms) AS p99_ms) FROM (

@@ -40,8 +40,8 @@ export const ANOMALIES = {
   /** An element that was appended once appears in a list more than once (duplicate-elements). */
   'duplicate append': 'none',
   /**
-   * The order of a list contradicts real time, another read, or the order of a transaction's appends (incompatible-order). If it
-   * contradicts nothing but real time, the history is serializable, so `findCycles` reports that model instead.
+   * The order of a list contradicts real time, another read, or the order of a transaction's appends (incompatible-order).
+   * Exception to the model below: if the order contradicts only real time, `findCycles` reports 'serializability'.
    */
   'reordered append': 'read uncommitted',
   /** An acknowledged append was read, and was gone afterwards (incompatible-order). */

@@ -47,9 +47,10 @@ interface UnprovenKeys {
 
 /**
  * Finds the registers and lists that must be checked operation by operation. `runIds` must be sorted. The query proves the other registers
- * linearizable, as registers/zones.ts does. Each written value has a zone: the time in which the register must have held the value. Among
- * the write and the reads of the value, the earliest `done_ns` starts the zone, and the latest `sent_ns` ends the zone. No two zones may
- * overlap. This proof does not work for a register with a compare-and-set, a value written twice, or the answer “no such table”.
+ * linearizable, as registers/zones.ts does. For each value, take its write and its reads. If the earliest `done_ns` comes before the latest
+ * `sent_ns`, the register must have held the value for all the time between the two, and no other value can fall into that time. Otherwise,
+ * the register need only have held the value for one moment between the two. Both kinds of span are called zones. The proof does not work
+ * for a register with a compare-and-set, a value written twice, or the answer “no such table”.
  */
 async function findUnprovenKeys(duck: Duck, runIds: readonly string[]): Promise<Map<string, UnprovenKeys>> {
   const rows = await runSql<UnprovenKeys & { run_id: string }>(

@@ -26,6 +26,7 @@ export type MicroOp =
   | readonly ['append', Key, StoredValue]
   | readonly ['r', Key, readonly StoredValue[] | null];
 
+/** A request with all its attempts or, if attempts are judged separately, a single attempt. */
 interface BaseOperation<Kind, KeyType, Argument, Result> {
   /** Unique in the history. */
   readonly id: number | string;

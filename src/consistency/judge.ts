@@ -20,6 +20,7 @@ export interface WitnessOperation
   extends Pick<AttemptRow, 'op' | 'key' | 'argument' | 'result' | 'outcome' | 'node'> {
   /** The number of the operation, such as "7", or of one of its attempts, such as "7.2" for the second. */
   readonly operation: string;
+  /** The number of the worker. */
   readonly client: number;
   /** In ns since the run's first request. `done_ns` is null if the outcome is unknown or no end was recorded. */
   readonly sent_ns: number;
@@ -50,7 +51,7 @@ export function judgeRun(rows: readonly AttemptRow[], options: JudgeOptions = {}
   if (verdict.verdict === 'valid') return { ...defaults, model, verdict: 'valid' };
   const worst = verdict.anomalies.find(({ isComplete }) => isComplete) ?? verdict.anomalies[0]!;
   const otherNames = verdict.anomalies.filter((anomaly) => anomaly !== worst).map(({ name }) => name);
-  // if an operation has an error but is ok, the error is “no such table”: `historyOf` counts that answer as a read that found nothing
+  // `historyOf` turns the error “no such table” into a successful read that found nothing. No other row with an error gets the outcome ok
   const noTableRead = worst.witness.find(({ row, outcome }) => row!.error !== null && outcome === 'ok');
   return {
     model,

@@ -40,7 +40,7 @@ function datasetNameOf(campaigns: readonly string[]): string {
 
 function describeContent(runs: readonly Row<'runs'>[]): string {
   const hasClientRuns = runs.some(({ workload }) => isClientWorkload(workload));
-  // a dataset without runs is described like one of the 2022 benchmark
+  // a dataset without runs gets the description for the 2022 benchmark
   const hasBenchmarkRuns = runs.length === 0 || runs.some(({ workload }) => !isClientWorkload(workload));
   const phrases = [
     hasBenchmarkRuns && 'every read and write that the workers of dqlite-benchmark tried on a dqlite cluster',

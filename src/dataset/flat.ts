@@ -18,8 +18,8 @@ export interface FlatCounts {
 /**
  * Makes three tables in memory, so that queries over many runs are fast:
  * - `ops` has each operation with the properties of its run. All attempts of a client's request count as one operation.
- * - `kinds` groups similar operations, and has one row with a count for each group. The operations of a group have the same run, `op` and
- *   outcome, began in the same second, and fall into the same bin of latency. There are ten such bins per power of ten.
+ * - `kinds` is a histogram of `ops`. It counts operations by run, `op`, outcome, the second in which they began, and bin of latency.
+ *   There are ten such bins per power of ten.
  * - `marks` has the events.
  *
  * Times are seconds since the workload began. Latencies are in ms, and only successful operations have one. The latency of a client's

@@ -11,7 +11,7 @@ export const REQUESTS = {
   columns: [
     varchar('run_id', 'The run'),
     integer('client?', 'Number of the worker that sent it. A worker sends one request at a time'),
-    bigint('number', 'Number of the request, unique for its run, kind and client'),
+    bigint('number', 'Number of the request, unique for its run, kind and worker'),
     varchar('kind', 'read or write', { oneOf: ['read', 'write'] }),
     nanoseconds('due_ns?', 'When it was due; in a closed loop, when it was sent'),
     nanoseconds('sent_ns?', 'When it was first sent; null if it never was'),

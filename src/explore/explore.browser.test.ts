@@ -105,10 +105,10 @@ test('the page shows the figures and events of the chosen run', async () => {
   await found.filter({ hasText: 'no answer for' }).waitFor();
   const run = await page.locator('#run').inputValue();
   assert.match(run, /crash|pause|stop|cut/, 'it opens on a run whose leader was lost');
-  await page.locator('#marks td', { hasText: 'fault_injected' }).waitFor();
+  await page.locator('#events td', { hasText: 'fault_injected' }).waitFor();
   await page.locator('#run').selectOption('baseline-trixie-w9-t1');
   await found.filter({ hasText: 'Without a fault' }).waitFor();
-  await page.locator('#marks td', { hasText: 'fault_injected' }).waitFor({ state: 'detached' });
+  await page.locator('#events td', { hasText: 'fault_injected' }).waitFor({ state: 'detached' });
 });
 
 test('an SQL query gives rows, a CSV file and a figure with its spec', async () => {

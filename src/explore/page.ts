@@ -11,7 +11,9 @@ export const CONTENT_SECURITY_POLICY =
 export const SCRIPT_PATH = '/explore.js';
 
 export function explorerPage({ title, ...counts }: FlatCounts & { title: string }, warning = ''): string {
-  const marks = 'bar point line area boxplot tick'.split(' ').map((mark) => html`<option>${mark}</option>`);
+  const chartTypes = 'bar point line area boxplot tick'
+    .split(' ')
+    .map((one) => html`<option>${one}</option>`);
   const body = html`<header>
 <h1>${title}</h1>
 <p>${describeOperations(counts)} Drag over a chart or click a bar to filter the other charts. To undo the filter, click an empty part of the chart.</p>
@@ -21,7 +23,7 @@ ${warning ? html`<p role="alert">${warning.trim()}</p>\n` : ''}<p id="page-error
 <p class="found" id="found"></p>
 <p><label>Run <select id="run"></select></label></p>
 <div class="figures" id="run-figures"></div>
-<div id="marks"></div>
+<div id="events"></div>
 <h2>All runs</h2>
 <p class="tools" id="filters"></p>
 <p class="tools"><output id="count">…</output> <button type="button" id="reset">Show all again</button></p>
@@ -30,7 +32,7 @@ ${warning ? html`<p role="alert">${warning.trim()}</p>\n` : ''}<p id="page-error
 <p>Write SQL for DuckDB. The table <code>ops</code> has the operations in the charts, and <code>marks</code> has the events of runs. You can also use every table of the dataset, such as <code>runs</code> and <code>recovery</code>.</p>
 <textarea id="sql" rows="6" spellcheck="false" aria-label="SQL"></textarea>
 <p class="tools"><button type="button" id="ask">Run (Ctrl+Enter)</button>
-<label>Draw <select id="mark">${marks}</select></label>
+<label>Draw <select id="mark">${chartTypes}</select></label>
 <label>x <select id="x"></select></label><label>y <select id="y"></select></label><label>colour <select id="color"></select></label>
 <button type="button" id="draw">Draw</button><button type="button" id="spec" disabled>Save the figure’s spec (.vl.json)</button></p>
 <p id="problem" role="alert"></p>

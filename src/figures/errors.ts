@@ -51,7 +51,7 @@ export default figure<Estimates[]>({
   },
 });
 
-/** Returns the costliest faults at their hardest severity, and comparable runs without a fault. A fault counts once for each role. */
+/** Returns the costliest faults at their hardest severity, and comparable runs without a fault. Each role of a fault gets its own bar. */
 async function query(data: Queryable): Promise<Estimates[]> {
   // a dataset can have several workloads and releases: this figure shows the same ones as the other figures
   const { workload, debian_release } = await mainSetting(data);

@@ -79,7 +79,10 @@ async function rowsByFault(data: Queryable, role: FaultPlot['role'], of2022: Pub
   );
 }
 
-/** Returns a row for each severity of a fault on the leader, the mildest first. Each row has the configuration with the most trials. */
+/**
+ * Returns a row for each severity of a fault on the leader, the mildest first. If a severity has several configurations, the one with the
+ * most trials is used. A configuration has two `Estimates`, one for reads and one for writes, which share the array `trials`.
+ */
 function rowsBySeverity(all: readonly Estimates[], fault: FaultKind, of2022: PublishedValue[]): FaultRow[] {
   const onLeader = keepOneDatabase(all.filter((one) => one.fault === fault && one.target_role === 'leader'));
   const groups = [...groupBy(onLeader, ({ severity }) => severity)].sort(

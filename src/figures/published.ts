@@ -51,7 +51,7 @@ export default figure({
     const agreements = rows.flatMap(({ ratio, oursRatio: ours }) =>
       ours?.low == null ? [] : ours.low <= ratio && ratio <= ours.high!,
     );
-    const count = ` The interval here contains the ratio of 2022 in ${agreements.filter(Boolean).length} of ${agreements.length} cases.`;
+    const count = ` Our 95 % interval contains the value from 2022 in ${agreements.filter(Boolean).length} of ${agreements.length} cases.`;
     return `The effects of faults, in 2022 and here, are relative to runs without a fault.${agreements.length > 0 ? count : ''}`;
   },
 });

@@ -131,7 +131,7 @@ function spec({ run, operations }: Witness): Spec {
   };
 }
 
-/** Returns in words what an operation did and saw: `write 5 to 3`, `read 3: 4`, `append 7 to 12`, `read 12: … 4 5 6 7`. */
+/** Returns in words what an operation did and saw, such as `write VALUE to KEY` or `read KEY: VALUE`. */
 export function operationWords({ op, key, argument, result }: WitnessOperation): string {
   switch (op) {
     case 'write':

@@ -33,7 +33,7 @@ export const FINDINGS_TABLES = {
   setting: settingTable,
   faults: {
     title: 'What each fault costs while it lasts',
-    about: `Each value compares the time of the fault with the same seconds of runs without a fault. For example, “served” 0.50 is half the throughput, and “latency” 2.00 is twice the 99th percentile. A latency cell says “lost” instead of a number if more than 1 in 100 requests failed. In a row labelled “control”, the tool that injects the fault ran, but was set to have no effect. If a fault has such a row, each severity of the fault is compared with the control, not with runs without a fault. In open loops, served requests succeed within 1 s of being due. For faults that take the leader away, a separate table gives the time without service. ${RATIO_NOTE}`,
+    about: `Each value compares the time of the fault with the same seconds of runs without a fault. For example, “served” 0.50 is half the throughput, and “latency” 2.00 is twice the 99th percentile. For open loops, throughput only counts the requests that succeeded within 1 s of being due. A latency cell says “lost” instead of a number if more than 1 in 100 requests failed. In a row labelled “control”, the tool that injects the fault ran, but was set to have no effect. If a fault has such a row, each severity of the fault is compared with the control, not with runs without a fault. For faults that take the leader away, a separate table gives the time without service. ${RATIO_NOTE}`,
     rows: async (data) => {
       const all = (await ratioEstimates(data)).filter(({ fault }) => fault !== NO_FAULT);
       const labelOf = faultLabels(all);

@@ -58,7 +58,8 @@ export function readBenchmarkFile(path: string): BenchmarkOutput {
     );
   const bytes = readFileSync(path);
   if (bytes.length > MAX_TEXT_BYTES) return parseBenchmarkFile(path, bytes);
-  // parsing does not always fail on gzip: a small gzip file without a line break would pass as a file that is cut off
+  // To save time, the bytes are first parsed as they are, and normalized only if that fails. Compressed files skip the first step,
+  // because a small one without a line break would be accepted as a file that was cut off.
   const isGzip = bytes[0] === 0x1f;
   try {
     if (!isGzip && !bytes.includes(RETURN)) return parseBenchmarkFile(path, bytes);

@@ -24,8 +24,8 @@ const OPERATIONS_SQL = `
   FROM (SELECT *, rowid AS row, getvariable('files')[file + 1] AS f, getvariable('endings')[ending + 1] AS e FROM raw_operations)`;
 
 /**
- * Converts the output files of the 2022 benchmark into one Parquet file at `path`. Also completes the row and the events of every run. Runs
- * of the client have no such files, and are completed from `clientFacts`.
+ * Converts the output files of the 2022 benchmark into one Parquet file at `path`. Also updates each element of `runs` with what its
+ * requests reveal. Runs of the client have no such files, so `clientFacts` has that information for them.
  */
 export async function readOperations(
   runs: readonly RunToIngest[],

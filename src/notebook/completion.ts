@@ -1,7 +1,7 @@
 import type { CompletionInfo } from 'tslab/dist/converter.js';
 import { QUERY_TABLES } from '../results/core/tables.js';
 
-/** Inside a string, offers each name that contains the typed text, and replaces that text: `request` can become `every-request`. */
+/** Completes a string to any value that TypeScript allows there and that contains the typed text: `'request` offers `'every-request`. */
 export function completeInString(source: string, position: number, info: CompletionInfo): CompletionInfo {
   const { original } = info;
   const before = source.slice(0, position);

@@ -33,7 +33,7 @@ export async function drawFigure(data: Queryable, figure: Figure, options: Drawi
   const { name, title, question } = figure;
   try {
     const result = await figure.query(data, options);
-    const rendered = await renderSpec(figure.spec(result), { width: 'full', ...options });
+    const rendered = await renderSpec(figure.spec(result), { ...options, width: options.width ?? 'full' });
     return { name, title, question, claim: question, caption: captionsOf(figure, result).long, ...rendered };
   } catch (error) {
     if (error instanceof MissingData) return { name, title, missing: error.message };

@@ -32,9 +32,8 @@ export async function drawnRows(columns: Columns, options: PlotOptions<DataRow>)
     if (aggregate || field === undefined) {
       const name = aggregate ?? 'count';
       const combine = groupOperation(OPERATION_NAMES[name] ?? name);
-      const nameInErrors = 'values that are not numbers';
       aggregates.set(defaultTitle, (rows) =>
-        field === undefined ? rows.length : combine(valuesAt(column, rows), nameInErrors),
+        field === undefined ? rows.length : combine(valuesAt(column, rows), `the column ${field}`),
       );
       return { ...settings, field: defaultTitle };
     }

@@ -24,9 +24,9 @@ export async function waitsTable(): Promise<string> {
   const all = (await Promise.all(datasets)).flat();
   return markdownTable(
     LEADER_LOSSES.flatMap((name) => {
-      const runs = [name, `${name}-long`].flatMap((one) => all.filter(({ scenario }) => scenario === one));
-      const columns = [...new Set(runs.map(clientLabel))].sort();
-      return waitRows(loadScenario(`lost-leader/${name}`).title, columns, runs, clientLabel);
+      const losses = [name, `${name}-long`].flatMap((one) => all.filter(({ scenario }) => scenario === one));
+      const columns = [...new Set(losses.map(clientLabel))].sort();
+      return waitRows(loadScenario(`lost-leader/${name}`).title, columns, losses, clientLabel);
     }),
   );
 }
@@ -38,11 +38,11 @@ export async function databasesTable(): Promise<string> {
   const timeoutsOf = ({ node_settings }: LeaderLoss) =>
     JSON.parse(node_settings ?? '{}').timeouts ?? 'default';
   const scenarioRows = (name: string, timeouts: 'default' | 'short') => {
-    const runs = all.filter((one) => one.scenario === name && timeoutsOf(one) === timeouts);
-    if (runs.length === 0) return [];
+    const losses = all.filter((one) => one.scenario === name && timeoutsOf(one) === timeouts);
+    if (losses.length === 0) return [];
     const { title } = loadScenario(`databases/${name}`);
     const label = timeouts === 'short' ? `${title}, and time-outs are as short as possible` : title;
-    return waitRows(label, columns, runs, databaseLabel);
+    return waitRows(label, columns, losses, databaseLabel);
   };
   const defaultRows = LEADER_LOSSES.flatMap((name) => scenarioRows(name, 'default'));
   return markdownTable([...defaultRows, ...scenarioRows('killed', 'short')]);
@@ -51,12 +51,12 @@ export async function databasesTable(): Promise<string> {
 function waitRows(
   label: string,
   columns: readonly string[],
-  runs: readonly LeaderLoss[],
+  losses: readonly LeaderLoss[],
   columnOf: (one: LeaderLoss) => string,
 ): Record<string, string>[] {
   return Object.entries(WAIT_ROWS).map(([until, waitOf], i) => {
     const cell = (column: string) => {
-      const loss = runs.findLast((one) => columnOf(one) === column);
+      const loss = losses.findLast((one) => columnOf(one) === column);
       return [column, loss ? describeWaits(loss.recovered.flatMap((trial) => waitOf(trial) ?? [])) : ''];
     };
     return { 'what happens': i === 0 ? label : '', until, ...Object.fromEntries(columns.map(cell)) };

@@ -9,7 +9,7 @@ export async function viewToPdf(view: View, title: string, [width, height]: Size
   const { PDFDocument } = await import('canvas');
   const name = 'dqlite-reliability';
   const document = new PDFDocument({ title, creator: name, producer: name, compressionLevel: 9 });
-  // the library rounds to whole points, so the width is rounded down to keep the page within its column
+  // The library would round the width to the nearest point. Round it down instead, so that the figure fits into the column of a paper
   const page = document.beginPage(Math.floor(width * PT_PER_PX), height * PT_PER_PX);
   // Lets people copy negative numbers out of the PDF. Without this setting, the font Inter uses a special minus that viewers cannot copy.
   page.textRendering = 'optimizeSpeed';

@@ -103,7 +103,7 @@ function heightWarning(svg: string, { width = 'column' }: DrawOptions): string |
 export function fileStem(figure: Figure, { run }: FigureOptions): string {
   if (!run || !figure.ofRun) return figure.name;
   const runs = run.replace(/[^\w.-]/g, '_');
-  // the names of ten runs can exceed the 255 bytes of a file name, so a long name is cut and gets a checksum
+  // `run` can list many runs, but a file name has at most 255 bytes. So a long name is cut, and gets a checksum
   const checksum = createHash('sha256').update(run).digest('hex').slice(0, 8);
   return `${figure.name}-${runs.length > 160 ? `${runs.slice(0, 150)}-${checksum}` : runs}`;
 }

@@ -22,7 +22,7 @@ export function chooseFigures(all: readonly Figure[], names: readonly string[], 
   const known = all.map((one) => one.name);
   for (const name of names) if (!known.includes(name)) throw unknownName('figure', name, known);
   if (names.length > 0) return all.filter((one) => names.includes(one.name));
-  // `all` also has renamed figures under their former names. These are drawn only to update a picture that `out` already has
+  // A figure with `drawnAs` is an alias with a former name. It is drawn only if `out` already has a picture of that name
   const kept = all.filter(({ drawnAs, name }) => !drawnAs || (out && existsSync(join(out, `${name}.svg`))));
   return run ? kept.filter((one) => one.ofRun) : kept;
 }

@@ -1,7 +1,7 @@
-/** The size of a slide in px: 10 in by 5.625 in. An inch has 96 px. */
+/** The size of a slide in px. It is 10 by 5.625 inches, and an inch has 96 px. */
 export const SLIDE = { width: 960, height: 540 } as const;
 
-/** A column is 3.33 in wide, and a page 7 in. A slide is drawn smaller and then enlarged, so that it can be read from a distance. */
+/** A column is 3.33 inches wide, and a page 7 inches. A slide is drawn smaller and then enlarged, so that it can be read from a distance. */
 const WIDTHS_PX = { column: 320, full: 672, slide: SLIDE.width / 1.6 };
 
 export type Width = keyof typeof WIDTHS_PX;

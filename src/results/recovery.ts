@@ -2,7 +2,7 @@ import { boolean } from '../dataset/schema.js';
 import { NO_FAULT } from '../vocabulary/faults.js';
 import { amount, count, result } from './core/result.js';
 
-/** A second counts as served if at least this share of its requests succeeded within 1 s. */
+/** A second is degraded if less than this share of its requests is served in time. */
 export const MIN_SERVED_SHARE = 0.9;
 /** A time without a success is an outage only if it is at least this long, in ns. */
 const MIN_OUTAGE_NS = 250_000_000;
@@ -27,7 +27,7 @@ export const recovery = result({
     duration('first_write_s', 'Until the first success of a write that was due after the fault'),
     duration(
       'outage_s',
-      'Time from the fault until the end of the first gap. A gap is at least 0.25 s without a success. 0 if there is no such gap. If no request succeeded again: until the end of the workload',
+      'Time from the fault until the end of the first outage, which is at least 0.25 s without a success. 0 if there is no outage. If no request succeeded again: until the end of the workload',
     ),
     boolean('recovered?', 'Whether the outage ended during the workload'),
     duration('longest_gap_s', 'Longest time without a success after the fault; exact to 1 ms'),
@@ -69,12 +69,12 @@ export const recovery = result({
     ), each_second AS (
       -- whole seconds from the fault
       SELECT run_id, (due_ns - from_ns) // 1000000000 AS second, count(*) AS offered,
-        count(*) FILTER (outcome = 'ok' AND done_ns - due_ns <= 1000000000) AS served
+        count(*) FILTER (outcome = 'ok' AND done_ns - due_ns <= 1000000000) AS in_time
       FROM requests JOIN faulty USING (run_id)
       WHERE arrivals = 'open' AND due_ns >= from_ns AND from_ns + ((due_ns - from_ns) // 1000000000 + 1) * 1000000000 <= end_ns GROUP BY ALL
     ), degradation AS (
-      SELECT run_id, max(second) AS last_second, max(second) FILTER (served < ${MIN_SERVED_SHARE} * offered) AS last_degraded,
-        count(*) FILTER (served < ${MIN_SERVED_SHARE} * offered) AS degraded_s, count(*) FILTER (served = 0) AS without_service_s
+      SELECT run_id, max(second) AS last_second, max(second) FILTER (in_time < ${MIN_SERVED_SHARE} * offered) AS last_degraded,
+        count(*) FILTER (in_time < ${MIN_SERVED_SHARE} * offered) AS degraded_s, count(*) FILTER (in_time = 0) AS without_service_s
       FROM each_second GROUP BY run_id
     )
     SELECT run_id, (end_ns - from_ns) / 1e9 AS until_s, (lift_ns - from_ns) / 1e9 AS lift_s, (lost_ns - from_ns) / 1e9 AS leader_lost_s,

@@ -17,7 +17,7 @@ export const seconds = result({
     count('within_100ms', 'Requests due in this second that succeeded within 100 ms of when they were due'),
     count('within_1s', 'Requests due in this second that succeeded within 1 s of when they were due'),
     count('attempts', 'Attempts of all requests due in this second'),
-    count('served?', 'Successes that ended in this second. Unlike within_1s, it counts late ones too'),
+    count('served?', 'Successes that ended in this second, however late'),
   ],
   perRun: `
     WITH request_counts AS MATERIALIZED (

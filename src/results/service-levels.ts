@@ -17,7 +17,7 @@ export const WINDOW =
 /** SQL for the runs that count as trials, each with its window. */
 export const TRIALS_WITH_WINDOW = `SELECT *, ${WINDOW} FROM runs WHERE ${COUNTS_AS_TRIAL}`;
 
-/** A run without a fault is also measured in the window of each comparable run with a fault. The two runs may differ in these settings. */
+/** A run without a fault is also measured in the window of a run with a fault, if all their settings are equal except those listed here. */
 const MAY_DIFFER: readonly string[] = ['node_address', 'client_settings', 'node_settings'];
 const HAS_SAME_SETTING = [...SETTING_COLUMNS.filter((name) => !MAY_DIFFER.includes(name)), 'workers']
   .map((name) => `faulty.${name} IS NOT DISTINCT FROM measured.${name}`)
@@ -47,7 +47,7 @@ const toMs = (name: string) => `list_transform(${name}, ns -> nullif(ns, ${NEVER
  *
  * - The window begins once every worker has begun to read, because the workers of 2022 first write the keys that they read later. If some
  *   workers read and others never do, the run has no row.
- * - Latency includes requests that were due before the window, but still under way in it. Clients send nothing while they wait, so these
+ * - Latency includes requests that were due before the window, but still under way in it. Workers send nothing while they wait, so these
  *   requests may be the only ones that show an outage.
  */
 export const serviceLevels = result({
@@ -60,7 +60,7 @@ export const serviceLevels = result({
     amount('to_s', 's', 'Planned end of the window. 0 to duration_s is the whole run'),
     kind,
     amount('seconds', 's', 'Measured length of the window'),
-    count('served', 'Successes that ended in the window. Unlike within_1s, it counts late ones too'),
+    count('served', 'Successes that ended in the window, however late'),
     count('offered?', 'Requests that were due in the window'),
     count('ok?', 'Requests due in the window that succeeded, however late'),
     count('fail?', 'Requests due in the window that failed, and had no effect'),
@@ -78,10 +78,10 @@ export const serviceLevels = result({
     WITH planned AS (
       ${PLANNED_WINDOWS}
       UNION SELECT run_id, 0, duration_s FROM runs WHERE status <> 'failed'
-    ), clients AS (
+    ), first_reads AS (
       SELECT run_id, client, min(due_ns) FILTER (kind = 'read') AS first_ns FROM requests GROUP BY run_id, client
     ), reading AS (
-      SELECT run_id, max(first_ns) AS reading_ns, count(first_ns) IN (0, count(*)) AS all_or_none_read FROM clients GROUP BY run_id
+      SELECT run_id, max(first_ns) AS reading_ns, count(first_ns) IN (0, count(*)) AS all_or_none_read FROM first_reads GROUP BY run_id
     ), starts AS (
       SELECT run_id, from_s, to_s, arrivals, arrivals IS NOT DISTINCT FROM 'open' AS is_open, start_ns, end_ns, reading_ns, all_or_none_read,
         if(fault = '${NO_FAULT}' OR from_s <> coalesce(inject_at_s, 0), start_ns + (from_s * 1e9)::BIGINT, fault_ns) AS planned_ns

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { packagePath } from '../common/paths.js';
 import type { Dataset } from '../dataset/open.js';
 import { openDataset } from '../results/core/open.js';
+import { NOT_REPLACED } from '../results/core/setting.js';
 
 // These functions compute numbers from the datasets in `data/`, so that tests can check the numbers that the Markdown pages state.
 
@@ -23,7 +24,7 @@ export const IS_CONFIRMED_AND_CHECKED = 'fault_confirmed AND consistency IS NOT 
 
 export async function countRuns(dataset: string, where: string): Promise<number> {
   const [row] = await (await openCommitted(dataset)).query<{ n: number }>(
-    `SELECT count(*)::INTEGER AS n FROM runs LEFT JOIN recovery USING (run_id) WHERE repeated IS NOT TRUE AND (${where})`,
+    `SELECT count(*)::INTEGER AS n FROM runs LEFT JOIN recovery USING (run_id) WHERE ${NOT_REPLACED} AND (${where})`,
   );
   return row!.n;
 }
@@ -31,7 +32,7 @@ export async function countRuns(dataset: string, where: string): Promise<number>
 /** Returns the range of a column of `recovery` in the runs that `where` selects, such as `5 to 17 s`. */
 export async function recoveryRange(dataset: string, column: string, where: string, digits = 0) {
   const rows = await (await openCommitted(dataset)).query<{ s: number }>(
-    `SELECT ${column} AS s FROM recovery JOIN runs USING (run_id) WHERE ${column} IS NOT NULL AND repeated IS NOT TRUE AND (${where})`,
+    `SELECT ${column} AS s FROM recovery JOIN runs USING (run_id) WHERE ${column} IS NOT NULL AND ${NOT_REPLACED} AND (${where})`,
   );
   const seconds = rows.map(({ s }) => s);
   return `${formatRange(seconds, digits)} s`;
@@ -46,11 +47,10 @@ export function firstWriteRange(dataset: string, where: string, digits = 0): Pro
 
 /** Returns the ranges of due and of successful requests per second during a fault, and the lowest share answered within 1 s. */
 export async function ratesDuringFault(dataset: string, where: string) {
-  // in this query and in the result, `served` counts every successful request, even one that took more than 1 s
   const rows = await (await openCommitted(dataset)).query<Record<string, number>>(
     `SELECT offered / seconds AS offered_rate, served / seconds AS success_rate, within_1s / offered AS in_time FROM service_levels JOIN runs USING (run_id)
      WHERE from_s = inject_at_s AND to_s = least(coalesce(lift_at_s, duration_s), duration_s)
-       AND fault_confirmed AND repeated IS NOT TRUE AND (${where})`,
+       AND fault_confirmed AND ${NOT_REPLACED} AND (${where})`,
   );
   return {
     offered: formatRange(rows.map((row) => row.offered_rate!)),

@@ -80,7 +80,7 @@ async function runEachOnce(where: Placement, faults: readonly Fault[], load: obj
     },
     durationS: liftAtS + AFTER_LIFT_S[MECHANICS[kind].liftStartsNode ? 'withRestart' : 'withoutRestart'],
   }));
-  // an upgrade goes to the dqlite of sid, whose base image the set-up of the tests does not make
+  // an upgrade needs the base image of Debian sid. No other test needs that image, so it is built here
   if (runtime === 'compose' && faults.some(([kind]) => kind === 'upgrade')) await setUp('collect', ['sid']);
   const opened = RUNTIME_KINDS[runtime].open(TEST_CAMPAIGN, () => {}, { hosts });
   const folder = await mkdtemp(join(tmpdir(), 'trial-'));

@@ -102,9 +102,8 @@ function makeOperations(durationS: number, perS: number, load: MadeUpLoad): Made
 const isRead = (i: number) => i % 2 === 0;
 
 function attemptsCsv(rows: readonly MadeUpOperation[], stale?: number): string {
-  // To stage the stale read, three reads go to register 1. All other reads find no value. For example, if `stale` is 200, operation 200
-  // reads the latest value (192), operation 202 reads the stale value (182), and operation 204 reads a new value (202). Those values come
-  // from operations 191, 181 and 201, because each write stores its operation number plus 1.
+  // Three reads of register 1 stage the stale read. The first returns the latest value, the second an older value, and the third a new
+  // value. Values rise with time, because each write stores its own number plus 1. All other reads find no value.
   const valuesRead = new Map<number, number>();
   if (stale !== undefined)
     for (const [i, offset] of [-8, -18, 2].entries()) valuesRead.set(stale + 2 * i, stale + offset);

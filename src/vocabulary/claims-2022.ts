@@ -11,7 +11,7 @@ export interface Selector {
 
 /** One condition of a claim: the ratio of `measure` between configurations must be at least, or at most, `bound`. */
 export interface ClaimPart {
-  /** Says what is compared. Datasets store this text in `estimates.claim`, so it must not change. */
+  /** Says what is compared. It is stored in `estimates.claim`. */
   words: string;
   /** The ratio is the second configuration divided by the first. With more than two, it is the average ratio from one to the next. */
   selectors: readonly Selector[];
@@ -46,33 +46,30 @@ const UPPER = 1 + MARGIN;
 
 /**
  * What the figures of 2022 claim, and the conditions under which each claim holds. We chose the bounds, because the figures state none.
- * Datasets identify a claim by its text, so the texts must not change. In them, “costs reads” means “lowers the read throughput”, and a
- * “burner” is a CPU hog.
+ * The table `estimates` identifies a claim by its text, so raise `ESTIMATES_VERSION` if you change a text. “Throughput” means reads per
+ * second. The “usual number” of workers is the number that the runs with a fault have.
  */
 export const CLAIMS: readonly { claim: string; parts: readonly ClaimPart[] }[] = [
-  // Reads per second rise with the number of workers until the cores are busy, and then fall. No run compared here has a fault.
   {
-    claim: 'More workers read more a second until the cores are busy, and less beyond that.',
+    claim: 'Throughput rises with the number of workers until the cores are busy, and then falls.',
     parts: [
-      // compares the default number of workers (see `Selector`) with 1 worker
-      rate('as many workers as with a fault, compared with one', [noFault(1), noFault()], 'at least', UPPER),
-      // compares 16 workers with the default number of workers, which is lower
-      rate('16 workers, compared with as many as with a fault', [noFault(), noFault(16)], 'at most', LOWER),
+      rate('the usual number of workers, compared with 1', [noFault(1), noFault()], 'at least', UPPER),
+      rate('16 workers, compared with the usual number', [noFault(), noFault(16)], 'at most', LOWER),
     ],
   },
   {
     claim: 'Each read takes longer with more workers.',
-    parts: [latency('16 workers, compared with one', [noFault(1), noFault(16)], 'at least', UPPER)],
+    parts: [latency('16 workers, compared with 1', [noFault(1), noFault(16)], 'at least', UPPER)],
   },
   {
-    claim: 'A leader short of CPU costs most of the reads.',
-    parts: [rate('3 burners', [noFault(), cpuHogs(3)], 'at most', 0.5)],
+    claim: 'Throughput falls by more than half if the leader is short of CPU.',
+    parts: [rate('3 CPU hogs', [noFault(), cpuHogs(3)], 'at most', 0.5)],
   },
   {
-    claim: 'Each further core that the leader loses costs further reads, on average.',
+    claim: 'On average, throughput falls with each core that the leader loses.',
     parts: [
       rate(
-        'each burner more, from 0 to 3',
+        'per additional CPU hog, from 0 to 3',
         [noFault(), cpuHogs(1), cpuHogs(2), cpuHogs(3)],
         'at most',
         LOWER,
@@ -81,10 +78,11 @@ export const CLAIMS: readonly { claim: string; parts: readonly ClaimPart[] }[] =
   },
   {
     claim: 'Reads take several times as long while the leader is short of CPU.',
-    parts: [latency('3 burners', [noFault(), cpuHogs(3)], 'at least', 2)],
+    parts: [latency('3 CPU hogs', [noFault(), cpuHogs(3)], 'at least', 2)],
   },
   {
-    claim: 'A leader with little memory costs reads: none at 100 MB, some at 50, more at 30.',
+    claim:
+      'Throughput is unchanged if the leader has 100 MB of memory, lower with 50 MB, and lower still with 30 MB.',
     parts: [
       rate('100 MB', [noFault(), leaderMemory(100)], 'at least', LOWER),
       rate('50 MB', [noFault(), leaderMemory(50)], 'at most', LOWER),
@@ -92,22 +90,22 @@ export const CLAIMS: readonly { claim: string; parts: readonly ClaimPart[] }[] =
     ],
   },
   {
-    claim: 'A follower that is short of CPU costs hardly any reads.',
+    claim: 'Throughput hardly falls if a follower is short of CPU.',
     parts: [rate('a quarter of a CPU', [noFault(), slowFollower], 'at least', 0.9)],
   },
   {
-    claim: 'A follower with little memory costs hardly any reads.',
+    claim: 'Throughput hardly falls if a follower has little memory.',
     parts: [rate('50 MB', [noFault(), withFault('memory-follower', 50)], 'at least', 0.9)],
   },
   {
-    claim: 'The crash of a follower costs few reads.',
+    claim: 'Throughput falls only a little if a follower crashes.',
     parts: [rate('crash', [noFault(), withFault('crash-follower')], 'at least', 0.85)],
   },
   {
     claim: 'CPU matters more on the leader than on a follower.',
     parts: [
       rate(
-        '3 burners on the leader, compared with a quarter of a CPU on a follower',
+        '3 CPU hogs on the leader, compared with a quarter of a CPU on a follower',
         [slowFollower, cpuHogs(3)],
         'at most',
         LOWER,

@@ -1,4 +1,4 @@
-/** Says how far a host's clock is ahead of the clock of the machine that runs `collect`: `2.000 ms ahead, known to 0.001 ms`. */
+/** Says how far a host's clock is ahead of the clock of the machine that runs `collect`, and the maximum error of that measurement. */
 export function describeClockOffset(offsetNs: bigint, errorNs: bigint): string {
   return `${formatMs(offsetNs)} ms ahead, known to ${formatMs(errorNs)} ms`;
 }

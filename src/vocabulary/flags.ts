@@ -4,7 +4,7 @@ export const FLAGS = {
   writes_disagree: 'the number of rows after the run does not fit the number of writes',
   clock_error: 'the clock of a node’s host was measured with an error of more than 10 ms',
   clock_stepped_back:
-    'the clock was set back by up to a second during the run (a larger step makes the run partial)',
+    'the clock was set back by up to a second during the run (after a larger step, the run gets the status “partial” instead)',
   not_mapped:
     'the run was imported without a row in the --mapping file, so its fault and settings are unknown',
 } as const;

@@ -5,11 +5,7 @@ import type { Capability, Cluster, Node } from '../../runtimes/parts/runtime.js'
 /** How a kind of fault is injected, measured and lifted. Its description and its evidence are in `src/vocabulary/faults.ts`. */
 export interface Fault {
   readonly needs: readonly Capability[];
-  /**
-   * Whether `lift` restarts the target node if the node's process has exited. Default: false.
-   * If this field is false and the node is down, the run records no lift. In that case, the run calls `lift` only for a fault that
-   * outlives the process, such as a firewall rule.
-   */
+  /** Whether `lift` restarts a node whose process has exited. Default: false, so that such a node stays down and no lift is recorded. */
   readonly liftStartsNode?: boolean;
   /** Whether the workload must be one of the client's, because the 2022 benchmark's nodes do not support the fault. Default: false. */
   readonly needsClientWorkload?: boolean;

@@ -13,12 +13,12 @@ interface NetworkFault {
 
 /** Prepares a fault that runs commands in the target's network namespace. The target is not known yet, so every node gets a shell. */
 export async function networkInjection({ cluster }: FaultContext, fault: NetworkFault): Promise<Injection> {
-  const { run, dropStale, close } = await openShells(cluster);
+  const { run, forgetStaleShells, close } = await openShells(cluster);
   let other: Node;
   return {
     async inject(target, leader) {
       other = otherEnd(cluster, target, leader);
-      await dropStale();
+      await forgetStaleShells();
       await run(target, fault.inject(other));
     },
     async measure(target) {
@@ -57,7 +57,7 @@ export async function openShells(cluster: Cluster) {
      * Forgets the shells of nodes that have restarted in a new network namespace, so that `run` opens new shells. Call this only before an
      * injection, because a fault must be lifted in the namespace in which it was injected.
      */
-    async dropStale() {
+    async forgetStaleShells() {
       for (const [node, shell] of shells)
         if (shell.isStale?.() && (await cluster.state(node)).running) shells.delete(node);
     },

@@ -53,7 +53,7 @@ export function delayFault(options: DelayOptions): Fault {
   return {
     needs: ['network', options.scope === 'all-links' ? 'delay' : 'packet-queue'],
     async prepare({ cluster, severity }) {
-      const { running, run, dropStale, close } = await openShells(cluster);
+      const { running, run, forgetStaleShells, close } = await openShells(cluster);
       const usesNetem = options.scope === 'all-links' && /netem/.test(await run(running[0]!, NETEM_PROBE));
       const { minMs, spreadMs } = options.delayRange(severity);
       const commands = (usesNetem ? netemCommands : queueCommands)(minMs, spreadMs);
@@ -74,7 +74,7 @@ export function delayFault(options: DelayOptions): Fault {
       return {
         async inject(node, leader) {
           other = otherEnd(cluster, node, leader);
-          await dropStale();
+          await forgetStaleShells();
           await run(node, commands.inject(sender()));
         },
         describeInjection: () => `by ${commands.name}${sender() ? `, from ${other.name}` : ''}`,

@@ -18,7 +18,7 @@ export function partitionKeeping(linksToKeep: (nodes: PartitionNodes) => readonl
   return {
     needs: ['network'],
     async prepare({ cluster }) {
-      const { running: runningBefore, run, dropStale, close } = await openShells(cluster);
+      const { running: runningBefore, run, forgetStaleShells, close } = await openShells(cluster);
       let nodes: readonly Node[] = [];
       let links: readonly Link[] = [];
       let cutLinks: readonly Link[] = [];
@@ -49,7 +49,7 @@ export function partitionKeeping(linksToKeep: (nodes: PartitionNodes) => readonl
           others.sort((a, b) => Number(b === leader) - Number(a === leader));
           const keptLinks = linksToKeep({ target, leader, others });
           cutLinks = links.filter(([a, b]) => !keptLinks.some((one) => one.includes(a) && one.includes(b)));
-          await dropStale();
+          await forgetStaleShells();
           await runOnEachNode(changeRules('-I'));
         },
         // lists the cut links, so that the event reads, for example, "partition-chained of raft1-raft3"

@@ -6,7 +6,7 @@ export function signalFault(signal: EndingSignal): Fault {
   return {
     needs: ['signals'],
     needsClientWorkload: signal === 'SIGHUP' || signal === 'SIGUSR1',
-    // SIGHUP asks for a clean shutdown without a handover of leadership, which only dqlite's nodes support
+    // SIGHUP asks a node to shut down cleanly without handing over its leadership. Only dqlite's nodes understand this signal
     needsDqlite: signal === 'SIGHUP',
     liftStartsNode: true,
     prepare: async ({ cluster }) => ({

@@ -11,7 +11,7 @@ export const check: DefineCommand = (program) => {
     .addOption(
       choice(
         '--view <view>',
-        'how to treat a request that was retried. “attempts” judges what the database did, so every attempt counts. “operations” judges what the caller saw, so the request counts once',
+        'how to treat a request that was retried. With “attempts”, each attempt may take effect. With “operations”, the whole request may take effect only once, as its caller would expect',
         ['attempts', 'operations'],
         'attempts',
       ),

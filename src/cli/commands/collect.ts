@@ -80,7 +80,7 @@ export const collect: DefineCommand = (program) => {
     )
     .option(
       '--within <s>',
-      'like --duration, but also shortens the runs of scenarios that ask for more time, and injects the faults of those runs earlier. The limit applies to each run, not to the campaign. A run exceeds the limit if the database needs more time to replace a lost leader',
+      'like --duration, but also shortens scenarios that ask for longer runs, and injects their faults earlier. A run is still made longer if its database needs the time to replace a lost leader',
       parseSeconds,
     )
 

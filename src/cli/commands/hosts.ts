@@ -18,7 +18,6 @@ export const hosts: DefineCommand = (program) => {
       for (const { host, problem, facts } of reports) {
         console.log(`${host.name} (${host.role}, ${host.address})`);
         if (problem) console.log('  cannot be used');
-        // a fact about a missing image says which npm command builds it
         for (const [property, value] of Object.entries(facts))
           console.log(`  ${property.padEnd(15)} ${adaptCommands(value)}`);
       }

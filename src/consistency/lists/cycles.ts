@@ -135,9 +135,8 @@ function toHops(path: readonly Edge[]): Hop[] {
     const last = hops.at(-1);
     const { to, kind, listIndex, elementIndex } = edge;
     const isSameList = last?.listIndex === listIndex;
-    const movesOn = isSameList && last.elementIndex <= elementIndex && last.from !== to;
-    const canMerge = movesOn && last.kind !== 'wr' && kind !== 'rw' && !(last.kind === 'rw' && kind === 'wr');
-    if (canMerge)
+    const goesForwardInList = isSameList && last.elementIndex <= elementIndex && last.from !== to;
+    if (goesForwardInList && last.kind !== 'wr' && kind !== 'rw' && !(last.kind === 'rw' && kind === 'wr'))
       hops.splice(-1, 1, { ...edge, from: last.from, kind: last.kind === 'ww' ? kind : last.kind });
     else hops.push(edge);
   }

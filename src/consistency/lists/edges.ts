@@ -48,9 +48,9 @@ export function buildGraph(history: readonly ListOperation[], lists: readonly Li
     };
     for (let i = 1; i < length; i++) add(writerNodes[i - 1]!, writerNodes[i]!, 'ww', i);
     for (const node of unreadNodes) if (length > 0) add(writerNodes[length - 1]!, node, 'ww', length);
-    // A read of the whole list needs a path to every unread append, except an append of the reader's own transaction. Direct edges would be
-    // too many, so two chains of helper nodes provide the paths. The unread appends are numbered in an arbitrary order. Node `forward + i`
-    // leads to the appends numbered i or higher. Node `backward + i` leads to the appends numbered i or lower.
+    // A read that returned the longest known list must come before every unread append of another transaction. An edge for each such pair
+    // would be too many, so two chains of helper nodes link the reads to the appends. The unread appends are numbered in an arbitrary order.
+    // Node `forward + i` leads to the appends numbered i or higher. Node `backward + i` leads to the appends numbered i or lower.
     const [forward, backward] = [nodeCount, nodeCount + unreadCount];
     nodeCount += 2 * unreadCount;
     unreadNodes.forEach((node, i) => {

@@ -12,9 +12,9 @@ export interface ListOrder {
   readonly writers: readonly ListOperation[];
   readonly reads: readonly PrefixRead[];
   /**
-   * The operations that appended an element which no read returned. In the list, their elements must come after those of
-   * `writers`. Each maps to an empty array, unless reads returned an equal element from another attempt. Then the array has that attempt
-   * and its first reader, so that the report of an anomaly can show where the equal element came from.
+   * The keys are the operations whose appended element no read returned. In the list, these elements must come after those of `writers`.
+   * The values are usually empty, and only serve to explain anomalies. A retried request can append the same number twice. If reads saw
+   * only one copy, the value has the attempt that appended this copy, and the first read that saw it.
    */
   readonly unreadAppends: ReadonlyMap<ListOperation, readonly ListOperation[]>;
 }

@@ -42,10 +42,10 @@ export function inferWriters(
     // Pass 1: a successful attempt must be in the list if a read began afterwards. Assign it to an element if only one fits its times.
     for (const operation of attempts.filter(hasReadAfter)) {
       if (isAssigned(operation)) continue;
-      const openIndexes = indexes.filter((index) => !knownWriters[index] && !existedBefore(operation, index));
-      // The attempt fits no element if each open element was still missing after the attempt had ended. That is an anomaly. The attempt
-      // then gets the first open element, so that the search for cycles reports the anomaly.
-      const [first = openIndexes[0], ...others] = openIndexes.filter((i) => !isMissingAfter(operation, i));
+      const candidates = indexes.filter((index) => !knownWriters[index] && !existedBefore(operation, index));
+      // A candidate does not fit if a read after the attempt did not return it. If no candidate fits, the history has an anomaly. The
+      // attempt then gets the first candidate anyway, so that the search for cycles reports the anomaly.
+      const [first = candidates[0], ...others] = candidates.filter((i) => !isMissingAfter(operation, i));
       if (first !== undefined && others.length === 0) knownWriters[first] = operation;
     }
     // Pass 2: assign each element that only one of the remaining attempts can have appended.

@@ -67,7 +67,7 @@ function anomalyWithoutOrder({ key, effects }: KeyHistory, failedAt: Effect): An
   const { name, explanation } = describeWitness(witness);
   const isComplete = witness.length === proof.length;
   // Without compare-and-set, the history is serializable: order each write before the reads of its value, and ignore real time. With
-  // compare-and-set, nothing here shows whether it is, so the anomaly gets the consistency model that is listed for its name.
+  // compare-and-set, that argument fails. `ANOMALIES` then gives the strongest consistency model that allows the anomaly.
   const hasCas = effects.some(({ operation }) => operation.kind === 'cas');
   const allowedBy = hasCas ? ANOMALIES[name] : 'serializability';
   return { name, explanation, key, allowedBy, witness, isComplete };

@@ -50,8 +50,8 @@ export function findConflicts(history: KeyHistory): Conflict<RegisterOperation>[
  * compare-and-set”. Datasets store the explanations, so their wording must not change.
  */
 function explainOverlap(key: Key, zones: ReadonlyMap<StoredValue, Zone>, { outer, inner }: Overlap) {
-  // If `inner.start >= inner.end`, the register need only have held the inner value for a moment. It held the outer value both before and
-  // after that moment, so the outer value counts as the older one.
+  // A zone with `start >= end` means that the register need only have held the value for one moment. If the inner zone is of this kind,
+  // the register held the outer value both before and after that moment, so the outer value counts as the older one.
   const [older, newer] = inner.start >= inner.end || isOlder(outer, inner) ? [outer, inner] : [inner, outer];
   const staleRead = older.lastToBegin!;
   const operations = [older, newer].flatMap((zone) => [zone.writer, zone.firstToEnd, zone.lastToBegin]);

@@ -22,16 +22,16 @@ export function cpuSeconds(): number {
   return process.cpuUsage().user / 1e6;
 }
 
-/** Stands for all values that no remaining operation reads or expects. The search need not tell them apart. */
+/** Stands for all values that no remaining read returns, and no remaining compare-and-set compares with. The search need not tell them apart. */
 const UNNEEDED = Symbol('a value that no operation needs');
 type RegisterValue = StoredValue | typeof UNNEEDED;
 
-/** A possible value of the register. The two masks have a bit set for each operation in progress that has already taken effect. */
+/** A possible value of the register, and the operations in progress that have already taken effect. Each operation has one bit. */
 interface SearchState {
   readonly value: RegisterValue;
-  /** The mask for operations that will get an answer, and so must take effect before they end. */
+  /** The required operations that have taken effect. An operation is required if it will get an answer. */
   readonly requiredBits: bigint;
-  /** The mask for operations that get no answer, and so need not take effect at all. */
+  /** The optional operations that have taken effect. An operation is optional if it gets no answer, as it may never take effect. */
   readonly optionalBits: bigint;
 }
 

@@ -10,7 +10,7 @@ import type { Effect, KeyHistory } from './key-history.js';
  */
 export interface Zone {
   readonly value: StoredValue;
-  /** Undefined for the initial value, null. */
+  /** Undefined for the register's initial value, which nobody wrote. */
   readonly writer: Effect | undefined;
   /** The reads and successful compare-and-sets that found the value, in the order in which they began. */
   readonly readers: readonly Effect[];

@@ -31,5 +31,5 @@ export async function showRun(run?: string): Promise<void> {
   const names = ['t_s', 'event', 'node', 'detail'];
   const runId = sqlLiteral(menu.value || current);
   const rows = await queryRows(`SELECT ${names} FROM marks WHERE run_id = ${runId}`);
-  byId('marks').replaceChildren(dataTable('events', { names, rows }));
+  byId('events').replaceChildren(dataTable('events', { names, rows }));
 }

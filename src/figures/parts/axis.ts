@@ -41,7 +41,7 @@ export function noteBelow(text: string[]) {
   return { text, orient: 'bottom', fontSize: 8, fontWeight: 'normal', color: '$muted', offset: 4 } as const;
 }
 
-/** Returns an encoding with a legend. `('curve', styles, 'colour')` gives data with `curve: 'reads'` the colour of the style `reads`. */
+/** Returns an encoding with a legend. With `('curve', styles, 'colour')`, each row gets the colour of the style that its `curve` names. */
 export function styleEncoding<Style extends { name: string }, K extends keyof Style>(
   field: string,
   styles: readonly Style[],

@@ -51,7 +51,7 @@ function effectsIn(rows: readonly FaultRow[], measure: FaultPlot['measure']) {
   return rows.flatMap((row) =>
     row.effects.map((effect) => {
       const estimate = measure === 'throughput' ? 'served' : latencyMeasureFor(effect);
-      return { row, effect, ratio: effect.estimates[estimate], baseline: effect.without[estimate] };
+      return { row, effect, ratio: effect.estimates[estimate], baseline: effect.baselineValues[estimate] };
     }),
   );
 }

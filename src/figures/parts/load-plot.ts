@@ -17,7 +17,7 @@ const CURVE_STYLES = {
 export interface CurvePoint extends Pick<LoadPoint, 'load' | 'offered'> {
   throughput: Estimate;
   estimates: Partial<Record<'mean_ms' | 'p99_ms', Estimate | null>>;
-  /** Estimates divided by their values at the lowest load. `answered` is the key of the throughput in the table `estimates`. */
+  /** Estimates divided by their values at the lowest load. `answered` is the throughput. */
   relative: Partial<Record<'answered' | 'mean_ms', Estimate | null>>;
 }
 

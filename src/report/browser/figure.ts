@@ -26,7 +26,7 @@ function tableOfSpec(spec: object): Tabular {
   const allRows: object[] = [];
   JSON.stringify(spec, (key, value) => {
     if (key === 'data' && value.values) {
-      // drops rows without values: a figure with many dots draws them as one line, and puts an empty row after each dot to break that line
+      // Some specs separate their points by rows that have only nulls. Those rows are not data, so they are left out
       const rows: object[] = value.format ? read(value.values, value.format) : value.values;
       allRows.push(...rows.filter((row) => Object.values(row).some((cell) => cell !== null)));
     }

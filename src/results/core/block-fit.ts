@@ -79,8 +79,8 @@ export function fitDifferences(runs: readonly Observation[]) {
     const hasWeight = weights.map((weight) => Math.abs(weight) > 1e-9);
     const hasExactFit = hasWeight.some((one, i) => one && 1 - hat[i]![i]! < 1e-9);
     const blocks = new Set(runs.flatMap((run) => (positions.has(run.configuration) ? run.block : [])));
-    // Without a standard error, return undefined, so that the caller compares plain means and ignores the blocks. If all runs are in one
-    // block, plain means would be no better, so the difference is returned with NaN as its standard error.
+    // There are two cases without a standard error. If the compared runs are in several blocks, return undefined, so that the caller
+    // compares plain means. If they are in one block, plain means would be no better, so return the difference with a standard error of NaN.
     if (hasExactFit && blocks.size > 1) return undefined;
     const scales = weights.map((weight, i) => (hasWeight[i] ? weight ** 2 / (1 - hat[i]![i]!) : 0));
     const variances = scales.map((scale, i) => scale * residuals[i]! ** 2);
@@ -96,10 +96,10 @@ export function fitDifferences(runs: readonly Observation[]) {
 }
 
 /**
- * The effect of other programs is fitted only with enough runs, because the slope would otherwise fit the scatter. Two counts must each
+ * The effect of other programs is fitted only with enough runs, because the fit would otherwise follow the scatter. Two counts must each
  * reach this minimum: the runs in which other programs used the CPU, and `runs - (blocks + configurations)`.
  */
-const MIN_RUNS_FOR_SLOPE = 8;
+const MIN_RUNS_FOR_OTHER_CPU = 8;
 
 /**
  * The design matrix. It has a row for each run, and a column for each block and each configuration. If enough runs show the effect of other
@@ -113,19 +113,20 @@ function designMatrix(runs: readonly Observation[]) {
   const blocks = [...new Set(runs.map(({ block }) => block))];
   const configurations = [...new Set(runs.map(({ configuration }) => configuration))];
   const columnOf = new Map(configurations.map((name, i) => [name, blocks.length + i]));
-  const slopeColumn = blocks.length + configurations.length;
+  const otherCpuColumn = blocks.length + configurations.length;
   const cpuShares = runs.map(({ otherCpu }) => (otherCpu === null ? null : Math.max(0, otherCpu)));
   const knownShares = cpuShares.filter((share) => share !== null);
   const mean = meanOf(knownShares);
   const disturbedRuns = knownShares.filter((share) => share > 0).length;
-  const hasSlope =
-    Math.min(runs.length - slopeColumn, disturbedRuns) >= MIN_RUNS_FOR_SLOPE && new Set(knownShares).size > 1;
+  const fitsOtherCpu =
+    Math.min(runs.length - otherCpuColumn, disturbedRuns) >= MIN_RUNS_FOR_OTHER_CPU &&
+    new Set(knownShares).size > 1;
   const rows = runs.map(({ configuration, block }, i) => {
     const indicators = [blocks.indexOf(block), columnOf.get(configuration)!];
-    if (!hasSlope) return { columns: indicators, values: [1, 1] };
-    return { columns: [...indicators, slopeColumn], values: [1, 1, (cpuShares[i] ?? mean) - mean] };
+    if (!fitsOtherCpu) return { columns: indicators, values: [1, 1] };
+    return { columns: [...indicators, otherCpuColumn], values: [1, 1, (cpuShares[i] ?? mean) - mean] };
   });
-  return { rows, width: slopeColumn + Number(hasSlope), columnOf };
+  return { rows, width: otherCpuColumn + Number(fitsOtherCpu), columnOf };
 }
 
 /**

@@ -22,9 +22,10 @@ export function fitBlocks(observations: readonly Observation[]) {
     observations.filter(({ configuration }) => configuration === name).map(({ value }) => value);
   const withZero = new Set(observations.flatMap((one) => (one.value <= 0 ? one.configuration : [])));
   const positiveRuns = observations.filter(({ configuration }) => !withZero.has(configuration));
-  const withinBlocks = fitDifferences(positiveRuns.map((one) => ({ ...one, value: Math.log(one.value) })));
+  const logRuns = positiveRuns.map((one) => ({ ...one, value: Math.log(one.value) }));
+  const differenceInBlocks = fitDifferences(logRuns);
   const differenceByAnyMethod = (of: string, to: string) =>
-    withinBlocks([to, of]) ?? unpairedDifference(valuesOf(of), valuesOf(to));
+    differenceInBlocks([to, of]) ?? unpairedDifference(valuesOf(of), valuesOf(to));
   const ratiosOf = (of: string, to: string) =>
     withZero.has(of) || withZero.has(to) ? ratiosInBlocks(observations, of, to) : [];
   return {
@@ -42,12 +43,12 @@ export function fitBlocks(observations: readonly Observation[]) {
     },
     /** Returns the average ratio from each configuration to the next. Undefined if they share too few blocks, or if a run measured 0. */
     trend(configurations: readonly string[]): Ratio | undefined {
-      const difference = withinBlocks(configurations);
+      const difference = differenceInBlocks(configurations);
       const trials = Math.min(...configurations.map((name) => valuesOf(name).length));
       return difference && toRatio(difference, trials);
     },
     testTrend(configurations: readonly string[], bound: number): number | undefined {
-      const difference = withinBlocks(configurations);
+      const difference = differenceInBlocks(configurations);
       return difference && tTest(difference, bound);
     },
   };

@@ -43,14 +43,13 @@ export async function defineResults(duck: Duck, folder: string, format: number):
 
   /** Returns SQL for the rows of a result. They are stored, or computed from requests, or converted from the tables of older datasets. */
   const sourceOf = async (result: Result): Promise<string> => {
-    const { name, version, from, ofRuns } = result;
+    const { name, version, from, mayMixVersions } = result;
     const [stored, computed, translated] = [storedSql(result), rowsSql(result), translatedSql(result)];
     // Rows with `TRANSLATED_VERSION` came from an older format. They count as current, because they cannot be recomputed without requests.
     const outdatedRows = `FROM stored_${name} WHERE definition NOT IN (${version}, ${TRANSLATED_VERSION})`;
     const isCurrent = isStored(result) && (await isEmpty(duck, outdatedRows));
-    // `ofRuns` marks a result that figures show for one run at a time. Only such a result may mix versions: runs with requests get freshly
-    // computed rows, and the other runs keep their stored rows.
-    if (isStored(result) && ofRuns && !(hasNewTables && isCurrent))
+    // Runs with requests get freshly computed rows, and the other runs keep their stored rows.
+    if (isStored(result) && mayMixVersions && !(hasNewTables && isCurrent))
       return `${computed} UNION ALL BY NAME ${stored} WHERE run_id NOT IN (SELECT run_id FROM requests)`;
     if (isCurrent || (isStored(result) && from === 'requests' && !hasAllRequests)) return stored;
     if (from === 'samples' || hasAllRequests) return computed;

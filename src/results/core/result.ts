@@ -4,18 +4,17 @@ export { amount, count, nanoseconds } from '../../dataset/schema.js';
 
 /** A table that is computed from the requests or samples of each run. A dataset that stores it can leave out the requests. */
 export interface Result extends TableDef {
-  /** The version of `perRun`. Raise it with every change that gives other rows for the same requests. */
+  /** The version of the SQL, stored in the column `definition`. Raise it with every change that gives other rows for the same requests. */
   readonly version: number;
   /**
-   * The SQL that computes the whole table. It is executed once for many runs, and selects every column but `definition`. It may use the
-   * dataset's tables, and results that come earlier in the alphabet. In a join, put the smaller table on the right, because DuckDB holds
-   * that side in memory.
+   * One query that gives the rows for each run of the dataset. It selects every column but `definition`. It may use the dataset's tables,
+   * and results that come earlier in the alphabet. In a join, put the smaller table on the right, because DuckDB holds that side in memory.
    */
   readonly perRun: string;
   /** What the rows are computed from. Only the tables in compat/former-results.ts have the value 'results'. */
   readonly from: 'requests' | 'samples' | 'results';
-  /** Whether runs may have rows from different `version`s. Set it only if figures show one run at a time from this table. */
-  readonly ofRuns: boolean;
+  /** Whether different runs may be computed by different versions of the SQL. That is safe only if no figure compares runs in this table. */
+  readonly mayMixVersions: boolean;
 }
 
 const definition = integer(
@@ -39,13 +38,13 @@ export function result<const N extends string, const C extends readonly Column[]
   large?: boolean;
   from?: Result['from'];
   perRun: string;
-  ofRuns?: boolean;
+  mayMixVersions?: boolean;
 }) {
-  const { large, from = 'requests', ofRuns = false, ...rest } = declaration;
+  const { large, from = 'requests', mayMixVersions = false, ...rest } = declaration;
   const columns = [runId, ...declaration.columns, definition] as const;
   const key = ['run_id', ...declaration.key];
   const file = `results/${declaration.name}.${large ? 'parquet' : 'csv'}`;
-  return { ...rest, from, ofRuns, file, columns, key, sortedBy: key } satisfies Result & { name: N };
+  return { ...rest, from, mayMixVersions, file, columns, key, sortedBy: key } satisfies Result & { name: N };
 }
 
 export function rowsSql({ columns, version, perRun }: Result): string {

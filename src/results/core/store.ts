@@ -16,8 +16,8 @@ import { RESULT_TABLES } from './tables.js';
 const BATCH_REQUESTS = 4_000_000;
 
 /**
- * Runs whose results are copied from `dataset`. A run without requests is among them, because its results cannot be computed. If `dataset`
- * has results from an older format, all of its runs are among them, so that the runs stay comparable.
+ * Runs whose results are copied from `dataset`. A run is among them if its requests are not stored, because its results then cannot be
+ * computed. If `dataset` has results from an older format, all of its runs are among them, so that the runs stay comparable.
  */
 export interface KeptRuns {
   dataset: Pick<Dataset, 'query'>;
@@ -32,9 +32,9 @@ export async function storeResults(folder: string, keptRuns: readonly KeptRuns[]
   const runIdIn = (runs: Iterable<string>) => `run_id IN (${[...runs].map(literal).join(', ')})`;
   for (const result of RESULT_TABLES.filter(({ from }) => from === 'requests')) {
     for (const { dataset, runs: all } of keptRuns) {
-      // Copied rows replace computed rows, so that all runs kept from one dataset have the same version and can be compared. `ofRuns` marks
-      // a result that figures show for one run at a time. Such a result may mix versions, so its computed rows stay.
-      const runs = result.ofRuns ? all.filter(({ run }) => !computedRuns.has(run.run_id)) : all;
+      // Copied rows replace computed rows, so that all runs from one dataset were computed by the same version of the result's SQL, and
+      // can be compared. If a result may mix versions, its computed rows stay.
+      const runs = result.mayMixVersions ? all.filter(({ run }) => !computedRuns.has(run.run_id)) : all;
       if (runs.length === 0) continue; // a query would make an older dataset compute all of its results, even for no runs
       const newNames = new Map(runs.map(({ run, was }) => [was, run.run_id]));
       const rows = await dataset.query(`SELECT * FROM ${result.name} WHERE ${runIdIn(newNames.keys())}`);

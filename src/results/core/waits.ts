@@ -46,7 +46,7 @@ export function kaplanMeier(waits: readonly Wait[]) {
   });
 }
 
-/** A lift is recorded up to this long after it happened. A wait that ends this shortly before the recorded lift counts as censored. */
+/** A lift is recorded up to this long after it happened. The lift may have ended a wait within that time, so such a wait is censored. */
 const MAX_LIFT_DELAY_S = 0.05;
 
 /**

@@ -14,7 +14,7 @@ export function comparableWith<T extends Configuration>(one: Configuration, all:
 /**
  * Finds the configuration that a fault is compared with. The first choice is a control: the same fault with the same client settings, at a
  * severity that does nothing. The second choice is a configuration without a fault, if possible with the same `driver_role`. A control
- * itself always gets the second choice. If no such configuration has the same client settings, other time-outs are accepted.
+ * itself always gets the second choice. The client settings of the second choice should be equal too, but may differ in their time-outs.
  */
 export function baselineOf<T extends Configuration>(one: Configuration, all: readonly T[]): T | undefined {
   const candidates = comparableWith(one, all);

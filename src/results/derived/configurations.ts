@@ -104,13 +104,13 @@ export function hardest<T extends { fault: string; severity: number | null }>(
 
 /**
  * Keeps the trials of one session per campaign, because the machine may change between sessions. Picks the session with the most
- * configurations. A configuration without trials in that session keeps all of its trials. `sitting` names the session.
+ * configurations. A configuration without trials in that session keeps all of its trials.
  */
 export function inOneSession<T extends Pick<Configuration, 'campaign' | 'trials'>>(all: readonly T[]): T[] {
   const campaigns = groupBy(all, ({ campaign }) => campaign);
   const sessions = new Map([...campaigns].map(([campaign, same]) => [campaign, largestSession(same)]));
   return all.map((one) => {
-    const trials = one.trials.filter(({ sitting }) => sitting === sessions.get(one.campaign));
+    const trials = one.trials.filter(({ sitting: session }) => session === sessions.get(one.campaign));
     return trials.length === 0 ? one : { ...one, trials };
   });
 }

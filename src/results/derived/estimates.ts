@@ -41,9 +41,15 @@ export const ESTIMATES = {
     varchar('baseline?', 'The configuration that a ratio is relative to; null if the value is not a ratio', {
       references: 'runs.run_id',
     }),
-    double('without?', 'For a ratio: the baseline’s mean during the same part of the run; otherwise null'),
+    double(
+      'without?',
+      'For a ratio: the value without the fault, which is the mean of the baseline in the same window. Otherwise null',
+    ),
     varchar('method?', 'How the estimate was computed', { oneOf: METHODS }),
-    varchar('claim?', 'The claim of 2022 that the ratio tests, and the comparison within that claim'),
+    varchar(
+      'claim?',
+      'If the ratio tests a claim of 2022: the text of the claim, followed by what the ratio compares',
+    ),
     double('chance?', 'P-value; the null hypothesis is that the ratio equals the limit that the claim sets'),
     integer('definition', 'Version of the rules that made the row', { minimum: 1 }),
   ],
@@ -52,7 +58,7 @@ export const ESTIMATES = {
 export type EstimateRow = RowOf<typeof ESTIMATES>;
 
 /** The version of the rules in `make-estimates.ts`. Raise it with every change that gives other numbers for the same runs. */
-export const ESTIMATES_VERSION = 4;
+export const ESTIMATES_VERSION = 5;
 
 /** The estimates for the reads, or the writes, of a configuration. */
 export interface Estimates extends Configuration {
@@ -62,7 +68,7 @@ export interface Estimates extends Configuration {
   /** The type `Ratio` is also used for absolute values. Only `p99_ms` can be null: if over 1 % of a trial's requests did not succeed. */
   estimates: Partial<Record<Measure, Ratio | null>>;
   /** The absolute values of the baseline, during the same part of the run. */
-  without: Partial<Record<Measure, number | null>>;
+  baselineValues: Partial<Record<Measure, number | null>>;
   rows: EstimateRow[];
 }
 
@@ -84,7 +90,7 @@ const allEstimates = cached(async (data): Promise<Estimates[]> => {
         baseline: baseline === null ? null : configurations.get(baseline)!,
         rows: same,
         estimates: Object.fromEntries(same.map((row) => [row.measure, estimateOfRow(row)])),
-        without: Object.fromEntries(same.map(({ measure, without }) => [measure, without])),
+        baselineValues: Object.fromEntries(same.map(({ measure, without }) => [measure, without])),
       };
     });
   });
@@ -108,7 +114,7 @@ export function estimatesCsv(
   return rows.length > 0 ? { csv: csv(names, rows) } : {};
 }
 
-/** Returns the estimates that are ratios. A ratio compares a fault with its baseline, or a load with the lowest load of its load curve. */
+/** Returns the estimates that are ratios. A fault is compared with its baseline. A point of a load curve is compared with the first point. */
 export const ratioEstimates = cached(async (data) =>
   (await allEstimates(data)).filter(({ baseline }) => baseline),
 );

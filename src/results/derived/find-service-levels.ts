@@ -14,7 +14,7 @@ type Window = Pick<Trial, 'from_s' | 'to_s'> & { fault?: string };
 
 /**
  * Returns a function that finds the service level of a trial, or undefined if it was not measured. By default, the trial's own window is
- * used. To use the window of another configuration, pass that configuration as `window`. A configuration without a fault is ignored.
+ * used. To use the window of another configuration, pass that configuration as `window`. That has no effect unless it has a fault.
  */
 export const serviceLevelFinder = cached(async (data) => {
   const keyOf = (run: string, kind: Kind, { from_s, to_s }: Window) => [run, kind, from_s, to_s].join('\n');

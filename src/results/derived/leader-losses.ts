@@ -28,21 +28,21 @@ export interface LeaderLoss extends Configuration {
   recovered: TrialRecovery[];
 }
 
-/** Times are in s since the fault; `degraded_s` is explained at `STABLE_S`. After `cutoff_s`, a success may be due to the lift. */
-type RecoveryRow = {
+/** Times are in s since the fault. */
+type RecoveryRow = Record<'leader_lost_s' | 'new_leader_s' | 'write_s' | 'read_s', number | null> & {
   run_id: string;
-  cutoff_s: number;
   has_writes: boolean;
   leader_survived_s: number;
-} & Record<
-  'ended_s' | 'leader_lost_s' | 'new_leader_s' | 'write_s' | 'read_s' | 'back_s' | 'degraded_s',
-  number | null
->;
+  /** When the fault was lifted, or else when the workload ended. */
+  fault_end_s: number | null;
+  /** A success after this time may be due to the lift. */
+  cutoff_s: number;
+  /** The number of degraded seconds. A second is degraded if less than 90 % of its requests are served in time, and good otherwise. */
+  degraded_s: number | null;
+  last_degraded_end_s: number | null;
+};
 
-/**
- * A second is degraded if less than 90 % of its requests are served; `degraded_s` is the number of such seconds. Service counts as back
- * after this many good seconds in a row. Later degraded seconds are ignored, because they also occur without a fault.
- */
+/** Three good seconds in a row mean that service is back. Later degraded seconds are ignored, because they also occur without a fault. */
 const STABLE_S = 3;
 /** Seconds that begin less than this before the lift or the end of the run are ignored, because the lift may cause their successes. */
 const CUTOFF_MARGIN_S = 1.5;
@@ -58,7 +58,7 @@ export function causesLeaderLoss({
 /**
  * SQL for the time from the fault until reads, or writes, succeeded again. Usually, this is the time of the first success.
  * A faulty leader may still answer for a while before it is lost. A success in that time does not end the wait.
- * The wait then ends with the latest second in which no request was served.
+ * The wait then ends with the latest second in which no request was served in time.
  * A closed loop sends nothing while it waits, so it may have no such second. Its wait lasts at least until the outage ends (`outage_s`).
  */
 function firstSuccessSql(kind: 'read' | 'write'): string {
@@ -85,10 +85,10 @@ export const leaderLosses = cached(async (data): Promise<LeaderLoss[]> => {
          max(end_s) FILTER (is_unserved AND kind = 'write') AS writes_unserved_s, bool_or(kind = 'write' AND end_s > 0) AS has_writes
        FROM due_seconds GROUP BY run_id
      )
-     SELECT run_id, coalesce(lift_s, until_s, if(recovered, NULL, outage_s)) AS ended_s, leader_lost_s,
+     SELECT run_id, coalesce(lift_s, until_s, if(recovered, NULL, outage_s)) AS fault_end_s, leader_lost_s,
        -- a node that shuts down cleanly hands over before the fault is recorded, so another node may lead already
        if(NOT contains(target_node, leader), 0, new_leader_s) AS new_leader_s, ${firstSuccessSql('write')}, ${firstSuccessSql('read')},
-       least(lift_s, until_s) - ${CUTOFF_MARGIN_S} AS cutoff_s, back_s, degraded_s, has_writes,
+       least(lift_s, until_s) - ${CUTOFF_MARGIN_S} AS cutoff_s, back_s AS last_degraded_end_s, degraded_s, has_writes,
        if(first_write_s < leader_lost_s, leader_lost_s, 0) AS leader_survived_s
      -- if the leader was lost after the lift, the fault did not cause the loss
      FROM (SELECT * REPLACE (if(leader_lost_s > lift_s, NULL, leader_lost_s) AS leader_lost_s) FROM recovery)
@@ -109,13 +109,13 @@ export const leaderLosses = cached(async (data): Promise<LeaderLoss[]> => {
     if (!isLeaderLost || trialRows.length === 0) return [];
     const recovered = trialRows.map((row): TrialRecovery => {
       // after writing its keys, the 2022 benchmark sends nothing but reads, so reads stand in if no write was due after the fault
-      const firstWrite = waitUntil(row.write_s ?? (row.has_writes ? null : row.read_s), row.ended_s);
+      const firstWrite = waitUntil(row.write_s ?? (row.has_writes ? null : row.read_s), row.fault_end_s);
       return {
         run: row.run_id,
         leader_survived_s: causesLeaderLoss(one) ? 0 : row.leader_survived_s,
-        newLeader: waitUntil(row.new_leader_s, row.ended_s),
+        newLeader: waitUntil(row.new_leader_s, row.fault_end_s),
         firstWrite,
-        read: waitUntil(row.read_s, row.ended_s),
+        read: waitUntil(row.read_s, row.fault_end_s),
         back: waitUntilBack(row, firstWrite, degradedByRun.get(row.run_id) ?? []),
       };
     });
@@ -125,20 +125,17 @@ export const leaderLosses = cached(async (data): Promise<LeaderLoss[]> => {
   return allLosses;
 });
 
-/**
- * Returns the wait until service was back. The wait ends with the first degraded second that `STABLE_S` good seconds follow. It is never
- * shorter than the wait for the first write.
- */
+/** Returns the wait until service was back, which is the start of `STABLE_S` good seconds in a row, but not before the first write. */
 function waitUntilBack(
   row: RecoveryRow,
   firstWrite: Wait,
   degraded: readonly { from_s: number }[],
 ): Wait | null {
-  const { cutoff_s, back_s, degraded_s } = row;
+  const { cutoff_s, last_degraded_end_s: endS, degraded_s } = row;
   if (degraded_s === null) return null;
   let { time } = firstWrite;
-  // `back_s` is the end of the last degraded second. If fewer than `STABLE_S` good seconds precede `back_s`, service was not back earlier
-  if (back_s !== null && back_s <= cutoff_s && back_s - degraded_s < STABLE_S) time = Math.max(time, back_s);
+  // `endS - degraded_s` is the total of good seconds between the fault and `endS`. If they are too few, service was not back earlier
+  if (endS !== null && endS <= cutoff_s && endS - degraded_s < STABLE_S) time = Math.max(time, endS);
   else for (const { from_s } of degraded) if (from_s - time < STABLE_S) time = Math.max(time, from_s + 1);
   return { time, censored: firstWrite.censored || time > cutoff_s };
 }

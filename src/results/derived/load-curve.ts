@@ -68,8 +68,8 @@ export const loadCurve = cached(async (data): Promise<LoadCurve> => {
 });
 
 /**
- * Returns why the capacity, of which the loads of the curve are shares, is uncertain; null if it is not. If several calibration runs give a
- * reason, it is taken from the run in which other programs used the most CPU.
+ * The loads of a curve are shares of a measured capacity. Returns why that measurement is uncertain, or null. If several calibration runs
+ * give a reason, it is taken from the run in which other programs used the most CPU.
  */
 async function capacityDoubt(data: Queryable, point: Estimates): Promise<string | null> {
   const doubts = await data.query<Row<'runs'>>(

@@ -140,8 +140,8 @@ async function runValueFinder(data: Queryable) {
     if (measure in REQUEST_SHARES) return sharesOf(trial, kind)?.[measure as keyof typeof REQUEST_SHARES];
     const level = serviceLevelOf(trial, kind, comparedWith);
     if (!level) return undefined;
-    // despite its name, the column `served` counts all successes, however late
     const { served: successes, within_1s, seconds, mean_ms, p99_due_ms, offered } = level;
+    // for an open loop, the measure `served` only counts the requests that were served in time
     if (measure === 'served') return (trial.arrivals === 'open' ? within_1s! : successes) / seconds;
     if (measure === 'answered') return successes / seconds;
     if (measure === 'mean_ms') return mean_ms === null ? undefined : Math.max(mean_ms, MIN_LATENCY_MS);

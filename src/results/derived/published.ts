@@ -31,7 +31,7 @@ export const ESTIMATE_NAMES = { reads_per_s: 'answered', read_mean_ms: 'mean_ms'
 
 export const FAULT_WORKERS_2022 = 9;
 
-/** Our name for the figure of 2022 that shows a load curve. */
+/** The figure of 2022 that shows throughput by number of workers is named `baseline`. */
 const LOAD_CURVE_FIGURE = 'baseline';
 
 /** Whether a value is the denominator of its figure's ratios: the value without a fault or, in the load curve, the value for one worker. */

@@ -33,9 +33,9 @@ export interface Trial extends Pick<Row<'runs'>, (typeof COLUMNS)[number]> {
   /** The window, in s from the start of the workload. It is the planned time of the fault, or the whole run if there is no fault. */
   from_s: number;
   to_s: number;
-  /** A key that all runs of one block share. `block` is only the number in the plan; this key also tells hosts and pauses apart. */
+  /** A key that all runs of one block share. `BLOCKS_SQL` makes it. */
   in_block: string;
-  /** The name of the run's session. */
+  /** The name of the run's session. “Sitting” is an older word for session, which users' notebooks rely on. */
   sitting: string;
   /** Successful reads, and writes, divided by the planned duration. */
   reads_per_s: number;

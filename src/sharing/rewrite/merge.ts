@@ -15,8 +15,8 @@ export function merge(folders: readonly string[], out: string, campaign?: string
 }
 
 /**
- * After a merge, a baseline run from one dataset may be compared with a fault from another, which needs results for the fault's window.
- * Returns the baseline runs that lack these results, and whose requests are not stored, so that the results cannot be computed.
+ * After a merge, a baseline run may be compared with a fault from another dataset. The baseline run then needs results for that fault's
+ * window. Returns the runs that lack these results, and for which they cannot be computed, because their requests are not stored.
  */
 export function incomparableRuns(folder: string): Promise<string[]> {
   return withDataset(folder, runsMissingWindows);

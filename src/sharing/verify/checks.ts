@@ -72,7 +72,7 @@ const LINE_COUNT = "count(*) + sum(coalesce(length(error) - length(replace(error
 export const CROSS_CHECKS: readonly Check[] = [
   {
     file: TABLES.operations.file,
-    sql: `select min(_row) as row, 'seq' as "column", 'expected 0, 1, 2 and so on in this and the later rows of the worker' as problem
+    sql: `select min(_row) as row, 'seq' as "column", 'expected the rows of this worker to be numbered from 0 without gaps' as problem
           from operations group by run_id, op, worker having max(seq) <> count(*) - 1`,
   },
   {
