@@ -53,7 +53,7 @@ async function leaderOf(candidates: readonly Node[]): Promise<Node | undefined> 
 async function withLeader<T>(candidates: readonly Node[], task: (leader: DqliteClient) => Promise<T>) {
   // nodes need a moment to learn of a new leader
   const leader = await pollUntil(() => leaderOf(candidates), { everyMs: 50, forMs: TIMEOUT_MS });
-  if (!leader) throw new Error('no node knows a leader');
+  if (!leader) throw new Error(`none of ${candidates.map(({ name }) => name).join(', ')} is known to lead`);
   return withClient(leader, task);
 }
 

@@ -1,0 +1,29 @@
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { type AddressInfo, createServer } from 'node:net';
+import { type TestContext, test } from 'node:test';
+import { HANDSHAKE_BYTES } from '../../../src/testing/node-proxy.js';
+import { addressOf, type Node } from '../../runtimes/parts/runtime.js';
+import { membership } from './membership.js';
+import { encodeRequest, encodeText, encodeWord, RESPONSE } from './wire.js';
+
+/** Starts a node that answers the first request of each connection with the address of the leader. */
+async function startNode(t: TestContext, name: string, leader: () => Node): Promise<Node> {
+  const server = createServer((socket) => {
+    socket.on('error', () => {});
+    socket.on('data', () => {
+      if (socket.bytesRead > HANDSHAKE_BYTES && socket.bytesWritten === 0)
+        socket.write(encodeRequest(RESPONSE.node, encodeWord(1n), encodeText(addressOf(leader()))));
+    });
+  });
+  t.after(() => server.close());
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  return { name, address: { host: '127.0.0.1', port: (server.address() as AddressInfo).port } };
+}
+
+test('if the node to be removed leads, the error names the nodes of which one should lead', async (t) => {
+  const nodes: Node[] = [];
+  for (const name of ['raft1', 'raft2', 'raft3']) nodes.push(await startNode(t, name, () => nodes[0]!));
+  assert.equal(await membership.leaderOf(nodes), nodes[0]);
+  await assert.rejects(membership.remove(nodes, nodes[0]!), /none of raft2, raft3 is known to lead/);
+});
