@@ -146,8 +146,7 @@ async function awaitRecovery(fault: number, target: Node, context: CommandContex
   const isRepeated = () =>
     injections.some((one, i) => i > fault && one === injection && state().faults[i]!.target !== null);
   const hasEnded = () => injection.hasEnded(target).catch((error) => void rethrowBugs(error));
-  const isEnded = await pollUntil(() => isRepeated() || hasEnded(), { everyMs: 200, ...pollOptions });
-  if (!isEnded || isRepeated()) return false;
-  const knowsLeader = () => clusterApi.knowsLeader(target);
-  return (await pollUntil(knowsLeader, { everyMs: 50, ...pollOptions })) ?? false;
+  const waitFor = async (check: () => Promise<unknown>, everyMs: number) =>
+    Boolean(await pollUntil(() => isRepeated() || check(), { everyMs, ...pollOptions })) && !isRepeated();
+  return (await waitFor(hasEnded, 200)) && waitFor(() => clusterApi.knowsLeader(target), 50);
 }

@@ -1,0 +1,46 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { ScriptedRuntime } from '../../src/testing/scripted-runtime.js';
+import pause from '../faults/pause.js';
+import { type CommandContext, execute } from './execute.js';
+
+/** Whether a node counts as recovered from a first pause, if it learns of a leader and is paused again at the given times. */
+async function recovers({ leaderAtMs, repeatedAtMs }: { leaderAtMs: number; repeatedAtMs: number }) {
+  const runtime = new ScriptedRuntime([{}]);
+  const { clock, surroundings } = runtime;
+  const release = 'trixie';
+  const cluster = await runtime.up({
+    release,
+    workload: 'registers',
+    workers: 1,
+    durationS: 30,
+    driver: 'client',
+  });
+  const injection = await pause.prepare({
+    cluster,
+    membership: surroundings.membership,
+    release,
+    severity: 0,
+  });
+  surroundings.clusterApi.knowsLeader = async () => clock.elapsedMs() >= leaderAtMs;
+  const state = () => ({
+    faults: [{ target: 'raft2' }, { target: clock.elapsedMs() >= repeatedAtMs ? 'raft2' : null }],
+  });
+  const context = {
+    cluster,
+    injections: [injection, injection],
+    surroundings,
+    state,
+  } as unknown as CommandContext;
+  const result = await clock.advanceUntilDone(execute({ do: 'recover', fault: 0 }, context));
+  return result?.type === 'done' && result.hadEffect;
+}
+
+test('a node has recovered from a fault only if it knows the leader before the fault is repeated', async () => {
+  assert.equal(await recovers({ leaderAtMs: 1000, repeatedAtMs: 3000 }), true);
+  assert.equal(await recovers({ leaderAtMs: 7000, repeatedAtMs: 3000 }), false);
+});
+
+test('a node has not recovered if it learns of the leader too late', async () => {
+  assert.equal(await recovers({ leaderAtMs: 25_000, repeatedAtMs: 30_000 }), false);
+});
