@@ -48,6 +48,12 @@ const REFUSED: Record<string, [plain: string, typed: string, said: RegExp]> = {
   'a unit of something else': ['workers: 8', 'workers: 8 MB', /workers: .*received "8 MB"/],
   'a decimal comma, which may begin a list': ['[20, 100]', '"20,5"', /fault.severity: .*received "20,5"/],
   'no end': ['[20, 100]', '.inf', /fault.severity: .*received \.inf/],
+  'an injection that never comes': [
+    'inject_at: 10',
+    'inject_at: .inf',
+    /fault.inject_at: expected seconds .*received \.inf/,
+  ],
+  'a lift that never comes': ['60%', '.inf', /fault.lift_at: expected seconds .*received \.inf/],
   'the same severity twice': ['[20, 100]', '[20, 20]', /fault.severity: 20 .*twice/],
   'a second scenario behind the first': ['title: A', '---\ntitle: B\n---\ntitle: A', /one scenario/],
   'a colon in a title': ['A slow', 'Slow: A slow', /expected quotes/],

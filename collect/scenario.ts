@@ -14,7 +14,8 @@ const oneOrMore = <T extends z.ZodType>(value: T) =>
     z.array(value).min(1),
   );
 const timeSchema = z.custom<number | string>(
-  (at) => (typeof at === 'number' ? at >= 0 : typeof at === 'string' && Number(PERCENT.exec(at)?.[1]) < 100),
+  (at) =>
+    typeof at === 'string' ? Number(PERCENT.exec(at)?.[1]) < 100 : Number.isFinite(at) && Number(at) >= 0,
   {
     error: ({ input }) =>
       typeof input === 'string' && PERCENT.test(input)
