@@ -23,3 +23,16 @@ test('two releases have plots with different titles', async (context) => {
     'Network delay on a follower, sid',
   ]);
 });
+
+test('a fault on a follower costs nothing only if it was as hard, as long, and in the same setting', async (context) => {
+  const all = await sweeps(await openClientDataset(context));
+  const leader = all.find(({ target_role, for_s }) => target_role === 'leader' && for_s === 4)!;
+  const follower = all.find(({ target_role, for_s }) => target_role === 'follower' && for_s === 4)!;
+  const caption = (changes: Partial<Sweep>) => dangerZone.caption([leader, { ...follower, ...changes }]);
+  assert.match(caption({}), /on a follower costs nothing/);
+  assert.match(caption({ points: follower.points.slice(-1) }), /on a follower costs nothing/);
+  assert.doesNotMatch(caption({ points: follower.points.slice(0, 1) }), /follower/);
+  assert.doesNotMatch(caption({ for_s: 1 }), /follower/);
+  assert.doesNotMatch(caption({ debian_release: 'sid' }), /follower/);
+  assert.doesNotMatch(caption({ workers: 99 }), /follower/);
+});

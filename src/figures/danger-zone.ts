@@ -1,5 +1,6 @@
 import { csv } from '../common/csv.js';
 import { groupBy } from '../common/group.js';
+import { SETTING_COLUMNS } from '../results/core/setting.js';
 import { KINDS } from '../results/derived/find-service-levels.js';
 import { CRITICAL_SHARES, type Sweep, sweeps } from '../results/derived/sweep.js';
 import { severityRank } from '../vocabulary/faults.js';
@@ -62,7 +63,12 @@ export default figure<Sweep[]>({
     if (!critical) return 'No fault here cost clients half of their reads, or half of their writes.';
     const isOnFollower = (one: Sweep) => one.fault === critical.fault && one.target_role === 'follower';
     const plotted = groupByTitle(all).flatMap(([, group]) => group);
-    const isHarmlessOnFollower = all.some(isOnFollower) && !plotted.some(isOnFollower);
+    const isAsHard = (one: typeof critical) =>
+      one.rank >= critical.rank &&
+      one.for_s >= critical.for_s &&
+      [...SETTING_COLUMNS, 'workers' as const].every((name) => one[name] === critical[name]);
+    const isHarmlessOnFollower =
+      unservedShares(all.filter(isOnFollower)).some(isAsHard) && !plotted.some(isOnFollower);
     return `${faultOnRole(critical)}: ${percent(critical.lost)} of the ${critical.kind}s are not served within 1 s.${isHarmlessOnFollower ? ' The same fault on a follower costs nothing.' : ''}`;
   },
 });
@@ -73,7 +79,8 @@ function unservedShares(all: readonly Sweep[]) {
     sweep.points.flatMap((point) =>
       KINDS.flatMap((kind) => {
         const lost = point[kind]?.during.value;
-        return lost === undefined ? [] : { ...sweep, severity: point.severity, kind, lost };
+        const rank = severityRank(sweep.fault, point.severity);
+        return lost === undefined ? [] : { ...sweep, severity: point.severity, rank, kind, lost };
       }),
     ),
   );
@@ -104,8 +111,7 @@ function heatMap(title: string, all: readonly Sweep[], isLast: boolean): Plot {
         percent: String(Math.round(100 * one.lost)),
       })),
   );
-  const rankOf = ({ fault, severity }: (typeof shares)[number]) => severityRank(fault, severity);
-  const severities = [...new Set(shares.sort((a, b) => rankOf(a) - rankOf(b)).map(severityWords))];
+  const severities = [...new Set(shares.sort((a, b) => a.rank - b.rank).map(severityWords))];
   const axis = { labelAngle: 0, ticks: false, domain: false, grid: false };
   const x = {
     field: 'severity',
