@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import type { Estimates } from '../../results/derived/estimates.js';
 import type { FaultRow } from '../../results/derived/hardest-effects.js';
 import type { TrialRecovery } from '../../results/derived/leader-losses.js';
-import { faultSpec } from './fault-plot.js';
+import { faultCaption, faultSpec } from './fault-plot.js';
 
 const ROW = {
   fault: 'pause',
@@ -64,4 +64,18 @@ test('the loss of the leader is shown in seconds', () => {
   });
   assert.match(JSON.stringify(spec), /no answer for 5\.4 s/);
   assert.equal(marksIn(spec, 'bar'), 0);
+});
+
+test('the caption blames failed requests only on a fault whose requests failed', () => {
+  const withoutRatio = (fault: string, estimates: Estimates['estimates']): FaultRow => {
+    const effect: Estimates = { ...row(1, 1, 1).effects[0]!, workload: 'registers', fault, estimates };
+    return { configuration: effect, effects: [effect], loss: null, published: null };
+  };
+  const [notMeasured, failed] = [
+    withoutRatio('cpu-limit', {}),
+    withoutRatio('network-delay', { p99_ms: null }),
+  ];
+  const caption = (...rows: FaultRow[]) => faultCaption({ role: 'leader', measure: 'latency', rows });
+  assert.equal(caption(notMeasured, failed), 'Network delay on the leader: over 1 % of the requests failed.');
+  assert.equal(caption(notMeasured), 'CPU limit on the leader: not measured.');
 });

@@ -61,10 +61,11 @@ export function faultCaption({ measure, rows: allRows }: FaultPlot): string {
   const rows = rowsToDraw(allRows);
   const effects = effectsIn(rows, measure).flatMap((one) => (one.ratio ? { ...one, ratio: one.ratio } : []));
   const [leaderLoss] = rows.flatMap(({ loss }) => loss ?? []);
-  if (effects.length === 0)
-    return leaderLoss
-      ? `${faultOnRole(leaderLoss)}: no answer for ${outageWords(leaderLoss)}.`
-      : `${faultOnRole(rows[0]!.configuration)}: over 1 % of the requests failed.`;
+  if (effects.length === 0) {
+    if (leaderLoss) return `${faultOnRole(leaderLoss)}: no answer for ${outageWords(leaderLoss)}.`;
+    const failed = effectsIn(rows, measure).find(({ ratio }) => ratio === null)?.effect;
+    return `${faultOnRole(failed ?? rows[0]!.configuration)}: ${failed ? 'over 1 % of the requests failed' : 'not measured'}.`;
+  }
   const sign = measure === 'throughput' ? 1 : -1;
   const { effect, ratio } = effects.reduce((a, b) => (sign * b.ratio.value < sign * a.ratio.value ? b : a));
   if (measure === 'throughput')
