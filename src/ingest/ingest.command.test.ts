@@ -46,7 +46,7 @@ test('a capture becomes a dataset: its row, operations, events and samples', asy
   assert.deepEqual(await verify(out), []);
   assert.match(
     describeIngest(report, out),
-    /55 lines read from 4 files = 19 operations kept \+ 36 lines of layout/,
+    /55 lines read from 4 files = 19 operations or attempts kept \+ 36 lines of layout/,
   );
 });
 
@@ -86,7 +86,7 @@ test('a failed run has a row, but no operations', async (context) => {
   assert.equal(report.runs.length, 3);
   assert.match(
     describeIngest(report, 'x'),
-    /110 lines read from 8 files = 19 operations kept \+ 72 lines of layout .* \+ 19 lines left out because their run failed/,
+    /110 lines read from 8 files = 19 operations or attempts kept \+ 72 lines of layout .* \+ 19 lines left out because their run failed/,
   );
   assert.deepEqual(await verify(join(folder, 'data')), []);
 });
