@@ -190,6 +190,12 @@ test('draws any Vega-Lite spec, from rows or from its own data', async () => {
   assert.ok(svgSize(own)[0] < 200);
 });
 
+test('a spec has the width of a page if the option width is undefined', async () => {
+  const spec = { mark: 'bar', encoding: { x: { field: 'latency_ms', type: 'quantitative' } } };
+  const sizeWith = async (width: 'full' | undefined) => svgSize(svgOf(await vegaLite(spec, rows, { width })));
+  assert.deepEqual(await sizeWith(undefined), await sizeWith('full'));
+});
+
 test('draws an interactive spec in its first state', async () => {
   const x = { field: 'latency_ms', type: 'quantitative' };
   const brushed = { params: [{ name: 'brush', select: 'interval' }], mark: 'bar', encoding: { x } };

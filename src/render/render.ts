@@ -53,8 +53,8 @@ export async function renderSpec(spec: Spec, options: RenderOptions = {}): Promi
 /** Draws a user's spec with the sizes that it states. A single plot without a width gets `options.width`, or else the width of a page. */
 export async function renderRaw(spec: Spec, options: Pick<RenderOptions, 'width' | 'theme'> = {}) {
   const isSinglePlot = 'mark' in spec || 'layer' in spec;
-  if (isSinglePlot && !('width' in spec)) return renderSpec(spec, { width: 'full', ...options });
-  const { theme = 'light' } = options;
+  const { width = 'full', theme = 'light' } = options;
+  if (isSinglePlot && !('width' in spec)) return renderSpec(spec, { ...options, width });
   const themed = resolveColours(timesInUtc(spec), theme);
   const { view, fullConfig } = await compileView(themed, themeConfig(theme));
   const svg = await svgOf(view, 1);
