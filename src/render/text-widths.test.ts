@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { INTER } from './fonts.js';
 import { fixTextWidths } from './text-widths.js';
 
 const text = (content: string, more = '') =>
@@ -41,4 +42,9 @@ test('a text without a letter has no width', async () => {
   const closed = '<text aria-label="label: a; ratio: " font-size="10px"/>';
   assert.equal(await fixTextWidths(closed), closed);
   assert.equal((await widths(`${closed}${text('W')}`)).length, 1);
+});
+
+test('the name of a font is quoted if it begins with a digit, as CSS demands', async () => {
+  assert.match(await fixTextWidths(text('W'), { ...INTER, family: '3270' }), /font-family="'3270', /);
+  assert.match(await fixTextWidths(text('W')), /font-family="Inter, /);
 });

@@ -8,7 +8,7 @@ export async function fixTextWidths(svg: string, fonts: Fonts = INTER): Promise<
   await registerFonts(fonts);
   const { createCanvas } = await import('canvas');
   const context = createCanvas(1, 1).getContext('2d');
-  const family = /\W/.test(fonts.family) ? `'${fonts.family}'` : fonts.family;
+  const family = /^\d|\W/.test(fonts.family) ? `'${fonts.family}'` : fonts.family;
   return svg.replace(
     /<text((?: [\w:-]+="[^"]*")*)>(.*?)<\/text>/gs,
     (_, attributes: string, content: string) => {
