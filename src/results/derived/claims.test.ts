@@ -132,3 +132,15 @@ test('the cost of a harder severity does not refute that a milder one costs noth
   assert.ok(parts[0]!.ours!.high! < 0.95, '24 MB, in place of 100 MB, cost reads');
   assert.equal(verdict, 'not tested');
 });
+
+test('the cost of 8 CPU hogs, in place of 1, 2 and 3, does not show that each further one costs reads', async (context) => {
+  const data = await openSynthetic(context, {
+    operations: 60_000,
+    keep: ({ fault, severity, workers }) =>
+      (fault === 'cpu-contention' && severity === 3) || (fault === 'none' && workers === 9),
+    change: (plan) => (plan.fault === 'cpu-contention' ? { ...plan, severity: 8 } : plan),
+  });
+  const { parts, verdict } = (await claims(data)).find(({ claim }) => claim.startsWith('Each further core'))!;
+  assert.ok(parts[0]!.ours!.high! < 0.95, '8 CPU hogs cost reads');
+  assert.equal(verdict, 'undecided');
+});

@@ -81,10 +81,11 @@ export async function claims(data: Queryable) {
       // A substitute is harder than the fault of 2022, so it lowers throughput and raises latency (`faultSign`). Its weight is positive in
       // the numerator of the ratio, and negative in the denominator. The product of both signs is the direction in which the substitute
       // moves the ratio. If the ratio lies on that side of the bound, the substitute may be the cause, so the p-value becomes 1.
+      // A substitute for several severities counts at its last position, as it does in the estimate of the ratio.
       const weights = slopeWeights([...selectors.keys()]);
       const faultSign = part.measure === 'reads_per_s' ? -1 : 1;
       const isBiased = (one: Configuration) =>
-        ours !== null && faultSign * weights[configurations.indexOf(one)]! * (ours.value - bound) > 0;
+        ours !== null && faultSign * weights[configurations.lastIndexOf(one)]! * (ours.value - bound) > 0;
       const storedPValue = row?.chance ?? null;
       const pValue = storedPValue !== null && substitutes.some(isBiased) ? 1 : storedPValue;
       return { words, is, bound, published: publishedRatio(part), ours, pValue, substitutes };
