@@ -84,9 +84,12 @@ async function withTimes(data: Queryable, run: Row<'runs'>): Promise<RunDetails>
      WHERE run_id = $run ORDER BY time_ns, event, node`,
     { ...parameters, start: start.start_ns },
   );
-  // the window lasts from the first injection to the last lift, but ends with the workload if a fault was still active then
-  const from_s = marks.find(({ event }) => event === 'fault_injected')?.time_s ?? run.inject_at_s;
-  const lifted_s = marks.findLast(({ event }) => event === 'fault_lifted')?.time_s ?? run.lift_at_s;
+  // The window lasts from the first injection until all faults are lifted, or until the workload ends. A lift is not recorded if its node
+  // is down, so the planned time of the last lift is used if there are fewer lifts than injections.
+  const injections = marks.filter(({ event }) => event === 'fault_injected');
+  const lifts = marks.filter(({ event }) => event === 'fault_lifted');
+  const from_s = injections[0]?.time_s ?? run.inject_at_s;
+  const lifted_s = lifts[injections.length - 1]?.time_s ?? run.lift_at_s;
   const to_s = Math.min(lifted_s ?? run.duration_s, run.duration_s);
   const window = run.fault === NO_FAULT || from_s == null ? null : { from_s: Math.max(0, from_s), to_s };
   return { ...run, ...start, window, marks };
