@@ -1,4 +1,4 @@
-import { type FSWatcher, readdirSync, watch } from 'node:fs';
+import { existsSync, type FSWatcher, readdirSync, watch } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { execa } from 'execa';
 import { isCheckout, packagePath } from '../common/paths.js';
@@ -29,10 +29,15 @@ export async function watchFigures(dataset: string, files: readonly string[]): P
   if (isCheckout) watchSources(packagePath('src'), drawSoon);
   for (const folder of new Set(files.map((file) => dirname(file))))
     watch(folder, (_, name) => /\.[cm]?[jt]s$/.test(name ?? '') && drawSoon());
-  watch(dataset, drawSoon);
-  // `ingest` replaces the dataset's folder, and a watch stays with the old folder, so watch the parent as well
   const data = resolve(dataset);
-  watch(dirname(data), (_, name) => name === basename(data) && drawSoon());
+  let dataWatcher = watch(data, drawSoon);
+  // `ingest` replaces the dataset's folder, but a watch stays with the old folder. The watch on the parent notices the new folder.
+  watch(dirname(data), (_, name) => {
+    if (name !== basename(data)) return;
+    dataWatcher.close();
+    if (existsSync(data)) dataWatcher = watch(data, drawSoon);
+    drawSoon();
+  });
   await draw();
   return new Promise(() => {});
 }
