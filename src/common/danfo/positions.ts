@@ -54,8 +54,8 @@ export function positionsOf(selector: Selector, length: number): number[] {
 export function positionsOfLabels(selector: Selector, labels: readonly Label[], noun: string): number[] {
   const items = itemsOf(selector);
   if (positionsOfMask(items)) return positionsOf(selector, labels.length);
-  // building a map pays off only if several labels are looked up
-  const positions = items.length > 1 ? new Map(labels.map((label, i) => [label, i])) : undefined;
+  // building a map pays off only if several labels are looked up. It is filled in reverse, so a repeated label gets its first position
+  const positions = items.length > 1 && new Map(labels.map((label, i) => [label, i] as const).reverse());
   const find = (label: Label) => (positions ? (positions.get(label) ?? -1) : labels.indexOf(label));
   const positionOf = (label: Label) => {
     const unquoted = String(label).replace(/^(['"`])(.*)\1$/, '$2');
