@@ -60,6 +60,7 @@ test('results of a frame are sorted like the frame, and have all methods of danf
 
 test('explains what is no table', () => {
   assert.throws(() => tableRows(42), /expected a table, received 42\n.*the rows of data\.sql/);
+  assert.throws(() => tableRows(1795405723709941304n), /expected a table, received 1795405723709941304\n/);
   assert.throws(() => tableRows([1, 2]), /a list of values that are not rows/);
   assert.throws(() => tableRows(runs().groupby(['scenario'])), /received groups.*mean\(\)/);
 });

@@ -74,7 +74,8 @@ export function tableRows(table: unknown, maxRows = Infinity): readonly Record<s
 
 function describeValue(value: unknown): string {
   if (Array.isArray(value)) return 'a list of values that are not rows';
-  if (typeof value !== 'object' || value === null) return `${JSON.stringify(value) ?? value}`;
+  if (typeof value === 'string') return JSON.stringify(value);
+  if (typeof value !== 'object' || value === null) return String(value);
   if (isGroups(value)) return 'groups: make a table of the groups, for example with .col([…]).mean()';
   return `${value.constructor?.name ?? 'an object'}`;
 }
