@@ -4,7 +4,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { svgSize } from '../render/svg.js';
 import { type MimeBundle, tslabJupyter } from './display.js';
 import { plot } from './plot.js';
-import { say, show } from './show.js';
+import { say, show, waitForOutputs } from './show.js';
 
 let shown: MimeBundle[];
 beforeEach(() => {
@@ -65,4 +65,25 @@ test('a function whose result is shown can itself await an output', async () => 
   };
   await show(compute());
   assert.match(shown.map((bundle) => bundle['text/plain']).join(), /inner.*outer/s);
+});
+
+const shownTexts = () => shown.map((bundle) => bundle['text/plain']).join();
+
+test('sentences and tables appear in the order of the calls, even without await', async () => {
+  show(pause(5, [{ step: 'first' }]));
+  say`second`;
+  show([{ step: 'third' }]);
+  say`fourth`;
+  await waitForOutputs();
+  assert.match(shownTexts(), /first.*second.*third.*fourth/s);
+});
+
+test('a function whose result is awaited and shown can say something before the result', async () => {
+  const compute = async () => {
+    await pause(1);
+    say`inner`;
+    return [{ step: 'outer' }];
+  };
+  await show(compute());
+  assert.match(shownTexts(), /inner.*outer/s);
 });

@@ -53,7 +53,12 @@ export function isDrawing(value: unknown): value is Drawing {
  * @example say`Reads are fastest with ${best.workers} workers: ${best.reads_per_s} per second.`
  */
 export function say(parts: TemplateStringsArray, ...values: readonly unknown[]): void {
-  currentDisplay()(sentenceBundle(parts, values));
+  const display = currentDisplay();
+  const sentence = sentenceBundle(parts, values);
+  // The sentence waits for earlier outputs, to keep the order of the calls. An awaited output is skipped: it may wait for the caller.
+  const previous = pendingOutputs.findLast(({ isAwaited }) => !isAwaited);
+  if (!previous) display(sentence);
+  else pendingOutputs.push(new OutputPromise((done) => done(previous.settled.then(() => display(sentence)))));
 }
 
 /** Returns a sentence as Markdown, and also as plain text, because the classic Jupyter shows Markdown only in trusted notebooks. */
