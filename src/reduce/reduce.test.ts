@@ -114,3 +114,11 @@ test('a fault is repeated on the nodes that it hit', () => {
   assert.equal(target(stored('power-cut', 'leader')), 'all');
   assert.equal(target(stored('crash', 'several')), 'another');
 });
+
+test('a run with one fault is tried only once without it', async () => {
+  const original = { ...FIRST, scenario: { ...FIRST.scenario, faults: FIRST.scenario.faults!.slice(0, 1) } };
+  const tried: Candidate[] = [];
+  const onlyOriginalIsInvalid = async (candidate: Candidate) => tried.push(candidate) === 1;
+  await reduce(original, onlyOriginalIsInvalid, options);
+  assert.equal(tried.filter(({ scenario }) => !scenario.faults).length, 1);
+});

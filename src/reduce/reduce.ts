@@ -76,7 +76,8 @@ const REDUCTIONS: Readonly<Record<string, (candidate: Candidate) => Candidate | 
 
 function withoutFault(candidate: Candidate, index: 0 | -1): Candidate | undefined {
   const { faults, ...scenario } = candidate.scenario;
-  if (!faults?.length) return undefined;
+  // a single fault is removed only as the last fault, so that the same candidate is not tried twice
+  if (!faults?.length || (faults.length === 1 && index === 0)) return undefined;
   const remaining = faults.toSpliced(index, 1);
   // the target `same` means the node of the previous fault, so such a fault cannot come first
   if (remaining[0]?.target === 'same') return undefined;
