@@ -23,9 +23,8 @@ const PURPOSES: Record<string, (releases: readonly string[]) => Requirement[]> =
 };
 
 export async function setUp(purpose: string, releases: readonly string[] = [DEFAULT_RELEASE]) {
-  const requirements = PURPOSES[purpose];
-  if (!requirements) throw unknownName('purpose', purpose, Object.keys(PURPOSES));
-  return satisfy(requirements(releases), thisHost(), say);
+  if (!Object.hasOwn(PURPOSES, purpose)) throw unknownName('purpose', purpose, Object.keys(PURPOSES));
+  return satisfy(PURPOSES[purpose]!(releases), thisHost(), say);
 }
 
 export async function setUpCampaign(needs: {
