@@ -69,11 +69,11 @@ for (const [what, [plain, typed, said]] of Object.entries(REFUSED)) {
   });
 }
 
-test('a rate in bytes is converted, and a rate that may be in bits is refused', () => {
+test('a rate in bytes is converted, and a rate in bits is refused', () => {
   const severityOf = (rate: string) =>
     read(PLAIN.replace('network-delay', 'network-rate').replace('[20, 100]', rate)).faults[0]!.severity;
-  assert.deepEqual(severityOf('[900 B/s, 500 kB/s, 600 KB/s, 10 MB/s]'), [900, 5e5, 6e5, 1e7]);
-  for (const rate of ['900 b/s', '500 kb/s', '10 Mb/s'])
+  assert.deepEqual(severityOf('[900 B/s, 500 kB/s, 600 KB/s, 10 mb/s]'), [900, 5e5, 6e5, 1e7]);
+  for (const rate of ['500 Kb/s', '10 Mb/s'])
     assert.throws(() => severityOf(rate), new RegExp(`fault.severity: .*bytes.*received "${rate}"`));
 });
 

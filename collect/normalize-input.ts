@@ -57,7 +57,7 @@ function unitOfField(field: string, kind: unknown): string | undefined {
 function parseScalar(text: string, unit = ''): unknown {
   const [, digits, suffix = ''] = /^([-+]?\d[\d_]*(?:\.\d+)?(?:e[-+]?\d+)?) *([^\d.,]*)$/i.exec(text) ?? [];
   const factor = suffix === '' ? 1 : UNIT_FACTORS[unit]?.[suffix.toLowerCase()];
-  if (suffix.endsWith('b/s')) return text; // a small b may mean bits instead of bytes, so let the schema refuse the value
+  if (suffix === 'Mb/s' || suffix === 'Kb/s') return text; // these units mean bits, not bytes, so let the schema refuse the value
   if (digits && factor) return Number((Number(digits.replaceAll('_', '')) * factor).toPrecision(12));
   if (digits) return /^(%|percent)$/i.test(suffix) ? `${digits}%` : text;
   const lower = text.toLowerCase();

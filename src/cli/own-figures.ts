@@ -8,7 +8,7 @@ import { readText } from '../common/read-text.js';
 import { indent } from '../common/say.js';
 import type { Figure } from '../figures/parts/figure.js';
 
-/** Loads the figures that the user's files export, with an error for each unusable file. Throws if a file is missing, or none is usable. */
+/** Returns the figures in the user's files, and an error message for each unusable file. Throws if a file is missing, or none is usable. */
 export async function readOwnFigures(files: readonly string[]) {
   const errors: string[] = [];
   const userFigures: Figure[] = [];

@@ -33,7 +33,7 @@ export function describeImportedRun(location: BenchmarkRun, mapping: Mapping): R
     ...settings,
   };
   return {
-    // if several runs share a folder, their names end with their time, and messages need that time to tell them apart
+    // `folder` names the run in messages. If several runs share a folder, the time at which their files were written tells them apart
     folder: name.endsWith(`/${writtenAtS}`) ? `${folder}, files of ${writtenAtS}` : folder,
     row,
     benchmarkFiles: files,

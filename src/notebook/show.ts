@@ -26,7 +26,7 @@ export function show(content: Showable | Promise<Showable>): Promise<void> {
   const work = async () => {
     const display = currentDisplay();
     const value = await content;
-    // gives the caller's `await` time to set `isAwaited`, which does not happen synchronously
+    // Pause briefly: if the caller awaits this output, `isAwaited` becomes true only in a later microtask
     if (previous) await Promise.race([previous.settled, setImmediate()]);
     // Waiting for the previous output keeps the outputs in the order of the calls. An awaited output skips the wait, to avoid a deadlock.
     // For example, in `show(f())`, the outer `show` waits for `f`. If `f` later runs `await show(rows)`, the outer `show` is the previous

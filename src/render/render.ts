@@ -137,7 +137,7 @@ async function fitWidth(spec: Spec, size: Size, config: Config, fonts?: Fonts): 
     }
     const oldWidth = width;
     width -= Math.ceil(excess / plotsAcross);
-    // if `plotsAcross` is too low, the plots shrink too much, so the minimum width gets a try before giving up
+    // `plotsAcross` is a guess, so the line above may subtract too much. Try the minimum width before giving up
     if (width < MIN_PLOT_WIDTH_PX && oldWidth > MIN_PLOT_WIDTH_PX) width = MIN_PLOT_WIDTH_PX;
     if (tries === 10 || width < MIN_PLOT_WIDTH_PX)
       throw new TooNarrow(

@@ -15,7 +15,7 @@ import { NET_COMMANDS, ScriptedNode } from './scripted-node.js';
 
 type Action = (cluster: ScriptedCluster) => void;
 
-/** How a scripted cluster behaves, unless its script says otherwise. Times are in ms from the start of the workload. */
+/** How a scripted cluster behaves, unless its script says otherwise. `at` and `driver.afterMs` count in ms from the first write. */
 const DEFAULT_BEHAVIOUR = {
   /** Whether faults take effect. */
   effective: true,
@@ -34,6 +34,7 @@ const DEFAULT_BEHAVIOUR = {
   writesOutput: true,
   /** What successive calls of `countRows` return; undefined means no answer. The final value is repeated. */
   rowCounts: [100] as readonly (number | undefined)[],
+  /** How far the client's clock is ahead. */
   clientAheadMs: 0,
   /** The share of the host's CPU that other programs use. */
   others: 0,

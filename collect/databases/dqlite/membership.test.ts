@@ -25,5 +25,5 @@ test('if the node to be removed leads, the error names the nodes of which one sh
   const nodes: Node[] = [];
   for (const name of ['raft1', 'raft2', 'raft3']) nodes.push(await startNode(t, name, () => nodes[0]!));
   assert.equal(await membership.leaderOf(nodes), nodes[0]);
-  await assert.rejects(membership.remove(nodes, nodes[0]!), /none of raft2, raft3 is known to lead/);
+  await assert.rejects(membership.remove(nodes, nodes[0]!), /no leader was found among raft2, raft3/);
 });

@@ -40,20 +40,20 @@ export const membership = {
 
 const nodesExcept = (node: Node, nodes: readonly Node[]) => nodes.filter((one) => one !== node);
 
-/** Asks the candidates in turn who leads. Returns the first answer that is itself a candidate; undefined if there is none. */
-async function leaderOf(candidates: readonly Node[]): Promise<Node | undefined> {
-  for (const { address } of candidates) {
+/** Asks the nodes in turn for the leader, until one of them names a node of the list. Returns undefined if none does. */
+async function leaderOf(nodes: readonly Node[]): Promise<Node | undefined> {
+  for (const { address } of nodes) {
     const answer = await tryRequest(new DqliteClient(address, LEADER_TIMEOUT_MS), (one) => one.leader());
-    const leader = candidates.find((one) => addressOf(one) === answer);
+    const leader = nodes.find((one) => addressOf(one) === answer);
     if (leader) return leader;
   }
   return undefined;
 }
 
-async function withLeader<T>(candidates: readonly Node[], task: (leader: DqliteClient) => Promise<T>) {
+async function withLeader<T>(nodes: readonly Node[], task: (leader: DqliteClient) => Promise<T>) {
   // nodes need a moment to learn of a new leader
-  const leader = await pollUntil(() => leaderOf(candidates), { everyMs: 50, forMs: TIMEOUT_MS });
-  if (!leader) throw new Error(`none of ${candidates.map(({ name }) => name).join(', ')} is known to lead`);
+  const leader = await pollUntil(() => leaderOf(nodes), { everyMs: 50, forMs: TIMEOUT_MS });
+  if (!leader) throw new Error(`no leader was found among ${nodes.map(({ name }) => name).join(', ')}`);
   return withClient(leader, task);
 }
 

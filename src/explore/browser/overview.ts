@@ -18,7 +18,7 @@ const MENUS = {
 
 /**
  * Shows charts and menus for all operations. A selection filters the list of runs and all charts, except the chart it was made in. The
- * numbers come from the table `kinds`, which has a row for each combination of run, outcome and so on, and counts its operations in `n`.
+ * numbers come from a histogram of the operations, the table `kinds`. Its column `n` has the counts.
  */
 export async function showOverview(): Promise<void> {
   const specs: Record<string, TopLevelSpec> = JSON.parse(byId('specs').textContent!);

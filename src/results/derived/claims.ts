@@ -24,7 +24,7 @@ export async function measuredClaimParts(data: Queryable) {
     trials.some(({ run_id }) =>
       evidence.get(run_id)?.some(({ metric, node }) => metric === 'burner_cpu_time' && node === 'host'),
     );
-  // The severity of 2022 may have been too mild to be confirmed, and `all` leaves out unconfirmed faults. The next harder severity is then
+  // Our runs may fail to confirm a fault at the severity used in 2022, and `all` leaves out such runs. The next harder severity is then
   // a substitute, since it hurts clients at least as much. A severity that has a published value of its own is never a substitute.
   const find = ({ fault, role, severity, workers = usualWorkers }: Selector): Configuration | undefined => {
     const matches = all.filter(
@@ -78,10 +78,10 @@ export async function claims(data: Queryable) {
         ({ severity }, i) => selectors[i]!.severity !== undefined && severity !== selectors[i]!.severity,
       );
       const ours = row ? estimateOfRow(row) : null;
-      // A substitute is harder than the fault of 2022, so it lowers throughput and raises latency (`faultSign`). Its weight is positive in
-      // the numerator of the ratio, and negative in the denominator. The product of both signs is the direction in which the substitute
-      // moves the ratio. If the ratio lies on that side of the bound, the substitute may be the cause, so the p-value becomes 1.
-      // A substitute for several severities counts at its last position, as it does in the estimate of the ratio.
+      // A substitute is harder than the fault of 2022, so it biases the ratio. If the ratio has passed the bound in the direction of that
+      // bias, the substitute may be the cause, and the p-value becomes 1. The direction is the product of two signs:
+      // - `faultSign`: a harder fault lowers throughput, and raises latency.
+      // - the sign in `weights`: positive for the numerator of the ratio, and negative for the denominator.
       const weights = slopeWeights([...selectors.keys()]);
       const faultSign = part.measure === 'reads_per_s' ? -1 : 1;
       const isBiased = (one: Configuration) =>

@@ -22,8 +22,8 @@ export interface FaultRow {
  * Returns one row for each kind of fault on a role, all from one database. The faults of the 2022 evaluation come first, in their
  * published order. Next come the other faults, with the worst effect first. Faults that took the leader away form a separate, last group.
  *
- * A row shows the severity that was used in 2022 if possible, and otherwise the hardest. If a fault was measured in several settings (see
- * `SETTING_COLUMNS`), the row is from the setting with the most trials.
+ * A row shows the severity that was used in 2022 if possible, and otherwise the hardest. Runs may also differ in `SETTING_COLUMNS`, such
+ * as the workload. The row then uses the combination of these columns that has the most trials, counted over all faults.
  */
 export function hardestEffects(
   effects: readonly Estimates[],
