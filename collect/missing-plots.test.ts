@@ -16,7 +16,7 @@ const plan = (...names: string[]) =>
 test('a plan lists the figures that will be missing, and what to add', () => {
   assert.deepEqual(missingPlots(plan('baseline', 'capacity', 'crash-leader', 'cpu-limit-follower')), []);
   assert.deepEqual(missingPlots(plan('baseline', 'crash-leader')), [
-    'baseline: this figure needs two loads without a fault: add the scenario “capacity”',
+    'the figure “baseline” needs two loads without a fault: add the scenario “capacity”',
     'follower-throughput, follower-latency: add a scenario with a fault on a follower',
   ]);
   assert.deepEqual(missingPlots(plan('capacity', 'crash-leader', 'cpu-limit-follower')), [

@@ -9,7 +9,7 @@ export function missingPlots(runs: readonly PlannedRun[]): string[] {
   const loads = new Set(withoutFault.map(({ client, workers }) => `${client?.rate ?? ''} ${workers}`));
   const missing =
     loads.size < 2
-      ? ['baseline: this figure needs two loads without a fault: add the scenario “capacity”']
+      ? ['the figure “baseline” needs two loads without a fault: add the scenario “capacity”']
       : [];
   for (const role of ['leader', 'follower'] as const) {
     const runsOnRole = measuredRuns.filter(({ faults }) => faultColumns(faults).target_role === role);

@@ -87,8 +87,8 @@ function groupLoadCurves(block: readonly NamedConfiguration[], plannedOrder: rea
 }
 
 /**
- * Saves one cluster start by rotating a block so that its first run is one that needs new nodes. The first run of a block gets new nodes
- * in any case, whereas later runs can reuse the nodes of the run before. Nothing is saved if the block has calibrations, which run first.
+ * The first run of a block always gets new nodes. This rotates a block so that it begins with a run that needs new nodes anyway, which
+ * avoids one start of a cluster. It does not help if the block has calibrations, because those run first.
  */
 function rotateToNewNodes(block: readonly NamedConfiguration[]): NamedConfiguration[] {
   const index = block.findIndex((one) => clusterUseOf(one) === 'renewed');

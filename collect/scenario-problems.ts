@@ -21,9 +21,9 @@ export function scenarioProblems(
 
 /** Why a scenario with the 2022 benchmark cannot have these fields. */
 const UNSUPPORTED_2022_FIELDS = {
-  client: 'which has no such settings',
-  consistency: 'which does not record enough to check consistency',
-  nodes: 'and its nodes have no such settings',
+  client: 'that program has no client settings',
+  consistency: 'that program does not record enough to check consistency',
+  nodes: 'that program has no settings for nodes',
 };
 
 function* workloadProblems(fields: ScenarioFields): Generator<string> {
@@ -35,7 +35,7 @@ function* workloadProblems(fields: ScenarioFields): Generator<string> {
   }
   for (const field of ['client', 'consistency', 'nodes'] as const) {
     if (fields[field])
-      yield `${field}: the workload ${workload} runs in the 2022 benchmark, ${UNSUPPORTED_2022_FIELDS[field]}: leave this field out`;
+      yield `${field}: the workload ${workload} uses the 2022 benchmark, and ${UNSUPPORTED_2022_FIELDS[field]}: leave this field out`;
   }
   if (!driver) yield 'driver: expected one of leader, follower, received nothing';
 }

@@ -5,7 +5,7 @@ import type { PlannedRun } from './planned-run.js';
 
 /** Decides when --until ends a campaign. The names of the fields are stored in campaign.json. */
 export interface Until {
-  /** The campaign ends early once the half width of every confidence interval is at most this value. 0.1 means ± 10 % of the baseline. */
+  /** The precision to reach, as the maximum half width of the confidence intervals. 0.1 means ± 10 % of the baseline. */
   reach: number;
   /** The number of blocks before the intervals are checked for the first time. */
   first: number;

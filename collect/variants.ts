@@ -45,7 +45,7 @@ export function everyFaultScenarios(): string[] {
     if (workload !== 'registers') return false;
     // leave out a scenario with several targets, such as `pause`, because `pause-leader` and `pause-follower` are kept in its place
     if (faults.length === 0 || faults.some(({ target }) => target.length > 1)) return false;
-    // leave out closed loops, whose rate cannot be chosen, and variants that only change the client's release, which add no new fault
+    // leave out closed loops, whose rate cannot be chosen, and scenarios that repeat a fault with another version of the client
     if (client?.arrivals === 'closed' || client?.release !== undefined) return false;
     const runs = planCampaign({ ...sample, scenarios: [scenario] }).filter(({ calibrates }) => !calibrates);
     return runs.length <= MAX_CONFIGURATIONS;

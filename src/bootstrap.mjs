@@ -30,7 +30,7 @@ async function withBuildLock(work) {
   const lock = join(root, 'dist/.lock');
   mkdirSync(dirname(lock), { recursive: true });
   for (let tries = 1; !tryLock(lock); tries++) {
-    // stay silent after the first failure, because `tryLock` may just have removed a stale lock
+    // only the second failure is announced, because the first try may just have removed a stale lock
     if (tries === 2) say('waiting for another command that installs or builds …');
     await sleep(300);
   }

@@ -82,7 +82,7 @@ export function writeIndexes(root, errorsByFigure = {}) {
   }
 }
 
-/** Finds the names of figures in their sources, with the quotes. A figure is recognised by a field `name` followed by a field `order`. */
+/** Returns the names of the figures as quoted strings. A figure is recognised by a field `name` followed by a field `order`. */
 function figureNames(sources) {
   const matches = sources.join('\n').matchAll(/\bname: ('[^']+'),\s*(?:\w+: '[^']*',\s*)*order:/g);
   return Array.from(matches, ([, name]) => name).sort();

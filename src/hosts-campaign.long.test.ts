@@ -69,7 +69,7 @@ test('a campaign on hosts: faults are on time, and its dataset gives the figures
   const late = runs.flatMap(({ late_ms }) => late_ms ?? []);
   assert.ok(late.length >= 12, `${late.length} faults`);
   const events = await readFile(join(folder, 'hosts-dataset', 'events.csv'), 'utf8');
-  const errors = [...events.matchAll(/-?[\d.]+ ms ahead, known to [\d.]+ ms/g)].map(
+  const errors = [...events.matchAll(/-?[\d.]+ ms ahead, ± [\d.]+ ms/g)].map(
     ([said]) => parseClockErrorMs(said)!,
   );
   const latest = percentile(late, 0.95) - Math.max(...errors);

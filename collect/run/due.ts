@@ -10,7 +10,7 @@ export const NEXT_LEADER_TIMEOUT_MS = 20_000;
 export const DRIVER_EXIT_TIMEOUT_MS = 60_000;
 /** How long a run tries to count the rows in the database. */
 export const COUNT_TIMEOUT_MS = 30_000;
-/** How long a run waits for any other command after the workload, such as a lift, counted from the planned end of the workload. */
+/** How long a run waits for its last steps, such as lifting a fault, counted from the planned end of the workload. */
 export const ENDING_TIMEOUT_MS = 180_000;
 
 /** Returns the Unix time in ms at which a timer must next wake the run's state machine; infinity if the run is over. */

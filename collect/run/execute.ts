@@ -60,8 +60,8 @@ export async function execute(command: Command, context: CommandContext): Promis
       const { kind } = context.plan.faults[command.fault]!;
       const target = targetOf(command.fault);
       const isNodeDown = !MECHANICS[kind].liftStartsNode && !(await cluster.state(target)).running;
-      // If the node stays down, no lift is recorded. Some faults must be removed anyway, or they would disturb later runs: network faults
-      // and CPU hogs outlive the node's process, and Docker can apply a limit again when the node restarts
+      // Network faults and CPU hogs outlive the node's process, and Docker can apply a limit again when the node restarts. These faults
+      // would disturb later runs, so `lift` is called even if the node is down. The run then records no event for the lift.
       const lastingCapabilities = ['network', 'cpu-hogs', 'cpu-limit', 'memory-limit'];
       const outlivesNode = MECHANICS[kind].needs.some((one) => lastingCapabilities.includes(one));
       if (!isNodeDown) await injections[command.fault]!.lift(target);
@@ -143,10 +143,11 @@ async function awaitRecovery(fault: number, target: Node, context: CommandContex
   const { clock, clusterApi } = surroundings;
   const pollOptions = { forMs: RECOVERY_TIMEOUT_MS, signal: closing, clock };
   const injection = injections[fault]!;
-  const isRepeated = () =>
+  const isInjectedAgain = () =>
     injections.some((one, i) => i > fault && one === injection && state().faults[i]!.target !== null);
   const hasEnded = () => injection.hasEnded(target).catch((error) => void rethrowBugs(error));
   const waitFor = async (check: () => Promise<unknown>, everyMs: number) =>
-    Boolean(await pollUntil(() => isRepeated() || check(), { everyMs, ...pollOptions })) && !isRepeated();
+    Boolean(await pollUntil(() => isInjectedAgain() || check(), { everyMs, ...pollOptions })) &&
+    !isInjectedAgain();
   return (await waitFor(hasEnded, 200)) && waitFor(() => clusterApi.knowsLeader(target), 50);
 }

@@ -37,7 +37,8 @@ export class KeptClusters {
     const reused = canReuse ? await this.reuse(spec, use) : undefined;
     if (!reused) await this.end();
     const cluster = reused ?? (await this.runtime.up(spec));
-    if (!cluster.withLoad) return cluster;
+    const isReusable = cluster.withLoad !== undefined;
+    if (!isReusable) return cluster;
     const down = async (keepForNextRun?: boolean) => {
       if (keepForNextRun) this.kept = { key, cluster };
       else await cluster.down();

@@ -24,10 +24,10 @@ export function measureOtherCpu(
     /** Reads the counters. Call this method at the start and at the end of the workload. */
     read() {
       const reading = readCounters();
-      reading.catch(() => {}); // avoid an unhandled rejection: `otherFraction` awaits this promise later
+      reading.catch(() => {}); // avoid an unhandled rejection: `shareOfOtherPrograms` awaits this promise later
       readings.push(reading);
     },
-    async otherFraction(): Promise<number | null> {
+    async shareOfOtherPrograms(): Promise<number | null> {
       // a reading fails if the runtime does not answer. The share is then unknown
       const [from, to] = (await Promise.all(readings).catch((error) => void rethrowBugs(error))) ?? [];
       return from && to ? otherCpuShare(from.host, to.host, to.experimentNs - from.experimentNs) : null;

@@ -72,7 +72,7 @@ test('a run asks its nodes for the start of the workload, the leader, a transfer
     'workload_ended raft1',
     'count_taken raft3',
   ]);
-  assert.deepEqual(runtime.cluster.calls, ['signal raft2 SIGKILL', 'start raft2', 'signal transfer raft3']);
+  assert.deepEqual(runtime.cluster.calls, ['signal raft2 SIGKILL', 'start raft2', 'transfer raft3']);
   const evidence = await table('evidence.csv');
   assert.deepEqual(
     evidence.map(({ metric, node, during }) => [metric, node, during]),

@@ -88,7 +88,7 @@ async function runExperiment(
       const previous = plan.faults[i - 1];
       const isRepetition = target === 'same' && previous?.kind === kind && previous.severity === severity;
       const context = { cluster, membership, release: planned.release, severity: severity ?? 0 };
-      // repetitions of a fault on the same node share an injection
+      // a fault that is repeated on the same node is prepared only once
       injections.push(isRepetition ? injections[i - 1]! : await MECHANICS[kind].prepare(context));
     }
     const onBug = (error: unknown) => loop.abort(error);
@@ -125,7 +125,7 @@ async function runExperiment(
     // if a host was lost, that is reported as the cause of the failure, even if another error came first
     const reason = endState.phase === 'failed' && cluster.whyHostLost?.();
     const state = reason ? { ...endState, failure: { kind: 'engine_failed' as const, reason } } : endState;
-    return findingsOf(state, planned.driverRole, await otherCpu.otherFraction());
+    return findingsOf(state, planned.driverRole, await otherCpu.shareOfOtherPrograms());
   } catch (error) {
     if (signal.aborted) throw error;
     return runtimeFailure(error, plan, planned);

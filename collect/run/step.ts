@@ -81,7 +81,7 @@ function onDriverEnd(state: RunState, at: number): Transition {
   const earlyMs = state.endAt! - at;
   if (earlyMs > MAX_EARLY_EXIT_MS)
     return failDriver(`ended ${(earlyMs / 1000).toFixed(1)} s too early: see its log in logs/`);
-  return state.phase === 'ending' ? complete(state, { do: 'await_driver' }, at) : beginEnding(state, at);
+  return state.phase === 'ending' ? finishCommand(state, { do: 'await_driver' }, at) : beginEnding(state, at);
 }
 
 function onDone(state: RunState, observation: Extract<Observation, { type: 'done' }>): Transition {
@@ -90,7 +90,7 @@ function onDone(state: RunState, observation: Extract<Observation, { type: 'done
   const hasNoFiles = command.do === 'copy' && value === 0;
   if (hasNoFiles) return fail(state, 'no_results', 'the driver wrote no output files');
   const events = commandEvents(state, observation);
-  if (state.phase === 'ending') return withEvents(complete(state, command, at), events);
+  if (state.phase === 'ending') return withEvents(finishCommand(state, command, at), events);
   // during the workload, every command is for a fault
   return 'fault' in command ? withEvents(onFaultDone(state, command, hadEffect), events) : goTo(state);
 }
@@ -120,7 +120,7 @@ function beginEnding(state: RunState, at: number): Transition {
   return issueNext({ ...state, phase: 'ending', remaining }, at);
 }
 
-function complete(state: RunState, command: Command, at: number): Transition {
+function finishCommand(state: RunState, command: Command, at: number): Transition {
   const remaining = state.remaining.filter((one) => !isSameCommand(one, command));
   return issueNext({ ...withoutPending(state, command), remaining }, at);
 }
@@ -132,7 +132,7 @@ function withoutPending(state: RunState, command: Command): RunState {
 function issueNext(state: RunState, at: number): Transition {
   const [first] = state.remaining;
   if (first === undefined) return goTo({ ...state, phase: 'complete' });
-  if (first.do === 'await_driver' && state.driverEnd) return complete(state, first, at);
+  if (first.do === 'await_driver' && state.driverEnd) return finishCommand(state, first, at);
   const transition = issue(state, first);
   const startsCopy = transition.commands.some((one) => one.do === 'copy');
   return withEvents(transition, startsCopy ? [eventAt(at, 'workload_ended', state.plan.driver)] : []);

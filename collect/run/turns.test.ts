@@ -653,8 +653,8 @@ for (const kind of ['remove', 'pause'] as const) {
   test(`leadership does not go to a node after ${kind}, although it still runs`, async (t) => {
     const faults = [planned(kind, 'follower', 8), { ...planned('transfer', 'leader', 6), injectAtS: 4 }];
     const { runtime } = await run(t, {}, { faults, driverRole: 'client' });
-    const transfers = runtime.cluster.calls.filter((call) => call.startsWith('signal transfer'));
-    assert.deepEqual(transfers, ['signal transfer raft3']);
+    const transfers = runtime.cluster.calls.filter((call) => call.startsWith('transfer'));
+    assert.deepEqual(transfers, ['transfer raft3']);
   });
 }
 

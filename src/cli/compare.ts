@@ -45,7 +45,7 @@ export async function runCompare(
   if (failIfWorse && judgements.some(({ verdict }) => verdict === 'worse')) process.exitCode = 1;
 }
 
-/** Reads the results of A and B. Releases and builds are measured first, unless `data` names a dataset that has them. */
+/** Reads the results of A and B: two datasets, or two releases or builds. Without `data`, releases and builds are measured now. */
 async function loadSides([a, b]: Pair<string>, data: string | undefined): Promise<Pair<LoadedSide>> {
   if (resolve(a) === resolve(b)) throw new UserError(`expected A and B to differ, received ${a} twice`);
   if (data) return loadReleases(data, [a, b]);

@@ -23,9 +23,8 @@ export async function halfWidthsOf(captures: string, confidenceLevel: number): P
     const meanThroughputs = throughputs.filter((one) => !one.baseline);
     return ratios.map(({ configuration, kind, value, low, high }) => {
       if (low !== null && high !== null) return Math.max(value! - low, high - value!);
-      // If a fault stopped all requests in every trial, more trials will never give an interval, so the ratio counts as exact.
-      // A mean throughput of 0 proves that all requests stopped. The ratio cannot serve as this test, because some ratios are medians:
-      // a median is 0 as soon as more than half of the trials had no answers.
+      // If a fault stopped all requests in every trial, more trials will never give an interval, so the width counts as 0. The mean
+      // throughput shows this case. The ratio does not, because it can be a median, which is 0 even if some trials had answers.
       const mean = meanThroughputs.find((one) => one.configuration === configuration && one.kind === kind);
       return mean?.value === 0 ? 0 : null;
     });

@@ -1,6 +1,6 @@
 import { adaptCommands } from './adapt-commands.js';
 
-/** A mistake that the user can correct. The command line prints only the message. The exit code is 1, or 128 + n after signal n. */
+/** A mistake that the user can correct. The command line prints only the message, without a stack trace. */
 export class UserError extends Error {
   override name = 'UserError';
 

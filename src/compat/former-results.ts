@@ -92,7 +92,11 @@ export const FORMER_RESULTS = {
     key: ['op', 'share'],
     large: true,
     row: 'a percentile of latency of a run of the 2022 benchmark (superseded by the table latencies)',
-    columns: [op, ...pickColumns(latencies, 'share'), nanoseconds('latency_ns', 'A latency that occurred')],
+    columns: [
+      op,
+      ...pickColumns(latencies, 'share'),
+      nanoseconds('latency_ns', 'The percentile, never interpolated'),
+    ],
     perRun: `SELECT run_id, ${OP}, share, since_due_ns AS latency_ns FROM latencies l ${BENCHMARK_RUNS} AND l.part = 'all'
       AND list_contains(if(kind = 'read', ${sqlList([...CURVE_SHARES, ...SUMMARY_SHARES])}, ${sqlList(SUMMARY_SHARES)}), share)`,
   }),
@@ -153,10 +157,7 @@ export const FORMER_RESULTS = {
         'ms',
         '99th percentile of latency of the reads under way in the window; null if there were none, or if less than 99 % succeeded',
       ),
-      boolean(
-        'p99_at_least',
-        'Whether the 99th percentile is too long to be known, because over 1 % of the reads did not succeed',
-      ),
+      boolean('p99_at_least', 'True if over 1 % of the reads never succeeded, so that p99_ms has no value'),
     ],
     perRun: `SELECT run_id, s.from_s, s.to_s, seconds, served / seconds AS reads_per_s, p99_due_ms AS p99_ms,
         coalesce(p99_due_ms IS NULL AND offered > 0, false) AS p99_at_least

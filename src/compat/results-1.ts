@@ -19,7 +19,7 @@ const secondsUntil = (condition: string) =>
      SELECT run_id AS event_run_id, * EXCLUDE (run_id) FROM load_times JOIN events USING (run_id)
    ) WHERE event_run_id = run_id AND ${condition}`;
 
-/** How columns in these files differ from those in former-results.ts. */
+/** How to read the columns that format 1 lacks, or stores differently. */
 const COLUMN_OVERRIDES: Readonly<Record<string, Partial<Column>>> = {
   definition: { optional: true, defaultSql: 1 },
   error_class: { readAs: `coalesce(error_class, 'none')` },
@@ -32,7 +32,7 @@ const COLUMN_OVERRIDES: Readonly<Record<string, Partial<Column>>> = {
 };
 
 /** Defines a view of the stored rows of a result, for a dataset in format 1. Returns false if the result has no file there. */
-export async function defineStored1(
+export async function defineResultsOfFormat1(
   duck: Duck,
   folder: string,
   result: Result,

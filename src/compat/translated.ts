@@ -74,7 +74,7 @@ const TRANSLATIONS: Readonly<Record<string, string>> = {
     GROUP BY ALL HAVING sum(n) > 0`,
 };
 
-/** The value of the column `definition` in rows that were converted from an old result table. */
+/** The version number of rows that were converted from an old result table. The column `definition` stores it. */
 export const TRANSLATED_VERSION = 0;
 
 export function translatedSql({ name, columns }: Result): string {

@@ -41,7 +41,7 @@ export const ANOMALIES = {
   'duplicate append': 'none',
   /**
    * The order of a list contradicts real time, another read, or the order of a transaction's appends (incompatible-order).
-   * Exception to the model below: if the order contradicts only real time, `findCycles` reports 'serializability'.
+   * If it contradicts only real time, even serializability allows it. `findCycles` handles that case.
    */
   'reordered append': 'read uncommitted',
   /** An acknowledged append was read, and was gone afterwards (incompatible-order). */

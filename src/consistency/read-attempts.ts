@@ -45,7 +45,7 @@ export async function runsWithAttempts(duck: Duck, folder: string, run?: string)
   throw unknownName('run with attempts', run, runIds);
 }
 
-/** Reads the attempts of a run. If `keys` is given, reads only the attempts on these keys; the key null selects transactions. */
+/** Reads the attempts of a run. If `keys` is given, reads only the attempts on these keys. Transactions on lists have the key null. */
 export async function readRunAttempts(
   duck: Duck,
   { run_id, first_ns }: RunWithAttempts,

@@ -15,7 +15,7 @@ export type Parameter =
   | number
   | bigint
   | string
-  // `at` excludes arrays, and `getTime` excludes dates, because DuckDB refuses them
+  // DuckDB refuses arrays and dates. Forbidding their methods `at` and `getTime` keeps them out of this type
   | { toString(): string; at?: never; getTime?: never };
 
 /** Values for `$name` in the SQL, or for each `?`. */

@@ -2,7 +2,7 @@ import { CLIENT_READS } from '../vocabulary/attempts.js';
 import { type Duck, literal } from './duck.js';
 import { bigint, count, double, integer, nanoseconds, type TableDef, varchar } from './schema.js';
 
-/** A view over `operations` and `attempts`, with a row for each request of the client or of the 2022 benchmark. */
+/** A view that unites the requests of the 2022 benchmark (the table `operations`) with those of the client (the table `attempts`). */
 export const REQUESTS = {
   name: 'requests',
   file: 'requests.csv',

@@ -11,7 +11,7 @@ import { faultOnRole, faultVariantWords } from './parts/words.js';
 /** A fault is left out unless the clients of some database wait longer than this. */
 const MIN_WAIT_S = 1;
 
-/** The query returns a list of leader losses for each fault, in the order of `DATABASES`. */
+/** The query returns one list for each fault. Each list has the leader losses of the databases, in the order of `DATABASES`. */
 export default figure<LeaderLoss[][]>({
   name: 'databases',
   order: 54,

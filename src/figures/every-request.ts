@@ -46,7 +46,7 @@ export default figure<RunRequests[]>({
   },
   spec,
   caption: (all) => {
-    const last = all.at(-1)!; // `exampleRuns` puts faults on the leader after those on a follower, and the longest wait last
+    const last = all.at(-1)!; // the runs are sorted so that the last one has the longest wait
     const follower = all.find(({ run }) => run.target_role === 'follower');
     const sentence = `${faultOnRole(last.run)}: ${costWords(last)}.`;
     return follower && follower !== last

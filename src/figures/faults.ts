@@ -75,7 +75,7 @@ async function rowsByFault(data: Queryable, role: FaultPlot['role'], of2022: Pub
   const rows = hardestEffects(effects, losses, role, of2022);
   if (rows.length > 0) return rows;
   throw new MissingData(
-    `no usable run with a fault ${onRole(role)}, or no equally long run without a fault: add the scenario “baseline” to the campaign`,
+    `no usable run with a fault ${onRole(role)}, or no equally long run without a fault: the campaign needs such a fault, and the scenario “baseline”`,
   );
 }
 

@@ -31,17 +31,18 @@ const MARKS = {
 const ZERO = { value: 0, low: null, high: null, trials: 0 };
 /** A fault on the leader is paired with a fault on a follower that lasts as long, and has the same values in these columns. */
 const PAIR_COLUMNS = [...SETTING_COLUMNS, 'workers', 'fault', 'severity'] as const;
-const pairKey = (one: Service) => [faultDurationS(one), ...PAIR_COLUMNS.map((name) => one[name])].join('\n');
+const pairKey = (one: FaultEffect) =>
+  [faultDurationS(one), ...PAIR_COLUMNS.map((name) => one[name])].join('\n');
 
 /** How well the reads, or the writes, were served during a fault on the leader or on a follower. */
-interface Service extends Configuration, Pick<Estimates, 'kind' | 'rows'> {
+interface FaultEffect extends Configuration, Pick<Estimates, 'kind' | 'rows'> {
   /** In an open loop, the share of requests that succeeded within 1 s. In a closed loop, the throughput relative to the baseline. */
   share: Estimate;
   /** For a leader loss, how long the outage lasted, such as `5.4 s`. */
   outageText?: string;
 }
 
-export default figure<Service[]>({
+export default figure<FaultEffect[]>({
   name: 'leader-or-follower',
   order: 15,
   title: 'The same fault on the leader and on a follower',
@@ -64,16 +65,16 @@ export default figure<Service[]>({
 });
 
 /** Returns the share of requests that were served, or -1 for a leader loss, so that it ranks as the worst. */
-function servedShare({ share, outageText }: Service): number {
+function servedShare({ share, outageText }: FaultEffect): number {
   return outageText ? -1 : share.value;
 }
 
 /** Returns the costliest faults, each at the hardest severity that was measured both on the leader and on a follower. */
-async function query(data: Queryable): Promise<Service[]> {
+async function query(data: Queryable): Promise<FaultEffect[]> {
   const absolute = await absoluteEstimates(data);
   const withShare = (await ratioEstimates(data))
     .filter((one) => !isControl(one) && one.target_role in MARKS)
-    .flatMap((one): Service[] => {
+    .flatMap((one): FaultEffect[] => {
       const { served: throughputRatio } = one.estimates;
       if (one.arrivals !== 'open') return throughputRatio ? [{ ...one, share: throughputRatio }] : [];
       const match = absolute.find(({ trials, kind }) => trials === one.trials && kind === one.kind);
@@ -82,7 +83,7 @@ async function query(data: Queryable): Promise<Service[]> {
   const outages = (await orEmpty(leaderLosses(data))).filter(causesLeaderLoss);
   const withOutage = outages.flatMap((one) =>
     KINDS.map(
-      (kind): Service => ({ ...one, kind, rows: [], share: ZERO, outageText: outageWords(one, kind) }),
+      (kind): FaultEffect => ({ ...one, kind, rows: [], share: ZERO, outageText: outageWords(one, kind) }),
     ),
   );
   const pairs = [...groupBy(keepOneDatabase([...withOutage, ...withShare]), pairKey).values()]
@@ -93,20 +94,20 @@ async function query(data: Queryable): Promise<Service[]> {
     throw new MissingData(
       'no fault that was injected on the leader and on a follower, or no run without a fault to compare with',
     );
-  const rankOf = ([one]: readonly Service[]) => severityRank(one!.fault, one!.severity);
+  const rankOf = ([one]: readonly FaultEffect[]) => severityRank(one!.fault, one!.severity);
   const hardest = [...groupBy(pairs, ([one]) => faultVariantWords(one!)).values()].map((group) =>
     group.reduce((a, b) => (rankOf(b) > rankOf(a) ? b : a)),
   );
-  const minShare = (group: readonly Service[]) => Math.min(...group.map(servedShare));
+  const minShare = (group: readonly FaultEffect[]) => Math.min(...group.map(servedShare));
   return hardest
     .sort((a, b) => minShare(a) - minShare(b))
     .slice(0, MAX_ROWS)
     .flat();
 }
 
-function spec(all: readonly Service[]): Spec {
+function spec(all: readonly FaultEffect[]): Spec {
   const faultLabel = faultLabels(all);
-  const labelOf = (one: Service) => wrapLabel(faultLabel(one), 25);
+  const labelOf = (one: FaultEffect) => wrapLabel(faultLabel(one), 25);
   const labels = [...new Set(all.map(labelOf))];
   const dots = all.map((one) => ({
     label: labelOf(one),

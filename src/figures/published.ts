@@ -36,8 +36,8 @@ export default figure({
     const isDrawable = ({ fault, oursRatio }: Comparison) =>
       fault !== 'none' && oursRatio !== null && oursRatio.value > 0 && Number.isFinite(oursRatio.value);
     // the 2022 evaluation shows some faults in several figures, so duplicates are dropped
-    const duplicates = groupBy(all.filter(isDrawable), (row) => `${labelOf(row)}\n${row.measure}`);
-    const rows = [...duplicates.values()].map(([first]) => first!);
+    const rowsByFault = groupBy(all.filter(isDrawable), (row) => `${labelOf(row)}\n${row.measure}`);
+    const rows = [...rowsByFault.values()].map(([first]) => first!);
     if (rows.length === 0)
       throw new MissingData('no fault of 2022 that can be compared with a run without a fault');
     return { all, rows };

@@ -9,7 +9,7 @@ export interface RequestFacts {
   acknowledgedWrites: number;
   /**
    * Writes that ended in an error, but may still have added a row. Only used to check `rows_found`, the number of rows in the database
-   * after the run. That check is skipped if the run's driver is the client, so this field is then 0.
+   * after the run. 0 for runs of the client, which have no `rows_found`.
    */
   uncertainWrites: number;
 }

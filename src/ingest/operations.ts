@@ -39,12 +39,12 @@ export async function readOperations(
     { outcome: 'ok', error: null, error_class: null },
   ];
   const endingIndexes = new Map<string, number>();
-  const endingIndexOf = (error: string, isLast: boolean): number => {
-    const key = `${isLast} ${error}`;
+  const endingIndexOf = (error: string, isLastOfWorker: boolean): number => {
+    const key = `${isLastOfWorker} ${error}`;
     if (!endingIndexes.has(key)) {
       const error_class = classifyError(error);
       endingIndexes.set(key, endings.length);
-      endings.push({ outcome: outcomeOfError(error_class, isLast), error, error_class });
+      endings.push({ outcome: outcomeOfError(error_class, isLastOfWorker), error, error_class });
     }
     return endingIndexes.get(key)!;
   };

@@ -119,6 +119,6 @@ function unknownParameter(text: string, passedNames: readonly string[]): UserErr
   const name = passedNames.find((one) => !parameterNames.includes(one)) ?? '';
   if (parameterNames.length > 0) return unknownName('parameter', name, parameterNames);
   return new UserError(
-    `unknown parameter: ${name}\nThe query has no $${name}. If the query has ?, pass an array, such as ['raft1']`,
+    `unknown parameter: ${name}\nThe query has no $${name}. For “?” placeholders, pass an array, such as ['raft1']`,
   );
 }

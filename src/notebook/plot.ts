@@ -9,7 +9,7 @@ import { AGGREGATES, channelOptions, facetsOf, MARKS, type PlotOptions } from '.
 import { type Columns, type DataRow, type RowOfTable, type TableLike, tableColumns } from './rows.js';
 import { emptyPlot, throwVegaError } from './vega-lite.js';
 
-/** The distance in px between each panel of a faceted plot and its title. It leaves room for the title of the y axis, which stands between them. */
+/** The gap in px below the title of each panel in a faceted plot. Our style puts the title of the y axis above a panel, into this gap. */
 const FACET_LABEL_PADDING_PX = 18;
 
 /**

@@ -55,7 +55,7 @@ export function isDrawing(value: unknown): value is Drawing {
 export function say(parts: TemplateStringsArray, ...values: readonly unknown[]): void {
   const display = currentDisplay();
   const sentence = sentenceBundle(parts, values);
-  // The sentence waits for earlier outputs, to keep the order of the calls. An awaited output is skipped: it may wait for the caller.
+  // To keep the order of the calls, the sentence waits for earlier outputs. It ignores those that are awaited, to avoid a deadlock
   const previous = pendingOutputs.findLast(({ isAwaited }) => !isAwaited);
   if (!previous) display(sentence);
   else pendingOutputs.push(new OutputPromise((done) => done(previous.settled.then(() => display(sentence)))));

@@ -9,7 +9,7 @@ import { bigintToNumber, type TableLike, tableRows, toVegaRow } from './rows.js'
  * Draws any Vega-Lite spec in the style of the figures. The spec may override fonts and colours. `show` displays the drawing.
  *
  * @param spec see the documentation of Vega-Lite
- * @param table the rows or the danfojs frame to draw, unless the spec has its own data
+ * @param table the rows or the danfojs frame to draw. Default: the data of the spec
  * @throws UserError if the rows lack a field, or if Vega-Lite cannot draw the spec
  * @example vegaLite({ mark: 'bar', encoding: { x: { field: 'op', type: 'nominal' }, y: { aggregate: 'count' } } }, rows)
  */

@@ -66,10 +66,10 @@ function waitRows(
 function clientLabel({ client_settings, dqlite_version }: LeaderLoss): string {
   const { policy, attempt_timeout_s } = JSON.parse(client_settings!);
   const variant = attempt_timeout_s ? 'short time-outs' : `dqlite ${dqlite_version!.split('-')[0]}`;
-  return PROGRAM_BY_POLICY[policy] ?? `own program, ${variant}`;
+  return PROGRAM_BY_POLICY[policy] ?? `your own program, ${variant}`;
 }
 
-/** Returns waits in words, such as `5 to 10 s, 1 of 10 over 22 s`. */
+/** Returns the range of the waits that ended, followed by how many waits were cut short, and their lower bound. */
 function describeWaits(waits: readonly Wait[]): string {
   const completeS = waits.filter(({ censored }) => !censored).map(({ time }) => Math.round(time));
   // a wait that was cut short is a lower bound, so rounding it up would claim too much

@@ -5,7 +5,7 @@ import { EXPECTED_MODEL } from '../vocabulary/models.js';
 import { isClientWorkload } from '../vocabulary/workloads.js';
 import type { Candidate, CandidateFault } from './reduce.js';
 
-/** Rebuilds the scenario and duration of a run from its row in the dataset. @throws UserError for a run of the 2022 benchmark */
+/** Rebuilds the scenario and duration of a run, as the first candidate for `reduce` to try. @throws UserError for a run of the 2022 benchmark */
 export function candidateOf(run: Row<'runs'>): Candidate {
   if (!isClientWorkload(run.workload) || run.client_settings === null) {
     throw new UserError(

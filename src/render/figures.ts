@@ -17,12 +17,12 @@ export interface FigureJob extends PagesJob {
   onOutcome?(outcome: FigureOutcome): void;
 }
 
-/** Returns the named figures. Without names, returns all figures, or with `run` all that show a single run. */
+/** Returns the named figures. Without names, returns all figures. If `run` is given, “all” means the figures of single runs. */
 export function chooseFigures(all: readonly Figure[], names: readonly string[], run?: string, out?: string) {
   const known = all.map((one) => one.name);
   for (const name of names) if (!known.includes(name)) throw unknownName('figure', name, known);
   if (names.length > 0) return all.filter((one) => names.includes(one.name));
-  // A figure with `drawnAs` is an alias with a former name. It is drawn only if `out` already has a picture of that name
+  // A renamed figure is also listed under its former name, with the new name in `drawnAs`. That entry only updates existing pictures
   const kept = all.filter(({ drawnAs, name }) => !drawnAs || (out && existsSync(join(out, `${name}.svg`))));
   return run ? kept.filter((one) => one.ofRun) : kept;
 }

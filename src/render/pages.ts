@@ -37,7 +37,7 @@ export function pagesOf(job: PagesJob, outcomes: readonly FigureOutcome[]): Reco
     return { name: fileStem(figure, job), order, title, question, ...captions, files, missing };
   });
   const oldEntries: Entry[] = JSON.parse(readIfThere(join(job.out, CAPTIONS_FILE)) ?? '[]');
-  // a job that draws all built-in figures replaces all of their entries. `figures` also has the old names of renamed figures
+  // a job that draws all built-in figures replaces all of their entries, including entries under former names
   const replaced = new Set([...newEntries, ...(job.hasAllFigures ? figures : [])].map(({ name }) => name));
   const exists = (file: string) => existsSync(join(job.out, file));
   const kept = oldEntries.filter(({ name, files }) => !replaced.has(name) && files.every(exists));

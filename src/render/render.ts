@@ -78,7 +78,7 @@ async function fitLegends(spec: Spec, size: Size, baseConfig: Config, fonts?: Fo
   let firstError: unknown;
   for (const columns of [undefined, 6, 4, 3, 2, 1]) {
     const withColumns = (base: Config) => (columns ? { ...base, legend: { ...base.legend, columns } } : base);
-    // a spec that was drawn before has its own number of columns, which may no longer fit
+    // if the spec comes from an earlier drawing, its config has the number of columns that was chosen then, so override that too
     const variant = spec.config ? ({ ...spec, config: withColumns(spec.config) } as Spec) : spec;
     try {
       return await fitWidth(variant, size, withColumns(baseConfig), fonts);

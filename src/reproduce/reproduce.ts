@@ -33,7 +33,7 @@ export interface ReproduceOptions {
  */
 export async function reproduce(options: ReproduceOptions): Promise<void> {
   printHeading('set-up');
-  const isOpenLoop = options.today;
+  const isOpenLoop = options.today; // the option --today asks for today's method of measuring: an open loop
   const plan = isOpenLoop ? OPEN_LOOP : options.full ? FULL : QUICK;
   const { durationS, trials } = options.full ? FULL : plan;
   const setup = await setUpRuntime(plan.scenarios, options.runtime);

@@ -14,7 +14,7 @@ test('the summary names the best load and the costliest faults', async () => {
   for (const line of lines)
     assert.match(
       line,
-      /^Without a fault, .+ reads per second\.$|: in [\d.]+ s, [\d.]+ times as many reads|: no answer for [\d.]+ s\.$/,
+      /^Without a fault, .+ reads per second\.$| for [\d.]+ s: [\d.]+ times as many reads|: no answer for [\d.]+ s\.$/,
     );
 });
 

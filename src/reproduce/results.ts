@@ -20,7 +20,7 @@ export async function summarise(data: Dataset): Promise<string> {
       .flatMap((one) => (one.estimates.answered ? [{ ...one, ratio: one.estimates.answered.value }] : []))
       .sort((a, b) => a.ratio - b.ratio);
     if (!worst) return undefined;
-    return `${faultOnRole(worst)}: in ${number(worst.to_s - worst.from_s)} s, ${number(worst.ratio)} times as many reads as without a fault.`;
+    return `${faultOnRole(worst)} for ${number(worst.to_s - worst.from_s)} s: ${number(worst.ratio)} times as many reads as without a fault.`;
   };
   const [peak] = (await orEmpty(loadCurve(data).then(({ points }) => points)))
     .filter(({ kind }) => kind === 'read')

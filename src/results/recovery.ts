@@ -27,7 +27,7 @@ export const recovery = result({
     duration('first_write_s', 'Until the first success of a write that was due after the fault'),
     duration(
       'outage_s',
-      'Time from the fault until the end of the first outage, which is at least 0.25 s without a success. 0 if there is no outage. If no request succeeded again: until the end of the workload',
+      'Time from the fault until the end of the first outage. Only outages of at least 0.25 s count. 0 if there is no outage. If no request succeeded again: until the end of the workload',
     ),
     boolean('recovered?', 'Whether the outage ended during the workload'),
     duration('longest_gap_s', 'Longest time without a success after the fault; exact to 1 ms'),

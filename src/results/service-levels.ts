@@ -45,7 +45,7 @@ const toMs = (name: string) => `list_transform(${name}, ns -> nullif(ns, ${NEVER
  *
  * A closed loop needs two rules of its own:
  *
- * - The window begins once every worker has begun to read, because the workers of 2022 first write the keys that they read later. If some
+ * - The window begins once every worker has begun to read, because the 2022 benchmark, a closed loop, first writes its keys. If some
  *   workers read and others never do, the run has no row.
  * - Latency includes requests that were due before the window, but still under way in it. Workers send nothing while they wait, so these
  *   requests may be the only ones that show an outage.
@@ -102,13 +102,13 @@ export const serviceLevels = result({
         ${['ok', 'fail', 'unknown', 'dropped'].map((one) => `count(*) FILTER (is_due AND outcome = '${one}') AS ${one}`).join(', ')},
         count(*) FILTER (is_due AND due_wait <= 100000000) AS within_100ms, count(*) FILTER (is_due AND due_wait <= 1000000000) AS within_1s,
         avg(due_wait) FILTER (is_served) / 1e6 AS mean_ms,
-        quantile_disc(due_wait, [0.5, 0.99]) FILTER (has_latency) AS due_ns,
-        quantile_disc(sent_wait, [0.5, 0.99]) FILTER (has_sent_latency) AS sent_ns
+        quantile_disc(due_wait, [0.5, 0.99]) FILTER (has_latency) AS due_waits,
+        quantile_disc(sent_wait, [0.5, 0.99]) FILTER (has_sent_latency) AS sent_waits
       FROM window_requests GROUP BY run_id, from_s, to_s, kind
     )
     SELECT run_id, from_s, to_s, kind, (to_ns - from_ns) / 1e9 AS seconds,
       ${['served', 'offered', 'ok', 'fail', 'unknown', 'dropped', 'within_100ms', 'within_1s'].map((name) => `coalesce(${name}, 0) AS ${name}`).join(', ')},
-      mean_ms, ${toMs('due_ns')}[1] AS p50_due_ms, ${toMs('due_ns')}[2] AS p99_due_ms, ${toMs('sent_ns')}[1] AS p50_sent_ms, ${toMs('sent_ns')}[2] AS p99_sent_ms
+      mean_ms, ${toMs('due_waits')}[1] AS p50_due_ms, ${toMs('due_waits')}[2] AS p99_due_ms, ${toMs('sent_waits')}[1] AS p50_sent_ms, ${toMs('sent_waits')}[2] AS p99_sent_ms
     FROM bounds JOIN (SELECT DISTINCT run_id, kind FROM requests) USING (run_id) LEFT JOIN totals USING (run_id, from_s, to_s, kind)
     WHERE to_ns - from_ns >= ${MIN_WINDOW_NS}`,
 });

@@ -23,7 +23,7 @@ export async function copyForSharing(folder: string, out: string): Promise<DataP
   const { name, title, format } = await readDataPackage(folder);
   const content = parseLenientJson(readText(join(folder, PACKAGE_FILE))) as Pick<DataPackage, 'resources'>;
   await mkdir(join(out, 'results'), { recursive: true });
-  using duck = await openDuck({ threads: '1' }); // several threads could write the same rows as different bytes
+  using duck = await openDuck({ threads: '1' }); // with one thread, every copy of a dataset has the same checksums
   const newResources: object[] = [];
   await defineTables(duck, folder, format);
   await defineResults(duck, folder, format);

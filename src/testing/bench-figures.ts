@@ -7,7 +7,7 @@ const DRAW_CHARTS_SCRIPT = `python=$0 script=$1 picture=$2
 for chart in Baseline 'Cpu level' 'Memory level' 'Leader throughput' 'Follower throughput' 'Leader latency' 'Follower latency'
 do "$python" "$script" "$chart" "$picture"; done`;
 
-/** Times `figures`, which draws all figures of data/reference, against matplotlib, which draws the seven charts of the 2022 evaluation. */
+/** Compares the time that we need for all figures of data/reference with the time that matplotlib needs for the seven charts of 2022. */
 export async function run(folder: string): Promise<void> {
   const out = join(folder, 'figures');
   const figures = ownCommand('figures', '--data', packagePath('data/reference'), '--out', out);

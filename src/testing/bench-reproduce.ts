@@ -12,8 +12,8 @@ const MAX_ROUGHNESS = 0.1;
 const MAX_MINUTES = 9;
 
 /**
- * Measures how long `npm run reproduce` takes, and how rough its load curve is. Then prints each result of the 2022 evaluation as a ratio
- * to the baseline, from three sources: the 2022 evaluation, this reproduction, and `data/reference`.
+ * Measures how long `npm run reproduce` takes, and how rough its load curve is. Then prints the effect of each fault, as
+ * measured three times: by the 2022 evaluation, by this reproduction, and in `data/reference`.
  */
 export async function run(folder: string): Promise<void> {
   const { s } = await measureCommand(ownCommand('reproduce', '--fresh'), { cwd: folder, stdio: 'inherit' });

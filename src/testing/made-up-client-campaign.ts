@@ -29,7 +29,7 @@ const SCENARIOS: Record<string, MadeUpLoad & { trials?: number; writeMsByTrial?:
     run: { ...delay, severity: 100 },
     writeMsByTrial: [6.1, 6.4, 6.25],
   },
-  // writes in the outage get no answer
+  // `unknown` is the number of writes without an answer. 1000 is enough for all writes during the outage
   'quorum-lost': { trials: 2, outage, unknown: 1000, run: { ...diskFull, lift_at_s: 9 } },
 };
 

@@ -120,7 +120,7 @@ export class ScriptedCluster implements Cluster {
 
   /** Makes a node the leader. The fault `transfer` calls this. */
   transfer(to: Node): void {
-    this.recordCall('signal', 'transfer', to.name);
+    this.recordCall('transfer', to.name);
     if (this.script.effective) this.setLeader(to.name);
   }
 
@@ -302,13 +302,13 @@ export class ScriptedCluster implements Cluster {
   }
 
   /** Records a call, and throws if the script lists the method in `failing`. */
-  private recordCall(method: keyof Cluster, ...details: unknown[]): void {
+  private recordCall(method: keyof Cluster | 'transfer', ...details: unknown[]): void {
     if (details.length > 0) this.calls.push([method, ...details].join(' '));
     if (this.isDown) this.callsWhenDown.push(method);
     const isStart = this.firstWriteAtMs === null && (method === 'start' || method === 'startClient');
     if (isStart && !this.nodes.every((node) => !node.running || this.hasJoined(node)))
       this.startedTooEarly.push(details.join(' '));
-    const error = this.script.failing[method];
+    const error = this.script.failing[method as keyof Cluster];
     if (error) throw error;
   }
 }

@@ -32,7 +32,7 @@ export class ScriptedNode implements Node {
   /** The comment that the latest fault put on its firewall rules. */
   private ruleComment = '';
   readonly volume = scriptedVolume(this);
-  private used = { cpu: 0, throttled: 0, hits: 0, written: 0, packets: 0 };
+  private used = { cpu: 0, throttled: 0, memoryLimitHits: 0, written: 0, packets: 0 };
   private cpuNsBeforeRestart = 0;
   private accruedUntilMs: number;
 
@@ -62,7 +62,7 @@ export class ScriptedNode implements Node {
 
   begin(): void {
     this.cpuNsBeforeRestart += this.used.cpu;
-    this.used = { cpu: 0, throttled: 0, hits: 0, written: 0, packets: 0 };
+    this.used = { cpu: 0, throttled: 0, memoryLimitHits: 0, written: 0, packets: 0 };
     this.accruedUntilMs = this.clock.elapsedMs();
     this.startedAt = this.accruedUntilMs;
     Object.assign(this, { running: true, frozen: false, exitCode: null, killedForMemory: false });
@@ -76,7 +76,7 @@ export class ScriptedNode implements Node {
 
   usage(): NodeUsage {
     this.accrueUsage();
-    const { cpu, throttled, hits, written } = this.used;
+    const { cpu, throttled, memoryLimitHits, written } = this.used;
     return {
       time_ns: BigInt(this.clock.nowMs()) * 1_000_000n,
       node: this.name,
@@ -85,7 +85,7 @@ export class ScriptedNode implements Node {
       memory_bytes: 2 ** 25,
       memory_limit_bytes: this.memoryLimit,
       major_faults: 0,
-      memory_limit_hits: Math.floor(hits),
+      memory_limit_hits: Math.floor(memoryLimitHits),
       oom_kills: this.killedForMemory ? 1 : 0,
       read_bytes: 0,
       written_bytes: Math.round(written),
@@ -167,7 +167,7 @@ export class ScriptedNode implements Node {
       (ms / 1000) * (effective ? Math.min(BYTES_PER_S, this.diskLimit ?? BYTES_PER_S) : BYTES_PER_S);
     if (!effective) return;
     if (this.cpuLimit !== null) used.throttled += ms * 5e5;
-    if (this.memoryLimit !== null) used.hits += ms / 10;
+    if (this.memoryLimit !== null) used.memoryLimitHits += ms / 10;
     if (this.network !== 'free') used.packets += ms / 10;
   }
 }

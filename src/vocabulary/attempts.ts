@@ -17,7 +17,7 @@ export const ATTEMPT_REASONS = {
   'not-leader': 'refused by a node that is not the leader',
   unconnected:
     'nothing was sent: there was no connection, or the write waited in the client for too long, behind other writes',
-  unsent: 'part of the request, or its COMMIT, was not sent',
+  unsent: 'the request was sent only in part, for example without its COMMIT',
   refused: 'refused for another reason, without any effect',
   lost: 'sent, but the answer is missing, or does not say whether it happened',
   error: 'answered with an error of the server, such as a full disk; it may have happened or not',

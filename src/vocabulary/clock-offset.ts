@@ -1,10 +1,10 @@
 /** Says how far a host's clock is ahead of the clock of the machine that runs `collect`, and the maximum error of that measurement. */
 export function describeClockOffset(offsetNs: bigint, errorNs: bigint): string {
-  return `${formatMs(offsetNs)} ms ahead, known to ${formatMs(errorNs)} ms`;
+  return `${formatMs(offsetNs)} ms ahead, ± ${formatMs(errorNs)} ms`;
 }
 
 export function parseClockErrorMs(description: string): number | undefined {
-  const error = /^-?[\d.]+ ms ahead, known to ([\d.]+) ms$/.exec(description)?.[1];
+  const error = /^-?[\d.]+ ms ahead, (?:±|known to) ([\d.]+) ms$/.exec(description)?.[1];
   return error === undefined ? undefined : Number(error);
 }
 

@@ -11,7 +11,7 @@ export const FAILURE_NAMES = [
   'lift_failed', // the fault could not be lifted
   'not_counted', // after the run, the rows in the cluster’s database could not be counted
   'clock_stepped', // the system’s clock jumped by more than 50 ms during the run
-  'engine_failed', // what runs the nodes has failed, such as the Docker engine or a remote host
+  'engine_failed', // the runtime has failed, such as the Docker engine or a remote host
 ] as const;
 
 export type Failure = (typeof FAILURE_NAMES)[number];

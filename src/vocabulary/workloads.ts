@@ -17,7 +17,7 @@ const CLIENT_WORKLOAD = { program: 'client', needsBuild: true, benchmark: null }
 export const WORKLOADS = {
   reads: {
     about:
-      'the client imitates the load of the 2022 evaluation, from outside of the cluster. The leader answers reads alone, so a fault on a follower would not show in reads. To reveal such a fault, 1 request in 500 is a write',
+      'the client imitates the load of the 2022 evaluation, from outside of the cluster. The leader answers reads without asking its followers, so a fault on a follower would not show in reads. To reveal such a fault, 1 request in 500 is a write',
     label: 'Reads',
     ...CLIENT_WORKLOAD,
     mix: { read: 0.998, write: 0.002 },

@@ -6,7 +6,7 @@ import { type Danfo, normalizeColumn, positionsById, rowIds } from './values.js'
 /** Which rows a join keeps if their keys are not in the other frame: none (`inner`), those of one frame, or all (`outer`). */
 export type JoinType = 'inner' | 'left' | 'right' | 'outer';
 
-/** The position of the partner of an unmatched row. No array has a value at -1, so all cells of that partner are missing values. */
+/** Stands for “no matching row” in a list of row positions. No array has a value at -1, so the cells there are missing values. */
 const NO_ROW = -1;
 
 /** Joins two frames. Rows keep the order of the left frame, or of the right one in a right join. Repeated column names are numbered. */

@@ -101,7 +101,7 @@ function movingStatistic(values: Float64Array, name: string): MovingStatistic {
   if (fraction !== undefined) return movingQuantile(values, fraction);
   const sum = movingSum(values, (value) => value);
   // the variance is computed from distances to a value in the window, because the squares of large values would lose digits
-  const distances = movingSum(values, (value, origin) => value - origin);
+  const distances = movingSum(values, (value, originValue) => value - originValue);
   const squares = movingSum(values, (value, origin) => (value - origin) ** 2);
   const variance: MovingStatistic = (from, to) =>
     Math.max(0, squares(from, to) - distances(from, to) ** 2 / (to - from)) / (to - from - 1);

@@ -39,8 +39,8 @@ export function registerEvents(history: History): Map<Key, JepsenEvent[]> {
 }
 
 /**
- * Returns a start and an end event for each operation that was sent. Unanswered operations end after all others: without an end event for
- * an append, Elle fails when a read finds the element.
+ * Returns a start and an end event for each operation that was sent. An unanswered operation gets an end event too, after all
+ * others. Without that event, Elle would crash on a read that returns what the operation appended.
  */
 function eventsOf(operations: History): JepsenEvent[] {
   const sent = operations.filter(({ outcome }) => outcome !== 'dropped');

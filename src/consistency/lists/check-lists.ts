@@ -33,7 +33,7 @@ function cycleExplainer(operations: readonly ListOperation[], lists: readonly Li
     const { reads, unreadAppends } = lists[listIndex]!;
     const unreadProof = isUnread ? unreadAppends.get(operations[to]!)! : [];
     if (kind === 'rw' && isUnread) return unreadProof;
-    // To prove the order of two appends, a read must include the later append. If nobody read that append, the read must be the whole list.
+    // A read proves the order of two appends if it returned both elements. If nobody read the later element, the longest read proves it.
     const minLength = isUnread ? elementIndex : elementIndex + 1;
     const longReads = reads.filter(({ prefixLength }) => prefixLength >= minLength);
     if (longReads.length === 0 || longReads.some(({ operation }) => cycleMembers.has(operation)))

@@ -5,7 +5,7 @@ import { endOf } from '../history.js';
 import type { DependencyGraph, Edge } from './edges.js';
 import { edgesOnCycles, shortestPath } from './graph.js';
 
-/** A step of a cycle from one operation straight to the next. It skips the helper nodes that `buildGraph` adds to save edges. */
+/** A step of a cycle from one operation straight to the next. It skips the helper nodes of the graph, which are no operations. */
 export type Hop = Edge & { readonly kind: Exclude<Edge['kind'], 'via'> };
 
 /** A contradiction: each operation must come before the next, and the last before the first. */
@@ -128,7 +128,10 @@ function findLateNodes({ operations, nodeCount, edges }: DependencyGraph, endTim
   return lateNodes.sort((a, b) => distance[a]! - distance[b]!);
 }
 
-/** Merges consecutive edges along one list, which also skips helper nodes: `ww ww` gives `ww`, `ww wr` gives `wr`, `rw ww` gives `rw`. */
+/**
+ * Shortens a path by merging consecutive edges that concern the same key: `ww ww` gives `ww`, `ww wr` gives `wr`, and `rw ww` gives `rw`.
+ * The `via` edges of helper nodes disappear in the same way.
+ */
 function toHops(path: readonly Edge[]): Hop[] {
   const hops: Edge[] = [];
   for (const edge of path) {

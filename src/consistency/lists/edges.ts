@@ -13,8 +13,8 @@ export interface Edge {
   /** The index of the list that shows this order; -1 for `rt`. */
   readonly listIndex: number;
   /**
-   * The index in the list of the element that `to` appended. For `wr`, the index of the element that `from` appended. All unread appends
-   * share one index: the length of the longest list that was read.
+   * The position of the element that `to` appended. For `wr`, the position of the element that `from` appended. All unread appends
+   * share one position: the length of the longest list that was read.
    */
   readonly elementIndex: number;
   /** Whether the edge leads to an append that nobody read. */

@@ -12,9 +12,8 @@ export interface ListOrder {
   readonly writers: readonly ListOperation[];
   readonly reads: readonly PrefixRead[];
   /**
-   * The keys are the operations whose appended element no read returned. In the list, these elements must come after those of `writers`.
-   * The values are usually empty, and only serve to explain anomalies. A retried request can append the same number twice. If reads saw
-   * only one copy, the value has the attempt that appended this copy, and the first read that saw it.
+   * Maps each append that no read saw to the operations that show this (see `proveUnread`). In the list, the elements of these appends
+   * must come after the elements of `writers`.
    */
   readonly unreadAppends: ReadonlyMap<ListOperation, readonly ListOperation[]>;
 }

@@ -42,10 +42,10 @@ export function inferWriters(
     // Pass 1: a successful attempt must be in the list if a read began afterwards. Assign it to an element if only one fits its times.
     for (const operation of attempts.filter(hasReadAfter)) {
       if (isAssigned(operation)) continue;
-      const candidates = indexes.filter((index) => !knownWriters[index] && !existedBefore(operation, index));
-      // A candidate does not fit if a read after the attempt did not return it. If no candidate fits, the history has an anomaly. The
-      // attempt then gets the first candidate anyway, so that the search for cycles reports the anomaly.
-      const [first = candidates[0], ...others] = candidates.filter((i) => !isMissingAfter(operation, i));
+      const freeIndexes = indexes.filter((index) => !knownWriters[index] && !existedBefore(operation, index));
+      // An element does not fit if a read after the attempt did not return it. If no free element fits, the history has an anomaly. The
+      // attempt then gets the first free element anyway, so that the search for cycles reports the anomaly.
+      const [first = freeIndexes[0], ...others] = freeIndexes.filter((i) => !isMissingAfter(operation, i));
       if (first !== undefined && others.length === 0) knownWriters[first] = operation;
     }
     // Pass 2: assign each element that only one of the remaining attempts can have appended.
@@ -63,8 +63,8 @@ export function inferWriters(
   }
   const listValues = new Set(elements);
   /**
-   * Returns a proof that no read saw this append, or undefined if a read may have seen the append. If the list lacks the value, the proof
-   * is an empty array. If other attempts put the value there, the proof is those attempts, and the first read of each of their elements.
+   * Returns undefined if a read may have seen this append. Otherwise, returns the operations that a report needs to show that no read saw
+   * it. None are needed if no read returned the value. If other attempts appended the same value, they and their first reads are needed.
    */
   const proveUnread = (operation: ListOperation, value: StoredValue) => {
     const indexes = ambiguousIndexes.get(value) ?? [];

@@ -96,7 +96,8 @@ function advance(
   // An unconditional write of a value that nobody needs can take effect right before the next unconditional write, which hides it. If a
   // compare-and-set was refused, no write counts as unneeded, because any write may be the reason for the refusal.
   const unneededWrites = writes.filter(({ effect: { isOptional, readValue, newValue: value } }) => {
-    return !isOptional && readValue === undefined && !demand.hasRefusedCas && !demand.isNeeded(value!);
+    const isUnconditional = readValue === undefined;
+    return !isOptional && isUnconditional && !demand.hasRefusedCas && !demand.isNeeded(value!);
   });
   const unneededBits = bitsOf(unneededWrites);
   const usefulOptionalBits = bitsOf(writes.filter(({ effect }) => effect.isOptional));

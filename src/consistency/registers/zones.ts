@@ -3,10 +3,10 @@ import type { StoredValue } from '../history.js';
 import type { Effect, KeyHistory } from './key-history.js';
 
 /**
- * The time in which a register must have held a value (Gibbons and Korach 1997). Among the operations that wrote or read the value, `start`
- * is the earliest time at which one ended, and `end` is the latest time at which one began. If `start` < `end`, the zone is called forward:
- * the register held the value from `start` to `end`. Otherwise the zone is backward: the operations were all in progress at once, and the
- * register need only have held the value at one instant between `end` and `start`.
+ * The time in which a register must have held a value (Gibbons and Korach 1997). Take all operations that wrote or read the value.
+ * - Forward zone: if the first of them to end (at `start`) ended before the last one began (at `end`), the register held the value from
+ *   `start` to `end`.
+ * - Backward zone: otherwise, `end` comes before `start`. The register need only have held the value at one instant between the two.
  */
 export interface Zone {
   readonly value: StoredValue;

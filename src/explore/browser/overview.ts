@@ -18,7 +18,7 @@ const MENUS = {
 
 /**
  * Shows charts and menus for all operations. A selection filters the list of runs and all charts, except the chart it was made in. The
- * numbers come from a histogram of the operations, the table `kinds`. Its column `n` has the counts.
+ * numbers come from a table named `kinds`. Each of its rows is a group of similar operations, and `n` is their number.
  */
 export async function showOverview(): Promise<void> {
   const specs: Record<string, TopLevelSpec> = JSON.parse(byId('specs').textContent!);

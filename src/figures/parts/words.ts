@@ -77,7 +77,7 @@ export function roleAndFaultWords(target: FaultOnRole): string {
 
 export const LATENCY_LABELS = { mean_ms: 'mean latency', p99_ms: '99th percentile' } as const;
 
-/** Picks the 99th percentile, which says more than the mean. Picks the mean for runs that repeat 2022, when only means were published. */
+/** Picks the 99th percentile, which says more than the mean. Runs that repeat the 2022 evaluation get the mean, to match its numbers. */
 export function latencyMeasureFor(runs: Pick<Configuration, 'workload' | 'database'>) {
   return repeats2022(runs) ? 'mean_ms' : 'p99_ms';
 }

@@ -6,7 +6,7 @@ export interface Observation {
   readonly configuration: string;
   readonly block: string;
   readonly value: number;
-  /** The share of the CPU that other programs used. Null if unknown, for example because the tool that injects the fault uses CPU, too. */
+  /** The share of the CPU that other programs used. Null if unknown, as when CPU hogs cannot be told apart from other programs. */
   readonly otherCpu: number | null;
 }
 

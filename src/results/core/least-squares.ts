@@ -6,7 +6,7 @@ interface SparseRow {
 
 /**
  * Fits `values` to a design matrix with `width` columns by least squares. A column gets the coefficient 0 if it is a linear combination of
- * earlier columns. Any other choice would give the same fitted values, and the same value for every difference that can be estimated.
+ * earlier columns. Any other choice would give the same fitted values.
  */
 export function leastSquares(rows: readonly SparseRow[], width: number, values: readonly number[]) {
   const normalMatrix = Array.from({ length: width }, () => new Float64Array(width));

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { defineFormerResults, FORMER_RESULTS } from '../../compat/former-results.js';
 import { defineOldNames } from '../../compat/old-names.js';
-import { defineStored1 } from '../../compat/results-1.js';
+import { defineResultsOfFormat1 } from '../../compat/results-1.js';
 import { storedSql, TRANSLATED_VERSION, translatedSql } from '../../compat/translated.js';
 import { createTable } from '../../dataset/append.js';
 import { type Duck, runSql } from '../../dataset/duck.js';
@@ -31,7 +31,7 @@ export async function withDataset<T>(folder: string, use: (data: Dataset) => Pro
 export async function defineResults(duck: Duck, folder: string, format: number): Promise<BeforeQuery> {
   for (const result of [...RESULT_TABLES, ...Object.values(FORMER_RESULTS)]) {
     const view = `stored_${result.name}`;
-    const isDefined = format === 1 && (await defineStored1(duck, folder, result, view));
+    const isDefined = format === 1 && (await defineResultsOfFormat1(duck, folder, result, view));
     if (!isDefined) await defineTable(duck, folder, result, view);
   }
   const isStored = ({ file }: Result) => format > 1 && existsSync(join(folder, file));

@@ -35,7 +35,7 @@ export async function storeResults(folder: string, keptRuns: readonly KeptRuns[]
       // Copied rows replace computed rows, so that all runs from one dataset were computed by the same version of the result's SQL, and
       // can be compared. If a result may mix versions, its computed rows stay.
       const runs = result.mayMixVersions ? all.filter(({ run }) => !computedRuns.has(run.run_id)) : all;
-      if (runs.length === 0) continue; // a query would make an older dataset compute all of its results, even for no runs
+      if (runs.length === 0) continue; // the query below can be slow, even if it selects no runs
       const newNames = new Map(runs.map(({ run, was }) => [was, run.run_id]));
       const rows = await dataset.query(`SELECT * FROM ${result.name} WHERE ${runIdIn(newNames.keys())}`);
       await duck.connection.run(`DELETE FROM ${result.name} WHERE ${runIdIn(newNames.values())}`);

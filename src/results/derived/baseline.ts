@@ -12,9 +12,10 @@ export function comparableWith<T extends Configuration>(one: Configuration, all:
 }
 
 /**
- * Finds the configuration that a fault is compared with. The first choice is a control: the same fault with the same client settings, at a
- * severity that does nothing. The second choice is a configuration without a fault, if possible with the same `driver_role`. A control
- * itself always gets the second choice. The client settings of the second choice should be equal too, but may differ in their time-outs.
+ * Finds the configuration that a fault is compared with. It takes the first of these that exists:
+ * 1. A control: the same fault with the same client settings, at a severity that does nothing. A control is never compared with a control.
+ * 2. A configuration without a fault, with the same client settings.
+ * 3. A configuration without a fault whose client makes the same load, even if its time-outs differ.
  */
 export function baselineOf<T extends Configuration>(one: Configuration, all: readonly T[]): T | undefined {
   const candidates = comparableWith(one, all);
@@ -27,7 +28,7 @@ export function baselineOf<T extends Configuration>(one: Configuration, all: rea
   const baselines = sameDriver.length > 0 ? sameDriver : healthy;
   return (
     baselines.find(hasSameClient) ??
-    baselines.find((other) => loadSettingsKey(other) === loadSettingsKey(one))
+    baselines.find((other) => keyOfClientLoad(other) === keyOfClientLoad(one))
   );
 }
 
@@ -51,7 +52,7 @@ export function isControl({ fault, severity }: Pick<Configuration, 'fault' | 'se
 }
 
 /** Returns the client's settings as a key, without the time-outs, and without `final_reads`, which only come after the workload. */
-function loadSettingsKey({ client_settings }: Configuration): string {
+function keyOfClientLoad({ client_settings }: Configuration): string {
   const settings = Object.entries(JSON.parse(client_settings ?? '{}'));
   return JSON.stringify(settings.filter(([name]) => !/_timeout_s$|^final_reads$/.test(name)).sort());
 }

@@ -102,6 +102,9 @@ export function hardest<T extends { fault: string; severity: number | null }>(
   return all.toSorted((a, b) => severityRank(a.fault, a.severity) - severityRank(b.fault, b.severity)).at(-1);
 }
 
+/** “Sitting” is an older word for session. */
+const sessionOf = (trial: Trial) => trial.sitting;
+
 /**
  * Keeps the trials of one session per campaign, because the machine may change between sessions. Picks the session with the most
  * configurations. A configuration without trials in that session keeps all of its trials.
@@ -110,15 +113,15 @@ export function inOneSession<T extends Pick<Configuration, 'campaign' | 'trials'
   const campaigns = groupBy(all, ({ campaign }) => campaign);
   const sessions = new Map([...campaigns].map(([campaign, same]) => [campaign, largestSession(same)]));
   return all.map((one) => {
-    const trials = one.trials.filter(({ sitting: session }) => session === sessions.get(one.campaign));
+    const trials = one.trials.filter((trial) => sessionOf(trial) === sessions.get(one.campaign));
     return trials.length === 0 ? one : { ...one, trials };
   });
 }
 
 /** Returns the session with the most configurations. The number of trials breaks a tie. */
 function largestSession(all: readonly Pick<Configuration, 'trials'>[]): string | undefined {
-  const trialGroups = all.flatMap(({ trials }) => [...groupBy(trials, ({ sitting }) => sitting).values()]);
-  const sessions = [...groupBy(trialGroups, ([first]) => first!.sitting)];
+  const trialGroups = all.flatMap(({ trials }) => [...groupBy(trials, sessionOf).values()]);
+  const sessions = [...groupBy(trialGroups, ([first]) => sessionOf(first!))];
   sessions.sort(([, a], [, b]) => b.length - a.length || b.flat().length - a.flat().length);
   return sessions[0]?.[0];
 }

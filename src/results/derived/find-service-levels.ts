@@ -14,7 +14,7 @@ type Window = Pick<Trial, 'from_s' | 'to_s'> & { fault?: string };
 
 /**
  * Returns a function that finds the service level of a trial, or undefined if it was not measured. By default, the trial's own window is
- * used. To use the window of another configuration, pass that configuration as `window`. That has no effect unless it has a fault.
+ * used. To use the window of another configuration, which must have a fault, pass that configuration as `window`.
  */
 export const serviceLevelFinder = cached(async (data) => {
   const keyOf = (run: string, kind: Kind, { from_s, to_s }: Window) => [run, kind, from_s, to_s].join('\n');
@@ -26,7 +26,7 @@ export const serviceLevelFinder = cached(async (data) => {
 
 /**
  * The possible outcomes of a request, from the best to the worst, with their names in figures. Open loops have `within_100ms`, `within_1s`
- * (later than 100 ms) and `late`. Closed loops have `ok` instead.
+ * and `late`. Closed loops have `ok` instead. Unlike the column `within_1s` of a service level, the share leaves out the first 100 ms.
  */
 export const OUTCOME_SHARES = {
   within_100ms: 'within 100 ms',

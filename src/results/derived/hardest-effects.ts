@@ -22,8 +22,8 @@ export interface FaultRow {
  * Returns one row for each kind of fault on a role, all from one database. The faults of the 2022 evaluation come first, in their
  * published order. Next come the other faults, with the worst effect first. Faults that took the leader away form a separate, last group.
  *
- * A row shows the severity that was used in 2022 if possible, and otherwise the hardest. Runs may also differ in `SETTING_COLUMNS`, such
- * as the workload. The row then uses the combination of these columns that has the most trials, counted over all faults.
+ * A row shows the severity that was used in 2022 if possible, and otherwise the hardest. If a fault was measured with several
+ * workloads or other settings, the row uses the settings that have the most trials in the dataset.
  */
 export function hardestEffects(
   effects: readonly Estimates[],

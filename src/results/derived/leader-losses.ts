@@ -57,8 +57,8 @@ export function causesLeaderLoss({
 
 /**
  * SQL for the time from the fault until reads, or writes, succeeded again. Usually, this is the time of the first success.
- * A faulty leader may still answer for a while before it is lost. A success in that time does not end the wait.
- * The wait then ends with the latest second in which no request was served in time.
+ * However, a faulty leader may still answer for a while before it is lost. If so, the wait lasts until the end of the last second in which
+ * no request was served in time.
  * A closed loop sends nothing while it waits, so it may have no such second. Its wait lasts at least until the outage ends (`outage_s`).
  */
 function firstSuccessSql(kind: 'read' | 'write'): string {
@@ -134,7 +134,7 @@ function waitUntilBack(
   const { cutoff_s, last_degraded_end_s: endS, degraded_s } = row;
   if (degraded_s === null) return null;
   let { time } = firstWrite;
-  // `endS - degraded_s` is the total of good seconds between the fault and `endS`. If they are too few, service was not back earlier
+  // If the time until `endS` has fewer than `STABLE_S` good seconds in total, service cannot have been back before `endS`
   if (endS !== null && endS <= cutoff_s && endS - degraded_s < STABLE_S) time = Math.max(time, endS);
   else for (const { from_s } of degraded) if (from_s - time < STABLE_S) time = Math.max(time, from_s + 1);
   return { time, censored: firstWrite.censored || time > cutoff_s };

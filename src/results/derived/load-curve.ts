@@ -9,7 +9,7 @@ import { loadCurveKey, lowestLoad } from './baseline.js';
 import { absoluteEstimates, type Estimates, ratioEstimates, ratioToItself } from './estimates.js';
 
 export interface LoadPoint extends Estimates {
-  /** The number of workers, or the offered rate, such as `439/s`, or `60%` of the capacity (the highest throughput measured). */
+  /** The load as a label: a number of workers (`8`), a rate (`439/s`), or a share of the highest throughput (`60%`). */
   load: string;
   /** The load as a number: requests per second, or workers. */
   offered: number;

@@ -27,8 +27,8 @@ import type { Trial } from './trials.js';
  * Computes the table `estimates`.
  *
  * Some rows are absolute values: means over the runs of a configuration. Each mean uses the runs of one session, because the machine
- * differs from week to week. The other rows are ratios: of a fault to its baseline, of a higher load to the lowest load, or for a claim of
- * 2022. A ratio compares the same blocks, and the same seconds of each run.
+ * differs from week to week. The other rows are ratios. They compare a fault with its baseline, a higher load with the lowest load, or the
+ * configurations that a claim of 2022 is about. A ratio compares the same blocks, and the same seconds of each run.
  *
  * If a fault takes the leader away, the table has only the shares of outcomes, because throughput and latency would depend on how long the
  * fault lasts. `leaderLosses` has the length of the outage.
@@ -38,6 +38,7 @@ export async function makeEstimates(data: Queryable, confidence = 0.95): Promise
   const all = await confirmedConfigurations(data);
   const valueOfRun = await runValueFinder(data);
   const modelOf = modelFinder(all, valueOfRun);
+  // the table names a configuration after its first run
   const names = new Map(all.map((one) => [configurationKey(one), one.trials[0]!.run_id]));
   const speedMeasuresOf = (one: Configuration) =>
     causesLeaderLoss(one) ? [] : (Object.keys(SPEED_MEASURES) as Measure[]);
@@ -141,7 +142,6 @@ async function runValueFinder(data: Queryable) {
     const level = serviceLevelOf(trial, kind, comparedWith);
     if (!level) return undefined;
     const { served: successes, within_1s, seconds, mean_ms, p99_due_ms, offered } = level;
-    // for an open loop, the measure `served` only counts the requests that were served in time
     if (measure === 'served') return (trial.arrivals === 'open' ? within_1s! : successes) / seconds;
     if (measure === 'answered') return successes / seconds;
     if (measure === 'mean_ms') return mean_ms === null ? undefined : Math.max(mean_ms, MIN_LATENCY_MS);

@@ -80,6 +80,7 @@ export async function comparePublished(data: Queryable): Promise<Comparison[]> {
       (other) => matchesPublished(other, one) && (one.fault !== NO_FAULT || other.workers === workers),
     );
     const name = ESTIMATE_NAMES[one.measure];
+    // the estimates of a configuration share its array `trials`, so that array identifies the configuration
     const findEstimate = (list: readonly Estimates[]) =>
       list.find(({ trials, kind }) => trials === match?.trials && kind === 'read')?.estimates[name] ?? null;
     const ratio = match && isBaseline(one) ? ratioToItself(match) : findEstimate(comparableRatios);

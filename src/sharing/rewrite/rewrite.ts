@@ -129,7 +129,7 @@ async function runIdsIn(dataset: Dataset, from: string): Promise<Set<string>> {
   return new Set(rows.map(({ run_id }) => run_id));
 }
 
-/** Returns the runs of a dataset whose results are copied instead of computed again. Usually these are the runs without requests. */
+/** Returns the runs of a dataset whose results are copied instead of computed again. Usually these are runs whose requests are left out. */
 async function runsWithCopiedResults(chosen: readonly ChosenRun[], dataset: Dataset): Promise<KeptRuns> {
   // if the results were translated from the tables of an older format, the results of all runs are copied. Either all tables were
   // translated or none, so it is enough to check the version number (the column `definition`) in one table

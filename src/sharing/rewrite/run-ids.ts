@@ -21,7 +21,7 @@ export function withUniqueRunIds(datasets: readonly DatasetRuns[]): Row<'runs'>[
     const otherCampaigns = new Set(others.map(({ campaign }) => campaign));
     const hasOneCampaign = new Set(dataset.runs.map(({ campaign }) => campaign)).size === 1;
     return dataset.runs.map((run) => {
-      // several campaigns of a dataset must not become one
+      // the new name is that of the dataset's folder. If the dataset has several campaigns, their old names are added to keep them apart
       const newName = `${basename(dataset.folder)}${hasOneCampaign ? '' : `-${run.campaign}`}`;
       const campaign = otherCampaigns.has(run.campaign) ? newName : run.campaign;
       return { ...run, campaign, run_id: `${campaign}/${run.run_id}` };

@@ -7,7 +7,7 @@ export interface SubsetOptions {
   run?: readonly string[];
   scenario?: readonly string[];
   status?: readonly string[];
-  /** How many trials of each configuration keep their requests. With 3, the trials 1 to 3 do. */
+  /** The option --operations-of-trials: how many trials of each configuration keep their requests. With 3, the trials 1 to 3 do. */
   operationsOfTrials?: number;
   /** The IDs of the runs that keep their requests. Default: all. */
   operationsOfRuns?: readonly string[];

@@ -31,7 +31,7 @@ export async function checkResults(folder: string): Promise<Problem[]> {
     if (isOutdated || (isTranslated && from !== 'samples')) continue;
     const keySql = `concat_ws(', ', ${key!.map((column) => `"${column}"`).join(', ')})`;
     const columnList = columns.map((column) => `"${column.name}"`).join(', ');
-    // Only runs with stored requests can be computed again. The computed table `errors` has all such runs, as it also counts successes
+    // Only runs with stored requests can be computed again. `errors` serves as their list, because it also has runs without any error
     const runFilter = from === 'samples' ? '' : 'WHERE run_id IN (SELECT run_id FROM errors)';
     // a computed row counts 1 and a stored row -1, so equal rows cancel out
     const mismatches = await runSql<{ row_key: string; problem: string }>(
