@@ -218,3 +218,18 @@ test('a register without compare-and-set is serializable, even if a retry wrote 
   const verdict = checkHistory([retried, write(1, 5), read(2, 5), write(3, 6), write(4, 7), read(5, 6)]);
   assert.equal(verdict.verdict === 'invalid' && verdict.model, 'serializability');
 });
+
+test('a rightly refused compare-and-set does not hide a lost update that has no small witness', () => {
+  const at = (id: number) => ({ id, invoked_ns: id * 100, completed_ns: id * 100 + 10 });
+  const cas = (id: number, expect: number, swap: number, result: boolean) =>
+    operation({ ...at(id), kind: 'cas', argument: { expect, swap }, result });
+  const write = (id: number, argument: number) => operation({ ...at(id), kind: 'write', argument });
+  // the last write repeats the value 1, so the operations before it are no proof on their own
+  const history = [write(0, 1), cas(1, 1, 2, true), cas(2, 9, 4, false), cas(3, 1, 3, true), write(4, 1)];
+  const verdict = checkHistory(history);
+  assert.ok(verdict.verdict === 'invalid');
+  assert.deepEqual(
+    [verdict.anomalies.map(({ name }) => name), verdict.model],
+    [['lost update'], 'read committed'],
+  );
+});

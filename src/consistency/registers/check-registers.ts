@@ -64,13 +64,13 @@ function anomalyWithoutOrder({ key, effects }: KeyHistory, failedAt: Effect): An
   const proof = isProof(latest) ? shrink(latest, isProof) : latestFirst;
   const operations = proof.slice(0, MAX_WITNESS_SIZE).map(({ operation }) => operation);
   const witness = operations.sort((a, b) => a.invoked_ns - b.invoked_ns);
-  const { name, explanation } = describeWitness(witness);
-  const isComplete = witness.length === proof.length;
+  // if no small proof was found, the witness can have unrelated operations, so the failed operation alone names the anomaly
+  const { name, explanation } = describeWitness(proof === latestFirst ? [failedAt.operation] : witness);
   // Without compare-and-set, the history is serializable: order each write before the reads of its value, and ignore real time. With
   // compare-and-set, that argument fails. `ANOMALIES` then gives the strongest consistency model that allows the anomaly.
   const hasCas = effects.some(({ operation }) => operation.kind === 'cas');
   const allowedBy = hasCas ? ANOMALIES[name] : 'serializability';
-  return { name, explanation, key, allowedBy, witness, isComplete };
+  return { name, explanation, key, allowedBy, witness, isComplete: witness.length === proof.length };
 }
 
 /** Whether the operations in `subset` have no valid order, no matter when the rest of `allEffects` write their values. */
