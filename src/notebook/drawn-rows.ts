@@ -30,14 +30,15 @@ export async function drawnRows(columns: Columns, options: PlotOptions<DataRow>)
     const inMs = (value: unknown) => (/^\d{16,19}$/.test(String(value)) ? Number(value) / 1e6 : value);
     const column = scale === 'time' ? rawColumn.map(inMs) : rawColumn;
     if (aggregate || field === undefined) {
-      const name = aggregate ?? 'count';
-      const combine = groupOperation(OPERATION_NAMES[name] ?? name);
+      const combine = groupOperation(OPERATION_NAMES[aggregate!] ?? aggregate!);
       aggregates.set(defaultTitle, (rows) =>
         field === undefined ? rows.length : combine(valuesAt(column, rows), `the column ${field}`),
       );
       return { ...settings, field: defaultTitle };
     }
-    if (!binsByField.has(field)) keys.set(field, column);
+    // bins get a column of their own if a facet or an earlier channel shows the same field
+    const key = bin && keys.has(field) ? `${field} (bins ${keys.size})` : field;
+    if (!binsByField.has(key)) keys.set(key, column);
     if (!bin) return { ...settings, field };
     if (column.some((value) => !isMissing(value) && typeof value !== 'number'))
       throw new UserError(
@@ -45,9 +46,9 @@ export async function drawnRows(columns: Columns, options: PlotOptions<DataRow>)
       );
     const bins = await binsOf(column, bin === true ? 10 : bin, scale === 'log');
     const indexes = column.map((value) => (isMissing(value) ? null : bins.indexOf(value as number)));
-    keys.set(field, indexes);
-    binsByField.set(field, bins);
-    return { ...settings, field, bins };
+    keys.set(key, indexes);
+    binsByField.set(key, bins);
+    return { ...settings, field: key, bins };
   };
   const [x, y] = [await prepare(options.x), await prepare(options.y)];
   const color = options.color ? await prepare(options.color) : undefined;
