@@ -15,15 +15,15 @@ export const MODULE_PATHS = { NODE_PATH: moduleFolders.join(delimiter) };
 export const NODE_FLAGS = ['--disable-warning=ExperimentalWarning'];
 
 /** The modules that cells always import from this package. A second copy of a module would not recognise the objects of the first. */
-const OWN_MODULES: Readonly<Record<string, { types: string; load(): unknown }>> = {
-  'danfojs-node': { types: packagePath('dist/src/common/bundled/danfojs-node'), load: danfojs },
-  'dqlite-reliability': { types: packagePath(), load: () => require(packagePath('dist/src/index.js')) },
-};
+const OWN_MODULES = new Map<string, { types: string; load(): unknown }>([
+  ['danfojs-node', { types: packagePath('dist/src/common/bundled/danfojs-node'), load: danfojs }],
+  ['dqlite-reliability', { types: packagePath(), load: () => require(packagePath('dist/src/index.js')) }],
+]);
 
 /** Returns a `require` for cells. It loads our own modules from this package, and all others from the folder of the notebook. */
 export function requireFromPackage(original: NodeJS.Require): NodeJS.Require {
   return new Proxy(original, {
-    apply: (_, __, [name]) => OWN_MODULES[name]?.load() ?? original(name),
+    apply: (_, __, [name]) => OWN_MODULES.get(name)?.load() ?? original(name),
   });
 }
 
@@ -42,7 +42,7 @@ export function patchTypeResolution(): void {
     if (!path.startsWith(notebookModules)) return path;
     const subpath = path.slice(notebookModules.length);
     const [name = '', ...rest] = subpath.split(sep);
-    if (name in OWN_MODULES) return join(OWN_MODULES[name]!.types, ...rest);
+    if (OWN_MODULES.has(name)) return join(OWN_MODULES.get(name)!.types, ...rest);
     return [notebookModules, ...moduleFolders].map((one) => join(one, subpath)).find(exists) ?? path;
   };
   for (const name of PATH_FUNCTIONS) {
