@@ -40,6 +40,11 @@ test('labels with words become a column', () => {
   ]);
 });
 
+test('row labels are kept beside columns named index and label', () => {
+  const table = new DataFrame([{ index: 1, label: 2 }], { index: ['first'] });
+  assert.deepEqual(tableRows(table), [{ 'row label': 'first', index: 1, label: 2 }]);
+});
+
 test('sorting a frame puts missing values last', () => {
   const sorted = (ascending: boolean) =>
     tableRows(runs().sortValues('severity', { ascending })).map(({ severity }) => severity);

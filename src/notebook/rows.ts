@@ -43,7 +43,7 @@ export function tableColumns(table: unknown): Columns {
   if (isFrame(table)) {
     const { columns, index, getColumnData, ndim } = table;
     const cells = ndim === 1 ? [getColumnData] : (getColumnData as readonly (readonly unknown[])[]);
-    const labelColumn = columns.includes('index') ? 'label' : 'index';
+    const labelColumn = ['index', 'label'].find((name) => !columns.includes(name)) ?? 'row label';
     // danfojs calls unnamed columns `0`, `1`, `2`. Other numbers are real names, such as `9` for 9 workers in a pivot
     const areUnnamed = columns.every((name, i) => name === String(i));
     // unnamed columns become `value`, `value 1` and so on, because an object would list numeric keys before all others
