@@ -22,10 +22,10 @@ export async function showFigure(container: HTMLElement, figure: PageFigure): Pr
 }
 
 /** Collects the rows of all inline data in a spec. JSON.stringify only serves to visit every nested value. */
-function tableOfSpec(spec: object): Tabular {
+export function tableOfSpec(spec: object): Tabular {
   const allRows: object[] = [];
   JSON.stringify(spec, (key, value) => {
-    if (key === 'data' && value.values) {
+    if (key === 'data' && value?.values) {
       // Some specs separate their points by rows that have only nulls. Those rows are not data, so they are left out
       const rows: object[] = value.format ? read(value.values, value.format) : value.values;
       allRows.push(...rows.filter((row) => Object.values(row).some((cell) => cell !== null)));
