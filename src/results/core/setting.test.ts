@@ -38,6 +38,12 @@ test('figures use the runtime process if no run of the runtime compose is usable
   assert.equal((await mainSetting(data)).runtime, 'process');
 });
 
+test('without the runtime compose, the order of the runs does not decide the runtime', async (t) => {
+  const runs = [{ runtime: 'process' }, { runtime: 'hosts' }] as const;
+  for (const ordered of [runs, runs.toReversed()])
+    assert.equal((await mainSetting(await madeOf(ordered, t))).runtime, 'hosts');
+});
+
 test('figures prefer dqlite, even if another database has more runs', async (t) => {
   const data = await madeOf([{ database: 'etcd' }, { database: 'dqlite' }, { database: 'etcd' }], t);
   assert.equal((await mainSetting(data)).database, 'dqlite');

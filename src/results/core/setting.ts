@@ -19,7 +19,7 @@ export const COUNTS_AS_TRIAL = `status = 'complete' AND ${NOT_REPLACED} AND ${CO
 
 /** SQL for whether figures use a run. They show only one runtime, preferably the default one. */
 export const USABLE = `${COUNTS_AS_TRIAL}
-  AND runtime = (SELECT runtime FROM runs WHERE ${COUNTS_AS_TRIAL} ORDER BY runtime = '${DEFAULT_RUNTIME}' DESC LIMIT 1)`;
+  AND runtime = (SELECT runtime FROM runs WHERE ${COUNTS_AS_TRIAL} ORDER BY runtime = '${DEFAULT_RUNTIME}' DESC, runtime LIMIT 1)`;
 
 /** Two runs can be compared if these columns are equal. */
 export const SETTING_COLUMNS = [
