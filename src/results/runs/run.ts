@@ -73,16 +73,15 @@ export async function typicalRun(
 }
 
 async function withTimes(data: Queryable, run: Row<'runs'>): Promise<RunDetails> {
-  const parameters = { run: run.run_id };
   const [start] = await data.query<{ start_ns: string }>(
     'SELECT start_ns::VARCHAR AS start_ns FROM load_times WHERE run_id = $run',
-    parameters,
+    { run: run.run_id },
   );
   if (!start) throw new MissingData(`the run ${run.run_id} has no requests and no start time`);
   const marks = await data.query<Mark>(
     `SELECT (time_ns - $start::BIGINT)::DOUBLE / 1e9 AS time_s, event, node FROM events
      WHERE run_id = $run ORDER BY time_ns, event, node`,
-    { ...parameters, start: start.start_ns },
+    { run: run.run_id, start: start.start_ns },
   );
   // The window lasts from the first injection until all faults are lifted, or until the workload ends. A lift is not recorded if its node
   // is down, so the planned time of the last lift is used if there are fewer lifts than injections.
@@ -139,9 +138,9 @@ export async function slowestRun(data: Queryable): Promise<string> {
 }
 
 /**
- * Picks up to three runs to show side by side. The first two have the same fault, once on a follower and once on the leader. That fault is
- * the one with the longest wait on the leader, leaving out faults that stop a node. The third run is a leader loss. If the dataset lacks
- * such runs, other faults take their place, or else a run without a fault.
+ * Picks up to three runs to show side by side. Two have the same fault, once on a follower and once on the leader. That fault is the one
+ * with the longest wait on the leader, leaving out faults that stop a node. Another run is a leader loss. If the dataset lacks such runs,
+ * other faults take their place, or else a run without a fault. The result is sorted by role, and then by wait.
  */
 export async function exampleRuns(data: Queryable): Promise<RunDetails[]> {
   const runs = await candidates(data);
