@@ -74,7 +74,7 @@ async function query(data: Queryable): Promise<Estimates[]> {
     .sort((a, b) => servedShare(a) - servedShare(b));
   // the rows for reads and writes of a configuration share one `trials` array, which therefore identifies the configuration
   const costlyTrials = new Set([...new Set(worstFirst.map(({ trials }) => trials))].slice(0, MAX_FAULTS));
-  const loopKinds = new Set(worstFirst.map(({ arrivals }) => arrivals));
+  const loopKinds = new Set(hardest.flatMap((one) => (costlyTrials.has(one.trials) ? one.arrivals : [])));
   if (costlyTrials.size === 0)
     throw new MissingData('no fault during which more than 1 % of the requests failed or were late');
   return hardest.filter(({ fault, trials, arrivals }) =>
