@@ -43,7 +43,7 @@ export default figure<LeaderLoss[]>({
     const { campaign, debian_release } = await mainSetting(data);
     const ofRelease = all.filter((one) => one.debian_release === debian_release);
     const choices = [all, ofRelease, ofRelease.filter((one) => one.campaign === campaign)];
-    const chosen = choices.find((rows) => rows.length > 0 && rows.length <= MAX_ROWS) ?? all;
+    const chosen = choices.reduce((kept, next) => (kept.length > MAX_ROWS && next.length > 0 ? next : kept));
     if (chosen.length > MAX_ROWS && new Set(all.map(({ database }) => database)).size > 1)
       throw new MissingData(
         'too many rows for one plot: see the figure “databases”, which has a plot for each fault',
