@@ -30,7 +30,8 @@ export async function drawnRows(columns: Columns, options: PlotOptions<DataRow>)
     const inMs = (value: unknown) => (/^\d{16,19}$/.test(String(value)) ? Number(value) / 1e6 : value);
     const column = scale === 'time' ? rawColumn.map(inMs) : rawColumn;
     if (aggregate || field === undefined) {
-      const combine = groupOperation(OPERATION_NAMES[aggregate!] ?? aggregate!);
+      const name = aggregate ?? 'count';
+      const combine = groupOperation(OPERATION_NAMES[name] ?? name);
       aggregates.set(defaultTitle, (rows) =>
         field === undefined ? rows.length : combine(valuesAt(column, rows), `the column ${field}`),
       );
