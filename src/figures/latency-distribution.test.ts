@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import type { Distribution } from '../results/derived/latency-distributions.js';
 import { openDatasetOfLoads } from '../testing/open-client.js';
 import latencyDistribution from './latency-distribution.js';
 
@@ -13,17 +14,34 @@ const reads = (role: string, fault: string, p99Ms: number) => ({
 });
 
 test('the caption calls faults on a follower harmless only if they were compared with a baseline', () => {
-  const caption = (...onFollower: object[]) =>
+  const caption = (onFollower: object) =>
     latencyDistribution.caption([
-      reads('leader', 'none', 1),
-      reads('leader', 'cpu-limit', 90),
-      ...onFollower,
+      { ...reads('leader', 'cpu-limit', 90), baseline: reads('leader', 'none', 1) },
+      onFollower,
     ]);
-  const [baseline, withFault] = [reads('follower', 'none', 1), reads('follower', 'cpu-limit', 1.5)];
-  assert.match(caption(baseline, withFault), /no fault on a follower/);
+  const withFault = reads('follower', 'cpu-limit', 1.5);
+  assert.match(caption({ ...withFault, baseline: reads('follower', 'none', 1) }), /no fault on a follower/);
   assert.doesNotMatch(caption(withFault), /follower/);
-  // if no request succeeded during a fault, only its baseline has latencies
-  assert.doesNotMatch(caption(baseline), /follower/);
+});
+
+test('a fault is not drawn beside the baseline of another load', async (context) => {
+  const load = { durationS: 2, writeMs: 100 };
+  const onLeader = (fault: string, workers: number) =>
+    ({ scenario: fault, fault, workers, target_role: 'leader', fault_confirmed: true }) as const;
+  const data = await openDatasetOfLoads(context, {
+    few: { ...load, run: { scenario: 'few', workers: 2 } },
+    many: { ...load, writeMs: 200, run: { scenario: 'many', workers: 8 } },
+    cpu: { ...load, writeMs: 600, run: onLeader('cpu-limit', 8) },
+    memory: { ...load, writeMs: 150, run: onLeader('memory-limit', 2) },
+  });
+  const answer = (await latencyDistribution.query(data, {})) as Distribution[];
+  assert.deepEqual(
+    answer.filter(({ fault }) => fault === 'none').map(({ workers }) => workers),
+    [8, 8],
+  );
+  const spec = JSON.stringify(latencyDistribution.spec(answer));
+  assert.match(spec, /CPU limit/);
+  assert.doesNotMatch(spec, /Memory limit/);
 });
 
 test('the caption considers the faults on a follower that are not drawn', async (context) => {

@@ -41,14 +41,14 @@ async function query(data: Queryable): Promise<Distribution[]> {
   const all = keepOneDatabase(await latencyDistributions(data));
   const rankOf = ({ fault, severity }: Distribution) => severityRank(fault, severity);
   return (['leader', 'follower'] as const).flatMap((role) => {
-    const withFault = all.filter((one) => one.role === role && one.fault !== NO_FAULT);
+    const withFault = all.filter((one) => one.role === role);
     const groups = groupBy(withFault, (one) => `${one.kind}\n${faultVariantWords(one)}`);
     const hardest = [...groups.values()].map((group) => group.toSorted((a, b) => rankOf(b) - rankOf(a))[0]!);
     const slowestFirst = [...groupBy(hardest, faultVariantWords).values()]
       .sort((a, b) => Math.max(...b.map(p99)) - Math.max(...a.map(p99)))
       .flat();
-    const withoutFault = all.filter((one) => one.role === role && one.fault === NO_FAULT);
-    const baselines = KINDS.flatMap((kind) => withoutFault.find((one) => one.kind === kind) ?? []);
+    // a plot has only one line for the runs without a fault: the baseline of its slowest fault
+    const baselines = KINDS.flatMap((kind) => slowestFirst.find((one) => one.kind === kind)?.baseline ?? []);
     return [...baselines, ...slowestFirst];
   });
 }
@@ -68,10 +68,7 @@ function p99({ points }: Distribution): number {
 
 /** Returns the factor by which each fault raises the 99th percentile. Skips faults whose baseline has no latencies. */
 function slowdowns(all: readonly Distribution[]) {
-  return all.flatMap((one) => {
-    const baseline = all.find((b) => b.fault === NO_FAULT && b.role === one.role && b.kind === one.kind);
-    return baseline && baseline !== one ? { role: one.role, factor: p99(one) / p99(baseline) } : [];
-  });
+  return all.flatMap((one) => (one.baseline ? { role: one.role, factor: p99(one) / p99(one.baseline) } : []));
 }
 
 /** Returns the roles on which a fault exceeds `MIN_SLOWDOWN`. If there are none, returns the first role, so that there is a plot. */
@@ -82,9 +79,11 @@ function rolesToDraw(all: readonly Distribution[]): Distribution['role'][] {
 
 function spec(all: readonly Distribution[]): Spec {
   const limited = all.filter((one) => {
-    const faults = all.filter(({ role, fault }) => role === one.role && fault !== NO_FAULT);
+    const ofRole = all.filter(({ role, fault }) => role === one.role && fault !== NO_FAULT);
+    // a fault with another baseline than the one that is drawn would be misjudged, so it is left out
+    const faults = ofRole.filter(({ baseline }) => baseline?.trials === ofRole[0]!.baseline?.trials);
     const slowestFaults = [...new Set(faults.map(faultVariantWords))].slice(0, MAX_FAULTS);
-    return one.fault === NO_FAULT || slowestFaults.includes(faultVariantWords(one));
+    return one.fault === NO_FAULT || (faults.includes(one) && slowestFaults.includes(faultVariantWords(one)));
   });
   const roles = rolesToDraw(limited);
   const visible = limited.filter(({ role }) => roles.includes(role));

@@ -25,6 +25,8 @@ export interface Latencies extends Configuration {
 export interface Distribution extends Latencies {
   /** The role of the node with the fault. The distribution of a baseline has the role of the fault that is compared with it. */
   role: 'leader' | 'follower';
+  /** The same kind of request in the runs without a fault. Left out if those runs have no latencies. */
+  baseline?: Distribution;
 }
 
 /** The percentiles of each run during its fault. Without a fault, or if the time of the fault is unknown, the whole run counts. */
@@ -55,22 +57,29 @@ export async function percentileFinder(data: Queryable, shares: readonly number[
 }
 
 /**
- * The latency during each fault, and in its baseline. Closed loops are left out if the fault takes the leader away. Their workers
- * send nothing while they wait, so hardly any request would show the outage.
+ * The latency during each fault, and in the comparable runs without a fault. Closed loops are left out if the fault takes the leader away.
+ * Their workers send nothing while they wait, so hardly any request would show the outage.
  * @throws MissingData if no fault has a baseline
  */
 export const latencyDistributions = cached(async (data): Promise<Distribution[]> => {
   const pointsOf = await percentileFinder(data, CURVE_SHARES, 1);
   const all = await confirmedConfigurations(data);
+  const withoutFault = all.filter(({ fault }) => fault === NO_FAULT);
   const candidates = all.flatMap((one): Distribution[] => {
     const { target_role: role } = one;
-    const base = baselineOf(one, all);
+    const base = baselineOf(one, withoutFault);
     if (!base || (role !== 'leader' && role !== 'follower')) return [];
     if (one.arrivals !== 'open' && causesLeaderLoss(one)) return [];
-    return KINDS.flatMap((kind) => [
-      { ...base, kind, role, points: pointsOf(base, kind) },
-      { ...one, kind, role, points: pointsOf(one, kind) },
-    ]);
+    return KINDS.map((kind) => {
+      const baseline: Distribution = { ...base, kind, role, points: pointsOf(base, kind) };
+      return {
+        ...one,
+        kind,
+        role,
+        points: pointsOf(one, kind),
+        ...(baseline.points.length > 0 && { baseline }),
+      };
+    });
   });
   const measured = candidates.filter(({ points }) => points.length > 0);
   if (measured.length === 0)
