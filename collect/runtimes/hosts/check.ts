@@ -1,6 +1,7 @@
+import { rethrowBugs } from '../../environment-error.js';
 import { findImage, imageName } from '../../image/build.js';
 import type { EngineInfo } from '../parts/machine.js';
-import { type Forward, forwardAll, reportOn } from './forward.js';
+import { type Forward, forwardAll } from './forward.js';
 import { openHelper } from './helper.js';
 import { measureOffset, preciseUnixNs } from './host-clock.js';
 
@@ -9,20 +10,21 @@ type DetailedEngineInfo = EngineInfo & { ServerVersion: string; KernelVersion: s
 /** Returns facts about each host, such as its kernel and its memory, or the reason why the host cannot be used. */
 export async function checkHosts(file: string, release: string) {
   const forwards = await forwardAll(file);
-  try {
-    return await Promise.all(forwards.map((one) => checkHost(one, forwards, release)));
-  } finally {
-    for (const one of forwards) await one.close();
-  }
+  const results = await Promise.allSettled(forwards.map((one) => factsOf(one, forwards, release)));
+  for (const one of forwards) await one.close();
+  return results.map((result, i) => ({
+    host: forwards[i]!.host,
+    problem: result.status === 'rejected' ? rethrowBugs(result.reason).message : undefined,
+    facts: (result.status === 'fulfilled' ? result.value : {}) as Record<string, string>,
+  }));
 }
 
-async function checkHost(forward: Forward, forwards: readonly Forward[], release: string) {
-  const { engine } = forward;
-  const report = await reportOn(forward);
-  if (report.problem) return { ...report, facts: {} };
-  const info = await engine.call<DetailedEngineInfo>('GET', '/info');
-  const hasImage = (await findImage(engine, imageName('network-tools', release))) !== undefined;
-  const facts = {
+async function factsOf(forward: Forward, forwards: readonly Forward[], release: string) {
+  const problem = await forward.whyUnusable();
+  if (problem) throw new Error(problem);
+  const info = await forward.engine.call<DetailedEngineInfo>('GET', '/info');
+  const hasImage = (await findImage(forward.engine, imageName('network-tools', release))) !== undefined;
+  return {
     engine: info.ServerVersion,
     image: hasImage ? 'there' : `missing: npm run hosts -- prepare FILE --releases ${release}`,
     kernel: info.KernelVersion,
@@ -31,7 +33,6 @@ async function checkHost(forward: Forward, forwards: readonly Forward[], release
     'control groups': `version ${info.CgroupVersion}`,
     ...(hasImage && (await checkFromInside(forward, forwards, release))),
   };
-  return { ...report, facts };
 }
 
 /** Checks what only a container on the host can see: its disk, its clock, and the other hosts. */
