@@ -90,7 +90,9 @@ test('an error in a scenario names the field and what was expected', () => {
   wrong({ workers: 'many' }, /workers: expected a number, received "many"/);
   wrong({ workers: [2, 0] }, /workers: expected at least 1, received 0/);
   wrong({ workers: 1.5 }, /workers: expected a whole number, received 1.5/);
-  wrong({ title: '' }, /title: expected a text, received ""/);
+  wrong({ title: '' }, /title: expected a text that is not empty, received ""/);
+  wrong({ faults: [] }, /faults: expected a list that is not empty, received \[\]/);
+  wrong({ workers: [] }, /workers: expected .*a list that is not empty, received \[\]/);
   wrong({ driver: undefined }, /driver: expected one of leader, follower, received nothing/);
   wrong({ workload: 'kvreadwrit' }, /workload: expected one of .* \(did you mean kvreadwrite\?\)/);
   wrong({ falt: {} }, /the file: .* falt \(did you mean fault\?\)/);

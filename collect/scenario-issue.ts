@@ -67,7 +67,7 @@ function expectedText(issue: z.core.$ZodIssue): string {
     case 'invalid_type':
       return TYPE_DESCRIPTIONS[issue.expected] ?? `a ${issue.expected}`;
     case 'too_small':
-      if (issue.origin === 'string' || issue.origin === 'array') return TYPE_DESCRIPTIONS[issue.origin]!;
+      if (/string|array/.test(issue.origin)) return `${TYPE_DESCRIPTIONS[issue.origin]} that is not empty`;
       return `${issue.inclusive ? 'at least' : 'more than'} ${issue.minimum}`;
     case 'too_big':
       return `at most ${issue.maximum}`;
