@@ -14,6 +14,10 @@ import { DEFAULT_RUNTIME, type RuntimeName } from '../vocabulary/runtimes.js';
 type ReduceRunOptions = ReduceOptions &
   Pick<ClusterOptions, 'builds' | 'network'> & { view: 'attempts' | 'operations' };
 
+/** Quotes a text if a shell would otherwise split or change it. */
+export const shellWord = (text: string) =>
+  /^[\w./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
+
 /** Repeats a run with a consistency error in ever smaller variants. Writes the smallest scenario that still has the error to `folder`. */
 export async function reduceRun(
   data: string,
@@ -55,15 +59,14 @@ export async function reduceRun(
       `none of ${runCount} repetitions of ${runId} had a consistency error: to try more often, raise --tries and --runs`,
     );
   const path = relative(process.cwd(), await writeScenario(folder, smallest));
-  const clusterFlags = [
-    `--runtime ${runtime}`,
+  const command = [
+    `npm run collect -- ${shellWord(path)} --runtime ${runtime}`,
     ...(network ? [`--network ${network}`] : []),
-    ...Object.entries(builds).map(([build, buildPath]) => `--build ${build}=${buildPath}`),
+    ...Object.entries(builds).map(([build, buildPath]) => `--build ${build}=${shellWord(buildPath)}`),
     ...(release === null ? [] : [`--releases ${release}`]),
+    // --duration takes whole seconds. Rounding down does not shorten the run, because the scenario's `at_least_s` extends it again
+    `--duration ${Math.floor(smallest.durationS)} --trials ${options.tries}`,
   ].join(' ');
-  // --duration takes whole seconds. Rounding down does not shorten the run, because the scenario's `at_least_s` extends it again
-  const lengthFlags = `--duration ${Math.floor(smallest.durationS)} --trials ${options.tries}`;
-  const command = `npm run collect -- ${path} ${clusterFlags} ${lengthFlags}`;
   const description = `the smallest scenario with the error${isFinished ? '' : ' so far'}, after ${runCount} runs`;
   process.stdout.write(adaptCommands(`${path} is ${description}. To repeat the scenario:\n  ${command}\n`));
 }
