@@ -139,14 +139,13 @@ export function storageMethods({ NDframe }: Danfo): ThisType<Internals> & object
     $setValues(values: unknown[], checkLength = true) {
       const { rowCount } = this[CONTENT];
       if (checkLength && values.length !== rowCount) $setValues.call(this, values);
-      const cells = this.$isSeries ? [normalizeColumn(values)] : rowsToColumns(values);
+      const cells = this.$isSeries ? [normalizeColumn(values)] : rowsToColumns(values, this.$columns);
       const columns = this.$isSeries || cells.length === this.$columns.length ? this.$columns : undefined;
       this.$setContent({ cells, columns, index: values.length === rowCount ? this[LABELS] : undefined });
     },
 
     loadArrayIntoNdframe({ data, ...init }: ContentInit & { data: unknown[] }) {
-      const toColumns = () => (data.length > 0 ? rowsToColumns(data) : (init.columns ?? []).map(() => []));
-      const cells = this.$isSeries ? [normalizeColumn(data)] : toColumns();
+      const cells = this.$isSeries ? [normalizeColumn(data)] : rowsToColumns(data, init.columns);
       this.$setContent({ ...init, cells });
       this.$setIndex(init.index);
     },
@@ -170,7 +169,8 @@ function objectsToColumns(rows: readonly Record<string, unknown>[]): [string, un
   return [...names].map((name) => [name, rows.map((row) => row[name])]);
 }
 
-function rowsToColumns(rows: readonly unknown[]): unknown[][] {
+function rowsToColumns(rows: readonly unknown[], names: readonly string[] = []): unknown[][] {
+  if (rows.length === 0) return names.map(() => []);
   if (!Array.isArray(rows[0])) return [normalizeColumn(rows)];
   return rows[0].map((_, i) => normalizeColumn((rows as unknown[][]).map((row) => row[i])));
 }
