@@ -41,24 +41,19 @@ export async function run(): Promise<void> {
     const perBlock = configurationRuns[0]!.configuration.fault === NO_FAULT ? baseline.per_block : 1;
     return pairs.length >= MIN_PAIRS ? [{ pairs, perBlock }] : [];
   });
-  const rows = [3, 5, 7, plannedBlocks, 2 * plannedBlocks].map((blocks) => {
-    const percentDifferent = (change: (one: MeasuredValues) => MeasuredValues) =>
-      (100 * countDifferences(configurations, blocks, change)) / COMPARISONS;
-    return {
-      blocks,
-      'false alarms, %': percentDifferent((one) => one),
-      'missed, %': 100 - percentDifferent(slowDown),
-    };
-  });
+  const rows = [3, 5, 7, plannedBlocks, 2 * plannedBlocks].map((blocks) => ({
+    blocks,
+    'false alarms, %': percentWithVerdict(/worse|better/, configurations, blocks, (one) => one),
+    'missed, %': 100 - percentWithVerdict(/worse/, configurations, blocks, slowDown),
+  }));
   console.log(textTable(['blocks', 'false alarms, %', 'missed, %'], rows, 1));
   const planned = rows.find(({ blocks }) => blocks === plannedBlocks)!;
   reportMetric('false alarms', planned['false alarms, %'], '%', MAX_FALSE_ALARMS);
   reportMetric('missed', planned['missed, %'], '%', MAX_MISSES);
 }
 
-/** The measures of a run, for its reads and for its writes. */
-type RunMeasures = readonly MeasuredValues[];
-type RunPair = readonly [RunMeasures, RunMeasures];
+/** The measures of two runs. Each run has measures for its reads and for its writes. */
+type RunPair = readonly [readonly MeasuredValues[], readonly MeasuredValues[]];
 
 /** Returns pairs of runs with the same configuration that were made one after the other in the same session (`sitting`). */
 function consecutivePairs(configurationRuns: readonly MeasuredValues[]): RunPair[] {
@@ -70,8 +65,9 @@ function consecutivePairs(configurationRuns: readonly MeasuredValues[]): RunPair
   return pairs.filter(([a, b]) => a.sitting === b.sitting).map(([a, b]) => [a.run, b.run]);
 }
 
-/** Simulates comparisons, and counts those with a verdict of worse or better. `change` is applied to the measures of release B. */
-function countDifferences(
+/** Simulates comparisons, and returns the percentage that have a matching verdict. `change` is applied to the measures of release B. */
+export function percentWithVerdict(
+  pattern: RegExp,
   configurations: readonly { pairs: readonly RunPair[]; perBlock: number }[],
   blocks: number,
   change: (one: MeasuredValues) => MeasuredValues,
@@ -90,7 +86,8 @@ function countDifferences(
       Array.from({ length: blocks * perBlock }, (_, i) => draw(pairs, `${index}`, `${i % blocks}`)).flat(),
     );
   const comparisons = Array.from({ length: COMPARISONS }, () => judge(simulateCampaign(), MARGIN));
-  return comparisons.filter((answers) => answers.some(({ verdict }) => /worse|better/.test(verdict))).length;
+  const matches = comparisons.filter((answers) => answers.some(({ verdict }) => pattern.test(verdict)));
+  return (100 * matches.length) / COMPARISONS;
 }
 
 /** Returns what a run would have measured if each request had taken longer. A closed loop then serves fewer requests. */
