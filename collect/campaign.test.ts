@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { existsSync, writeFileSync } from 'node:fs';
-import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { temporaryFolder } from '../src/testing/made-up-runs.js';
@@ -177,6 +177,18 @@ test('disturbed runs are reported, and repeated on request', async (t) => {
   const always = await make(t, [disturbed], { repeatDisturbed: true });
   assert.equal((await always.work).disturbed.length, 1);
   assert.equal(always.runtime.clusters.length, 3);
+});
+
+test('a resumed campaign keeps a discarded try, even if an earlier one was deleted', async (t) => {
+  const disturbed: Script = { others: 0.2 };
+  const first = await make(t, [disturbed], { repeatDisturbed: true });
+  await first.work;
+  const { captures } = campaignPaths(first.folder);
+  for (const name of ['run-w02-t1', 'run-w02-t1-a1']) await rm(join(captures, name), { recursive: true });
+  const kept = await manifestOf(first.folder, 'run-w02-t1-a2');
+  const resumed = await make(t, [{ others: 0.3 }], { folder: first.folder, repeatDisturbed: true });
+  await resumed.work;
+  assert.deepEqual(await manifestOf(first.folder, 'run-w02-t1-a2'), kept);
 });
 
 /** The results of a client that served this many operations in each second. */

@@ -90,7 +90,8 @@ export async function runCampaign(campaign: Campaign, folder: string, options: C
     }
     const capacity = await readCapacity(planned, campaign.runs, captures);
     const earlier = (await readdir(captures)).filter((name) => name.replace(/-a\d+$/, '') === planned.run_id);
-    for (let tryNumber = earlier.length + 1; ; tryNumber++) {
+    const lastTry = Math.max(0, ...earlier.map((name) => Number(name.split('-a').at(-1))));
+    for (let tryNumber = lastTry + 1; ; tryNumber++) {
       await requireFreeSpace(folder);
       progress.start(planned, tryNumber);
       const tmpFolder = `${finalFolder}.${process.pid}.tmp`;

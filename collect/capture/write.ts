@@ -1,4 +1,4 @@
-import { readdir, rename, rm, writeFile } from 'node:fs/promises';
+import { readdir, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { checksum } from '../../src/common/checksum.js';
 import { csv } from '../../src/common/csv.js';
@@ -19,8 +19,6 @@ export function toCsv(table: 'events' | 'evidence' | 'samples', rows: readonly o
 export async function sealCapture(tmpFolder: string, folder: string, run: CapturedRun): Promise<void> {
   const manifest: Manifest = { format: CAPTURE_FORMAT, run, files: await checksums(tmpFolder) };
   await writeFile(join(tmpFolder, CAPTURE.manifest), `${JSON.stringify(manifest, null, 2)}\n`);
-  // Discarded tries of a run are numbered by counting the earlier ones. If the user has deleted one, the new number may be taken
-  await rm(folder, { recursive: true, force: true });
   await rename(tmpFolder, folder);
 }
 
