@@ -39,7 +39,7 @@ export interface CollectOptions extends Variation, Pick<CampaignRunOptions, 'hal
   /** The releases that nodes run. Default: the default release of the runtime, and all `builds`. */
   releases?: readonly string[];
   trials: number;
-  /** Adds blocks until the half width of every confidence interval is at most `reach`, or there are `most` blocks. Default: adds none. */
+  /** The options --until and --max-trials, which add blocks until the results are precise enough. Default: exactly `trials` blocks. */
   until?: Pick<Until, 'reach' | 'most'>;
   /** Folders with earlier runs of the campaign: datasets, or folders that `collect` wrote. New runs are numbered after the earlier runs. */
   after?: readonly string[];
@@ -188,7 +188,7 @@ function whyNotResumable(campaign: Campaign, folder: string, options: CollectOpt
   // --trials is compared with the number of blocks, because per_block and --after can make trial numbers higher than that
   const plannedBlocks = new Set(campaign.runs.map(({ block }) => block)).size;
   if (!campaign.part && trials > plannedBlocks)
-    return `--trials ${trials}: the campaign in ${folder} was planned with ${counted(plannedBlocks, 'trial')}, and cannot be extended in that folder. Choose another --out. If the new trials should add to the old ones, also replace --resume by --after ${folder} (only in collect)`;
+    return `--trials ${trials}: the campaign in ${folder} was planned with ${counted(plannedBlocks, 'trial')}, and cannot be extended in that folder. Choose another --out. To add new trials to the old ones, use “npm run collect” with --after ${folder} instead of --resume`;
   if (until && (until.reach !== campaign.until?.reach || until.most !== campaign.until?.most))
     return `--until: the campaign in ${folder} was planned with another --until or --max-trials: leave out --until and --max-trials, or choose another --out`;
   const plannedPart = campaign.part ? `part ${partName(campaign.part)}` : 'a whole campaign';
@@ -221,7 +221,7 @@ function printSummary(summary: Awaited<ReturnType<typeof runCampaign>>): void {
     say(`  NOT TESTED ${run_id}: no measurement shows that its fault took effect`);
   for (const { run_id, status_reason: reason } of uncertain)
     say(
-      `  UNCERTAIN ${run_id}: ${reason}. The capacity is the cluster's highest throughput, and the request rates of later runs are percentages of it`,
+      `  UNCERTAIN ${run_id}: ${reason}. This run measured the cluster's capacity, its highest throughput. The request rates of later runs are percentages of it`,
     );
   for (const { run_id, other_cpu_fraction: fraction } of disturbed)
     say(`  DISTURBED ${run_id}: other programs used ${(100 * fraction!).toFixed(0)} % of the host's CPU`);

@@ -58,7 +58,7 @@ export type FigureName =
   | ${figureNames(sources).join(' | ')};
 
 /** The compiler's errors for the figures that the build left out. A user may have written such a figure, so the build goes on. */
-export const notCompiled: readonly string[] = ${JSON.stringify(errors)};
+export const compileErrors: readonly string[] = ${JSON.stringify(errors)};
 `,
 };
 

@@ -106,7 +106,7 @@ export async function awaitWorkloadStart(context: CommandContext): Promise<numbe
       const joined = cluster.nodes.slice(0, count);
       const newestNode = joined.at(-1)!;
       if (count > voters && !(await cluster.state(newestNode)).running) await cluster.start(newestNode);
-      while (!(await clusterApi.haveRoles(joined, plan.roles))) await clock.sleep(START_POLL_MS, closing);
+      while (!(await clusterApi.haveJoined(joined, plan.roles))) await clock.sleep(START_POLL_MS, closing);
       closing.throwIfAborted();
     }
     await cluster.startClient();

@@ -31,7 +31,7 @@ export class RunLoop {
     signal.addEventListener('abort', () => this.abort(signal.reason), { signal: this.closing.signal });
     const driverExit = cluster.driverExit.then((code) => this.onDriverExit(code));
     const workloadStart = awaitWorkloadStart(this.context).then((at) => this.observe({ type: 'began', at }));
-    for (const promise of [driverExit, workloadStart]) this.reportFailure({ do: 'await_driver' }, promise);
+    for (const promise of [driverExit, workloadStart]) this.reportIfItFails({ do: 'await_driver' }, promise);
     this.setTimer();
     if (signal.aborted) this.abort(signal.reason);
     else await once(this.closing.signal, 'abort');
@@ -55,7 +55,7 @@ export class RunLoop {
       const execution = execute(command, this.context).then((result) => {
         if (result) this.observe({ ...result, at: this.nowMs() });
       });
-      this.reportFailure(command, execution);
+      this.reportIfItFails(command, execution);
     }
     this.setTimer();
   }
@@ -84,7 +84,7 @@ export class RunLoop {
   }
 
   /** Turns the error of a command into an observation. A bug ends the run instead. */
-  private reportFailure(command: Command, work: Promise<void>): void {
+  private reportIfItFails(command: Command, work: Promise<void>): void {
     work
       .catch((error) => {
         this.observe({ type: 'failed', command, reason: rethrowBugs(error).message, at: this.nowMs() });

@@ -634,7 +634,7 @@ test('a node has not recovered if its fault does not end, or if it does not know
 
 for (const seconds of [1, 3, 7, 9]) {
   test(`a target that dies ${seconds} s after the start is restarted before the rows are counted`, async (t) => {
-    const script: Script = { at: [[seconds * SECOND, (cluster) => cluster.node('raft3').end(139, false)]] };
+    const script: Script = { at: [[seconds * SECOND, (cluster) => cluster.node('raft3').exit(139, false)]] };
     const { findings, order, runtime } = await run(t, script, { fault: limit });
     assert.equal(findings.status, 'complete', findings.status_reason ?? '');
     assert.ok(order.includes('node_started'));
@@ -737,7 +737,7 @@ test('a bug ends the campaign with its stack, wherever it happens', async (t) =>
 
 test('if a node crashes by itself, the run records its last words', async (t) => {
   const log = 'ready\nclient: vfs.c:1701: Assertion `n == 0’ failed.\nSIGABRT';
-  const dies: Script = { log, at: [[SECOND, ({ nodes }) => nodes[2]!.end(2, false)]] };
+  const dies: Script = { log, at: [[SECOND, ({ nodes }) => nodes[2]!.exit(2, false)]] };
   const { events } = await run(t, dies, { driverRole: 'client' });
   const seen = events.filter(({ event }) => event === 'node_exited');
   assert.deepEqual(
@@ -749,7 +749,7 @@ test('if a node crashes by itself, the run records its last words', async (t) =>
 test('a node that crashes by itself after a fault has hit it leaves its last words, and is started again', async (t) => {
   const dies: Script = {
     log: 'Assertion `n == 0’ failed.',
-    at: [[4 * SECOND, ({ nodes }) => nodes[1]!.end(2, false)]],
+    at: [[4 * SECOND, ({ nodes }) => nodes[1]!.exit(2, false)]],
   };
   const { events } = await run(t, dies, { fault: limit, driverRole: 'client' });
   const seen = events.filter(({ event }) => event === 'node_exited' || event === 'node_started');

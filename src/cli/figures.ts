@@ -5,7 +5,7 @@ import { UserError } from '../common/errors.js';
 import { SHORT_PROCESS_V8_FLAGS } from '../common/v8-flags.js';
 import type { Dataset } from '../dataset/open.js';
 import { figuresFolder } from '../dataset/places.js';
-import { figures, notCompiled } from '../figures/index.js';
+import { compileErrors, figures } from '../figures/index.js';
 import { groupByReason } from '../figures/parts/figure.js';
 import { checkFigures, chooseFigures, type FigureJob, renderFigures } from '../render/figures.js';
 import { readFonts } from '../render/fonts.js';
@@ -91,7 +91,7 @@ export async function runFigures(files: readonly string[], options: FiguresOptio
 
 async function selectFigures(files: readonly string[], { only = [], run }: FiguresOptions, out: string) {
   const { userFigures, errors } = await readOwnFigures(files);
-  const loadErrors = [...notCompiled, ...errors];
+  const loadErrors = [...compileErrors, ...errors];
   // a figure of the user replaces the built-in figure of the same name
   const builtIn = figures.filter((one) => !userFigures.some(({ name }) => name === one.name));
   const available = [...builtIn, ...userFigures];

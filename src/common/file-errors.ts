@@ -42,7 +42,7 @@ export function fileErrorMessage(error: unknown): string | undefined {
   if (path === undefined) return NO_SPACE_CODES.includes(code) ? `cannot write: ${reason}` : undefined;
   const isWrite = syscall === 'open' ? isOpenedToWrite(code, path) : !READ_SYSCALLS.includes(syscall);
   if (!isWrite) return `cannot read ${path}: ${reason}`;
-  // users do not know our temporary folders. The path is cut off after such a folder, so that `dirname` below gives a folder they know
+  // Users do not know our temporary folders. For a path inside one, `target` is that folder, and the message names its parent
   const target = (dest ?? path).replace(IN_TEMPORARY_FOLDER, '$1');
   // on a read-only file system, Node's recursive mkdir reports ENOENT instead of EROFS
   const readOnlyFolder = code === 'ENOENT' && readOnlyAncestor(target);
@@ -61,8 +61,8 @@ function parseDuckdbError(message: string): FileError | undefined {
 /** Guesses whether a file was opened to write, because the error does not say so. If reading is allowed, writing must have failed. */
 function isOpenedToWrite(code: string, path: string): boolean {
   if (TEMPORARY_OR_LOCK.test(path) || code === 'EROFS' || NO_SPACE_CODES.includes(code)) return true;
-  // A write fails with ENOENT only if the folder is missing. A read from a missing folder fails likewise, but never reaches this guess:
-  // a command either checks the path before reading, or calls `readText`, which labels its errors as read errors.
+  // If the folder exists, ENOENT must come from a read. If it is missing, assume a write: commands check a path before they read it, or
+  // call `readText`, which labels its own errors.
   if (code === 'ENOENT') return !existsSync(dirname(path));
   if (accessError(dirname(path), constants.X_OK)) return false;
   return !existsSync(path) || !accessError(path, constants.R_OK);

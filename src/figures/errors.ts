@@ -27,9 +27,10 @@ const COLOURS: Record<OutcomeShare, string> = {
   dropped: '$ink',
 };
 const STYLES = OUTCOMES.map((id) => ({ outcome: id, name: OUTCOME_SHARES[id], colour: COLOURS[id] }));
-/** A fault is left out if at least this share of the requests succeeded, because its bar would look like the baseline's. */
-const MAX_SERVED_SHARE = 0.99;
+/** A fault is left out if at least this share of the requests succeeded (in time, for an open loop). Its bar would show nothing. */
+const MAX_SUCCESS_SHARE = 0.99;
 const MAX_FAULTS = 7;
+const hasOutcomeShares = ({ estimates }: Estimates) => OUTCOMES.some((outcome) => estimates[outcome]);
 
 export default figure<Estimates[]>({
   name: 'errors',
@@ -40,7 +41,7 @@ export default figure<Estimates[]>({
   spec,
   tables: (all) => estimatesCsv(all, ...OUTCOMES),
   caption: (all) => {
-    const worst = all.reduce((a, b) => (servedShare(b) < servedShare(a) ? b : a));
+    const worst = all.reduce((a, b) => (successShare(b) < successShare(a) ? b : a));
     const deadline = worst.arrivals === 'open' ? ' within 1 s' : '';
     const baseline = all.find(
       ({ fault, kind, arrivals }) => fault === NO_FAULT && kind === worst.kind && arrivals === worst.arrivals,
@@ -57,7 +58,7 @@ async function query(data: Queryable): Promise<Estimates[]> {
   const { workload, debian_release } = await mainSetting(data);
   const candidates = keepOneDatabase(await absoluteEstimates(data)).filter(
     (one) =>
-      one.estimates.unknown &&
+      hasOutcomeShares(one) &&
       !isControl(one) &&
       one.workload === workload &&
       one.debian_release === debian_release,
@@ -70,8 +71,8 @@ async function query(data: Queryable): Promise<Estimates[]> {
     }),
   );
   const worstFirst = hardest
-    .filter((one) => one.fault !== NO_FAULT && servedShare(one) < MAX_SERVED_SHARE)
-    .sort((a, b) => servedShare(a) - servedShare(b));
+    .filter((one) => one.fault !== NO_FAULT && successShare(one) < MAX_SUCCESS_SHARE)
+    .sort((a, b) => successShare(a) - successShare(b));
   // the rows for reads and writes of a configuration share one `trials` array, which therefore identifies the configuration
   const costlyTrials = new Set([...new Set(worstFirst.map(({ trials }) => trials))].slice(0, MAX_FAULTS));
   const loopKinds = new Set(hardest.flatMap((one) => (costlyTrials.has(one.trials) ? one.arrivals : [])));
@@ -83,11 +84,11 @@ async function query(data: Queryable): Promise<Estimates[]> {
 }
 
 /** Returns the share of requests that succeeded. In an open loop, only answers within 1 s count. */
-function servedShare({ estimates: { in_time, ok } }: Estimates): number {
+function successShare({ estimates: { in_time, ok } }: Estimates): number {
   return (in_time ?? ok)?.value ?? 0;
 }
 
-const servedPercent = (one: Estimates) => percent(servedShare(one));
+const servedPercent = (one: Estimates) => percent(successShare(one));
 
 function spec(all: readonly Estimates[]): Spec {
   const faultLabel = faultLabels(all);
@@ -97,7 +98,7 @@ function spec(all: readonly Estimates[]): Spec {
   const labelOf = (one: Estimates) =>
     wrapLabel(faultLabel(one), 21) + (hasRoleLine(one) ? `\n${one.target_role}` : '');
   // the runs without a fault come first, and then the costliest faults
-  const costOf = (one: Estimates) => (one.fault === NO_FAULT ? 2 : 1 - servedShare(one));
+  const costOf = (one: Estimates) => (one.fault === NO_FAULT ? 2 : 1 - successShare(one));
   const labels = [...groupBy(all, labelOf)]
     .sort(([, a], [, b]) => Math.max(...b.map(costOf)) - Math.max(...a.map(costOf)))
     .map(([label]) => label);

@@ -2,7 +2,7 @@ import { execa } from 'execa';
 import { UserError } from '../common/errors.js';
 import { interruptible } from '../common/interrupt.js';
 import { packagePath, packageRoot } from '../common/paths.js';
-import { notCompiled } from '../figures/index.js';
+import { compileErrors } from '../figures/index.js';
 import { setUp } from '../setup/setup.js';
 import { findTests, type Kind, TEST_KINDS, WITH_CLUSTERS, WITHOUT_CLUSTERS } from './kinds.js';
 import { Counts, prepareEnvironment, runFiles } from './run-files.js';
@@ -37,8 +37,8 @@ export async function test(options: TestOptions, filters: readonly string[]): Pr
   const counts = new Counts();
   await interruptible(async (signal) => {
     if (isUnfiltered) {
-      console.log(['types: checked by the build', ...notCompiled, 'lint:'].join('\n'));
-      counts.failed += notCompiled.length;
+      console.log(['types: checked by the build', ...compileErrors, 'lint:'].join('\n'));
+      counts.failed += compileErrors.length;
       if (!(await lintPasses(signal))) counts.failed += 1;
     }
     prepareEnvironment();

@@ -126,7 +126,7 @@ export class ScriptedCluster implements Cluster {
 
   endDriver(code: number, killedForMemory = false): void {
     if (!this.driver.running) return;
-    this.driver.end(code, killedForMemory);
+    this.driver.exit(code, killedForMemory);
     this.replaceIfLeader(this.driver);
     this.resolveDriverExit(code);
   }
@@ -158,7 +158,7 @@ export class ScriptedCluster implements Cluster {
     if (!node.effective) return;
     const code = signal === 'SIGKILL' ? 137 : 0;
     if (node === this.driver) return this.endDriver(code);
-    node.end(code, false);
+    node.exit(code, false);
     this.replaceIfLeader(node);
   }
 
@@ -168,7 +168,7 @@ export class ScriptedCluster implements Cluster {
     const node = this.node(name);
     // If no node is responsive, schedule an election. The starting node is excluded, so the winner is another node that is back by then.
     if (this.nodes.every(({ isResponsive }) => !isResponsive)) this.electSoon(node);
-    node.begin();
+    node.restart();
     node.isVoter ||= this.script.effective;
   }
 

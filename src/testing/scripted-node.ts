@@ -55,12 +55,12 @@ export class ScriptedNode implements Node {
     this[property] = value;
   }
 
-  end(code: number, killedForMemory: boolean): void {
+  exit(code: number, killedForMemory: boolean): void {
     this.accrueUsage();
     Object.assign(this, { running: false, exitCode: code, killedForMemory });
   }
 
-  begin(): void {
+  restart(): void {
     this.cpuNsBeforeRestart += this.used.cpu;
     this.used = { cpu: 0, throttled: 0, memoryLimitHits: 0, written: 0, packets: 0 };
     this.accruedUntilMs = this.clock.elapsedMs();

@@ -1,5 +1,6 @@
 import type { Volume } from '../../collect/runtimes/parts/volume.js';
 
+/** A scripted disk. If `node.effective` is false, faults leave the disk unchanged. */
 export function scriptedVolume(node: { readonly effective: boolean }) {
   let state: 'fine' | 'ENOSPC' | 'EROFS' | 'EIO' = 'fine';
   let unsynced = 0;

@@ -10,7 +10,7 @@ export async function workloadHasBegun(leader: Node): Promise<boolean> {
 }
 
 /** Whether the first node lists all `nodes` as members. If given, `roles` says which node must be a voter, a standby or a spare. */
-export async function haveRoles(nodes: readonly Node[], roles?: readonly MemberRole[]): Promise<boolean> {
+export async function haveJoined(nodes: readonly Node[], roles?: readonly MemberRole[]): Promise<boolean> {
   const members = await tryRequest(connectTo(nodes[0]!.address, 1000), (client) => client.members());
   return nodes.every((node, i) => {
     const role = members?.get(addressOf(node))?.role;

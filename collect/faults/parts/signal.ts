@@ -17,6 +17,7 @@ export function signalFault(signal: EndingSignal): Fault {
         return [{ metric: 'exit_code', node: node.name, before: null, during: exitCode ?? 0, threshold: 0 }];
       },
       lift: (node) => cluster.start(node),
+      // the fault is over when the node runs again
       hasEnded: async (node) => (await cluster.state(node)).running,
     }),
   };

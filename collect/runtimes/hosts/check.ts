@@ -1,29 +1,29 @@
 import { rethrowBugs } from '../../environment-error.js';
 import { findImage, imageName } from '../../image/build.js';
 import type { EngineInfo } from '../parts/machine.js';
-import { type Forward, forwardAll } from './forward.js';
 import { openHelper } from './helper.js';
 import { measureOffset, preciseUnixNs } from './host-clock.js';
+import { openTunnels, type Tunnel } from './tunnel.js';
 
 type DetailedEngineInfo = EngineInfo & { ServerVersion: string; KernelVersion: string };
 
 /** Returns facts about each host, such as its kernel and its memory, or the reason why the host cannot be used. */
 export async function checkHosts(file: string, release: string) {
-  const forwards = await forwardAll(file);
-  const results = await Promise.allSettled(forwards.map((one) => factsOf(one, forwards, release)));
-  for (const one of forwards) await one.close();
+  const tunnels = await openTunnels(file);
+  const results = await Promise.allSettled(tunnels.map((one) => factsOf(one, tunnels, release)));
+  for (const one of tunnels) await one.close();
   return results.map((result, i) => ({
-    host: forwards[i]!.host,
+    host: tunnels[i]!.host,
     problem: result.status === 'rejected' ? rethrowBugs(result.reason).message : undefined,
     facts: (result.status === 'fulfilled' ? result.value : {}) as Record<string, string>,
   }));
 }
 
-async function factsOf(forward: Forward, forwards: readonly Forward[], release: string) {
-  const problem = await forward.whyUnusable();
+async function factsOf(tunnel: Tunnel, tunnels: readonly Tunnel[], release: string) {
+  const problem = await tunnel.whyUnusable();
   if (problem) throw new Error(problem);
-  const info = await forward.engine.call<DetailedEngineInfo>('GET', '/info');
-  const hasImage = (await findImage(forward.engine, imageName('network-tools', release))) !== undefined;
+  const info = await tunnel.engine.call<DetailedEngineInfo>('GET', '/info');
+  const hasImage = (await findImage(tunnel.engine, imageName('network-tools', release))) !== undefined;
   return {
     engine: info.ServerVersion,
     image: hasImage ? 'there' : `missing: npm run hosts -- prepare FILE --releases ${release}`,
@@ -31,18 +31,18 @@ async function factsOf(forward: Forward, forwards: readonly Forward[], release: 
     cores: String(info.NCPU),
     memory: `${(info.MemTotal / 2 ** 30).toFixed(1)} GiB`,
     'control groups': `version ${info.CgroupVersion}`,
-    ...(hasImage && (await checkFromInside(forward, forwards, release))),
+    ...(hasImage && (await checkFromInside(tunnel, tunnels, release))),
   };
 }
 
 /** Checks what only a container on the host can see: its disk, its clock, and the other hosts. */
-async function checkFromInside(forward: Forward, forwards: readonly Forward[], release: string) {
-  const helper = await openHelper(forward, { campaign: `check-${process.pid}`, release, hasFirewall: false });
+async function checkFromInside(tunnel: Tunnel, tunnels: readonly Tunnel[], release: string) {
+  const helper = await openHelper(tunnel, { campaign: `check-${process.pid}`, release, hasFirewall: false });
   try {
     const { offsetNs, errorNs } = await measureOffset(helper.now, preciseUnixNs, 30);
     const ms = (ns: bigint) => (Number(ns) / 1e6).toFixed(1);
     const roundTrips: string[] = [];
-    for (const { host } of forwards.filter((one) => one !== forward)) {
+    for (const { host } of tunnels.filter((one) => one !== tunnel)) {
       const output = await helper.ask(`ping -n -c 3 -i 0.2 -W 1 ${host.address} || true`);
       const rtt = /= [\d.]+\/([\d.]+)\//.exec(output)?.[1];
       roundTrips.push(rtt ? `${host.name} ${rtt} ms` : `${host.name} does not answer`);

@@ -7,11 +7,11 @@ import { containerCluster } from '../parts/container-cluster.js';
 import { nodeArguments } from '../parts/node-arguments.js';
 import { CLIENT, type Cluster, type ClusterSpec } from '../parts/runtime.js';
 import { NODE_PORT } from './firewall.js';
-import type { Forward } from './forward.js';
 import type { Helper } from './helper.js';
+import type { Tunnel } from './tunnel.js';
 
 /** A host, and its helper: a container that makes changes and measurements there. */
-type OpenHost = Forward & { readonly helper: Helper };
+type OpenHost = Tunnel & { readonly helper: Helper };
 
 /**
  * Runs a node on each host. If there is a client, the last host runs only the client. Nodes use the network of their host, because dqlite

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import { fakeHost } from '../../../src/testing/fake-host.js';
 import { copyImages } from './copy-images.js';
-import type { Forward } from './forward.js';
+import type { Tunnel } from './tunnel.js';
 
 /** Copies an image, with scripts in place of `docker save` and `docker load`. */
 function copy(t: TestContext, save: string, load: string) {
@@ -10,8 +10,8 @@ function copy(t: TestContext, save: string, load: string) {
   const usualPath = process.env['PATH'];
   t.after(() => Object.assign(process.env, { PATH: usualPath }));
   process.env['PATH'] = path;
-  const forward = { host: { name: 'a' }, socket: 'unused', engine: { call: async () => undefined } };
-  return copyImages(forward as unknown as Forward, new Map([['image', 'id']]), () => {});
+  const tunnel = { host: { name: 'a' }, socket: 'unused', engine: { call: async () => undefined } };
+  return copyImages(tunnel as unknown as Tunnel, new Map([['image', 'id']]), () => {});
 }
 
 const LARGE_ARCHIVE = "head -c 5000000 /dev/zero | tr '\\0' '\\377'";

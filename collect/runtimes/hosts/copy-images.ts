@@ -1,10 +1,10 @@
 import { execa } from 'execa';
 import { UserError } from '../../../src/common/errors.js';
 import { findImage } from '../../image/build.js';
-import type { Forward } from './forward.js';
+import type { Tunnel } from './tunnel.js';
 
 /** Copies missing or outdated images to a host. They are sent in one archive, so that shared layers are sent only once. */
-export async function copyImages(to: Forward, images: Map<string, string>, say: (text: string) => void) {
+export async function copyImages(to: Tunnel, images: Map<string, string>, say: (text: string) => void) {
   const { host, socket, engine } = to;
   const missing: string[] = [];
   for (const [image, id] of images) if ((await findImage(engine, image))?.Id !== id) missing.push(image);

@@ -4,15 +4,15 @@ import { type CgroupFolders, cgroupOf, cgroupUsage, networkUsage } from '../../o
 import { cpuSettings, freezeSettings, pinSettings, type Setting } from '../parts/cgroup-limits.js';
 import type { EngineInfo, Machine } from '../parts/machine.js';
 import { CREATE_CHAINS, REMOVE_CHAINS, restrictToCluster } from './firewall.js';
-import type { Forward } from './forward.js';
 import { convertDriverTimes, HostClock, preciseUnixNs } from './host-clock.js';
 import { parsePrintedFiles, printFilesCommand } from './printed-files.js';
+import type { Tunnel } from './tunnel.js';
 
 export type Helper = Awaited<ReturnType<typeof openHelper>>;
 
 /** Starts a helper: a container with access to its host's network, processes and cgroups. */
 export async function openHelper(
-  { engine, socket }: Forward,
+  { engine, socket }: Tunnel,
   { campaign, release, hasFirewall }: { campaign: string; release: string; hasFirewall: boolean },
 ) {
   const info = await engine.call<EngineInfo>('GET', '/info');

@@ -10,7 +10,7 @@ import { NODE_PORT } from './firewall.js';
 import { type Host, readHosts } from './hosts-file.js';
 
 /** An ssh connection to a host. It forwards the host's Docker engine and the port of its node to local Unix sockets. */
-export type Forward = Awaited<ReturnType<typeof forward>>;
+export type Tunnel = Awaited<ReturnType<typeof openTunnel>>;
 
 const RECONNECT_MS = 500;
 const SSH_OPTIONS = {
@@ -25,13 +25,13 @@ const SSH_OPTIONS = {
   ServerAliveCountMax: '3',
 };
 
-export function forwardAll(file: string): Promise<Forward[]> {
+export function openTunnels(file: string): Promise<Tunnel[]> {
   const { hosts, ssh_config } = readHosts(file);
-  return Promise.all(hosts.map((host) => forward(host, ssh_config)));
+  return Promise.all(hosts.map((host) => openTunnel(host, ssh_config)));
 }
 
 /** Connects to a host with one ssh process. If the connection is lost, ssh is started again. */
-async function forward(host: Host, sshConfig: string | undefined) {
+async function openTunnel(host: Host, sshConfig: string | undefined) {
   const folder = mkdtempSync(join(tmpdir(), 'dqlite-reliability-ssh-'));
   const socket = join(folder, 'engine');
   const nodeSocket = join(folder, 'node');
@@ -78,7 +78,7 @@ async function forward(host: Host, sshConfig: string | undefined) {
   return { host, socket, nodeSocket, engine, whyUnusable, close };
 }
 
-export const reportOn = async ({ host, whyUnusable }: Forward) => ({ host, problem: await whyUnusable() });
+export const reportOn = async ({ host, whyUnusable }: Tunnel) => ({ host, problem: await whyUnusable() });
 
 /** @throws UserError that names every host that cannot be used */
 export function requireUsableHosts(reports: readonly Awaited<ReturnType<typeof reportOn>>[]): void {

@@ -13,7 +13,7 @@ export const hosts: DefineCommand = (program) => {
     .addHelpText('after', '\nExample:\n  npm run hosts -- check hosts.yml')
     .action(async (file: string, { release }: { release: string }) => {
       const { checkHosts } = await import('../../../collect/runtimes/hosts/check.js');
-      const { requireUsableHosts } = await import('../../../collect/runtimes/hosts/forward.js');
+      const { requireUsableHosts } = await import('../../../collect/runtimes/hosts/tunnel.js');
       const reports = await checkHosts(file, release);
       for (const { host, problem, facts } of reports) {
         console.log(`${host.name} (${host.role}, ${host.address})`);

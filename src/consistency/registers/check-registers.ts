@@ -66,8 +66,8 @@ function anomalyWithoutOrder({ key, effects }: KeyHistory, failedAt: Effect): An
   const witness = operations.sort((a, b) => a.invoked_ns - b.invoked_ns);
   // if no small proof was found, the witness can have unrelated operations, so the failed operation alone names the anomaly
   const { name, explanation } = describeWitness(proof === latestFirst ? [failedAt.operation] : witness);
-  // Without compare-and-set, the history is serializable: order each write before the reads of its value, and ignore real time. With
-  // compare-and-set, that argument fails. `ANOMALIES` then gives the strongest consistency model that allows the anomaly.
+  // Serializability ignores real time, so it allows any such anomaly of plain reads and writes: each write can go right before the reads
+  // of its value. With compare-and-set, the strongest model that allows the anomaly depends on its name.
   const hasCas = effects.some(({ operation }) => operation.kind === 'cas');
   const allowedBy = hasCas ? ANOMALIES[name] : 'serializability';
   return { name, explanation, key, allowedBy, witness, isComplete: witness.length === proof.length };

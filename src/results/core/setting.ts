@@ -46,7 +46,7 @@ type WithDatabase = Partial<Pick<Setting, 'database'>>;
 
 const hasDatabase = ({ database }: WithDatabase, name: string | undefined) => (database ?? 'dqlite') === name;
 
-/** Keeps the rows of only one database, preferably dqlite. A baseline or an axis for several databases would mislead. */
+/** Keeps the rows of only one database, preferably dqlite. Different databases must not share a baseline, or a scale in a figure. */
 export function keepOneDatabase<T extends WithDatabase>(all: readonly T[]): T[] {
   const database = Object.keys(DATABASES).find((name) => all.some((one) => hasDatabase(one, name)));
   return all.filter((one) => hasDatabase(one, database));

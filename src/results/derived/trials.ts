@@ -42,7 +42,7 @@ export interface Trial extends Pick<Row<'runs'>, (typeof COLUMNS)[number]> {
   writes_per_s: number;
   /** Mean latency of successful reads; null if there were none, or if it was not recorded. */
   read_mean_ms: number | null;
-  /** Reads per second. A closed loop is measured after its last worker began to read. Null if a worker never read, or if not recorded. */
+  /** Like `reads_per_s`, but in a closed loop without the time before all workers read. Null if a worker never read, or if not recorded. */
   steady_reads_per_s: number | null;
   /** Mean latency of the same reads. */
   steady_read_mean_ms: number | null;
