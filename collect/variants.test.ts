@@ -71,5 +71,5 @@ test('settings of the client on the command line override those of the scenario'
   });
   assert.deepEqual([client!.policy, client!.operation_timeout_s, client!.rate], ['lxd-2022', 'none', 20]);
   assert.throws(() => loadScenario('crash-leader', { polcy: 'lxd' }), /polcy \(did you mean policy\?\)/);
-  assert.throws(() => loadScenario('2022/baseline', { policy: 'lxd' }), /has no such settings/);
+  assert.throws(() => loadScenario('2022/baseline', { policy: 'lxd' }), /has no client settings/);
 });

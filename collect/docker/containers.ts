@@ -53,7 +53,7 @@ export async function copyOut(engine: Engine, id: string, folder: string, outDir
       else await pipeline(file, createWriteStream(join(outDir, basename(file.header.name))));
     }
   })();
-  const archive = await engine.stream('GET', `/containers/${id}/archive?path=${folder}`);
+  const archive = await engine.stream('GET', `/containers/${id}/archive?path=${encodeURIComponent(folder)}`);
   // await the two promises together, because a failed write rejects both, and neither rejection must go unhandled
   await Promise.all([pipeline(archive, files), extraction]);
 }

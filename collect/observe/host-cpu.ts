@@ -18,11 +18,11 @@ export function ownCpuNs(): number {
 type HostCpu = ReturnType<typeof hostCpu>;
 
 /**
- * Returns the share of the host's CPU time that other programs used between two readings; null if no time has passed. The share can be
- * slightly negative, because the host's counters and `experimentNs` differ in precision. It is not clamped to 0, which would bias the mean.
+ * Returns the share of the host's CPU time that other programs used between two readings; null if no time has passed. `runCpuNs` is the
+ * CPU time of the run's own processes. Rounding can make the share slightly negative. It is not clamped to 0, as that would bias the mean.
  */
-export function otherCpuShare(before: HostCpu, after: HostCpu, experimentNs: number): number | null {
+export function otherCpuShare(before: HostCpu, after: HostCpu, runCpuNs: number): number | null {
   const totalNs = after.totalNs - before.totalNs;
   if (totalNs <= 0) return null;
-  return (after.usedNs - before.usedNs - experimentNs) / totalNs;
+  return (after.usedNs - before.usedNs - runCpuNs) / totalNs;
 }

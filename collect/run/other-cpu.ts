@@ -15,9 +15,9 @@ export function measureOtherCpu(
   const readCounters = async () => {
     const host = cluster.hostCpu ? await cluster.hostCpu() : hostCpu();
     // if `cluster.hostCpu` exists, the nodes run on other hosts, so the CPU time of this process does not count
-    let experimentNs = (cluster.hostCpu ? 0 : ownCpuNs()) + (await sampler.cpuNs());
-    for (const injection of new Set(injections)) experimentNs += (await injection.cpuNs?.()) ?? 0;
-    return { host, experimentNs };
+    let runCpuNs = (cluster.hostCpu ? 0 : ownCpuNs()) + (await sampler.cpuNs());
+    for (const injection of new Set(injections)) runCpuNs += (await injection.cpuNs?.()) ?? 0;
+    return { host, runCpuNs };
   };
   const readings: ReturnType<typeof readCounters>[] = [];
   return {
@@ -30,7 +30,7 @@ export function measureOtherCpu(
     async shareOfOtherPrograms(): Promise<number | null> {
       // a reading fails if the runtime does not answer. The share is then unknown
       const [from, to] = (await Promise.all(readings).catch((error) => void rethrowBugs(error))) ?? [];
-      return from && to ? otherCpuShare(from.host, to.host, to.experimentNs - from.experimentNs) : null;
+      return from && to ? otherCpuShare(from.host, to.host, to.runCpuNs - from.runCpuNs) : null;
     },
   };
 }

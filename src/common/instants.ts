@@ -21,5 +21,5 @@ export function toUnixMs(value: unknown): number {
   return isInstant(value) ? Date.parse(assumeUtc(String(value))) : Number.NaN;
 }
 
-/** Converts a Date to ISO text in UTC, where `String` would use the machine's time zone. Returns any other value unchanged. */
+/** Converts a Date to ISO text in UTC. Returns any other value unchanged. */
 export const dateToJson = (value: unknown) => (value instanceof Date ? value.toJSON() : value);

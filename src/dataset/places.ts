@@ -3,7 +3,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { packagePath, packageRoot } from '../common/paths.js';
 import { PACKAGE_FILE } from './files.js';
 
-/** The dataset in the package, for users who have none yet. */
+/** The dataset that comes with this program, for users who have none yet. */
 export const EXAMPLE = packagePath('data/shipped/example');
 
 export const REFERENCE = 'data/reference';
@@ -21,7 +21,7 @@ export function findDataset(folder: string): string | undefined {
   return candidatePaths(folder).find(isDataset);
 }
 
-/** Resolves a path such as `data` against the current folder, each of its ancestors, and the package, in this order. */
+/** Resolves a path such as `data` against the current folder, each of its ancestors, and this program's folder, in this order. */
 export function candidatePaths(folder: string): string[] {
   const withAncestors = (path: string): string[] =>
     path === dirname(path) ? [path] : [path, ...withAncestors(dirname(path))];

@@ -22,7 +22,6 @@ import { countVerdicts, hasHistory, type RunCategory } from '../results/derived/
 import { runWrites } from '../results/derived/writes.js';
 import { allRuns } from '../results/runs/run.js';
 import { NO_FAULT, severityRank } from '../vocabulary/faults.js';
-import { displayName } from '../vocabulary/severity-units.js';
 import { settingTable } from './setting.js';
 import type { Cell, FindingsTable } from './table.js';
 
@@ -33,7 +32,7 @@ export const FINDINGS_TABLES = {
   setting: settingTable,
   faults: {
     title: 'What each fault costs while it lasts',
-    about: `Each value compares the time of the fault with the same seconds of runs without a fault. For example, “served” 0.50 is half the throughput, and “latency” 2.00 is twice the 99th percentile. For open loops, throughput only counts the requests that succeeded within 1 s of being due. A latency cell says “lost” instead of a number if more than 1 in 100 requests failed. In a row labelled “control”, the tool that injects the fault ran, but was set to have no effect. If a fault has such a row, each severity of the fault is compared with the control, not with runs without a fault. For faults that take the leader away, a separate table gives the time without service. ${RATIO_NOTE}`,
+    about: `Each value is a ratio: throughput or latency during the fault, divided by that of runs without a fault. For example, “served” 0.50 is half the throughput, and “latency” 2.00 is twice the 99th percentile. For open loops, throughput only counts the requests that succeeded within 1 s of being due. A latency cell says “failed” instead of a number if more than 1 in 100 requests never succeeded. In a row labelled “control”, the tool that injects the fault ran, but was set to have no effect. If a fault has such a row, each severity of the fault is compared with the control, not with runs without a fault. For faults that take the leader away, a separate table gives the time without service. ${RATIO_NOTE}`,
     rows: async (data) => {
       const all = (await ratioEstimates(data)).filter(({ fault }) => fault !== NO_FAULT);
       const labelOf = faultLabels(all);
@@ -79,7 +78,7 @@ export const FINDINGS_TABLES = {
   severities: {
     title: 'How hard a fault must be to hurt',
     about:
-      'Requests are lost if they do not succeed within 1 s of being due. “lost” is their share while the fault lasted. “lost after the lift” is their share in the rest of the run.',
+      'Here, requests count as lost if they do not succeed within 1 s of being due. “for, s” is the length of the fault in seconds. The columns “reads lost” and “writes lost” have the share that was lost during the fault. The last two columns have the share that was lost between the lift and the end of the run.',
     rows: async (data) => {
       const all = await sweeps(data);
       const settingOf = settingLabels(all);
@@ -107,7 +106,7 @@ export const FINDINGS_TABLES = {
   consistency: {
     title: 'Whether the answers to clients were consistent',
     about:
-      'Each run is judged by the requests of its clients and the answers to them. Valid: the answers fit the consistency model that the scenario expects. Not tested: nothing was wrong, but no measurement shows that the fault took effect. `npm run check` judges the runs again, and shows the operations behind each error.',
+      'Each run is judged by the requests of its clients and the answers to them. Valid: the answers fit the consistency model that the scenario expects. Not tested: nothing was wrong, but no measurement shows that the fault took effect. Failed: the run could not be completed. `npm run check` judges the runs again, and shows the requests that make a run invalid.',
     rows: async (data) => {
       // Leave out failed runs that a rerun replaced. Keep runs that were replaced because other programs disturbed them: such a run is
       // complete, and may show an inconsistency.
@@ -135,7 +134,7 @@ export const FINDINGS_TABLES = {
   'known-bugs': {
     title: 'Known bugs of dqlite',
     about:
-      'Each bug is documented, or was fixed between releases. The campaign must find it in every affected release, and in no other. Found: how many runs show the bug in an answer to a client, in the verdict, or in the last output of a node.',
+      'Each bug is documented, or was fixed between releases. “in dqlite” gives the affected versions, and a link to the bug. The campaign must find the bug in every affected release, and in no other. “found” says how many runs show the bug in an answer to a client, in the verdict, or in the last output of a node.',
     rows: async (data) => {
       const judged = await knownBugs(data);
       if (judged.length === 0) throw new MissingData('no run of a scenario that provokes a known bug');
@@ -173,7 +172,7 @@ export const FINDINGS_TABLES = {
   },
   claims: {
     title: 'The claims of 2022',
-    about: `A claim holds if the data show that each of its ratios is on the claimed side of a cut-off. It does not hold if the data show that one ratio is on the other side. The cut-offs are ours. The chance that any of these verdicts is wrong is at most 5 %. ${RATIO_NOTE}`,
+    about: `We test each claim by one or more ratios, such as the throughput with a fault divided by the throughput without it. For each ratio, we chose a limit (“holds if”). A claim holds if the data show that all of its ratios meet their limits. It does not hold if the data show that one ratio misses its limit. With a probability of at least 95 %, the table has no wrong verdict at all. ${RATIO_NOTE}`,
     rows: async (data) => {
       const judged = await claims(data);
       const runs = await allRuns(data);
@@ -181,10 +180,10 @@ export const FINDINGS_TABLES = {
       return judged.flatMap(({ claim, parts, verdict }) =>
         parts.map((part, i) => ({
           claim: i === 0 ? claim : '',
-          // `substitutes` are configurations that were measured in place of the severities of 2022
-          ratio: [displayName(part.words), ...part.substitutes.map(severityWords)].join('; here '),
+          // if we measured another severity than the 2022 evaluation did, ours is named too
+          ratio: [part.words, ...part.substitutes.map(severityWords)].join('; here '),
           'in 2022': part.published.toFixed(2),
-          'holds if': `${part.is} ${part.bound.toFixed(2)}`,
+          'holds if': `${part.direction} ${part.bound.toFixed(2)}`,
           here: part.ours,
           verdict: i === 0 ? verdict : '',
         })),
@@ -195,7 +194,7 @@ export const FINDINGS_TABLES = {
 
 function ratioCell(one: Estimates | undefined, measure: 'served' | 'p99_ms'): Cell {
   const ratio = one?.estimates[measure];
-  return ratio === null ? 'lost' : (ratio ?? null);
+  return ratio === null ? 'failed' : (ratio ?? null);
 }
 
 function waitsCell(waits: readonly Wait[]): Cell {

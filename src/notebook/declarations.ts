@@ -16,12 +16,14 @@ const QUERY = /(\w+)\s*\.\s*(?:sql|frame)\(\s*(?:`([^`\\]*)`|'([^'\\\n]*)'|"([^"
 /** Returns code that declares the row type of each query in a cell. `locals` holds the notebook's variables, including its datasets. */
 export async function declareQueries(source: string, locals: Locals): Promise<string> {
   const rowTypes = new Map<string, string>();
-  for (const [, name, ...texts] of source.matchAll(QUERY)) {
+  for (const [, variable, ...texts] of source.matchAll(QUERY)) {
     const text = texts.find((one) => one !== undefined)!;
-    const lookup = (async () => (locals[name!] as Dataset).columns(text))();
-    const columns = await lookup.catch(() => undefined); // `name` is not a dataset, or the query is invalid
+    const lookup = (async () => (locals[variable!] as Dataset).columns(text))();
+    const columns = await lookup.catch(() => undefined); // the variable is not a dataset, or the query is invalid
     if (!columns) continue;
-    const row = Object.entries(columns).map(([name, sql]) => `${JSON.stringify(name)}: ${tsType(name, sql)}`);
+    const row = Object.entries(columns).map(
+      ([name, type]) => `${JSON.stringify(name)}: ${tsType(name, type)}`,
+    );
     rowTypes.set(text, `${JSON.stringify(text)}: { ${row.join('; ')} };`);
   }
   if (rowTypes.size === 0) return '';
@@ -36,18 +38,21 @@ function tsType(name: string, type: string): string {
   return /^(DATE|TIMESTAMP[\w ]*)$/.test(type) ? 'Date' : 'any';
 }
 
-/** Merges the declarations from `before` and `after` a cell that failed. A variable left unassigned keeps its earlier type. */
-export function mergeDeclarations(before: string, after: string, unassigned: ReadonlySet<string>): string {
-  const isUnassigned = (statement: string) =>
-    unassigned.has(/^declare (?:const|let|var|class) (\w+)/.exec(statement)?.[1] ?? '');
-  const statements = (declarations: string) => declarations.split(/^(?=\w)/m);
-  const assigned = statements(after).filter((one) => !isUnassigned(one));
-  return [...assigned, ...statements(before).filter(isUnassigned)].join('');
-}
-
-/** After a cell failed, restores the earlier values of the variables that it did not assign. Returns the names of these variables. */
+/**
+ * Repairs the variables after a cell has failed, and returns the names of the repaired ones. The compiled code of a cell begins by resetting
+ * the cell's variables to undefined. If it fails before it assigns a variable, that variable would lose the value that it had `before`.
+ */
 export function restoreUnassigned(locals: Locals, before: Locals): Set<string> {
   const names = Object.keys(locals).filter((name) => locals[name] === undefined);
   for (const name of names) locals[name] = before[name];
   return new Set(names);
+}
+
+/** Repairs the types after a cell has failed: the variables in `unassigned` get back the declarations that they had `before` the cell. */
+export function mergeDeclarations(before: string, after: string, unassigned: ReadonlySet<string>): string {
+  const isUnassigned = (statement: string) =>
+    unassigned.has(/^declare (?:const|let|var|class) ([\w$]+)/.exec(statement)?.[1] ?? '');
+  const statements = (declarations: string) => declarations.split(/^(?=\w)/m);
+  const assigned = statements(after).filter((one) => !isUnassigned(one));
+  return [...assigned, ...statements(before).filter(isUnassigned)].join('');
 }

@@ -6,7 +6,7 @@ import { type Bins, binsOf, edgeFields, type PlotChannel } from './encoding.js';
 import { type Channel, channelOptions, facetsOf, type PlotOptions } from './plot-options.js';
 import { type Columns, type DataRow, toVegaRow } from './rows.js';
 
-/** Maps names of Vega-Lite aggregates to the names that `groupOperation` knows, where they differ. */
+/** Maps names of Vega-Lite aggregates to the names that `groupOperation` knows. Names that are equal are left out. */
 const OPERATION_NAMES: Readonly<Record<string, string>> = { q1: 'p25', q3: 'p75', stdev: 'std' };
 
 export type DrawnRows = Awaited<ReturnType<typeof drawnRows>>;

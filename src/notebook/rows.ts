@@ -10,7 +10,7 @@ interface DanfoTable {
   readonly getColumnData: readonly unknown[];
 }
 
-/** The result of `groupby`. It is no table, but `TableLike` accepts it, so that users get our helpful error instead of the compiler's. */
+/** The result of `groupby`. It is not a table, but `TableLike` accepts it, so that users get our helpful error instead of the compiler's. */
 interface Groups {
   readonly ngroups: number;
 }
@@ -44,9 +44,9 @@ export function tableColumns(table: unknown): Columns {
     const { columns, index, getColumnData, ndim } = table;
     const cells = ndim === 1 ? [getColumnData] : (getColumnData as readonly (readonly unknown[])[]);
     const labelColumn = ['index', 'label'].find((name) => !columns.includes(name)) ?? 'row label';
-    // danfojs calls unnamed columns `0`, `1`, `2`. Other numbers are real names, such as `9` for 9 workers in a pivot
+    // danfojs calls unnamed columns `0`, `1`, `2`. They become `value`, `value 1` and `value 2`, so that they stay after the row labels:
+    // JavaScript sorts the numeric keys of a row object first.
     const areUnnamed = columns.every((name, i) => name === String(i));
-    // unnamed columns become `value`, `value 1` and so on, because an object would list numeric keys before all others
     const displayName = (name: string, i: number) => (areUnnamed ? `value${i === 0 ? '' : ` ${i}`}` : name);
     const entries = columns.map((name, i) => [displayName(name, i), cells[i]!] as const);
     // an unnamed Series, such as the result of `valueCounts()`, also keeps its labels, because only they say what the values belong to

@@ -14,7 +14,6 @@ const percentile = <const N extends string>(name: N, percent: number, since: str
 export const WINDOW =
   'coalesce(inject_at_s, 0) AS from_s, least(coalesce(lift_at_s, duration_s), duration_s) AS to_s';
 
-/** SQL for the runs that count as trials, each with its window. */
 export const TRIALS_WITH_WINDOW = `SELECT *, ${WINDOW} FROM runs WHERE ${COUNTS_AS_TRIAL}`;
 
 /** A run without a fault is also measured in the window of a run with a fault, if all their settings are equal except those listed here. */

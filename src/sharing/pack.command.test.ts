@@ -202,7 +202,7 @@ test('unpack refuses a package that is too large, and a folder that exists', asy
   const folder = withPackage(context);
   await assertUserError(
     unpack(join(folder, 'a.tar'), join(folder, 'theirs'), 1000),
-    /makes the package too large/,
+    /makes the archive too large/,
   );
   await assertUserError(unpack(join(folder, 'a.tar'), data), /exists already/);
   await assertUserError(pack(data, join(folder, 'a.tar'), page), /exists already/);

@@ -17,11 +17,11 @@ import { DOCUMENTS } from './documents/documents.js';
 import { describeProblems } from './verify/problem.js';
 import { verify } from './verify/verify.js';
 
-/** Arbitrary limits that keep a bad package from filling the disk or the memory. `--max-bytes` overrides `MAX_TOTAL_BYTES`. */
+/** Arbitrary limits that keep a bad archive from filling the disk or the memory. `--max-bytes` overrides `MAX_TOTAL_BYTES`. */
 const MAX_TOTAL_BYTES = 20e9;
-const MAX_DOCUMENT_BYTES = 10e6;
+const MAX_NON_TABLE_BYTES = 10e6;
 
-/** @throws UserError if the package is incomplete or changed, or if the folder exists */
+/** Unpacks a dataset from the tar archive that `pack` made. @throws UserError if the archive is incomplete or changed, or if `target` exists */
 export async function unpack(file: string, target: string, maxBytes = MAX_TOTAL_BYTES): Promise<DataPackage> {
   if (!existsSync(file)) throw new UserError(`no such file: ${file}`);
   if (statSync(file).isDirectory())
@@ -35,7 +35,7 @@ export async function unpack(file: string, target: string, maxBytes = MAX_TOTAL_
     const unknown = [...names].find((name) => !known.includes(name));
     if (unknown)
       throw new UserError(
-        `${file}: ${PACKAGE_FILE} does not list the file "${unknown}". Nothing was unpacked: get the original package`,
+        `${file}: ${PACKAGE_FILE} does not list the file "${unknown}". Nothing was unpacked: get the original archive`,
       );
     await checkDocuments(file, folder);
     const problems = await verify(folder);
@@ -64,11 +64,11 @@ async function extract(file: string, folder: string, maxBytes: number): Promise<
     if (type !== 'file') throw new UserError(`${where} is a ${type}: expected only files`);
     if (names.has(name)) throw new UserError(`${where} comes twice`);
     totalBytes += size;
-    if (!/\.(csv|parquet)$/.test(name) && size > MAX_DOCUMENT_BYTES)
-      throw new UserError(`${where} is too large: ${size} bytes, expected at most ${MAX_DOCUMENT_BYTES}`);
+    if (!/\.(csv|parquet)$/.test(name) && size > MAX_NON_TABLE_BYTES)
+      throw new UserError(`${where} is too large: ${size} bytes, expected at most ${MAX_NON_TABLE_BYTES}`);
     if (totalBytes > maxBytes)
       throw new UserError(
-        `${where} makes the package too large: ${totalBytes} bytes, expected at most ${maxBytes}. --max-bytes allows more`,
+        `${where} makes the archive too large: ${totalBytes} bytes, expected at most ${maxBytes}. --max-bytes allows more`,
       );
     names.add(name);
     await mkdir(dirname(join(folder, name)), { recursive: true });
@@ -79,7 +79,7 @@ async function extract(file: string, folder: string, maxBytes: number): Promise<
   return names;
 }
 
-/** Returns the folder in a package that has datapackage.json. Its name is not fixed, because people may have repacked the dataset. */
+/** Finds the dataset's folder inside an archive by looking for datapackage.json. People who repack a dataset may rename the folder. */
 async function datasetFolderIn(file: string): Promise<string> {
   for await (const { header } of entriesOf(file))
     if (basename(header.name) === PACKAGE_FILE) return header.name.slice(0, -PACKAGE_FILE.length);
@@ -106,7 +106,7 @@ async function* entriesOf(file: string) {
   }
 }
 
-/** Reports an error as a damaged package, unless it is already a UserError or came from the operating system. */
+/** Reports an error as a damaged archive, unless it is already a UserError or came from the operating system. */
 function toReadError(file: string, error: unknown): unknown {
   if (error instanceof UserError || fileErrorMessage(error)) return error;
   return new UserError(
@@ -115,12 +115,12 @@ function toReadError(file: string, error: unknown): unknown {
   );
 }
 
-/** Checks that the documents are complete and unchanged. Very old packages have none. */
+/** Checks the README and the other `DOCUMENTS` that `pack` adds to a dataset. Very old archives have none of them. */
 async function checkDocuments(file: string, folder: string): Promise<void> {
   const present = DOCUMENTS.filter((name) => existsSync(join(folder, name)));
   if (present.length === 0) return;
   const missing = DOCUMENTS.find((name) => !present.includes(name));
-  if (missing) throw new UserError(`${file} is incomplete: ${missing} is missing. Get the original package`);
+  if (missing) throw new UserError(`${file} is incomplete: ${missing} is missing. Get the original archive`);
   const sums = (await readFile(join(folder, 'SHA256SUMS'), 'utf8')).split('\n');
   for (const name of present) {
     const { sha256 } = await checksum(join(folder, name));

@@ -16,7 +16,7 @@ export interface ClaimPart {
   /** The ratio is the second configuration divided by the first. With more than two, it is the average ratio from one to the next. */
   selectors: readonly Selector[];
   measure: 'reads_per_s' | 'read_mean_ms';
-  is: 'at least' | 'at most';
+  direction: 'at least' | 'at most';
   bound: number;
 }
 
@@ -32,8 +32,13 @@ const leaderMemory = (megabytes: number) => withFault('memory-leader', megabytes
 const slowFollower = withFault('slow-cpu-follower', 0.25);
 
 function ratioCondition(measure: ClaimPart['measure']) {
-  return (words: string, selectors: Selector[], is: ClaimPart['is'], bound: number): ClaimPart => {
-    return { words, selectors, measure, is, bound };
+  return (
+    words: string,
+    selectors: Selector[],
+    direction: ClaimPart['direction'],
+    bound: number,
+  ): ClaimPart => {
+    return { words, selectors, measure, direction, bound };
   };
 }
 const rate = ratioCondition('reads_per_s');

@@ -15,7 +15,7 @@ export const bench: DefineCommand = (program) => {
     .argument('<part>', `one of: ${PARTS.join(', ')}`)
     .addHelpText(
       'after',
-      '\nEach part has an npm script, bench:<part>, that runs this command.\n\nExample:\n  npm run bench:ingest',
+      '\nMost parts benchmark the command of the same name. The command ingest has two parts: “ingest” reads output of the 2022 benchmark,\nand “attempts” reads output of the client.\nEach part has an npm script, bench:<part>, that runs this command.\n\nExample:\n  npm run bench:ingest',
     )
     .action(async (part: string) => {
       if (!PARTS.includes(part)) throw unknownName('benchmark', part, PARTS);

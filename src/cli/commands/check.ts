@@ -27,7 +27,7 @@ export const check: DefineCommand = (program) => {
       'find the smallest scenario that still gets the verdict “invalid”: repeat the run named by --run with fewer faults, fewer workers, less time and so on',
     )
     .option('--runs <n>', 'with --reduce: maximum number of runs in total', positiveInteger, 40)
-    .option('--tries <n>', 'with --reduce: maximum number of runs for each scenario', positiveInteger, 3)
+    .option('--tries <n>', 'with --reduce: maximum number of runs per smaller scenario', positiveInteger, 3)
     .option(BUILD[0], `with --reduce: ${BUILD[1]}`, BUILD[2])
     .option(NETWORK[0], `with --reduce: ${NETWORK[1]}`, NETWORK[2])
     .argument('[output]', 'with --export or --reduce: the folder to write to')
@@ -35,8 +35,8 @@ export const check: DefineCommand = (program) => {
       'after',
       `
 Prints a line for each run: its name, the strongest consistency model that fits the answers, and a verdict:
-  valid     the answers are as consistent as the database promises
-  invalid   the answers are less consistent than promised; up to ten requests are printed as proof
+  valid     the answers are as consistent as the scenario expects
+  invalid   the answers are less consistent than expected; up to ten requests are printed as proof
   unknown   the check could not decide
 
 A table then counts the verdicts. The exit status is 1 if any run is invalid. See src/consistency/README.md for how runs are judged.

@@ -10,7 +10,7 @@ export const compare: DefineCommand = (program) => {
     .argument('<B>', 'the release, build or dataset to compare with A')
     .option(
       '--data <dir>',
-      'compare runs in this dataset instead of measuring. A and B then name releases, versions or builds in the dataset',
+      'compare runs in this dataset instead of measuring. A and B are then releases or builds in the dataset, or version numbers such as 1.18.1',
     )
     .addOption(
       new Option(

@@ -14,7 +14,6 @@ import {
   toComparable,
 } from './values.js';
 
-/** Returns patched methods of Series. */
 export function seriesMethods({ Series }: Danfo): ThisType<Series> & object {
   const { sub, boolOps } = Object.getPrototypeOf(Series.prototype); // the unpatched methods
   const seriesOf = (init: ContentInit) => fromContent(Series, init);

@@ -4,7 +4,7 @@ export function isMissing(value: unknown): boolean {
   return value === undefined || value === null || Number.isNaN(value);
 }
 
-/** Converts a column for danfojs. Bigints become strings. Missing values become null, or NaN among numbers, where null would act as 0. */
+/** Converts a column for danfojs. Bigints become strings. Missing values become null. Among numbers they become NaN, as null acts as 0. */
 export function normalizeColumn(values: readonly unknown[]): unknown[] {
   const areNumbers = everyPresent(values, (value) => typeof value === 'number');
   const missing = areNumbers ? Number.NaN : null;

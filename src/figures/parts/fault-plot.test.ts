@@ -18,8 +18,8 @@ const ROW = {
 function row(value: number, low: number, high: number): FaultRow {
   const ratio = { value, low, high, trials: 5, method: 'within blocks' };
   const estimates = { served: ratio, mean_ms: ratio, p99_ms: ratio };
-  const without = { served: 100, mean_ms: 2, p99_ms: 5 };
-  const effect = { ...ROW, kind: 'read', estimates, without } as unknown as Estimates;
+  const baselineValues = { served: 100, mean_ms: 2, p99_ms: 5 };
+  const effect = { ...ROW, kind: 'read', estimates, baselineValues } as unknown as Estimates;
   return { configuration: effect, effects: [effect], loss: null, published: null };
 }
 

@@ -42,8 +42,8 @@ const MAX_LINEAR_RATIO = 20;
 /** To show intervals, an axis extends to at most this many times the largest value. Longer intervals are cut off. */
 const MAX_AXIS_STRETCH = 1.6;
 const BASELINE_LABEL = 'No fault';
-/** If more than 1 % of the requests failed, the plot calls them lost, instead of giving a ratio of latencies. */
-const FAILED_TEXT = 'lost';
+/** This label replaces the ratio of latencies if more than 1 % of the requests failed. */
+const FAILED_TEXT = 'failed';
 
 const MARK_2022 = { name: '2022’s ratio', shape: 'diamond', fill: '$published', size: 40 };
 

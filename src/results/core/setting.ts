@@ -14,7 +14,6 @@ export const NOT_REPLACED = 'repeated IS NOT TRUE';
 /** SQL that excludes calibration runs. They only measure the highest throughput, so that other runs can be given a share of it as load. */
 export const NOT_CALIBRATION = `scenario <> '${CALIBRATION_SCENARIO}'`;
 
-/** SQL for whether a run counts as a trial of its configuration. */
 export const COUNTS_AS_TRIAL = `status = 'complete' AND ${NOT_REPLACED} AND ${CONFIRMED} AND ${NOT_CALIBRATION}`;
 
 /** SQL for whether figures use a run. They show only one runtime, preferably the default one. */

@@ -6,7 +6,7 @@ import { claims, judgeClaims } from './claims.js';
 /** A part that claims a ratio of at most 1. */
 const part = (value: number, pValue: number) => ({
   ours: { value, low: null, high: null, trials: 5, method: 'within blocks' as const },
-  ...{ pValue, is: 'at most' as const, bound: 1 },
+  ...{ pValue, direction: 'at most' as const, bound: 1 },
 });
 const shown = part(0.5, 0.001);
 const denied = part(2, 0.001);
@@ -16,7 +16,7 @@ const untested = { ...shown, ours: null, pValue: null };
 test('a claim holds if all of its parts are shown, and does not hold if one is refuted', () => {
   assert.deepEqual(judgeClaims([[shown]]), ['holds']);
   assert.deepEqual(judgeClaims([[shown, shown]]), ['holds']);
-  assert.deepEqual(judgeClaims([[{ ...denied, is: 'at least' }]]), ['holds']);
+  assert.deepEqual(judgeClaims([[{ ...denied, direction: 'at least' }]]), ['holds']);
   assert.deepEqual(judgeClaims([[denied]]), ['does not hold']);
   assert.deepEqual(judgeClaims([[shown, denied]]), ['does not hold']);
 });
@@ -63,14 +63,14 @@ test('if the severity of 2022 was not confirmed, a harder one takes its place, a
   });
   const judged = await claims(data);
   const part = (words: string) => judged.find(({ claim }) => claim.includes(words))!.parts[0]!;
-  const cpu = part('short of CPU costs hardly any reads');
+  const cpu = part('follower is short of CPU');
   assert.deepEqual(
     cpu.substitutes.map(({ severity }) => severity),
     [0.02],
   );
   assert.ok(Math.abs(cpu.ours!.value - 0.97) < 0.01);
-  assert.equal(part('follower with little memory').ours, null);
-  assert.deepEqual(part('The crash of a follower').substitutes, []);
+  assert.equal(part('follower has little memory').ours, null);
+  assert.deepEqual(part('follower crashes').substitutes, []);
 });
 
 test('if two scenarios have the same fault, the one with more confirmed runs counts', async (context) => {
@@ -91,7 +91,7 @@ test('if two scenarios have the same fault, the one with more confirmed runs cou
     },
   });
   const judged = await claims(data);
-  const [crash] = judged.find(({ claim }) => claim.startsWith('The crash of a follower'))!.parts;
+  const [crash] = judged.find(({ claim }) => claim.includes('follower crashes'))!.parts;
   assert.ok(Math.abs(crash!.ours!.value - 0.97) < 0.01, 'that of “met”, not 0.92');
 });
 
@@ -103,9 +103,9 @@ test('a severity is not tested if only half of its runs were confirmed', async (
       plan.scenario === 'crash-follower' && plan.trial === 1 ? { ...plan, fault_confirmed: false } : plan,
   });
   const judged = await claims(data);
-  const crash = judged.find(({ claim }) => claim.startsWith('The crash of a follower'))!;
+  const crash = judged.find(({ claim }) => claim.includes('follower crashes'))!;
   assert.equal(crash.verdict, 'not tested');
-  const memory = judged.find(({ claim }) => claim.startsWith('A follower with little memory'))!;
+  const memory = judged.find(({ claim }) => claim.includes('follower has little memory'))!;
   assert.notEqual(memory.verdict, 'not tested');
 });
 
@@ -115,7 +115,7 @@ test('a severity that stands for two of 2022 is not compared with itself', async
     keep: ({ fault, workers }) => fault === 'memory-limit' || (fault === 'none' && workers === 9),
     change: (plan) => (plan.fault === 'memory-limit' ? { ...plan, severity: 24 } : plan),
   });
-  const { parts } = (await claims(data)).find(({ claim }) => claim.includes('little memory'))!;
+  const { parts } = (await claims(data)).find(({ claim }) => claim.includes('100 MB'))!;
   const ours = Object.fromEntries(parts.map((one) => [one.words, one.ours]));
   assert.equal(ours['30 MB, compared with 50'], null);
   assert.ok(Object.values(ours).some((ratio) => ratio !== null));
@@ -128,7 +128,7 @@ test('the cost of a harder severity does not refute that a milder one costs noth
       (scenario === 'memory-leader' && severity === 30) || (fault === 'none' && workers === 9),
     change: (plan) => (plan.fault === 'memory-limit' ? { ...plan, severity: 24 } : plan),
   });
-  const { parts, verdict } = (await claims(data)).find(({ claim }) => claim.includes('none at 100 MB'))!;
+  const { parts, verdict } = (await claims(data)).find(({ claim }) => claim.includes('100 MB'))!;
   assert.ok(parts[0]!.ours!.high! < 0.95, '24 MB, in place of 100 MB, cost reads');
   assert.equal(verdict, 'not tested');
 });
@@ -140,7 +140,7 @@ test('the cost of 8 CPU hogs, in place of 1, 2 and 3, does not show that each fu
       (fault === 'cpu-contention' && severity === 3) || (fault === 'none' && workers === 9),
     change: (plan) => (plan.fault === 'cpu-contention' ? { ...plan, severity: 8 } : plan),
   });
-  const { parts, verdict } = (await claims(data)).find(({ claim }) => claim.startsWith('Each further core'))!;
+  const { parts, verdict } = (await claims(data)).find(({ claim }) => claim.includes('each core'))!;
   assert.ok(parts[0]!.ours!.high! < 0.95, '8 CPU hogs cost reads');
   assert.equal(verdict, 'undecided');
 });

@@ -71,7 +71,7 @@ export async function claims(data: Queryable) {
   const claimResults = CLAIMS.map(({ claim, parts }) => ({
     claim,
     parts: parts.map((part) => {
-      const { words, bound, selectors } = part;
+      const { words, direction, bound, selectors } = part;
       const row = rows.find((one) => one.claim === `${claim} ${words}`);
       const configurations = (row && measuredParts.find((one) => one.part === part)?.configurations) ?? [];
       const substitutes = configurations.filter(
@@ -88,7 +88,7 @@ export async function claims(data: Queryable) {
         ours !== null && faultSign * weights[configurations.lastIndexOf(one)]! * (ours.value - bound) > 0;
       const storedPValue = row?.chance ?? null;
       const pValue = storedPValue !== null && substitutes.some(isBiased) ? 1 : storedPValue;
-      return { words, is: part.is, bound, published: publishedRatio(part), ours, pValue, substitutes };
+      return { words, direction, bound, published: publishedRatio(part), ours, pValue, substitutes };
     }),
   }));
   const claimVerdicts = judgeClaims(claimResults.map(({ parts }) => parts));
@@ -98,7 +98,7 @@ export async function claims(data: Queryable) {
 /** `not tested`: a part of the claim has no runs like those of 2022, or too few of these runs confirmed the fault. */
 type Verdict = 'holds' | 'does not hold' | 'undecided' | 'not tested';
 
-interface PartResult extends Pick<ClaimPart, 'is' | 'bound'> {
+interface PartResult extends Pick<ClaimPart, 'direction' | 'bound'> {
   /** Our ratio; null if the part was not tested. */
   ours: Ratio | null;
   /** The p-value for the null hypothesis that the ratio equals `bound`. Null if there are too few trials. */
@@ -112,8 +112,8 @@ interface PartResult extends Pick<ClaimPart, 'is' | 'bound'> {
 export function judgeClaims(claims: readonly (readonly PartResult[])[]): Verdict[] {
   const tests = claims.map((parts) => {
     // the p-value of a part is evidence for the part if our ratio meets the bound, and against it otherwise
-    const meetsBound = ({ ours, is, bound }: PartResult) =>
-      ours && (is === 'at most' ? ours.value <= bound : ours.value >= bound);
+    const meetsBound = ({ ours, direction, bound }: PartResult) =>
+      ours && (direction === 'at most' ? ours.value <= bound : ours.value >= bound);
     const pFor = parts.every(meetsBound) ? Math.max(...parts.map(({ pValue }) => pValue ?? 1)) : 1;
     const failingParts = parts.filter((part) => !meetsBound(part));
     const pAgainst = parts.length * Math.min(1, ...failingParts.map(({ pValue }) => pValue ?? 1));
