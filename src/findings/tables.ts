@@ -60,7 +60,7 @@ export const FINDINGS_TABLES = {
   recovery: {
     title: 'Time without service after the loss of the leader',
     about:
-      'All times are seconds since the fault. “new leader” is the time until a node led again. “served again” is the time until one write succeeded, however slowly. “service back” is the time until 90 % of the requests succeeded within 1 s again. If the times of the trials fall into separate ranges, a cell lists each range with its number of trials. “≥”: clients were still waiting when the fault was lifted or the run ended. “new leader” leaves out trials without a new leader. In old datasets, “served again” counts reads, too.',
+      'All times are seconds since the fault. “new leader” is the time until a node led again. “served again” is the time until one write succeeded, however slowly. “service back” is the time until 90 % of the requests succeeded within 1 s again. If the times fall into groups, such as some near 2 s and others near 10 s, a cell lists each group with its number of trials. The clock stops when the fault is lifted or the run ends; “≥” means that clients were still waiting then. “new leader” leaves out trials without a new leader. In old datasets, “served again” counts reads, too.',
     rows: async (data) => {
       const all = await leaderLosses(data);
       const labelOf = faultLabels(all);
@@ -78,7 +78,7 @@ export const FINDINGS_TABLES = {
   severities: {
     title: 'How hard a fault must be to hurt',
     about:
-      'Here, requests count as lost if they do not succeed within 1 s of being due. “for, s” is the length of the fault in seconds. The columns “reads lost” and “writes lost” have the share that was lost during the fault. The last two columns have the share that was lost between the lift and the end of the run.',
+      'In this table, “lost” is not about lost data: it means that a request did not succeed within 1 s of being due. “for, s” is the length of the fault in seconds. The columns “reads lost” and “writes lost” have the share that was lost during the fault. The last two columns have the share that was lost between the lift and the end of the run.',
     rows: async (data) => {
       const all = await sweeps(data);
       const settingOf = settingLabels(all);
@@ -134,7 +134,7 @@ export const FINDINGS_TABLES = {
   'known-bugs': {
     title: 'Known bugs of dqlite',
     about:
-      'Each bug is documented, or was fixed between releases. “in dqlite” gives the affected versions, and a link to the bug. The campaign must find the bug in every affected release, and in no other. “found” says how many runs show the bug in an answer to a client, in the verdict, or in the last output of a node.',
+      'These bugs are known from dqlite’s documentation and issue trackers. “in dqlite” gives the affected versions, and a link to the bug. The campaign must find the bug in every affected release, and in no other. “found” says in how many runs the bug was recognised: by an error that a client got, by the kind of inconsistency, or by the last lines in the log of a node that crashed.',
     rows: async (data) => {
       const judged = await knownBugs(data);
       if (judged.length === 0) throw new MissingData('no run of a scenario that provokes a known bug');
@@ -151,7 +151,7 @@ export const FINDINGS_TABLES = {
   writes: {
     title: 'Writes of the 2022 benchmark',
     about:
-      'After each run, the rows in the cluster were counted. Fewer rows than acknowledged writes prove a loss. An equal number does not exclude a loss, because the row of an unacknowledged write can hide it. Refused: another write was in progress, and this benchmark does not try again.',
+      'After each run, the rows in the cluster were counted. Fewer rows than acknowledged writes prove a loss. An equal number does not exclude a loss, because the row of an unacknowledged write can hide it. The column “refused” counts the writes that dqlite rejected because another write was in progress. This benchmark does not try them again.',
     rows: async (data) => {
       const faults = new Map((await allRuns(data)).map(({ run_id, fault }) => [run_id, fault]));
       const runs = (await runWrites(data)).filter(({ tried }) => tried > 0);
@@ -172,7 +172,7 @@ export const FINDINGS_TABLES = {
   },
   claims: {
     title: 'The claims of 2022',
-    about: `We test each claim by one or more ratios, such as the throughput with a fault divided by the throughput without it. For each ratio, we chose a limit (“holds if”). A claim holds if the data show that all of its ratios meet their limits. It does not hold if the data show that one ratio misses its limit. With a probability of at least 95 %, the table has no wrong verdict at all. ${RATIO_NOTE}`,
+    about: `We test each claim by one or more ratios, such as the throughput with a fault divided by the throughput without it. For each ratio, we chose a limit (“holds if”). A claim holds if the data show that all of its ratios meet their limits. It does not hold if the data show that one ratio misses its limit. Because many claims are tested at once, the tests are stricter than the printed intervals. A claim can therefore be undecided although its intervals meet the limits. The word “here” marks our own measurements, as opposed to those of 2022. ${RATIO_NOTE}`,
     rows: async (data) => {
       const judged = await claims(data);
       const runs = await allRuns(data);

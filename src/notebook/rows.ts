@@ -76,7 +76,7 @@ function describeValue(value: unknown): string {
   if (Array.isArray(value)) return 'a list of values that are not rows';
   if (typeof value === 'string') return JSON.stringify(value);
   if (typeof value !== 'object' || value === null) return String(value);
-  if (isGroups(value)) return 'groups: make a table of the groups, for example with .col([…]).mean()';
+  if (isGroups(value)) return 'groups, which still need an aggregate such as .col([…]).mean()';
   return `${value.constructor?.name ?? 'an object'}`;
 }
 

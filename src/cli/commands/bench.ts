@@ -5,22 +5,22 @@ import { unknownName } from '../../common/errors.js';
 import { packagePath } from '../../common/paths.js';
 import type { DefineCommand } from '../options.js';
 
-/** The benchmark of each part is in `src/testing/bench-<part>.ts`. */
-const PARTS = ['attempts', 'check', 'collect', 'compare', 'explore', 'figures', 'ingest', 'reproduce'];
+/** Each benchmark is in `src/testing/bench-<name>.ts`. */
+const BENCHMARKS = ['attempts', 'check', 'collect', 'compare', 'explore', 'figures', 'ingest', 'reproduce'];
 
 export const bench: DefineCommand = (program) => {
   program
     .command('bench')
-    .description('benchmark one part of dqlite-reliability itself')
-    .argument('<part>', `one of: ${PARTS.join(', ')}`)
+    .description('run a benchmark of dqlite-reliability itself')
+    .argument('<name>', `one of: ${BENCHMARKS.join(', ')}`)
     .addHelpText(
       'after',
-      '\nMost parts benchmark the command of the same name. The command ingest has two parts: “ingest” reads output of the 2022 benchmark,\nand “attempts” reads output of the client.\nEach part has an npm script, bench:<part>, that runs this command.\n\nExample:\n  npm run bench:ingest',
+      '\nA benchmark is named after the command that it measures. There are two benchmarks of the command ingest: “ingest” gives it the output\nof the 2022 benchmark, and “attempts” gives it the output of the client.\n\nEach benchmark also has an npm script, bench:<name>.\n\nExample:\n  npm run bench:ingest',
     )
-    .action(async (part: string) => {
-      if (!PARTS.includes(part)) throw unknownName('benchmark', part, PARTS);
-      const { run } = await import(packagePath(`dist/src/testing/bench-${part}.js`));
-      const folder = await mkdtemp(join(tmpdir(), `bench-${part}-`));
+    .action(async (name: string) => {
+      if (!BENCHMARKS.includes(name)) throw unknownName('benchmark', name, BENCHMARKS);
+      const { run } = await import(packagePath(`dist/src/testing/bench-${name}.js`));
+      const folder = await mkdtemp(join(tmpdir(), `bench-${name}-`));
       await run(folder).finally(() => rm(folder, { recursive: true, force: true }));
     });
 };

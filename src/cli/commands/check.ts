@@ -24,7 +24,7 @@ export const check: DefineCommand = (program) => {
     )
     .option(
       '--reduce',
-      'find the smallest scenario that still gets the verdict “invalid”: repeat the run named by --run with fewer faults, fewer workers, less time and so on',
+      'find the smallest scenario that still gets the verdict “invalid”: repeat one run with fewer faults, fewer workers, less time and so on. Needs --run',
     )
     .option('--runs <n>', 'with --reduce: maximum number of runs in total', positiveInteger, 40)
     .option('--tries <n>', 'with --reduce: maximum number of runs per smaller scenario', positiveInteger, 3)

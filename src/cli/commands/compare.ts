@@ -24,7 +24,8 @@ export const compare: DefineCommand = (program) => {
     .addHelpText(
       'after',
       `
-Prints a table that says for each fault whether B is worse than A. Each number is a ratio: B divided by A.
+Prints a table that says for each fault whether B is worse than A. It compares throughput, latency,
+and the time without service after a leader loss. Each number is the value of B divided by the value of A.
 The ratios and the values behind them are also written to figures/compare/<A>-<B>/comparison.csv.
 
 Releases and builds are first measured with the scenarios in collect/compare.yml, which takes up to an hour.

@@ -26,8 +26,8 @@ export async function writeHistories(
     const attempts = await readRunAttempts(duck, selectedRun);
     const history = historyOf(attempts, 'attempts');
     if (tool === 'porcupine') {
-      const operations = history.filter(isRegisterOperation);
-      if (operations.length > 0) await write(`${id}.json`, porcupineHistory(operations));
+      const onRegisters = history.filter(isRegisterOperation);
+      if (onRegisters.length > 0) await write(`${id}.json`, porcupineHistory(onRegisters));
       continue;
     }
     // all attempts of a request are one operation here, because Elle refuses a history in which an element is appended twice
