@@ -12,7 +12,7 @@ interface ContainerSummary {
 
 const labelFilter = (label: string) => encodeURIComponent(JSON.stringify({ label: [label] }));
 
-/** Lists the containers with a label, given as `name=value`. */
+/** Lists the containers that have the given label, written as `name=value`. */
 export function listContainers(engine: Engine, label: string): Promise<ContainerSummary[]> {
   return engine.call<ContainerSummary[]>('GET', `/containers/json?all=1&filters=${labelFilter(label)}`);
 }
@@ -27,7 +27,7 @@ export async function createContainer(
   return (await engine.call<{ Id: string }>('POST', '/containers/create', body)).Id;
 }
 
-/** Removes the containers and networks that have a label, and returns their names. This takes half as long as `compose down`. */
+/** Removes the containers and networks that have the given label, and returns their names. This takes half as long as `compose down`. */
 export async function removeLabelled(engine: Engine, label: string): Promise<string[]> {
   const containers = await listContainers(engine, label);
   await Promise.all(containers.map(({ Id }) => remove(engine, `/containers/${Id}?force=1&v=1`)));
@@ -44,7 +44,7 @@ async function remove(engine: Engine, path: string): Promise<void> {
   });
 }
 
-/** Copies the files of a container's folder. For small files this is ten times as fast as `docker cp`. */
+/** Copies the files of a container's folder, which must have no subfolders. For small files this is ten times as fast as `docker cp`. */
 export async function copyOut(engine: Engine, id: string, folder: string, outDir: string): Promise<void> {
   const files = tar.extract();
   const extraction = (async () => {

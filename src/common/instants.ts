@@ -1,4 +1,4 @@
-/** A time without a time zone, as pandas, YCSB and others write it, such as `2026-05-01 12:00:00:123`. */
+/** A time without a time zone, such as `2026-05-01 12:00:00.123`. The program YCSB writes a colon instead of the decimal point. */
 const ZONELESS = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d)(:\d\d)?(?:[.,:](\d+))?$/;
 
 /** Marks a time without a zone as UTC, so that its meaning does not depend on the machine. Returns any other text unchanged. */

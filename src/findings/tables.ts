@@ -32,7 +32,7 @@ export const FINDINGS_TABLES = {
   setting: settingTable,
   faults: {
     title: 'What each fault costs while it lasts',
-    about: `Each value is a ratio: throughput or latency during the fault, divided by that of runs without a fault. For example, “served” 0.50 is half the throughput, and “latency” 2.00 is twice the 99th percentile. For open loops, throughput only counts the requests that succeeded within 1 s of being due. A latency cell says “failed” instead of a number if more than 1 in 100 requests never succeeded. In a row labelled “control”, the tool that injects the fault ran, but was set to have no effect. If a fault has such a row, each severity of the fault is compared with the control, not with runs without a fault. For faults that take the leader away, a separate table gives the time without service. ${RATIO_NOTE}`,
+    about: `Each value is a ratio: throughput or latency during the fault, divided by that of runs without a fault. “served” is the throughput, and “latency” is the 99th percentile. For example, 0.50 is half as much as without a fault. For open loops, throughput only counts the requests that succeeded within 1 s of being due. A latency cell says “failed” instead of a number if more than 1 in 100 requests never succeeded. In a row labelled “control”, the tool that injects the fault ran, but was set to have no effect. If a fault has such a row, each severity of the fault is compared with the control, not with runs without a fault. For faults that take the leader away, a separate table gives the time without service. ${RATIO_NOTE}`,
     rows: async (data) => {
       const all = (await ratioEstimates(data)).filter(({ fault }) => fault !== NO_FAULT);
       const labelOf = faultLabels(all);
@@ -60,7 +60,7 @@ export const FINDINGS_TABLES = {
   recovery: {
     title: 'Time without service after the loss of the leader',
     about:
-      'All times are seconds since the fault. “new leader” is the time until a node led again. “served again” is the time until one write succeeded, however slowly. “service back” is the time until 90 % of the requests succeeded within 1 s again. If the times fall into groups, such as some near 2 s and others near 10 s, a cell lists each group with its number of trials. The clock stops when the fault is lifted or the run ends; “≥” means that clients were still waiting then. “new leader” leaves out trials without a new leader. In old datasets, “served again” counts reads, too.',
+      'All times are seconds since the fault. “new leader” is the time until a node led again. “served again” is the time until one write succeeded, however slowly. “service back” is the time until 90 % of the requests succeeded within 1 s again. If the times fall into groups, such as some near 2 s and others near 10 s, a cell lists each group with its number of trials. “≥” means that clients were still waiting when the fault was lifted or the run ended. Time after that is not counted. “new leader” leaves out trials without a new leader. In old datasets, “served again” counts reads, too.',
     rows: async (data) => {
       const all = await leaderLosses(data);
       const labelOf = faultLabels(all);
@@ -172,7 +172,7 @@ export const FINDINGS_TABLES = {
   },
   claims: {
     title: 'The claims of 2022',
-    about: `We test each claim by one or more ratios, such as the throughput with a fault divided by the throughput without it. For each ratio, we chose a limit (“holds if”). A claim holds if the data show that all of its ratios meet their limits. It does not hold if the data show that one ratio misses its limit. Because many claims are tested at once, the tests are stricter than the printed intervals. A claim can therefore be undecided although its intervals meet the limits. The word “here” marks our own measurements, as opposed to those of 2022. ${RATIO_NOTE}`,
+    about: `We test each claim by one or more ratios, such as the throughput with a fault divided by the throughput without it. For each ratio, we chose a limit (“holds if”). A claim holds if the data show that all of its ratios meet their limits. It does not hold if the data show that one ratio misses its limit. Because many claims are tested at once, the tests are stricter than the printed intervals. A claim can therefore be undecided although its intervals meet the limits. The column “here” has our ratio. If we used another severity than the 2022 evaluation, the column “ratio” names it. ${RATIO_NOTE}`,
     rows: async (data) => {
       const judged = await claims(data);
       const runs = await allRuns(data);

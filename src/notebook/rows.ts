@@ -44,8 +44,8 @@ export function tableColumns(table: unknown): Columns {
     const { columns, index, getColumnData, ndim } = table;
     const cells = ndim === 1 ? [getColumnData] : (getColumnData as readonly (readonly unknown[])[]);
     const labelColumn = ['index', 'label'].find((name) => !columns.includes(name)) ?? 'row label';
-    // danfojs calls unnamed columns `0`, `1`, `2`. They become `value`, `value 1` and `value 2`, so that they stay after the row labels:
-    // JavaScript sorts the numeric keys of a row object first.
+    // danfojs calls unnamed columns `0`, `1`, `2`. JavaScript sorts such keys first in an object, so a row would begin with them instead
+    // of its label. They are therefore renamed to `value`, `value 1` and `value 2`.
     const areUnnamed = columns.every((name, i) => name === String(i));
     const displayName = (name: string, i: number) => (areUnnamed ? `value${i === 0 ? '' : ` ${i}`}` : name);
     const entries = columns.map((name, i) => [displayName(name, i), cells[i]!] as const);

@@ -34,7 +34,7 @@ const [, README_EXAMPLE] = /```ts\n(?:import [^\n]*\n)+(.*?)```/s.exec(
 /** The example of figures/README.md, with the import that works in any folder. */
 const OWN_FIGURE = `import { figure, type Trial, trials } from 'dqlite-reliability';\n${README_EXAMPLE}`;
 
-/** Checks that `figures` and `report` work without --data, by using the example dataset, and that errors name `programName`. */
+/** Checks that `figures` and `report` fall back to the example dataset if --data is missing, and that errors name `programName`. */
 export async function assertShowsExample(installation: Installation, programName: string): Promise<void> {
   const { folder } = installation;
   await writeFile(join(folder, 'my-figure.ts'), OWN_FIGURE);

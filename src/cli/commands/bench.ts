@@ -15,7 +15,7 @@ export const bench: DefineCommand = (program) => {
     .argument('<name>', `one of: ${BENCHMARKS.join(', ')}`)
     .addHelpText(
       'after',
-      '\nA benchmark is named after the command that it measures. There are two benchmarks of the command ingest: “ingest” gives it the output\nof the 2022 benchmark, and “attempts” gives it the output of the client.\n\nEach benchmark also has an npm script, bench:<name>.\n\nExample:\n  npm run bench:ingest',
+      '\nEach name is that of the command to measure, with two special cases:\n  ingest    measures how fast files of dqlite-benchmark are ingested\n  attempts  measures how fast files of the client are ingested\n\nEach benchmark also has an npm script, bench:<name>.\n\nExample:\n  npm run bench:ingest',
     )
     .action(async (name: string) => {
       if (!BENCHMARKS.includes(name)) throw unknownName('benchmark', name, BENCHMARKS);
