@@ -38,5 +38,5 @@ test('--until without a comparison is refused', async () => {
   for (const [args, message] of refused) assert.match((await dryRun(...args)).stderr, message);
   const { stdout, stderr } = await dryRun('baseline', 'crash-leader', '--until', '5%');
   assert.match(stdout, /at most 60 runs/);
-  assert.match(stderr, /Note: all faults take the leader away/);
+  assert.match(stderr, /Note: --until cannot end this campaign early/);
 });
