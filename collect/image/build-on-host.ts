@@ -31,8 +31,7 @@ export async function buildLibraryOnHost(userBuild: OwnBuild, say: (text: string
   const advice =
     'packages may be missing: apt-get install autoconf automake libtool make gcc libc6-dev pkg-config libuv1-dev liblz4-dev libsqlite3-dev';
   const label = `the dqlite in ${userBuild.path}`;
-  const { content: digest } = userBuild;
-  const name = `dqlite-${digest}`;
+  const name = `dqlite-${userBuild.content}`; // `content` is a digest of the build's files
   const cachedPath = await buildCached(name, label, advice, say, async (out, folder) => {
     await execa('tar', ['-x', '-C', folder], { input: await packUnchangedBuild(userBuild) });
     const args = [join(folder, 'build-dqlite.sh'), join(folder, 'source'), out];

@@ -47,8 +47,8 @@ export default figure<Estimates[]>({
       ({ fault, kind, arrivals }) => fault === NO_FAULT && kind === worst.kind && arrivals === worst.arrivals,
     );
     const versus =
-      baseline && baseline !== worst ? `, compared with ${servedPercent(baseline)} without a fault` : '';
-    return `${faultOnRole(worst)}: ${servedPercent(worst)} of ${worst.kind}s succeed${deadline}${versus}.`;
+      baseline && baseline !== worst ? `, compared with ${successPercent(baseline)} without a fault` : '';
+    return `${faultOnRole(worst)}: ${successPercent(worst)} of ${worst.kind}s succeed${deadline}${versus}.`;
   },
 });
 
@@ -88,7 +88,7 @@ function successShare({ estimates: { in_time, ok } }: Estimates): number {
   return (in_time ?? ok)?.value ?? 0;
 }
 
-const servedPercent = (one: Estimates) => percent(successShare(one));
+const successPercent = (one: Estimates) => percent(successShare(one));
 
 function spec(all: readonly Estimates[]): Spec {
   const faultLabel = faultLabels(all);
@@ -118,7 +118,7 @@ function spec(all: readonly Estimates[]): Spec {
   const kinds = KINDS.filter((kind) => all.some((one) => one.kind === kind));
   const plot = (kind: Kind, i: number): Plot => {
     const ofKind = all.filter((one) => one.kind === kind);
-    const texts = ofKind.map((one) => ({ label: labelOf(one), text: servedPercent(one) }));
+    const texts = ofKind.map((one) => ({ label: labelOf(one), text: successPercent(one) }));
     const y = rowAxis(labels, i === 0);
     return {
       height: { step: Math.max(16, minRowHeight(labels)) },

@@ -31,7 +31,8 @@ type Placement = keyof typeof RUNTIME_KINDS | { hosts: string };
 
 export async function runFault(where: Placement, ...fault: Fault): Promise<RecordedRun> {
   const load = MECHANICS[fault[0]].needsClientWorkload ? CLIENT_LOAD : BENCHMARK_LOAD;
-  return (await runFaults(where, [fault], load))[0];
+  const [run] = await runFaults(where, [fault], load);
+  return run;
 }
 
 /** Makes a run for each fault. The runs belong to one campaign and share clusters. */

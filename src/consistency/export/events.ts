@@ -40,7 +40,7 @@ export function registerEvents(history: History): Map<Key, JepsenEvent[]> {
 
 /**
  * Returns a start and an end event for each operation that was sent. An unanswered operation gets an end event too, after all
- * others. Without that event, Elle would crash on a read that returns what the operation appended.
+ * others. Without that event, Elle fails on a read that returns what the operation appended.
  */
 function eventsOf(operations: History): JepsenEvent[] {
   const sent = operations.filter(({ outcome }) => outcome !== 'dropped');

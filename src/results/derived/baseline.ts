@@ -16,6 +16,7 @@ export function comparableWith<T extends Configuration>(one: Configuration, all:
  * 1. A control: the same fault with the same client settings, at a severity that does nothing. A control is never compared with a control.
  * 2. A configuration without a fault, with the same client settings.
  * 3. A configuration without a fault whose client makes the same load, even if its time-outs differ.
+ * For 2 and 3, only configurations with the same `driver_role` count, unless there are none.
  */
 export function baselineOf<T extends Configuration>(one: Configuration, all: readonly T[]): T | undefined {
   const candidates = comparableWith(one, all);

@@ -42,7 +42,7 @@ type RecoveryRow = Record<'leader_lost_s' | 'new_leader_s' | 'write_s' | 'read_s
   last_degraded_end_s: number | null;
 };
 
-/** Three good seconds in a row mean that service is back. Later degraded seconds are ignored, because they also occur without a fault. */
+/** Service is back after this many good seconds in a row. Later degraded seconds are ignored, because they also occur without a fault. */
 const STABLE_S = 3;
 /** Seconds that begin less than this before the lift or the end of the run are ignored, because the lift may cause their successes. */
 const CUTOFF_MARGIN_S = 1.5;
