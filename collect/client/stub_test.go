@@ -17,13 +17,13 @@ type stub struct {
 	stallNs, thawNs int64
 	// onSetup is called when the load is about to start.
 	onSetup func()
+	// onSend is called with the number of operations that arrive together, before they are answered.
+	onSend func(operations int)
 	// silent means that writes get no answer.
 	silent bool
 	// refuses means that every other attempt fails at once.
 	refuses bool
 	tried   int64
-	// together is the size of the largest batch so far.
-	together int
 	// cut is closed when the load ends.
 	cut chan struct{}
 }
@@ -52,8 +52,8 @@ type stubLink struct {
 func (l *stubLink) Close() error { return nil }
 
 func (l *stubLink) Do(ctx context.Context, ops ...*Operation) (replies []Reply) {
-	if len(ops) > l.stub.together && len(ops) > 1 { // needs no lock, because batches come one at a time
-		l.stub.together = len(ops)
+	if l.stub.onSend != nil {
+		l.stub.onSend(len(ops))
 	}
 	for _, op := range ops {
 		replies = append(replies, l.one(ctx, op))

@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"io"
 	"testing"
 	"time"
 )
@@ -63,7 +64,7 @@ func newProbe(t *testing.T, node string, proxy *proxy, policy string) *probe {
 	t.Cleanup(func() { link.Close() })
 	cut := NewCluster(config, clock)
 	cut.dial = proxy.dial
-	recorder, err := NewRecorder(clock, discard{})
+	recorder, err := NewRecorder(clock, io.Discard)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -144,7 +145,3 @@ func (p *probe) happened(t *testing.T, op *Operation) int {
 	}
 	return times
 }
-
-type discard struct{}
-
-func (discard) Write(bytes []byte) (int, error) { return len(bytes), nil }
