@@ -4,6 +4,7 @@ import { naturalOrder } from '../common/natural-order.js';
 import { say } from '../common/say.js';
 import type { Dataset } from '../dataset/open.js';
 import { figures } from '../figures/index.js';
+import type { Figure } from '../figures/parts/figure.js';
 import { commaList, evidenceWords, faultWords, severityWords } from '../figures/parts/words.js';
 import { cellText, type FindingsRow } from '../findings/table.js';
 import { FINDINGS_TABLES } from '../findings/tables.js';
@@ -35,21 +36,21 @@ const MAX_RUNS = 60;
 
 /** Returns the sections of a report, without those for which the dataset has no data. */
 export async function reportSections(data: Dataset): Promise<Section[]> {
-  const pageFigures: PageFigure[] = [];
-  for (const figure of figures.filter(({ drawnAs }) => !drawnAs)) {
-    const prepared = prepareFigure(data, figure).catch((error: Error) => {
-      say(`left out: ${figure.name} could not be drawn: ${error.message}`);
+  const prepareOrLeaveOut = (figure: Figure, run?: string) =>
+    prepareFigure(data, figure, run).catch((error: Error) => {
+      say(`left out: ${figure.name}${run ? ` of run ${run}` : ''} could not be drawn: ${error.message}`);
       return [];
     });
-    pageFigures.push(...(await prepared));
-  }
+  const pageFigures: PageFigure[] = [];
+  for (const figure of figures.filter(({ drawnAs }) => !drawnAs))
+    pageFigures.push(...(await prepareOrLeaveOut(figure)));
   const isMain = ({ name }: PageFigure) => MAIN.includes(name);
   const isRunFigure = ({ name }: PageFigure) => name === RUN_FIGURE;
   const runs: PageFigure[] = [];
   const runFigure = figures.find(({ name }) => name === RUN_FIGURE)!;
   const slowest = await orEmpty(slowestRun(data).then((run) => [run]));
   for (const run of new Set([...slowest, ...(await runsWithTimeline(data, MAX_RUNS))]))
-    runs.push(...(await prepareFigure(data, runFigure, run)));
+    runs.push(...(await prepareOrLeaveOut(runFigure, run)));
   const tableSection = async (id: keyof typeof FINDINGS_TABLES): Promise<Section> => {
     const { title, about, rows } = FINDINGS_TABLES[id];
     const textRows = (await orEmpty<FindingsRow>(rows(data))).map(withTextCells);

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { openClientDataset } from '../testing/open-client.js';
+import { openClientDataset, openDatasetOfLoads } from '../testing/open-client.js';
 import { reportSections } from './content.js';
 import { reportTitle, summaryOfRuns } from './report.js';
 
@@ -19,6 +19,24 @@ test('the first single run is the one in which clients waited longest, and no ru
   assert.match(runs[0]!, /-leader/);
   assert.ok(runs.length > 3);
   assert.equal(new Set(runs).size, runs.length);
+});
+
+test('a run that cannot be drawn is named and left out, and the report keeps the other runs', async (t) => {
+  const data = await openDatasetOfLoads(t, {
+    broken: { run: { scenario: 'broken' } },
+    whole: { run: { scenario: 'whole' } },
+  });
+  const query = data.query.bind(data);
+  t.mock.method(data, 'query', (...[sql, values = {}]: Parameters<typeof query>) =>
+    'run' in values && /broken/.test(String(values.run))
+      ? Promise.reject(new Error('out of memory'))
+      : query(sql, values),
+  );
+  const stderr = t.mock.method(process.stderr, 'write', () => true);
+  const { runs } = (await reportSections(data)).find(({ id }) => id === 'over-time')!;
+  assert.match(runs!.map(({ run }) => run).join(), /^[^,]*whole$/);
+  const said = stderr.mock.calls.map((call) => call.arguments[0]).join('');
+  assert.match(said, /^left out: every-request of run \S*broken could not be drawn: out of memory$/m);
 });
 
 test('the table of all runs has throughput and verdicts', () => {
