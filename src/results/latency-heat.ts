@@ -8,7 +8,7 @@ export const latencyHeat = result({
   row: 'a cell of a heat map: a span of time and a range of latency in which requests succeeded',
   key: ['time_s', 'from_ms'],
   large: true,
-  mayMixVersions: true, // runs computed by older SQL may keep their rows, because no figure compares runs in this table
+  mayMixVersions: true, // no figure compares runs in this table
   columns: [
     amount('time_s', 's', 'Start of the span, from the start of the workload'),
     amount('width_s', 's', 'Length of the span: 0.5 s, or 1 s if the run is longer than 40 s'),

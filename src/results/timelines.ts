@@ -13,7 +13,7 @@ export const timelines = result({
   row: 'a bucket of time, with the requests that ended in it (or were due in it, if their end is unknown)',
   key: ['time_s'],
   large: true,
-  mayMixVersions: true, // runs computed by older SQL may keep their rows, because no figure compares runs in this table
+  mayMixVersions: true, // no figure compares runs in this table
   columns: [
     amount('time_s', 's', 'Start of the bucket, from the start of the workload'),
     amount('width_s', 's', 'Length of the bucket: 1 s, or about an eighth of a short outage'),

@@ -77,7 +77,7 @@ async function withTimes(data: Queryable, run: Row<'runs'>): Promise<RunDetails>
     'SELECT start_ns::VARCHAR AS start_ns FROM load_times WHERE run_id = $run',
     { run: run.run_id },
   );
-  if (!start) throw new MissingData(`the run ${run.run_id} has no requests and no start time`);
+  if (!start) throw new MissingData(`neither requests nor a start time of run ${run.run_id}`);
   const marks = await data.query<Mark>(
     `SELECT (time_ns - $start::BIGINT)::DOUBLE / 1e9 AS time_s, event, node FROM events
      WHERE run_id = $run ORDER BY time_ns, event, node`,
