@@ -1,6 +1,10 @@
-import { after } from 'node:test';
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { after, test } from 'node:test';
+import { packagePath } from '../common/paths.js';
 import { closeCommitted, recoveryRange } from '../testing/committed-datasets.js';
 import { passagesOf, testNumbersOnPage } from '../testing/pages.js';
+import { DATABASES } from '../vocabulary/databases.js';
 
 // Compares the numbers in data/DATABASES.md with the data. Settings of clients come from the sources that the page links to.
 
@@ -35,3 +39,15 @@ testNumbersOnPage(
     '**The client that': async () => ['10 s'],
   },
 );
+
+test('each database has its promise with a source, and only etcd promises strict serializability', () => {
+  const [, section] = readFileSync(packagePath(PAGE), 'utf8').split('## What each database promises');
+  const rowOf = (label: string) => section!.split('\n').find((line) => line.startsWith(`| ${label} |`)) ?? '';
+  const labels = Object.values(DATABASES).map(({ label }) => label);
+  for (const label of labels) assert.match(rowOf(label), /\]\(https:[^|]+\|$/, label);
+  assert.deepEqual(
+    labels.filter((label) => /strict/.test(rowOf(label))),
+    ['etcd'],
+  );
+  assert.match(rowOf('PostgreSQL, synchronous'), /cancelled .* can be lost/);
+});

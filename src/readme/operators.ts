@@ -91,20 +91,16 @@ const SLOW_LEADER_ROWS = {
     return failed > 0 ? `(over 1 % fail in ${failed} of ${runs.length} runs)` : `${formatRange(p99s)} s`;
   },
 };
-const RATE_ROWS = {
-  'reads a second': (runs: LivingLeader[]) => formatRange(runs.map((run) => run.reads_per_s)),
-  'writes a second': (runs: LivingLeader[]) => formatRange(runs.map((run) => run.writes_per_s)),
-};
 
-/** The rows of the table `living-leader` in `data/DATABASES.md`. In these scenarios, the leader keeps running. */
-const SCENARIO_ROWS = { 'cpu-starved': SLOW_LEADER_ROWS, 'slow-disk': SLOW_LEADER_ROWS, capacity: RATE_ROWS };
+/** The scenarios of the table `living-leader` in `data/DATABASES.md`. In them, the leader keeps running. */
+const SLOW_LEADER_SCENARIOS = ['cpu-starved', 'slow-disk'];
 
-/** Returns a table of what clients of each database notice while its leader is slow, or while there is no fault. */
+/** Returns a table of what clients of each database notice while its leader is slow. */
 export async function slowLeaderTable(): Promise<string> {
   const all = await withDataset(packagePath('data/shipped/databases'), livingLeaders);
   return markdownTable(
-    Object.entries(SCENARIO_ROWS).flatMap(([name, rows]) =>
-      Object.entries(rows).map(([rowLabel, formatCell], i) => ({
+    SLOW_LEADER_SCENARIOS.flatMap((name) =>
+      Object.entries(SLOW_LEADER_ROWS).map(([rowLabel, formatCell], i) => ({
         'what happens': i === 0 ? loadScenario(`databases/${name}`).title : '',
         'what is seen': rowLabel,
         ...Object.fromEntries(

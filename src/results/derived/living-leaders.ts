@@ -8,8 +8,6 @@ export interface LivingLeader {
   database: DatabaseName;
   /** Whether another node became leader after the fault began. */
   replaced: boolean;
-  reads_per_s: number;
-  writes_per_s: number;
   /** The 99th percentile of the latency of writes; null if more than 1 % of the writes did not succeed. */
   p99_write_s: number | null;
 }
@@ -22,8 +20,6 @@ export function livingLeaders(data: Queryable): Promise<LivingLeader[]> {
        WHERE event = 'leader_changed' AND node <> target_node AND time_ns > fault_ns
      )
      SELECT run_id, scenario, database, run_id IN (FROM replaced) AS replaced,
-       max(served / seconds) FILTER (kind = 'read') AS reads_per_s,
-       max(served / seconds) FILTER (kind = 'write') AS writes_per_s,
        max(p99_due_ms) FILTER (kind = 'write') / 1000 AS p99_write_s
      FROM runs JOIN service_levels USING (run_id)
      WHERE ${USABLE} AND from_s = coalesce(inject_at_s, 0) AND to_s = coalesce(lift_at_s, duration_s)
