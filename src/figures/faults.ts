@@ -92,15 +92,10 @@ function rowsBySeverity(all: readonly Estimates[], fault: FaultKind, of2022: Pub
     throw new MissingData(
       `fewer than two severities of ${fault} on the leader, or no run without a fault to compare with`,
     );
-  return groups.map(([, group], i) => {
+  return groups.map(([, group]) => {
     const configuration = group.reduce((a, b) => (b.trials.length > a.trials.length ? b : a));
     const values2022 = repeats2022(configuration) ? of2022.filter((one) => one.fault === fault) : [];
-    const exactMatch = (rows: readonly Estimates[]) =>
-      values2022.find((value) => matchesPublished(rows[0]!, value));
-    // if no measured severity equals a severity of 2022, the hardest measured severity is paired with the hardest of 2022, and so on
-    const match = groups.some(([, rows]) => exactMatch(rows))
-      ? exactMatch(group)
-      : values2022.at(i - groups.length);
+    const match = values2022.find((value) => matchesPublished(configuration, value));
     const effects = group.filter(({ trials }) => trials === configuration.trials);
     return { configuration, effects, loss: null, published: match ?? null };
   });

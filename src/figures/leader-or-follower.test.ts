@@ -11,6 +11,14 @@ const writes = (node_address: string, target_role: string, value: number) => ({
   share: { value },
 });
 
+test('the caption has the same share as the mark, even above 100 %', () => {
+  const caption = leaderOrFollower.caption([
+    writes('stays', 'leader', 0.5),
+    writes('stays', 'follower', 1.42),
+  ]);
+  assert.match(caption, /follower leaves clients 142.%/);
+});
+
 test('the caption compares the same variant of a fault on the leader and on a follower', () => {
   const caption = leaderOrFollower.caption([
     writes('stays', 'leader', 0.5),

@@ -16,12 +16,13 @@ import { faultDurationS } from '../results/derived/trials.js';
 import { severityRank } from '../vocabulary/faults.js';
 import { minRowHeight, noteBelow, plotHeading, rowAxis } from './parts/axis.js';
 import { figure, MissingData, orEmpty, type Plot, type Queryable, type Spec } from './parts/figure.js';
+import { withoutRareWrites } from './parts/kinds.js';
 import { faultLabels, wrapLabel } from './parts/labels.js';
-import { dumbbells, layersWithRows, outlinedTexts } from './parts/layers.js';
+import { dumbbells, layersWithRows } from './parts/layers.js';
 import { faultOnRole, faultVariantWords, outageWords, percent, round, scaleEstimate } from './parts/words.js';
 
 const MAX_ROWS = 8;
-/** To show intervals, the axis extends to at most this many times the largest value. Longer intervals are cut off. */
+/** To show intervals, the axis extends to at most this many times the largest value. Longer intervals end in an arrow. */
 const MAX_AXIS_STRETCH = 1.5;
 /** The marks differ in size, because marks with equal values cover each other. */
 const MARKS = {
@@ -59,10 +60,15 @@ export default figure<FaultEffect[]>({
     )!;
     const cost = worst.outageText
       ? `: no answer for ${worst.outageText}`
-      : ` leaves clients ${percent(servedShare(worst))} of their ${worst.kind}s`;
-    return `${faultOnRole(worst)}${cost}. The same fault on a follower leaves clients ${percent(Math.min(1, servedShare(onFollower)))} of their ${worst.kind}s.`;
+      : ` leaves clients ${shareWords(worst)} of their ${worst.kind}s`;
+    return `${faultOnRole(worst)}${cost}. The same fault on a follower leaves clients ${shareWords(onFollower)} of their ${worst.kind}s.`;
   },
 });
+
+/** In a closed loop, the share is a ratio to the baseline, and can exceed 100 %. */
+function shareWords({ share: { value } }: FaultEffect): string {
+  return value > 1 ? `${(100 * value).toFixed(0)} %` : percent(value);
+}
 
 /** Returns the share of requests that were served, or -1 for a leader loss, so that it ranks as the worst. */
 function servedShare({ share, outageText }: FaultEffect): number {
@@ -72,7 +78,7 @@ function servedShare({ share, outageText }: FaultEffect): number {
 /** Returns the costliest faults, each at the hardest severity that was measured both on the leader and on a follower. */
 async function query(data: Queryable): Promise<FaultEffect[]> {
   const absolute = await absoluteEstimates(data);
-  const withShare = (await ratioEstimates(data))
+  const withShare = withoutRareWrites(await ratioEstimates(data))
     .filter((one) => !isControl(one) && one.target_role in MARKS)
     .flatMap((one): FaultEffect[] => {
       const { served: throughputRatio } = one.estimates;
@@ -114,7 +120,7 @@ function spec(all: readonly FaultEffect[]): Spec {
     kind: one.kind,
     mark: MARKS[one.target_role as keyof typeof MARKS].name,
     ...scaleEstimate(one.share, 100),
-    // `none for 5.4 s` stands under a heading such as `Reads served`, and means that no read was served for that long
+    // `none for 5.4 s` stands under a heading such as `Read throughput`, and means that no read was served for that long
     text: one.outageText ? `none for ${one.outageText}` : '',
   }));
   const isOpen = all.every(({ arrivals }) => arrivals === 'open');
@@ -122,6 +128,9 @@ function spec(all: readonly FaultEffect[]): Spec {
   const largest = Math.max(100, ...dots.map(({ value }) => value));
   const intervalEnd = Math.max(largest, ...dots.map(({ high }) => high ?? 0));
   const axisEnd = Math.min(MAX_AXIS_STRETCH * largest, intervalEnd);
+  const step = axisEnd > 300 ? 100 : kinds.length > 1 || axisEnd > 130 ? 50 : 25;
+  const ticks = Array.from({ length: Math.floor(axisEnd / step) + 1 }, (_, i) => i * step);
+  const rowHeight = Math.max(dots.some(({ text }) => text) ? 22 : 15, minRowHeight(labels) + 2);
   const plot = (kind: Kind, i: number): Plot => {
     const ownDots = dots.filter((dot) => dot.kind === kind);
     const outageDots = ownDots.filter(({ text }) => text);
@@ -130,14 +139,19 @@ function spec(all: readonly FaultEffect[]): Spec {
       type: 'quantitative',
       title: null,
       scale: { domainMin: round(-0.04 * axisEnd), domainMax: round(1.04 * axisEnd), nice: false },
-      axis: { values: [0, 50, 100] as number[], labelExpr: "datum.value + ' %'" },
+      axis: { values: ticks, labelOverlap: true, labelExpr: "datum.value + ' %'" },
     } as const;
     return {
-      height: { step: Math.max(15, minRowHeight(labels)) },
-      title: plotHeading(`${capitalize(kind)}s ${isOpen ? 'within 1 s' : 'served'}`),
+      height: { step: rowHeight },
+      title: plotHeading(isOpen ? `${capitalize(kind)}s within 1 s` : `${capitalize(kind)} throughput`),
       layer: layersWithRows([
         ...dumbbells(ownDots, Object.values(MARKS), x, y),
-        ...outlinedTexts(outageDots, { x: { ...x, field: 'value' }, y }, { dx: 7 }),
+        // the text stands above the row, where it covers neither the follower's mark nor its interval
+        {
+          data: { values: outageDots },
+          mark: { type: 'text', align: 'left', fontSize: 8, dx: 7, dy: -8.5 },
+          encoding: { x: { ...x, field: 'value' }, y, text: { field: 'text' } },
+        },
       ]),
     };
   };

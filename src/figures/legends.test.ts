@@ -6,7 +6,7 @@ import { textLayoutOf } from '../testing/text-boxes.js';
 
 for (const [figure, named] of [
   ['figures/baseline', ['reads', 'reads in 2022', '95 % interval']],
-  ['figures/leader-throughput', ['No fault', 'served', '95 % interval', '2022’s ratio']],
+  ['figures/leader-throughput', ['No fault', 'throughput', '95 % interval', '2022’s ratio']],
   ['figures/faults/leader-throughput', ['No fault', 'served within 1 s', '95 % interval']],
   ['figures/leader-latency', ['No fault', 'mean latency', '95 % interval', '2022’s ratio']],
   ['figures/published', ['measured', '95 % interval', '2022']],

@@ -97,7 +97,7 @@ function spec(rows: readonly Comparison[]): Spec {
           mark: { type: 'rule', color: '$muted', strokeWidth: 1 },
           encoding: { x: { ...x, field: 'one' } },
         },
-        ...dumbbells(ofMeasure.flatMap(dotsOf), marks, x, y, true),
+        ...dumbbells(ofMeasure.flatMap(dotsOf), marks, x, y),
       ]),
     };
   };

@@ -1,9 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { renderSpec } from '../../render/render.js';
 import type { Estimates } from '../../results/derived/estimates.js';
 import type { FaultRow } from '../../results/derived/hardest-effects.js';
 import type { TrialRecovery } from '../../results/derived/leader-losses.js';
-import { faultCaption, faultSpec } from './fault-plot.js';
+import { textLayoutOf } from '../../testing/text-boxes.js';
+import { type FaultPlot, faultCaption, faultSpec } from './fault-plot.js';
 
 const ROW = {
   fault: 'pause',
@@ -33,7 +35,7 @@ function marksIn(spec: object, mark: string): number {
 }
 
 for (const measure of ['throughput', 'latency'] as const)
-  test(`${measure}: the axis has room for an interval, and cuts off a very long one`, () => {
+  test(`${measure}: the axis has room for an interval, but not for a very long one`, () => {
     const end = (high: number) => {
       const spec = faultSpec({ role: 'leader', measure, rows: [row(1.3, 1.1, high)] });
       const ends = [...JSON.stringify(spec).matchAll(/"domainMax":([\d.]+)/g)].map(([, most]) =>
@@ -78,4 +80,58 @@ test('the caption blames failed requests only on a fault whose requests failed',
   const caption = (...rows: FaultRow[]) => faultCaption({ role: 'leader', measure: 'latency', rows });
   assert.equal(caption(notMeasured, failed), 'Network delay on the leader: over 1 % of the requests failed.');
   assert.equal(caption(notMeasured), 'CPU limit on the leader: not measured.');
+});
+
+const textsOf = async (plot: FaultPlot) =>
+  (await textLayoutOf((await renderSpec(faultSpec(plot))).spec)).texts.map(({ text }) => text);
+
+/** Returns a row whose reads differ from those of `row` in some fields. */
+function changed(fields: object, published: object | null = null): FaultRow {
+  const effect = { ...row(2, 1.9, 2.1).effects[0]!, ...fields };
+  return { configuration: effect, effects: [effect], loss: null, published } as FaultRow;
+}
+
+test('an interval that leaves the frame ends in an arrow', () => {
+  const arrows = (high: number) =>
+    marksIn(faultSpec({ role: 'leader', measure: 'latency', rows: [row(1.3, 1.1, high)] }), 'triangle-right');
+  assert.deepEqual([arrows(1.6), arrows(40)], [0, 1]);
+});
+
+test('the heading names the role', async () => {
+  const texts = await textsOf({ role: 'follower', measure: 'latency', rows: [row(1.3, 1.1, 1.5)] });
+  assert.ok(texts.includes('Faults on a follower: latency'), texts.join());
+});
+
+test('if the mean latency is not known, the 99th percentile is drawn, and if neither is, the row says so', async () => {
+  const { p99_ms } = row(2, 1.9, 2.1).effects[0]!.estimates;
+  const plot = (fields: object) => textsOf({ role: 'leader', measure: 'latency', rows: [changed(fields)] });
+  assert.ok((await plot({ estimates: { p99_ms } })).includes('99th percentile'));
+  assert.ok((await plot({ estimates: {}, baselineValues: {} })).includes('not measured'));
+});
+
+test('a mark of 2022 only stands on a row of the same severity', () => {
+  const limit = { fault: 'memory-limit', target_role: 'leader', severity: 50, severity_unit: 'MB' };
+  const marks = (severity: number) => {
+    const rows = [changed({ ...limit, severity }, { ...limit, ratio: 0.88 })];
+    return marksIn(faultSpec({ role: 'leader', measure: 'throughput', rows }), 'diamond');
+  };
+  assert.deepEqual([marks(50), marks(6)], [1, 0]);
+});
+
+test('writes are left out if the load is nearly all reads, but not if the fault stopped them', () => {
+  const plot = (writes_per_s: number): FaultPlot => {
+    const runs = {
+      trials: [{ reads_per_s: 20_000, writes_per_s: 0 }],
+      baseline: { trials: [{ reads_per_s: 20_000, writes_per_s }] },
+    };
+    const reads = changed(runs);
+    const writes = { ...row(0.1, 0.1, 0.1).effects[0]!, ...runs, kind: 'write' } as Estimates;
+    return {
+      role: 'leader',
+      measure: 'throughput',
+      rows: [{ ...reads, effects: [...reads.effects, writes] }],
+    };
+  };
+  assert.doesNotMatch(JSON.stringify([faultSpec(plot(40)), faultCaption(plot(40))]), /write/i);
+  assert.match(faultCaption(plot(2000)), /throughput of writes/);
 });

@@ -2,12 +2,14 @@ import { capitalize } from '../../common/capitalize.js';
 import { meanOf, type Ratio } from '../../results/core/interval.js';
 import { KINDS, type Kind } from '../../results/derived/find-service-levels.js';
 import type { FaultRow } from '../../results/derived/hardest-effects.js';
-import { logTicks, minRowHeight, noteBelow, plotHeading, rowAxis } from './axis.js';
+import { matchesPublished } from '../../results/derived/published.js';
+import { logTicks, minRowHeight, noteBelow, plotHeading, plotTitle, rowAxis } from './axis.js';
 import type { Plot, Spec } from './figure.js';
+import { isNearlyAllReads, withoutRareWrites } from './kinds.js';
 import { faultLabels, wrapLabel } from './labels.js';
 import {
   INTERVAL_MARK,
-  intervalLayer,
+  intervalLayers,
   layersWithRows,
   legendLayer,
   outlinedTexts,
@@ -17,16 +19,14 @@ import {
 } from './layers.js';
 import {
   faultOnRole,
-  faultWords,
+  faultVariantWords,
   LATENCY_LABELS,
   latencyMeasureFor,
   number,
   onRole,
   outageWords,
   round,
-  severityWords,
   UNPAIRED_MARK,
-  uncapitalize,
   unpairedMark,
 } from './words.js';
 
@@ -39,7 +39,7 @@ export interface FaultPlot {
 const MAX_FAULTS = 9;
 /** If the longest latency is more than this many times the shortest, the axis is logarithmic. */
 const MAX_LINEAR_RATIO = 20;
-/** To show intervals, an axis extends to at most this many times the largest value. Longer intervals are cut off. */
+/** To show intervals, an axis extends to at most this many times the largest value. Longer intervals end in an arrow. */
 const MAX_AXIS_STRETCH = 1.6;
 const BASELINE_LABEL = 'No fault';
 /** This label replaces the ratio of latencies if more than 1 % of the requests failed. */
@@ -47,23 +47,39 @@ const FAILED_TEXT = 'failed';
 
 const MARK_2022 = { name: '2022’s ratio', shape: 'diamond', fill: '$published', size: 40 };
 
-function effectsIn(rows: readonly FaultRow[], measure: FaultPlot['measure']) {
+/** Picks one measure for all rows. A dataset may lack the mean latency of a part of a run, so the other measure is taken if more rows have it. */
+function measureOf({ measure, rows }: Omit<FaultPlot, 'role'>): 'served' | keyof typeof LATENCY_LABELS {
+  if (measure === 'throughput') return 'served';
+  const drawn = rowsToDraw(rows);
+  const effects = drawn.flatMap((row) => withoutRareWrites(row.effects));
+  const count = (name: keyof typeof LATENCY_LABELS) => effects.filter((one) => name in one.estimates).length;
+  const preferred = latencyMeasureFor(drawn[0]!.configuration);
+  return count('p99_ms') > count(preferred) ? 'p99_ms' : preferred;
+}
+
+function effectsIn(rows: readonly FaultRow[], estimate: ReturnType<typeof measureOf>) {
   return rows.flatMap((row) =>
-    row.effects.map((effect) => {
-      const estimate = measure === 'throughput' ? 'served' : latencyMeasureFor(effect);
-      return { row, effect, ratio: effect.estimates[estimate], baseline: effect.baselineValues[estimate] };
-    }),
+    withoutRareWrites(row.effects).map((effect) => ({
+      row,
+      effect,
+      ratio: effect.estimates[estimate],
+      baseline: effect.baselineValues[estimate],
+    })),
   );
 }
+
+const mainKind = (runs: FaultRow['configuration']): Kind => (isNearlyAllReads(runs) ? 'read' : 'write');
 
 /** Describes the worst effect. If no fault has a ratio to the baseline, describes a leader loss or else the failed requests. */
 export function faultCaption({ measure, rows: allRows }: FaultPlot): string {
   const rows = rowsToDraw(allRows);
-  const effects = effectsIn(rows, measure).flatMap((one) => (one.ratio ? { ...one, ratio: one.ratio } : []));
+  const estimate = measureOf({ measure, rows });
+  const effects = effectsIn(rows, estimate).flatMap((one) => (one.ratio ? { ...one, ratio: one.ratio } : []));
   const [leaderLoss] = rows.flatMap(({ loss }) => loss ?? []);
   if (effects.length === 0) {
-    if (leaderLoss) return `${faultOnRole(leaderLoss)}: no answer for ${outageWords(leaderLoss)}.`;
-    const failed = effectsIn(rows, measure).find(({ ratio }) => ratio === null)?.effect;
+    if (leaderLoss)
+      return `${faultOnRole(leaderLoss)}: no answer for ${outageWords(leaderLoss, mainKind(leaderLoss))}.`;
+    const failed = effectsIn(rows, estimate).find(({ ratio }) => ratio === null)?.effect;
     return `${faultOnRole(failed ?? rows[0]!.configuration)}: ${failed ? 'over 1 % of the requests failed' : 'not measured'}.`;
   }
   const sign = measure === 'throughput' ? 1 : -1;
@@ -71,50 +87,71 @@ export function faultCaption({ measure, rows: allRows }: FaultPlot): string {
   if (measure === 'throughput')
     return `${faultOnRole(effect)}: the throughput of ${effect.kind}s is ${(100 * ratio.value).toFixed(0)} % of its value without the fault.`;
   const factor = ratio.value < 2 ? ratio.value.toFixed(2) : number(round(ratio.value, 2));
-  return `${faultOnRole(effect)}: ${latencyMeasureFor(effect) === 'p99_ms' ? 'the slowest ' : ''}${effect.kind}s take ${factor} times as long as without the fault.`;
+  return `${faultOnRole(effect)}: ${estimate === 'p99_ms' ? 'the slowest ' : ''}${effect.kind}s take ${factor} times as long as without the fault.`;
 }
 
 /** Draws a row for the baseline and one for each fault, with reads and writes side by side. */
 export function faultSpec({ role, measure, rows: allRows }: FaultPlot): Spec {
   // a leader loss has a text instead of a bar. Such rows come last, so that the dashed line of the baseline can end above them
   const rows = rowsToDraw(allRows).toSorted((a, b) => Number(a.loss !== null) - Number(b.loss !== null));
-  const effects = effectsIn(rows, measure);
+  const estimate = measureOf({ measure, rows });
+  const effects = effectsIn(rows, estimate);
+  const first = rows[0]!.configuration;
   const faultLabel = faultLabels(rows.map(({ configuration }) => configuration));
+  // if the rows are severities of one fault, the heading names the fault, and the labels do not
+  const [fault, ...otherFaults] = new Set(rows.map(({ configuration }) => faultVariantWords(configuration)));
+  const commonFault = rows.length > 1 && otherFaults.length === 0 ? fault : undefined;
   const hasBothKinds = new Set(effects.map(({ effect }) => effect.kind)).size > 1;
-  const labelOf = (row: FaultRow) => wrapLabel(faultLabel(row.configuration), hasBothKinds ? 21 : 26);
+  const labelOf = (row: FaultRow) =>
+    wrapLabel(faultLabel(row.configuration).replace(commonFault ? `${commonFault}, ` : '', ''), 21);
+  // 2022 published the throughput and the mean latency of reads
+  const ratio2022 = ({ configuration, published }: FaultRow, kind: Kind) =>
+    kind === 'read' && estimate !== 'p99_ms' && published && matchesPublished(configuration, published)
+      ? published.ratio
+      : null;
   const bars = KINDS.flatMap((kind) => {
     const ofKind = effects.filter(({ effect }) => effect.kind === kind);
     const baselineValues = ofKind.flatMap((one) => one.baseline ?? []);
-    if (baselineValues.length === 0) return [];
-    const baseline = meanOf(baselineValues);
-    const toValue = (ratio: number | null | undefined) => round(ratio == null ? null : ratio * baseline);
-    const baselineBar = { low: null, high: null, published: null, text: number(baseline) };
+    const baseline = baselineValues.length > 0 ? meanOf(baselineValues) : null;
+    const toValue = (ratio: number | null | undefined) =>
+      round(ratio == null || baseline === null ? null : ratio * baseline);
+    const baselineBar = { low: null, high: null, published: null, text2022: '', value: toValue(1) };
     return [
-      { ...baselineBar, kind, label: BASELINE_LABEL, baseline, value: toValue(1) },
-      ...ofKind.map(({ row, ratio }) => ({
-        kind,
-        label: labelOf(row),
-        baseline,
-        value: toValue(ratio?.value),
-        low: toValue(ratio?.low),
-        high: toValue(ratio?.high),
-        published: kind === 'read' ? toValue(row.published?.ratio) : null,
-        text: ratio ? ratioText(ratio) : ratio === null ? FAILED_TEXT : 'not measured',
-      })),
+      ...(baseline === null
+        ? []
+        : [{ ...baselineBar, kind, label: BASELINE_LABEL, baseline, text: number(baseline) }]),
+      ...ofKind.map(({ row, ratio }) => {
+        const of2022 = ratio ? ratio2022(row, kind) : null;
+        return {
+          kind,
+          label: labelOf(row),
+          baseline,
+          value: toValue(ratio?.value),
+          low: toValue(ratio?.low),
+          high: toValue(ratio?.high),
+          published: toValue(of2022),
+          text: ratio ? ratioText(ratio) : ratio === null ? FAILED_TEXT : 'not measured',
+          text2022: of2022 === null ? '' : ratioText({ value: of2022, method: null }),
+        };
+      }),
     ];
   });
-  const labels = [...new Set([...(bars.length > 0 ? [BASELINE_LABEL] : []), ...rows.map(labelOf)])];
+  const hasValues = bars.some(({ value }) => value !== null);
+  const has2022 = bars.some(({ published }) => published !== null);
+  const labels = [...new Set([...(hasValues ? [BASELINE_LABEL] : []), ...rows.map(labelOf)])];
   const kindsWithBars = KINDS.filter((kind) => bars.some((one) => one.kind === kind));
-  const kinds = kindsWithBars.length > 0 ? kindsWithBars : (['write'] as const);
-  const first = rows[0]!.configuration;
-  const throughputName = first.arrivals === 'open' ? 'served within 1 s' : 'served';
-  const barName = measure === 'throughput' ? throughputName : LATENCY_LABELS[latencyMeasureFor(first)];
+  const kinds = kindsWithBars.length > 0 ? kindsWithBars : [mainKind(first)];
+  const throughputName = first.arrivals === 'open' ? 'served within 1 s' : 'throughput';
   const legend = legendLayer([
-    { name: barName, shape: 'square', fill: '$measured' },
+    {
+      name: estimate === 'served' ? throughputName : LATENCY_LABELS[estimate],
+      shape: 'square',
+      fill: '$measured',
+    },
     ...(withInterval(bars).length > 0 ? [INTERVAL_MARK] : []),
-    ...(bars.some(({ published }) => published !== null) ? [MARK_2022] : []),
+    ...(has2022 ? [MARK_2022] : []),
   ]);
-  const rowHeight = Math.max(15, minRowHeight(labels));
+  const rowHeight = Math.max(has2022 ? 21 : 15, minRowHeight(labels) + 2);
   const plot = (kind: Kind, i: number): Plot => {
     const ownBars = bars.filter((one) => one.kind === kind);
     const published = ownBars.filter((one) => one.published !== null);
@@ -122,32 +159,42 @@ export function faultSpec({ role, measure, rows: allRows }: FaultPlot): Spec {
     const outages = rows.flatMap((row) =>
       row.loss ? { label: labelOf(row), text: `${noAnswer} for ${outageWords(row.loss, kind)}` } : [],
     );
+    const y = rowAxis(labels, i === 0);
+    const barsWithValue = ownBars.filter((one) => one.value !== null);
+    const textsInFrame = (texts: readonly { label: string; text: string }[]) =>
+      outlinedTexts(texts, { x: { value: 0 }, y }, { dx: 4 });
+    const height = { step: rowHeight };
+    if (barsWithValue.length === 0) {
+      const title = plotTitle(`${capitalize(kind)}s`);
+      return { height, title, layer: textsInFrame([...ownBars, ...outages]) };
+    }
     const values = ownBars.flatMap((one) => [one.value, one.published].filter((each) => each !== null));
     const [min, max] = [Math.min(...values), Math.max(...values)];
     const isLog = measure === 'latency' && max > MAX_LINEAR_RATIO * min;
-    const intervals = withInterval(ownBars, isLog);
+    const intervals = withInterval(ownBars);
     const domain = [
       isLog ? Math.max(min / MAX_AXIS_STRETCH, Math.min(min, ...intervals.map(({ low }) => low!))) / 1.2 : 0,
       Math.min(max * MAX_AXIS_STRETCH, Math.max(max, ...intervals.map(({ high }) => high!))) * 1.05,
     ] as const;
-    const ticks = isLog ? { format: ',~g', values: logTicks(domain) } : { format: ',~r', tickCount: 3 };
+    const ticks = isLog
+      ? { format: ',~g', values: logTicks(domain) }
+      : { format: ',~r', tickCount: hasBothKinds ? 3 : 4 };
     const x = {
       type: 'quantitative',
-      title: null,
+      title: `${capitalize(kind)}s${measure === 'latency' ? ' (ms)' : '/s'}`,
       scale: {
         type: isLog ? 'log' : 'linear',
-        ...(ownBars.length > 0 && { domainMin: round(domain[0]), domainMax: round(domain[1]) }),
+        domainMin: round(domain[0]),
+        domainMax: round(domain[1]),
         nice: false,
       },
-      axis: ownBars.length > 0 ? { ...ticks, labelOverlap: true, labelSeparation: 4 } : null,
+      axis: { ...ticks, labelOverlap: true, labelSeparation: 4, titlePadding: 4 },
     } as const;
-    const y = rowAxis(labels, i === 0);
-    const barsWithValue = ownBars.filter((one) => one.value !== null);
+    const ratioStyle = { fontSize: 8, color: '$ink' };
     return {
-      height: { step: rowHeight },
-      title: plotHeading(`${capitalize(kind)}s${measure === 'latency' ? ' (ms)' : ' a second'}`),
+      height,
       layer: layersWithRows([
-        ...(bars.length > 0 ? [legend] : []),
+        legend,
         {
           data: { values: barsWithValue.map((one) => ({ ...one, from: isLog ? round(one.baseline) : 0 })) },
           mark: { type: 'bar', height: { band: 0.6 } },
@@ -176,30 +223,29 @@ export function faultSpec({ role, measure, rows: allRows }: FaultPlot): Spec {
             y2: { value: rowHeight * (labels.length - outages.length) },
           },
         },
-        intervalLayer(ownBars, x, y, isLog),
+        ...intervalLayers(ownBars, 'x', x, y),
         pointLayer(published, { ...x, field: 'published' }, y, MARK_2022),
-        ...outlinedTexts(outages, { x: { value: 0 }, y }, { dx: 4 }),
-        textsAtRight(ownBars, y),
+        ...textsInFrame(outages),
+        // the ratio of 2022 stands below ours, in the colour of its mark
+        textsAtRight(ownBars, y, { ...ratioStyle, dy: { expr: 'datum.text2022 ? -4.5 : 0' } }),
+        textsAtRight(
+          published.map(({ label, text2022 }) => ({ label, text: `${text2022} in 2022` })),
+          y,
+          { ...ratioStyle, fontSize: 7.5, color: MARK_2022.fill, dy: 4.5 },
+        ),
       ]),
     };
   };
-  const severities2022 = rows.flatMap(({ configuration: { severity, severity_unit }, published }) => {
-    const words =
-      published && published.severity !== severity && severityWords({ ...published, severity_unit });
-    return words ? `${uncapitalize(faultWords(published.fault))}, ${words}` : [];
-  });
   const hasMark = (mark: string) => bars.some(({ text }) => text.endsWith(mark));
   const notes = [
-    `Each fault is ${onRole(role)}.`,
-    ...(severities2022.length > 0 ? [`Severities of 2022: ${severities2022.join('; ')}`] : []),
     ...(hasMark(FAILED_TEXT) ? [`${FAILED_TEXT}: over 1 % of the requests failed`] : []),
     // a ratio normally compares runs of the same block. The marked ratios had too few such pairs of runs
     ...(hasMark(UNPAIRED_MARK) ? [`${UNPAIRED_MARK}: ratio of the means over all runs`] : []),
   ];
+  const heading = `${commonFault ?? 'Faults'} ${onRole(role)}: ${measure}`;
   return {
-    title: noteBelow(notes),
-    spacing: 34,
-    hconcat: kinds.map(plot),
+    ...(notes.length > 0 && { title: noteBelow(notes) }),
+    vconcat: [{ title: plotHeading(heading), spacing: 20, hconcat: kinds.map(plot) }],
     resolve: { legend: { shape: 'shared', fill: 'shared' } },
   } as Spec;
 }
@@ -218,7 +264,7 @@ function rowsToDraw(rows: readonly FaultRow[]): FaultRow[] {
 }
 
 /** Returns a ratio as `× 0.45` or `× 3,130`. */
-function ratioText({ value, method }: Ratio): string {
+function ratioText({ value, method }: Pick<Ratio, 'value' | 'method'>): string {
   const digits = value >= 9.95 ? 0 : value >= 1.995 ? 1 : 2;
   return `×\u2009${digits === 0 ? number(value) : value.toFixed(digits)}${value === 0 ? '' : unpairedMark({ method })}`;
 }

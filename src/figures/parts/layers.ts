@@ -39,9 +39,8 @@ export function layersWithRows(layers: readonly Layer[]): Layer[] {
 
 type Interval = Pick<Estimate, 'low' | 'high'>;
 
-/** Keeps the rows that have an interval. A logarithmic axis cannot show 0, so with `isLog` the interval must begin above 0. */
-export function withInterval<R extends Interval>(rows: readonly R[], isLog = false): R[] {
-  return rows.filter(({ low }) => low !== null && (!isLog || low > 0));
+export function withInterval<R extends Interval>(rows: readonly R[]): R[] {
+  return rows.filter(({ low }) => low !== null);
 }
 
 type RowText = Record<'label' | 'text', string>;
@@ -65,7 +64,7 @@ export function textsAtRight(
 ): Layer {
   return {
     data: { values: [...texts] },
-    mark: { type: 'text', align: 'left', dx: 4, ...mark },
+    mark: { type: 'text', align: 'left', dx: 5, ...mark },
     encoding: { x: { value: 'width' }, y, text: { field: 'text' } },
   } as Layer;
 }
@@ -79,13 +78,53 @@ export function pointLayer(rows: readonly object[], x: object, y: object, mark: 
   } as Layer;
 }
 
-/** Draws 95 % intervals as thin lines, which are cut off at the end of the axis. */
-export function intervalLayer(rows: readonly Interval[], x: object, y: object, isLog: boolean): Layer {
-  return {
-    data: { values: withInterval(rows, isLog) },
-    mark: { type: 'rule', color: INTERVAL_MARK.fill, strokeWidth: 1.1, clip: true },
-    encoding: { x: { ...x, field: 'low' }, x2: { field: 'high' }, y },
-  } as Layer;
+/** An encoding of a position whose axis has fixed ends. */
+interface BoundedAxis {
+  scale: { domainMin: number; domainMax: number };
+}
+
+const ARROWS = { x: ['triangle-left', 'triangle-right'], y: ['triangle-down', 'triangle-up'] } as const;
+
+/**
+ * Draws 95 % intervals as thin lines along the axis `channel`. An interval that leaves the frame ends in an arrow.
+ * @param across the encoding of the other position
+ */
+export function intervalLayers(
+  rows: readonly Interval[],
+  channel: 'x' | 'y',
+  axis: BoundedAxis,
+  across: object,
+  color = INTERVAL_MARK.fill,
+): Layer[] {
+  const { domainMin: min, domainMax: max } = axis.scale;
+  const lines = withInterval(rows).map((row) => ({
+    ...row,
+    from: Math.max(min, row.low!),
+    to: Math.min(max, row.high!),
+  }));
+  const at = (field: string) => ({ [channel]: { ...axis, field }, [channel === 'x' ? 'y' : 'x']: across });
+  const arrows = (field: string, shape: string, values: object[]) => ({
+    data: { values },
+    mark: { type: 'point', filled: true, opacity: 1, shape, color, size: 24 },
+    encoding: at(field),
+  });
+  return [
+    {
+      data: { values: lines },
+      mark: { type: 'rule', color, strokeWidth: 1 },
+      encoding: { ...at('from'), [`${channel}2`]: { field: 'to' } },
+    },
+    arrows(
+      'from',
+      ARROWS[channel][0],
+      lines.filter(({ low }) => low! < min),
+    ),
+    arrows(
+      'to',
+      ARROWS[channel][1],
+      lines.filter(({ high }) => high! > max),
+    ),
+  ] as Layer[];
 }
 
 /** A value that `dumbbells` draws as a mark. Dots with the same `label` share a row. */
@@ -97,12 +136,12 @@ interface Dot extends Interval {
 }
 
 /** Draws a mark for each dot, and a line that joins the dots with the same label. Later marks cover earlier marks. */
-export function dumbbells(dots: readonly Dot[], marks: readonly Mark[], x: object, y: object, isLog = false) {
+export function dumbbells(dots: readonly Dot[], marks: readonly Mark[], x: BoundedAxis, y: object) {
   const ranges = [...groupBy(dots, ({ label }) => label)].map(([label, row]) => {
     const values = row.map(({ value }) => value);
     return { label, from: Math.min(...values), to: Math.max(...values) };
   });
-  const hasIntervals = withInterval(dots, isLog).length > 0;
+  const hasIntervals = withInterval(dots).length > 0;
   return [
     legendLayer([...marks, ...(hasIntervals ? [INTERVAL_MARK] : [])]),
     {
@@ -115,6 +154,6 @@ export function dumbbells(dots: readonly Dot[], marks: readonly Mark[], x: objec
       return pointLayer(ownDots, { ...x, field: 'value' }, y, one);
     }),
     // the intervals are drawn last, because the marks would hide short ones
-    intervalLayer(dots, x, y, isLog),
+    ...intervalLayers(dots, 'x', x, y),
   ];
 }
