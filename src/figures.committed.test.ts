@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { packagePath } from './common/paths.js';
+import { FORMER_NAMES } from './compat/former-figures.js';
 import { figuresFolder } from './dataset/places.js';
 import { figures as all } from './figures/index.js';
 import { DATASETS_WITH_FIGURES } from './readme/committed-datasets.js';
@@ -20,7 +21,7 @@ for (const name of DATASETS_WITH_FIGURES) {
   const data = `data/${name}`;
   const folder = figuresFolder(data);
   const specs = readdirSync(packagePath(folder))
-    .filter((file) => file.endsWith('.vl.json'))
+    .filter((file) => file.endsWith('.vl.json') && !(file.replace('.vl.json', '') in FORMER_NAMES))
     .map((file) => join(folder, file));
 
   testOnce(

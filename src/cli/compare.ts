@@ -12,6 +12,7 @@ import { orEmpty } from '../results/core/query.js';
 import { type Estimates, ratioEstimates } from '../results/derived/estimates.js';
 import { type LeaderLoss, leaderLosses } from '../results/derived/leader-losses.js';
 import { measures } from '../results/derived/measures.js';
+import { reportBroken } from './figures-broken.js';
 
 type Pair<T> = readonly [a: T, b: T];
 type LoadedSide = Side & FigureData;
@@ -93,6 +94,6 @@ async function drawComparison(loadedSides: Pair<LoadedSide>, conditions: CommonC
   if (chosen.length === 0) return;
   // these figures already contain their data, so they need no real dataset
   const open = async () => ({ query: async () => [] });
-  await renderFigures({ chosen, hasAllFigures: true, out, dataset: basename(out), open });
+  reportBroken(await renderFigures({ chosen, hasAllFigures: true, out, dataset: basename(out), open }));
   process.stdout.write(`Figures with A and B: ${out}\n`);
 }

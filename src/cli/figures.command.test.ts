@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
-import { readdir } from 'node:fs/promises';
+import { readdir, readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { test } from 'node:test';
 import { execa } from 'execa';
 
@@ -25,4 +26,41 @@ test('every figure is drawn, without an error, if the reader of the output leave
   assert.equal(stderr, '');
   const drawn = (await readdir(out)).filter((name) => name.endsWith('.svg'));
   assert.deepEqual(drawn.sort(), ['baseline.svg', 'errors.svg', 'outage.svg']);
+});
+
+const runFigures = (...args: string[]) =>
+  execa(
+    process.execPath,
+    [packagePath('dist/src/cli/main.js'), 'figures', '--data', packagePath('data/shipped/example'), ...args],
+    { reject: false },
+  );
+
+test('a new folder has the former names of figures, in every format', async (context) => {
+  const out = temporaryFolder(context);
+  assert.equal((await runFigures('--out', out)).exitCode, 0);
+  for (const [former, current] of [
+    ['recovery', 'outage-anatomy'],
+    ['timeline-cut', 'every-request'],
+    ['impact', 'leader-or-follower'],
+  ])
+    for (const format of ['svg', 'pdf', 'png', 'vl.json'])
+      assert.deepEqual(
+        await readFile(join(out, `${former}.${format}`)),
+        await readFile(join(out, `${current}.${format}`)),
+      );
+});
+
+test('if a figure throws, the others are drawn, and the command says so and fails', async (context) => {
+  const out = temporaryFolder(context);
+  const file = join(out, 'broken.mjs');
+  await writeFile(
+    file,
+    `export default { name: 'broken', order: 1, title: 'Broken', question: 'Why?', caption: () => 'None.',
+       query: async () => [1], spec: () => { throw new Error('no such axis'); } };`,
+  );
+  const { exitCode, stdout, stderr } = await runFigures(file, '--only', 'broken,baseline', '--out', out);
+  assert.match(stderr, /^error: broken could not be drawn: no such axis$/m);
+  assert.doesNotMatch(stdout, /left out/);
+  assert.ok((await readdir(out)).includes('baseline.pdf'));
+  assert.equal(exitCode, 1);
 });

@@ -14,6 +14,7 @@ import { readPalette } from '../render/palette.js';
 import { drawSpecFile } from '../render/spec-file.js';
 import type { Width } from '../render/width.js';
 import { dataOrExample } from './data-or-example.js';
+import { reportBroken } from './figures-broken.js';
 import { readOwnFigures } from './own-figures.js';
 
 const NAME_WIDTH = Math.max(...figures.map((one) => one.name.length));
@@ -53,9 +54,10 @@ export async function runFigures(files: readonly string[], options: FiguresOptio
     return watchFigures(data, files);
   }
   const out = options.out ?? figuresFolder(data);
-  const { chosen, loadErrors } = await selectFigures(files, options, out);
+  const { chosen, loadErrors } = await selectFigures(files, options);
   let dataset: Promise<Dataset> | undefined;
   const leftOut: FigureOutcome[] = [];
+  const broken: FigureOutcome[] = [];
   const job: FigureJob = {
     ...options,
     ...style,
@@ -63,12 +65,14 @@ export async function runFigures(files: readonly string[], options: FiguresOptio
     chosen,
     dataset: basename(resolve(data)),
     hasAllFigures: files.length === 0 && !options.only && !options.run,
+    withFormerNames: files.length === 0 && !options.only,
     open: () => {
       dataset ??= openForDrawing(data);
       return dataset;
     },
     onOutcome(outcome) {
-      if (outcome.missing !== undefined) leftOut.push(outcome);
+      if (outcome.threw) broken.push(outcome);
+      else if (outcome.missing !== undefined) leftOut.push(outcome);
       else process.stdout.write(`${describeOutcome(outcome)}\n`);
     },
   };
@@ -82,14 +86,16 @@ export async function runFigures(files: readonly string[], options: FiguresOptio
       );
     if (!options.check) await renderFigures(job);
     process.stdout.write(describeLeftOut(leftOut, loadErrors));
-    process.stdout.write(options.check ? 'all figures match the dataset\n' : `figures are in ${job.out}\n`);
+    if (!options.check) process.stdout.write(`figures are in ${job.out}\n`);
+    else if (broken.length === 0) process.stdout.write('all figures match the dataset\n');
+    reportBroken(broken);
   } finally {
     process.stderr.write(await warning);
     await dataset?.then((one) => one.close());
   }
 }
 
-async function selectFigures(files: readonly string[], { only = [], run }: FiguresOptions, out: string) {
+async function selectFigures(files: readonly string[], { only = [], run }: FiguresOptions) {
   const { userFigures, errors } = await readOwnFigures(files);
   const loadErrors = [...compileErrors, ...errors];
   // a figure of the user replaces the built-in figure of the same name
@@ -101,7 +107,7 @@ async function selectFigures(files: readonly string[], { only = [], run }: Figur
       `unknown figure: ${unknown}\nThe figure may be in a file with an error:\n${loadErrors.join('\n')}`,
     );
   const candidates = only.length > 0 || userFigures.length === 0 ? available : userFigures;
-  const chosen = chooseFigures(candidates, only, run, out);
+  const chosen = chooseFigures(candidates, only, run);
   if (run && !chosen.some((one) => one.ofRun)) {
     const singleRunFigures = available.filter((one) => one.ofRun).map((one) => one.name);
     throw new UserError(

@@ -22,6 +22,15 @@ export const FORMER_NAMES = {
 
 export type FormerName = keyof typeof FORMER_NAMES;
 
+/** Returns each former name with the figure that stands for it. Leaves out a name if none of its successors is in `drawn`, or if it is itself. */
+export function successorsAmong<T extends { name: string }>(drawn: readonly T[]): [string, T][] {
+  const named = (name: string) => drawn.filter((one) => one.name === name);
+  return Object.entries(FORMER_NAMES).flatMap(([name, currentNames]): [string, T][] => {
+    const [successor] = currentNames.flatMap(named);
+    return successor && named(name).length === 0 ? [[name, successor]] : [];
+  });
+}
+
 export function withFormerNames(all: readonly Figure[]): Figure[] {
   const former = Object.entries(FORMER_NAMES).flatMap(([name, currentNames]): Figure[] => {
     // a figure that did not compile is missing from `all`, and is skipped

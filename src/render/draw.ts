@@ -20,6 +20,8 @@ export interface FigureNotes {
   captions?: Captions;
   /** Why the figure was left out. */
   missing?: string;
+  /** Set if the figure is missing because it threw an error. That is a bug in the figure, not a lack of data. */
+  threw?: true;
   /** A warning about a figure that was drawn. */
   note?: string;
 }
@@ -80,7 +82,7 @@ async function drawFigure(figure: Figure, query: Promise<unknown>, options: Draw
     // a UserError from the query is about an option, such as an unknown name in --run, so it stops all figures
     if (error instanceof UserError && !isQueryDone) throw error;
     const missing = `could not be drawn: ${error instanceof Error ? error.message : error}`;
-    return { missing, files: {} };
+    return { missing, threw: true, files: {} };
   }
 }
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { html, htmlPage } from '../common/html.js';
 import { escapeLatex } from '../common/latex.js';
 import { readIfThere } from '../common/read-if-there.js';
-import { FORMER_NAMES } from '../compat/former-figures.js';
+import { successorsAmong } from '../compat/former-figures.js';
 import { figures } from '../figures/index.js';
 import { type Captions, type Figure, groupByReason } from '../figures/parts/figure.js';
 import { type DrawOptions, type FigureNotes, fileStem } from './draw.js';
@@ -77,10 +77,7 @@ ${sections}${leftOut.length > 0 ? html`<h2>Left out</h2>\n<ul>\n${leftOut}</ul>`
 export function captionsTex(entries: readonly Entry[], dataset: string): string {
   const drawn = entries.filter(hasCaptions);
   // papers may still use the former names of figures, so these names also get captions
-  const former = Object.entries(FORMER_NAMES).flatMap(([name, currentNames]) => {
-    const [successor] = currentNames.flatMap((current) => drawn.find((one) => one.name === current) ?? []);
-    return successor && !drawn.some((one) => one.name === name) ? [{ ...successor, name }] : [];
-  });
+  const former = successorsAmong(drawn).map(([name, successor]) => ({ ...successor, name }));
   // replaces characters that can break LaTeX, such as % and #
   const folder = dataset.replace(/[^\w.-]/g, '-');
   const lines = [...drawn, ...former].map(({ name, title, short, long }) => {

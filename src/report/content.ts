@@ -34,11 +34,12 @@ const RUN_FIGURE = 'every-request';
 /** How many runs “Single runs” offers besides the slowest one. More would take long to draw, and make the file large. */
 const MAX_RUNS = 60;
 
-/** Returns the sections of a report, without those for which the dataset has no data. */
-export async function reportSections(data: Dataset): Promise<Section[]> {
+/** Returns the sections of a report, without those for which the dataset has no data. Calls `onBroken` if a figure throws. */
+export async function reportSections(data: Dataset, onBroken?: () => void): Promise<Section[]> {
   const prepareOrLeaveOut = (figure: Figure, run?: string) =>
     prepareFigure(data, figure, run).catch((error: Error) => {
-      say(`left out: ${figure.name}${run ? ` of run ${run}` : ''} could not be drawn: ${error.message}`);
+      say(`error: ${figure.name}${run ? ` of run ${run}` : ''} could not be drawn: ${error.message}`);
+      onBroken?.();
       return [];
     });
   const pageFigures: PageFigure[] = [];

@@ -33,10 +33,12 @@ test('a run that cannot be drawn is named and left out, and the report keeps the
       : query(sql, values),
   );
   const stderr = t.mock.method(process.stderr, 'write', () => true);
-  const { runs } = (await reportSections(data)).find(({ id }) => id === 'over-time')!;
+  const onBroken = t.mock.fn();
+  const { runs } = (await reportSections(data, onBroken)).find(({ id }) => id === 'over-time')!;
   assert.match(runs!.map(({ run }) => run).join(), /^[^,]*whole$/);
   const said = stderr.mock.calls.map((call) => call.arguments[0]).join('');
-  assert.match(said, /^left out: every-request of run \S*broken could not be drawn: out of memory$/m);
+  assert.match(said, /^error: every-request of run \S*broken could not be drawn: out of memory$/m);
+  assert.ok(onBroken.mock.callCount() > 0);
 });
 
 test('the table of all runs has throughput and verdicts', () => {

@@ -13,9 +13,9 @@ import { bundleScript } from './script.js';
 const POLICY =
   "default-src 'none'; script-src 'unsafe-inline' 'unsafe-eval'; style-src 'unsafe-inline'; img-src data: blob:";
 
-export async function renderReport(data: Dataset): Promise<string> {
+export async function renderReport(data: Dataset, onBroken?: () => void): Promise<string> {
   const runs = await allRuns(data);
-  const sections = await reportSections(data);
+  const sections = await reportSections(data, onBroken);
   const title = reportTitle(runs, data.folder);
   // escaped, so that no text in the data can end the script element
   const content = new Html(JSON.stringify(sections).replaceAll('<', '\\u003c'));

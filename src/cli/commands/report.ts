@@ -15,7 +15,10 @@ export const report: DefineCommand = (program) => {
       const { renderReport } = await import('../../report/report.js');
       const { writeFileWhole } = await import('../../common/files.js');
       await printChangesWarning(folder);
-      const page = await withDataset(folder, renderReport);
+      const onBroken = () => {
+        process.exitCode = 1;
+      };
+      const page = await withDataset(folder, (data) => renderReport(data, onBroken));
       await writeFileWhole(options.out, page);
       console.log(`${options.out}  ${(Buffer.byteLength(page) / 1e6).toFixed(1)} MB`);
     });

@@ -1,0 +1,11 @@
+import { say } from '../common/say.js';
+import type { FigureOutcome } from '../render/pages.js';
+
+/** Names the figures that threw an error, and makes the command end with status 1 once it has done the rest of its work. */
+export function reportBroken(outcomes: readonly FigureOutcome[]): void {
+  const broken = outcomes.filter(({ threw }) => threw);
+  if (broken.length === 0) return;
+  for (const { figure, missing } of broken) say(`error: ${figure.name} ${missing}`);
+  say('This is a bug in the figure, not a lack of data. Unless the figure is your own, please report it.');
+  process.exitCode = 1;
+}
