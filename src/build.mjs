@@ -122,6 +122,21 @@ function sourcesStamp() {
   return Array.from(sources, (file) => `${file} ${modifiedAt(file)}`).join('\n');
 }
 
+/**
+ * The getters `values` and `index` of a frame return copies (src/common/danfo/copies.ts), and danfojs reads them once for each row in many
+ * loops. This plugin makes danfojs read the private fields behind them.
+ */
+const DANFO_READS_ITS_FIELDS = {
+  name: 'danfo-reads-its-fields',
+  setup({ onLoad }) {
+    onLoad({ filter: /danfojs-base[\\/]core[\\/]\w[\w.]*\.js$/ }, ({ path }) => ({
+      contents: readFileSync(path, 'utf8')
+        .replace(/\.values\b(?!\()/g, () => '.$data')
+        .replace(/\b(_?this|ndFrame)\.index\b/g, (_, frame) => `${frame}.$index`),
+    }));
+  },
+};
+
 /** Bundles packages that consist of hundreds of files, because a bundle loads several times as fast. */
 async function bundle() {
   const { build } = await import('esbuild');
@@ -136,6 +151,7 @@ async function bundle() {
     entryPoints: typescriptFiles(BUNDLED),
     outdir: join('dist', BUNDLED),
     alias: { mathjs: './bundled/stand-ins/mathjs.cjs' },
+    plugins: [DANFO_READS_ITS_FIELDS],
     // danfojs only uses plotly in a browser
     external: ['canvas', '@duckdb/node-bindings', 'plotly.js-dist-min'],
     platform: 'node',

@@ -1,6 +1,7 @@
 import { createRequire } from 'node:module';
 import type { DataFrame } from 'danfojs-node';
 import { fromContent, lazyColumn, storageMethods } from './danfo/cells.js';
+import { copyingGetters } from './danfo/copies.js';
 import { csvReader, type Papa, toCSV } from './danfo/csv.js';
 import { frameMethods } from './danfo/frames.js';
 import { patchGroups } from './danfo/groups.js';
@@ -37,7 +38,7 @@ function patchDanfo(danfo: Danfo, papa: Papa): Danfo {
   const frameParent = Object.getPrototypeOf(DataFrame.prototype);
   const seriesParent = Object.getPrototypeOf(Series.prototype);
   const groupsOf = patchGroups(danfo);
-  patch(NDframe.prototype, storageMethods(danfo), { toJSON: DataFrame.prototype.toJSON });
+  patch(NDframe.prototype, storageMethods(danfo), copyingGetters, { toJSON: DataFrame.prototype.toJSON });
   patch(frameParent, frameMethods(danfo, groupsOf));
   patch(seriesParent, seriesMethods(danfo));
   for (const parent of [frameParent, seriesParent]) patch(parent, sharedMethods, printMethods(parent));

@@ -63,6 +63,14 @@ export function contentOf(table: FrameOrSeries): Content {
   return { columns, ...content, index };
 }
 
+export function rowsOf({ cells, rowCount }: Pick<Content, 'cells' | 'rowCount'>): unknown[][] {
+  const columns = cells.map((column) => column());
+  return Array.from({ length: rowCount }, (_, row) => columns.map((values) => values[row]));
+}
+
+/** Returns a Series's own array, which must not be changed. The getter `values` returns a copy. */
+export const valuesOf = (series: Series): readonly unknown[] => contentOf(series).cells[0]!();
+
 export function fromContent<T extends FrameOrSeries>(Class: new (data: never) => T, init: ContentInit): T {
   return new Class({ [INIT]: init } as never);
 }
@@ -87,12 +95,8 @@ export function storageMethods({ NDframe }: Danfo): ThisType<Internals> & object
     // ignores the empty array that danfojs's constructor assigns
     set $dataIncolumnFormat(_) {},
     get $data() {
-      const { cells, rowCount } = this[CONTENT];
-      if (this.$isSeries) return cells[0]!();
-      if (!this[ROWS]) {
-        const columns = cells.map((column) => column());
-        this[ROWS] = Array.from({ length: rowCount }, (_, row) => columns.map((values) => values[row]));
-      }
+      if (this.$isSeries) return this[CONTENT].cells[0]!();
+      this[ROWS] ??= rowsOf(this[CONTENT]);
       return this[ROWS];
     },
     get shape() {
@@ -122,16 +126,16 @@ export function storageMethods({ NDframe }: Danfo): ThisType<Internals> & object
         throw new UserError(`two columns have the same name: ${columns.join(', ')}`);
       const lazyCells = cells.map((column) => (typeof column === 'function' ? column : () => column));
       this[CONTENT] = { cells: lazyCells, rowCount: rowCount ?? lazyCells[0]?.().length ?? 0 };
-      this.$columns = columns;
+      this.$columns = columns.slice();
       this[ROWS] = undefined;
-      this[DTYPES] = dtypes;
+      this[DTYPES] = dtypes.slice();
       this[LABELS] = index;
     },
     $setIndex(index?: readonly Label[]) {
       // if labels are repeated or their number is wrong, the original method throws
       if (index && (index.length !== this[CONTENT].rowCount || !areUnique(index)))
         $setIndex.call(this, index);
-      this[LABELS] = index;
+      this[LABELS] = index?.slice();
     },
     $resetIndex() {
       this[LABELS] = undefined;

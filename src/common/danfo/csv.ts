@@ -41,7 +41,8 @@ export function csvReader({ DataFrame }: Danfo, { parse }: Papa): Danfo['readCSV
       const texts = data.map((row) => row[name] ?? '');
       return normalizeColumn(parseColumn(texts, isTyped(name, i)));
     });
-    return fromContent(DataFrame, { columns, cells, rowCount: data.length, ...frameConfig });
+    const index = frameConfig.index?.slice();
+    return fromContent(DataFrame, { columns, cells, rowCount: data.length, ...frameConfig, index });
   };
 }
 
@@ -65,8 +66,8 @@ function isExactNumber(text: string): boolean {
 export const toCSV: Danfo['toCSV'] = (table, { filePath, sep = ',', header = true } = {}) => {
   const cell = (value: unknown) => (isMissing(value) ? null : value);
   const line = (values: readonly unknown[]) => csvLine(values.map(cell), sep);
-  const rows = [...(header ? [table.columns] : []), ...(table.values as unknown[][])];
-  const text = table.ndim === 1 ? line(table.values) : rows.map((row) => `${line(row)}\n`).join('');
+  const rows = [...(header ? [table.columns] : []), ...(table['$data'] as unknown[][])];
+  const text = table.ndim === 1 ? line(table['$data']) : rows.map((row) => `${line(row)}\n`).join('');
   if (filePath === undefined) return text;
   return writeFileSync(filePath.endsWith('.csv') ? filePath : `${filePath}.csv`, text);
 };

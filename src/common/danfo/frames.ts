@@ -1,7 +1,7 @@
 import type { DataFrame, Series } from 'danfojs-node';
 import { UserError, unknownName } from '../errors.js';
 import { dateToJson } from '../instants.js';
-import { type ContentInit, contentOf, fromContent, returnOrUpdate } from './cells.js';
+import { type ContentInit, contentOf, fromContent, returnOrUpdate, valuesOf } from './cells.js';
 import { type GroupsOf, groupingBy } from './groups.js';
 import { type JoinType, joinFrames } from './joined.js';
 import { positionsOf, positionsOfLabels, type Selector, selectColumns, selectRows } from './positions.js';
@@ -75,7 +75,7 @@ export function frameMethods(
       const content = contentOf(this);
       const positions = columns && positionsOfLabels(columns, content.columns, 'column');
       const subset = positions ? selectColumns(content, positions) : content;
-      return frameOf(rows ? selectRows(subset, positionsOfLabels(rows, this.index, 'label')) : subset);
+      return frameOf(rows ? selectRows(subset, positionsOfLabels(rows, this['$index'], 'label')) : subset);
     },
     query(condition: Series | boolean[], { inplace = false }: InPlace = {}) {
       const positions = positionsOf(condition, this.shape[0]!);
@@ -105,7 +105,7 @@ export function frameMethods(
       const { results, labels } = mapAlongAxis(this, axis, (values) => callable([...values]));
       if (!Array.isArray(results[0])) return new Series(results, { index: labels });
       // as in pandas, the row labels are dropped if the number of rows changes
-      const index = axis === 1 || results[0].length === this.shape[0] ? { index: [...this.index] } : {};
+      const index = axis === 1 || results[0].length === this.shape[0] ? { index: this['$index'] } : {};
       // the constructor reads an array as rows, and an object as columns
       return new DataFrame(axis === 1 ? results : { ...results }, { ...index, columns: [...this.columns] });
     },
@@ -157,7 +157,7 @@ export function frameMethods(
       { inplace = false, atIndex }: InPlace & { atIndex?: number | string } = {},
     ) {
       const { columns, cells, index } = contentOf(this);
-      const values = normalizeColumn(Array.isArray(data) ? data : (data.values as unknown[]));
+      const values = normalizeColumn(Array.isArray(data) ? data : valuesOf(data));
       if (columns.length > 0 && values.length !== this.shape[0])
         throw new UserError(`addColumn: expected ${this.shape[0]} values, received ${values.length}`);
       const position = typeof atIndex === 'string' ? columnIndex(this, atIndex) : (atIndex ?? columns.length);
@@ -192,7 +192,9 @@ export function frameMethods(
 /** Calls `compute` with each row (axis 1) or each column (axis 0). Returns the results, and the labels of these rows or columns. */
 function mapAlongAxis<T>(frame: DataFrame, axis: number, compute: Statistic<T>) {
   const [arrays, labels, noun] =
-    axis === 1 ? [frame.values, frame.index, 'row'] : [frame.getColumnData, frame.columns, 'column'];
+    axis === 1
+      ? [frame['$data'], frame['$index'], 'row']
+      : [frame['$dataIncolumnFormat'], frame.columns, 'column'];
   const results = (arrays as unknown[][]).map((values, i) => compute(values, `${noun} ${labels[i]}`));
   return { results, labels: [...labels] };
 }

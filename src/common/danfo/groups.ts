@@ -31,6 +31,7 @@ export interface Groups {
   readonly columnName: readonly string[];
   readonly groupColNames?: readonly string[];
   readonly grouping: Grouping;
+  readonly colDict: object;
   agg(namesByColumn: Readonly<Record<string, string | readonly string[]>>): DataFrame;
   operations(...names: string[]): DataFrame;
 }
@@ -100,6 +101,9 @@ export function patchGroups({ concat, DataFrame }: Danfo): GroupsOf {
       Object.defineProperty(this, 'colDict', { value: dict });
       return dict;
     },
+    get groups() {
+      return structuredClone(this.colDict);
+    },
     get keyToValue() {
       return byGroupName(this, (i) => this.grouping.keys.map((values) => values[i]));
     },
@@ -108,7 +112,7 @@ export function patchGroups({ concat, DataFrame }: Danfo): GroupsOf {
     col(selected?: readonly string[]) {
       const names = selected ?? valueColumns(this);
       for (const name of names) valuesIn(this.data, name); // throws if the column does not exist
-      return Object.assign(Object.create(prototype), this, { groupColNames: names });
+      return Object.assign(Object.create(prototype), this, { groupColNames: names.slice() });
     },
     agg(namesByColumn: Parameters<Groups['agg']>[0]) {
       const { data, keyCol, grouping } = this;
@@ -159,5 +163,5 @@ export function patchGroups({ concat, DataFrame }: Danfo): GroupsOf {
   Object.defineProperties(prototype, Object.getOwnPropertyDescriptors(methods));
 
   return (data, by, grouping = groupingBy(by.map((name) => valuesIn(data, name)))) =>
-    Object.assign(Object.create(prototype), { data, keyCol: by, columnName: data.columns, grouping });
+    Object.assign(Object.create(prototype), { data, keyCol: by.slice(), columnName: data.columns, grouping });
 }

@@ -1,12 +1,12 @@
 import type { Series } from 'danfojs-node';
 import { UserError, unknownName } from '../errors.js';
-import { type Content, type Label, lazyColumn } from './cells.js';
+import { type Content, type Label, lazyColumn, valuesOf } from './cells.js';
 import { isMissing } from './values.js';
 
 /** Selects rows or columns, in the forms that danfojs accepts: positions, labels, a range such as `['1:3']`, or a mask of booleans. */
 export type Selector = readonly (string | number | boolean)[] | Series;
 
-const itemsOf = (selector: Selector) => (Array.isArray(selector) ? selector : (selector as Series).values);
+const itemsOf = (selector: Selector) => (Array.isArray(selector) ? selector : valuesOf(selector as Series));
 
 /** To suggest a label in place of an unknown one (“did you mean …?”), at most this many labels are searched. */
 const MAX_LABELS = 1000;
@@ -43,7 +43,7 @@ export function positionsOf(selector: Selector, length: number): number[] {
   const items = itemsOf(selector);
   const [, from, to] = (items.length === 1 && /^(-?\d*):(-?\d*)$/.exec(String(items[0]))) || [];
   if (from !== undefined) return [...new Array(length).keys()].slice(Number(from), Number(to || length));
-  const positions = positionsOfMask(items) ?? (items as number[]);
+  const positions = positionsOfMask(items) ?? (items.slice() as number[]);
   const invalid = positions.find((i) => !(Number.isInteger(i) && i >= 0 && i < length));
   if (invalid !== undefined)
     throw new UserError(`there is no row or column ${invalid}: there are ${length}, counted from 0`);
