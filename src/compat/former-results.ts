@@ -31,7 +31,7 @@ const op = varchar('op', 'exec is a write, query a read', { oneOf: OPS });
 const OP = `if(kind = 'read', 'query', 'exec') AS op`;
 const sqlList = (shares: readonly number[]) => `[${shares.map((share) => share.toExponential()).join(', ')}]`;
 
-/** The results of earlier versions of this project. SQL can still query them, and datasets packed for others have them as files. */
+/** The results of earlier versions of this project. SQL can still query them, and datasets have them as files. */
 export const FORMER_RESULTS = {
   availability: formerResult({
     name: 'availability',

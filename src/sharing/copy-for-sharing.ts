@@ -5,6 +5,7 @@ import { checksum } from '../common/checksum.js';
 import { parseLenientJson } from '../common/parse-json.js';
 import { readText } from '../common/read-text.js';
 import { FORMER_RESULTS } from '../compat/former-results.js';
+import { writeFormerResults } from '../compat/write-former-results.js';
 import { toCsv } from '../dataset/csv.js';
 import { type DataPackage, parseDataPackage, readDataPackage, resourceOf } from '../dataset/datapackage.js';
 import { defineTables } from '../dataset/define-tables.js';
@@ -42,13 +43,14 @@ export async function copyForSharing(folder: string, out: string): Promise<DataP
   const [count] = await runSql<{ n: bigint }>(duck, 'SELECT count(*) AS n FROM requests');
   const file = count!.n > MAX_SPREADSHEET_ROWS ? 'requests.parquet' : PACKED_REQUESTS.file;
   const requests = { ...PACKED_REQUESTS, file };
-  // `FORMER_RESULTS` are tables that earlier versions of this program wrote. They are derived from the current results
   const isStored = ({ name }: TableDef) => content.resources.some((one) => one.name === name);
-  for (const table of [requests, ...Object.values(FORMER_RESULTS)].filter((one) => !isStored(one))) {
-    if (table !== requests && (await runSql(duck, `FROM ${table.name} LIMIT 1`)).length === 0) continue;
-    await writeTable(duck, table, out, table === requests ? `(${PACKED_REQUESTS_SQL})` : table.name);
-    newResources.push(await resourceOf(out, table));
+  if (!isStored(requests)) {
+    await writeTable(duck, requests, out, `(${PACKED_REQUESTS_SQL})`);
+    newResources.push(await resourceOf(out, requests));
   }
+  const tables = Object.values(FORMER_RESULTS).filter((one) => !isStored(one));
+  for (const table of await writeFormerResults(folder, format, { out, tables, skipsEmpty: true }))
+    newResources.push(await resourceOf(out, table));
   const text = JSON.stringify({ ...content, name, title, resources: newResources }, null, 2);
   await writeFile(join(out, PACKAGE_FILE), `${text}\n`);
   return parseDataPackage(text, PACKAGE_FILE);

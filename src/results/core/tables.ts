@@ -7,10 +7,10 @@ import type { Result } from './result.js';
 
 export const RESULT_TABLES: readonly Result[] = Object.values(RESULTS);
 
-/** The tables that a new dataset has. */
+/** The tables that the dictionary describes. */
 export const CURRENT_TABLES: readonly TableDef[] = [...Object.values(TABLES), ESTIMATES, ...RESULT_TABLES];
 
-/** The tables that a dataset may have. Old datasets have `FORMER_RESULTS`. Copies for sharing have them too, for older programs to read. */
+/** The tables that a dataset may have. `FORMER_RESULTS` are there for older programs to read. */
 export const ALL_TABLES: readonly TableDef[] = [...CURRENT_TABLES, ...Object.values(FORMER_RESULTS)];
 /** The tables that SQL can query. `requests` is a view. */
 export const QUERY_TABLES: readonly TableDef[] = [REQUESTS, ...ALL_TABLES];

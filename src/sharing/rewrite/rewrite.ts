@@ -3,6 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { UserError } from '../../common/errors.js';
 import { TRANSLATED_VERSION } from '../../compat/translated.js';
+import { isShipped, writeFormerResults } from '../../compat/write-former-results.js';
 import { createDataset } from '../../dataset/create.js';
 import { toCsv } from '../../dataset/csv.js';
 import {
@@ -13,13 +14,14 @@ import {
 } from '../../dataset/datapackage.js';
 import { literal, openDuck } from '../../dataset/duck.js';
 import { PACKAGE_FILE } from '../../dataset/files.js';
+import { FORMAT } from '../../dataset/format.js';
 import type { Dataset } from '../../dataset/open.js';
 import { type Row, TABLES, type TableDef, type TableName } from '../../dataset/schema.js';
 import { defineTable } from '../../dataset/views.js';
 import { writeTable } from '../../dataset/write-table.js';
 import { openDataset } from '../../results/core/open.js';
 import { type KeptRuns, storeEstimates, storeResults } from '../../results/core/store.js';
-import { CURRENT_TABLES } from '../../results/core/tables.js';
+import { ALL_TABLES } from '../../results/core/tables.js';
 import { requireUnchanged } from '../verify/checksums.js';
 import { withUniqueRunIds } from './run-ids.js';
 
@@ -72,11 +74,12 @@ export async function rewrite(folders: readonly string[], out: string, options: 
       const copiedResults = await Promise.all(datasets.map((one) => runsWithCopiedResults(chosen, one)));
       await storeResults(folder, copiedResults);
       await storeEstimates(folder);
+      if (!isShipped(out)) await writeFormerResults(folder, FORMAT);
       const description = describe(packages, runs);
       const leftOutCount = chosen.filter(({ isTrimmed }) => isTrimmed).length;
       if (leftOutCount > 0)
         description.description += ` To save space, the operations of ${leftOutCount} of the ${runs.length} runs are not stored, only their results in results/.`;
-      await writeDataPackage(folder, description, CURRENT_TABLES);
+      await writeDataPackage(folder, description, ALL_TABLES);
       await copyOtherFiles?.(folder);
     });
     return chosen.length;
