@@ -5,6 +5,9 @@
 ARG DEBIAN_RELEASE=trixie
 
 FROM debian:${DEBIAN_RELEASE}-slim AS debian
+# .ci/run finds the stages by this label, and gives the argument a new value so that no cached step is used.
+LABEL dqlite-reliability.stage=true
+ARG DQLITE_RELIABILITY_CACHE_KEY
 # a mirror that lags behind may have expired package lists for sid
 RUN apt-get -o Acquire::Check-Valid-Until=false update
 
