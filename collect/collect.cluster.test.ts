@@ -3,21 +3,24 @@ import { existsSync } from 'node:fs';
 import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { after, before, test } from 'node:test';
+import { afterEach, before, beforeEach, test } from 'node:test';
 import { execa } from 'execa';
 import { packagePath } from '../src/common/paths.js';
+import { buildImages } from '../src/testing/first-builds.js';
 import { CAPTURE, type Manifest } from './capture/format.js';
 import { localEngine } from './docker/api.js';
+import { pollUntil } from './observe/clock.js';
 
 const engine = localEngine();
 const NAME = `test-collect-${process.pid}`;
 const CLI = packagePath('dist', 'src', 'cli', 'main.js');
 let folder: string;
 
-before(async () => {
+before(buildImages);
+beforeEach(async () => {
   folder = await mkdtemp(join(tmpdir(), 'collect-'));
 });
-after(() => rm(folder, { recursive: true }));
+afterEach(() => rm(folder, { recursive: true }));
 
 function collect(...args: string[]) {
   const out = join(folder, 'campaign');
@@ -42,11 +45,11 @@ async function manifestOf(run: string): Promise<Manifest> {
 test('Ctrl-C in the middle of a campaign leaves no container, and --resume finishes the campaign', async () => {
   const args = ['2022/slow-cpu-follower', '2022/crash-follower', '--duration', '10', '--workers', '2'];
   const stopped = collect(...args);
-  const running = async () => (await leftBehind()).length === 4;
-  for (let i = 0; i < 600 && !(await running()); i++)
-    await new Promise((resolve) => setTimeout(resolve, 100));
+  const running = async () => (await leftBehind()).length === 4 || undefined;
+  const wasRunning = await pollUntil(running, { everyMs: 100, forMs: 60_000 });
   stopped.kill('SIGINT');
   const first = await stopped;
+  assert.ok(wasRunning, first.all);
   assert.equal(first.exitCode, 130, first.all);
   assert.match(first.all, /add --resume/);
   assert.deepEqual(await leftBehind(), []);
@@ -74,6 +77,8 @@ test('Ctrl-C in the middle of a campaign leaves no container, and --resume finis
 });
 
 test('the 100 writes of each worker are found as rows', async () => {
+  const { exitCode, all } = await collect('2022/slow-cpu-follower', '--duration', '10', '--workers', '2');
+  assert.equal(exitCode, 0, all);
   const { run, files } = await manifestOf('slow-cpu-follower-0.25cpus-w02-t1');
   assert.equal(run.status, 'complete');
   assert.equal(run.rows_found, 200);

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { after, before, test } from 'node:test';
+import { afterEach, before, beforeEach, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { readIfThere } from '../src/common/read-if-there.js';
 import { DqliteClient } from './databases/dqlite/client.js';
@@ -41,8 +41,8 @@ const weight = (folders: CgroupFolders) =>
   cgroupVersion === 2 ? read(folders('cpu'), 'cpu.weight') : read(folders('cpu'), 'cpu.shares');
 const one = async (name: string) => (await containers(name))[0]!;
 
-before(async () => {
-  await runtime.prepare('trixie', new Set(['write100-then-read']));
+before(() => runtime.prepare('trixie', new Set(['write100-then-read'])));
+beforeEach(async () => {
   const [planned] = planCampaign({
     scenarios: [loadScenario('2022/slow-cpu-leader')],
     releases: ['trixie'],
@@ -52,7 +52,7 @@ before(async () => {
   });
   cluster = await runtime.up({ ...planned!, driver: 'raft1' });
 });
-after(() => runtime.removeLeftovers());
+afterEach(() => runtime.removeLeftovers());
 
 test('three nodes share one network without limits, and the first one leads and runs nine workers', async () => {
   const nodes = await Promise.all(cluster.nodes.map(({ name }) => one(name)));

@@ -8,6 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { execa } from 'execa';
 import { packagePath } from '../src/common/paths.js';
 import { createRandom } from '../src/common/random.js';
+import { buildImages, buildPrograms } from '../src/testing/first-builds.js';
 
 const CLI = packagePath('dist', 'src', 'cli', 'main.js');
 const INSTANTS = 10;
@@ -24,6 +25,7 @@ const SCENARIOS = {
 
 for (const runtime of ['compose', 'process'] as const) {
   test(`${runtime}: nothing is left of ${INSTANTS} campaigns that were killed or got Ctrl-C at random moments`, async (t) => {
+    await (runtime === 'compose' ? buildImages() : buildPrograms());
     const folder = await mkdtemp(join(tmpdir(), 'left-behind-'));
     t.after(() => rm(folder, { recursive: true }));
     const name = `test-left-${runtime}-${process.pid}`;

@@ -4,10 +4,11 @@ import { existsSync } from 'node:fs';
 import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { before, test } from 'node:test';
 import { execa } from 'execa';
 import { packagePath } from '../src/common/paths.js';
 import { createRandom } from '../src/common/random.js';
+import { buildImages } from '../src/testing/first-builds.js';
 import { CAPTURE, type Manifest } from './capture/format.js';
 import { localEngine } from './docker/api.js';
 
@@ -16,6 +17,8 @@ const NAME = `test-resume-${process.pid}`;
 const CLI = packagePath('dist', 'src', 'cli', 'main.js');
 const KILLS = 20;
 const random = createRandom(Number(process.env['SEED'] ?? 1));
+
+before(buildImages);
 
 test(`a campaign that was killed at ${KILLS} random moments ends with the same runs as one that was not`, async (t) => {
   const folder = await mkdtemp(join(tmpdir(), 'resume-'));

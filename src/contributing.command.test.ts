@@ -186,13 +186,17 @@ test('with these, everything compiles, and each is found', async () => {
   });
 });
 
-test('a fault, a runtime or a database whose mechanics are forgotten does not compile', async () => {
+test('a fault, a runtime or a database whose mechanics are forgotten does not compile', async (t) => {
   const files = [
     'collect/faults/hiccup.ts',
     'collect/runtimes/nowhere.ts',
     'collect/databases/tiny/index.ts',
   ];
-  for (const file of files) rmSync(join(copy, file));
+  for (const file of files) {
+    const text = readFileSync(join(copy, file));
+    t.after(() => writeFileSync(join(copy, file), text));
+    rmSync(join(copy, file));
+  }
   await assert.rejects(build(), (error: { all?: string }) => {
     assert.match(error.all ?? '', /collect\/faults\/index\.ts.*hiccup/s);
     assert.match(error.all ?? '', /collect\/runtimes\/index\.ts.*nowhere/s);

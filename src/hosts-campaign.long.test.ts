@@ -99,6 +99,9 @@ test('a host that dies amid a campaign costs no run, and once it is back none is
     run('collect', '--hosts', bed.file, '--name', NAME, '--out', folder, ...args);
   const runsIn = async () => (existsSync(captures) ? readdir(captures) : []);
 
+  // the wait below must not include building the images and copying them
+  const prepared = await run('hosts', 'prepare', bed.file);
+  assert.equal(prepared.exitCode, 0, prepared.all);
   const campaign = collect('pause-follower', 'baseline', '--trials', '2', '--within', '6', '--rate', '50');
   for (let s = 0; s < MOST_S; s++) {
     const names = await runsIn();

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { after, before, test } from 'node:test';
+import { after, afterEach, before, test } from 'node:test';
 import { execa } from 'execa';
 import { assertConfirmedAndEnded, runFault, timeOf } from './testing/fault-trial.js';
 import { startSimulatedHosts } from './testing/hosts-bed.js';
@@ -36,7 +36,8 @@ test('the CPU of a node on a host of its own is limited', async () => {
   assertConfirmedAndEnded(await runFault(hosts, 'cpu-limit', 'leader', 0.1), 'throttled_share');
 });
 
-test('nothing is left on the hosts', async () => {
+// nothing may be left on the hosts
+afterEach(async () => {
   for (const host of HOSTS) {
     const engine = ['-H', `unix://${bed.socket(host)}`];
     const { stdout: containers } = await execa('docker', [...engine, 'ps', '-aq']);

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { after, before, test } from 'node:test';
+import { afterEach, before, beforeEach, test } from 'node:test';
 import { execa } from 'execa';
 import { pollUntil } from '../collect/observe/clock.js';
 import { processesWith } from '../collect/observe/process.js';
@@ -11,6 +11,7 @@ import { CAMPAIGN_VARIABLE, hostRelease, processFolder } from '../collect/runtim
 import { packagePath } from './common/paths.js';
 import { ingest } from './ingest/ingest.js';
 import { openDataset } from './results/core/open.js';
+import { buildPrograms } from './testing/first-builds.js';
 
 const NAME = `test-process-${process.pid}`;
 const CLI = packagePath('dist', 'src', 'cli', 'main.js');
@@ -26,10 +27,11 @@ const ARGS = [
 ];
 let folder: string;
 
-before(async () => {
+before(buildPrograms);
+beforeEach(async () => {
   folder = await mkdtemp(join(tmpdir(), 'collect-'));
 });
-after(() => rm(folder, { recursive: true }));
+afterEach(() => rm(folder, { recursive: true }));
 
 function collect(...args: string[]) {
   const all = ['collect', '--name', NAME, '--out', join(folder, 'campaign'), ...args];
@@ -69,15 +71,16 @@ test('Ctrl-C in the middle of a run leaves no process, folder or control group',
 });
 
 test('the campaign goes on in its own runtime only', async () => {
+  await stopped('SIGINT', ARGS);
   const { exitCode, all } = await collect('--resume', '--runtime', 'compose');
   assert.equal(exitCode, 1);
   assert.match(all, /--runtime compose: .* begun with the runtime process/);
 });
 
-test('what a killed collector left is removed at the next start, a stranger’s process is not', async (t) => {
+test('what a killed collector left is removed at the next start, a stranger’s process is not, and the runs become a dataset', async (t) => {
   const stranger = execa('sleep', ['600'], { env: { [CAMPAIGN_VARIABLE]: `${NAME}-2` }, reject: false });
   t.after(() => stranger.kill());
-  await stopped('SIGKILL', ['--resume']);
+  await stopped('SIGKILL', ARGS);
   assert.equal(nodes().length, 3);
 
   const { exitCode, all } = await collect('--resume');
@@ -85,9 +88,10 @@ test('what a killed collector left is removed at the next start, a stranger’s 
   assert.match(all, /removed process \d+/);
   assertNothingLeft();
   assert.equal(stranger.exitCode, null);
+  await assertBecomesDataset();
 });
 
-test('its captures become a dataset that names the runtime', async () => {
+async function assertBecomesDataset(): Promise<void> {
   const captures = join(folder, 'campaign', 'captures');
   await ingest({ paths: [captures], out: join(folder, 'dataset') });
   const data = await openDataset(join(folder, 'dataset'));
@@ -109,4 +113,4 @@ test('its captures become a dataset that names the runtime', async () => {
   } finally {
     data.close();
   }
-});
+}

@@ -51,9 +51,8 @@ async function assertWorks(installed: Installation, calledAs: string): Promise<v
   await assertKernel(installed);
 }
 
-let installed: Installation;
 test('a project installs the tarball of a new clone', async () => {
-  installed = await project('tarball', tarball);
+  const installed = await project('tarball', tarball);
   await assertWorks(installed, NPX);
   await execa('npm', ['install', '@types/node@20'], { cwd: installed.folder });
   await assertCompiles(installed);
@@ -79,6 +78,7 @@ for (const version of ['22', '24']) {
     const PATH = `${join(node, 'node_modules/node/bin')}:${process.env['PATH']}`;
     const { stdout } = await execa('node', ['--version'], { env: { PATH } });
     assert.ok(stdout.startsWith(`v${version}.`), stdout);
+    const installed = await project(`on-node-${version}`, tarball);
     await assertWorks({ ...installed, env: { PATH } }, NPX);
   });
 }

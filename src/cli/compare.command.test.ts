@@ -52,6 +52,7 @@ test('two datasets are compared, and drawn together', async () => {
 });
 
 test('each ratio is a row, with the values of both', async (t) => {
+  assert.equal((await compare('before', 'after')).exitCode, 0);
   const duck = await openDuck();
   t.after(() => duck.close());
   const path = join(folder, 'figures/compare/before-after/comparison.csv');

@@ -3,7 +3,7 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { request } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { after, before, test } from 'node:test';
+import { after, afterEach, before, beforeEach, test } from 'node:test';
 import { type Browser, chromium, type Locator, type Page } from 'playwright-core';
 import { chromiumPath } from '../testing/chromium.js';
 import { dragSelection, waitForStableCount } from '../testing/drive-explorer.js';
@@ -31,8 +31,14 @@ before(async () => {
   data = await openExplorerData(folder);
   server = await serve(data);
   browser = await chromium.launch({ executablePath: chromiumPath(), args: ['--no-sandbox'] });
-  page = await open();
 });
+beforeEach(async () => {
+  troubles.length = 0;
+  files.clear();
+  page = await open();
+  await waitForStableCount(page);
+});
+afterEach(() => page.close());
 after(async () => {
   await browser?.close();
   await server?.close();
@@ -56,6 +62,8 @@ test('the page needs one script only', () => {
 });
 
 test('a click shows everything again, and keeps the SQL', async () => {
+  await page.waitForFunction(() => document.querySelectorAll('#overview svg').length === 4);
+  await dragSelection(page, 4);
   const mine = 'SELECT 1 AS one';
   await page.getByLabel('SQL').fill(mine);
   await page.getByLabel('Kind').selectOption('read');
@@ -74,6 +82,7 @@ test('a click shows everything again, and keeps the SQL', async () => {
 });
 
 test('long names on axes are not cut', async () => {
+  await page.waitForFunction(() => document.querySelectorAll('#overview svg').length === 4);
   const names = await page.$$eval('#overview svg', (charts) =>
     charts.flatMap((svg) => {
       const { left } = svg.getBoundingClientRect();
@@ -89,7 +98,6 @@ test('long names on axes are not cut', async () => {
 });
 
 test('a menu filters the operations', async () => {
-  await page.reload();
   const all = numberIn(await waitForStableCount(page));
   await page.getByLabel('Kind').selectOption('write');
   await page.waitForFunction(

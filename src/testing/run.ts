@@ -4,7 +4,8 @@ import { interruptible } from '../common/interrupt.js';
 import { packagePath, packageRoot } from '../common/paths.js';
 import { compileErrors } from '../figures/index.js';
 import { setUp } from '../setup/setup.js';
-import { findTests, type Kind, TEST_KINDS, WITH_CLUSTERS, WITHOUT_CLUSTERS } from './kinds.js';
+import { buildImages, buildPrograms } from './first-builds.js';
+import { type Batch, findTests, type Kind, TEST_KINDS, WITH_CLUSTERS, WITHOUT_CLUSTERS } from './kinds.js';
 import { Counts, prepareEnvironment, runFiles } from './run-files.js';
 import { withSharedDatasets } from './shared-folders.js';
 import { RERUN_ENV, savePassedHashes } from './test-once.js';
@@ -33,6 +34,7 @@ export async function test(options: TestOptions, filters: readonly string[]): Pr
     console.log(`This takes about ${MINUTES} minutes on two cores${suffix}. Quick tests: npm run test:unit`);
   }
   await setUpFor(isFullSuite ? [options.long ? 'long' : 'test'] : setUpNames);
+  await buildFor(batches);
 
   const counts = new Counts();
   await interruptible(async (signal) => {
@@ -67,6 +69,7 @@ export async function stress(maxRounds: number, filters: readonly string[]): Pro
   const batches = findTests(packagePath('dist'), WITH_CLUSTERS, filters);
   if (batches.length === 0) throw new UserError(`no test with a cluster matches: ${filters.join(', ')}`);
   await setUpFor(batches.flatMap(({ kind }) => TEST_KINDS[kind]));
+  await buildFor(batches);
   prepareEnvironment();
   let failedRounds = 0;
   let rounds = 0;
@@ -100,6 +103,12 @@ async function setUpFor(setUpNames: readonly string[]): Promise<void> {
       cause: error,
     });
   }
+}
+
+/** Builds what clusters need beforehand, because each test file has a time limit. That of long tests leaves room for builds. */
+async function buildFor(batches: readonly Batch[]): Promise<void> {
+  if (batches.some(({ kind }) => kind === 'cluster')) await buildImages();
+  if (batches.some(({ kind }) => kind === 'process')) await buildPrograms();
 }
 
 async function lintPasses(cancelSignal: AbortSignal): Promise<boolean> {
