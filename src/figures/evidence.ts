@@ -1,3 +1,5 @@
+import { keepOneDatabase } from '../results/core/setting.js';
+import { trials } from '../results/derived/trials.js';
 import { evidenceByRun, type NodeUse, nodeUse } from '../results/runs/evidence.js';
 import { type RunDetails, runByName, typicalRun } from '../results/runs/run.js';
 import { confirmsFault } from '../vocabulary/evidence.js';
@@ -37,10 +39,26 @@ export default figure({
   },
 });
 
-/** Chooses a run with a fault. Prefers a CPU limit or a memory limit, and then a fault on a follower. */
+/** A run needs this long before its fault, to show what the fault changed. */
+const MIN_LEAD_S = 2;
+const LIMITS = FAULT_KINDS.filter((kind) => kind.endsWith('-limit'));
+
+/** Chooses a run with a fault. If the typical run has its fault from the start, prefers a run in which a fault on CPU or memory came later. */
 async function chooseRun(data: Queryable): Promise<RunDetails> {
-  const limits = FAULT_KINDS.filter((kind) => kind.endsWith('-limit'));
-  for (const kinds of [limits, FAULT_KINDS])
+  const typical = await typicalRunWithFault(data);
+  if ((typical.inject_at_s ?? 0) >= MIN_LEAD_S) return typical;
+  const later = keepOneDatabase(await trials(data)).filter(
+    ({ fault, from_s }) => /^(cpu|memory)-/.test(fault) && from_s >= MIN_LEAD_S,
+  );
+  const best = later.find(({ target_role }) => target_role === 'leader') ?? later[0];
+  if (!best) return typical;
+  const run = await runByName(data, best.run_id);
+  return (await orEmpty(nodeUse(data, run))).length > 0 ? run : typical;
+}
+
+/** Prefers a CPU limit or a memory limit, and then a fault on a follower. */
+async function typicalRunWithFault(data: Queryable): Promise<RunDetails> {
+  for (const kinds of [LIMITS, FAULT_KINDS])
     for (const role of ['follower', 'leader', 'newcomer', 'several']) {
       const [run] = await orEmpty(typicalRun(data, kinds, role).then((one) => [one]));
       if (run) return run;
@@ -63,7 +81,7 @@ function spec(run: RunDetails, use: readonly NodeUse[]): Spec {
   const plot = (field: string, title: string, axis: object, atBottom: boolean): Plot => {
     const x = { ...secondsAxis(run, atBottom), field: 'time' };
     return {
-      height: 30,
+      height: 40,
       layer: layersWithRows([
         faultWindowLayer(run, x),
         {
@@ -87,7 +105,7 @@ function spec(run: RunDetails, use: readonly NodeUse[]): Spec {
     };
   };
   return {
-    title: plotHeading(roleAndFaultWords(run)),
+    title: plotHeading(`${roleAndFaultWords(run)}${run.window ? ' (shaded)' : ''}`),
     spacing: 8,
     vconcat: [
       plot('cpu', 'CPU used (cores)', { format: '~g' }, false),

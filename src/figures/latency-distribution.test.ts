@@ -60,3 +60,8 @@ test('the caption considers the faults on a follower that are not drawn', async 
   assert.doesNotMatch(latencyDistribution.caption(answer), /no fault on a follower/);
   assert.doesNotMatch(JSON.stringify(latencyDistribution.spec(answer)), /Network delay/);
 });
+
+test('with fewer than 100 requests, the caption tells the highest percentile that is known', () => {
+  const few = { ...reads('leader', 'cpu-limit', 0), points: [{ share: 0.9, ms: { value: 30 } }] };
+  assert.match(latencyDistribution.caption([few]), /: 10 % of the reads take over 30 ms\.$/);
+});

@@ -3,17 +3,26 @@ import { keepOneDatabase } from '../results/core/setting.js';
 import { KINDS, type Kind } from '../results/derived/find-service-levels.js';
 import { type Distribution, latencyDistributions } from '../results/derived/latency-distributions.js';
 import { NO_FAULT, severityRank, UNAVAILABILITY_FAULTS } from '../vocabulary/faults.js';
-import { DURATION_LABEL, powersOfTen, styleEncoding } from './parts/axis.js';
+import { DURATION_LABEL, noteBelow, powersOfTen, styleEncoding } from './parts/axis.js';
 import { figure, type Plot, type Queryable, type Spec } from './parts/figure.js';
+import { withoutRareWrites } from './parts/kinds.js';
 import { faultLabels } from './parts/labels.js';
-import { capitalize, faultOnRole, faultVariantWords, onRole, p99Words, round } from './parts/words.js';
+import {
+  capitalize,
+  durationWords,
+  faultOnRole,
+  faultVariantWords,
+  onRole,
+  percent,
+  round,
+} from './parts/words.js';
 
 /** More lines in one plot would be hard to tell apart. */
 const MAX_FAULTS = 2;
 /** The plots for the leader, or for a follower, are drawn only if a fault there raises the 99th percentile by more than this factor. */
 const MIN_SLOWDOWN = 2;
 /** The y axis shows percentiles by their number of nines: 2 is the 99th percentile (`1 in 100`), and 4 is the 99.99th. */
-const NINES_DOMAIN = [4, -0.3]; // extends beyond 0 (all requests) to leave room for a label
+const NINES_DOMAIN = [4.3, -0.3]; // extends at both ends to leave room for the labels
 const NINES_AXIS = {
   values: [0, 1, 2, 3, 4],
   labelExpr: "datum.value === 0 ? 'all' : '1 in ' + format(pow(10, datum.value), ',')",
@@ -32,13 +41,13 @@ export default figure<Distribution[]>({
     const slowest = all.reduce((a, b) => (p99(b) > p99(a) ? b : a));
     const isHarmlessOnFollower =
       !rolesToDraw(all).includes('follower') && slowdowns(all).some(({ role }) => role === 'follower');
-    return `${faultOnRole(slowest)}: one ${slowest.kind} in a hundred takes over ${p99Words(slowest.points)}.${isHarmlessOnFollower ? ' Even at its hardest, no fault on a follower makes the slowest requests take twice as long.' : ''}`;
+    return `${faultOnRole(slowest)}: ${tailWords(slowest)}.${isHarmlessOnFollower ? ' Even at its hardest, no fault on a follower makes the slowest requests take twice as long.' : ''}`;
   },
 });
 
 /** Returns for each role the runs without a fault, and each fault at its hardest severity. The faults with the longest waits come first. */
 async function query(data: Queryable): Promise<Distribution[]> {
-  const all = keepOneDatabase(await latencyDistributions(data));
+  const all = withoutRareWrites(keepOneDatabase(await latencyDistributions(data)));
   const rankOf = ({ fault, severity }: Distribution) => severityRank(fault, severity);
   return (['leader', 'follower'] as const).flatMap((role) => {
     const withFault = all.filter((one) => one.role === role);
@@ -64,6 +73,15 @@ function colourOf(fault: string): string {
 
 function p99({ points }: Distribution): number {
   return points.findLast(({ share }) => share <= 0.99)!.ms.value;
+}
+
+/** Describes the 99th percentile. With fewer than 100 requests, describes the highest percentile that is known. */
+function tailWords({ kind, points }: Distribution): string {
+  const { share, ms } = points.findLast((one) => one.share <= 0.99)!;
+  if (share === 0) return `every ${kind} takes at least ${durationWords(ms.value)}`;
+  const some =
+    share === 0.99 ? `one ${kind} in a hundred takes` : `${percent(1 - share)} of the ${kind}s take`;
+  return `${some} over ${durationWords(ms.value)}`;
 }
 
 /** Returns the factor by which each fault raises the 99th percentile. Skips faults whose baseline has no latencies. */
@@ -102,10 +120,10 @@ function spec(all: readonly Distribution[]): Spec {
       ms: round(ms.value),
     })),
   );
-  const ticks = powersOfTen(rows.map(({ ms }) => ms));
+  const ticksOf = (kind: Kind) => powersOfTen(rows.filter((row) => row.kind === kind).map(({ ms }) => ms));
   const kinds = KINDS.filter((kind) => rows.some((row) => row.kind === kind));
   const plot = (role: string, kind: Kind): Plot => ({
-    height: roles.length > 1 ? 44 : 62,
+    height: roles.length > 1 ? 60 : 90,
     title: {
       text: `${capitalize(kind)}s, fault ${onRole(role)}`,
       fontSize: 9,
@@ -117,16 +135,22 @@ function spec(all: readonly Distribution[]): Spec {
       x: {
         field: 'ms',
         type: 'quantitative',
-        title: role === roles.at(-1) ? 'take longer than this' : null,
-        scale: { type: 'log', domain: [ticks[0]!, ticks.at(-1)!], nice: false },
-        axis: { values: ticks, labelExpr: DURATION_LABEL, labelOverlap: true },
+        title: role === roles.at(-1) ? 'Latency' : null,
+        scale: { type: 'log', domain: [ticksOf(kind)[0]!, ticksOf(kind).at(-1)!], nice: false },
+        axis: {
+          values: ticksOf(kind),
+          labelExpr: DURATION_LABEL,
+          labelOverlap: true,
+          labelSeparation: 4,
+          labelFlush: true,
+        },
       },
       y: {
         field: 'nines',
         type: 'quantitative',
         title: null,
         scale: { domain: NINES_DOMAIN, nice: false },
-        axis: kind === kinds[0] ? NINES_AXIS : null,
+        axis: { ...NINES_AXIS, labels: kind === kinds[0] },
       },
       order: { field: 'nines', type: 'quantitative' },
       color: styleEncoding('name', styles, 'colour'),
@@ -134,8 +158,9 @@ function spec(all: readonly Distribution[]): Spec {
     },
   });
   return {
+    title: noteBelow(['“1 in 100”: one request in a hundred takes longer than this']),
     spacing: 12,
-    vconcat: roles.map((role) => ({ spacing: 10, hconcat: kinds.map((kind) => plot(role, kind)) })),
+    vconcat: roles.map((role) => ({ spacing: 14, hconcat: kinds.map((kind) => plot(role, kind)) })),
     resolve: { scale: { color: 'shared', strokeDash: 'shared' } },
   };
 }

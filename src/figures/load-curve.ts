@@ -22,11 +22,10 @@ export default figure({
       throw new MissingData('fewer than two loads with a known latency');
     return { ...measurements, curves };
   },
-  // each curve shows ratios to its own lowest load, so that measurements on different machines can be compared
   spec: ({ curves }) =>
     loadSpec(curves, [
-      ['Throughput (lowest load = 1)', ({ relative }) => relative.answered],
-      ['Latency (lowest load = 1)', ({ relative }) => relative.mean_ms],
+      ['Throughput (per s)', ({ throughput }) => throughput],
+      ['Mean latency (ms)', ({ estimates }) => estimates.mean_ms],
     ]),
   tables: ({ points }) => estimatesCsv(points, 'answered', 'mean_ms'),
   caption: ({ curves }) => {

@@ -2,21 +2,26 @@ import { csv } from '../common/csv.js';
 import { groupBy } from '../common/group.js';
 import { escapeLatex } from '../common/latex.js';
 import type { Ratio } from '../results/core/interval.js';
-import { type Comparison, comparePublished } from '../results/derived/published.js';
+import { repeats2022 } from '../results/core/setting.js';
+import { ratioEstimates } from '../results/derived/estimates.js';
+import { type Comparison, comparePublished, matchesFaultAndRole } from '../results/derived/published.js';
 import { faultDescription } from '../vocabulary/faults.js';
-import { logTicks } from './parts/axis.js';
+import { logTicks, noteBelow, plotHeading } from './parts/axis.js';
 import { figure, MissingData, type Plot, type Spec } from './parts/figure.js';
 import { dumbbells, layersWithRows } from './parts/layers.js';
 import {
+  faultWords,
+  onRole,
   roleAndFaultWords,
   round,
   scaleEstimate,
   UNPAIRED_EXPLANATION,
   UNPAIRED_MARK,
+  uncapitalize,
   unpairedMark,
 } from './parts/words.js';
 
-const PAIRED_SYMBOL = { name: 'measured', shape: 'circle', fill: '$measured', size: 40 };
+const PAIRED_SYMBOL = { name: 'measured', shape: 'circle', fill: '$measured', size: 60 };
 /** For runs that could not be paired by block. Their ratio is the mean of all runs with the fault, divided by the mean of all without. */
 const UNPAIRED_SYMBOL = {
   ...PAIRED_SYMBOL,
@@ -40,9 +45,19 @@ export default figure({
     const rows = [...rowsByFault.values()].map(([first]) => first!);
     if (rows.length === 0)
       throw new MissingData('no fault of 2022 that can be compared with a run without a fault');
-    return { all, rows };
+    const measured = (await ratioEstimates(data)).filter(repeats2022);
+    const atOtherSeverity = all.filter(
+      (one) =>
+        one.fault !== 'none' &&
+        measured.some((other) => matchesFaultAndRole(other, one)) &&
+        !rows.some(({ fault, target_role }) => fault === one.fault && target_role === one.target_role),
+    );
+    const notCompared = atOtherSeverity.map(
+      (one) => `${uncapitalize(faultWords(one.fault))} ${onRole(one.target_role)}`,
+    );
+    return { all, rows, notCompared: [...new Set(notCompared)] };
   },
-  spec: ({ rows }) => spec(rows),
+  spec: ({ rows, notCompared }) => spec(rows, notCompared),
   tables: ({ all }) => {
     const rows = publishedRows(all);
     return { csv: csv(Object.keys(rows[0]!), rows), tex: publishedTex(all) };
@@ -56,7 +71,7 @@ export default figure({
   },
 });
 
-function spec(rows: readonly Comparison[]): Spec {
+function spec(rows: readonly Comparison[], notCompared: readonly string[]): Spec {
   const dotsOf = (row: Comparison) => {
     const label = labelOf(row);
     const { name: mark } = unpairedMark(row.oursRatio) ? UNPAIRED_SYMBOL : PAIRED_SYMBOL;
@@ -68,19 +83,21 @@ function spec(rows: readonly Comparison[]): Spec {
   const dots = rows.flatMap(dotsOf);
   const usedNames = new Set(dots.map(({ mark }) => mark));
   const marks = [PAIRED_SYMBOL, UNPAIRED_SYMBOL, SYMBOL_2022].filter(({ name }) => usedNames.has(name));
-  const extremes = dots.flatMap(({ value, low, high }) => [1, value, low || value, high ?? value]);
-  const domain = [Math.min(...extremes) / 1.15, Math.max(...extremes) * 1.15] as const;
   const plot = (measure: Comparison['measure'], title: string): Plot | [] => {
     const sign = measure === 'reads_per_s' ? 1 : -1;
     const ofMeasure = rows
       .filter((row) => row.measure === measure)
       .sort((a, b) => sign * (a.oursRatio!.value - b.oursRatio!.value));
     if (ofMeasure.length === 0) return [];
+    const extremes = ofMeasure
+      .flatMap(dotsOf)
+      .flatMap(({ value, low, high }) => [1, value, low || value, high ?? value]);
+    const domain = [round(Math.min(...extremes) / 1.15), round(Math.max(...extremes) * 1.15)] as const;
     const x = {
       type: 'quantitative',
-      title: [title, '(× baseline, logarithmic)'] as string[],
+      title: null,
       scale: { type: 'log', domainMin: domain[0], domainMax: domain[1], nice: false },
-      axis: { values: logTicks(domain), format: '~g' },
+      axis: { values: logTicks(domain), labelExpr: "'× ' + format(datum.value, '~g')" },
     } as const;
     const y = {
       field: 'label',
@@ -91,6 +108,7 @@ function spec(rows: readonly Comparison[]): Spec {
     } as const;
     return {
       height: { step: 14 },
+      title: plotHeading(`${title}, relative to no fault`),
       layer: layersWithRows([
         {
           data: { values: [{ one: 1 }] },
@@ -101,15 +119,18 @@ function spec(rows: readonly Comparison[]): Spec {
       ]),
     };
   };
+  const notes = notCompared.map((fault) => `Not measured at 2022’s severity: ${fault}`);
   return {
-    spacing: 16,
+    ...(notes.length > 0 && { title: noteBelow(notes) }),
+    spacing: 12,
     vconcat: [plot('reads_per_s', 'Read throughput'), plot('read_mean_ms', 'Mean read latency')].flat(),
     resolve: { scale: { y: 'independent' }, legend: { shape: 'shared', fill: 'shared' } },
   } as Spec;
 }
 
 function labelOf(row: Comparison): string {
-  return roleAndFaultWords({ ...row, severity_unit: faultDescription(row.fault)?.unit ?? null });
+  const label = roleAndFaultWords({ ...row, severity_unit: faultDescription(row.fault)?.unit ?? null });
+  return label.replace('CPU contention, ', ''); // “3 CPU hogs” says it all, and leaves more room for the marks
 }
 
 /** Returns CSV rows with the published and the measured values, rounded to six significant digits. Missing values are null. */

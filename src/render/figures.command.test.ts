@@ -52,7 +52,7 @@ test('a figure is written as SVG, PDF, PNG and spec, with an index and captions'
   const spec = JSON.parse(await readFile(join(out, 'baseline.vl.json'), 'utf8'));
   assert.ok(JSON.stringify(spec).includes('"value":'));
   const captions = await readFile(join(out, 'captions.tex'), 'utf8');
-  assert.match(captions, /\\dqfigadd\{mine\}\{baseline\}%\n.*%\n\{At most .* a second are answered, with /);
+  assert.match(captions, /\\dqfigadd\{mine\}\{baseline\}%\n.*%\n\{Throughput peaks at .* a second, with /);
   assert.match(await readFile(join(out, 'index.html'), 'utf8'), /<img src="evidence\.svg"/);
 });
 

@@ -19,9 +19,11 @@ export interface TextLayout {
   width: number;
   height: number;
   texts: TextBox[];
+  /** The visible points of the plots, without those of legends. Their `text` is their shape. */
+  points?: TextBox[];
 }
 
-/** Checks that a figure has the right size, and that no text is cut off or overlaps another. */
+/** Checks that a figure has the right size, and that no text is cut off or covers another text or a point. */
 export async function assertFits(figure: Figure, data: unknown, width: Width): Promise<void> {
   const title = width === 'slide' ? figure.title : undefined;
   const { svg, spec, note } = await renderSpec(figure.spec(data), { width, title });
@@ -42,23 +44,27 @@ export async function textLayoutOf(spec: Spec): Promise<TextLayout> {
   const [, width, height] = /<svg[^>]*? width="([\d.]+)" height="([\d.]+)"/.exec(svg)!.map(Number);
   const origin = /<g fill="none"[^>]*transform="translate\(([-\d.]+),([-\d.]+)\)"/.exec(svg)!.map(Number);
   const texts: TextBox[] = [];
+  const points: TextBox[] = [];
   const visit = (mark: Mark, dx: number, dy: number): void => {
     for (const item of mark.items as (SceneGroup & Partial<SceneText>)[]) {
       if (mark.marktype === 'group')
         for (const inner of item.items ?? []) visit(inner, dx + (item.x ?? 0), dy + (item.y ?? 0));
+      const { x1, x2, y1, y2 } = item.bounds;
+      const box = { left: x1 + dx, right: x2 + dx, top: y1 + dy, bottom: y2 + dy };
+      if (mark.marktype === 'symbol' && mark.role === 'mark' && item.opacity !== 0)
+        points.push({ text: String((item as { shape?: string }).shape ?? 'circle'), ...box });
       const text = [item.text ?? ''].flat().join(' ').trim();
       // a text with a stroke is skipped, because it is the halo behind a second copy of the text
       if (mark.marktype !== 'text' || text === '' || item.opacity === 0 || item.stroke) continue;
-      const { x1, x2, y1, y2 } = item.bounds;
-      texts.push({ text, left: x1 + dx, right: x2 + dx, top: y1 + dy, bottom: y2 + dy });
+      texts.push({ text, ...box });
     }
   };
   visit((view.scenegraph() as unknown as { root: Mark }).root, origin[1]!, origin[2]!);
   view.finalize();
-  return { width: width!, height: height!, texts };
+  return { width: width!, height: height!, texts, points };
 }
 
-export function textProblems({ width, height, texts }: TextLayout): string[] {
+export function textProblems({ width, height, texts, points = [] }: TextLayout): string[] {
   const cutOff = texts.filter(
     (box) => box.left < 0 || box.top < 0 || box.right > width || box.bottom > height,
   );
@@ -68,7 +74,12 @@ export function textProblems({ width, height, texts }: TextLayout): string[] {
       .filter((other) => overlaps(one, other))
       .map((other) => `"${one.text}" lies on "${other.text}"`),
   );
-  return [...cutOff.map((one) => `"${one.text}" is cut`), ...collisions];
+  const covering = texts.filter((one) => points.some((point) => overlaps(one, point)));
+  return [
+    ...cutOff.map((one) => `"${one.text}" is cut`),
+    ...collisions,
+    ...covering.map((one) => `"${one.text}" covers a mark`),
+  ];
 }
 
 /** How many px two boxes may overlap. A box is as high as its whole line, so boxes can overlap although the letters do not. */

@@ -178,7 +178,7 @@ export function faultSpec({ role, measure, rows: allRows }: FaultPlot): Spec {
     ] as const;
     const ticks = isLog
       ? { format: ',~g', values: logTicks(domain) }
-      : { format: ',~r', tickCount: hasBothKinds ? 3 : 4 };
+      : { format: ',~r', tickCount: !hasBothKinds ? 4 : max < 100 ? 3 : 2 };
     const x = {
       type: 'quantitative',
       title: `${capitalize(kind)}s${measure === 'latency' ? ' (ms)' : '/s'}`,

@@ -2,10 +2,11 @@ import { type Estimate, meanEstimate } from '../../results/core/interval.js';
 import { repeats2022 } from '../../results/core/setting.js';
 import type { LoadCurve, LoadPoint } from '../../results/derived/load-curve.js';
 import { publishedCurve } from '../../results/derived/published.js';
-import { plotTitle, styleEncoding } from './axis.js';
+import { styleEncoding } from './axis.js';
 import type { Plot, Spec } from './figure.js';
-import { INTERVAL_MARK, layersWithRows, withInterval } from './layers.js';
-import { scaleEstimate } from './words.js';
+import { isNearlyAllReads } from './kinds.js';
+import { INTERVAL_MARK, intervalLayers, layersWithRows, withInterval } from './layers.js';
+import { round, scaleEstimate } from './words.js';
 
 const CURVE_STYLES = {
   reads: { colour: '$strong', dash: [] },
@@ -17,8 +18,6 @@ const CURVE_STYLES = {
 export interface CurvePoint extends Pick<LoadPoint, 'load' | 'offered'> {
   throughput: Estimate;
   estimates: Partial<Record<'mean_ms' | 'p99_ms', Estimate | null>>;
-  /** Estimates divided by their values at the lowest load. `answered` is the throughput. */
-  relative: Partial<Record<'answered' | 'mean_ms', Estimate | null>>;
 }
 
 /** The points of one kind of request, from the lowest load to the highest. */
@@ -36,21 +35,52 @@ export function curvesOf({ points }: LoadCurve, without2022 = false): Curve[] {
     name: `${kind}s`,
     points: points.filter((one) => one.kind === kind),
   });
-  if (!points.every((one) => repeats2022(one) && one.arrivals !== 'open'))
-    return [curveOf('read'), curveOf('write')].filter((one) => one.points.length > 0);
+  if (!points.every((one) => repeats2022(one) && one.arrivals !== 'open')) {
+    const kinds = points.every(isNearlyAllReads) ? (['read'] as const) : (['read', 'write'] as const);
+    return kinds.map(curveOf).filter((one) => one.points.length > 0);
+  }
   const points2022 = publishedCurve().map(
-    ({ workers, reads_per_s, read_mean_ms }, _, [lowest]): CurvePoint => ({
+    ({ workers, reads_per_s, read_mean_ms }): CurvePoint => ({
       load: String(workers),
       offered: workers,
       throughput: meanEstimate([reads_per_s]),
       estimates: { mean_ms: meanEstimate([read_mean_ms]) },
-      relative: {
-        answered: meanEstimate([reads_per_s / lowest!.reads_per_s]),
-        mean_ms: meanEstimate([read_mean_ms / lowest!.read_mean_ms]),
-      },
     }),
   );
   return [curveOf('read'), ...(without2022 ? [] : [{ name: 'reads in 2022', points: points2022 } as const])];
+}
+
+/** Returns the encodings that tell curves apart. Their legend also explains the intervals. */
+export function curveStyles(curves: readonly Curve[], hasIntervals: boolean) {
+  const styles = [
+    ...curves.map((one) => ({ name: one.name, ...CURVE_STYLES[one.name] })),
+    ...(hasIntervals ? [{ name: INTERVAL_MARK.name, colour: '$line', dash: [] }] : []),
+  ];
+  return {
+    color: styleEncoding('curve', styles, 'colour'),
+    strokeDash: styleEncoding('curve', styles, 'dash'),
+  };
+}
+
+/** Tells how the load of the curves was set, and returns it as a number for each point. */
+export function loadScale(curves: readonly Curve[]) {
+  const loads = curves.flatMap(({ points }) => points.map(({ load }) => load));
+  const isShare = loads.every((load) => load.endsWith('%'));
+  const hasRate = loads.some((load) => /%|\/s/.test(load));
+  return {
+    title: isShare ? 'Load (% of capacity)' : hasRate ? 'Load (requests/s)' : 'Workers',
+    loadOf: (one: CurvePoint) => (isShare ? Number.parseFloat(one.load) : one.offered),
+  };
+}
+
+/** To show intervals, an axis extends to at most this many times the largest value. Longer intervals end in an arrow. */
+const MAX_AXIS_STRETCH = 1.3;
+
+/** Returns the end of an axis that has room for the estimates. */
+export function axisEnd(estimates: readonly Pick<Estimate, 'value' | 'high'>[]): number {
+  const largest = Math.max(...estimates.map(({ value }) => value));
+  const highest = Math.max(largest, ...estimates.map(({ high }) => high ?? 0));
+  return round(1.05 * Math.min(MAX_AXIS_STRETCH * largest, highest));
 }
 
 /** Draws the panels side by side. Each plots one estimate against the load. */
@@ -58,59 +88,41 @@ export function loadSpec(
   curves: readonly Curve[],
   panels: readonly [title: string, estimateOf: (one: CurvePoint) => Estimate | null | undefined][],
 ): Spec {
-  const loads = curves.flatMap(({ points }) => points.map(({ load }) => load));
-  const isShare = loads.every((load) => load.endsWith('%'));
-  const hasRate = loads.some((load) => /%|\/s/.test(load));
+  const { title: loadTitle, loadOf } = loadScale(curves);
   const x = {
     field: 'load',
     type: 'quantitative',
-    title: isShare ? 'Load, in % of the capacity' : hasRate ? 'Requests a second' : 'Workers',
+    title: loadTitle,
     scale: { zero: false, nice: false },
     axis: { tickCount: 4, grid: false, format: ',~r' },
-  } as const;
-  const y = {
-    type: 'quantitative',
-    title: null,
-    axis: { tickCount: 4, format: ',~r' },
-    scale: { domainMin: 0 },
   } as const;
   const plot = ([title, estimateOf]: (typeof panels)[number]): Plot => {
     const rows = curves.flatMap(({ name: curve, points }) =>
       points.flatMap((one) => {
         const estimate = estimateOf(one);
-        const load = isShare ? Number.parseFloat(one.load) : one.offered;
-        return estimate ? { curve, load, ...scaleEstimate(estimate) } : [];
+        return estimate ? { curve, load: loadOf(one), ...scaleEstimate(estimate) } : [];
       }),
     );
-    const rowsWithInterval = withInterval(rows);
-    const styles = [
-      ...curves.map((one) => ({ name: one.name, ...CURVE_STYLES[one.name] })),
-      ...(rowsWithInterval.length > 0 ? [{ name: INTERVAL_MARK.name, colour: '$line', dash: [] }] : []),
-    ];
+    const y = {
+      type: 'quantitative',
+      title,
+      axis: { tickCount: 4, format: ',~r' },
+      scale: { domainMin: 0, domainMax: axisEnd(rows), nice: false },
+    } as const;
     return {
       height: 100,
-      title: plotTitle(title),
       layer: layersWithRows([
-        {
-          data: { values: rowsWithInterval },
-          mark: { type: 'rule', color: '$line', strokeWidth: 1 },
-          encoding: { x, y: { ...y, field: 'low' }, y2: { field: 'high' } },
-        },
+        ...intervalLayers(rows, 'y', y, x, '$line'),
         {
           data: { values: rows },
           mark: { type: 'line', strokeWidth: 1.6, point: { size: 14 } },
-          encoding: {
-            x,
-            y: { ...y, field: 'value' },
-            color: styleEncoding('curve', styles, 'colour'),
-            strokeDash: styleEncoding('curve', styles, 'dash'),
-          },
+          encoding: { x, y: { ...y, field: 'value' }, ...curveStyles(curves, withInterval(rows).length > 0) },
         },
       ]),
     };
   };
   return {
-    spacing: 20,
+    spacing: 16,
     hconcat: panels.map(plot),
     resolve: { scale: { color: 'shared', strokeDash: 'shared' } },
   };

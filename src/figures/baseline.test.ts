@@ -1,0 +1,31 @@
+import assert from 'node:assert/strict';
+import { after, test } from 'node:test';
+import { renderSpec } from '../render/render.js';
+import { openSynthetic } from '../testing/synthetic-dataset.js';
+import { textLayoutOf, textProblems } from '../testing/text-boxes.js';
+import baseline from './baseline.js';
+import loadCurve from './load-curve.js';
+
+const data = await openSynthetic({ after }, { operations: 60_000 });
+
+for (const width of ['column', 454, 'full'] as const)
+  test(`width ${width}: latency is drawn against throughput, and each point has its workers beside it`, async () => {
+    const answer = await baseline.query(data, { without2022: true });
+    const layout = await textLayoutOf((await renderSpec(baseline.spec(answer), { width })).spec);
+    assert.deepEqual(textProblems(layout), []);
+    assert.ok(layout.texts.some(({ text }) => text === 'Throughput (requests/s)'));
+    assert.equal(layout.points!.length, 16);
+    for (const [i, point] of layout.points!.entries()) {
+      const isNear = ({ left, top }: typeof point) => Math.hypot(left - point.left, top - point.top) < 20;
+      assert.ok(
+        layout.texts.some((one) => one.text === String(i + 1) && isNear(one)),
+        `${i + 1} workers`,
+      );
+    }
+  });
+
+test('the load curve has the same throughput as the baseline, not a ratio', async () => {
+  const answer = await baseline.query(data, {});
+  const [, perS] = /"per_s":([\d.]+)/.exec(JSON.stringify(baseline.spec(answer)))!;
+  assert.ok(JSON.stringify(loadCurve.spec(await loadCurve.query(data, {}))).includes(`"value":${perS}`));
+});
