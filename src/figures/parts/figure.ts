@@ -76,17 +76,23 @@ export function figure<A>(definition: Figure<A>): Figure {
 
 /** Returns the database's name if the answer has exactly one database, and that database is not dqlite. Otherwise returns undefined. */
 export function otherDatabase(answer: unknown): string | undefined {
-  const [name, ...otherNames] = new Set(databasesIn(answer));
+  const [name, ...otherNames] = databasesIn(answer);
   return name && name !== 'dqlite' && otherNames.length === 0 ? DATABASES[name].label : undefined;
 }
 
-function databasesIn(answer: unknown): DatabaseName[] {
-  // searches only arrays and plain objects, because other objects, such as data frames, can have cycles
-  const isPlain = Array.isArray(answer) || (answer && Object.getPrototypeOf(answer) === Object.prototype);
-  if (!isPlain) return [];
-  return Object.entries(answer as object).flatMap(([name, value]) =>
-    name === 'database' && Object.hasOwn(DATABASES, String(value)) ? [value] : databasesIn(value),
-  );
+function databasesIn(answer: unknown): Set<DatabaseName> {
+  const databases = new Set<DatabaseName>();
+  // the loop also visits what it adds to the set. Many rows share the same trials, which are thus visited only once
+  const objects = new Set([answer]);
+  for (const one of objects) {
+    // searches only arrays and plain objects, not large ones such as data frames
+    if (!Array.isArray(one) && !(one && Object.getPrototypeOf(one) === Object.prototype)) continue;
+    const { database } = one as { database?: unknown };
+    if (typeof database === 'string' && Object.hasOwn(DATABASES, database))
+      databases.add(database as DatabaseName);
+    for (const value of Object.values(one)) if (typeof value === 'object') objects.add(value);
+  }
+  return databases;
 }
 
 function withDatabaseNote(spec: Spec, database: string | undefined): Spec {

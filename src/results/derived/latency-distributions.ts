@@ -36,7 +36,14 @@ const percentilesByRun = cached(async (data) => {
      FROM latencies JOIN runs USING (run_id)
      QUALIFY latencies.part = if(fault <> '${NO_FAULT}' AND inject_at_s IS NOT NULL AND bool_or(latencies.part <> 'all') OVER (PARTITION BY run_id), 'during', 'all')`,
   );
-  return new Map(rows.map((row) => [[row.run_id, row.kind, row.share].join('\n'), row]));
+  const byRun = groupBy(rows, ({ run_id }) => run_id);
+  return (run: string, kind: Kind) =>
+    new Map(
+      byRun
+        .get(run)
+        ?.filter((row) => row.kind === kind)
+        .map((row) => [row.share, row]),
+    );
 });
 
 /**
@@ -44,16 +51,18 @@ const percentilesByRun = cached(async (data) => {
  * @param minSlower a percentile is left out if fewer than this many requests of a trial took longer
  */
 export async function percentileFinder(data: Queryable, shares: readonly number[], minSlower: number) {
-  const rows = await percentilesByRun(data);
-  return ({ trials }: Configuration, kind: Kind): Latencies['points'] =>
-    shares.flatMap((share) => {
-      const values = trials.flatMap(({ run_id }) => {
-        const row = rows.get([run_id, kind, share].join('\n'));
+  const percentilesOf = await percentilesByRun(data);
+  return ({ trials }: Configuration, kind: Kind): Latencies['points'] => {
+    const ofTrials = trials.map(({ run_id }) => percentilesOf(run_id, kind));
+    return shares.flatMap((share) => {
+      const values = ofTrials.flatMap((percentiles) => {
+        const row = percentiles.get(share);
         // the margin allows for rounding: 10 * (1 - 0.9) is just below 1
         return row && (row.n ?? Infinity) * (1 - share) >= minSlower - 1e-9 ? [row.ms] : [];
       });
       return values.length === trials.length ? [{ share, ms: geometricEstimate(values) }] : [];
     });
+  };
 }
 
 /**
