@@ -1,8 +1,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { renderSpec } from '../render/render.js';
 import { openSynthetic } from '../testing/synthetic-dataset.js';
-import { textLayoutOf, textProblems } from '../testing/text-boxes.js';
+import { layoutAt, textProblems } from '../testing/text-boxes.js';
 import baseline from './baseline.js';
 import loadCurve from './load-curve.js';
 
@@ -11,7 +10,7 @@ const data = await openSynthetic({ after }, { operations: 60_000 });
 for (const width of ['column', 454, 'full'] as const)
   test(`width ${width}: latency is drawn against throughput, and each point has its workers beside it`, async () => {
     const answer = await baseline.query(data, { without2022: true });
-    const layout = await textLayoutOf((await renderSpec(baseline.spec(answer), { width })).spec);
+    const layout = await layoutAt(baseline.spec(answer), width);
     assert.deepEqual(textProblems(layout), []);
     assert.ok(layout.texts.some(({ text }) => text === 'Throughput (requests/s)'));
     assert.equal(layout.points!.length, 16);

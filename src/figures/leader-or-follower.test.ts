@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { openSynthetic } from '../testing/synthetic-dataset.js';
+import { layoutAt, textProblems } from '../testing/text-boxes.js';
 import leaderOrFollower from './leader-or-follower.js';
 
 const writes = (node_address: string, target_role: string, value: number) => ({
@@ -27,4 +29,16 @@ test('the caption compares the same variant of a fault on the leader and on a fo
     writes('goes', 'follower', 0.9),
   ]);
   assert.match(caption, /with its host.* on a follower leaves clients 90.%/);
+});
+
+test('the length of an outage does not cover the mark of the follower', async (context) => {
+  const data = await openSynthetic(context, {
+    operations: 8_000,
+    keep: ({ scenario, workers }) => workers === 9 && /^(baseline|crash)/.test(scenario),
+    change: (plan) =>
+      plan.scenario === 'crash-follower' ? { ...plan, reads_per_s: plan.reads_per_s / 4 } : plan,
+  });
+  const layout = await layoutAt(leaderOrFollower.spec(await leaderOrFollower.query(data, {})));
+  assert.ok(layout.texts.some(({ text }) => text.startsWith('none for')));
+  assert.deepEqual(textProblems(layout), []);
 });

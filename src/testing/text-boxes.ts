@@ -37,6 +37,11 @@ export async function assertFits(figure: Figure, data: unknown, width: Width): P
   assert.deepEqual(textProblems(layout), [], `${figure.name}, ${width}`);
 }
 
+/** Draws the spec of a figure, and returns where its texts and points are. */
+export async function layoutAt(spec: Spec, width: Width | number = 'column'): Promise<TextLayout> {
+  return textLayoutOf((await renderSpec(spec, { width })).spec);
+}
+
 export async function textLayoutOf(spec: Spec): Promise<TextLayout> {
   const { config, ...rest } = spec as Spec & { config: object };
   const { view } = await compileView(rest as Spec, config);

@@ -1,10 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { renderSpec } from '../../render/render.js';
 import type { Estimates } from '../../results/derived/estimates.js';
 import type { FaultRow } from '../../results/derived/hardest-effects.js';
 import type { TrialRecovery } from '../../results/derived/leader-losses.js';
-import { textLayoutOf } from '../../testing/text-boxes.js';
+import { layoutAt } from '../../testing/text-boxes.js';
 import { type FaultPlot, faultCaption, faultSpec } from './fault-plot.js';
 
 const ROW = {
@@ -82,8 +81,7 @@ test('the caption blames failed requests only on a fault whose requests failed',
   assert.equal(caption(notMeasured), 'CPU limit on the leader: not measured.');
 });
 
-const textsOf = async (plot: FaultPlot) =>
-  (await textLayoutOf((await renderSpec(faultSpec(plot))).spec)).texts.map(({ text }) => text);
+const textsOf = async (plot: FaultPlot) => (await layoutAt(faultSpec(plot))).texts.map(({ text }) => text);
 
 /** Returns a row whose reads differ from those of `row` in some fields. */
 function changed(fields: object, published: object | null = null): FaultRow {

@@ -190,7 +190,7 @@ export function faultSpec({ role, measure, rows: allRows }: FaultPlot): Spec {
       },
       axis: { ...ticks, labelOverlap: true, labelSeparation: 4, titlePadding: 4 },
     } as const;
-    const ratioStyle = { fontSize: 8, color: '$ink' };
+    const ratioStyle = { fontSize: 8, color: '$ink', dx: 6 };
     return {
       height,
       layer: layersWithRows([

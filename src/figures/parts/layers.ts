@@ -64,7 +64,7 @@ export function textsAtRight(
 ): Layer {
   return {
     data: { values: [...texts] },
-    mark: { type: 'text', align: 'left', dx: 5, ...mark },
+    mark: { type: 'text', align: 'left', dx: 4, ...mark },
     encoding: { x: { value: 'width' }, y, text: { field: 'text' } },
   } as Layer;
 }
