@@ -56,8 +56,20 @@ const REASONS: [RegExp, (shape: Shape, word: string) => boolean][] = [
   [/^no fault with five severities|^no run with the verdict “invalid”/, () => true],
 ];
 
+/** No row of a plot has a mean latency. */
+const WITHOUT_MEANS: Shape = {
+  load: 'benchmark',
+  baselines: 1,
+  roles: ['leader', 'follower'],
+  faults: ['cpu-contention'],
+  severities: 1,
+  trials: 2,
+  isLate: true,
+  isOld: true,
+};
+
 /** For a longer search: `SHAPES=100 npm test -- any-campaign`. */
-for (const shape of campaignShapes(Number(process.env['SHAPES'] ?? 9), 2022))
+for (const shape of [WITHOUT_MEANS, ...campaignShapes(Number(process.env['SHAPES'] ?? 9), 2022)])
   test(`each figure is drawn, or left out for a true reason: ${JSON.stringify(shape)}`, async (context) => {
     const open = () => openCampaign(context, shape);
     const problems: string[] = [];

@@ -1,5 +1,7 @@
 import { createRandom, shuffled } from '../common/random.js';
 import type { Dataset } from '../dataset/open.js';
+import type { Queryable } from '../results/core/query.js';
+import type { EstimateRow } from '../results/derived/estimates.js';
 import type { Cleanup } from './made-up-runs.js';
 import { openDatasetOfLoads } from './open-client.js';
 import { openSynthetic } from './synthetic-dataset.js';
@@ -19,6 +21,8 @@ export interface Shape {
   trials: number;
   /** Whether slow faults begin in the middle of a run. A crash always does. */
   isLate: boolean;
+  /** Whether late faults have no mean latency, as in results that release 0.1.0 stored. */
+  isOld: boolean;
 }
 
 const FAULTS = {
@@ -52,13 +56,24 @@ export function campaignShapes(count: number, seed: number): Shape[] {
     severities: deal(1, 2),
     trials: deal(1, 2),
     isLate: deal(true, false),
+    isOld: deal(false, false, true),
   };
   const row = (i: number) => Object.entries(columns).map(([name, values]) => [name, values[i]]);
   return Array.from({ length: count }, (_, i) => Object.fromEntries(row(i)) as Shape);
 }
 
 /** Opens a dataset of the shape. A slow fault makes requests take three times as long. A crash of the leader stops them for 2 s. */
-export function openCampaign(context: Cleanup, shape: Shape): Promise<Dataset> {
+export async function openCampaign(context: Cleanup, shape: Shape): Promise<Queryable> {
+  const data = await openRuns(context, shape);
+  if (!shape.isOld || !shape.isLate) return data;
+  const isKnown = ({ measure, fault }: Partial<EstimateRow>) => measure !== 'mean_ms' || fault === 'none';
+  return {
+    query: async <R>(...query: Parameters<Queryable['query']>) =>
+      (await data.query<Partial<EstimateRow>>(...query)).filter(isKnown) as R[],
+  };
+}
+
+function openRuns(context: Cleanup, shape: Shape): Promise<Dataset> {
   const healthy = WORKERS.slice(0, shape.baselines).map((workers) => ({
     run: { scenario: 'baseline', fault: 'none', workers },
     atS: null,
