@@ -13,3 +13,32 @@ test('a run with time before its fault is preferred, because it shows what the f
   const { run } = (await evidence.query(data, {})) as { run: RunDetails };
   assert.equal(run.scenario, 'memory-follower');
 });
+
+test('a late crash is preferred to a fault from the start', async (context) => {
+  const data = await openSynthetic(context, {
+    operations: 4_000,
+    keep: ({ scenario, trial }) => trial === 1 && ['slow-cpu-follower', 'crash-follower'].includes(scenario),
+  });
+  assert.equal(((await evidence.query(data, {})) as { run: RunDetails }).run.fault, 'crash');
+});
+
+test('no line of memory bridges the time in which a node was down', () => {
+  const sample = (time_s: number, cpu_cores: number | null) => ({
+    node: 'raft1',
+    time_s,
+    cpu_cores,
+    throttled: 0,
+    memory_bytes: 2 ** 20,
+  });
+  const run = { fault: 'crash', target_role: 'leader', target_node: 'raft1', severity: null, duration_s: 10 };
+  const spec = evidence.spec({
+    run,
+    use: [sample(0, null), sample(1, 0.5), sample(8, null), sample(9, 0.5)],
+  });
+  assert.deepEqual(
+    JSON.stringify(spec)
+      .match(/(?<="memory":)\w+/g)!
+      .slice(0, 4),
+    ['1', '1', 'null', '1'],
+  );
+});

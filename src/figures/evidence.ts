@@ -43,14 +43,14 @@ export default figure({
 const MIN_LEAD_S = 2;
 const LIMITS = FAULT_KINDS.filter((kind) => kind.endsWith('-limit'));
 
-/** Chooses a run with a fault. If the typical run has its fault from the start, prefers a run in which a fault on CPU or memory came later. */
+/** Chooses a run with a fault. If the typical run has its fault from the start, prefers a later fault that shows in the use of CPU or memory. */
 async function chooseRun(data: Queryable): Promise<RunDetails> {
   const typical = await typicalRunWithFault(data);
   if ((typical.inject_at_s ?? 0) >= MIN_LEAD_S) return typical;
-  const later = keepOneDatabase(await trials(data)).filter(
-    ({ fault, from_s }) => /^(cpu|memory)-/.test(fault) && from_s >= MIN_LEAD_S,
-  );
-  const best = later.find(({ target_role }) => target_role === 'leader') ?? later[0];
+  const later = keepOneDatabase(await trials(data)).filter(({ from_s }) => from_s >= MIN_LEAD_S);
+  const onUse = later.filter(({ fault }) => /^(cpu|memory)-/.test(fault));
+  const candidates = onUse.length > 0 ? onUse : later.filter(({ fault }) => fault === 'crash');
+  const best = candidates.find(({ target_role }) => target_role === 'leader') ?? candidates[0];
   if (!best) return typical;
   const run = await runByName(data, best.run_id);
   return (await orEmpty(nodeUse(data, run))).length > 0 ? run : typical;
@@ -69,13 +69,15 @@ async function typicalRunWithFault(data: Queryable): Promise<RunDetails> {
 function spec(run: RunDetails, use: readonly NodeUse[]): Spec {
   const targets = run.target_node?.split(';') ?? [];
   const groupOf = (node: string) => (targets.includes(node) ? 'target' : node === 'client' ? node : 'others');
-  const values = use.map(({ node, ...one }) => ({
+  // the first sample after a restart has no rate of CPU. The line of memory breaks there too, or it would bridge the time without a process
+  const isRestart = (i: number) => use[i]!.cpu_cores === null && use[i - 1]?.node === use[i]!.node;
+  const values = use.map(({ node, ...one }, i) => ({
     node,
     time: round(one.time_s),
     who: NODE_STYLES[groupOf(node)].name,
     cpu: round(one.cpu_cores),
     throttled: round(one.throttled),
-    memory: one.memory_bytes === null ? null : round(one.memory_bytes / MB),
+    memory: one.memory_bytes === null || isRestart(i) ? null : round(one.memory_bytes / MB),
   }));
   const styles = Object.values(NODE_STYLES).filter(({ name }) => values.some(({ who }) => who === name));
   const plot = (field: string, title: string, axis: object, atBottom: boolean): Plot => {

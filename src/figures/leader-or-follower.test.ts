@@ -42,3 +42,8 @@ test('the length of an outage does not cover the mark of the follower', async (c
   assert.ok(layout.texts.some(({ text }) => text.startsWith('none for')));
   assert.deepEqual(textProblems(layout), []);
 });
+
+test('a ratio whose interval includes 1 is no clear effect', () => {
+  const unclear = { ...writes('stays', 'follower', 0.89), share: { value: 0.89, low: 0.6, high: 1.2 } };
+  assert.match(leaderOrFollower.caption([writes('stays', 'leader', 0.5), unclear]), /has no clear effect/);
+});

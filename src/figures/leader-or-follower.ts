@@ -19,7 +19,15 @@ import { figure, MissingData, orEmpty, type Plot, type Queryable, type Spec } fr
 import { withoutRareWrites } from './parts/kinds.js';
 import { faultLabels, wrapLabel } from './parts/labels.js';
 import { dumbbells, layersWithRows } from './parts/layers.js';
-import { faultOnRole, faultVariantWords, outageWords, percent, round, scaleEstimate } from './parts/words.js';
+import {
+  faultOnRole,
+  faultVariantWords,
+  isUnclear,
+  outageWords,
+  percent,
+  round,
+  scaleEstimate,
+} from './parts/words.js';
 
 const MAX_ROWS = 8;
 /** To show intervals, the axis extends to at most this many times the largest value. Longer intervals end in an arrow. */
@@ -61,7 +69,11 @@ export default figure<FaultEffect[]>({
     const cost = worst.outageText
       ? `: no answer for ${worst.outageText}`
       : ` leaves clients ${shareWords(worst)} of their ${worst.kind}s`;
-    return `${faultOnRole(worst)}${cost}. The same fault on a follower leaves clients ${shareWords(onFollower)} of their ${worst.kind}s.`;
+    const isNoise = onFollower.arrivals !== 'open' && isUnclear(onFollower.share);
+    const followerCost = isNoise
+      ? 'has no clear effect'
+      : `leaves clients ${shareWords(onFollower)} of their ${worst.kind}s`;
+    return `${faultOnRole(worst)}${cost}. The same fault on a follower ${followerCost}.`;
   },
 });
 

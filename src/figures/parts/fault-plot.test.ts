@@ -133,3 +133,10 @@ test('writes are left out if the load is nearly all reads, but not if the fault 
   assert.doesNotMatch(JSON.stringify([faultSpec(plot(40)), faultCaption(plot(40))]), /write/i);
   assert.match(faultCaption(plot(2000)), /throughput of writes/);
 });
+
+test('the caption tells no effect if every interval includes the value without a fault', () => {
+  const caption = (high: number) =>
+    faultCaption({ role: 'follower', measure: 'throughput', rows: [row(0.89, 0.6, high)] });
+  assert.match(caption(1.2), /^No fault on a follower has a clear effect on throughput/);
+  assert.match(caption(0.95), /89 %/);
+});

@@ -20,6 +20,7 @@ import {
 import {
   faultOnRole,
   faultVariantWords,
+  isUnclear,
   LATENCY_LABELS,
   latencyMeasureFor,
   number,
@@ -71,7 +72,7 @@ function effectsIn(rows: readonly FaultRow[], estimate: ReturnType<typeof measur
 const mainKind = (runs: FaultRow['configuration']): Kind => (isNearlyAllReads(runs) ? 'read' : 'write');
 
 /** Describes the worst effect. If no fault has a ratio to the baseline, describes a leader loss or else the failed requests. */
-export function faultCaption({ measure, rows: allRows }: FaultPlot): string {
+export function faultCaption({ role, measure, rows: allRows }: FaultPlot): string {
   const rows = rowsToDraw(allRows);
   const estimate = measureOf({ measure, rows });
   const effects = effectsIn(rows, estimate).flatMap((one) => (one.ratio ? { ...one, ratio: one.ratio } : []));
@@ -82,6 +83,12 @@ export function faultCaption({ measure, rows: allRows }: FaultPlot): string {
     const failed = effectsIn(rows, estimate).find(({ ratio }) => ratio === null)?.effect;
     return `${faultOnRole(failed ?? rows[0]!.configuration)}: ${failed ? 'over 1 % of the requests failed' : 'not measured'}.`;
   }
+  if (
+    effects.every(({ ratio }) => isUnclear(ratio)) &&
+    !leaderLoss &&
+    effects.length === effectsIn(rows, estimate).length
+  )
+    return `No fault ${onRole(role)} has a clear effect on ${measure}: each 95 % interval includes the value without a fault.`;
   const sign = measure === 'throughput' ? 1 : -1;
   const { effect, ratio } = effects.reduce((a, b) => (sign * b.ratio.value < sign * a.ratio.value ? b : a));
   if (measure === 'throughput')

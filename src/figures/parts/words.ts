@@ -135,6 +135,11 @@ export function unpairedMark(ratio: { method?: Ratio['method'] } | null): string
   return ratio?.method === 'unpaired means' ? UNPAIRED_MARK : '';
 }
 
+/** Whether a ratio has an interval that includes 1, so that a caption must not tell it as an effect. */
+export function isUnclear({ low, high }: Pick<Estimate, 'low' | 'high'>): boolean {
+  return low !== null && high !== null && low <= 1 && high >= 1;
+}
+
 /** Rounds to `digits` significant digits, so that floating-point error does not change a committed spec. */
 export function round<V extends number | null>(value: V, digits = 6): V {
   return (value === null ? null : Number(value.toPrecision(digits))) as V;
