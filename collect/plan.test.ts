@@ -34,6 +34,16 @@ test('a baseline with per_block has several runs in each block, each with its ow
   assert.equal(new Set(runs.map(({ run_id }) => run_id)).size, runs.length);
 });
 
+test('a scenario with max_blocks is only in the first blocks, and so is the calibration that it needs', () => {
+  const scenarios = [{ ...loadScenario('crash-leader'), max_blocks: 2 }, loadScenario('baseline-closed')];
+  const runs = planCampaign({ ...options, trials: 4, scenarios });
+  const blocksOf = (name: string) =>
+    runs.filter(({ scenario }) => scenario === name).map(({ block }) => block);
+  assert.deepEqual(blocksOf('crash-leader'), [1, 2]);
+  assert.deepEqual(blocksOf('calibration'), [1, 2]);
+  assert.deepEqual([...new Set(blocksOf('baseline-closed'))], [1, 2, 3, 4]);
+});
+
 test('the loads of a curve follow each other, from the lightest to the heaviest', () => {
   const curve = loadScenario('reproduce/load');
   const runs = planCampaign({ ...options, scenarios: [loadScenario('cpu-pinned'), curve] });

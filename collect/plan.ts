@@ -38,7 +38,6 @@ export function planCampaign(options: CampaignOptions): PlannedRun[] {
     const comparable = configurations.filter((one) => isComparable(one, withoutFault) && !hasNoBaseline(one));
     withoutFault.durationS = Math.max(...comparable.map(({ durationS }) => durationS));
   }
-  const calibrations = calibrationsOf(configurations);
   const clash = firstRepeated(configurations.map(({ name }) => name));
   if (clash)
     throw new UserError(`${clash} would be planned twice: name each scenario, release and value only once`);
@@ -53,8 +52,10 @@ export function planCampaign(options: CampaignOptions): PlannedRun[] {
   const random = createRandom(seed);
   const runs: PlannedRun[] = [];
   for (let round = 1; round <= trials; round++) {
-    const order = rotateToNewNodes(groupLoadCurves(shuffled(blockRuns, random), blockRuns));
-    for (const { name, perBlock: _, ...configuration } of [...calibrations, ...order]) {
+    const isInBlock = ({ maxBlocks = trials }: NamedConfiguration) => round <= maxBlocks;
+    const order = rotateToNewNodes(groupLoadCurves(shuffled(blockRuns.filter(isInBlock), random), blockRuns));
+    const calibrations = calibrationsOf(configurations.filter(isInBlock));
+    for (const { name, perBlock: _, maxBlocks: __, ...configuration } of [...calibrations, ...order]) {
       const trial = (lastTrials.get(name) ?? 0) + 1;
       lastTrials.set(name, trial);
       const numbering = { trial, block: lastBlock + round, position: after.length + runs.length + 1 };
@@ -97,7 +98,7 @@ function rotateToNewNodes(block: readonly NamedConfiguration[]): NamedConfigurat
 }
 
 function configurationsOf(scenario: Scenario, release: string, options: CampaignOptions) {
-  const { workload, driver: driverRole, consistency, per_block: perBlock } = scenario;
+  const { workload, driver: driverRole, consistency, per_block: perBlock, max_blocks: maxBlocks } = scenario;
   const { recoversWithinS = 0, speaksDqlite } = databaseDescription(parseRelease(release).database);
   // only the go-dqlite of sid has this setting. The user's own builds lack it, because they use the go-dqlite of the default release
   if (scenario.nodes?.busy_timeout_ms && speaksDqlite && release !== 'sid')
@@ -117,6 +118,7 @@ function configurationsOf(scenario: Scenario, release: string, options: Campaign
     return {
       name: [scenario.name, ...parts, `w${String(workers).padStart(2, '0')}`, ...releaseParts].join('-'),
       perBlock,
+      maxBlocks,
       scenario: scenario.name,
       release,
       workload,

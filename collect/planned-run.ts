@@ -56,4 +56,6 @@ export type Configuration = Omit<PlannedRun, 'run_id' | 'trial' | 'block' | 'pos
 export interface NamedConfiguration extends Configuration {
   name: string;
   perBlock: number;
+  /** Only the first so many blocks have this configuration. Default: all. */
+  maxBlocks?: number;
 }

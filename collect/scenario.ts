@@ -55,6 +55,8 @@ export const scenarioSchema = z.strictObject({
   at_least_s: z.number().positive().optional(),
   /** How many runs of each configuration a block has. Several runs are useful for a baseline that many configurations share. */
   per_block: z.int().min(1).max(100).default(1),
+  /** Only the first so many blocks of a campaign have this scenario. For long runs beside short ones that need many trials. */
+  max_blocks: z.int().min(1).optional(),
   fault: faultSchema.optional(),
   /** Several faults, which may overlap. */
   faults: z.array(faultSchema).min(1).optional(),
