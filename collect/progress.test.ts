@@ -12,6 +12,8 @@ test('nothing is written after a run is done, even if it took several tries', (t
     run_id: 'crash-leader-t1',
     durationS: 10,
     workload: 'registers',
+    release: 'trixie',
+    workers: 8,
     faults: [],
   } as unknown as PlannedRun;
   const progress = createProgressReporter(stream as unknown as NodeJS.WriteStream);
@@ -32,7 +34,14 @@ test('the remaining time depends on how long the finished runs took', (t) => {
   const stream = { isTTY: false, write: (text: string) => written.push(text) > 0 };
   const runs = [1, 2, 3, 4].map(
     (trial) =>
-      ({ run_id: `t${trial}`, durationS: 9, workload: 'registers', faults: [] }) as unknown as PlannedRun,
+      ({
+        run_id: `t${trial}`,
+        durationS: 9,
+        workload: 'registers',
+        release: 'trixie',
+        workers: 8,
+        faults: [],
+      }) as unknown as PlannedRun,
   );
   const progress = createProgressReporter(stream as unknown as NodeJS.WriteStream);
   progress.begin(runs);
@@ -42,5 +51,6 @@ test('the remaining time depends on how long the finished runs took', (t) => {
     progress.done(run, { status: 'complete' } as Findings);
   }
   const left = written.flatMap((line) => /\d+ s left/.exec(line)?.[0] ?? []);
-  assert.deepEqual(left, ['40 s left', '60 s left', '40 s left', '20 s left']);
+  assert.deepEqual(left, ['60 s left', '40 s left', '20 s left']);
+  assert.equal(written.length, runs.length, 'one line a run');
 });

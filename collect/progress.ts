@@ -1,6 +1,5 @@
-import { groupBy } from '../src/common/group.js';
-import { describeEvidence } from '../src/vocabulary/evidence.js';
 import { isClientWorkload } from '../src/vocabulary/workloads.js';
+import { describeRun } from './describe-run.js';
 import type { PlannedRun } from './planned-run.js';
 import type { Findings } from './run/findings.js';
 import { clusterUseOf } from './run/kept-clusters.js';
@@ -13,7 +12,7 @@ export function expectedDurationS(runs: readonly PlannedRun[]): number {
   return runs.reduce((sum, run) => sum + run.durationS + (reusesNodes(run) ? 1 : 5), 0);
 }
 
-/** On a terminal, the reporter keeps updating the line of the current run. Elsewhere, it prints a line when a run starts or ends. */
+/** Prints one line for each run when it ends. On a terminal, a line for the current run counts its seconds until then. */
 export function createProgressReporter(stream: NodeJS.WriteStream) {
   let runs: readonly PlannedRun[] = [];
   let finished = 0;
@@ -25,10 +24,9 @@ export function createProgressReporter(stream: NodeJS.WriteStream) {
   const note = (text: string): void => {
     stream.write(stream.isTTY ? `\r\x1b[K${text}\n` : `${text}\n`);
   };
-  const formatTimeLeft = (expectedS: number) => {
-    const elapsedS = (Date.now() - startedAt) / 1000;
+  const timeLeft = (elapsedMs: number) => {
     const pace = finishedTime.expectedS > 0 ? finishedTime.actualS / finishedTime.expectedS : 1;
-    return formatDuration(Math.max(0, expectedS * pace - elapsedS));
+    return `${formatDuration(Math.max(0, expectedDurationS(runs.slice(finished)) * pace - elapsedMs / 1000))} left`;
   };
   const counter = () => `[${finished + 1}/${runs.length}]`;
   const end = () => {
@@ -44,12 +42,11 @@ export function createProgressReporter(stream: NodeJS.WriteStream) {
     start(run: PlannedRun, tryNumber: number) {
       end(); // if the run is being repeated, the ticker of its previous try is still going, because `done` was not called
       startedAt = Date.now();
-      const leftS = expectedDurationS(runs.slice(finished));
+      if (!stream.isTTY) return;
       const label = `${counter()} ${run.run_id}${tryNumber > 1 ? `, try ${tryNumber}` : ''}`;
-      if (!stream.isTTY) return note(`${label}, ${formatTimeLeft(leftS)} left`);
       const show = () => {
         const seconds = ((Date.now() - startedAt) / 1000).toFixed(0);
-        const text = `${label}  ${seconds} s, ${formatTimeLeft(leftS)} left`;
+        const text = `${label}  ${seconds} s, ${timeLeft(Date.now() - startedAt)}`;
         stream.write(`\r\x1b[K${text.slice(0, Math.max(20, (stream.columns ?? 80) - 1))}`);
       };
       show();
@@ -59,8 +56,9 @@ export function createProgressReporter(stream: NodeJS.WriteStream) {
       end();
       finishedTime.actualS += (Date.now() - startedAt) / 1000;
       finishedTime.expectedS += expectedDurationS([run]);
-      note(`${counter()} ${run.run_id}: ${describeFindings(run, findings)}`);
+      const line = `${counter()} ${describeRun(run, findings)}`;
       finished += 1;
+      note(stream.isTTY || finished === runs.length ? line : `${line} (${timeLeft(0)})`);
     },
     skip() {
       finished += 1;
@@ -72,18 +70,3 @@ export function createProgressReporter(stream: NodeJS.WriteStream) {
 
 const formatDuration = (seconds: number) =>
   seconds < 90 ? `${Math.round(seconds)} s` : `${Math.round(seconds / 60)} min`;
-
-function describeFindings({ faults }: PlannedRun, findings: Findings): string {
-  const { status, status_reason, fault_confirmed, evidence } = findings;
-  if (status === 'failed') return `FAILED: ${status_reason}`;
-  if (faults.length === 0) return 'done';
-  if (!fault_confirmed) {
-    const missing =
-      faults.length === 1
-        ? 'no measurement shows that the fault took effect'
-        : 'for some faults, no measurement shows an effect';
-    return `NOT CONFIRMED: ${missing}${status_reason ? ` (${status_reason})` : ''}`;
-  }
-  const groups = groupBy(evidence.map(describeEvidence), (one) => one);
-  return [...groups].map(([one, { length }]) => (length > 1 ? `${one} (${length} times)` : one)).join('; ');
-}

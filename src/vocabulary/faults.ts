@@ -1,3 +1,4 @@
+import { bytes } from '../common/quantities.js';
 import type { EvidenceMetric } from './evidence.js';
 import type { SeverityUnit } from './severity-units.js';
 
@@ -5,6 +6,8 @@ import type { SeverityUnit } from './severity-units.js';
 interface FaultDescription {
   readonly label: string;
   readonly about: string;
+  /** What was done to a node, as in “leader raft1 killed”. `%s` stands for the severity. Default: “with” and the label. */
+  readonly done?: string;
   /** The unit of the severity; `burners` is the stored name for CPU hogs. Null for a fault without severities. */
   readonly unit: SeverityUnit | null;
   /** Whether a larger (`more`, the default) or a smaller (`less`) severity makes the fault harder. */
@@ -30,18 +33,21 @@ type FaultEntry = Partial<FaultDescription> & Pick<FaultDescription, 'label' | '
 const FAULT_ENTRIES = {
   'cpu-contention': {
     label: 'CPU contention',
+    done: 'beside %s',
     about: 'CPU hogs on the host use all the CPU time that they get',
     unit: 'burners',
     evidence: ['burner_cpu_time'],
   },
   'cpu-contention-pinned': {
     label: 'CPU contention, pinned',
+    done: 'on one core with %s',
     about: 'the node is bound to one core, together with CPU hogs that use all the CPU time that they get',
     unit: 'burners',
     evidence: ['burner_cpu_time'],
   },
   'cpu-limit': {
     label: 'CPU limit',
+    done: 'limited to %s',
     about: 'the node may use no more than a given number of CPUs',
     unit: 'cpus',
     worse: 'less',
@@ -49,6 +55,7 @@ const FAULT_ENTRIES = {
   },
   'memory-limit': {
     label: 'Memory limit',
+    done: 'limited to %s',
     about:
       'the node’s memory is limited to a given amount; memory plus swap is limited to five times that amount',
     unit: 'MB',
@@ -57,6 +64,7 @@ const FAULT_ENTRIES = {
   },
   crash: {
     label: 'Crash',
+    done: 'killed',
     liftedLabel: 'Crash and restart',
     about: 'the node is killed (SIGKILL), and started again at the lift',
     endsProcess: true,
@@ -64,6 +72,7 @@ const FAULT_ENTRIES = {
   },
   stop: {
     label: 'Stop',
+    done: 'stopped',
     about:
       'the node gets SIGTERM, and is started again at the lift; etcd and PostgreSQL shut down cleanly, other databases end at once',
     endsProcess: true,
@@ -71,12 +80,14 @@ const FAULT_ENTRIES = {
   },
   close: {
     label: 'Close',
+    done: 'shut down',
     about: 'the node shuts down cleanly, but does not hand over its role; it is started again at the lift',
     endsProcess: true,
     evidence: ['exit_code'],
   },
   shutdown: {
     label: 'Shutdown after handover',
+    done: 'shut down after a handover',
     about: 'the node hands over its role and shuts down cleanly, as in LXD; it is started again at the lift',
     endsProcess: true,
     evidence: ['exit_code'],
@@ -88,16 +99,19 @@ const FAULT_ENTRIES = {
   },
   remove: {
     label: 'Removal of a member',
+    done: 'removed',
     about: 'the node is removed from the cluster but keeps running; it is added again at the lift',
     evidence: ['votes'],
   },
   join: {
     label: 'Addition of a member',
+    done: 'added',
     about: 'a new node joins the cluster as a voter, and stays',
     evidence: ['votes_gained'],
   },
   replace: {
     label: 'Replacement of a member',
+    done: 'replaced',
     about:
       'the node hands over any leadership, is killed and removed; at the lift an empty node takes its place',
     endsProcess: true,
@@ -105,11 +119,13 @@ const FAULT_ENTRIES = {
   },
   upgrade: {
     label: 'Upgrade',
+    done: 'upgraded',
     about: 'the node is shut down, and started again with its data and the next release',
     evidence: ['library_version'],
   },
   pause: {
     label: 'Pause',
+    done: 'frozen',
     about: 'the node is frozen, and goes on at the lift',
     unavailable: true,
     evidence: ['cpu_time'],
@@ -123,6 +139,7 @@ const FAULT_ENTRIES = {
   },
   'network-cut': {
     label: 'Network cut',
+    done: 'cut off',
     about: 'no packet reaches or leaves the node',
     unavailable: true,
     evidence: ['packets_dropped'],
@@ -167,6 +184,7 @@ const FAULT_ENTRIES = {
   },
   'network-delay': {
     label: 'Network delay',
+    done: 'delayed by %s',
     about: 'each round trip to the node takes a given time longer',
     unit: 'ms',
     usesCpu: true,
@@ -227,6 +245,7 @@ const FAULT_ENTRIES = {
   },
   'power-cut': {
     label: 'Power cut',
+    done: 'without power',
     about:
       'all nodes are killed at once and lose what was not on their disks; they are started again at the lift',
     endsProcess: true,
@@ -270,4 +289,24 @@ export function usesCpu(faults: string): boolean {
 /** Orders the severities of a fault: the hardest has the largest rank. */
 export function severityRank(fault: string, severity: number | null): number {
   return (severity ?? 0) * (faultDescription(fault)?.worse === 'less' ? -1 : 1);
+}
+
+interface FaultSeverity {
+  readonly fault: string;
+  readonly severity: number | null;
+  readonly severity_unit: string | null;
+}
+
+/**
+ * Returns a severity in words, such as `3 CPU hogs`, or an empty string if the fault has no severity. Returns `control` for the severity
+ * of a control experiment, in which the tool that injects the fault runs but has no effect.
+ */
+export function severityWords({ fault, severity, severity_unit: unit }: FaultSeverity): string {
+  if (severity === null || unit === null || faultDescription(fault)?.unit === null) return '';
+  if (severity === faultDescription(fault)?.controlSeverity) return 'control';
+  const amount = severity.toLocaleString('en-US', { maximumSignificantDigits: 15 });
+  if (unit.startsWith('burners')) return `${amount} CPU ${severity === 1 ? 'hog' : 'hogs'}`;
+  if (unit === 'bytes_per_s') return `${bytes(severity)}/s`;
+  if (unit === 'percent') return `${amount} %`;
+  return `${amount} ${unit === 'cpus' ? 'CPU' : unit}`;
 }

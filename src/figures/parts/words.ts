@@ -1,5 +1,5 @@
-import { capitalize } from '../../common/capitalize.js';
-import { bytes, number } from '../../common/quantities.js';
+import { capitalize, uncapitalize } from '../../common/capitalize.js';
+import { number } from '../../common/quantities.js';
 import type { Estimate, Ratio } from '../../results/core/interval.js';
 import { repeats2022 } from '../../results/core/setting.js';
 import { kaplanMeier, type Wait, type Waits } from '../../results/core/waits.js';
@@ -8,9 +8,9 @@ import type { Latencies } from '../../results/derived/latency-distributions.js';
 import type { LeaderLoss } from '../../results/derived/leader-losses.js';
 import type { Evidence } from '../../results/runs/evidence.js';
 import { describeEvidence, EVIDENCE_METRICS, formatEvidenceValue } from '../../vocabulary/evidence.js';
-import { faultDescription, NO_FAULT } from '../../vocabulary/faults.js';
+import { faultDescription, NO_FAULT, severityWords } from '../../vocabulary/faults.js';
 
-export { capitalize, number };
+export { capitalize, number, severityWords, uncapitalize };
 
 export function commaList(...words: (string | number | false | null | undefined)[]): string {
   return words.filter(Boolean).join(', ');
@@ -101,20 +101,6 @@ export function p99Words(points: Latencies['points']): string {
   return p99 ? durationWords(p99.ms.value) : 'an unknown time';
 }
 
-/**
- * Returns a severity in words, such as `3 CPU hogs`, or an empty string if the fault has no severity. Returns `control` for the severity
- * of a control experiment, in which the tool that injects the fault runs but has no effect.
- */
-export function severityWords({ fault, severity, severity_unit: unit }: FaultSeverity): string {
-  if (severity === null || unit === null || faultDescription(fault)?.unit === null) return '';
-  if (severity === faultDescription(fault)?.controlSeverity) return 'control';
-  const amount = severity.toLocaleString('en-US', { maximumSignificantDigits: 15 });
-  if (unit.startsWith('burners')) return `${amount} CPU ${severity === 1 ? 'hog' : 'hogs'}`;
-  if (unit === 'bytes_per_s') return `${bytes(severity)}/s`;
-  if (unit === 'percent') return `${amount} %`;
-  return `${amount} ${unit === 'cpus' ? 'CPU' : unit}`;
-}
-
 /** Bytes per MB of memory: 2^20, as in the memory limits of the 2022 evaluation. */
 export const MB = 2 ** 20;
 
@@ -148,11 +134,6 @@ export function round<V extends number | null>(value: V, digits = 6): V {
 export function scaleEstimate({ value, low, high }: Omit<Estimate, 'trials'>, factor = 1) {
   const scale = (one: number | null) => round(one === null ? null : one * factor);
   return { value: round(value * factor), low: scale(low), high: scale(high) };
-}
-
-/** Lowercases the first letter for use inside a sentence, unless it begins an acronym: `packet loss`, but `CPU limit`. */
-export function uncapitalize(words: string): string {
-  return /^[A-Z](?![A-Z])/.test(words) ? words[0]!.toLowerCase() + words.slice(1) : words;
 }
 
 /** Describes a measurement with its threshold: `raft1: packets dropped: 12 packets (the fault is confirmed by at least 5 packets)`. */
