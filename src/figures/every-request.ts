@@ -25,6 +25,8 @@ const HEIGHT_PX = 42;
 const MAX_HEADING_LENGTH = 54;
 const HEADING_LINE_PX = 11;
 const MIN_VISIBLE_OUTAGE_S = 0.5;
+/** If a run would fill less of a common time axis, each run gets an axis of its own. */
+const MIN_FILLED_SHARE = 0.6;
 
 export default figure<RunRequests[]>({
   name: 'every-request',
@@ -87,12 +89,14 @@ function spec(all: readonly RunRequests[]): Spec {
     },
   } as const;
   const databaseOf = databaseLabels(all.map(({ run }) => run));
-  const duration_s = Math.max(...all.map(({ run }) => run.duration_s));
+  const longestS = Math.max(...all.map(({ run }) => run.duration_s));
+  const sharesTimeAxis = all.every(({ run }) => run.duration_s >= MIN_FILLED_SHARE * longestS);
   const plot = (one: RunRequests, i: number): Plot => {
     const { run } = one;
     const title = commaList(roleAndFaultWords(run), databaseOf(run));
     const isLast = i === all.length - 1;
-    const x = { ...secondsAxis({ duration_s }, isLast), field: 's' };
+    const duration_s = sharesTimeAxis ? longestS : run.duration_s;
+    const x = { ...secondsAxis({ duration_s }, isLast || !sharesTimeAxis), field: 's' };
     const endNotes = run.duration_s < duration_s ? [{ s: run.duration_s, text: 'end of this run' }] : [];
     return {
       height: HEIGHT_PX,

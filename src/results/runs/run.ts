@@ -94,7 +94,8 @@ async function withTimes(data: Queryable, run: Row<'runs'>): Promise<RunDetails>
   return { ...run, ...start, window, marks };
 }
 
-interface Candidate extends Pick<Row<'runs'>, 'run_id' | 'fault' | 'severity' | 'target_role' | 'database'> {
+interface Candidate
+  extends Pick<Row<'runs'>, 'run_id' | 'fault' | 'severity' | 'target_role' | 'database' | 'arrivals'> {
   /** The settings of the run, as one string. `exampleRuns` pairs two runs only if their settings are equal. */
   setting: string;
   wait_s: number;
@@ -110,7 +111,7 @@ interface Candidate extends Pick<Row<'runs'>, 'run_id' | 'fault' | 'severity' | 
 async function candidates(data: Queryable): Promise<Candidate[]> {
   const { campaign, debian_release } = await mainSetting(data);
   const all = await data.query<Candidate>(
-    `SELECT run_id, fault, severity, target_role, database, greatest(longest_wait_s, longest_gap_s, 0) AS wait_s,
+    `SELECT run_id, fault, severity, target_role, database, arrivals, greatest(longest_wait_s, longest_gap_s, 0) AS wait_s,
        concat_ws(' ', campaign, debian_release, workers, client_settings, node_settings, inject_at_s, lift_at_s) AS setting,
        run_id IN (SELECT run_id FROM operations UNION SELECT run_id FROM attempts) AS has_requests
      FROM runs LEFT JOIN recovery USING (run_id)
@@ -141,11 +142,15 @@ export async function slowestRun(data: Queryable): Promise<string> {
  * Picks up to three runs to show side by side. Two have the same fault, once on a follower and once on the leader. That fault is the one
  * with the longest wait on the leader, leaving out faults that stop a node. Another run is a leader loss. If the dataset lacks such runs,
  * other faults take their place, or else a run without a fault. The result is sorted by role, and then by wait.
+ *
+ * A closed loop sends nothing while it waits, so it has few requests to show. Its runs are only taken if no open loop has a fault.
  */
 export async function exampleRuns(data: Queryable): Promise<RunDetails[]> {
   const runs = await candidates(data);
   const groups = groupBy(runs, (one) => [one.fault, one.severity, one.target_role, one.setting].join('\n'));
-  const faultRuns = [...groups.values()].map(([first]) => first!).filter(({ fault }) => fault !== NO_FAULT);
+  const withFault = [...groups.values()].map(([first]) => first!).filter(({ fault }) => fault !== NO_FAULT);
+  const openLoops = withFault.filter(({ arrivals }) => arrivals === 'open');
+  const faultRuns = openLoops.length > 0 ? openLoops : withFault;
   const byLongestWait = faultRuns.toSorted((a, b) => b.wait_s - a.wait_s);
   const leaderRuns = byLongestWait.filter(({ target_role }) => target_role === 'leader');
   const followerRuns = byLongestWait.filter(({ target_role }) => target_role === 'follower');
