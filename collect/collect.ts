@@ -201,7 +201,7 @@ function whyNotResumable(campaign: Campaign, folder: string, options: CollectOpt
 
 /** Returns the scenarios that a runtime can run on this machine. `refused` says why each other scenario cannot run. */
 export async function runnableScenarios(names: readonly string[], runtime: Runtime['name'], hosts?: string) {
-  const instance = RUNTIME_KINDS[runtime].open(`trial-${process.pid}`, () => {}, { hosts });
+  const instance = RUNTIME_KINDS[runtime].open(`trial-${process.pid}`, say, { hosts });
   const sample = { releases: RUNTIME_KINDS[runtime].releases(undefined), trials: 1, durationS: 60, seed: 0 };
   const result = { scenarios: [] as string[], refused: [] as string[] };
   for (const name of names) {

@@ -10,11 +10,14 @@ import { measure } from '../measure.js';
 import { withDataset } from '../results/core/open.js';
 import { setUpSwap } from '../setup/setup.js';
 import { DEFAULT_RUNTIME, type RuntimeName } from '../vocabulary/runtimes.js';
-import { faultCostsTable, publishedTable, summarise } from './results.js';
 import { addSwapIfNeeded, setUpRuntime } from './set-up.js';
+import { summarise } from './summary.js';
 
-/** A run lasts `durationS`, or longer if its scenario has a larger `at_least_s`. */
-const QUICK = { scenarios: SCENARIOS_QUICK, durationS: 1, trials: 5 };
+/**
+ * A run lasts `durationS`, or longer if its scenario has a larger `at_least_s`. The speed of a virtual machine changes every few
+ * seconds. Short blocks follow these changes, so many short trials give narrower intervals than a few long ones in the same time.
+ */
+const QUICK = { scenarios: SCENARIOS_QUICK, durationS: 1, trials: 10 };
 const FULL = { scenarios: SCENARIOS_2022, durationS: 60, trials: 3 };
 const OPEN_LOOP = { scenarios: SCENARIOS_OPEN_LOOP, durationS: 10, trials: 1 };
 
@@ -54,13 +57,13 @@ export async function reproduce(options: ReproduceOptions): Promise<void> {
     await rm(campaignFolder, { recursive: true, force: true });
     unlock();
   }
-  if (existsSync(campaignPaths(campaignFolder).plan))
-    say(`using the runs in ${campaignFolder}; to measure again, add --fresh`);
+  const isBegun = existsSync(campaignPaths(campaignFolder).plan);
+  if (isBegun) say(`using the runs in ${campaignFolder}; to measure again, add --fresh`);
   const { scenarios, hasAddedSwap, swapNotice } = await addSwapIfNeeded(setup.scenarios);
   const report = await measure({
     durationS,
-    trials,
-    scenarios,
+    // a campaign that has begun goes on with its own plan, which an earlier release may have made
+    ...(isBegun ? { trials: 1, scenarios: [] } : { trials, scenarios }),
     name,
     runtime: setup.runtime,
     campaignFolder,
@@ -75,19 +78,12 @@ export async function reproduce(options: ReproduceOptions): Promise<void> {
   printHeading('figures');
   await runFigures([], { data: datasetFolder, out: figuresFolder, width: 'column', theme: 'light' });
 
-  printHeading(isOpenLoop ? 'what each fault costs' : 'results of 2022, and results measured here');
-  process.stdout.write(await withDataset(datasetFolder, isOpenLoop ? faultCostsTable : publishedTable));
-  if (!isOpenLoop)
-    say(
-      '\nThe machines differ, so compare only the ratios. Each ratio is a value divided by the baseline from the same machine.',
-    );
-
-  printHeading('summary');
-  say(await withDataset(datasetFolder, summarise));
   for (const notice of [setup.notice, swapNotice]) if (notice) say(`\n${notice}`);
-  say(`
-The figures are in ${figuresFolder}; begin with ${isOpenLoop ? 'every-request' : 'baseline'}.png. To see all figures on one page: npm run report -- --data ${datasetFolder}
-Next, choose other scenarios (npm run collect -- --list)${options.full ? '' : ', or measure long enough for a paper (npm run reproduce -- --full)'}.`);
+  printHeading('summary');
+  process.stdout.write(await withDataset(datasetFolder, summarise));
+  const table = isOpenLoop ? `${datasetFolder}/results/estimates.csv` : `${figuresFolder}/published.csv`;
+  say(`Pictures: ${figuresFolder}; begin with every-request.png${isOpenLoop ? '' : ' and baseline.png'}. All numbers: ${table}
+All on one page: npm run report -- --data ${datasetFolder}`);
 }
 
 function printHeading(title: string): void {

@@ -36,12 +36,12 @@ export async function setUpRuntime(names: readonly string[], requested?: Runtime
 
 /** Keeps the scenarios that the runtime can run. `failure` says why the default runtime could not be used. */
 async function selectScenarios(names: readonly string[], runtime: RuntimeName, failure?: UserError) {
-  if (runtime === DEFAULT_RUNTIME) return { runtime, scenarios: [...names], notice: '' };
   const { scenarios, refused } = await runnableScenarios(names, runtime);
+  const leftOut = refused.length > 0 ? `Scenarios left out:\n${indent(refused.join('\n'))}\n` : '';
+  if (runtime === DEFAULT_RUNTIME) return { runtime, scenarios, notice: leftOut.trimEnd() };
   const reason = failure
     ? `, because ${DEFAULT_RUNTIME} cannot be used:\n${indent(failure.message)}\n`
     : '.\n';
-  const leftOut = refused.length > 0 ? `Scenarios left out:\n${indent(refused.join('\n'))}\n` : '';
   return {
     runtime,
     scenarios,

@@ -9,7 +9,7 @@ import { comparePublished } from '../results/derived/published.js';
 import { measureCommand, ownCommand, reportMetric } from './measure-commands.js';
 
 const MAX_ROUGHNESS = 0.1;
-const MAX_MINUTES = 9;
+const MAX_MINUTES = 10;
 
 /**
  * Measures how long `npm run reproduce` takes, and how rough its load curve is. Then prints the effect of each fault, as

@@ -4,4 +4,5 @@ workload: reads
 workers: 9
 client: { arrivals: closed }
 at_least_s: 7.2
+max_blocks: 3
 fault: { kind: crash, target: leader, inject_at: 6% }

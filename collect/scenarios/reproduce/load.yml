@@ -3,4 +3,3 @@ question: How do throughput and latency grow with the number of workers?
 workload: reads
 workers: [1, 2, 4, 9, 16] # the scenarios with faults have 9
 client: { arrivals: closed }
-at_least_s: 1.6 # the speed of a host changes within a second

@@ -5,7 +5,7 @@ import { choice, type DefineCommand, NETWORK } from '../options.js';
 export const reproduce: DefineCommand = (program) => {
   program
     .command('reproduce')
-    .description('repeat the 2022 evaluation of dqlite on a real cluster (5 minutes by default)')
+    .description('repeat the 2022 evaluation of dqlite on a real cluster (7 minutes by default)')
     .option(
       '--full',
       'measure long enough for a paper: 3 trials of 60 s for each fault and load (about 90 minutes)',
@@ -26,8 +26,9 @@ export const reproduce: DefineCommand = (program) => {
     .addHelpText(
       'after',
       `
-By default, the command makes 5 short trials for each fault and load. This project's client imitates the load of 2022: nearly all
-requests are reads, and each connection waits for an answer before it sends the next request (closed loop).
+By default, the command makes 10 short trials for each fault and load. This project's client imitates the load of 2022: nearly all
+requests are reads, and each connection waits for an answer before it sends the next request (closed loop). Three longer runs, with
+reads and writes on a fixed schedule (open loop), show every request before, during and after a fault.
 With --full and without --today, the original 2022 benchmark makes the load instead of the client.
 
 Examples:
