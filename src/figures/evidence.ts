@@ -3,7 +3,7 @@ import { trials } from '../results/derived/trials.js';
 import { evidenceByRun, type NodeUse, nodeUse } from '../results/runs/evidence.js';
 import { type RunDetails, runByName, typicalRun } from '../results/runs/run.js';
 import { confirmsFault } from '../vocabulary/evidence.js';
-import { FAULT_KINDS } from '../vocabulary/faults.js';
+import { FAULT_KINDS, faultDescription } from '../vocabulary/faults.js';
 import { PERCENT_LABEL, plotHeading, styleEncoding } from './parts/axis.js';
 import { figure, MissingData, orEmpty, type Plot, type Queryable, type Spec } from './parts/figure.js';
 import { layersWithRows } from './parts/layers.js';
@@ -49,7 +49,8 @@ async function chooseRun(data: Queryable): Promise<RunDetails> {
   if ((typical.inject_at_s ?? 0) >= MIN_LEAD_S) return typical;
   const later = keepOneDatabase(await trials(data)).filter(({ from_s }) => from_s >= MIN_LEAD_S);
   const onUse = later.filter(({ fault }) => /^(cpu|memory)-/.test(fault));
-  const candidates = onUse.length > 0 ? onUse : later.filter(({ fault }) => fault === 'crash');
+  const candidates =
+    onUse.length > 0 ? onUse : later.filter(({ fault }) => faultDescription(fault)?.endsProcess);
   const best = candidates.find(({ target_role }) => target_role === 'leader') ?? candidates[0];
   if (!best) return typical;
   const run = await runByName(data, best.run_id);

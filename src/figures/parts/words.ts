@@ -139,8 +139,9 @@ export function scaleEstimate({ value, low, high }: Omit<Estimate, 'trials'>, fa
 /** Describes a measurement with its threshold: `raft1: packets dropped: 12 packets (the fault is confirmed by at least 5 packets)`. */
 export function evidenceWords(evidence: Evidence): string {
   const { confirms = 'at least', unit } = EVIDENCE_METRICS[evidence.metric];
+  if (unit === 'code') return `${evidence.node} ended with exit code ${evidence.during}`;
   const threshold = formatEvidenceValue(evidence.metric, evidence.threshold);
-  const condition = unit === 'flag' ? threshold : unit === 'code' ? 'any code' : `${confirms} ${threshold}`;
+  const condition = unit === 'flag' ? threshold : `${confirms} ${threshold}`;
   return `${describeEvidence(evidence)} (the fault is confirmed by ${condition})`;
 }
 
