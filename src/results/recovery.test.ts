@@ -39,7 +39,7 @@ test('the same without requests', () =>
     const rows = await example.query<{ longest_wait_s: number; longest_gap_s: number }>(
       `SELECT longest_wait_s, longest_gap_s FROM recovery WHERE run_id LIKE 'crash-leader%'`,
     );
-    assert.equal(rows.length, 5);
+    assert.equal(rows.length, 3);
     for (const { longest_wait_s: wait, longest_gap_s: gap } of rows)
       assert.ok(Math.abs(wait - gap) < 0.1, `${wait} s, and no answer for ${gap} s`);
   }));

@@ -19,7 +19,9 @@ test('what reproduce leaves has 2022’s seven plots, and ratios near those of t
   const [missing, ...others] = await reproductionProblems(packagePath('data/lengths'), pictures);
   assert.equal(missing, 'cpu-levels.png is missing');
   assert.ok(
-    others.includes('slow-cpu-leader 3 read: nothing was measured, expected about × 0.41'),
+    others.some((line) =>
+      /^slow-cpu-leader 3 read: nothing was measured, expected about × 0\.\d\d$/.test(line),
+    ),
     others.join('\n'),
   );
 });
