@@ -14,21 +14,21 @@ import {
   readCampaign,
   withDebianReleases,
   writeCampaign,
-} from './campaign.js';
-import { obstaclesOf, runtimeObstacles } from './capabilities.js';
-import { readEarlierRuns } from './earlier-runs.js';
+} from './campaign/campaign.js';
+import { lockCampaign } from './campaign/lock.js';
+import { createProgressReporter, expectedDurationS } from './campaign/progress.js';
+import { type CampaignRunOptions, runCampaign } from './campaign/run-campaign.js';
 import { readOwnBuilds } from './image/own-build.js';
-import { lockCampaign } from './lock.js';
-import { missingPlots } from './missing-plots.js';
-import { type Part, partName, takePart } from './part.js';
-import { describePlan, planCampaign } from './plan.js';
-import { createProgressReporter, expectedDurationS } from './progress.js';
-import { loadScenario, type RawClientSettings, scenarioWarnings } from './read-scenario.js';
-import { type CampaignRunOptions, runCampaign } from './run-campaign.js';
+import { obstaclesOf, runtimeObstacles } from './planning/capabilities.js';
+import { readEarlierRuns } from './planning/earlier-runs.js';
+import { missingPlots } from './planning/missing-plots.js';
+import { type Part, partName, takePart } from './planning/part.js';
+import { describePlan, planCampaign } from './planning/plan.js';
+import { createUntil, requireComparison, type Until } from './planning/until.js';
+import { everyFaultScenarios, type Variation, variantsOf } from './planning/variants.js';
+import { loadScenario, type RawClientSettings, scenarioWarnings } from './reading/read-scenario.js';
 import { RUNTIME_KINDS } from './runtimes/index.js';
 import type { Runtime } from './runtimes/parts/runtime.js';
-import { createUntil, requireComparison, type Until } from './until.js';
-import { everyFaultScenarios, type Variation, variantsOf } from './variants.js';
 
 export interface CollectOptions extends Variation, Pick<CampaignRunOptions, 'halfWidths'> {
   scenarios: readonly string[];

@@ -6,8 +6,8 @@ import { DqliteClient } from './databases/dqlite/client.js';
 import { localEngine } from './docker/api.js';
 import { type CgroupFolders, cgroupOf, cgroupVersion } from './observe/cgroup.js';
 import { pollUntil } from './observe/clock.js';
-import { planCampaign } from './plan.js';
-import { loadScenario } from './read-scenario.js';
+import { planCampaign } from './planning/plan.js';
+import { loadScenario } from './reading/read-scenario.js';
 import { composeRuntime } from './runtimes/compose.js';
 import type { Cluster } from './runtimes/parts/runtime.js';
 

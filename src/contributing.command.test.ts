@@ -63,7 +63,7 @@ export const firstError = result({
   'A column': {
     edits: {
       'src/dataset/schema.ts': [`    varchar('kernel?'`, `    varchar('hostname?', 'Name of the host'),\n`],
-      'collect/host-facts.ts': [`    kernel: release(),`, `    hostname: 'a-host',\n`],
+      'collect/campaign/host-facts.ts': [`    kernel: release(),`, `    hostname: 'a-host',\n`],
     },
   },
   'A workload': {
@@ -147,13 +147,13 @@ for (const [heading, { files = {}, edits = {} }] of Object.entries(ADDED)) {
 test('with these, everything compiles, and each is found', async () => {
   await build();
   const script = `
-    import { loadScenario } from './dist/collect/read-scenario.js';
-    import { planCampaign } from './dist/collect/plan.js';
+    import { loadScenario } from './dist/collect/reading/read-scenario.js';
+    import { planCampaign } from './dist/collect/planning/plan.js';
     import { figures } from './dist/src/figures/index.js';
     import { faultVariantWords } from './dist/src/figures/parts/words.js';
     import { RUNTIME_KINDS } from './dist/collect/runtimes/index.js';
     import { databaseByName } from './dist/collect/databases/parts/connect.js';
-    import { hostFacts } from './dist/collect/host-facts.js';
+    import { hostFacts } from './dist/collect/campaign/host-facts.js';
     import { openSynthetic } from './dist/src/testing/synthetic-dataset.js';
     import { openDataset } from './dist/src/results/core/open.js';
     import { drawFigures } from './dist/src/render/draw.js';

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { execa } from 'execa';
-import { campaignPaths } from '../collect/campaign.js';
+import { campaignPaths } from '../collect/campaign/campaign.js';
 import { CAPTURE, type Manifest } from '../collect/capture/format.js';
 import { packagePath } from './common/paths.js';
 import { startSimulatedHosts } from './testing/hosts-bed.js';

@@ -101,7 +101,7 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
     'src/dataset/datapackage.ts',
     'src/dataset/places.ts',
     'type src/dataset/',
-    'collect/read-scenario.ts',
+    'collect/reading/read-scenario.ts',
   ],
   'src/setup/': ['src/common/', 'src/vocabulary/'],
   'src/testing/': ['src/', 'collect/'],
@@ -189,8 +189,8 @@ test('an import of what lies downstream is found, however it is written', () => 
   assert.deepEqual(wrong('src/figures/a.ts', `import { type T, open } from '../dataset/open.js';`), [
     'src/figures/a.ts may not import src/dataset/open.ts',
   ]);
-  assert.deepEqual(wrong('collect/run.ts', `import { TABLES } from '../src/dataset/schema.js';`), []);
-  assert.deepEqual(wrong('collect/run.ts', `import { open } from '../src/dataset/open.js';`).length, 1);
+  assert.deepEqual(wrong('collect/run.ts', `import { TABLES } from './dataset/schema.js';`), []);
+  assert.deepEqual(wrong('collect/run.ts', `import { open } from './dataset/open.js';`).length, 1);
 });
 
 test('a new folder has to be given its place', () => {

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { campaignPaths } from '../collect/campaign.js';
+import { campaignPaths } from '../collect/campaign/campaign.js';
 import { type CollectOptions, collect } from '../collect/collect.js';
 import { ingest } from './ingest/ingest.js';
 import { setUpCampaign } from './setup/setup.js';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { canEndCampaign, confidenceLevelOf, createUntil } from '../collect/until.js';
+import { canEndCampaign, confidenceLevelOf, createUntil } from '../collect/planning/until.js';
 import { createRandom, shuffled } from './common/random.js';
 import { fitBlocks, type Observation } from './results/core/block-model.js';
 import type { Ratio } from './results/core/interval.js';

@@ -4,9 +4,9 @@ import { UserError } from '../../src/common/errors.js';
 import { readIfThere } from '../../src/common/read-if-there.js';
 import { DEFAULT_RELEASE } from '../../src/vocabulary/releases.js';
 import { CALIBRATION_SCENARIO } from '../../src/vocabulary/workloads.js';
-import { RESUME_ADVICE } from '../campaign.js';
+import { RESUME_ADVICE } from '../campaign/campaign.js';
 import { CAPTURE } from '../capture/format.js';
-import type { Configuration, NamedConfiguration, PlannedRun } from '../planned-run.js';
+import type { Configuration, NamedConfiguration, PlannedRun } from '../planning/planned-run.js';
 import type { Findings } from '../run/findings.js';
 import { shareOfCapacity } from './settings.js';
 

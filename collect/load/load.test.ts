@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { temporaryFolder } from '../../src/testing/made-up-runs.js';
 import { assertUserError } from '../../src/testing/rejects.js';
-import { planCampaign } from '../plan.js';
-import { loadScenario, parseScenario } from '../read-scenario.js';
+import { planCampaign } from '../planning/plan.js';
+import { loadScenario, parseScenario } from '../reading/read-scenario.js';
 import { readCapacity } from './calibration.js';
 import { clientConfig, requestRateOf } from './config.js';
 

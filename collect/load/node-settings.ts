@@ -1,5 +1,5 @@
 import { z } from '../../src/common/bundled/zod.js';
-import { combinationsOf } from '../combinations.js';
+import { combinationsOf } from '../planning/combinations.js';
 
 const logEntryCount = z.int().min(1).max(1_000_000);
 

@@ -3,7 +3,7 @@ import { WORKLOADS } from '../../src/vocabulary/workloads.js';
 import { rethrowBugs } from '../environment-error.js';
 import { MECHANICS } from '../faults/index.js';
 import { initialRolesOf } from '../load/node-roles.js';
-import type { Configuration } from '../planned-run.js';
+import type { Configuration } from '../planning/planned-run.js';
 import type { Cluster, ClusterSpec, Runtime } from '../runtimes/parts/runtime.js';
 
 /**

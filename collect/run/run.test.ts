@@ -11,7 +11,7 @@ import type { Script, ScriptedCluster } from '../../src/testing/scripted-cluster
 import { ScriptedRuntime } from '../../src/testing/scripted-runtime.js';
 import { encodeRequest, encodeText, encodeWord, REQUEST, RESPONSE } from '../databases/dqlite/wire.js';
 import { pollUntil, systemClock } from '../observe/clock.js';
-import type { PlannedRun } from '../planned-run.js';
+import type { PlannedRun } from '../planning/planned-run.js';
 import type { Node } from '../runtimes/parts/runtime.js';
 import { makeRun } from './run.js';
 

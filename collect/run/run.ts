@@ -9,7 +9,7 @@ import type { Injection } from '../faults/parts/fault.js';
 import type { Load } from '../load/config.js';
 import { DEFAULT_VOLUME_MB, initialRolesOf, nodeNames } from '../load/node-roles.js';
 import { Sampler } from '../observe/sampler.js';
-import type { PlannedRun } from '../planned-run.js';
+import type { PlannedRun } from '../planning/planned-run.js';
 import { CLIENT, type Cluster, type Node } from '../runtimes/parts/runtime.js';
 import { crashReasonOf } from './execute.js';
 import { type Findings, findingsOf } from './findings.js';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LEADER_DETECTION_MS } from '../../src/vocabulary/events.js';
 import type { Measurement } from '../faults/parts/fault.js';
-import type { PlannedFault } from '../planned-run.js';
+import type { PlannedFault } from '../planning/planned-run.js';
 import {
   COUNT_TIMEOUT_MS,
   DRIVER_EXIT_TIMEOUT_MS,

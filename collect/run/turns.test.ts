@@ -12,7 +12,7 @@ import { describeClockOffset } from '../../src/vocabulary/clock-offset.js';
 import type { EventName } from '../../src/vocabulary/events.js';
 import { FAULT_KINDS, FAULTS, type FaultKind } from '../../src/vocabulary/faults.js';
 import { DEFAULT_VOLUME_MB } from '../load/node-roles.js';
-import type { PlannedFault, PlannedRun } from '../planned-run.js';
+import type { PlannedFault, PlannedRun } from '../planning/planned-run.js';
 import type { Cluster, Node } from '../runtimes/parts/runtime.js';
 import type { Findings } from './findings.js';
 import { makeRun } from './run.js';

@@ -3,7 +3,7 @@ import { readdirSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { loadScenario } from '../../collect/read-scenario.js';
+import { loadScenario } from '../../collect/reading/read-scenario.js';
 import { packagePath } from '../common/paths.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
 import { expandCampaignFile } from './campaign-file.js';

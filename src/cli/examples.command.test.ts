@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import type { Command } from 'commander';
-import { parseScenario } from '../../collect/read-scenario.js';
+import { parseScenario } from '../../collect/reading/read-scenario.js';
 import { packagePath } from '../common/paths.js';
 import { ingest } from '../ingest/ingest.js';
 import { madeUpClient } from '../testing/made-up-client.js';

@@ -1,6 +1,6 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { isAddressRange } from '../../collect/docker/subnet.js';
-import { parseHalfWidth } from '../../collect/until.js';
+import { parseHalfWidth } from '../../collect/planning/until.js';
 import { RELEASES } from '../vocabulary/releases.js';
 
 export type DefineCommand = (program: Command) => void;

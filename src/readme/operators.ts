@@ -1,4 +1,4 @@
-import { loadScenario } from '../../collect/read-scenario.js';
+import { loadScenario } from '../../collect/reading/read-scenario.js';
 import { packagePath } from '../common/paths.js';
 import { withDataset } from '../results/core/open.js';
 import type { Wait } from '../results/core/waits.js';

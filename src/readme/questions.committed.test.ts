@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { scenarioNames } from '../../collect/read-scenario.js';
+import { scenarioNames } from '../../collect/reading/read-scenario.js';
 import {
   closeCommitted,
   countRuns,

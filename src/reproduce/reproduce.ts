@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
-import { campaignPaths } from '../../collect/campaign.js';
-import { lockCampaign } from '../../collect/lock.js';
-import { SCENARIOS_2022, SCENARIOS_OPEN_LOOP, SCENARIOS_QUICK } from '../../collect/read-scenario.js';
+import { campaignPaths } from '../../collect/campaign/campaign.js';
+import { lockCampaign } from '../../collect/campaign/lock.js';
+import { SCENARIOS_2022, SCENARIOS_OPEN_LOOP, SCENARIOS_QUICK } from '../../collect/reading/read-scenario.js';
 import { runFigures } from '../cli/figures.js';
 import { say } from '../common/say.js';
 import { describeIngest } from '../ingest/report.js';

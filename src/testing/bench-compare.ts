@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
-import { loadScenario } from '../../collect/read-scenario.js';
+import { loadScenario } from '../../collect/reading/read-scenario.js';
 import { groupBy } from '../common/group.js';
 import { packagePath } from '../common/paths.js';
 import { createRandom } from '../common/random.js';

@@ -1,9 +1,9 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { campaignPaths } from '../../collect/campaign.js';
-import { planCampaign } from '../../collect/plan.js';
-import { parseScenario } from '../../collect/read-scenario.js';
-import { runCampaign } from '../../collect/run-campaign.js';
+import { campaignPaths } from '../../collect/campaign/campaign.js';
+import { runCampaign } from '../../collect/campaign/run-campaign.js';
+import { planCampaign } from '../../collect/planning/plan.js';
+import { parseScenario } from '../../collect/reading/read-scenario.js';
 import { RUNTIME_KINDS } from '../../collect/runtimes/index.js';
 import type { Runtime } from '../../collect/runtimes/parts/runtime.js';
 import type { Row } from '../dataset/schema.js';

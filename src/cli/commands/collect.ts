@@ -1,6 +1,6 @@
 import { rateSchema } from '../../../collect/load/settings.js';
-import { parsePart } from '../../../collect/part.js';
-import { confidenceLevelOf, type Until } from '../../../collect/until.js';
+import { parsePart } from '../../../collect/planning/part.js';
+import { confidenceLevelOf, type Until } from '../../../collect/planning/until.js';
 import { UserError, unknownName } from '../../common/errors.js';
 import { OTHER_DATABASES } from '../../vocabulary/databases.js';
 import { RELEASES } from '../../vocabulary/releases.js';
@@ -134,7 +134,7 @@ Examples:
     )
     .action(async (scenarios: string[], options) => {
       const { loadScenario, SCENARIOS_2022, scenarioNames } = await import(
-        '../../../collect/read-scenario.js'
+        '../../../collect/reading/read-scenario.js'
       );
       if (options.list) {
         const names = scenarioNames();
@@ -145,7 +145,7 @@ Examples:
       const runtime = options.runtime ?? (options.hosts && 'hosts');
       const { collect } = await import('../../../collect/collect.js');
       if (options.listFaults) {
-        const { NO_CLOCK_FAULT_NOTE, listFaults } = await import('../../../collect/list-faults.js');
+        const { NO_CLOCK_FAULT_NOTE, listFaults } = await import('../../../collect/reading/list-faults.js');
         process.stdout.write(await listFaults(runtime ?? DEFAULT_RUNTIME, process.stdout.columns));
         process.stderr.write(`${NO_CLOCK_FAULT_NOTE}\n`);
         return;

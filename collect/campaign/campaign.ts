@@ -1,0 +1,93 @@
+import { existsSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { UserError } from '../../src/common/errors.js';
+import { writeFileWhole } from '../../src/common/files.js';
+import { parseRelease } from '../../src/vocabulary/databases.js';
+import { DEFAULT_RELEASE, nextRelease } from '../../src/vocabulary/releases.js';
+import { LEGACY_NODE_ADDRESS } from '../../src/vocabulary/runtimes.js';
+import type { OwnBuild } from '../image/own-build.js';
+import type { Part } from '../planning/part.js';
+import type { PlannedFault, PlannedRun } from '../planning/planned-run.js';
+import type { Until } from '../planning/until.js';
+import type { Runtime } from '../runtimes/parts/runtime.js';
+
+export interface Campaign {
+  name: string;
+  seed: number;
+  created_at: string;
+  runtime: Runtime['name'];
+  /** The user's own builds of dqlite, by name. The `release` of a run may be one of these names. */
+  builds?: Record<string, OwnBuild>;
+  /** Set if this is one part of a campaign that is divided between machines. */
+  part?: Part;
+  /** Set if --until may end the campaign early. `runs` then has the runs of all blocks up to --max-trials. */
+  until?: Until;
+  runs: PlannedRun[];
+}
+
+export const campaignPaths = (folder: string) => ({
+  plan: join(folder, 'campaign.json'),
+  captures: join(folder, 'captures'),
+});
+
+/** Ends every message about a campaign that has stopped before its last run. */
+export const RESUME_ADVICE =
+  'To continue the campaign, run your command again. With collect, add --resume; other commands continue by themselves';
+
+/** What has to be installed on the machine before the campaign. */
+export interface CampaignNeeds {
+  runtime: Runtime['name'];
+  releases: readonly string[];
+  workloads: ReadonlySet<PlannedRun['workload']>;
+}
+
+export function needsOf({ runtime, runs }: Campaign): CampaignNeeds {
+  const releases = runs.flatMap(({ release, client, faults }) => {
+    const hasUpgrade = faults.some(({ kind }) => kind === 'upgrade');
+    return [release, client?.release ?? release, (hasUpgrade && nextRelease(release)) || release];
+  });
+  const workloads = new Set(runs.map(({ workload }) => workload));
+  return { runtime, releases: [...new Set(releases)], workloads };
+}
+
+/** Replaces each release by the Debian release that it runs on: `etcd-sid` by `sid`, and a user's own build by the default release. */
+export function withDebianReleases(needs: CampaignNeeds, builds: Campaign['builds'] = {}): CampaignNeeds {
+  const releases = needs.releases.map((one) => (one in builds ? DEFAULT_RELEASE : parseRelease(one).debian));
+  return { ...needs, releases: [...new Set(releases)] };
+}
+
+/** The version of campaign.json, which is in its field `format`. A file without this field is older than version 1. */
+const FORMAT = 1;
+
+export async function writeCampaign(campaign: Campaign, folder: string): Promise<void> {
+  const { plan } = campaignPaths(folder);
+  await writeFileWhole(plan, `${JSON.stringify({ format: FORMAT, ...campaign }, null, 2)}\n`);
+}
+
+export async function readCampaign(folder: string): Promise<Campaign> {
+  const { plan } = campaignPaths(folder);
+  if (!existsSync(plan))
+    throw new UserError(
+      `there is no campaign in ${folder}: expected the file ${plan}. Give the folder that was the campaign's --out`,
+    );
+  try {
+    const { format = 0, ...campaign } = JSON.parse(await readFile(plan, 'utf8'));
+    if (format > FORMAT)
+      throw new Error(
+        `a newer dqlite-reliability wrote this file (format ${format}, expected at most ${FORMAT}): update dqlite-reliability`,
+      );
+    // A resumed campaign must behave like its earlier runs. When format 0 was written, some runtimes removed a node's IP address as soon
+    // as the node exited. That now needs the node setting `address: 'goes'`, so the setting is added to such a plan
+    const losesAddress = format === 0 && LEGACY_NODE_ADDRESS[campaign.runtime] === 'goes';
+    const runs = campaign.runs.map(({ fault, ...run }: PlannedRun & { fault?: PlannedFault | null }) => ({
+      ...run,
+      // an older plan has a single `fault`, or null, in place of `faults`
+      faults: run.faults ?? (fault ? [fault] : []),
+      ...(losesAddress && run.client && { nodeSettings: { ...run.nodeSettings, address: 'goes' } }),
+    }));
+    return { ...campaign, runs };
+  } catch (cause) {
+    throw new UserError(`${plan} cannot be read as a campaign: ${(cause as Error).message}`, { cause });
+  }
+}

@@ -1,0 +1,53 @@
+import { uncapitalize } from '../../src/common/capitalize.js';
+import { counted } from '../../src/common/counted.js';
+import { groupBy } from '../../src/common/group.js';
+import { databaseLabel, parseRelease } from '../../src/vocabulary/databases.js';
+import { FAULTS, severityWords } from '../../src/vocabulary/faults.js';
+import { DEFAULT_RELEASE } from '../../src/vocabulary/releases.js';
+import type { PlannedFault, PlannedRun } from '../planning/planned-run.js';
+import type { Findings } from '../run/findings.js';
+
+/** Says in a few words what happened in a run: `leader raft1 killed, confirmed`. A run that needs a closer look is named. */
+export function describeRun(run: PlannedRun, findings: Findings): string {
+  const { status, status_reason, fault_confirmed, target_node } = findings;
+  if (status === 'failed') return `${run.run_id} FAILED: ${status_reason}`;
+  if (run.faults.length === 0)
+    return `${systemOf(run)}${run.calibrates ? 'capacity measured' : 'no fault'}, ${describeLoad(run)}`;
+  const what = `${systemOf(run)}${describeHits(run.faults, target_node)}`;
+  if (fault_confirmed) return `${what}, confirmed`;
+  return `${what}, NOT CONFIRMED in ${run.run_id}: ${status_reason ?? 'no measurement shows that it took effect'}`;
+}
+
+function systemOf({ release }: PlannedRun): string {
+  if (release === DEFAULT_RELEASE) return '';
+  const { database, debian } = parseRelease(release);
+  return `${databaseLabel({ database })}${debian === DEFAULT_RELEASE ? '' : ` (${debian})`}: `;
+}
+
+function describeLoad({ client, workers }: PlannedRun): string {
+  if (client?.arrivals !== 'open') return counted(workers, 'worker');
+  return typeof client.rate === 'number' ? `${client.rate} requests a second` : `${client.rate} of capacity`;
+}
+
+/** `nodes` has each node that was hit only once, so it tells the node of a fault only if there is just one node. */
+function describeHits(faults: readonly PlannedFault[], nodes: string | null): string {
+  const hits = groupBy(faults, (one) => `${one.kind} ${one.severity}`);
+  const words = [...hits.values()].map((same) => {
+    const { kind, target, severity, unit } = same[0]!;
+    const amount = severityWords({ fault: kind, severity, severity_unit: unit });
+    const { label, done = `with ${uncapitalize(label)}${amount && ', %s'}` } = FAULTS[kind];
+    const isOneNode = same.slice(1).every((one) => one.target === 'same');
+    const name = nodes && !nodes.includes(';') ? ` ${nodes}` : '';
+    const who = isOneNode ? `${TARGET_WORDS[target] ?? target}${name}` : counted(same.length, 'node');
+    return `${who} ${done.replace('%s', amount)}${isOneNode && same.length > 1 ? ` ${same.length} times` : ''}`;
+  });
+  return words.join(' and ');
+}
+
+const TARGET_WORDS: Partial<Record<PlannedFault['target'], string>> = {
+  all: 'all nodes',
+  another: 'another node',
+  'another-follower': 'another follower',
+  newcomer: 'new node',
+  same: 'the same node',
+};

@@ -1,0 +1,72 @@
+import { isClientWorkload } from '../../src/vocabulary/workloads.js';
+import type { PlannedRun } from '../planning/planned-run.js';
+import type { Findings } from '../run/findings.js';
+import { clusterUseOf } from '../run/kept-clusters.js';
+import { describeRun } from './describe-run.js';
+
+export type Progress = ReturnType<typeof createProgressReporter>;
+
+/** Estimates how long runs take in total. Besides its workload, a run needs 1 s if it can reuse nodes, or 5 s if it must start new ones. */
+export function expectedDurationS(runs: readonly PlannedRun[]): number {
+  const reusesNodes = (run: PlannedRun) => isClientWorkload(run.workload) && clusterUseOf(run) === 'shared';
+  return runs.reduce((sum, run) => sum + run.durationS + (reusesNodes(run) ? 1 : 5), 0);
+}
+
+/** Prints one line for each run when it ends. On a terminal, a line for the current run counts its seconds until then. */
+export function createProgressReporter(stream: NodeJS.WriteStream) {
+  let runs: readonly PlannedRun[] = [];
+  let finished = 0;
+  let startedAt = 0;
+  /** Sums over the finished runs. `actualS / expectedS` corrects the estimate for the remaining runs. */
+  const finishedTime = { expectedS: 0, actualS: 0 };
+  let ticker: NodeJS.Timeout | undefined;
+
+  const note = (text: string): void => {
+    stream.write(stream.isTTY ? `\r\x1b[K${text}\n` : `${text}\n`);
+  };
+  const timeLeft = (elapsedMs: number) => {
+    const pace = finishedTime.expectedS > 0 ? finishedTime.actualS / finishedTime.expectedS : 1;
+    return `${formatDuration(Math.max(0, expectedDurationS(runs.slice(finished)) * pace - elapsedMs / 1000))} left`;
+  };
+  const counter = () => `[${finished + 1}/${runs.length}]`;
+  const end = () => {
+    if (ticker) stream.write('\r\x1b[K'); // clear the line of the run, because other text follows
+    clearInterval(ticker);
+    ticker = undefined;
+  };
+
+  return {
+    begin(allRuns: readonly PlannedRun[]) {
+      runs = allRuns;
+    },
+    start(run: PlannedRun, tryNumber: number) {
+      end(); // if the run is being repeated, the ticker of its previous try is still going, because `done` was not called
+      startedAt = Date.now();
+      if (!stream.isTTY) return;
+      const label = `${counter()} ${run.run_id}${tryNumber > 1 ? `, try ${tryNumber}` : ''}`;
+      const show = () => {
+        const seconds = ((Date.now() - startedAt) / 1000).toFixed(0);
+        const text = `${label}  ${seconds} s, ${timeLeft(Date.now() - startedAt)}`;
+        stream.write(`\r\x1b[K${text.slice(0, Math.max(20, (stream.columns ?? 80) - 1))}`);
+      };
+      show();
+      ticker = setInterval(show, 500);
+    },
+    done(run: PlannedRun, findings: Findings) {
+      end();
+      finishedTime.actualS += (Date.now() - startedAt) / 1000;
+      finishedTime.expectedS += expectedDurationS([run]);
+      const line = `${counter()} ${describeRun(run, findings)}`;
+      finished += 1;
+      note(stream.isTTY || finished === runs.length ? line : `${line} (${timeLeft(0)})`);
+    },
+    skip() {
+      finished += 1;
+    },
+    note,
+    end,
+  };
+}
+
+const formatDuration = (seconds: number) =>
+  seconds < 90 ? `${Math.round(seconds)} s` : `${Math.round(seconds / 60)} min`;

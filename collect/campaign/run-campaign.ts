@@ -1,0 +1,230 @@
+import { existsSync } from 'node:fs';
+import { mkdir, readdir, readFile, rm, statfs } from 'node:fs/promises';
+import { join } from 'node:path';
+import { UserError } from '../../src/common/errors.js';
+import { databaseDescription, parseRelease } from '../../src/vocabulary/databases.js';
+import { usesCpu } from '../../src/vocabulary/faults.js';
+import { MAX_OTHER_CPU_FRACTION } from '../../src/vocabulary/flags.js';
+import { EXPECTED_MODEL } from '../../src/vocabulary/models.js';
+import { CALIBRATION_SCENARIO } from '../../src/vocabulary/workloads.js';
+import { CAPTURE, type CapturedRun, type Manifest } from '../capture/format.js';
+import { sealCapture } from '../capture/write.js';
+import { rethrowBugs } from '../environment-error.js';
+import { planForTry, readCapacity, whyUncertain } from '../load/calibration.js';
+import { type Load, requestRateOf } from '../load/config.js';
+import { runtimeObstacles } from '../planning/capabilities.js';
+import { partName } from '../planning/part.js';
+import type { PlannedRun } from '../planning/planned-run.js';
+import { canEndCampaign, type Until } from '../planning/until.js';
+import { KeptClusters } from '../run/kept-clusters.js';
+import { makeRun, type RunOptions } from '../run/run.js';
+import { losesAddress, type Runtime, type RuntimeProvenance } from '../runtimes/parts/runtime.js';
+import { type Campaign, campaignPaths, needsOf, RESUME_ADVICE } from './campaign.js';
+import { faultColumns } from './fault-columns.js';
+import { hostFacts } from './host-facts.js';
+import type { Progress } from './progress.js';
+
+const MIN_FREE_BYTES = 500e6;
+
+export interface CampaignRunOptions {
+  runtime: Runtime;
+  retries: number;
+  repeatDisturbed?: boolean;
+  progress: Progress;
+  signal: AbortSignal;
+  run?: RunOptions;
+  /** Computes the half widths of the confidence intervals that --until checks, from the captures so far. */
+  halfWidths?: (captures: string, until: Until) => Promise<(number | null)[]>;
+  beforeFirstRun?: () => Promise<void>;
+}
+
+/**
+ * Makes the runs of a campaign one after the other, and skips runs that have a capture. A run is repeated up to `retries` times if it
+ * fails, or if it is a calibration (a run that measures the cluster's highest throughput) with an imprecise result. With `repeatDisturbed`,
+ * it is also repeated if other programs used more CPU than {@link MAX_OTHER_CPU_FRACTION}. All captures are kept, but only the last counts.
+ * @throws UserError before the first run if this machine lacks something that a fault needs
+ */
+export async function runCampaign(campaign: Campaign, folder: string, options: CampaignRunOptions) {
+  const { runtime, retries, progress, signal } = options;
+  const { until } = campaign;
+  const { captures } = campaignPaths(folder);
+  await mkdir(captures, { recursive: true });
+  const unfinished = (await readdir(captures)).filter((name) => name.endsWith('.tmp'));
+  for (const name of unfinished) await rm(join(captures, name), { recursive: true });
+  const cleanUp = async () => {
+    for (const leftover of await runtime.removeLeftovers())
+      progress.note(`removed ${leftover}, which an earlier run had left behind`);
+  };
+  await cleanUp();
+
+  const { releases, workloads } = needsOf(campaign);
+  const provenance = new Map<string, RuntimeProvenance>();
+  for (const release of releases) {
+    for (const workload of workloads)
+      provenance.set(`${release} ${workload}`, await runtime.prepare(release, new Set([workload])));
+  }
+  const reasons = await runtimeObstacles(campaign.runs, runtime);
+  if (reasons.length > 0) throw new UserError(`this machine cannot run the campaign:\n${reasons.join('\n')}`);
+
+  await options.beforeFirstRun?.();
+
+  const host = hostFacts();
+  const capturedRuns: CapturedRun[] = [];
+  let made = 0;
+  progress.begin(campaign.runs);
+  await using clusters = new KeptClusters(runtime);
+  for (const [i, planned] of campaign.runs.entries()) {
+    const finalFolder = join(captures, planned.run_id);
+    const hasCapture = existsSync(finalFolder);
+    if (i > 0 && planned.block !== campaign.runs[i - 1]!.block) {
+      clusters.beginBlock();
+      // --until ends the campaign once the confidence intervals are narrow enough. The intervals must come from the earlier blocks alone,
+      // so skip the check if a resumed campaign already has a capture of the block that begins here
+      if (until && !hasCapture && (await isPreciseEnough(until, planned.block - 1, captures, options))) break;
+    }
+    if (hasCapture) {
+      const manifest: Manifest = JSON.parse(await readFile(join(finalFolder, CAPTURE.manifest), 'utf8'));
+      capturedRuns.push(manifest.run);
+      progress.skip();
+      continue;
+    }
+    const capacity = await readCapacity(planned, campaign.runs, captures);
+    const earlier = (await readdir(captures)).filter((name) => name.replace(/-a\d+$/, '') === planned.run_id);
+    const lastTry = Math.max(0, ...earlier.map((name) => Number(name.split('-a').at(-1))));
+    for (let tryNumber = lastTry + 1; ; tryNumber++) {
+      await requireFreeSpace(folder);
+      progress.start(planned, tryNumber);
+      const tmpFolder = `${finalFolder}.${process.pid}.tmp`;
+      const run = planForTry(planned, tryNumber);
+      const load = loadOf(run, capacity, campaign.seed);
+      const findings = await makeRun(run, clusters, tmpFolder, signal, { ...options.run, load });
+      const uncertainty = run.calibrates && !findings.failure ? whyUncertain(findings, tmpFolder) : undefined;
+      const { evidence: _, ...findingColumns } = findings;
+      const row: CapturedRun = {
+        ...plannedColumns(run, campaign),
+        ...findingColumns,
+        status_reason: findingColumns.status_reason ?? uncertainty ?? null,
+        ...host,
+        ...provenance.get(`${planned.release} ${planned.workload}`)!,
+        offered_per_s: load?.ratePerS ?? null,
+        capacity_per_s: capacity,
+        // whether the IP address of a node disappears when the node exits
+        node_address: runtime.name === 'compose' && losesAddress({ ...planned, load }) ? 'goes' : 'stays',
+        repeated: false,
+        source: 'measured',
+      };
+      const retryReason = uncertainty ?? retryReasonOf(row, options.repeatDisturbed ?? false);
+      const isEngineGone = findings.failure === 'engine_failed';
+      if (retryReason && tryNumber <= retries) {
+        const run_id = `${planned.run_id}-a${tryNumber}`;
+        await sealCapture(tmpFolder, join(captures, run_id), { ...row, run_id, repeated: true });
+        progress.note(`trying ${planned.run_id} again: ${retryReason}`);
+        if (isEngineGone) {
+          // remove the leftovers of this try, which would block the next one
+          await cleanUp().catch((error) => {
+            const { message } = rethrowBugs(error);
+            progress.note(`the remains of the failed run could not be removed: ${message}`);
+          });
+        }
+        continue;
+      }
+      // this run is not kept, so that --resume repeats it once the container engine answers again
+      if (isEngineGone) {
+        throw new UserError(
+          `${planned.run_id} could not be made: ${findings.status_reason}\nAll finished runs are kept. Fix the problem first. ${RESUME_ADVICE}`,
+        );
+      }
+      await sealCapture(tmpFolder, finalFolder, row);
+      made += 1;
+      capturedRuns.push(row);
+      progress.done(planned, findings);
+      break;
+    }
+  }
+  progress.end();
+  return summarizeCampaign(capturedRuns, made);
+}
+
+function summarizeCampaign(runs: readonly CapturedRun[], made: number) {
+  const failed = runs.filter(({ status }) => status === 'failed');
+  const others = runs.filter(({ status }) => status !== 'failed');
+  const uncertain = others.filter((run) => run.scenario === CALIBRATION_SCENARIO && run.status_reason);
+  return {
+    made,
+    skipped: runs.length - made,
+    failed,
+    unconfirmed: others.filter(({ fault_confirmed }) => fault_confirmed === false),
+    uncertain,
+    disturbed: runs.filter((run) => isDisturbed(run) && !uncertain.includes(run)),
+  };
+}
+
+/** Whether --until can end the campaign after this many blocks. */
+async function isPreciseEnough(until: Until, blocks: number, captures: string, options: CampaignRunOptions) {
+  const { halfWidths, progress } = options;
+  if (!halfWidths || blocks < until.first) return false;
+  const allWidths = await halfWidths(captures, until);
+  const knownWidths = allWidths.filter((halfWidth) => halfWidth !== null);
+  const widest = `; the widest is ± ${(100 * Math.max(...knownWidths)).toFixed(0)} % of the throughput without a fault`;
+  progress.note(
+    `after ${blocks} blocks, ${knownWidths.length} of ${allWidths.length} confidence intervals for the effect of a fault on throughput can be computed${knownWidths.length > 0 ? widest : ''}`,
+  );
+  return canEndCampaign(until, blocks, allWidths);
+}
+
+function loadOf(planned: PlannedRun, capacity: number | null, seed: number): Load | null {
+  const { client: settings, workload, workers, durationS, position } = planned;
+  if (!settings) return null;
+  const ratePerS = requestRateOf(settings, capacity);
+  return { workload, workers, durationS, settings, ratePerS, seed: seed + position };
+}
+
+/** Whether other programs used too much CPU. Always false if the fault itself uses CPU, as CPU hogs do: it looks like another program. */
+function isDisturbed({ fault, other_cpu_fraction }: CapturedRun): boolean {
+  return !usesCpu(fault) && (other_cpu_fraction ?? 0) > MAX_OTHER_CPU_FRACTION;
+}
+
+function retryReasonOf(run: CapturedRun, repeatDisturbed: boolean): string | undefined {
+  const { failure, status_reason, other_cpu_fraction: fraction } = run;
+  // a kill by a memory limit is not retried: it is a valid outcome, and would happen again
+  if (failure) return failure === 'killed_for_memory' ? undefined : status_reason!;
+  if (!repeatDisturbed || !isDisturbed(run)) return undefined;
+  return `other programs used ${((fraction ?? 0) * 100).toFixed(0)} % of the host's CPU`;
+}
+
+function plannedColumns(planned: PlannedRun, { name, seed, runtime, part }: Campaign) {
+  const { run_id, scenario, workload, workers, trial, block, position, client } = planned;
+  const { address: _, ...settings } = planned.nodeSettings ?? {};
+  const { database, debian } = parseRelease(planned.release);
+  const { promises: promisedModel } = databaseDescription(database);
+  return {
+    run_id,
+    campaign: name,
+    scenario,
+    workload,
+    workers,
+    trial,
+    block,
+    position,
+    seed,
+    runtime,
+    ...faultColumns(planned.faults),
+    duration_s: planned.durationS,
+    node_settings: Object.keys(settings).length > 0 ? JSON.stringify(settings) : null,
+    consistency_expected: client ? (planned.consistency ?? promisedModel ?? EXPECTED_MODEL) : null,
+    arrivals: client?.arrivals ?? null,
+    client_settings: client ? JSON.stringify(client) : null,
+    part: part ? partName(part) : null,
+    plan: part?.plan ?? null,
+    plan_blocks: part?.blocks ?? null,
+    debian_release: debian,
+  };
+}
+
+async function requireFreeSpace(folder: string): Promise<void> {
+  const { bavail, bsize } = await statfs(folder);
+  if (bavail * bsize >= MIN_FREE_BYTES) return;
+  throw new UserError(
+    `less than ${MIN_FREE_BYTES / 1e6} MB are free on the disk of ${folder}. All finished runs are kept. Free some space first. ${RESUME_ADVICE}`,
+  );
+}

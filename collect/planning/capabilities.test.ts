@@ -1,0 +1,71 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { loadScenario } from '../reading/read-scenario.js';
+import type { Runtime } from '../runtimes/parts/runtime.js';
+import { runtimeObstacles } from './capabilities.js';
+import { planCampaign } from './plan.js';
+
+const options = { releases: ['trixie'], trials: 1, durationS: 10, seed: 7 };
+
+function without(missing: string): Runtime {
+  const whyUnavailable = async (capability: string) =>
+    capability === missing ? 'nodes share the host’s kernel' : undefined;
+  return { whyUnavailable } as unknown as Runtime;
+}
+
+test('TCP settings of nodes and clients are refused if the runtime cannot set them', async () => {
+  const cut = loadScenario('network-cut-leader');
+  const set = { ...cut.client!, tcp_retries2: 5 };
+  const refused = (scenario: typeof cut) =>
+    runtimeObstacles(planCampaign({ ...options, scenarios: [scenario] }), without('tcp-settings'));
+  assert.deepEqual(await refused(cut), []);
+  const expected = ['  "tcp_retries2" needs tcp-settings: nodes share the host’s kernel'];
+  assert.deepEqual(await refused({ ...cut, client: set }), expected);
+  assert.deepEqual(await refused(loadScenario('silent-loss-leader-tcp-retries')), expected);
+});
+
+test('a scenario with more nodes than hosts is refused before the first run', async () => {
+  const whyUnavailable = async () => undefined;
+  const whyTooManyNodes = (count: number) => (count > 3 ? 'the hosts file has 3' : undefined);
+  const refused = (name: string) =>
+    runtimeObstacles(planCampaign({ ...options, scenarios: [loadScenario(name)] }), {
+      whyUnavailable,
+      whyTooManyNodes,
+    } as unknown as Runtime);
+  assert.deepEqual(await refused('crash-leader'), []);
+  assert.deepEqual(await refused('join'), ['  "join" needs 4 nodes: the hosts file has 3']);
+});
+
+test('address: goes is refused if nodes share the address of their host, and address: stays is not', async () => {
+  const crash = loadScenario('crash-leader');
+  const refused = (address: 'stays' | 'goes') => {
+    const scenarios = [{ ...crash, nodes: { address } }];
+    return runtimeObstacles(planCampaign({ ...options, scenarios }), without('own-address'));
+  };
+  assert.deepEqual(await refused('stays'), []);
+  assert.deepEqual(await refused('goes'), [
+    '  "address: goes" needs own-address: nodes share the host’s kernel',
+  ]);
+});
+
+test('what only dqlite can do is refused for another database, which is named', async () => {
+  const refused = (name: string, releases = ['etcd']) =>
+    runtimeObstacles(
+      planCampaign({ ...options, releases, scenarios: [loadScenario(name)] }),
+      without('nothing'),
+    );
+  assert.deepEqual(await refused('lost-leader/killed'), []);
+  assert.deepEqual(await refused('lost-leader/handed-over'), []);
+  assert.deepEqual(await refused('transfer', ['cowsql']), []);
+  assert.deepEqual(await refused('transfer'), [
+    '  transfer only works with dqlite, not with etcd: leave out transfer or etcd',
+  ]);
+  assert.deepEqual(await refused('settings-baseline'), [
+    '  network_latency_ms only works with dqlite, not with etcd: leave out network_latency_ms or etcd',
+    '  snapshot_threshold only works with dqlite, not with etcd: leave out snapshot_threshold or etcd',
+    '  snapshot_trailing only works with dqlite, not with etcd: leave out snapshot_trailing or etcd',
+  ]);
+  assert.deepEqual(await refused('2022/baseline'), [
+    '  the workload write100-then-read only works with dqlite, not with etcd: choose the workload registers or lists',
+  ]);
+});

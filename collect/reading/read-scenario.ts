@@ -1,0 +1,151 @@
+import { existsSync, readdirSync } from 'node:fs';
+import { basename, extname, relative, resolve, sep } from 'node:path';
+import { parse } from 'yaml';
+import { UserError, unknownName } from '../../src/common/errors.js';
+import { packagePath } from '../../src/common/paths.js';
+import { readText } from '../../src/common/read-text.js';
+import { scenarioClientSchema } from '../load/settings.js';
+import { normalizeInput } from './normalize-input.js';
+import { KNOWN_NAMES, type Scenario, scenarioSchema } from './scenario.js';
+import { describeIssue } from './scenario-issue.js';
+import { scenarioProblems } from './scenario-problems.js';
+
+const SCENARIO_FOLDER = packagePath('collect', 'scenarios');
+
+let cachedFileNames: readonly string[] | undefined;
+
+/** Lists the files of the built-in scenarios, without .yml. The list is cached, because reading the folders is slow. */
+function builtInFileNames(): readonly string[] {
+  cachedFileNames ??= readdirSync(SCENARIO_FOLDER, { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('.yml') && !basename(file).startsWith('.'))
+    .map((file) => file.replaceAll(sep, '/').slice(0, -'.yml'.length));
+  return cachedFileNames;
+}
+
+/**
+ * Lists the built-in scenarios. If a scenario tries its fault on several targets in separate runs, the list also has one name per role.
+ * For example, `pause-leader` is the scenario `pause` with the leader as its only target.
+ */
+export function scenarioNames(): string[] {
+  return builtInFileNames()
+    .flatMap((file) => {
+      const scenario = loadScenario(file);
+      return [file, ...ROLES.filter((role) => withTarget(scenario, role)).map((role) => `${file}-${role}`)];
+    })
+    .sort();
+}
+
+const ROLES = ['leader', 'follower'] as const;
+type Role = (typeof ROLES)[number];
+const ROLE_SUFFIX = new RegExp(`^(.+)-(${ROLES.join('|')})$`);
+
+function withTarget(scenario: Scenario, target: Role): Scenario | undefined {
+  const [fault, ...others] = scenario.faults;
+  if (others.length > 0 || !fault || fault.target.length === 1 || !fault.target.includes(target))
+    return undefined;
+  const name = `${scenario.name}-${target}`;
+  const question = `${scenario.name}, with the ${target} as its only target`;
+  return { ...scenario, name, question, faults: [{ ...fault, target: [target] }] };
+}
+
+const onEachRole = (...names: string[]) => names.flatMap((name) => ROLES.map((role) => `${name}-${role}`));
+
+/** The scenarios of the 2022 evaluation, in which the 2022 benchmark makes the load. */
+export const SCENARIOS_2022 = ['2022/baseline', ...onEachRole('2022/slow-cpu', '2022/crash', '2022/memory')];
+
+/** Scenarios that repeat the 2022 evaluation in seven minutes, in short runs of the client. `requests-…` are three longer runs for `every-request`. */
+export const SCENARIOS_QUICK = [
+  'reproduce/load',
+  ...onEachRole('reproduce/slow-cpu'),
+  'reproduce/memory-baseline',
+  ...onEachRole('reproduce/memory', 'reproduce/crash'),
+  'reproduce/requests-delay',
+  'reproduce/requests-crash',
+];
+
+/** Scenarios that repeat the 2022 evaluation with the client in an open loop. */
+export const SCENARIOS_OPEN_LOOP = [
+  'baseline',
+  'cpu-contention',
+  'cpu-limit-follower',
+  ...onEachRole('crash', 'memory'),
+];
+
+/** Client settings as the user typed them on the command line, not yet validated. */
+export type RawClientSettings = Readonly<Record<string, string>>;
+
+/** Loads a built-in scenario by its name, or any scenario file by its path. `client` overrides the client's settings in the scenario. */
+export function loadScenario(nameOrPath: string, client?: RawClientSettings): Scenario {
+  if (/\.ya?ml$/i.test(nameOrPath)) {
+    refusePathOfDerivedScenario(nameOrPath);
+    return parseScenario(readText(nameOrPath), nameOrPath, client);
+  }
+  if (extname(nameOrPath))
+    throw new UserError(`${nameOrPath}: expected a .yml file, or the name of a scenario that --list shows`);
+  const files = builtInFileNames();
+  if (files.includes(nameOrPath)) return loadScenario(`${SCENARIO_FOLDER}/${nameOrPath}.yml`, client);
+  const [, file = '', role] = ROLE_SUFFIX.exec(nameOrPath) ?? [];
+  const scenario = files.includes(file) ? withTarget(loadScenario(file, client), role as Role) : undefined;
+  if (scenario) return scenario;
+  throw unknownName('scenario', nameOrPath, scenarioNames());
+}
+
+/** `pause-leader` is derived from `pause`, and has no file. If the user gives the path of such a file, the error says which name to use. */
+function refusePathOfDerivedScenario(path: string): void {
+  const name = relative(SCENARIO_FOLDER, resolve(path))
+    .replace(/\.ya?ml$/i, '')
+    .replaceAll(sep, '/');
+  if (existsSync(path) || !scenarioNames().includes(name)) return;
+  throw new UserError(`${path} does not exist: instead of a path, type the name of the scenario: ${name}`);
+}
+
+/** @throws UserError with the field, the expected and the received value */
+export function parseScenario(text: string, path: string, client?: RawClientSettings): Scenario {
+  const name = basename(path, extname(path));
+  if (!/^[a-z0-9][a-z0-9-]*$/.test(name)) {
+    throw new UserError(
+      `${path}: expected a file name of lower-case letters, digits and hyphens, such as slow-disk.yml`,
+    );
+  }
+  const toError = (problems: readonly string[]) =>
+    new UserError(`${path} is not a scenario:\n${problems.map((one) => `  ${one}`).join('\n')}`);
+  let data: unknown;
+  try {
+    const parsed = parse(text.replaceAll('\u00a0', ' '));
+    const overridden = client && parsed ? { ...parsed, client: { ...parsed.client, ...client } } : parsed;
+    data = normalizeInput(overridden, Object.values(KNOWN_NAMES).flat());
+  } catch (error) {
+    throw new UserError(`${path}: ${describeYamlError(error as Error, text)}`, { cause: error });
+  }
+  const result = scenarioSchema.safeParse(data, { reportInput: true });
+  if (!result.success) throw toError(result.error.issues.flatMap((issue) => describeIssue(issue, data)));
+  const { fault, faults: faultList, ...rest } = result.data;
+  const faults = faultList ?? (fault ? [fault] : []);
+  const faultPaths = faultList?.map((_, i) => `faults[${i}]`) ?? ['fault'];
+  const problems = scenarioProblems(rest, faults, faultPaths);
+  if (fault && faultList) problems.unshift('expected fault or faults, received both');
+  if (problems.length > 0) throw toError(problems);
+  if (rest.driver) return { name, ...rest, driver: rest.driver, faults };
+  return { name, ...rest, driver: 'client', client: rest.client ?? scenarioClientSchema.parse({}), faults };
+}
+
+function describeYamlError(error: Error & { code?: string }, text: string): string {
+  if (error.code === 'MULTIPLE_DOCS')
+    return 'expected one scenario in the file, received several, separated by ---';
+  if (error.code === 'BLOCK_AS_IMPLICIT_KEY')
+    return `expected quotes around a text that has a colon, such as "a: b"\n${error.message}`;
+  const line = text.split('\n').findIndex((one) => /^\s*\w+:[^\s/]/.test(one));
+  const hint = line < 0 ? '' : `line ${line + 1}: expected a space after the colon\n`;
+  return `${hint}${error.message}`;
+}
+
+/** Points out values that are valid but may be a mistake, such as 0.25 for 25%. */
+export function scenarioWarnings({ name, faults }: Scenario): string[] {
+  return faults.flatMap((fault) =>
+    (['inject_at', 'lift_at'] as const).flatMap((field) => {
+      const at = fault[field];
+      if (typeof at !== 'number' || at <= 0 || at >= 1) return [];
+      return `${name}: ${field}: ${at} means ${at} s after the start; for a share of the workload write ${Number((100 * at).toFixed(6))}%`;
+    }),
+  );
+}

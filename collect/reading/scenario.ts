@@ -1,0 +1,82 @@
+import { z } from '../../src/common/bundled/zod.js';
+import { CLIENT_OPS } from '../../src/vocabulary/attempts.js';
+import { FAULT_KINDS } from '../../src/vocabulary/faults.js';
+import { MODELS } from '../../src/vocabulary/models.js';
+import { TARGET_NAMES } from '../../src/vocabulary/targets.js';
+import { WORKLOAD_NAMES } from '../../src/vocabulary/workloads.js';
+import { nodeSettingsSchema, scenarioNodeSettingsSchema } from '../load/node-settings.js';
+import { clientSchema, PERCENT, scenarioClientSchema } from '../load/settings.js';
+
+/** Accepts a list, or a single value as a list of one. It does not use `z.union`, whose errors are less precise. */
+const oneOrMore = <T extends z.ZodType>(value: T) =>
+  z.preprocess(
+    (input) => (input === undefined || Array.isArray(input) ? input : [input]),
+    z.array(value).min(1),
+  );
+const timeSchema = z.custom<number | string>(
+  (at) =>
+    typeof at === 'string' ? Number(PERCENT.exec(at)?.[1]) < 100 : Number.isFinite(at) && Number(at) >= 0,
+  {
+    error: ({ input }) =>
+      typeof input === 'string' && PERCENT.test(input)
+        ? 'expected less than 100%'
+        : 'expected seconds from the start of the workload, such as 10, or a percentage of its duration, such as 25%',
+  },
+);
+
+const faultSchema = z.strictObject({
+  kind: z.enum(FAULT_KINDS),
+  target: oneOrMore(z.enum(TARGET_NAMES)),
+  severity: oneOrMore(z.number().positive()).optional(),
+  inject_at: timeSchema,
+  lift_at: timeSchema.optional(),
+  /** The length of the fault in seconds, instead of `lift_at`. The workload then lasts as long as necessary, whatever --duration says. */
+  for: oneOrMore(z.number().positive()).optional(),
+  /** Splits the fault into this many short faults, spread evenly over its duration. The short faults and the gaps are equally long. */
+  flaps: z.int().min(2).max(1000).optional(),
+});
+
+export type ScenarioFault = z.infer<typeof faultSchema>;
+
+export const scenarioSchema = z.strictObject({
+  title: z.string().min(1),
+  question: z.string().min(1),
+  workload: z.enum(WORKLOAD_NAMES),
+  workers: oneOrMore(z.int().min(1).max(256)),
+  /** The role of the node that runs the workers of the 2022 benchmark. Other workloads run in the client. */
+  driver: z.enum(['leader', 'follower']).optional(),
+  /** The outcome that dqlite's design predicts. It is written down before the first run. */
+  expect: z.string().min(1).optional(),
+  /** The weakest consistency model that counts as correct. Default: what the database promises, or else the strongest model. */
+  consistency: z.enum(MODELS).optional(),
+  client: scenarioClientSchema.optional(),
+  nodes: scenarioNodeSettingsSchema.optional(),
+  /** The minimum duration of the workload: a shorter one cannot answer the scenario's question. */
+  at_least_s: z.number().positive().optional(),
+  /** How many runs of each configuration a block has. Several runs are useful for a baseline that many configurations share. */
+  per_block: z.int().min(1).max(100).default(1),
+  /** Only the first so many blocks of a campaign have this scenario. For long runs beside short ones that need many trials. */
+  max_blocks: z.int().min(1).optional(),
+  fault: faultSchema.optional(),
+  /** Several faults, which may overlap. */
+  faults: z.array(faultSchema).min(1).optional(),
+});
+
+/** The fields that are allowed in each part of a scenario. The empty key is for the top level. */
+export const KNOWN_NAMES: Readonly<Record<string, readonly string[]>> = {
+  '': Object.keys(scenarioSchema.shape),
+  fault: Object.keys(faultSchema.shape),
+  faults: Object.keys(faultSchema.shape),
+  client: Object.keys(clientSchema.shape),
+  nodes: Object.keys(nodeSettingsSchema.shape),
+  'client.mix': CLIENT_OPS,
+};
+
+export type ScenarioFields = z.infer<typeof scenarioSchema>;
+
+export type Scenario = Omit<ScenarioFields, 'driver' | 'fault' | 'faults'> & {
+  /** The name that the user typed: `crash` runs crash.yml with all of its targets, and `crash-leader` only with the target `leader`. */
+  name: string;
+  driver: 'leader' | 'follower' | 'client';
+  faults: ScenarioFault[];
+};
