@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterEach, before, beforeEach, test } from 'node:test';
 import { execa } from 'execa';
 import { packagePath } from '../src/common/paths.js';
-import { buildImages } from '../src/testing/first-builds.js';
+import { buildImages } from '../src/tools/testing/first-builds.js';
 import { CAPTURE, type Manifest } from './capture/format.js';
 import { localEngine } from './docker/api.js';
 import { pollUntil } from './observe/clock.js';

@@ -33,10 +33,13 @@ export const RUNTIME_KINDS: Readonly<Record<RuntimeName, RuntimeKind>> = {
 ${files.map(property).join('')}} satisfies Record<RuntimeName, RuntimeKind>;
 `,
   'src/cli/commands': (files) => `import type { DefineCommand } from '../options.js';
-${files.map(importNamed).join('')}
+${files.map(importNamed).join('')}import { bench } from '../../tools/commands/bench.js';
+import { readme } from '../../tools/commands/readme.js';
+import { test } from '../../tools/commands/test.js';
+
 /** Every subcommand, by its name; each imports what it needs only when it is called. */
 export const COMMANDS: Readonly<Record<string, DefineCommand>> = {
-${files.map((file) => `  ${camelCase(file)},\n`).join('')}};
+${[...files, 'bench', 'readme', 'test'].map((file) => `  ${camelCase(file)},\n`).join('')}};
 `,
   'src/results': (files) => `${files.map(importNamed).join('')}
 /** Every result that a dataset stores, by the name of its view. */

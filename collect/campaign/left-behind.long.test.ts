@@ -8,7 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { execa } from 'execa';
 import { packagePath } from '../../src/common/paths.js';
 import { createRandom } from '../../src/common/random.js';
-import { buildImages, buildPrograms } from '../../src/testing/first-builds.js';
+import { buildImages, buildPrograms } from '../../src/tools/testing/first-builds.js';
 
 const CLI = packagePath('dist', 'src', 'cli', 'main.js');
 const INSTANTS = 10;

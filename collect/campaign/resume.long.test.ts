@@ -8,7 +8,7 @@ import { before, test } from 'node:test';
 import { execa } from 'execa';
 import { packagePath } from '../../src/common/paths.js';
 import { createRandom } from '../../src/common/random.js';
-import { buildImages } from '../../src/testing/first-builds.js';
+import { buildImages } from '../../src/tools/testing/first-builds.js';
 import { CAPTURE, type Manifest } from '../capture/format.js';
 import { localEngine } from '../docker/api.js';
 

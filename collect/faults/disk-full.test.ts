@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { scriptedVolume } from '../../src/testing/scripted-volume.js';
+import { scriptedVolume } from '../../src/tools/testing/scripted-volume.js';
 import type { Cluster, Node } from '../runtimes/parts/runtime.js';
 import diskFull from './disk-full.js';
 import diskReadOnly from './disk-read-only.js';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { FakeClock } from '../../src/testing/fake-clock.js';
-import { ScriptedCluster } from '../../src/testing/scripted-cluster.js';
+import { FakeClock } from '../../src/tools/testing/fake-clock.js';
+import { ScriptedCluster } from '../../src/tools/testing/scripted-cluster.js';
 import { confirmsFault } from '../../src/vocabulary/evidence.js';
 import type { Membership } from '../databases/dqlite/membership.js';
 import diskThrottle from './disk-throttle.js';

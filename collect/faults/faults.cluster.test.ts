@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { assertConfirmedAndEnded, increaseOf, runFaults } from '../../src/testing/fault-trial.js';
+import { assertConfirmedAndEnded, increaseOf, runFaults } from '../../src/tools/testing/fault-trial.js';
 
 const [memory, cpu, pause, crash, hogs, cut, disk] = await runFaults('compose', [
   // injected at the start: the kernel refuses a limit below the memory in use, and the log grows up to it

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { TEST_CAMPAIGN } from '../../src/testing/fault-trial.js';
-import { temporaryFolder } from '../../src/testing/made-up-runs.js';
-import { runScenarios } from '../../src/testing/run-scenarios.js';
+import { TEST_CAMPAIGN } from '../../src/tools/testing/fault-trial.js';
+import { temporaryFolder } from '../../src/tools/testing/made-up-runs.js';
+import { runScenarios } from '../../src/tools/testing/run-scenarios.js';
 import { confirmsFault } from '../../src/vocabulary/evidence.js';
 import { composeRuntime } from '../runtimes/compose.js';
 

@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { execa } from 'execa';
-import { temporaryFolder } from '../../src/testing/made-up-runs.js';
+import { temporaryFolder } from '../../src/tools/testing/made-up-runs.js';
 import { buildLibraryOnHost } from './build-on-host.js';
 import { readOwnBuild } from './own-build.js';
 

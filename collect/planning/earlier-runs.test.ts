@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { temporaryFolder } from '../../src/testing/made-up-runs.js';
+import { temporaryFolder } from '../../src/tools/testing/made-up-runs.js';
 import { writeCampaign } from '../campaign/campaign.js';
 import { loadScenario } from '../reading/read-scenario.js';
 import { readEarlierRuns } from './earlier-runs.js';

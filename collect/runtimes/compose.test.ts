@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import { fakeHost } from '../../src/testing/fake-host.js';
-import { mockEngine } from '../../src/testing/mock-engine.js';
+import { fakeHost } from '../../src/tools/testing/fake-host.js';
+import { mockEngine } from '../../src/tools/testing/mock-engine.js';
 import type { Load } from '../load/config.js';
 import { composeRuntime } from './compose.js';
 import { composeFile } from './parts/compose-file.js';

@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { fakeHost } from '../../src/testing/fake-host.js';
+import { fakeHost } from '../../src/tools/testing/fake-host.js';
 import hosts from './hosts.js';
 
 test('if the helper of one host cannot start, the other hosts get their firewall rules removed', async (t) => {

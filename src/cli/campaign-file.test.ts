@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { loadScenario } from '../../collect/reading/read-scenario.js';
 import { packagePath } from '../common/paths.js';
-import { temporaryFolder } from '../testing/made-up-runs.js';
+import { temporaryFolder } from '../tools/testing/made-up-runs.js';
 import { expandCampaignFile } from './campaign-file.js';
 import { newProgram } from './program.js';
 

@@ -6,8 +6,8 @@ import { execa } from 'execa';
 import { packagePath } from '../common/paths.js';
 import { openDuck, runSql } from '../dataset/duck.js';
 import { ingest } from '../ingest/ingest.js';
-import { madeUpClient } from '../testing/made-up-client.js';
-import { temporaryFolder, writeCapture } from '../testing/made-up-runs.js';
+import { madeUpClient } from '../tools/testing/made-up-client.js';
+import { temporaryFolder, writeCapture } from '../tools/testing/made-up-runs.js';
 
 const folder = temporaryFolder({ after });
 

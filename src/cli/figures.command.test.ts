@@ -6,7 +6,7 @@ import { execa } from 'execa';
 
 import { packagePath } from '../common/paths.js';
 import { figuresFolder } from '../dataset/places.js';
-import { temporaryFolder } from '../testing/made-up-runs.js';
+import { temporaryFolder } from '../tools/testing/made-up-runs.js';
 
 test('each dataset has a folder of its own for its figures', () => {
   assert.equal(figuresFolder('data/reference/'), 'figures');

@@ -6,7 +6,7 @@ import { execa } from 'execa';
 import { pollUntil } from '../../collect/observe/clock.js';
 import { packagePath } from '../common/paths.js';
 import { readIfThere } from '../common/read-if-there.js';
-import { temporaryFolder } from '../testing/made-up-runs.js';
+import { temporaryFolder } from '../tools/testing/made-up-runs.js';
 
 test('a command whose terminal is closed ends with the status of a hangup', async (t) => {
   const ended = join(temporaryFolder(t), 'ended');

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { temporaryFolder } from '../testing/made-up-runs.js';
-import { assertUserError } from '../testing/rejects.js';
+import { temporaryFolder } from '../tools/testing/made-up-runs.js';
+import { assertUserError } from '../tools/testing/rejects.js';
 import { readOwnFigures } from './own-figures.js';
 
 const FIGURE = `import { title } from './title.js';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { execa } from 'execa';
 import { packagePath } from '../common/paths.js';
-import { temporaryFolder } from '../testing/made-up-runs.js';
+import { temporaryFolder } from '../tools/testing/made-up-runs.js';
 
 test('--watch notices changes in a dataset whose folder was replaced', async (context) => {
   const folder = temporaryFolder(context);

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
 import { execa } from 'execa';
-import { temporaryFolder } from '../testing/made-up-runs.js';
+import { temporaryFolder } from '../tools/testing/made-up-runs.js';
 import { takeLock } from './lock.js';
 
 const refused = (holder: number) => new Error(`taken by ${holder}`);

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createRandom } from '../common/random.js';
-import { drawNormals } from '../testing/normals.js';
+import { drawNormals } from '../tools/testing/normals.js';
 import { judge, type Point } from './judge.js';
 
 /** Each block is faster than the one before, and has a run of A and one of B, which takes `slower` times as long. */

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { measures } from '../results/derived/measures.js';
-import { openClientDataset } from '../testing/open-client.js';
+import { openClientDataset } from '../tools/testing/open-client.js';
 import { commonConditions, ofDataset, ofRelease } from './sides.js';
 
 const all = await measures(await openClientDataset({ after }));

@@ -3,7 +3,7 @@ import { rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { fileErrorMessage } from '../common/file-errors.js';
-import { madeUpDataset } from '../testing/made-up-dataset.js';
+import { madeUpDataset } from '../tools/testing/made-up-dataset.js';
 import { openTables } from './open.js';
 
 const POINTER = `version https://git-lfs.github.com/spec/v1\noid sha256:${'0'.repeat(64)}\nsize 12345\n`;

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { madeUpDataset } from '../testing/made-up-dataset.js';
+import { madeUpDataset } from '../tools/testing/made-up-dataset.js';
 import { openTables } from './open.js';
 
 test('an interrupt also fails a short query that waits, but no later query', async (context) => {

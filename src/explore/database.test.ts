@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { subset } from '../sharing/rewrite/subset.js';
-import { madeUpDataset } from '../testing/made-up-dataset.js';
+import { madeUpDataset } from '../tools/testing/made-up-dataset.js';
 import { openExplorerData } from './database.js';
 import { handleRequest } from './handlers.js';
 import { explorerPage } from './page.js';

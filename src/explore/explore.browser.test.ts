@@ -5,9 +5,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, afterEach, before, beforeEach, test } from 'node:test';
 import { type Browser, chromium, type Locator, type Page } from 'playwright-core';
-import { chromiumPath } from '../testing/chromium.js';
-import { dragSelection, waitForStableCount } from '../testing/drive-explorer.js';
-import { type Plan, writeSyntheticDataset } from '../testing/synthetic-dataset.js';
+import { dragSelection, waitForStableCount } from '../tools/bench/drive-explorer.js';
+import { chromiumPath } from '../tools/testing/chromium.js';
+import { type Plan, writeSyntheticDataset } from '../tools/testing/synthetic-dataset.js';
 import { type ExplorerData, openExplorerData } from './database.js';
 import { serve } from './server.js';
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { madeUpDataset } from '../testing/made-up-dataset.js';
+import { madeUpDataset } from '../tools/testing/made-up-dataset.js';
 import { openExplorerData } from './database.js';
 import { serve } from './server.js';
 

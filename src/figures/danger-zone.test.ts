@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { type Sweep, sweeps } from '../results/derived/sweep.js';
-import { openClientDataset } from '../testing/open-client.js';
+import { openClientDataset } from '../tools/testing/open-client.js';
 import dangerZone from './danger-zone.js';
 
 test('two releases have plots with different titles', async (context) => {

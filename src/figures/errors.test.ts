@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { openDatasetOfLoads } from '../testing/open-client.js';
+import { openDatasetOfLoads } from '../tools/testing/open-client.js';
 import errors from './errors.js';
 
 test('runs without a fault are only shown if they have the same kind of loop', async (context) => {

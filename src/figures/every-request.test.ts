@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { withDataset } from '../results/core/open.js';
-import { type MadeUpLoad, madeUpClient } from '../testing/made-up-client.js';
-import { ingestInto } from '../testing/made-up-dataset.js';
-import { temporaryFolder, writeCapture } from '../testing/made-up-runs.js';
+import { type MadeUpLoad, madeUpClient } from '../tools/testing/made-up-client.js';
+import { ingestInto } from '../tools/testing/made-up-dataset.js';
+import { temporaryFolder, writeCapture } from '../tools/testing/made-up-runs.js';
 import everyRequest from './every-request.js';
 
 /** Returns the names of the runs that the figure shows, and where the time axis of each ends. */

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { RunDetails } from '../results/runs/run.js';
-import { openSynthetic } from '../testing/synthetic-dataset.js';
+import { openSynthetic } from '../tools/testing/synthetic-dataset.js';
 import evidence from './evidence.js';
 
 test('a run with time before its fault is preferred, because it shows what the fault changed', async (context) => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import { openSynthetic, type Plan } from '../testing/synthetic-dataset.js';
+import { openSynthetic, type Plan } from '../tools/testing/synthetic-dataset.js';
 import { figures } from './index.js';
 
 const FIVE = ['baseline', 'leader-throughput', 'leader-latency', 'follower-throughput', 'follower-latency'];

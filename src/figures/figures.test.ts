@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { after, test } from 'node:test';
 import { packagePath } from '../common/paths.js';
-import { openClientDataset, queryFigureInAny } from '../testing/open-client.js';
-import { openSynthetic } from '../testing/synthetic-dataset.js';
+import { openClientDataset, queryFigureInAny } from '../tools/testing/open-client.js';
+import { openSynthetic } from '../tools/testing/synthetic-dataset.js';
 import { figures } from './index.js';
 import { captionsOf } from './parts/figure.js';
 

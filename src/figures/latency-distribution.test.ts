@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Distribution } from '../results/derived/latency-distributions.js';
-import { openDatasetOfLoads } from '../testing/open-client.js';
+import { openDatasetOfLoads } from '../tools/testing/open-client.js';
 import latencyDistribution from './latency-distribution.js';
 
 const reads = (role: string, fault: string, p99Ms: number) => ({

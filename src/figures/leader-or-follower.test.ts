@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { openSynthetic } from '../testing/synthetic-dataset.js';
-import { layoutAt, textProblems } from '../testing/text-boxes.js';
+import { openSynthetic } from '../tools/testing/synthetic-dataset.js';
+import { layoutAt, textProblems } from '../tools/testing/text-boxes.js';
 import leaderOrFollower from './leader-or-follower.js';
 
 const writes = (node_address: string, target_role: string, value: number) => ({

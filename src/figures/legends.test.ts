@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { packagePath } from '../common/paths.js';
-import { textLayoutOf } from '../testing/text-boxes.js';
+import { textLayoutOf } from '../tools/testing/text-boxes.js';
 
 for (const [figure, named] of [
   ['figures/baseline', ['reads', 'reads in 2022', '95 % interval']],

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { LeaderLoss } from '../results/derived/leader-losses.js';
-import { openDatasetOfLoads } from '../testing/open-client.js';
+import { openDatasetOfLoads } from '../tools/testing/open-client.js';
 import outageAnatomy from './outage-anatomy.js';
 
 test('other releases are left out, even if the main release alone has too many rows', async (context) => {

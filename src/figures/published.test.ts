@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { openSynthetic } from '../testing/synthetic-dataset.js';
+import { openSynthetic } from '../tools/testing/synthetic-dataset.js';
 import published from './published.js';
 
 test('a fault of 2022 that was only measured at another severity is named', async (context) => {

@@ -6,10 +6,15 @@ import type { Row } from '../dataset/schema.js';
 import { openDataset } from '../results/core/open.js';
 import { subset } from '../sharing/rewrite/subset.js';
 import { verify } from '../sharing/verify/verify.js';
-import { madeUpClient } from '../testing/made-up-client.js';
-import { ingestInto } from '../testing/made-up-dataset.js';
-import { type MadeUpCapture, START_NS, temporaryFolder, writeCapture } from '../testing/made-up-runs.js';
-import { assertUserError } from '../testing/rejects.js';
+import { madeUpClient } from '../tools/testing/made-up-client.js';
+import { ingestInto } from '../tools/testing/made-up-dataset.js';
+import {
+  type MadeUpCapture,
+  START_NS,
+  temporaryFolder,
+  writeCapture,
+} from '../tools/testing/made-up-runs.js';
+import { assertUserError } from '../tools/testing/rejects.js';
 
 const folder = temporaryFolder({ after });
 const write = (run: string, capture: MadeUpCapture) => writeCapture(join(folder, 'in', run), capture);

@@ -5,8 +5,8 @@ import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { UserError } from '../common/errors.js';
-import { START_NS, temporaryFolder } from '../testing/made-up-runs.js';
-import { formatOutputFile } from '../testing/output-file.js';
+import { START_NS, temporaryFolder } from '../tools/testing/made-up-runs.js';
+import { formatOutputFile } from '../tools/testing/output-file.js';
 import { type BenchmarkOutput, parseBenchmarkFile, readBenchmarkFile } from './benchmark-file.js';
 
 /** Reads a results file, and prints it again. */

@@ -9,10 +9,10 @@ import {
   temporaryFolder,
   writeCapture,
   writeOutputFiles,
-} from '../testing/made-up-runs.js';
-import { formatOutputFile } from '../testing/output-file.js';
-import { assertUserError } from '../testing/rejects.js';
-import { replaceInFile } from '../testing/replace-in.js';
+} from '../tools/testing/made-up-runs.js';
+import { formatOutputFile } from '../tools/testing/output-file.js';
+import { assertUserError } from '../tools/testing/rejects.js';
+import { replaceInFile } from '../tools/testing/replace-in.js';
 import { type IngestOptions, ingest } from './ingest.js';
 
 const bad: Record<string, [spoil: (capture: string) => void, message: RegExp]> = {

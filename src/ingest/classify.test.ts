@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import type { Row } from '../dataset/schema.js';
 import { openDataset } from '../results/core/open.js';
-import { madeUpOutput, START_NS, temporaryFolder, writeOutputFiles } from '../testing/made-up-runs.js';
+import { madeUpOutput, START_NS, temporaryFolder, writeOutputFiles } from '../tools/testing/made-up-runs.js';
 import { ingest } from './ingest.js';
 
 test('error messages decide the outcome, and an unknown one is kept', async (context) => {

@@ -10,8 +10,8 @@ import {
   TWO_WORKERS,
   temporaryFolder,
   writeOutputFiles,
-} from '../testing/made-up-runs.js';
-import { assertUserError } from '../testing/rejects.js';
+} from '../tools/testing/made-up-runs.js';
+import { assertUserError } from '../tools/testing/rejects.js';
 import { findRuns } from './find-runs.js';
 import { discoverRuns, ingest } from './ingest.js';
 import { mapping2022 } from './mapping.js';

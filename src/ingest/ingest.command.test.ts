@@ -13,9 +13,9 @@ import {
   temporaryFolder,
   writeCapture,
   writeOutputFiles,
-} from '../testing/made-up-runs.js';
-import { formatOutputFile } from '../testing/output-file.js';
-import { assertUserError } from '../testing/rejects.js';
+} from '../tools/testing/made-up-runs.js';
+import { formatOutputFile } from '../tools/testing/output-file.js';
+import { assertUserError } from '../tools/testing/rejects.js';
 import { ingest } from './ingest.js';
 import { describeIngest } from './report.js';
 

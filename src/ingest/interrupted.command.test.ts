@@ -13,9 +13,9 @@ import {
   temporaryFolder,
   writeCapture,
   writeOutputFiles,
-} from '../testing/made-up-runs.js';
-import { assertUserError } from '../testing/rejects.js';
-import { replaceInFile } from '../testing/replace-in.js';
+} from '../tools/testing/made-up-runs.js';
+import { assertUserError } from '../tools/testing/rejects.js';
+import { replaceInFile } from '../tools/testing/replace-in.js';
 import { ingest } from './ingest.js';
 
 test('after Ctrl-C the old dataset stays, and after a kill the next ingest cleans up', async (context) => {

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { TWO_WORKERS, temporaryFolder, writeOutputFiles } from '../testing/made-up-runs.js';
-import { assertUserError } from '../testing/rejects.js';
+import { TWO_WORKERS, temporaryFolder, writeOutputFiles } from '../tools/testing/made-up-runs.js';
+import { assertUserError } from '../tools/testing/rejects.js';
 import { discoverRuns, ingest } from './ingest.js';
 import { mapping2022 } from './mapping.js';
 

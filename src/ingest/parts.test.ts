@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { temporaryFolder, writeCapture } from '../testing/made-up-runs.js';
-import { assertUserError } from '../testing/rejects.js';
+import { temporaryFolder, writeCapture } from '../tools/testing/made-up-runs.js';
+import { assertUserError } from '../tools/testing/rejects.js';
 import { discoverRuns } from './ingest.js';
 
 /** Writes captures of some blocks of a campaign. It has four blocks of two runs, in three parts. */

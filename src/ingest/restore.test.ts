@@ -4,15 +4,15 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { openDataset } from '../results/core/open.js';
 import { verify } from '../sharing/verify/verify.js';
-import { madeUpClient } from '../testing/made-up-client.js';
+import { madeUpClient } from '../tools/testing/made-up-client.js';
 import {
   contentsByPath,
   TWO_WORKERS,
   temporaryFolder,
   writeCapture,
   writeOutputFiles,
-} from '../testing/made-up-runs.js';
-import { assertUserError } from '../testing/rejects.js';
+} from '../tools/testing/made-up-runs.js';
+import { assertUserError } from '../tools/testing/rejects.js';
 import { ingest } from './ingest.js';
 import { restoreBenchmarkFiles } from './restore.js';
 

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { packagePath } from '../common/paths.js';
 import type { Row } from '../dataset/schema.js';
 import { openDataset } from '../results/core/open.js';
-import { temporaryFolder } from '../testing/made-up-runs.js';
+import { temporaryFolder } from '../tools/testing/made-up-runs.js';
 import { ingest } from './ingest.js';
 import { restoreBenchmarkFiles } from './restore.js';
 

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { relative } from 'node:path';
 import { after, test } from 'node:test';
-import { madeUpDataset } from '../testing/made-up-dataset.js';
-import { assertUserError } from '../testing/rejects.js';
+import { madeUpDataset } from '../tools/testing/made-up-dataset.js';
+import { assertUserError } from '../tools/testing/rejects.js';
 import { openDataset } from './data.js';
 
 const { data: folder } = await madeUpDataset({ after });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { openDataset } from '../results/core/open.js';
-import { madeUpDataset } from '../testing/made-up-dataset.js';
+import { madeUpDataset } from '../tools/testing/made-up-dataset.js';
 import { declareQueries } from './declarations.js';
 
 test('a time has the type Date, and a list of times does not', async (context) => {

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { execa } from 'execa';
 import { EXAMPLE } from '../dataset/places.js';
-import { findJupyterPython, printedText, runCellsInJupyter } from '../testing/jupyter-client.js';
-import { temporaryFolder } from '../testing/made-up-runs.js';
+import { findJupyterPython, printedText, runCellsInJupyter } from '../tools/testing/jupyter-client.js';
+import { temporaryFolder } from '../tools/testing/made-up-runs.js';
 import { installLocalKernel } from './kernel-spec.js';
 
 const CELLS = `

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { basename } from 'node:path';
-import { testOnce } from '../testing/test-once.js';
+import { testOnce } from '../tools/testing/test-once.js';
 import { chooseNotebooks, runNotebook } from './run.js';
 
 const code = [import.meta.url, import.meta.resolve('./execute.js'), import.meta.resolve('../index.js')];

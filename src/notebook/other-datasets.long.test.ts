@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import { temporaryFolder } from '../testing/made-up-runs.js';
-import { openClientDataset } from '../testing/open-client.js';
-import { type SyntheticOptions, writeSyntheticDataset } from '../testing/synthetic-dataset.js';
+import { temporaryFolder } from '../tools/testing/made-up-runs.js';
+import { openClientDataset } from '../tools/testing/open-client.js';
+import { type SyntheticOptions, writeSyntheticDataset } from '../tools/testing/synthetic-dataset.js';
 import type { Notebook } from './ipynb.js';
 import { chooseNotebooks, runNotebook } from './run.js';
 

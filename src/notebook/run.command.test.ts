@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { after, test } from 'node:test';
 import { packagePath } from '../common/paths.js';
-import { writeTestNotebook } from '../testing/write-notebook.js';
+import { writeTestNotebook } from '../tools/testing/write-notebook.js';
 import type { Notebook } from './ipynb.js';
 import { runNotebook } from './run.js';
 

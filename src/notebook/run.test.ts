@@ -3,8 +3,8 @@ import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { UserError } from '../common/errors.js';
 import { packagePath } from '../common/paths.js';
-import { temporaryFolder } from '../testing/made-up-runs.js';
-import { writeTestNotebook } from '../testing/write-notebook.js';
+import { temporaryFolder } from '../tools/testing/made-up-runs.js';
+import { writeTestNotebook } from '../tools/testing/write-notebook.js';
 import { mergeStreams, readNotebook, sourceOf } from './ipynb.js';
 import { chooseNotebooks } from './run.js';
 

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
-import { temporaryFolder } from '../testing/made-up-runs.js';
-import { openClientDataset } from '../testing/open-client.js';
-import { assertUserError } from '../testing/rejects.js';
+import { temporaryFolder } from '../tools/testing/made-up-runs.js';
+import { openClientDataset } from '../tools/testing/open-client.js';
+import { assertUserError } from '../tools/testing/rejects.js';
 import { datasetPage, pageFromData } from './dataset-page.js';
 import { markdownTable } from './markdown.js';
 

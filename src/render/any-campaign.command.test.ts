@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { figures } from '../figures/index.js';
-import { campaignShapes, openCampaign, type Role, type Shape } from '../testing/campaign-shapes.js';
+import { campaignShapes, openCampaign, type Role, type Shape } from '../tools/testing/campaign-shapes.js';
 import { drawFigures } from './draw.js';
 import { chooseFigures } from './figures.js';
 

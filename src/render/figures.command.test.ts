@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { after, beforeEach, test } from 'node:test';
 import { figures } from '../figures/index.js';
 import { type Figure, figure, MissingData } from '../figures/parts/figure.js';
-import { openSynthetic } from '../testing/synthetic-dataset.js';
+import { openSynthetic } from '../tools/testing/synthetic-dataset.js';
 import { checkFigures, chooseFigures, type FigureJob, renderFigures } from './figures.js';
 import { INTER, readFonts } from './fonts.js';
 import { readPalette } from './palette.js';

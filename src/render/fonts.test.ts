@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import opentype from 'opentype.js';
 import type { Spec } from '../figures/parts/figure.js';
-import { temporaryFolder } from '../testing/made-up-runs.js';
-import { copyableCharactersOf } from '../testing/pdf-letters.js';
+import { temporaryFolder } from '../tools/testing/made-up-runs.js';
+import { copyableCharactersOf } from '../tools/testing/pdf-letters.js';
 import { type Fonts, INTER, readFonts } from './fonts.js';
 import { renderSpec } from './render.js';
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Spec } from '../figures/parts/figure.js';
-import { copyableCharactersOf } from '../testing/pdf-letters.js';
+import { copyableCharactersOf } from '../tools/testing/pdf-letters.js';
 import { renderSpec } from './render.js';
 import { svgSize } from './svg.js';
 import { parseWidth } from './width.js';

@@ -5,8 +5,8 @@ import { after, before, test } from 'node:test';
 import { execa } from 'execa';
 import { type Browser, chromium, type Page } from 'playwright-core';
 import { packagePath } from '../common/paths.js';
-import { chromiumPath } from '../testing/chromium.js';
-import { temporaryFolder } from '../testing/made-up-runs.js';
+import { chromiumPath } from '../tools/testing/chromium.js';
+import { temporaryFolder } from '../tools/testing/made-up-runs.js';
 
 let browser: Browser;
 before(async () => {

@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { execa } from 'execa';
 import { packagePath } from '../common/paths.js';
-import { temporaryFolder } from '../testing/made-up-runs.js';
-import { writeSyntheticDataset } from '../testing/synthetic-dataset.js';
+import { temporaryFolder } from '../tools/testing/made-up-runs.js';
+import { writeSyntheticDataset } from '../tools/testing/synthetic-dataset.js';
 
 const PLACES = [
   { TZ: 'UTC', LANG: 'C', LC_ALL: 'C' },

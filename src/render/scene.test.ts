@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { figures as all } from '../figures/index.js';
 import { captionsOf } from '../figures/parts/figure.js';
-import { openClientDataset, queryFigure, queryFigureInAny } from '../testing/open-client.js';
-import { openSynthetic } from '../testing/synthetic-dataset.js';
-import { assertFits, textLayoutOf, textProblems } from '../testing/text-boxes.js';
+import { openClientDataset, queryFigure, queryFigureInAny } from '../tools/testing/open-client.js';
+import { openSynthetic } from '../tools/testing/synthetic-dataset.js';
+import { assertFits, textLayoutOf, textProblems } from '../tools/testing/text-boxes.js';
 import { renderSpec } from './render.js';
 
 // former names draw the same figures

@@ -3,8 +3,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { packagePath } from '../common/paths.js';
-import { temporaryFolder } from '../testing/made-up-runs.js';
-import { assertUserError } from '../testing/rejects.js';
+import { temporaryFolder } from '../tools/testing/made-up-runs.js';
+import { assertUserError } from '../tools/testing/rejects.js';
 import { drawSpecFile } from './spec-file.js';
 
 const SPEC = readFileSync(packagePath('figures/outage-anatomy.vl.json'), 'utf8');

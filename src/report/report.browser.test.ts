@@ -6,8 +6,8 @@ import { after, before, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { chromium, type Page } from 'playwright-core';
 import { openDataset } from '../results/core/open.js';
-import { chromiumPath } from '../testing/chromium.js';
-import { writeSyntheticDataset } from '../testing/synthetic-dataset.js';
+import { chromiumPath } from '../tools/testing/chromium.js';
+import { writeSyntheticDataset } from '../tools/testing/synthetic-dataset.js';
 import { renderReport } from './report.js';
 
 const EVIL = `<script>document.title = 'owned'</script>`;

@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { EXAMPLE } from '../dataset/places.js';
 import { withDataset } from '../results/core/open.js';
-import { madeUpClient } from '../testing/made-up-client.js';
-import { ingestInto } from '../testing/made-up-dataset.js';
-import { temporaryFolder, writeCapture } from '../testing/made-up-runs.js';
-import { openClientDataset } from '../testing/open-client.js';
+import { madeUpClient } from '../tools/testing/made-up-client.js';
+import { ingestInto } from '../tools/testing/made-up-dataset.js';
+import { temporaryFolder, writeCapture } from '../tools/testing/made-up-runs.js';
+import { openClientDataset } from '../tools/testing/open-client.js';
 import { ratioWords, summarise } from './summary.js';
 
 test('the summary of a reproduction has each fault beside 2022’s ratio, in few lines', async () => {

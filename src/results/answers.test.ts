@@ -3,7 +3,7 @@ import { after, test } from 'node:test';
 import { groupBy } from '../common/group.js';
 import { outages } from '../compat/outages.js';
 import type { Row } from '../dataset/schema.js';
-import { defaultPlans, openSynthetic, type Plan } from '../testing/synthetic-dataset.js';
+import { defaultPlans, openSynthetic, type Plan } from '../tools/testing/synthetic-dataset.js';
 import { MissingData, type Queryable } from './core/query.js';
 import { mainSetting } from './core/setting.js';
 import { mainConfigurations } from './derived/configurations.js';

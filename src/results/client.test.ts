@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { openClientDataset } from '../testing/open-client.js';
+import { openClientDataset } from '../tools/testing/open-client.js';
 import { absoluteEstimates, ratioEstimates } from './derived/estimates.js';
 import { OUTCOME_SHARES, type OutcomeShare } from './derived/find-service-levels.js';
 import { leaderLosses } from './derived/leader-losses.js';

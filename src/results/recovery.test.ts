@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { packagePath } from '../common/paths.js';
-import { openDatasetOfLoads } from '../testing/open-client.js';
+import { openDatasetOfLoads } from '../tools/testing/open-client.js';
 import { withDataset } from './core/open.js';
 import { leaderLosses } from './derived/leader-losses.js';
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { fakeHost } from '../testing/fake-host.js';
+import { fakeHost } from '../tools/testing/fake-host.js';
 import { isDebian, which } from './host.js';
 
 test('Debian, Ubuntu and systems based on them have apt', () => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { UserError } from '../common/errors.js';
-import { fakeHost } from '../testing/fake-host.js';
+import { fakeHost } from '../tools/testing/fake-host.js';
 import { baseImage } from './base-image.js';
 import { compose, dockerEngine, reachableContainers } from './docker.js';
 import type { Host } from './host.js';

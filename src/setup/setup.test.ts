@@ -1,5 +1,5 @@
 import { test } from 'node:test';
-import { assertUserError } from '../testing/rejects.js';
+import { assertUserError } from '../tools/testing/rejects.js';
 import { setUp } from './setup.js';
 
 test('a purpose is unknown even if every object has a property of that name', async () => {

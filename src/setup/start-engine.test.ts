@@ -3,7 +3,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { UserError } from '../common/errors.js';
-import { type FakeHost, fakeHost } from '../testing/fake-host.js';
+import { type FakeHost, fakeHost } from '../tools/testing/fake-host.js';
 import { startEngine } from './start-engine.js';
 
 const paths = ({ folder }: FakeHost) => ({

@@ -3,7 +3,7 @@ import { existsSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { UserError } from '../common/errors.js';
-import { type FakeHost, fakeHost } from '../testing/fake-host.js';
+import { type FakeHost, fakeHost } from '../tools/testing/fake-host.js';
 import { addSwap, removeSwap } from './swap.js';
 
 const HEAD = 'Filename\tType\tSize\tUsed\tPriority\n';

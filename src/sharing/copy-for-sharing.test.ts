@@ -6,8 +6,8 @@ import { packagePath } from '../common/paths.js';
 import { readTable } from '../common/read-table.js';
 import { readDataPackage } from '../dataset/datapackage.js';
 import { openDuck, readFilesSql, runSql } from '../dataset/duck.js';
-import { ingestInto } from '../testing/made-up-dataset.js';
-import { temporaryFolder, writeCapture } from '../testing/made-up-runs.js';
+import { ingestInto } from '../tools/testing/made-up-dataset.js';
+import { temporaryFolder, writeCapture } from '../tools/testing/made-up-runs.js';
 import { copyForSharing } from './copy-for-sharing.js';
 
 const example = packagePath('data/shipped/example');

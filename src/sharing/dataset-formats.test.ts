@@ -2,13 +2,13 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { packagePath } from '../common/paths.js';
-import { temporaryFolder } from '../testing/made-up-runs.js';
+import { temporaryFolder } from '../tools/testing/made-up-runs.js';
 import { pack } from './pack.js';
 import { unpack } from './unpack.js';
 import { verify } from './verify/verify.js';
 
 /** Two runs of the first release, one of them without its operations. */
-const DATASET_1 = packagePath('src', 'testing', 'fixtures', 'dataset-1');
+const DATASET_1 = packagePath('src', 'tools', 'testing', 'fixtures', 'dataset-1');
 
 test('a dataset of format 1 is sound, and can be packed and unpacked', async (context) => {
   const folder = temporaryFolder(context);

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { madeUpDataset } from '../testing/made-up-dataset.js';
-import { openClientDataset } from '../testing/open-client.js';
+import { madeUpDataset } from '../tools/testing/made-up-dataset.js';
+import { openClientDataset } from '../tools/testing/open-client.js';
 import { datasetInfo } from './info.js';
 
 test('info gives an overview of a dataset', async (context) => {

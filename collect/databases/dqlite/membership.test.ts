@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { type TestContext, test } from 'node:test';
-import { HANDSHAKE_BYTES } from '../../../src/testing/node-proxy.js';
+import { HANDSHAKE_BYTES } from '../../../src/tools/testing/node-proxy.js';
 import { addressOf, type Node } from '../../runtimes/parts/runtime.js';
 import { membership } from './membership.js';
 import { encodeRequest, encodeText, encodeWord, RESPONSE } from './wire.js';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
-import { fakeHost } from '../../../src/testing/fake-host.js';
+import { fakeHost } from '../../../src/tools/testing/fake-host.js';
 import { copyImages } from './copy-images.js';
 import type { Tunnel } from './tunnel.js';
 

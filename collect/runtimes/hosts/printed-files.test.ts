@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { execa } from 'execa';
-import { temporaryFolder } from '../../../src/testing/made-up-runs.js';
+import { temporaryFolder } from '../../../src/tools/testing/made-up-runs.js';
 import { parsePrintedFiles, printFilesCommand } from './printed-files.js';
 
 test('files are returned by their paths, without those that cannot be read', async (t) => {

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { fakeHost } from '../../../src/testing/fake-host.js';
-import { temporaryFolder } from '../../../src/testing/made-up-runs.js';
+import { fakeHost } from '../../../src/tools/testing/fake-host.js';
+import { temporaryFolder } from '../../../src/tools/testing/made-up-runs.js';
 import { processCluster } from './process-cluster.js';
 import type { Volume } from './volume.js';
 

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { execa } from 'execa';
 import { packagePath } from '../../common/paths.js';
 import { attempt, writeAttempts } from '../../consistency/fixtures/attempts-dataset.js';
-import { temporaryFolder } from '../../testing/made-up-runs.js';
+import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
 
 const WRITE = attempt({ operation: 0, intended_ns: 0, sent_ns: 0, done_ns: 1_000_001 });
 const STALE = attempt({

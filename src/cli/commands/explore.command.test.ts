@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { execa } from 'execa';
 import { packagePath } from '../../common/paths.js';
-import { madeUpDataset } from '../../testing/made-up-dataset.js';
+import { madeUpDataset } from '../../tools/testing/made-up-dataset.js';
 
 test('the terminal and the page warn of a dataset that was changed', async (context) => {
   const { data } = await madeUpDataset(context);

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { execa } from 'execa';
 import { packagePath } from '../../common/paths.js';
-import { temporaryFolder, writeCapture } from '../../testing/made-up-runs.js';
-import { replaceInFile } from '../../testing/replace-in.js';
+import { temporaryFolder, writeCapture } from '../../tools/testing/made-up-runs.js';
+import { replaceInFile } from '../../tools/testing/replace-in.js';
 
 test('an error is one line without a stack trace', async (context) => {
   const folder = temporaryFolder(context);

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import type { Estimates } from '../../results/derived/estimates.js';
 import type { FaultRow } from '../../results/derived/hardest-effects.js';
 import type { TrialRecovery } from '../../results/derived/leader-losses.js';
-import { layoutAt } from '../../testing/text-boxes.js';
+import { layoutAt } from '../../tools/testing/text-boxes.js';
 import { type FaultPlot, faultCaption, faultSpec } from './fault-plot.js';
 
 const ROW = {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { groupBy } from '../../common/group.js';
 import { createRandom, shuffled } from '../../common/random.js';
-import { drawNormals } from '../../testing/normals.js';
+import { drawNormals } from '../../tools/testing/normals.js';
 import { fitBlocks, type Observation } from './block-model.js';
 
 const observation = (

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createRandom } from '../../common/random.js';
-import { drawNormals } from '../../testing/normals.js';
+import { drawNormals } from '../../tools/testing/normals.js';
 import { type Estimate, meanEstimate } from './interval.js';
 
 /** 97.5 % quantiles of Student's t by degrees of freedom, from a printed table. */

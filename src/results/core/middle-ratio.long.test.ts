@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createRandom } from '../../common/random.js';
-import { drawNormals } from '../../testing/normals.js';
+import { drawNormals } from '../../tools/testing/normals.js';
 import { fitBlocks } from './block-model.js';
 
 const ROUNDS = 4000;

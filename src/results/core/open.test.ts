@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import type { Row } from '../../dataset/schema.js';
 import { verify } from '../../sharing/verify/verify.js';
-import { ingestInto, madeUpDataset } from '../../testing/made-up-dataset.js';
-import { temporaryFolder, writeCapture } from '../../testing/made-up-runs.js';
-import { assertUserError } from '../../testing/rejects.js';
+import { ingestInto, madeUpDataset } from '../../tools/testing/made-up-dataset.js';
+import { temporaryFolder, writeCapture } from '../../tools/testing/made-up-runs.js';
+import { assertUserError } from '../../tools/testing/rejects.js';
 import { openDataset } from './open.js';
 
 test('whole numbers are numbers, nanoseconds are bigint, and queries take parameters', async (context) => {

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { ingestInto } from '../../testing/made-up-dataset.js';
-import { type MadeUpCapture, temporaryFolder, writeCapture } from '../../testing/made-up-runs.js';
+import { ingestInto } from '../../tools/testing/made-up-dataset.js';
+import { type MadeUpCapture, temporaryFolder, writeCapture } from '../../tools/testing/made-up-runs.js';
 import { trials } from '../derived/trials.js';
 import { openDataset } from './open.js';
 import { keepOneDatabase, mainSetting } from './setting.js';

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { madeUpDataset } from '../../testing/made-up-dataset.js';
-import { assertUserError } from '../../testing/rejects.js';
+import { madeUpDataset } from '../../tools/testing/made-up-dataset.js';
+import { assertUserError } from '../../tools/testing/rejects.js';
 import { openDataset } from './open.js';
 
 /** The formats in which other programs save a table. */

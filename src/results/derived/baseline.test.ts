@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { openClientDataset } from '../../testing/open-client.js';
+import { openClientDataset } from '../../tools/testing/open-client.js';
 import { baselineOf } from './baseline.js';
 import { type Configuration, configurations } from './configurations.js';
 import { trials } from './trials.js';

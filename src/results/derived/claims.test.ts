@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { openSynthetic } from '../../testing/synthetic-dataset.js';
+import { openSynthetic } from '../../tools/testing/synthetic-dataset.js';
 import { claims, judgeClaims } from './claims.js';
 
 /** A part that claims a ratio of at most 1. */

@@ -3,7 +3,7 @@ import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { packagePath } from '../../common/paths.js';
-import { temporaryFolder } from '../../testing/made-up-runs.js';
+import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
 import { openDataset } from '../core/open.js';
 import { ESTIMATES, type EstimateRow } from './estimates.js';
 

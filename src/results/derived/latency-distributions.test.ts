@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { openDatasetOfLoads } from '../../testing/open-client.js';
+import { openDatasetOfLoads } from '../../tools/testing/open-client.js';
 import { CURVE_SHARES } from '../latencies.js';
 import { confirmedConfigurations } from './configurations.js';
 import { percentileFinder } from './latency-distributions.js';

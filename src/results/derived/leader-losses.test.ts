@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { openDatasetOfLoads } from '../../testing/open-client.js';
-import { openSynthetic } from '../../testing/synthetic-dataset.js';
+import { openDatasetOfLoads } from '../../tools/testing/open-client.js';
+import { openSynthetic } from '../../tools/testing/synthetic-dataset.js';
 import { leaderLosses } from './leader-losses.js';
 
 const run = { fault: 'pause', target_role: 'leader' } as const;

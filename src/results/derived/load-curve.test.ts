@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { madeUpClient } from '../../testing/made-up-client.js';
-import { ingestInto } from '../../testing/made-up-dataset.js';
-import { temporaryFolder, writeCapture } from '../../testing/made-up-runs.js';
-import { openClientDataset } from '../../testing/open-client.js';
+import { madeUpClient } from '../../tools/testing/made-up-client.js';
+import { ingestInto } from '../../tools/testing/made-up-dataset.js';
+import { temporaryFolder, writeCapture } from '../../tools/testing/made-up-runs.js';
+import { openClientDataset } from '../../tools/testing/open-client.js';
 import { openDataset } from '../core/open.js';
 import { type LoadCurve, loadCurve } from './load-curve.js';
 

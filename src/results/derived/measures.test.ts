@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { openClientDataset } from '../../testing/open-client.js';
+import { openClientDataset } from '../../tools/testing/open-client.js';
 import { type MeasuredValues, measures } from './measures.js';
 
 const all = await measures(await openClientDataset({ after }));

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { openSynthetic } from '../../testing/synthetic-dataset.js';
+import { openSynthetic } from '../../tools/testing/synthetic-dataset.js';
 import { comparePublished, published } from './published.js';
 
 test('published values are relative to the value without a fault in their own figure', () => {

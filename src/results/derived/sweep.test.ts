@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { packagePath } from '../../common/paths.js';
-import { openClientDataset } from '../../testing/open-client.js';
+import { openClientDataset } from '../../tools/testing/open-client.js';
 import { openDataset } from '../core/open.js';
 import { KINDS } from './find-service-levels.js';
 import { sweeps } from './sweep.js';

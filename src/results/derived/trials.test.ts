@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { openDuck, runSql } from '../../dataset/duck.js';
-import { ingestInto } from '../../testing/made-up-dataset.js';
-import { temporaryFolder, writeCapture } from '../../testing/made-up-runs.js';
+import { ingestInto } from '../../tools/testing/made-up-dataset.js';
+import { temporaryFolder, writeCapture } from '../../tools/testing/made-up-runs.js';
 import { openDataset } from '../core/open.js';
 import { BLOCKS_SQL, trials } from './trials.js';
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { openClientDataset, openDatasetOfLoads } from '../../testing/open-client.js';
+import { openClientDataset, openDatasetOfLoads } from '../../tools/testing/open-client.js';
 import { longestGapS, requestPoints } from './request-points.js';
 import { exampleRuns, runByName } from './run.js';
 

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { madeUpClient } from '../../testing/made-up-client.js';
-import { ingestInto } from '../../testing/made-up-dataset.js';
-import { START_NS, temporaryFolder, writeCapture } from '../../testing/made-up-runs.js';
+import { madeUpClient } from '../../tools/testing/made-up-client.js';
+import { ingestInto } from '../../tools/testing/made-up-dataset.js';
+import { START_NS, temporaryFolder, writeCapture } from '../../tools/testing/made-up-runs.js';
 import { withDataset } from '../core/open.js';
 import { runByName } from './run.js';
 

@@ -5,7 +5,7 @@ import { type TestContext, test } from 'node:test';
 import jsonld from 'jsonld';
 import { readDataPackage } from '../../dataset/datapackage.js';
 import { literal, openDuck, runSql } from '../../dataset/duck.js';
-import { madeUpDataset } from '../../testing/made-up-dataset.js';
+import { madeUpDataset } from '../../tools/testing/made-up-dataset.js';
 import { changeDescription } from '../describe.js';
 import { type DocumentName, documentsOf } from './documents.js';
 

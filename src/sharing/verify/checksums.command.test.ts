@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { execa } from 'execa';
 import { packagePath } from '../../common/paths.js';
-import { madeUpDataset } from '../../testing/made-up-dataset.js';
+import { madeUpDataset } from '../../tools/testing/made-up-dataset.js';
 import { changesWarning } from './checksums.js';
 
 const MAIN = packagePath('dist/src/cli/main.js');

@@ -1,0 +1,30 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { temporaryFolder } from '../testing/made-up-runs.js';
+import { compareCommands, measureCommand } from './measure-commands.js';
+
+test('peak memory is in MB of 2^20 bytes, like memory limits', async (t) => {
+  const file = join(temporaryFolder(t), 'peak');
+  const script = `
+    const memory = Buffer.alloc(200 * 2 ** 20, 1);
+    fs.writeFileSync(process.argv[1], String(process.resourceUsage().maxRSS));
+    setTimeout(() => memory, 500);`;
+  const { peak_MB } = await measureCommand([process.execPath, '--eval', script, file]);
+  const expected = Number(readFileSync(file, 'utf8')) / 1024;
+  assert.ok(Math.abs(peak_MB - expected) < 3, `${peak_MB} MB, expected ${expected}`);
+});
+
+test('a peer that fails in any round is left out, and is named', async (t) => {
+  const marker = join(temporaryFolder(t), 'marker');
+  const log = t.mock.method(console, 'log', () => {});
+  await compareCommands(['true'], {
+    early: ['sh', '-c', '[ -e "$0" ] || { touch "$0"; exit 1; }', `${marker}-early`],
+    late: ['mkdir', `${marker}-late`],
+    sound: ['true'],
+  });
+  const output = log.mock.calls.map((call) => call.arguments[0]).join('\n');
+  assert.deepEqual(output.match(/^\w+(?= is left out)/gm), ['early', 'late']);
+  assert.deepEqual(output.match(/^time\/\w+/gm), ['time/sound']);
+});

@@ -1,0 +1,50 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { packagePath } from '../../common/paths.js';
+import { textTable } from '../../common/table.js';
+import { meanOf, type Ratio } from '../../results/core/interval.js';
+import { withDataset } from '../../results/core/open.js';
+import { loadCurve } from '../../results/derived/load-curve.js';
+import { comparePublished } from '../../results/derived/published.js';
+import { measureCommand, ownCommand, reportMetric } from './measure-commands.js';
+
+const MAX_ROUGHNESS = 0.1;
+const MAX_MINUTES = 10;
+
+/**
+ * Measures how long `npm run reproduce` takes, and how rough its load curve is. Then prints the effect of each fault, as
+ * measured three times: by the 2022 evaluation, by this reproduction, and in `data/reference`.
+ */
+export async function run(folder: string): Promise<void> {
+  const { s } = await measureCommand(ownCommand('reproduce', '--fresh'), { cwd: folder, stdio: 'inherit' });
+  reportMetric('total time', s / 60, 'min', MAX_MINUTES);
+  const names = ['quick', 'quick-process']; // without Docker, the dataset is called `quick-process`
+  const dataset = names.map((name) => join(folder, 'data', name)).find((one) => existsSync(one))!;
+  const { points } = await withDataset(dataset, loadCurve);
+  const reads = points.filter(({ kind }) => kind === 'read').map(({ throughput }) => throughput.value);
+  reportMetric('roughness of the curve', roughness(reads), '', MAX_ROUGHNESS);
+
+  const [quick, reference] = await Promise.all(
+    [dataset, packagePath('data/reference')].map((data) => withDataset(data, comparePublished)),
+  );
+  const rows = quick!.map(({ figure, label, ratio, oursRatio }, i) => ({
+    figure,
+    label,
+    in_2022: ratio,
+    here: formatRatio(oursRatio),
+    reference: formatRatio(reference![i]!.oursRatio),
+  }));
+  console.log(textTable(['figure', 'label', 'in_2022', 'here', 'reference'], rows, 2));
+}
+
+/** Returns the mean absolute second difference of a curve, divided by the curve's mean. For a straight line, this is 0. */
+function roughness(values: readonly number[]): number {
+  const bends = values.slice(2).map((value, i) => Math.abs(value - 2 * values[i + 1]! + values[i]!));
+  return meanOf(bends) / meanOf(values);
+}
+
+function formatRatio(ratio: Ratio | null | undefined): string {
+  if (!ratio) return '–';
+  const [low, value, high] = [ratio.low, ratio.value, ratio.high].map((one) => one?.toFixed(2) ?? '?');
+  return `${value} (${low} to ${high})`;
+}

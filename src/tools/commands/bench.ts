@@ -1,0 +1,26 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { DefineCommand } from '../../cli/options.js';
+import { unknownName } from '../../common/errors.js';
+import { packagePath } from '../../common/paths.js';
+
+/** Each benchmark is in `src/tools/bench/<name>.ts`. */
+const BENCHMARKS = ['attempts', 'check', 'collect', 'compare', 'explore', 'figures', 'ingest', 'reproduce'];
+
+export const bench: DefineCommand = (program) => {
+  program
+    .command('bench')
+    .description('run a benchmark of dqlite-reliability itself')
+    .argument('<name>', `one of: ${BENCHMARKS.join(', ')}`)
+    .addHelpText(
+      'after',
+      '\nEach name is that of the command to measure, with two special cases:\n  ingest    measures how fast files of dqlite-benchmark are ingested\n  attempts  measures how fast files of the client are ingested\n\nEach benchmark also has an npm script, bench:<name>.\n\nExample:\n  npm run bench:ingest',
+    )
+    .action(async (name: string) => {
+      if (!BENCHMARKS.includes(name)) throw unknownName('benchmark', name, BENCHMARKS);
+      const { run } = await import(packagePath(`dist/src/tools/bench/${name}.js`));
+      const folder = await mkdtemp(join(tmpdir(), `bench-${name}-`));
+      await run(folder).finally(() => rm(folder, { recursive: true, force: true }));
+    });
+};

@@ -1,0 +1,13 @@
+import type { DefineCommand } from '../../cli/options.js';
+
+export const readme: DefineCommand = (program) => {
+  program
+    .command('readme')
+    .description('update the generated tables in the project’s Markdown pages')
+    .addHelpText('after', '\nExample:\n  npm run readme')
+    .action(async () => {
+      const { pagesFromData } = await import('../pages/readme.js');
+      const { writePage } = await import('../../readme/dataset-page.js');
+      for (const page of await pagesFromData()) await writePage(page);
+    });
+};

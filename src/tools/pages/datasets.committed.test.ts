@@ -1,0 +1,181 @@
+import assert from 'node:assert/strict';
+import { after, test } from 'node:test';
+import { isControl } from '../../results/derived/baseline.js';
+import { claims } from '../../results/derived/claims.js';
+import { ratioEstimates } from '../../results/derived/estimates.js';
+import { UNAVAILABILITY_FAULTS } from '../../vocabulary/faults.js';
+import {
+  closeCommitted,
+  countRuns,
+  countRunsReadingNewLeader,
+  firstWriteRange,
+  IS_CONFIRMED_AND_CHECKED,
+  medianWriteMs,
+  openCommitted,
+  ratesDuringFault,
+  recoveryRange,
+} from '../testing/committed-datasets.js';
+import { passagesOf, testNumbersOnPage } from '../testing/pages.js';
+import { COMMITTED_DATASETS } from './committed-datasets.js';
+
+// Compares the numbers in the text of dataset pages with the data, or with the plan of the runs.
+
+after(closeCommitted);
+
+const lost = (scenario: string) => firstWriteRange('leader-lost', `scenario = '${scenario}'`);
+const library = (release: string) => firstWriteRange('library', `campaign = 'library-${release}'`, 1);
+const writes = (name: string, fault: string, severity: number) =>
+  ratesDuringFault(
+    name,
+    `kind = 'write' AND target_role = 'leader' AND fault = '${fault}' AND severity = ${severity}`,
+  );
+
+/** The expected numbers, by dataset and by a text that occurs in only one paragraph or list item of its page. */
+const NUMBERS: Readonly<Record<string, Parameters<typeof testNumbersOnPage>[2]>> = {
+  'leader-lost': {
+    'six ways': async () => [await lost('killed'), await lost('host-gone'), await lost('cut-off'), '20 s'],
+    'handed over': async () => [
+      await countRuns('leader-lost', "scenario = 'handed-over' AND unknown_writes > 0"),
+      await countRuns('leader-lost', "scenario = 'handed-over'"),
+    ],
+    'of what the cluster can do': async () => ['50', '6 %'],
+  },
+  library: {
+    'It is the library': async () => [
+      await library('bookworm'),
+      await library('trixie'),
+      await library('sid'),
+    ],
+  },
+  faults: {
+    'Writes take turns': async () => {
+      const [late, slow] = [
+        await writes('faults', 'network-delay', 10),
+        await writes('faults', 'disk-slow', 5),
+      ];
+      const took = await medianWriteMs(
+        'faults',
+        "target_role = 'leader' AND fault = 'network-delay' AND severity = 10",
+      );
+      return ['10 ms', `${Math.round(took)} ms`, late.served, '5 ms', slow.served, slow.offered];
+    },
+  },
+  sweeps: {
+    'Writes take turns, so': async () => {
+      const all =
+        "kind = 'write' AND target_role = 'leader' AND (fault = 'network-delay' AND severity = 5 OR fault = 'network-loss' AND severity = 5 OR fault = 'cpu-limit' AND severity = 0.05)";
+      return [
+        (await ratesDuringFault('sweeps', all)).offered,
+        (await writes('sweeps', 'network-delay', 5)).served,
+        '5 ms',
+        (await writes('sweeps', 'network-loss', 5)).served,
+        '5 %',
+        (await writes('sweeps', 'cpu-limit', 0.05)).served,
+        '0.05 CPU',
+        '1 s',
+      ];
+    },
+  },
+  releases: {
+    'Without any fault a read': async () => [await readTook('sid'), await readTook('trixie')],
+    'one way only': async () => ['10 s'],
+    'to the leader’s disk': async () => {
+      const fit = async (releases: string) => {
+        const slow = `fault = 'disk-slow' AND kind = 'write' AND debian_release IN (${releases})`;
+        return (await ratesDuringFault('releases', slow)).served;
+      };
+      return ['100 ms', await fit("'bookworm'"), await fit("'trixie', 'sid'")];
+    },
+  },
+  verdicts: {
+    'no such table”, although': async () => [
+      await countRuns('verdicts', `${IS_CONFIRMED_AND_CHECKED} AND consistency <> 'valid'`),
+      (await countRuns('verdicts', IS_CONFIRMED_AND_CHECKED)).toLocaleString('en-US'),
+    ],
+    'No acknowledged write': async () => [await countRunsReadingNewLeader()],
+  },
+  reference: {
+    'claims of 2022 hold': async () => {
+      const all = await claims(await openCommitted('reference'));
+      const lost = UNAVAILABILITY_FAULTS.map((fault) => `'${fault}'`);
+      const told = `workload = 'kvreadwrite' AND target_role = 'leader' AND fault IN (${lost})`;
+      const counted = 'rows_found IS NOT NULL AND acknowledged_writes > 0';
+      assert.equal(await countRuns('reference', `${counted} AND rows_found < acknowledged_writes`), 0);
+      return [
+        all.filter(({ verdict }) => verdict === 'holds').length,
+        all.length,
+        await countRuns('reference', `${counted} AND ${told}`),
+      ];
+    },
+  },
+  'partial-failures': {
+    'chain with the leader at its end': async () => {
+      const chain = "scenario = 'partition-chained-leader'";
+      return [
+        await countRuns('partial-failures', `${chain} AND back_s > lift_s`),
+        await countRuns('partial-failures', chain),
+      ];
+    },
+    'leads on for some seconds': async () => [
+      await recoveryRange(
+        'partial-failures',
+        'without_service_s',
+        "scenario = 'disk-full-leader-busy' AND new_leader_s IS NOT NULL",
+      ),
+      '144 s',
+    ],
+  },
+  settings: {
+    'With short ones': async () => {
+      const short = await firstWriteRange('settings', "campaign = 'leader-lost-short-timeouts'", 1);
+      return [short.split(' to ')[1]!];
+    },
+  },
+  'silent-loss': {
+    'no connection is reset': async () => [
+      await firstWriteRange('silent-loss', "scenario = 'silent-loss-leader-long'"),
+      await firstWriteRange('silent-loss', "scenario = 'cut-off-long'"),
+    ],
+    'With MicroK8s’s settings, on sid': async () => ['18 minutes', '5'],
+    'keep-alive': async () => {
+      const first = (await firstWriteRange('silent-loss', "scenario = 'cut-off-long'")).split(' ')[0];
+      return ['15 minutes', '15', '13 s', '5', '150 s', `${first} s`, '5'];
+    },
+  },
+  'slow-follower': { 'They do not notice': async () => ['1 s', '99', '100 ms', '100 ms'] },
+};
+
+/** The median time of a read before the fault. */
+async function readTook(release: string): Promise<string> {
+  const [row] = await (await openCommitted('releases')).query<{ ms: number }>(
+    `SELECT median(since_sent_ns) / 1e6 AS ms FROM latencies JOIN runs USING (run_id)
+     WHERE latencies.part = 'before' AND kind = 'read' AND share = 0.5 AND repeated IS NOT TRUE AND debian_release = '${release}'`,
+  );
+  return `${row!.ms.toFixed(2)} ms`;
+}
+
+/** Returns all numbers in the plans of the runs: severities, lengths, rates and settings. */
+async function planned(name: string): Promise<Set<number>> {
+  const rows = await (await openCommitted(name)).query(
+    `SELECT DISTINCT severity, inject_at_s, lift_at_s, lift_at_s - inject_at_s AS for_s, duration_s, duration_s - lift_at_s AS rest_s,
+       workers, faults, client_settings, node_settings FROM runs`,
+  );
+  return new Set(
+    JSON.stringify(rows)
+      .match(/\d+(?:\.\d+)?/g)
+      ?.map(Number),
+  );
+}
+
+for (const name of COMMITTED_DATASETS) {
+  const page = `data/${name}/README.md`;
+  testNumbersOnPage(page, passagesOf(page), NUMBERS[name] ?? {}, () => planned(name));
+}
+
+test('what a slow follower costs writes', async () => {
+  const all = await ratioEstimates(await openCommitted('slow-follower'));
+  const writes = all.filter((one) => one.kind === 'write' && !isControl(one));
+  assert.ok(writes.length > 0);
+  for (const { estimates } of writes) assert.ok(estimates.p99_ms!.high! <= 1.25);
+  assert.equal((await ratesDuringFault('slow-follower', "kind = 'write'")).minShareInTime, 1);
+});

@@ -1,0 +1,56 @@
+import { after } from 'node:test';
+import { MIN_SERVED_SHARE } from '../../results/recovery.js';
+import { closeCommitted, countRuns, firstWriteRange, openCommitted } from '../testing/committed-datasets.js';
+import { passagesOf, testNumbersOnPage } from '../testing/pages.js';
+
+// Compares the numbers in data/OPERATORS.md with the data. Deadlines of programs come from the sources that the page links to.
+
+const PAGE = 'data/OPERATORS.md';
+after(closeCommitted);
+
+const as = (program: string, scenario: string) =>
+  firstWriteRange('settings', `scenario = '${scenario}' AND client_settings LIKE '%"policy":"${program}-%'`);
+const silent = (where: string) => firstWriteRange('silent-loss', where);
+const SHORT = "campaign = 'leader-lost-short-timeouts'";
+const library = (release: string) => firstWriteRange('library', `campaign = 'library-${release}'`, 1);
+
+testNumbersOnPage(
+  PAGE,
+  passagesOf(PAGE).filter((part) => !part.startsWith('|')),
+  {
+    '**LXD**': async () => [await as('lxd', 'killed'), await as('lxd', 'cut-off'), '10 s', '30 s'],
+    '**MicroK8s**': async () => {
+      const sysctl = "scenario = 'silent-loss-leader-tcp-retries-client' AND campaign LIKE '%k8s%'";
+      return [
+        await as('kine', 'killed'),
+        await silent("scenario = 'cut-off-long'"),
+        await silent(sysctl),
+        await countRuns('silent-loss', `${sysctl} AND first_write_s < lift_s`),
+        await countRuns('silent-loss', sysctl),
+      ];
+    },
+    '**Juju 4**': async () => ['30 s'],
+    '**All of them**': async () => [
+      await countRuns('leader-lost', "scenario = 'handed-over' AND unknown_writes > 0"),
+      await countRuns('leader-lost', "scenario = 'handed-over'"),
+      await firstWriteRange('shipped/databases', "scenario = 'frozen' AND database = 'dqlite'"),
+    ],
+    'Until a write succeeded again': async () => [`${100 * MIN_SERVED_SHARE} %`, '1 s'],
+    'Own programs': async () => ['10 s'],
+    '**Short time-outs**': async () => {
+      const [row] = await (await openCommitted('settings')).query<{ set: string; most: number }>(
+        `SELECT any_value(client_settings) AS set, max(first_write_s) AS most FROM recovery JOIN runs USING (run_id) WHERE ${SHORT}`,
+      );
+      const { dial_timeout_s, probe_timeout_s, attempt_timeout_s } = JSON.parse(row!.set);
+      return [dial_timeout_s, probe_timeout_s, attempt_timeout_s, row!.most.toFixed(1)].map((s) => `${s} s`);
+    },
+    '**A deadline for each operation**': async () => [await silent("scenario = 'silent-loss-leader-long'")],
+    '**A bound for COMMIT**': async () => ['30 s'],
+    '**A release of go-dqlite**': async () => [
+      await library('bookworm'),
+      await library('trixie'),
+      await library('sid'),
+    ],
+    '**One writer at a time**': async () => ['5 s'],
+  },
+);

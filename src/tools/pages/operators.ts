@@ -1,0 +1,122 @@
+import { loadScenario } from '../../../collect/reading/read-scenario.js';
+import { packagePath } from '../../common/paths.js';
+import { markdownTable } from '../../readme/markdown.js';
+import { withDataset } from '../../results/core/open.js';
+import type { Wait } from '../../results/core/waits.js';
+import { type LeaderLoss, leaderLosses, type TrialRecovery } from '../../results/derived/leader-losses.js';
+import { type LivingLeader, livingLeaders } from '../../results/derived/living-leaders.js';
+import { DATABASES, databaseLabel } from '../../vocabulary/databases.js';
+
+/** Names of scenarios in `collect/scenarios/lost-leader/`, from the shortest wait to the longest. Most also exist in `databases/`. */
+const LEADER_LOSSES = ['handed-over', 'stopped', 'killed', 'host-gone', 'cut-off', 'frozen'];
+/** The real program that each retry policy of the client imitates. The table of waits uses the program's name as a column heading. */
+const PROGRAM_BY_POLICY: Readonly<Record<string, string>> = { 'lxd-2022': 'LXD', 'kine-2025': 'MicroK8s' };
+const WAIT_ROWS: Readonly<Record<string, (one: TrialRecovery) => Wait | null>> = {
+  'a write succeeds': ({ firstWrite }) => firstWrite,
+  'service is back': ({ back }) => back,
+};
+
+/** Returns a table of how long clients of dqlite waited. If a scenario NAME also has runs as NAME-long, those are used instead. */
+export async function waitsTable(): Promise<string> {
+  const datasets = ['settings', 'leader-lost', 'silent-loss'].map((name) =>
+    withDataset(packagePath('data', name), leaderLosses),
+  );
+  const all = (await Promise.all(datasets)).flat();
+  return markdownTable(
+    LEADER_LOSSES.flatMap((name) => {
+      const losses = [name, `${name}-long`].flatMap((one) => all.filter(({ scenario }) => scenario === one));
+      const columns = [...new Set(losses.map(clientLabel))].sort();
+      return waitRows(loadScenario(`lost-leader/${name}`).title, columns, losses, clientLabel);
+    }),
+  );
+}
+
+/** Returns a table of how long clients of each database waited. In the last rows, time-outs are as short as possible. */
+export async function databasesTable(): Promise<string> {
+  const all = await withDataset(packagePath('data/shipped/databases'), leaderLosses);
+  const columns = Object.values(DATABASES).map(({ label }) => label);
+  const timeoutsOf = ({ node_settings }: LeaderLoss) =>
+    JSON.parse(node_settings ?? '{}').timeouts ?? 'default';
+  const scenarioRows = (name: string, timeouts: 'default' | 'short') => {
+    const losses = all.filter((one) => one.scenario === name && timeoutsOf(one) === timeouts);
+    if (losses.length === 0) return [];
+    const { title } = loadScenario(`databases/${name}`);
+    const label = timeouts === 'short' ? `${title}, and time-outs are as short as possible` : title;
+    return waitRows(label, columns, losses, databaseLabel);
+  };
+  const defaultRows = LEADER_LOSSES.flatMap((name) => scenarioRows(name, 'default'));
+  return markdownTable([...defaultRows, ...scenarioRows('killed', 'short')]);
+}
+
+function waitRows(
+  label: string,
+  columns: readonly string[],
+  losses: readonly LeaderLoss[],
+  columnOf: (one: LeaderLoss) => string,
+): Record<string, string>[] {
+  return Object.entries(WAIT_ROWS).map(([until, waitOf], i) => {
+    const cell = (column: string) => {
+      const loss = losses.findLast((one) => columnOf(one) === column);
+      return [column, loss ? describeWaits(loss.recovered.flatMap((trial) => waitOf(trial) ?? [])) : ''];
+    };
+    return { 'what happens': i === 0 ? label : '', until, ...Object.fromEntries(columns.map(cell)) };
+  });
+}
+
+function clientLabel({ client_settings, dqlite_version }: LeaderLoss): string {
+  const { policy, attempt_timeout_s } = JSON.parse(client_settings!);
+  const variant = attempt_timeout_s ? 'short time-outs' : `dqlite ${dqlite_version!.split('-')[0]}`;
+  return PROGRAM_BY_POLICY[policy] ?? `your own program, ${variant}`;
+}
+
+/** Returns the range of the waits that ended, followed by how many waits were cut short, and their lower bound. */
+function describeWaits(waits: readonly Wait[]): string {
+  const completeS = waits.filter(({ censored }) => !censored).map(({ time }) => Math.round(time));
+  // a wait that was cut short is a lower bound, so rounding it up would claim too much
+  const censoredS = waits.filter(({ censored }) => censored).map(({ time }) => Math.floor(time));
+  const [min, max] = [Math.min(...completeS), Math.max(...completeS)];
+  const range = min === max ? `${min} s` : `${min} to ${max} s`;
+  const bound = `over ${Math.min(...censoredS)} s`;
+  if (completeS.length === 0) return censoredS.length === 0 ? '' : bound;
+  return censoredS.length === 0 ? range : `${range}, ${censoredS.length} of ${waits.length} ${bound}`;
+}
+
+const SLOW_LEADER_ROWS = {
+  'another node leads': (runs: LivingLeader[]) =>
+    `${runs.filter(({ replaced }) => replaced).length} of ${runs.length}`,
+  '1 % of writes take longer than': (runs: LivingLeader[]) => {
+    const p99s = runs.flatMap(({ p99_write_s }) => p99_write_s ?? []);
+    // a run has no 99th percentile if more than 1 % of its writes failed
+    const failed = runs.length - p99s.length;
+    return failed > 0 ? `(over 1 % fail in ${failed} of ${runs.length} runs)` : `${formatRange(p99s)} s`;
+  },
+};
+
+/** The scenarios of the table `living-leader` in `data/DATABASES.md`. In them, the leader keeps running. */
+const SLOW_LEADER_SCENARIOS = ['cpu-starved', 'slow-disk'];
+
+/** Returns a table of what clients of each database notice while its leader is slow. */
+export async function slowLeaderTable(): Promise<string> {
+  const all = await withDataset(packagePath('data/shipped/databases'), livingLeaders);
+  return markdownTable(
+    SLOW_LEADER_SCENARIOS.flatMap((name) =>
+      Object.entries(SLOW_LEADER_ROWS).map(([rowLabel, formatCell], i) => ({
+        'what happens': i === 0 ? loadScenario(`databases/${name}`).title : '',
+        'what is seen': rowLabel,
+        ...Object.fromEntries(
+          Object.entries(DATABASES).map(([database, { label }]) => {
+            const runs = all.filter((run) => run.scenario === name && run.database === database);
+            return [label, runs.length === 0 ? null : formatCell(runs)];
+          }),
+        ),
+      })),
+    ),
+  );
+}
+
+function formatRange(values: readonly number[]): string {
+  const [min, max] = [Math.min(...values), Math.max(...values)].map((value) =>
+    value.toLocaleString('en-US', { maximumSignificantDigits: 2 }),
+  );
+  return min === max ? min! : `${min} to ${max}`;
+}

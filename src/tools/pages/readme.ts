@@ -1,0 +1,35 @@
+import { readFile } from 'node:fs/promises';
+import { packagePath } from '../../common/paths.js';
+import { type PageUpdate, pageFromData } from '../../readme/dataset-page.js';
+import { fillMarkers, markdownTable } from '../../readme/markdown.js';
+import { FAULT_KINDS, FAULTS } from '../../vocabulary/faults.js';
+import { displayName } from '../../vocabulary/severity-units.js';
+import { COMMITTED_DATASETS } from './committed-datasets.js';
+import { databasesTable, slowLeaderTable, waitsTable } from './operators.js';
+
+export async function pagesFromData(): Promise<PageUpdate[]> {
+  const pages = [
+    await fillTables('collect/scenarios/README.md', { kinds: faultKindsTable }),
+    await fillTables('data/OPERATORS.md', { waits: waitsTable }),
+    await fillTables('data/DATABASES.md', { waits: databasesTable, 'living-leader': slowLeaderTable }),
+  ];
+  for (const name of COMMITTED_DATASETS) pages.push(await pageFromData(packagePath('data', name)));
+  return pages;
+}
+
+async function fillTables(page: string, tables: Record<string, () => string | Promise<string>>) {
+  const path = packagePath(page);
+  const before = await readFile(path, 'utf8');
+  const after = await fillMarkers(before, async (name) => tables[name]?.());
+  return { path, before, after };
+}
+
+function faultKindsTable(): string {
+  return markdownTable(
+    FAULT_KINDS.map((kind) => ({
+      kind: `\`${kind}\``,
+      'severity in': FAULTS[kind].unit && displayName(FAULTS[kind].unit),
+      'what happens': FAULTS[kind].about,
+    })),
+  );
+}

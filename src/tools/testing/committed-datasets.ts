@@ -1,0 +1,84 @@
+import assert from 'node:assert/strict';
+import { packagePath } from '../../common/paths.js';
+import type { Dataset } from '../../dataset/open.js';
+import { openDataset } from '../../results/core/open.js';
+import { NOT_REPLACED } from '../../results/core/setting.js';
+
+// These functions compute numbers from the datasets in `data/`, so that tests can check the numbers that the Markdown pages state.
+
+const openDatasets = new Map<string, Dataset>();
+
+/** Opens one of the datasets that are checked into git in `data/`. It stays open until {@link closeCommitted} is called. */
+export async function openCommitted(dataset: string): Promise<Dataset> {
+  const data = openDatasets.get(dataset) ?? (await openDataset(packagePath('data', dataset)));
+  openDatasets.set(dataset, data);
+  return data;
+}
+
+export function closeCommitted(): void {
+  for (const data of openDatasets.values()) data.close();
+  openDatasets.clear();
+}
+
+export const IS_CONFIRMED_AND_CHECKED = 'fault_confirmed AND consistency IS NOT NULL';
+
+export async function countRuns(dataset: string, where: string): Promise<number> {
+  const [row] = await (await openCommitted(dataset)).query<{ n: number }>(
+    `SELECT count(*)::INTEGER AS n FROM runs LEFT JOIN recovery USING (run_id) WHERE ${NOT_REPLACED} AND (${where})`,
+  );
+  return row!.n;
+}
+
+/** Returns the range of a column of `recovery` in the runs that `where` selects, such as `5 to 17 s`. */
+export async function recoveryRange(dataset: string, column: string, where: string, digits = 0) {
+  const rows = await (await openCommitted(dataset)).query<{ s: number }>(
+    `SELECT ${column} AS s FROM recovery JOIN runs USING (run_id) WHERE ${column} IS NOT NULL AND ${NOT_REPLACED} AND (${where})`,
+  );
+  const seconds = rows.map(({ s }) => s);
+  return `${formatRange(seconds, digits)} s`;
+}
+
+/** Returns the range of times from the fault to the first successful write. Runs without such a write before the lift are left out. */
+export function firstWriteRange(dataset: string, where: string, digits = 0): Promise<string> {
+  // without a lift, the limit is the end of the workload (`until_s`). A lift can be recorded up to 0.05 s late, hence the margin
+  const isBeforeLift = 'first_write_s < coalesce(lift_s, until_s) - 0.05';
+  return recoveryRange(dataset, 'first_write_s', `${isBeforeLift} AND (${where})`, digits);
+}
+
+/** Returns the ranges of due and of successful requests per second during a fault, and the lowest share answered within 1 s. */
+export async function ratesDuringFault(dataset: string, where: string) {
+  const rows = await (await openCommitted(dataset)).query<Record<string, number>>(
+    `SELECT offered / seconds AS offered_rate, served / seconds AS success_rate, within_1s / offered AS in_time FROM service_levels JOIN runs USING (run_id)
+     WHERE from_s = inject_at_s AND to_s = least(coalesce(lift_at_s, duration_s), duration_s)
+       AND fault_confirmed AND ${NOT_REPLACED} AND (${where})`,
+  );
+  return {
+    offered: formatRange(rows.map((row) => row.offered_rate!)),
+    served: formatRange(rows.map((row) => row.success_rate!)),
+    minShareInTime: Math.min(...rows.map((row) => row.in_time!)),
+  };
+}
+
+/** Returns the median duration of a write during a fault, in ms. Runs are left out if the dataset lacks their requests. */
+export async function medianWriteMs(dataset: string, where: string): Promise<number> {
+  const [row] = await (await openCommitted(dataset)).query<{ ms: number }>(
+    `SELECT median(done_ns - sent_ns) / 1e6 AS ms FROM requests JOIN runs USING (run_id) JOIN load_times USING (run_id)
+     WHERE kind = 'write' AND outcome = 'ok' AND sent_ns > fault_ns AND done_ns < fault_ns + (lift_at_s - inject_at_s) * 1e9 AND (${where})`,
+  );
+  return row!.ms;
+}
+
+/** Counts the runs of the dataset `verdicts` in which clients read from the new leader. Only such runs can reveal a lost write. */
+export async function countRunsReadingNewLeader(): Promise<number> {
+  const [row] = await (await openCommitted('verdicts')).query<{ n: number }>(
+    `SELECT count(DISTINCT run_id)::INTEGER AS n FROM runs JOIN recovery USING (run_id) JOIN seconds USING (run_id)
+     WHERE fault_confirmed AND leader_lost_s IS NOT NULL AND kind = 'read' AND ok > 0 AND second >= ceil(inject_at_s + new_leader_s)`,
+  );
+  return row!.n;
+}
+
+function formatRange(values: readonly number[], digits = 0): string {
+  assert.ok(values.length > 0, 'no run meets the condition');
+  const [min, max] = [Math.min(...values).toFixed(digits), Math.max(...values).toFixed(digits)];
+  return min === max ? min : `${min} to ${max}`;
+}

@@ -1,0 +1,36 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { EXAMPLE } from '../../dataset/places.js';
+import { withDataset } from '../../results/core/open.js';
+import { ratioEstimates } from '../../results/derived/estimates.js';
+import { published } from '../../results/derived/published.js';
+import { NO_FAULT } from '../../vocabulary/faults.js';
+
+/** Ratios may be this many times larger or smaller than in the example, because machines differ. */
+const MAX_FACTOR = 4;
+
+/** Compares the results of `npm run reproduce` with the example dataset, and returns a line for each problem. */
+export async function reproductionProblems(dataset: string, pictures: string): Promise<string[]> {
+  const plots = new Set(published().map(({ figure }) => `${figure}.png`));
+  const missing = [...plots].filter((plot) => !existsSync(join(pictures, plot)));
+  const measured = await throughputRatiosOf(dataset);
+  const deviations = [...(await throughputRatiosOf(EXAMPLE))].flatMap(([label, expected]) => {
+    const actual = measured.get(label);
+    if (actual !== undefined && actual > expected / MAX_FACTOR && actual < expected * MAX_FACTOR) return [];
+    const actualText = actual === undefined ? 'nothing was measured' : `× ${actual.toFixed(2)}`;
+    return [`${label}: ${actualText}, expected about × ${expected.toFixed(2)}`];
+  });
+  return [...missing.map((plot) => `${plot} is missing`), ...deviations];
+}
+
+/** For each fault, returns the rate of successful requests with the fault, divided by the rate without a fault. */
+async function throughputRatiosOf(dataset: string): Promise<Map<string, number>> {
+  const rows = await withDataset(dataset, ratioEstimates);
+  return new Map(
+    rows.flatMap(({ scenario, fault, severity, kind, estimates }) =>
+      fault === NO_FAULT || !estimates.answered
+        ? []
+        : [[[scenario, severity, kind].filter((part) => part !== null).join(' '), estimates.answered.value]],
+    ),
+  );
+}

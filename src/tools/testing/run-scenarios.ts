@@ -1,0 +1,60 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { campaignPaths } from '../../../collect/campaign/campaign.js';
+import { runCampaign } from '../../../collect/campaign/run-campaign.js';
+import { planCampaign } from '../../../collect/planning/plan.js';
+import { parseScenario } from '../../../collect/reading/read-scenario.js';
+import { RUNTIME_KINDS } from '../../../collect/runtimes/index.js';
+import type { Runtime } from '../../../collect/runtimes/parts/runtime.js';
+import type { Row } from '../../dataset/schema.js';
+import { ingest } from '../../ingest/ingest.js';
+import { withDataset } from '../../results/core/open.js';
+
+const progress = { begin() {}, start() {}, done() {}, skip() {}, note() {}, end() {} };
+
+export interface RecordedRun {
+  data: string;
+  run: Row<'runs'>;
+  events: Row<'events'>[];
+  evidence: Row<'evidence'>[];
+  samples: Row<'samples'>[];
+}
+
+/** Runs scenarios in `folder` as one campaign, so that they can share clusters. Each scenario has the fields of a scenario's YAML file. */
+export async function runScenarios(
+  folder: string,
+  runtime: Runtime,
+  scenariosToRun: readonly { scenario: object; durationS: number }[],
+): Promise<RecordedRun[]> {
+  const out = await mkdtemp(join(folder, 'run-'));
+  const { captures } = campaignPaths(out);
+  const data = join(out, 'data');
+  const releases = RUNTIME_KINDS[runtime.name].releases(undefined);
+  const plans = scenariosToRun.map(({ scenario, durationS }, i) => {
+    const scenarios = [parseScenario(JSON.stringify(scenario), `played-${i}.yml`)];
+    return planCampaign({ scenarios, releases, trials: 1, durationS, seed: 1 });
+  });
+  const campaign = { name: 'once', seed: 1, created_at: '', runtime: runtime.name, runs: plans.flat() };
+  const { signal } = new AbortController();
+  await runCampaign(campaign, out, { runtime, retries: 2, progress, signal }).finally(() =>
+    runtime.close?.(),
+  );
+  await ingest({ paths: [captures], out: data, partial: true });
+  await rm(captures, { recursive: true });
+  return withDataset(data, (dataset) =>
+    Promise.all(
+      plans.map(async (runs) => {
+        const { run_id } = runs.at(-1)!;
+        const rows = <R extends object>(table: string) =>
+          dataset.query<R>(`FROM ${table} WHERE run_id = $run_id`, { run_id });
+        return {
+          data,
+          run: (await rows<Row<'runs'>>('runs'))[0]!,
+          events: await rows('(FROM events ORDER BY time_ns)'),
+          evidence: await rows('evidence'),
+          samples: await rows('(FROM samples ORDER BY time_ns)'),
+        };
+      }),
+    ),
+  );
+}

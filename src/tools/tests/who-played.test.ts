@@ -1,0 +1,34 @@
+import assert from 'node:assert/strict';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { packagePath } from '../../common/paths.js';
+
+/** What 2022 published is of its own benchmark, which alone counts the rows that its writes left. */
+const MAY_ASK = ['src/results/derived/published.ts', 'src/results/derived/writes.ts'];
+
+const FOLDERS = ['src/results', 'src/figures', 'src/findings', 'src/report'];
+
+test('no result, figure or page asks whether the 2022 benchmark or the client played a run', () => {
+  const asking = FOLDERS.flatMap((folder) =>
+    readdirSync(packagePath(folder), { recursive: true, encoding: 'utf8' })
+      .map((file) => join(folder, file))
+      .filter((file) => file.endsWith('.ts') && !file.endsWith('.test.ts'))
+      .filter((file) => asks(readFileSync(packagePath(file), 'utf8'))),
+  );
+  assert.deepEqual(asking.sort(), MAY_ASK);
+});
+
+test('the question is found, however it is written', () => {
+  assert.ok(asks(`runs.filter((run) => run.driver_role === 'client')`));
+  assert.ok(asks(`WHERE driver_role <> 'client'`));
+  assert.ok(asks('runs.filter(({ workload }) => isClientWorkload(workload))'));
+  assert.ok(asks('trial.client_settings !== null'));
+  assert.ok(!asks(`one.driver_role === other.driver_role && one.arrivals === 'open'`));
+});
+
+function asks(text: string): boolean {
+  return /driver_role\W+'client'|\bisClientWorkload\b|client_settings (?:[!=]==|IS(?: NOT)?) null/i.test(
+    text,
+  );
+}
