@@ -9,7 +9,7 @@ import {
   textIn,
 } from '../common/read-table.js';
 import type { Row } from '../dataset/schema.js';
-import { FAULTS_OF_2022 } from '../vocabulary/evaluation-2022.js';
+import { FAULTS_OF_2022 } from '../evaluation-2022/faults.js';
 import { FAULT_KINDS, faultDescription, NO_FAULT } from '../vocabulary/faults.js';
 import { SEVERITY_UNITS } from '../vocabulary/severity-units.js';
 import { isClientWorkload, RUN_WORKLOAD_NAMES } from '../vocabulary/workloads.js';

@@ -1,9 +1,9 @@
 import { appendNumbers, createTable } from '../dataset/append.js';
 import { literal, openDuck, PARQUET_OPTIONS } from '../dataset/duck.js';
 import { integer, type Row, TABLES } from '../dataset/schema.js';
+import { type BenchmarkOutput, readBenchmarkFile } from '../evaluation-2022/benchmark-file.js';
+import { classifyError, outcomeOfError } from '../evaluation-2022/classify.js';
 import type { Flag } from '../vocabulary/flags.js';
-import { type BenchmarkOutput, readBenchmarkFile } from './benchmark-file.js';
-import { classifyError, outcomeOfError } from './classify.js';
 import { completeRun, type RequestFacts } from './complete-run.js';
 import type { BenchmarkFile } from './find-runs.js';
 import { changedFileError, type RunToIngest, sourceRowOf } from './run.js';

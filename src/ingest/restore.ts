@@ -6,7 +6,7 @@ import { UserError } from '../common/errors.js';
 import { writeWithLock } from '../common/write-with-lock.js';
 import type { Dataset } from '../dataset/open.js';
 import type { Row } from '../dataset/schema.js';
-import { NO_MINIMUM } from './benchmark-file.js';
+import { NO_MINIMUM } from '../evaluation-2022/benchmark-file.js';
 
 const msSql = (ns: string) => `(${ns} // 1000000) || '.' || lpad((${ns} % 1000000)::varchar, 6, '0')`;
 

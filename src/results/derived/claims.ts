@@ -1,4 +1,4 @@
-import { CLAIMS, type ClaimPart, type Selector } from '../../vocabulary/claims-2022.js';
+import { CLAIMS, type ClaimPart, type Selector } from '../../evaluation-2022/claims.js';
 import { severityRank } from '../../vocabulary/faults.js';
 import { slopeWeights } from '../core/block-fit.js';
 import { holm } from '../core/holm.js';

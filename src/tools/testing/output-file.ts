@@ -1,4 +1,4 @@
-import { NO_MINIMUM } from '../../ingest/benchmark-file.js';
+import { NO_MINIMUM } from '../../evaluation-2022/benchmark-file.js';
 
 /** The operations in an output file of the 2022 benchmark. `start` is Unix time in ns, and `latency` is in ns. */
 export interface OutputFile {

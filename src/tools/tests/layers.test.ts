@@ -13,6 +13,7 @@ import { RESULTS } from '../../results/index.js';
 const MAY_IMPORT: Record<string, readonly string[]> = {
   'src/vocabulary/': ['src/common/'],
   'src/common/': [],
+  'src/evaluation-2022/': ['src/common/', 'src/vocabulary/', 'type src/dataset/'],
   'src/compat/': [
     'src/common/',
     'src/vocabulary/',
@@ -23,7 +24,7 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
   ],
   'src/dataset/': ['src/common/', 'src/vocabulary/', 'src/compat/dataset-1.ts'],
   'collect/': ['src/common/', 'src/vocabulary/', 'src/dataset/schema.ts'],
-  'src/results/': ['src/common/', 'src/vocabulary/', 'src/dataset/', 'src/compat/'],
+  'src/results/': ['src/common/', 'src/vocabulary/', 'src/evaluation-2022/', 'src/dataset/', 'src/compat/'],
   'src/sharing/': [
     'src/common/',
     'src/compat/',
@@ -37,6 +38,7 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
     'src/compat/',
     'src/vocabulary/',
     'src/dataset/',
+    'src/evaluation-2022/',
     'src/results/core/',
     'src/consistency/',
     'collect/capture/',

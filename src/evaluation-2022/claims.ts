@@ -1,5 +1,5 @@
-import { FAULTS_OF_2022 } from './evaluation-2022.js';
-import { NO_FAULT } from './faults.js';
+import { NO_FAULT } from '../vocabulary/faults.js';
+import { FAULTS_OF_2022 } from './faults.js';
 
 /** Selects a configuration of the 2022 evaluation. `workers` defaults to the number of workers that the runs with a fault have. */
 export interface Selector {

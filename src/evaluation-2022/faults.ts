@@ -1,4 +1,4 @@
-import type { FaultKind } from './faults.js';
+import type { FaultKind } from '../vocabulary/faults.js';
 
 interface FaultOf2022 {
   readonly fault: FaultKind;
