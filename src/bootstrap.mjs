@@ -7,18 +7,18 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import { build, fail, installPackages, isBuilt, isInstalled, markInstalled, root, say } from './build.mjs';
 
-const [major, minor] = process.versions.node.split('.').map(Number);
+const [major, minor] = process.versions.node.split().map(Number);
 if (major < 20 || (major === 20 && minor < 19))
   fail(`Node ${process.versions.node} is too old: install Node 20.19 or later (https://nodejs.org)`);
 const [command] = process.argv.slice(2);
 // `prepare` must not wait for the lock: npm runs it at the end of `installPackages`, whose caller already holds the lock
 if (command === 'prepare') {
-  markInstalled('.');
+  markInstalled();
   await build();
 } else {
-  if (!isInstalled('.') || !isBuilt()) {
+  if (!isInstalled() || !isBuilt()) {
     await withBuildLock(async () => {
-      installPackages('.');
+      installPackages();
       await build();
     });
   }

@@ -19,7 +19,6 @@ export function isBuilt() {
 export async function build() {
   if (isBuilt()) return;
   const stamp = sourcesStamp();
-  installPackages('bundled');
   say('building …');
   // a failed build can leave dist/ incomplete, which must not count as built, even if the user then deletes the file that broke it
   rmSync(join(root, 'dist/.built'), { force: true });
@@ -33,8 +32,9 @@ export async function build() {
 /** Compiles the sources. A user's figure must not break the build, so if only figures have errors, compiles again without them. */
 function compile(errorsByFigure = {}) {
   writeIndexes(root, errorsByFigure);
-  // TypeScript 7 is five times as fast as TypeScript 5, which the tests use for its API
-  const compiler = join(root, 'node_modules/typescript-native/bin/tsc');
+  // TypeScript 7 is five times as fast as TypeScript 5, which editors and tests use for its API. Of several packages with a `tsc`, npm
+  // links that of the first name, so the alias also makes `npx tsc` this compiler
+  const compiler = join(root, 'node_modules/@build/typescript/bin/tsc');
   const args = [compiler, '-p', root, '--pretty', 'false'];
   const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: root, encoding: 'utf8' });
   // a compiler that cannot start prints nothing on stdout, and says why on stderr
@@ -64,26 +64,28 @@ function figureFileOf(error) {
   return imported && `${imported}.ts`;
 }
 
-/** Whether the packages in a folder are those of its lock file. */
-export function isInstalled(folder) {
-  return hasStamp(join(folder, INSTALL_STAMP), hashOfLock(folder));
+/** Whether the installed packages are those of the lock file. */
+export function isInstalled() {
+  return hasStamp(INSTALL_STAMP, hashOfLock());
 }
 
-export function installPackages(folder) {
-  if (isInstalled(folder)) return;
-  say(`installing npm packages${folder === '.' ? '' : ` in ${folder}`} …`);
+export function installPackages() {
+  if (isInstalled()) return;
+  say('installing npm packages …');
   // The npm that started this script hands its own flags, such as --global or --omit=dev, down to `npm ci` in environment variables.
   // Cancel those that would keep the packages from being installed here.
   const overrides = ['--no-global', '--no-dry-run', '--include=dev'];
   const quietFlags = ['--no-audit', '--no-fund', '--loglevel=error'];
-  const options = { cwd: join(root, folder), stdio: ['ignore', 2, 2] };
-  const { status } = spawnSync('npm', ['ci', ...overrides, ...quietFlags], options);
+  const { status } = spawnSync('npm', ['ci', ...overrides, ...quietFlags], {
+    cwd: root,
+    stdio: ['ignore', 2, 2],
+  });
   if (status !== 0) fail('npm ci failed: see its message above');
-  markInstalled(folder);
+  markInstalled();
 }
 
-export function markInstalled(folder) {
-  writeFileSync(join(root, folder, INSTALL_STAMP), hashOfLock(folder));
+export function markInstalled() {
+  writeFileSync(join(root, INSTALL_STAMP), hashOfLock());
 }
 
 export function say(message) {
@@ -100,8 +102,8 @@ function hasStamp(path, stamp) {
   return existsSync(file) && readFileSync(file, 'utf8') === stamp;
 }
 
-function hashOfLock(folder) {
-  const lock = readFileSync(join(root, folder, 'package-lock.json'));
+function hashOfLock() {
+  const lock = readFileSync(join(root, 'package-lock.json'));
   return createHash('sha256').update(lock).digest('hex');
 }
 
@@ -115,7 +117,6 @@ function sourcesStamp() {
     'src/generate-indexes.mjs',
     'tsconfig.json',
     'package-lock.json',
-    'bundled/package-lock.json',
     'bundled/stand-ins/mathjs.cjs',
   ]);
   const modifiedAt = (file) => (INDEX_FILES.includes(file) ? '' : statSync(join(root, file)).mtimeMs);
@@ -142,7 +143,6 @@ async function bundle() {
   const { build } = await import('esbuild');
   const { metafile } = await build({
     absWorkingDir: root,
-    nodePaths: [join(root, 'bundled/node_modules')],
     bundle: true,
     minify: true,
     format: 'esm',
@@ -202,7 +202,7 @@ const CONCAT_TYPE =
 
 /** Copies the types of danfojs to dist/, because users of this package do not have danfojs-node. Then makes all imports use the copy. */
 function copyDanfoTypes() {
-  const from = join(root, 'bundled/node_modules/danfojs-node');
+  const from = join(root, 'node_modules/danfojs-node');
   const dist = join(root, 'dist');
   const to = join(dist, BUNDLED, 'danfojs-node');
   const isTypes = (path) => path.endsWith('.d.ts');

@@ -96,7 +96,7 @@ export async function assertCompiles({ folder }: Installation): Promise<void> {
   };
   await writeFile(join(folder, 'program.mts'), PROGRAM);
   await writeFile(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions, files: ['program.mts'] }));
-  const compiler = packagePath('node_modules/typescript-native/bin/tsc');
+  const compiler = packagePath('node_modules/@build/typescript/bin/tsc');
   const compilation = await execa(process.execPath, [compiler, '-p', folder], { reject: false, all: true });
   assert.equal(compilation.exitCode, 0, compilation.all);
   const { stdout } = await execa(process.execPath, ['program.mjs'], inTerminal(folder));

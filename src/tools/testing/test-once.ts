@@ -81,7 +81,7 @@ async function bundleCode(modules: readonly string[]): Promise<string> {
     // these bundles contain only third-party packages, whose changes already show in the lock files
     external: [packagePath('dist/src/common/bundled/*')],
   });
-  const locks = ['package-lock.json', 'bundled/package-lock.json'];
+  const locks = ['package-lock.json'];
   const texts = locks.map((file) => readFileSync(packagePath(file), 'utf8'));
   return [...outputFiles.map(({ text }) => text), ...texts].join('\n');
 }

@@ -13,7 +13,7 @@ const NOBODY = 2 ** 22 + 1;
 async function newClone(t: TestContext): Promise<string> {
   const root = temporaryFolder(t);
   for (const name of SOURCES) await cp(packagePath(name), join(root, name), { recursive: true });
-  for (const name of ['node_modules', 'bundled']) await symlink(packagePath(name), join(root, name));
+  await symlink(packagePath('node_modules'), join(root, 'node_modules'));
   return root;
 }
 

@@ -114,7 +114,7 @@ before(() => {
   copy = mkdtempSync(join(tmpdir(), 'contributing-'));
   for (const name of ['src', 'collect', 'package.json', 'tsconfig.json', 'data/published-2022.csv'])
     cpSync(packagePath(name), join(copy, name), { recursive: true });
-  for (const name of ['node_modules', 'bundled']) symlinkSync(packagePath(name), join(copy, name));
+  symlinkSync(packagePath('node_modules'), join(copy, 'node_modules'));
   for (const { files = {}, edits = {} } of Object.values(ADDED)) {
     for (const [file, text] of Object.entries(files)) {
       mkdirSync(dirname(join(copy, file)), { recursive: true });
@@ -211,6 +211,6 @@ async function build(): Promise<void> {
     writeIndexes(root: string): void;
   };
   writeIndexes(copy);
-  const compiler = packagePath('node_modules/typescript-native/bin/tsc');
+  const compiler = packagePath('node_modules/@build/typescript/bin/tsc');
   await execa(process.execPath, [compiler, '-p', copy], { all: true });
 }

@@ -38,17 +38,22 @@ after(() => rm(installed.folder, { recursive: true, force: true }));
 
 test('the package has what it runs with, and nothing that is there to make it', async () => {
   assert.deepEqual(
-    files.filter((file) => /\.test\.|\.map$|^dist\/\.|^dist\/src\/testing|_test\.go$/.test(file)),
+    files.filter((file) => /\.test\.|\.map$|^dist\/\.|^dist\/src\/tools|_test\.go$/.test(file)),
     [],
   );
   for (const file of ['dist/src/index.d.ts', 'dist/LICENSES.txt', 'data/shipped/example/runs.csv'])
     assert.ok(files.includes(file), file);
   const {
-    private: kept,
+    private: isPrivate,
     overrides,
     dependencies,
   } = JSON.parse(await readFile(packagePath('package.json'), 'utf8'));
-  assert.deepEqual([kept, overrides], [undefined, undefined]);
+  assert.equal(isPrivate, undefined);
+  // npm ignores the overrides of an installed package, so they may only serve what is bundled
+  assert.deepEqual(
+    Object.keys({ ...overrides, 'danfojs-node': '' }).filter((name) => name in dependencies),
+    [],
+  );
   assert.deepEqual(
     Object.entries(dependencies).filter(
       ([name, from]) => name === 'dqlite-reliability' || /[:/]/.test(String(from)),
