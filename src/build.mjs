@@ -117,14 +117,14 @@ function sourcesStamp() {
     'src/generate-indexes.mjs',
     'tsconfig.json',
     'package-lock.json',
-    'bundled/stand-ins/mathjs.cjs',
+    'src/frames/danfojs/stand-ins/mathjs.cjs',
   ]);
   const modifiedAt = (file) => (INDEX_FILES.includes(file) ? '' : statSync(join(root, file)).mtimeMs);
   return Array.from(sources, (file) => `${file} ${modifiedAt(file)}`).join('\n');
 }
 
 /**
- * The getters `values` and `index` of a frame return copies (src/common/danfo/copies.ts), and danfojs reads them once for each row in many
+ * The getters `values` and `index` of a frame return copies (src/frames/copies.ts), and danfojs reads them once for each row in many
  * loops. This plugin makes danfojs read the private fields behind them.
  */
 const DANFO_READS_ITS_FIELDS = {
@@ -148,9 +148,10 @@ async function bundle() {
     format: 'esm',
     logLevel: 'warning',
     metafile: true,
-    entryPoints: typescriptFiles(BUNDLED),
-    outdir: join('dist', BUNDLED),
-    alias: { mathjs: './bundled/stand-ins/mathjs.cjs' },
+    entryPoints: [...typescriptFiles(BUNDLED), 'src/frames/danfojs/bundle.ts'],
+    outbase: '.',
+    outdir: 'dist',
+    alias: { mathjs: './src/frames/danfojs/stand-ins/mathjs.cjs' },
     plugins: [DANFO_READS_ITS_FIELDS],
     // danfojs only uses plotly in a browser
     external: ['canvas', '@duckdb/node-bindings', 'plotly.js-dist-min'],
@@ -180,7 +181,7 @@ function writeLicences(files) {
   writeFileSync(join(root, 'dist/LICENSES.txt'), texts.join(`\n${'-'.repeat(80)}\n\n`));
 }
 
-/** The types of danfojs import these packages, which are not installed. The build redirects the imports to `bundled/absent-types.d.ts`. */
+/** The types of danfojs import these packages, which are not installed. The build redirects the imports to `src/frames/danfojs/absent-types.d.ts`. */
 const MISSING_IMPORTS = /from (["'])(table|plotly\.js-dist-min|node-fetch|papaparse|xlsx|request)\1/g;
 
 /**
@@ -192,25 +193,24 @@ const UNWANTED_LINES = /^( *(private |protected |\$)|\/\/\/ <reference types="no
 /** The types of danfojs do not let a column be compared with strings, so the build adds `string` to this parameter. */
 const COMPARISON_PARAMETER = /(\(other: Series \| number) \| Array<number>/g;
 
-/** Matches `mean` in danfojs's type for groups. After it, the build declares `median` and `quantile`, which `src/common/danfo/` adds. */
+/** Matches `mean` in danfojs's type for groups. After it, the build declares `median` and `quantile`, which `src/frames/` adds. */
 const GROUP_MEAN = /^( *)mean(\(\): DataFrame;\n)/m;
 const GROUP_MEAN_AND_ADDITIONS = '$&$1median$2$1quantile(share?: number | readonly number[]): DataFrame;\n';
 
-/** The type of `concat` as corrected by `src/common/danfo/`. */
-const CONCAT_TYPE =
-  "declare const concat: import('../../../../danfo/joined.js').Concat;\nexport default concat;\n";
+/** The type of `concat` as corrected by `src/frames/`. */
+const CONCAT_TYPE = "declare const concat: import('../../../../joined.js').Concat;\nexport default concat;\n";
 
 /** Copies the types of danfojs to dist/, because users of this package do not have danfojs-node. Then makes all imports use the copy. */
 function copyDanfoTypes() {
   const from = join(root, 'node_modules/danfojs-node');
   const dist = join(root, 'dist');
-  const to = join(dist, BUNDLED, 'danfojs-node');
+  const to = join(dist, 'src/frames/danfojs/types');
   const isTypes = (path) => path.endsWith('.d.ts');
   cpSync(join(from, 'dist'), to, {
     recursive: true,
     filter: (path) => statSync(path).isDirectory() || isTypes(path),
   });
-  cpSync(join(root, 'bundled/absent-types.d.ts'), join(to, 'absent.d.ts'));
+  cpSync(join(root, 'src/frames/danfojs/absent-types.d.ts'), join(to, 'absent.d.ts'));
   writeFileSync(join(to, 'danfojs-base/transformers/concat.d.ts'), CONCAT_TYPE);
   const types = 'danfojs-node/src/index';
   const { name, version } = JSON.parse(readFileSync(join(from, 'package.json'), 'utf8'));

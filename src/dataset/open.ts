@@ -1,8 +1,8 @@
 import { resolve } from 'node:path';
 import type { DuckDBValue } from '@duckdb/node-api';
 import type { DataFrame } from 'danfojs-node';
-import { frameFromColumns } from '../common/danfo.js';
 import { UserError } from '../common/errors.js';
+import { frameFromColumns } from '../frames/danfo.js';
 import { readColumns } from './columns.js';
 import { readDataPackage } from './datapackage.js';
 import { defineTables } from './define-tables.js';

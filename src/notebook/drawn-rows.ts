@@ -1,7 +1,7 @@
-import { groupOperation } from '../common/danfo/groups.js';
-import { valuesAt } from '../common/danfo/positions.js';
-import { groupEqualRows, isMissing } from '../common/danfo/values.js';
 import { UserError } from '../common/errors.js';
+import { groupOperation } from '../frames/groups.js';
+import { valuesAt } from '../frames/positions.js';
+import { groupEqualRows, isMissing } from '../frames/values.js';
 import { type Bins, binsOf, edgeFields, type PlotChannel } from './encoding.js';
 import { type Channel, channelOptions, facetsOf, type PlotOptions } from './plot-options.js';
 import { type Columns, type DataRow, toVegaRow } from './rows.js';

@@ -1,8 +1,8 @@
 import type { DataFrame, Series } from 'danfojs-node';
-import type { Pivot } from '../common/danfo/frames.js';
-import type { JoinType } from '../common/danfo/joined.js';
-import type { Width } from '../common/danfo/windows.js';
-import { danfojs } from '../common/danfo.js';
+import { danfojs } from '../frames/danfo.js';
+import type { Pivot } from '../frames/frames.js';
+import type { JoinType } from '../frames/joined.js';
+import type { Width } from '../frames/windows.js';
 
 /** A danfojs DataFrame whose column names TypeScript checks. Each column is also a property, such as `runs.fault`. */
 export type Frame<R extends object = Record<string, unknown>> = TypedFrame<R> & {

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { delimiter, dirname, join, resolve, sep } from 'node:path';
-import { danfojs } from '../common/danfo.js';
 import { packagePath } from '../common/paths.js';
+import { danfojs } from '../frames/danfo.js';
 
 const require = createRequire(import.meta.url);
 
@@ -16,7 +16,7 @@ export const NODE_FLAGS = ['--disable-warning=ExperimentalWarning'];
 
 /** The modules that cells always import from this package. A second copy of a module would not recognise the objects of the first. */
 const OWN_MODULES = new Map<string, { types: string; load(): unknown }>([
-  ['danfojs-node', { types: packagePath('dist/src/common/bundled/danfojs-node'), load: danfojs }],
+  ['danfojs-node', { types: packagePath('dist/src/frames/danfojs/types'), load: danfojs }],
   ['dqlite-reliability', { types: packagePath(), load: () => require(packagePath('dist/src/index.js')) }],
 ]);
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { danfojs } from '../common/danfo.js';
+import { danfojs } from '../frames/danfo.js';
 import { svgSize } from '../render/svg.js';
 import { temporaryFolder } from '../tools/testing/made-up-runs.js';
 import { textLayoutOf, textProblems } from '../tools/testing/text-boxes.js';

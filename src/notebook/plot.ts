@@ -1,6 +1,6 @@
-import { isMissing } from '../common/danfo/values.js';
 import { UserError, unknownName } from '../common/errors.js';
 import type { Spec } from '../figures/parts/figure.js';
+import { isMissing } from '../frames/values.js';
 import { renderSpec } from '../render/render.js';
 import type { Drawing } from './drawing.js';
 import { type DrawnRows, drawnRows } from './drawn-rows.js';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { danfojs } from '../common/danfo.js';
+import { danfojs } from '../frames/danfo.js';
 import { type Frame, frame } from './frame.js';
 import { tableRows } from './rows.js';
 

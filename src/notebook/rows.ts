@@ -1,5 +1,5 @@
-import { isMissing } from '../common/danfo/values.js';
 import { UserError } from '../common/errors.js';
+import { isMissing } from '../frames/values.js';
 
 interface DanfoTable {
   readonly columns: readonly string[];

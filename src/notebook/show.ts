@@ -1,9 +1,9 @@
 import { setImmediate } from 'node:timers/promises';
-import { isMissing } from '../common/danfo/values.js';
 import { escapeHtml } from '../common/html.js';
 import { dateToJson } from '../common/instants.js';
 import { textTable } from '../common/table.js';
 import { number } from '../figures/parts/words.js';
+import { isMissing } from '../frames/values.js';
 import { svgSize } from '../render/svg.js';
 import { currentDisplay, type Display, type MimeBundle } from './display.js';
 import type { Drawing } from './drawing.js';

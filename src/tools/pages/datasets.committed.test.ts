@@ -80,11 +80,11 @@ const NUMBERS: Readonly<Record<string, Parameters<typeof testNumbersOnPage>[2]>>
     'Without any fault a read': async () => [await readTook('sid'), await readTook('trixie')],
     'one way only': async () => ['10 s'],
     'to the leader’s disk': async () => {
-      const fit = async (releases: string) => {
+      const servedBy = async (releases: string) => {
         const slow = `fault = 'disk-slow' AND kind = 'write' AND debian_release IN (${releases})`;
         return (await ratesDuringFault('releases', slow)).served;
       };
-      return ['100 ms', await fit("'bookworm'"), await fit("'trixie', 'sid'")];
+      return ['100 ms', await servedBy("'bookworm'"), await servedBy("'trixie', 'sid'")];
     },
   },
   verdicts: {

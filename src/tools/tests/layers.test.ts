@@ -13,6 +13,7 @@ import { RESULTS } from '../../results/index.js';
 const MAY_IMPORT: Record<string, readonly string[]> = {
   'src/vocabulary/': ['src/common/'],
   'src/common/': [],
+  'src/frames/': ['src/common/'],
   'src/evaluation-2022/': ['src/common/', 'src/vocabulary/', 'type src/dataset/'],
   'src/compat/': [
     'src/common/',
@@ -22,7 +23,7 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
     'collect/capture/',
     'type src/figures/parts/',
   ],
-  'src/dataset/': ['src/common/', 'src/vocabulary/', 'src/compat/dataset-1.ts'],
+  'src/dataset/': ['src/common/', 'src/frames/', 'src/vocabulary/', 'src/compat/dataset-1.ts'],
   'collect/': ['src/common/', 'src/vocabulary/', 'src/dataset/schema.ts'],
   'src/results/': ['src/common/', 'src/vocabulary/', 'src/evaluation-2022/', 'src/dataset/', 'src/compat/'],
   'src/sharing/': [
@@ -88,6 +89,7 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
   ],
   'src/notebook/': [
     'src/common/',
+    'src/frames/',
     'src/results/',
     'src/figures/',
     'src/render/',

@@ -1,5 +1,5 @@
 import type { Series } from 'danfojs-node';
-import { UserError } from '../errors.js';
+import { UserError } from '../common/errors.js';
 import { type ContentInit, contentOf, fromContent, returnOrUpdate, valuesOf } from './cells.js';
 import { asType, type InPlace } from './frames.js';
 import { positionsOf, positionsOfLabels, type Selector, selectRows } from './positions.js';

@@ -1,6 +1,6 @@
 import type { DataFrame } from 'danfojs-node';
-import { UserError, unknownName } from '../errors.js';
-import { dateToJson } from '../instants.js';
+import { UserError, unknownName } from '../common/errors.js';
+import { dateToJson } from '../common/instants.js';
 import { fromContent } from './cells.js';
 import { valuesAt } from './positions.js';
 import { cumulative, percentileFraction, presentNumbers, quantile, statistics } from './statistics.js';

@@ -1,5 +1,5 @@
 import type { DataFrame, Series } from 'danfojs-node';
-import { UserError } from '../errors.js';
+import { UserError } from '../common/errors.js';
 import { type Danfo, dtypeOf, normalizeColumn } from './values.js';
 
 export type FrameOrSeries = DataFrame | Series;

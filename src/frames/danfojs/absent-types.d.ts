@@ -2,6 +2,7 @@
 
 /** Of table, plotly, node-fetch and xlsx. */
 type Options = Record<string, unknown>;
+
 export type {
   Options as BaseUserConfig,
   Options as Config,

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { danfojs } from '../danfo.js';
+import { danfojs } from './danfo.js';
 
 test('groups stay apart if their keys begin or end with a hyphen', () => {
   const frame = new (danfojs().DataFrame)({ first: ['a-', 'a'], second: ['b', '-b'], ms: [1, 2] });

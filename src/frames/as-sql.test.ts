@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import type { DataFrame, Series } from 'danfojs-node';
 import fc from 'fast-check';
-import { duckdb } from '../bundled/duckdb.js';
-import { danfojs } from '../danfo.js';
+import { duckdb } from '../common/bundled/duckdb.js';
+import { danfojs } from './danfo.js';
 import { isMissing } from './values.js';
 
 const danfo = danfojs();

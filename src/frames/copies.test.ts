@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { danfojs } from '../danfo.js';
 import type { FrameOrSeries } from './cells.js';
+import { danfojs } from './danfo.js';
 import type { Groups } from './groups.js';
 
 const { DataFrame, Series } = danfojs();

@@ -1,5 +1,5 @@
-import { UserError, unknownName } from '../errors.js';
-import { toUnixMs } from '../instants.js';
+import { UserError, unknownName } from '../common/errors.js';
+import { toUnixMs } from '../common/instants.js';
 import { type Grouping, groupingOf } from './groups.js';
 import { percentileFraction, presentNumbers, quantileBy } from './statistics.js';
 import { isMissing } from './values.js';

@@ -1,21 +1,22 @@
 import { createRequire } from 'node:module';
 import type { DataFrame } from 'danfojs-node';
-import { fromContent, lazyColumn, storageMethods } from './danfo/cells.js';
-import { copyingGetters } from './danfo/copies.js';
-import { csvReader, type Papa, toCSV } from './danfo/csv.js';
-import { frameMethods } from './danfo/frames.js';
-import { patchGroups } from './danfo/groups.js';
-import { createConcat } from './danfo/joined.js';
-import { seriesMethods } from './danfo/series.js';
-import { dateRange, printMethods, refuseExcel, sharedMethods, timeMethods } from './danfo/shared-methods.js';
-import { type Danfo, normalizeColumn } from './danfo/values.js';
+import { packagePath } from '../common/paths.js';
+import { fromContent, lazyColumn, storageMethods } from './cells.js';
+import { copyingGetters } from './copies.js';
+import { csvReader, type Papa, toCSV } from './csv.js';
+import { frameMethods } from './frames.js';
+import { patchGroups } from './groups.js';
+import { createConcat } from './joined.js';
+import { seriesMethods } from './series.js';
+import { dateRange, printMethods, refuseExcel, sharedMethods, timeMethods } from './shared-methods.js';
+import { type Danfo, normalizeColumn } from './values.js';
 
 let danfo: Danfo | undefined;
 
 /** Returns danfojs with this project's patches. It is loaded at the first call, because loading is slow. */
 export function danfojs(): Danfo {
   if (!danfo) {
-    const bundled = createRequire(import.meta.url)('./bundled/danfo.js');
+    const bundled = createRequire(import.meta.url)(packagePath('dist/src/frames/danfojs/bundle.js'));
     danfo = patchDanfo(bundled.danfo, bundled.Papa);
   }
   return danfo;

@@ -1,5 +1,5 @@
 import type { Series } from 'danfojs-node';
-import { UserError, unknownName } from '../errors.js';
+import { UserError, unknownName } from '../common/errors.js';
 import { type Content, type Label, lazyColumn, valuesOf } from './cells.js';
 import { isMissing } from './values.js';
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { danfojs } from '../danfo.js';
+import { danfojs } from './danfo.js';
 
 test('a repeated label selects its first row, alone and together with other labels', () => {
   const frame = new (danfojs().DataFrame)({ ms: [5, 7] }, { index: ['a', 'b'] });

@@ -3,8 +3,8 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 import fc from 'fast-check';
-import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
-import { danfojs } from '../danfo.js';
+import { temporaryFolder } from '../tools/testing/made-up-runs.js';
+import { danfojs } from './danfo.js';
 
 const { DataFrame, Series, readCSV, toCSV } = danfojs();
 const folder = temporaryFolder({ after });

@@ -1,7 +1,7 @@
 import type { DataFrame } from 'danfojs-node';
-import { UserError } from '../errors.js';
-import { dateToJson, toUnixMs } from '../instants.js';
-import { createRandom, shuffled } from '../random.js';
+import { UserError } from '../common/errors.js';
+import { dateToJson, toUnixMs } from '../common/instants.js';
+import { createRandom, shuffled } from '../common/random.js';
 import { contentOf, type FrameOrSeries, fromContent, lazyColumn } from './cells.js';
 import { toCSV } from './csv.js';
 import { selectRows } from './positions.js';

@@ -1,4 +1,4 @@
-// danfojs takes its statistics from mathjs, half a megabyte that runs at every start. src/common/danfo has all of them but this one.
+// danfojs takes its statistics from mathjs, half a megabyte that runs at every start. src/frames has all of them but this one.
 
 /** The values that are there most often. */
 exports.mode = (values) => {

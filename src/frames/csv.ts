@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { csvLine } from '../csv.js';
-import { UserError } from '../errors.js';
-import { readText } from '../read-text.js';
+import { csvLine } from '../common/csv.js';
+import { UserError } from '../common/errors.js';
+import { readText } from '../common/read-text.js';
 import { fromContent } from './cells.js';
 import { type Danfo, isMissing, normalizeColumn } from './values.js';
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { danfojs } from '../danfo.js';
+import { danfojs } from './danfo.js';
 
 test('a frame keeps its columns if all its rows are dropped in place', () => {
   const frame = new (danfojs().DataFrame)({ node: ['a', 'b'], ms: [5, 7] });

@@ -1,6 +1,6 @@
 import type { DataFrame, Series } from 'danfojs-node';
-import { UserError, unknownName } from '../errors.js';
-import { dateToJson } from '../instants.js';
+import { UserError, unknownName } from '../common/errors.js';
+import { dateToJson } from '../common/instants.js';
 import { type ContentInit, contentOf, fromContent, returnOrUpdate, valuesOf } from './cells.js';
 import { type GroupsOf, groupingBy } from './groups.js';
 import { type JoinType, joinFrames } from './joined.js';
