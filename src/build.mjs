@@ -1,9 +1,10 @@
 // Builds dist/ from the sources. It is plain JavaScript, because it runs before the TypeScript is compiled.
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { cpSync, existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { copyDanfoTypes, DANFO_BUNDLE } from './frames/danfojs/build.mjs';
 import { INDEX_FILES, writeIndexes } from './generate-indexes.mjs';
 
 export const root = dirname(dirname(fileURLToPath(import.meta.url)));
@@ -25,7 +26,7 @@ export async function build() {
   removeStaleOutputs(stamp);
   compile();
   await bundle();
-  copyDanfoTypes();
+  copyDanfoTypes(root);
   writeFileSync(join(root, 'dist/.built'), stamp);
 }
 
@@ -117,26 +118,12 @@ function sourcesStamp() {
     'src/generate-indexes.mjs',
     'tsconfig.json',
     'package-lock.json',
-    'src/frames/danfojs/stand-ins/mathjs.cjs',
+    'src/frames/danfojs/build.mjs',
+    ...Object.values(DANFO_BUNDLE.alias),
   ]);
   const modifiedAt = (file) => (INDEX_FILES.includes(file) ? '' : statSync(join(root, file)).mtimeMs);
   return Array.from(sources, (file) => `${file} ${modifiedAt(file)}`).join('\n');
 }
-
-/**
- * The getters `values` and `index` of a frame return copies (src/frames/copies.ts), and danfojs reads them once for each row in many
- * loops. This plugin makes danfojs read the private fields behind them.
- */
-const DANFO_READS_ITS_FIELDS = {
-  name: 'danfo-reads-its-fields',
-  setup({ onLoad }) {
-    onLoad({ filter: /danfojs-base[\\/]core[\\/]\w[\w.]*\.js$/ }, ({ path }) => ({
-      contents: readFileSync(path, 'utf8')
-        .replace(/\.values\b(?!\()/g, () => '.$data')
-        .replace(/\b(_?this|ndFrame)\.index\b/g, (_, frame) => `${frame}.$index`),
-    }));
-  },
-};
 
 /** Bundles packages that consist of hundreds of files, because a bundle loads several times as fast. */
 async function bundle() {
@@ -148,13 +135,11 @@ async function bundle() {
     format: 'esm',
     logLevel: 'warning',
     metafile: true,
-    entryPoints: [...typescriptFiles(BUNDLED), 'src/frames/danfojs/bundle.ts'],
+    ...DANFO_BUNDLE,
+    entryPoints: [...typescriptFiles(BUNDLED), ...DANFO_BUNDLE.entryPoints],
+    external: ['canvas', '@duckdb/node-bindings', ...DANFO_BUNDLE.external],
     outbase: '.',
     outdir: 'dist',
-    alias: { mathjs: './src/frames/danfojs/stand-ins/mathjs.cjs' },
-    plugins: [DANFO_READS_ITS_FIELDS],
-    // danfojs only uses plotly in a browser
-    external: ['canvas', '@duckdb/node-bindings', 'plotly.js-dist-min'],
     platform: 'node',
     target: 'node20.19',
     // bundled CommonJS modules need `require` for packages outside of the bundle
@@ -179,58 +164,6 @@ function writeLicences(files) {
     return `${name} ${version}\n\n${text.trim()}\n`;
   });
   writeFileSync(join(root, 'dist/LICENSES.txt'), texts.join(`\n${'-'.repeat(80)}\n\n`));
-}
-
-/** The types of danfojs import these packages, which are not installed. The build redirects the imports to `src/frames/danfojs/absent-types.d.ts`. */
-const MISSING_IMPORTS = /from (["'])(table|plotly\.js-dist-min|node-fetch|papaparse|xlsx|request)\1/g;
-
-/**
- * Lines that the build removes from the types of danfojs. Otherwise, editors would suggest the private members, and notebooks would load
- * the types of Node for cells that do not need them.
- */
-const UNWANTED_LINES = /^( *(private |protected |\$)|\/\/\/ <reference types="node").*\n/gm;
-
-/** The types of danfojs do not let a column be compared with strings, so the build adds `string` to this parameter. */
-const COMPARISON_PARAMETER = /(\(other: Series \| number) \| Array<number>/g;
-
-/** Matches `mean` in danfojs's type for groups. After it, the build declares `median` and `quantile`, which `src/frames/` adds. */
-const GROUP_MEAN = /^( *)mean(\(\): DataFrame;\n)/m;
-const GROUP_MEAN_AND_ADDITIONS = '$&$1median$2$1quantile(share?: number | readonly number[]): DataFrame;\n';
-
-/** The type of `concat` as corrected by `src/frames/`. */
-const CONCAT_TYPE = "declare const concat: import('../../../../joined.js').Concat;\nexport default concat;\n";
-
-/** Copies the types of danfojs to dist/, because users of this package do not have danfojs-node. Then makes all imports use the copy. */
-function copyDanfoTypes() {
-  const from = join(root, 'node_modules/danfojs-node');
-  const dist = join(root, 'dist');
-  const to = join(dist, 'src/frames/danfojs/types');
-  const isTypes = (path) => path.endsWith('.d.ts');
-  cpSync(join(from, 'dist'), to, {
-    recursive: true,
-    filter: (path) => statSync(path).isDirectory() || isTypes(path),
-  });
-  cpSync(join(root, 'src/frames/danfojs/absent-types.d.ts'), join(to, 'absent.d.ts'));
-  writeFileSync(join(to, 'danfojs-base/transformers/concat.d.ts'), CONCAT_TYPE);
-  const types = 'danfojs-node/src/index';
-  const { name, version } = JSON.parse(readFileSync(join(from, 'package.json'), 'utf8'));
-  writeFileSync(
-    join(to, 'package.json'),
-    JSON.stringify({ name, version, type: 'commonjs', types: `${types}.d.ts` }),
-  );
-  const pathTo = (file, target) => `'./${relative(dirname(file), join(to, target))}'`;
-  for (const path of readdirSync(dist, { recursive: true }).filter(isTypes)) {
-    const file = join(dist, path);
-    const text = readFileSync(file, 'utf8');
-    const patched = file.startsWith(to)
-      ? text
-          .replace(MISSING_IMPORTS, `from ${pathTo(file, 'absent')}`)
-          .replace(UNWANTED_LINES, '')
-          .replace(GROUP_MEAN, GROUP_MEAN_AND_ADDITIONS)
-          .replace(COMPARISON_PARAMETER, '$1 | string | Array<number | string>')
-      : text.replace(/(["'])danfojs-node\1/g, pathTo(file, `${types}.js`));
-    if (patched !== text) writeFileSync(file, patched);
-  }
 }
 
 /** Removes the output of deleted sources. Otherwise deleted tests would still run. */

@@ -1,0 +1,81 @@
+// What the build changes in danfojs: its imports, its reads of two getters, and its types. See ../README.md.
+import { cpSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
+
+/**
+ * The getters `values` and `index` of a frame return copies (src/frames/copies.ts), and danfojs reads them once for each row in many
+ * loops. This plugin makes danfojs read the private fields behind them.
+ */
+const DANFO_READS_ITS_FIELDS = {
+  name: 'danfo-reads-its-fields',
+  setup({ onLoad }) {
+    onLoad({ filter: /danfojs-base[\\/]core[\\/]\w[\w.]*\.js$/ }, ({ path }) => ({
+      contents: readFileSync(path, 'utf8')
+        .replace(/\.values\b(?!\()/g, () => '.$data')
+        .replace(/\b(_?this|ndFrame)\.index\b/g, (_, frame) => `${frame}.$index`),
+    }));
+  },
+};
+
+/** Options for esbuild, with paths from the root of the project. */
+export const DANFO_BUNDLE = {
+  entryPoints: ['src/frames/danfojs/bundle.ts'],
+  alias: {
+    mathjs: './src/frames/danfojs/stand-ins/mathjs.cjs',
+    'node-fetch': './src/frames/danfojs/stand-ins/node-fetch.cjs',
+  },
+  plugins: [DANFO_READS_ITS_FIELDS],
+  external: ['plotly.js-dist-min'], // danfojs only uses plotly in a browser
+};
+
+/** The types of danfojs import these packages, which are not installed. The build redirects the imports to `absent-types.d.ts`. */
+const MISSING_IMPORTS = /from (["'])(table|plotly\.js-dist-min|node-fetch|papaparse|xlsx|request)\1/g;
+
+/**
+ * Lines that the build removes from the types of danfojs. Otherwise, editors would suggest the private members, and notebooks would load
+ * the types of Node for cells that do not need them.
+ */
+const UNWANTED_LINES = /^( *(private |protected |\$)|\/\/\/ <reference types="node").*\n/gm;
+
+/** The types of danfojs do not let a column be compared with strings, so the build adds `string` to this parameter. */
+const COMPARISON_PARAMETER = /(\(other: Series \| number) \| Array<number>/g;
+
+/** Matches `mean` in danfojs's type for groups. After it, the build declares `median` and `quantile`, which `src/frames/` adds. */
+const GROUP_MEAN = /^( *)mean(\(\): DataFrame;\n)/m;
+const GROUP_MEAN_AND_ADDITIONS = '$&$1median$2$1quantile(share?: number | readonly number[]): DataFrame;\n';
+
+/** The type of `concat` as corrected by `src/frames/`. */
+const CONCAT_TYPE = "declare const concat: import('../../../../joined.js').Concat;\nexport default concat;\n";
+
+/** Copies the types of danfojs to dist/, because users of this package do not have danfojs-node. Then makes all imports use the copy. */
+export function copyDanfoTypes(root) {
+  const from = join(root, 'node_modules/danfojs-node');
+  const dist = join(root, 'dist');
+  const to = join(dist, 'src/frames/danfojs/types');
+  const isTypes = (path) => path.endsWith('.d.ts');
+  cpSync(join(from, 'dist'), to, {
+    recursive: true,
+    filter: (path) => statSync(path).isDirectory() || isTypes(path),
+  });
+  cpSync(join(root, 'src/frames/danfojs/absent-types.d.ts'), join(to, 'absent.d.ts'));
+  writeFileSync(join(to, 'danfojs-base/transformers/concat.d.ts'), CONCAT_TYPE);
+  const types = 'danfojs-node/src/index';
+  const { name, version } = JSON.parse(readFileSync(join(from, 'package.json'), 'utf8'));
+  writeFileSync(
+    join(to, 'package.json'),
+    JSON.stringify({ name, version, type: 'commonjs', types: `${types}.d.ts` }),
+  );
+  const pathTo = (file, target) => `'./${relative(dirname(file), join(to, target))}'`;
+  for (const path of readdirSync(dist, { recursive: true }).filter(isTypes)) {
+    const file = join(dist, path);
+    const text = readFileSync(file, 'utf8');
+    const patched = file.startsWith(to)
+      ? text
+          .replace(MISSING_IMPORTS, `from ${pathTo(file, 'absent')}`)
+          .replace(UNWANTED_LINES, '')
+          .replace(GROUP_MEAN, GROUP_MEAN_AND_ADDITIONS)
+          .replace(COMPARISON_PARAMETER, '$1 | string | Array<number | string>')
+      : text.replace(/(["'])danfojs-node\1/g, pathTo(file, `${types}.js`));
+    if (patched !== text) writeFileSync(file, patched);
+  }
+}
