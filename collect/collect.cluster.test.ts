@@ -3,8 +3,8 @@ import { existsSync } from 'node:fs';
 import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, before, beforeEach, test } from 'node:test';
 import { execa } from 'execa';
+import { afterEach, beforeAll, beforeEach, test } from 'vitest';
 import { packagePath } from '../src/common/paths.js';
 import { buildImages } from '../src/tools/testing/first-builds.js';
 import { CAPTURE, type Manifest } from './capture/format.js';
@@ -16,7 +16,7 @@ const NAME = `test-collect-${process.pid}`;
 const CLI = packagePath('dist', 'src', 'cli', 'main.js');
 let folder: string;
 
-before(buildImages);
+beforeAll(buildImages);
 beforeEach(async () => {
   folder = await mkdtemp(join(tmpdir(), 'collect-'));
 });

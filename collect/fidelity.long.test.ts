@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { afterEach, before, beforeEach, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { afterEach, beforeAll, beforeEach, test } from 'vitest';
 import { readIfThere } from '../src/common/read-if-there.js';
 import { DqliteClient } from './databases/dqlite/client.js';
 import { localEngine } from './docker/api.js';
@@ -41,7 +41,7 @@ const weight = (folders: CgroupFolders) =>
   cgroupVersion === 2 ? read(folders('cpu'), 'cpu.weight') : read(folders('cpu'), 'cpu.shares');
 const one = async (name: string) => (await containers(name))[0]!;
 
-before(() => runtime.prepare('trixie', new Set(['write100-then-read'])));
+beforeAll(() => runtime.prepare('trixie', new Set(['write100-then-read'])));
 beforeEach(async () => {
   const [planned] = planCampaign({
     scenarios: [loadScenario('2022/slow-cpu-leader')],

@@ -22,7 +22,8 @@ if (command === 'prepare') {
       await build();
     });
   }
-  if (command !== 'build') await import(pathToFileURL(join(root, 'dist/src/cli/main.js')).href);
+  const program = ['test', 'bench', 'readme'].includes(command) ? 'tools' : 'cli';
+  if (command !== 'build') await import(pathToFileURL(join(root, `dist/src/${program}/main.js`)).href);
 }
 
 /** Does `work` while no other command installs or builds. Two commands may start at once, for example in a new clone. */

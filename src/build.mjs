@@ -2,10 +2,9 @@
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { copyDanfoTypes, DANFO_BUNDLE } from './frames/danfojs/build.mjs';
-import { INDEX_FILES, writeIndexes } from './generate-indexes.mjs';
 
 export const root = dirname(dirname(fileURLToPath(import.meta.url)));
 
@@ -30,39 +29,54 @@ export async function build() {
   writeFileSync(join(root, 'dist/.built'), stamp);
 }
 
-/** Compiles the sources. A user's figure must not break the build, so if only figures have errors, compiles again without them. */
-function compile(errorsByFigure = {}) {
-  writeIndexes(root, errorsByFigure);
+/** Compiles the sources. An error in a figure of the user must not break the build, so such a figure is left out. */
+function compile() {
   // TypeScript 7 is five times as fast as TypeScript 5, which editors and tests use for its API. Of several packages with a `tsc`, npm
   // links that of the first name, so the alias also makes `npx tsc` this compiler
   const compiler = join(root, 'node_modules/@build/typescript/bin/tsc');
-  const args = [compiler, '-p', root, '--pretty', 'false'];
+  const args = [compiler, '-p', join(root, 'tsconfig.build.json'), '--pretty', 'false'];
   const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: root, encoding: 'utf8' });
   // a compiler that cannot start prints nothing on stdout, and says why on stderr
   const errors = status === 0 ? [] : (stdout.trim() || stderr.trim()).split(/\n(?=\S)/);
-  const figures = errors.map(figureFileOf);
-  if (figures.every((file) => file in errorsByFigure)) {
-    for (const error of Object.values(errorsByFigure)) say(`left out: ${error}`);
-    return;
-  }
-  if (figures.includes(undefined)) {
+  const figures = addedFigures();
+  const isIn = (file) => (error) => error.startsWith(`${file}(`);
+  if (!errors.every((error) => figures.some((file) => isIn(file)(error)))) {
     say(errors.join('\n'));
     fail('the build failed: see the compiler’s messages above');
   }
-  compile({ ...errorsByFigure, ...Object.fromEntries(figures.map((file, i) => [file, errors[i]])) });
+  const compiled = figures.filter((file) => !errors.some(isIn(file)));
+  const exportsDefault = (file) =>
+    /^export (default|\{[^}]*\bdefault\b)/m.test(
+      readFileSync(join(root, 'dist', file.replace(/ts$/, 'js')), 'utf8'),
+    );
+  const withoutDefault = compiled.filter((file) => !exportsDefault(file));
+  errors.push(
+    ...withoutDefault.map(
+      (file) => `${file} has no default export: expected export default figure({ name: … })`,
+    ),
+  );
+  for (const error of errors) say(`left out: ${error}`);
+  writeAddedFigures(compiled.filter(exportsDefault), errors);
 }
 
-/**
- * Returns the file name of the figure that causes a compiler error. The error can be in that file, or in the line of src/figures/index.ts
- * that names the figure. Undefined if the error is in any other source.
- */
-function figureFileOf(error) {
-  const [, file, line] = /^src\/figures\/([^/]+\.ts)\((\d+),/.exec(error) ?? [];
-  if (file !== 'index.ts') return file;
+/** Returns the files that a user has put into src/figures/, which are those that its index does not import. */
+function addedFigures() {
   const index = readFileSync(join(root, 'src/figures/index.ts'), 'utf8');
-  const [name] = /\w+(?=,$| from)/.exec(index.split('\n')[line - 1]) ?? [];
-  const [, imported] = new RegExp(`^import ${name} from './(.*)\\.js';$`, 'm').exec(index) ?? [];
-  return imported && `${imported}.ts`;
+  return typescriptFiles('src/figures').filter(
+    (file) =>
+      dirname(file) === 'src/figures' &&
+      basename(file) !== 'index.ts' &&
+      !index.includes(`'./${basename(file, '.ts')}.js'`),
+  );
+}
+
+function writeAddedFigures(files, errors) {
+  const imports = files.map(
+    (file, i) =>
+      `import figure${i} from ${JSON.stringify(`../${encodeURIComponent(basename(file, '.ts'))}.js`)};\n`,
+  );
+  const exports = `export const added = [${files.map((_, i) => `figure${i}`)}];\nexport const compileErrors = ${JSON.stringify(errors)};\n`;
+  writeFileSync(join(root, 'dist/src/figures/parts/added.js'), imports.join('') + exports);
 }
 
 /** Whether the installed packages are those of the lock file. */
@@ -108,21 +122,19 @@ function hashOfLock() {
   return createHash('sha256').update(lock).digest('hex');
 }
 
-/** Lists the sources with their modification times. Index files are listed without a time, because the build itself writes them. */
+/** Lists the sources with their modification times. */
 function sourcesStamp() {
-  const sources = new Set([
-    ...INDEX_FILES,
+  const sources = [
     ...typescriptFiles('src'),
     ...typescriptFiles('collect'),
     'src/build.mjs',
-    'src/generate-indexes.mjs',
-    'tsconfig.json',
-    'package-lock.json',
     'src/frames/danfojs/build.mjs',
     ...Object.values(DANFO_BUNDLE.alias),
-  ]);
-  const modifiedAt = (file) => (INDEX_FILES.includes(file) ? '' : statSync(join(root, file)).mtimeMs);
-  return Array.from(sources, (file) => `${file} ${modifiedAt(file)}`).join('\n');
+    'tsconfig.json',
+    'tsconfig.build.json',
+    'package-lock.json',
+  ];
+  return sources.map((file) => `${file} ${statSync(join(root, file)).mtimeMs}`).join('\n');
 }
 
 /** Bundles packages that consist of hundreds of files, because a bundle loads several times as fast. */
@@ -166,7 +178,7 @@ function writeLicences(files) {
   writeFileSync(join(root, 'dist/LICENSES.txt'), texts.join(`\n${'-'.repeat(80)}\n\n`));
 }
 
-/** Removes the output of deleted sources. Otherwise deleted tests would still run. */
+/** Removes the output of deleted sources. Otherwise it would get into the npm package. */
 function removeStaleOutputs(stamp) {
   const sources = new Set(stamp.split('\n').map((line) => line.replace(/(\.ts)? [\d.]*$/, '')));
   const dist = join(root, 'dist');
@@ -177,10 +189,10 @@ function removeStaleOutputs(stamp) {
   }
 }
 
-/** Skips hidden files, because Emacs puts a dangling symlink, such as .#mine.ts, beside each file with unsaved changes. */
+/** Skips tests, which run from their sources. Skips hidden files, because Emacs puts a dangling symlink, such as .#mine.ts, beside each file with unsaved changes. */
 function typescriptFiles(folder) {
   return readdirSync(join(root, folder), { recursive: true })
-    .filter((file) => /(^|\/)[^/.][^/]*\.ts$/.test(file))
+    .filter((file) => /(^|\/)[^/.][^/]*\.ts$/.test(file) && !file.endsWith('.test.ts'))
     .map((file) => join(folder, file))
     .sort();
 }

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { existsSync, writeFileSync } from 'node:fs';
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type TestContext, test } from 'node:test';
+import { type TestContext, test } from 'vitest';
 import { temporaryFolder } from '../../src/tools/testing/made-up-runs.js';
 import type { Script } from '../../src/tools/testing/scripted-cluster.js';
 import { ScriptedRuntime } from '../../src/tools/testing/scripted-runtime.js';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { planCampaign } from '../planning/plan.js';
 import { loadScenario, scenarioNames } from '../reading/read-scenario.js';
 import type { Findings } from '../run/findings.js';

@@ -3,9 +3,9 @@ import { existsSync } from 'node:fs';
 import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { execa } from 'execa';
+import { test } from 'vitest';
 import { packagePath } from '../../src/common/paths.js';
 import { createRandom } from '../../src/common/random.js';
 import { buildImages, buildPrograms } from '../../src/tools/testing/first-builds.js';
@@ -27,7 +27,7 @@ for (const runtime of ['compose', 'process'] as const) {
   test(`${runtime}: nothing is left of ${INSTANTS} campaigns that were killed or got Ctrl-C at random moments`, async (t) => {
     await (runtime === 'compose' ? buildImages() : buildPrograms());
     const folder = await mkdtemp(join(tmpdir(), 'left-behind-'));
-    t.after(() => rm(folder, { recursive: true }));
+    t.onTestFinished(() => rm(folder, { recursive: true }));
     const name = `test-left-${runtime}-${process.pid}`;
     const args = [
       ...SCENARIOS[runtime],

@@ -1,11 +1,13 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { afterEach, test, vi } from 'vitest';
 import type { PlannedRun } from '../planning/planned-run.js';
 import type { Findings } from '../run/findings.js';
 import { createProgressReporter } from './progress.js';
 
-test('nothing is written after a run is done, even if it took several tries', (t) => {
-  t.mock.timers.enable({ apis: ['setInterval', 'Date'] });
+afterEach(() => void vi.useRealTimers());
+
+test('nothing is written after a run is done, even if it took several tries', () => {
+  vi.useFakeTimers();
   const written: string[] = [];
   const stream = { isTTY: true, columns: 80, write: (text: string) => written.push(text) > 0 };
   const run = {
@@ -20,16 +22,16 @@ test('nothing is written after a run is done, even if it took several tries', (t
   progress.begin([run]);
   progress.start(run, 1);
   progress.start(run, 2);
-  t.mock.timers.tick(1000);
+  vi.advanceTimersByTime(1000);
   assert.match(written.at(-1)!, /crash-leader-t1, try 2 {2}1 s/);
   progress.done(run, { status: 'complete' } as Findings);
   const lines = written.length;
-  t.mock.timers.tick(5000);
+  vi.advanceTimersByTime(5000);
   assert.equal(written.length, lines);
 });
 
-test('the remaining time depends on how long the finished runs took', (t) => {
-  t.mock.timers.enable({ apis: ['Date'] });
+test('the remaining time depends on how long the finished runs took', () => {
+  vi.useFakeTimers();
   const written: string[] = [];
   const stream = { isTTY: false, write: (text: string) => written.push(text) > 0 };
   const runs = [1, 2, 3, 4].map(
@@ -47,7 +49,7 @@ test('the remaining time depends on how long the finished runs took', (t) => {
   progress.begin(runs);
   for (const run of runs) {
     progress.start(run, 1);
-    t.mock.timers.tick(20_000); // twice as long as expected
+    vi.advanceTimersByTime(20_000); // twice as long as expected
     progress.done(run, { status: 'complete' } as Findings);
   }
   const left = written.flatMap((line) => /\d+ s left/.exec(line)?.[0] ?? []);

@@ -4,8 +4,8 @@ import { existsSync } from 'node:fs';
 import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { before, test } from 'node:test';
 import { execa } from 'execa';
+import { beforeAll, test } from 'vitest';
 import { packagePath } from '../../src/common/paths.js';
 import { createRandom } from '../../src/common/random.js';
 import { buildImages } from '../../src/tools/testing/first-builds.js';
@@ -18,11 +18,11 @@ const CLI = packagePath('dist', 'src', 'cli', 'main.js');
 const KILLS = 20;
 const random = createRandom(Number(process.env['SEED'] ?? 1));
 
-before(buildImages);
+beforeAll(buildImages);
 
 test(`a campaign that was killed at ${KILLS} random moments ends with the same runs as one that was not`, async (t) => {
   const folder = await mkdtemp(join(tmpdir(), 'resume-'));
-  t.after(() => rm(folder, { recursive: true }));
+  t.onTestFinished(() => rm(folder, { recursive: true }));
   const args = [
     '2022/slow-cpu-follower',
     '2022/memory-follower',

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { type TestContext, test } from 'node:test';
+import { type TestContext, test } from 'vitest';
 import { freePorts } from '../runtimes/parts/free-ports.js';
 import { connectTo } from './parts/connect.js';
 
@@ -9,7 +9,7 @@ import { connectTo } from './parts/connect.js';
 async function node(t: TestContext, answers: (path: string) => object) {
   const server = createServer((asked, answer) => answer.end(JSON.stringify(answers(asked.url!))));
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-  t.after(() => server.close());
+  t.onTestFinished(() => void server.close());
   return { host: '127.0.0.1', port: (server.address() as AddressInfo).port };
 }
 
@@ -46,7 +46,7 @@ test('a node of etcd without a leader names none, and one that is gone fails', a
 test('a node that dies in the middle of its response does not count as a bug', async (t) => {
   const server = createServer((_, response) => response.write('{"leader":', () => response.socket!.end()));
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-  t.after(() => server.close());
+  t.onTestFinished(() => void server.close());
   const { port } = server.address() as AddressInfo;
   const client = connectTo({ host: '127.0.0.1', port, database: 'etcd' }, 10_000);
   await assert.rejects(client.leader(), { name: 'Error' });

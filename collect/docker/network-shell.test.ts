@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { openShell } from './network-shell.js';
 
 test('concurrent commands run one after the other, and each gets its own output', async () => {

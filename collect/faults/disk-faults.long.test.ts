@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { assertConfirmedAndEnded, runFault, TEST_CAMPAIGN } from '../../src/tools/testing/fault-trial.js';
 import { loopDevicesOf, mountsBelow } from '../runtimes/parts/volume.js';
 import { volumesFolder } from '../runtimes/parts/volumes.js';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { scriptedVolume } from '../../src/tools/testing/scripted-volume.js';
 import type { Cluster, Node } from '../runtimes/parts/runtime.js';
 import diskFull from './disk-full.js';

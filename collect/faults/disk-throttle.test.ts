@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { FakeClock } from '../../src/tools/testing/fake-clock.js';
 import { ScriptedCluster } from '../../src/tools/testing/scripted-cluster.js';
 import { confirmsFault } from '../../src/vocabulary/evidence.js';

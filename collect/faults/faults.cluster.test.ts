@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { assertConfirmedAndEnded, increaseOf, runFaults } from '../../src/tools/testing/fault-trial.js';
 
 const [memory, cpu, pause, crash, hogs, cut, disk] = await runFaults('compose', [

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { assertConfirmedAndEnded, increaseOf, runFault } from '../../src/tools/testing/fault-trial.js';
 
 test('some of the packets to the leader are lost', async () => {

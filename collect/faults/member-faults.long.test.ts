@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { assertConfirmedAndEnded, runFault } from '../../src/tools/testing/fault-trial.js';
 
 for (const runtime of ['process', 'compose'] as const) {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { after, before, test } from 'node:test';
 import { execa } from 'execa';
+import { afterAll, beforeAll, test } from 'vitest';
 import { DEFAULT_RELEASE } from '../../src/vocabulary/releases.js';
 import { localEngine } from '../docker/api.js';
 import { openNetworkShell } from '../docker/network-shell.js';
@@ -17,7 +17,7 @@ const LABEL = `dqlite-reliability.campaign=test-network-${process.pid}`;
 const NETWORK = `test-network-${process.pid}`;
 let nodes: Node[];
 
-before(async () => {
+beforeAll(async () => {
   await buildImage(localEngine(), 'network-tools', DEFAULT_RELEASE, () => {});
   const subnet = freeSubnet();
   await execa('docker', ['network', 'create', '--label', LABEL, '--subnet', `${subnet}.0/24`, NETWORK]);
@@ -33,7 +33,7 @@ before(async () => {
   );
 });
 
-after(async () => {
+afterAll(async () => {
   await execa('docker', ['rm', '-f', ...nodes.map(({ name }) => name)]);
   await execa('docker', ['network', 'rm', NETWORK]);
 });

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { TEST_CAMPAIGN } from '../../src/tools/testing/fault-trial.js';
 import { temporaryFolder } from '../../src/tools/testing/made-up-runs.js';
 import { runScenarios } from '../../src/tools/testing/run-scenarios.js';

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { type TestContext, test } from 'node:test';
 import { execa } from 'execa';
+import { type TestContext, test } from 'vitest';
 import { temporaryFolder } from '../../src/tools/testing/made-up-runs.js';
 import { buildLibraryOnHost } from './build-on-host.js';
 import { readOwnBuild } from './own-build.js';

@@ -2,14 +2,14 @@ import assert from 'node:assert/strict';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { test } from 'node:test';
 import { execa } from 'execa';
+import { test } from 'vitest';
 import { composeRuntime } from '../runtimes/compose.js';
 import { readOwnBuild } from './own-build.js';
 
 test('nodes run the dqlite from a folder of Debian packages, and runs record its version', async (t) => {
   const folder = await mkdtemp(join(tmpdir(), 'packages-'));
-  t.after(() => rm(folder, { recursive: true }));
+  t.onTestFinished(() => rm(folder, { recursive: true }));
   const get =
     'cd /tmp && { apt-get update && apt-get download libdqlite0 && dpkg-deb -R libdqlite0*.deb own && rm *.deb && ' +
     'sed -i "s/^Version: .*/&+mine/" own/DEBIAN/control && dpkg-deb -b own own.deb; } >&2 && cat own.deb';

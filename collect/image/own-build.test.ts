@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { temporaryFolder } from '../../src/tools/testing/made-up-runs.js';
 import { packUnchangedBuild, readOwnBuild, readOwnBuilds } from './own-build.js';
 

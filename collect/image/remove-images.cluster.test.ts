@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { execa } from 'execa';
+import { test } from 'vitest';
 import { packagePath } from '../../src/common/paths.js';
 
 const NAME = `test-images-${process.pid}`;
@@ -13,7 +13,9 @@ const removeImages = (name: string) => execa('bash', [packagePath('.ci/remove-im
 
 test('CI removes the images of a project with their stages, and no other image', async (t) => {
   const other = `${NAME}-other`;
-  t.after(() => removeImages(other));
+  t.onTestFinished(async () => {
+    await removeImages(other);
+  });
   await build(`${other}/client:trixie`, 'FROM scratch', `LABEL ${other}.stage=true`);
   const stage = (name: string) => [
     `FROM scratch AS ${name}`,

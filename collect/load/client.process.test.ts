@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { execa } from 'execa';
+import { test } from 'vitest';
 import { CLIENT_FOLDER } from '../image/build.js';
 
 test('the client’s own tests pass (go vet, go test)', async () => {

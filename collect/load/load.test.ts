@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { temporaryFolder } from '../../src/tools/testing/made-up-runs.js';
 import { assertUserError } from '../../src/tools/testing/rejects.js';
 import { planCampaign } from '../planning/plan.js';

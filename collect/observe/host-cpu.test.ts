@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { otherCpuShare } from './host-cpu.js';
 
 test('CPU time of the host that the experiment has not used was used by other programs', () => {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { leaderOf, type View } from './leader-watch.js';
 
 const nodes = ['raft1', 'raft2', 'raft3'].map((name, i) => ({

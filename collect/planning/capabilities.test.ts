@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { loadScenario } from '../reading/read-scenario.js';
 import type { Runtime } from '../runtimes/parts/runtime.js';
 import { runtimeObstacles } from './capabilities.js';

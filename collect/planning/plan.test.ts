@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { faultColumns } from '../campaign/fault-columns.js';
 import { loadScenario, parseScenario, SCENARIOS_2022, scenarioNames } from '../reading/read-scenario.js';
 import { describePlan, planCampaign } from './plan.js';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { execa } from 'execa';
+import { test } from 'vitest';
 import { packagePath } from '../../src/common/paths.js';
 import { canEndCampaign, confidenceLevelOf, createUntil, parseHalfWidth } from './until.js';
 

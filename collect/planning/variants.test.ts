@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { loadScenario, parseScenario } from '../reading/read-scenario.js';
 import { planCampaign } from './plan.js';
 import { everyFaultScenarios, variantsOf } from './variants.js';

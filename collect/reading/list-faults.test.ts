@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { FAULT_KINDS } from '../../src/vocabulary/faults.js';
 import { listFaults } from './list-faults.js';
 

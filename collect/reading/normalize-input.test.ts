@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { UserError } from '../../src/common/errors.js';
 import { parseScenario, scenarioWarnings } from './read-scenario.js';
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { packagePath } from '../../src/common/paths.js';
 import { temporaryFolder } from '../../src/tools/testing/made-up-runs.js';
 import { loadScenario } from './read-scenario.js';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { ScriptedRuntime } from '../../src/tools/testing/scripted-runtime.js';
 import pause from '../faults/pause.js';
 import { type CommandContext, execute } from './execute.js';

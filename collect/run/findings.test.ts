@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { describeEvidence } from '../../src/vocabulary/evidence.js';
 import type { Measurement } from '../faults/parts/fault.js';
 import { findingsOf } from './findings.js';

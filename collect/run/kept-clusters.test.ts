@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import type { Cluster, ClusterSpec } from '../runtimes/parts/runtime.js';
 import { clusterUseOf, KeptClusters } from './kept-clusters.js';
 

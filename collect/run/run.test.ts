@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
-import { type TestContext, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parse } from 'csv-parse/sync';
+import { type TestContext, test } from 'vitest';
 import { temporaryFolder } from '../../src/tools/testing/made-up-runs.js';
 import { HANDSHAKE_BYTES, messageSplitter } from '../../src/tools/testing/node-proxy.js';
 import type { Script, ScriptedCluster } from '../../src/tools/testing/scripted-cluster.js';
@@ -37,7 +37,7 @@ const planned: PlannedRun = {
 async function begin(t: TestContext, script: Script, signal = new AbortController().signal) {
   const folder = temporaryFolder(t);
   const prepare = (cluster: ScriptedCluster) => {
-    t.after(answerAsNodes(cluster, folder));
+    t.onTestFinished(answerAsNodes(cluster, folder));
     cluster.leaderChanged = (leader) => {
       if (leader !== cluster.driver) cluster.endDriver(0);
     };

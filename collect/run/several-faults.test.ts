@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import type { PlannedFault } from '../planning/planned-run.js';
 import { dueAt, LEADER_TIMEOUT_MS, NEXT_LEADER_TIMEOUT_MS } from './due.js';
 import { findingsOf } from './findings.js';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { ENDING_TIMEOUT_MS, LEADER_TIMEOUT_MS } from './due.js';
 import { type Command, initState, type Observation, type RunPlan, type RunState } from './state.js';
 import { step } from './step.js';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { LEADER_DETECTION_MS } from '../../src/vocabulary/events.js';
 import type { Measurement } from '../faults/parts/fault.js';
 import type { PlannedFault } from '../planning/planned-run.js';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { connect } from 'node:net';
-import { test } from 'node:test';
 import { execa } from 'execa';
+import { test } from 'vitest';
 import { localEngine } from '../docker/api.js';
 import { buildImage, imageName } from '../image/build.js';
 import { clientSchema } from '../load/settings.js';
@@ -10,7 +10,9 @@ import { composeRuntime } from './compose.js';
 
 test('a node that a killed campaign left frozen is removed by the next one', async (t) => {
   const runtime = composeRuntime(`test-frozen-${process.pid}`, () => {});
-  t.after(() => runtime.removeLeftovers());
+  t.onTestFinished(async () => {
+    await runtime.removeLeftovers();
+  });
   await runtime.prepare('trixie', new Set(['kvreadwrite']));
   const cluster = await runtime.up({
     release: 'trixie',
@@ -27,7 +29,9 @@ test('a node that a killed campaign left frozen is removed by the next one', asy
 
 test('the host of a killed node refuses connections at once, and the node comes back at the same address', async (t) => {
   const runtime = composeRuntime(`test-refused-${process.pid}`, () => {});
-  t.after(() => runtime.removeLeftovers());
+  t.onTestFinished(async () => {
+    await runtime.removeLeftovers();
+  });
   await runtime.prepare('trixie', new Set(['registers']));
   const settings = clientSchema.parse({ rate: 10 });
   const load = { workload: 'registers', settings, workers: 1, durationS: 5, ratePerS: 10, seed: 1 } as const;
@@ -61,7 +65,9 @@ test('capabilities are found out even before any campaign has built images', asy
   const kept = `${tools}-kept-${process.pid}`;
   await buildImage(localEngine(), 'network-tools', 'trixie', () => {});
   await execa('docker', ['tag', tools, kept]); // keeps the layers, so that the image is built again quickly
-  t.after(() => execa('docker', ['rmi', kept]));
+  t.onTestFinished(async () => {
+    await execa('docker', ['rmi', kept]);
+  });
   await execa('docker', ['rmi', tools]);
   assert.equal(
     await composeRuntime(`test-tried-${process.pid}`, () => {}).whyUnavailable('network'),

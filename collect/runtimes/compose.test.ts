@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { type TestContext, test } from 'node:test';
+import { type TestContext, test } from 'vitest';
 import { fakeHost } from '../../src/tools/testing/fake-host.js';
 import { mockEngine } from '../../src/tools/testing/mock-engine.js';
 import type { Load } from '../load/config.js';
@@ -62,7 +62,7 @@ test('a container keeps the address of a dead node, unless the scenario has addr
 async function runtimeWith(t: TestContext, up: string, place: RuntimeOptions = {}) {
   const { path } = fakeHost(t, { docker: `[ "$2" = version ] && echo 2.40 || { ${up}; }` });
   const usual = process.env['PATH'];
-  t.after(() => {
+  t.onTestFinished(() => {
     process.env['PATH'] = usual;
   });
   process.env['PATH'] = path;

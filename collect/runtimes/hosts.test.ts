@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { fakeHost } from '../../src/tools/testing/fake-host.js';
 import hosts from './hosts.js';
 
@@ -21,15 +21,15 @@ test('if the helper of one host cannot start, the other hosts get their firewall
     const version = JSON.stringify({ ApiVersion: '1.41', MinAPIVersion: '1.12' });
     const engine = createServer(({ url }, response) => response.end(url === '/version' ? version : '[]'));
     await new Promise<void>((resolve) => engine.listen(socket, resolve));
-    t.after(() => engine.close().closeAllConnections());
+    t.onTestFinished(() => engine.close().closeAllConnections());
   }
   const file = join(machine.folder, 'hosts.yml');
   writeFileSync(file, JSON.stringify({ hosts: entries }));
   const usualPath = process.env['PATH'];
-  t.after(() => Object.assign(process.env, { PATH: usualPath }));
+  t.onTestFinished(() => void Object.assign(process.env, { PATH: usualPath }));
   process.env['PATH'] = machine.path;
   const runtime = hosts.open('test', () => {}, { hosts: file });
-  t.after(() => runtime.close?.());
+  t.onTestFinished(() => runtime.close?.());
 
   const spec = { release: 'trixie', workers: 1, durationS: 1, driver: 'raft1' };
   await assert.rejects(runtime.up({ ...spec, workload: 'kvreadwrite' }), /the shell ended/);

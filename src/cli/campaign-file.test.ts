@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readdirSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { loadScenario } from '../../collect/reading/read-scenario.js';
 import { packagePath } from '../common/paths.js';
 import { temporaryFolder } from '../tools/testing/made-up-runs.js';

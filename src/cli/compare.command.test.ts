@@ -1,15 +1,16 @@
 import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, before, test } from 'node:test';
 import { execa } from 'execa';
+import { beforeAll, test } from 'vitest';
 import { packagePath } from '../common/paths.js';
 import { openDuck, runSql } from '../dataset/duck.js';
 import { ingest } from '../ingest/ingest.js';
+import { afterFile } from '../tools/testing/after-file.js';
 import { madeUpClient } from '../tools/testing/made-up-client.js';
 import { temporaryFolder, writeCapture } from '../tools/testing/made-up-runs.js';
 
-const folder = temporaryFolder({ after });
+const folder = temporaryFolder(afterFile);
 
 /** Writes three trials of each scenario, in which a write takes `writeMs` and a read 1 ms. */
 async function write(name: string, writeMs: number): Promise<void> {
@@ -29,7 +30,7 @@ async function write(name: string, writeMs: number): Promise<void> {
   await ingest({ paths: [join(folder, 'captures', name)], out: join(folder, name) });
 }
 
-before(async () => {
+beforeAll(async () => {
   await write('before', 5);
   await write('after', 8);
 });
@@ -54,7 +55,7 @@ test('two datasets are compared, and drawn together', async () => {
 test('each ratio is a row, with the values of both', async (t) => {
   assert.equal((await compare('before', 'after')).exitCode, 0);
   const duck = await openDuck();
-  t.after(() => duck.close());
+  t.onTestFinished(() => duck.close());
   const path = join(folder, 'figures/compare/before-after/comparison.csv');
   const rows = await runSql<Record<string, unknown>>(
     duck,

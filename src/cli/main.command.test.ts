@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { join } from 'node:path';
-import { test } from 'node:test';
 import { execa } from 'execa';
+import { test } from 'vitest';
 import { pollUntil } from '../../collect/observe/clock.js';
 import { packagePath } from '../common/paths.js';
 import { readIfThere } from '../common/read-if-there.js';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { BUILD, commaList } from './options.js';
 
 test('a list of names may have spaces around its commas, if it is one argument', () => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { temporaryFolder } from '../tools/testing/made-up-runs.js';
 import { assertUserError } from '../tools/testing/rejects.js';
 import { readOwnFigures } from './own-figures.js';

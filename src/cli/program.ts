@@ -4,6 +4,7 @@ import { adaptCommands } from '../common/adapt-commands.js';
 import { closestName, UserError } from '../common/errors.js';
 import { isCheckout, packagePath } from '../common/paths.js';
 import { COMMANDS } from './commands/index.js';
+import type { DefineCommand } from './options.js';
 
 /** The commands by their purpose, in the order in which a user needs them. */
 export const GROUPS: Readonly<Record<string, readonly string[]>> = {
@@ -15,10 +16,25 @@ export const GROUPS: Readonly<Record<string, readonly string[]>> = {
   'Develop dqlite-reliability:': ['test', 'bench', 'readme'],
 };
 
-/** These commands need files that are in the repository, but not in the npm package. */
-const CHECKOUT_ONLY = ['bench', 'readme', 'test'];
+/** The tools of the repository are a program of their own, `src/tools/main.ts`. In a checkout, these commands start that program. */
+const TOOL_STARTERS = Object.fromEntries(
+  ['test', 'bench', 'readme'].map((name): [string, DefineCommand] => [
+    name,
+    (program) => {
+      const command = program.command(name).description(`the same as npm run ${name}`);
+      command.helpOption(false).allowUnknownOption().allowExcessArguments();
+      command.action(async () => {
+        const { execa } = await import('execa');
+        const args = [packagePath('dist/src/tools/main.js'), ...process.argv.slice(2)];
+        process.exitCode =
+          (await execa(process.execPath, args, { stdio: 'inherit', reject: false })).exitCode ?? 1;
+      });
+    },
+  ]),
+);
 
-export function newProgram(): Command {
+export function newProgram(tools = isCheckout ? TOOL_STARTERS : {}): Command {
+  const commands = { ...COMMANDS, ...tools };
   const { version, description } = JSON.parse(readFileSync(packagePath('package.json'), 'utf8'));
   const program = new Command('dqlite-reliability').description(description).version(version);
   program.showHelpAfterError('(for options and examples, add --help)');
@@ -29,7 +45,7 @@ export function newProgram(): Command {
   // programs that read this help look for the heading `Commands:`, so the groups are indented below that heading
   for (const [i, [heading, names]] of Object.entries(GROUPS).entries()) {
     program.commandsGroup(`${i === 0 ? 'Commands:\n' : ''}  ${heading}`);
-    for (const name of names) if (isCheckout || !CHECKOUT_ONLY.includes(name)) COMMANDS[name]!(program);
+    for (const name of names) commands[name]?.(program);
   }
   program.commandsGroup('  Help:').helpCommand('help [command]', 'show options and examples of a command');
   // List commands without their arguments. Set this last, or commands such as `dataset` would inherit it for their subcommands.

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { execa } from 'execa';
+import { test } from 'vitest';
 import { shellWord } from './reduce-run.js';
 
 test('a shell reads a path in the printed command as one word', async () => {

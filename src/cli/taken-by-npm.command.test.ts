@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { execa } from 'execa';
+import { test } from 'vitest';
 import { packagePath } from '../common/paths.js';
 
 const npmRun = (words: string, env: Record<string, string> = {}) =>

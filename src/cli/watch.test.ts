@@ -1,7 +1,7 @@
 import { mkdir, mkdtemp, rename, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { watchSources } from './watch.js';
 
 test('each replacement of a file is noticed', async (context) => {
@@ -11,7 +11,7 @@ test('each replacement of a file is noticed', async (context) => {
   await writeFile(file, '0');
   let heard = () => {};
   const watchers = watchSources(root, () => heard());
-  context.after(() => {
+  context.onTestFinished(() => {
     for (const watcher of watchers) watcher.close();
     return rm(root, { recursive: true });
   });

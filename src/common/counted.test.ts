@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { counted } from './counted.js';
 
 test('a single thing has no plural', () => {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { closestName, unknownName } from './errors.js';
 
 test('the closest name is the one with the fewest edits', () => {

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { test } from 'node:test';
 import { execa } from 'execa';
+import { test } from 'vitest';
 import { madeUpDataset } from '../tools/testing/made-up-dataset.js';
 import { temporaryFolder } from '../tools/testing/made-up-runs.js';
 import { duckdb } from './bundled/duckdb.js';
@@ -45,7 +45,7 @@ test('the error for a new folder on a read-only disk says that the disk is read-
   const folder = temporaryFolder(context);
   const make = `
     import { mkdirSync } from 'node:fs';
-    import { fileErrorMessage } from ${JSON.stringify(new URL('./file-errors.js', import.meta.url).href)};
+    import { fileErrorMessage } from ${JSON.stringify(packagePath('dist/src/common/file-errors.js'))};
     try { mkdirSync('${folder}/a/b', { recursive: true }); } catch (error) { console.log(fileErrorMessage(error)); }`;
   const mounted = `mount -t tmpfs -o ro none '${folder}' && exec "$0" --input-type=module --eval "$1"`;
   const args = ['--map-root-user', '--mount', 'sh', '-c', mounted, process.execPath, make];

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { test } from 'vitest';
 import { Interrupted, interruptible } from './interrupt.js';
 
 test('after a signal the work can clean up, and the process ends with the signal’s exit code', async () => {

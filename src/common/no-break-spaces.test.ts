@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { escapeLatex } from './latex.js';
 import { withNoBreakSpaces } from './no-break-spaces.js';
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { parseLenientJson } from './parse-json.js';
 
 test('JSON may have comments, and a comma after the last value', () => {

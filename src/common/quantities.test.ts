@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { bytes } from './quantities.js';
 
 test('the prefix of bytes fits the rounded number', () => {

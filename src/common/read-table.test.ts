@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
+import { test } from 'vitest';
 import { temporaryFolder } from '../tools/testing/made-up-runs.js';
 import { UserError } from './errors.js';
 import { numberIn, readTable } from './read-table.js';

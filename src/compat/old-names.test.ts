@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { packagePath } from '../common/paths.js';
 import { openDataset } from '../results/core/open.js';
 import { type Row, TABLES } from './old-names.js';
@@ -9,7 +9,7 @@ const DATASET_1 = packagePath('src', 'tools', 'testing', 'fixtures', 'dataset-1'
 
 test('queries can use the names of the first release', async (context) => {
   const data = await openDataset(DATASET_1);
-  context.after(() => data.close());
+  context.onTestFinished(() => data.close());
   const [run] = await data.query<Row<'runs'>>('select * from runs order by run_id');
   assert.equal(run!.fault_proven, true);
   assert.equal(run!.flags, 'writes_disagree;other_cpu');

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { historyOf } from './attempts.js';
 import { checkHistory } from './check.js';
 import { attempt as row } from './fixtures/attempts-dataset.js';

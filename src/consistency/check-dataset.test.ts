@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { temporaryFolder } from '../tools/testing/made-up-runs.js';
 import { checkDataset } from './check-dataset.js';
 import { attemptOf, writeAttempts } from './fixtures/attempts-dataset.js';

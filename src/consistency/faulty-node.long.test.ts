@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type TestContext, test } from 'node:test';
+import { type TestContext, test } from 'vitest';
 import { proxiedRuntime } from '../tools/testing/node-proxy.js';
 import { runScenarios } from '../tools/testing/run-scenarios.js';
 import { type CheckedRun, checkDataset } from './check-dataset.js';
@@ -41,7 +41,7 @@ async function judged(
   isBehind: boolean,
 ): Promise<CheckedRun> {
   const folder = await mkdtemp(join(tmpdir(), 'faulty-node-'));
-  context.after(() => rm(folder, { recursive: true }));
+  context.onTestFinished(() => rm(folder, { recursive: true }));
   const [played] = await runScenarios(folder, proxiedRuntime(isBehind), [{ scenario, durationS: 6 }]);
   for await (const checked of checkDataset(played!.data)) return checked;
   assert.fail('there is no run');

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { attempt } from './fixtures/attempts-dataset.js';
 import { judgeRun } from './judge.js';
 

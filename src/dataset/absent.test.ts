@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { fileErrorMessage } from '../common/file-errors.js';
 import { madeUpDataset } from '../tools/testing/made-up-dataset.js';
 import { openTables } from './open.js';
@@ -26,7 +26,7 @@ for (const [what, [leave, says]] of Object.entries(LEFT)) {
     rmSync(join(data, 'operations.parquet'));
     leave(join(data, 'operations.parquet'));
     const tables = await openTables(data);
-    context.after(() => tables.close());
+    context.onTestFinished(() => tables.close());
     await assert.rejects(tables.query('select count(*) from operations'), (error) =>
       says.test(fileErrorMessage(error)!),
     );

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { describeRuns } from './describe-runs.js';
 import type { Row } from './schema.js';
 

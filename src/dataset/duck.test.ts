@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { temporaryFolder } from '../tools/testing/made-up-runs.js';
 import { literal, openDuck, readFilesSql, runSql } from './duck.js';
 import { restrictFiles } from './flat.js';
@@ -9,7 +9,7 @@ import { restrictFiles } from './flat.js';
 test('folders with signs of a pattern in their names can be read, and no others are', async (context) => {
   const folder = temporaryFolder(context);
   const duck = await openDuck();
-  context.after(() => duck.close());
+  context.onTestFinished(() => duck.close());
   const names = ['data [1]', 'data 1', 'data*', 'data?', '[', 'n=5', 'who=me', '{a,b}', "it's"];
   for (const name of names) {
     mkdirSync(join(folder, name));
@@ -28,12 +28,12 @@ test('folders with signs of a pattern in their names can be read, and no others 
 
 test('the hours of an instant are those of UTC', async (context) => {
   const { TZ = '' } = process.env;
-  context.after(() => {
+  context.onTestFinished(() => {
     process.env['TZ'] = TZ;
   });
   process.env['TZ'] = 'Asia/Tokyo';
   const duck = await openDuck();
-  context.after(() => duck.close());
+  context.onTestFinished(() => duck.close());
   assert.deepEqual(await runSql(duck, "SELECT hour('2026-05-01T23:30:00Z'::TIMESTAMPTZ)::INT AS hour"), [
     { hour: 23 },
   ]);
@@ -42,7 +42,7 @@ test('the hours of an instant are those of UTC', async (context) => {
 test('a database that may read one folder reads no other, even if the name fits as a pattern', async (context) => {
   const folder = temporaryFolder(context);
   const duck = await openDuck();
-  context.after(() => duck.close());
+  context.onTestFinished(() => duck.close());
   const rows = (name: string) =>
     runSql(duck, `FROM ${readFilesSql(join(folder, name, 'a.csv'), 'header = true, all_varchar = true')}`);
   for (const name of ['data [1]', 'data 1']) {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { appendRows, createTable } from './append.js';
 import { openDuck, runSql } from './duck.js';
 import { CLIENT_REQUESTS_SQL } from './requests.js';
@@ -7,7 +7,7 @@ import { TABLES } from './schema.js';
 
 test('all attempts are one request, which succeeded if one did, and is unknown if one may have', async (context) => {
   const duck = await openDuck();
-  context.after(() => duck.close());
+  context.onTestFinished(() => duck.close());
   const tried = (
     operation: number,
     attempt: number,

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import fc from 'fast-check';
+import { test } from 'vitest';
 import { UserError } from '../common/errors.js';
 import { START_NS, temporaryFolder } from '../tools/testing/made-up-runs.js';
 import { formatOutputFile } from '../tools/testing/output-file.js';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
-import { type TestContext, test } from 'node:test';
+import { type TestContext, test } from 'vitest';
 import { subset } from '../sharing/rewrite/subset.js';
 import { madeUpDataset } from '../tools/testing/made-up-dataset.js';
 import { openExplorerData } from './database.js';
@@ -73,7 +73,7 @@ test('the page tells how many runs have results but no operations', async (conte
     [small, /operations of 2 runs\. To save space, the dataset leaves out the operations of 1 other run/],
   ] as const) {
     const explored = await openExplorerData(dir);
-    context.after(() => explored.close());
+    context.onTestFinished(() => explored.close());
     assert.match(explorerPage(explored), words);
   }
 });
@@ -81,7 +81,7 @@ test('the page tells how many runs have results but no operations', async (conte
 /** Queries a dataset of three runs, as the page and its CSV file do. */
 async function asking(context: TestContext) {
   const data = await openExplorerData((await madeUpDataset(context)).data);
-  context.after(() => data.close());
+  context.onTestFinished(() => data.close());
   const content = async (path: string, sql: string) => handleRequest(data, path, { sql });
   return {
     rows: async (sql: string): Promise<{ names: string[]; rows: unknown[][]; total: number }> =>

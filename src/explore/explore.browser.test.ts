@@ -3,10 +3,10 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { request } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { after, afterEach, before, beforeEach, test } from 'node:test';
 import { type Browser, chromium, type Locator, type Page } from 'playwright-core';
-import { dragSelection, waitForStableCount } from '../tools/bench/drive-explorer.js';
+import { afterAll, afterEach, beforeAll, beforeEach, test } from 'vitest';
 import { chromiumPath } from '../tools/testing/chromium.js';
+import { dragSelection, waitForStableCount } from '../tools/testing/drive-explorer.js';
 import { type Plan, writeSyntheticDataset } from '../tools/testing/synthetic-dataset.js';
 import { type ExplorerData, openExplorerData } from './database.js';
 import { serve } from './server.js';
@@ -20,7 +20,7 @@ let browser: Browser;
 let page: Page;
 const troubles: string[] = [];
 const files = new Set<string>();
-before(async () => {
+beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'explore-'));
   const isLong = ({ fault, trial }: Plan) => fault === 'none' && trial === 3;
   const change = (plan: Plan) => (isLong(plan) ? { ...plan, duration_s: 300 } : plan);
@@ -39,7 +39,7 @@ beforeEach(async () => {
   await waitForStableCount(page);
 });
 afterEach(() => page.close());
-after(async () => {
+afterAll(async () => {
   await browser?.close();
   await server?.close();
   data?.close();

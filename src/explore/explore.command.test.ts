@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { test } from 'node:test';
 import { setTimeout as pause } from 'node:timers/promises';
 import { execa } from 'execa';
+import { test } from 'vitest';
 import { packagePath } from '../common/paths.js';
 import { readIfThere } from '../common/read-if-there.js';
 import { madeUpDataset } from '../tools/testing/made-up-dataset.js';

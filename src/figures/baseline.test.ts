@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
-import { after, test } from 'node:test';
+import { test } from 'vitest';
+import { afterFile } from '../tools/testing/after-file.js';
 import { openSynthetic } from '../tools/testing/synthetic-dataset.js';
 import { layoutAt, textProblems } from '../tools/testing/text-boxes.js';
 import baseline from './baseline.js';
 import loadCurve from './load-curve.js';
 
-const data = await openSynthetic({ after }, { operations: 60_000 });
+const data = await openSynthetic(afterFile, { operations: 60_000 });
 
 for (const width of ['column', 454, 'full'] as const)
   test(`width ${width}: latency is drawn against throughput, and each point has its workers beside it`, async () => {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { type Sweep, sweeps } from '../results/derived/sweep.js';
 import { openClientDataset } from '../tools/testing/open-client.js';
 import dangerZone from './danger-zone.js';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import type { RunDetails } from '../results/runs/run.js';
 import { openSynthetic } from '../tools/testing/synthetic-dataset.js';
 import evidence from './evidence.js';

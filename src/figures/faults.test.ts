@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { type TestContext, test } from 'node:test';
+import { type TestContext, test } from 'vitest';
 import { openSynthetic, type Plan } from '../tools/testing/synthetic-dataset.js';
 import { figures } from './index.js';
 

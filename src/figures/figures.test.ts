@@ -1,14 +1,15 @@
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
-import { after, test } from 'node:test';
+import { test } from 'vitest';
 import { packagePath } from '../common/paths.js';
+import { afterFile } from '../tools/testing/after-file.js';
 import { openClientDataset, queryFigureInAny } from '../tools/testing/open-client.js';
 import { openSynthetic } from '../tools/testing/synthetic-dataset.js';
 import { figures } from './index.js';
 import { captionsOf } from './parts/figure.js';
 
-const benchmark = await openSynthetic({ after }, { operations: 60_000 });
-const client = await openClientDataset({ after });
+const benchmark = await openSynthetic(afterFile, { operations: 60_000 });
+const client = await openClientDataset(afterFile);
 
 test('figures have different names and places, and each has a file', () => {
   const names = figures.map((one) => one.name);

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import type { Distribution } from '../results/derived/latency-distributions.js';
 import { openDatasetOfLoads } from '../tools/testing/open-client.js';
 import latencyDistribution from './latency-distribution.js';

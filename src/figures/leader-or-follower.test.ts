@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { openSynthetic } from '../tools/testing/synthetic-dataset.js';
 import { layoutAt, textProblems } from '../tools/testing/text-boxes.js';
 import leaderOrFollower from './leader-or-follower.js';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { openSynthetic } from '../tools/testing/synthetic-dataset.js';
 import published from './published.js';
 

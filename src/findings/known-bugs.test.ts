@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { openDataset } from '../results/core/open.js';
 import { madeUpClient } from '../tools/testing/made-up-client.js';
 import { ingestInto } from '../tools/testing/made-up-dataset.js';
@@ -55,7 +55,7 @@ test('a known bug is as expected if it shows in all runs of the affected release
     }
   await ingestInto(folder, join(folder, 'data'));
   const data = await openDataset(join(folder, 'data'));
-  context.after(() => data.close());
+  context.onTestFinished(() => data.close());
   const rows = await FINDINGS_TABLES['known-bugs'].rows(data);
   assert.deepEqual(
     rows.map((row) => [row.scenario, row['as expected'], row.found]),

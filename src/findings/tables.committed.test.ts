@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { packagePath } from '../common/paths.js';
 import { withDataset } from '../results/core/open.js';
 import { FINDINGS_TABLES } from './tables.js';

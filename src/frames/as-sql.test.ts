@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import { after, test } from 'node:test';
 import type { DataFrame, Series } from 'danfojs-node';
 import fc from 'fast-check';
+import { afterAll, test } from 'vitest';
 import { duckdb } from '../common/bundled/duckdb.js';
 import { danfojs } from './danfo.js';
 import { isMissing } from './values.js';
@@ -9,7 +9,7 @@ import { isMissing } from './values.js';
 const danfo = danfojs();
 const duck = await duckdb.DuckDBInstance.create(':memory:');
 const connection = await duck.connect();
-after(() => connection.closeSync());
+afterAll(() => connection.closeSync());
 
 const COLUMNS = {
   fault: 'VARCHAR',

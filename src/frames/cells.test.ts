@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { danfojs } from './danfo.js';
 
 test('a frame keeps its columns if all its rows are dropped in place', () => {

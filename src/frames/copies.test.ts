@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import type { FrameOrSeries } from './cells.js';
 import { danfojs } from './danfo.js';
 import type { Groups } from './groups.js';

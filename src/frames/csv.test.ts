@@ -1,13 +1,14 @@
 import assert from 'node:assert/strict';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { after, test } from 'node:test';
 import fc from 'fast-check';
+import { test } from 'vitest';
+import { afterFile } from '../tools/testing/after-file.js';
 import { temporaryFolder } from '../tools/testing/made-up-runs.js';
 import { danfojs } from './danfo.js';
 
 const { DataFrame, Series, readCSV, toCSV } = danfojs();
-const folder = temporaryFolder({ after });
+const folder = temporaryFolder(afterFile);
 const file = join(folder, 'runs.csv');
 
 const ALL = ['text', '9', 'yes', 'never'];

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { danfojs } from './danfo.js';
 
 const { DataFrame, Series, concat, dateRange, merge } = danfojs();
@@ -114,7 +114,7 @@ test('a sample is some rows, the same each time', async () => {
 
 test('instants are in UTC, wherever it is asked, whether with a T or a blank', (context) => {
   const { TZ = '' } = process.env;
-  context.after(() => {
+  context.onTestFinished(() => {
     process.env['TZ'] = TZ;
   });
   process.env['TZ'] = 'Asia/Tokyo';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { danfojs } from './danfo.js';
 
 test('groups stay apart if their keys begin or end with a hyphen', () => {

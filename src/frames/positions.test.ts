@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { danfojs } from './danfo.js';
 
 test('a repeated label selects its first row, alone and together with other labels', () => {

@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, test } from 'node:test';
+import { afterAll, test } from 'vitest';
 import type { Row } from '../dataset/schema.js';
 import { openDataset } from '../results/core/open.js';
 import { subset } from '../sharing/rewrite/subset.js';
 import { verify } from '../sharing/verify/verify.js';
+import { afterFile } from '../tools/testing/after-file.js';
 import { madeUpClient } from '../tools/testing/made-up-client.js';
 import { ingestInto } from '../tools/testing/made-up-dataset.js';
 import {
@@ -16,7 +17,7 @@ import {
 } from '../tools/testing/made-up-runs.js';
 import { assertUserError } from '../tools/testing/rejects.js';
 
-const folder = temporaryFolder({ after });
+const folder = temporaryFolder(afterFile);
 const write = (run: string, capture: MadeUpCapture) => writeCapture(join(folder, 'in', run), capture);
 const outage = { fromS: 2, toS: 5 };
 write('pause-1', madeUpClient({ durationS: 10, outage, unknown: 3, dropped: 4 }));
@@ -38,7 +39,7 @@ for (const trial of [1, 2])
   write(`one-t${trial}`, madeUpClient({ durationS: 4, outage: { fromS: 1, toS: 2 }, run: { trial } }));
 await ingestInto(folder, join(folder, 'data'));
 const data = await openDataset(join(folder, 'data'));
-after(() => data.close());
+afterAll(() => data.close());
 
 function withAttempts(capture: MadeUpCapture, change: (text: string) => string): MadeUpCapture {
   const text = change(String(capture.results!['attempts.csv']));
@@ -123,7 +124,7 @@ test('a subset has the attempts of its runs, or only their results', async () =>
   await subset(data.folder, out, { run: ['one-t1', 'one-t2'], operationsOfTrials: 1 });
   assert.deepEqual(await verify(out), []);
   const small = await openDataset(out);
-  after(() => small.close());
+  afterAll(() => small.close());
   const count = (table: string) =>
     small.query(`SELECT run_id, count(*) AS n FROM ${table} GROUP BY run_id ORDER BY run_id`);
   assert.deepEqual(await count('attempts'), [{ run_id: 'one-t1', n: 400 }]);

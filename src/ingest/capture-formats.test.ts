@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type TestContext, test } from 'node:test';
+import { type TestContext, test } from 'vitest';
 import { CAPTURE_FORMAT } from '../../collect/capture/format.js';
 import { packagePath } from '../common/paths.js';
 import { temporaryFolder } from '../tools/testing/made-up-runs.js';

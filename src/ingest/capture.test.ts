@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { cpSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, test } from 'node:test';
+import { test } from 'vitest';
+import { afterFile } from '../tools/testing/after-file.js';
 import {
   contentsByPath,
   madeUpOutput,
@@ -70,7 +71,7 @@ const bad: Record<string, [spoil: (capture: string) => void, message: RegExp]> =
   ],
 };
 
-const made = temporaryFolder({ after });
+const made = temporaryFolder(afterFile);
 writeCapture(join(made, 'in/run'));
 await ingest({ paths: [join(made, 'in')], out: join(made, 'data') });
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import type { Row } from '../dataset/schema.js';
 import { openDataset } from '../results/core/open.js';
 import { madeUpOutput, START_NS, temporaryFolder, writeOutputFiles } from '../tools/testing/made-up-runs.js';

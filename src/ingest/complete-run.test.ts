@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import type { Row } from '../dataset/schema.js';
 import { describeClockOffset } from '../vocabulary/clock-offset.js';
 import { completeRun } from './complete-run.js';

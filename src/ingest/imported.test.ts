@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type TestContext, test } from 'node:test';
 import { gzipSync } from 'node:zlib';
+import { type TestContext, test } from 'vitest';
 import { readDataPackage } from '../dataset/datapackage.js';
+import { mapping2022 } from '../evaluation-2022/mapping.js';
 import {
   madeUpOutput,
   START_NS,
@@ -14,7 +15,6 @@ import {
 import { assertUserError } from '../tools/testing/rejects.js';
 import { findRuns } from './find-runs.js';
 import { discoverRuns, ingest } from './ingest.js';
-import { mapping2022 } from './mapping.js';
 
 /** A run of one worker. Its files were written `after` seconds later than the others. */
 function oneWorker(after = 0) {
@@ -66,7 +66,7 @@ test('the mapping for 2022 says how those runs were made', async (context) => {
     [run?.workload, run?.driver_node, run?.driver_role, run?.runtime, run?.inject_at_s],
     ['write100-then-read', 'raft1', 'leader', 'compose', null],
   );
-  assert.equal(mapping2022('results/memory-leader-50mb')?.inject_at_s, 0);
+  assert.equal(mapping2022('memory-leader-50mb')?.inject_at_s, 0);
 });
 
 test('several runs in one folder are told apart by the times of their files', async (context) => {

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { test } from 'node:test';
 import fc from 'fast-check';
+import { test } from 'vitest';
 import { readDataPackage } from '../dataset/datapackage.js';
 import type { Row } from '../dataset/schema.js';
 import { openDataset } from '../results/core/open.js';
@@ -158,7 +158,7 @@ test('names may have quotes, spaces, dots and other signs', async (context) => {
   for (const name of names.values()) writeOutputFiles(join(folder, 'in', name), TWO_WORKERS);
   await ingest({ paths: [join(folder, 'in')], out: join(folder, 'data') });
   const dataset = await openDataset(join(folder, 'data'));
-  context.after(() => dataset.close());
+  context.onTestFinished(() => dataset.close());
   const found = await dataset.query<{ run_id: string; n: number }>(
     'select run_id, count(*) as n from runs join operations using (run_id) group by run_id',
   );

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { linkSync, readdirSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
-import { test } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
 import { execa } from 'execa';
+import { test } from 'vitest';
 import { packagePath } from '../common/paths.js';
 import { verify } from '../sharing/verify/verify.js';
 import {

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { test } from 'vitest';
+import { mapping2022 } from '../evaluation-2022/mapping.js';
 import { TWO_WORKERS, temporaryFolder, writeOutputFiles } from '../tools/testing/made-up-runs.js';
 import { assertUserError } from '../tools/testing/rejects.js';
 import { discoverRuns, ingest } from './ingest.js';
-import { mapping2022 } from './mapping.js';
 
 test('a run in the given folder itself has its name, and the mapping still finds it', async (context) => {
   const folder = temporaryFolder(context);
@@ -57,7 +57,7 @@ test('the folders of the 2022 evaluation have their faults and nodes', () => {
     const { scenario, fault, severity, target_node, workers } = mapping2022(path) ?? {};
     return [scenario, fault, severity, target_node, workers];
   };
-  assert.deepEqual(said('in/baseline/3_thread'), ['baseline', 'none', null, undefined, 3]);
+  assert.deepEqual(said('baseline/3_thread'), ['baseline', 'none', null, undefined, 3]);
   assert.deepEqual(said('cpu_level/4_core_2_busybox'), ['slow-cpu-leader', 'cpu-contention', 2, 'raft1', 9]);
   assert.deepEqual(said('slow-cpu-follower'), ['slow-cpu-follower', 'cpu-limit', 0.25, 'raft2', 9]);
   assert.deepEqual(said('crash-follower-raft3'), ['crash-follower', 'crash', 1, 'raft3', 9]);

@@ -10,6 +10,7 @@ import {
 } from '../common/read-table.js';
 import type { Row } from '../dataset/schema.js';
 import { FAULTS_OF_2022 } from '../evaluation-2022/faults.js';
+import { mapping2022 } from '../evaluation-2022/mapping.js';
 import { FAULT_KINDS, faultDescription, NO_FAULT } from '../vocabulary/faults.js';
 import { SEVERITY_UNITS } from '../vocabulary/severity-units.js';
 import { isClientWorkload, RUN_WORKLOAD_NAMES } from '../vocabulary/workloads.js';
@@ -58,7 +59,8 @@ export function readMapping(file: string): Mapping {
 /** Looks a run up in the user's mapping, and then among the folders of the 2022 evaluation. */
 export function findSettings(location: RunLocation, mapping: Mapping): RunSettings | undefined {
   return mappingPathsOf(location)
-    .flatMap((path) => [...pathSuffixes(path).map((suffix) => mapping.get(suffix)), mapping2022(path)])
+    .map(pathSuffixes)
+    .flatMap((suffixes) => [...suffixes.map((suffix) => mapping.get(suffix)), ...suffixes.map(mapping2022)])
     .find(Boolean);
 }
 
@@ -68,36 +70,6 @@ function severityUnitIn(row: TableRow, fault: string): string | null {
   if (row.fields['severity_unit']) return nameIn(row, 'severity_unit', usualUnit ? [usualUnit] : UNITS);
   return (row.fields['severity'] && usualUnit) || null;
 }
-
-/** The built-in mapping, which recognises the folder names of the 2022 evaluation. */
-export function mapping2022(path: string): RunSettings | undefined {
-  for (const suffix of pathSuffixes(path)) {
-    const workers = /^baseline\/(\d+)_thread$/.exec(suffix)?.[1];
-    if (workers) return { ...BASE_2022, workers: Number(workers) };
-    for (const [scenario, { folder, ...fault }] of Object.entries(FAULTS_OF_2022)) {
-      const match = folder.exec(suffix);
-      if (!match) continue;
-      const { severity = fault.severity, node = fault.target_node } = match.groups ?? {};
-      const settings = { ...fault, severity: Number(severity), target_node: node, inject_at_s: 0 };
-      return { ...BASE_2022, scenario, ...settings };
-    }
-  }
-  return undefined;
-}
-
-const BASE_2022: RunSettings = {
-  workload: 'write100-then-read',
-  driver_node: 'raft1',
-  driver_role: 'leader',
-  runtime: 'compose',
-  scenario: 'baseline',
-  fault: 'none',
-  target_role: 'none',
-  severity: null,
-  severity_unit: null,
-  workers: 9,
-  duration_s: 60,
-};
 
 /** For `a/b/c`, returns `a/b/c`, `b/c` and `c`. */
 function pathSuffixes(path: string): string[] {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { temporaryFolder, writeCapture } from '../tools/testing/made-up-runs.js';
 import { assertUserError } from '../tools/testing/rejects.js';
 import { discoverRuns } from './ingest.js';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { openDataset } from '../results/core/open.js';
 import { verify } from '../sharing/verify/verify.js';
 import { madeUpClient } from '../tools/testing/made-up-client.js';
@@ -33,7 +33,7 @@ test('the error for a dataset of the client says that it has nothing to restore'
   writeCapture(join(folder, 'in/pause'), madeUpClient());
   await ingest({ paths: [join(folder, 'in')], out: join(folder, 'data') });
   const dataset = await openDataset(join(folder, 'data'));
-  context.after(() => dataset.close());
+  context.onTestFinished(() => dataset.close());
   await assertUserError(
     restoreBenchmarkFiles(dataset, join(folder, 'again')),
     /data has no output files of the 2022 benchmark/,

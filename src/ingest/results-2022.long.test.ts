@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { packagePath } from '../common/paths.js';
 import type { Row } from '../dataset/schema.js';
 import { openDataset } from '../results/core/open.js';
@@ -10,7 +10,7 @@ import { ingest } from './ingest.js';
 import { restoreBenchmarkFiles } from './restore.js';
 
 const SEED = packagePath('..', 'shared', 'seed-results');
-const seed = { skip: existsSync(SEED) ? false : 'the 2022 results are not at ../shared/seed-results' };
+const seed = { skip: !existsSync(SEED) };
 
 test('the results of 2022: their counts, their mapping, and every byte again', seed, async (context) => {
   const folder = temporaryFolder(context);

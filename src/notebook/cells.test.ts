@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { createRequire } from 'node:module';
-import { after, beforeEach, test } from 'node:test';
+import { afterAll, beforeEach, test } from 'vitest';
 import { packagePath } from '../common/paths.js';
 import { EXAMPLE } from '../dataset/places.js';
 import { createCellExecutor } from './cells.js';
@@ -25,7 +25,7 @@ beforeEach(() => {
   console.error = (text: string) => told.push(text);
   console.log = (value: unknown) => printed.push(value);
 });
-after(() => {
+afterAll(() => {
   node.close();
   tslabJupyter.lastWriteDisplayData = null;
   Object.assign(console, { error, log });

@@ -1,14 +1,15 @@
 import assert from 'node:assert/strict';
 import { relative } from 'node:path';
-import { after, test } from 'node:test';
+import { afterAll, test } from 'vitest';
+import { afterFile } from '../tools/testing/after-file.js';
 import { madeUpDataset } from '../tools/testing/made-up-dataset.js';
 import { assertUserError } from '../tools/testing/rejects.js';
 import { openDataset } from './data.js';
 
-const { data: folder } = await madeUpDataset({ after });
+const { data: folder } = await madeUpDataset(afterFile);
 // the path in a notebook beside it
 const data = await openDataset(relative('.', folder));
-after(() => data.close());
+afterAll(() => data.close());
 
 test('errors of a query name its columns and parameters', async () => {
   await assertUserError(data.sql(' -- runs'), /the query is empty/);

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { openDataset } from '../results/core/open.js';
 import { madeUpDataset } from '../tools/testing/made-up-dataset.js';
 import { declareQueries } from './declarations.js';
 
 test('a time has the type Date, and a list of times does not', async (context) => {
   const data = await openDataset((await madeUpDataset(context)).data);
-  context.after(() => data.close());
+  context.onTestFinished(() => data.close());
   const code = await declareQueries("data.sql('select now() as one, [now()] as list')", { data });
   assert.match(code, /"one": Date; "list": any/);
 });

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { execa } from 'execa';
+import { test } from 'vitest';
 import { EXAMPLE } from '../dataset/places.js';
 import { findJupyterPython, printedText, runCellsInJupyter } from '../tools/testing/jupyter-client.js';
 import { temporaryFolder } from '../tools/testing/made-up-runs.js';
@@ -70,7 +70,7 @@ test('a first analysis in an empty folder takes no more lines than in pandas, an
 
   const python = await findJupyterPython();
   if ((await execa(python, ['-c', 'import pandas, scipy'], { reject: false })).failed)
-    return context.diagnostic('without pandas and scipy, its numbers are not compared');
+    return console.log('without pandas and scipy, its numbers are not compared');
   const { stdout } = await execa(python, ['-'], {
     cwd,
     input: [

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { withOutputs } from './ipynb.js';
 
 test('running a notebook keeps the tags of its cells, and removes the times of earlier runs', () => {

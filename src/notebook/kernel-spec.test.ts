@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { installLocalKernel, KERNEL } from './kernel-spec.js';
 
 test('Jupyter finds the kernel by its present and its former name', async () => {

@@ -3,8 +3,8 @@ import { existsSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { after, before, test } from 'node:test';
 import { execa } from 'execa';
+import { afterAll, beforeAll, test } from 'vitest';
 import { packagePath } from '../common/paths.js';
 import { type CellReply, printedText, runCellsInJupyter } from '../tools/testing/jupyter-client.js';
 import { writeSyntheticDataset } from '../tools/testing/synthetic-dataset.js';
@@ -13,11 +13,11 @@ import { installLocalKernel, KERNEL } from './kernel-spec.js';
 import { chooseNotebooks, runNotebook } from './run.js';
 
 let dataset: string;
-before(async () => {
+beforeAll(async () => {
   dataset = await mkdtemp(join(tmpdir(), 'kernel-'));
   await writeSyntheticDataset(dataset, { operations: 20_000 });
 });
-after(() => rm(dataset, { recursive: true, force: true }));
+afterAll(() => rm(dataset, { recursive: true, force: true }));
 
 test('the kernel gives the same outputs as npm run notebooks', async () => {
   const [path] = chooseNotebooks(['01']);

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { createRequire } from 'node:module';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { requireFromPackage } from './module-resolution.js';
 
 test('a module with the name of an inherited property is looked up like any other', () => {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { type TestContext, test } from 'node:test';
+import { type TestContext, test } from 'vitest';
 import { temporaryFolder } from '../tools/testing/made-up-runs.js';
 import { openClientDataset } from '../tools/testing/open-client.js';
 import { type SyntheticOptions, writeSyntheticDataset } from '../tools/testing/synthetic-dataset.js';

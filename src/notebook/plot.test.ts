@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { danfojs } from '../frames/danfo.js';
 import { svgSize } from '../render/svg.js';
 import { temporaryFolder } from '../tools/testing/made-up-runs.js';
@@ -92,7 +92,7 @@ test('instants have an axis of time, and labels without room are left out', asyn
 
 test('instants are drawn in UTC in every time zone', async (context) => {
   const { TZ } = process.env;
-  context.after(() => {
+  context.onTestFinished(() => {
     if (TZ === undefined) delete process.env['TZ'];
     else process.env['TZ'] = TZ;
   });

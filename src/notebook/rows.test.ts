@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { danfojs } from '../frames/danfo.js';
 import { type Frame, frame } from './frame.js';
 import { tableRows } from './rows.js';

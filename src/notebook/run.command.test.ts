@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { after, test } from 'node:test';
+import { afterAll, test } from 'vitest';
 import { packagePath } from '../common/paths.js';
 import { writeTestNotebook } from '../tools/testing/write-notebook.js';
 import type { Notebook } from './ipynb.js';
@@ -10,7 +10,7 @@ import { runNotebook } from './run.js';
 // within the package, so that a cell can import it by its name
 mkdirSync(packagePath('.cache'), { recursive: true });
 const folder = mkdtempSync(packagePath('.cache', 'notebooks-'));
-after(() => rmSync(folder, { recursive: true, force: true }));
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 test('every error names its cell', async () => {
   const fails = async (...cells: string[]) =>

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { UserError } from '../common/errors.js';
 import { packagePath } from '../common/paths.js';
 import { temporaryFolder } from '../tools/testing/made-up-runs.js';

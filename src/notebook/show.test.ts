@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { afterEach, beforeEach, test } from 'node:test';
 import { setTimeout as pause } from 'node:timers/promises';
+import { afterEach, beforeEach, test } from 'vitest';
 import { svgSize } from '../render/svg.js';
 import { type MimeBundle, tslabJupyter } from './display.js';
 import { plot } from './plot.js';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { span } from './show.js';
 
 test('a range of equal values is one value', () => {

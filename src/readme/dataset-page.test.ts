@@ -1,14 +1,15 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, test } from 'node:test';
+import { test } from 'vitest';
+import { afterFile } from '../tools/testing/after-file.js';
 import { temporaryFolder } from '../tools/testing/made-up-runs.js';
 import { openClientDataset } from '../tools/testing/open-client.js';
 import { assertUserError } from '../tools/testing/rejects.js';
 import { datasetPage, pageFromData } from './dataset-page.js';
 import { markdownTable } from './markdown.js';
 
-const client = await openClientDataset({ after });
+const client = await openClientDataset(afterFile);
 const page = await datasetPage(client);
 
 const row = (start: string) => page.split('\n').find((line) => line.startsWith(`| ${start} |`)) ?? '';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { proxiedRuntime } from '../tools/testing/node-proxy.js';
 import { runScenarios } from '../tools/testing/run-scenarios.js';
 import { candidateOf } from './candidate-of-run.js';
@@ -11,7 +11,7 @@ import { hasConsistencyError, writeScenario } from './rerun.js';
 
 test('a smaller campaign shows the stale reads of a faulty node again', async (context) => {
   const folder = await mkdtemp(join(tmpdir(), 'reduce-'));
-  context.after(() => rm(folder, { recursive: true }));
+  context.onTestFinished(() => rm(folder, { recursive: true }));
   const scenario = {
     ...{ title: 'A node that answers from its own copy', question: 'Is it found?', workload: 'registers' },
     ...{ workers: 4, client: { rate: 120, keys: 4 } },

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { figures } from '../figures/index.js';
 import { campaignShapes, openCampaign, type Role, type Shape } from '../tools/testing/campaign-shapes.js';
 import { drawFigures } from './draw.js';

@@ -2,9 +2,10 @@ import assert from 'node:assert/strict';
 import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { after, beforeEach, test } from 'node:test';
+import { afterAll, beforeEach, test } from 'vitest';
 import { figures } from '../figures/index.js';
 import { type Figure, figure, MissingData } from '../figures/parts/figure.js';
+import { afterFile } from '../tools/testing/after-file.js';
 import { openSynthetic } from '../tools/testing/synthetic-dataset.js';
 import { checkFigures, chooseFigures, type FigureJob, renderFigures } from './figures.js';
 import { INTER, readFonts } from './fonts.js';
@@ -12,7 +13,7 @@ import { readPalette } from './palette.js';
 import { svgSize } from './svg.js';
 import { parseWidth } from './width.js';
 
-const data = await openSynthetic({ after }, { operations: 30_000 });
+const data = await openSynthetic(afterFile, { operations: 30_000 });
 let out: string;
 
 beforeEach(async () => {
@@ -20,7 +21,7 @@ beforeEach(async () => {
   out = await mkdtemp(join(tmpdir(), 'rendered-'));
 });
 
-after(() => rm(out, { recursive: true, force: true }));
+afterAll(() => rm(out, { recursive: true, force: true }));
 
 const some = chooseFigures(figures, ['baseline', 'evidence', 'published']);
 const job = (changes: Partial<FigureJob> = {}): FigureJob => ({

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type TestContext, test } from 'node:test';
 import opentype from 'opentype.js';
+import { type TestContext, test } from 'vitest';
 import type { Spec } from '../figures/parts/figure.js';
 import { temporaryFolder } from '../tools/testing/made-up-runs.js';
 import { copyableCharactersOf } from '../tools/testing/pdf-letters.js';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import type { Spec } from '../figures/parts/figure.js';
 import { copyableCharactersOf } from '../tools/testing/pdf-letters.js';
 import { renderSpec } from './render.js';

@@ -1,18 +1,18 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, before, test } from 'node:test';
 import { execa } from 'execa';
 import { type Browser, chromium, type Page } from 'playwright-core';
+import { afterAll, beforeAll, test } from 'vitest';
 import { packagePath } from '../common/paths.js';
 import { chromiumPath } from '../tools/testing/chromium.js';
 import { temporaryFolder } from '../tools/testing/made-up-runs.js';
 
 let browser: Browser;
-before(async () => {
+beforeAll(async () => {
   browser = await chromium.launch({ executablePath: chromiumPath(), args: ['--no-sandbox'] });
 });
-after(() => browser?.close());
+afterAll(() => browser?.close());
 
 test('no text is cut in a browser without the font of the figure', async (context) => {
   const folder = temporaryFolder(context);

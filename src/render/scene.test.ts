@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
-import { after, test } from 'node:test';
+import { test } from 'vitest';
 import { figures as all } from '../figures/index.js';
 import { captionsOf } from '../figures/parts/figure.js';
+import { afterFile } from '../tools/testing/after-file.js';
 import { openClientDataset, queryFigure, queryFigureInAny } from '../tools/testing/open-client.js';
 import { openSynthetic } from '../tools/testing/synthetic-dataset.js';
 import { assertFits, textLayoutOf, textProblems } from '../tools/testing/text-boxes.js';
@@ -9,8 +10,8 @@ import { renderSpec } from './render.js';
 
 // former names draw the same figures
 const figures = all.filter(({ drawnAs }) => !drawnAs);
-const benchmark = await openSynthetic({ after }, { operations: 60_000 });
-const client = await openClientDataset({ after });
+const benchmark = await openSynthetic(afterFile, { operations: 60_000 });
+const client = await openClientDataset(afterFile);
 
 for (const figure of figures)
   test(`${figure.name}: in a column, no text is cut or lies on another`, async () => {

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { after, before, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { chromium, type Page } from 'playwright-core';
+import { afterAll, beforeAll, test } from 'vitest';
 import { openDataset } from '../results/core/open.js';
 import { chromiumPath } from '../tools/testing/chromium.js';
 import { writeSyntheticDataset } from '../tools/testing/synthetic-dataset.js';
@@ -17,11 +17,11 @@ const PHONE = { width: 390, height: 800 };
 let made: ReportInBrowser;
 let page: Page;
 let troubles: string[];
-before(async () => {
+beforeAll(async () => {
   made = await reportInBrowser(EVIL);
   ({ page, troubles } = await made.open(DESK));
 });
-after(() => made?.remove());
+afterAll(() => made?.remove());
 
 test('every figure is drawn without an error, and no request leaves the page', async () => {
   const marks = await page.$$eval('.drawing', (all) =>

@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict';
-import { after, test } from 'node:test';
+import { test, vi } from 'vitest';
+import { afterFile } from '../tools/testing/after-file.js';
 import { openClientDataset, openDatasetOfLoads } from '../tools/testing/open-client.js';
 import { reportSections } from './content.js';
 import { reportTitle, summaryOfRuns } from './report.js';
 
-const sections = await reportSections(await openClientDataset({ after }));
+const sections = await reportSections(await openClientDataset(afterFile));
 
 test('a report has no empty sections', () => {
   const ids = sections.map(({ id }) => id);
@@ -27,18 +28,18 @@ test('a run that cannot be drawn is named and left out, and the report keeps the
     whole: { run: { scenario: 'whole' } },
   });
   const query = data.query.bind(data);
-  t.mock.method(data, 'query', (...[sql, values = {}]: Parameters<typeof query>) =>
+  vi.spyOn(data, 'query').mockImplementation((...[sql, values = {}]: Parameters<typeof query>) =>
     'run' in values && /broken/.test(String(values.run))
       ? Promise.reject(new Error('out of memory'))
       : query(sql, values),
   );
-  const stderr = t.mock.method(process.stderr, 'write', () => true);
-  const onBroken = t.mock.fn();
+  const stderr = vi.spyOn(process.stderr, 'write').mockImplementation(() => true);
+  const onBroken = vi.fn();
   const { runs } = (await reportSections(data, onBroken)).find(({ id }) => id === 'over-time')!;
   assert.match(runs!.map(({ run }) => run).join(), /^[^,]*whole$/);
-  const said = stderr.mock.calls.map((call) => call.arguments[0]).join('');
+  const said = stderr.mock.calls.map(([text]) => text).join('');
   assert.match(said, /^error: every-request of run \S*broken could not be drawn: out of memory$/m);
-  assert.ok(onBroken.mock.callCount() > 0);
+  assert.ok(onBroken.mock.calls.length > 0);
 });
 
 test('the table of all runs has throughput and verdicts', () => {

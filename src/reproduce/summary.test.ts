@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
-import { after, test } from 'node:test';
+import { test } from 'vitest';
 import { EXAMPLE } from '../dataset/places.js';
 import { withDataset } from '../results/core/open.js';
+import { afterFile } from '../tools/testing/after-file.js';
 import { madeUpClient } from '../tools/testing/made-up-client.js';
 import { ingestInto } from '../tools/testing/made-up-dataset.js';
 import { temporaryFolder, writeCapture } from '../tools/testing/made-up-runs.js';
@@ -27,7 +28,7 @@ test('an interval that includes 1 is no clear effect', () => {
 });
 
 test('another load than that of 2022 is not put beside it', async () => {
-  const summary = await summarise(await openClientDataset({ after }));
+  const summary = await summarise(await openClientDataset(afterFile));
   assert.match(summary, /^Leader: /m);
   assert.doesNotMatch(summary, /2022/);
 });

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict';
-import { after, test } from 'node:test';
+import { test } from 'vitest';
 import { groupBy } from '../common/group.js';
 import { outages } from '../compat/outages.js';
 import type { Row } from '../dataset/schema.js';
+import { afterFile } from '../tools/testing/after-file.js';
 import { defaultPlans, openSynthetic, type Plan } from '../tools/testing/synthetic-dataset.js';
 import { MissingData, type Queryable } from './core/query.js';
 import { mainSetting } from './core/setting.js';
@@ -28,13 +29,10 @@ const KEPT = [
   'memory-leader',
   'disk-follower',
 ];
-const data: Queryable = await openSynthetic(
-  { after },
-  {
-    operations: 60_000,
-    keep: (plan) => KEPT.includes(plan.scenario) && (plan.fault !== 'none' || [1, 9].includes(plan.workers)),
-  },
-);
+const data: Queryable = await openSynthetic(afterFile, {
+  operations: 60_000,
+  keep: (plan) => KEPT.includes(plan.scenario) && (plan.fault !== 'none' || [1, 9].includes(plan.workers)),
+});
 const runs = await data.query<Row<'runs'>>('SELECT * FROM runs');
 const events = await data.query<Row<'events'>>('SELECT * FROM events');
 const byRun = groupBy(await data.query<Row<'operations'>>('SELECT * FROM operations'), (one) => one.run_id);

@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
-import { after, test } from 'node:test';
+import { test } from 'vitest';
+import { afterFile } from '../tools/testing/after-file.js';
 import { openClientDataset } from '../tools/testing/open-client.js';
 import { absoluteEstimates, ratioEstimates } from './derived/estimates.js';
 import { OUTCOME_SHARES, type OutcomeShare } from './derived/find-service-levels.js';
 import { leaderLosses } from './derived/leader-losses.js';
 
-const data = await openClientDataset({ after });
+const data = await openClientDataset(afterFile);
 
 const close = (found: number | null, expected: number, within = 1e-6) =>
   assert.ok(found !== null && Math.abs(found - expected) <= within, `${found} is not ${expected}`);

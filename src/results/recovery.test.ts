@@ -1,24 +1,22 @@
 import assert from 'node:assert/strict';
-import { after, test } from 'node:test';
+import { test } from 'vitest';
 import { packagePath } from '../common/paths.js';
+import { afterFile } from '../tools/testing/after-file.js';
 import { openDatasetOfLoads } from '../tools/testing/open-client.js';
 import { withDataset } from './core/open.js';
 import { leaderLosses } from './derived/leader-losses.js';
 
 const run = { fault: 'memory-limit', target_role: 'leader' } as const;
-const data = await openDatasetOfLoads(
-  { after },
-  {
-    // the memory limit kills the node after 2 s, and there is no answer for 4 s
-    late: { outage: { faultS: 3, fromS: 5, toS: 9 }, run: { ...run, scenario: 'late' } },
-    // eight workers already wait when the fault is recorded
-    waiting: {
-      arrivals: 'closed',
-      outage: { faultS: 5.2, fromS: 5, toS: 9 },
-      run: { ...run, fault: 'crash', scenario: 'waiting' },
-    },
+const data = await openDatasetOfLoads(afterFile, {
+  // the memory limit kills the node after 2 s, and there is no answer for 4 s
+  late: { outage: { faultS: 3, fromS: 5, toS: 9 }, run: { ...run, scenario: 'late' } },
+  // eight workers already wait when the fault is recorded
+  waiting: {
+    arrivals: 'closed',
+    outage: { faultS: 5.2, fromS: 5, toS: 9 },
+    run: { ...run, fault: 'crash', scenario: 'waiting' },
   },
-);
+});
 
 test('if requests still succeed after the fault, recovery is the end of the last second without a success', async () => {
   const late = (await leaderLosses(data)).find(({ scenario }) => scenario === 'late')!;

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { fakeHost } from '../tools/testing/fake-host.js';
 import { isDebian, which } from './host.js';
 

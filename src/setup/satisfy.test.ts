@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { UserError } from '../common/errors.js';
 import { fakeHost } from '../tools/testing/fake-host.js';
 import { baseImage } from './base-image.js';
@@ -135,7 +135,7 @@ exit 1`;
 
 test('with DOCKER_HOST, a missing client is installed, but no engine', async (t) => {
   const { env } = process;
-  t.after(() => Object.assign(process, { env }));
+  t.onTestFinished(() => void Object.assign(process, { env }));
   const host = fakeHost(t, { 'apt-cache': POLICY }, { isDebian: true, isRoot: true });
   process.env = { ...env, DOCKER_HOST: `unix://${host.folder}/engine` };
   assert.deepEqual(await dockerEngine.packages(host), ['docker-cli']);

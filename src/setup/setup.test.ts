@@ -1,4 +1,4 @@
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { assertUserError } from '../tools/testing/rejects.js';
 import { setUp } from './setup.js';
 

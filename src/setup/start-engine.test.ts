@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { UserError } from '../common/errors.js';
 import { type FakeHost, fakeHost } from '../tools/testing/fake-host.js';
 import { startEngine } from './start-engine.js';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { packagePath } from '../common/paths.js';
 import { readTable } from '../common/read-table.js';
 import { readDataPackage } from '../dataset/datapackage.js';
@@ -23,7 +23,7 @@ test('a packed dataset has a table of requests, results under former names, and 
     files.filter((file) => !['results', 'datapackage.json'].includes(file)).sort(),
   );
   const duck = await openDuck();
-  context.after(() => duck.close());
+  context.onTestFinished(() => duck.close());
   const columns = `count(*) > 10_000 as many, count(reason) = count(*) as whole, round(min(due_s)) as first_s`;
   const [found] = await runSql(duck, `select ${columns} from ${readFilesSql(join(out, 'requests.csv'))}`);
   assert.deepEqual(found, { many: true, whole: true, first_s: 0 });

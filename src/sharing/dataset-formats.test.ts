@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { packagePath } from '../common/paths.js';
 import { temporaryFolder } from '../tools/testing/made-up-runs.js';
 import { pack } from './pack.js';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { parse } from 'yaml';
 import { packagePath } from '../common/paths.js';
 import { readDataPackage } from '../dataset/datapackage.js';
@@ -39,7 +39,7 @@ test('the example for DuckDB works with each kind of dataset', async (context) =
     const { resources } = await readDataPackage(data);
     const [, sql = ''] = /```sql\n(.*?)```/s.exec(packedDictionary(resources)) ?? [];
     const duck = await openDuck();
-    context.after(() => duck.close());
+    context.onTestFinished(() => duck.close());
     const rows = await runSql<{ p99_ms: number }>(duck, sql.replace(/'(\w+\.csv)'/g, `'${data}/$1'`));
     assert.ok(rows.length > 0 && rows.every((row) => row.p99_ms > 0), name);
   }

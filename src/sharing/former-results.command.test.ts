@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict';
 import { cpSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, test } from 'node:test';
+import { test } from 'vitest';
 import { packagePath } from '../common/paths.js';
 import { isShipped } from '../compat/write-former-results.js';
 import { readDataPackage } from '../dataset/datapackage.js';
+import { afterFile } from '../tools/testing/after-file.js';
 import { madeUpDataset } from '../tools/testing/made-up-dataset.js';
 import { temporaryFolder } from '../tools/testing/made-up-runs.js';
 import { subset } from './rewrite/subset.js';
@@ -18,7 +19,7 @@ const FILES = [
   ...['percentiles', 'response_times', 'service'].map((name) => `${name}.parquet`),
 ].map((name) => `results/${name}`);
 
-const { data } = await madeUpDataset({ after });
+const { data } = await madeUpDataset(afterFile);
 
 async function assertHasFormerResults(folder: string) {
   const listed = (await readDataPackage(folder)).resources.map(({ path }) => path);

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { madeUpDataset } from '../tools/testing/made-up-dataset.js';
 import { openClientDataset } from '../tools/testing/open-client.js';
 import { datasetInfo } from './info.js';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { outages } from '../compat/outages.js';
 import { readDataPackage, writeDataPackage } from '../dataset/datapackage.js';
 import { openDataset } from '../results/core/open.js';
@@ -32,10 +32,10 @@ test('leaving out the operations of later trials changes no estimate', async (co
       /crash|pause|slow-cpu/.test(scenario) || (scenario === 'baseline' && workers > 7),
   });
   const before = await openDataset(whole);
-  context.after(() => before.close());
+  context.onTestFinished(() => before.close());
   await subset(whole, small, { operationsOfTrials: 1 });
   const after = await openDataset(small);
-  context.after(() => after.close());
+  context.onTestFinished(() => after.close());
 
   const [left] = await after.query<{ runs: number }>('SELECT count(DISTINCT run_id) AS runs FROM operations');
   const [all] = await after.query<{ runs: number }>('SELECT count(*) AS runs FROM runs');
@@ -66,7 +66,7 @@ test('leaving out the operations of later trials changes no estimate', async (co
 
   await rm(join(small, 'results/latency_heat.parquet'));
   const older = await openDataset(small);
-  context.after(() => older.close());
+  context.onTestFinished(() => older.close());
   await assert.rejects(requestPoints(older, await runByName(older, second)), (error) => {
     return error instanceof MissingData && /neither requests .* of run/.test(error.message);
   });

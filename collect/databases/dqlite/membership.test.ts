@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
-import { type TestContext, test } from 'node:test';
+import { type TestContext, test } from 'vitest';
 import { HANDSHAKE_BYTES } from '../../../src/tools/testing/node-proxy.js';
 import { addressOf, type Node } from '../../runtimes/parts/runtime.js';
 import { membership } from './membership.js';
@@ -16,7 +16,7 @@ async function startNode(t: TestContext, name: string, leader: () => Node): Prom
         socket.write(encodeRequest(RESPONSE.node, encodeWord(1n), encodeText(addressOf(leader()))));
     });
   });
-  t.after(() => server.close());
+  t.onTestFinished(() => void server.close());
   await once(server.listen(0, '127.0.0.1'), 'listening');
   return { name, address: { host: '127.0.0.1', port: (server.address() as AddressInfo).port } };
 }

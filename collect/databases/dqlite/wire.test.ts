@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { encodeRequest, encodeText, encodeWord, readIntegers, readText, takeMessage } from './wire.js';
 
 test('an incomplete message is not read, and the bytes after a message are kept', () => {

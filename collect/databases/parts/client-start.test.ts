@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import type { Cluster } from '../../runtimes/parts/runtime.js';
 import { clientStartMs } from './cluster-api.js';
 

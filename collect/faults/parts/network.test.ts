@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { containerCluster } from '../../runtimes/parts/container-cluster.js';
 import { MECHANICS } from '../index.js';
 import type { FaultContext } from './fault.js';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { fakeHost } from '../../../src/tools/testing/fake-host.js';
 import { checkHosts } from './check.js';
 
@@ -21,12 +21,12 @@ test('if the check of one host fails, its report has the reason, and the other h
       else response.end(JSON.stringify({ ApiVersion: '1.41', MinAPIVersion: '1.12', NCPU: 4 }));
     });
     await new Promise<void>((resolve) => engine.listen(socket, resolve));
-    t.after(() => engine.close().closeAllConnections());
+    t.onTestFinished(() => engine.close().closeAllConnections());
   }
   const file = join(machine.folder, 'hosts.yml');
   writeFileSync(file, JSON.stringify({ hosts }));
   const usualPath = process.env['PATH'];
-  t.after(() => Object.assign(process.env, { PATH: usualPath }));
+  t.onTestFinished(() => void Object.assign(process.env, { PATH: usualPath }));
   process.env['PATH'] = machine.path;
 
   const [good, broken] = await checkHosts(file, 'trixie');

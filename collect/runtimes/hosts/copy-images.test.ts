@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { type TestContext, test } from 'node:test';
+import { type TestContext, test } from 'vitest';
 import { fakeHost } from '../../../src/tools/testing/fake-host.js';
 import { copyImages } from './copy-images.js';
 import type { Tunnel } from './tunnel.js';
@@ -8,7 +8,7 @@ import type { Tunnel } from './tunnel.js';
 function copy(t: TestContext, save: string, load: string) {
   const { path } = fakeHost(t, { docker: `if [ "$1" = save ]; then ${save}; else ${load}; fi` });
   const usualPath = process.env['PATH'];
-  t.after(() => Object.assign(process.env, { PATH: usualPath }));
+  t.onTestFinished(() => void Object.assign(process.env, { PATH: usualPath }));
   process.env['PATH'] = path;
   const tunnel = { host: { name: 'a' }, socket: 'unused', engine: { call: async () => undefined } };
   return copyImages(tunnel as unknown as Tunnel, new Map([['image', 'id']]), () => {});

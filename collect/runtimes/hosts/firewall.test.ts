@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { CREATE_CHAINS, REMOVE_CHAINS, restrictToCluster } from './firewall.js';
 
 test('a fault only drops packets of the cluster', () => {

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { test } from 'node:test';
 import { execa } from 'execa';
+import { test } from 'vitest';
 import { temporaryFolder } from '../../../src/tools/testing/made-up-runs.js';
 import { parsePrintedFiles, printFilesCommand } from './printed-files.js';
 

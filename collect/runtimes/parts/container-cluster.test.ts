@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test, vi } from 'vitest';
 import { systemClock } from '../../observe/clock.js';
 import { containerCluster } from './container-cluster.js';
 
-test('a node whose old process never exits does not count as restarted', async (t) => {
+test('a node whose old process never exits does not count as restarted', async () => {
   let isRunning = false;
   const engine = {
     async call(_method: string, path: string) {
@@ -16,6 +16,6 @@ test('a node whose old process never exits does not count as restarted', async (
   const options = { nodes: [node], spec: { driver: node.name }, containers, imageOf: () => 'image' };
   const cluster = await containerCluster(options as never);
   let elapsedMs = 0;
-  t.mock.method(systemClock, 'elapsedMs', () => (elapsedMs += 10_000));
+  vi.spyOn(systemClock, 'elapsedMs').mockImplementation(() => (elapsedMs += 10_000));
   await assert.rejects(cluster.start(node), /raft1 cannot be restarted.* 30 s/);
 });

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { hostCpuHogs } from './host-cpu-hogs.js';
 
 test('if CPU hogs cannot be pinned to a core, the error quotes taskset', async () => {
@@ -8,7 +8,7 @@ test('if CPU hogs cannot be pinned to a core, the error quotes taskset', async (
 
 test('if setpriv is missing, the error names its package', async (t) => {
   const path = process.env['PATH'];
-  t.after(() => Object.assign(process.env, { PATH: path }));
+  t.onTestFinished(() => void Object.assign(process.env, { PATH: path }));
   process.env['PATH'] = '/nonexistent';
   await assert.rejects(hostCpuHogs(1, undefined, null), /setpriv is not installed .*util-linux/);
 });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { fakeHost } from '../../../src/tools/testing/fake-host.js';
 import { temporaryFolder } from '../../../src/tools/testing/made-up-runs.js';
 import { processCluster } from './process-cluster.js';
@@ -19,7 +19,7 @@ test('the output of the 2022 benchmark is found if the driver has its own file s
     env: {},
     volumes: new Map([['raft1', { folder: temporaryFolder(t) } as Volume]]),
   });
-  t.after(() => cluster.down());
+  t.onTestFinished(() => cluster.down());
   assert.equal(await cluster.driverExit, 0);
   const output = temporaryFolder(t);
   await cluster.copyDriverOutput(output);

@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
-import { test } from 'node:test';
+import { test, vi } from 'vitest';
 import { loopDevicesOf } from './volume.js';
 
 test('a loop device is skipped if the kernel detaches it while the devices are listed', (t) => {
-  t.mock.method(fs, 'readdirSync', () => ['loop-just-detached']);
-  t.mock.method(fs, 'existsSync', () => true);
+  vi.spyOn(fs, 'readdirSync').mockImplementation(() => ['loop-just-detached'] as never);
+  vi.spyOn(fs, 'existsSync').mockImplementation(() => true);
   syncBuiltinESMExports();
-  t.after(() => {
-    t.mock.restoreAll();
+  t.onTestFinished(() => {
+    vi.restoreAllMocks();
     syncBuiltinESMExports();
   });
   assert.deepEqual(loopDevicesOf('/var/tmp/raft1.img'), []);

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { test } from 'node:test';
 import { execa } from 'execa';
+import { test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
 import { attempt, writeAttempts } from '../../consistency/fixtures/attempts-dataset.js';
 import { temporaryFolder } from '../../tools/testing/made-up-runs.js';

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { appendFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { test } from 'node:test';
 import { execa } from 'execa';
+import { test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
 import { madeUpDataset } from '../../tools/testing/made-up-dataset.js';
 

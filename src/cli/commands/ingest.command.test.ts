@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
-import { test } from 'node:test';
 import { execa } from 'execa';
+import { test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
 import { temporaryFolder, writeCapture } from '../../tools/testing/made-up-runs.js';
 import { replaceInFile } from '../../tools/testing/replace-in.js';

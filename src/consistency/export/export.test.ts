@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
 import { historyOf } from '../attempts.js';
 import { attempt, writeAttempts } from '../fixtures/attempts-dataset.js';

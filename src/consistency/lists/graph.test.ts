@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { edgesOnCycles, shortestPath } from './graph.js';
 
 const steps = (...pairs: [from: number, to: number][]) => pairs.map(([from, to]) => ({ from, to }));

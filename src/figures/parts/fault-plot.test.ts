@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import type { Estimates } from '../../results/derived/estimates.js';
 import type { FaultRow } from '../../results/derived/hardest-effects.js';
 import type { TrialRecovery } from '../../results/derived/leader-losses.js';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import type { Configuration } from '../../results/derived/configurations.js';
 import { faultLabels, wrapLabel } from './labels.js';
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { waitsOf } from '../../results/core/waits.js';
 import { evidenceWords, medianWaitWords, percent, waitWords } from './words.js';
 

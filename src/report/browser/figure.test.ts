@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 
 // the tooltips look for their style sheet in the page as soon as they are imported
 Object.assign(globalThis, { document: { getElementById: () => ({}) } });

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { dataTable } from './table.js';
 
 /** As much of a DOM element as the search of a table uses. */

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { holm } from './holm.js';
 
 test('the smallest of n p-values must be within 0.05 / n, the next within 0.05 / (n - 1)', () => {

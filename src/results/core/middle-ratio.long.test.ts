@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { createRandom } from '../../common/random.js';
 import { drawNormals } from '../../tools/testing/normals.js';
 import { fitBlocks } from './block-model.js';

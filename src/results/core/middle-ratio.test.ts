@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { fitBlocks, type Observation } from './block-model.js';
 
 /** Blocks with one run of `a`, which measures these values, and one of `b`, which measures 10. */

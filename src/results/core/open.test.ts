@@ -1,18 +1,17 @@
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import type { Row } from '../../dataset/schema.js';
 import { verify } from '../../sharing/verify/verify.js';
 import { ingestInto, madeUpDataset } from '../../tools/testing/made-up-dataset.js';
 import { temporaryFolder, writeCapture } from '../../tools/testing/made-up-runs.js';
-import { assertUserError } from '../../tools/testing/rejects.js';
 import { openDataset } from './open.js';
 
 test('whole numbers are numbers, nanoseconds are bigint, and queries take parameters', async (context) => {
   const { data } = await madeUpDataset(context);
   const dataset = await openDataset(data);
-  context.after(() => dataset.close());
+  context.onTestFinished(() => dataset.close());
   const [row] = await dataset.query(
     `select count(*) as n, sum(latency_ns) as total_ns, sum(seq) as big, max(latency_ns) / 1e6 as most_ms, [1, 2] as list, null as nothing
      from operations where run_id = $run and op = 'exec'`,
@@ -57,26 +56,6 @@ test('a dataset without samples has an empty table of the right types', async (c
   dataset.close();
   assert.deepEqual(types, { n: 0, t: 'BIGINT' });
   assert.deepEqual(await verify(join(folder, 'data')), []);
-});
-
-test('a frame has the rows of a table or of a query, unless they are too many', async (context) => {
-  const { data } = await madeUpDataset(context);
-  const dataset = await openDataset(data);
-  context.after(() => dataset.close());
-  const frame = await dataset.frame(
-    'select op, count(*) as n, max(start_ns) as last_ns from operations group by op order by op',
-  );
-  assert.deepEqual(frame.columns, ['op', 'n', 'last_ns']);
-  assert.deepEqual(frame.shape, [2, 3]);
-  assert.equal((frame.values as unknown[][])[0]![1], 16);
-  const all = await dataset.frame('operations');
-  const [{ n }] = (await dataset.query('select count(*) as n from operations')) as [{ n: number }];
-  assert.ok(n > 10_000);
-  assert.equal(all.shape[0], n);
-  const endless = `select if(i > 1e6, error('read on'), i) from range(10000000) as t(i)`;
-  await assertUserError(dataset.query(endless, {}, 100), /too many rows.*100\n[\s\S]*group by/);
-  const empty = await dataset.frame('select run_id, workers from runs where false');
-  assert.deepEqual(empty.columns, ['run_id', 'workers']);
 });
 
 function sampleHeader(folder: string): string {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
-import { type TestContext, test } from 'node:test';
+import { type TestContext, test } from 'vitest';
 import { ingestInto } from '../../tools/testing/made-up-dataset.js';
 import { type MadeUpCapture, temporaryFolder, writeCapture } from '../../tools/testing/made-up-runs.js';
 import { trials } from '../derived/trials.js';
@@ -15,7 +15,7 @@ async function madeOf(runs: readonly MadeUpCapture['run'][], context: TestContex
   });
   await ingestInto(folder, join(folder, 'data'));
   const data = await openDataset(join(folder, 'data'));
-  context.after(() => data.close());
+  context.onTestFinished(() => data.close());
   return data;
 }
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { madeUpDataset } from '../../tools/testing/made-up-dataset.js';
 import { assertUserError } from '../../tools/testing/rejects.js';
 import { openDataset } from './open.js';

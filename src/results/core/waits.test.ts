@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { kaplanMeier, waitsOf, waitUntil } from './waits.js';
 
 test('a wait that ended with the lift is censored, even if the lift was recorded a moment later', () => {

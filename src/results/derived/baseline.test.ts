@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
-import { after, test } from 'node:test';
+import { test } from 'vitest';
+import { afterFile } from '../../tools/testing/after-file.js';
 import { openClientDataset } from '../../tools/testing/open-client.js';
 import { baselineOf } from './baseline.js';
 import { type Configuration, configurations } from './configurations.js';
 import { trials } from './trials.js';
 
-const groups = configurations(await trials(await openClientDataset({ after })));
+const groups = configurations(await trials(await openClientDataset(afterFile)));
 
 const slow = (severity: number, target_role: 'leader' | 'follower' = 'follower'): Configuration => ({
   ...groups.find(({ scenario }) => scenario === 'disk-throttle-follower')!,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { type Configuration, inOneSession } from './configurations.js';
 
 /** A configuration with these reads per second in the trials of each session. */

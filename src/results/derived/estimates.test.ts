@@ -1,22 +1,22 @@
 import assert from 'node:assert/strict';
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, test } from 'node:test';
+import { afterAll, test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
 import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
 import { openDataset } from '../core/open.js';
 import { ESTIMATES, type EstimateRow } from './estimates.js';
 
 const data = await openDataset(packagePath('data/shipped/example'));
-after(() => data.close());
+afterAll(() => data.close());
 
 test('one line of SQL finds the number in a figure', async () => {
   const rows = await data.query<EstimateRow>(
     `SELECT * FROM estimates WHERE fault = 'cpu-contention' AND severity = 3 AND measure = 'served' AND kind = 'read' AND baseline IS NOT NULL`,
   );
   const [{ value, trials, baseline, method }] = rows as [EstimateRow];
-  assert.equal(value!.toFixed(2), '0.41', 'as its page and its figures have it');
-  assert.deepEqual([trials, baseline, method], [5, 'load-reads-w09-t1', 'within blocks']);
+  assert.equal(value!.toFixed(2), '0.29', 'as its page and its figures have it');
+  assert.deepEqual([trials, baseline, method], [10, 'load-reads-w09-t1', 'within blocks']);
 });
 
 test('stored estimates equal those that are computed for an older dataset', async (context) => {
@@ -28,7 +28,7 @@ test('stored estimates equal those that are computed for an older dataset', asyn
   const others = resources.filter(({ path }: { path: string }) => path !== ESTIMATES.file);
   writeFileSync(described, JSON.stringify({ ...rest, resources: others }));
   const older = await openDataset(folder);
-  context.after(() => older.close());
+  context.onTestFinished(() => older.close());
   const all = 'SELECT * FROM estimates ORDER BY ALL';
   const stored = await data.query(all);
   assert.ok(stored.length > 0);

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import type { Estimates } from './estimates.js';
 import { hardestEffects } from './hardest-effects.js';
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { openDatasetOfLoads } from '../../tools/testing/open-client.js';
 import { CURVE_SHARES } from '../latencies.js';
 import { confirmedConfigurations } from './configurations.js';

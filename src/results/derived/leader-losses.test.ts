@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
-import { after, test } from 'node:test';
+import { test } from 'vitest';
+import { afterFile } from '../../tools/testing/after-file.js';
 import { openDatasetOfLoads } from '../../tools/testing/open-client.js';
 import { openSynthetic } from '../../tools/testing/synthetic-dataset.js';
 import { leaderLosses } from './leader-losses.js';
@@ -7,22 +8,19 @@ import { leaderLosses } from './leader-losses.js';
 const run = { fault: 'pause', target_role: 'leader' } as const;
 // the leader is lost after 5 s, and nobody is answered for 2 s
 const outage = { fromS: 5, toS: 7 };
-const data = await openDatasetOfLoads(
-  { after },
-  {
-    partly: { outage, hanging: { fromS: 7, toS: 15 }, run: { ...run, scenario: 'partly' } },
-    'to-the-end': { outage, hanging: { fromS: 7, toS: 20 }, run: { ...run, scenario: 'to-the-end' } },
-    lifted: {
-      ...{ outage, hanging: { fromS: 16, toS: 19 } },
-      run: { ...run, scenario: 'lifted', lift_at_s: 16 },
-    },
-    'once-more': {
-      ...{ durationS: 30, outage, hanging: { fromS: 20, toS: 23 } },
-      run: { ...run, scenario: 'once-more' },
-    },
-    closed: { outage, arrivals: 'closed', run: { ...run, scenario: 'closed' } },
+const data = await openDatasetOfLoads(afterFile, {
+  partly: { outage, hanging: { fromS: 7, toS: 15 }, run: { ...run, scenario: 'partly' } },
+  'to-the-end': { outage, hanging: { fromS: 7, toS: 20 }, run: { ...run, scenario: 'to-the-end' } },
+  lifted: {
+    ...{ outage, hanging: { fromS: 16, toS: 19 } },
+    run: { ...run, scenario: 'lifted', lift_at_s: 16 },
   },
-);
+  'once-more': {
+    ...{ durationS: 30, outage, hanging: { fromS: 20, toS: 23 } },
+    run: { ...run, scenario: 'once-more' },
+  },
+  closed: { outage, arrivals: 'closed', run: { ...run, scenario: 'closed' } },
+});
 const all = await leaderLosses(data);
 
 /** The first success after the fault, in whole seconds, and when service was back. */

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { madeUpClient } from '../../tools/testing/made-up-client.js';
 import { ingestInto } from '../../tools/testing/made-up-dataset.js';
 import { temporaryFolder, writeCapture } from '../../tools/testing/made-up-runs.js';
@@ -43,7 +43,7 @@ test('loads are rates if the cluster served more than the calibrated capacity', 
   );
   await ingestInto(folder, join(folder, 'data'));
   const data = await openDataset(join(folder, 'data'));
-  t.after(() => data.close());
+  t.onTestFinished(() => data.close());
   const curve = await loadCurve(data);
   assert.equal(curve.served_all, true);
   assert.deepEqual(loadsOf(curve), ['30/s', '60/s']);

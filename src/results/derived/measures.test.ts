@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
-import { after, test } from 'node:test';
+import { test } from 'vitest';
+import { afterFile } from '../../tools/testing/after-file.js';
 import { openClientDataset } from '../../tools/testing/open-client.js';
 import { type MeasuredValues, measures } from './measures.js';
 
-const all = await measures(await openClientDataset({ after }));
+const all = await measures(await openClientDataset(afterFile));
 
 /** The measures of the first trial of a scenario. */
 function of(

@@ -1,12 +1,13 @@
 import assert from 'node:assert/strict';
-import { after, test } from 'node:test';
+import { test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
+import { afterFile } from '../../tools/testing/after-file.js';
 import { openClientDataset } from '../../tools/testing/open-client.js';
 import { openDataset } from '../core/open.js';
 import { KINDS } from './find-service-levels.js';
 import { sweeps } from './sweep.js';
 
-const all = await sweeps(await openClientDataset({ after }));
+const all = await sweeps(await openClientDataset(afterFile));
 
 const of = (role: string, forS: number) =>
   all.find(({ target_role, for_s }) => target_role === role && for_s === forS)!;
@@ -44,7 +45,7 @@ test('a severity is left out if most of its runs were not confirmed', () => {
 
 test('lost writes and lost reads are counted separately, as in the table estimates', async (context) => {
   const data = await openDataset(packagePath('data', 'sweeps'));
-  context.after(() => data.close());
+  context.onTestFinished(() => data.close());
   const cpu = (await sweeps(data)).find(
     ({ fault, target_role }) => fault === 'cpu-limit' && target_role === 'leader',
   );

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { openDuck, runSql } from '../../dataset/duck.js';
 import { ingestInto } from '../../tools/testing/made-up-dataset.js';
 import { temporaryFolder, writeCapture } from '../../tools/testing/made-up-runs.js';
@@ -9,7 +9,7 @@ import { BLOCKS_SQL, trials } from './trials.js';
 
 test('a run that was repeated after the end of its block gets a block of its own', async (t) => {
   const duck = await openDuck();
-  t.after(() => duck.close());
+  t.onTestFinished(() => duck.close());
   const runs: [name: string, block: number, at: string | null, seed?: number, durationS?: number][] = [
     ['a1', 1, '2026-11-23T03:00:00.000Z'],
     ['b1', 1, '2026-11-23T03:01:00.000Z'],
@@ -47,7 +47,7 @@ test('a run that failed and was repeated is in the dataset, but is no trial', as
   writeCapture(join(folder, 'in/run-t1-a1'), { run: { repeated: true } });
   await ingestInto(folder, join(folder, 'data'));
   const data = await openDataset(join(folder, 'data'));
-  t.after(() => data.close());
+  t.onTestFinished(() => data.close());
   const stored = await data.query<{ run_id: string }>(
     'SELECT run_id FROM runs WHERE repeated ORDER BY run_id',
   );

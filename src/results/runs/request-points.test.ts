@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict';
-import { after, test } from 'node:test';
+import { test } from 'vitest';
+import { afterFile } from '../../tools/testing/after-file.js';
 import { openClientDataset, openDatasetOfLoads } from '../../tools/testing/open-client.js';
 import { longestGapS, requestPoints } from './request-points.js';
 import { exampleRuns, runByName } from './run.js';
 
-const data = await openClientDataset({ after });
+const data = await openClientDataset(afterFile);
 
 test('selects few of many requests, always the same, with the slowest and the failures', async () => {
   const runs = await exampleRuns(data);

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { madeUpClient } from '../../tools/testing/made-up-client.js';
 import { ingestInto } from '../../tools/testing/made-up-dataset.js';
 import { START_NS, temporaryFolder, writeCapture } from '../../tools/testing/made-up-runs.js';

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { type TestContext, test } from 'node:test';
 import jsonld from 'jsonld';
+import { type TestContext, test } from 'vitest';
 import { readDataPackage } from '../../dataset/datapackage.js';
 import { literal, openDuck, runSql } from '../../dataset/duck.js';
 import { madeUpDataset } from '../../tools/testing/made-up-dataset.js';
@@ -64,7 +64,7 @@ test('every field in croissant.json is a column of its file', async (context) =>
   const { data, documents } = await sample(context);
   const { recordSet, distribution } = JSON.parse(documents.get('croissant.json')!) as Croissant;
   const duck = await openDuck();
-  context.after(() => duck.close());
+  context.onTestFinished(() => duck.close());
   assert.deepEqual(distribution.map((one) => one['@id']).sort(), tablesOf(documents).sort());
   for (const { field } of recordSet) {
     const file = field[0]!.source.fileObject['@id'];

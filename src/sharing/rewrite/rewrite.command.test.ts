@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { readTable } from '../../common/read-table.js';
 import { toCsv } from '../../dataset/csv.js';
 import { writeDataPackage } from '../../dataset/datapackage.js';
@@ -42,7 +42,7 @@ test('two campaigns whose runs have the same names are merged under the names of
   assert.equal(await merge([join(folder, 'small'), join(folder, 'tuesday')], join(folder, 'both')), 4);
   assert.deepEqual(await verify(join(folder, 'both')), []);
   const dataset = await openDataset(join(folder, 'both'));
-  context.after(() => dataset.close());
+  context.onTestFinished(() => dataset.close());
   const runs = await dataset.query(
     `select run_id, campaign, (select count(*) from operations o where o.run_id = r.run_id) as operations,
        (select count(*) from outcomes o where o.run_id = r.run_id) as outcomes,
@@ -60,7 +60,7 @@ test('a subset can keep the operations of some runs, and the results of all', as
   await subset(data, join(folder, 'small'), { operationsOfRuns: ['crash-1'] });
   assert.deepEqual(await verify(join(folder, 'small')), []);
   const dataset = await openDataset(join(folder, 'small'));
-  context.after(() => dataset.close());
+  context.onTestFinished(() => dataset.close());
   const rows = await dataset.query<{ scenario: string; operations: number; outcomes: number }>(
     `select scenario, sum((select count(*) from operations o where o.run_id = r.run_id))::double as operations,
        sum((select count(*) from outcomes o where o.run_id = r.run_id))::double as outcomes
@@ -131,7 +131,7 @@ test('an upgrade judges runs again, and keeps the verdicts of runs without opera
   await upgrade(data);
   assert.deepEqual(await verify(data), []);
   const dataset = await openDataset(data);
-  context.after(() => dataset.close());
+  context.onTestFinished(() => dataset.close());
   assert.deepEqual(
     await dataset.query(
       'select run_id, consistency, consistency_witness is not null as shown from runs order by run_id',

@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
 import { readFileSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, test } from 'node:test';
 import fc from 'fast-check';
+import { test } from 'vitest';
 import { readDataPackage, writeDataPackage } from '../../dataset/datapackage.js';
 import { describeRuns } from '../../dataset/describe-runs.js';
 import { ALL_TABLES } from '../../results/core/tables.js';
+import { afterFile } from '../../tools/testing/after-file.js';
 import { madeUpDataset } from '../../tools/testing/made-up-dataset.js';
 import { assertUserError } from '../../tools/testing/rejects.js';
 import { replaceInFile } from '../../tools/testing/replace-in.js';
@@ -81,7 +82,7 @@ const unsound: [what: string, spoil: Spoil, message: RegExp][][] = [
 for (const group of unsound) {
   let said: Promise<string> | undefined;
   const verified = async (): Promise<string> => {
-    const { data } = await madeUpDataset({ after });
+    const { data } = await madeUpDataset(afterFile);
     for (const [, spoil] of group) spoil(data);
     // updates the checksums, so that only the content is wrong
     await writeDataPackage(data, describeRuns([]), ALL_TABLES);

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import type { MeasuredValues } from '../../results/derived/measures.js';
 import { percentWithVerdict } from './compare.js';
 

@@ -2,8 +2,8 @@ import { chromium } from 'playwright-core';
 import { openExplorerData } from '../../explore/database.js';
 import { serve } from '../../explore/server.js';
 import { chromiumPath } from '../../setup/chromium.js';
+import { dragSelection, waitForStableCount } from '../testing/drive-explorer.js';
 import { writeSyntheticDataset } from '../testing/synthetic-dataset.js';
-import { dragSelection, waitForStableCount } from './drive-explorer.js';
 import { percentile, reportMetric } from './measure-commands.js';
 
 const OPERATIONS = 10_000_000;

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { test, vi } from 'vitest';
 import { temporaryFolder } from '../testing/made-up-runs.js';
 import { compareCommands, measureCommand } from './measure-commands.js';
 
@@ -18,13 +18,13 @@ test('peak memory is in MB of 2^20 bytes, like memory limits', async (t) => {
 
 test('a peer that fails in any round is left out, and is named', async (t) => {
   const marker = join(temporaryFolder(t), 'marker');
-  const log = t.mock.method(console, 'log', () => {});
+  const log = vi.spyOn(console, 'log').mockImplementation(() => {});
   await compareCommands(['true'], {
     early: ['sh', '-c', '[ -e "$0" ] || { touch "$0"; exit 1; }', `${marker}-early`],
     late: ['mkdir', `${marker}-late`],
     sound: ['true'],
   });
-  const output = log.mock.calls.map((call) => call.arguments[0]).join('\n');
+  const output = log.mock.calls.map(([text]) => text).join('\n');
   assert.deepEqual(output.match(/^\w+(?= is left out)/gm), ['early', 'late']);
   assert.deepEqual(output.match(/^time\/\w+/gm), ['time/sound']);
 });

@@ -1,5 +1,6 @@
 import { Option } from 'commander';
-import { type DefineCommand, positiveInteger } from '../../cli/options.js';
+import { choice, type DefineCommand, positiveInteger } from '../../cli/options.js';
+import { KINDS } from '../testing/kinds.js';
 import type { TestOptions } from '../testing/run.js';
 
 export const test: DefineCommand = (program) => {
@@ -8,7 +9,13 @@ export const test: DefineCommand = (program) => {
     .description('check types, lint, and run the tests')
     .argument('[parts...]', 'run only the tests whose path contains one of these, such as src/ingest')
     .option('--unit', 'run only the unit tests (2 minutes; no Docker, browser or Jupyter needed)')
-    .addOption(new Option('--long', 'also run the long tests').conflicts('unit'))
+    .addOption(
+      new Option(
+        '--long',
+        'run all tests: also those of other databases and of the shipped datasets, and the long ones',
+      ).conflicts('unit'),
+    )
+    .addOption(choice('--kind <name>', 'run only the tests of this kind', KINDS).conflicts(['unit', 'long']))
     .addOption(new Option('--lint', 'check types and lint, but run no tests').conflicts(['unit', 'long']))
     .addOption(
       new Option(

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { after, test } from 'node:test';
+import { afterAll, test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
 import { DATABASES } from '../../vocabulary/databases.js';
 import { closeCommitted, recoveryRange } from '../testing/committed-datasets.js';
@@ -9,7 +9,7 @@ import { passagesOf, testNumbersOnPage } from '../testing/pages.js';
 // Compares the numbers in data/DATABASES.md with the data. Settings of clients come from the sources that the page links to.
 
 const PAGE = 'data/DATABASES.md';
-after(closeCommitted);
+afterAll(closeCommitted);
 
 const killed = (database: string, timeouts: 'default' | 'short', digits = 0) =>
   recoveryRange(

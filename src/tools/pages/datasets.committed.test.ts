@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { after, test } from 'node:test';
+import { afterAll, test } from 'vitest';
 import { isControl } from '../../results/derived/baseline.js';
 import { claims } from '../../results/derived/claims.js';
 import { ratioEstimates } from '../../results/derived/estimates.js';
@@ -20,7 +20,7 @@ import { COMMITTED_DATASETS } from './committed-datasets.js';
 
 // Compares the numbers in the text of dataset pages with the data, or with the plan of the runs.
 
-after(closeCommitted);
+afterAll(closeCommitted);
 
 const lost = (scenario: string) => firstWriteRange('leader-lost', `scenario = '${scenario}'`);
 const library = (release: string) => firstWriteRange('library', `campaign = 'library-${release}'`, 1);

@@ -1,4 +1,4 @@
-import { after } from 'node:test';
+import { afterAll } from 'vitest';
 import { MIN_SERVED_SHARE } from '../../results/recovery.js';
 import { closeCommitted, countRuns, firstWriteRange, openCommitted } from '../testing/committed-datasets.js';
 import { passagesOf, testNumbersOnPage } from '../testing/pages.js';
@@ -6,7 +6,7 @@ import { passagesOf, testNumbersOnPage } from '../testing/pages.js';
 // Compares the numbers in data/OPERATORS.md with the data. Deadlines of programs come from the sources that the page links to.
 
 const PAGE = 'data/OPERATORS.md';
-after(closeCommitted);
+afterAll(closeCommitted);
 
 const as = (program: string, scenario: string) =>
   firstWriteRange('settings', `scenario = '${scenario}' AND client_settings LIKE '%"policy":"${program}-%'`);

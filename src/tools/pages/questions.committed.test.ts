@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { after, test } from 'node:test';
+import { afterAll, test } from 'vitest';
 import { scenarioNames } from '../../../collect/reading/read-scenario.js';
 import {
   closeCommitted,
@@ -17,7 +17,7 @@ import { passagesOf, testNumbersOnPage } from '../testing/pages.js';
 // Compares the numbers in data/QUESTIONS.md with the data.
 
 const PAGE = 'data/QUESTIONS.md';
-after(closeCommitted);
+afterAll(closeCommitted);
 
 const rows = passagesOf(PAGE)
   .filter((part) => /^\| .*\? \|/.test(part))

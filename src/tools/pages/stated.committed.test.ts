@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { after, test } from 'node:test';
+import { afterAll, test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
 import { claims } from '../../results/derived/claims.js';
 import {
@@ -19,7 +19,7 @@ import { MINUTES } from '../testing/run.js';
 
 // Compares the numbers in README.md with the data.
 
-after(closeCommitted);
+afterAll(closeCommitted);
 
 const LONG = "scenario IN ('silent-loss-leader-long', 'cut-off-long')";
 const SLOW = "fault = 'network-delay' AND severity = 5 AND target_role = 'leader'";

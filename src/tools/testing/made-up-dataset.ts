@@ -14,7 +14,7 @@ export async function ingestInto(folder: string, out: string): Promise<void> {
 export async function openShared(context: Cleanup, inputs: object, write: (out: string) => Promise<void>) {
   const name = createHash('sha256').update(JSON.stringify(inputs)).digest('hex');
   const data = await openDataset(await makeSharedFolder(context, name, write));
-  context.after(() => data.close());
+  context.onTestFinished(() => data.close());
   return data;
 }
 

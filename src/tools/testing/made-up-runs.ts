@@ -6,15 +6,15 @@ import { CAPTURE_FORMAT, type CapturedRun, type Manifest } from '../../../collec
 import { toCsv } from '../../../collect/capture/write.js';
 import { formatOutputFile, type OutputFile } from './output-file.js';
 
-/** Registers clean-up. Pass a test's context to clean up after that test, or `{ after }` of node:test to do so after the whole file. */
+/** Registers clean-up. Pass a test's context to clean up after that test, or `afterFile` to do so after the whole file. */
 export interface Cleanup {
-  after(cleanUp: () => unknown): void;
+  onTestFinished(cleanUp: () => void | Promise<void>): void;
 }
 
 /** Makes a folder that is removed at the end of the test. */
 export function temporaryFolder(context: Cleanup): string {
   const folder = mkdtempSync(join(tmpdir(), 'dqlite-reliability-'));
-  context.after(() => rmSync(folder, { recursive: true, force: true }));
+  context.onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   return folder;
 }
 

@@ -1,6 +1,6 @@
 import { createServer } from 'node:http';
 import { join } from 'node:path';
-import type { TestContext } from 'node:test';
+import type { TestContext } from 'vitest';
 import { Engine } from '../../../collect/docker/api.js';
 import { temporaryFolder } from './made-up-runs.js';
 
@@ -25,6 +25,6 @@ export async function mockEngine(
     response.end(method === 'GET' ? JSON.stringify(path === '/version' ? versions : responses[path]) : '');
   });
   await new Promise<void>((resolve) => server.listen(socket, resolve));
-  t.after(() => server.close().closeAllConnections());
+  t.onTestFinished(() => server.close().closeAllConnections());
   return { engine: new Engine(async () => socket), requests };
 }

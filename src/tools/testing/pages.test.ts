@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { isAllowed, passagesOf } from './pages.js';
 
 test('a number is compared with all of its digits, and a range with both of its ends', () => {

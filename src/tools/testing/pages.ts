@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
 
 // Some numbers in the Markdown pages are typed by hand. Tests use these functions to compare those numbers with the data.

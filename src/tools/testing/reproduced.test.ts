@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
 import { EXAMPLE } from '../../dataset/places.js';
 import { published } from '../../results/derived/published.js';

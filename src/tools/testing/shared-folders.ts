@@ -7,14 +7,14 @@ import { type Cleanup, temporaryFolder } from './made-up-runs.js';
 /** An environment variable with a folder in which test processes share made-up datasets. */
 const SHARED_FOLDER_ENV = 'DQLITE_RELIABILITY_MADE_UP';
 
-/** Runs `action`, and lets the processes that it starts share their made-up datasets. Deletes the datasets afterwards. */
-export async function withSharedDatasets<T>(action: () => Promise<T>): Promise<T> {
+/** Lets the processes that are started from now on share their made-up datasets. Returns a function that deletes the datasets. */
+export async function shareDatasets(): Promise<() => Promise<void>> {
   const sharedRoot = await mkdtemp(join(tmpdir(), 'made-up-'));
   process.env[SHARED_FOLDER_ENV] = sharedRoot;
-  return action().finally(async () => {
+  return async () => {
     delete process.env[SHARED_FOLDER_ENV];
     await rm(sharedRoot, { recursive: true, force: true });
-  });
+  };
 }
 
 /** Returns a folder with the files that `make` writes. Tests share the files, so no test may change them. */

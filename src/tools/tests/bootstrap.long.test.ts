@@ -1,12 +1,19 @@
 import assert from 'node:assert/strict';
 import { cp, mkdir, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type TestContext, test } from 'node:test';
 import { execa } from 'execa';
+import { type TestContext, test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
 
-const SOURCES = ['src', 'collect', 'package.json', 'package-lock.json', 'tsconfig.json'];
+const SOURCES = [
+  'src',
+  'collect',
+  'package.json',
+  'package-lock.json',
+  'tsconfig.json',
+  'tsconfig.build.json',
+];
 const NOBODY = 2 ** 22 + 1;
 
 /** The project as a new clone has it, with its packages. */

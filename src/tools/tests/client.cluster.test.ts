@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { RUNTIME_KINDS } from '../../../collect/runtimes/index.js';
 import { openDataset } from '../../results/core/open.js';
 import { verify } from '../../sharing/verify/verify.js';
@@ -21,7 +21,7 @@ test('all that was due while the leader was paused is recorded, with its whole w
   const played = (await runScenarios(temporaryFolder(context), opened, asked))[0]!;
   assert.deepEqual(await verify(played.data), []);
   const data = await openDataset(played.data);
-  context.after(() => data.close());
+  context.onTestFinished(() => data.close());
   const { status, driver_role, fault_confirmed, offered_per_s, rows_found } = played.run;
   assert.deepEqual([status, driver_role, fault_confirmed], ['complete', 'client', true]);
   assert.deepEqual([offered_per_s, rows_found], [60, null]);

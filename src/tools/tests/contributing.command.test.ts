@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { after, before, test } from 'node:test';
 import { execa } from 'execa';
+import { afterAll, beforeAll, test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
 
 // The lists of .github/CONTRIBUTING.md, followed in a copy of the project for a thing of each kind, and nothing else touched.
@@ -15,7 +15,7 @@ let copy: string;
 /** What is added, by the heading of its list: files that are new, and files in which a text is put before another. */
 const ADDED: Record<
   string,
-  { files?: Record<string, string>; edits?: Record<string, [before: string, text: string]> }
+  { files?: Record<string, string>; edits?: Record<string, [before: string, text: string, imports?: string]> }
 > = {
   'A fault': {
     edits: {
@@ -23,6 +23,7 @@ const ADDED: Record<
         `  crash: {\n    label: 'Crash',`,
         `  hiccup: { label: 'Hiccup', about: 'for a test', unit: 'ms', worse: 'more', unavailable: false, evidence: ['cpu_time'] },\n`,
       ],
+      'collect/faults/index.ts': ['  join,', `  hiccup: added,\n`, `import added from './hiccup.js';\n`],
     },
     files: {
       'collect/faults/hiccup.ts': `import type { Fault } from './parts/fault.js';
@@ -41,6 +42,13 @@ fault: { kind: hiccup, target: leader, severity: [5, 50], inject_at: 25%, lift_a
     },
   },
   'A statistic': {
+    edits: {
+      'src/results/index.ts': [
+        '  latencies,',
+        `  first_error: added,\n`,
+        `import { firstError as added } from './first-error.js';\n`,
+      ],
+    },
     files: {
       'src/results/first-error.ts': `import { result } from './core/result.js';
 export const firstError = result({
@@ -84,6 +92,11 @@ export const firstError = result({
         `  etcd: { label`,
         `  tiny: { label: 'Tiny', version: /^tiny\\t(\\S+)/m, shortTimeouts: [] },\n`,
       ],
+      'collect/databases/index.ts': [
+        '  postgres,',
+        `  tiny: added,\n`,
+        `import added from './tiny/index.js';\n`,
+      ],
     },
     files: {
       'collect/databases/tiny/index.ts': `import etcd from '../etcd/index.js';
@@ -101,6 +114,7 @@ export default {
         `  process: { label`,
         `  nowhere: { label: 'nowhere', purpose: 'process' },\n`,
       ],
+      'collect/runtimes/index.ts': ['  hosts,', `  nowhere: added,\n`, `import added from './nowhere.js';\n`],
     },
     files: {
       'collect/runtimes/nowhere.ts': `import { processRuntime } from './process.js';
@@ -110,9 +124,17 @@ export default { open: processRuntime, releases: () => ['none'] };
   },
 };
 
-before(() => {
+beforeAll(() => {
   copy = mkdtempSync(join(tmpdir(), 'contributing-'));
-  for (const name of ['src', 'collect', 'package.json', 'tsconfig.json', 'data/published-2022.csv'])
+  for (const name of [
+    'src',
+    'collect',
+    'package.json',
+    'package-lock.json',
+    'tsconfig.json',
+    'tsconfig.build.json',
+    'data/published-2022.csv',
+  ])
     cpSync(packagePath(name), join(copy, name), { recursive: true });
   symlinkSync(packagePath('node_modules'), join(copy, 'node_modules'));
   for (const { files = {}, edits = {} } of Object.values(ADDED)) {
@@ -120,14 +142,14 @@ before(() => {
       mkdirSync(dirname(join(copy, file)), { recursive: true });
       writeFileSync(join(copy, file), text);
     }
-    for (const [file, [place, text]] of Object.entries(edits)) {
+    for (const [file, [place, text, imports = '']] of Object.entries(edits)) {
       const there = readFileSync(join(copy, file), 'utf8');
       assert.ok(there.includes(place), `${place} is in ${file}`);
-      writeFileSync(join(copy, file), there.replace(place, text + place));
+      writeFileSync(join(copy, file), imports + there.replace(place, text + place));
     }
   }
 });
-after(() => rmSync(copy, { recursive: true, force: true }));
+afterAll(() => rmSync(copy, { recursive: true, force: true }));
 
 for (const [heading, { files = {}, edits = {} }] of Object.entries(ADDED)) {
   test(`${heading.toLowerCase()} is the files that its list names, and no others`, () => {
@@ -160,7 +182,7 @@ test('with these, everything compiles, and each is found', async () => {
     const scenarios = ['hiccup-leader', 'baseline-write'].map((one) => loadScenario(one));
     const runs = planCampaign({ scenarios, releases: ['trixie'], trials: 1, durationS: 20, seed: 1 });
     const ends = [];
-    const data = await openSynthetic({ after: (end) => ends.push(end) }, { operations: 20000, keep: (plan) => plan.scenario === 'crash-leader' });
+    const data = await openSynthetic({ onTestFinished: (end) => ends.push(end) }, { operations: 20000, keep: (plan) => plan.scenario === 'crash-leader' });
     const rows = await data.query('SELECT count(*) AS n, any_value(definition) AS definition FROM stored_first_error');
     const [hosts] = await data.query('SELECT count(*) AS runs, count(hostname) AS named FROM runs');
     for (const end of ends) end();
@@ -187,15 +209,10 @@ test('with these, everything compiles, and each is found', async () => {
 });
 
 test('a fault, a runtime or a database whose mechanics are forgotten does not compile', async (t) => {
-  const files = [
-    'collect/faults/hiccup.ts',
-    'collect/runtimes/nowhere.ts',
-    'collect/databases/tiny/index.ts',
-  ];
-  for (const file of files) {
+  for (const file of ['faults', 'runtimes', 'databases'].map((folder) => `collect/${folder}/index.ts`)) {
     const text = readFileSync(join(copy, file));
-    t.after(() => writeFileSync(join(copy, file), text));
-    rmSync(join(copy, file));
+    t.onTestFinished(() => writeFileSync(join(copy, file), text));
+    cpSync(packagePath(file), join(copy, file));
   }
   await assert.rejects(build(), (error: { all?: string }) => {
     assert.match(error.all ?? '', /collect\/faults\/index\.ts.*hiccup/s);
@@ -205,12 +222,6 @@ test('a fault, a runtime or a database whose mechanics are forgotten does not co
   });
 });
 
-/** Makes the lists and compiles, as the build does. */
 async function build(): Promise<void> {
-  const { writeIndexes } = (await import(packagePath('src/generate-indexes.mjs'))) as {
-    writeIndexes(root: string): void;
-  };
-  writeIndexes(copy);
-  const compiler = packagePath('node_modules/@build/typescript/bin/tsc');
-  await execa(process.execPath, [compiler, '-p', copy], { all: true });
+  await execa(process.execPath, [join(copy, 'src/bootstrap.mjs'), 'build'], { all: true });
 }

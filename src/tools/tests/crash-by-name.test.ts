@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
 
 test('only the vocabulary knows a fault such as crash by name', () => {

@@ -2,13 +2,14 @@ import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { after, before, test } from 'node:test';
 import type { Command } from 'commander';
+import { afterAll, beforeAll, test } from 'vitest';
 import { parseScenario } from '../../../collect/reading/read-scenario.js';
 import { COMMANDS } from '../../cli/commands/index.js';
 import { GROUPS, newProgram, suggestChoice } from '../../cli/program.js';
 import { packagePath } from '../../common/paths.js';
 import { ingest } from '../../ingest/ingest.js';
+import { TOOLS } from '../commands/index.js';
 import { madeUpClient } from '../testing/made-up-client.js';
 import { writeCapture } from '../testing/made-up-runs.js';
 
@@ -38,7 +39,7 @@ const ONLY_READ = [
 
 let folder: string;
 const home = process.cwd();
-before(async () => {
+beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'examples-'));
   process.chdir(folder);
   for (const [day, name] of ['reference', 'monday', 'tuesday', 'mine'].entries()) {
@@ -54,17 +55,20 @@ before(async () => {
     if (name !== 'mine') await ingest({ paths: [captures], out: join('data', name) });
   }
 });
-after(() => {
+afterAll(() => {
   process.chdir(home);
   rmSync(folder, { recursive: true, force: true });
 });
 
 test('the help lists every command', () => {
-  assert.deepEqual(Object.values(GROUPS).flat().toSorted(), Object.keys(COMMANDS).toSorted());
+  assert.deepEqual(
+    Object.values(GROUPS).flat().toSorted(),
+    Object.keys({ ...COMMANDS, ...TOOLS }).toSorted(),
+  );
 });
 
 test('every command has an example in its help', () => {
-  const without = leaves(newProgram()).filter((command) => examplesOf(command).length === 0);
+  const without = leaves(newProgram(TOOLS)).filter((command) => examplesOf(command).length === 0);
   assert.deepEqual(
     without.map((command) => command.name()),
     [],
@@ -72,7 +76,7 @@ test('every command has an example in its help', () => {
 });
 
 test('the examples in the help work', async () => {
-  const examples = leaves(newProgram()).flatMap(examplesOf);
+  const examples = leaves(newProgram(TOOLS)).flatMap(examplesOf);
   // a command that writes a file comes before those that read it
   const order = ['ingest', ' pack ', 'unpack', ''];
   const place = (line: string) => order.findIndex((word) => line.includes(word));
@@ -109,7 +113,7 @@ async function type(line: string, onlyRead = false): Promise<void> {
   const [, script, rest = ''] = /^npm (?:run )?([\w:]+)(?: -- (.*))?$/.exec(line) ?? [];
   assert.ok(script && scripts[script], `${line}: no such script`);
   const words = [...scripts[script].split(' ').slice(2), ...split(rest)];
-  const program = newProgram();
+  const program = newProgram(TOOLS);
   for (const command of [program, ...leaves(program)]) {
     command.exitOverride();
     if (onlyRead || words.some((word, i) => ONLY_READ.includes(word) && (i < 2 || word.startsWith('--'))))

@@ -3,9 +3,9 @@ import { existsSync } from 'node:fs';
 import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { execa } from 'execa';
+import { test } from 'vitest';
 import { campaignPaths } from '../../../collect/campaign/campaign.js';
 import { CAPTURE, type Manifest } from '../../../collect/capture/format.js';
 import { packagePath } from '../../common/paths.js';
@@ -23,7 +23,7 @@ const run = (...args: string[]) => execa(process.execPath, [CLI, ...args], { rej
 
 test('hosts are made ready by one command, and another says what each has', async (t) => {
   const bed = await startSimulatedHosts();
-  t.after(() => bed.down());
+  t.onTestFinished(() => bed.down());
   const before = await run('hosts', 'check', bed.file);
   assert.equal(before.all.match(/^ {2}image +missing: npm run hosts -- prepare/gm)?.length, 4, before.all);
   const prepared = await run('hosts', 'prepare', bed.file);
@@ -40,9 +40,9 @@ test('hosts are made ready by one command, and another says what each has', asyn
 
 test('a campaign on hosts: faults are on time, and its dataset gives the figures that one of this machine gives', async (t) => {
   const bed = await startSimulatedHosts();
-  t.after(() => bed.down());
+  t.onTestFinished(() => bed.down());
   const folder = await mkdtemp(join(tmpdir(), 'on-hosts-'));
-  t.after(() => rm(folder, { recursive: true }));
+  t.onTestFinished(() => rm(folder, { recursive: true }));
   const scenarios = ['baseline', 'crash-leader', 'pause-leader', 'network-cut-leader', 'cpu-limit-leader'];
   const collect = async (where: string, ...args: string[]) => {
     const out = join(folder, where);
@@ -75,7 +75,7 @@ test('a campaign on hosts: faults are on time, and its dataset gives the figures
   const latest = percentile(late, 0.95) - Math.max(...errors);
   const each = runs.map(({ run_id, late_ms }) => `${run_id}: ${late_ms?.toFixed(0)} ms`).join('; ');
   assert.ok(latest <= MOST_LATE_MS, `95 % of the faults within ${latest.toFixed(0)} ms; ${each}`);
-  t.diagnostic(each);
+  console.log(each);
 
   await timesOfRuns(join(folder, 'compose'), join(folder, 'compose-dataset'));
   const drawn = async (where: string) => {
@@ -91,9 +91,9 @@ test('a campaign on hosts: faults are on time, and its dataset gives the figures
 
 test('a host that dies amid a campaign costs no run, and once it is back none is made twice', async (t) => {
   const bed = await startSimulatedHosts();
-  t.after(() => bed.down());
+  t.onTestFinished(() => bed.down());
   const folder = await mkdtemp(join(tmpdir(), 'host-killed-'));
-  t.after(() => rm(folder, { recursive: true }));
+  t.onTestFinished(() => rm(folder, { recursive: true }));
   const { plan, captures } = campaignPaths(folder);
   const collect = (...args: string[]) =>
     run('collect', '--hosts', bed.file, '--name', NAME, '--out', folder, ...args);

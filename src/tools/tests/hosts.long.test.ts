@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { after, afterEach, before, test } from 'node:test';
 import { execa } from 'execa';
+import { afterAll, afterEach, beforeAll, test } from 'vitest';
 import { parseClockErrorMs } from '../../vocabulary/clock-offset.js';
 import { assertConfirmedAndEnded, runFault, timeOf } from '../testing/fault-trial.js';
 import { startSimulatedHosts } from '../testing/hosts-bed.js';
@@ -9,11 +9,11 @@ const HOSTS = [1, 2, 3, 4];
 let bed: Awaited<ReturnType<typeof startSimulatedHosts>>;
 let hosts: { hosts: string };
 
-before(async () => {
+beforeAll(async () => {
   bed = await startSimulatedHosts();
   hosts = { hosts: bed.file };
 });
-after(() => bed?.down());
+afterAll(() => bed?.down());
 
 test('a leader on a host of its own is killed, and started again', async () => {
   const result = await runFault(hosts, 'crash', 'leader');

@@ -2,13 +2,14 @@ import assert from 'node:assert/strict';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
-import { after, before, test } from 'node:test';
 import { execa } from 'execa';
+import { afterAll, beforeAll, test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
 import { figures } from '../../figures/index.js';
 import { renderFigures } from '../../render/figures.js';
 import type { Entry } from '../../render/pages.js';
 import { DATASETS_WITH_FIGURES } from '../pages/committed-datasets.js';
+import { afterFile } from '../testing/after-file.js';
 import { openClientDataset } from '../testing/open-client.js';
 
 /** The usual columns with the least height: articles in two columns, on US letter and on A4. */
@@ -19,7 +20,7 @@ let reference: string;
 let client: string;
 /** The folders with the figures of all shipped datasets, and of a made-up one of the client. */
 let folders: string[];
-before(async () => {
+beforeAll(async () => {
   temporary = await mkdtemp(join(tmpdir(), 'latex-'));
   reference = join(temporary, 'package');
   client = join(temporary, 'client');
@@ -31,11 +32,11 @@ before(async () => {
     await execa(process.execPath, [packagePath('dist/src/cli/main.js'), 'figures', ...options]);
     folders.push(out);
   }
-  const data = await openClientDataset({ after });
+  const data = await openClientDataset(afterFile);
   const job = { chosen: figures, hasAllFigures: true, out: client, dataset: 'client' };
   await renderFigures({ ...job, open: async () => data });
 });
-after(() => rm(temporary, { recursive: true, force: true }));
+afterAll(() => rm(temporary, { recursive: true, force: true }));
 
 for (const paper of PAPERS) {
   test(`every figure fits a column of a page with its short caption (${paper})`, async () => {

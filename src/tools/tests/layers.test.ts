@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { test } from 'node:test';
 import ts from 'typescript';
+import { test } from 'vitest';
 import { packagePath, packageRoot } from '../../common/paths.js';
 import { RESULTS } from '../../results/index.js';
 
@@ -193,8 +193,8 @@ test('an import of what lies downstream is found, however it is written', () => 
   assert.deepEqual(wrong('src/figures/a.ts', `import { type T, open } from '../dataset/open.js';`), [
     'src/figures/a.ts may not import src/dataset/open.ts',
   ]);
-  assert.deepEqual(wrong('collect/run.ts', `import { TABLES } from '../../dataset/schema.js';`), []);
-  assert.deepEqual(wrong('collect/run.ts', `import { open } from '../../dataset/open.js';`).length, 1);
+  assert.deepEqual(wrong('collect/run.ts', `import { TABLES } from '../src/dataset/schema.js';`), []);
+  assert.deepEqual(wrong('collect/run.ts', `import { open } from '../src/dataset/open.js';`).length, 1);
 });
 
 test('a new folder has to be given its place', () => {
@@ -206,7 +206,8 @@ test('a new folder has to be given its place', () => {
 test('tests reach the helpers in src/tools/testing, other files do not', () => {
   const helper = { target: 'src/tools/testing/synthetic-dataset.ts', typeOnly: false };
   assert.equal(complaint('src/results/rate.test.ts', helper), undefined);
-  assert.match(complaint('src/results/rate.ts', helper)!, /may not import/);
+  for (const file of ['src/results/rate.ts', 'src/cli/main.ts', 'src/index.ts'])
+    assert.match(complaint(file, helper)!, /may not import/);
 });
 
 test('processes are run with execa, and the package does not import itself by name', () => {
@@ -220,6 +221,8 @@ function complaint(file: string, { target, typeOnly }: Import): string | undefin
   if (/^(node:)?child_process$/.test(target)) return `${file} runs processes: use execa for that`;
   if (target === 'dqlite-reliability') return `${file} imports this package by name: use a relative path`;
   if (!/^(src|collect)\//.test(target)) return undefined;
+  if (target.startsWith('src/tools/') && !/^src\/tools\/|\.test\.ts$/.test(file))
+    return `${file} may not import ${target}: the product does not use the tools of the repository`;
   const layer = layerOf(file);
   if (!layer) return `${file} belongs to no layer: add its folder to src/tools/tests/layers.test.ts`;
   const allowed = [

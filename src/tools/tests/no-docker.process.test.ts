@@ -3,8 +3,8 @@ import { existsSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, before, beforeEach, test } from 'node:test';
 import { execa } from 'execa';
+import { afterEach, beforeAll, beforeEach, test } from 'vitest';
 import { pollUntil } from '../../../collect/observe/clock.js';
 import { processesWith } from '../../../collect/observe/process.js';
 import { CAMPAIGN_VARIABLE, hostRelease, processFolder } from '../../../collect/runtimes/process.js';
@@ -27,7 +27,7 @@ const ARGS = [
 ];
 let folder: string;
 
-before(buildPrograms);
+beforeAll(buildPrograms);
 beforeEach(async () => {
   folder = await mkdtemp(join(tmpdir(), 'collect-'));
 });
@@ -79,7 +79,7 @@ test('the campaign goes on in its own runtime only', async () => {
 
 test('what a killed collector left is removed at the next start, a stranger’s process is not, and the runs become a dataset', async (t) => {
   const stranger = execa('sleep', ['600'], { env: { [CAMPAIGN_VARIABLE]: `${NAME}-2` }, reject: false });
-  t.after(() => stranger.kill());
+  t.onTestFinished(() => void stranger.kill());
   await stopped('SIGKILL', ARGS);
   assert.equal(nodes().length, 3);
 

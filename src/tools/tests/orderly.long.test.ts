@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { test } from 'node:test';
 import { execa } from 'execa';
+import { test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
 import { ingest } from '../../ingest/ingest.js';
 import { openDataset } from '../../results/core/open.js';
@@ -26,7 +26,7 @@ faults:
 for (const runtime of RUNTIME_NAMES.filter((name) => name !== 'hosts')) {
   test(`leadership moves, members come and go, and nodes end in good order, in one run (${runtime})`, async (context) => {
     const folder = await mkdtemp(join(tmpdir(), 'orderly-'));
-    context.after(() => rm(folder, { recursive: true }));
+    context.onTestFinished(() => rm(folder, { recursive: true }));
     const file = join(folder, 'in-good-order.yml');
     await writeFile(file, SCENARIO);
     const name = `test-orderly-${runtime}-${process.pid}`;
@@ -35,7 +35,7 @@ for (const runtime of RUNTIME_NAMES.filter((name) => name !== 'hosts')) {
     await execa(process.execPath, [CLI, 'collect', file, ...args]);
     await ingest({ paths: [join(out, 'captures')], out: join(folder, 'data') });
     const data = await openDataset(join(folder, 'data'));
-    context.after(() => data.close());
+    context.onTestFinished(() => data.close());
     const [run] = await data.query('SELECT status, fault, target_role, fault_confirmed FROM runs');
     assert.deepEqual(run, {
       ...{ status: 'complete', fault: 'transfer+remove+shutdown+close+pause' },

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { after, before, test } from 'node:test';
 import { execa } from 'execa';
+import { afterAll, beforeAll, test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
 import {
   assertCompiles,
@@ -16,7 +16,7 @@ import {
 
 let installed: Installation;
 let files: string[];
-before(async () => {
+beforeAll(async () => {
   const folder = await mkdtemp(join(tmpdir(), 'package-'));
   const own = join(folder, 'node_modules/dqlite-reliability');
   await mkdir(own, { recursive: true });
@@ -34,7 +34,7 @@ before(async () => {
   await writeFile(join(folder, 'package.json'), '{}');
   installed = { folder, command: [process.execPath, join(own, 'dist/src/cli/main.js')] };
 });
-after(() => rm(installed.folder, { recursive: true, force: true }));
+afterAll(() => rm(installed.folder, { recursive: true, force: true }));
 
 test('the package has what it runs with, and nothing that is there to make it', async () => {
   assert.deepEqual(

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { mkdir, mkdtemp, readdir, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { after, before, test } from 'node:test';
 import { execa } from 'execa';
+import { afterAll, beforeAll, test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
 import {
   assertCompiles,
@@ -22,7 +22,7 @@ const NPX = 'npx --no-install dqlite-reliability';
 let root: string;
 let clone: string;
 let tarball: string;
-before(async () => {
+beforeAll(async () => {
   root = await mkdtemp(join(tmpdir(), 'installed-'));
   clone = join(root, 'clone');
   // as Git for Windows does it: scripts run in containers all the same, and the data is what it was
@@ -31,7 +31,7 @@ before(async () => {
   const [packed] = (await readdir(clone)).filter((name) => name.endsWith('.tgz'));
   tarball = join(clone, packed!);
 });
-after(() => rm(root, { recursive: true, force: true }));
+afterAll(() => rm(root, { recursive: true, force: true }));
 
 async function project(name: string, from: string): Promise<Installation> {
   const folder = join(root, name);

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { mkdir, readdir, rm, symlink, writeFile } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
-import { type TestContext, test } from 'node:test';
 import { execa } from 'execa';
+import { type TestContext, test } from 'vitest';
 import { pollUntil } from '../../../collect/observe/clock.js';
 import { freePorts } from '../../../collect/runtimes/parts/free-ports.js';
 import { packagePath } from '../../common/paths.js';
@@ -25,7 +25,7 @@ const SCENARIO = JSON.stringify({
 async function campaign(t: TestContext, kind: string) {
   const out = `data/.${NAME}-${kind}`;
   await mkdir(join(ROOT, out), { recursive: true });
-  t.after(() => rm(join(ROOT, out), { recursive: true, force: true }));
+  t.onTestFinished(() => rm(join(ROOT, out), { recursive: true, force: true }));
   await writeFile(join(ROOT, out, 'follower-pauses.yml'), SCENARIO);
   const args = [
     join(ROOT, out, 'follower-pauses.yml'),
@@ -91,7 +91,15 @@ test('a Slurm array makes the parts of a campaign on its nodes', async (t) => {
 /** The project as it lies on another machine: what is made there does not lie here. */
 async function projectElsewhere(t: TestContext): Promise<string> {
   const folder = temporaryFolder(t);
-  for (const name of ['package.json', 'package-lock.json', 'tsconfig.json', 'node_modules', 'dist', 'src'])
+  for (const name of [
+    'package.json',
+    'package-lock.json',
+    'tsconfig.json',
+    'tsconfig.build.json',
+    'node_modules',
+    'dist',
+    'src',
+  ])
     await symlink(join(ROOT, name), join(folder, name));
   await symlink(join(ROOT, 'collect'), join(folder, 'collect'));
   return folder;
@@ -141,7 +149,7 @@ async function twoLogins(t: TestContext): Promise<{ HOSTS: string; PARALLEL_SSH:
 
 function startProgram(context: TestContext, command: string, args: readonly string[]): void {
   const program = execa(command, args, { stdio: 'ignore', reject: false });
-  context.after(async () => {
+  context.onTestFinished(async () => {
     program.kill('SIGTERM', undefined);
     await program;
   });

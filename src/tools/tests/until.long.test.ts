@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { canEndCampaign, confidenceLevelOf, createUntil } from '../../../collect/planning/until.js';
 import { createRandom, shuffled } from '../../common/random.js';
 import { fitBlocks, type Observation } from '../../results/core/block-model.js';

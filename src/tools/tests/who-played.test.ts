@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
 
 /** What 2022 published is of its own benchmark, which alone counts the rows that its writes left. */

@@ -2,11 +2,12 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
 import { execa } from 'execa';
+import { test } from 'vitest';
 import { temporaryFolder } from '../tools/testing/made-up-runs.js';
 import { takeLock } from './lock.js';
+import { packagePath } from './paths.js';
 
 const refused = (holder: number) => new Error(`taken by ${holder}`);
 
@@ -78,12 +79,12 @@ test('a lock always has the number of its process', async (t) => {
 });
 
 const TAKE_AGAIN_AND_AGAIN = `
-const { takeLock } = await import(${JSON.stringify(new URL('./lock.js', import.meta.url).href)});
+const { takeLock } = await import(${JSON.stringify(packagePath('dist/src/common/lock.js'))});
 for (let i = 0; i < 2000; i++) takeLock(process.argv[1], () => new Error('taken'))();`;
 
 /** Runs until its input ends, because the lock of an ended process would be free. */
 const TAKE_ALL_AND_KEEP = `
-const { takeLock } = await import(${JSON.stringify(new URL('./lock.js', import.meta.url).href)});
+const { takeLock } = await import(${JSON.stringify(packagePath('dist/src/common/lock.js'))});
 let taken = 0;
 for (const path of process.argv.slice(1)) {
   try {

@@ -1,0 +1,12 @@
+import type { RuntimeName } from '../../src/vocabulary/runtimes.js';
+import compose from './compose.js';
+import hosts from './hosts.js';
+import type { RuntimeKind } from './parts/runtime.js';
+import processes from './process.js';
+
+/** What nodes can run in. */
+export const RUNTIME_KINDS: Readonly<Record<RuntimeName, RuntimeKind>> = {
+  compose,
+  hosts,
+  process: processes,
+};

@@ -1,0 +1,62 @@
+import { type FormerName, withFormerNames } from '../compat/former-figures.js';
+import baseline from './baseline.js';
+import closedLoop from './closed-loop.js';
+import dangerZone from './danger-zone.js';
+import databases from './databases.js';
+import errors from './errors.js';
+import everyRequest from './every-request.js';
+import evidence from './evidence.js';
+import faults from './faults.js';
+import latencyDistribution from './latency-distribution.js';
+import leaderOrFollower from './leader-or-follower.js';
+import loadCurve from './load-curve.js';
+import outageAnatomy from './outage-anatomy.js';
+import { added } from './parts/added.js';
+import type { Figure } from './parts/figure.js';
+import published from './published.js';
+import witness from './witness.js';
+
+const builtIn: (Figure | Figure[])[] = [
+  baseline,
+  closedLoop,
+  dangerZone,
+  databases,
+  errors,
+  everyRequest,
+  evidence,
+  faults,
+  latencyDistribution,
+  leaderOrFollower,
+  loadCurve,
+  outageAnatomy,
+  published,
+  witness,
+];
+
+/** Every figure, in the order of the index page. */
+export const figures: readonly Figure[] = withFormerNames(
+  [...builtIn, ...added].flat().sort((a, b) => a.order - b.order),
+);
+
+/** The names of the built-in figures. */
+export type FigureName =
+  | FormerName
+  | 'baseline'
+  | 'closed-loop'
+  | 'cpu-levels'
+  | 'danger-zone'
+  | 'databases'
+  | 'errors'
+  | 'every-request'
+  | 'evidence'
+  | 'follower-latency'
+  | 'follower-throughput'
+  | 'latency-distribution'
+  | 'leader-latency'
+  | 'leader-or-follower'
+  | 'leader-throughput'
+  | 'load-curve'
+  | 'memory-levels'
+  | 'outage-anatomy'
+  | 'published'
+  | 'witness';

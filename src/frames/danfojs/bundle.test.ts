@@ -1,0 +1,31 @@
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { execa } from 'execa';
+import { test } from 'vitest';
+import { packagePath } from '../../common/paths.js';
+import { danfojs } from '../danfo.js';
+
+test('the first frame prints no warning about a deprecated module', async () => {
+  const script = `const { frame } = await import(${JSON.stringify(packagePath('dist/src/index.js'))}); frame([{ n: 1 }]);`;
+  // with this flag, Node 20 gives the warnings that later versions give without it
+  const { stderr } = await execa(process.execPath, [
+    '--pending-deprecation',
+    '--input-type=module',
+    '-e',
+    script,
+  ]);
+  assert.doesNotMatch(stderr, /DeprecationWarning/);
+});
+
+test('readJSON reads from a web address', async (context) => {
+  const server = createServer((_, response) => response.end('[{ "n": 1 }, { "n": 2 }]')).listen(
+    0,
+    '127.0.0.1',
+  );
+  context.onTestFinished(() => server.close().closeAllConnections());
+  await once(server, 'listening');
+  const frame = await danfojs().readJSON(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`);
+  assert.deepEqual((frame as { values: unknown }).values, [[1], [2]]);
+});

@@ -1,0 +1,82 @@
+import assert from 'node:assert/strict';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'vitest';
+import { packagePath } from '../../common/paths.js';
+import { FORMER_NAMES } from '../../compat/former-figures.js';
+import { figuresFolder } from '../../dataset/places.js';
+import { figures as all } from '../../figures/index.js';
+import { checkFigures, chooseFigures } from '../../render/figures.js';
+import { renderSpec } from '../../render/render.js';
+import { openDataset } from '../../results/core/open.js';
+import { DATASETS_WITH_FIGURES } from '../pages/committed-datasets.js';
+import { openClientDataset, queryFigure, queryFigureInAny } from '../testing/open-client.js';
+import { openSynthetic } from '../testing/synthetic-dataset.js';
+import { assertFits, textLayoutOf, textProblems } from '../testing/text-boxes.js';
+
+for (const name of DATASETS_WITH_FIGURES) {
+  const data = `data/${name}`;
+  const folder = figuresFolder(data);
+  const specs = readdirSync(packagePath(folder))
+    .filter((file) => file.endsWith('.vl.json') && !(file.replace('.vl.json', '') in FORMER_NAMES))
+    .map((file) => join(folder, file));
+
+  test(`the figures in ${folder} are those of ${data} (mend with: npm run figures -- --data ${data})`, async (t) => {
+    const dataset = await openDataset(packagePath(data));
+    t.onTestFinished(() => dataset.close());
+    const out = packagePath(folder);
+    const differences = await checkFigures({
+      chosen: chooseFigures(figures, []),
+      hasAllFigures: true,
+      out,
+      width: 'column',
+      theme: 'light',
+      dataset: name,
+      open: async () => dataset,
+    });
+    assert.deepEqual(differences, []);
+  });
+
+  test(`in ${folder} numbers are written in one way: 10,000, neither 10000 nor 10k`, async () => {
+    for (const spec of specs) {
+      const { texts } = await textLayoutOf(JSON.parse(readFileSync(packagePath(spec), 'utf8')));
+      const otherwise = texts.filter(({ text }) => /^(?!2022$)−?\d{4,}( |$)|^−?[\d.]+[kMG]$/.test(text));
+      assert.deepEqual([spec, ...otherwise], [spec]);
+    }
+  });
+}
+
+// former names draw the others again
+const figures = all.filter(({ drawnAs }) => !drawnAs);
+const WIDE = ['full', 'slide'] as const;
+
+test('no text of a wide figure is cut or lies on another', async (t) => {
+  const [benchmark, client] = [await openSynthetic(t, { operations: 60_000 }), await openClientDataset(t)];
+  for (const figure of figures) {
+    const answer = await queryFigureInAny(figure, benchmark, client);
+    for (const width of WIDE) await assertFits(figure, answer, width);
+  }
+});
+
+// verdicts has so many kinds of faults at once that a column is too narrow, which is said where one asks for it
+for (const [name, widths] of [
+  ['reference', ['column', ...WIDE]],
+  ['verdicts', WIDE],
+] as const) {
+  const data = `data/${name}`;
+  test(`no text of a figure of ${data} is cut or lies on another`, async (t) => {
+    const dataset = await openDataset(packagePath(data));
+    t.onTestFinished(() => dataset.close());
+    let drawn = 0;
+    for (const figure of figures) {
+      const answer = await queryFigure(figure, dataset);
+      if (answer === undefined) continue;
+      drawn += 1;
+      for (const width of widths) {
+        const { spec } = await renderSpec(figure.spec(answer), { width });
+        assert.deepEqual(textProblems(await textLayoutOf(spec)), [], `${figure.name}, ${width}`);
+      }
+    }
+    assert.ok(drawn > 5, `${drawn} figures`);
+  });
+}

@@ -1,0 +1,43 @@
+import { availableParallelism } from 'node:os';
+import { defineConfig } from 'vitest/config';
+import { SHORT_PROCESS_V8_FLAGS } from './src/common/v8-flags.js';
+import { describeKind, KINDS, type Kind } from './src/tools/testing/kinds.js';
+
+const MINUTE_MS = 60_000;
+const SET_UP = 'src/tools/testing/set-up.ts';
+const FRAME_FOLDERS = 'src/{frames,notebook}/**';
+
+/** The name of a file tells its kind, as in `x.cluster.test.ts`. A file without a known kind has unit tests, so that none is left out. */
+function filesOf(kind: Kind) {
+  const withKind = `**/*.{${KINDS}}.test.ts`;
+  if (kind === 'unit') return { include: ['{src,collect}/**/*.test.ts'], exclude: [withKind, FRAME_FOLDERS] };
+  const named = `{src,collect}/**/*.${kind}.test.ts`;
+  if (kind !== 'frames') return { include: [named] };
+  const otherKinds = `**/*.{${KINDS.filter((other) => other !== kind)}}.test.ts`;
+  return { include: [named, `${FRAME_FOLDERS}/*.test.ts`], exclude: [otherKinds] };
+}
+
+export default defineConfig({
+  test: {
+    globalSetup: SET_UP,
+    coverage: {
+      include: ['{src,collect}/**/*.ts'],
+      exclude: ['src/tools/**', '**/fixtures/**', '**/*.d.ts'],
+    },
+    projects: KINDS.map((name) => ({
+      test: {
+        name,
+        ...filesOf(name),
+        globalSetup: SET_UP,
+        // by default, vitest leaves one core idle. Kinds that run alone come after the others, one after another
+        maxWorkers: describeKind(name).alone ? 1 : availableParallelism(),
+        sequence: { groupOrder: describeKind(name).alone ? 1 + KINDS.indexOf(name) : 0 },
+        testTimeout: (name === 'long' ? 180 : 10) * MINUTE_MS,
+        hookTimeout: (name === 'long' ? 180 : 10) * MINUTE_MS,
+        restoreMocks: true,
+        execArgv: [...SHORT_PROCESS_V8_FLAGS],
+        env: { TZ: 'Asia/Kathmandu' }, // an unusual time zone exposes code that depends on the time zone
+      },
+    })),
+  },
+});
