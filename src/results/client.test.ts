@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { afterFile } from '../tools/testing/after-file.js';
 import { openClientDataset } from '../tools/testing/open-client.js';
+import { mainConfigurations } from './derived/configurations.js';
 import { absoluteEstimates, ratioEstimates } from './derived/estimates.js';
 import { OUTCOME_SHARES, type OutcomeShare } from './derived/find-service-levels.js';
 import { leaderLosses } from './derived/leader-losses.js';
@@ -45,6 +46,18 @@ test('latency is measured from when a request was due, and from when it was sent
   close((await during('pause-leader', 'write', 1)).sent, 5);
   // 300 reads in the 6 s of the fault: 200 wait from 4 s down to 0.02 s, and 100 take 1 ms
   close((await during('pause-leader', 'read', 0.5)).due, 1021, 25);
+});
+
+test('a request that was due during the fault belongs to it, even if it ends after the lift', async () => {
+  const reads = await data.query(
+    `SELECT part, n::INTEGER AS n, since_due_ns / 1e6 AS longest_ms FROM latencies
+     WHERE run_id = 'pause-leader-long-t1' AND kind = 'read' AND share = 1 AND part <> 'all' ORDER BY part`,
+  );
+  assert.deepEqual(reads, [
+    { part: 'after', n: 550, longest_ms: 1 },
+    { part: 'before', n: 250, longest_ms: 1 },
+    { part: 'during', n: 200, longest_ms: 4001 },
+  ]);
 });
 
 test('a closed loop hides the latency that an open loop shows', async () => {
@@ -130,4 +143,12 @@ test('the shares of outcomes during a fault add up to 1', async () => {
   const { unknown, within_100ms, within_1s } = writes('pause-leader').estimates;
   close(unknown!.value, 2 / 300);
   close(within_100ms!.value + within_1s!.value, 0.5);
+});
+
+test('the same fault with another length is another configuration', async () => {
+  const pauses = (await mainConfigurations(data)).filter(({ fault }) => fault === 'pause');
+  assert.deepEqual(
+    pauses.map(({ lift_at_s }) => lift_at_s),
+    [11, 9],
+  );
 });

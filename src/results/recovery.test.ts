@@ -10,6 +10,16 @@ const run = { fault: 'memory-limit', target_role: 'leader' } as const;
 const data = await openDatasetOfLoads(afterFile, {
   // the memory limit kills the node after 2 s, and there is no answer for 4 s
   late: { outage: { faultS: 3, fromS: 5, toS: 9 }, run: { ...run, scenario: 'late' } },
+  // a read and a write are under way at the fault, and succeed just after it
+  'under-way': {
+    writeMs: 200,
+    outage: { fromS: 5, toS: 9 },
+    run: { ...run, fault: 'crash', scenario: 'under-way' },
+  },
+  'after-the-lift': {
+    outage: { faultS: 3, fromS: 8, toS: 10 },
+    run: { ...run, scenario: 'after-the-lift', inject_at_s: 3, lift_at_s: 6 },
+  },
   // eight workers already wait when the fault is recorded
   waiting: {
     arrivals: 'closed',
@@ -23,6 +33,23 @@ test('if requests still succeed after the fault, recovery is the end of the last
   const [again] = late.recovered;
   // requests that were due in the last second of the outage succeed within 1 s
   assert.deepEqual(again!.firstWrite, { time: 5, censored: false });
+});
+
+test('a leader that goes on serving after the fault is lost only when no node reports it', async () => {
+  const late = (await leaderLosses(data)).find(({ scenario }) => scenario === 'late')!;
+  assert.equal(late.recovered[0]!.leader_survived_s, 2.5);
+});
+
+test('a leader that is lost after the lift was not lost by the fault', async () => {
+  const scenarios = (await leaderLosses(data)).map(({ scenario }) => scenario);
+  assert.deepEqual(scenarios, ['late', 'under-way', 'waiting']);
+});
+
+test('a request that was due before the fault is not the first success after it', async () => {
+  const rows = await data.query(
+    `SELECT first_read_s, first_write_s FROM recovery WHERE run_id = 'under-way'`,
+  );
+  assert.deepEqual(rows, [{ first_read_s: 4.04, first_write_s: 4.2 }]);
 });
 
 test('the longest wait includes requests that were under way when the leader was lost', async () => {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { createRandom } from '../../common/random.js';
 import { drawNormals } from '../../tools/testing/normals.js';
-import { type Estimate, meanEstimate } from './interval.js';
+import { type Estimate, meanEstimate, shareEstimate } from './interval.js';
 
 /** 97.5 % quantiles of Student's t by degrees of freedom, from a printed table. */
 const STUDENT: Record<number, number> = { 1: 12.706, 2: 4.303, 4: 2.776, 9: 2.262 };
@@ -62,4 +62,10 @@ test('with strongly skewed trials, intervals of means contain the truth in 87 to
     const found = coverage(6000, 1, () => meanEstimate(exponential(n)));
     assert.ok(found >= 87 && found <= 93, `mean of ${n} exponential trials: ${found.toFixed(1)} %`);
   }
+});
+
+test('the interval of a share ends at 1', () => {
+  const shares = [1, 1, 0.7];
+  assert.ok(meanEstimate(shares).high! > 1);
+  assert.deepEqual(shareEstimate(shares), { ...meanEstimate(shares), high: 1 });
 });

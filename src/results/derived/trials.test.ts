@@ -4,6 +4,7 @@ import { test } from 'vitest';
 import { openDuck, runSql } from '../../dataset/duck.js';
 import { ingestInto } from '../../tools/testing/made-up-dataset.js';
 import { temporaryFolder, writeCapture } from '../../tools/testing/made-up-runs.js';
+import { CALIBRATION_SCENARIO } from '../../vocabulary/workloads.js';
 import { openDataset } from '../core/open.js';
 import { BLOCKS_SQL, trials } from './trials.js';
 
@@ -41,19 +42,24 @@ test('a run that was repeated after the end of its block gets a block of its own
   assert.ok(!together('a1', 'a2') && !together('a1', 'b1 again') && !together('a2', 'a2 after a long pause'));
 });
 
-test('a run that failed and was repeated is in the dataset, but is no trial', async (t) => {
+test('runs that were repeated, calibrate, or lack evidence of their fault are in the dataset, but are no trials', async (t) => {
   const folder = temporaryFolder(t);
   writeCapture(join(folder, 'in/run-t1'), {});
   writeCapture(join(folder, 'in/run-t1-a1'), { run: { repeated: true } });
+  const pause = { scenario: 'pause', fault: 'pause', target_role: 'leader' } as const;
+  writeCapture(join(folder, 'in/confirmed'), { run: { ...pause, fault_confirmed: true } });
+  writeCapture(join(folder, 'in/unconfirmed'), { run: { ...pause, trial: 2, fault_confirmed: false } });
+  writeCapture(join(folder, 'in/calibration'), { run: { scenario: CALIBRATION_SCENARIO } });
   await ingestInto(folder, join(folder, 'data'));
   const data = await openDataset(join(folder, 'data'));
   t.onTestFinished(() => data.close());
   const stored = await data.query<{ run_id: string }>(
     'SELECT run_id FROM runs WHERE repeated ORDER BY run_id',
   );
+  assert.equal((await data.query('FROM runs')).length, 5);
   assert.deepEqual(stored, [{ run_id: 'run-t1-a1' }]);
   assert.deepEqual(
     (await trials(data)).map(({ run_id }) => run_id),
-    ['run-t1'],
+    ['confirmed', 'run-t1'],
   );
 });

@@ -10,6 +10,8 @@ export interface MadeUpLoad {
   outage?: { fromS: number; toS: number; faultS?: number };
   /** Every third request that is due in this interval is not answered until `toS`. */
   hanging?: { fromS: number; toS: number };
+  /** Requests that are due in this interval are refused at once, and so have the outcome `fail`. With `only`, the other kind succeeds. */
+  failing?: { fromS: number; toS: number; only?: 'read' | 'write' };
   /** How many of the first writes in the outage are never answered. */
   unknown?: number;
   /** How many of the last operations are dropped. */
@@ -24,6 +26,7 @@ export interface MadeUpLoad {
 }
 
 const WORKERS = 8;
+const REFUSAL_NS = 500_000n;
 const CLOCK_AT_START_NS = 5_000_000n;
 
 interface MadeUpOperation {
@@ -31,7 +34,7 @@ interface MadeUpOperation {
   due: bigint;
   sent: bigint | null;
   done: bigint | null;
-  outcome: 'ok' | 'unknown' | 'dropped';
+  outcome: 'ok' | 'fail' | 'unknown' | 'dropped';
 }
 
 /** Returns a made-up capture of the client. Reads and writes alternate at equal intervals, so that tests can predict the results. */
@@ -73,7 +76,7 @@ export function madeUpClient(load: MadeUpLoad = {}): MadeUpCapture {
 }
 
 function makeOperations(durationS: number, perS: number, load: MadeUpLoad): MadeUpOperation[] {
-  const { arrivals, outage, hanging, unknown = 0, dropped = 0, writeMs = 5, finalReads = 0 } = load;
+  const { arrivals, outage, hanging, failing, unknown = 0, dropped = 0, writeMs = 5, finalReads = 0 } = load;
   const [from, to] = [toNs(outage?.fromS ?? 0), toNs(outage?.toS ?? 0)];
   const rows: MadeUpOperation[] = [];
   const total = durationS * perS;
@@ -85,7 +88,10 @@ function makeOperations(durationS: number, perS: number, load: MadeUpLoad): Made
     if (arrivals === 'closed' && isInOutage && blockedWorkers++ >= WORKERS) continue; // all workers wait
     const row = { operation: i, due, sent: due, done: due + latencyNs, outcome: 'ok' as const };
     const isHanging = hanging && i % 3 === 0 && i >= hanging.fromS * perS && i < hanging.toS * perS;
+    const isSpared = failing?.only === (isRead(i) ? 'write' : 'read');
+    const isFailing = failing && !isSpared && i >= failing.fromS * perS && i < failing.toS * perS;
     if (i >= total - dropped) rows.push({ ...row, sent: null, done: null, outcome: 'dropped' });
+    else if (isFailing) rows.push({ ...row, done: due + REFUSAL_NS, outcome: 'fail' });
     else if (isHanging) rows.push({ ...row, done: toNs(hanging.toS) + latencyNs });
     else if (!isInOutage) rows.push(row);
     else if (!isRead(i) && i < outage.fromS * perS + 2 * unknown)
@@ -122,6 +128,7 @@ function attemptsCsv(rows: readonly MadeUpOperation[], stale?: number): string {
       intended_ns: toClientClock(due),
       sent_ns: toClientClock(sent),
       done_ns: toClientClock(done),
+      ...(outcome === 'fail' && { reason: 'busy', error: 'database is locked' }),
       ...(outcome === 'unknown' && { reason: 'lost', error: 'read: timeout, after "10 s"' }),
       ...(wasSent && { node: 'a:1' }),
       final: 1,
