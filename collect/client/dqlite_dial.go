@@ -1,3 +1,5 @@
+//go:build !nodqlite
+
 package main
 
 import (

@@ -1,4 +1,4 @@
-//go:build !busytimeout
+//go:build !nodqlite && !busytimeout
 
 package main
 

@@ -1,6 +1,6 @@
-# Used by build.sh and test.sh. Copies this program to $work, together with the files of one database. The variable
+# Used by build.sh and test.sh. Copies this program to $work, and sets the build tags of one database. The variable
 # DATABASE names the database (default: dqlite). Nothing is downloaded, because $installed has Debian's packages.
-# Each database has a packages.sh. It sets $version, and makes sure that `go` finds the packages of the database.
+# Each database has a packages.sh. It sets $version, and may adapt the copy and $tags to the packages of the database.
 set -eu
 database=${DATABASE:-dqlite}
 installed=${GOCODE:-/usr/share/gocode}
@@ -11,9 +11,9 @@ trap 'exit 1' HUP INT TERM
 program=$work/src/dqlite-client
 mkdir -p "$program"
 databases=$here/../databases
-cp "$here"/*.go "$program"
-find "$databases/$database" -name '*.go' -exec cp {} "$program" \;
-tags=$database
+# with a go.mod, go also looks for go.etcd.io/etcd/api/v3 in go.etcd.io/etcd/api, where Debian installs it
+cp "$here"/*.go "$here/go.mod" "$program"
+tags=nodqlite,$database
 . "$databases/$database/packages.sh"
 
 export GO111MODULE=off GOFLAGS= GOPROXY=off GOTOOLCHAIN=local GOPATH="$work:$installed"

@@ -1,5 +1,5 @@
 // dqlite-client is either a node of a cluster, or a client that puts a load on the cluster and records every attempt.
-// Each database has its own code in ../databases. build.sh adds the code of one database. See README.md.
+// The files of a database begin with its name, and build tags choose one database. See README.md.
 package main
 
 import (

@@ -3,5 +3,5 @@
 set -eu
 here=$(cd "$(dirname "$0")" && pwd)
 . "$here/gopath.sh"
-go vet -tags "$tags" dqlite-client
+go vet -trimpath -tags "$tags" dqlite-client
 go test -count=1 -timeout 120s -trimpath -tags "$tags" -ldflags "-X dqlite-client.libraryVersion=$version" "$@" dqlite-client

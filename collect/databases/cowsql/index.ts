@@ -8,6 +8,5 @@ export default {
     run: 'libcowsql0',
     imports: 'github.com/cowsql/go-cowsql/app',
   },
-  sharedFolders: ['dqlite'],
   connect: dqlite.connect,
 } satisfies Database;

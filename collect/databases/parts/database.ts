@@ -24,7 +24,7 @@ export interface NodeClient {
   close?(): void;
 }
 
-/** How to build and query a database. Each has a folder, such as `../etcd/`, with this object and the Go code of its nodes and client. */
+/** How to build and query a database. Each has a folder, such as `../etcd/`, with this object. Its Go code is in `collect/client/`. */
 export interface Database {
   /** The arguments for `collect/databases/Dockerfile`. dqlite leaves them out, because it has images of its own. */
   readonly image?: {
@@ -35,7 +35,5 @@ export interface Database {
     /** Go package that the client imports. */
     readonly imports: string;
   };
-  /** The folders of other databases whose Go files this database also uses. For example, cowsql uses those of `dqlite`. */
-  readonly sharedFolders?: readonly string[];
   connect(address: Address, timeoutMs: number): NodeClient;
 }

@@ -1,7 +1,7 @@
 import type { Address, Database, MemberRole, NodeClient } from '../parts/database.js';
 import { postJson } from '../parts/post-json.js';
 
-/** The port of the etcd member that `node.go` runs beside Patroni. */
+/** The port of the etcd member that `postgres_node.go` runs beside Patroni. */
 const ETCD_PORT = 2379;
 const KEY_PREFIX = '/service/main/';
 
@@ -16,7 +16,7 @@ export default {
   image: {
     build: 'golang-github-jackc-pgx-v4-dev',
     // Patroni cannot use etcd without python3-etcd
-    run: 'etcd-server patroni python3-etcd postgresql-17',
+    run: 'etcd-server patroni python3-etcd postgresql',
     imports: 'github.com/jackc/pgx/v4',
   },
   connect,
