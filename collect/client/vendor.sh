@@ -9,7 +9,8 @@ rm -rf vendor
 cp -RH "$installed" vendor
 
 # The client imports go-dqlite without a major version, so that it fits every release. The copy must then do the same.
-find vendor -type f -path '*/canonical/go-dqlite/*.go' -exec sed -i -E 's,(canonical/go-dqlite)/v[0-9]+,\1,' {} +
+# go refuses the linker flag of bookworm's go-dqlite.
+find vendor -type f -path '*/canonical/go-dqlite/*.go' -exec sed -i -E 's,(canonical/go-dqlite)/v[0-9]+,\1,; s/ -Wl,-z,now//' {} +
 
 # Debian installs a module such as go.etcd.io/etcd/api/v3 one level up
 find vendor -name go.mod | while read -r file; do
