@@ -22,6 +22,10 @@ func replyForError(err error) Reply {
 	}
 	reply := Reply{Reason: Lost, Error: err.Error()}
 	etcdErr, code := rpctypes.Error(err), status.Code(err)
+	var known rpctypes.EtcdError
+	if errors.As(err, &known) { // the library turns etcd's own errors into this type, in which gRPC finds no code
+		code = known.Code()
+	}
 	switch {
 	case errors.Is(err, context.DeadlineExceeded) || errors.Is(err, context.Canceled) || code == codes.DeadlineExceeded || code == codes.Canceled:
 		reply.TimedOut = true

@@ -108,32 +108,6 @@ func readElements(ctx context.Context, db runner, key int64) ([]int64, error) {
 	return read, err
 }
 
-// replyForError returns why an operation failed. PostgreSQL undoes a statement that it answers with an error. If the
-// connection ends instead, the statement may have been committed.
-func replyForError(err error) Reply {
-	if err == nil {
-		return Reply{}
-	}
-	reply := Reply{Reason: Lost, Error: err.Error(), TimedOut: pgconn.Timeout(err)}
-	var serverErr *pgconn.PgError
-	if !errors.As(err, &serverErr) {
-		if pgconn.SafeToRetry(err) {
-			reply.Reason, reply.TimedOut = Unsent, false
-		}
-		return reply
-	}
-	switch serverErr.Code {
-	case "40001", "40P01", "55P03": // serialization failure, deadlock, lock not available
-		reply.Reason = Busy
-	case "25006": // read-only transaction: the node has become a standby
-		reply.Reason = NotLeader
-	case "57P01", "57P02", "57P03", "08006": // stays Lost, as the server is ending or starting, or lost the connection
-	default:
-		reply.Reason = Refused
-	}
-	return reply
-}
-
 // Close closes the connection, even if an operation is in progress.
 func (l *link) Close() error { return l.PgConn().Conn().Close() }
 
