@@ -1,9 +1,12 @@
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { json } from 'node:stream/consumers';
 import { type TestContext, test } from 'vitest';
 import { freePorts } from '../runtimes/parts/free-ports.js';
 import { connectTo } from './parts/connect.js';
+import type { NodeClient } from './parts/database.js';
 
 /** Answers each path with the JSON that a node of etcd sends. */
 async function node(t: TestContext, answers: (path: string) => object) {
@@ -50,4 +53,54 @@ test('a node that dies in the middle of its response does not count as a bug', a
   const { port } = server.address() as AddressInfo;
   const client = connectTo({ host: '127.0.0.1', port, database: 'etcd' }, 10_000);
   await assert.rejects(client.leader(), { name: 'Error' });
+});
+
+/** Answers as the etcd in which Patroni keeps its state. Its port is fixed, so each process takes a loopback address of its own. */
+async function patroni(t: TestContext, state: Record<string, object | string>) {
+  const host = `127.79.${(process.pid >> 8) & 255}.${process.pid & 255}`;
+  const server = createServer(async (asked, answer) => {
+    const { key, range_end } = (await json(asked)) as { key: string; range_end?: string };
+    const kvs = Object.entries(state)
+      .filter(([name]) => {
+        const path = `/service/main/${name}`;
+        return range_end ? path >= atob(key) && path < atob(range_end) : path === atob(key);
+      })
+      .map(([, value]) => ({ value: btoa(typeof value === 'string' ? value : JSON.stringify(value)) }));
+    answer.setHeader('connection', 'close').end(JSON.stringify(kvs.length > 0 ? { kvs } : {}));
+  });
+  await once(server.listen(2379, host), 'listening');
+  t.onTestFinished(() => server[Symbol.asyncDispose]());
+  return { host, port: 9001 };
+}
+
+const member = (n: number, role: string, state: string, replication_state?: string) => ({
+  [`members/10.0.0.${n}`]: {
+    conn_url: `postgres://10.0.0.${n}:9001/postgres`,
+    role,
+    state,
+    replication_state,
+  },
+});
+const rolesOf = async (client: NodeClient) => [...(await client.members()).values()].map(({ role }) => role);
+
+test('a replica of PostgreSQL is ready only once it streams', async (t) => {
+  const address = await patroni(t, {
+    leader: '10.0.0.1',
+    ...member(1, 'primary', 'running'),
+    ...member(2, 'replica', 'running', 'streaming'),
+    ...member(3, 'replica', 'running'),
+    ...member(4, 'replica', 'running', 'in archive recovery'),
+    ...member(5, 'primary', 'starting'),
+  });
+  const client = connectTo({ ...address, database: 'postgres' }, 10_000);
+  assert.equal(await client.leader(), '10.0.0.1:9001');
+  assert.deepEqual(await rolesOf(client), ['voter', 'voter', 'standby', 'standby', 'standby']);
+});
+
+test('synchronous PostgreSQL is ready only once it has a synchronous replica', async (t) => {
+  const state = { ...member(1, 'primary', 'running'), ...member(2, 'replica', 'running', 'streaming') };
+  const client = connectTo({ ...(await patroni(t, state)), database: 'postgres-sync' }, 10_000);
+  assert.deepEqual(await rolesOf(client), ['standby', 'standby']);
+  Object.assign(state, { sync: { leader: '10.0.0.1', sync_standby: '10.0.0.2' } });
+  assert.deepEqual(await rolesOf(client), ['voter', 'voter']);
 });
