@@ -25,11 +25,12 @@ export async function runScenarios(
   folder: string,
   runtime: Runtime,
   scenariosToRun: readonly { scenario: object; durationS: number }[],
+  release?: string,
 ): Promise<RecordedRun[]> {
   const out = await mkdtemp(join(folder, 'run-'));
   const { captures } = campaignPaths(out);
   const data = join(out, 'data');
-  const releases = RUNTIME_KINDS[runtime.name].releases(undefined);
+  const releases = RUNTIME_KINDS[runtime.name].releases(release ? [release] : undefined);
   const plans = scenariosToRun.map(({ scenario, durationS }, i) => {
     const scenarios = [parseScenario(JSON.stringify(scenario), `played-${i}.yml`)];
     return planCampaign({ scenarios, releases, trials: 1, durationS, seed: 1 });
