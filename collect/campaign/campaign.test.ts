@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { type TestContext, test } from 'vitest';
 import { temporaryFolder } from '../../src/tools/testing/made-up-runs.js';
 import type { Script } from '../../src/tools/testing/scripted-cluster.js';
-import { ScriptedRuntime } from '../../src/tools/testing/scripted-runtime.js';
+import { reuseNodes, ScriptedRuntime } from '../../src/tools/testing/scripted-runtime.js';
 import { CAPTURE, type Manifest } from '../capture/format.js';
 import { planCampaign } from '../planning/plan.js';
 import { parseScenario } from '../reading/read-scenario.js';
@@ -15,8 +15,8 @@ import { runCampaign } from './run-campaign.js';
 const gone = new Error('the engine is gone');
 const broken: Script = { writesOutput: false };
 
-function campaignOf(trials: number, fault?: object): Campaign {
-  const text = { title: 't', question: 'q', workload: 'kvreadwrite', workers: 2, driver: 'follower', fault };
+function campaignOf(trials: number, fault?: object, workers = [2]): Campaign {
+  const text = { title: 't', question: 'q', workload: 'kvreadwrite', workers, driver: 'follower', fault };
   const scenarios = [parseScenario(JSON.stringify(text), 'run.yml')];
   const runs = planCampaign({ scenarios, releases: ['trixie'], trials, durationS: 10, seed: 1 });
   return { name: 'test', seed: 1, created_at: '', runtime: 'process', runs };
@@ -25,6 +25,7 @@ function campaignOf(trials: number, fault?: object): Campaign {
 interface Asked {
   campaign?: Campaign;
   repeatDisturbed?: boolean;
+  reusesNodes?: boolean;
   folder?: string;
   signal?: AbortSignal;
   halfWidths?: (captures: string) => Promise<number[]>;
@@ -34,6 +35,7 @@ interface Asked {
 async function make(t: TestContext, scripts: (Script | Error)[], asked: Asked = {}) {
   const folder = asked.folder ?? temporaryFolder(t);
   const runtime = new ScriptedRuntime(scripts);
+  const nodeSets = asked.reusesNodes ? reuseNodes(runtime) : [];
   const notes: string[] = [];
   const progress = { begin() {}, start() {}, done() {}, skip() {}, note: notes.push.bind(notes), end() {} };
   const { campaign = campaignOf(1), repeatDisturbed = false } = asked;
@@ -42,7 +44,7 @@ async function make(t: TestContext, scripts: (Script | Error)[], asked: Asked = 
   const halfWidths = asked.halfWidths ?? (async () => []);
   const options = { runtime, retries: 2, repeatDisturbed, progress, signal, run, halfWidths };
   const work = runCampaign(campaign, folder, options);
-  return { folder, runtime, notes, work: runtime.clock.advanceUntilDone(work) };
+  return { folder, runtime, notes, nodeSets, work: runtime.clock.advanceUntilDone(work) };
 }
 
 const names = async (folder: string) => (existsSync(folder) ? (await readdir(folder)).sort() : []);
@@ -94,6 +96,28 @@ test('every run of a campaign has a capture', async (t) => {
   );
   const { captures } = campaignPaths(folder);
   assert.deepEqual(await names(captures), ['run-w02-t1', 'run-w02-t2', 'run-w02-t3']);
+});
+
+test('the runs of a block share their nodes, blocks do not, and the last nodes are taken down', async (t) => {
+  const campaign = campaignOf(2, undefined, [2, 3]);
+  const { runtime, nodeSets, work } = await make(t, [{}], { campaign, reusesNodes: true });
+  assert.deepEqual((await work).failed, []);
+  assert.deepEqual(nodeSets, [1, 1, 2, 2]);
+  assert.ok(runtime.cluster.isDown);
+});
+
+test('the next run gets new nodes if one has crashed by itself, or if the run has failed', async (t) => {
+  const crash: Script = { at: [[1000, (cluster) => cluster.node('raft3').exit(2, false)]] };
+  const text = { title: 't', question: 'q', workload: 'registers', workers: [2, 3], client: { rate: 5 } };
+  const scenarios = [parseScenario(JSON.stringify(text), 'run.yml')];
+  const runs = planCampaign({ scenarios, releases: ['trixie'], trials: 1, durationS: 10, seed: 1 });
+  const asked = { campaign: { ...campaignOf(1), runs }, reusesNodes: true };
+  const crashed = await make(t, [crash, {}], asked);
+  await crashed.work;
+  assert.deepEqual(crashed.nodeSets, [1, 2]);
+  const failed = await make(t, [broken, {}], asked);
+  await failed.work;
+  assert.deepEqual(failed.nodeSets, [1, 2, 2]);
 });
 
 test('with --until, blocks are added until the intervals are narrow enough, also after a stop', async (t) => {
@@ -177,6 +201,13 @@ test('disturbed runs are reported, and repeated on request', async (t) => {
   const always = await make(t, [disturbed], { repeatDisturbed: true });
   assert.equal((await always.work).disturbed.length, 1);
   assert.equal(always.runtime.clusters.length, 3);
+});
+
+test('a run does not count as disturbed if the tool of its fault uses CPU', async (t) => {
+  const campaign = campaignOf(1, { kind: 'network-delay', target: 'leader', severity: 1, inject_at: 1 });
+  const { runtime, work } = await make(t, [{ others: 0.2 }], { campaign, repeatDisturbed: true });
+  assert.deepEqual((await work).disturbed, []);
+  assert.equal(runtime.clusters.length, 1);
 });
 
 test('a resumed campaign keeps a discarded try, even if an earlier one was deleted', async (t) => {

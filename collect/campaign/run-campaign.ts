@@ -179,7 +179,7 @@ function loadOf(planned: PlannedRun, capacity: number | null, seed: number): Loa
   return { workload, workers, durationS, settings, ratePerS, seed: seed + position };
 }
 
-/** Whether other programs used too much CPU. Always false if the fault itself uses CPU, as CPU hogs do: it looks like another program. */
+/** Whether other programs used too much CPU. Always false if the tool of the fault uses CPU, which looks like another program. */
 function isDisturbed({ fault, other_cpu_fraction }: CapturedRun): boolean {
   return !usesCpu(fault) && (other_cpu_fraction ?? 0) > MAX_OTHER_CPU_FRACTION;
 }

@@ -249,6 +249,9 @@ test('columns about several faults have their common values, or null', () => {
     ...{ inject_at_s: 2, lift_at_s: null },
   });
   assert.equal(JSON.parse(faults!)[1].inject_at_s, 2);
+  assert.equal(faultColumns([loss, loss]).severity, 5);
+  const delay = { ...loss, kind: 'network-delay', unit: 'ms' } as const;
+  assert.equal(faultColumns([loss, delay]).severity, null, '5 % and 5 ms are not the same severity');
 });
 
 test('invalid lists of faults are refused', () => {

@@ -767,3 +767,12 @@ test('a fault of the network is lifted even if its node has ended, because the n
   const { runtime } = await run(t, {}, { faults });
   assertNothingInForce(runtime);
 });
+
+for (const kind of ['cpu-limit', 'memory-limit'] as const) {
+  test(`${kind} is lifted even if its node has ended, because a restart would bring the limit back`, async (t) => {
+    const dies: Script = { at: [[3 * SECOND, (cluster) => cluster.node('raft3').exit(137, true)]] };
+    const { runtime, findings } = await run(t, dies, { fault: planned(kind, 'follower') });
+    assert.equal(findings.target_node, 'raft3');
+    assertNothingInForce(runtime);
+  });
+}

@@ -21,3 +21,13 @@ test('every rule that is added is removed again', () => {
   assert.equal(made.length, 4);
   for (const rule of made) assert.ok(REMOVE_CHAINS.includes(`-D ${rule}`), rule);
 });
+
+test('pings pass the rules of faults, because they are the evidence of a partition', () => {
+  for (const rule of [
+    'INPUT -p icmp --icmp-type echo-request -j DQLITE-IN',
+    'OUTPUT -p icmp --icmp-type echo-request -j DQLITE-OUT',
+  ]) {
+    assert.ok(CREATE_CHAINS.includes(`-I ${rule}`), rule);
+    assert.ok(REMOVE_CHAINS.includes(`-D ${rule}`), rule);
+  }
+});

@@ -1,6 +1,6 @@
 import { parsePackageVersions } from '../../../collect/image/build.js';
 import type { Surroundings } from '../../../collect/run/surroundings.js';
-import type { ClusterSpec, Runtime } from '../../../collect/runtimes/parts/runtime.js';
+import type { Cluster, ClusterSpec, Runtime } from '../../../collect/runtimes/parts/runtime.js';
 import { FakeClock } from './fake-clock.js';
 import { type Script, ScriptedCluster } from './scripted-cluster.js';
 
@@ -36,6 +36,38 @@ export class ScriptedRuntime implements Runtime {
   get cluster(): ScriptedCluster {
     return this.clusters.at(-1)!;
   }
+}
+
+/**
+ * Lets the clusters of a runtime serve several runs, as those in containers do. Each run follows the runtime's next script.
+ * @returns a list to which each run adds the number of its set of nodes. Runs with the same number have shared their nodes
+ */
+export function reuseNodes(runtime: ScriptedRuntime): readonly number[] {
+  const nodeSets: number[] = [];
+  let nodeSet = 0;
+  const startScript = runtime.up.bind(runtime);
+  const nextRun = async (spec: ClusterSpec): Promise<Cluster> => {
+    const cluster = await startScript(spec);
+    nodeSets.push(nodeSet);
+    // the collector copies a cluster by spreading it, which would leave out the methods of a class
+    const methods = Object.entries(Object.getOwnPropertyDescriptors(ScriptedCluster.prototype)).flatMap(
+      ([name, { value }]) => (typeof value === 'function' ? [[name, value.bind(cluster)]] : []),
+    );
+    return {
+      ...cluster,
+      ...Object.fromEntries(methods),
+      withLoad: () => nextRun(spec),
+      async renew() {
+        nodeSet += 1;
+      },
+    };
+  };
+  const up = (spec: ClusterSpec) => {
+    nodeSet += 1;
+    return nextRun(spec);
+  };
+  Object.assign(runtime, { up });
+  return nodeSets;
 }
 
 /** Replaces `realSurroundings` in tests. */

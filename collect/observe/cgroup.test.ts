@@ -1,0 +1,62 @@
+import assert from 'node:assert/strict';
+import { test } from 'vitest';
+import { cgroupOf, cgroupUsage, networkUsage } from './cgroup.js';
+
+/** Reads the usage of process 7 from these files, by their paths below /sys/fs/cgroup. */
+function usageFrom(version: 1 | 2, membership: string, files: Record<string, string>) {
+  const read = (path: string) =>
+    path === '/proc/7/cgroup' ? membership : files[path.replace('/sys/fs/cgroup/', '')];
+  return cgroupUsage(cgroupOf(7, read, version)!, read, version);
+}
+
+const EXPECTED = {
+  cpu_ns: 5_000_000n,
+  cpu_throttled_ns: 2_000_000n,
+  memory_bytes: 8192,
+  memory_limit_bytes: null,
+  major_faults: 3,
+  memory_limit_hits: 4,
+  oom_kills: 1,
+  read_bytes: 110,
+  written_bytes: 220,
+};
+
+test('cgroup v2 counts in µs, and its disks are added up', () => {
+  const usage = usageFrom(2, '0::/node\n', {
+    'node/cpu.stat': 'usage_usec 5000\nuser_usec 4000\nnr_throttled 9\nthrottled_usec 2000\n',
+    'node/memory.current': '8192\n',
+    'node/memory.max': 'max\n',
+    'node/memory.stat': 'pgfault 70\npgmajfault 3\n',
+    'node/memory.events': 'low 0\nhigh 0\nmax 4\noom 2\noom_kill 1\n',
+    'node/io.stat': '8:0 rbytes=100 wbytes=200 rios=1 wios=2\n8:16 rbytes=10 wbytes=20 rios=1 wios=2\n',
+  });
+  assert.deepEqual(usage, EXPECTED);
+});
+
+test('cgroup v1 gives the same usage from a folder for each controller', () => {
+  const usage = usageFrom(1, '4:memory:/m\n3:cpu,cpuacct:/c\n2:blkio:/b\n', {
+    'cpuacct/c/cpuacct.usage': '5000000\n',
+    'cpu/c/cpu.stat': 'nr_throttled 9\nthrottled_time 2000000\n',
+    'memory/m/memory.usage_in_bytes': '8192\n',
+    'memory/m/memory.limit_in_bytes': '9223372036854771712\n',
+    'memory/m/memory.stat': 'pgmajfault 2\ntotal_pgmajfault 3\n',
+    'memory/m/memory.failcnt': '4\n',
+    'memory/m/memory.oom_control': 'oom_kill_disable 0\nunder_oom 0\noom_kill 1\n',
+    'blkio/b/blkio.throttle.io_service_bytes':
+      '8:0 Read 100\n8:0 Write 200\n8:16 Read 10\n8:16 Write 20\nTotal 330\n',
+  });
+  assert.deepEqual(usage, EXPECTED);
+});
+
+test('a cgroup that is gone has no usage', () => {
+  for (const version of [1, 2] as const) assert.equal(usageFrom(version, '0::/node\n', {}), undefined);
+});
+
+test('the traffic of a node leaves out the loopback device', () => {
+  const listing =
+    '    lo: 900 9 0 0 0 0 0 0 900 9 0 0 0 0 0 0\n  eth0: 100 1 0 0 0 0 0 0 200 2 0 0 0 0 0 0\n';
+  assert.deepEqual(
+    networkUsage(7, () => listing),
+    { received_bytes: 100, sent_bytes: 200 },
+  );
+});
