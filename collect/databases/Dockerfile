@@ -8,10 +8,8 @@ ARG DQLITE_RELIABILITY_CACHE_KEY
 # a mirror that lags behind may have expired package lists for sid
 RUN apt-get -o Acquire::Check-Valid-Until=false update
 
-FROM debian AS go
+FROM debian AS build
 RUN apt-get install -y --no-install-recommends golang-go gcc libc6-dev
-
-FROM go AS build
 ARG BUILD_PACKAGES
 RUN apt-get install -y --no-install-recommends ${BUILD_PACKAGES}
 # compiles the packages that the client imports, so that a change of the client does not compile them again

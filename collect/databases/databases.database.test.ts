@@ -1,0 +1,124 @@
+import assert from 'node:assert/strict';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { afterAll, beforeAll, describe, test } from 'vitest';
+import { packagePath } from '../../src/common/paths.js';
+import { say } from '../../src/common/say.js';
+import { checkDataset } from '../../src/consistency/check-dataset.js';
+import type { Row } from '../../src/dataset/schema.js';
+import { withDataset } from '../../src/results/core/open.js';
+import { type RecordedRun, runScenarios } from '../../src/tools/testing/run-scenarios.js';
+import type { DatabaseName } from '../../src/vocabulary/databases.js';
+import { localEngine } from '../docker/api.js';
+import { buildImage, CLIENT_FOLDER, dockerfileArgsOf } from '../image/build.js';
+import { composeRuntime } from '../runtimes/compose.js';
+import { folderNameOf } from './parts/connect.js';
+
+// The databases share a file, so that their clusters run side by side: most of the time goes into waiting for elections.
+const CASES = [
+  { name: 'etcd', database: 'etcd', timeouts: 'default', durationS: 20 },
+  { name: 'cowsql', database: 'cowsql', timeouts: 'default', durationS: 30 },
+  // without a synchronous replica, PostgreSQL may lose writes with its leader, and the verdict would be a matter of luck
+  { name: 'PostgreSQL', database: 'postgres-sync', timeouts: 'short', durationS: 45 },
+] as const;
+
+const BUILD_TIMEOUT_MS = 30 * 60_000;
+
+/** Returns the id of the stage in which the database's client was built. It has Go and the packages. */
+async function buildStageOf(database: DatabaseName): Promise<string> {
+  const args = [...dockerfileArgsOf('client', database), '--build-arg', 'DQLITE_RELIABILITY_CACHE_KEY'];
+  return (await execa('docker', ['build', '-q', ...args, '--target', 'build', packagePath('collect')]))
+    .stdout;
+}
+
+beforeAll(async () => {
+  const build = (database: DatabaseName) => buildImage(localEngine(), 'client', database, say);
+  // The smallest image makes the steps that all share. Builds that begin together would each make them, and then miss the cache.
+  await build('cowsql');
+  await Promise.all(CASES.map(({ database }) => build(database)));
+}, BUILD_TIMEOUT_MS);
+
+describe('Go', () => {
+  test.concurrent.for(CASES)(
+    '$name: go vet passes, and so do the tests of its errors',
+    async ({ database }) => {
+      // the image has no test files, so the folder is mounted
+      const options = [
+        '--rm',
+        '-v',
+        `${CLIENT_FOLDER}:/client:ro`,
+        '-e',
+        `DATABASE=${folderNameOf(database)}`,
+      ];
+      const command = ['sh', '/client/test.sh', '-v', '-run', 'TestTheRe(ply|ason)|NeverCalledFailed'];
+      const args = ['run', ...options, await buildStageOf(database), ...command];
+      const { exitCode, all } = await execa('docker', args, { reject: false, all: true });
+      assert.equal(exitCode, 0, all);
+      assert.match(all, /--- PASS: TestTheReply/);
+    },
+  );
+});
+
+describe.concurrent.for(CASES)('$name, whose leader is killed', ({ database, timeouts, durationS }) => {
+  let folder: string;
+  let killed: RecordedRun;
+  let appends: Row<'attempts'>[];
+  let killedNs: bigint;
+
+  beforeAll(async () => {
+    const scenario = {
+      title: 'The leader is killed',
+      question: 'Does another node take over, and what becomes of the writes?',
+      workload: 'lists',
+      workers: 4,
+      client: {
+        rate: 30,
+        mix: { append: 0.8, 'read-list': 0.1, txn: 0.1 },
+        operation_timeout_s: 2,
+        final_reads: true,
+      },
+      nodes: { timeouts },
+      fault: { kind: 'crash', target: 'leader', inject_at: 3 },
+    };
+    folder = await mkdtemp(join(tmpdir(), 'databases-'));
+    const runtime = composeRuntime(`test-${database}-${process.pid}`, say);
+    killed = (await runScenarios(folder, runtime, [{ scenario, durationS }], database))[0]!;
+    const { status, status_reason, run_id } = killed.run;
+    assert.equal(status, 'complete', status_reason ?? '');
+    killedNs = killed.events.find(({ event }) => event === 'fault_injected')!.time_ns;
+    appends = await withDataset(killed.data, (dataset) =>
+      dataset.query(`FROM attempts WHERE run_id = $run_id AND op = 'append'`, { run_id }),
+    );
+  });
+  afterAll(() => rm(folder, { recursive: true }));
+
+  test('another node leads, and writes succeed again', () => {
+    assert.equal(killed.run.database, database);
+    assert.ok(killed.run.fault_confirmed);
+    const leader = killed.events.findLast(({ event, node }) => event === 'leader_changed' && node)!;
+    assert.ok(leader.time_ns > killedNs);
+    assert.notEqual(leader.node, killed.run.target_node);
+    const written = appends.filter(({ outcome }) => outcome === 'ok');
+    assert.ok(written.some(({ done_ns }) => done_ns! < killedNs));
+    assert.ok(written.some(({ sent_ns }) => sent_ns! > leader.time_ns));
+  });
+
+  test('the history is strictly serializable', async () => {
+    const verdicts = [];
+    for await (const { verdict, model, reason } of checkDataset(killed.data, killed.run.run_id))
+      verdicts.push({ verdict, model, reason });
+    assert.deepEqual(verdicts, [{ verdict: 'valid', model: 'strict serializability', reason: null }]);
+  });
+
+  test('a write that was sent and not answered is unknown, and one that was not sent fails', () => {
+    const unsuccessful = appends.filter(({ outcome }) => outcome === 'fail' || outcome === 'unknown');
+    assert.ok(unsuccessful.length > 0);
+    for (const { outcome, reason, error, sent_ns, done_ns } of unsuccessful) {
+      if (sent_ns === null) assert.equal(outcome, 'fail', `${reason}: ${error}`);
+      else if (done_ns === null || /EOF|connection reset/.test(error!))
+        assert.equal(outcome, 'unknown', `${reason}: ${error}`);
+    }
+  });
+});
