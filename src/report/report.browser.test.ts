@@ -54,7 +54,8 @@ test('hovering over a mark shows its values', async () => {
     .first()
     .hover({ force: true });
   await page.locator('#vg-tooltip-element.visible').waitFor();
-  assert.match(await page.locator('#vg-tooltip-element').innerText(), /label.*value/s);
+  const text = await page.locator('#vg-tooltip-element').innerText();
+  for (const field of [/label\s+\w/, /value\s+\d/]) assert.match(text, field);
 });
 
 test('the reader can choose a run', async () => {

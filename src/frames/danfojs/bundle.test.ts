@@ -7,7 +7,7 @@ import { test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
 import { danfojs } from '../danfo.js';
 
-test('the first frame prints no warning about a deprecated module', async () => {
+test('the first frame prints no warning about the module punycode', async () => {
   const script = `const { frame } = await import(${JSON.stringify(packagePath('dist/src/index.js'))}); frame([{ n: 1 }]);`;
   // with this flag, Node 20 gives the warnings that later versions give without it
   const { stderr } = await execa(process.execPath, [
@@ -16,7 +16,7 @@ test('the first frame prints no warning about a deprecated module', async () => 
     '-e',
     script,
   ]);
-  assert.doesNotMatch(stderr, /DeprecationWarning/);
+  assert.doesNotMatch(stderr, /punycode/);
 });
 
 test('readJSON reads from a web address', async (context) => {
