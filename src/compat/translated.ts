@@ -1,5 +1,6 @@
 import { BENCHMARK_OUTCOME_SQL } from '../dataset/requests.js';
 import type { Column } from '../dataset/schema.js';
+import { LEADER_CHANGES_SQL } from '../results/core/leaders.js';
 import type { Result } from '../results/core/result.js';
 
 /**
@@ -20,8 +21,14 @@ const correctLongestWait = (stored: string) => `
     SELECT run_id, max(since_due_ns) / 1e9 AS waited_s FROM latencies WHERE part = 'during' AND share = 1 GROUP BY run_id
   ) USING (run_id)`;
 
+/** Corrects stored rows of `recovery`. Up to version 2, a leader that answered late was lost, and was then its own successor. */
+const correctRecovery = (stored: string) => `
+  SELECT r.* REPLACE (c.leader_lost_s AS leader_lost_s, c.new_leader_s AS new_leader_s, if(definition = 2, 3, definition) AS definition)
+  FROM (${correctLongestWait(stored)}) r LEFT JOIN (${LEADER_CHANGES_SQL}) c USING (run_id)`;
+
+/** Returns SQL for stored rows of which some are not of the current version, with the corrections that need no requests. */
 export function storedSql({ name }: Result): string {
-  return name === 'recovery' ? correctLongestWait('FROM stored_recovery') : `FROM stored_${name}`;
+  return name === 'recovery' ? correctRecovery('FROM stored_recovery') : `FROM stored_${name}`;
 }
 
 /**
@@ -56,7 +63,7 @@ const TRANSLATIONS: Readonly<Record<string, string>> = {
       SELECT run_id, kind, list(time_ns / 1e6 ORDER BY share) AS ms FROM stored_response_times
       WHERE part = 'all' AND since = 'due' AND share IN (0.5, 0.99) GROUP BY ALL
     ) USING (run_id, kind)`,
-  recovery: correctLongestWait('FROM stored_availability UNION ALL BY NAME FROM stored_outages'),
+  recovery: correctRecovery('FROM stored_availability UNION ALL BY NAME FROM stored_outages'),
   latencies: `
     SELECT run_id, 'all' AS part, if(op = 'query', 'read', 'write') AS kind, share, latency_ns AS since_due_ns, latency_ns AS since_sent_ns
     FROM stored_percentiles

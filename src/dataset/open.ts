@@ -54,8 +54,8 @@ export interface Dataset {
   close(): void;
 }
 
-/** A hook that runs before each query. It lets slow tables, such as `estimates`, be computed only when a query first needs them. */
-export type BeforeQuery = (sql: string) => Promise<void>;
+/** A hook that runs before each query, and returns the SQL to run. It lets slow tables, such as `estimates`, be computed only when a query first needs them. */
+export type BeforeQuery = (sql: string) => Promise<string>;
 
 /** DuckDB's `ResultReturnType.INVALID`: the query ended with an error. */
 const INVALID_RESULT = 0;
@@ -71,7 +71,7 @@ export async function openTables(
     folder: string,
     format: number,
     queue: ReturnType<typeof createQueryQueue>,
-  ) => Promise<BeforeQuery> = async () => async () => {},
+  ) => Promise<BeforeQuery> = async () => async (sql) => sql,
   duckSettings: Readonly<Record<string, string>> = {},
 ): Promise<Dataset> {
   const path = resolve(folder);
@@ -88,8 +88,10 @@ export async function openTables(
   }
   const queryColumns = (sql: string, parameters: object = {}, maxRows = Infinity, ifNull?: number) =>
     queue.enqueue(async () => {
-      await beforeQuery(sql);
-      const statement = [expandTableName(sql), parameters as Record<string, DuckDBValue>] as const;
+      const statement = [
+        expandTableName(await beforeQuery(sql)),
+        parameters as Record<string, DuckDBValue>,
+      ] as const;
       const result = await duck.connection.stream(...statement);
       const output = await readColumns(result, maxRows, ifNull ?? null);
       // if a query fails after its first rows, the stream ends without an error. Running it again without streaming throws the error
@@ -116,8 +118,7 @@ export async function openTables(
     },
     columns: (sql) =>
       queue.enqueue(async () => {
-        await beforeQuery(sql);
-        const prepared = await duck.connection.prepare(expandTableName(sql));
+        const prepared = await duck.connection.prepare(expandTableName(await beforeQuery(sql)));
         const columns = Array.from({ length: prepared.columnCount }, (_, i) => {
           return [prepared.columnName(i), String(prepared.columnType(i))];
         });

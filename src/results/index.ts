@@ -1,4 +1,5 @@
 import { errors } from './errors.js';
+import { impact } from './impact.js';
 import { latencies } from './latencies.js';
 import { latencyHeat } from './latency-heat.js';
 import { nodeUsage } from './node-usage.js';
@@ -7,7 +8,7 @@ import { seconds } from './seconds.js';
 import { serviceLevels } from './service-levels.js';
 import { timelines } from './timelines.js';
 
-/** Every result that a dataset stores, by the name of its view. */
+/** Every result that a dataset stores, by the name of its view. A result may use those before it. */
 export const RESULTS = {
   errors,
   latencies,
@@ -17,4 +18,5 @@ export const RESULTS = {
   seconds,
   service_levels: serviceLevels,
   timelines,
+  impact,
 } as const;

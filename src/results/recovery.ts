@@ -1,11 +1,11 @@
 import { boolean } from '../dataset/schema.js';
 import { NO_FAULT } from '../vocabulary/faults.js';
+import { gapsSql } from './core/gaps.js';
+import { LEADER_CHANGES_SQL } from './core/leaders.js';
 import { amount, count, result } from './core/result.js';
 
 /** A second is degraded if less than this share of its requests is served in time. */
 export const MIN_SERVED_SHARE = 0.9;
-/** A time without a success is an outage only if it is at least this long, in ns. */
-const MIN_OUTAGE_NS = 250_000_000;
 
 const duration = <const N extends string>(name: N, about: string) => amount(`${name}?`, 's', about);
 
@@ -15,14 +15,14 @@ const duration = <const N extends string>(name: N, about: string) => amount(`${n
  */
 export const recovery = result({
   name: 'recovery',
-  version: 2,
+  version: 3,
   row: 'a run with a fault; all times are counted from the injection of the fault',
   key: [],
   columns: [
     duration('until_s', 'Time from the fault until the end of the workload'),
     duration('lift_s', 'Until the fault was lifted'),
-    duration('leader_lost_s', 'Until no node reported a leader'),
-    duration('new_leader_s', 'Until a node reported a leader again'),
+    duration('leader_lost_s', 'Until the leader was lost; a leader that only answers late is not lost'),
+    duration('new_leader_s', 'Until another node led'),
     duration('first_read_s', 'Until the first success of a read that was due after the fault'),
     duration('first_write_s', 'Until the first success of a write that was due after the fault'),
     duration(
@@ -47,20 +47,9 @@ export const recovery = result({
     WITH faulty AS (
       SELECT run_id, arrivals, end_ns, fault_ns AS from_ns FROM runs JOIN load_times USING (run_id)
       WHERE fault <> '${NO_FAULT}' AND status <> 'failed' AND fault_ns IS NOT NULL
-    ), cluster AS (
-      SELECT run_id, min(time_ns) FILTER (event = 'leader_changed' AND node IS NULL) AS lost_ns,
-        min(time_ns) FILTER (event = 'leader_changed' AND node IS NOT NULL) AS leader_ns, min(time_ns) FILTER (event = 'fault_lifted') AS lift_ns
-      FROM events JOIN faulty USING (run_id) WHERE time_ns > from_ns AND time_ns <= end_ns GROUP BY run_id
-    ), successes AS (
-      -- grouping the successes by ms is faster than sorting them all; an extra row at the end of the workload closes the last gap
-      SELECT run_id, from_ns, done_ns // 1000000 AS ms, min(done_ns) AS first_ns, max(done_ns) AS last_ns
-      FROM requests JOIN faulty USING (run_id) WHERE outcome = 'ok' AND done_ns >= from_ns AND done_ns < end_ns GROUP BY ALL
-      UNION ALL SELECT run_id, from_ns, end_ns // 1000000 + 1, end_ns, NULL FROM faulty
-    ), gaps AS (
-      SELECT run_id, first_ns AS until_ns, first_ns - coalesce(lag(last_ns) OVER (PARTITION BY run_id ORDER BY ms), from_ns) AS gap_ns
-      FROM successes
-    ), gap_summary AS (
-      SELECT run_id, max(gap_ns) AS longest_ns, min(until_ns) FILTER (gap_ns >= ${MIN_OUTAGE_NS}) AS outage_end_ns FROM gaps GROUP BY run_id
+    ), lifts AS (
+      SELECT run_id, min(time_ns) AS lift_ns FROM events JOIN faulty USING (run_id)
+      WHERE event = 'fault_lifted' AND time_ns > from_ns AND time_ns <= end_ns GROUP BY run_id
     ), waits AS (
       SELECT run_id, min(done_ns) FILTER (due_ns >= from_ns AND outcome = 'ok' AND kind = 'read') AS read_ns,
         min(done_ns) FILTER (due_ns >= from_ns AND outcome = 'ok' AND kind = 'write') AS write_ns,
@@ -77,10 +66,11 @@ export const recovery = result({
         count(*) FILTER (in_time < ${MIN_SERVED_SHARE} * offered) AS degraded_s, count(*) FILTER (in_time = 0) AS without_service_s
       FROM each_second GROUP BY run_id
     )
-    SELECT run_id, (end_ns - from_ns) / 1e9 AS until_s, (lift_ns - from_ns) / 1e9 AS lift_s, (lost_ns - from_ns) / 1e9 AS leader_lost_s,
-      (leader_ns - from_ns) / 1e9 AS new_leader_s, (read_ns - from_ns) / 1e9 AS first_read_s, (write_ns - from_ns) / 1e9 AS first_write_s,
+    SELECT run_id, (end_ns - from_ns) / 1e9 AS until_s, (lift_ns - from_ns) / 1e9 AS lift_s, leader_lost_s,
+      new_leader_s, (read_ns - from_ns) / 1e9 AS first_read_s, (write_ns - from_ns) / 1e9 AS first_write_s,
       coalesce(outage_end_ns - from_ns, 0) / 1e9 AS outage_s, outage_end_ns IS DISTINCT FROM end_ns AS recovered, longest_ns / 1e9 AS longest_gap_s,
       if(last_second IS NULL OR last_degraded = last_second, NULL, coalesce(last_degraded + 1, 0)) AS back_s, degraded_s, without_service_s,
       wait_ns / 1e9 AS longest_wait_s, unknown_writes
-    FROM faulty JOIN gap_summary USING (run_id) JOIN waits USING (run_id) LEFT JOIN degradation USING (run_id) LEFT JOIN cluster USING (run_id)`,
+    FROM faulty JOIN (${gapsSql('faulty')}) USING (run_id) JOIN waits USING (run_id) LEFT JOIN degradation USING (run_id)
+      LEFT JOIN lifts USING (run_id) LEFT JOIN (${LEADER_CHANGES_SQL}) USING (run_id)`,
 });

@@ -12,6 +12,7 @@ import { ESTIMATES, ESTIMATES_VERSION } from '../derived/estimates.js';
 import { makeEstimates } from '../derived/make-estimates.js';
 import { RESULTS } from '../index.js';
 import { type Result, rowsSql } from './result.js';
+import { hideInternalTables } from './table-list.js';
 import { RESULT_TABLES } from './tables.js';
 
 /**
@@ -44,15 +45,17 @@ export async function defineResults(duck: Duck, folder: string, format: number):
   /** Returns SQL for the rows of a result. They are stored, or computed from requests, or converted from the tables of older datasets. */
   const sourceOf = async (result: Result): Promise<string> => {
     const { name, version, from, mayMixVersions } = result;
-    const [stored, computed, translated] = [storedSql(result), rowsSql(result), translatedSql(result)];
+    const isUpToDate = await isEmpty(duck, `FROM stored_${name} WHERE definition <> ${version}`);
+    const stored = isUpToDate ? `FROM stored_${name}` : storedSql(result);
+    const [computed, translated] = [rowsSql(result), translatedSql(result)];
     // Rows with `TRANSLATED_VERSION` came from an older format. They count as current, because they cannot be recomputed without requests.
     const outdatedRows = `FROM stored_${name} WHERE definition NOT IN (${version}, ${TRANSLATED_VERSION})`;
-    const isCurrent = isStored(result) && (await isEmpty(duck, outdatedRows));
+    const isCurrent = isStored(result) && (isUpToDate || (await isEmpty(duck, outdatedRows)));
     // Runs with requests get freshly computed rows, and the other runs keep their stored rows.
     if (isStored(result) && mayMixVersions && !(hasNewTables && isCurrent))
       return `${computed} UNION ALL BY NAME ${stored} WHERE run_id NOT IN (SELECT run_id FROM requests)`;
     if (isCurrent || (isStored(result) && from === 'requests' && !hasAllRequests)) return stored;
-    if (from === 'samples' || hasAllRequests) return computed;
+    if (from === 'samples' || hasAllRequests || result.worksWithoutRequests) return computed;
     // in format 1, `translated` only has the runs whose requests were left out of the dataset, so the other runs are computed
     return format > 1 ? translated : `${translated} UNION ALL BY NAME ${computed}`;
   };
@@ -60,7 +63,12 @@ export async function defineResults(duck: Duck, folder: string, format: number):
     await duck.connection.run(`CREATE VIEW ${result.name} AS ${await sourceOf(result)}`);
   await defineFormerResults(duck, (result) => !hasAllRequests && !hasNewTables && isStored(result));
   await defineOldNames(duck);
-  return defineEstimates(duck, folder);
+  const prepareEstimates = await defineEstimates(duck, folder);
+  const withoutInternalTables = await hideInternalTables(duck);
+  return async (sql) => {
+    await prepareEstimates(sql);
+    return withoutInternalTables(sql);
+  };
 }
 
 async function isEmpty(duck: Duck, rows: string): Promise<boolean> {
@@ -68,7 +76,7 @@ async function isEmpty(duck: Duck, rows: string): Promise<boolean> {
 }
 
 /** Missing or outdated estimates are not computed until a query names the table, because the computation takes long. */
-async function defineEstimates(duck: Duck, folder: string): Promise<BeforeQuery> {
+async function defineEstimates(duck: Duck, folder: string): Promise<(sql: string) => Promise<void>> {
   await defineTable(duck, folder, ESTIMATES, 'stored_estimates');
   const currentRows = `FROM stored_estimates WHERE definition = ${ESTIMATES_VERSION}`;
   await duck.connection.run(`CREATE VIEW estimates AS ${currentRows}`);

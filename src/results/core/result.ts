@@ -8,13 +8,15 @@ export interface Result extends TableDef {
   readonly version: number;
   /**
    * One query that gives the rows for each run of the dataset. It selects every column but `definition`. It may use the dataset's tables,
-   * and results that come earlier in the alphabet. In a join, put the smaller table on the right, because DuckDB holds that side in memory.
+   * and results that come earlier in `RESULTS`. In a join, put the smaller table on the right, because DuckDB holds that side in memory.
    */
   readonly perRun: string;
   /** What the rows are computed from. Only the tables in compat/former-results.ts have the value 'results'. */
   readonly from: 'requests' | 'samples' | 'results';
   /** Whether different runs may be computed by different versions of the SQL. That is safe only if no figure compares runs in this table. */
   readonly mayMixVersions: boolean;
+  /** Whether `perRun` also gives rows for runs whose requests are not stored, from their other results. */
+  readonly worksWithoutRequests?: boolean;
 }
 
 const definition = integer(
@@ -39,6 +41,7 @@ export function result<const N extends string, const C extends readonly Column[]
   from?: Result['from'];
   perRun: string;
   mayMixVersions?: boolean;
+  worksWithoutRequests?: boolean;
 }) {
   const { large, from = 'requests', mayMixVersions = false, ...rest } = declaration;
   const columns = [runId, ...declaration.columns, definition] as const;

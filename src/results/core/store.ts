@@ -25,11 +25,12 @@ export interface KeptRuns {
   runs: readonly { readonly run: { readonly run_id: string }; readonly was: string }[];
 }
 
+const runIdIn = (runs: Iterable<string>) => `run_id IN (${[...runs].map(literal).join(', ')})`;
+
 /** Writes the results of every run into the folder of a dataset. The folder must already have the dataset's other tables. */
 export async function storeResults(folder: string, keptRuns: readonly KeptRuns[] = []): Promise<void> {
   using duck = await openDuck();
   const computedRuns = new Set(await makeResults(duck, folder));
-  const runIdIn = (runs: Iterable<string>) => `run_id IN (${[...runs].map(literal).join(', ')})`;
   for (const result of RESULT_TABLES.filter(({ from }) => from === 'requests')) {
     for (const { dataset, runs: all } of keptRuns) {
       // Copied rows replace computed rows, so that all runs from one dataset were computed by the same version of the result's SQL, and
@@ -70,9 +71,11 @@ export async function makeResults(duck: Duck, folder: string): Promise<string[]>
   await connection.run("SET disabled_optimizers = 'build_side_probe_side'");
   await connection.run('SET threads = 2'); // each thread needs memory for its own copy of the values for quantiles
   for (const result of RESULT_TABLES) await createTable(duck, result, result.name);
-  const compute = async (from: Result['from']) => {
+  const compute = async (from: Result['from'], runFilter = 'true') => {
     for (const result of RESULT_TABLES.filter((one) => one.from === from))
-      await connection.run(`INSERT INTO ${result.name} BY NAME ${rowsSql(result)}`);
+      await connection.run(
+        `INSERT INTO ${result.name} BY NAME ${rowsSql(result)} WHERE ${result.worksWithoutRequests ? runFilter : 'true'}`,
+      );
   };
   await compute('samples');
   // a batch ends with the run that fills it
@@ -90,7 +93,7 @@ export async function makeResults(duck: Duck, folder: string): Promise<string[]>
     const range = `run_id BETWEEN ${literal(runs[0]!)} AND ${literal(runs.at(-1)!)}`;
     for (const table of tables)
       await connection.run(`CREATE OR REPLACE VIEW ${table} AS FROM all_${table} WHERE ${range}`);
-    await compute('requests');
+    await compute('requests', runIdIn(runs));
   }
   return batches.flatMap(({ runs }) => runs);
 }

@@ -1,6 +1,14 @@
 import { csv } from '../../common/csv.js';
 import { groupBy } from '../../common/group.js';
-import { double, integer, legendOf, type RowOf, type TableDef, varchar } from '../../dataset/schema.js';
+import {
+  boolean,
+  double,
+  integer,
+  legendOf,
+  type RowOf,
+  type TableDef,
+  varchar,
+} from '../../dataset/schema.js';
 import { METHODS, type Ratio } from '../core/interval.js';
 import { cached } from '../core/query.js';
 import { type Configuration, confirmedConfigurations } from './configurations.js';
@@ -15,13 +23,17 @@ export const SPEED_MEASURES = {
 } as const;
 export type SpeedMeasure = keyof typeof SPEED_MEASURES;
 
+/** The columns of `impact` that are estimated over trials. They are of reads and writes together. */
+export const IMPACT_MEASURES = ['downtime_s', 'longest_gap_s', 'failover_s', 'lost_writes'] as const;
+export type ImpactMeasure = (typeof IMPACT_MEASURES)[number];
+
 export type Measure = SpeedMeasure | keyof typeof REQUEST_SHARES;
 
 /** The table of throughput, latency and outcomes over the trials of each configuration. Figures and pages show these numbers. */
 export const ESTIMATES = {
   name: 'estimates',
   file: 'results/estimates.csv',
-  row: 'an estimate over the trials of a configuration, for its reads or its writes',
+  row: 'an estimate over the trials of a configuration, for its reads, its writes or both',
   sortedBy: ['configuration', 'kind', 'measure'],
   columns: [
     varchar('configuration', 'The first run of the configuration, which stands for all of its trials', {
@@ -30,10 +42,14 @@ export const ESTIMATES = {
     varchar('fault', 'As in runs'),
     double('severity?', 'As in runs'),
     varchar('role', 'As target_role in runs'),
-    varchar('kind', 'read or write', { oneOf: KINDS }),
-    varchar('measure', `${legendOf(SPEED_MEASURES)}. Shares of all requests: ${legendOf(REQUEST_SHARES)}`, {
-      oneOf: Object.keys({ ...SPEED_MEASURES, ...REQUEST_SHARES }),
-    }),
+    varchar('kind', 'read or write; all for the measures of the table impact', { oneOf: [...KINDS, 'all'] }),
+    varchar(
+      'measure',
+      `${legendOf(SPEED_MEASURES)}. Shares of all requests: ${legendOf(REQUEST_SHARES)}. As in the table impact, over the trials that have a value: ${IMPACT_MEASURES.join(', ')}`,
+      {
+        oneOf: [...Object.keys({ ...SPEED_MEASURES, ...REQUEST_SHARES }), ...IMPACT_MEASURES],
+      },
+    ),
     double('value?', 'The estimate; null for p99_ms if over 1 % of a trial’s requests did not succeed'),
     double('low?', 'Lower end of the 95 % interval; null if there are too few trials'),
     double('high?', 'Upper end of the 95 % interval'),
@@ -52,13 +68,19 @@ export const ESTIMATES = {
     ),
     double('chance?', 'P-value; the null hypothesis is that the ratio equals the limit that the claim sets'),
     integer('definition', 'Version of the rules that made the row', { minimum: 1 }),
+    double('min?', 'For the measures of impact: the least value of a trial'),
+    double('max?', 'For the measures of impact: the greatest value of a trial'),
+    boolean(
+      'lower_bound?',
+      'For the measures of impact: whether the time is a lower bound, because a trial ended before service was back',
+    ),
   ],
 } as const satisfies TableDef;
 
 export type EstimateRow = RowOf<typeof ESTIMATES>;
 
 /** The version of the rules in `make-estimates.ts`. Raise it with every change that gives other numbers for the same runs. */
-export const ESTIMATES_VERSION = 5;
+export const ESTIMATES_VERSION = 6;
 
 /** The estimates for the reads, or the writes, of a configuration. */
 export interface Estimates extends Configuration {
@@ -73,8 +95,8 @@ export interface Estimates extends Configuration {
 }
 
 const allEstimates = cached(async (data): Promise<Estimates[]> => {
-  const rows = await data.query<EstimateRow>(
-    'FROM estimates WHERE claim IS NULL ORDER BY kind, measure, baseline',
+  const rows = await data.query<EstimateRow & { kind: Kind }>(
+    `FROM estimates WHERE claim IS NULL AND kind <> 'all' ORDER BY kind, measure, baseline`,
   );
   const rowsByName = groupBy(rows, ({ configuration }) => configuration);
   // the table names each configuration by its first run
@@ -107,7 +129,7 @@ export function ratioToItself({ trials }: Configuration): Ratio {
 /** Returns the table rows behind these estimates as CSV. Figures offer this CSV, so that readers can trace every number. */
 export function estimatesCsv(
   all: readonly Pick<Estimates, 'rows'>[],
-  ...measures: Measure[]
+  ...measures: (Measure | ImpactMeasure)[]
 ): Record<string, string> {
   const rows = all.flatMap((one) => one.rows.filter(({ measure }) => measures.includes(measure as Measure)));
   const names = ESTIMATES.columns.map(({ name }) => name);

@@ -9,7 +9,7 @@ import { trials } from './trials.js';
 /** How long a trial took to recover from the loss of its leader, in s from the fault. */
 export interface TrialRecovery {
   run: string;
-  /** How long the leader went on serving writes after the fault. 0 for a fault such as a crash, which takes the leader away at once. */
+  /** How long the leader went on leading after the fault. 0 for a fault such as a crash, which takes the leader away at once. */
   leader_survived_s: number;
   newLeader: Wait;
   /**
@@ -29,7 +29,7 @@ export interface LeaderLoss extends Configuration {
 }
 
 /** Times are in s since the fault. */
-type RecoveryRow = Record<'leader_lost_s' | 'new_leader_s' | 'write_s' | 'read_s', number | null> & {
+type RecoveryRow = Record<'leader_lost_s' | 'failover_s' | 'write_s' | 'read_s', number | null> & {
   run_id: string;
   has_writes: boolean;
   leader_survived_s: number;
@@ -58,13 +58,15 @@ export function causesLeaderLoss({
 /**
  * SQL for the time from the fault until reads, or writes, succeeded again. Usually, this is the time of the first success.
  * However, a faulty leader may still answer for a while before it is lost. If so, the wait lasts until the end of the last second in which
- * no request was served in time.
+ * no request was served in time, or until the end of an outage that began before the new leader led.
  * A closed loop sends nothing while it waits, so it may have no such second. Its wait lasts at least until the outage ends (`outage_s`).
  */
 function firstSuccessSql(kind: 'read' | 'write'): string {
   const closedLoopWait = "if(arrivals = 'open', NULL, outage_s)";
+  const handoverWait = 'if(outage_s - longest_gap_s <= new_leader_s, outage_s, NULL)';
   return `CASE WHEN longest_wait_s IS NULL THEN if(recovered, outage_s, NULL) -- older datasets have only outage_s
-     WHEN first_${kind}_s < coalesce(leader_lost_s, ${closedLoopWait}) THEN greatest(first_${kind}_s, ${kind}s_unserved_s, ${closedLoopWait})
+     WHEN first_${kind}_s < coalesce(leader_lost_s, ${closedLoopWait}) THEN greatest(first_${kind}_s, ${kind}s_unserved_s, ${closedLoopWait}, ${handoverWait})
+     WHEN first_${kind}_s < new_leader_s THEN greatest(first_${kind}_s, ${handoverWait})
      ELSE first_${kind}_s END AS ${kind}_s`;
 }
 
@@ -74,10 +76,7 @@ function firstSuccessSql(kind: 'read' | 'write'): string {
  */
 export const leaderLosses = cached(async (data): Promise<LeaderLoss[]> => {
   const rows = await data.query<RecoveryRow>(
-    `WITH leaders AS (
-       SELECT run_id, arg_max(node, time_ns) AS leader FROM events JOIN load_times USING (run_id)
-       WHERE event = 'leader_changed' AND node IS NOT NULL AND time_ns <= fault_ns GROUP BY run_id
-     ), due_seconds AS (
+    `WITH due_seconds AS (
        SELECT run_id, kind, within_1s = 0 AS is_unserved, second + 1 - (fault_ns - start_ns) / 1e9 AS end_s
        FROM seconds JOIN load_times USING (run_id) WHERE offered > 0
      ), unserved AS (
@@ -86,13 +85,12 @@ export const leaderLosses = cached(async (data): Promise<LeaderLoss[]> => {
        FROM due_seconds GROUP BY run_id
      )
      SELECT run_id, coalesce(lift_s, until_s, if(recovered, NULL, outage_s)) AS fault_end_s, leader_lost_s,
-       -- a node that shuts down cleanly hands over before the fault is recorded, so another node may lead already
-       if(NOT contains(target_node, leader), 0, new_leader_s) AS new_leader_s, ${firstSuccessSql('write')}, ${firstSuccessSql('read')},
+       failover_s, ${firstSuccessSql('write')}, ${firstSuccessSql('read')},
        least(lift_s, until_s) - ${CUTOFF_MARGIN_S} AS cutoff_s, back_s AS last_degraded_end_s, degraded_s, has_writes,
-       if(first_write_s < leader_lost_s, leader_lost_s, 0) AS leader_survived_s
+       coalesce(leader_lost_s, 0) AS leader_survived_s
      -- if the leader was lost after the lift, the fault did not cause the loss
      FROM (SELECT * REPLACE (if(leader_lost_s > lift_s, NULL, leader_lost_s) AS leader_lost_s) FROM recovery)
-       JOIN runs USING (run_id) LEFT JOIN leaders USING (run_id) LEFT JOIN unserved USING (run_id)
+       JOIN runs USING (run_id) LEFT JOIN (SELECT run_id, failover_s FROM impact) USING (run_id) LEFT JOIN unserved USING (run_id)
      WHERE target_role = 'leader'`,
   );
   const degraded = await data.query<{ run_id: string; from_s: number }>(
@@ -113,7 +111,7 @@ export const leaderLosses = cached(async (data): Promise<LeaderLoss[]> => {
       return {
         run: row.run_id,
         leader_survived_s: causesLeaderLoss(one) ? 0 : row.leader_survived_s,
-        newLeader: waitUntil(row.new_leader_s, row.fault_end_s),
+        newLeader: waitUntil(row.failover_s, row.fault_end_s),
         firstWrite,
         read: waitUntil(row.read_s, row.fault_end_s),
         back: waitUntilBack(row, firstWrite, degradedByRun.get(row.run_id) ?? []),

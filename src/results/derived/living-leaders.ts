@@ -15,13 +15,9 @@ export interface LivingLeader {
 /** Measures each run during its fault, if any. The caller must leave out faults that kill, freeze or cut off the leader. */
 export function livingLeaders(data: Queryable): Promise<LivingLeader[]> {
   return data.query<LivingLeader>(
-    `WITH replaced AS (
-       SELECT DISTINCT run_id FROM events JOIN runs USING (run_id) JOIN load_times USING (run_id)
-       WHERE event = 'leader_changed' AND node <> target_node AND time_ns > fault_ns
-     )
-     SELECT run_id, scenario, database, run_id IN (FROM replaced) AS replaced,
+    `SELECT run_id, scenario, database, failover_s IS NOT NULL AS replaced,
        max(p99_due_ms) FILTER (kind = 'write') / 1000 AS p99_write_s
-     FROM runs JOIN service_levels USING (run_id)
+     FROM runs JOIN service_levels USING (run_id) JOIN (SELECT run_id, failover_s FROM impact) USING (run_id)
      WHERE ${USABLE} AND from_s = coalesce(inject_at_s, 0) AND to_s = coalesce(lift_at_s, duration_s)
      GROUP BY ALL`,
   );

@@ -1,4 +1,4 @@
-import { NO_FAULT, usesCpu } from '../../vocabulary/faults.js';
+import { faultDescription, NO_FAULT, usesCpu } from '../../vocabulary/faults.js';
 import { type BlockModel, fitBlocks, type Observation } from '../core/block-model.js';
 import { geometricEstimate, meanEstimate, type Ratio, shareEstimate } from '../core/interval.js';
 import type { Queryable } from '../core/query.js';
@@ -11,7 +11,14 @@ import {
   confirmedConfigurations,
   inOneSession,
 } from './configurations.js';
-import { ESTIMATES_VERSION, type EstimateRow, type Measure, SPEED_MEASURES } from './estimates.js';
+import {
+  ESTIMATES_VERSION,
+  type EstimateRow,
+  IMPACT_MEASURES,
+  type ImpactMeasure,
+  type Measure,
+  SPEED_MEASURES,
+} from './estimates.js';
 import {
   KINDS,
   type Kind,
@@ -19,6 +26,7 @@ import {
   REQUEST_SHARES,
   serviceLevelFinder,
 } from './find-service-levels.js';
+import { impactByRun } from './impacts.js';
 import { causesLeaderLoss } from './leader-losses.js';
 import { ESTIMATE_NAMES } from './published.js';
 import type { Trial } from './trials.js';
@@ -30,8 +38,7 @@ import type { Trial } from './trials.js';
  * differs from week to week. The other rows are ratios. They compare a fault with its baseline, a higher load with the lowest load, or the
  * configurations that a claim of 2022 is about. A ratio compares the same blocks, and the same seconds of each run.
  *
- * If a fault takes the leader away, the table has only the shares of outcomes, because throughput and latency would depend on how long the
- * fault lasts. `leaderLosses` has the length of the outage.
+ * If a fault takes the leader away, the table has no throughput and latency, because they would depend on how long the fault lasts.
  * @param confidence the confidence level of the intervals of ratios
  */
 export async function makeEstimates(data: Queryable, confidence = 0.95): Promise<EstimateRow[]> {
@@ -42,6 +49,33 @@ export async function makeEstimates(data: Queryable, confidence = 0.95): Promise
   const names = new Map(all.map((one) => [configurationKey(one), one.trials[0]!.run_id]));
   const speedMeasuresOf = (one: Configuration) =>
     causesLeaderLoss(one) ? [] : (Object.keys(SPEED_MEASURES) as Measure[]);
+
+  const rowOf = (
+    one: Configuration,
+    kind: Kind | 'all',
+    measure: Measure | ImpactMeasure,
+    estimate: Ratio | null,
+  ): EstimateRow => ({
+    configuration: names.get(configurationKey(one))!,
+    fault: one.fault,
+    severity: one.severity,
+    role: one.target_role,
+    kind,
+    measure,
+    value: round(estimate?.value),
+    low: round(estimate?.low),
+    high: round(estimate?.high),
+    trials: estimate?.trials ?? one.trials.length,
+    baseline: null,
+    without: null,
+    method: estimate?.method ?? null,
+    claim: null,
+    chance: null, // the p-value, which only the rows of claims have
+    definition: ESTIMATES_VERSION,
+    min: null,
+    max: null,
+    lower_bound: null,
+  });
 
   /** Returns a list with the row of an estimate, or an empty list if `estimate` is undefined. */
   const estimateRows = (
@@ -55,22 +89,9 @@ export async function makeEstimates(data: Queryable, confidence = 0.95): Promise
     const baseValues = base?.trials.map((trial) => valueOfRun(trial, kind, measure, one)) ?? [];
     return [
       {
-        configuration: names.get(configurationKey(one))!,
-        fault: one.fault,
-        severity: one.severity,
-        role: one.target_role,
-        kind,
-        measure,
-        value: round(estimate?.value),
-        low: round(estimate?.low),
-        high: round(estimate?.high),
-        trials: estimate?.trials ?? one.trials.length,
+        ...rowOf(one, kind, measure, estimate),
         baseline: base ? names.get(configurationKey(base))! : null,
         without: round(meanOverRuns(measure, baseValues)?.value), // the mean of the baseline
-        method: estimate?.method ?? null,
-        claim: null,
-        chance: null, // the p-value, which only the rows of claims have
-        definition: ESTIMATES_VERSION,
       },
     ];
   };
@@ -109,7 +130,24 @@ export async function makeEstimates(data: Queryable, confidence = 0.95): Promise
     const rows = estimateRows(one, 'read', measure, ratio, base);
     return rows.map((row) => ({ ...row, claim, chance: round(pValue) }));
   });
-  return [...values, ...ratios, ...claimRows];
+  const byRun = await impactByRun(data);
+  const impactRows = all.flatMap((one) =>
+    IMPACT_MEASURES.flatMap((measure) => {
+      const runs = one.trials
+        .flatMap(({ run_id }) => byRun.get(run_id) ?? [])
+        .filter((run) => run[measure] !== null);
+      if (runs.length === 0) return [];
+      const runValues = runs.map((run) => run[measure]!);
+      const endsWithService = measure === 'downtime_s' || measure === 'longest_gap_s';
+      return {
+        ...rowOf(one, 'all', measure, { ...meanEstimate(runValues), method: 'mean' }),
+        min: round(Math.min(...runValues)),
+        max: round(Math.max(...runValues)),
+        lower_bound: endsWithService && runs.some(({ recovered }) => recovered === false),
+      };
+    }),
+  );
+  return [...values, ...ratios, ...claimRows, ...impactRows];
 }
 
 /** A measure of one run. Undefined if the run has no data for the measure. `p99_ms` is null if over 1 % of the requests did not succeed. */
@@ -172,7 +210,11 @@ function modelFinder(all: readonly Configuration[], valueOfRun: Awaited<ReturnTy
         configuration: configurationKey(other),
         block: trial.in_block,
         value: valueOfRun(trial, kind, measure, one),
-        otherCpu: usesCpu(other.fault) ? null : trial.other_cpu_fraction,
+        // the engine's work to end a container counts as that of other programs, but is part of the fault
+        otherCpu:
+          usesCpu(other.fault) || faultDescription(other.fault)?.endsProcess
+            ? null
+            : trial.other_cpu_fraction,
       })),
     );
     const runs = measured.filter(({ value }) => value !== undefined);

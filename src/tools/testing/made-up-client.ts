@@ -22,6 +22,11 @@ export interface MadeUpLoad {
   writeMs?: number;
   /** How many reads follow after the end of the load. */
   finalReads?: number;
+  /**
+   * Gives each write a key of its own, and reads each key after the load. The writes that were due in `lost` are gone then. The last
+   * `unread` of these reads are never answered.
+   */
+  verify?: { lost?: { fromS: number; toS: number }; unread?: number };
   run?: MadeUpCapture['run'];
 }
 
@@ -35,12 +40,16 @@ interface MadeUpOperation {
   sent: bigint | null;
   done: bigint | null;
   outcome: 'ok' | 'fail' | 'unknown' | 'dropped';
+  /** Default: one of ten keys, and reads find nothing. */
+  key?: number;
+  found?: number | undefined;
 }
 
 /** Returns a made-up capture of the client. Reads and writes alternate at equal intervals, so that tests can predict the results. */
 export function madeUpClient(load: MadeUpLoad = {}): MadeUpCapture {
   const { durationS = 20, perS = 100, arrivals = 'open', outage, run } = load;
-  const rows = makeOperations(durationS, perS, load);
+  const loadRows = makeOperations(durationS, perS, load);
+  const rows = load.verify ? withVerifyingReads(loadRows, durationS, load.verify) : loadRows;
   const counts = { offered: rows.length, ok: 0, fail: 0, unknown: 0, dropped: 0 };
   for (const { outcome } of rows) counts[outcome] += 1;
   const events = [{ time_ns: START_NS, event: 'workload_started', node: 'client', detail: '' }];
@@ -63,7 +72,12 @@ export function madeUpClient(load: MadeUpLoad = {}): MadeUpCapture {
       arrivals,
       offered_per_s: arrivals === 'open' ? perS : null,
       capacity_per_s: arrivals === 'open' ? 2 * perS : null,
-      client_settings: JSON.stringify({ arrivals, rate: '50%', policy: 'one-writer' }),
+      client_settings: JSON.stringify({
+        arrivals,
+        rate: '50%',
+        policy: 'one-writer',
+        ...(load.verify && { final_reads: true }),
+      }),
       ...(outage ? { fault_confirmed: true, target_node: 'raft1', inject_at_s: outage.fromS } : {}),
       ...run,
     },
@@ -105,6 +119,24 @@ function makeOperations(durationS: number, perS: number, load: MadeUpLoad): Made
   return rows;
 }
 
+function withVerifyingReads(
+  rows: readonly MadeUpOperation[],
+  durationS: number,
+  { lost, unread = 0 }: NonNullable<MadeUpLoad['verify']>,
+): MadeUpOperation[] {
+  const keyed = rows.map((row) => (isRead(row.operation) ? row : { ...row, key: 10 + row.operation }));
+  const writes = keyed.filter(({ operation, outcome }) => !isRead(operation) && outcome === 'ok');
+  const first = 2 * Math.ceil((rows.at(-1)!.operation + 1) / 2);
+  const reads = writes.map((write, i): MadeUpOperation => {
+    const due = toNs(durationS + 2 + i / 1000);
+    const read = { operation: first + 2 * i, key: write.key, due, sent: due };
+    if (i >= writes.length - unread) return { ...read, done: null, outcome: 'unknown' };
+    const isLost = lost && write.due >= toNs(lost.fromS) && write.due < toNs(lost.toS);
+    return { ...read, done: due + 900_000n, outcome: 'ok', found: isLost ? undefined : write.operation + 1 };
+  });
+  return [...keyed, ...reads];
+}
+
 const isRead = (i: number) => i % 2 === 0;
 
 function attemptsCsv(rows: readonly MadeUpOperation[], stale?: number): string {
@@ -114,8 +146,8 @@ function attemptsCsv(rows: readonly MadeUpOperation[], stale?: number): string {
   if (stale !== undefined)
     for (const [i, offset] of [-8, -18, 2].entries()) valuesRead.set(stale + 2 * i, stale + offset);
   const toClientClock = (at: bigint | null) => (at === null ? null : at + CLOCK_AT_START_NS);
-  const attempts = rows.map(({ operation, due, sent, done, outcome }) => {
-    const key = valuesRead.has(operation) ? 1 : operation % 10;
+  const attempts = rows.map(({ operation, due, sent, done, outcome, key: ownKey, found }) => {
+    const key = ownKey ?? (valuesRead.has(operation) ? 1 : operation % 10);
     const wasSent = outcome !== 'dropped';
     return {
       operation,
@@ -124,7 +156,7 @@ function attemptsCsv(rows: readonly MadeUpOperation[], stale?: number): string {
       key,
       outcome,
       ...(isRead(operation) ? { op: 'read' } : { op: 'write', argument: operation + 1 }),
-      ...(isRead(operation) && outcome === 'ok' && { result: valuesRead.get(operation) ?? 'null' }),
+      ...(isRead(operation) && outcome === 'ok' && { result: found ?? valuesRead.get(operation) ?? 'null' }),
       intended_ns: toClientClock(due),
       sent_ns: toClientClock(sent),
       done_ns: toClientClock(done),

@@ -1,0 +1,73 @@
+import { writeCountsSql } from '../dataset/checked-writes.js';
+import { boolean } from '../dataset/schema.js';
+import { gapsSql } from './core/gaps.js';
+import { LEADER_CHANGES_SQL } from './core/leaders.js';
+import { amount, count, result } from './core/result.js';
+import { MIN_SERVED_SHARE } from './recovery.js';
+
+/**
+ * SQL for the seconds of each run from its first fault on, with the share of their requests that were not served in time (`late_share`).
+ * `fault_s` is when the fault came. A second stands for the `length_s` until the next one in which a request was due.
+ */
+export const LATE_SECONDS_SQL = `
+  SELECT run_id, second, fault_s, duration_s, offered, ok, unknown_writes, 1 - in_time / offered AS late_share,
+    lead(second::DOUBLE, 1, duration_s) OVER (PARTITION BY run_id ORDER BY second) - second AS length_s
+  FROM (
+    SELECT run_id, second, sum(offered) AS offered, sum(ok) AS ok, sum(within_1s) AS in_time, sum(unknown) FILTER (kind = 'write') AS unknown_writes
+    FROM seconds GROUP BY run_id, second
+  ) JOIN (
+    SELECT run_id, duration_s, (coalesce(fault_ns, start_ns) - start_ns) / 1e9 AS fault_s FROM runs JOIN load_times USING (run_id)
+  ) USING (run_id)
+  WHERE offered > 0 AND second + 1 > fault_s AND second < duration_s`;
+
+/** How long clients were without service, and what they lost. All but the writes and one gap come from other results. */
+export const impact = result({
+  name: 'impact',
+  version: 1,
+  row: 'a run that did not fail. Times count from its first fault, or from its start, and end with its load; what cannot be known is null',
+  key: [],
+  worksWithoutRequests: true,
+  columns: [
+    amount(
+      'downtime_s?',
+      's',
+      'For each second, the share of the requests due in it that did not succeed within 1 s; summed. Ten seconds in which a third fails are 3.3 s. Null for a closed loop, which sends nothing while it waits',
+    ),
+    amount(
+      'longest_gap_s?',
+      's',
+      'Longest time without a successful answer; the measure of an outage for a closed loop',
+    ),
+    amount('failover_s?', 's', 'Until another node led; null if none did'),
+    boolean('recovered?', 'False if the load ended before service was back. The times are then lower bounds'),
+    count('failed?', 'Requests that did not succeed'),
+    count('in_doubt?', 'Among them, writes that may have happened'),
+    count(
+      'lost_writes?',
+      'Acknowledged writes of the whole run that later reads prove to be gone; null if the keys are not stored',
+    ),
+    count('unverified_writes?', 'Acknowledged writes that no later read could check'),
+    count('verified_writes?', 'Acknowledged writes that a later read found'),
+  ],
+  perRun: `
+    WITH late AS (
+      -- Faults are lifted when the load ends, which may serve the requests of the last second in time. So the second before it decides
+      SELECT run_id, sum(late_share * length_s) AS downtime_s, sum(offered - ok) AS failed, coalesce(sum(unknown_writes), 0) AS in_doubt,
+        coalesce(arg_max(late_share, second) FILTER (second + 2 <= duration_s), arg_max(late_share, second)) <= 1 - ${MIN_SERVED_SHARE} + 1e-9 AS is_back
+      FROM (${LATE_SECONDS_SQL}) GROUP BY run_id
+    ), answers AS (
+      SELECT run_id, bool_or(served > 0 AND second + 2 >= duration_s AND second < duration_s) AS answers_at_end
+      FROM seconds JOIN runs USING (run_id) WHERE served IS NOT NULL GROUP BY run_id
+    ), without_fault AS (
+      SELECT run_id, start_ns AS from_ns, end_ns FROM load_times
+      WHERE fault_ns IS NULL AND run_id IN (SELECT run_id FROM operations UNION SELECT run_id FROM attempts)
+    )
+    -- the rounding makes the sum the same in whichever order it is taken
+    SELECT run_id, if(arrivals = 'open', round(downtime_s, 6), NULL) AS downtime_s, coalesce(longest_gap_s, longest_ns / 1e9) AS longest_gap_s,
+      failover_s, if(arrivals = 'open', is_back, least(recovered, answers_at_end)) AS recovered, failed, in_doubt,
+      lost_writes, unverified_writes, verified_writes
+    FROM runs LEFT JOIN late USING (run_id) LEFT JOIN answers USING (run_id) LEFT JOIN recovery USING (run_id)
+      LEFT JOIN (${gapsSql('without_fault')}) USING (run_id) LEFT JOIN (${LEADER_CHANGES_SQL}) USING (run_id)
+      LEFT JOIN (${writeCountsSql()}) USING (run_id)
+    WHERE status <> 'failed'`,
+});
