@@ -38,6 +38,14 @@ export function parser<T>(parse: (text: string) => T | undefined, expected: stri
 /** Parses `10%` as 0.1. */
 export const percentage = parser(parseHalfWidth, 'a percentage such as 10%, above 0% and below 100%');
 
+const UNIT_S: Readonly<Record<string, number>> = { ms: 0.001, s: 1, min: 60 };
+
+/** Parses `15s`, `15`, `500ms` or `2min` as seconds. */
+export const seconds = parser((text) => {
+  const [, amount, unit = 's'] = /^(\d+(?:\.\d+)?) ?(ms|s|min)?$/.exec(text) ?? [];
+  return amount === undefined ? undefined : Number(amount) * UNIT_S[unit]!;
+}, 'a time such as 15s, 500ms or 2min');
+
 function addBuild(text: string, builds: Record<string, string> = {}): Record<string, string> {
   const [, name = '', path = ''] = /^([a-z][a-z0-9.]*)=(.+)$/.exec(text) ?? [];
   if (path && !(RELEASES as readonly string[]).includes(name)) return { ...builds, [name]: path };

@@ -1,7 +1,9 @@
 import { counted } from '../common/counted.js';
 import { textTable } from '../common/table.js';
 import type { CheckedRun } from '../consistency/check-dataset.js';
+import { sumOf } from '../results/core/interval.js';
 import { countVerdicts } from '../results/derived/verdict-counts.js';
+import { isAtLeastAsStrong } from '../vocabulary/models.js';
 
 export function verdictSummary(checkedRuns: readonly CheckedRun[]): string {
   const runRows = checkedRuns.flatMap(({ runRow, verdict, expected, reason }) =>
@@ -15,9 +17,27 @@ export function verdictSummary(checkedRuns: readonly CheckedRun[]): string {
     why: why.join('; ') || null,
   }));
   const table = rows.length === 0 ? '' : `\n${textTable(Object.keys(rows[0]!) as 'why'[], rows)}`;
+  const summary = `${table}${describeWrites(checkedRuns)}`;
   const invalidRuns = checkedRuns.filter(({ verdict }) => verdict === 'invalid');
-  if (invalidRuns.length === 0) return table;
-  const lines = invalidRuns.map(({ run_id, model, expected }) => `  ${run_id}: ${model}, not ${expected}\n`);
+  if (invalidRuns.length === 0) return summary;
+  const lines = invalidRuns.map(
+    ({ run_id, model, expected }) =>
+      `  ${run_id}: ${isAtLeastAsStrong(model, expected) ? 'lost writes' : `${model}, not ${expected}`}\n`,
+  );
   const verb = invalidRuns.length === 1 ? 'is' : 'are';
-  return `${table}\n${invalidRuns.length} of ${counted(checkedRuns.length, 'run')} ${verb} less consistent than expected:\n${lines.join('')}`;
+  return `${summary}\n${invalidRuns.length} of ${counted(checkedRuns.length, 'run')} ${verb} less consistent than expected:\n${lines.join('')}`;
+}
+
+/** “0 lost” only means something beside the number of writes that were verified. */
+function describeWrites(checkedRuns: readonly CheckedRun[]): string {
+  const total = (name: keyof CheckedRun['writes']) => sumOf(checkedRuns.map(({ writes }) => writes[name]));
+  const [lost, verified, unverified] = [
+    total('lost_writes'),
+    total('verified_writes'),
+    total('unverified_writes'),
+  ];
+  if (lost + verified + unverified === 0) return '';
+  const losing = checkedRuns.filter(({ writes }) => writes.lost_writes > 0).length;
+  const text = (n: number) => n.toLocaleString('en-US');
+  return `\nOf ${counted(lost + verified + unverified, 'acknowledged write')}: ${text(lost)} lost${losing > 0 ? ` (in ${counted(losing, 'run')})` : ''}, ${text(verified)} verified, ${text(unverified)} that no later read could check\n`;
 }

@@ -1,9 +1,12 @@
 import { groupBy } from '../common/group.js';
+import type { WriteCounts } from '../dataset/checked-writes.js';
 import { type Duck, literal, openDuck, runSql } from '../dataset/duck.js';
+import { defineRequests } from '../dataset/requests.js';
 import { type Row, TABLES } from '../dataset/schema.js';
 import { defineTable } from '../dataset/views.js';
 import { type JudgeOptions, judgeRun, type RunVerdict } from './judge.js';
 import { readRunAttempts, runsWithAttempts } from './read-attempts.js';
+import { checkWrites, judgeWrites } from './writes.js';
 
 export interface CheckedRun extends RunVerdict {
   readonly run_id: string;
@@ -11,18 +14,21 @@ export interface CheckedRun extends RunVerdict {
   readonly first_ns: bigint;
   /** The run's row in the table `runs`; null if there is none. */
   readonly runRow: Row<'runs'> | null;
+  readonly writes: WriteCounts;
 }
 
 /** Yields the verdict on each run of a dataset. If `run` is given, only that run is checked. */
 export async function* checkDataset(folder: string, run?: string, options: JudgeOptions = {}) {
   using duck = await openDuck();
   const runs = await runsWithAttempts(duck, folder, run);
-  await defineTable(duck, folder, TABLES.runs);
+  for (const table of [TABLES.runs, TABLES.events, TABLES.operations]) await defineTable(duck, folder, table);
+  await defineRequests(duck);
   const runRows = await runSql<Row<'runs'>>(duck, 'from runs');
   const runRowsById = new Map(runRows.map((row) => [row.run_id, row]));
   for (const batchRuns of groupBy(runs, ({ batch }) => batch).values()) {
     const runIds = batchRuns.map(({ run_id }) => run_id);
     const unproven = options.view === 'operations' ? undefined : await findUnprovenKeys(duck, runIds);
+    const writeChecks = await checkWrites(duck, runIds);
     for (const batchRun of batchRuns) {
       const { run_id, first_ns } = batchRun;
       const runRow = runRowsById.get(run_id) ?? null;
@@ -33,7 +39,14 @@ export async function* checkDataset(folder: string, run?: string, options: Judge
         hasProvenOperations,
         ...options,
       });
-      yield { run_id, runRow, first_ns, ...verdict } satisfies CheckedRun;
+      const { unreadKeys, ...writes } = writeChecks.get(run_id)!;
+      yield {
+        run_id,
+        runRow,
+        first_ns,
+        writes,
+        ...judgeWrites(verdict, { unreadKeys, ...writes }, runRow),
+      } satisfies CheckedRun;
     }
   }
 }

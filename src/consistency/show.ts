@@ -1,3 +1,4 @@
+import { counted } from '../common/counted.js';
 import { indent } from '../common/say.js';
 import { textTable } from '../common/table.js';
 import { EXPECTED_MODEL } from '../vocabulary/models.js';
@@ -5,9 +6,18 @@ import type { CheckedRun } from './check-dataset.js';
 import type { WitnessOperation } from './judge.js';
 
 /** Formats a run's verdict as one line, then the reason, and the operations that prove it. Times are in ms since the first request. */
-export function formatVerdict({ run_id, model, expected, verdict, reason, witness }: CheckedRun): string {
+export function formatVerdict({
+  run_id,
+  model,
+  expected,
+  verdict,
+  reason,
+  witness,
+  writes,
+}: CheckedRun): string {
   const expectation = verdict === 'invalid' || expected !== EXPECTED_MODEL ? `, expected ${expected}` : '';
-  const line = `${run_id}  ${model}  ${verdict}${expectation}\n`;
+  const loss = writes.lost_writes > 0 ? `, ${counted(writes.lost_writes, 'write')} LOST` : '';
+  const line = `${run_id}  ${model}  ${verdict}${expectation}${loss}\n`;
   if (reason === null) return line;
   const table = witness.length === 0 ? '' : indent(indent(witnessTable(witness)));
   return `${line}  ${reason}\n${table}`;

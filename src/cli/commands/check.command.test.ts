@@ -6,6 +6,7 @@ import { test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
 import { attempt, writeAttempts } from '../../consistency/fixtures/attempts-dataset.js';
 import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
+import { openDatasetOfLoads } from '../../tools/testing/open-client.js';
 
 const WRITE = attempt({ operation: 0, intended_ns: 0, sent_ns: 0, done_ns: 1_000_001 });
 const STALE = attempt({
@@ -33,11 +34,13 @@ test('prints a line for each run, with the operations behind an invalid one, and
     stdout,
     `lists  strict serializability  valid
 sound  strict serializability  valid
-stale  serializability  invalid, expected strict serializability
+stale  serializability  invalid, expected strict serializability, 1 write LOST
   lost write of 7: null was met after 5 had been confirmed, and no read ever returned the newer value
     operation  client  node   op     key  argument  result  outcome  sent_ms  done_ms
     0               0  raft1  write    7  5         –       ok             0    1.000
     1               1  raft2  read     7  –         null    ok         1.000    2.500
+
+Of 3 acknowledged writes: 1 lost (in 1 run), 1 verified, 1 that no later read could check
 
 1 of 3 runs is less consistent than expected:
   stale: serializability, not strict serializability`,
@@ -49,7 +52,7 @@ test('--run checks one run, and times are exact to the nanosecond', async (conte
   const touching = { ...STALE, sent_ns: 1_000_001 };
   await writeAttempts(folder, { touching: [WRITE, touching], stale: [WRITE, STALE] });
   const { exitCode, stdout } = await check('--data', folder, '--run', 'touching');
-  assert.equal(stdout, 'touching  strict serializability  valid');
+  assert.match(stdout, /^touching {2}strict serializability {2}valid\n\nOf 1 acknowledged write: 0 lost/);
   assert.equal(exitCode, 0);
   const unknown = await check('--data', folder, '--run', 'tuching');
   assert.equal(unknown.exitCode, 1);
@@ -101,6 +104,33 @@ test('--export refuses --view, which it would ignore', async (context) => {
   const { exitCode, stderr } = await check('--data', folder, ...options, join(folder, 'out'));
   assert.equal(exitCode, 1);
   assert.match(stderr, /--export.* cannot be used with .*--view/);
+});
+
+test('a loss that the database allows is told, and the limits make a gate of it', async (context) => {
+  const run = {
+    database: 'postgres',
+    consistency_expected: 'serializability',
+    fault: 'crash',
+    target_role: 'leader',
+  } as const;
+  const { folder } = await openDatasetOfLoads(context, {
+    lossy: { outage: { fromS: 5, toS: 9 }, verify: { lost: { fromS: 4, toS: 5 } }, run },
+  });
+  const plain = await check('--data', folder);
+  assert.equal(plain.exitCode, 0);
+  assert.match(plain.stdout, /^lossy .* valid, expected serializability, 50 writes LOST$/m);
+  assert.match(plain.stdout, /^postgres .* lost write$/m);
+  const within = await check('--data', folder, '--max-downtime', '4s', '--max-lost', '50');
+  assert.deepEqual(
+    [within.exitCode, within.stdout.split('\n').at(-1)],
+    [0, 'All runs are within the limits.'],
+  );
+  const beyond = await check('--data', folder, '--max-downtime', '2500ms', '--max-lost', '0');
+  assert.equal(beyond.exitCode, 1);
+  assert.match(
+    beyond.stdout,
+    /lossy: downtime 3\.0 s, expected at most 2\.5 s\n {2}lossy: 50 lost writes, expected at most 0$/,
+  );
 });
 
 function check(...args: string[]) {

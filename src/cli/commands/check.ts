@@ -1,13 +1,31 @@
 import { UserError } from '../../common/errors.js';
 import type { CheckedRun } from '../../consistency/check-dataset.js';
-import { BUILD, choice, type DefineCommand, NETWORK, positiveInteger } from '../options.js';
+import {
+  BUILD,
+  choice,
+  type DefineCommand,
+  NETWORK,
+  positiveInteger,
+  seconds,
+  wholeNumber,
+} from '../options.js';
 
 export const check: DefineCommand = (program) => {
   program
     .command('check')
-    .description('check whether clients saw consistent data in each run')
+    .description('check whether clients saw consistent data in each run, and whether writes were lost')
     .requiredOption('--data <dir>', 'folder of the dataset')
     .option('--run <id>', 'check only this run')
+    .option(
+      '--max-downtime <time>',
+      'end with 1 if a run has more downtime, such as 15s. In a closed loop, the longest time without an answer counts',
+      seconds,
+    )
+    .option(
+      '--max-lost <n>',
+      'end with 1 if a run lost more acknowledged writes, even if its database allows that',
+      wholeNumber,
+    )
     .addOption(
       choice(
         '--view <view>',
@@ -18,6 +36,8 @@ export const check: DefineCommand = (program) => {
     )
     .addOption(
       choice('--export <tool>', 'export the requests for another checker', ['elle', 'porcupine']).conflicts([
+        'maxDowntime',
+        'maxLost',
         'reduce',
         'view',
       ]),
@@ -37,11 +57,13 @@ export const check: DefineCommand = (program) => {
 Prints a line for each run: its name, the strongest consistency model that fits the answers, and a verdict:
   valid     the answers are as consistent as the scenario expects
   invalid   the answers are less consistent than expected; up to ten requests are printed as proof
-  unknown   the check could not decide
+  unknown   the check could not decide, or the final reads failed
 
-A table then counts the verdicts. The exit status is 1 if any run is invalid. See src/consistency/README.md for how runs are judged.
+Lost writes are told with any verdict. A table then counts the verdicts. The exit status is 1 if any run is invalid, exceeds a limit, or
+cannot show that it keeps a limit. See src/consistency/README.md for how runs are judged.
 
 Examples:
+  npm run check -- --data data/my-dataset --max-downtime 15s --max-lost 0
   npm run check -- --data data/my-dataset --run pause-leader-registers-w08-t1
   npm run check -- --data data/my-dataset --export elle histories
   npm run check -- --data data/my-dataset --run pause-leader-registers-w08-t1 --reduce data/reduced`,
@@ -65,12 +87,15 @@ Examples:
         process.stderr.write('note: nothing was checked, because this dataset has no requests\n');
       process.stdout.write(verdictSummary(checkedRuns));
       if (checkedRuns.some(({ verdict }) => verdict === 'invalid')) process.exitCode = 1;
+      await checkLimits(options);
     });
 };
 
 interface CheckOptions {
   data: string;
   run?: string;
+  maxDowntime?: number;
+  maxLost?: number;
   view: 'attempts' | 'operations';
   reduce?: true;
   runs: number;
@@ -78,6 +103,19 @@ interface CheckOptions {
   build?: Record<string, string>;
   network?: string;
   export?: 'elle' | 'porcupine';
+}
+
+async function checkLimits({ data, run, maxDowntime: maxDowntimeS, maxLost }: CheckOptions): Promise<void> {
+  if (maxDowntimeS === undefined && maxLost === undefined) return;
+  const { withDataset } = await import('../../results/core/open.js');
+  const { exceededLimits } = await import('../../results/derived/limits.js');
+  const lines = await withDataset(data, (dataset) => exceededLimits(dataset, { maxDowntimeS, maxLost }, run));
+  if (lines.length > 0) process.exitCode = 1;
+  process.stdout.write(
+    lines.length > 0
+      ? `\nNot within the limits:\n${lines.map((line) => `  ${line}\n`).join('')}`
+      : '\nAll runs are within the limits.\n',
+  );
 }
 
 async function exportHistories({ data, run, export: tool }: CheckOptions, dir?: string): Promise<void> {

@@ -23,8 +23,9 @@ export function countVerdicts(runs: readonly JudgedRun[]) {
     const { scenario, workload } = same[0]!;
     const count = (category: RunCategory) => same.filter((run) => categoryOf(run) === category).length;
     const reasons = same.flatMap(({ consistency, consistency_reason: reason }) => {
-      if (reason === null || consistency === 'valid') return [];
-      return consistency === 'invalid' ? shortReason(reason) : reason;
+      // a loss is told even if the database allows it
+      if (reason === null || (consistency === 'valid' && !reason.startsWith('lost write:'))) return [];
+      return consistency === 'unknown' ? reason.replace(/, so .*/, '') : shortReason(reason);
     });
     return {
       release: releaseOf(same[0]!) ?? 'not recorded',

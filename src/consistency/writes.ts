@@ -1,0 +1,52 @@
+import { counted } from '../common/counted.js';
+import { type WriteCounts, writeCountsSql } from '../dataset/checked-writes.js';
+import { type Duck, literal, runSql } from '../dataset/duck.js';
+import type { Row } from '../dataset/schema.js';
+import { databaseDescription } from '../vocabulary/databases.js';
+import type { RunVerdict } from './judge.js';
+
+export interface WriteCheck extends WriteCounts {
+  /** For a run with `final_reads`: how many keys have an acknowledged write, and were not read successfully after the load. */
+  readonly unreadKeys: number;
+}
+
+/** Counts what became of the acknowledged writes of each run. `runIds` must be sorted. */
+export async function checkWrites(duck: Duck, runIds: readonly string[]): Promise<Map<string, WriteCheck>> {
+  const runFilter = `run_id BETWEEN ${literal(runIds[0]!)} AND ${literal(runIds.at(-1)!)}`;
+  const rows = await runSql<WriteCheck & { run_id: string }>(
+    duck,
+    `WITH successes AS NOT MATERIALIZED (
+       SELECT run_id, op, key, argument, result, intended_ns >= end_ns AS is_final FROM attempts JOIN load_times USING (run_id)
+       WHERE outcome = 'ok' AND ${runFilter} AND run_id IN (SELECT run_id FROM runs WHERE (client_settings ->> 'final_reads') = 'true')
+     ), unread AS (
+       SELECT run_id, count(*)::INTEGER AS unreadKeys FROM (
+         (SELECT run_id, key FROM successes WHERE op IN ('write', 'append') OR op = 'cas' AND result = 'true'
+          UNION SELECT run_id, (step ->> 1)::INTEGER FROM (SELECT run_id, unnest(argument -> '$[*]') AS step FROM successes WHERE op = 'txn')
+          WHERE (step ->> 0) = 'append')
+         EXCEPT SELECT run_id, key FROM successes WHERE is_final
+       ) GROUP BY run_id
+     )
+     SELECT * REPLACE (coalesce(unreadKeys, 0) AS unreadKeys) FROM (${writeCountsSql(runFilter)}) LEFT JOIN unread USING (run_id)`,
+  );
+  return new Map(rows.map(({ run_id, ...check }) => [run_id, check]));
+}
+
+/**
+ * Adds the second part of a promise to a verdict on the consistency model: that acknowledged writes stay. A run that was to verify its
+ * writes, and could not, is not called valid.
+ */
+export function judgeWrites(verdict: RunVerdict, writes: WriteCheck, run: Row<'runs'> | null): RunVerdict {
+  if (verdict.verdict === 'invalid') return verdict;
+  const withReason = (reason: string) => [reason, verdict.reason].filter(Boolean).join('; ');
+  if (writes.lost_writes > 0) {
+    const { label, mayLoseWrites } = databaseDescription(run?.database ?? 'dqlite');
+    const lost = `lost write: ${counted(writes.lost_writes, 'acknowledged write is', 'acknowledged writes are')} gone`;
+    // a scenario that expects no consistency at all expects nothing of its writes either
+    if (!mayLoseWrites && verdict.expected !== 'none')
+      return { ...verdict, verdict: 'invalid', reason: withReason(lost) };
+    return { ...verdict, reason: withReason(mayLoseWrites ? `${lost}, which ${label} allows` : lost) };
+  }
+  if (writes.unreadKeys === 0 || verdict.verdict === 'unknown') return verdict;
+  const reason = `the final reads failed or ran out of time, so ${counted(writes.unreadKeys, 'written key was', 'written keys were')} not verified`;
+  return { ...verdict, verdict: 'unknown', reason: withReason(reason) };
+}
