@@ -91,6 +91,7 @@ export function comparisonNotes(
   return `${b} is worse than ${a} in ${count('worse')} of ${judgements.length} rows, better in ${count('better')}, the same in ${count('the same')}; ${count('undecided')} undecided.
 Ratios are ${b} / ${a}, with 95 % intervals if there are enough runs.
 "The same" means that the whole interval is within ${Number((100 * margin).toPrecision(12))} % of 1. A row's verdict combines all columns, but ignores "undecided" in the noisy column "${MEASURES.p99_ms.column}".
+Downtime: if the leader was lost, that of all requests, as in the table impact. Lost writes have a column if any run lost one.
 Served: the share of requests that succeeded within 1 s of when they were due. Without a schedule (closed loop): successful requests per second.
 First write: if the leader was lost, the time from the fault until writes succeed again.
 Service back: if the leader was lost, the time until 90 % of the requests succeed within 1 s again.

@@ -19,6 +19,8 @@ function campaign(slower: number, scatter = 0.01, blocks = 10): Point[] {
       served: 1,
       median_ms,
       p99_ms: null,
+      downtime_s: null,
+      lost_writes: null,
       first_write_s: null,
       back_s: null,
     };
@@ -83,4 +85,12 @@ test('one run of each side decides nothing', () => {
 
 test('requests that only one side has are not compared', () => {
   assert.equal(verdict(campaign(1).filter(({ side }) => side === 'A')), 'undecided');
+});
+
+test('a side that loses writes is worse, and no loss on either side gets no column', () => {
+  const losing = (lost: number) =>
+    campaign(1).map((one) => ({ ...one, lost_writes: one.side === 'B' ? lost : 0 }));
+  const [worse] = judge(losing(1), 0.1);
+  assert.deepEqual([worse!.verdict, worse!.measures.lost_writes!.verdict], ['worse', 'worse']);
+  assert.equal(judge(losing(0), 0.1)[0]!.measures.lost_writes, null);
 });

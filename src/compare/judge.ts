@@ -6,6 +6,9 @@ import type { MeasuredValues } from '../results/derived/measures.js';
 
 /** What is compared. Values below `floor` are raised to `floor`, because nobody notices differences between such small values. */
 export const MEASURES = {
+  downtime_s: { column: 'downtime', worseIf: 'more', floor: 1 },
+  // the floor is below 1, so that one lost write differs from none
+  lost_writes: { column: 'lost writes', worseIf: 'more', floor: 0.1 },
   served: { column: 'served', worseIf: 'less', floor: 0.01 },
   median_ms: { column: 'median wait', worseIf: 'more', floor: 0.001 },
   p99_ms: { column: 'slowest 1 %', worseIf: 'more', floor: 0.001 },
@@ -77,7 +80,10 @@ export function hasCommonBlock(points: readonly Point[]): boolean {
 /** Returns the ratio B / A of a measure, and the p-value for the hypothesis that it is 1. The ratio is null if A or B has no value. */
 function compareSides(points: readonly Point[], measure: Measure) {
   const pointsWithValue = points.filter((point) => point[measure] !== null);
-  if (new Set(pointsWithValue.map(({ side }) => side)).size < 2) return { ratio: null, pValue: null };
+  const hasNoLoss =
+    measure === 'lost_writes' && pointsWithValue.every(({ lost_writes }) => lost_writes === 0);
+  if (hasNoLoss || new Set(pointsWithValue.map(({ side }) => side)).size < 2)
+    return { ratio: null, pValue: null };
   // if A and B have no block in common, all runs count as one block
   const hasBlocks = hasCommonBlock(pointsWithValue);
   const runs = pointsWithValue.map((point) => ({

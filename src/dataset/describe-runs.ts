@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { capitalize } from '../common/capitalize.js';
+import { naturalOrder } from '../common/natural-order.js';
 import { packagePath } from '../common/paths.js';
 import { databaseLabel } from '../vocabulary/databases.js';
 import { isClientWorkload } from '../vocabulary/workloads.js';
@@ -44,14 +45,18 @@ function describeContent(runs: readonly Row<'runs'>[]): string {
   const hasBenchmarkRuns = runs.length === 0 || runs.some(({ workload }) => !isClientWorkload(workload));
   const phrases = [
     hasBenchmarkRuns && 'every read and write that the workers of dqlite-benchmark tried on a dqlite cluster',
-    hasClientRuns && `every attempt of a client to read from ${describeCluster(runs)} or to write to it`,
+    hasClientRuns && `every attempt of a client to read or write on ${describeCluster(runs)}`,
   ];
   return capitalize(phrases.filter(Boolean).join(', '));
 }
 
 function describeCluster(runs: readonly Row<'runs'>[]): string {
-  const databases = [...new Set(runs.map(databaseLabel))].join(' or ') || 'dqlite';
-  return databases === 'dqlite' ? 'a dqlite cluster' : `a cluster of ${databases}`;
+  // what follows a comma in a label is a setting, such as “synchronous”
+  const [first = 'dqlite', ...others] = [
+    ...new Set(runs.map((run) => databaseLabel(run).split(',')[0]!)),
+  ].sort(naturalOrder);
+  if (others.length > 0) return `clusters of ${new Intl.ListFormat('en-GB').format([first, ...others])}`;
+  return first === 'dqlite' ? 'a dqlite cluster' : `a cluster of ${first}`;
 }
 
 const COLUMNS = TABLES.runs.columns.map(({ name }) => name);

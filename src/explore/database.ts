@@ -28,7 +28,11 @@ export async function openExplorerData(folder: string, maxOperations?: number): 
     await prepare('estimates');
     const { resources, title } = await readDataPackage(path);
     const counts = await createFlatTables(duck, maxOperations);
-    additions = { ...counts, title, select: (sql) => queue.enqueue(() => select(duck, sql)) };
+    additions = {
+      ...counts,
+      title,
+      select: (sql) => queue.enqueue(async () => select(duck, await prepare(sql))),
+    };
     const files = resources.map((one) => join(path, one.path));
     await restrictFiles(duck, path, files);
     return prepare;

@@ -7,6 +7,7 @@ import type { PlotOptions } from '../notebook/plot-options.js';
 import { type PageFigure, prepareFigure } from '../report/page-figure.js';
 import type { Tabular } from '../report/tabular.js';
 import { orEmpty } from '../results/core/query.js';
+import { leftOutWarning } from '../results/derived/left-out.js';
 import { slowestRun } from '../results/runs/run.js';
 import type { ExplorerData } from './database.js';
 
@@ -16,7 +17,12 @@ const MAX_ROWS = 5_000;
 const HANDLERS: Record<string, (data: ExplorerData, request: Record<string, string>) => Promise<unknown>> = {
   '/rows': async (data, { sql = '', allRows }) => {
     const { names, rows } = await data.select(sql);
-    return { names, rows: allRows ? rows : rows.slice(0, MAX_ROWS), total: rows.length };
+    return {
+      names,
+      rows: allRows ? rows : rows.slice(0, MAX_ROWS),
+      total: rows.length,
+      warning: await leftOutWarning(data, sql),
+    };
   },
   '/csv': async (data, { sql = '' }) => {
     const result = await data.select(sql);

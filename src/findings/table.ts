@@ -1,7 +1,6 @@
-import { number, unpairedMark, waitWords } from '../figures/parts/words.js';
+import { number, unpairedMark } from '../figures/parts/words.js';
 import type { Estimate, Ratio } from '../results/core/interval.js';
 import type { Queryable } from '../results/core/query.js';
-import type { Waits } from '../results/core/waits.js';
 
 /** A table for pages and reports. Its rows are objects with a value for each column. */
 export interface FindingsTable {
@@ -13,14 +12,13 @@ export interface FindingsTable {
 }
 
 export type FindingsRow = Readonly<Record<string, Cell>>;
-export type Cell = string | number | null | Estimate | Ratio | Waits;
+export type Cell = string | number | null | Estimate | Ratio;
 
 /** Returns a cell as text, such as `0.97 (0.95 to 1.00)` for an estimate with its interval. */
 export function cellText(cell: Cell): string {
   if (cell === null) return '–';
   if (typeof cell === 'string') return cell;
   if (typeof cell === 'number') return cell.toLocaleString('en-US');
-  if ('waits' in cell) return waitWords(cell, '');
   const { value, low, high } = cell;
   const format = (one: number) => (one >= 10 ? number(one) : one.toFixed(2));
   const interval = low === null || high === null ? '' : ` (${format(low)} to ${format(high)})`;

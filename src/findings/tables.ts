@@ -11,17 +11,16 @@ import {
 import { sumOf } from '../results/core/interval.js';
 import { MissingData } from '../results/core/query.js';
 import { repeats2022 } from '../results/core/setting.js';
-import { type Wait, waitsOf } from '../results/core/waits.js';
 import { claims } from '../results/derived/claims.js';
 import { configurationKey } from '../results/derived/configurations.js';
 import { type Estimates, ratioEstimates } from '../results/derived/estimates.js';
 import { knownBugs } from '../results/derived/known-bugs.js';
-import { leaderLosses } from '../results/derived/leader-losses.js';
 import { sweeps } from '../results/derived/sweep.js';
 import { countVerdicts, hasHistory, type RunCategory } from '../results/derived/verdict-counts.js';
 import { runWrites } from '../results/derived/writes.js';
 import { allRuns } from '../results/runs/run.js';
 import { NO_FAULT, severityRank } from '../vocabulary/faults.js';
+import { impactTable } from './impact.js';
 import { settingTable } from './setting.js';
 import type { Cell, FindingsTable } from './table.js';
 
@@ -32,7 +31,7 @@ export const FINDINGS_TABLES = {
   setting: settingTable,
   faults: {
     title: 'What each fault costs while it lasts',
-    about: `Each value is a ratio: throughput or latency during the fault, divided by that in the same seconds of runs without a fault. “served” is the throughput, and “latency” is the 99th percentile. For example, 0.50 is half as much as without a fault. For open loops, throughput only counts the requests that succeeded within 1 s of being due. A latency cell says “failed” instead of a number if more than 1 in 100 requests never succeeded. In a row labelled “control”, the tool that injects the fault ran, but was set to have no effect. If a fault has such a row, each severity of the fault is compared with the control, not with runs without a fault. For faults that take the leader away, a separate table gives the time without service. ${RATIO_NOTE}`,
+    about: `Each value is a ratio: throughput or latency during the fault, divided by that in the same seconds of runs without a fault. “served” is the throughput, and “latency” is the 99th percentile. For example, 0.50 is half as much as without a fault. For open loops, throughput only counts the requests that succeeded within 1 s of being due. A latency cell says “failed” instead of a number if more than 1 in 100 requests never succeeded. In a row labelled “control”, the tool that injects the fault ran, but was set to have no effect. If a fault has such a row, each severity of the fault is compared with the control, not with runs without a fault. For faults that take the leader away, a separate table gives the downtime. ${RATIO_NOTE}`,
     rows: async (data) => {
       const all = (await ratioEstimates(data)).filter(({ fault }) => fault !== NO_FAULT);
       const labelOf = faultLabels(all);
@@ -57,28 +56,11 @@ export const FINDINGS_TABLES = {
       });
     },
   },
-  recovery: {
-    title: 'Time without service after the loss of the leader',
-    about:
-      'All times are seconds since the fault. “new leader” is the time until a node led again. “served again” is the time until one write succeeded, however slowly. “service back” is the time until 90 % of the requests succeeded within 1 s again. If the times fall into groups, such as some near 2 s and others near 10 s, a cell lists each group with its number of trials. “≥” means that clients were still waiting when the fault was lifted or the run ended. Time after that is not counted. “new leader” leaves out trials without a new leader. In old datasets, “served again” counts reads, too.',
-    rows: async (data) => {
-      const all = await leaderLosses(data);
-      const labelOf = faultLabels(all);
-      return all.map((one) => ({
-        'leader lost by': labelOf(one),
-        trials: one.recovered.length,
-        'new leader, s': waitsCell(
-          one.recovered.flatMap(({ newLeader: wait }) => (wait.censored ? [] : wait)),
-        ),
-        'served again, s': waitsOf(one.recovered.map(({ firstWrite }) => firstWrite)),
-        'service back, s': waitsCell(one.recovered.flatMap(({ back }) => back ?? [])),
-      }));
-    },
-  },
+  recovery: impactTable, // pages have this name in their markers
   severities: {
     title: 'How hard a fault must be to hurt',
     about:
-      'In this table, “lost” is not about lost data: it means that a request did not succeed within 1 s of being due. “for, s” is the length of the fault in seconds. The columns “reads lost” and “writes lost” have the share that was lost during the fault. The last two columns have the share that was lost between the lift and the end of the run.',
+      'A request is late if it did not succeed within 1 s of being due. “for, s” is the length of the fault in seconds. The columns “reads late” and “writes late” have the share that was late during the fault. The last two columns have the share that was late between the lift and the end of the run.',
     rows: async (data) => {
       const all = await sweeps(data);
       const settingOf = settingLabels(all);
@@ -95,10 +77,10 @@ export const FINDINGS_TABLES = {
           'on the': one.target_role,
           'for, s': one.for_s,
           trials,
-          'reads lost': read?.during ?? null,
-          'writes lost': write?.during ?? null,
-          'reads lost after the lift': read?.after ?? null,
-          'writes lost after the lift': write?.after ?? null,
+          'reads late': read?.during ?? null,
+          'writes late': write?.during ?? null,
+          'reads late after the lift': read?.after ?? null,
+          'writes late after the lift': write?.after ?? null,
         })),
       );
     },
@@ -195,8 +177,4 @@ export const FINDINGS_TABLES = {
 function ratioCell(one: Estimates | undefined, measure: 'served' | 'p99_ms'): Cell {
   const ratio = one?.estimates[measure];
   return ratio === null ? 'failed' : (ratio ?? null);
-}
-
-function waitsCell(waits: readonly Wait[]): Cell {
-  return waits.length > 0 ? waitsOf(waits) : null;
 }

@@ -5,6 +5,7 @@ import { EXAMPLE, findDataset, listDatasets, REFERENCE } from '../dataset/places
 import { type FigureName, figures } from '../figures/index.js';
 import { openDataset as open } from '../results/core/open.js';
 import { QUERY_TABLES } from '../results/core/tables.js';
+import { leftOutWarning } from '../results/derived/left-out.js';
 import type { Rows } from './declarations.js';
 import { type Drawing, type DrawingOptions, drawFigure } from './drawing.js';
 import type { Frame } from './frame.js';
@@ -48,8 +49,18 @@ export function defaultDataset(fallback = REFERENCE): string {
 export async function openDataset(folder: string = defaultDataset()): Promise<Data> {
   const dataset = await open(resolveDataset(folder));
   openDatasets.add(dataset);
+  let hasWarned = false;
+  const answer = async <A>(result: Promise<A>, text: string, parameters?: QueryParameters): Promise<A> => {
+    const [rows, warning] = await Promise.all([
+      explainErrors(result, text, parameters),
+      hasWarned ? undefined : leftOutWarning(dataset, text).catch(() => undefined), // the user's own query tells what is wrong
+    ]);
+    if (warning && !hasWarned) console.warn(`warning: ${warning}`);
+    hasWarned ||= warning !== undefined;
+    return rows;
+  };
   const query = (text: string, parameters?: QueryParameters) =>
-    explainErrors(dataset.query(text, parameters, MAX_ROWS), text, parameters);
+    answer(dataset.query(text, parameters, MAX_ROWS), text, parameters);
   return {
     ...dataset,
     query: query as Data['query'],
@@ -58,8 +69,7 @@ export async function openDataset(folder: string = defaultDataset()): Promise<Da
       openDatasets.delete(dataset);
       dataset.close();
     },
-    frame: ((text, parameters) =>
-      explainErrors(dataset.frame(text, parameters), text, parameters)) as Data['frame'],
+    frame: ((text, parameters) => answer(dataset.frame(text, parameters), text, parameters)) as Data['frame'],
     figure: async (name, options = {}) => {
       const figure = figures.find((one) => one.name === name);
       const names = figures.map((one) => one.name);

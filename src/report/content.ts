@@ -9,6 +9,7 @@ import { commaList, evidenceWords, faultWords, severityWords } from '../figures/
 import { cellText, type FindingsRow } from '../findings/table.js';
 import { FINDINGS_TABLES } from '../findings/tables.js';
 import { orEmpty } from '../results/core/query.js';
+import { impactByRun } from '../results/derived/impacts.js';
 import { summary } from '../results/derived/summary.js';
 import { evidenceByRun } from '../results/runs/evidence.js';
 import { allRuns, runsWithTimeline, slowestRun } from '../results/runs/run.js';
@@ -28,7 +29,7 @@ export interface Section {
 
 /** The names of the figures in the section “Throughput and latency”. */
 const MAIN = ['baseline', 'leader-throughput', 'leader-latency', 'follower-throughput', 'follower-latency'];
-const DETAIL_TABLES = ['faults', 'recovery', 'severities', 'writes', 'claims'] as const;
+const DETAIL_TABLES = ['faults', 'severities', 'writes', 'claims'] as const;
 /** The figure that opens the report, and that the section “Single runs” draws for each run. */
 const RUN_FIGURE = 'every-request';
 /** How many runs “Single runs” offers besides the slowest one. More would take long to draw, and make the file large. */
@@ -61,6 +62,7 @@ export async function reportSections(data: Dataset, onBroken?: () => void): Prom
     ...pageFigures
       .filter(isRunFigure)
       .map((one) => ({ id: 'found', title: one.caption, figures: [{ ...one, caption: '' }] })),
+    await tableSection('recovery'),
     { id: 'figures', title: 'Throughput and latency', figures: pageFigures.filter(isMain) },
     await tableSection('consistency'),
     {
@@ -89,11 +91,13 @@ function withTextCells(row: FindingsRow): object {
 
 async function runTableRows(data: Dataset): Promise<object[]> {
   const evidence = await evidenceByRun(data);
+  const impacts = await impactByRun(data);
   const summaries = groupBy(await summary(data), ({ run_id }) => run_id);
   const joinOrNull = (...parts: Parameters<typeof commaList>) => commaList(...parts) || null;
   return (await allRuns(data))
     .toSorted((a, b) => naturalOrder(a.run_id, b.run_id))
     .map((run) => {
+      const impact = impacts.get(run.run_id);
       const runSummaries = summaries.get(run.run_id);
       const [reads, writes] = ['query', 'exec'].map((op) => runSummaries?.find((row) => row.op === op));
       return {
@@ -104,6 +108,11 @@ async function runTableRows(data: Dataset): Promise<object[]> {
         workers: run.workers,
         workload: run.workload,
         release: releaseOf(run),
+        'downtime, s': impact?.downtime_s,
+        'longest without an answer, s': impact?.longest_gap_s,
+        'failover time, s': impact?.failover_s,
+        'service back': impact?.recovered == null ? null : impact.recovered ? 'yes' : 'no',
+        'lost writes': impact?.lost_writes,
         'reads a second': reads?.throughput_per_s,
         'reads: 99th percentile, ms': reads?.p99_ms,
         'writes a second': writes?.throughput_per_s,

@@ -1,9 +1,12 @@
 import { basename } from 'node:path';
+import { capitalize } from '../common/capitalize.js';
 import { counted } from '../common/counted.js';
 import { Html, html, htmlPage } from '../common/html.js';
 import type { Dataset } from '../dataset/open.js';
 import type { Row } from '../dataset/schema.js';
+import { lostWritesWords } from '../figures/parts/impact-words.js';
 import { isDisturbed } from '../findings/setting.js';
+import { impactByRun, type RunImpact } from '../results/derived/impacts.js';
 import { allRuns } from '../results/runs/run.js';
 import { databaseLabels } from '../vocabulary/databases.js';
 import { reportSections, type Section } from './content.js';
@@ -22,7 +25,7 @@ export async function renderReport(data: Dataset, onBroken?: () => void): Promis
   const head = html`<meta http-equiv="Content-Security-Policy" content="${POLICY}">`;
   const body = html`<header>
 <h1>${title}</h1>
-<p>${summaryOfRuns(runs)} ${summaryOfVerdicts(sections)}</p>
+<p>${summaryOfWrites([...(await impactByRun(data)).values()])} ${summaryOfRuns(runs)} ${summaryOfVerdicts(sections)}</p>
 <nav aria-label="Contents">${sections.map(({ id, title }) => html`<a href="#${id}">${title}</a> `)}</nav>
 </header>
 <main>
@@ -47,6 +50,11 @@ export function reportTitle(
 
 function withCodeTags(text: string): Html {
   return html`${text.split('`').map((part, i) => (i % 2 === 0 ? part : html`<code>${part}</code>`))}`;
+}
+
+function summaryOfWrites(impacts: readonly RunImpact[]): string {
+  const words = lostWritesWords(impacts);
+  return words ? `${capitalize(words)}.` : '';
 }
 
 function summaryOfVerdicts(sections: readonly Section[]): string {

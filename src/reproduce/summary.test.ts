@@ -18,7 +18,7 @@ test('the summary of a reproduction has each fault beside 2022’s ratio, in few
   assert.match(cellsOf('Leader: CPU contention, 3 CPU hogs')[2]!, /^0\.\d\d \(0\.\d\d to 0\.\d\d\)$/);
   assert.equal(cellsOf('Leader: memory limit, 6 MB')[1], '0.68 at 30 MB');
   assert.equal(cellsOf('Leader: crash')[1], 'not measured');
-  assert.match(cellsOf('Leader: crash')[2]!, /^no answer for [\d.]+ s$/);
+  assert.match(cellsOf('Leader: crash')[2]!, /^no answer for [\d.]+ s \(mean of 3 trials\)$/);
 });
 
 test('an interval that includes 1 is no clear effect', () => {

@@ -1,13 +1,15 @@
 import { counted } from '../common/counted.js';
 import { textTable } from '../common/table.js';
 import type { Dataset } from '../dataset/open.js';
-import { number, outageWords, roleAndFaultWords, severityWords } from '../figures/parts/words.js';
+import { meanOutageWords, trialsWords } from '../figures/parts/impact-words.js';
+import { number, roleAndFaultWords, severityWords } from '../figures/parts/words.js';
 import type { Ratio } from '../results/core/interval.js';
 import { orEmpty } from '../results/core/query.js';
 import { repeats2022 } from '../results/core/setting.js';
 import type { Configuration } from '../results/derived/configurations.js';
 import { ratioEstimates } from '../results/derived/estimates.js';
-import { causesLeaderLoss, leaderLosses } from '../results/derived/leader-losses.js';
+import { impacts } from '../results/derived/impacts.js';
+import { causesLeaderLoss } from '../results/derived/leader-losses.js';
 import { loadCurve } from '../results/derived/load-curve.js';
 import { matchesFaultAndRole, matchesPublished, published } from '../results/derived/published.js';
 import { faultDescription, NO_FAULT, severityRank } from '../vocabulary/faults.js';
@@ -18,9 +20,10 @@ export async function summarise(data: Dataset): Promise<string> {
     const ratio = one.kind === 'read' && one.fault !== NO_FAULT && one.estimates.answered;
     return ratio ? [{ ...one, here: ratioWords(ratio) }] : [];
   });
-  const losses = (await orEmpty(leaderLosses(data)))
-    .filter(causesLeaderLoss)
-    .map((one) => ({ ...one, here: `no answer for ${outageWords(one, 'read')}` }));
+  const losses = (await impacts(data)).filter(causesLeaderLoss).map((one) => ({
+    ...one,
+    here: `${meanOutageWords(one) ?? 'not measured'} (${trialsWords(one.trials.length)})`,
+  }));
   const all = [...ratios, ...losses];
   const has2022 = all.some(repeats2022);
   const rows = all

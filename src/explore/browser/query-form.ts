@@ -24,11 +24,14 @@ export function setUpQueryForm(): void {
   onClick('ask', async () => {
     byId('answer').replaceChildren();
     const query = sql.value;
-    const result: Tabular & { total: number } = await (await post('/rows', { sql: query })).json();
+    const result: Tabular & { total: number; warning?: string } = await (
+      await post('/rows', { sql: query })
+    ).json();
     const { names, rows, total } = result;
     const resultTable = dataTable('rows', result, async () => (await post('/csv', { sql: query })).blob());
     byId('answer').replaceChildren(resultTable);
     if (rows.length < total) byId('answer').prepend(`The first ${rows.length} of ${total} rows`);
+    if (result.warning) byId('problem').textContent = `Warning: ${result.warning}.`;
     const numericColumns = names.filter((_, i) => rows.some((row) => typeof row[i] === 'number'));
     const y = numericColumns.find((name) => name !== names[0]) ?? names[1];
     const fillMenu = (id: string, selected: string | undefined, choices = names) => {

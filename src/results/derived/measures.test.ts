@@ -10,7 +10,10 @@ const all = await measures(await openClientDataset(afterFile));
 function of(
   scenario: string,
   kind: 'read' | 'write',
-): Omit<MeasuredValues, 'configuration' | 'block' | 'kind' | 'run_id' | 'censored'> {
+): Omit<
+  MeasuredValues,
+  'configuration' | 'block' | 'kind' | 'run_id' | 'censored' | 'downtime_s' | 'lost_writes'
+> {
   const { served, median_ms, p99_ms, first_write_s, back_s } = all.find(
     (one) => one.run_id === `${scenario}-t1` && one.kind === kind,
   )!;

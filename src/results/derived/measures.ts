@@ -2,16 +2,17 @@ import { cached, orEmpty } from '../core/query.js';
 import type { Wait } from '../core/waits.js';
 import { type Configuration, confirmedConfigurations } from './configurations.js';
 import { KINDS, type Kind, serviceLevelFinder } from './find-service-levels.js';
+import { impactByRun } from './impacts.js';
 import { causesLeaderLoss, leaderLosses } from './leader-losses.js';
 import type { Trial } from './trials.js';
 
-type TimeMeasure = 'median_ms' | 'p99_ms' | 'first_write_s' | 'back_s';
+type TimeMeasure = 'downtime_s' | 'median_ms' | 'p99_ms' | 'first_write_s' | 'back_s';
 
 /**
  * How well the reads, or the writes, of a run were served during its fault. Without a fault, the whole run counts.
  *
  * `first_write_s` is the time from the fault until a write succeeded, and `back_s` until service was back. Only writes have these times,
- * and only if the fault took the leader away.
+ * and only if the fault took the leader away. `downtime_s` and `lost_writes` are those of the table `impact`, and also stand with the writes.
  */
 export interface MeasuredValues extends Record<TimeMeasure, number | null> {
   configuration: Configuration;
@@ -20,6 +21,7 @@ export interface MeasuredValues extends Record<TimeMeasure, number | null> {
   kind: Kind;
   /** In an open loop: the share of requests that succeeded within 1 s of when they were due. In a closed loop: successes per second. */
   served: number;
+  lost_writes: number | null;
   /** The times that are only lower bounds, because the fault or the run ended before the wait did. */
   censored: readonly TimeMeasure[];
 }
@@ -29,6 +31,7 @@ export const measures = cached(async (data): Promise<MeasuredValues[]> => {
   const serviceLevelOf = await serviceLevelFinder(data);
   const recoveries = (await orEmpty(leaderLosses(data))).flatMap((one) => one.recovered);
   const byRun = new Map(recoveries.map((one) => [one.run, one]));
+  const impacts = await impactByRun(data);
   const measureRun = (configuration: Configuration, trial: Trial, kind: Kind): MeasuredValues | [] => {
     const isOpen = configuration.arrivals === 'open';
     const level = serviceLevelOf(trial, kind);
@@ -42,7 +45,18 @@ export const measures = cached(async (data): Promise<MeasuredValues[]> => {
     };
     const { firstWrite, back } = (kind === 'write' ? byRun.get(trial.run_id) : undefined) ?? {};
     const [median, p99] = [latency(level.p50_due_ms), latency(level.p99_due_ms)];
-    const waits = { median_ms: median, p99_ms: p99, first_write_s: firstWrite, back_s: back };
+    const impact = kind === 'write' ? impacts.get(trial.run_id) : undefined;
+    const downtime =
+      firstWrite && impact?.downtime_s != null
+        ? { time: impact.downtime_s, censored: impact.recovered === false }
+        : null;
+    const waits = {
+      downtime_s: downtime,
+      median_ms: median,
+      p99_ms: p99,
+      first_write_s: firstWrite,
+      back_s: back,
+    };
     const names = Object.keys(waits) as TimeMeasure[];
     const times = names.map((name) => [name, waits[name]?.time ?? null]);
     return {
@@ -52,6 +66,7 @@ export const measures = cached(async (data): Promise<MeasuredValues[]> => {
       kind,
       ...(Object.fromEntries(times) as Record<TimeMeasure, number | null>),
       served: isOpen ? level.within_1s! / level.offered! : level.served / level.seconds,
+      lost_writes: impact?.lost_writes ?? null,
       censored: names.filter((name) => waits[name]?.censored),
     };
   };

@@ -1,9 +1,9 @@
 import { loadScenario } from '../../../collect/reading/read-scenario.js';
 import { packagePath } from '../../common/paths.js';
+import { meanAndRangeText } from '../../figures/parts/impact-words.js';
 import { markdownTable } from '../../readme/markdown.js';
 import { withDataset } from '../../results/core/open.js';
-import type { Wait } from '../../results/core/waits.js';
-import { type LeaderLoss, leaderLosses, type TrialRecovery } from '../../results/derived/leader-losses.js';
+import { type Impact, impacts } from '../../results/derived/impacts.js';
 import { type LivingLeader, livingLeaders } from '../../results/derived/living-leaders.js';
 import { DATABASES, databaseLabel } from '../../vocabulary/databases.js';
 
@@ -11,15 +11,12 @@ import { DATABASES, databaseLabel } from '../../vocabulary/databases.js';
 const LEADER_LOSSES = ['handed-over', 'stopped', 'killed', 'host-gone', 'cut-off', 'frozen'];
 /** The real program that each retry policy of the client imitates. The table of waits uses the program's name as a column heading. */
 const PROGRAM_BY_POLICY: Readonly<Record<string, string>> = { 'lxd-2022': 'LXD', 'kine-2025': 'MicroK8s' };
-const WAIT_ROWS: Readonly<Record<string, (one: TrialRecovery) => Wait | null>> = {
-  'a write succeeds': ({ firstWrite }) => firstWrite,
-  'service is back': ({ back }) => back,
-};
+const WAIT_ROWS = { downtime: 'downtime_s', 'failover time': 'failover_s' } as const;
 
 /** Returns a table of how long clients of dqlite waited. If a scenario NAME also has runs as NAME-long, those are used instead. */
 export async function waitsTable(): Promise<string> {
   const datasets = ['settings', 'leader-lost', 'silent-loss'].map((name) =>
-    withDataset(packagePath('data', name), leaderLosses),
+    withDataset(packagePath('data', name), impacts),
   );
   const all = (await Promise.all(datasets)).flat();
   return markdownTable(
@@ -33,10 +30,9 @@ export async function waitsTable(): Promise<string> {
 
 /** Returns a table of how long clients of each database waited. In the last rows, time-outs are as short as possible. */
 export async function databasesTable(): Promise<string> {
-  const all = await withDataset(packagePath('data/shipped/databases'), leaderLosses);
+  const all = await withDataset(packagePath('data/shipped/databases'), impacts);
   const columns = Object.values(DATABASES).map(({ label }) => label);
-  const timeoutsOf = ({ node_settings }: LeaderLoss) =>
-    JSON.parse(node_settings ?? '{}').timeouts ?? 'default';
+  const timeoutsOf = ({ node_settings }: Impact) => JSON.parse(node_settings ?? '{}').timeouts ?? 'default';
   const scenarioRows = (name: string, timeouts: 'default' | 'short') => {
     const losses = all.filter((one) => one.scenario === name && timeoutsOf(one) === timeouts);
     if (losses.length === 0) return [];
@@ -51,34 +47,23 @@ export async function databasesTable(): Promise<string> {
 function waitRows(
   label: string,
   columns: readonly string[],
-  losses: readonly LeaderLoss[],
-  columnOf: (one: LeaderLoss) => string,
+  losses: readonly Impact[],
+  columnOf: (one: Impact) => string,
 ): Record<string, string>[] {
-  return Object.entries(WAIT_ROWS).map(([until, waitOf], i) => {
+  return Object.entries(WAIT_ROWS).map(([what, measure], i) => {
     const cell = (column: string) => {
       const loss = losses.findLast((one) => columnOf(one) === column);
-      return [column, loss ? describeWaits(loss.recovered.flatMap((trial) => waitOf(trial) ?? [])) : ''];
+      const estimate = loss?.estimates[measure];
+      return [column, estimate ? meanAndRangeText(estimate) : ''];
     };
-    return { 'what happens': i === 0 ? label : '', until, ...Object.fromEntries(columns.map(cell)) };
+    return { 'what happens': i === 0 ? label : '', what, ...Object.fromEntries(columns.map(cell)) };
   });
 }
 
-function clientLabel({ client_settings, dqlite_version }: LeaderLoss): string {
+function clientLabel({ client_settings, dqlite_version }: Impact): string {
   const { policy, attempt_timeout_s } = JSON.parse(client_settings!);
   const variant = attempt_timeout_s ? 'short time-outs' : `dqlite ${dqlite_version!.split('-')[0]}`;
   return PROGRAM_BY_POLICY[policy] ?? `your own program, ${variant}`;
-}
-
-/** Returns the range of the waits that ended, followed by how many waits were cut short, and their lower bound. */
-function describeWaits(waits: readonly Wait[]): string {
-  const completeS = waits.filter(({ censored }) => !censored).map(({ time }) => Math.round(time));
-  // a wait that was cut short is a lower bound, so rounding it up would claim too much
-  const censoredS = waits.filter(({ censored }) => censored).map(({ time }) => Math.floor(time));
-  const [min, max] = [Math.min(...completeS), Math.max(...completeS)];
-  const range = min === max ? `${min} s` : `${min} to ${max} s`;
-  const bound = `over ${Math.min(...censoredS)} s`;
-  if (completeS.length === 0) return censoredS.length === 0 ? '' : bound;
-  return censoredS.length === 0 ? range : `${range}, ${censoredS.length} of ${waits.length} ${bound}`;
 }
 
 const SLOW_LEADER_ROWS = {

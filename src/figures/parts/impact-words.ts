@@ -1,0 +1,70 @@
+import { counted } from '../../common/counted.js';
+import type { Impact, ImpactEstimate, RunImpact } from '../../results/derived/impacts.js';
+
+// Every output takes its words for the two answers from here, so that all of them tell the same numbers in the same way.
+
+/** Returns seconds without the unit: `4.9` or `28`. A lower bound is rounded down, because rounding up would claim too much. */
+export function secondsText(seconds: number, isLowerBound = false): string {
+  const scale = seconds < 9.95 ? 10 : 1;
+  const rounded = (isLowerBound ? Math.floor : Math.round)(seconds * scale) / scale;
+  return `${isLowerBound ? '≥ ' : ''}${rounded.toFixed(scale === 10 ? 1 : 0)}`;
+}
+
+/** Returns the mean over trials, without the unit: `4.9` or `≥ 38`. */
+export function meanText({ value, lower_bound }: ImpactEstimate): string {
+  return secondsText(value, lower_bound);
+}
+
+/** Returns the range of the trials, without the unit: `3.7 to 5.8` or `24 to ≥ 46`. Empty if both ends are written alike. */
+export function rangeText({ min, max, lower_bound }: ImpactEstimate): string {
+  return secondsText(min) === secondsText(max)
+    ? ''
+    : `${secondsText(min)} to ${secondsText(max, lower_bound)}`;
+}
+
+/** Returns the mean with the range: `4.9 s (3.7 to 5.8)`. */
+export function meanAndRangeText(estimate: ImpactEstimate, unit = ' s'): string {
+  const range = rangeText(estimate);
+  return `${meanText(estimate)}${unit}${range && ` (${range})`}`;
+}
+
+/** Tells how long the clients of one run were without service: `downtime 4.9 s`, or `no answer for 5.5 s` in a closed loop. */
+export function runOutageWords({ downtime_s, longest_gap_s, recovered }: RunImpact): string | undefined {
+  const seconds = downtime_s ?? longest_gap_s;
+  return seconds === null
+    ? undefined
+    : outageWords(downtime_s !== null, secondsText(seconds, recovered === false));
+}
+
+/** The same over the trials of a configuration. It is their mean: say so with `trialsWords`. */
+export function meanOutageWords({ estimates }: Impact): string | undefined {
+  const estimate = estimates.downtime_s ?? estimates.longest_gap_s;
+  return estimate && outageWords(estimate === estimates.downtime_s, meanText(estimate));
+}
+
+const outageWords = (isDowntime: boolean, seconds: string) =>
+  `${isDowntime ? 'downtime' : 'no answer for'} ${seconds} s`;
+
+/** Says what a number is of: `one run` or `mean of 10 trials`. */
+export function trialsWords(trials: number): string {
+  return trials === 1 ? 'one run' : `mean of ${trials} trials`;
+}
+
+/** Adds up the acknowledged writes of those runs whose keys are stored. */
+export function totalWrites(runs: readonly RunImpact[]) {
+  const known = runs.filter(({ lost_writes }) => lost_writes !== null);
+  const sum = (name: `${'lost' | 'verified' | 'unverified'}_writes`) =>
+    known.reduce((total, run) => total + run[name]!, 0);
+  const [lost, verified] = [sum('lost_writes'), sum('verified_writes')];
+  const losingRuns = known.filter(({ lost_writes }) => lost_writes! > 0).length;
+  return { lost, verified, acknowledged: lost + verified + sum('unverified_writes'), losingRuns };
+}
+
+/** Returns `509 writes lost`, `509 writes lost in 2 runs` or `no write lost, 480 of 500 verified`. Undefined if no write could be checked. */
+export function lostWritesWords(runs: readonly RunImpact[]): string | undefined {
+  const { lost, verified, acknowledged, losingRuns } = totalWrites(runs);
+  if (lost > 0)
+    return `${counted(lost, 'write')} lost${runs.length > 1 ? ` in ${counted(losingRuns, 'run')}` : ''}`;
+  if (verified === 0) return undefined;
+  return `no write lost, ${verified.toLocaleString('en-US')} of ${acknowledged.toLocaleString('en-US')} verified`;
+}

@@ -1,0 +1,16 @@
+import { counted } from '../../common/counted.js';
+import type { Queryable } from '../core/query.js';
+
+const READS_REQUESTS = /(^\s*|\b(from|join)\s+|,\s*)"?(requests|attempts|operations)\b/i;
+
+/** Returns a warning if a query reads single requests, and the dataset has left out those of some runs. */
+export async function leftOutWarning(data: Queryable, sql: string): Promise<string | undefined> {
+  if (!READS_REQUESTS.test(sql)) return undefined;
+  // `errors` has a row for every run that made requests
+  const [row] = await data.query<{ runs: number; stored: number }>(
+    `SELECT count(*)::INTEGER AS runs, (count(*) FILTER (run_id IN (SELECT run_id FROM operations UNION SELECT run_id FROM attempts)))::INTEGER AS stored
+     FROM (SELECT DISTINCT run_id FROM errors)`,
+  );
+  if (row!.stored === row!.runs) return undefined;
+  return `this dataset has the requests of only ${row!.stored} of its ${counted(row!.runs, 'run')}. Results such as impact, seconds and latencies cover all runs`;
+}
