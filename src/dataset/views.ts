@@ -28,7 +28,8 @@ export async function defineTable(
     if (whyNotFetched || !existsSync(path)) {
       const message = literal(`cannot read ${path}: it ${whyNotFetched}`);
       const condition = whyNotFetched ? `error(${message})::boolean` : 'false';
-      await duck.connection.run(`create view ${view} as select ${selectList(table, [])} where ${condition}`);
+      const nulls = table.columns.map(({ name, type }) => `null::${type} as "${name}"`);
+      await duck.connection.run(`create view ${view} as select ${nulls.join(', ')} where ${condition}`);
     } else if (path.endsWith('.parquet')) {
       const columns = (await readColumnTypes(duck, path)).map(({ name }) => name);
       await define('view', columns, readFilesSql(path));

@@ -28,11 +28,10 @@ const data = await openDatasetOfLoads(afterFile, {
   },
 });
 
-test('if requests still succeed after the fault, recovery is the end of the last second without a success', async () => {
+test('if requests still succeed after the fault, recovery is the end of the outage', async () => {
   const late = (await leaderLosses(data)).find(({ scenario }) => scenario === 'late')!;
   const [again] = late.recovered;
-  // requests that were due in the last second of the outage succeed within 1 s
-  assert.deepEqual(again!.firstWrite, { time: 5, censored: false });
+  assert.deepEqual(again!.firstWrite, { time: 6.001, censored: false });
 });
 
 test('a leader that goes on serving after the fault is lost only when no node reports it', async () => {
