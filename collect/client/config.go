@@ -17,6 +17,8 @@ type Config struct {
 	DurationMs     int64             `json:"duration_ms"`
 	DrainMs        int64             `json:"drain_ms"`
 	FinalReads     bool              `json:"final_reads"`
+	FinalWaitMs    int64             `json:"final_wait_ms"`
+	FinalTimeoutMs int64             `json:"final_timeout_ms"`
 	Setup          SetupConfig       `json:"setup"`
 	Arrivals       ArrivalsConfig    `json:"arrivals"`
 	Connections    int               `json:"connections"`
@@ -52,6 +54,7 @@ type KeysConfig struct {
 	Count        int     `json:"count"`
 	Distribution string  `json:"distribution"`
 	Exponent     float64 `json:"exponent"`
+	Fresh        bool    `json:"fresh"`
 }
 
 // MixConfig holds the share of each kind of operation.

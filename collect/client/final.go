@@ -1,48 +1,71 @@
 package main
 
-import "sync"
+import (
+	"context"
+	"math"
+	"sync"
+	"time"
+)
 
-// runFinal reads every register and list of the load once more, to find acknowledged writes that were lost.
-func runFinal(config Config, clock *Clock, generator *Generator, executor *Executor) *sync.WaitGroup {
+// finalStepMs limits each step of a final read, so that a node that hangs leaves time to ask another.
+const finalStepMs = 3000
+
+// awaitSettled waits until the cluster is said to be ready for the final reads, but not longer than final_wait_ms.
+func awaitSettled(config Config, signals Signals) {
+	select {
+	case <-signals.Settled:
+	case <-signals.Stop:
+	case <-time.After(time.Duration(config.FinalWaitMs) * time.Millisecond):
+	}
+}
+
+// finalConfig replaces the retries and time-outs of the load, which are what a run measures, by ones that get an answer.
+func finalConfig(config Config) Config {
+	config.Policy = policies["retry"]
+	config.Policy.Attempts = math.MaxInt32
+	config.Timeouts = TimeoutsConfig{DialMs: finalStepMs, ProbeMs: finalStepMs, AttemptMs: finalStepMs}
+	if config.FinalTimeoutMs == 0 {
+		config.FinalTimeoutMs = config.DrainMs
+	}
+	return config
+}
+
+// runFinal makes the reads that find lost writes, and repeats each until it succeeds or the time is up. It connects
+// anew, because the connections of the load may lead to a deposed leader, which still shows the writes that it lost.
+func runFinal(load Config, clock *Clock, newTarget func(Config) Target, recorder *Recorder, reads []Operation) {
+	config := finalConfig(load)
+	timeout := time.Duration(config.FinalTimeoutMs) * time.Millisecond
+	ctx, end := context.WithTimeout(context.Background(), timeout)
+	defer end()
+	target := newTarget(config)
+	pool := Open(target, config.Connections)
+	defer pool.Close()
+	executor := NewExecutor(ctx, config, clock, pool, recorder)
+
+	var mu sync.Mutex
+	next := func() (op *Operation) {
+		mu.Lock()
+		defer mu.Unlock()
+		if len(reads) > 0 && ctx.Err() == nil {
+			op, reads = &reads[0], reads[1:]
+			op.IntendedNs = clock.Now()
+		}
+		return op
+	}
 	running := &sync.WaitGroup{}
-	nextRead := generator.finalReads()
 	for worker := 0; worker < config.Connections; worker++ {
 		running.Add(1)
 		go func(worker int) {
 			defer running.Done()
-			for op := nextRead(clock.Now); op != nil; op = nextRead(clock.Now) {
-				executor.recorder.CountOffered()
-				// starts above the load's client numbers, which hanging operations may still be using
+			for op := next(); op != nil; op = next() {
+				recorder.CountOffered()
+				// starts above the load's client numbers, whose unanswered operations may still take effect
 				executor.Run(op, config.Arrivals.InFlight+config.Arrivals.Workers+worker)
 			}
 		}(worker)
 	}
-	return running
-}
-
-// finalReads returns an iterator, which makes one read for each register and list, and then returns nil.
-func (g *Generator) finalReads() func(intended func() int64) *Operation {
-	var next, end int64
-	if !g.config.Mix.usesRegisters() {
-		next = int64(g.config.Keys.Count)
-	}
-	if !g.config.Mix.usesLists() {
-		end = int64(g.config.Keys.Count)
-	} else {
-		end = g.nextListKey
-	}
-	return func(intended func() int64) *Operation {
-		g.mu.Lock()
-		defer g.mu.Unlock()
-		if next == end {
-			return nil
-		}
-		op := &Operation{ID: g.next.ID, Kind: Read, Key: next, IntendedNs: intended()}
-		if next >= int64(g.config.Keys.Count) {
-			op.Kind = ReadList
-		}
-		g.next.ID++
-		next++
-		return op
-	}
+	drain(running, timeout)
+	end()
+	target.Cut()
+	running.Wait()
 }

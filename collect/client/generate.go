@@ -6,35 +6,36 @@ import (
 	"sync"
 )
 
-// Generator makes operations. The same configuration gives the same operations. Only the value that a compare-and-set
-// expects may differ, because it is chosen when the operation is sent.
+// Generator makes operations. The same configuration gives the same operations. Only what depends on earlier
+// answers may differ: the value that a compare-and-set expects, and with fresh keys the key that is read.
 type Generator struct {
 	config Config
 
-	mu          sync.Mutex
-	random      *rand.Rand
-	kinds       chooser
-	keys        chooser
-	next        Operation // has the ID and the Value for the next operation
-	lists       []activeList
-	nextListKey int64
+	mu         sync.Mutex
+	random     *rand.Rand
+	kinds      chooser
+	keys       chooser
+	next       Operation // has the ID and the Value for the next operation
+	lists      []activeList
+	nextKey    int64
+	firstDueNs int64
 }
 
 // activeList is a list that operations append to. A full list is replaced by an empty one, so that reads stay fast.
 type activeList struct{ key, appends int64 }
 
 // NewGenerator returns a generator whose first operation has the ID 0. Registers have the keys 0 to keys.count-1. Lists
-// have the keys from keys.count on.
+// and fresh registers have the keys from keys.count on.
 func NewGenerator(config Config) *Generator {
 	shares := config.Mix.shares()
 	g := &Generator{
-		config:      config,
-		random:      rand.New(rand.NewSource(config.Seed)),
-		kinds:       newChooser(shares[:]),
-		keys:        keyChooser(config.Keys),
-		next:        Operation{Value: config.FirstValue},
-		lists:       make([]activeList, config.Keys.Count),
-		nextListKey: int64(2 * config.Keys.Count),
+		config:  config,
+		random:  rand.New(rand.NewSource(config.Seed)),
+		kinds:   newChooser(shares[:]),
+		keys:    keyChooser(config.Keys),
+		next:    Operation{Value: config.FirstValue},
+		lists:   make([]activeList, config.Keys.Count),
+		nextKey: int64(2 * config.Keys.Count),
 	}
 	for i := range g.lists {
 		g.lists[i].key = int64(config.Keys.Count + i)
@@ -48,6 +49,9 @@ func (g *Generator) Next(intended func() int64) *Operation {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	op := &Operation{ID: g.next.ID, Kind: Kind(g.kinds.choose(g.random)), IntendedNs: intended()}
+	if op.ID == 0 {
+		g.firstDueNs = op.IntendedNs
+	}
 	g.next.ID++
 	op.Padding = g.randomIn(g.config.ValueBytes)
 	switch op.Kind {
@@ -63,7 +67,11 @@ func (g *Generator) Next(intended func() int64) *Operation {
 	case ReadList:
 		op.Key = g.lists[g.keys.choose(g.random)].key
 	default:
-		op.Key = int64(g.keys.choose(g.random))
+		op.Slot = int64(g.keys.choose(g.random))
+		op.Key = op.Slot
+		if op.Kind == Write && g.config.Keys.Fresh {
+			op.Key = g.newKey()
+		}
 	}
 	if op.isWrite() {
 		op.Value = g.value()
@@ -82,11 +90,15 @@ func (g *Generator) step() Step {
 func (g *Generator) appendTo(slot int) int64 {
 	list := &g.lists[slot]
 	if list.appends == g.config.ListLength {
-		*list = activeList{key: g.nextListKey}
-		g.nextListKey++
+		*list = activeList{key: g.newKey()}
 	}
 	list.appends++
 	return list.key
+}
+
+func (g *Generator) newKey() int64 {
+	g.nextKey++
+	return g.nextKey - 1
 }
 
 func (g *Generator) value() int64 {

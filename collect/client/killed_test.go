@@ -11,7 +11,7 @@ func TestTheFileOfAKilledLoadTellsHowManyAttemptsItHas(t *testing.T) {
 	if dir := os.Getenv(childDir); dir != "" {
 		clock := StartClock()
 		config := stubConfig(func(c *Config) { c.DurationMs, c.Arrivals.RatePerS = 60_000, 2000 })
-		t.Fatal(RunLoad(config, clock, &stub{clock: clock, service: 5 * time.Millisecond}, dir, os.Stdout, make(chan struct{})))
+		t.Fatal(RunLoad(config, clock, inTurn(&stub{clock: clock, service: 5 * time.Millisecond}), dir, os.Stdout, Signals{}))
 	}
 	dir := t.TempDir()
 	child := startChild(t, dir, `"event":"started"`)

@@ -51,19 +51,20 @@ func load(arguments []string) error {
 	if err != nil {
 		return err
 	}
-	clock, stop := StartClock(), make(chan struct{})
-	signals := terminationSignals()
-	go func() {
-		<-signals
-		close(stop)
-	}()
-	return RunLoad(config, clock, NewCluster(config, clock), *out, os.Stdout, stop)
+	clock := StartClock()
+	signals := Signals{Stop: closedBy(syscall.SIGTERM, syscall.SIGINT), Settled: closedBy(syscall.SIGUSR1)}
+	return RunLoad(config, clock, func(c Config) Target { return NewCluster(c, clock) }, *out, os.Stdout, signals)
 }
 
-func terminationSignals() <-chan os.Signal {
-	signals := make(chan os.Signal, 1)
-	signal.Notify(signals, syscall.SIGTERM, syscall.SIGINT)
-	return signals
+// closedBy returns a channel that is closed when the program receives one of these signals.
+func closedBy(signals ...os.Signal) <-chan struct{} {
+	received, closed := make(chan os.Signal, 1), make(chan struct{})
+	signal.Notify(received, signals...)
+	go func() {
+		<-received
+		close(closed)
+	}()
+	return closed
 }
 
 func checkRequired(option, value string) error {

@@ -8,6 +8,8 @@ type Operation struct {
 	Kind Kind
 	// Key is the key of the register or list. A transaction has its keys in Steps.
 	Key int64
+	// Slot is the register that the generator chose. It differs from Key only with fresh keys.
+	Slot int64
 	// Value is the value to write or append. No two operations have the same value.
 	Value int64
 	// Expect is the value that a compare-and-set expects. It is the last value that the client saw before the first

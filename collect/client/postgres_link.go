@@ -62,6 +62,9 @@ func (l *link) doOperation(ctx context.Context, op *Operation) (result string, v
 	case Read:
 		var stored []byte
 		err = l.QueryRow(ctx, readRegister, op.Key).Scan(&value, &stored)
+		if errors.Is(err, pgx.ErrNoRows) { // a fresh key has no row if its write was lost
+			err = nil
+		}
 		return jsonInt(value), value, err
 	case Write:
 		_, err = l.Exec(ctx, writeRegister, op.Key, op.Value, padding(op))

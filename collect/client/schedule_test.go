@@ -39,7 +39,7 @@ func TestArrivalsKeepTheirRate(t *testing.T) {
 }
 
 func TestKeysAreChosenUniformlyOrByZipfsShares(t *testing.T) {
-	for _, keys := range []KeysConfig{{5, "uniform", 1}, {5, "zipf", 1}, {5, "zipf", 0.5}} {
+	for _, keys := range []KeysConfig{{5, "uniform", 1, false}, {5, "zipf", 1, false}, {5, "zipf", 0.5, false}} {
 		generator := NewGenerator(mixed(func(c *Config) { c.Keys, c.Mix = keys, MixConfig{Read: 1} }))
 		const count = 50_000
 		chosen, weights := make([]float64, keys.Count), 0.0

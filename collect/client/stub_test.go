@@ -112,8 +112,21 @@ func stubConfig(change func(*Config)) Config {
 // loaded runs a load on target, and returns its attempts and totals.
 func loaded(t *testing.T, config Config, clock *Clock, target Target, stop chan struct{}) ([]map[string]string, Totals) {
 	t.Helper()
+	return loadedWith(t, config, clock, inTurn(target), Signals{Stop: stop})
+}
+
+// inTurn returns a function that returns the next of the targets with each call.
+func inTurn(targets ...Target) func(Config) Target {
+	return func(Config) (next Target) {
+		next, targets = targets[0], targets[1:]
+		return next
+	}
+}
+
+func loadedWith(t *testing.T, config Config, clock *Clock, newTarget func(Config) Target, signals Signals) ([]map[string]string, Totals) {
+	t.Helper()
 	dir := t.TempDir()
-	if err := RunLoad(config, clock, target, dir, io.Discard, stop); err != nil {
+	if err := RunLoad(config, clock, newTarget, dir, io.Discard, signals); err != nil {
 		t.Fatal(err)
 	}
 	var report Report

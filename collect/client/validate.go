@@ -19,6 +19,8 @@ func (c *Config) Validate() error {
 		notEmpty("database", c.Database),
 		checkBetween("duration_ms", float64(c.DurationMs), 1, math.MaxInt32),
 		checkBetween("drain_ms", float64(c.DrainMs), 0, math.MaxInt32),
+		checkBetween("final_wait_ms", float64(c.FinalWaitMs), 0, math.MaxInt32),
+		checkBetween("final_timeout_ms", float64(c.FinalTimeoutMs), 0, math.MaxInt32),
 		checkBetween("setup.timeout_ms", float64(c.Setup.TimeoutMs), 1, math.MaxInt32),
 		oneOf("arrivals.kind", c.Arrivals.Kind, "open", "closed"),
 		checkBetween("connections", float64(c.Connections), 1, 10_000),
