@@ -3,8 +3,7 @@ import { mkdir, readdir, readFile, rm, statfs } from 'node:fs/promises';
 import { join } from 'node:path';
 import { UserError } from '../../src/common/errors.js';
 import { databaseDescription, parseRelease } from '../../src/vocabulary/databases.js';
-import { usesCpu } from '../../src/vocabulary/faults.js';
-import { MAX_OTHER_CPU_FRACTION } from '../../src/vocabulary/flags.js';
+import { isDisturbed } from '../../src/vocabulary/flags.js';
 import { EXPECTED_MODEL } from '../../src/vocabulary/models.js';
 import { CALIBRATION_SCENARIO } from '../../src/vocabulary/workloads.js';
 import { CAPTURE, type CapturedRun, type Manifest } from '../capture/format.js';
@@ -41,7 +40,7 @@ export interface CampaignRunOptions {
 /**
  * Makes the runs of a campaign one after the other, and skips runs that have a capture. A run is repeated up to `retries` times if it
  * fails, or if it is a calibration (a run that measures the cluster's highest throughput) with an imprecise result. With `repeatDisturbed`,
- * it is also repeated if other programs used more CPU than {@link MAX_OTHER_CPU_FRACTION}. All captures are kept, but only the last counts.
+ * it is also repeated if other programs used too much CPU. All captures are kept, but only the last counts.
  * @throws UserError before the first run if this machine lacks something that a fault needs
  */
 export async function runCampaign(campaign: Campaign, folder: string, options: CampaignRunOptions) {
@@ -177,11 +176,6 @@ function loadOf(planned: PlannedRun, capacity: number | null, seed: number): Loa
   if (!settings) return null;
   const ratePerS = requestRateOf(settings, capacity);
   return { workload, workers, durationS, settings, ratePerS, seed: seed + position };
-}
-
-/** Whether other programs used too much CPU. Always false if the tool of the fault uses CPU, which looks like another program. */
-function isDisturbed({ fault, other_cpu_fraction }: CapturedRun): boolean {
-  return !usesCpu(fault) && (other_cpu_fraction ?? 0) > MAX_OTHER_CPU_FRACTION;
 }
 
 function retryReasonOf(run: CapturedRun, repeatDisturbed: boolean): string | undefined {

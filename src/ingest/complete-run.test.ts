@@ -94,3 +94,8 @@ test('acknowledged writes are counted unless the run failed', () => {
   assert.equal(completeRun(run, [], facts).run.acknowledged_writes, 10);
   assert.equal(completeRun({ ...run, status: 'failed' }, [], facts).run.acknowledged_writes, null);
 });
+
+test('the tool of a fault does not excuse a host that is full', () => {
+  const delayed = { ...run, fault: 'network-delay', other_cpu_fraction: 0.95 };
+  assert.equal(completeRun(delayed, [], facts).run.run_flags, 'other_cpu');
+});

@@ -1,7 +1,6 @@
 import type { Row } from '../dataset/schema.js';
 import { MAX_CLOCK_ERROR_MS, parseClockErrorMs } from '../vocabulary/clock-offset.js';
-import { usesCpu } from '../vocabulary/faults.js';
-import { type Flag, MAX_OTHER_CPU_FRACTION } from '../vocabulary/flags.js';
+import { type Flag, isDisturbed } from '../vocabulary/flags.js';
 
 export interface RequestFacts {
   /** When the first operation started (for runs of the client: was due), in ns of Unix time. Null if unknown. */
@@ -33,13 +32,12 @@ export function completeRun(run: Row<'runs'>, events: readonly Row<'events'>[], 
 
 function flagsOf(run: Row<'runs'>, events: readonly Row<'events'>[], facts: RequestFacts): Flag[] {
   const { acknowledgedWrites, uncertainWrites } = facts;
-  const { rows_found: rows, other_cpu_fraction, fault } = run;
-  const otherCpu = usesCpu(fault) ? 0 : (other_cpu_fraction ?? 0);
+  const { rows_found: rows } = run;
   const flags = new Set((run.run_flags?.split(';') ?? []) as Flag[]);
   const isRowCountOk =
     rows === null || (rows >= acknowledgedWrites && rows <= acknowledgedWrites + uncertainWrites);
   if (run.status !== 'failed' && !isRowCountOk) flags.add('writes_disagree');
-  if (run.status !== 'failed' && otherCpu > MAX_OTHER_CPU_FRACTION) flags.add('other_cpu');
+  if (run.status !== 'failed' && isDisturbed(run)) flags.add('other_cpu');
   if (events.some(hasUncertainClock)) flags.add('clock_error');
   return [...flags];
 }

@@ -1,6 +1,9 @@
+import { usesCpu } from './faults.js';
+
 /** Reasons to doubt a run. A flagged run still counts in the results. */
 export const FLAGS = {
-  other_cpu: 'other programs used more than 5 % of the host’s CPU time',
+  other_cpu:
+    'other programs used more than 5 % of the host’s CPU time; more than 50 % if the tool of the fault uses CPU itself',
   writes_disagree: 'the number of rows after the run does not fit the number of writes',
   clock_error: 'the clock of a node’s host was measured with an error of more than 10 ms',
   clock_stepped_back:
@@ -13,3 +16,11 @@ export type Flag = keyof typeof FLAGS;
 
 /** A run is flagged if other programs used a larger share of the host's CPU time. */
 export const MAX_OTHER_CPU_FRACTION = 0.05;
+/** The same for a fault whose tool uses CPU, which looks like another program. A tool can fill one core, and a host has at least two. */
+const MAX_OTHER_CPU_FRACTION_WITH_TOOL = 0.5;
+
+/** Whether other programs used too much CPU during a run. */
+export function isDisturbed(run: { fault: string; other_cpu_fraction: number | null }): boolean {
+  const limit = usesCpu(run.fault) ? MAX_OTHER_CPU_FRACTION_WITH_TOOL : MAX_OTHER_CPU_FRACTION;
+  return (run.other_cpu_fraction ?? 0) > limit;
+}
