@@ -15,7 +15,10 @@ function network() {
   const matches = (host: string, chain: string, peer: string) =>
     [...rules].some(
       ([key, [, , ownChain, sparesLoopback, onlyPeer = peer]]) =>
-        key.startsWith(host) && ownChain === chain && onlyPeer === peer && !(sparesLoopback && peer === host),
+        key.startsWith(host) &&
+        ownChain === chain &&
+        onlyPeer.split(',').includes(peer) &&
+        !(sparesLoopback && peer === host),
     );
   const isHit = (from: string, to: string) => matches(from, 'OUTPUT', to) || matches(to, 'INPUT', from);
   const reaches = (a: string, b: string) => !isHit(a, b) && !isHit(b, a);
@@ -61,6 +64,7 @@ const bothWays = (links: string) => links.split(' ').flatMap(([a, b]) => [`${a}>
 
 test.for([
   ['network-cut', 'c', [...INTO_C, ...OUT_OF_C]],
+  ['network-cut-peers', 'c', bothWays('ac bc cd ce')],
   ['network-cut-in', 'c', INTO_C],
   ['network-cut-out', 'c', OUT_OF_C],
   ['network-loss', 'c', INTO_C],

@@ -30,6 +30,7 @@ for (const [kind, metric, severity] of [
   ['network-jitter', 'round_trip_deviation', 50],
   ['network-loss-link', 'packets_dropped', 30],
   ['network-cut-link-out', 'packets_dropped'],
+  ['network-cut-peers', 'packets_dropped'],
   ['partition-quorum-loss', 'links_cut'],
   ['partition-constrained', 'links_cut'],
   ['partition-chained', 'links_cut'],

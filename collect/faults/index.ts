@@ -15,6 +15,7 @@ import networkCutIn from './network-cut-in.js';
 import networkCutLink from './network-cut-link.js';
 import networkCutLinkOut from './network-cut-link-out.js';
 import networkCutOut from './network-cut-out.js';
+import networkCutPeers from './network-cut-peers.js';
 import networkDelay from './network-delay.js';
 import networkDelayLink from './network-delay-link.js';
 import networkJitter from './network-jitter.js';
@@ -52,6 +53,7 @@ export const MECHANICS: Readonly<Record<FaultKind, Fault>> = {
   'network-cut-link': networkCutLink,
   'network-cut-link-out': networkCutLinkOut,
   'network-cut-out': networkCutOut,
+  'network-cut-peers': networkCutPeers,
   'network-delay': networkDelay,
   'network-delay-link': networkDelayLink,
   'network-jitter': networkJitter,

@@ -12,7 +12,7 @@ interface FaultDescription {
   readonly unit: SeverityUnit | null;
   /** Whether a larger (`more`, the default) or a smaller (`less`) severity makes the fault harder. */
   readonly worse?: 'more' | 'less';
-  /** Whether the node cannot answer during the fault. A leader must then be replaced. Default: true if `endsProcess` is set. */
+  /** Whether the node cannot do its work during the fault. A leader must then be replaced. Default: true if `endsProcess` is set. */
   readonly unavailable: boolean;
   /** Whether the fault ends the node's process. Lifting the fault restarts the node. */
   readonly endsProcess?: true;
@@ -141,6 +141,13 @@ const FAULT_ENTRIES = {
     label: 'Network cut',
     done: 'cut off',
     about: 'no packet reaches or leaves the node',
+    unavailable: true,
+    evidence: ['packets_dropped'],
+  },
+  'network-cut-peers': {
+    label: 'Cut off from its peers',
+    done: 'cut off from its peers',
+    about: 'no packet passes between the node and the other nodes, but clients still reach it',
     unavailable: true,
     evidence: ['packets_dropped'],
   },
