@@ -38,6 +38,7 @@ beforeAll(async () => {
   // The smallest image makes the steps that all share. Builds that begin together would each make them, and then miss the cache.
   await build('cowsql');
   await Promise.all(CASES.map(({ database }) => build(database)));
+  await build('postgres');
 }, BUILD_TIMEOUT_MS);
 
 describe('Go', () => {
@@ -121,4 +122,41 @@ describe.concurrent.for(CASES)('$name, whose leader is killed', ({ database, tim
         assert.equal(outcome, 'unknown', `${reason}: ${error}`);
     }
   });
+});
+
+test.concurrent('asynchronous PostgreSQL loses the writes that its primary acknowledged while cut off from its peers', async () => {
+  const scenario = {
+    title: 'The primary is cut off from its peers',
+    question: 'Which writes are lost?',
+    workload: 'registers',
+    workers: 4,
+    client: { rate: 30, fresh_keys: true, final_reads: true },
+    nodes: { timeouts: 'short' },
+    fault: { kind: 'network-cut-peers', target: 'leader', inject_at: 3 },
+  };
+  const folder = await mkdtemp(join(tmpdir(), 'databases-'));
+  try {
+    const runtime = composeRuntime(`test-postgres-${process.pid}`, say);
+    const { data, run } = (
+      await runScenarios(folder, runtime, [{ scenario, durationS: 45 }], 'postgres')
+    )[0]!;
+    const [writes] = await withDataset(data, (dataset) =>
+      dataset.query<{ lost_writes: number; unverified_writes: number; after_cut: number }>(
+        `SELECT lost_writes, unverified_writes, (
+           SELECT count(*)::INTEGER FROM attempts JOIN load_times USING (run_id)
+           WHERE op = 'write' AND outcome = 'ok' AND node = $node AND sent_ns > fault_ns
+         ) AS after_cut FROM impact`,
+        { node: run.target_node },
+      ),
+    );
+    const { lost_writes, unverified_writes, after_cut } = writes!;
+    assert.equal(unverified_writes, 0);
+    // a few more writes can be lost while the cut is being made
+    assert.ok(
+      after_cut > 0 && lost_writes >= after_cut && lost_writes <= after_cut + 10,
+      JSON.stringify(writes),
+    );
+  } finally {
+    await rm(folder, { recursive: true });
+  }
 });

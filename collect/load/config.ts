@@ -14,6 +14,10 @@ export interface Load {
 
 /** How long the client waits for missing answers after the workload, in s. Requests that are still unanswered then count as unknown. */
 const DRAIN_S = 15;
+/** How long the client waits to be told to begin its final reads, in s. A run tells it sooner, or fails. */
+const FINAL_WAIT_S = 180;
+/** How long the client tries to make its final reads, in s. */
+const FINAL_READS_S = 30;
 /** At most this many requests wait for an answer at once. Beyond that, the client records requests as dropped instead of sending them. */
 const MAX_IN_FLIGHT = 10_000;
 
@@ -28,14 +32,18 @@ export function clientConfig(load: Load, addresses: readonly string[]): object {
     seed,
     duration_ms: ms(durationS),
     drain_ms: ms(DRAIN_S),
-    ...(settings.final_reads && { final_reads: true }),
+    ...(settings.final_reads && {
+      final_reads: true,
+      final_wait_ms: ms(FINAL_WAIT_S),
+      final_timeout_ms: ms(FINAL_READS_S),
+    }),
     connections: workers,
     remember_leader: settings.remember_leader,
     arrivals:
       ratePerS === null
         ? { kind: 'closed', workers }
         : { kind: 'open', rate_per_s: ratePerS, spacing: settings.spacing, in_flight: MAX_IN_FLIGHT },
-    keys: { count: settings.keys, ...distribution },
+    keys: { count: settings.keys, ...distribution, ...(settings.fresh_keys && { fresh: true }) },
     mix: typeof mix === 'string' ? mixShares(mix, workload) : mix,
     value_bytes: { min: settings.value_bytes, max: settings.value_bytes },
     returning: settings.returning,

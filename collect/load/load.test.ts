@@ -5,7 +5,8 @@ import { test } from 'vitest';
 import { temporaryFolder } from '../../src/tools/testing/made-up-runs.js';
 import { assertUserError } from '../../src/tools/testing/rejects.js';
 import { planCampaign } from '../planning/plan.js';
-import { loadScenario, parseScenario } from '../reading/read-scenario.js';
+import { isComparable } from '../planning/planned-run.js';
+import { loadScenario, parseScenario, scenarioNames } from '../reading/read-scenario.js';
 import { readCapacity } from './calibration.js';
 import { clientConfig, requestRateOf } from './config.js';
 
@@ -118,4 +119,16 @@ test('the driver and the client’s settings have to fit the workload', () => {
     /client.mix: expected one of read-mostly, .* received "readmostly" \(did you mean read-mostly/;
   for (const text of ['readmostly', '[mixed, readmostly]']) mix(text, names);
   assert.equal(own('workload: lists').driver, 'client');
+});
+
+test('all scenarios of lost-leader/ verify their writes, and can be compared with their baseline', () => {
+  const names = scenarioNames().filter((name) => name.startsWith('lost-leader/'));
+  const runs = planCampaign({ ...options, trials: 1, scenarios: names.map((name) => loadScenario(name)) });
+  for (const run of runs) {
+    const config = clientConfig({ ...run, settings: run.client!, ratePerS: 50, seed: 1 }, []);
+    assert.match(JSON.stringify(config), /"final_reads":true.*"fresh":true/, run.scenario);
+  }
+  const baseline = runs.find(({ faults }) => faults.length === 0)!;
+  const others = runs.filter((run) => !isComparable(run, baseline)).map(({ scenario }) => scenario);
+  assert.deepEqual(others.sort(), ['cut-off-long', 'host-gone'], 'these have another rate, or other nodes');
 });

@@ -40,6 +40,8 @@ export const clientSchema = z.strictObject({
   /** The name of one of the `MIXES`, or the share of each kind of request. Shares need not add up to 1. Default: the workload's mix. */
   mix: mix.optional(),
   keys: z.int().min(1).max(1_000_000).default(10),
+  /** Whether each write to a register takes a new key. Reads then choose among `keys` keys that were written last. Default: false. */
+  fresh_keys: z.boolean().optional(),
   /** The exponent of Zipf's law, by which some keys are used more than others; 0 is uniform. */
   zipf: z.number().min(0).max(10).default(0),
   value_bytes: z.int().min(0).max(1_048_576).default(0),
@@ -62,7 +64,7 @@ export const clientSchema = z.strictObject({
   attempt_timeout_s: seconds.optional(),
   /** The time-out for a request with all its attempts, counted from the time when the request is due. */
   operation_timeout_s: deadline.default(10),
-  /** Whether to read every key once more after the workload, to detect lost writes. Default: false. */
+  /** Whether to read every written key once more after the workload, to detect lost writes. Default: false. */
   final_reads: z.boolean().optional(),
   /** The kernel's net.ipv4.tcp_retries2 for the client's connections. Default: the kernel's own setting. */
   tcp_retries2: z.int().min(1).max(15).optional(),

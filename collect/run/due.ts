@@ -1,4 +1,4 @@
-import { isActive, type RunState } from './state.js';
+import { isActive, type RunPlan, type RunState } from './state.js';
 
 /** How long a run waits for its workload to start. */
 export const START_TIMEOUT_MS = 120_000;
@@ -13,6 +13,10 @@ export const COUNT_TIMEOUT_MS = 30_000;
 /** How long a run waits for its last steps, such as lifting a fault, counted from the planned end of the workload. */
 export const ENDING_TIMEOUT_MS = 180_000;
 
+/** Final reads come after the last steps, so a client that makes them gets as much time as those. */
+export const driverExitTimeoutMs = ({ hasFinalReads }: RunPlan): number =>
+  hasFinalReads ? ENDING_TIMEOUT_MS : DRIVER_EXIT_TIMEOUT_MS;
+
 /** Returns the Unix time in ms at which a timer must next wake the run's state machine; infinity if the run is over. */
 export function dueAt(state: RunState): number {
   const { phase, upAt, endAt, countStartedAt, remaining } = state;
@@ -23,7 +27,9 @@ export function dueAt(state: RunState): number {
       return Math.min(endAt!, ...state.faults.map((_, i) => faultDueAt(state, i) ?? endAt!));
     case 'ending':
       if (countStartedAt !== null) return countStartedAt + COUNT_TIMEOUT_MS;
-      return endAt! + (remaining[0]!.do === 'await_driver' ? DRIVER_EXIT_TIMEOUT_MS : ENDING_TIMEOUT_MS);
+      return (
+        endAt! + (remaining[0]!.do === 'await_driver' ? driverExitTimeoutMs(state.plan) : ENDING_TIMEOUT_MS)
+      );
     default:
       return Number.POSITIVE_INFINITY;
   }

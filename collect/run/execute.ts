@@ -3,7 +3,7 @@ import { rethrowBugs } from '../environment-error.js';
 import { MECHANICS } from '../faults/index.js';
 import type { Injection } from '../faults/parts/fault.js';
 import { pollUntil } from '../observe/clock.js';
-import type { Cluster, Node } from '../runtimes/parts/runtime.js';
+import { type Cluster, type Node, runningNodes } from '../runtimes/parts/runtime.js';
 import { isMeasurable } from './fault-steps.js';
 import { type Command, nodesHit, type Observation, type RunPlan, type RunState } from './state.js';
 import type { Surroundings } from './surroundings.js';
@@ -13,6 +13,9 @@ const START_POLL_MS = 15;
 const FIRST_MEASURE_PAUSE_MS = 20;
 const MEASURE_PAUSE_MS = 200;
 const COUNT_PAUSE_MS = 50;
+const AGREEMENT_POLL_MS = 200;
+/** How long the final reads wait for the nodes to agree on a leader. Patroni can take more than 30 s to choose one. */
+export const AGREEMENT_TIMEOUT_MS = 60_000;
 /** This limit applies twice: to the wait until a fault has ended, and to the wait until its node knows the leader. */
 const RECOVERY_TIMEOUT_MS = 20_000;
 
@@ -78,6 +81,11 @@ export async function execute(command: Command, context: CommandContext): Promis
       const { running } = await cluster.state(target);
       if (!running) await cluster.start(target);
       return doneResult(!running, { detail });
+    }
+    case 'start_final_reads': {
+      const hasAgreed = await awaitAgreement(context);
+      if ((await cluster.state(cluster.driver)).running) await cluster.signal(cluster.driver, 'SIGUSR1');
+      return doneResult(hasAgreed);
     }
     case 'await_driver':
       return undefined;
@@ -150,4 +158,15 @@ async function awaitRecovery(fault: number, target: Node, context: CommandContex
     Boolean(await pollUntil(() => isInjectedAgain() || check(), { everyMs, ...pollOptions })) &&
     !isInjectedAgain();
   return (await waitFor(hasEnded, 200)) && waitFor(() => clusterApi.knowsLeader(target), 50);
+}
+
+/** Waits until all running nodes name one leader. Returns false if that takes too long. */
+async function awaitAgreement({ plan, cluster, surroundings, closing }: CommandContext): Promise<boolean> {
+  const { clock, clusterApi } = surroundings;
+  // a spare gets no messages from the leader, so it knows none
+  const nodes = cluster.nodes.filter((_, i) => plan.roles[i] !== 'spare');
+  const agree = async () =>
+    clusterApi.agreeOnLeader(await runningNodes({ nodes, state: (node) => cluster.state(node) }));
+  const pollOptions = { everyMs: AGREEMENT_POLL_MS, forMs: AGREEMENT_TIMEOUT_MS, signal: closing, clock };
+  return (await pollUntil(agree, pollOptions)) ?? false;
 }

@@ -38,7 +38,8 @@ export async function makeRun(
   const { nodeSettings: settings = {}, durationS, faults } = planned;
   const nodes = nodeNames(settings);
   const driver = { leader: nodes[0]!, follower: nodes[1]!, client: CLIENT }[planned.driverRole];
-  const plan: RunPlan = { nodes, roles: initialRolesOf(settings), driver, durationS, faults };
+  const hasFinalReads = load?.settings.final_reads ?? false;
+  const plan: RunPlan = { nodes, roles: initialRolesOf(settings), driver, durationS, faults, hasFinalReads };
   const needsVolumes = faults.some(({ kind }) => MECHANICS[kind].needs.includes('volumes'));
   const volumeMB = settings.volume_MB ?? (needsVolumes ? DEFAULT_VOLUME_MB : null);
   let cluster: Cluster;
@@ -112,7 +113,8 @@ async function runExperiment(
     });
     stopLeaderWatch = surroundings.watchLeader(
       cluster.nodes,
-      (leader) => loop.observe({ type: 'leader', node: leader?.name ?? null, at: clock.nowMs() }),
+      (leader, isSilent) =>
+        loop.observe({ type: 'leader', node: leader?.name ?? null, isSilent, at: clock.nowMs() }),
       onBug,
     );
     sampler.begin(onBug);

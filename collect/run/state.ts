@@ -21,6 +21,8 @@ export interface RunPlan {
   /** The name of the node or client that runs the workers. */
   readonly driver: string;
   readonly durationS: number;
+  /** Whether the client waits after the workload until it is told to make its final reads. Default: false. */
+  readonly hasFinalReads?: boolean;
   /** The faults in the order of the scenario. Commands refer to a fault by its index in this list. */
   readonly faults: readonly PlannedFault[];
 }
@@ -60,7 +62,7 @@ interface DriverEnd {
 export type Observation = { at: number } & (
   | { type: 'time' }
   | { type: 'began' }
-  | { type: 'leader'; node: string | null }
+  | { type: 'leader'; node: string | null; isSilent?: boolean }
   | { type: 'driver_ended'; end: DriverEnd }
   | { type: 'clock_checked'; jumpMs: number }
   | { type: 'measured'; fault: number; measurements: readonly Measurement[]; measureError?: string }
@@ -82,6 +84,8 @@ export type Command =
   | { readonly do: 'transfer_leadership' }
   /** Starts a node that a fault has hit, if it is not running, so that there is a quorum. */
   | { readonly do: 'restart'; readonly node: string }
+  /** Waits until the nodes agree on a leader, and tells the client to verify its writes. After a time-out, it is told so anyway. */
+  | { readonly do: 'start_final_reads' }
   | { readonly do: 'await_driver' }
   /** Copies the driver's output files. The observation's `value` is the number of files. */
   | { readonly do: 'copy' }

@@ -15,8 +15,13 @@ const plan: RunPlan = {
 type Seen = Observation extends infer O ? (O extends Observation ? Omit<O, 'at'> : never) : never;
 
 /** Plays observations at given times in ms. Returns commands and events as `time: what`. */
-function play(...seen: [at: number, seen: Seen][]): { state: RunState; told: string[] } {
-  let state = initState(plan, 0);
+const play = (...seen: [at: number, seen: Seen][]) => playPlan(plan, ...seen);
+
+function playPlan(
+  runPlan: RunPlan,
+  ...seen: [at: number, seen: Seen][]
+): { state: RunState; told: string[] } {
+  let state = initState(runPlan, 0);
   const told: string[] = [];
   for (const [at, what] of seen) {
     const result = step(state, { ...what, at } as Observation);
@@ -144,4 +149,31 @@ test('a step that never ends fails the run', () => {
   const { failure } = play(...transferred, [10_000 + ENDING_TIMEOUT_MS, time]).state;
   assert.equal(failure!.kind, 'lift_failed');
   assert.match(failure!.reason, /lift .* 180 s/);
+});
+
+test('a silent leader is recorded as such', () => {
+  const { told } = play(...begin, [500, { type: 'leader', node: null, isSilent: true }]);
+  assert.equal(told.at(-1), '500: leader_changed (silent)');
+});
+
+test('final reads begin when the fault is lifted and its node runs, and may take more than a minute', () => {
+  const { told, state } = playPlan(
+    { ...plan, driver: 'client', hasFinalReads: true },
+    ...begin,
+    [2000, time],
+    [2010, done('inject')],
+    [10_000, time],
+    [10_010, done('transfer_leadership')],
+    [10_020, done('lift')],
+    [10_030, done('restart')],
+    [70_030, done('start_final_reads')],
+    [100_000, time],
+  );
+  assert.deepEqual(told.filter((one) => one.includes(': do ')).slice(-4), [
+    '10010: do lift',
+    '10020: do restart',
+    '10030: do start_final_reads',
+    '70030: do await_driver',
+  ]);
+  assert.equal(state.phase, 'ending');
 });

@@ -1,8 +1,16 @@
-import { LEADER_DETECTION_MS } from '../../src/vocabulary/events.js';
+import { LEADER_DETECTION_MS, NO_LEADER, SILENT_LEADER } from '../../src/vocabulary/events.js';
 import type { Failure } from '../../src/vocabulary/failures.js';
-import { DRIVER_EXIT_TIMEOUT_MS, dueAt, ENDING_TIMEOUT_MS, START_TIMEOUT_MS } from './due.js';
+import { driverExitTimeoutMs, dueAt, ENDING_TIMEOUT_MS, START_TIMEOUT_MS } from './due.js';
 import { commandEvents, onFaultDone, onFaultTime, onMeasured } from './fault-steps.js';
-import { type Command, isActive, isOver, nodesHit, type Observation, type RunState } from './state.js';
+import {
+  type Command,
+  isActive,
+  isOver,
+  nodesHit,
+  type Observation,
+  type Observed,
+  type RunState,
+} from './state.js';
 import { eventAt, fail, goTo, isSameCommand, issue, type Transition, withEvents } from './transitions.js';
 
 /**
@@ -22,7 +30,7 @@ export function step(state: RunState, observation: Observation): Transition {
     case 'began':
       return onBegin(state, observation.at);
     case 'leader':
-      return onLeader(state, observation.node, observation.at);
+      return onLeader(state, observation);
     case 'driver_ended':
       return onDriverEnd({ ...state, driverEnd: observation.end }, observation.at);
     case 'clock_checked': {
@@ -63,10 +71,11 @@ function onBegin(state: RunState, at: number): Transition {
   return withEvents(goTo(after), [eventAt(at, 'workload_started', plan.driver)]);
 }
 
-function onLeader(state: RunState, node: string | null, at: number): Transition {
+function onLeader(state: RunState, { node, isSilent, at }: Observed<'leader'>): Transition {
   const isNearStart = state.beganAt !== null && at - state.beganAt <= LEADER_DETECTION_MS;
   const firstLeader = state.firstLeader ?? (isNearStart ? node : null);
-  const event = eventAt(at, 'leader_changed', node, node ? null : 'no leader');
+  const whyNone = isSilent ? SILENT_LEADER : NO_LEADER;
+  const event = eventAt(at, 'leader_changed', node, node ? null : whyNone);
   return withEvents(goTo({ ...state, leader: node, firstLeader }), [event]);
 }
 
@@ -112,6 +121,7 @@ function beginEnding(state: RunState, at: number): Transition {
     ...nodesHit(state)
       .filter((node) => node !== plan.driver)
       .map((node) => ({ do: 'restart', node }) as const),
+    ...(plan.hasFinalReads ? [{ do: 'start_final_reads' } as const] : []),
     { do: 'await_driver' },
     { do: 'copy' },
     // the 2022 benchmark, which runs on a node, does not record what it wrote, so the rows in its table are counted
@@ -154,7 +164,7 @@ function onEndingTime(state: RunState): Transition {
   }
   const { do: action } = state.remaining[0]!;
   if (action === 'await_driver') {
-    const reason = `the driver was still running ${DRIVER_EXIT_TIMEOUT_MS / 1000} s after the end of the workload: see its log in logs/`;
+    const reason = `the driver was still running ${driverExitTimeoutMs(state.plan) / 1000} s after the end of the workload: see its log in logs/`;
     return fail(state, 'not_ended', reason);
   }
   const reason = `the action ${action} had not finished ${ENDING_TIMEOUT_MS / 1000} s after the workload`;

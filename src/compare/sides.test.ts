@@ -50,3 +50,11 @@ test('a condition that only one dataset has is left out', () => {
   const asked = commonConditions(ofDataset('before', all), ofDataset('now', calm));
   assert.ok(asked.length > 0 && asked.every(({ configuration }) => configuration.fault === 'none'));
 });
+
+test('runs that verify their writes are compared with earlier runs that did not', () => {
+  const verifying = all.map(({ configuration, ...run }) => {
+    const settings = { ...JSON.parse(configuration.client_settings!), fresh_keys: true, final_reads: true };
+    return { ...run, configuration: { ...configuration, client_settings: JSON.stringify(settings) } };
+  });
+  assert.equal(commonConditions(ofDataset('before', all), ofDataset('now', verifying)).length, conditions);
+});

@@ -42,8 +42,19 @@ export function commonConditions(a: Side, b: Side): CommonCondition[] {
   const hasCommonRelease = [...releases(a)].some((release) => releases(b).has(release));
   const ignored = { campaign: '', ...(!hasCommonRelease && { database: null, debian_release: null }) };
   const points = (side: Point['side'], { runs }: Side) =>
-    runs.map((run) => ({ ...run, side, condition: configurationKey({ ...run.configuration, ...ignored }) }));
+    runs.map((run) => ({
+      ...run,
+      side,
+      condition: configurationKey({ ...withoutVerification(run.configuration), ...ignored }),
+    }));
   return [...groupBy([...points('A', a), ...points('B', b)], ({ condition }) => condition).values()]
     .filter((group) => new Set(group.map(({ side }) => side)).size === 2)
     .map((group) => ({ configuration: group[0]!.configuration, points: group }));
+}
+
+/** Drops the settings that only serve to verify writes, so that a scenario is still compared with its runs from before it had them. */
+function withoutVerification(configuration: Configuration): Configuration {
+  if (!configuration.client_settings) return configuration;
+  const { final_reads: _, fresh_keys: __, ...settings } = JSON.parse(configuration.client_settings);
+  return { ...configuration, client_settings: JSON.stringify(settings) };
 }

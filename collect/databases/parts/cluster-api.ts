@@ -40,6 +40,18 @@ export async function knowsLeader(node: Node): Promise<boolean> {
   return (await tryRequest(connectTo(node.address, 500), (client) => client.leader())) !== undefined;
 }
 
+/** Whether all `nodes` name the same one of them as the leader, and no other takes writes. A new connection then reaches that leader. */
+export async function agreeOnLeader(nodes: readonly Node[]): Promise<boolean> {
+  const leaderSeenBy = (node: Node) =>
+    tryRequest(connectTo(node.address, 2000), async (client) => {
+      const leader = await client.leader();
+      const leads = leader === addressOf(node);
+      return ((await client.takesWrites?.()) ?? leads) === leads ? leader : undefined;
+    });
+  const named = new Set(await Promise.all(nodes.map(leaderSeenBy)));
+  return named.size === 1 && nodes.some((node) => named.has(addressOf(node)));
+}
+
 /**
  * Makes another node the leader if the leader is the node that runs the 2022 benchmark (`cluster.driver`). That node exits when the
  * workload ends, which would leave the cluster without a leader. Nodes that had no fault are preferred as the new leader.

@@ -19,6 +19,8 @@ export const MEMBER_ROLES = ['voter', 'standby', 'spare'] as const;
 export interface NodeClient {
   /** Returns the address (host:port) of the leader that this node knows; undefined if it knows none. */
   leader(): Promise<string | undefined>;
+  /** Whether the node takes writes. Only for a database whose deposed leader may still do so while it names its successor. */
+  takesWrites?(): Promise<boolean>;
   /** Each key is the address of a member (host:port). */
   members(): Promise<ReadonlyMap<string, { readonly role: MemberRole }>>;
   close?(): void;

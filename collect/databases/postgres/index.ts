@@ -1,8 +1,9 @@
 import type { Address, Database, MemberRole, NodeClient } from '../parts/database.js';
-import { postJson } from '../parts/post-json.js';
+import { fetchJson, postJson } from '../parts/post-json.js';
 
 /** The port of the etcd member that `postgres_node.go` runs beside Patroni. */
 const ETCD_PORT = 2379;
+const PATRONI_PORT = 8008;
 const KEY_PREFIX = '/service/main/';
 
 interface Member {
@@ -22,7 +23,7 @@ export default {
   connect,
 } satisfies Database;
 
-/** Reads Patroni's state from the node's etcd member. Patroni's own API is avoided, because it queries PostgreSQL for each answer. */
+/** Reads Patroni's state from the node's etcd member. Patroni's own API is not polled, because it queries PostgreSQL for each answer. */
 function connect({ host, port, database }: Address, timeoutMs: number): NodeClient {
   /** Returns the value of the key `from`. With `to`, returns the values of all keys from `from` up to, but not including, `to`. */
   const readValues = async (from: string, to?: string): Promise<string[]> => {
@@ -36,6 +37,11 @@ function connect({ host, port, database }: Address, timeoutMs: number): NodeClie
     async leader() {
       const [leader] = await readValues('leader');
       return leader && `${leader}:${port}`;
+    },
+    /** A primary that was frozen takes writes until Patroni's next round, although its etcd member already names the new leader. */
+    async takesWrites() {
+      const { state, role } = await fetchJson<Member>({ host, port: PATRONI_PORT }, '/patroni', timeoutMs);
+      return state === 'running' && role === 'primary';
     },
     /** Uses dqlite's names for roles: `voter` is a member that is ready, and `standby` one that is not ready yet. */
     async members() {

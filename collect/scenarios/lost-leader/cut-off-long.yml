@@ -5,7 +5,7 @@ expect: >-
   (tcp_retries2 is 15) that takes about 15 minutes.
 workload: registers
 workers: 8
-client: { rate: 20 }
+client: { rate: 20, fresh_keys: true, final_reads: true }
 at_least_s: 1080
 nodes: { tcp_retries2: 15 }
 fault: { kind: network-cut, target: leader, inject_at: 2 }

@@ -3,6 +3,6 @@ question: For how long do clients wait when the leader’s host is gone, so that
 workload: registers
 workers: 8
 nodes: { address: goes }
-client: { rate: 50 }
+client: { rate: 50, fresh_keys: true, final_reads: true }
 at_least_s: 24
 fault: { kind: crash, target: leader, inject_at: 2 }

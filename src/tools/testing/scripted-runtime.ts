@@ -99,6 +99,8 @@ function scriptedSurroundings(clock: FakeClock, current: () => ScriptedCluster):
         return next !== undefined;
       },
       knowsLeader: async (node) => current().node(node.name).isResponsive && current().leader !== null,
+      agreeOnLeader: async (nodes) =>
+        current().leader !== null && nodes.every(({ name }) => current().node(name).isResponsive),
     },
     membership: {
       leaderOf: async () => current().leader ?? undefined,
