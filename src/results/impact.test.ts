@@ -26,6 +26,7 @@ const data = await openDatasetOfLoads(afterFile, {
     run: of('refused'),
   },
   endless: { outage: { fromS: 5, toS: 20 }, run: of('endless') },
+  hiccup: { outage, failing: { fromS: 18, toS: 19 }, run: of('hiccup') },
   closed: { outage, arrivals: 'closed', run: of('closed') },
   lossy: {
     outage,
@@ -56,6 +57,10 @@ test('requests that fail at once count as downtime, and as failed, but are not i
 
 test('service is not back if only the end of the run brought it back', () => {
   assert.equal(byRun.get('endless')!.recovered, false);
+});
+
+test('one bad second near the end is no outage that goes on', () => {
+  assert.equal(byRun.get('hiccup')!.recovered, true);
 });
 
 test('a closed loop has a longest gap, but no downtime', () => {
@@ -109,7 +114,7 @@ test('a dataset that leaves out requests keeps the table, and warns those who qu
   await subset(data.folder, out, { operationsOfRuns: ['calm'] });
   await withDataset(out, async (small) => {
     assert.deepEqual(await impactByRun(small), byRun);
-    assert.match((await leftOutWarning(small, 'select count(*) from requests'))!, /only 1 of its 9 runs/);
+    assert.match((await leftOutWarning(small, 'select count(*) from requests'))!, /only 1 of its 10 runs/);
     assert.equal(await leftOutWarning(small, 'select count(*) as requests from seconds'), undefined);
   });
   assert.equal(await leftOutWarning(data, 'requests'), undefined);

@@ -53,8 +53,13 @@ export const impact = result({
     WITH late AS (
       -- Faults are lifted when the load ends, which may serve the requests of the last second in time. So the second before it decides
       SELECT run_id, sum(late_share * length_s) AS downtime_s, sum(offered - ok) AS failed, coalesce(sum(unknown_writes), 0) AS in_doubt,
-        coalesce(arg_max(late_share, second) FILTER (second + 2 <= duration_s), arg_max(late_share, second)) <= 1 - ${MIN_SERVED_SHARE} + 1e-9 AS is_back
-      FROM (${LATE_SECONDS_SQL}) GROUP BY run_id
+        NOT coalesce(arg_max(is_down, second) FILTER (second + 2 <= duration_s), arg_max(is_down, second)) AS is_back
+      FROM (
+        -- a single degraded second between good ones also occurs without a fault
+        SELECT *, is_degraded AND (lag(is_degraded, 1, true) OVER w OR lead(is_degraded, 1, true) OVER w) AS is_down
+        FROM (SELECT *, 1 - late_share < ${MIN_SERVED_SHARE} - 1e-9 AS is_degraded FROM (${LATE_SECONDS_SQL}))
+        WINDOW w AS (PARTITION BY run_id ORDER BY second)
+      ) GROUP BY run_id
     ), answers AS (
       SELECT run_id, bool_or(served > 0 AND second + 2 >= duration_s AND second < duration_s) AS answers_at_end
       FROM seconds JOIN runs USING (run_id) WHERE served IS NOT NULL GROUP BY run_id

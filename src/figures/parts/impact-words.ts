@@ -3,11 +3,15 @@ import type { Impact, ImpactEstimate, RunImpact } from '../../results/derived/im
 
 // Every output takes its words for the two answers from here, so that all of them tell the same numbers in the same way.
 
-/** Returns seconds without the unit: `4.9` or `28`. A lower bound is rounded down, because rounding up would claim too much. */
-export function secondsText(seconds: number, isLowerBound = false): string {
+/** A lower bound is rounded down, because rounding up would claim too much. */
+function rounded(seconds: number, isLowerBound = false): number {
   const scale = seconds < 9.95 ? 10 : 1;
-  const rounded = (isLowerBound ? Math.floor : Math.round)(seconds * scale) / scale;
-  return `${isLowerBound ? '≥ ' : ''}${rounded.toFixed(scale === 10 ? 1 : 0)}`;
+  return (isLowerBound ? Math.floor : Math.round)(seconds * scale) / scale;
+}
+
+/** Returns seconds without the unit: `4.9`, `28` or `≥ 46`. */
+export function secondsText(seconds: number, isLowerBound = false): string {
+  return `${isLowerBound ? '≥ ' : ''}${rounded(seconds, isLowerBound).toFixed(seconds < 9.95 ? 1 : 0)}`;
 }
 
 /** Returns the mean over trials, without the unit: `4.9` or `≥ 38`. */
@@ -17,7 +21,7 @@ export function meanText({ value, lower_bound }: ImpactEstimate): string {
 
 /** Returns the range of the trials, without the unit: `3.7 to 5.8` or `24 to ≥ 46`. Empty if both ends are written alike. */
 export function rangeText({ min, max, lower_bound }: ImpactEstimate): string {
-  return secondsText(min) === secondsText(max)
+  return rounded(max, lower_bound) <= rounded(min)
     ? ''
     : `${secondsText(min)} to ${secondsText(max, lower_bound)}`;
 }
