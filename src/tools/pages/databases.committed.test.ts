@@ -35,6 +35,7 @@ testNumbersOnPage(
       '10 s',
     ],
     '**PostgreSQL** with': async () => ['30 s', '20 s'],
+    'Downtime adds up': async () => ['1 s'],
     '**Defaults**': async () => ['10 ms'],
     '**The client that': async () => ['10 s'],
   },

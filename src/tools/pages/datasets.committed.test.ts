@@ -8,7 +8,7 @@ import {
   closeCommitted,
   countRuns,
   countRunsReadingNewLeader,
-  firstWriteRange,
+  downtimeRange,
   IS_CONFIRMED_AND_CHECKED,
   medianWriteMs,
   openCommitted,
@@ -22,8 +22,8 @@ import { COMMITTED_DATASETS } from './committed-datasets.js';
 
 afterAll(closeCommitted);
 
-const lost = (scenario: string) => firstWriteRange('leader-lost', `scenario = '${scenario}'`);
-const library = (release: string) => firstWriteRange('library', `campaign = 'library-${release}'`, 1);
+const lost = (scenario: string) => downtimeRange('leader-lost', `scenario = '${scenario}'`);
+const library = (release: string) => downtimeRange('library', `campaign = 'library-${release}'`, 1);
 const writes = (name: string, fault: string, severity: number) =>
   ratesDuringFault(
     name,
@@ -127,18 +127,18 @@ const NUMBERS: Readonly<Record<string, Parameters<typeof testNumbersOnPage>[2]>>
   },
   settings: {
     'With short ones': async () => {
-      const short = await firstWriteRange('settings', "campaign = 'leader-lost-short-timeouts'", 1);
+      const short = await downtimeRange('settings', "campaign = 'leader-lost-short-timeouts'", 1);
       return [short.split(' to ')[1]!];
     },
   },
   'silent-loss': {
     'no connection is reset': async () => [
-      await firstWriteRange('silent-loss', "scenario = 'silent-loss-leader-long'"),
-      await firstWriteRange('silent-loss', "scenario = 'cut-off-long'"),
+      await downtimeRange('silent-loss', "scenario = 'silent-loss-leader-long'"),
+      await downtimeRange('silent-loss', "scenario = 'cut-off-long'"),
     ],
     'With MicroK8s’s settings, on sid': async () => ['18 minutes', '5'],
     'keep-alive': async () => {
-      const first = (await firstWriteRange('silent-loss', "scenario = 'cut-off-long'")).split(' ')[0];
+      const first = (await downtimeRange('silent-loss', "scenario = 'cut-off-long'")).split(' ')[0];
       return ['15 minutes', '15', '13 s', '5', '150 s', `${first} s`, '5'];
     },
   },

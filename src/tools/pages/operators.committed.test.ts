@@ -1,6 +1,5 @@
 import { afterAll } from 'vitest';
-import { MIN_SERVED_SHARE } from '../../results/recovery.js';
-import { closeCommitted, countRuns, firstWriteRange, openCommitted } from '../testing/committed-datasets.js';
+import { closeCommitted, countRuns, downtimeRange, openCommitted } from '../testing/committed-datasets.js';
 import { passagesOf, testNumbersOnPage } from '../testing/pages.js';
 
 // Compares the numbers in data/OPERATORS.md with the data. Deadlines of programs come from the sources that the page links to.
@@ -9,10 +8,10 @@ const PAGE = 'data/OPERATORS.md';
 afterAll(closeCommitted);
 
 const as = (program: string, scenario: string) =>
-  firstWriteRange('settings', `scenario = '${scenario}' AND client_settings LIKE '%"policy":"${program}-%'`);
-const silent = (where: string) => firstWriteRange('silent-loss', where);
+  downtimeRange('settings', `scenario = '${scenario}' AND client_settings LIKE '%"policy":"${program}-%'`);
+const silent = (where: string) => downtimeRange('silent-loss', where);
 const SHORT = "campaign = 'leader-lost-short-timeouts'";
-const library = (release: string) => firstWriteRange('library', `campaign = 'library-${release}'`, 1);
+const library = (release: string) => downtimeRange('library', `campaign = 'library-${release}'`, 1);
 
 testNumbersOnPage(
   PAGE,
@@ -33,13 +32,13 @@ testNumbersOnPage(
     '**All of them**': async () => [
       await countRuns('leader-lost', "scenario = 'handed-over' AND unknown_writes > 0"),
       await countRuns('leader-lost', "scenario = 'handed-over'"),
-      await firstWriteRange('shipped/databases', "scenario = 'frozen' AND database = 'dqlite'"),
+      await downtimeRange('shipped/databases', "scenario = 'frozen' AND database = 'dqlite'"),
     ],
-    'Until a write succeeded again': async () => [`${100 * MIN_SERVED_SHARE} %`, '1 s'],
+    'Downtime adds up': async () => ['1 s'],
     'Own programs': async () => ['10 s'],
     '**Short time-outs**': async () => {
       const [row] = await (await openCommitted('settings')).query<{ set: string; most: number }>(
-        `SELECT any_value(client_settings) AS set, max(first_write_s) AS most FROM recovery JOIN runs USING (run_id) WHERE ${SHORT}`,
+        `SELECT any_value(client_settings) AS set, max(downtime_s) AS most FROM impact JOIN runs USING (run_id) WHERE ${SHORT}`,
       );
       const { dial_timeout_s, probe_timeout_s, attempt_timeout_s } = JSON.parse(row!.set);
       return [dial_timeout_s, probe_timeout_s, attempt_timeout_s, row!.most.toFixed(1)].map((s) => `${s} s`);

@@ -7,7 +7,7 @@ import {
   closeCommitted,
   countRuns,
   countRunsReadingNewLeader,
-  firstWriteRange,
+  downtimeRange,
   IS_CONFIRMED_AND_CHECKED,
   medianWriteMs,
   openCommitted,
@@ -26,10 +26,10 @@ const SLOW = "fault = 'network-delay' AND severity = 5 AND target_role = 'leader
 
 testNumbersOnPage('README.md', passagesOf('README.md', 'What it found'), {
   'data/OPERATORS.md': async () => [
-    await firstWriteRange('leader-lost', "scenario = 'killed'"),
-    await firstWriteRange('leader-lost', "scenario = 'cut-off'"),
+    await downtimeRange('leader-lost', "scenario = 'killed'"),
+    await downtimeRange('leader-lost', "scenario = 'cut-off'"),
     '10 s',
-    (await recoveryRange('silent-loss', 'first_write_s / 60', LONG)).replace(' s', ' minutes'),
+    (await recoveryRange('silent-loss', 'downtime_s / 60', LONG)).replace(' s', ' minutes'),
     '0.3 s',
     await countRuns('leader-lost', "scenario = 'handed-over' AND first_write_s < 0.3"),
     await countRuns('leader-lost', "scenario = 'handed-over'"),

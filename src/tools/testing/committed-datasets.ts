@@ -29,20 +29,20 @@ export async function countRuns(dataset: string, where: string): Promise<number>
   return row!.n;
 }
 
-/** Returns the range of a column of `recovery` in the runs that `where` selects, such as `5 to 17 s`. */
+/** Returns the range of a column of `recovery`, or of `downtime_s`, in the runs that `where` selects, such as `5 to 17 s`. */
 export async function recoveryRange(dataset: string, column: string, where: string, digits = 0) {
   const rows = await (await openCommitted(dataset)).query<{ s: number }>(
-    `SELECT ${column} AS s FROM recovery JOIN runs USING (run_id) WHERE ${column} IS NOT NULL AND ${NOT_REPLACED} AND (${where})`,
+    `SELECT ${column} AS s FROM recovery JOIN runs USING (run_id) JOIN (SELECT run_id, downtime_s FROM impact) USING (run_id) WHERE ${column} IS NOT NULL AND ${NOT_REPLACED} AND (${where})`,
   );
   const seconds = rows.map(({ s }) => s);
   return `${formatRange(seconds, digits)} s`;
 }
 
-/** Returns the range of times from the fault to the first successful write. Runs without such a write before the lift are left out. */
-export function firstWriteRange(dataset: string, where: string, digits = 0): Promise<string> {
+/** Returns the range of the downtime in the runs that `where` selects. Runs in which no write succeeded before the lift are left out. */
+export function downtimeRange(dataset: string, where: string, digits = 0): Promise<string> {
   // without a lift, the limit is the end of the workload (`until_s`). A lift can be recorded up to 0.05 s late, hence the margin
   const isBeforeLift = 'first_write_s < coalesce(lift_s, until_s) - 0.05';
-  return recoveryRange(dataset, 'first_write_s', `${isBeforeLift} AND (${where})`, digits);
+  return recoveryRange(dataset, 'downtime_s', `${isBeforeLift} AND (${where})`, digits);
 }
 
 /** Returns the ranges of due and of successful requests per second during a fault, and the lowest share answered within 1 s. */
