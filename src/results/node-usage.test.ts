@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'vitest';
-import { toCsv } from '../../collect/capture/write.js';
 import { ingestInto } from '../tools/testing/made-up-dataset.js';
 import { START_NS, temporaryFolder, toNs, writeCapture } from '../tools/testing/made-up-runs.js';
 import { withDataset } from './core/open.js';
@@ -16,7 +15,7 @@ test('what a node has used is added up across a restart, which sets its counters
     memory_bytes: cpuS * 1000,
     major_faults: cpuS * 10,
   }));
-  writeCapture(join(folder, 'in/run'), { samples: toCsv('samples', samples) });
+  writeCapture(join(folder, 'in/run'), { samples });
   await ingestInto(folder, join(folder, 'data'));
   const rows = await withDataset(join(folder, 'data'), (data) =>
     data.query('SELECT cores, most_memory_bytes, major_faults FROM node_usage'),

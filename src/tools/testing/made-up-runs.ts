@@ -50,14 +50,16 @@ export interface MadeUpCapture {
   results?: Readonly<Record<string, OutputFile | string>>;
   events?: string;
   evidence?: string;
-  samples?: string;
+  /** The text of the file, or its rows. */
+  samples?: string | readonly object[];
 }
 
 /** Writes a complete capture. The run_id is the name of the folder. */
 export function writeCapture(folder: string, capture: MadeUpCapture = {}): void {
+  const { samples = DEFAULT_SAMPLES } = capture;
   const files: Record<string, string> = {
     'events.csv': capture.events ?? DEFAULT_EVENTS,
-    'samples.csv': capture.samples ?? DEFAULT_SAMPLES,
+    'samples.csv': typeof samples === 'string' ? samples : toCsv('samples', samples),
     ...(capture.evidence && { 'evidence.csv': capture.evidence }),
   };
   for (const [name, results] of Object.entries(capture.results ?? TWO_WORKERS)) {

@@ -4,17 +4,17 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, test } from 'vitest';
-import { packagePath } from '../../src/common/paths.js';
-import { say } from '../../src/common/say.js';
-import { checkDataset } from '../../src/consistency/check-dataset.js';
-import type { Row } from '../../src/dataset/schema.js';
-import { withDataset } from '../../src/results/core/open.js';
-import { type RecordedRun, runScenarios } from '../../src/tools/testing/run-scenarios.js';
-import type { DatabaseName } from '../../src/vocabulary/databases.js';
-import { localEngine } from '../docker/api.js';
-import { buildImage, CLIENT_FOLDER, dockerfileArgsOf } from '../image/build.js';
-import { composeRuntime } from '../runtimes/compose.js';
-import { folderNameOf } from './parts/connect.js';
+import { folderNameOf } from '../../../collect/databases/parts/connect.js';
+import { localEngine } from '../../../collect/docker/api.js';
+import { buildImage, CLIENT_FOLDER, dockerfileArgsOf } from '../../../collect/image/build.js';
+import { composeRuntime } from '../../../collect/runtimes/compose.js';
+import { packagePath } from '../../common/paths.js';
+import { say } from '../../common/say.js';
+import { checkDataset } from '../../consistency/check-dataset.js';
+import type { Row } from '../../dataset/schema.js';
+import { withDataset } from '../../results/core/open.js';
+import type { DatabaseName } from '../../vocabulary/databases.js';
+import { type RecordedRun, runScenarios } from '../testing/run-scenarios.js';
 
 // The databases share a file, so that their clusters run side by side: most of the time goes into waiting for elections.
 const CASES = [
