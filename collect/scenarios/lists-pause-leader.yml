@@ -1,5 +1,5 @@
-title: Pause of the leader, lists
-question: Do transactions over several lists stay strictly serializable across a pause of the leader?
+title: Freeze of the leader, lists
+question: Do transactions over several lists stay strictly serializable across a freeze of the leader?
 workload: lists
 workers: 8
 at_least_s: 30

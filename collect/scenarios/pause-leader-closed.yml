@@ -1,4 +1,4 @@
-title: Pause of the leader, closed loop
+title: Freeze of the leader, closed loop
 question: How much of a pause does a closed loop hide?
 workload: registers
 workers: 8

@@ -1,4 +1,4 @@
-title: Pause of the leader, short time-outs
+title: Freeze of the leader, short time-outs
 question: How much shorter is the outage of a pause when clients give up on a node sooner?
 workload: registers
 workers: 8

@@ -1,4 +1,4 @@
-title: Pause of a node
+title: Freeze of a node
 question: For how long do clients wait when the leader or a follower freezes and goes on?
 workload: registers
 workers: 8

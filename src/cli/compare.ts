@@ -10,7 +10,7 @@ import { renderFigures } from '../render/figures.js';
 import { withDataset } from '../results/core/open.js';
 import { orEmpty } from '../results/core/query.js';
 import { type Estimates, ratioEstimates } from '../results/derived/estimates.js';
-import { type LeaderLoss, leaderLosses } from '../results/derived/leader-losses.js';
+import { type LeaderOutage, leaderOutages } from '../results/derived/impacts.js';
 import { measures } from '../results/derived/measures.js';
 import { reportBroken } from './figures-broken.js';
 
@@ -79,7 +79,7 @@ function readResults(folder: string) {
   return withDataset(folder, async (data) => ({
     runs: await measures(data),
     effects: await ratioEstimates(data),
-    losses: await orEmpty(leaderLosses(data)),
+    losses: await orEmpty(leaderOutages(data)),
   }));
 }
 
@@ -87,7 +87,8 @@ async function drawComparison(loadedSides: Pair<LoadedSide>, conditions: CommonC
   const sides = loadedSides.map(({ name, effects, losses }, i) => {
     const sidePoints = conditions.flatMap(({ points }) => points.filter(({ side }) => side === 'AB'[i]));
     const runs = new Set(sidePoints.map(({ run_id }) => run_id));
-    const isCompared = ({ trials }: Estimates | LeaderLoss) => trials.some(({ run_id }) => runs.has(run_id));
+    const isCompared = ({ trials }: Estimates | LeaderOutage) =>
+      trials.some(({ run_id }) => runs.has(run_id));
     return { name, effects: effects.filter(isCompared), losses: losses.filter(isCompared) };
   });
   const chosen = comparisonFigures(sides);

@@ -1,4 +1,4 @@
-import { basename, resolve } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
 import { adaptCommands } from '../common/adapt-commands.js';
 import { UserError } from '../common/errors.js';
@@ -22,6 +22,7 @@ const NAME_WIDTH = Math.max(...figures.map((one) => one.name.length));
 
 export interface FiguresOptions {
   data?: string;
+  database?: string;
   out?: string;
   only?: string[];
   run?: string;
@@ -50,11 +51,11 @@ export async function runFigures(files: readonly string[], options: FiguresOptio
   }
   const data = dataOrExample(options.data);
   if (options.watch) {
-    (await openForDrawing(data)).close(); // fail now if the dataset cannot be opened
+    (await openForDrawing(data, options.database)).close(); // fail now if the dataset cannot be opened
     const { watchFigures } = await import('./watch.js');
     return watchFigures(data, files);
   }
-  const out = options.out ?? figuresFolder(data);
+  const out = options.out ?? join(figuresFolder(data), options.database ?? '');
   const { chosen, loadErrors } = await selectFigures(files, options);
   let dataset: Promise<Dataset> | undefined;
   const leftOut: FigureOutcome[] = [];
@@ -64,11 +65,11 @@ export async function runFigures(files: readonly string[], options: FiguresOptio
     ...style,
     out,
     chosen,
-    dataset: basename(resolve(data)),
+    dataset: [basename(resolve(data)), options.database ?? []].flat().join('/'),
     hasAllFigures: files.length === 0 && !options.only && !options.run,
     withFormerNames: files.length === 0 && !options.only,
     open: () => {
-      dataset ??= openForDrawing(data);
+      dataset ??= openForDrawing(data, options.database);
       return dataset;
     },
     onOutcome(outcome) {
@@ -118,10 +119,10 @@ async function selectFigures(files: readonly string[], { only = [], run }: Figur
   return { chosen, loadErrors };
 }
 
-async function openForDrawing(folder: string): Promise<Dataset> {
+async function openForDrawing(folder: string, database?: string): Promise<Dataset> {
   const { openDataset } = await import('../results/core/open.js');
   // one thread is enough for the short queries, and leaves the other cores for drawing
-  return openDataset(folder, { threads: '1' });
+  return openDataset(folder, { threads: '1' }, database);
 }
 
 function describeOutcome({ figure, files, note }: FigureOutcome): string {

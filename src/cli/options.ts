@@ -9,6 +9,11 @@ export function choice(flags: string, help: string, choices: readonly string[], 
   return new Option(flags, help).choices(choices).default(fallback);
 }
 
+export const DATABASE_OPTION = [
+  '--database <name>',
+  'show only the runs of this database, such as etcd; default: all, and a figure that can show only one names it',
+] as const;
+
 export function commaList(text: string): string[] {
   // the shell splits an unquoted `a, b` into two arguments, so a trailing comma means that the rest of the list is missing
   if (/,\s*$/.test(text))

@@ -1,16 +1,16 @@
 import { groupBy } from '../common/group.js';
 import { figures } from '../figures/index.js';
-import type { FaultPlot } from '../figures/parts/fault-plot.js';
+import { type FaultPlot, hasBars } from '../figures/parts/fault-plot.js';
 import type { Figure } from '../figures/parts/figure.js';
 import type { Estimates } from '../results/derived/estimates.js';
 import { hardestEffects } from '../results/derived/hardest-effects.js';
-import type { LeaderLoss } from '../results/derived/leader-losses.js';
+import type { LeaderOutage } from '../results/derived/impacts.js';
 import { releaseOf } from '../vocabulary/databases.js';
 
 export interface FigureData {
   name: string;
   effects: readonly Estimates[];
-  losses: readonly LeaderLoss[];
+  losses: readonly LeaderOutage[];
 }
 
 /** Returns the figures that show the two sides of a comparison together. */
@@ -29,7 +29,7 @@ export function comparisonFigures(sides: readonly FigureData[]): Figure[] {
   }
   return figures.flatMap((figure) => {
     const data = dataByFigure[figure.name];
-    const isEmpty = !data || ('rows' in data ? data.rows : data).length === 0;
+    const isEmpty = !data || ('rows' in data ? !hasBars(data) : data.length === 0);
     return isEmpty ? [] : [{ ...figure, query: async () => data }];
   });
 }
@@ -38,7 +38,7 @@ export function comparisonFigures(sides: readonly FigureData[]): Figure[] {
 function asRelease({ name, effects, losses }: FigureData) {
   // if the side is a dataset with several releases, the label must also name the release
   const hasOneRelease = new Set([...effects, ...losses].map(releaseOf)).size === 1;
-  const relabel = <T extends Estimates | LeaderLoss>(one: T) => {
+  const relabel = <T extends Estimates | LeaderOutage>(one: T) => {
     const label = hasOneRelease ? name : `${name} ${releaseOf(one)}`;
     return { ...one, database: null, debian_release: label };
   };

@@ -31,7 +31,8 @@ export async function createFlatTables(
 ): Promise<FlatCounts> {
   const [total] = await runSql<{ n: bigint }>(
     duck,
-    `SELECT (SELECT count(*) FROM operations) + (SELECT count(*) FROM (${CLIENT_REQUESTS_SQL})) AS n`,
+    `SELECT (SELECT count(*) FROM operations SEMI JOIN runs USING (run_id))
+       + (SELECT count(*) FROM (${CLIENT_REQUESTS_SQL}) SEMI JOIN runs USING (run_id)) AS n`,
   );
   const operations = Number(total!.n);
   const every = Math.max(1, Math.ceil(operations / maxOperations));

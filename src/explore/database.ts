@@ -21,16 +21,20 @@ export interface ExplorerData extends FlatCounts, Dataset {
 }
 
 /** Opens a dataset and adds the explorer's tables `ops`, `kinds` and `marks`. Queries can read only the dataset's files, and write none. */
-export async function openExplorerData(folder: string, maxOperations?: number): Promise<ExplorerData> {
+export async function openExplorerData(
+  folder: string,
+  maxOperations?: number,
+  database?: string,
+): Promise<ExplorerData> {
   let additions!: Omit<ExplorerData, keyof Dataset>;
   const data = await openTables(folder, async (duck, path, format, queue) => {
-    const prepare = await defineResults(duck, path, format);
+    const prepare = await defineResults(duck, path, format, database);
     await prepare('estimates');
     const { resources, title } = await readDataPackage(path);
     const counts = await createFlatTables(duck, maxOperations);
     additions = {
       ...counts,
-      title,
+      title: database ? `${title} (only ${database})` : title,
       select: (sql) => queue.enqueue(async () => select(duck, await prepare(sql))),
     };
     const files = resources.map((one) => join(path, one.path));

@@ -110,7 +110,7 @@ test('a menu filters the operations', async () => {
 
 test('the page shows the figures and events of the chosen run', async () => {
   const found = page.locator('#found');
-  await found.filter({ hasText: 'no answer for' }).waitFor();
+  await found.filter({ hasText: /(downtime|no answer for) .* in one run/ }).waitFor();
   const run = await page.locator('#run').inputValue();
   assert.match(run, /crash|pause|stop|cut/, 'it opens on a run whose leader was lost');
   await page.locator('#events td', { hasText: 'fault_injected' }).waitFor();

@@ -5,15 +5,23 @@ import { serve } from './server.js';
 
 interface ExploreOptions {
   data: string;
+  database?: string;
   port?: number;
   warning: string;
   open: boolean;
   signal: AbortSignal;
 }
 
-export async function explore({ data, port, warning, open, signal }: ExploreOptions): Promise<void> {
+export async function explore({
+  data,
+  database,
+  port,
+  warning,
+  open,
+  signal,
+}: ExploreOptions): Promise<void> {
   process.stderr.write(`reading ${data} …\n`);
-  const dataset = await openExplorerData(data);
+  const dataset = await openExplorerData(data, undefined, database);
   try {
     const server = await serve(dataset, port, warning);
     process.stdout.write(`${server.url}\n`);

@@ -8,7 +8,7 @@ import { type PageFigure, prepareFigure } from '../report/page-figure.js';
 import type { Tabular } from '../report/tabular.js';
 import { orEmpty } from '../results/core/query.js';
 import { leftOutWarning } from '../results/derived/left-out.js';
-import { slowestRun } from '../results/runs/run.js';
+import { exampleRuns } from '../results/runs/examples.js';
 import type { ExplorerData } from './database.js';
 
 /** The page shows or draws at most this many rows of a query. CSV downloads have no such limit, nor do requests that set `allRows`. */
@@ -38,7 +38,9 @@ const HANDLERS: Record<string, (data: ExplorerData, request: Record<string, stri
     return drawing.spec;
   },
   '/run': async (data, { run: requested }) => {
-    const [run] = requested ? [requested] : await orEmpty(Promise.all([slowestRun(data)]));
+    const [run] = requested
+      ? [requested]
+      : await orEmpty(exampleRuns(data).then(({ main }) => [main.run_id]));
     const runFigures: PageFigure[] = [];
     if (run === undefined) return runFigures;
     // a renamed figure is also listed under its old name, with `drawnAs`. That entry is skipped, or the figure would appear twice

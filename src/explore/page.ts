@@ -29,7 +29,7 @@ ${warning ? html`<p role="alert">${warning.trim()}</p>\n` : ''}<p id="page-error
 <p class="tools"><output id="count">…</output> <button type="button" id="reset">Show all again</button></p>
 <div class="figures" id="overview"></div>
 <h2 id="own">Your own query</h2>
-<p>Write SQL for DuckDB. The table <code>ops</code> has the operations in the charts, and <code>marks</code> has the events of runs. You can also use every table of the dataset, such as <code>runs</code> and <code>recovery</code>.</p>
+<p>Write SQL for DuckDB. The table <code>ops</code> has the operations in the charts, and <code>marks</code> has the events of runs. You can also use every table of the dataset, such as <code>runs</code> and <code>impact</code>.</p>
 <textarea id="sql" rows="6" spellcheck="false" aria-label="SQL"></textarea>
 <p class="tools"><button type="button" id="ask">Run (Ctrl+Enter)</button>
 <label>Draw <select id="mark">${chartTypes}</select></label>

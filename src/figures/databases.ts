@@ -1,67 +1,125 @@
+import { counted } from '../common/counted.js';
 import { groupBy } from '../common/group.js';
-import { causesLeaderLoss, type LeaderLoss, leaderLosses } from '../results/derived/leader-losses.js';
-import { DATABASES, databaseLabel } from '../vocabulary/databases.js';
-import { UNAVAILABILITY_FAULTS } from '../vocabulary/faults.js';
-import { plotTitle } from './parts/axis.js';
-import { figure, MissingData } from './parts/figure.js';
-import { faultLabels } from './parts/labels.js';
-import { medianWaitS, outageRows, serviceWaitWords } from './parts/outage-rows.js';
-import { faultOnRole, faultVariantWords } from './parts/words.js';
+import { meanOf } from '../results/core/interval.js';
+import { downtimeCurve } from '../results/derived/downtime-curves.js';
+import { estimatesCsv } from '../results/derived/estimates.js';
+import { type Impact, impacts, lostWrites, outageOf, worstFirst } from '../results/derived/impacts.js';
+import { faultDurationS } from '../results/derived/trials.js';
+import { NO_FAULT } from '../vocabulary/faults.js';
+import { type Cell, type Matrix, matrixSpec } from './parts/downtime-matrix.js';
+import { figure, MissingData, type Queryable } from './parts/figure.js';
+import { meanOutcomeWords, trialsWordsOf } from './parts/impact-words.js';
+import { faultLabels, settingLabels } from './parts/labels.js';
+import { commaList, faultOnRole, faultVariantWords } from './parts/words.js';
 
-/** A fault is left out unless the clients of some database wait longer than this. */
-const MIN_WAIT_S = 1;
+/** A fault is left out unless some system loses writes, or is down for longer than this on average. */
+const MIN_OUTAGE_S = 1;
+/** So many cells fit side by side into a column of a page. Further faults go into another block below. */
+const MAX_COLUMNS = 4;
+/** Another block is only added if all blocks together have at most this many rows. */
+const MAX_ROWS = 12;
 
-/** The query returns one list for each fault. Each list has the leader losses of the databases, in the order of `DATABASES`. */
-export default figure<LeaderLoss[][]>({
+const SOFTWARE = ['database', 'debian_release'] as const;
+const SETTINGS = ['client_settings', 'node_settings'] as const;
+type Field = (typeof SOFTWARE | typeof SETTINGS)[number];
+type Place = Omit<Cell, 'curve'>;
+
+export default figure<Matrix>({
   name: 'databases',
   order: 54,
-  title: 'How long clients of each database wait when the leader is lost',
-  question: 'How long do clients of each database wait when the leader is lost?',
-  query: async (data) => {
-    const hasShortTimeouts = (one: LeaderLoss) => JSON.parse(one.node_settings ?? '{}').timeouts === 'short';
-    const losses = (await leaderLosses(data)).filter(
-      (one) => causesLeaderLoss(one) && !hasShortTimeouts(one),
-    );
-    const comparable = [...groupBy(losses, faultVariantWords).values()].filter(
-      (group) =>
-        new Set(group.map(({ database }) => database)).size > 1 &&
-        group.some((one) => medianWaitS(one) > MIN_WAIT_S),
-    );
-    if (comparable.length === 0)
-      throw new MissingData(
-        'no loss of the leader that was measured with two databases and made clients wait over 1 s',
-      );
-    const rankOf = ({ database }: LeaderLoss) => Object.keys(DATABASES).indexOf(database ?? 'dqlite');
-    return comparable
-      .map((group) => group.toSorted((a, b) => rankOf(a) - rankOf(b)))
-      .sort((a, b) => Math.max(...a.map(medianWaitS)) - Math.max(...b.map(medianWaitS)));
-  },
-  spec: (groups) => {
-    const fullLabel = faultLabels(groups.flat());
-    // the labels leave out the fault, because the title of each plot names it
-    const label = (one: LeaderLoss) => fullLabel(one).replace(`${faultVariantWords(one)}, `, '');
-    const totalRows = groups.flat().length;
-    return {
-      spacing: 8,
-      vconcat: groups.map((group, i) => {
-        const title = i === groups.length - 1 ? 'Seconds after the leader was lost' : null;
-        return {
-          title: { ...plotTitle(faultVariantWords(group[0]!)), frame: 'group' },
-          ...outageRows(group, label, title, totalRows),
-        };
-      }),
-      resolve: { scale: { x: 'shared' } },
-    };
-  },
-  caption: (groups) => {
-    // describes the simplest fault that was measured. The list of faults begins with the simplest, a crash
-    const [simplest = groups[0]!] = UNAVAILABILITY_FAULTS.flatMap((kind) =>
-      groups.filter(([one]) => one!.fault === kind),
-    );
-    const [shortest, ...others] = simplest.toSorted((a, b) => medianWaitS(a) - medianWaitS(b));
-    // compares two different databases, although each can have several rows, such as one for each release
-    const longest = others.findLast(({ database }) => database !== shortest!.database) ?? others.at(-1)!;
-    const waitText = (one: LeaderLoss) => `${serviceWaitWords(one)} with ${databaseLabel(one)}`;
-    return `${faultOnRole(shortest!)}: clients wait ${waitText(shortest!)}, and ${waitText(longest)}.`;
+  title: 'Downtime and lost writes of each system',
+  question: 'How long is each database, release or setting down after a fault, and what does it lose?',
+  query,
+  spec: matrixSpec,
+  tables: ({ blocks }) => estimatesCsv(blocks.flat(2), 'downtime_s', 'longest_gap_s', 'lost_writes'),
+  caption: ({ blocks }) => {
+    const [worst] = blocks.flat(2).sort(worstFirst) as [Cell];
+    const sameFault = blocks.flat().find((column) => column.includes(worst))!;
+    const best = sameFault.toSorted(worstFirst).at(-1)!;
+    const words = (one: Cell) => `${meanOutcomeWords(one)} with ${one.system}`;
+    return `${commaList(faultOnRole(worst), worst.setting)}: ${words(worst)}; ${words(best)} (${trialsWordsOf([worst, best])} each).`;
   },
 });
+
+async function query(data: Queryable): Promise<Matrix> {
+  const all = (await impacts(data)).filter((one) => one.fault !== NO_FAULT && outageOf(one));
+  // open and closed loops have different measures, so they do not share a matrix
+  const columns = [true, false]
+    .map((isOpen) =>
+      bestColumns(all.filter(({ arrivals }) => (arrivals === 'open') === isOpen)).filter(hurts),
+    )
+    .find(({ length }) => length > 0);
+  if (!columns)
+    throw new MissingData(
+      `no fault that was measured with two databases, releases or settings, and cost over ${MIN_OUTAGE_S} s or a write`,
+    );
+  const withCurve = async (one: Place): Promise<Cell> => ({ ...one, curve: await downtimeCurve(data, one) });
+  const blocks: Cell[][][] = [];
+  for (let from = 0, rows = 0; from < columns.length; from += MAX_COLUMNS) {
+    const block = columns.slice(from, from + MAX_COLUMNS).sort(mildestFirst);
+    rows += new Set(block.flat().map(({ system }) => system)).size;
+    if (rows > MAX_ROWS && blocks.length > 0) break;
+    blocks.push(await Promise.all(block.map((column) => Promise.all(column.map(withCurve)))));
+  }
+  const leftOut = columns.length - blocks.flat().length;
+  const rows = [...groupBy(blocks.flat(2), ({ system }) => system).values()].sort(mildestFirst);
+  const note = leftOut > 0 ? `Not drawn: ${counted(leftOut, 'milder fault')}` : null;
+  return { blocks, systems: rows.map(([one]) => one!.system), note };
+}
+
+function hurts([worst]: readonly Impact[]): boolean {
+  return lostWrites(worst!) > 0 || outageOf(worst!)!.value > MIN_OUTAGE_S;
+}
+
+function mildestFirst(a: readonly Impact[], b: readonly Impact[]): number {
+  const meanOutage = (all: readonly Impact[]) => meanOf(all.map((one) => outageOf(one)!.value));
+  return meanOutage(a) - meanOutage(b);
+}
+
+/** If several databases were each measured with the same settings, a setting gets columns, and the rows are only the databases. */
+function bestColumns(all: readonly Impact[]): Place[][] {
+  const withSettingsInRows = columnsOf(all, [...SOFTWARE, ...SETTINGS]);
+  if (new Set(all.map(({ database }) => database)).size < 2) return withSettingsInRows;
+  const withSettingsInColumns = columnsOf(all, SOFTWARE);
+  const isComplete = withSettingsInColumns.flat().length >= withSettingsInRows.flat().length;
+  return isComplete ? withSettingsInColumns : withSettingsInRows;
+}
+
+/**
+ * Returns a column for each fault that was measured with several systems. The worst comes first, both of the columns and in each.
+ * @param rowFields what tells the systems apart
+ */
+function columnsOf(all: readonly Impact[], rowFields: readonly Field[]): Place[][] {
+  // labels name only what differs, so a field that is made equal in all is left out of them
+  const without =
+    (fields: readonly Field[]) =>
+    (one: Impact): Impact => ({ ...one, ...Object.fromEntries(fields.map((name) => [name, all[0]![name]])) });
+  const asFault = without(rowFields);
+  const asSystem = without(SETTINGS.filter((name) => !rowFields.includes(name)));
+  const systemLabel = settingLabels(all.map(asSystem), ['workers', 'campaign'], true);
+  const systemOf = (one: Impact) => systemLabel(asSystem(one));
+  const settingLabel = settingLabels(all.map(asFault), ['workers', 'campaign']);
+  const faultKey = (one: Impact) =>
+    [
+      faultVariantWords(one),
+      one.target_role,
+      one.severity,
+      one.workload,
+      faultDurationS(one),
+      settingLabel(asFault(one)),
+    ].join('\n');
+  // if a system met the same fault in several scenarios or campaigns, its worst stands for them
+  const columns = [...groupBy(all.toSorted(worstFirst), faultKey).values()]
+    .map((same) => [...groupBy(same, systemOf).values()].map(([worst]) => worst!))
+    .filter(({ length }) => length > 1);
+  const faults = columns.filter(hurts).map(([one]) => asFault(one!));
+  const faultLabel = faultLabels(faults, new Set(faults.map(({ target_role }) => target_role)).size > 1);
+  return columns.map((column) =>
+    column.map((one) => ({
+      ...one,
+      system: systemOf(one),
+      setting: settingLabel(asFault(one)),
+      heading: faultLabel(asFault(column[0]!)),
+    })),
+  );
+}

@@ -5,6 +5,7 @@ import { withDataset } from '../results/core/open.js';
 import { type MadeUpLoad, madeUpClient } from '../tools/testing/made-up-client.js';
 import { ingestInto } from '../tools/testing/made-up-dataset.js';
 import { temporaryFolder, writeCapture } from '../tools/testing/made-up-runs.js';
+import { openDatasetOfLoads } from '../tools/testing/open-client.js';
 import everyRequest from './every-request.js';
 
 /** Returns the names of the runs that the figure shows, and where the time axis of each ends. */
@@ -36,7 +37,7 @@ test('a short run beside a long one gets a time axis of its own', async (context
 
 test('runs of similar length share a time axis, and open loops are preferred to closed ones', async (context) => {
   const loads = {
-    closed: crash('leader', 20, 'closed'),
+    closed: crash('leader', 10, 'closed'),
     follower: crash('follower', 6, 'open'),
     leader: crash('leader', 8, 'open'),
   };
@@ -44,4 +45,28 @@ test('runs of similar length share a time axis, and open loops are preferred to 
     ['follower', 8],
     ['leader', 8],
   ]);
+});
+
+test('of two scenarios with the same fault on several nodes, the worse is drawn last', async (context) => {
+  const several = (scenario: string, toS: number): MadeUpLoad => ({
+    durationS: 8,
+    outage: { fromS: 1, toS },
+    run: { scenario, fault: 'crash', target_role: 'several' },
+  });
+  assert.deepEqual(await panelsOf(context, { a: several('a', 2), b: several('b', 8) }), [
+    ['a', 8],
+    ['b', 8],
+  ]);
+});
+
+test('a worse run is drawn even if it has a closed loop, or else the caption tells it', async (context) => {
+  const captionWith = async (durationS: number) => {
+    const loads = { open: crash('leader', 8, 'open'), closed: crash('leader', durationS, 'closed') };
+    return everyRequest.caption(await everyRequest.query(await openDatasetOfLoads(context, loads), {}));
+  };
+  assert.match(await captionWith(20), /^Crash of the leader: no answer for 19 s in one run\.$/);
+  assert.match(
+    await captionWith(10),
+    /downtime 5\.5 s in one run\. The worst run is not drawn: no answer for 8\.5 s\.$/,
+  );
 });

@@ -1,17 +1,34 @@
-import { longestGapS, type RequestPoint, requestPoints } from '../results/runs/request-points.js';
-import { exampleRuns, type RunDetails, runByName, splitRunNames } from '../results/runs/run.js';
+import { orEmpty } from '../results/core/query.js';
+import { impactByRun, outageS, type RunImpact, worstRunFirst } from '../results/derived/impacts.js';
+import { exampleRuns } from '../results/runs/examples.js';
+import { lostWritePoints, type RequestPoint, requestPoints } from '../results/runs/request-points.js';
+import { type RunDetails, runByName, splitRunNames } from '../results/runs/run.js';
 import { DURATION_LABEL, powersOfTen } from './parts/axis.js';
 import { figure, type Layer, type Plot, type Spec } from './parts/figure.js';
+import { runOutageWords, someLostWords, trialsWords } from './parts/impact-words.js';
 import { databaseLabels, wrapLabel } from './parts/labels.js';
-import { layersWithRows, legendLayer } from './parts/layers.js';
+import { layersWithRows, legendLayer, pointLayer } from './parts/layers.js';
 import { faultWindowLayer, secondsAxis, WINDOW_MARK } from './parts/run.js';
-import { commaList, durationWords, faultOnRole, roleAndFaultWords, round } from './parts/words.js';
+import {
+  commaList,
+  durationWords,
+  faultOnRole,
+  roleAndFaultWords,
+  round,
+  uncapitalize,
+} from './parts/words.js';
 
-interface RunRequests {
+interface Outcome {
   run: RunDetails;
+  /** Null for a run that failed. */
+  impact: RunImpact | null;
+}
+
+interface RunRequests extends Outcome {
   points: RequestPoint[];
-  /** The longest time in which no request succeeded; null if unknown. */
-  outageS: number | null;
+  lost: RequestPoint[];
+  /** The worst run of the dataset, if this run is drawn in its place. */
+  standsFor: Outcome | null;
 }
 
 /** Points of later kinds are drawn on top. */
@@ -21,10 +38,13 @@ const POINT_STYLES = [
   { kind: 'either', name: 'reads and writes', shape: 'circle', fill: '$measured' },
   { kind: 'failed', name: 'failed', shape: 'circle', fill: '$ink' },
 ];
+const LOST_MARK = { name: 'lost writes', shape: 'cross', fill: '$ink', size: 30 };
 const HEIGHT_PX = 42;
 const MAX_HEADING_LENGTH = 54;
 const HEADING_LINE_PX = 11;
-const MIN_VISIBLE_OUTAGE_S = 0.5;
+/** Shorter times are not told: such a downtime rounds to 0, and such a time without an answer also occurs without a fault. */
+const MIN_DOWNTIME_S = 0.05;
+const MIN_GAP_S = 0.5;
 /** If a run would fill less of a common time axis, each run gets an axis of its own. */
 const MIN_FILLED_SHARE = 0.6;
 
@@ -37,33 +57,64 @@ export default figure<RunRequests[]>({
   query: async (data, { run: names }) => {
     const runs = names
       ? await Promise.all((await splitRunNames(data, names)).map((name) => runByName(data, name)))
-      : await exampleRuns(data);
+      : (await exampleRuns(data)).runs;
+    const [examples] = await orEmpty(Promise.all([exampleRuns(data)]));
+    const impacts = await impactByRun(data);
+    const outcomeOf = (run: RunDetails): Outcome => ({ run, impact: impacts.get(run.run_id) ?? null });
+    const standsIn = ({ run_id }: RunDetails) =>
+      run_id === examples?.main.run_id && run_id !== examples.worst.run_id;
     return Promise.all(
-      runs.map(async (run) => ({
+      runs.map(outcomeOf).map(async ({ run, impact }) => ({
         run,
+        impact,
         points: await requestPoints(data, run),
-        outageS: await longestGapS(data, run),
+        lost: impact?.lost_writes ? await lostWritePoints(data, run) : [],
+        standsFor: standsIn(run) ? outcomeOf(examples!.worst) : null,
       })),
     );
   },
   spec,
-  caption: (all) => {
-    const last = all.at(-1)!; // the runs are sorted so that the last one has the longest wait
-    const follower = all.find(({ run }) => run.target_role === 'follower');
-    const sentence = `${faultOnRole(last.run)}: ${costWords(last)}.`;
-    return follower && follower !== last
-      ? `${sentence} ${faultOnRole(follower.run)}: ${costWords(follower)}.`
-      : sentence;
-  },
+  caption,
 });
 
-/** Describes what a run cost its clients: `no answer for 5.4 s`, or `answers within 65 ms`. */
-function costWords({ points, outageS }: RunRequests): string {
-  const slowest = Math.max(0, ...points.map(({ wait_ms }) => wait_ms ?? 0));
-  const failures = points.some(hasFailed) ? ', some fail' : '';
-  return outageS !== null && outageS >= MIN_VISIBLE_OUTAGE_S
-    ? `no answer for ${durationWords(1000 * outageS)}`
-    : `answers within ${durationWords(slowest)}${failures}`;
+function caption(all: readonly RunRequests[]): string {
+  const systemOf = systemLabels(all);
+  const nameOf = ({ run }: Outcome) => commaList(faultOnRole(run), systemOf(run));
+  const sentence = (one: RunRequests) => `${nameOf(one)}: ${costWords(one).join(', ')} in ${trialsWords(1)}.`;
+  const worst = all
+    .toReversed()
+    .sort((a, b) => (a.impact && b.impact ? worstRunFirst(a.impact, b.impact) : 0))[0]!;
+  const { standsFor } = all.find((one) => one.standsFor) ?? worst;
+  const undrawn = standsFor && outcomeWords(standsFor).join(', ');
+  if (undrawn && undrawn !== costWords(worst).join(', ')) {
+    const name = nameOf(standsFor) === nameOf(worst) ? '' : ` (${uncapitalize(nameOf(standsFor))})`;
+    return `${sentence(worst)} The worst run is not drawn: ${undrawn}${name}.`;
+  }
+  const follower = all.find((one) => one !== worst && one.run.target_role === 'follower');
+  return [worst, ...(follower ? [follower] : [])].map(sentence).join(' ');
+}
+
+/** Returns a function that names the database and the release of a run, as far as the runs differ in them. */
+function systemLabels(all: readonly RunRequests[]): (run: RunDetails) => string {
+  const runs = all.flatMap(({ run, standsFor }) => (standsFor ? [run, standsFor.run] : [run]));
+  const databaseOf = databaseLabels(runs);
+  const releasesDiffer = new Set(runs.map(({ debian_release }) => debian_release)).size > 1;
+  return (run) => commaList(databaseOf(run), releasesDiffer && run.debian_release);
+}
+
+/** Returns `509 writes lost` and `downtime 5.4 s`, as far as there is something to tell. */
+function outcomeWords({ impact }: Outcome): string[] {
+  if (!impact) return [];
+  const isFelt = outageS(impact) >= (impact.downtime_s === null ? MIN_GAP_S : MIN_DOWNTIME_S);
+  return [someLostWords([impact]) ?? [], (isFelt && runOutageWords(impact)) || []].flat();
+}
+
+/** Describes what a run cost its clients: its outcome, or else `answers within 65 ms`. */
+function costWords(one: RunRequests): string[] {
+  const outcome = outcomeWords(one);
+  if (outcome.length > 0) return outcome;
+  const slowest = Math.max(0, ...one.points.map(({ wait_ms }) => wait_ms ?? 0));
+  return [`answers within ${durationWords(slowest)}${one.points.some(hasFailed) ? ', some fail' : ''}`];
 }
 
 const hasFailed = ({ wait_ms }: RequestPoint) => wait_ms === null;
@@ -71,10 +122,14 @@ const pointKind = (point: RequestPoint) => (hasFailed(point) ? 'failed' : (point
 
 function spec(all: readonly RunRequests[]): Spec {
   const points = all.flatMap((one) => one.points);
-  const ticks = powersOfTen(points.map(({ wait_ms }) => wait_ms));
+  const ticks = powersOfTen([...points, ...all.flatMap(({ lost }) => lost)].map(({ wait_ms }) => wait_ms));
   const styles = POINT_STYLES.filter(({ kind }) => points.some((one) => pointKind(one) === kind));
   const legendStyles = styles.filter(({ kind }) => kind !== 'failed');
-  const legend = legendLayer([...legendStyles, ...(all.some(({ run }) => run.window) ? [WINDOW_MARK] : [])]);
+  const legend = legendLayer([
+    ...legendStyles,
+    ...(all.some(({ lost }) => lost.length > 0) ? [LOST_MARK] : []),
+    ...(all.some(({ run }) => run.window) ? [WINDOW_MARK] : []),
+  ]);
   // failed requests have no latency, so they are drawn at a made-up latency above all others
   const failedMs = points.some(hasFailed) ? 5 * ticks.at(-1)! : null;
   const labelledTicks = ticks.filter((_, i) => (ticks.length - 1 - i) % 2 === (failedMs ? 1 : 0));
@@ -88,12 +143,13 @@ function spec(all: readonly RunRequests[]): Spec {
       labelExpr: `datum.value === ${failedMs} ? 'failed' : ${DURATION_LABEL}`,
     },
   } as const;
-  const databaseOf = databaseLabels(all.map(({ run }) => run));
+  const systemOf = systemLabels(all);
   const longestS = Math.max(...all.map(({ run }) => run.duration_s));
   const sharesTimeAxis = all.every(({ run }) => run.duration_s >= MIN_FILLED_SHARE * longestS);
   const plot = (one: RunRequests, i: number): Plot => {
     const { run } = one;
-    const title = commaList(roleAndFaultWords(run), databaseOf(run));
+    const title = commaList(roleAndFaultWords(run), systemOf(run));
+    const cost = costWords(one);
     const isLast = i === all.length - 1;
     const duration_s = sharesTimeAxis ? longestS : run.duration_s;
     const x = { ...secondsAxis({ duration_s }, isLast || !sharesTimeAxis), field: 's' };
@@ -107,13 +163,22 @@ function spec(all: readonly RunRequests[]): Spec {
           const dots = ofKind.map(({ due_s, wait_ms }) => ({ s: due_s, ms: wait_ms ?? failedMs! }));
           return dotLayer(dots, fill, { x, y });
         }),
+        pointLayer(
+          one.lost.map(({ due_s, wait_ms }) => ({ s: round(due_s, 4), ms: round(wait_ms, 3) })),
+          x,
+          y,
+          LOST_MARK,
+        ),
         {
           data: { values: endNotes },
           mark: { type: 'text', align: 'left', dx: 6, color: '$muted' },
           encoding: { x, y: { value: HEIGHT_PX / 2 }, text: { field: 'text' } },
         },
-        headingLayer(wrapLabel(title, MAX_HEADING_LENGTH - costWords(one).length).split('\n'), 'left'),
-        headingLayer([costWords(one)], 'right'),
+        headingLayer(
+          wrapLabel(title, MAX_HEADING_LENGTH - Math.max(...cost.map(({ length }) => length))).split('\n'),
+          'left',
+        ),
+        headingLayer(cost, 'right'),
         ...(isLast ? [legend] : []),
       ]),
     };

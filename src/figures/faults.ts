@@ -3,10 +3,10 @@ import { keepOneDatabase, mainSetting, repeats2022 } from '../results/core/setti
 import type { Configuration } from '../results/derived/configurations.js';
 import { type Estimates, ratioEstimates } from '../results/derived/estimates.js';
 import { effectsCsv, type FaultRow, hardestEffects } from '../results/derived/hardest-effects.js';
-import { leaderLosses } from '../results/derived/leader-losses.js';
+import { leaderOutages } from '../results/derived/impacts.js';
 import { matchesPublished, type PublishedValue, published } from '../results/derived/published.js';
 import { type FaultKind, severityRank } from '../vocabulary/faults.js';
-import { type FaultPlot, faultCaption, faultSpec } from './parts/fault-plot.js';
+import { type FaultPlot, faultCaption, faultSpec, hasBars } from './parts/fault-plot.js';
 import { figure, MissingData, orEmpty, type Queryable } from './parts/figure.js';
 import { capitalize, onRole } from './parts/words.js';
 
@@ -57,8 +57,13 @@ export default FIGURES.map(({ role, measure, fault, ...metadata }) =>
     file: 'faults',
     query: async (data, { without2022 }) => {
       const of2022 = without2022 ? [] : published().filter((one) => one.figure === metadata.name);
-      if (fault) return { role, measure, rows: rowsBySeverity(await ratioEstimates(data), fault, of2022) };
-      return { role, measure, rows: await rowsByFault(data, role, of2022) };
+      const rows = fault
+        ? rowsBySeverity(await ratioEstimates(data), fault, of2022)
+        : await rowsByFault(data, role, of2022);
+      if (hasBars({ measure, rows })) return { role, measure, rows };
+      throw new MissingData(
+        `no fault ${onRole(role)} with a ratio to runs without a fault (outage-anatomy shows the loss of the leader)`,
+      );
     },
     spec: faultSpec,
     caption: faultCaption,
@@ -71,7 +76,7 @@ async function rowsByFault(data: Queryable, role: FaultPlot['role'], of2022: Pub
   const { debian_release } = await mainSetting(data);
   const preference = (one: Configuration) => Number(one.debian_release === debian_release);
   const effects = (await ratioEstimates(data)).toSorted((a, b) => preference(b) - preference(a));
-  const losses = (await orEmpty(leaderLosses(data))).sort((a, b) => preference(b) - preference(a));
+  const losses = (await orEmpty(leaderOutages(data))).sort((a, b) => preference(b) - preference(a));
   const rows = hardestEffects(effects, losses, role, of2022);
   if (rows.length > 0) return rows;
   throw new MissingData(

@@ -28,7 +28,7 @@ test('the caption compares the same variant of a fault on the leader and on a fo
     writes('goes', 'leader', 0.2),
     writes('goes', 'follower', 0.9),
   ]);
-  assert.match(caption, /with its host.* on a follower leaves clients 90.%/);
+  assert.match(caption, /Host failure.* on a follower leaves clients 90.%/);
 });
 
 test('the length of an outage does not cover the mark of the follower', async (context) => {
@@ -39,7 +39,7 @@ test('the length of an outage does not cover the mark of the follower', async (c
       plan.scenario === 'crash-follower' ? { ...plan, reads_per_s: plan.reads_per_s / 4 } : plan,
   });
   const layout = await layoutAt(leaderOrFollower.spec(await leaderOrFollower.query(data, {})));
-  assert.ok(layout.texts.some(({ text }) => text.startsWith('none for')));
+  assert.ok(layout.texts.some(({ text }) => text.startsWith('no answer for')));
   assert.deepEqual(textProblems(layout), []);
 });
 

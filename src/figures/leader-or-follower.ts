@@ -11,23 +11,17 @@ import {
   ratioEstimates,
 } from '../results/derived/estimates.js';
 import { KINDS, type Kind } from '../results/derived/find-service-levels.js';
-import { causesLeaderLoss, leaderLosses } from '../results/derived/leader-losses.js';
+import { type Impact, leaderOutages, worstFirst } from '../results/derived/impacts.js';
+import { causesLeaderLoss } from '../results/derived/leader-losses.js';
 import { faultDurationS } from '../results/derived/trials.js';
 import { severityRank } from '../vocabulary/faults.js';
 import { minRowHeight, noteBelow, plotHeading, rowAxis } from './parts/axis.js';
 import { figure, MissingData, orEmpty, type Plot, type Queryable, type Spec } from './parts/figure.js';
+import { meanOutageWords, meanOutcomeWords, trialsWordsOf } from './parts/impact-words.js';
 import { withoutRareWrites } from './parts/kinds.js';
 import { faultLabels, wrapLabel } from './parts/labels.js';
 import { dumbbells, layersWithRows } from './parts/layers.js';
-import {
-  faultOnRole,
-  faultVariantWords,
-  isUnclear,
-  outageWords,
-  percent,
-  round,
-  scaleEstimate,
-} from './parts/words.js';
+import { faultOnRole, faultVariantWords, isUnclear, percent, round, scaleEstimate } from './parts/words.js';
 
 const MAX_ROWS = 8;
 /** To show intervals, the axis extends to at most this many times the largest value. Longer intervals end in an arrow. */
@@ -47,8 +41,8 @@ const pairKey = (one: FaultEffect) =>
 interface FaultEffect extends Configuration, Pick<Estimates, 'kind' | 'rows'> {
   /** In an open loop, the share of requests that succeeded within 1 s. In a closed loop, the throughput relative to the baseline. */
   share: Estimate;
-  /** For a leader loss, how long the outage lasted, such as `5.4 s`. */
-  outageText?: string;
+  /** What the fault cost, if it took the leader away. */
+  loss?: Impact;
 }
 
 export default figure<FaultEffect[]>({
@@ -58,16 +52,14 @@ export default figure<FaultEffect[]>({
   question: 'Does it matter whether a fault is on the leader or on a follower?',
   query,
   spec,
-  tables: (all) => estimatesCsv(all, 'served', 'in_time'),
+  tables: (all) => estimatesCsv(all, 'served', 'in_time', 'downtime_s', 'longest_gap_s'),
   caption: (all) => {
-    const worst = all
-      .filter(({ target_role }) => target_role === 'leader')
-      .reduce((a, b) => (servedShare(b) < servedShare(a) ? b : a));
+    const worst = all.filter(({ target_role }) => target_role === 'leader').sort(costliestFirst)[0]!;
     const onFollower = all.find(
       (one) => one.target_role === 'follower' && pairKey(one) === pairKey(worst) && one.kind === worst.kind,
     )!;
-    const cost = worst.outageText
-      ? `: no answer for ${worst.outageText}`
+    const cost = worst.loss
+      ? `: ${meanOutcomeWords(worst.loss)} (${trialsWordsOf([worst.loss])})`
       : ` leaves clients ${shareWords(worst)} of their ${worst.kind}s`;
     const isNoise = onFollower.arrivals !== 'open' && isUnclear(onFollower.share);
     const followerCost = isNoise
@@ -82,9 +74,10 @@ function shareWords({ share: { value } }: FaultEffect): string {
   return value > 1 ? `${(100 * value).toFixed(0)} %` : percent(value);
 }
 
-/** Returns the share of requests that were served, or -1 for a leader loss, so that it ranks as the worst. */
-function servedShare({ share, outageText }: FaultEffect): number {
-  return outageText ? -1 : share.value;
+/** A leader loss ranks as worse than any other fault. */
+function costliestFirst(a: FaultEffect, b: FaultEffect): number {
+  if (a.loss && b.loss) return worstFirst(a.loss, b.loss);
+  return Number(!a.loss) - Number(!b.loss) || a.share.value - b.share.value;
 }
 
 /** Returns the costliest faults, each at the hardest severity that was measured both on the leader and on a follower. */
@@ -98,11 +91,16 @@ async function query(data: Queryable): Promise<FaultEffect[]> {
       const match = absolute.find(({ trials, kind }) => trials === one.trials && kind === one.kind);
       return match?.estimates.in_time ? [{ ...match, share: match.estimates.in_time }] : [];
     });
-  const outages = (await orEmpty(leaderLosses(data))).filter(causesLeaderLoss);
+  const outages = (await orEmpty(leaderOutages(data))).filter(causesLeaderLoss);
   const withOutage = outages.flatMap((one) =>
-    KINDS.map(
-      (kind): FaultEffect => ({ ...one, kind, rows: [], share: ZERO, outageText: outageWords(one, kind) }),
-    ),
+    KINDS.map((kind, i): FaultEffect => {
+      const match = absolute.find((other) => other.trials === one.trials && other.kind === kind);
+      const rows = [...(match?.rows ?? []), ...(i === 0 ? one.rows : [])].filter(
+        ({ measure }) => measure !== 'served',
+      );
+      // the throughput of a closed loop would only tell how long the fault lasted, so its mark shows the time of the outage
+      return { ...one, kind, rows, share: match?.estimates.in_time ?? ZERO, loss: one };
+    }),
   );
   const pairs = [...groupBy(keepOneDatabase([...withOutage, ...withShare]), pairKey).values()]
     // reads, or writes, are kept only if they were measured for both roles
@@ -116,9 +114,9 @@ async function query(data: Queryable): Promise<FaultEffect[]> {
   const hardest = [...groupBy(pairs, ([one]) => faultVariantWords(one!)).values()].map((group) =>
     group.reduce((a, b) => (rankOf(b) > rankOf(a) ? b : a)),
   );
-  const minShare = (group: readonly FaultEffect[]) => Math.min(...group.map(servedShare));
+  const costliest = (group: readonly FaultEffect[]) => group.toSorted(costliestFirst)[0]!;
   return hardest
-    .sort((a, b) => minShare(a) - minShare(b))
+    .sort((a, b) => costliestFirst(costliest(a), costliest(b)))
     .slice(0, MAX_ROWS)
     .flat();
 }
@@ -132,8 +130,7 @@ function spec(all: readonly FaultEffect[]): Spec {
     kind: one.kind,
     mark: MARKS[one.target_role as keyof typeof MARKS].name,
     ...scaleEstimate(one.share, 100),
-    // `none for 5.4 s` stands under a heading such as `Read throughput`, and means that no read was served for that long
-    text: one.outageText ? `none for ${one.outageText}` : '',
+    text: (one.loss && meanOutageWords(one.loss)) ?? '',
   }));
   const isOpen = all.every(({ arrivals }) => arrivals === 'open');
   const kinds = KINDS.filter((kind) => dots.some((dot) => dot.kind === kind));
@@ -142,7 +139,7 @@ function spec(all: readonly FaultEffect[]): Spec {
   const axisEnd = Math.min(MAX_AXIS_STRETCH * largest, intervalEnd);
   const step = axisEnd > 300 ? 100 : kinds.length > 1 || axisEnd > 130 ? 50 : 25;
   const ticks = Array.from({ length: Math.floor(axisEnd / step) + 1 }, (_, i) => i * step);
-  const rowHeight = Math.max(dots.some(({ text }) => text) ? 22 : 15, minRowHeight(labels) + 2);
+  const rowHeight = Math.max(dots.some(({ text }) => text) ? 24 : 15, minRowHeight(labels) + 2);
   const plot = (kind: Kind, i: number): Plot => {
     const ownDots = dots.filter((dot) => dot.kind === kind);
     const outageDots = ownDots.filter(({ text }) => text);
@@ -161,14 +158,19 @@ function spec(all: readonly FaultEffect[]): Spec {
         // the text stands above the row, where it covers neither the follower's mark nor its interval
         {
           data: { values: outageDots },
-          mark: { type: 'text', align: 'left', fontSize: 8, dx: 7, dy: -8.5 },
-          encoding: { x: { ...x, field: 'value' }, y, text: { field: 'text' } },
+          mark: { type: 'text', align: 'left', fontSize: 8, dy: -9.5 },
+          encoding: { x: { value: 0 }, y, text: { field: 'text' } },
         },
       ]),
     };
   };
+  const losses = all.flatMap(({ loss }) => loss ?? []);
+  const notes = [
+    ...(isOpen ? [] : ['100 %: as much as without the fault']),
+    ...(losses.length > 0 ? [`Times: with the fault on the leader, ${trialsWordsOf(losses)}`] : []),
+  ];
   return {
-    ...(!isOpen && { title: noteBelow(['100 %: as much as without the fault']) }),
+    ...(notes.length > 0 && { title: noteBelow(notes) }),
     spacing: 16,
     hconcat: kinds.map(plot),
     resolve: { legend: { shape: 'shared', fill: 'shared' } },

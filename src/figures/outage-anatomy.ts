@@ -1,76 +1,133 @@
 import { mainSetting } from '../results/core/setting.js';
-import type { Wait } from '../results/core/waits.js';
-import { type LeaderLoss, leaderLosses, type TrialRecovery } from '../results/derived/leader-losses.js';
-import { figure, MissingData } from './parts/figure.js';
-import { faultLabels, wrapLabel } from './parts/labels.js';
-import { medianTrial, medianWaitS, outageRows, waitForService } from './parts/outage-rows.js';
-import { faultOnRole, faultVariantWords, uncapitalize } from './parts/words.js';
+import { estimatesCsv } from '../results/derived/estimates.js';
+import { type LeaderOutage, leaderOutages, outageOf, worstFirst } from '../results/derived/impacts.js';
+import { causesLeaderLoss, type TrialRecovery } from '../results/derived/leader-losses.js';
+import { minRowHeight, noteBelow, rowAxis, styleEncoding } from './parts/axis.js';
+import { figure, type Spec } from './parts/figure.js';
+import {
+  failoverWords,
+  meanOutcomeWords,
+  meanText,
+  someLostWords,
+  trialsWordsOf,
+} from './parts/impact-words.js';
+import { faultLabels, settingLabels, wrapLabel } from './parts/labels.js';
+import { textsAtRight } from './parts/layers.js';
+import { commaList, faultOnRole, faultVariantWords, round, uncapitalize } from './parts/words.js';
 
 const MAX_ROWS = 10;
 /** Longer labels are wrapped, to leave room for the bars. */
 const MAX_LINE_LENGTH = 30;
-/** A leader loss is left out unless writes waited longer than this in some trial, because clients do not notice shorter waits. */
+/** A leader loss is left out unless it lost writes, or writes waited longer than this in some trial. Clients do not notice shorter waits. */
 const MIN_WAIT_S = 0.05;
 
-/** Shifts the waits to count from the leader loss instead of the injection, because some faults take the leader away only after a while. */
-function fromLeaderLoss(one: LeaderLoss): LeaderLoss {
-  const recovered = one.recovered.map((trial): TrialRecovery => {
-    const shift = ({ time, censored }: Wait) => ({
-      time: Math.max(0, time - trial.leader_survived_s),
-      censored,
-    });
-    const { newLeader, firstWrite, back } = trial;
-    return {
-      ...trial,
-      newLeader: shift(newLeader),
-      firstWrite: shift(firstWrite),
-      back: back && shift(back),
-    };
-  });
-  return { ...one, recovered };
-}
+const PHASES = [
+  { name: 'old leader', colour: '$ok' },
+  { name: 'no leader', colour: '$muted' },
+  { name: 'no answer', colour: '$second' },
+  { name: 'some answers', colour: '$none' },
+];
 
-export default figure<LeaderLoss[]>({
+export default figure<LeaderOutage[]>({
   name: 'outage-anatomy',
   order: 55,
-  title: 'How long clients wait when the leader is lost',
+  title: 'Failover time and downtime when the leader is lost',
   question: 'How long do clients wait when the leader is lost, and for what?',
   query: async (data) => {
-    const all = (await leaderLosses(data))
-      .map(fromLeaderLoss)
-      .filter(({ recovered }) => recovered.some(({ firstWrite }) => firstWrite.time > MIN_WAIT_S));
-    // if there are too many rows, keeps only the release that the other figures show, and if necessary only their campaign
-    const { campaign, debian_release } = await mainSetting(data);
-    const ofRelease = all.filter((one) => one.debian_release === debian_release);
-    const choices = [all, ofRelease, ofRelease.filter((one) => one.campaign === campaign)];
-    const chosen = choices.reduce((kept, next) => (kept.length > MAX_ROWS && next.length > 0 ? next : kept));
-    if (chosen.length > MAX_ROWS && new Set(all.map(({ database }) => database)).size > 1)
-      throw new MissingData(
-        'too many rows for one plot: see the figure “databases”, which has a plot for each fault',
-      );
-    return chosen.toSorted((a, b) => medianWaitS(a) - medianWaitS(b)).slice(-MAX_ROWS);
+    const isFelt = (trial: TrialRecovery) => trial.firstWrite.time - trial.leader_survived_s > MIN_WAIT_S;
+    let kept = (await leaderOutages(data)).filter(
+      (one) => one.recovered.some(isFelt) || someLostWords(one.runs),
+    );
+    // while there are too many rows, keeps only the database, the release and the campaign that the other figures show
+    const main = await mainSetting(data);
+    for (const name of ['database', 'debian_release', 'campaign'] as const) {
+      const fewer = kept.filter((one) => one[name] === main[name] || someLostWords(one.runs));
+      if (kept.length > MAX_ROWS && fewer.length > 0) kept = fewer;
+    }
+    return kept.sort(worstFirst).slice(0, MAX_ROWS).reverse();
   },
-  spec: (all) => {
-    const [fault, ...others] = new Set(all.map(faultVariantWords));
-    // if all rows have the same fault, the axis names it, and the labels do not
-    const commonFault = others.length === 0 && all.length > 1 ? fault! : null;
-    const fullLabel = faultLabels(all);
-    const prefix = commonFault ? `${commonFault}, ` : '';
-    const labelOf = (one: LeaderLoss) => wrapLabel(fullLabel(one).replace(prefix, ''), MAX_LINE_LENGTH);
-    const title = `Seconds after the leader was lost${commonFault ? `: ${uncapitalize(commonFault)}` : ''}`;
-    return outageRows(all, labelOf, title);
-  },
+  spec,
+  tables: (all) => estimatesCsv(all, 'downtime_s', 'longest_gap_s', 'failover_s', 'lost_writes'),
   caption: (all) => {
-    const waitAfterElection = (one: LeaderLoss) => medianWaitS(one) - medianTrial(one).newLeader.time;
-    const worst = all.toSorted((a, b) => waitAfterElection(b) - waitAfterElection(a))[0]!;
-    const { newLeader, firstWrite } = medianTrial(worst);
-    const end = waitForService(medianTrial(worst));
-    const atLeast = end.censored ? 'at least ' : '';
-    const afterElectionS = firstWrite.time - newLeader.time;
-    if (end.time - firstWrite.time > 1)
-      return `${faultOnRole(worst)}: the first write succeeds after ${firstWrite.time.toFixed(1)} s, and service is back after ${atLeast}${end.time.toFixed(1)} s.`;
-    return afterElectionS > 1
-      ? `${faultOnRole(worst)}: there is a leader again, and clients wait for ${atLeast}${afterElectionS.toFixed(1)} s more.`
-      : `${faultOnRole(worst)}: clients wait ${atLeast}${firstWrite.time.toFixed(1)} s for a leader.`;
+    const worst = all.toSorted(worstFirst)[0]!;
+    const name = commaList(faultOnRole(worst), settingLabels(all, ['workers', 'campaign'])(worst));
+    return `${name}: ${commaList(meanOutcomeWords(worst), failoverWords(worst))} (${trialsWordsOf([worst])}).`;
   },
 });
+
+/** Returns when each of the `PHASES` of a trial ended. A closed loop cannot tell when service was back, so it ends with the first write. */
+function phaseEnds(one: LeaderOutage, trial: TrialRecovery): number[] {
+  const { leader_survived_s: lostS, newLeader, firstWrite, back } = trial;
+  // a fault that only slows the leader may take it away in some trials, and not in others
+  const wasLost = causesLeaderLoss(one) || lostS > 0;
+  const electedS = wasLost ? Math.min(newLeader.time, firstWrite.time) : 0;
+  // these waits are cut short at the lift, but the outage may have gone on
+  const { longest_gap_s, downtime_s } = one.runs.find(({ run_id }) => run_id === trial.run)!;
+  const answeredS = Math.max(firstWrite.time, (firstWrite.censored && longest_gap_s) || 0);
+  const ends = [lostS, electedS, answeredS, Math.max(back?.time ?? 0, (back?.censored && downtime_s) || 0)];
+  return ends.map((_, i) => round(Math.max(...ends.slice(0, i + 1))));
+}
+
+/** Draws a row for each configuration, and in it a line for each trial, from the fault until service was back. */
+function spec(all: readonly LeaderOutage[]): Spec {
+  const [fault, ...others] = new Set(all.map(faultVariantWords));
+  // if all rows have the same fault, the axis names it, and the labels do not
+  const commonFault = others.length === 0 && all.length > 1 ? fault! : null;
+  const fullLabel = faultLabels(all);
+  const prefix = commonFault ? `${commonFault}, ` : '';
+  const labelOf = (one: LeaderOutage) => wrapLabel(fullLabel(one).replace(prefix, ''), MAX_LINE_LENGTH);
+  const labels = all.map(labelOf);
+  const height = Math.max(Math.min(24, 150 / all.length), minRowHeight(labels));
+  const bars = all.flatMap((one) =>
+    one.recovered
+      .map((trial) => phaseEnds(one, trial))
+      .sort((a, b) => a.at(-1)! - b.at(-1)!)
+      .flatMap((ends, place, { length }) => {
+        const row = { label: labelOf(one), place: (place + 0.5) / length, thick: (0.72 * height) / length };
+        return PHASES.flatMap(({ name: what }, i) => {
+          const [from, to] = [ends[i - 1] ?? 0, ends[i]!];
+          return to > from ? { ...row, what, from, to } : [];
+        });
+      }),
+  );
+  const phases = PHASES.filter(({ name }) => bars.some(({ what }) => what === name));
+  const hasDowntime = all.some(({ estimates }) => estimates.downtime_s);
+  const isOtherMeasure = ({ estimates }: LeaderOutage) => hasDowntime && !estimates.downtime_s;
+  const means = all.map((one) => ({
+    label: labelOf(one),
+    text: commaList(
+      `${meanText(outageOf(one)!)} s${isOtherMeasure(one) ? '*' : ''}`,
+      someLostWords(one.runs, false),
+    ),
+  }));
+  const gap = 'longest time without an answer';
+  const legend = { title: null, symbolType: 'stroke', symbolStrokeWidth: 7 };
+  const y = rowAxis(labels);
+  return {
+    title: noteBelow([
+      `At right: ${hasDowntime ? 'downtime' : gap}, ${trialsWordsOf(all)}`,
+      ...(all.some(isOtherMeasure) ? [`*: ${gap}, in a closed loop`] : []),
+    ]),
+    height: { step: height },
+    layer: [
+      {
+        data: { values: bars },
+        mark: { type: 'rule' },
+        encoding: {
+          y,
+          yOffset: { field: 'place', type: 'quantitative', scale: { domain: [0, 1] } },
+          x: {
+            field: 'from',
+            type: 'quantitative',
+            title: `Seconds after the ${commonFault ? uncapitalize(commonFault) : 'fault'}`,
+            axis: { tickCount: 5 },
+          },
+          x2: { field: 'to' },
+          strokeWidth: { field: 'thick', type: 'quantitative', scale: null },
+          color: styleEncoding('what', phases, 'colour', legend),
+        },
+      },
+      textsAtRight(means, y, { fontWeight: 600 }),
+    ],
+  };
+}

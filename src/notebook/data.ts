@@ -3,7 +3,7 @@ import { closestName, UserError, unknownName } from '../common/errors.js';
 import type { Dataset, QueryParameters } from '../dataset/open.js';
 import { EXAMPLE, findDataset, listDatasets, REFERENCE } from '../dataset/places.js';
 import { type FigureName, figures } from '../figures/index.js';
-import { openDataset as open } from '../results/core/open.js';
+import { openDataset as open, withDataset } from '../results/core/open.js';
 import { QUERY_TABLES } from '../results/core/tables.js';
 import { leftOutWarning } from '../results/derived/left-out.js';
 import type { Rows } from './declarations.js';
@@ -80,7 +80,10 @@ export async function openDataset(folder: string = defaultDataset()): Promise<Da
           `the figure ${name} does not draw single runs: leave out the option "run"\nFigures with this option: ${runFigures.join(', ')}\n"npm run explore" shows any run over time`,
         );
       }
-      return drawFigure(dataset, figure, options);
+      const draw = (data: Dataset) => drawFigure(data, figure, options);
+      return options.database === undefined
+        ? draw(dataset)
+        : withDataset(dataset.folder, draw, options.database);
     },
   };
 }

@@ -27,7 +27,10 @@ export interface MissingDrawing {
   readonly missing: string;
 }
 
-export interface DrawingOptions extends RenderOptions, FigureOptions {}
+export interface DrawingOptions extends RenderOptions, FigureOptions {
+  /** Draws only the runs of this database, such as `etcd`. Default: all; a figure that can show only one names it. */
+  database?: string;
+}
 
 export async function drawFigure(data: Queryable, figure: Figure, options: DrawingOptions): Promise<Drawing> {
   const { name, title, question } = figure;

@@ -19,6 +19,7 @@ const REASONS: [RegExp, (shape: Shape, word: string) => boolean][] = [
     /^no usable run with a fault on the leader, or no/,
     (shape) => !hasRatio(shape, 'leader') && !losesLeader(shape),
   ],
+  [/^no fault on the leader with a ratio/, (shape) => !hasRatio(shape, 'leader')],
   [/^no usable run with a fault on a follower, or no/, (shape) => !hasRatio(shape, 'follower')],
   [
     /^no fault that was injected on the leader and on a follower, or no/,
@@ -49,10 +50,7 @@ const REASONS: [RegExp, (shape: Shape, word: string) => boolean][] = [
   // only the made-up runs of the benchmark have samples
   [/^too few samples of run/, ({ load }) => load !== 'benchmark'],
   // no shape has any of these
-  [
-    /^no loss of the leader that was measured with two databases|^no fault in both an open and a closed loop/,
-    () => true,
-  ],
+  [/^no fault that was measured with two databases|^no fault in both an open and a closed loop/, () => true],
   [/^no fault with five severities|^no run with the verdict “invalid”/, () => true],
 ];
 

@@ -3,10 +3,10 @@ import { UserError } from '../common/errors.js';
 import {
   type Captions,
   captionsOf,
+  databaseToName,
   type Figure,
   type FigureOptions,
   MissingData,
-  otherDatabase,
   type Queryable,
 } from '../figures/parts/figure.js';
 import { refuseUnknownFields } from './fields.js';
@@ -60,7 +60,7 @@ async function drawFigure(figure: Figure, query: Promise<unknown>, options: Draw
   try {
     const answer = await query;
     isQueryDone = true;
-    const fullTitle = [figure.title, otherDatabase(answer)].filter(Boolean).join(': ');
+    const fullTitle = [figure.title, databaseToName(answer)].filter(Boolean).join(': ');
     const title = options.width === 'slide' ? fullTitle : undefined;
     const spec = figure.spec(answer);
     refuseUnknownFields(spec, figure.name);

@@ -12,7 +12,8 @@ import { orEmpty } from '../results/core/query.js';
 import { impactByRun } from '../results/derived/impacts.js';
 import { summary } from '../results/derived/summary.js';
 import { evidenceByRun } from '../results/runs/evidence.js';
-import { allRuns, runsWithTimeline, slowestRun } from '../results/runs/run.js';
+import { exampleRuns } from '../results/runs/examples.js';
+import { allRuns, runsWithTimeline } from '../results/runs/run.js';
 import { releaseOf } from '../vocabulary/databases.js';
 import { type PageFigure, prepareFigure } from './page-figure.js';
 import { type Tabular, toTabular } from './tabular.js';
@@ -32,7 +33,9 @@ const MAIN = ['baseline', 'leader-throughput', 'leader-latency', 'follower-throu
 const DETAIL_TABLES = ['faults', 'severities', 'writes', 'claims'] as const;
 /** The figure that opens the report, and that the section “Single runs” draws for each run. */
 const RUN_FIGURE = 'every-request';
-/** How many runs “Single runs” offers besides the slowest one. More would take long to draw, and make the file large. */
+/** The figure that compares databases, releases or settings. */
+const SYSTEMS_FIGURE = 'databases';
+/** How many runs “Single runs” offers besides the worst. More would take long to draw, and make the file large. */
 const MAX_RUNS = 60;
 
 /** Returns the sections of a report, without those for which the dataset has no data. Calls `onBroken` if a figure throws. */
@@ -48,10 +51,11 @@ export async function reportSections(data: Dataset, onBroken?: () => void): Prom
     pageFigures.push(...(await prepareOrLeaveOut(figure)));
   const isMain = ({ name }: PageFigure) => MAIN.includes(name);
   const isRunFigure = ({ name }: PageFigure) => name === RUN_FIGURE;
+  const comparesSystems = ({ name }: PageFigure) => name === SYSTEMS_FIGURE;
   const runs: PageFigure[] = [];
   const runFigure = figures.find(({ name }) => name === RUN_FIGURE)!;
-  const slowest = await orEmpty(slowestRun(data).then((run) => [run]));
-  for (const run of new Set([...slowest, ...(await runsWithTimeline(data, MAX_RUNS))]))
+  const first = await orEmpty(exampleRuns(data).then(({ main, worst }) => [main.run_id, worst.run_id]));
+  for (const run of new Set([...first, ...(await runsWithTimeline(data, MAX_RUNS))]))
     runs.push(...(await prepareOrLeaveOut(runFigure, run)));
   const tableSection = async (id: keyof typeof FINDINGS_TABLES): Promise<Section> => {
     const { title, about, rows } = FINDINGS_TABLES[id];
@@ -62,13 +66,14 @@ export async function reportSections(data: Dataset, onBroken?: () => void): Prom
     ...pageFigures
       .filter(isRunFigure)
       .map((one) => ({ id: 'found', title: one.caption, figures: [{ ...one, caption: '' }] })),
+    { id: 'systems', title: 'Systems compared', figures: pageFigures.filter(comparesSystems) },
     await tableSection('recovery'),
     { id: 'figures', title: 'Throughput and latency', figures: pageFigures.filter(isMain) },
     await tableSection('consistency'),
     {
       id: 'more',
       title: pageFigures.some(isMain) ? 'More figures' : 'Figures',
-      figures: pageFigures.filter((one) => !isMain(one) && !isRunFigure(one)),
+      figures: pageFigures.filter((one) => !isMain(one) && !isRunFigure(one) && !comparesSystems(one)),
     },
     { id: 'over-time', title: 'Single runs', runs },
     ...(await Promise.all(DETAIL_TABLES.map(tableSection))),

@@ -61,7 +61,7 @@ test('hovering over a mark shows its values', async () => {
 test('the reader can choose a run', async () => {
   const run = page.getByRole('combobox', { name: 'Run' });
   await run.selectOption('pause-leader-trixie-w9-t1');
-  await page.locator('#over-time figcaption', { hasText: 'Pause of the leader' }).waitFor();
+  await page.locator('#over-time figcaption', { hasText: 'Freeze of the leader' }).waitFor();
   await page.locator('#over-time svg').waitFor();
   await page.locator('#over-time article').first().getByText('Data', { exact: true }).click();
   // the table has a row for each request. The page makes it shortly after the click

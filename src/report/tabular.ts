@@ -20,9 +20,17 @@ function toCell(value: unknown): unknown {
   return typeof value === 'string' ? value.replace(/,?\n/g, ', ') : value;
 }
 
-/** Finds the innermost objects with a `run_id` in what a figure's query returned. */
+/** Finds the rows about runs in what a figure's query returned. A run's row of `impact` is joined to its other rows. */
 export function findRunRows(queryResult: unknown): object[] {
-  if (typeof queryResult !== 'object' || queryResult === null) return [];
-  const inner = Object.values(queryResult).flatMap(findRunRows);
-  return inner.length === 0 && 'run_id' in queryResult ? [queryResult] : inner;
+  const all = innermostWithRun(queryResult);
+  const isImpact = (row: object) => 'downtime_s' in row;
+  const impacts = new Map(all.filter(isImpact).map((row) => [row.run_id, row]));
+  const others = all.filter((row) => !isImpact(row));
+  return others.length > 0 ? others.map((row) => ({ ...row, ...impacts.get(row.run_id) })) : all;
+}
+
+function innermostWithRun(value: unknown): { run_id: unknown }[] {
+  if (typeof value !== 'object' || value === null) return [];
+  const inner = Object.values(value).flatMap(innermostWithRun);
+  return inner.length === 0 && 'run_id' in value ? [value] : inner;
 }

@@ -12,7 +12,7 @@ import { latencyDistributions } from '../results/derived/latency-distributions.j
 import { summary } from '../results/derived/summary.js';
 import { trials } from '../results/derived/trials.js';
 import { runWrites } from '../results/derived/writes.js';
-import { heatCells, longestGapS, requestPoints } from '../results/runs/request-points.js';
+import { heatCells, requestPoints } from '../results/runs/request-points.js';
 import { runByName, typicalRun } from '../results/runs/run.js';
 import { runsMissingWindows } from '../results/service-levels.js';
 import { contentsByFileName, madeUpDataset } from '../tools/testing/made-up-dataset.js';
@@ -58,11 +58,10 @@ test('leaving out the operations of later trials changes no estimate', async (co
   const run = await typicalRun(after, ['crash'], 'leader');
   assert.equal(run.trial, 1);
   const second = run.run_id.replace('-t1', '-t2');
-  for (const query of [longestGapS, heatCells])
-    assert.deepEqual(
-      await query(after, await runByName(after, second)),
-      await query(before, await runByName(before, second)),
-    );
+  assert.deepEqual(
+    await heatCells(after, await runByName(after, second)),
+    await heatCells(before, await runByName(before, second)),
+  );
 
   await rm(join(small, 'results/latency_heat.parquet'));
   const older = await openDataset(small);

@@ -124,7 +124,7 @@ const FAULT_ENTRIES = {
     evidence: ['library_version'],
   },
   pause: {
-    label: 'Pause',
+    label: 'Freeze',
     done: 'frozen',
     about: 'the node is frozen, and goes on at the lift',
     unavailable: true,

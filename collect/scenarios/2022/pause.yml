@@ -1,4 +1,4 @@
-title: Pause of a node
+title: Freeze of a node
 question: What do clients see when the leader or a follower freezes and comes back?
 workload: kvreadwrite
 workers: 9

@@ -1,4 +1,4 @@
-title: The leader’s host is gone
+title: The leader’s host fails
 question: For how long do clients wait when the leader’s host is gone, so that its address does not answer?
 workload: registers
 workers: 8

@@ -1,4 +1,4 @@
-title: Pause of the leader
+title: Freeze of the leader
 question: For how long do clients wait when the leader freezes for good?
 workload: registers
 workers: 8

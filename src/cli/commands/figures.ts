@@ -1,7 +1,7 @@
 import { parseWidth } from '../../render/width.js';
 import { DEFAULT_DATA_HELP } from '../data-or-example.js';
 import type { FiguresOptions } from '../figures.js';
-import { choice, commaList, type DefineCommand, parser } from '../options.js';
+import { choice, commaList, DATABASE_OPTION, type DefineCommand, parser } from '../options.js';
 
 export const figures: DefineCommand = (program) => {
   program
@@ -9,9 +9,10 @@ export const figures: DefineCommand = (program) => {
     .description('draw the figures of a dataset, as SVG, PDF and PNG')
     .argument('[files...]', 'files that define your own figures, to draw instead of the built-in ones')
     .option('--data <dir>', `folder of the dataset; ${DEFAULT_DATA_HELP}`)
+    .option(...DATABASE_OPTION)
     .option(
       '--out <dir>',
-      'output folder; default: figures/NAME for a dataset in a folder NAME. The figures of data/reference go directly into figures/',
+      'output folder; default: figures/NAME for a dataset in a folder NAME. The figures of data/reference go directly into figures/. With --database, a folder of that name in it',
     )
     .option('--only <names>', 'draw only these figures (comma-separated names from --list)', commaList)
     .option(

@@ -17,7 +17,7 @@ export async function fillRunMenu(where: string): Promise<void> {
   menu.value = current;
 }
 
-/** Shows the figures and events of a run. Without a name, the server chooses the run in which clients waited longest. */
+/** Shows the figures and events of a run. Without a name, the server chooses the run that also opens the report. */
 export async function showRun(run?: string): Promise<void> {
   const figures: PageFigure[] = await (await post('/run', { run })).json();
   const [first] = figures;

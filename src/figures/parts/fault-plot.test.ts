@@ -2,9 +2,8 @@ import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import type { Estimates } from '../../results/derived/estimates.js';
 import type { FaultRow } from '../../results/derived/hardest-effects.js';
-import type { TrialRecovery } from '../../results/derived/leader-losses.js';
 import { layoutAt } from '../../tools/testing/text-boxes.js';
-import { type FaultPlot, faultCaption, faultSpec } from './fault-plot.js';
+import { type FaultPlot, faultCaption, faultSpec, hasBars } from './fault-plot.js';
 
 const ROW = {
   fault: 'pause',
@@ -46,25 +45,18 @@ for (const measure of ['throughput', 'latency'] as const)
     assert.ok(end(40) < 2.5, String(end(40)));
   });
 
-test('the loss of the leader is shown in seconds', () => {
-  const waits = [5.2, 5.4, 9].map((time) => ({ time, censored: false }));
-  const recovered = waits.map(
-    (wait): TrialRecovery => ({
-      run: 'a',
-      newLeader: wait,
-      firstWrite: wait,
-      read: wait,
-      back: null,
-      leader_survived_s: 0,
-    }),
+test('the loss of the leader is told beside the bars of other faults, but is no bar itself', () => {
+  const runs = [{ lost_writes: 7, verified_writes: 0, unverified_writes: 0 }];
+  const estimates = { downtime_s: { value: 5.4, lower_bound: false } };
+  const loss = { ...ROW, fault: 'crash', runs, estimates } as unknown as NonNullable<FaultRow['loss']>;
+  const lossRow = { configuration: loss, effects: [], loss, published: null };
+  const plot: FaultPlot = { role: 'leader', measure: 'throughput', rows: [lossRow, row(0.5, 0.4, 0.6)] };
+  assert.match(JSON.stringify(faultSpec(plot)), /7 writes lost\\ndowntime 5\.4 s/);
+  assert.match(
+    faultCaption(plot),
+    /^Crash of the leader: 7 writes lost, downtime 5\.4 s \(one run\)\. .* 50 %/,
   );
-  const loss = { ...ROW, fault: 'crash', recovered } as unknown as NonNullable<FaultRow['loss']>;
-  const spec = faultSpec({
-    ...{ role: 'leader', measure: 'throughput' },
-    rows: [{ configuration: loss, effects: [], loss, published: null }],
-  });
-  assert.match(JSON.stringify(spec), /no answer for 5\.4 s/);
-  assert.equal(marksIn(spec, 'bar'), 0);
+  assert.deepEqual([hasBars(plot), hasBars({ ...plot, rows: [lossRow] })], [true, false]);
 });
 
 test('the caption blames failed requests only on a fault whose requests failed', () => {

@@ -2,10 +2,12 @@ import { capitalize } from '../../common/capitalize.js';
 import { meanOf, type Ratio } from '../../results/core/interval.js';
 import { KINDS, type Kind } from '../../results/derived/find-service-levels.js';
 import type { FaultRow } from '../../results/derived/hardest-effects.js';
+import { worstFirst } from '../../results/derived/impacts.js';
 import { matchesPublished } from '../../results/derived/published.js';
 import { logTicks, minRowHeight, noteBelow, plotHeading, plotTitle, rowAxis } from './axis.js';
 import type { Plot, Spec } from './figure.js';
-import { isNearlyAllReads, withoutRareWrites } from './kinds.js';
+import { meanOutageWords, meanOutcomeWords, someLostWords, trialsWordsOf } from './impact-words.js';
+import { withoutRareWrites } from './kinds.js';
 import { faultLabels, wrapLabel } from './labels.js';
 import {
   INTERVAL_MARK,
@@ -25,7 +27,6 @@ import {
   latencyMeasureFor,
   number,
   onRole,
-  outageWords,
   round,
   UNPAIRED_MARK,
   unpairedMark,
@@ -45,6 +46,14 @@ const MAX_AXIS_STRETCH = 1.6;
 const BASELINE_LABEL = 'No fault';
 /** This label replaces the ratio of latencies if more than 1 % of the requests failed. */
 const FAILED_TEXT = 'failed';
+
+/** A text of two lines is moved up, so that both are centred on the row. */
+const TEXT_IN_FRAME = {
+  dx: 4,
+  lineBreak: '\n',
+  lineHeight: 9,
+  dy: { expr: "indexof(datum.text, '\\n') < 0 ? 0 : -4.5" },
+};
 
 const MARK_2022 = { name: '2022’s ratio', shape: 'diamond', fill: '$published', size: 40 };
 
@@ -69,23 +78,34 @@ function effectsIn(rows: readonly FaultRow[], estimate: ReturnType<typeof measur
   );
 }
 
-const mainKind = (runs: FaultRow['configuration']): Kind => (isNearlyAllReads(runs) ? 'read' : 'write');
+/** Whether the plot would have a mark. Rows of leader losses are only text. */
+export function hasBars({ measure, rows }: Omit<FaultPlot, 'role'>): boolean {
+  if (rows.length === 0) return false;
+  return effectsIn(rowsToDraw(rows), measureOf({ measure, rows })).some(({ baseline }) => baseline != null);
+}
 
-/** Describes the worst effect. If no fault has a ratio to the baseline, describes a leader loss or else the failed requests. */
-export function faultCaption({ role, measure, rows: allRows }: FaultPlot): string {
+const lossesIn = (rows: readonly FaultRow[]) => rows.flatMap(({ loss }) => loss ?? []);
+
+/** Describes the worst bar, and the worst leader loss. Lost writes come first. */
+export function faultCaption(plot: FaultPlot): string {
+  const [loss] = lossesIn(rowsToDraw(plot.rows)).sort(worstFirst);
+  if (!loss) return barCaption(plot);
+  const outage = `${faultOnRole(loss)}: ${meanOutcomeWords(loss)} (${trialsWordsOf([loss])}).`;
+  return someLostWords(loss.runs) ? `${outage} ${barCaption(plot)}` : `${barCaption(plot)} ${outage}`;
+}
+
+/** Describes the worst effect. If no fault has a ratio to the baseline, describes the failed requests. */
+function barCaption({ role, measure, rows: allRows }: FaultPlot): string {
   const rows = rowsToDraw(allRows);
   const estimate = measureOf({ measure, rows });
   const effects = effectsIn(rows, estimate).flatMap((one) => (one.ratio ? { ...one, ratio: one.ratio } : []));
-  const [leaderLoss] = rows.flatMap(({ loss }) => loss ?? []);
   if (effects.length === 0) {
-    if (leaderLoss)
-      return `${faultOnRole(leaderLoss)}: no answer for ${outageWords(leaderLoss, mainKind(leaderLoss))}.`;
     const failed = effectsIn(rows, estimate).find(({ ratio }) => ratio === null)?.effect;
     return `${faultOnRole(failed ?? rows[0]!.configuration)}: ${failed ? 'over 1 % of the requests failed' : 'not measured'}.`;
   }
   if (
     effects.every(({ ratio }) => isUnclear(ratio)) &&
-    !leaderLoss &&
+    lossesIn(rows).length === 0 &&
     effects.length === effectsIn(rows, estimate).length
   )
     return `No fault ${onRole(role)} has a clear effect on ${measure}: each 95 % interval includes the value without a fault.`;
@@ -146,8 +166,7 @@ export function faultSpec({ role, measure, rows: allRows }: FaultPlot): Spec {
   const hasValues = bars.some(({ value }) => value !== null);
   const has2022 = bars.some(({ published }) => published !== null);
   const labels = [...new Set([...(hasValues ? [BASELINE_LABEL] : []), ...rows.map(labelOf)])];
-  const kindsWithBars = KINDS.filter((kind) => bars.some((one) => one.kind === kind));
-  const kinds = kindsWithBars.length > 0 ? kindsWithBars : [mainKind(first)];
+  const kinds = KINDS.filter((kind) => bars.some((one) => one.kind === kind));
   const throughputName = first.arrivals === 'open' ? 'served within 1 s' : 'throughput';
   const legend = legendLayer([
     {
@@ -158,18 +177,19 @@ export function faultSpec({ role, measure, rows: allRows }: FaultPlot): Spec {
     ...(withInterval(bars).length > 0 ? [INTERVAL_MARK] : []),
     ...(has2022 ? [MARK_2022] : []),
   ]);
-  const rowHeight = Math.max(has2022 ? 21 : 15, minRowHeight(labels) + 2);
+  const outages = rows.flatMap((row) => {
+    const lines = row.loss ? [someLostWords(row.loss.runs, false), meanOutageWords(row.loss)] : [];
+    return row.loss ? { label: labelOf(row), text: lines.filter(Boolean).join('\n') } : [];
+  });
+  const hasTwoLines = has2022 || outages.some(({ text }) => text.includes('\n'));
+  const rowHeight = Math.max(hasTwoLines ? 21 : 15, minRowHeight(labels) + 2);
   const plot = (kind: Kind, i: number): Plot => {
     const ownBars = bars.filter((one) => one.kind === kind);
     const published = ownBars.filter((one) => one.published !== null);
-    const noAnswer = hasBothKinds ? 'none' : 'no answer'; // two plots side by side have room only for the shorter word
-    const outages = rows.flatMap((row) =>
-      row.loss ? { label: labelOf(row), text: `${noAnswer} for ${outageWords(row.loss, kind)}` } : [],
-    );
     const y = rowAxis(labels, i === 0);
     const barsWithValue = ownBars.filter((one) => one.value !== null);
     const textsInFrame = (texts: readonly { label: string; text: string }[]) =>
-      outlinedTexts(texts, { x: { value: 0 }, y }, { dx: 4 });
+      outlinedTexts(texts, { x: { value: 0 }, y }, TEXT_IN_FRAME);
     const height = { step: rowHeight };
     if (barsWithValue.length === 0) {
       const title = plotTitle(`${capitalize(kind)}s`);
@@ -245,6 +265,9 @@ export function faultSpec({ role, measure, rows: allRows }: FaultPlot): Spec {
   };
   const hasMark = (mark: string) => bars.some(({ text }) => text.endsWith(mark));
   const notes = [
+    ...(outages.length > 0
+      ? [`Loss of the leader: reads and writes together, ${trialsWordsOf(lossesIn(rows))}`]
+      : []),
     ...(hasMark(FAILED_TEXT) ? [`${FAILED_TEXT}: over 1 % of the requests failed`] : []),
     // a ratio normally compares runs of the same block. The marked ratios had too few such pairs of runs
     ...(hasMark(UNPAIRED_MARK) ? [`${UNPAIRED_MARK}: ratio of the means over all runs`] : []),
@@ -265,7 +288,8 @@ function rowsToDraw(rows: readonly FaultRow[]): FaultRow[] {
       b.configuration.trials.length - a.configuration.trials.length,
   );
   const loadOf = ({ configuration: { workload, arrivals } }: FaultRow) => `${workload} ${arrivals}`;
-  const withSameLoad = ranked.filter((row) => loadOf(row) === loadOf(ranked[0]!));
+  const first = ranked.find(({ loss }) => !loss) ?? ranked[0]!;
+  const withSameLoad = ranked.filter((row) => loadOf(row) === loadOf(first));
   const kept = new Set(withSameLoad.slice(0, MAX_FAULTS));
   return rows.filter((row) => kept.has(row));
 }

@@ -1,6 +1,7 @@
 import type { TopLevelSpec } from 'vega-lite';
 import { groupBy } from '../../common/group.js';
 import { withNoBreakSpaces } from '../../common/no-break-spaces.js';
+import { hasSeveralDatabases } from '../../results/core/one-database.js';
 import { MissingData, orEmpty, type Queryable } from '../../results/core/query.js';
 import { DATABASES, type DatabaseName } from '../../vocabulary/databases.js';
 import { noteBelow } from './axis.js';
@@ -50,16 +51,20 @@ export interface Figure<A = unknown> {
 
 export type Captions = Record<'short' | 'long', string>;
 
-/** Returns the short and the long caption. They name the database unless it is dqlite, and keep each number on one line with its unit. */
+/** Returns the short and the long caption. They name the database (see `databaseToName`), and keep each number on one line with its unit. */
 export function captionsOf<A>({ short, caption }: Pick<Figure<A>, 'short' | 'caption'>, answer: A): Captions {
-  const database = otherDatabase(answer);
+  const database = databaseToName(answer);
   const finish = (words: string) =>
-    withNoBreakSpaces(database ? `${words.replace(/\.$/, '')} (${database}).` : words);
+    withNoBreakSpaces(
+      database
+        ? words.replace(/\)?\.?$/, (end) => `${end.startsWith(')') ? '; ' : ' ('}${database}).`)
+        : words,
+    );
   const long = finish(caption(answer));
   return { short: short ? finish(short(answer)) : long, long };
 }
 
-/** Defines a figure, with a note that names the database unless it is dqlite. A figure whose query returns an empty list is left out. */
+/** Defines a figure, with a note that names the database (see `databaseToName`). A figure whose query returns an empty list is left out. */
 export function figure<A>(definition: Figure<A>): Figure {
   return {
     ...definition,
@@ -68,16 +73,21 @@ export function figure<A>(definition: Figure<A>): Figure {
       const answer = await definition.query(data, options);
       if (Array.isArray(answer) && answer.length === 0)
         throw new MissingData('no rows for the query of the figure');
+      if (answer instanceof Object && (await hasSeveralDatabases(data))) ofSeveralDatabases.add(answer);
       return answer;
     },
-    spec: (answer: A) => withDatabaseNote(definition.spec(answer), otherDatabase(answer)),
+    spec: (answer: A) => withDatabaseNote(definition.spec(answer), databaseToName(answer)),
   };
 }
 
-/** Returns the database's name if the answer has exactly one database, and that database is not dqlite. Otherwise returns undefined. */
-export function otherDatabase(answer: unknown): string | undefined {
+/** The answers that come from a dataset with several databases. */
+const ofSeveralDatabases = new WeakSet<object>();
+
+/** Returns the database's name if the answer has exactly one. dqlite goes without saying, unless the dataset has others too. */
+export function databaseToName(answer: unknown): string | undefined {
   const [name, ...otherNames] = databasesIn(answer);
-  return name && name !== 'dqlite' && otherNames.length === 0 ? DATABASES[name].label : undefined;
+  if (!name || otherNames.length > 0) return undefined;
+  return name !== 'dqlite' || ofSeveralDatabases.has(answer as object) ? DATABASES[name].label : undefined;
 }
 
 function databasesIn(answer: unknown): Set<DatabaseName> {

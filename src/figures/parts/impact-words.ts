@@ -54,6 +54,33 @@ export function trialsWords(trials: number): string {
   return trials === 1 ? 'one run' : `mean of ${trials} trials`;
 }
 
+/** The same for the numbers of several configurations: `mean of 3 to 10 trials`. */
+export function trialsWordsOf(all: readonly Pick<Impact, 'trials'>[]): string {
+  const counts = all.map(({ trials }) => trials.length);
+  const [least, most] = [Math.min(...counts), Math.max(...counts)];
+  return least === most ? trialsWords(most) : `mean of ${least} to ${most} trials`;
+}
+
+/** Returns `failover time 5.1 s`, and says so if only some trials had a failover. Undefined if none had. */
+export function failoverWords({ estimates: { failover_s: failover }, trials }: Impact): string | undefined {
+  if (!failover) return undefined;
+  const ofSome =
+    failover.trials < trials.length ? ` in the ${counted(failover.trials, 'trial')} with one` : '';
+  return `failover time ${meanText(failover)} s${ofSome}`;
+}
+
+/** Tells both answers, the worse first: `509 writes lost in 2 runs, downtime 28 s`. Lost writes are only told if there are any. */
+export function meanOutcomeWords(one: Impact): string {
+  return [someLostWords(one.runs), meanOutageWords(one)].filter(Boolean).join(', ');
+}
+
+/** Like `lostWritesWords`, but undefined unless writes were lost. Without `withRuns`, it is only `509 writes lost`. */
+export function someLostWords(runs: readonly RunImpact[], withRuns = true): string | undefined {
+  const { lost } = totalWrites(runs);
+  if (lost === 0) return undefined;
+  return withRuns ? lostWritesWords(runs) : `${counted(lost, 'write')} lost`;
+}
+
 /** Adds up the acknowledged writes of those runs whose keys are stored. */
 export function totalWrites(runs: readonly RunImpact[]) {
   const known = runs.filter(({ lost_writes }) => lost_writes !== null);

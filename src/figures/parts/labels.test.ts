@@ -50,7 +50,7 @@ test('a label has the fault, its severity, and the settings that differ', () => 
   assert.deepEqual(named([none, delay(10), group({ fault: 'pause' })]), [
     'No fault',
     'Network delay, 10 ms',
-    'Pause',
+    'Freeze',
   ]);
   assert.deepEqual(named(['bookworm', 'sid'].map((debian_release) => group({ debian_release }))), [
     'Crash, bookworm',

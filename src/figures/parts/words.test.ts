@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { waitsOf } from '../../results/core/waits.js';
-import { evidenceWords, medianWaitWords, percent, waitWords } from './words.js';
+import { evidenceWords, percent, waitWords } from './words.js';
 
 test('only all is 100 %, and only none is 0 %', () => {
   assert.deepEqual([0, 0.0001, 0.08, 0.435, 0.976, 0.9999, 1].map(percent), [
@@ -23,11 +23,6 @@ test('waits are grouped by length, and waits that were cut short are apart', () 
   assert.equal(words, '5.2 s (3 of 7 trials), 10.6 to 10.9 s (2), ≥ 12.0 s (2)');
   assert.equal(waitWords(waitsOf(lifted(10.5, 10.5))), '≥ 10.5 s');
   assert.equal(waitWords(waitsOf(over(5.2, 5.6)), ''), '5.2 to 5.6');
-});
-
-test('the typical wait is what half of the trials waited at most', () => {
-  assert.equal(medianWaitWords(over(1, 2, 2, 3, 3, 9, 9, 9, 9, 9)), '3.0 s');
-  assert.equal(medianWaitWords([...over(5), ...lifted(10.5, 10.5)]), '≥ 10.5 s');
 });
 
 test('evidence has its value, and the threshold that confirms the fault', () => {

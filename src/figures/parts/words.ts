@@ -2,10 +2,9 @@ import { capitalize, uncapitalize } from '../../common/capitalize.js';
 import { number } from '../../common/quantities.js';
 import type { Estimate, Ratio } from '../../results/core/interval.js';
 import { repeats2022 } from '../../results/core/setting.js';
-import { kaplanMeier, type Wait, type Waits } from '../../results/core/waits.js';
+import type { Waits } from '../../results/core/waits.js';
 import type { Configuration } from '../../results/derived/configurations.js';
 import type { Latencies } from '../../results/derived/latency-distributions.js';
-import type { LeaderLoss } from '../../results/derived/leader-losses.js';
 import type { Evidence } from '../../results/runs/evidence.js';
 import { describeEvidence, EVIDENCE_METRICS, formatEvidenceValue } from '../../vocabulary/evidence.js';
 import { faultDescription, NO_FAULT, severityWords } from '../../vocabulary/faults.js';
@@ -30,18 +29,24 @@ type FaultVariant = Pick<Configuration, 'fault'> & Partial<Pick<Configuration, '
 type FaultSeverity = Pick<Configuration, 'fault' | 'severity' | 'severity_unit'>;
 type FaultOnRole = FaultVariant & FaultSeverity & { target_role: string };
 
-/** Names the variant of a fault: `Crash`, `Crash and restart` if it was lifted, or `Crash with its host`. */
+/** Names the variant of a fault: `Crash`, `Crash and restart` if it was lifted, or `Host failure`. */
 export function faultVariantWords(variant: FaultVariant): string {
   return `${faultOrRestartWords(variant)}${hostSuffix(variant)}`;
 }
 
-function faultOrRestartWords({ fault, lifted }: FaultVariant): string {
-  return (lifted && faultDescription(fault)?.liftedLabel) || faultWords(fault);
+function faultOrRestartWords(variant: FaultVariant): string {
+  const { fault, lifted } = variant;
+  const label = (lifted && faultDescription(fault)?.liftedLabel) || faultWords(fault);
+  return fault === 'crash' && losesHost(variant) ? label.replace(faultWords(fault), 'Host failure') : label;
 }
 
 /** With `node_address: 'goes'`, the address of a node disappears when its process ends. That imitates the loss of the whole host. */
-function hostSuffix({ fault, node_address }: FaultVariant): string {
-  return faultDescription(fault)?.endsProcess && node_address === 'goes' ? ' with its host' : '';
+function losesHost({ fault, node_address }: FaultVariant): boolean {
+  return faultDescription(fault)?.endsProcess === true && node_address === 'goes';
+}
+
+function hostSuffix(variant: FaultVariant): string {
+  return variant.fault !== 'crash' && losesHost(variant) ? ' with host failure' : '';
 }
 
 export function onRole(role: string): string {
@@ -54,7 +59,7 @@ export function onRole(role: string): string {
   return phrases[role] ?? 'on a node';
 }
 
-/** Returns a fault with its severity and role: `Pause of the leader` or `Memory limit, 24 MB, on a follower`. */
+/** Returns a fault with its severity and role: `Freeze of the leader` or `Memory limit, 24 MB, on a follower`. */
 export function faultOnRole(target: FaultOnRole): string {
   if (target.fault === NO_FAULT) return 'Without a fault';
   if (target.fault === 'unknown') return faultWords(target.fault);
@@ -162,19 +167,6 @@ export function waitWords({ waits, humps: similarWaits }: Waits, unit = ' s'): s
   if (groups.length === 1) return groups[0]!.words;
   const ofTotal = ` of ${waits.length}${unit && ' trials'}`;
   return groups.map(({ words, trials }, i) => `${words} (${trials}${i === 0 ? ofTotal : ''})`).join(', ');
-}
-
-/** Returns the median wait: `5.4 s`, or `≥ 10.5 s` if most waits were cut short. */
-export function medianWaitWords(waits: readonly Wait[]): string {
-  // floating-point error can put a share of one half slightly below 0.5
-  const median = kaplanMeier(waits).find(({ share }) => share > 0.5 - 1e-9);
-  if (median) return secondsRange([median.time]);
-  return `≥ ${secondsRange([Math.max(...waits.map(({ time }) => time))])}`;
-}
-
-/** Returns the median time from a leader loss until writes, or reads, succeeded again. */
-export function outageWords({ recovered }: LeaderLoss, kind: 'read' | 'write' = 'write'): string {
-  return medianWaitWords(recovered.map((trial) => (kind === 'read' ? trial.read : trial.firstWrite)));
 }
 
 /** Returns `5.2 to 15.6 s`, or `5.2 s` if the shortest and the longest time round to the same number. */

@@ -11,6 +11,7 @@ import { defineTable } from '../../dataset/views.js';
 import { ESTIMATES, ESTIMATES_VERSION } from '../derived/estimates.js';
 import { makeEstimates } from '../derived/make-estimates.js';
 import { RESULTS } from '../index.js';
+import { restrictToDatabase } from './one-database.js';
 import { type Result, rowsSql } from './result.js';
 import { hideInternalTables } from './table-list.js';
 import { RESULT_TABLES } from './tables.js';
@@ -18,18 +19,32 @@ import { RESULT_TABLES } from './tables.js';
 /**
  * Opens a dataset with its tables and results. Stored results are used if they have the current version. Outdated results are recomputed
  * for all runs, so that no two versions are compared. If the requests of some runs are missing, outdated results are used as they are.
+ * @param database keeps only the runs of this database
  */
-export function openDataset(folder: string, settings?: Readonly<Record<string, string>>): Promise<Dataset> {
-  return openTables(folder, defineResults, settings);
+export function openDataset(
+  folder: string,
+  settings?: Readonly<Record<string, string>>,
+  database?: string,
+): Promise<Dataset> {
+  return openTables(folder, (duck, path, format) => defineResults(duck, path, format, database), settings);
 }
 
-export async function withDataset<T>(folder: string, use: (data: Dataset) => Promise<T>): Promise<T> {
-  const data = await openDataset(folder);
+export async function withDataset<T>(
+  folder: string,
+  use: (data: Dataset) => Promise<T>,
+  database?: string,
+): Promise<T> {
+  const data = await openDataset(folder, {}, database);
   return use(data).finally(() => data.close());
 }
 
 /** Defines every result as a view. Call the returned function before each query: it computes the table `estimates` if needed. */
-export async function defineResults(duck: Duck, folder: string, format: number): Promise<BeforeQuery> {
+export async function defineResults(
+  duck: Duck,
+  folder: string,
+  format: number,
+  database?: string,
+): Promise<BeforeQuery> {
   for (const result of [...RESULT_TABLES, ...Object.values(FORMER_RESULTS)]) {
     const view = `stored_${result.name}`;
     const isDefined = format === 1 && (await defineResultsOfFormat1(duck, folder, result, view));
@@ -65,6 +80,7 @@ export async function defineResults(duck: Duck, folder: string, format: number):
   await defineOldNames(duck);
   const prepareEstimates = await defineEstimates(duck, folder);
   const withoutInternalTables = await hideInternalTables(duck);
+  if (database !== undefined) await restrictToDatabase(duck, database);
   return async (sql) => {
     await prepareEstimates(sql);
     return withoutInternalTables(sql);

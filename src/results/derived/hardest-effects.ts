@@ -6,14 +6,15 @@ import { keepOneDatabase, repeats2022, SETTING_COLUMNS } from '../core/setting.j
 import { isControl } from './baseline.js';
 import type { Configuration } from './configurations.js';
 import { type Estimates, estimatesCsv, type Measure } from './estimates.js';
-import { causesLeaderLoss, type LeaderLoss } from './leader-losses.js';
+import type { LeaderOutage } from './impacts.js';
+import { causesLeaderLoss } from './leader-losses.js';
 import { matchesFaultAndRole, matchesPublished, type PublishedValue } from './published.js';
 
 /** A fault at one severity on one role. If the fault took the leader away, `loss` has the outage, and `effects` is empty. */
 export interface FaultRow {
   configuration: Configuration;
   effects: readonly Estimates[];
-  loss: LeaderLoss | null;
+  loss: LeaderOutage | null;
   /** What the 2022 evaluation published for this fault, possibly at another severity. */
   published: PublishedValue | null;
 }
@@ -27,17 +28,17 @@ export interface FaultRow {
  */
 export function hardestEffects(
   effects: readonly Estimates[],
-  losses: readonly LeaderLoss[],
+  losses: readonly LeaderOutage[],
   role: 'leader' | 'follower',
   published: readonly PublishedValue[],
 ): FaultRow[] {
-  const measurements = keepOneDatabase<Estimates | LeaderLoss>([
+  const measurements = keepOneDatabase<Estimates | LeaderOutage>([
     ...effects,
     ...losses.filter(causesLeaderLoss),
   ]);
   // group by configuration. Its estimates for reads and for writes refer to the same `trials` array, so that array serves as the key
   const all = [...groupBy(measurements, ({ trials }) => trials).values()].map((same): FaultRow => {
-    const [configuration] = same as [Estimates | LeaderLoss];
+    const [configuration] = same as [Estimates | LeaderOutage];
     const loss = 'recovered' in configuration ? configuration : null;
     return { configuration, effects: loss ? [] : (same as Estimates[]), loss, published: null };
   });
@@ -78,5 +79,6 @@ export function hardestEffects(
 
 export function effectsCsv(rows: readonly FaultRow[], ...measures: Measure[]): Record<string, string> {
   const effects = rows.flatMap((row) => row.effects);
-  return estimatesCsv(effects, ...measures);
+  const losses = rows.flatMap(({ loss }) => loss ?? []);
+  return estimatesCsv([...effects, ...losses], ...measures, 'downtime_s', 'longest_gap_s', 'lost_writes');
 }

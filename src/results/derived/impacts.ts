@@ -1,10 +1,11 @@
 import { groupBy } from '../../common/group.js';
 import type { RowOf } from '../../dataset/schema.js';
-import type { Estimate } from '../core/interval.js';
+import { type Estimate, sumOf } from '../core/interval.js';
 import { cached } from '../core/query.js';
 import type { impact } from '../impact.js';
 import { type Configuration, confirmedConfigurations } from './configurations.js';
 import type { EstimateRow, ImpactMeasure } from './estimates.js';
+import { type LeaderLoss, leaderLosses } from './leader-losses.js';
 
 /** The row of a run in the table `impact`. */
 export type RunImpact = RowOf<typeof impact>;
@@ -26,7 +27,7 @@ export interface Impact extends Configuration {
 }
 
 export const impactByRun = cached(async (data): Promise<ReadonlyMap<string, RunImpact>> => {
-  const rows = await data.query<RunImpact>('FROM impact ORDER BY run_id');
+  const rows = await data.query<RunImpact>('FROM impact SEMI JOIN runs USING (run_id) ORDER BY run_id');
   return new Map(rows.map((row) => [row.run_id, row]));
 });
 
@@ -47,3 +48,41 @@ export const impacts = cached(async (data): Promise<Impact[]> => {
     return { ...one, runs, estimates: Object.fromEntries(estimates), rows };
   });
 });
+
+/** A configuration that lost its leader, with what that cost its clients. */
+export type LeaderOutage = LeaderLoss & Impact;
+
+/** @throws MissingData if no leader was lost */
+export const leaderOutages = cached(async (data): Promise<LeaderOutage[]> => {
+  const losses = await leaderLosses(data);
+  const byFirstRun = new Map((await impacts(data)).map((one) => [one.trials[0]!.run_id, one]));
+  return losses.flatMap((loss) => {
+    const impact = byFirstRun.get(loss.trials[0]!.run_id);
+    return impact && outageOf(impact) ? { ...loss, ...impact } : [];
+  });
+});
+
+/** The downtime of a run, or the longest time without an answer if it has a closed loop. */
+export const outageS = (run: RunImpact): number => run.downtime_s ?? run.longest_gap_s ?? 0;
+
+/** The same over trials. */
+export const outageOf = ({ estimates }: Pick<Impact, 'estimates'>): ImpactEstimate | undefined =>
+  estimates.downtime_s ?? estimates.longest_gap_s;
+
+/** The lost writes of all trials together. */
+export const lostWrites = ({ runs }: Pick<Impact, 'runs'>): number =>
+  sumOf(runs.map(({ lost_writes }) => lost_writes ?? 0));
+
+/** Sorts runs by their outcome. A lost write is worse than any outage. */
+export function worstRunFirst(a: RunImpact, b: RunImpact): number {
+  return (
+    (b.lost_writes ?? 0) - (a.lost_writes ?? 0) ||
+    outageS(b) - outageS(a) ||
+    (b.longest_gap_s ?? 0) - (a.longest_gap_s ?? 0)
+  );
+}
+
+/** Sorts configurations in the same way. */
+export function worstFirst(a: Impact, b: Impact): number {
+  return lostWrites(b) - lostWrites(a) || (outageOf(b)?.value ?? 0) - (outageOf(a)?.value ?? 0);
+}

@@ -2,13 +2,15 @@ import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { afterFile } from '../../tools/testing/after-file.js';
 import { openClientDataset, openDatasetOfLoads } from '../../tools/testing/open-client.js';
-import { longestGapS, requestPoints } from './request-points.js';
-import { exampleRuns, runByName } from './run.js';
+import { impactByRun } from '../derived/impacts.js';
+import { exampleRuns } from './examples.js';
+import { requestPoints } from './request-points.js';
+import { runByName } from './run.js';
 
 const data = await openClientDataset(afterFile);
 
 test('selects few of many requests, always the same, with the slowest and the failures', async () => {
-  const runs = await exampleRuns(data);
+  const { runs } = await exampleRuns(data);
   for (const run of runs) {
     const [all] = await data.query<{ n: number; slowest: number }>(
       `SELECT count(*)::DOUBLE AS n, max(done_ns - due_ns) FILTER (outcome = 'ok') / 1e6 AS slowest
@@ -22,9 +24,9 @@ test('selects few of many requests, always the same, with the slowest and the fa
 });
 
 test('selects a follower, a leader, and a leader that was lost', async () => {
-  const runs = await exampleRuns(data);
+  const { runs } = await exampleRuns(data);
   assert.equal(runs.at(-1)!.target_role, 'leader');
-  assert.ok((await longestGapS(data, runs.at(-1)!))! > 1);
+  assert.ok((await impactByRun(data)).get(runs.at(-1)!.run_id)!.longest_gap_s! > 1);
   assert.equal((await runByName(data, `${runs[0]!.run_id},${runs[1]!.run_id}`)).run_id, runs[0]!.run_id);
 });
 
@@ -40,7 +42,7 @@ test('pairs a fault on the leader only with a follower that has the same workers
     '3-workers': load('follower', 3, { workers: 3 }),
   });
   assert.deepEqual(
-    (await exampleRuns(mixed)).map(({ run_id }) => run_id),
+    (await exampleRuns(mixed)).runs.map(({ run_id }) => run_id),
     ['follower', 'leader'],
   );
 });

@@ -1,3 +1,4 @@
+import { checkedWritesSql } from '../../dataset/checked-writes.js';
 import { MissingData, type Queryable } from '../core/query.js';
 import type { RunDetails } from './run.js';
 
@@ -55,17 +56,11 @@ export function heatCells(data: Queryable, { run_id }: RunDetails) {
   );
 }
 
-/** The longest time without a success, in s; null if unknown. The time before the first success does not count. */
-export async function longestGapS(data: Queryable, { run_id }: RunDetails): Promise<number | null> {
-  const [row] = await data.query<{ silence: number | null }>(
-    `WITH successes AS (
-       SELECT done_ns FROM requests WHERE run_id = $run AND outcome = 'ok'
-       UNION ALL SELECT end_ns FROM load_times WHERE run_id = $run
-     ), gaps AS (
-       SELECT done_ns - lag(done_ns) OVER (ORDER BY done_ns) AS gap_ns FROM successes
-     )
-     SELECT coalesce(max(gap_ns) / 1e9, (SELECT longest_gap_s FROM recovery WHERE run_id = $run)) AS silence FROM gaps`,
-    { run: run_id },
+/** Returns every acknowledged write that later reads prove to be gone. Empty if the dataset lacks the requests of the run. */
+export function lostWritePoints(data: Queryable, run: RunDetails): Promise<RequestPoint[]> {
+  return data.query<RequestPoint>(
+    `SELECT 'write' AS kind, (due_ns - $start::BIGINT) / 1e9 AS due_s, greatest(done_ns - due_ns, 1000) / 1e6 AS wait_ms
+     FROM (${checkedWritesSql('run_id = $run')}) WHERE status = 'lost' ORDER BY ALL`,
+    { run: run.run_id, start: run.start_ns },
   );
-  return row!.silence;
 }

@@ -1,8 +1,7 @@
 import { closestName, UserError } from '../../common/errors.js';
-import { groupBy } from '../../common/group.js';
 import type { Row } from '../../dataset/schema.js';
 import { releaseOf } from '../../vocabulary/databases.js';
-import { NO_FAULT, severityRank, UNAVAILABILITY_FAULTS } from '../../vocabulary/faults.js';
+import { NO_FAULT, severityRank } from '../../vocabulary/faults.js';
 import { cached, MissingData, type Queryable } from '../core/query.js';
 import { keepOneDatabase, mainSetting, USABLE } from '../core/setting.js';
 
@@ -94,37 +93,6 @@ async function withTimes(data: Queryable, run: Row<'runs'>): Promise<RunDetails>
   return { ...run, ...start, window, marks };
 }
 
-interface Candidate
-  extends Pick<Row<'runs'>, 'run_id' | 'fault' | 'severity' | 'target_role' | 'database' | 'arrivals'> {
-  /** The settings of the run, as one string. `exampleRuns` pairs two runs only if their settings are equal. */
-  setting: string;
-  wait_s: number;
-  /** Whether the dataset has the requests of the run, and not only counts. */
-  has_requests: boolean;
-}
-
-/**
- * Finds the runs of one database that a figure can show over time. If any runs have their requests stored, only these runs are
- * returned. The campaign and release of `mainSetting` come first, and then early trials, so that nobody can pick the best-looking run.
- * @throws MissingData if there are none
- */
-async function candidates(data: Queryable): Promise<Candidate[]> {
-  const { campaign, debian_release } = await mainSetting(data);
-  const all = await data.query<Candidate>(
-    `SELECT run_id, fault, severity, target_role, database, arrivals, greatest(longest_wait_s, longest_gap_s, 0) AS wait_s,
-       concat_ws(' ', campaign, debian_release, workers, client_settings, node_settings, inject_at_s, lift_at_s) AS setting,
-       run_id IN (SELECT run_id FROM operations UNION SELECT run_id FROM attempts) AS has_requests
-     FROM runs LEFT JOIN recovery USING (run_id)
-     WHERE ${USABLE} AND run_id IN (SELECT run_id FROM latency_heat)
-     ORDER BY campaign = $campaign DESC, debian_release = $debian_release DESC, trial, run_id`,
-    { campaign, debian_release },
-  );
-  const runs = keepOneDatabase(all);
-  if (runs.length === 0) throw new MissingData('no usable run with the times of its requests');
-  const withRequests = runs.filter(({ has_requests }) => has_requests);
-  return withRequests.length > 0 ? withRequests : runs;
-}
-
 /** Selects up to `limit` runs that have a timeline. Each fault of a scenario gets one run before any fault gets a second run. */
 export async function runsWithTimeline(data: Queryable, limit: number): Promise<string[]> {
   const rows = await data.query<{ run_id: string }>(
@@ -132,44 +100,4 @@ export async function runsWithTimeline(data: Queryable, limit: number): Promise<
      ORDER BY row_number() OVER (PARTITION BY scenario, fault, target_role, severity ORDER BY trial, run_id), run_id LIMIT ${limit}`,
   );
   return rows.map(({ run_id }) => run_id);
-}
-
-export async function slowestRun(data: Queryable): Promise<string> {
-  return (await candidates(data)).reduce((a, b) => (b.wait_s > a.wait_s ? b : a)).run_id;
-}
-
-/**
- * Picks up to three runs to show side by side. Two have the same fault, once on a follower and once on the leader. That fault is the one
- * with the longest wait on the leader, leaving out faults that stop a node. Another run is a leader loss. If the dataset lacks such runs,
- * other faults take their place, or else a run without a fault. The result is sorted by role, and then by wait.
- *
- * A closed loop sends nothing while it waits, so it has few requests to show. Its runs are only taken if no open loop has a fault.
- */
-export async function exampleRuns(data: Queryable): Promise<RunDetails[]> {
-  const runs = await candidates(data);
-  const groups = groupBy(runs, (one) => [one.fault, one.severity, one.target_role, one.setting].join('\n'));
-  const withFault = [...groups.values()].map(([first]) => first!).filter(({ fault }) => fault !== NO_FAULT);
-  const openLoops = withFault.filter(({ arrivals }) => arrivals === 'open');
-  const faultRuns = openLoops.length > 0 ? openLoops : withFault;
-  const byLongestWait = faultRuns.toSorted((a, b) => b.wait_s - a.wait_s);
-  const leaderRuns = byLongestWait.filter(({ target_role }) => target_role === 'leader');
-  const followerRuns = byLongestWait.filter(({ target_role }) => target_role === 'follower');
-  const pairs = leaderRuns.flatMap((one) => {
-    const other = followerRuns.find(
-      ({ fault, severity, setting }) =>
-        fault === one.fault && severity === one.severity && setting === one.setting,
-    );
-    return other && !UNAVAILABILITY_FAULTS.some((kind) => kind === one.fault) ? [[other, one]] : [];
-  });
-  const leaderLosses = UNAVAILABILITY_FAULTS.flatMap(
-    (kind) => leaderRuns.find(({ fault }) => fault === kind) ?? [],
-  );
-  const firstChoices = [...(pairs[0] ?? []), ...leaderLosses.slice(0, 1), ...followerRuns.slice(0, 1)];
-  const byPreference = [...firstChoices, ...leaderRuns, ...followerRuns, ...faultRuns];
-  const chosen = [...groupBy(byPreference, (one) => `${one.fault} ${one.target_role}`).values()]
-    .map(([first]) => first!)
-    .slice(0, 3)
-    .sort((a, b) => a.target_role.localeCompare(b.target_role, 'en') || a.wait_s - b.wait_s);
-  const examples = chosen.length > 0 ? chosen : runs.slice(0, 1);
-  return Promise.all(examples.map(({ run_id }) => runByName(data, run_id)));
 }

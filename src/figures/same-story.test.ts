@@ -1,0 +1,167 @@
+import assert from 'node:assert/strict';
+import { test } from 'vitest';
+import { createRandom, shuffled } from '../common/random.js';
+import { datasetPage } from '../readme/dataset-page.js';
+import { reportSections } from '../report/content.js';
+import { meanOf, sumOf } from '../results/core/interval.js';
+import { withDataset } from '../results/core/open.js';
+import type { Step } from '../results/derived/downtime-curves.js';
+import type { MadeUpLoad } from '../tools/testing/made-up-client.js';
+import { openDatasetOfLoads } from '../tools/testing/open-client.js';
+import { assertUserError } from '../tools/testing/rejects.js';
+import { textLayoutOf, textProblems } from '../tools/testing/text-boxes.js';
+import everyRequest from './every-request.js';
+import { captionsOf } from './parts/figure.js';
+
+const DATABASES = { dqlite: 'dqlite', etcd: 'etcd', postgres: 'PostgreSQL' };
+const FAULTS = { crash: 'Crash', pause: 'Freeze' };
+const [DURATION_S, FAULT_S, PER_S, TRIALS] = [12, 3, 20, 2];
+
+/** Makes up a campaign in which each run has a known downtime and a known number of lost writes. One database lacks one fault. */
+function campaignOf(seed: number) {
+  const random = createRandom(seed);
+  const databases = shuffled(Object.entries(DATABASES), random);
+  const downtimes = shuffled([1, 2, 3, 4, 5], random);
+  const cells = databases
+    .flatMap(([database, system]) =>
+      Object.entries(FAULTS).map(([fault, label]) => ({ database, system, fault, label })),
+    )
+    .slice(1)
+    .map((cell, i) => {
+      const runs = Array.from({ length: TRIALS }, (_, trial) => ({
+        ...cell,
+        name: `${cell.fault}-${cell.database}-t${trial + 1}`,
+        trial: trial + 1,
+        downtime: downtimes[i]! + trial,
+        // every other campaign loses writes, and not where it is down longest
+        lost: seed % 2 === 1 && downtimes[i] === 2 ? (PER_S / 2) * (2 - trial) : 0,
+      }));
+      const mean = meanOf(runs.map(({ downtime }) => downtime));
+      return { ...cell, runs, downtime: mean, lost: sumOf(runs.map(({ lost }) => lost)) };
+    });
+  const runs = cells.flatMap((cell) => cell.runs);
+  const loads: Record<string, MadeUpLoad> = {};
+  const common = { durationS: DURATION_S, perS: PER_S };
+  for (const { name, database, fault, trial, downtime, lost } of runs)
+    loads[name] = {
+      ...common,
+      // requests of the last second of an outage are served in time
+      outage: { fromS: FAULT_S, toS: FAULT_S + downtime + 0.98 },
+      verify: { lost: { fromS: FAULT_S - lost / (PER_S / 2), toS: FAULT_S } },
+      run: { database, fault, trial, scenario: fault, target_role: 'leader' } as MadeUpLoad['run'],
+    };
+  // a baseline, a slow leader and a crashed follower let the plots of faults have bars
+  const hit = { fault_confirmed: true, inject_at_s: FAULT_S };
+  for (const [database] of databases)
+    for (const run of [
+      { fault: 'none', scenario: 'baseline' },
+      { ...hit, fault: 'disk-full', scenario: 'full', target_role: 'leader' },
+      { ...hit, fault: 'pause', scenario: 'follower', target_role: 'follower' },
+    ])
+      loads[`${run.scenario}-${database}`] = {
+        ...common,
+        verify: {},
+        run: { ...run, database } as MadeUpLoad['run'],
+      };
+  return { cells, runs, loads };
+}
+
+type Outcome = Record<'downtime' | 'lost', number>;
+const worstOf = <T extends Outcome>(all: readonly T[]) =>
+  all.toSorted((a, b) => b.lost - a.lost || b.downtime - a.downtime)[0]!;
+const downtimeWords = ({ downtime }: Outcome) => `downtime ${downtime.toFixed(1)} s`;
+const plain = (text: string) => text.replace(/\s/g, ' ');
+const toldIn = (text: string) => plain(text).match(/downtime \d\S* s|\d+ writes lost/g) ?? [];
+const truthOf = (one: Outcome) => [...(one.lost ? [`${one.lost} writes lost`] : []), downtimeWords(one)];
+
+for (const seed of [1, 2])
+  test(`figures, report and page tell the true downtime and lost writes: campaign ${seed}`, async (context) => {
+    const { cells, runs, loads } = campaignOf(seed);
+    const data = await openDatasetOfLoads(context, loads);
+    const sections = await reportSections(data, assert.fail);
+    const drawn = sections.flatMap(({ figures = [] }) => figures);
+    const figureOf = (name: string) => drawn.find((one) => one.name === name)!;
+    const textsOf = async (name: string) => (await textLayoutOf(figureOf(name).spec)).texts;
+
+    const worstRun = worstOf(runs);
+    const headline = plain(sections[0]!.title);
+    assert.ok(
+      headline.startsWith(`${worstRun.label} of the leader: ${truthOf(worstRun).join(', ')} in one run`),
+      headline,
+    );
+    assert.ok(headline.endsWith(`(${worstRun.system}).`), headline);
+    const { points } = await textLayoutOf(figureOf('every-request').spec);
+    assert.equal(points!.filter(({ text }) => text === 'cross').length, worstRun.lost);
+
+    const singleRuns = sections.find(({ id }) => id === 'over-time')!.runs!;
+    for (const run of runs) {
+      const { caption, spec } = singleRuns.find((one) => one.run === run.name)!;
+      assert.deepEqual([toldIn(caption), toldIn(JSON.stringify(spec))], [truthOf(run), truthOf(run)]);
+    }
+
+    // each number of the matrix stands in the row of its database, and in the column of its fault
+    const matrix = await textLayoutOf(figureOf('databases').spec);
+    assert.deepEqual(textProblems(matrix), []);
+    const boxOf = (text: string) => matrix.texts.find((one) => one.text === text)!;
+    for (const { system, label, downtime, lost } of cells) {
+      const inCell = matrix.texts.filter(
+        ({ left, top }) =>
+          Math.abs(left - 20 - boxOf(label).left) < 22 && Math.abs(top + 8 - boxOf(system).top) < 14,
+      );
+      const range = `${(downtime - 0.5).toFixed(1)}–${(downtime + 0.5).toFixed(1)}`;
+      assert.deepEqual(
+        inCell.map(({ text }) => text),
+        [`${downtime.toFixed(1)} s`, range, ...(lost ? [`${lost} lost`] : [])],
+      );
+      const values: (Step & Record<string, unknown>)[] = Object(figureOf('databases').spec).vconcat[0].data
+        .values;
+      const steps = values.filter((one) => one.system === system && one.fault === label && 's' in one);
+      const area = sumOf(steps.slice(1).map(({ s }, i) => (s - steps[i]!.s) * steps[i]!.share));
+      assert.ok(Math.abs(area - downtime) < 0.01, `${system}, ${label}: ${area}`);
+    }
+    for (const name of ['databases', 'outage-anatomy']) {
+      const truth = truthOf(worstOf(cells));
+      assert.deepEqual(toldIn(figureOf(name).caption).slice(0, truth.length), truth, name);
+      assert.match(figureOf(name).caption, /mean of 2 trials/);
+    }
+    const means = (await textsOf('outage-anatomy')).flatMap(({ text }) => /^\d\.\d s/.exec(text) ?? []);
+    assert.deepEqual(means.sort(), cells.map(({ downtime }) => `${downtime.toFixed(1)} s`).sort());
+
+    // these figures can show only one database, and say which
+    const ofDqlite = cells.filter(({ database }) => database === 'dqlite');
+    for (const name of ['leader-throughput', 'leader-latency', 'leader-or-follower']) {
+      const shown = ofDqlite.filter(({ fault }) => name !== 'leader-or-follower' || fault === 'pause');
+      const { caption, spec } = figureOf(name);
+      assert.deepEqual(toldIn(caption), truthOf(worstOf(shown)), name);
+      const downtimes = toldIn(JSON.stringify(spec)).filter((words) => words.startsWith('downtime'));
+      assert.deepEqual(new Set(downtimes), new Set(shown.map(downtimeWords)), name);
+      assert.match(caption, /dqlite\)\.$/);
+      assert.match(JSON.stringify(spec), /Database: dqlite/);
+    }
+
+    const page = await datasetPage(data);
+    const { rows } = sections.find(({ id }) => id === 'recovery')!.table!;
+    for (const { system, label, downtime, lost } of cells) {
+      const line = page
+        .split('\n')
+        .find((one) => one.startsWith(`| ${label}, ${system} | leader | ${TRIALS} |`))!;
+      for (const row of [line, rows.find(([fault]) => fault === `${label}, ${system}`)!.join(' | ')]) {
+        assert.ok(row.includes(`| ${TRIALS} | ${downtime.toFixed(1)} (`), row);
+        assert.ok(row.includes(lost ? `| ${lost} writes lost` : '| no write lost'), row);
+      }
+    }
+  });
+
+test('a chosen database hides the others, and an unknown one is refused', async (context) => {
+  const { runs, loads } = campaignOf(1);
+  const { folder } = await openDatasetOfLoads(context, loads);
+  for (const database of Object.keys(DATABASES)) {
+    const answer = await withDataset(folder, (data) => everyRequest.query(data, {}), database);
+    const truth = truthOf(worstOf(runs.filter((run) => run.database === database)));
+    assert.deepEqual(toldIn(captionsOf(everyRequest, answer).long), truth);
+  }
+  await assertUserError(
+    withDataset(folder, async () => {}, 'mysql'),
+    /unknown database: mysql\nThe dataset has runs of: dqlite, etcd, postgres/,
+  );
+});
