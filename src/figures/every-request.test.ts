@@ -67,6 +67,6 @@ test('a worse run is drawn even if it has a closed loop, or else the caption tel
   assert.match(await captionWith(20), /^Crash of the leader: no answer for 19 s in one run\.$/);
   assert.match(
     await captionWith(10),
-    /downtime 5\.5 s in one run\. The worst run is not drawn: no answer for 8\.5 s\.$/,
+    /: no answer for 8\.5 s in the worst run; downtime 5\.5 s in the one run/,
   );
 });

@@ -1,3 +1,4 @@
+import type { Row } from '../dataset/schema.js';
 import { orEmpty } from '../results/core/query.js';
 import { impactByRun, outageS, type RunImpact, worstRunFirst } from '../results/derived/impacts.js';
 import { exampleRuns } from '../results/runs/examples.js';
@@ -9,22 +10,16 @@ import { runOutageWords, someLostWords, trialsWords } from './parts/impact-words
 import { databaseLabels, wrapLabel } from './parts/labels.js';
 import { layersWithRows, legendLayer, pointLayer } from './parts/layers.js';
 import { faultWindowLayer, secondsAxis, WINDOW_MARK } from './parts/run.js';
-import {
-  commaList,
-  durationWords,
-  faultOnRole,
-  roleAndFaultWords,
-  round,
-  uncapitalize,
-} from './parts/words.js';
+import { commaList, durationWords, faultOnRole, roleAndFaultWords, round } from './parts/words.js';
 
 interface Outcome {
-  run: RunDetails;
+  run: Row<'runs'>;
   /** Null for a run that failed. */
   impact: RunImpact | null;
 }
 
 interface RunRequests extends Outcome {
+  run: RunDetails;
   points: RequestPoint[];
   lost: RequestPoint[];
   /** The worst run of the dataset, if this run is drawn in its place. */
@@ -55,12 +50,13 @@ export default figure<RunRequests[]>({
   question: 'How long do requests take while a node is slow or lost?',
   ofRun: true,
   query: async (data, { run: names }) => {
-    const runs = names
-      ? await Promise.all((await splitRunNames(data, names)).map((name) => runByName(data, name)))
-      : (await exampleRuns(data)).runs;
+    const ids = names
+      ? await splitRunNames(data, names)
+      : (await exampleRuns(data)).runs.map(({ run_id }) => run_id);
+    const runs = await Promise.all(ids.map((id) => runByName(data, id)));
     const [examples] = await orEmpty(Promise.all([exampleRuns(data)]));
     const impacts = await impactByRun(data);
-    const outcomeOf = (run: RunDetails): Outcome => ({ run, impact: impacts.get(run.run_id) ?? null });
+    const outcomeOf = <R extends Row<'runs'>>(run: R) => ({ run, impact: impacts.get(run.run_id) ?? null });
     const standsIn = ({ run_id }: RunDetails) =>
       run_id === examples?.main.run_id && run_id !== examples.worst.run_id;
     return Promise.all(
@@ -87,15 +83,17 @@ function caption(all: readonly RunRequests[]): string {
   const { standsFor } = all.find((one) => one.standsFor) ?? worst;
   const undrawn = standsFor && outcomeWords(standsFor).join(', ');
   if (undrawn && undrawn !== costWords(worst).join(', ')) {
-    const name = nameOf(standsFor) === nameOf(worst) ? '' : ` (${uncapitalize(nameOf(standsFor))})`;
-    return `${sentence(worst)} The worst run is not drawn: ${undrawn}${name}.`;
+    const first = `${nameOf(standsFor)}: ${undrawn} in the worst run`;
+    return nameOf(standsFor) === nameOf(worst)
+      ? `${first}; ${costWords(worst).join(', ')} in the one run that is drawn.`
+      : `${first}, which is not drawn. ${sentence(worst)}`;
   }
   const follower = all.find((one) => one !== worst && one.run.target_role === 'follower');
   return [worst, ...(follower ? [follower] : [])].map(sentence).join(' ');
 }
 
 /** Returns a function that names the database and the release of a run, as far as the runs differ in them. */
-function systemLabels(all: readonly RunRequests[]): (run: RunDetails) => string {
+function systemLabels(all: readonly RunRequests[]): (run: Row<'runs'>) => string {
   const runs = all.flatMap(({ run, standsFor }) => (standsFor ? [run, standsFor.run] : [run]));
   const databaseOf = databaseLabels(runs);
   const releasesDiffer = new Set(runs.map(({ debian_release }) => debian_release)).size > 1;

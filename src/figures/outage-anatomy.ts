@@ -28,7 +28,10 @@ const PHASES = [
   { name: 'some answers', colour: '$none' },
 ];
 
-export default figure<LeaderOutage[]>({
+/** `onlyRelease` is set if the rows of other releases were left out. */
+type Row = LeaderOutage & { onlyRelease?: string | null };
+
+export default figure<Row[]>({
   name: 'outage-anatomy',
   order: 55,
   title: 'Failover time and downtime when the leader is lost',
@@ -38,19 +41,27 @@ export default figure<LeaderOutage[]>({
     let kept = (await leaderOutages(data)).filter(
       (one) => one.recovered.some(isFelt) || someLostWords(one.runs),
     );
+    const releasesIn = () => new Set(kept.map(({ debian_release }) => debian_release)).size;
+    const hadSeveralReleases = releasesIn() > 1;
     // while there are too many rows, keeps only the database, the release and the campaign that the other figures show
     const main = await mainSetting(data);
     for (const name of ['database', 'debian_release', 'campaign'] as const) {
       const fewer = kept.filter((one) => one[name] === main[name] || someLostWords(one.runs));
       if (kept.length > MAX_ROWS && fewer.length > 0) kept = fewer;
     }
-    return kept.sort(worstFirst).slice(0, MAX_ROWS).reverse();
+    kept = kept.sort(worstFirst).slice(0, MAX_ROWS).reverse();
+    const onlyRelease = hadSeveralReleases && releasesIn() === 1 ? kept[0]!.debian_release : null;
+    return kept.map((one) => ({ ...one, onlyRelease }));
   },
   spec,
   tables: (all) => estimatesCsv(all, 'downtime_s', 'longest_gap_s', 'failover_s', 'lost_writes'),
   caption: (all) => {
     const worst = all.toSorted(worstFirst)[0]!;
-    const name = commaList(faultOnRole(worst), settingLabels(all, ['workers', 'campaign'])(worst));
+    const name = commaList(
+      faultOnRole(worst),
+      settingLabels(all, ['workers', 'campaign'])(worst),
+      worst.onlyRelease,
+    );
     return `${name}: ${commaList(meanOutcomeWords(worst), failoverWords(worst))} (${trialsWordsOf([worst])}).`;
   },
 });
@@ -69,7 +80,7 @@ function phaseEnds(one: LeaderOutage, trial: TrialRecovery): number[] {
 }
 
 /** Draws a row for each configuration, and in it a line for each trial, from the fault until service was back. */
-function spec(all: readonly LeaderOutage[]): Spec {
+function spec(all: readonly Row[]): Spec {
   const [fault, ...others] = new Set(all.map(faultVariantWords));
   // if all rows have the same fault, the axis names it, and the labels do not
   const commonFault = others.length === 0 && all.length > 1 ? fault! : null;
@@ -107,6 +118,7 @@ function spec(all: readonly LeaderOutage[]): Spec {
     title: noteBelow([
       `At right: ${hasDowntime ? 'downtime' : gap}, ${trialsWordsOf(all)}`,
       ...(all.some(isOtherMeasure) ? [`*: ${gap}, in a closed loop`] : []),
+      ...(all[0]!.onlyRelease ? [`Release: ${all[0]!.onlyRelease}`] : []),
     ]),
     height: { step: height },
     layer: [

@@ -9,7 +9,7 @@ const sections = await reportSections(await openClientDataset(afterFile));
 
 test('a report has no empty sections', () => {
   const ids = sections.map(({ id }) => id);
-  assert.deepEqual(ids.slice(0, 3), ['found', 'figures', 'consistency']);
+  assert.deepEqual(ids.slice(0, 4), ['found', 'recovery', 'figures', 'consistency']);
   assert.ok(!ids.includes('claims'), 'there is no run of the 2022 benchmark');
   for (const { id, figures, runs, table } of sections)
     assert.ok((figures ?? runs ?? table!.rows).length > 0, id);

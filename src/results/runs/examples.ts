@@ -3,8 +3,9 @@ import type { Row } from '../../dataset/schema.js';
 import { NO_FAULT, UNAVAILABILITY_FAULTS } from '../../vocabulary/faults.js';
 import { cached, MissingData, type Queryable } from '../core/query.js';
 import { mainSetting, USABLE } from '../core/setting.js';
+import { isControl } from '../derived/baseline.js';
 import { outageS, type RunImpact, worstRunFirst } from '../derived/impacts.js';
-import { type RunDetails, runByName } from './run.js';
+import { allRuns } from './run.js';
 
 interface Candidate
   extends RunImpact,
@@ -13,16 +14,18 @@ interface Candidate
   setting: string;
   /** Whether the dataset has the requests of the run, and not only counts. */
   has_requests: boolean;
+  /** Whether it has the requests or their heat map. */
+  can_draw: boolean;
 }
 
 /** The runs that stand for a dataset, in `every-request`, the report and the explorer. */
 export interface Examples {
   /** The run with the worst outcome, of any database. */
-  worst: RunDetails;
-  /** The run to show first: `worst`, unless a run that is nearly as bad gives a better picture. Then tell the outcome of both. */
-  main: RunDetails;
+  worst: Row<'runs'>;
+  /** The run to show first: `worst`, unless it cannot be drawn, or a run that is nearly as bad gives a better picture. Then tell the outcome of both. */
+  main: Row<'runs'>;
   /** Up to three runs of one database to show side by side. `main` is the last. */
-  runs: RunDetails[];
+  runs: Row<'runs'>[];
 }
 
 const MAX_RUNS = 3;
@@ -32,32 +35,37 @@ const MIN_OUTAGE_SHARE = 0.5;
 /** @throws MissingData if no run can be shown over time */
 export const exampleRuns = cached(async (data): Promise<Examples> => {
   const all = await candidates(data);
-  const eventful = all.filter((one) => one.fault !== NO_FAULT || one.lost_writes);
-  const ranked = eventful.length > 0 ? eventful.toSorted(worstRunFirst) : all.slice(0, 1);
+  const eventful = all.filter((one) => (one.fault !== NO_FAULT && !isControl(one)) || one.lost_writes);
+  const drawable = eventful.filter(({ can_draw }) => can_draw);
+  const ranked =
+    drawable.length > 0
+      ? drawable.toSorted(worstRunFirst)
+      : all.filter(({ can_draw }) => can_draw).slice(0, 1);
+  if (ranked.length === 0) throw new MissingData('no usable run with the times of its requests');
   const worst = ranked[0]!;
   const isNearlyAsBad = (one: Candidate) =>
     worst.lost_writes ? one.lost_writes : outageS(one) >= MIN_OUTAGE_SHARE * outageS(worst);
   const main = bestToDraw(ranked.filter(isNearlyAsBad))[0]!;
-  const others = companions(main, bestToDraw(eventful.filter(({ database }) => database === main.database)));
-  const detailsOf = ({ run_id }: Candidate) => runByName(data, run_id);
-  const runs = await Promise.all([...others, main].map(detailsOf));
-  return { worst: await detailsOf(worst), main: runs.at(-1)!, runs };
+  const others = companions(main, bestToDraw(drawable.filter(({ database }) => database === main.database)));
+  const rows = await allRuns(data);
+  const rowOf = (one: Candidate) => rows.find(({ run_id }) => run_id === one.run_id)!;
+  const [worstOfAll = worst] = eventful.toSorted(worstRunFirst);
+  return { worst: rowOf(worstOfAll), main: rowOf(main), runs: [...others, main].map(rowOf) };
 });
 
 /** Finds the usable runs, and any other run that lost writes. The campaign and release of `mainSetting` come first, then early trials. */
 async function candidates(data: Queryable): Promise<Candidate[]> {
   const { campaign, debian_release } = await mainSetting(data);
-  const all = await data.query<Candidate>(
+  return data.query<Candidate>(
     `SELECT impact.*, scenario, fault, severity, target_role, database, arrivals,
        concat_ws(' ', campaign, debian_release, workers, client_settings, node_settings, inject_at_s, lift_at_s) AS setting,
-       run_id IN (SELECT run_id FROM operations UNION SELECT run_id FROM attempts) AS has_requests
+       run_id IN (SELECT run_id FROM operations UNION SELECT run_id FROM attempts) AS has_requests,
+       run_id IN (SELECT run_id FROM operations UNION SELECT run_id FROM attempts UNION SELECT run_id FROM latency_heat) AS can_draw
      FROM runs JOIN impact USING (run_id)
-     WHERE (${USABLE} OR lost_writes > 0) AND (has_requests OR run_id IN (SELECT run_id FROM latency_heat))
+     WHERE ${USABLE} OR lost_writes > 0
      ORDER BY campaign = $campaign DESC, debian_release = $debian_release DESC, trial, run_id`,
     { campaign, debian_release },
   );
-  if (all.length === 0) throw new MissingData('no usable run with the times of its requests');
-  return all;
 }
 
 /** Keeps the runs whose requests are stored, and of those the open loops, if there are any. A closed loop sends nothing while it waits. */

@@ -11,7 +11,8 @@ const data = await openClientDataset(afterFile);
 
 test('selects few of many requests, always the same, with the slowest and the failures', async () => {
   const { runs } = await exampleRuns(data);
-  for (const run of runs) {
+  for (const { run_id } of runs) {
+    const run = await runByName(data, run_id);
     const [all] = await data.query<{ n: number; slowest: number }>(
       `SELECT count(*)::DOUBLE AS n, max(done_ns - due_ns) FILTER (outcome = 'ok') / 1e6 AS slowest
        FROM requests WHERE run_id = '${run.run_id}'`,
