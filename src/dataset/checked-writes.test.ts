@@ -36,6 +36,8 @@ async function statusesOf(
 const write = (value: number, more?: Step[3]): Step => ['write', String(value), null, more];
 const read = (value: number | null, more?: Step[3]): Step => ['read', null, String(value), more];
 
+const AFTER_LOAD = { sent: 1000 };
+
 const CASES: Record<string, [Step[], string[], [number, string][]?]> = {
   'a write that is read is kept': [[write(1), read(1)], ['kept']],
   'a write that is overwritten, or never read, is unverified': [
@@ -43,10 +45,17 @@ const CASES: Record<string, [Step[], string[], [number, string][]?]> = {
     ['unverified', 'kept', 'unverified'],
   ],
   'an older value proves the loss of all writes since': [
-    [write(1), write(2), write(3), read(1)],
+    [write(1), write(2), write(3), read(1, AFTER_LOAD)],
     ['kept', 'lost', 'lost'],
   ],
-  'a write is lost even if it was read before it vanished': [[write(1), read(1), read(null)], ['lost']],
+  'a write is lost even if it was read before it vanished': [
+    [write(1), read(1), read(null, AFTER_LOAD)],
+    ['lost'],
+  ],
+  'during the load, a stale read of the leader that took the write is no loss': [
+    [write(1), write(2), read(1), write(3), read(3)],
+    ['kept', 'unverified', 'kept'],
+  ],
   'a stale read is no loss if the write is found again': [[write(1), read(null), read(1)], ['kept']],
   'a read that began before the write ended proves nothing': [
     [write(1), read(null, { sent: 12 })],
@@ -61,7 +70,7 @@ const CASES: Record<string, [Step[], string[], [number, string][]?]> = {
     ['kept', 'unverified'],
   ],
   'a compare-and-set is a write if it took place': [
-    [write(1), ['cas', '[1,2]', 'true'], ['cas', '[1,3]', 'false'], read(1)],
+    [write(1), ['cas', '[1,2]', 'true'], ['cas', '[1,3]', 'false'], read(1, AFTER_LOAD)],
     ['kept', 'lost'],
   ],
   'the deposed leader verifies nothing': [
@@ -83,15 +92,21 @@ const CASES: Record<string, [Step[], string[], [number, string][]?]> = {
     [
       ['append', '1', null],
       ['append', '2', null],
-      ['read-list', null, '[1]'],
-      ['append', '3', null],
+      ['read-list', null, '[1]', AFTER_LOAD],
     ],
-    ['kept', 'lost', 'unverified'],
+    ['kept', 'lost'],
+  ],
+  'an append after the last read is unverified': [
+    [
+      ['read-list', null, '[]'],
+      ['append', '1', null],
+    ],
+    ['unverified'],
   ],
   'a transaction is lost if one of its appends is': [
     [
       ['txn', '[["append",7,1],["append",8,2]]', '[["append",7,1],["append",8,2]]'],
-      ['txn', '[["r",7,null],["r",8,null]]', '[["r",7,[1]],["r",8,[]]]'],
+      ['txn', '[["r",7,null],["r",8,null]]', '[["r",7,[1]],["r",8,[]]]', AFTER_LOAD],
     ],
     ['lost'],
   ],

@@ -7,6 +7,7 @@
  *
  * A deposed leader may still show writes that its successor lacks, or lack writes that its successor has. So a read only counts if the
  * run's last leader answered it, after the fault and after its election. The reads after the load always count: they are there for this.
+ * Only they can prove the loss of a write that this leader acknowledged itself. Until then, a read that lacks it may just be stale.
  * @param runFilter SQL that selects runs by `run_id`
  */
 export const checkedWritesSql = (runFilter = 'true'): string => `
@@ -22,15 +23,20 @@ export const checkedWritesSql = (runFilter = 'true'): string => `
   ), late_reads AS NOT MATERIALIZED (
     SELECT run_id, op, key, result, sent_ns FROM attempts LEFT JOIN load_times USING (run_id) LEFT JOIN last_terms USING (run_id)
     WHERE outcome = 'ok' AND op IN ('read', 'read-list', 'txn') AND ${runFilter}
-      AND (intended_ns >= end_ns OR sent_ns >= greatest(fault_ns, elected_ns, 0) AND coalesce(node = last_leader, true))
+      AND (intended_ns >= end_ns OR ${IS_OF_LAST_LEADER})
   ), writes AS MATERIALIZED (
     -- an attempt without an answer may take effect at any later time, so it leaves \`over_ns\` null
     SELECT run_id, operation, any_value(op) AS op, any_value(key) AS key, arg_max(argument, attempt) AS argument, min(intended_ns) AS due_ns,
-      min(sent_ns) AS sent_ns, min(done_ns) FILTER (outcome = 'ok') AS done_ns, if(bool_or(outcome = 'unknown'), NULL, max(done_ns)) AS over_ns
-    FROM attempts WHERE op IN ('write', 'cas', 'append', 'txn') AND outcome IN ('ok', 'unknown') AND (op <> 'cas' OR result IS DISTINCT FROM 'false') AND ${runFilter}
+      min(sent_ns) AS sent_ns, min(done_ns) FILTER (outcome = 'ok') AS done_ns, if(bool_or(outcome = 'unknown'), NULL, max(done_ns)) AS over_ns,
+      if(bool_or(outcome = 'ok' AND ${IS_OF_LAST_LEADER}), any_value(end_ns), 0) AS provable_ns
+    FROM attempts LEFT JOIN load_times USING (run_id) LEFT JOIN last_terms USING (run_id)
+    WHERE op IN ('write', 'cas', 'append', 'txn') AND outcome IN ('ok', 'unknown') AND (op <> 'cas' OR result IS DISTINCT FROM 'false') AND ${runFilter}
     GROUP BY run_id, operation
   ), ${REGISTERS_SQL}, ${LISTS_SQL}
   FROM checked_registers UNION ALL FROM checked_lists`;
+
+const IS_OF_LAST_LEADER =
+  'sent_ns >= greatest(fault_ns, elected_ns, 0) AND coalesce(node = last_leader, true)';
 
 /** A value is older than a write if its own write was over before that write was sent. null, the first value, is older than all. */
 const REGISTERS_SQL = `
@@ -46,7 +52,7 @@ const REGISTERS_SQL = `
     ) WHERE over_ns IS NOT NULL
   ), checked_registers AS (
     SELECT w.run_id, operation, due_ns, done_ns,
-      CASE WHEN older_seen_ns > greatest(done_ns, seen_ns) THEN 'lost' WHEN seen_ns IS NOT NULL THEN 'kept' ELSE 'unverified' END AS status
+      CASE WHEN older_seen_ns > greatest(done_ns, seen_ns, provable_ns - 1) THEN 'lost' WHEN seen_ns IS NOT NULL THEN 'kept' ELSE 'unverified' END AS status
     FROM (FROM register_writes LEFT JOIN seen USING (run_id, key, argument) WHERE done_ns IS NOT NULL) w
       ASOF LEFT JOIN older ON w.run_id = older.run_id AND w.key = older.key AND w.sent_ns > older.over_ns
   )`;
@@ -54,8 +60,8 @@ const REGISTERS_SQL = `
 /** A list only grows, so its last read tells about all appends before it. A transaction is as bad as the worst of its appends. */
 const LISTS_SQL = `
   appends AS (
-    SELECT run_id, operation, due_ns, done_ns, key, argument AS element FROM writes WHERE op = 'append'
-    UNION ALL SELECT run_id, operation, due_ns, done_ns, (step ->> 1)::INTEGER, (step -> 2)::VARCHAR
+    SELECT run_id, operation, due_ns, done_ns, provable_ns, key, argument AS element FROM writes WHERE op = 'append'
+    UNION ALL SELECT run_id, operation, due_ns, done_ns, provable_ns, (step ->> 1)::INTEGER, (step -> 2)::VARCHAR
     FROM (SELECT *, unnest(argument -> '$[*]') AS step FROM writes WHERE op = 'txn') WHERE (step ->> 0) = 'append'
   ), last_lists AS (
     SELECT run_id, key, max(sent_ns) AS read_ns, (arg_max(list, sent_ns) -> '$[*]')::VARCHAR[] AS elements FROM (
@@ -64,7 +70,7 @@ const LISTS_SQL = `
       FROM (SELECT *, unnest(result -> '$[*]') AS step FROM late_reads WHERE op = 'txn') WHERE (step ->> 0) = 'r'
     ) GROUP BY run_id, key
   ), checked_lists AS (
-    SELECT run_id, operation, due_ns, done_ns, CASE WHEN bool_and(is_found) THEN 'kept' WHEN bool_or(read_ns > done_ns AND NOT is_found) THEN 'lost' ELSE 'unverified' END
+    SELECT run_id, operation, due_ns, done_ns, CASE WHEN bool_and(is_found) THEN 'kept' WHEN bool_or(read_ns > greatest(done_ns, provable_ns - 1) AND NOT is_found) THEN 'lost' ELSE 'unverified' END
     FROM (SELECT *, coalesce(list_contains(elements, element), false) AS is_found FROM appends LEFT JOIN last_lists USING (run_id, key))
     WHERE done_ns IS NOT NULL GROUP BY run_id, operation, due_ns, done_ns
   )`;
