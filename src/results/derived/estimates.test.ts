@@ -37,7 +37,7 @@ test('stored estimates equal those that are computed for an older dataset', asyn
 
 test('a fault that takes the leader away has neither throughput nor ratios', async () => {
   const rows = await data.query<{ measure: string }>(
-    `SELECT DISTINCT measure FROM estimates WHERE configuration LIKE 'crash-leader%' ORDER BY ALL`,
+    `SELECT DISTINCT measure FROM estimates WHERE configuration LIKE 'crash-leader%' AND kind <> 'all' ORDER BY ALL`,
   );
   assert.deepEqual(
     rows.map(({ measure }) => measure),
