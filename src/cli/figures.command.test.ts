@@ -50,6 +50,17 @@ test('a new folder has the former names of figures, in every format', async (con
       );
 });
 
+test('a plot that would have no bar keeps its files, which show the outages', async (context) => {
+  const out = temporaryFolder(context);
+  const options = ['--data', packagePath('data/silent-loss'), '--out', out];
+  assert.equal((await runFigures(...options)).exitCode, 0);
+  assert.deepEqual(
+    await readFile(join(out, 'leader-throughput.pdf')),
+    await readFile(join(out, 'outage-anatomy.pdf')),
+  );
+  assert.equal((await runFigures(...options, '--check')).exitCode, 0);
+});
+
 test('if a figure throws, the others are drawn, and the command says so and fails', async (context) => {
   const out = temporaryFolder(context);
   const file = join(out, 'broken.mjs');

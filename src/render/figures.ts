@@ -5,7 +5,7 @@ import { UserError, unknownName } from '../common/errors.js';
 import { writeFileWhole } from '../common/files.js';
 import { parseJson } from '../common/parse-json.js';
 import { readText } from '../common/read-text.js';
-import { successorsAmong } from '../compat/former-figures.js';
+import { STAND_INS, successorsAmong } from '../compat/former-figures.js';
 import type { Figure, Queryable } from '../figures/parts/figure.js';
 import { drawFigures, fileStem } from './draw.js';
 import { type FigureOutcome, type PagesJob, pagesOf } from './pages.js';
@@ -47,7 +47,7 @@ export async function checkFigures(job: FigureJob): Promise<string[]> {
   );
   for (const { figure, missing } of outcomes) {
     const spec = join(job.out, `${fileStem(figure, job)}${SPEC_EXTENSION}`);
-    if (missing !== undefined && existsSync(spec))
+    if (missing !== undefined && existsSync(spec) && !Object.hasOwn(STAND_INS, figure.name))
       differences.push(`${spec}: exists, but the figure cannot be drawn from this dataset (${missing})`);
   }
   return differences;
