@@ -32,7 +32,7 @@ test('every figure is drawn without an error, and no request leaves the page', a
 });
 
 test('the report begins with a single run, and the five plots of throughput and latency', async () => {
-  const titles = await page.locator('main h3').allTextContents();
+  const titles = await page.locator('main section:not(#systems) h3').allTextContents();
   assert.deepEqual(titles.slice(0, 6), [
     'Every request, by how long it took',
     'Throughput and latency without a fault',
@@ -86,7 +86,7 @@ test('each figure can be saved as SVG, and its data as CSV with the run of each 
   // an offline browser refuses downloads, even of data that the page itself holds
   const { page } = await made.open(DESK, false);
   const recovery = page.locator('article', {
-    has: page.getByText('How long clients wait when the leader is lost'),
+    has: page.getByText('Failover time and downtime when the leader is lost'),
   });
   await recovery.getByText('Data', { exact: true }).click();
   const content = async (name: string) => {
