@@ -18,7 +18,7 @@ test('an edited spec is drawn beside its file, in the style of the figures', asy
     paths,
     ['svg', 'pdf', 'png'].map((ending) => join(folder, `erholung.${ending}`)),
   );
-  assert.match(readFileSync(paths[0]!, 'utf8'), /<svg [^>]*width="320".*Seconds after the leader was lost/s);
+  assert.match(readFileSync(paths[0]!, 'utf8'), /<svg [^>]*width="320".*Seconds after the fault/s);
 
   writeFileSync(file, `\ufeff${SPEC.replace(/"title": "[^"]+"/, '"title": "Sekunden nach der Störung"')}`);
   await drawSpecFile(file, join(folder, 'dark'), { theme: 'dark', width: 'full' });
