@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { waitsOf } from '../../results/core/waits.js';
-import { evidenceWords, percent, waitWords } from './words.js';
+import { evidenceWords, faultOnRole, percent, waitWords } from './words.js';
 
 test('only all is 100 %, and only none is 0 %', () => {
   assert.deepEqual([0, 0.0001, 0.08, 0.435, 0.976, 0.9999, 1].map(percent), [
@@ -42,4 +42,9 @@ test('evidence has its value, and the threshold that confirms the fault', () => 
     }),
     /120 kB\/s, 1 MB\/s before \(the fault is confirmed by at most 500 kB\/s\)/,
   );
+});
+
+test('a cut from the peers names its node before them', () => {
+  const cut = { fault: 'network-cut-peers', target_role: 'leader', severity: null, severity_unit: null };
+  assert.equal(faultOnRole(cut), 'Network cut of the leader from its peers');
 });
