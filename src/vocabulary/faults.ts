@@ -18,6 +18,8 @@ interface FaultDescription {
   readonly endsProcess?: true;
   /** The label for runs in which the fault was lifted, so that the node restarted. Default: `label`. */
   readonly liftedLabel?: string;
+  /** What it is called if the node's address goes with its process. */
+  readonly hostLabel?: string;
   readonly hitsAll?: true;
   /** Whether the tool that injects the fault uses CPU time itself, as strace does. This raises the run's `other_cpu_fraction`. */
   readonly usesCpu?: true;
@@ -64,6 +66,7 @@ const FAULT_ENTRIES = {
   },
   crash: {
     label: 'Crash',
+    hostLabel: 'Host failure',
     done: 'killed',
     liftedLabel: 'Crash and restart',
     about: 'the node is killed (SIGKILL), and started again at the lift',

@@ -37,7 +37,8 @@ export function faultVariantWords(variant: FaultVariant): string {
 function faultOrRestartWords(variant: FaultVariant): string {
   const { fault, lifted } = variant;
   const label = (lifted && faultDescription(fault)?.liftedLabel) || faultWords(fault);
-  return fault === 'crash' && losesHost(variant) ? label.replace(faultWords(fault), 'Host failure') : label;
+  const hostLabel = faultDescription(fault)?.hostLabel;
+  return hostLabel && losesHost(variant) ? label.replace(faultWords(fault), hostLabel) : label;
 }
 
 /** With `node_address: 'goes'`, the address of a node disappears when its process ends. That imitates the loss of the whole host. */
@@ -46,7 +47,7 @@ function losesHost({ fault, node_address }: FaultVariant): boolean {
 }
 
 function hostSuffix(variant: FaultVariant): string {
-  return variant.fault !== 'crash' && losesHost(variant) ? ' with host failure' : '';
+  return losesHost(variant) && !faultDescription(variant.fault)?.hostLabel ? ' with host failure' : '';
 }
 
 export function onRole(role: string): string {
@@ -68,7 +69,7 @@ export function faultOnRole(target: FaultOnRole): string {
   const ofNode = description?.hitsAll ? 'of all nodes' : ofRole;
   const label = faultOrRestartWords(target);
   if (description?.label.endsWith('of a member')) return label.replace('of a member', ofNode);
-  if (target.fault === 'network-cut-peers') return label.replace('Cut off', `Network cut ${ofNode}`);
+  if (label.startsWith('Cut off')) return label.replace('Cut off', `Network cut ${ofNode}`);
   // a label with a comma needs a second one: `Network cut, inbound, of the leader`
   if (description?.unavailable) return `${label.replace(/,.*/, '$&,')} ${ofNode}`;
   const severity = severityWords(target);
