@@ -130,7 +130,8 @@ export async function binsOf(column: readonly unknown[], maxbins: number, isLog:
 function logarithmicBins(low: number, high: number, maxBins: number): Bins {
   const perDecade = binsPerDecade(low, high, maxBins);
   const last = Math.ceil(high * perDecade) - 1;
-  const edge = (index: number) => 10 ** (index / perDecade);
+  // the last digit of a power differs between releases of Node, and would change the saved outputs of a notebook
+  const edge = (index: number) => Number((10 ** (index / perDecade)).toPrecision(12));
   return {
     indexOf: (value) => Math.min(Math.floor(Math.log10(value) * perDecade), last),
     at: (index) => ({ from: edge(index), middle: edge(index + 0.5), to: edge(index + 1) }),
