@@ -42,6 +42,10 @@ test('evidence has its value, and the threshold that confirms the fault', () => 
     }),
     /120 kB\/s, 1 MB\/s before \(the fault is confirmed by at most 500 kB\/s\)/,
   );
+  assert.equal(
+    evidenceWords({ ...measured, metric: 'exit_code', during: 137, threshold: 0, unit: 'code' }),
+    'raft1 ended with exit code 137',
+  );
 });
 
 test('a cut from the peers names its node before them', () => {
