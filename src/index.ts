@@ -1,5 +1,6 @@
 /** What a notebook or another program imports as `dqlite-reliability`. */
 
+export type { Connection, Stack } from '../collect/stacks/stack.js';
 export { counted } from './common/counted.js';
 export { UserError } from './common/errors.js';
 export { RESULTS, type Row, TABLES, type TableName } from './compat/old-names.js';

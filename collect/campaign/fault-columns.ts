@@ -34,6 +34,7 @@ const TARGET_ROLES: Record<Target, Row<'runs'>['target_role'] | null> = {
   newcomer: 'newcomer',
   // a fault on all nodes counts as a fault on the leader, because the leader loss is what clients notice
   all: 'leader',
+  node: 'node',
   same: null,
 };
 

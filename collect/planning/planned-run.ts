@@ -5,11 +5,14 @@ import type { Target } from '../../src/vocabulary/targets.js';
 import type { NodeSettings } from '../load/node-settings.js';
 import type { ClientSettings } from '../load/settings.js';
 import type { Scenario } from '../reading/scenario.js';
+import type { StackDescription } from '../stacks/stack.js';
 
 export interface PlannedRun {
   run_id: string;
   scenario: string;
   release: string;
+  /** Set if the release is a user's stack. */
+  stack?: StackDescription;
   workload: Scenario['workload'];
   workers: number;
   durationS: number;
@@ -34,6 +37,8 @@ export type EarlierRun = Pick<PlannedRun, 'run_id' | 'trial' | 'block'>;
 export interface PlannedFault {
   kind: FaultKind;
   target: Target;
+  /** The name of the node, for the target `node`. */
+  node?: string;
   severity: number | null;
   unit: SeverityUnit | null;
   injectAtS: number;

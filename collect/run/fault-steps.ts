@@ -36,7 +36,8 @@ function inject(state: RunState, fault: number, at: number): Transition {
 /** Chooses the node that a fault hits now (see src/vocabulary/targets.ts); `wait` if it is not known yet, `nobody` if there is none. */
 function chooseTarget(state: RunState, fault: number): { node: string } | 'wait' | 'nobody' {
   const { plan, leader, faults } = state;
-  const { target } = plan.faults[fault]!;
+  const { target, node: namedNode } = plan.faults[fault]!;
+  if (target === 'node') return { node: namedNode! };
   if (target === 'same') {
     const previousNode = faults[fault - 1]?.target;
     return previousNode ? { node: previousNode } : 'wait';

@@ -9,4 +9,5 @@ export const TARGET_NAMES = [
   'same', // the node that the previous fault in the list has hit
 ] as const;
 
-export type Target = (typeof TARGET_NAMES)[number];
+/** `node` is a node that the scenario names. A system without a leader has no roles to choose by. */
+export type Target = (typeof TARGET_NAMES)[number] | 'node';

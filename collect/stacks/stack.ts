@@ -1,0 +1,66 @@
+import type { Model } from '../../src/vocabulary/models.js';
+
+/** The default export of a stack's TypeScript file. Its functions run in a container on the stack's networks, where services have their names. */
+export interface Stack {
+  /** The name of the system in tables and figures, such as `Valkey with Sentinel`. Default: the name of the file. */
+  readonly name?: string;
+  /** The Compose file, relative to this file. Later files of a list override earlier ones. Default: what Compose finds beside this file. */
+  readonly compose?: string | readonly string[];
+  /** The profiles of the Compose file to start. Default: those that the nodes have. */
+  readonly profiles?: readonly string[];
+  /** The services that faults may hit. Other services, such as sentinels, run beside them. */
+  readonly nodes: readonly string[];
+  /** The services through which clients reach the nodes, such as HAProxy. A node that is cut off from its peers still reaches them. */
+  readonly proxies?: readonly string[];
+  /** The folder in which a node keeps its data. Only disk-full, disk-read-only and power-cut need it. */
+  readonly data?: string;
+  /** The consistency model that the system promises; `none` if reads may be stale. Default: strict serializability. */
+  readonly promises?: Model;
+  /** Whether its documentation allows acknowledged writes to be lost. Default: false, so a run that loses one is invalid. */
+  readonly mayLoseWrites?: boolean;
+  /** The longest time that the system needs to replace a lost node. A run continues for at least this long after the loss. Default: 30. */
+  readonly recoversWithinS?: number;
+  /** The longest time that the stack may need from its start until it is ready. Default: 90. */
+  readonly readyWithinS?: number;
+  /** Creates tables, and throws while the cluster could not survive the loss of a node. It is called again until it succeeds. */
+  setUp?(): Promise<unknown>;
+  /** Connects as the application does. It is called for the load, and again for the reads that verify the writes. */
+  connect(): Promise<Connection>;
+  /** Asks this one node who leads. Returns a host name or an IP address, with or without a port. Left out for a system without a leader. */
+  leader?(node: string): Promise<string | null | undefined>;
+  /** Makes this node, the leader, hand its role to another. Only the faults shutdown and transfer need it. */
+  handOver?(node: string): Promise<unknown>;
+}
+
+/** One call is one request. A request that throws, or misses its deadline, may have happened. */
+export interface Connection {
+  /** Returns the value of the key; null or undefined if it has none. */
+  read(key: string): Promise<string | null | undefined>;
+  write(key: string, value: string): Promise<unknown>;
+}
+
+/** What a plan knows of a stack: the plain fields of its file, with their defaults. It has no path, so it is the same on all machines. */
+export interface StackDescription {
+  /** The value of the column `database`, and the stack's `release` in a plan: its file's name, such as `valkey`. */
+  readonly database: string;
+  readonly label: string;
+  /** Relative to the stack's file. Empty if Compose is to find the files. */
+  readonly compose: readonly string[];
+  readonly profiles: readonly string[];
+  readonly nodes: readonly string[];
+  readonly proxies: readonly string[];
+  readonly data: string | null;
+  readonly promises: Model;
+  readonly mayLoseWrites: boolean;
+  readonly recoversWithinS: number;
+  readonly readyWithinS: number;
+  readonly hasLeader: boolean;
+  readonly canHandOver: boolean;
+}
+
+/** A stack on this machine. */
+export interface StackFile {
+  /** The absolute path of its TypeScript file. */
+  readonly path: string;
+  readonly description: StackDescription;
+}
