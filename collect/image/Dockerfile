@@ -29,17 +29,6 @@ FROM kvreadwrite AS client
 COPY --from=build-client /dqlite-client /usr/bin/dqlite-client
 ENTRYPOINT ["dqlite-client"]
 
-# Tools for network faults. They run beside a node, so that nothing needs to be installed in it.
-FROM go AS build-nfq-delay
-RUN apt-get install -y --no-install-recommends libnetfilter-queue-dev
-COPY image/nfq-delay.c /
-RUN gcc -O2 -Wall -Wextra -Werror -o /nfq-delay /nfq-delay.c -lnetfilter_queue
-
-FROM debian AS network-tools
-RUN apt-get install -y --no-install-recommends iproute2 iptables iputils-ping libnetfilter-queue1 procps strace \
-      && rm -rf /var/lib/apt/lists/*
-COPY --from=build-nfq-delay /nfq-delay /usr/bin/nfq-delay
-
 # The benchmark of the 2022 evaluation: each worker writes 100 keys and then only reads.
 FROM go AS build-2022
 COPY image/build-2022.sh /

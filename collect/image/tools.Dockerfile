@@ -1,0 +1,23 @@
+# Images that run beside the nodes, so that nothing needs to be installed in them. They need neither Go nor dqlite.
+#   docker build -f collect/image/tools.Dockerfile --target driver --build-arg DEBIAN_RELEASE=trixie collect
+ARG DEBIAN_RELEASE=trixie
+
+# This stage is the same as in Dockerfile, so Docker builds it only once.
+FROM debian:${DEBIAN_RELEASE}-slim AS debian
+LABEL dqlite-reliability.stage=true
+ARG DQLITE_RELIABILITY_CACHE_KEY
+RUN apt-get -o Acquire::Check-Valid-Until=false update
+
+FROM debian AS build-nfq-delay
+RUN apt-get install -y --no-install-recommends gcc libc6-dev libnetfilter-queue-dev
+COPY image/nfq-delay.c /
+RUN gcc -O2 -Wall -Wextra -Werror -o /nfq-delay /nfq-delay.c -lnetfilter_queue
+
+# Tools for network faults.
+FROM debian AS network-tools
+RUN apt-get install -y --no-install-recommends iproute2 iptables iputils-ping libnetfilter-queue1 procps strace
+COPY --from=build-nfq-delay /nfq-delay /usr/bin/nfq-delay
+
+# Runs the TypeScript file of a user's stack.
+FROM network-tools AS driver
+RUN apt-get install -y --no-install-recommends ca-certificates nodejs && rm -rf /var/lib/apt/lists/*
