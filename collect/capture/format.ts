@@ -28,6 +28,7 @@ export const CAPTURE_FORMAT = 2;
 
 export const COLUMNS_FROM_INGEST = [
   'acknowledged_writes',
+  'load_lag_ms',
   'run_flags',
   'consistency',
   'consistency_model',

@@ -2,7 +2,7 @@ import { counted } from '../common/counted.js';
 import { type WriteCounts, writeCountsSql } from '../dataset/checked-writes.js';
 import { type Duck, literal, runSql } from '../dataset/duck.js';
 import type { Row } from '../dataset/schema.js';
-import { databaseDescription } from '../vocabulary/databases.js';
+import { databaseDescription, databaseLabel, isBuiltIn } from '../vocabulary/databases.js';
 import type { RunVerdict } from './judge.js';
 
 export interface WriteCheck extends WriteCounts {
@@ -39,10 +39,14 @@ export function judgeWrites(verdict: RunVerdict, writes: WriteCheck, run: Row<'r
   if (verdict.verdict === 'invalid') return verdict;
   const withReason = (reason: string) => [reason, verdict.reason].filter(Boolean).join('; ');
   if (writes.lost_writes > 0) {
-    const { label, mayLoseWrites } = databaseDescription(run?.database ?? 'dqlite');
+    const database = run?.database ?? 'dqlite';
+    const stated = run?.may_lose_writes ?? null;
+    const mayLoseWrites = stated ?? (isBuiltIn(database) && databaseDescription(database).mayLoseWrites);
+    const label = databaseLabel(run ?? {});
     const lost = `lost write: ${counted(writes.lost_writes, 'acknowledged write is', 'acknowledged writes are')} gone`;
-    // a scenario that expects no consistency at all expects nothing of its writes either
-    if (!mayLoseWrites && verdict.expected !== 'none')
+    // a scenario that expects no consistency at all expects nothing of its writes either, unless the run states that they stay
+    const expectsNothing = stated === null && verdict.expected === 'none';
+    if (!mayLoseWrites && !expectsNothing)
       return { ...verdict, verdict: 'invalid', reason: withReason(lost) };
     return { ...verdict, reason: withReason(mayLoseWrites ? `${lost}, which ${label} allows` : lost) };
   }
