@@ -3,6 +3,7 @@ import type { Fault } from './parts/fault.js';
 /** Fills the node's file system. Each measurement fills it again, because the node may have freed space. */
 export default {
   needs: ['volumes'],
+  requires: ['data-folder'],
   needsClientWorkload: true,
   liftStartsNode: true,
   async prepare({ cluster }) {

@@ -3,6 +3,7 @@ import type { Fault } from './parts/fault.js';
 /** Makes the node's file system refuse all writes, as Linux does when a disk fails. */
 export default {
   needs: ['volumes'],
+  requires: ['data-folder'],
   needsClientWorkload: true,
   liftStartsNode: true,
   async prepare({ cluster }) {

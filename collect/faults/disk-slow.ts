@@ -14,7 +14,7 @@ const INSPECTIONS = 20;
  */
 export default {
   needs: ['volumes', 'tracing'],
-  needsDqlite: true,
+  requires: ['traced-writes'],
   needsClientWorkload: true,
   async prepare({ cluster, severity }) {
     const nodes = await runningNodes(cluster);

@@ -4,7 +4,7 @@ import { measureVote } from './parts/members.js';
 /** Adds a new node. The evidence is that dqlite makes the node a voter, which it does only once the node has the whole log. */
 export default {
   needs: ['members'],
-  needsDqlite: true,
+  requires: ['membership'],
   needsClientWorkload: true,
   prepare: async (context) => ({
     inject: (node) => context.cluster.start(node),

@@ -10,6 +10,7 @@ const UNSYNCED_BYTES = 65_536;
  */
 export default {
   needs: ['volumes', 'freezer', 'signals'],
+  requires: ['data-folder'],
   needsClientWorkload: true,
   liftStartsNode: true,
   async prepare({ cluster }) {

@@ -4,7 +4,7 @@ import { measureVote, stepDown } from './parts/members.js';
 /** Kills and removes the node, as after the loss of a machine. The lift starts a node without data in its place. */
 export default {
   needs: ['members', 'signals'],
-  needsDqlite: true,
+  requires: ['membership'],
   needsClientWorkload: true,
   liftStartsNode: true,
   async prepare(context) {

@@ -5,7 +5,7 @@ import { nextLeader } from './parts/members.js';
 /** Makes the target the leader. If the target leads already, transfers leadership to another node. */
 export default {
   needs: ['members'],
-  needsDqlite: true,
+  requires: ['transfer'],
   async prepare({ cluster, membership }) {
     let oldLeader: Node | undefined;
     let hasMoved = false;

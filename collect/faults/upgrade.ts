@@ -6,7 +6,7 @@ import type { Fault } from './parts/fault.js';
 /** Restarts the node with the next Debian release. The evidence is that the node reports a newer version of dqlite. */
 export default {
   needs: ['releases', 'signals'],
-  needsDqlite: true,
+  requires: ['upgrade'],
   needsClientWorkload: true,
   liftStartsNode: true,
   async prepare({ cluster, release }) {

@@ -1,9 +1,9 @@
-import { databaseDescription, parseRelease } from '../../src/vocabulary/databases.js';
 import { nextRelease, RELEASES } from '../../src/vocabulary/releases.js';
 import { MECHANICS } from '../faults/index.js';
 import { nodeNames } from '../load/node-roles.js';
 import type { Capability, Runtime } from '../runtimes/parts/runtime.js';
 import type { PlannedRun } from './planned-run.js';
+import { systemOf } from './system.js';
 
 /** Returns why this runtime cannot make some of the runs on this machine: one line for each reason. */
 export async function runtimeObstacles(runs: readonly PlannedRun[], runtime: Runtime): Promise<string[]> {
@@ -34,11 +34,11 @@ export function* obstaclesOf(run: PlannedRun): Generator<string> {
     const upgradableReleases = RELEASES.filter((one) => nextRelease(one)).join(' or ');
     yield `  upgrade needs a newer release than ${release}, and there is none: choose --releases ${upgradableReleases}`;
   }
-  const { label, speaksDqlite } = databaseDescription(parseRelease(release).database);
-  if (speaksDqlite) return;
+  const { label, can } = systemOf(run);
+  if (can('dqlite-settings')) return;
   if (!client)
     yield `  the workload ${workload} only works with dqlite, not with ${label}: choose the workload registers or lists`;
-  const kinds = faults.map(({ kind }) => kind).filter((kind) => MECHANICS[kind].needsDqlite);
+  const kinds = faults.map(({ kind }) => kind).filter((kind) => !(MECHANICS[kind].requires ?? []).every(can));
   const settings = Object.keys({ ...nodeSettings, ...client }).filter((name) => DQLITE_SETTINGS.has(name));
   for (const feature of [...kinds, ...settings])
     yield `  ${feature} only works with dqlite, not with ${label}: leave out ${feature} or ${label}`;

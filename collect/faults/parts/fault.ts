@@ -1,5 +1,6 @@
 import type { EvidenceMetric } from '../../../src/vocabulary/evidence.js';
 import type { Membership } from '../../databases/dqlite/membership.js';
+import type { Ability } from '../../planning/system.js';
 import type { Capability, Cluster, Node } from '../../runtimes/parts/runtime.js';
 
 /** How a kind of fault is injected, measured and lifted. Its description and its evidence are in `src/vocabulary/faults.ts`. */
@@ -9,8 +10,8 @@ export interface Fault {
   readonly liftStartsNode?: boolean;
   /** Whether the workload must be one of the client's, because the 2022 benchmark's nodes do not support the fault. Default: false. */
   readonly needsClientWorkload?: boolean;
-  /** Whether the database must be dqlite or its fork cowsql. Default: false. */
-  readonly needsDqlite?: boolean;
+  /** What the system must be able to do. Default: nothing. */
+  readonly requires?: readonly Ability[];
   prepare(context: FaultContext): Promise<Injection>;
 }
 

@@ -6,8 +6,7 @@ export function signalFault(signal: EndingSignal): Fault {
   return {
     needs: ['signals'],
     needsClientWorkload: signal === 'SIGHUP' || signal === 'SIGUSR1',
-    // SIGHUP asks a node to shut down cleanly without handing over its leadership. Only dqlite's nodes understand this signal
-    needsDqlite: signal === 'SIGHUP',
+    requires: signal === 'SIGHUP' ? ['close'] : signal === 'SIGUSR1' ? ['hand-over'] : [],
     liftStartsNode: true,
     prepare: async ({ cluster }) => ({
       inject: (node) => cluster.signal(node, signal),

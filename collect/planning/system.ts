@@ -1,0 +1,73 @@
+import { databaseDescription, parseRelease } from '../../src/vocabulary/databases.js';
+import { EXPECTED_MODEL, type Model } from '../../src/vocabulary/models.js';
+import { nodeNames } from '../load/node-roles.js';
+import type { StackDescription } from '../stacks/stack.js';
+import type { PlannedRun } from './planned-run.js';
+
+const OF_EVERY_DATABASE = [
+  'leader', // a node tells who leads
+  'hand-over', // the leader gives its role to another node before it ends
+  'data-folder', // the folder of a node's data is known, so it can be put on a file system of its own
+  'short-timeouts', // the options that shorten the time-outs of its nodes are known
+  'go-client', // the load comes from the Go client, with all its workloads, operations and settings
+] as const;
+
+const OF_DQLITE = [
+  'transfer', // the leader gives its role to another node, and goes on running
+  'choose-leader', // a transfer can name the new leader
+  'close', // a node shuts down cleanly without handing over
+  'membership', // nodes can be added and removed
+  'upgrade', // a node can restart with another release
+  'traced-writes', // the system calls by which a node writes to its disk are known
+  'dqlite-settings', // the nodes and the client take the settings of dqlite and go-dqlite
+  'benchmark-2022', // the 2022 benchmark can make the load
+  'reuse', // the nodes have recovered when a run ends, so the next run can use them
+] as const;
+
+/** Something that only some systems can do, and that a fault, a target or a setting may require. */
+export type Ability = (typeof OF_EVERY_DATABASE | typeof OF_DQLITE)[number];
+
+/** What a run measures: a built-in database, or a user's stack. */
+export interface System {
+  /** The value of the column `database`. */
+  readonly database: string;
+  readonly label: string;
+  /** The Debian release of its packages, or the name of the user's own build. Null for a stack. */
+  readonly debian: string | null;
+  /** The names of the nodes that faults may hit. */
+  readonly nodes: readonly string[];
+  readonly promises: Model;
+  readonly mayLoseWrites: boolean;
+  /** A run continues for at least this long after a leader loss. */
+  readonly recoversWithinS: number;
+  can(ability: Ability): boolean;
+}
+
+export function systemOf(run: Pick<PlannedRun, 'release' | 'stack' | 'nodeSettings'>): System {
+  if (run.stack) return stackSystem(run.stack);
+  const { database, debian } = parseRelease(run.release);
+  const { label, promises, mayLoseWrites, recoversWithinS, speaksDqlite } = databaseDescription(database);
+  const abilities: readonly Ability[] = [...OF_EVERY_DATABASE, ...(speaksDqlite ? OF_DQLITE : [])];
+  return {
+    database,
+    label,
+    debian,
+    nodes: nodeNames(run.nodeSettings),
+    promises: promises ?? EXPECTED_MODEL,
+    mayLoseWrites: mayLoseWrites ?? false,
+    recoversWithinS: recoversWithinS ?? 0,
+    can: (ability) => abilities.includes(ability),
+  };
+}
+
+function stackSystem(stack: StackDescription): System {
+  const { database, label, nodes, promises, mayLoseWrites, recoversWithinS } = stack;
+  const abilities: Partial<Record<Ability, boolean>> = {
+    leader: stack.hasLeader,
+    'hand-over': stack.canHandOver,
+    transfer: stack.canHandOver,
+    'data-folder': stack.data !== null,
+  };
+  const can = (ability: Ability) => abilities[ability] ?? false;
+  return { database, label, debian: null, nodes, promises, mayLoseWrites, recoversWithinS, can };
+}

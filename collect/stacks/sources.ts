@@ -1,0 +1,78 @@
+import { existsSync } from 'node:fs';
+import { isBuiltin } from 'node:module';
+import { dirname, join, resolve } from 'node:path';
+import { type BuildFailure, build, type Message, type Plugin } from 'esbuild';
+import { UserError } from '../../src/common/errors.js';
+
+/**
+ * Bundles a stack's file with the user's files that it imports, for `evaluateStack`. Every package and every module of Node becomes a
+ * stand-in. `sources` has the paths of the bundled files, relative to the folder of the stack's file.
+ * @throws UserError for a syntax error, or a package that is not installed
+ */
+export async function bundleSources(path: string): Promise<{ bundle: string; sources: string[] }> {
+  const folder = dirname(path);
+  const missingPackages = new Set<string>();
+  const contents = `import * as stack from ${JSON.stringify(path)}; reportExports(stack);`;
+  const { outputFiles, metafile } = await build({
+    stdin: { contents, resolveDir: folder },
+    absWorkingDir: folder,
+    bundle: true,
+    write: false,
+    metafile: true,
+    format: 'esm',
+    platform: 'node',
+    target: 'node20',
+    // a script has neither of these
+    define: { 'import.meta': 'importMeta' },
+    supported: { 'dynamic-import': false, hashbang: false },
+    logLevel: 'silent',
+    plugins: [replacePackages(missingPackages)],
+  }).catch((cause: BuildFailure) => {
+    if (!cause.errors) throw cause;
+    throw new UserError(cause.errors.map((one) => describeError(one, folder)).join('\n'), { cause });
+  });
+  if (missingPackages.size > 0) {
+    const names = [...missingPackages].sort();
+    throw new UserError(
+      `${path} imports ${names.join(', ')}, which ${names.length > 1 ? 'are' : 'is'} not installed. In ${packageFolderOf(folder)}, type: npm install ${names.join(' ')}`,
+    );
+  }
+  const sources = Object.keys(metafile.inputs).filter((one) => !/^(<stdin>$|stand-in:)/.test(one));
+  return { bundle: outputFiles[0]!.text, sources: sources.sort() };
+}
+
+function replacePackages(missingPackages: Set<string>): Plugin {
+  return {
+    name: 'stand-ins',
+    setup(bundler) {
+      bundler.onResolve({ filter: /^[^./#]/ }, async ({ path, kind, resolveDir, importer, pluginData }) => {
+        if (pluginData) return undefined; // this is the call of `resolve` below
+        const name = /^(@[^/]+\/)?[^/]+/.exec(path)![0];
+        // a stack imports only types from the toolkit
+        if (!isBuiltin(path) && name !== 'dqlite-reliability') {
+          const { errors } = await bundler.resolve(path, { kind, resolveDir, importer, pluginData: true });
+          if (errors.length > 0 && findUp(resolveDir, join('node_modules', name))) return { errors };
+          if (errors.length > 0) missingPackages.add(name);
+        }
+        return { path, namespace: 'stand-in' };
+      });
+      bundler.onLoad({ filter: /^/, namespace: 'stand-in' }, () => ({
+        contents: 'module.exports = globalThis.standIn();',
+      }));
+    },
+  };
+}
+
+function describeError({ text, location }: Message, folder: string): string {
+  if (!location) return text;
+  return `${resolve(folder, location.file)}, line ${location.line}: ${text}\n  ${location.lineText.trim().slice(0, 200)}`;
+}
+
+/** npm installs into the nearest folder with a package.json. */
+const packageFolderOf = (folder: string) => findUp(folder, 'package.json') ?? folder;
+
+/** Returns the nearest folder that has this entry, from `folder` upwards. */
+function findUp(folder: string, entry: string): string | undefined {
+  if (existsSync(join(folder, entry))) return folder;
+  return dirname(folder) === folder ? undefined : findUp(dirname(folder), entry);
+}
