@@ -126,7 +126,7 @@ function hashOfLock() {
 function sourcesStamp() {
   const sources = [
     ...typescriptFiles('src'),
-    ...typescriptFiles('collect'),
+    ...typescriptFiles('collect').filter((file) => !file.startsWith('collect/examples/')),
     'src/build.mjs',
     'src/frames/danfojs/build.mjs',
     ...Object.values(DANFO_BUNDLE.alias),

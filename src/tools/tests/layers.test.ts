@@ -133,8 +133,7 @@ interface Import {
 
 for (const folder of ['src', 'collect']) {
   test(`the imports of ${folder}/ keep to the layers`, () => {
-    const files = readdirSync(packagePath(folder), { recursive: true, encoding: 'utf8' });
-    const sources = files.filter((file) => file.endsWith('.ts')).map((file) => `${folder}/${file}`);
+    const sources = sourcesIn(folder);
     const wrong = sources.flatMap((file) => {
       const text = readFileSync(join(packageRoot, file), 'utf8');
       return importsOf(file, text).flatMap((found) => complaint(file, found) ?? []);
@@ -145,15 +144,9 @@ for (const folder of ['src', 'collect']) {
 }
 
 test('no imports go in a circle', () => {
-  const files = ['src', 'collect'].flatMap((folder) =>
-    readdirSync(packagePath(folder), { recursive: true, encoding: 'utf8' }).map(
-      (file) => `${folder}/${file}`,
-    ),
-  );
+  const files = ['src', 'collect'].flatMap(sourcesIn);
   const imported = (file: string) => importsOf(file, readFileSync(join(packageRoot, file), 'utf8'));
-  let left = files
-    .filter((file) => file.endsWith('.ts'))
-    .map((file) => ({ file, targets: imported(file).map(({ target }) => target) }));
+  let left = files.map((file) => ({ file, targets: imported(file).map(({ target }) => target) }));
   for (let before = 0; before !== left.length; ) {
     before = left.length;
     const there = new Set(left.map(({ file }) => file));
@@ -164,10 +157,8 @@ test('no imports go in a circle', () => {
 
 test('no SQL stands above the results', () => {
   const wrong = ['src', 'collect'].flatMap((folder) => {
-    const files = readdirSync(packagePath(folder), { recursive: true, encoding: 'utf8' });
-    return files
-      .map((file) => `${folder}/${file}`)
-      .filter((file) => file.endsWith('.ts') && !file.endsWith('.test.ts'))
+    return sourcesIn(folder)
+      .filter((file) => !file.endsWith('.test.ts'))
       .filter((file) => !SQL_STANDS_IN.some((place) => file.startsWith(place)))
       .filter((file) => queriesIn(readFileSync(join(packageRoot, file), 'utf8')).length > 0);
   });
@@ -216,6 +207,13 @@ test('processes are run with execa, and the package does not import itself by na
   assert.match(complaints('dqlite-reliability')!, /relative/);
   assert.equal(complaints('node:fs'), undefined);
 });
+
+/** The examples are a user's code, which imports the package by its name. */
+function sourcesIn(folder: string): string[] {
+  return readdirSync(packagePath(folder), { recursive: true, encoding: 'utf8' })
+    .map((file) => `${folder}/${file}`)
+    .filter((file) => file.endsWith('.ts') && !file.startsWith('collect/examples/'));
+}
 
 function complaint(file: string, { target, typeOnly }: Import): string | undefined {
   if (/^(node:)?child_process$/.test(target)) return `${file} runs processes: use execa for that`;

@@ -1,0 +1,38 @@
+import { Kvm } from '@nats-io/kv';
+import { connect } from '@nats-io/transport-node';
+import type { Stack } from 'dqlite-reliability';
+
+const nodes = ['nats1', 'nats2', 'nats3'];
+
+/** What a node knows of the Raft group of the bucket. Only the leader knows whether the replicas are current. */
+async function groupOf(
+  node: string,
+): Promise<{ leader?: string; replicas?: { current: boolean }[] } | undefined> {
+  const answer = await (await fetch(`http://${node}:8222/jsz?streams=true`)).json();
+  return answer.account_details?.[0]?.stream_detail?.[0]?.cluster;
+}
+
+export default {
+  name: 'NATS JetStream',
+  nodes,
+  data: '/data',
+  // A follower may answer a read, so the manual does not promise that you read your writes. A write is acknowledged by a majority
+  promises: 'none',
+  mayLoseWrites: false,
+  async setUp() {
+    const nats = await connect({ servers: nodes });
+    await new Kvm(nats).create('registers', { replicas: 3 }).finally(() => nats.close());
+    const groups = await Promise.all(nodes.map(groupOf));
+    const isInSync = groups.some((group) => group?.replicas?.filter(({ current }) => current).length === 2);
+    if (!isInSync) throw new Error('the replicas of the bucket are not current yet');
+  },
+  async connect() {
+    const kv = await new Kvm(await connect({ servers: nodes })).create('registers', { replicas: 3 });
+    return { read: async (key) => (await kv.get(key))?.string(), write: (key, value) => kv.put(key, value) };
+  },
+  leader: async (node) => (await groupOf(node))?.leader,
+  async handOver(node) {
+    const nats = await connect({ servers: node });
+    await nats.request('$JS.API.STREAM.LEADER.STEPDOWN.KV_registers').finally(() => nats.close());
+  },
+} satisfies Stack;

@@ -1,0 +1,37 @@
+import type { Connection, Stack } from 'dqlite-reliability';
+import { Redis } from 'ioredis';
+
+const sentinels = [1, 2, 3].map((n) => ({ host: `sentinel${n}`, port: 26379 }));
+const clients = new Map<string, Redis>();
+function direct(host: string, port = 6379): Redis {
+  if (!clients.has(host)) clients.set(host, new Redis(port, host));
+  return clients.get(host)!;
+}
+
+export async function connect(options: { failoverDetector?: boolean } = {}): Promise<Connection> {
+  const redis = new Redis({ sentinels, name: 'main', ...options });
+  return { read: (key) => redis.get(key), write: (key, value) => redis.set(key, value) };
+}
+
+export default {
+  name: 'Valkey with Sentinel',
+  nodes: ['valkey1', 'valkey2', 'valkey3'],
+  data: '/data',
+  // Replication is asynchronous: Sentinel's manual does not guarantee that acknowledged writes are retained
+  promises: 'none',
+  mayLoseWrites: true,
+  async setUp() {
+    for (const { host, port } of sentinels) {
+      const info = await direct(host, port).info('sentinel');
+      if (!info.includes('slaves=2,sentinels=3')) throw new Error(`${host} does not know all servers yet`);
+    }
+    const online = (await direct('valkey1').info('replication')).match(/state=online/g);
+    if (online?.length !== 2) throw new Error('the replicas are not in sync yet');
+  },
+  connect,
+  async leader(node) {
+    const [role, primary] = await direct(node).role();
+    return role === 'master' ? node : String(primary);
+  },
+  handOver: () => direct('sentinel1', 26379).call('SENTINEL', 'FAILOVER', 'main'),
+} satisfies Stack;
