@@ -19,6 +19,8 @@ export interface Campaign {
   runtime: Runtime['name'];
   /** The user's own builds of dqlite, by name. The `release` of a run may be one of these names. */
   builds?: Record<string, OwnBuild>;
+  /** The user's stacks, by release. A fingerprint shows whether the stack's files have changed. */
+  stacks?: Record<string, { path: string; fingerprint: string }>;
   /** Set if this is one part of a campaign that is divided between machines. */
   part?: Part;
   /** Set if --until may end the campaign early. `runs` then has the runs of all blocks up to --max-trials. */
@@ -29,6 +31,8 @@ export interface Campaign {
 export const campaignPaths = (folder: string) => ({
   plan: join(folder, 'campaign.json'),
   captures: join(folder, 'captures'),
+  /** The logs of a stack that does not pass its trial start. */
+  logs: join(folder, 'logs'),
 });
 
 /** Ends every message about a campaign that has stopped before its last run. */
@@ -51,9 +55,13 @@ export function needsOf({ runtime, runs }: Campaign): CampaignNeeds {
   return { runtime, releases: [...new Set(releases)], workloads };
 }
 
-/** Replaces each release by the Debian release that it runs on: `etcd-sid` by `sid`, and a user's own build by the default release. */
-export function withDebianReleases(needs: CampaignNeeds, builds: Campaign['builds'] = {}): CampaignNeeds {
-  const releases = needs.releases.map((one) => (one in builds ? DEFAULT_RELEASE : parseRelease(one).debian));
+/**
+ * Replaces each release by the Debian release that it runs on: `etcd-sid` by `sid`. The user's own builds, and the containers that the
+ * toolkit adds to a stack, run on the default release.
+ * @param own the user's builds and stacks, by release
+ */
+export function withDebianReleases(needs: CampaignNeeds, own: object = {}): CampaignNeeds {
+  const releases = needs.releases.map((one) => (one in own ? DEFAULT_RELEASE : parseRelease(one).debian));
   return { ...needs, releases: [...new Set(releases)] };
 }
 

@@ -1,10 +1,10 @@
 import { uncapitalize } from '../../src/common/capitalize.js';
 import { counted } from '../../src/common/counted.js';
 import { groupBy } from '../../src/common/group.js';
-import { databaseLabel, parseRelease } from '../../src/vocabulary/databases.js';
 import { FAULTS, severityWords } from '../../src/vocabulary/faults.js';
 import { DEFAULT_RELEASE } from '../../src/vocabulary/releases.js';
 import type { PlannedFault, PlannedRun } from '../planning/planned-run.js';
+import { systemOf } from '../planning/system.js';
 import type { Findings } from '../run/findings.js';
 
 /** Says in a few words what happened in a run: `leader raft1 killed, confirmed`. A run that needs a closer look is named. */
@@ -12,16 +12,16 @@ export function describeRun(run: PlannedRun, findings: Findings): string {
   const { status, status_reason, fault_confirmed, target_node } = findings;
   if (status === 'failed') return `${run.run_id} FAILED: ${status_reason}`;
   if (run.faults.length === 0)
-    return `${systemOf(run)}${run.calibrates ? 'capacity measured' : 'no fault'}, ${describeLoad(run)}`;
-  const what = `${systemOf(run)}${describeHits(run.faults, target_node)}`;
+    return `${prefixOf(run)}${run.calibrates ? 'capacity measured' : 'no fault'}, ${describeLoad(run)}`;
+  const what = `${prefixOf(run)}${describeHits(run.faults, target_node)}`;
   if (fault_confirmed) return `${what}, confirmed`;
   return `${what}, NOT CONFIRMED in ${run.run_id}: ${status_reason ?? 'no measurement shows that it took effect'}`;
 }
 
-function systemOf({ release }: PlannedRun): string {
-  if (release === DEFAULT_RELEASE) return '';
-  const { database, debian } = parseRelease(release);
-  return `${databaseLabel({ database })}${debian === DEFAULT_RELEASE ? '' : ` (${debian})`}: `;
+function prefixOf(run: PlannedRun): string {
+  if (run.release === DEFAULT_RELEASE) return '';
+  const { label, debian } = systemOf(run);
+  return `${label}${debian === null || debian === DEFAULT_RELEASE ? '' : ` (${debian})`}: `;
 }
 
 function describeLoad({ client, workers }: PlannedRun): string {

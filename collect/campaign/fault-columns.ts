@@ -20,8 +20,8 @@ export function faultColumns(faults: readonly PlannedFault[]) {
 }
 
 /** Returns an entry of the JSON column `faults`. Its keys are part of the dataset format, and must not change. */
-function faultToJson({ kind, target, severity, unit, injectAtS, liftAtS }: PlannedFault) {
-  return { kind, target, severity, severity_unit: unit, inject_at_s: injectAtS, lift_at_s: liftAtS };
+function faultToJson({ kind, target, node, severity, unit, injectAtS, liftAtS }: PlannedFault) {
+  return { kind, target, node, severity, severity_unit: unit, inject_at_s: injectAtS, lift_at_s: liftAtS };
 }
 
 /** The value of `target_role` for each target. `same` has none of its own, because it is the node of the previous fault. */

@@ -6,10 +6,14 @@ import { describeRun } from './describe-run.js';
 
 export type Progress = ReturnType<typeof createProgressReporter>;
 
+/** The typical time in which a stack starts, gets ready, recovers for its final reads, and is removed. */
+const STACK_OVERHEAD_S = 30;
+
 /** Estimates how long runs take in total. Besides its workload, a run needs 1 s if it can reuse nodes, or 5 s if it must start new ones. */
 export function expectedDurationS(runs: readonly PlannedRun[]): number {
   const reusesNodes = (run: PlannedRun) => isClientWorkload(run.workload) && clusterUseOf(run) === 'shared';
-  return runs.reduce((sum, run) => sum + run.durationS + (reusesNodes(run) ? 1 : 5), 0);
+  const overheadS = (run: PlannedRun) => (run.stack ? STACK_OVERHEAD_S : reusesNodes(run) ? 1 : 5);
+  return runs.reduce((sum, run) => sum + run.durationS + overheadS(run), 0);
 }
 
 /** Prints one line for each run when it ends. On a terminal, a line for the current run counts its seconds until then. */

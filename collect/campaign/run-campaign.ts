@@ -2,9 +2,7 @@ import { existsSync } from 'node:fs';
 import { mkdir, readdir, readFile, rm, statfs } from 'node:fs/promises';
 import { join } from 'node:path';
 import { UserError } from '../../src/common/errors.js';
-import { databaseDescription, parseRelease } from '../../src/vocabulary/databases.js';
 import { isDisturbed } from '../../src/vocabulary/flags.js';
-import { EXPECTED_MODEL } from '../../src/vocabulary/models.js';
 import { CALIBRATION_SCENARIO } from '../../src/vocabulary/workloads.js';
 import { CAPTURE, type CapturedRun, type Manifest } from '../capture/format.js';
 import { sealCapture } from '../capture/write.js';
@@ -12,15 +10,14 @@ import { rethrowBugs } from '../environment-error.js';
 import { planForTry, readCapacity, whyUncertain } from '../load/calibration.js';
 import { type Load, requestRateOf } from '../load/config.js';
 import { runtimeObstacles } from '../planning/capabilities.js';
-import { partName } from '../planning/part.js';
 import type { PlannedRun } from '../planning/planned-run.js';
 import { canEndCampaign, type Until } from '../planning/until.js';
 import { KeptClusters } from '../run/kept-clusters.js';
 import { makeRun, type RunOptions } from '../run/run.js';
 import { losesAddress, type Runtime, type RuntimeProvenance } from '../runtimes/parts/runtime.js';
 import { type Campaign, campaignPaths, needsOf, RESUME_ADVICE } from './campaign.js';
-import { faultColumns } from './fault-columns.js';
 import { hostFacts } from './host-facts.js';
+import { plannedColumns } from './planned-columns.js';
 import type { Progress } from './progress.js';
 
 const MIN_FREE_BYTES = 500e6;
@@ -59,8 +56,13 @@ export async function runCampaign(campaign: Campaign, folder: string, options: C
   const { releases, workloads } = needsOf(campaign);
   const provenance = new Map<string, RuntimeProvenance>();
   for (const release of releases) {
+    // to prepare a stack is to start it on trial, and one trial serves all workloads
+    const ofStack = campaign.stacks?.[release] && (await runtime.prepare(release, workloads));
     for (const workload of workloads)
-      provenance.set(`${release} ${workload}`, await runtime.prepare(release, new Set([workload])));
+      provenance.set(
+        `${release} ${workload}`,
+        ofStack ?? (await runtime.prepare(release, new Set([workload]))),
+      );
   }
   const reasons = await runtimeObstacles(campaign.runs, runtime);
   if (reasons.length > 0) throw new UserError(`this machine cannot run the campaign:\n${reasons.join('\n')}`);
@@ -100,11 +102,11 @@ export async function runCampaign(campaign: Campaign, folder: string, options: C
       const uncertainty = run.calibrates && !findings.failure ? whyUncertain(findings, tmpFolder) : undefined;
       const { evidence: _, ...findingColumns } = findings;
       const row: CapturedRun = {
+        ...provenance.get(`${planned.release} ${planned.workload}`)!,
         ...plannedColumns(run, campaign),
         ...findingColumns,
         status_reason: findingColumns.status_reason ?? uncertainty ?? null,
         ...host,
-        ...provenance.get(`${planned.release} ${planned.workload}`)!,
         offered_per_s: load?.ratePerS ?? null,
         capacity_per_s: capacity,
         // whether the IP address of a node disappears when the node exits
@@ -184,35 +186,6 @@ function retryReasonOf(run: CapturedRun, repeatDisturbed: boolean): string | und
   if (failure) return failure === 'killed_for_memory' ? undefined : status_reason!;
   if (!repeatDisturbed || !isDisturbed(run)) return undefined;
   return `other programs used ${((fraction ?? 0) * 100).toFixed(0)} % of the host's CPU`;
-}
-
-function plannedColumns(planned: PlannedRun, { name, seed, runtime, part }: Campaign) {
-  const { run_id, scenario, workload, workers, trial, block, position, client } = planned;
-  const { address: _, ...settings } = planned.nodeSettings ?? {};
-  const { database, debian } = parseRelease(planned.release);
-  const { promises: promisedModel } = databaseDescription(database);
-  return {
-    run_id,
-    campaign: name,
-    scenario,
-    workload,
-    workers,
-    trial,
-    block,
-    position,
-    seed,
-    runtime,
-    ...faultColumns(planned.faults),
-    duration_s: planned.durationS,
-    node_settings: Object.keys(settings).length > 0 ? JSON.stringify(settings) : null,
-    consistency_expected: client ? (planned.consistency ?? promisedModel ?? EXPECTED_MODEL) : null,
-    arrivals: client?.arrivals ?? null,
-    client_settings: client ? JSON.stringify(client) : null,
-    part: part ? partName(part) : null,
-    plan: part?.plan ?? null,
-    plan_blocks: part?.blocks ?? null,
-    debian_release: debian,
-  };
 }
 
 async function requireFreeSpace(folder: string): Promise<void> {

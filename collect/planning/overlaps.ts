@@ -31,9 +31,9 @@ interface FaultSpan {
   kind: FaultKind;
   /**
    * Spans with equal keys hit the same node. If a target, such as `leader`, refers to the same nodes throughout the run, the key is that
-   * target. A fault with the target `same` copies the key of the previous fault. Any other fault has its own index as a unique key.
+   * target, or the node that it names. A fault with the target `same` copies the key of the previous fault. Any other fault has its own index as a unique key.
    */
-  nodeKey: number | PlannedFault['target'];
+  nodeKey: number | string;
   fromS: number;
   toS: number;
 }
@@ -44,8 +44,8 @@ export function refuseOverlaps(faults: readonly (readonly PlannedFault[])[], sce
     target === 'all' || ((target === 'leader' || target === 'follower') && hasStableLeader(faults));
   const spans: FaultSpan[] = [];
   for (const [i, repetitions] of faults.entries()) {
-    const { kind, target, injectAtS: fromS } = repetitions[0]!;
-    const nodeKey = target === 'same' ? spans[i - 1]!.nodeKey : isFixedNode(target) ? target : i;
+    const { kind, target, node, injectAtS: fromS } = repetitions[0]!;
+    const nodeKey = target === 'same' ? spans[i - 1]!.nodeKey : (node ?? (isFixedNode(target) ? target : i));
     const span = { kind, nodeKey, fromS, toS: repetitions.at(-1)!.liftAtS ?? Number.POSITIVE_INFINITY };
     const conflictIndex = spans.findIndex((one) => conflicts(one, span) || conflicts(span, one));
     if (conflictIndex >= 0) {

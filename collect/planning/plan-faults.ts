@@ -1,6 +1,7 @@
 import { UserError } from '../../src/common/errors.js';
 import { FAULTS, UNAVAILABILITY_FAULTS } from '../../src/vocabulary/faults.js';
 import { displayName } from '../../src/vocabulary/severity-units.js';
+import { isTargetName } from '../../src/vocabulary/targets.js';
 import type { Scenario, ScenarioFault } from '../reading/scenario.js';
 import { combinationsOf } from './combinations.js';
 import { refuseOverlaps } from './overlaps.js';
@@ -77,21 +78,24 @@ function planRepetitions(
     );
   }
   const { kind, flaps = 1 } = fault;
-  const wholeFault = { kind, target, severity, unit: FAULTS[kind].unit, injectAtS, liftAtS };
+  const firstTarget = isTargetName(target) ? { target } : ({ target: 'node', node: target } as const);
+  const wholeFault = { kind, ...firstTarget, severity, unit: FAULTS[kind].unit, injectAtS, liftAtS };
   if (liftAtS === null || flaps === 1) return [wholeFault];
   const flapS = (liftAtS - injectAtS) / (2 * flaps - 1);
   const at = (part: number) => Math.round((injectAtS + part * flapS) * 1000) / 1000;
   return Array.from({ length: flaps }, (_, i) => ({
-    ...wholeFault,
-    target: i === 0 ? target : 'same',
+    kind,
+    ...(i === 0 ? firstTarget : { target: 'same' }),
+    severity,
+    unit: wholeFault.unit,
     injectAtS: at(2 * i),
     liftAtS: at(2 * i + 1),
   }));
 }
 
-/** Whether a fault is a leader loss: it kills, freezes or cuts off the leader, alone or with all other nodes. */
+/** Whether a fault is a leader loss: it kills, freezes or cuts off the leader, alone or with all other nodes. A named node may be the leader. */
 export const isLeaderLoss = ({ kind, target }: PlannedFault) =>
-  (target === 'leader' || target === 'all') && UNAVAILABILITY_FAULTS.includes(kind);
+  ['leader', 'all', 'node'].includes(target) && UNAVAILABILITY_FAULTS.includes(kind);
 
 /** Describes the faults of a run in words. A fault and its repetitions (flaps) are described as one fault. */
 export function describeFaults(faults: readonly PlannedFault[]): string {
@@ -120,10 +124,10 @@ function isFlap({ target, kind, severity, injectAtS, liftAtS }: PlannedFault, pr
   return [injectAtS - prior.liftAtS, liftAtS - injectAtS].every((s) => Math.abs(s - flapS) < EPSILON_S);
 }
 
-function describeFault({ kind, target, severity, unit, injectAtS, liftAtS }: PlannedFault): string {
+function describeFault({ kind, target, node, severity, unit, injectAtS, liftAtS }: PlannedFault): string {
   const severityText = unit ? ` ${severity} ${displayName(unit)}` : '';
   const endText = liftAtS === null ? 'to the end' : `to ${liftAtS} s`;
-  return `${kind}${severityText} on ${TARGET_WORDS[target] ?? `the ${target}`} from ${injectAtS} s ${endText}`;
+  return `${kind}${severityText} on ${node ?? TARGET_WORDS[target] ?? `the ${target}`} from ${injectAtS} s ${endText}`;
 }
 
 const TARGET_WORDS: Partial<Record<PlannedFault['target'], string>> = {

@@ -2,20 +2,26 @@ import { UserError } from '../../src/common/errors.js';
 import { groupBy } from '../../src/common/group.js';
 import { createRandom, shuffled } from '../../src/common/random.js';
 import { firstRepeated } from '../../src/common/repeated.js';
-import { databaseDescription, parseRelease } from '../../src/vocabulary/databases.js';
 import { DEFAULT_RELEASE } from '../../src/vocabulary/releases.js';
+import { isTargetName } from '../../src/vocabulary/targets.js';
 import { calibrationsOf } from '../load/calibration.js';
 import { nodeVariantsOf } from '../load/node-settings.js';
 import type { ClientSettings } from '../load/settings.js';
 import type { Scenario } from '../reading/scenario.js';
 import { clusterUseOf } from '../run/kept-clusters.js';
+import type { StackDescription } from '../stacks/stack.js';
 import { combinationsOf } from './combinations.js';
 import { checkRunCount, describeFaults, isLeaderLoss, planFaults } from './plan-faults.js';
 import { type EarlierRun, isComparable, type NamedConfiguration, type PlannedRun } from './planned-run.js';
+import { systemOf } from './system.js';
 
 interface CampaignOptions {
   scenarios: readonly Scenario[];
   releases: readonly string[];
+  /** The user's stacks among `releases`. */
+  stacks?: readonly StackDescription[];
+  /** Whether the target `leader` means the first node in a stack that has no leader. Default: false, so `obstaclesOf` refuses such a run. */
+  hitFirstNode?: boolean;
   trials: number;
   /** Earlier runs of the same campaign. New runs continue the numbering of trials, blocks and positions. */
   after?: readonly EarlierRun[];
@@ -99,17 +105,26 @@ function rotateToNewNodes(block: readonly NamedConfiguration[]): NamedConfigurat
 
 function configurationsOf(scenario: Scenario, release: string, options: CampaignOptions) {
   const { workload, driver: driverRole, consistency, per_block: perBlock, max_blocks: maxBlocks } = scenario;
-  const { recoversWithinS = 0, speaksDqlite } = databaseDescription(parseRelease(release).database);
+  const stack = options.stacks?.find(({ database }) => database === release);
+  const { recoversWithinS, nodes, can } = systemOf({ release, stack });
   // only the go-dqlite of sid has this setting. The user's own builds lack it, because they use the go-dqlite of the default release
-  if (scenario.nodes?.busy_timeout_ms && speaksDqlite && release !== 'sid')
+  if (scenario.nodes?.busy_timeout_ms && can('dqlite-settings') && release !== 'sid')
     throw new UserError(
       `${scenario.name}: nodes.busy_timeout_ms needs the go-dqlite of Debian sid, which ${release} does not have: choose --releases sid`,
     );
   const hasFault = scenario.faults.length > 0;
   const workerCounts = (hasFault && options.faultWorkers && [options.faultWorkers]) || scenario.workers;
-  const faultPlans = planFaults(scenario, options.durationS);
+  const faultPlans = planFaults(
+    withTargetsAmong(scenario, nodes, options.hitFirstNode && !can('leader')),
+    options.durationS,
+  );
   const nodeVariants = nodeVariantsOf(scenario.nodes);
-  const variants = combinationsOf(workerCounts, nodeVariants, faultPlans, clientVariantsOf(scenario));
+  const variants = combinationsOf(
+    workerCounts,
+    nodeVariants,
+    faultPlans,
+    clientVariantsOf(scenario, can('go-client')),
+  );
   return variants.map(([workers, nodeVariant, faultPlan, clientVariant]): NamedConfiguration => {
     const { faults } = faultPlan;
     const recoveryTimesS = faults.filter(isLeaderLoss).map(({ injectAtS }) => injectAtS + recoversWithinS);
@@ -121,6 +136,7 @@ function configurationsOf(scenario: Scenario, release: string, options: Campaign
       maxBlocks,
       scenario: scenario.name,
       release,
+      ...(stack && { stack }),
       workload,
       workers,
       driverRole,
@@ -133,11 +149,26 @@ function configurationsOf(scenario: Scenario, release: string, options: Campaign
   });
 }
 
+/** Spells the nodes that a scenario names as the system does, because a scenario is read in lower case. */
+function withTargetsAmong(scenario: Scenario, nodes: readonly string[], replacesLeader = false): Scenario {
+  const targetOf = (target: string) => {
+    if (isTargetName(target)) return target === 'leader' && replacesLeader ? nodes[0]! : target;
+    return nodes.find((node) => node.toLowerCase() === target) ?? target;
+  };
+  const faults = scenario.faults.map((fault) => ({ ...fault, target: fault.target.map(targetOf) }));
+  return { ...scenario, faults };
+}
+
 /** Returns the client's settings for each combination of mix, rate and deadline. `nameParts` goes into the names of the runs. */
-function clientVariantsOf(scenario: Scenario): { client: ClientSettings | null; nameParts: string[] }[] {
+function clientVariantsOf(
+  scenario: Scenario,
+  hasPolicies: boolean,
+): { client: ClientSettings | null; nameParts: string[] }[] {
   const { client, workload } = scenario;
   if (!client) return [{ client: null, nameParts: [] }];
   const { mix: mixOrMixes, rate: rateOrRates, operation_timeout_s: deadline, ...rest } = client;
+  // the load of a stack neither retries nor queues, so the default policy does not apply. `obstaclesOf` refuses the other policies
+  if (!hasPolicies && rest.policy === 'one-writer') rest.policy = 'bare';
   const mixes = Array.isArray(mixOrMixes) ? mixOrMixes : [mixOrMixes];
   const rates = [rateOrRates].flat();
   const deadlines = [deadline].flat();

@@ -9,7 +9,9 @@ const OF_EVERY_DATABASE = [
   'hand-over', // the leader gives its role to another node before it ends
   'data-folder', // the folder of a node's data is known, so it can be put on a file system of its own
   'short-timeouts', // the options that shorten the time-outs of its nodes are known
-  'go-client', // the load comes from the Go client, with all its workloads, operations and settings
+  'peers', // it has more than one node
+  'go-client', // the load comes from the Go client, and takes its settings
+  'all-operations', // the load can do more than read and write, such as append to lists
 ] as const;
 
 const OF_DQLITE = [
@@ -43,7 +45,9 @@ export interface System {
   can(ability: Ability): boolean;
 }
 
-export function systemOf(run: Pick<PlannedRun, 'release' | 'stack' | 'nodeSettings'>): System {
+export type OfSystem = Pick<PlannedRun, 'release' | 'stack' | 'nodeSettings'>;
+
+export function systemOf(run: OfSystem): System {
   if (run.stack) return stackSystem(run.stack);
   const { database, debian } = parseRelease(run.release);
   const { label, promises, mayLoseWrites, recoversWithinS, speaksDqlite } = databaseDescription(database);
@@ -65,7 +69,8 @@ function stackSystem(stack: StackDescription): System {
   const abilities: Partial<Record<Ability, boolean>> = {
     leader: stack.hasLeader,
     'hand-over': stack.canHandOver,
-    transfer: stack.canHandOver,
+    transfer: stack.canHandOver && stack.hasLeader,
+    peers: nodes.length > 1,
     'data-folder': stack.data !== null,
   };
   const can = (ability: Ability) => abilities[ability] ?? false;

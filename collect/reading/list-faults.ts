@@ -3,7 +3,9 @@ import { FAULT_KINDS, FAULTS } from '../../src/vocabulary/faults.js';
 import type { RuntimeName } from '../../src/vocabulary/runtimes.js';
 import { displayName, SEVERITY_UNITS } from '../../src/vocabulary/severity-units.js';
 import { MECHANICS } from '../faults/index.js';
+import { faultObstaclesOf } from '../planning/obstacles.js';
 import { RUNTIME_KINDS } from '../runtimes/index.js';
+import type { StackDescription } from '../stacks/stack.js';
 import { loadScenario, scenarioNames } from './read-scenario.js';
 
 /** The command prints this note after the list of faults, because users may search the list for a fault that changes the clock. */
@@ -13,8 +15,12 @@ export const NO_CLOCK_FAULT_NOTE =
 const help = new Help();
 const INDENT = '    ';
 
-/** Describes every kind of fault, its needs, and whether this machine can inject it. */
-export async function listFaults(runtime: RuntimeName, width = Number.POSITIVE_INFINITY): Promise<string> {
+/** Describes every kind of fault, its needs, and whether this machine can inject it into dqlite, or into each of the stacks. */
+export async function listFaults(
+  runtime: RuntimeName,
+  width = Number.POSITIVE_INFINITY,
+  stacks: readonly StackDescription[] = [],
+): Promise<string> {
   const instance = RUNTIME_KINDS[runtime].open(`list-${process.pid}`, () => {});
   const scenarios = scenarioNames().map((one) => loadScenario(one));
   let text = '';
@@ -27,11 +33,15 @@ export async function listFaults(runtime: RuntimeName, width = Number.POSITIVE_I
     const obstacles: string[] = [];
     for (const capability of needs) obstacles.push((await instance.whyUnavailable(capability)) ?? '');
     const reasons = obstacles.filter(Boolean).join('; ');
+    const verdicts = stacks.map((stack) => {
+      const refusals = faultObstaclesOf(kind, { release: stack.database, stack });
+      return refusals.join('; ') || `available here for ${stack.label}`;
+    });
     const lines = [
       `${kind}: ${about}`,
       unit && `severity in ${displayName(unit)}: ${SEVERITY_UNITS[unit]}${list && `; scenarios use ${list}`}`,
       `needs ${[...needs, ...(needsClientWorkload ? ['workload: registers, lists or reads'] : [])].join(', ')}`,
-      reasons ? `not available here: ${reasons}` : 'available here',
+      ...(reasons ? [`not available here: ${reasons}`] : stacks.length > 0 ? verdicts : ['available here']),
     ].flatMap((line) => (line ? help.boxWrap(line, width - INDENT.length).split('\n') : []));
     text += `${lines.join(`\n${INDENT}`)}\n`;
   }

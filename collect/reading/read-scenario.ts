@@ -5,6 +5,7 @@ import { UserError, unknownName } from '../../src/common/errors.js';
 import { packagePath } from '../../src/common/paths.js';
 import { readText } from '../../src/common/read-text.js';
 import { scenarioClientSchema } from '../load/settings.js';
+import { refuseComposeFile } from './compose-file.js';
 import { normalizeInput } from './normalize-input.js';
 import { KNOWN_NAMES, type Scenario, scenarioSchema } from './scenario.js';
 import { describeIssue } from './scenario-issue.js';
@@ -71,15 +72,32 @@ export const SCENARIOS_OPEN_LOOP = [
   ...onEachRole('crash', 'memory'),
 ];
 
+/** Five ways to lose the leader, which work on every stack. */
+export const SCENARIOS_LOST_LEADER = ['killed', 'host-gone', 'cut-off', 'frozen', 'cut-off-from-peers'].map(
+  (name) => `lost-leader/${name}`,
+);
+
 /** Client settings as the user typed them on the command line, not yet validated. */
 export type RawClientSettings = Readonly<Record<string, string>>;
 
-/** Loads a built-in scenario by its name, or any scenario file by its path. `client` overrides the client's settings in the scenario. */
-export function loadScenario(nameOrPath: string, client?: RawClientSettings): Scenario {
+/**
+ * Loads a built-in scenario by its name, or any scenario file by its path.
+ * @param client overrides the client's settings in the scenario
+ * @param stackNodes the nodes of the campaign's stacks, which a fault may name as its target
+ */
+export function loadScenario(
+  nameOrPath: string,
+  client?: RawClientSettings,
+  stackNodes: readonly string[] = [],
+): Scenario {
   if (/\.ya?ml$/i.test(nameOrPath)) {
     refusePathOfDerivedScenario(nameOrPath);
-    return parseScenario(readText(nameOrPath), nameOrPath, client);
+    return parseScenario(readText(nameOrPath), nameOrPath, client, stackNodes);
   }
+  if (/\.[cm]?[jt]s$/.test(nameOrPath))
+    throw new UserError(
+      `${nameOrPath} is not a scenario. If it is the file of a stack, type: --stack ${nameOrPath}`,
+    );
   if (extname(nameOrPath))
     throw new UserError(`${nameOrPath}: expected a .yml file, or the name of a scenario that --list shows`);
   const files = builtInFileNames();
@@ -100,7 +118,13 @@ function refusePathOfDerivedScenario(path: string): void {
 }
 
 /** @throws UserError with the field, the expected and the received value */
-export function parseScenario(text: string, path: string, client?: RawClientSettings): Scenario {
+export function parseScenario(
+  text: string,
+  path: string,
+  client?: RawClientSettings,
+  stackNodes: readonly string[] = [],
+): Scenario {
+  refuseComposeFile(text, path);
   const name = basename(path, extname(path));
   if (!/^[a-z0-9][a-z0-9-]*$/.test(name)) {
     throw new UserError(
@@ -122,7 +146,7 @@ export function parseScenario(text: string, path: string, client?: RawClientSett
   const { fault, faults: faultList, ...rest } = result.data;
   const faults = faultList ?? (fault ? [fault] : []);
   const faultPaths = faultList?.map((_, i) => `faults[${i}]`) ?? ['fault'];
-  const problems = scenarioProblems(rest, faults, faultPaths);
+  const problems = scenarioProblems(rest, faults, faultPaths, stackNodes);
   if (fault && faultList) problems.unshift('expected fault or faults, received both');
   if (problems.length > 0) throw toError(problems);
   if (rest.driver) return { name, ...rest, driver: rest.driver, faults };

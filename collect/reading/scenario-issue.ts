@@ -82,7 +82,7 @@ function expectedOfMember(issue: z.core.$ZodIssue): string {
   return issue.code === 'invalid_type' && issue.expected === 'array' ? 'a list of them' : expectedText(issue);
 }
 
-function didYouMean(received: unknown, names: readonly string[]): string {
+export function didYouMean(received: unknown, names: readonly string[]): string {
   const name = typeof received === 'string' ? closestName(received, names) : undefined;
   return name ? ` (did you mean ${name}?)` : '';
 }

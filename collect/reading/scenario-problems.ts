@@ -1,22 +1,40 @@
 import { firstRepeated } from '../../src/common/repeated.js';
 import { FAULTS } from '../../src/vocabulary/faults.js';
 import { displayName, SEVERITY_LIMITS } from '../../src/vocabulary/severity-units.js';
+import { isTargetName, TARGET_NAMES } from '../../src/vocabulary/targets.js';
 import { isClientWorkload } from '../../src/vocabulary/workloads.js';
+import { nodeNames } from '../load/node-roles.js';
 import { nodeVariantsOf } from '../load/node-settings.js';
 import type { ScenarioFault, ScenarioFields } from './scenario.js';
+import { didYouMean } from './scenario-issue.js';
 
 /** Finds problems that the schema cannot express. `faultPaths` has the path of each fault in the file, such as `faults[1]`. */
 export function scenarioProblems(
   fields: ScenarioFields,
   faults: readonly ScenarioFault[],
   faultPaths: readonly string[],
+  stackNodes: readonly string[],
 ): string[] {
+  const unknownTargets = faults.flatMap((one, i) => targetProblems(one, faultPaths[i]!, stackNodes));
+  if (unknownTargets.length > 0) return unknownTargets;
   const newcomerPaths = faultPaths.filter((_, i) => faults[i]?.target.includes('newcomer'));
   return [
     ...workloadProblems(fields),
     ...faults.flatMap((fault, i) => [...faultProblems(fault, faultPaths[i]!, i === 0, fields.driver)]),
     ...newcomerProblems(fields, newcomerPaths),
   ];
+}
+
+/** Finds targets that are neither a role nor a node. Planning checks that each system of the campaign has the node. */
+function targetProblems({ target }: ScenarioFault, path: string, stackNodes: readonly string[]): string[] {
+  const nodes = [...stackNodes, ...nodeNames({ count: 9 })];
+  const examples = stackNodes.length > 0 ? stackNodes : nodeNames();
+  return target
+    .filter((one) => !isTargetName(one) && !nodes.some((node) => node.toLowerCase() === one))
+    .map(
+      (one) =>
+        `${path}.target: expected one of ${TARGET_NAMES.join(', ')}, received ${JSON.stringify(one)}${didYouMean(one, [...TARGET_NAMES, ...examples])}. A target can also be a node: ${examples.join(', ')}`,
+    );
 }
 
 /** Why a scenario with the 2022 benchmark cannot have these fields. */

@@ -2,7 +2,6 @@ import { z } from '../../src/common/bundled/zod.js';
 import { CLIENT_OPS } from '../../src/vocabulary/attempts.js';
 import { FAULT_KINDS } from '../../src/vocabulary/faults.js';
 import { MODELS } from '../../src/vocabulary/models.js';
-import { TARGET_NAMES } from '../../src/vocabulary/targets.js';
 import { WORKLOAD_NAMES } from '../../src/vocabulary/workloads.js';
 import { nodeSettingsSchema, scenarioNodeSettingsSchema } from '../load/node-settings.js';
 import { clientSchema, PERCENT, scenarioClientSchema } from '../load/settings.js';
@@ -26,7 +25,8 @@ const timeSchema = z.custom<number | string>(
 
 const faultSchema = z.strictObject({
   kind: z.enum(FAULT_KINDS),
-  target: oneOrMore(z.enum(TARGET_NAMES)),
+  /** A role, or the name of a node. */
+  target: oneOrMore(z.string()),
   severity: oneOrMore(z.number().positive()).optional(),
   inject_at: timeSchema,
   lift_at: timeSchema.optional(),

@@ -14,12 +14,16 @@ type YamlMapping = { [name: string]: YamlValue };
 
 /**
  * Replaces the path of a campaign file in `args` with the arguments that the file stands for. A campaign file is YAML with the key
- * `scenarios`; every other key names an option of `collect`. Options on the command line override options in the file.
+ * `scenarios` or `stack`; every other key names an option of `collect`. Options on the command line override options in the file.
  */
 export function expandCampaignFile(args: readonly string[]): readonly string[] {
   for (const file of args.filter((arg) => /\.ya?ml$/i.test(arg) && existsSync(arg))) {
     const campaign = readCampaign(file);
-    if (campaign) return [...toArguments(campaign, file), ...args.filter((arg) => arg !== file)];
+    if (!campaign) continue;
+    // --stack adds to an earlier --stack, so it would not override the file
+    const hasStack = args.some((arg) => /^--stack(=|$)/.test(arg));
+    const fromFile = toArguments(campaign, file).filter((arg) => !(hasStack && arg.startsWith('--stack=')));
+    return [...fromFile, ...args.filter((arg) => arg !== file)];
   }
   return args;
 }
@@ -29,7 +33,7 @@ function readCampaign(file: string): YamlMapping | undefined {
   const text = readText(file).replaceAll('\u00a0', ' ');
   try {
     const content: YamlValue = parse(text, { schema: 'failsafe' });
-    const isCampaign = Object.keys(Object(content)).some((name) => findName(['scenarios'], name));
+    const isCampaign = Object.keys(Object(content)).some((name) => findName(['scenarios', 'stack'], name));
     return isCampaign ? (content as YamlMapping) : undefined;
   } catch (error) {
     if (!/\bscenarios\b["']?\s*:/i.test(text)) return undefined;
@@ -54,6 +58,7 @@ function toArguments(campaign: YamlMapping, file: string): string[] {
     if (/^(~|null)?$/i.test(text)) return [];
     // --build takes only one build, so repeat the option
     if (name === 'build') return text.split(/,(?=[^,=]+=)/).map((one) => `--build=${one.trim()}`);
+    if (name === 'stack') return text.split(',').map((one) => `--stack=${findFile(one.trim(), file)}`);
     const option = options.get(name)!;
     if (option.isBoolean()) return parseBoolean(text, `${file}: ${name}`) ? [`--${name}`] : [];
     return `--${name}=${option.flags.endsWith('<file>') ? findFile(text, file) : text}`;

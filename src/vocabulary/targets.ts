@@ -11,3 +11,7 @@ export const TARGET_NAMES = [
 
 /** `node` is a node that the scenario names. A system without a leader has no roles to choose by. */
 export type Target = (typeof TARGET_NAMES)[number] | 'node';
+
+export function isTargetName(name: string): name is (typeof TARGET_NAMES)[number] {
+  return (TARGET_NAMES as readonly string[]).includes(name);
+}

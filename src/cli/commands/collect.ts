@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { rateSchema } from '../../../collect/load/settings.js';
 import { parsePart } from '../../../collect/planning/part.js';
 import { confidenceLevelOf, type Until } from '../../../collect/planning/until.js';
@@ -24,7 +25,7 @@ export const collect: DefineCommand = (program) => {
     .description('start a campaign: inject faults into a cluster, and record every request')
     .argument(
       '[scenario...]',
-      'names from --list, or your own YAML files. A file describes one scenario, or lists several scenarios and options. Default: the scenarios of the 2022 evaluation',
+      'names from --list, or your own YAML files. A file describes one scenario, or lists several scenarios and options. Default: the scenarios of the 2022 evaluation; with --stack, five ways to lose the leader',
     )
     .option('--out <dir>', 'folder to write the campaign to', 'data/campaign')
     .option(
@@ -53,15 +54,27 @@ export const collect: DefineCommand = (program) => {
     )
     .option(
       '--releases <list>',
-      'databases to measure, such as trixie,etcd (see “Releases” below); default: trixie and every --build',
+      'databases to measure, such as trixie,etcd (see “Releases” below); default: trixie and every --build, or none with --stack',
       commaList,
+    )
+    .option(
+      '--stack <files>',
+      'measure your own Compose file: give the TypeScript file beside it, or several separated by commas; see collect/stacks/README.md',
+      (text: string, earlier: string[] = []) => [
+        ...earlier,
+        ...(existsSync(text) ? [text] : commaList(text)),
+      ],
     )
     .option(...BUILD)
     .option(...NETWORK)
 
     .optionsGroup('Changes to the scenarios:')
     .option('--hardest', 'use only the hardest severity of each fault')
-    .option('--every-fault', 'add every kind of fault that works on this machine; implies --hardest')
+    .option('--hit-first-node', 'in a stack without a leader, faults on the leader hit the first node')
+    .option(
+      '--every-fault',
+      'add every kind of fault that works on this machine; implies --hardest and --hit-first-node',
+    )
     .option(
       '--workers <n>',
       'number of workers in the scenarios with a fault; scenarios without a fault keep their own numbers. A worker is a connection that sends one request at a time',
@@ -121,7 +134,7 @@ Releases:
   ${'the name of a --build'.padEnd(40)}your own dqlite
 With --runtime process, you can measure only the dqlite that is installed on this machine (the default), and your own builds.
 
-In the default scenarios, the 2022 benchmark makes the load. These scenarios ignore --workloads and --rate, and refuse --client.
+In the scenarios of the 2022 evaluation, the 2022 benchmark makes the load. These scenarios ignore --workloads and --rate, and refuse --client.
 
 --until needs at least two scenarios: one with a fault, and one without (such as baseline). The precision is first checked after
 3 trials, or after --trials if that is more, and then after every further trial.
@@ -129,11 +142,12 @@ In the default scenarios, the 2022 benchmark makes the load. These scenarios ign
 Examples:
   npm run collect -- crash-leader pause-leader --trials 5 --out data/outages
   npm run collect -- crash-leader pause-leader --runtime process --out data/no-docker
+  npm run collect -- lost-leader/frozen --stack mine/valkey.ts --releases etcd --out data/mine
   npm run collect -- --every-fault --workloads registers,lists --dry-run
   npm run collect -- baseline cpu-limit-leader --until 10% --max-trials 15 --out data/precise`,
     )
     .action(async (scenarios: string[], options) => {
-      const { loadScenario, SCENARIOS_2022, scenarioNames } = await import(
+      const { loadScenario, SCENARIOS_2022, SCENARIOS_LOST_LEADER, scenarioNames } = await import(
         '../../../collect/reading/read-scenario.js'
       );
       if (options.list) {
@@ -146,14 +160,23 @@ Examples:
       const { collect } = await import('../../../collect/collect.js');
       if (options.listFaults) {
         const { NO_CLOCK_FAULT_NOTE, listFaults } = await import('../../../collect/reading/list-faults.js');
-        process.stdout.write(await listFaults(runtime ?? DEFAULT_RUNTIME, process.stdout.columns));
+        const { readStacks } = await import('../../../collect/campaign/stacks.js');
+        const stacks = Object.values(await readStacks({ stack: options.stack, runtime }));
+        const descriptions = stacks.map(({ description }) => description);
+        process.stdout.write(
+          await listFaults(runtime ?? DEFAULT_RUNTIME, process.stdout.columns, descriptions),
+        );
         process.stderr.write(`${NO_CLOCK_FAULT_NOTE}\n`);
         return;
       }
       const { setUpCampaign } = await import('../../setup/setup.js');
+      const hasScenarios = scenarios.length > 0 || options.resume || options.everyFault;
+      const defaults = options.stack
+        ? { scenarios: SCENARIOS_LOST_LEADER, hitFirstNode: true }
+        : { scenarios: SCENARIOS_2022 };
       await collect({
         ...options,
-        scenarios: scenarios.length > 0 || options.resume || options.everyFault ? scenarios : SCENARIOS_2022,
+        ...(hasScenarios ? { scenarios } : defaults),
         withinS: options.within,
         durationS: options.duration,
         faultWorkers: options.workers,

@@ -1,0 +1,115 @@
+import { resolve } from 'node:path';
+import { UserError } from '../../src/common/errors.js';
+import { indent, say } from '../../src/common/say.js';
+import { DEFAULT_RUNTIME } from '../../src/vocabulary/runtimes.js';
+import { readOwnBuilds } from '../image/own-build.js';
+import { runtimeObstacles } from '../planning/capabilities.js';
+import { readEarlierRuns } from '../planning/earlier-runs.js';
+import { obstaclesOf } from '../planning/obstacles.js';
+import { takePart } from '../planning/part.js';
+import { planCampaign } from '../planning/plan.js';
+import type { PlannedRun } from '../planning/planned-run.js';
+import { createUntil, requireComparison } from '../planning/until.js';
+import { everyFaultScenarios, variantsOf } from '../planning/variants.js';
+import { loadScenario, scenarioWarnings } from '../reading/read-scenario.js';
+import { RUNTIME_KINDS } from '../runtimes/index.js';
+import type { Runtime } from '../runtimes/parts/runtime.js';
+import { type Campaign, withDebianReleases } from './campaign.js';
+import type { CollectOptions } from './options.js';
+import { recordStacks, type Stacks } from './stacks.js';
+
+/** Plans a new campaign. @throws UserError if a run is impossible on every machine */
+export async function createCampaign(options: CollectOptions, stacks: Stacks): Promise<Campaign> {
+  const { name, part, dryRun, runtime = DEFAULT_RUNTIME } = options;
+  if (part && options.after) {
+    throw new UserError(
+      '--part and --after cannot be combined: give the additional runs another --name, and leave --after out',
+    );
+  }
+  if (options.until && (part || options.after)) {
+    throw new UserError(
+      '--until needs all runs of the campaign in one folder: leave out --until, or leave out --part and --after',
+    );
+  }
+  const after = await Promise.all((options.after ?? []).map((one) => readEarlierRuns(resolve(one), name)));
+  // Trials that --after adds must count as a new session. A session is identified by its campaign and seed, so change the seed
+  const seed = options.seed + Math.max(0, ...after.flat().map(({ block }) => block));
+  const until = options.until && createUntil(options.until.reach, options.trials, options.until.most);
+  const builds = await readOwnBuilds(options.builds, runtime);
+  const releases = releasesOf(options, Object.keys(builds), Object.keys(stacks));
+  const descriptions = Object.values(stacks).map(({ description }) => description);
+  let names = options.scenarios;
+  if (options.everyFault) {
+    const workloads = new Set(options.workloads ?? (['registers'] as const));
+    // `runnableScenarios` probes the machine, so the programs that it needs are installed first
+    if (!dryRun)
+      await options.setUp(withDebianReleases({ runtime, releases, workloads }, { ...builds, ...stacks }));
+    const { scenarios, refused } = await runnableScenarios(everyFaultScenarios(), runtime, options.hosts);
+    for (const reason of refused) say(`Left out: ${reason}`);
+    names = [...new Set([...names, ...scenarios])];
+  }
+  const stackNodes = [...new Set(descriptions.flatMap(({ nodes }) => nodes))];
+  const scenarios = names.map((one) => loadScenario(one, options.client, stackNodes));
+  for (const warning of scenarios.flatMap(scenarioWarnings)) say(`Note: ${warning}`);
+  const hardest = options.hardest || options.everyFault;
+  const hitFirstNode = options.hitFirstNode || options.everyFault;
+  for (const { label, nodes } of descriptions.filter(({ hasLeader }) => hitFirstNode && !hasLeader))
+    say(`Note: ${label} has no leader, so faults on the leader hit its first node, ${nodes[0]}`);
+  const allRuns = planCampaign({
+    ...options,
+    durationS: options.withinS ?? options.durationS,
+    trials: until?.most ?? options.trials,
+    after: after.flat(),
+    seed,
+    releases,
+    stacks: descriptions,
+    hitFirstNode,
+    scenarios: scenarios.flatMap((one) => variantsOf(one, { ...options, hardest })),
+  });
+  if (until) requireComparison(allRuns);
+  const runs = possibleRuns(allRuns, options.everyFault ?? false);
+  return {
+    name,
+    seed,
+    created_at: new Date().toISOString(),
+    runtime,
+    ...(Object.keys(builds).length > 0 && { builds }),
+    ...(descriptions.length > 0 && { stacks: await recordStacks(stacks) }),
+    ...(until && { until }),
+    ...(part ? takePart(runs, part, { name, seed, runtime }) : { runs }),
+  };
+}
+
+/** Without --releases, a campaign has the default release only if it has no stack, or has a build to compare with that release. */
+function releasesOf(options: CollectOptions, builds: readonly string[], stacks: readonly string[]): string[] {
+  const { releases: requested, runtime = DEFAULT_RUNTIME } = options;
+  if (!requested && stacks.length > 0 && builds.length === 0) return [...stacks];
+  const own = [...builds, ...stacks];
+  const debianReleases = RUNTIME_KINDS[runtime].releases(requested?.filter((one) => !own.includes(one)));
+  const releases = requested ?? [...debianReleases, ...builds];
+  return [...releases, ...stacks.filter((one) => !releases.includes(one))];
+}
+
+/** --every-fault leaves out the runs that a system does not support, such as the removal of an etcd node. Otherwise they are refused. */
+function possibleRuns(runs: readonly PlannedRun[], leavesOut: boolean): PlannedRun[] {
+  const reasons = [...new Set(runs.flatMap(obstaclesOf))];
+  const possible = runs.filter((run) => obstaclesOf(run).length === 0);
+  if (reasons.length > 0 && (!leavesOut || possible.every(({ calibrates }) => calibrates)))
+    throw new UserError(`the campaign cannot be run:\n${indent(reasons.join('\n'))}`);
+  for (const reason of reasons) say(`Left out: ${reason}`);
+  return possible;
+}
+
+/** Returns the scenarios that a runtime can run on this machine. `refused` says why each other scenario cannot run. */
+export async function runnableScenarios(names: readonly string[], runtime: Runtime['name'], hosts?: string) {
+  const instance = RUNTIME_KINDS[runtime].open(`trial-${process.pid}`, say, { hosts });
+  const sample = { releases: RUNTIME_KINDS[runtime].releases(undefined), trials: 1, durationS: 60, seed: 0 };
+  const result = { scenarios: [] as string[], refused: [] as string[] };
+  for (const name of names) {
+    const runs = planCampaign({ ...sample, scenarios: [loadScenario(name)] });
+    const reasons = await runtimeObstacles(runs, instance);
+    if (reasons.length === 0) result.scenarios.push(name);
+    else result.refused.push(`${name}: ${reasons.map((reason) => reason.trim()).join('; ')}`);
+  }
+  return result;
+}

@@ -1,0 +1,46 @@
+import type { Part } from '../planning/part.js';
+import type { Until } from '../planning/until.js';
+import type { Variation } from '../planning/variants.js';
+import type { RawClientSettings } from '../reading/read-scenario.js';
+import type { Runtime } from '../runtimes/parts/runtime.js';
+import type { CampaignNeeds } from './campaign.js';
+import type { CampaignRunOptions } from './run-campaign.js';
+
+export interface CollectOptions extends Variation, Pick<CampaignRunOptions, 'halfWidths'> {
+  scenarios: readonly string[];
+  /** Adds the scenarios for all faults that this machine can inject. */
+  everyFault?: boolean;
+  out: string;
+  name: string;
+  /** The releases that nodes run. Default: the default release of the runtime, and all `builds`; with `stack`, only the builds. */
+  releases?: readonly string[];
+  /** The TypeScript files of the user's stacks. They are measured beside `releases`. */
+  stack?: readonly string[];
+  /** Whether the target `leader` means the first node in a stack that has no leader. Default: false, so such a run is refused. */
+  hitFirstNode?: boolean;
+  trials: number;
+  /** The options --until and --max-trials, which add blocks until the results are precise enough. Default: exactly `trials` blocks. */
+  until?: Pick<Until, 'reach' | 'most'>;
+  /** Folders with earlier runs of the campaign: datasets, or folders that `collect` wrote. New runs are numbered after the earlier runs. */
+  after?: readonly string[];
+  part?: Pick<Part, 'number' | 'of'>;
+  durationS: number;
+  faultWorkers?: number;
+  seed: number;
+  retries: number;
+  repeatDisturbed: boolean;
+  /** Default: compose; with `resume`, the runtime that the campaign began with. */
+  runtime?: Runtime['name'];
+  /** The path of the hosts file, for the runtime `hosts`. */
+  hosts?: string;
+  /** The address range of the nodes, such as 198.18.0.0/16. Default: see `docker/subnet.ts`. */
+  network?: string;
+  /** The folders of the user's own builds of dqlite. Each key is a build's name in `releases`. */
+  builds?: Readonly<Record<string, string>>;
+  /** Settings of the client. They override the scenarios' settings. */
+  client?: RawClientSettings;
+  resume: boolean;
+  dryRun: boolean;
+  /** Installs what the campaign needs. It is called before the first file is written. */
+  setUp(needs: CampaignNeeds): Promise<void>;
+}

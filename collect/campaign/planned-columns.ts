@@ -1,0 +1,38 @@
+import { partName } from '../planning/part.js';
+import type { PlannedRun } from '../planning/planned-run.js';
+import { systemOf } from '../planning/system.js';
+import type { Campaign } from './campaign.js';
+import { faultColumns } from './fault-columns.js';
+
+/** Returns the columns of the table `runs` that are known before a run begins. */
+export function plannedColumns(planned: PlannedRun, { name, seed, runtime, part }: Campaign) {
+  const { run_id, scenario, workload, workers, trial, block, position, client } = planned;
+  const { address: _, ...settings } = planned.nodeSettings ?? {};
+  const { database, label, debian, promises, mayLoseWrites } = systemOf(planned);
+  return {
+    run_id,
+    campaign: name,
+    scenario,
+    workload,
+    workers,
+    trial,
+    block,
+    position,
+    seed,
+    runtime,
+    ...faultColumns(planned.faults),
+    duration_s: planned.durationS,
+    node_settings: Object.keys(settings).length > 0 ? JSON.stringify(settings) : null,
+    consistency_expected: client ? (planned.consistency ?? promises) : null,
+    // a scenario that expects no consistency does not expect writes to last either
+    may_lose_writes: planned.consistency === 'none' ? null : mayLoseWrites,
+    arrivals: client?.arrivals ?? null,
+    client_settings: client ? JSON.stringify(client) : null,
+    part: part ? partName(part) : null,
+    plan: part?.plan ?? null,
+    plan_blocks: part?.blocks ?? null,
+    database,
+    database_label: label,
+    debian_release: debian,
+  };
+}
