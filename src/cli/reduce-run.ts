@@ -8,7 +8,7 @@ import { type ReduceOptions, type Runner, reduce } from '../reduce/reduce.js';
 import { type ClusterOptions, clusterRunner, writeScenario } from '../reduce/rerun.js';
 import { withDataset } from '../results/core/open.js';
 import { allRuns } from '../results/runs/run.js';
-import { RELEASE_NAMES, releaseOf } from '../vocabulary/databases.js';
+import { databaseLabel, isStack, RELEASE_NAMES, releaseOf } from '../vocabulary/databases.js';
 import { DEFAULT_RUNTIME, type RuntimeName } from '../vocabulary/runtimes.js';
 
 type ReduceRunOptions = ReduceOptions &
@@ -29,6 +29,10 @@ export async function reduceRun(
   const runIds = runs.map(({ run_id }) => run_id);
   const run = runs[runIds.indexOf(runId)];
   if (!run) throw unknownName('run', runId, runIds);
+  if (isStack(run))
+    throw new UserError(
+      `${runId} is a run of the stack ${databaseLabel(run)}, and --reduce only repeats runs of built-in databases. Shorten a copy of its scenario, and run that with collect --stack`,
+    );
   // the stored verdict judges every attempt, so it says nothing about `--view operations`, which counts a retried request once
   if (view === 'attempts' && run.consistency !== 'invalid')
     say(

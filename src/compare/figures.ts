@@ -40,7 +40,7 @@ function asRelease({ name, effects, losses }: FigureData) {
   const hasOneRelease = new Set([...effects, ...losses].map(releaseOf)).size === 1;
   const relabel = <T extends Estimates | LeaderOutage>(one: T) => {
     const label = hasOneRelease ? name : `${name} ${releaseOf(one)}`;
-    return { ...one, database: null, debian_release: label };
+    return { ...one, database: null, database_label: null, debian_release: label };
   };
   return { effects: effects.map(relabel), losses: losses.map(relabel) };
 }

@@ -11,7 +11,7 @@ export interface Side {
   runs: readonly MeasuredValues[];
 }
 
-/** Selects the runs of a release (`trixie`, `etcd`), the user's own build (`mine`) or a version of dqlite (`1.18.1`). */
+/** Selects the runs of a release (`trixie`, `etcd`), the user's own build (`mine`), a stack (`valkey`) or a version of dqlite (`1.18.1`). */
 export function ofRelease(allRuns: readonly MeasuredValues[], name: string): Side {
   const runs = allRuns.filter(({ configuration }) => releaseAndVersion(configuration).includes(name));
   if (runs.length > 0) return { name, runs };
@@ -40,7 +40,11 @@ export interface CommonCondition {
 export function commonConditions(a: Side, b: Side): CommonCondition[] {
   const releases = ({ runs }: Side) => new Set(runs.map(({ configuration }) => releaseOf(configuration)));
   const hasCommonRelease = [...releases(a)].some((release) => releases(b).has(release));
-  const ignored = { campaign: '', ...(!hasCommonRelease && { database: null, debian_release: null }) };
+  const ignored = {
+    campaign: '',
+    database_label: null,
+    ...(!hasCommonRelease && { database: null, debian_release: null }),
+  };
   const points = (side: Point['side'], { runs }: Side) =>
     runs.map((run) => ({
       ...run,

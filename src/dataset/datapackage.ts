@@ -37,7 +37,8 @@ export interface DatasetMetadata {
 export const README_FILE = 'README.md';
 
 const FIRST_VERSION = '1.0.0';
-const KEYWORDS = ['dqlite', 'SQLite', 'Raft', 'fault injection', 'reliability', 'latency', 'benchmark'];
+export const COMMON_KEYWORDS = ['fault injection', 'reliability', 'latency', 'benchmark'];
+const KEYWORDS = ['dqlite', 'SQLite', 'Raft', ...COMMON_KEYWORDS];
 
 const packageSchema = z.looseObject({
   name: z.string(),

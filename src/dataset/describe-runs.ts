@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs';
 import { capitalize } from '../common/capitalize.js';
 import { naturalOrder } from '../common/natural-order.js';
 import { packagePath } from '../common/paths.js';
-import { databaseLabel } from '../vocabulary/databases.js';
+import { databaseDescription, databaseLabel, isBuiltIn, isStack } from '../vocabulary/databases.js';
 import { isClientWorkload } from '../vocabulary/workloads.js';
 import type { Contributor } from './contributors.js';
-import type { DatasetMetadata } from './datapackage.js';
+import { COMMON_KEYWORDS, type DatasetMetadata } from './datapackage.js';
 import { type Row, TABLES } from './schema.js';
 
 /** Derives the metadata of a dataset, for datapackage.json, from its runs. */
@@ -20,12 +20,19 @@ export function describeRuns(
     title: overrides.title ?? `Operations on ${describeCluster(runs)} under faults: ${campaigns.join(', ')}`,
     description: `${describeContent(runs)}, what happened to the cluster in the meantime, and the resources that the nodes used.`,
     created: String(distinct(runs, 'started_at').at(-1) ?? '1970-01-01T00:00:00.000Z'),
+    ...(runs.length > 0 &&
+      !runs.some(speaksDqlite) && { keywords: [...new Set(runs.map(databaseLabel)), ...COMMON_KEYWORDS] }),
     contributors: overrides.contributors ?? [],
     provenance: {
       made_with: `dqlite-reliability ${version}`,
       campaigns: campaigns.map((campaign) => provenanceOf(runs.filter((run) => run.campaign === campaign))),
     },
   };
+}
+
+function speaksDqlite(run: Row<'runs'>): boolean {
+  const database = run.database ?? 'dqlite';
+  return isBuiltIn(database) && databaseDescription(database).speaksDqlite === true;
 }
 
 /** If `a-b-c` would be longer than this, the dataset of campaigns a, b and c is called `a-and-2-more`. */
@@ -51,9 +58,9 @@ function describeContent(runs: readonly Row<'runs'>[]): string {
 }
 
 function describeCluster(runs: readonly Row<'runs'>[]): string {
-  // what follows a comma in a label is a setting, such as “synchronous”
+  // what follows a comma in the label of a built-in database is a setting, such as “synchronous”
   const [first = 'dqlite', ...others] = [
-    ...new Set(runs.map((run) => databaseLabel(run).split(',')[0]!)),
+    ...new Set(runs.map((run) => (isStack(run) ? databaseLabel(run) : databaseLabel(run).split(',')[0]!))),
   ].sort(naturalOrder);
   if (others.length > 0) return `clusters of ${new Intl.ListFormat('en-GB').format([first, ...others])}`;
   return first === 'dqlite' ? 'a dqlite cluster' : `a cluster of ${first}`;

@@ -4,13 +4,15 @@ import { meanOf } from '../results/core/interval.js';
 import { downtimeCurve } from '../results/derived/downtime-curves.js';
 import { estimatesCsv } from '../results/derived/estimates.js';
 import { type Impact, impacts, lostWrites, outageOf, worstFirst } from '../results/derived/impacts.js';
+import { losesLeaderOrPeer } from '../results/derived/leader-losses.js';
 import { faultDurationS } from '../results/derived/trials.js';
+import { databaseKey, isStack } from '../vocabulary/databases.js';
 import { NO_FAULT } from '../vocabulary/faults.js';
 import { type Cell, type Matrix, matrixSpec } from './parts/downtime-matrix.js';
 import { figure, MissingData, type Queryable } from './parts/figure.js';
 import { meanOutcomeWords, trialsWordsOf } from './parts/impact-words.js';
-import { faultLabels, settingLabels } from './parts/labels.js';
-import { commaList, faultOnRole, faultVariantWords } from './parts/words.js';
+import { faultLabels, settingLabels, shortDatabaseLabels } from './parts/labels.js';
+import { commaList, faultOnRole, faultVariantWords, onRole } from './parts/words.js';
 
 /** A fault is left out unless some system loses writes, or is down for longer than this on average. */
 const MIN_OUTAGE_S = 1;
@@ -19,7 +21,7 @@ const MAX_COLUMNS = 4;
 /** Another block is only added if all blocks together have at most this many rows. */
 const MAX_ROWS = 12;
 
-const SOFTWARE = ['database', 'debian_release'] as const;
+const SOFTWARE = ['database', 'database_label', 'debian_release'] as const;
 const SETTINGS = ['client_settings', 'node_settings'] as const;
 type Field = (typeof SOFTWARE | typeof SETTINGS)[number];
 type Place = Omit<Cell, 'curve'>;
@@ -36,8 +38,12 @@ export default figure<Matrix>({
     const [worst] = blocks.flat(2).sort(worstFirst) as [Cell];
     const sameFault = blocks.flat().find((column) => column.includes(worst))!;
     const best = sameFault.toSorted(worstFirst).at(-1)!;
-    const words = (one: Cell) => `${meanOutcomeWords(one)} with ${one.system}`;
-    return `${commaList(faultOnRole(worst), worst.setting)}: ${words(worst)}; ${words(best)} (${trialsWordsOf([worst, best])} each).`;
+    const words = (one: Cell) =>
+      `${meanOutcomeWords(one)} with ${one.system}${one.target_role === worst.target_role ? '' : ` (${onRole(one.target_role)})`}`;
+    const fault = commaList(faultOnRole(worst), worst.setting);
+    if (best === worst)
+      return `${fault}: ${blocks.flat(2).every(({ system }) => system === worst.system) ? meanOutcomeWords(worst) : words(worst)} (${trialsWordsOf([worst])}).`;
+    return `${fault}: ${words(worst)}; ${words(best)} (${trialsWordsOf([worst, best])} each).`;
   },
 });
 
@@ -55,20 +61,28 @@ async function query(data: Queryable): Promise<Matrix> {
     );
   const withCurve = async (one: Place): Promise<Cell> => ({ ...one, curve: await downtimeCurve(data, one) });
   const blocks: Cell[][][] = [];
-  for (let from = 0, rows = 0; from < columns.length; from += MAX_COLUMNS) {
-    const block = columns.slice(from, from + MAX_COLUMNS).sort(mildestFirst);
+  // one fault alone in a second block would get a time axis of another length
+  const perBlock = columns.length === MAX_COLUMNS + 1 ? MAX_COLUMNS - 1 : MAX_COLUMNS;
+  for (let from = 0, rows = 0; from < columns.length; from += perBlock) {
+    const block = columns.slice(from, from + perBlock).sort(mildestFirst);
     rows += new Set(block.flat().map(({ system }) => system)).size;
     if (rows > MAX_ROWS && blocks.length > 0) break;
     blocks.push(await Promise.all(block.map((column) => Promise.all(column.map(withCurve)))));
   }
   const leftOut = columns.length - blocks.flat().length;
   const rows = [...groupBy(blocks.flat(2), ({ system }) => system).values()].sort(mildestFirst);
-  const note = leftOut > 0 ? `Not drawn: ${counted(leftOut, 'milder fault')}` : null;
+  const drawn = new Set(blocks.flat(2).map(databaseKey));
+  const absent = all.filter((one) => !drawn.has(databaseKey(one))).map(shortDatabaseLabels(all));
+  const notDrawn = commaList(leftOut > 0 && counted(leftOut, 'milder fault'), ...new Set(absent));
+  const note = notDrawn ? `Not drawn: ${notDrawn}` : null;
   return { blocks, systems: rows.map(([one]) => one!.system), note };
 }
 
-function hurts([worst]: readonly Impact[]): boolean {
-  return lostWrites(worst!) > 0 || outageOf(worst!)!.value > MIN_OUTAGE_S;
+/** Who brings a stack wants to see each loss of a node, also one that clients did not notice. */
+function hurts(column: readonly Impact[]): boolean {
+  const [worst] = column as [Impact];
+  const isAskedFor = column.some((one) => isStack(one) && losesLeaderOrPeer(one));
+  return isAskedFor || lostWrites(worst) > 0 || outageOf(worst)!.value > MIN_OUTAGE_S;
 }
 
 function mildestFirst(a: readonly Impact[], b: readonly Impact[]): number {
@@ -79,10 +93,14 @@ function mildestFirst(a: readonly Impact[], b: readonly Impact[]): number {
 /** If several databases were each measured with the same settings, a setting gets columns, and the rows are only the databases. */
 function bestColumns(all: readonly Impact[]): Place[][] {
   const withSettingsInRows = columnsOf(all, [...SOFTWARE, ...SETTINGS]);
-  if (new Set(all.map(({ database }) => database)).size < 2) return withSettingsInRows;
+  if (new Set(all.map(databaseKey)).size < 2) return withSettingsInRows;
   const withSettingsInColumns = columnsOf(all, SOFTWARE);
   const isComplete = withSettingsInColumns.flat().length >= withSettingsInRows.flat().length;
-  return isComplete ? withSettingsInColumns : withSettingsInRows;
+  const gaps = (columns: readonly Place[][]) =>
+    columns.length * new Set(columns.flat().map(({ system }) => system)).size - columns.flat().length;
+  // if each database has settings of its own, their columns would keep the databases apart
+  const keepsApart = gaps(withSettingsInRows) === 0 && gaps(withSettingsInColumns) > 0;
+  return isComplete && !keepsApart ? withSettingsInColumns : withSettingsInRows;
 }
 
 /**
@@ -94,15 +112,20 @@ function columnsOf(all: readonly Impact[], rowFields: readonly Field[]): Place[]
   const without =
     (fields: readonly Field[]) =>
     (one: Impact): Impact => ({ ...one, ...Object.fromEntries(fields.map((name) => [name, all[0]![name]])) });
-  const asFault = without(rowFields);
+  // in a system without a leader, a node takes the role that the same scenario hit in the other systems
+  const roleOf = (one: Impact) =>
+    ((one.leaderless && all.find((other) => !other.leaderless && other.scenario === one.scenario)) || one)
+      .target_role;
+  const asFault = (one: Impact): Impact => ({ ...without(rowFields)(one), target_role: roleOf(one) });
   const asSystem = without(SETTINGS.filter((name) => !rowFields.includes(name)));
   const systemLabel = settingLabels(all.map(asSystem), ['workers', 'campaign'], true);
-  const systemOf = (one: Impact) => systemLabel(asSystem(one));
+  const systemOf = (one: Impact) =>
+    systemLabel(asSystem(one)) || (one.leaderless ? shortDatabaseLabels(all)(one) : '');
   const settingLabel = settingLabels(all.map(asFault), ['workers', 'campaign']);
   const faultKey = (one: Impact) =>
     [
       faultVariantWords(one),
-      one.target_role,
+      roleOf(one),
       one.severity,
       one.workload,
       faultDurationS(one),
@@ -111,7 +134,8 @@ function columnsOf(all: readonly Impact[], rowFields: readonly Field[]): Place[]
   // if a system met the same fault in several scenarios or campaigns, its worst stands for them
   const columns = [...groupBy(all.toSorted(worstFirst), faultKey).values()]
     .map((same) => [...groupBy(same, systemOf).values()].map(([worst]) => worst!))
-    .filter(({ length }) => length > 1);
+    // no other figure tells what the loss of a node costs a system without a leader
+    .filter((column) => column.length > 1 || column[0]!.leaderless);
   const faults = columns.filter(hurts).map(([one]) => asFault(one!));
   const faultLabel = faultLabels(faults, new Set(faults.map(({ target_role }) => target_role)).size > 1);
   return columns.map((column) =>

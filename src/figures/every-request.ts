@@ -7,7 +7,7 @@ import { type RunDetails, runByName, splitRunNames } from '../results/runs/run.j
 import { DURATION_LABEL, powersOfTen } from './parts/axis.js';
 import { figure, type Layer, type Plot, type Spec } from './parts/figure.js';
 import { runOutageWords, someLostWords, trialsWords } from './parts/impact-words.js';
-import { databaseLabels, wrapLabel } from './parts/labels.js';
+import { databaseLabels, haveSeveralReleases, wrapLabel } from './parts/labels.js';
 import { layersWithRows, legendLayer, pointLayer } from './parts/layers.js';
 import { faultWindowLayer, secondsAxis, WINDOW_MARK } from './parts/run.js';
 import { commaList, durationWords, faultOnRole, roleAndFaultWords, round } from './parts/words.js';
@@ -96,7 +96,7 @@ function caption(all: readonly RunRequests[]): string {
 function systemLabels(all: readonly RunRequests[]): (run: Row<'runs'>) => string {
   const runs = all.flatMap(({ run, standsFor }) => (standsFor ? [run, standsFor.run] : [run]));
   const databaseOf = databaseLabels(runs);
-  const releasesDiffer = new Set(runs.map(({ debian_release }) => debian_release)).size > 1;
+  const releasesDiffer = haveSeveralReleases(runs);
   return (run) => commaList(databaseOf(run), releasesDiffer && run.debian_release);
 }
 

@@ -2,6 +2,7 @@ import { keepOneDatabase } from '../results/core/setting.js';
 import { trials } from '../results/derived/trials.js';
 import { evidenceByRun, type NodeUse, nodeUse } from '../results/runs/evidence.js';
 import { type RunDetails, runByName, typicalRun } from '../results/runs/run.js';
+import { isStack } from '../vocabulary/databases.js';
 import { confirmsFault } from '../vocabulary/evidence.js';
 import { FAULT_KINDS, faultDescription } from '../vocabulary/faults.js';
 import { PERCENT_LABEL, plotHeading, styleEncoding } from './parts/axis.js';
@@ -16,6 +17,9 @@ const NODE_STYLES = {
   target: { name: 'node with the fault', colour: '$published', dash: [] },
 };
 
+/** The container that asks the nodes of a stack who leads. It is no part of the system. */
+const WATCHER = 'watcher';
+
 export default figure({
   name: 'evidence',
   order: 170,
@@ -25,7 +29,7 @@ export default figure({
   query: async (data, { run: name }) => {
     const run = name ? await runByName(data, name) : await chooseRun(data);
     const evidence = (await evidenceByRun(data)).get(run.run_id) ?? [];
-    const use = await nodeUse(data, run);
+    const use = (await nodeUse(data, run)).filter(({ node }) => node !== WATCHER);
     if (use.every((one) => one.cpu_cores === null))
       throw new MissingData(`too few samples of run ${run.run_id} to tell how much CPU its nodes used`);
     return { run, use, evidence };
@@ -60,7 +64,7 @@ async function chooseRun(data: Queryable): Promise<RunDetails> {
 /** Prefers a CPU limit or a memory limit, and then a fault on a follower. */
 async function typicalRunWithFault(data: Queryable): Promise<RunDetails> {
   for (const kinds of [LIMITS, FAULT_KINDS])
-    for (const role of ['follower', 'leader', 'newcomer', 'several']) {
+    for (const role of ['follower', 'leader', 'newcomer', 'several', 'node']) {
       const [run] = await orEmpty(typicalRun(data, kinds, role).then((one) => [one]));
       if (run) return run;
     }
@@ -68,6 +72,10 @@ async function typicalRunWithFault(data: Queryable): Promise<RunDetails> {
 }
 
 function spec(run: RunDetails, use: readonly NodeUse[]): Spec {
+  // the samples of a stack also have services that are no nodes, such as sentinels
+  const groups = isStack(run)
+    ? { ...NODE_STYLES, others: { ...NODE_STYLES.others, name: 'other services' } }
+    : NODE_STYLES;
   const targets = run.target_node?.split(';') ?? [];
   const groupOf = (node: string) => (targets.includes(node) ? 'target' : node === 'client' ? node : 'others');
   // the first sample after a restart has no rate of CPU. The line of memory breaks there too, or it would bridge the time without a process
@@ -75,12 +83,12 @@ function spec(run: RunDetails, use: readonly NodeUse[]): Spec {
   const values = use.map(({ node, ...one }, i) => ({
     node,
     time: round(one.time_s),
-    who: NODE_STYLES[groupOf(node)].name,
+    who: groups[groupOf(node)].name,
     cpu: round(one.cpu_cores),
     throttled: round(one.throttled),
     memory: one.memory_bytes === null || isRestart(i) ? null : round(one.memory_bytes / MB),
   }));
-  const styles = Object.values(NODE_STYLES).filter(({ name }) => values.some(({ who }) => who === name));
+  const styles = Object.values(groups).filter(({ name }) => values.some(({ who }) => who === name));
   const plot = (field: string, title: string, axis: object, atBottom: boolean): Plot => {
     const x = { ...secondsAxis(run, atBottom), field: 'time' };
     return {

@@ -1,7 +1,9 @@
+import { counted } from '../common/counted.js';
 import { mainSetting } from '../results/core/setting.js';
 import { estimatesCsv } from '../results/derived/estimates.js';
 import { type LeaderOutage, leaderOutages, outageOf, worstFirst } from '../results/derived/impacts.js';
 import { causesLeaderLoss, type TrialRecovery } from '../results/derived/leader-losses.js';
+import { isStack } from '../vocabulary/databases.js';
 import { minRowHeight, noteBelow, rowAxis, styleEncoding } from './parts/axis.js';
 import { figure, type Spec } from './parts/figure.js';
 import {
@@ -11,7 +13,7 @@ import {
   someLostWords,
   trialsWordsOf,
 } from './parts/impact-words.js';
-import { faultLabels, settingLabels, wrapLabel } from './parts/labels.js';
+import { faultLabels, haveSeveralReleases, settingLabels, wrapLabel } from './parts/labels.js';
 import { textsAtRight } from './parts/layers.js';
 import { commaList, faultOnRole, faultVariantWords, round, uncapitalize } from './parts/words.js';
 
@@ -28,8 +30,8 @@ const PHASES = [
   { name: 'some answers', colour: '$none' },
 ];
 
-/** `onlyRelease` is set if the rows of other releases were left out. */
-type Row = LeaderOutage & { onlyRelease?: string | null };
+/** `onlyRelease` is set if the rows of other releases were left out. `leftOut` counts the rows of stacks that are not drawn. */
+type Row = LeaderOutage & { onlyRelease?: string | null; leftOut?: number };
 
 export default figure<Row[]>({
   name: 'outage-anatomy',
@@ -42,16 +44,18 @@ export default figure<Row[]>({
       (one) => one.recovered.some(isFelt) || someLostWords(one.runs),
     );
     const releasesIn = () => new Set(kept.map(({ debian_release }) => debian_release)).size;
-    const hadSeveralReleases = releasesIn() > 1;
+    const hadSeveralReleases = haveSeveralReleases(kept);
+    const stackRows = kept.filter(isStack).length;
     // while there are too many rows, keeps only the database, the release and the campaign that the other figures show
     const main = await mainSetting(data);
     for (const name of ['database', 'debian_release', 'campaign'] as const) {
-      const fewer = kept.filter((one) => one[name] === main[name] || someLostWords(one.runs));
+      const fewer = kept.filter((one) => one[name] === main[name] || isStack(one) || someLostWords(one.runs));
       if (kept.length > MAX_ROWS && fewer.length > 0) kept = fewer;
     }
     kept = kept.sort(worstFirst).slice(0, MAX_ROWS).reverse();
     const onlyRelease = hadSeveralReleases && releasesIn() === 1 ? kept[0]!.debian_release : null;
-    return kept.map((one) => ({ ...one, onlyRelease }));
+    const leftOut = stackRows - kept.filter(isStack).length;
+    return kept.map((one) => ({ ...one, onlyRelease, leftOut }));
   },
   spec,
   tables: (all) => estimatesCsv(all, 'downtime_s', 'longest_gap_s', 'failover_s', 'lost_writes'),
@@ -119,6 +123,7 @@ function spec(all: readonly Row[]): Spec {
       `At right: ${hasDowntime ? 'downtime' : gap}, ${trialsWordsOf(all)}`,
       ...(all.some(isOtherMeasure) ? [`*: ${gap}, in a closed loop`] : []),
       ...(all[0]!.onlyRelease ? [`Release: ${all[0]!.onlyRelease}`] : []),
+      ...(all[0]!.leftOut ? [`Not drawn: ${counted(all[0]!.leftOut, 'milder fault')} of stacks`] : []),
     ]),
     height: { step: height },
     layer: [

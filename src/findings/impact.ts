@@ -2,7 +2,8 @@ import { lostWritesWords, meanAndRangeText, totalWrites } from '../figures/parts
 import { faultLabels } from '../figures/parts/labels.js';
 import type { ImpactMeasure } from '../results/derived/estimates.js';
 import { type Impact, impacts } from '../results/derived/impacts.js';
-import { causesLeaderLoss } from '../results/derived/leader-losses.js';
+import { losesLeaderOrPeer } from '../results/derived/leader-losses.js';
+import { NO_LEADER } from '../vocabulary/events.js';
 import type { FindingsTable } from './table.js';
 
 /** A shorter downtime, or time without an answer, also occurs without a fault. */
@@ -20,7 +21,7 @@ export const impactTable: FindingsTable = {
       trials: one.trials.length,
       'downtime, s': timeCell(one, 'downtime_s'),
       'longest without an answer, s': timeCell(one, 'longest_gap_s'),
-      'failover time, s': timeCell(one, 'failover_s'),
+      'failover time, s': one.leaderless ? NO_LEADER : timeCell(one, 'failover_s'),
       'lost writes': lostWritesWords(one.runs) ?? null,
     }));
   },
@@ -30,7 +31,7 @@ function isWorthTelling(one: Impact): boolean {
   const { downtime_s, longest_gap_s, failover_s } = one.estimates;
   const outageS = (downtime_s ?? longest_gap_s)?.max ?? 0;
   return (
-    causesLeaderLoss(one) ||
+    losesLeaderOrPeer(one) ||
     failover_s !== undefined ||
     outageS >= MIN_OUTAGE_S ||
     totalWrites(one.runs).lost > 0

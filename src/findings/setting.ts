@@ -2,8 +2,8 @@ import { naturalOrder } from '../common/natural-order.js';
 import type { Row } from '../dataset/schema.js';
 import { commaList } from '../figures/parts/words.js';
 import { allRuns } from '../results/runs/run.js';
-import { databaseLabel } from '../vocabulary/databases.js';
-import { MAX_OTHER_CPU_FRACTION } from '../vocabulary/flags.js';
+import { distinctLabels, isStack } from '../vocabulary/databases.js';
+import { hasFlag, MAX_LOAD_LAG_MS, MAX_OTHER_CPU_FRACTION } from '../vocabulary/flags.js';
 import { RELEASES, releaseRank } from '../vocabulary/releases.js';
 import { RUNTIMES } from '../vocabulary/runtimes.js';
 import type { FindingsTable } from './table.js';
@@ -21,20 +21,31 @@ export const settingTable: FindingsTable = {
         .sort((a, b) => naturalOrder(String(a), String(b)))
         .join('; ') || 'not recorded';
     const count = (predicate: (run: Row<'runs'>) => unknown) => runs.filter(predicate).length;
+    const labelOf = distinctLabels(runs);
+    const hasStacks = runs.some(isStack);
     return Object.entries({
       Runs: runs.length,
       'Not complete': count(({ status }) => status !== 'complete'),
       'Fault not confirmed': count((run) => run.fault_confirmed === false && run.status !== 'failed'),
       [`Disturbed: other programs used over ${100 * MAX_OTHER_CPU_FRACTION} % of the CPU`]:
         count(isDisturbed),
+      ...(hasStacks && {
+        [`The load fell over ${MAX_LOAD_LAG_MS} ms behind its schedule`]: count((run) =>
+          hasFlag(run, 'load_behind'),
+        ),
+      }),
       Dates: distinct(({ started_at }) => started_at?.slice(0, 10) ?? null),
       Campaign: distinct((run) => run.campaign),
       Database: distinct((run) => {
         const { database_version: version, debian_release: release } = run;
+        if (isStack(run)) return `${labelOf(run)}${version ? ` (${version})` : ''}`;
         const system = release && (releaseRank(release) < RELEASES.length ? `Debian ${release}` : release);
-        return commaList(`${databaseLabel(run)} ${version ?? ''}`.trim(), system);
+        return commaList(`${labelOf(run)} ${version ?? ''}`.trim(), system);
       }),
-      'go-dqlite': distinct((run) => run.go_dqlite_version),
+      ...(!(hasStacks && runs.every((run) => isStack(run) || !run.go_dqlite_version)) && {
+        'go-dqlite': distinct((run) => run.go_dqlite_version),
+      }),
+      ...(hasStacks && { 'Client of the stack': distinct((run) => run.client_version) }),
       'Nodes ran in': distinct(({ runtime }) => (runtime === 'unknown' ? null : RUNTIMES[runtime].label)),
       Workload: distinct(({ workload }) => (workload === 'unknown' ? null : workload)),
       'Length of a run': distinct(({ duration_s }) => `${duration_s} s`),
@@ -48,6 +59,6 @@ export const settingTable: FindingsTable = {
 };
 
 /** Whether other programs used so much of the CPU during a run that they may have slowed it. */
-export function isDisturbed({ run_flags }: Pick<Row<'runs'>, 'run_flags'>): boolean {
-  return run_flags?.split(';').includes('other_cpu') ?? false;
+export function isDisturbed(run: Pick<Row<'runs'>, 'run_flags'>): boolean {
+  return hasFlag(run, 'other_cpu');
 }

@@ -14,13 +14,18 @@ import { changedFileError, type RunToIngest, sourceRowOf } from './run.js';
 /** The client writes this file into the folder `results` of a capture, beside `client.json`. */
 export const ATTEMPTS_FILE = 'attempts.csv';
 
+/** How `program` in client.json begins if the load of a stack wrote it, such as `node v20.19.2`. */
+const STACK_PROGRAM = 'node ';
+
 const clientSchema = z.object({
   format: z.literal(1),
+  program: z.string().default(''),
   config: z.object({ addresses: z.array(z.string()) }),
   // the client's own clock showed `reading_ns` at the Unix time `unix_ns`
   anchor: z.object({ reading_ns: z.int(), unix_ns: z.coerce.bigint() }),
   started_ns: z.int(),
   ended_ns: z.int().optional(),
+  dispatch_lag_ns: z.object({ p99: z.number() }).nullish(),
   totals: z
     .object({ offered: z.int(), ok: z.int(), fail: z.int(), unknown: z.int(), dropped: z.int() })
     .optional(),
@@ -43,6 +48,7 @@ export async function readAttempts(runs: readonly RunToIngest[], path: string, s
   const clientRuns = runs.flatMap((run): ClientRun[] => {
     if (run.clientFolder === null) return [];
     const client = readClientFile(join(run.clientFolder, 'client.json'));
+    if (client.dispatch_lag_ns) run.row.load_lag_ms = Math.max(0, client.dispatch_lag_ns.p99) / 1e6;
     return [{ run, path: join(run.clientFolder, ATTEMPTS_FILE), client }];
   });
   if (clientRuns.length === 0) return { facts: new Map<string, RequestFacts>(), sources: [] };
@@ -84,15 +90,17 @@ async function describeFiles(duck: Duck, clientRuns: readonly ClientRun[]): Prom
 const COLUMNS = TABLES.attempts.columns.map(({ name }) => name).filter((name) => name !== 'run_id');
 const SELECT_LIST = COLUMNS.map((name) => {
   if (name.endsWith('_ns')) return `${name} + offset_ns AS ${name}`;
-  // the client records a node by its address: the first address in its settings is raft1, the second is raft2, and so on
-  return name === 'node' ? `'raft' || list_position(addresses, node) AS node` : `"${name}"`;
+  // the Go client records a node by its address: the first address in its settings is raft1, the second is raft2, and so on
+  return name === 'node'
+    ? `if(has_names, node, 'raft' || list_position(addresses, node)) AS node`
+    : `"${name}"`;
 });
 
 /** Writes the attempts of all runs with one query. An intermediate table would be slower, and hold all attempts in memory. */
 async function writeParquet(duck: Duck, clientRuns: readonly ClientRun[], outPath: string): Promise<void> {
-  const clients = clientRuns.map(({ run, path, client: { anchor, config } }) => {
+  const clients = clientRuns.map(({ run, path, client: { anchor, config, program } }) => {
     const addresses = config.addresses.map(literal).join(', ');
-    return `(${literal(path)}, ${literal(run.row.run_id)}, ${anchor.unix_ns - BigInt(anchor.reading_ns)}, [${addresses}])`;
+    return `(${literal(path)}, ${literal(run.row.run_id)}, ${anchor.unix_ns - BigInt(anchor.reading_ns)}, [${addresses}], ${program.startsWith(STACK_PROGRAM)})`;
   });
   const paths = clientRuns.map(({ path }) => path);
   const csvOptions = `, comment = '${COMMENT_PREFIX}', filename = true`;
@@ -100,7 +108,7 @@ async function writeParquet(duck: Duck, clientRuns: readonly ClientRun[], outPat
   const attempts =
     clientRuns.length > 0
       ? `SELECT run_id, ${SELECT_LIST.join(', ')} FROM ${rows}
-         JOIN (VALUES ${clients.join(', ')}) clients(filename, run_id, offset_ns, addresses) USING (filename)
+         JOIN (VALUES ${clients.join(', ')}) clients(filename, run_id, offset_ns, addresses, has_names) USING (filename)
          ORDER BY ${TABLES.attempts.sortedBy.join(', ')}`
       : `SELECT ${selectList(TABLES.attempts, [])} WHERE false`;
   try {

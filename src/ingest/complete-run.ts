@@ -1,6 +1,6 @@
 import type { Row } from '../dataset/schema.js';
 import { MAX_CLOCK_ERROR_MS, parseClockErrorMs } from '../vocabulary/clock-offset.js';
-import { type Flag, isDisturbed } from '../vocabulary/flags.js';
+import { type Flag, isDisturbed, MAX_LOAD_LAG_MS } from '../vocabulary/flags.js';
 
 export interface RequestFacts {
   /** When the first operation started (for runs of the client: was due), in ns of Unix time. Null if unknown. */
@@ -38,6 +38,7 @@ function flagsOf(run: Row<'runs'>, events: readonly Row<'events'>[], facts: Requ
     rows === null || (rows >= acknowledgedWrites && rows <= acknowledgedWrites + uncertainWrites);
   if (run.status !== 'failed' && !isRowCountOk) flags.add('writes_disagree');
   if (run.status !== 'failed' && isDisturbed(run)) flags.add('other_cpu');
+  if (run.status !== 'failed' && (run.load_lag_ms ?? 0) > MAX_LOAD_LAG_MS) flags.add('load_behind');
   if (events.some(hasUncertainClock)) flags.add('clock_error');
   return [...flags];
 }

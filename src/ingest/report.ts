@@ -1,4 +1,5 @@
 import { counted } from '../common/counted.js';
+import { hasFlag, MAX_LOAD_LAG_MS } from '../vocabulary/flags.js';
 import type { IngestReport } from './ingest.js';
 
 export function describeIngest({ runs, sources, ignored, notes }: IngestReport, out: string): string {
@@ -7,10 +8,15 @@ export function describeIngest({ runs, sources, ignored, notes }: IngestReport, 
   const count = (status: string): number => runs.filter((run) => run.status === status).length;
   const format = (value: number): string => value.toLocaleString('en-US');
   const lines = notes.map(({ about, note }) => `note: ${about}: ${note}`);
-  const setBackRuns = runs.filter(({ run_flags }) => run_flags?.split(';').includes('clock_stepped_back'));
+  const setBackRuns = runs.filter((run) => hasFlag(run, 'clock_stepped_back'));
   if (setBackRuns.length > 0)
     lines.push(
       `note: in ${counted(setBackRuns.length, 'run')} the clock was set back by under 1 s (see the flag clock_stepped_back)`,
+    );
+  const lateRuns = runs.filter((run) => hasFlag(run, 'load_behind'));
+  if (lateRuns.length > 0)
+    lines.push(
+      `note: in ${counted(lateRuns.length, 'run')} the load fell over ${MAX_LOAD_LAG_MS} ms behind its schedule (see the flag load_behind): use a lower rate, or a quieter machine`,
     );
   const examples = [...ignored.slice(0, 3), ...(ignored.length > 3 ? ['…'] : [])].join(', ');
   if (examples) lines.push(`note: ignored ${counted(ignored.length, 'other file')}: ${examples}`);

@@ -8,13 +8,15 @@ import type { Figure } from '../figures/parts/figure.js';
 import { commaList, evidenceWords, faultWords, severityWords } from '../figures/parts/words.js';
 import { cellText, type FindingsRow } from '../findings/table.js';
 import { FINDINGS_TABLES } from '../findings/tables.js';
+import { databasesOf } from '../results/core/one-database.js';
 import { orEmpty } from '../results/core/query.js';
 import { impactByRun } from '../results/derived/impacts.js';
 import { summary } from '../results/derived/summary.js';
 import { evidenceByRun } from '../results/runs/evidence.js';
 import { exampleRuns } from '../results/runs/examples.js';
-import { allRuns, runsWithTimeline } from '../results/runs/run.js';
-import { releaseOf } from '../vocabulary/databases.js';
+import { allRuns, leaderlessRuns, runsWithTimeline } from '../results/runs/run.js';
+import { isStack, releaseLabels } from '../vocabulary/databases.js';
+import { NO_LEADER } from '../vocabulary/events.js';
 import { type PageFigure, prepareFigure } from './page-figure.js';
 import { type Tabular, toTabular } from './tabular.js';
 
@@ -62,11 +64,17 @@ export async function reportSections(data: Dataset, onBroken?: () => void): Prom
     const textRows = (await orEmpty<FindingsRow>(rows(data))).map(withTextCells);
     return { id, title, about: adaptCommands(about), table: toTabular(textRows) };
   };
+  const [database, ...otherDatabases] = await databasesOf(data);
+  const hasOnlyOneStack = database && isStack(database) && otherDatabases.length === 0;
   const sections: Section[] = [
     ...pageFigures
       .filter(isRunFigure)
       .map((one) => ({ id: 'found', title: one.caption, figures: [{ ...one, caption: '' }] })),
-    { id: 'systems', title: 'Systems compared', figures: pageFigures.filter(comparesSystems) },
+    {
+      id: 'systems',
+      title: hasOnlyOneStack ? 'The cost of each fault' : 'Systems compared',
+      figures: pageFigures.filter(comparesSystems),
+    },
     await tableSection('recovery'),
     { id: 'figures', title: 'Throughput and latency', figures: pageFigures.filter(isMain) },
     await tableSection('consistency'),
@@ -99,7 +107,10 @@ async function runTableRows(data: Dataset): Promise<object[]> {
   const impacts = await impactByRun(data);
   const summaries = groupBy(await summary(data), ({ run_id }) => run_id);
   const joinOrNull = (...parts: Parameters<typeof commaList>) => commaList(...parts) || null;
-  return (await allRuns(data))
+  const runs = await allRuns(data);
+  const releaseOf = releaseLabels(runs);
+  const leaderless = await leaderlessRuns(data);
+  return runs
     .toSorted((a, b) => naturalOrder(a.run_id, b.run_id))
     .map((run) => {
       const impact = impacts.get(run.run_id);
@@ -115,7 +126,7 @@ async function runTableRows(data: Dataset): Promise<object[]> {
         release: releaseOf(run),
         'downtime, s': impact?.downtime_s,
         'longest without an answer, s': impact?.longest_gap_s,
-        'failover time, s': impact?.failover_s,
+        'failover time, s': leaderless.has(run.run_id) ? NO_LEADER : impact?.failover_s,
         'service back': impact?.recovered == null ? null : impact.recovered ? 'yes' : 'no',
         'lost writes': impact?.lost_writes,
         'reads a second': reads?.throughput_per_s,
@@ -126,6 +137,7 @@ async function runTableRows(data: Dataset): Promise<object[]> {
         'fault took effect':
           run.fault_confirmed === null ? null : run.fault_confirmed ? 'yes' : 'not confirmed',
         evidence: joinOrNull(...(evidence.get(run.run_id) ?? []).map(evidenceWords)),
+        'lag of the load, ms': run.load_lag_ms,
         flags: run.run_flags?.replaceAll(';', ', '),
         'acknowledged writes': run.acknowledged_writes,
         'rows found': run.rows_found,

@@ -9,6 +9,7 @@ import { isDisturbed } from '../findings/setting.js';
 import { impactByRun, type RunImpact } from '../results/derived/impacts.js';
 import { allRuns } from '../results/runs/run.js';
 import { databaseLabels } from '../vocabulary/databases.js';
+import { hasFlag } from '../vocabulary/flags.js';
 import { reportSections, type Section } from './content.js';
 import { bundleScript } from './script.js';
 
@@ -68,7 +69,7 @@ function summaryOfVerdicts(sections: readonly Section[]): string {
     : `Clients saw inconsistent data in ${sum('invalid')} of ${counted(judgedRuns, 'run')}.`;
 }
 
-/** Says how many runs there are, and warns if the machine was busy during most of them. */
+/** Says how many runs there are, and warns if the machine was busy during most of them, or if the load fell behind in any. */
 export function summaryOfRuns(runs: readonly Pick<Row<'runs'>, 'scenario' | 'run_flags'>[]): string {
   const scenarios = new Set(runs.map(({ scenario }) => scenario)).size;
   const busyRuns = runs.filter(isDisturbed).length;
@@ -76,5 +77,10 @@ export function summaryOfRuns(runs: readonly Pick<Row<'runs'>, 'scenario' | 'run
     busyRuns > runs.length / 2
       ? ` The times may be too long, because other programs used the CPU during ${counted(busyRuns, 'run')}.`
       : '';
-  return `${counted(runs.length, 'run')} of ${counted(scenarios, 'scenario')}.${warning}`;
+  const lateRuns = runs.filter((run) => hasFlag(run, 'load_behind')).length;
+  const lag =
+    lateRuns > 0
+      ? ` The load itself fell behind in ${counted(lateRuns, 'run')}, which adds to the latencies.`
+      : '';
+  return `${counted(runs.length, 'run')} of ${counted(scenarios, 'scenario')}.${warning}${lag}`;
 }

@@ -36,7 +36,7 @@ export async function datasetInfo(folder: string): Promise<string> {
       `select min(started_at) as first, max(started_at) as last,
          string_agg(distinct campaign, ', ' order by campaign) as campaigns, string_agg(distinct installed, ', ' order by installed) as installed,
          string_agg(distinct runtime, ', ' order by runtime) as runtime, string_agg(distinct kernel, ', ' order by kernel) as kernel
-       from (select *, coalesce(database, 'dqlite') || ' ' || coalesce(database_version, 'of unknown version') as installed from runs)`,
+       from (select *, coalesce(database_label, database, 'dqlite') || ' ' || coalesce(database_version, 'of unknown version') as installed from runs)`,
     );
     const bytes = description.resources.reduce((sum, resource) => sum + resource.bytes, 0);
     const formatCount = (n: number) => n.toLocaleString('en-US');

@@ -1,5 +1,8 @@
 import { usesCpu } from './faults.js';
 
+/** A run is flagged if its `load_lag_ms` is larger. */
+export const MAX_LOAD_LAG_MS = 100;
+
 /** Reasons to doubt a run. A flagged run still counts in the results. */
 export const FLAGS = {
   other_cpu:
@@ -8,11 +11,16 @@ export const FLAGS = {
   clock_error: 'the clock of a node’s host was measured with an error of more than 10 ms',
   clock_stepped_back:
     'the clock was set back by up to a second during the run (after a larger step, the run gets the status “partial” instead)',
+  load_behind: `the load fell behind its schedule: 1 in 100 requests was issued more than ${MAX_LOAD_LAG_MS} ms late, which counts as latency`,
   not_mapped:
     'the run was imported without a row in the --mapping file, so its fault and settings are unknown',
 } as const;
 
 export type Flag = keyof typeof FLAGS;
+
+export function hasFlag({ run_flags }: { readonly run_flags: string | null }, flag: Flag): boolean {
+  return run_flags?.split(';').includes(flag) ?? false;
+}
 
 /** A run is flagged if other programs used a larger share of the host's CPU time. */
 export const MAX_OTHER_CPU_FRACTION = 0.05;

@@ -3,7 +3,7 @@ import { type Impact, lostWrites, outageOf } from '../../results/derived/impacts
 import { noteBelow, plotHeading } from './axis.js';
 import type { Spec } from './figure.js';
 import { meanText, rangeText, trialsWordsOf } from './impact-words.js';
-import { wrapLabel } from './labels.js';
+import { wrapLabel, wrapWords } from './labels.js';
 import { onRole, round } from './words.js';
 
 /** One fault on one system. */
@@ -21,12 +21,16 @@ export interface Matrix {
   blocks: Cell[][][];
   /** The order of the rows. */
   systems: string[];
+  /** What is not drawn. */
   note: string | null;
 }
 
 const AREA_PX = 19;
 const LINE_PX = 10;
+const LABEL_LINE_PX = 9;
 const MAX_SYSTEM_LENGTH = 16;
+const MAX_NOTE_LENGTH = 60;
+const NO_LEADER_MARK = '*';
 /** So many letters of headings fit side by side. */
 const HEADING_LETTERS = 52;
 /** The time axis ends where the last curve falls below this share, which is too low to be seen. */
@@ -35,10 +39,11 @@ const MIN_VISIBLE_SHARE = 0.02;
 /** Draws systems by faults. A cell has the curve whose area is its number, and above it that number, its range and any lost writes. */
 export function matrixSpec({ blocks, systems, note }: Matrix): Spec {
   const cells = blocks.flat(2);
-  const [role, ...otherRoles] = new Set(cells.map(({ target_role }) => target_role));
+  const withLeader = cells.filter(({ leaderless }) => !leaderless);
+  const [role = 'node', ...otherRoles] = new Set(withLeader.map(({ target_role }) => target_role));
   const isOpen = cells[0]!.estimates.downtime_s !== undefined;
   const measure = isOpen ? 'Downtime' : 'Longest time without an answer';
-  const heading = `${measure} after a fault${otherRoles.length === 0 ? ` ${onRole(role!)}` : ''}`;
+  const heading = `${measure} after a fault${otherRoles.length === 0 ? ` ${onRole(role)}` : ''}`;
   const notes = [
     isOpen
       ? 'Area: requests not served within 1 s (0 to 100 %), over time'
@@ -46,7 +51,8 @@ export function matrixSpec({ blocks, systems, note }: Matrix): Spec {
     `Number: the area, ${trialsWordsOf(cells)}${cells.some((one) => rangeText(outageOf(one)!)) ? '; beside it their range' : ''}`,
     cells.some((one) => outageOf(one)!.lower_bound) && '≥: a run ended before service was back',
     cells.some(lostWrites) && 'lost: acknowledged writes that are gone, in all trials together',
-    note,
+    withLeader.length < cells.length && `${NO_LEADER_MARK}: has no leader, so the fault hit one of its nodes`,
+    ...(note ? wrapWords(note, MAX_NOTE_LENGTH).split('\n') : []),
   ];
   const ends = cells.map(
     ({ curve }) => curve[curve.findLastIndex(({ share }) => share >= MIN_VISIBLE_SHARE) + 1]!.s,
@@ -63,7 +69,11 @@ export function matrixSpec({ blocks, systems, note }: Matrix): Spec {
 
 function blockSpec(columns: readonly Cell[][], systems: readonly string[], endS: number): object {
   const cells = columns.flat();
-  const rowLabel = (system: string) => wrapLabel(system, MAX_SYSTEM_LENGTH);
+  const rowLabel = (system: string) => {
+    const mark = cells.some((one) => one.system === system && one.leaderless) ? NO_LEADER_MARK : '';
+    const lines = wrapLabel(system, MAX_SYSTEM_LENGTH).split('\n');
+    return `${lines.map((line) => wrapWords(line, MAX_SYSTEM_LENGTH + 2)).join('\n')}${mark}`;
+  };
   const columnLabel = ({ heading }: Cell) => wrapWords(heading, Math.floor(HEADING_LETTERS / columns.length));
   const values = cells.flatMap((one) => {
     const place = { system: rowLabel(one.system), fault: columnLabel(one) };
@@ -86,7 +96,11 @@ function blockSpec(columns: readonly Cell[][], systems: readonly string[], endS:
         .filter((column) => column.every((one) => one.system !== system))
         .map(([one]) => ({ system: rowLabel(system), fault: columnLabel(one!), missing: 'not measured' })),
     );
-  const height = AREA_PX + LINE_PX * (cells.some(lostWrites) ? 2 : 1) + 1;
+  const labelLines = Math.max(...cells.map(({ system }) => rowLabel(system).split('\n').length));
+  const height = Math.max(
+    AREA_PX + LINE_PX * (cells.some(lostWrites) ? 2 : 1) + 1,
+    LABEL_LINE_PX * labelLines,
+  );
   const text = (field: string, mark: object) => ({
     transform: [{ filter: `datum.${field}` }],
     mark: { type: 'text', align: 'left', baseline: 'alphabetic', x: 0, y: LINE_PX - 2, ...mark },
@@ -100,7 +114,7 @@ function blockSpec(columns: readonly Cell[][], systems: readonly string[], endS:
       title: null,
       labelExpr: "split(datum.value, '\\n')",
       labelFontSize: 8.5,
-      labelLineHeight: 9,
+      labelLineHeight: LABEL_LINE_PX,
       labelPadding: 4,
       ...header,
     },
@@ -155,14 +169,4 @@ function blockSpec(columns: readonly Cell[][], systems: readonly string[], endS:
       ],
     },
   };
-}
-
-/** Breaks a text between words into lines of at most `length` letters. A number stays with its unit. */
-function wrapWords(text: string, length: number): string {
-  const lines: string[] = [];
-  for (const word of text.split(/(?<!\d) /)) {
-    if (lines.length > 0 && lines.at(-1)!.length + word.length < length) lines.push(`${lines.pop()} ${word}`);
-    else lines.push(word);
-  }
-  return lines.join('\n');
 }

@@ -1,10 +1,11 @@
 import type { TopLevelSpec } from 'vega-lite';
 import { groupBy } from '../../common/group.js';
 import { withNoBreakSpaces } from '../../common/no-break-spaces.js';
-import { hasSeveralDatabases } from '../../results/core/one-database.js';
+import { databasesOf } from '../../results/core/one-database.js';
 import { MissingData, orEmpty, type Queryable } from '../../results/core/query.js';
-import { DATABASES, type DatabaseName } from '../../vocabulary/databases.js';
+import { databaseKey, isBuiltIn, type OfDatabase } from '../../vocabulary/databases.js';
 import { noteBelow } from './axis.js';
+import { shortDatabaseLabels } from './labels.js';
 
 export { MissingData, orEmpty, type Queryable };
 
@@ -73,36 +74,41 @@ export function figure<A>(definition: Figure<A>): Figure {
       const answer = await definition.query(data, options);
       if (Array.isArray(answer) && answer.length === 0)
         throw new MissingData('no rows for the query of the figure');
-      if (answer instanceof Object && (await hasSeveralDatabases(data))) ofSeveralDatabases.add(answer);
+      if (answer instanceof Object) databasesOfDataset.set(answer, await databasesOf(data));
       return answer;
     },
     spec: (answer: A) => withDatabaseNote(definition.spec(answer), databaseToName(answer)),
   };
 }
 
-/** The answers that come from a dataset with several databases. */
-const ofSeveralDatabases = new WeakSet<object>();
+/** For each answer, the databases of the dataset that it comes from. */
+const databasesOfDataset = new WeakMap<object, readonly OfDatabase[]>();
 
 /** Returns the database's name if the answer has exactly one. dqlite goes without saying, unless the dataset has others too. */
 export function databaseToName(answer: unknown): string | undefined {
-  const [name, ...otherNames] = databasesIn(answer);
-  if (!name || otherNames.length > 0) return undefined;
-  return name !== 'dqlite' || ofSeveralDatabases.has(answer as object) ? DATABASES[name].label : undefined;
+  const known = databasesOfDataset.get(answer as object) ?? [];
+  const [one, ...others] = databasesIn(answer, known);
+  if (!one || others.length > 0) return undefined;
+  const goesWithoutSaying = [one, ...known].every((each) => databaseKey(each) === databaseKey({}));
+  return goesWithoutSaying ? undefined : shortDatabaseLabels(known)(one);
 }
 
-function databasesIn(answer: unknown): Set<DatabaseName> {
-  const databases = new Set<DatabaseName>();
+/** @param known supplies the label for a row that has only the column `database` */
+function databasesIn(answer: unknown, known: readonly OfDatabase[]): OfDatabase[] {
+  const databases = new Map<string, OfDatabase>();
   // the loop also visits what it adds to the set. Many rows share the same trials, which are thus visited only once
   const objects = new Set([answer]);
   for (const one of objects) {
     // searches only arrays and plain objects, not large ones such as data frames
     if (!Array.isArray(one) && !(one && Object.getPrototypeOf(one) === Object.prototype)) continue;
-    const { database } = one as { database?: unknown };
-    if (typeof database === 'string' && Object.hasOwn(DATABASES, database))
-      databases.add(database as DatabaseName);
+    const row = one as OfDatabase;
+    if (typeof row.database === 'string') {
+      const found = 'database_label' in row ? row : known.find(({ database }) => database === row.database);
+      if (found || isBuiltIn(row.database)) databases.set(databaseKey(found ?? row), found ?? row);
+    }
     for (const value of Object.values(one)) if (typeof value === 'object') objects.add(value);
   }
-  return databases;
+  return [...databases.values()];
 }
 
 function withDatabaseNote(spec: Spec, database: string | undefined): Spec {

@@ -1,10 +1,13 @@
 import { UserError } from '../../common/errors.js';
 import { type Duck, literal, runSql } from '../../dataset/duck.js';
+import type { OfDatabase } from '../../vocabulary/databases.js';
 import { cached } from './query.js';
 
 const DATABASES_SQL = `SELECT DISTINCT coalesce(database, 'dqlite') AS name FROM runs ORDER BY name`;
 
-export const hasSeveralDatabases = cached(async (data) => (await data.query(DATABASES_SQL)).length > 1);
+export const databasesOf = cached((data) =>
+  data.query<OfDatabase>('SELECT DISTINCT database, database_label FROM runs ORDER BY ALL'),
+);
 
 /**
  * Hides the runs of all other databases. Outputs find their runs in the table `runs`, so they then show only this database.

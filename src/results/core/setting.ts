@@ -1,5 +1,5 @@
 import type { Row } from '../../dataset/schema.js';
-import { DATABASES } from '../../vocabulary/databases.js';
+import { DATABASES, databaseKey } from '../../vocabulary/databases.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { DEFAULT_RUNTIME } from '../../vocabulary/runtimes.js';
 import { CALIBRATION_SCENARIO, WORKLOADS_OF_2022 } from '../../vocabulary/workloads.js';
@@ -28,6 +28,7 @@ export const SETTING_COLUMNS = [
   'node_address',
   'workload',
   'database',
+  'database_label',
   'debian_release',
   'arrivals',
   'client_settings',
@@ -41,14 +42,18 @@ export function isComparable(a: Setting, b: Setting): boolean {
   return SETTING_COLUMNS.every((name) => a[name] === b[name]);
 }
 
-type WithDatabase = Partial<Pick<Setting, 'database'>>;
+type WithDatabase = Partial<Pick<Setting, 'database' | 'database_label'>>;
 
 const hasDatabase = ({ database }: WithDatabase, name: string | undefined) => (database ?? 'dqlite') === name;
 
-/** Keeps the rows of only one database, preferably dqlite. Different databases must not share a baseline, or a scale in a figure. */
+/** Keeps the rows of only one database, preferably dqlite, and a stack only if no other is there. Different databases must not share a baseline, or a scale in a figure. */
 export function keepOneDatabase<T extends WithDatabase>(all: readonly T[]): T[] {
   const database = Object.keys(DATABASES).find((name) => all.some((one) => hasDatabase(one, name)));
-  return all.filter((one) => hasDatabase(one, database));
+  const [first] = all
+    .filter((one) => !database || hasDatabase(one, database))
+    .map(databaseKey)
+    .sort();
+  return all.filter((one) => databaseKey(one) === first);
 }
 
 /** Whether these runs repeat the workload of 2022. Figures can then show the published values beside the measured values. */

@@ -52,7 +52,16 @@ export function causesLeaderLoss({
   fault,
   target_role,
 }: Pick<Configuration, 'fault' | 'target_role'>): boolean {
-  return target_role === 'leader' && fault.split('+').some((kind) => faultDescription(kind)?.unavailable);
+  return target_role === 'leader' && takesNodeAway(fault);
+}
+
+/** Whether a fault is the loss of the leader, or of a node if the system has no leader. */
+export function losesLeaderOrPeer(one: Pick<Configuration, 'fault' | 'target_role' | 'leaderless'>): boolean {
+  return causesLeaderLoss(one) || (one.leaderless && takesNodeAway(one.fault));
+}
+
+function takesNodeAway(fault: string): boolean {
+  return fault.split('+').some((kind) => faultDescription(kind)?.unavailable);
 }
 
 /**

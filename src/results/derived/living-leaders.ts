@@ -1,11 +1,10 @@
-import type { DatabaseName } from '../../vocabulary/databases.js';
 import type { Queryable } from '../core/query.js';
 import { USABLE } from '../core/setting.js';
 
 /** The measurements of one run in which the leader's process stayed alive and reachable, though it may have lost its leadership. */
 export interface LivingLeader {
   scenario: string;
-  database: DatabaseName;
+  database: string;
   /** Whether another node became leader after the fault began. */
   replaced: boolean;
   /** The 99th percentile of the latency of writes; null if more than 1 % of the writes did not succeed. */

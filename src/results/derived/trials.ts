@@ -1,4 +1,5 @@
 import type { Row } from '../../dataset/schema.js';
+import { LEADERLESS } from '../core/leaders.js';
 import { cached } from '../core/query.js';
 import { SETTING_COLUMNS, USABLE } from '../core/setting.js';
 import { WINDOW } from '../service-levels.js';
@@ -30,6 +31,8 @@ const COLUMNS = [
 export interface Trial extends Pick<Row<'runs'>, (typeof COLUMNS)[number]> {
   /** Whether the fault was planned to be lifted before the end of the workload. */
   lifted: boolean;
+  /** Whether the fault hit a node of a system that has no leader, and so no failover time. */
+  leaderless: boolean;
   /** The window, in s from the start of the workload. It is the planned time of the fault, or the whole run if there is no fault. */
   from_s: number;
   to_s: number;
@@ -75,7 +78,8 @@ export const BLOCKS_SQL = `(
 export const trials = cached((data) =>
   data.query<Trial>(
     `WITH usable AS (
-       SELECT ${COLUMNS.join(', ')}, coalesce(lift_at_s < duration_s, false) AS lifted, ${WINDOW}, in_block, sitting
+       SELECT ${COLUMNS.join(', ')}, coalesce(lift_at_s < duration_s, false) AS lifted, ${LEADERLESS} AS leaderless,
+         ${WINDOW}, in_block, sitting
        FROM runs JOIN ${BLOCKS_SQL} USING (run_id) WHERE ${USABLE}
      ), succeeded AS (
        SELECT run_id, sum(n) FILTER (kind = 'read')::DOUBLE AS reads, sum(n) FILTER (kind = 'write')::DOUBLE AS writes,

@@ -1,13 +1,13 @@
 import { groupBy } from '../../common/group.js';
 import type { Row } from '../../dataset/schema.js';
-import { releaseOf } from '../../vocabulary/databases.js';
+import { type OfDatabase, releaseLabels } from '../../vocabulary/databases.js';
 import { EXPECTED_MODEL } from '../../vocabulary/models.js';
 import { releaseRank } from '../../vocabulary/releases.js';
 import { RUN_WORKLOAD_NAMES } from '../../vocabulary/workloads.js';
 
 type VerdictColumn = 'fault_confirmed' | 'consistency' | 'consistency_expected' | 'consistency_reason';
 type GroupColumn = 'database' | 'debian_release' | 'scenario' | 'workload';
-export type JudgedRun = Pick<Row<'runs'>, GroupColumn | VerdictColumn>;
+export type JudgedRun = Pick<Row<'runs'>, GroupColumn | VerdictColumn> & OfDatabase;
 export type RunCategory = ReturnType<typeof categoryOf>;
 
 /** Whether a run was meant to record a history: it has a verdict, or a consistency model was expected of it, even if the run failed. */
@@ -16,8 +16,9 @@ export function hasHistory(run: JudgedRun): boolean {
 }
 
 export function countVerdicts(runs: readonly JudgedRun[]) {
+  const releaseOf = releaseLabels(runs);
   const groups = groupBy(runs.filter(hasHistory), (run) =>
-    [releaseOf(run), run.scenario, run.workload].join('\n'),
+    [run.database, releaseOf(run), run.scenario, run.workload].join('\n'),
   );
   const counts = [...groups.values()].map((same) => {
     const { scenario, workload } = same[0]!;

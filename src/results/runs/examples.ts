@@ -1,5 +1,6 @@
 import { groupBy } from '../../common/group.js';
 import type { Row } from '../../dataset/schema.js';
+import { databaseKey } from '../../vocabulary/databases.js';
 import { NO_FAULT, UNAVAILABILITY_FAULTS } from '../../vocabulary/faults.js';
 import { cached, MissingData, type Queryable } from '../core/query.js';
 import { mainSetting, USABLE } from '../core/setting.js';
@@ -9,7 +10,10 @@ import { allRuns } from './run.js';
 
 interface Candidate
   extends RunImpact,
-    Pick<Row<'runs'>, 'scenario' | 'fault' | 'severity' | 'target_role' | 'database' | 'arrivals'> {
+    Pick<
+      Row<'runs'>,
+      'scenario' | 'fault' | 'severity' | 'target_role' | 'database' | 'database_label' | 'arrivals'
+    > {
   /** The settings of the run, as one string. Two runs are a pair only if their settings are equal. */
   setting: string;
   /** Whether the dataset has the requests of the run, and not only counts. */
@@ -24,7 +28,7 @@ export interface Examples {
   worst: Row<'runs'>;
   /** The run to show first: `worst`, unless it cannot be drawn, or a run that is nearly as bad gives a better picture. Then tell the outcome of both. */
   main: Row<'runs'>;
-  /** Up to three runs of one database to show side by side. `main` is the last. */
+  /** The runs to show side by side: up to three, or the worst of each database if there are several. `main` is the last. */
   runs: Row<'runs'>[];
 }
 
@@ -43,21 +47,34 @@ export const exampleRuns = cached(async (data): Promise<Examples> => {
       : all.filter(({ can_draw }) => can_draw).slice(0, 1);
   if (ranked.length === 0) throw new MissingData('no usable run with the times of its requests');
   const worst = ranked[0]!;
-  const isNearlyAsBad = (one: Candidate) =>
-    worst.lost_writes ? one.lost_writes : outageS(one) >= MIN_OUTAGE_SHARE * outageS(worst);
-  const main = bestToDraw(ranked.filter(isNearlyAsBad))[0]!;
-  const others = companions(main, bestToDraw(drawable.filter(({ database }) => database === main.database)));
+  const main = mainOf(ranked);
+  const databases = groupBy(drawable, databaseKey);
+  databases.delete(databaseKey(main));
+  const others =
+    databases.size > 0
+      ? [...databases.values()]
+          .map((same) => mainOf(same.toSorted(worstRunFirst)))
+          .sort((a, b) => worstRunFirst(b, a))
+      : companions(main, bestToDraw(drawable));
   const rows = await allRuns(data);
   const rowOf = (one: Candidate) => rows.find(({ run_id }) => run_id === one.run_id)!;
   const [worstOfAll = worst] = eventful.toSorted(worstRunFirst);
   return { worst: rowOf(worstOfAll), main: rowOf(main), runs: [...others, main].map(rowOf) };
 });
 
+/** Picks the first of `ranked`, which is the worst, or one that is nearly as bad and gives a better picture. */
+function mainOf(ranked: readonly Candidate[]): Candidate {
+  const worst = ranked[0]!;
+  const isNearlyAsBad = (one: Candidate) =>
+    worst.lost_writes ? one.lost_writes : outageS(one) >= MIN_OUTAGE_SHARE * outageS(worst);
+  return bestToDraw(ranked.filter(isNearlyAsBad))[0]!;
+}
+
 /** Finds the usable runs, and any other run that lost writes. The campaign and release of `mainSetting` come first, then early trials. */
 async function candidates(data: Queryable): Promise<Candidate[]> {
   const { campaign, debian_release } = await mainSetting(data);
   return data.query<Candidate>(
-    `SELECT impact.*, scenario, fault, severity, target_role, database, arrivals,
+    `SELECT impact.*, scenario, fault, severity, target_role, database, database_label, arrivals,
        concat_ws(' ', campaign, debian_release, workers, client_settings, node_settings, inject_at_s, lift_at_s) AS setting,
        run_id IN (SELECT run_id FROM operations UNION SELECT run_id FROM attempts) AS has_requests,
        run_id IN (SELECT run_id FROM operations UNION SELECT run_id FROM attempts UNION SELECT run_id FROM latency_heat) AS can_draw

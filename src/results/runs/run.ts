@@ -2,6 +2,7 @@ import { closestName, UserError } from '../../common/errors.js';
 import type { Row } from '../../dataset/schema.js';
 import { releaseOf } from '../../vocabulary/databases.js';
 import { NO_FAULT, severityRank } from '../../vocabulary/faults.js';
+import { LEADERLESS } from '../core/leaders.js';
 import { cached, MissingData, type Queryable } from '../core/query.js';
 import { keepOneDatabase, mainSetting, USABLE } from '../core/setting.js';
 
@@ -22,6 +23,12 @@ export interface Mark {
 }
 
 export const allRuns = cached((data) => data.query<Row<'runs'>>('SELECT * FROM runs ORDER BY run_id'));
+
+/** The names of the runs whose fault hit a node of a system that has no leader. */
+export const leaderlessRuns = cached(async (data): Promise<ReadonlySet<string>> => {
+  const rows = await data.query<{ run_id: string }>(`SELECT run_id FROM runs WHERE ${LEADERLESS}`);
+  return new Set(rows.map(({ run_id }) => run_id));
+});
 
 /** Splits a list of run names at its commas. Imported runs may have commas in their names, so the name of a known run is not split. */
 export async function splitRunNames(data: Queryable, list: string): Promise<string[]> {

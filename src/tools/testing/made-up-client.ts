@@ -27,6 +27,8 @@ export interface MadeUpLoad {
    * `unread` of these reads are never answered.
    */
   verify?: { lost?: { fromS: number; toS: number }; unread?: number };
+  /** Makes it the load of a stack. The fault hits the first node, and the second then leads, unless the role is `node`. */
+  stack?: { nodes: readonly string[]; lagMs?: number; recordedNode?: string };
   run?: MadeUpCapture['run'];
 }
 
@@ -47,7 +49,8 @@ interface MadeUpOperation {
 
 /** Returns a made-up capture of the client. Reads and writes alternate at equal intervals, so that tests can predict the results. */
 export function madeUpClient(load: MadeUpLoad = {}): MadeUpCapture {
-  const { durationS = 20, perS = 100, arrivals = 'open', outage, run } = load;
+  const { durationS = 20, perS = 100, arrivals = 'open', outage, run, stack } = load;
+  const [target = 'raft1', successor = 'raft2'] = stack?.nodes ?? [];
   const loadRows = makeOperations(durationS, perS, load);
   const rows = load.verify ? withVerifyingReads(loadRows, durationS, load.verify) : loadRows;
   const counts = { offered: rows.length, ok: 0, fail: 0, unknown: 0, dropped: 0 };
@@ -56,10 +59,12 @@ export function madeUpClient(load: MadeUpLoad = {}): MadeUpCapture {
   const addEvent = (atS: number, event: string, node: string, detail = '') =>
     events.push({ time_ns: START_NS + toNs(atS), event, node, detail });
   if (outage) {
-    addEvent(outage.faultS ?? outage.fromS, 'fault_injected', 'raft1', run?.fault ?? 'pause');
-    addEvent(outage.fromS + 0.5, 'leader_changed', '', 'no leader');
-    addEvent(outage.fromS + 2, 'leader_changed', 'raft2');
-    if (run?.lift_at_s) addEvent(run.lift_at_s, 'fault_lifted', 'raft1', 'as planned');
+    addEvent(outage.faultS ?? outage.fromS, 'fault_injected', target, run?.fault ?? 'pause');
+    if (!stack || run?.target_role !== 'node') {
+      addEvent(outage.fromS + 0.5, 'leader_changed', '', 'no leader');
+      addEvent(outage.fromS + 2, 'leader_changed', successor);
+    }
+    if (run?.lift_at_s) addEvent(run.lift_at_s, 'fault_lifted', target, 'as planned');
   }
   addEvent(durationS, 'workload_ended', 'client');
   return {
@@ -75,15 +80,15 @@ export function madeUpClient(load: MadeUpLoad = {}): MadeUpCapture {
       client_settings: JSON.stringify({
         arrivals,
         rate: '50%',
-        policy: 'one-writer',
+        policy: stack ? 'bare' : 'one-writer',
         ...(load.verify && { final_reads: true }),
       }),
-      ...(outage ? { fault_confirmed: true, target_node: 'raft1', inject_at_s: outage.fromS } : {}),
+      ...(outage ? { fault_confirmed: true, target_node: target, inject_at_s: outage.fromS } : {}),
       ...run,
     },
     results: {
-      'attempts.csv': attemptsCsv(rows, load.stale),
-      'client.json': clientJson(counts, durationS),
+      'attempts.csv': attemptsCsv(rows, stack ? stack.recordedNode : 'a:1', load.stale),
+      'client.json': clientJson(counts, durationS, stack),
     },
     events: csv(['time_ns', 'event', 'node', 'detail'], events),
   };
@@ -139,7 +144,7 @@ function withVerifyingReads(
 
 const isRead = (i: number) => i % 2 === 0;
 
-function attemptsCsv(rows: readonly MadeUpOperation[], stale?: number): string {
+function attemptsCsv(rows: readonly MadeUpOperation[], node?: string, stale?: number): string {
   // Three reads of register 1 stage the stale read. The first returns the latest value, the second an older value, and the third a new
   // value. Values rise with time, because each write stores its own number plus 1. All other reads find no value.
   const valuesRead = new Map<number, number>();
@@ -162,7 +167,7 @@ function attemptsCsv(rows: readonly MadeUpOperation[], stale?: number): string {
       done_ns: toClientClock(done),
       ...(outcome === 'fail' && { reason: 'busy', error: 'database is locked' }),
       ...(outcome === 'unknown' && { reason: 'lost', error: 'read: timeout, after "10 s"' }),
-      ...(wasSent && { node: 'a:1' }),
+      ...(wasSent && { node }),
       final: 1,
     };
   });
@@ -170,12 +175,13 @@ function attemptsCsv(rows: readonly MadeUpOperation[], stale?: number): string {
   return `${csv(columns, attempts)}#flushed,1,${rows.length},${rows.length}\n`;
 }
 
-function clientJson(totals: object, durationS: number): string {
+function clientJson(totals: object, durationS: number, stack: MadeUpLoad['stack']): string {
   const started = Number(CLOCK_AT_START_NS);
   return JSON.stringify({
     format: 1,
-    program: 'dqlite-client',
-    config: { addresses: ['a:1', 'b:1', 'c:1'] },
+    program: stack ? 'node v20.19.2' : 'dqlite-client',
+    config: { addresses: stack?.nodes ?? ['a:1', 'b:1', 'c:1'] },
+    ...(stack && { dispatch_lag_ns: { median: 6e5, p99: (stack.lagMs ?? 2) * 1e6, max: 9e8 } }),
     anchor: { reading_ns: started, unix_ns: 0, monotonic_ns: 0, uncertainty_ns: 500 },
     started_ns: started,
     ended_ns: started + durationS * 1e9,
