@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { scriptedVolume } from '../../src/tools/testing/scripted-volume.js';
-import type { Cluster, Node } from '../runtimes/parts/runtime.js';
+import type { Node, Nodes } from '../runtimes/parts/runtime.js';
 import diskFull from './disk-full.js';
 import diskReadOnly from './disk-read-only.js';
 
@@ -9,7 +9,7 @@ test('the lift also frees the space that a running measurement is filling', asyn
   const quick = scriptedVolume({ effective: true });
   const slowly = () => new Promise(setImmediate).then(quick.fill);
   const volume = { ...quick, fill: slowly };
-  const cluster = { volume: () => volume, state: async () => ({ running: true }) } as unknown as Cluster;
+  const cluster = { volume: () => volume, state: async () => ({ running: true }) } as unknown as Nodes;
   const fault = await diskFull.prepare({ cluster } as Parameters<typeof diskFull.prepare>[0]);
   const node = { name: 'raft1' } as Node;
   await fault.inject(node);
@@ -28,7 +28,7 @@ test('a repeated fault needs evidence of its own', async () => {
   const cluster = {
     ...{ volume: () => volume, state: async () => ({ running: true }) },
     ...{ signal: async () => {}, start: async () => {} },
-  } as unknown as Cluster;
+  } as unknown as Nodes;
   const node = { name: 'raft1' } as Node;
   for (const mechanics of [diskFull, diskReadOnly]) {
     const fault = await mechanics.prepare({ cluster } as Parameters<typeof diskFull.prepare>[0]);

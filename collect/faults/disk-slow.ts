@@ -1,4 +1,4 @@
-import { type Cluster, type Node, runningNodes } from '../runtimes/parts/runtime.js';
+import { type Node, type Nodes, runningNodes } from '../runtimes/parts/runtime.js';
 import type { Fault } from './parts/fault.js';
 
 /** The fault is confirmed if writes take at least this share of the delay. */
@@ -66,7 +66,7 @@ export default {
 } satisfies Fault;
 
 /** Opens a shell that can trace the node's process, and finds the threads that wait for the network, which the fault must not delay. */
-async function inspectProcess(cluster: Cluster, node: Node) {
+async function inspectProcess(cluster: Nodes, node: Node) {
   const shell = await cluster.traceShell(node);
   const pid = await shell.pid();
   const inspection = `for t in /proc/${pid}/task/*; do echo "\${t##*/} $(cat $t/wchan)"; done; sleep 0.01;`;

@@ -1,4 +1,5 @@
+import { hostsOf } from '../runtimes/parts/runtime.js';
 import { packetDropFault } from './parts/packet-drop.js';
 
 /** Drops the packets that the target node sends to one peer: the leader, or the first follower if the target is itself the leader. */
-export default packetDropFault(({ other }) => [`OUTPUT -d ${other.address.host} -j DROP`]);
+export default packetDropFault(({ other }) => [`OUTPUT -d ${hostsOf(other)} -j DROP`]);

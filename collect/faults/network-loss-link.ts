@@ -1,6 +1,7 @@
+import { hostsOf } from '../runtimes/parts/runtime.js';
 import { packetDropFault } from './parts/packet-drop.js';
 
 /** Drops some packets that the target node receives from one peer: the leader, or the first follower if the target is itself the leader. */
 export default packetDropFault(({ severity, other }) => [
-  `INPUT -s ${other.address.host} -m statistic --mode random --probability ${severity / 100} -j DROP`,
+  `INPUT -s ${hostsOf(other)} -m statistic --mode random --probability ${severity / 100} -j DROP`,
 ]);

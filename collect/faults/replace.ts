@@ -16,7 +16,7 @@ export default {
         await membership.remove(cluster.nodes, node);
       },
       measure: (node) => measureVote(node, context),
-      lift: (node) => cluster.restartWith(node, { empty: true }),
+      lift: (node) => cluster.restartWith!(node, { empty: true }),
       // the fault is over when the new node has a vote
       hasEnded: async (node) => (await membership.isVoter(cluster.nodes, node)) ?? false,
     };

@@ -19,7 +19,7 @@ export default {
     };
     /** Waits until the old process has ended, and starts the next release. Further calls do not start the node again. */
     const restart = (node: Node) => {
-      restartPromise ??= cluster.restartWith(node, { release: newRelease });
+      restartPromise ??= cluster.restartWith!(node, { release: newRelease });
       return restartPromise;
     };
     return {

@@ -8,8 +8,6 @@ export const LEADER_TIMEOUT_MS = 3000;
 export const NEXT_LEADER_TIMEOUT_MS = 20_000;
 /** How long a run waits for the driver to exit, counted from the planned end of the workload. */
 export const DRIVER_EXIT_TIMEOUT_MS = 60_000;
-/** How long a run tries to count the rows in the database. */
-export const COUNT_TIMEOUT_MS = 30_000;
 /** How long a run waits for its last steps, such as lifting a fault, counted from the planned end of the workload. */
 export const ENDING_TIMEOUT_MS = 180_000;
 
@@ -19,14 +17,13 @@ export const driverExitTimeoutMs = ({ hasFinalReads }: RunPlan): number =>
 
 /** Returns the Unix time in ms at which a timer must next wake the run's state machine; infinity if the run is over. */
 export function dueAt(state: RunState): number {
-  const { phase, upAt, endAt, countStartedAt, remaining } = state;
+  const { phase, upAt, endAt, remaining } = state;
   switch (phase) {
     case 'prepared':
       return upAt + START_TIMEOUT_MS;
     case 'workload':
       return Math.min(endAt!, ...state.faults.map((_, i) => faultDueAt(state, i) ?? endAt!));
     case 'ending':
-      if (countStartedAt !== null) return countStartedAt + COUNT_TIMEOUT_MS;
       return (
         endAt! + (remaining[0]!.do === 'await_driver' ? driverExitTimeoutMs(state.plan) : ENDING_TIMEOUT_MS)
       );

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { ScriptedRuntime } from '../../src/tools/testing/scripted-runtime.js';
 import pause from '../faults/pause.js';
-import { AGREEMENT_TIMEOUT_MS, type CommandContext, execute } from './execute.js';
+import { type CommandContext, execute } from './execute.js';
 
 /** Whether a node counts as recovered from a first pause, if it learns of a leader and is paused again at the given times. */
 async function recovers({ leaderAtMs, repeatedAtMs }: { leaderAtMs: number; repeatedAtMs: number }) {
@@ -27,6 +27,7 @@ async function recovers({ leaderAtMs, repeatedAtMs }: { leaderAtMs: number; repe
     faults: [{ target: 'raft2' }, { target: clock.elapsedMs() >= repeatedAtMs ? 'raft2' : null }],
   });
   const context = {
+    plan: {},
     cluster,
     injections: [injection, injection],
     surroundings,
@@ -44,27 +45,3 @@ test('a node has recovered from a fault only if it knows the leader before the f
 test('a node has not recovered if it learns of the leader too late', async () => {
   assert.equal(await recovers({ leaderAtMs: 25_000, repeatedAtMs: 30_000 }), false);
 });
-
-test.for([
-  [5000, 5000],
-  [Number.POSITIVE_INFINITY, AGREEMENT_TIMEOUT_MS],
-] as const)(
-  'if the nodes agree after %d ms, final reads begin after %d ms',
-  async ([agreeAtMs, expectedMs]) => {
-    const { clock, surroundings } = new ScriptedRuntime([{}]);
-    const signals: string[] = [];
-    const cluster = {
-      nodes: ['leader', 'follower', 'dead', 'spare'].map((name) => ({ name })),
-      driver: { name: 'client' },
-      state: async ({ name }: { name: string }) => ({ running: name !== 'dead' }),
-      signal: async ({ name }: { name: string }, signal: string) => signals.push(`${name} ${signal}`),
-    };
-    surroundings.clusterApi.agreeOnLeader = async (nodes) =>
-      nodes.length === 2 && clock.elapsedMs() >= agreeAtMs;
-    const plan = { roles: ['voter', 'voter', 'voter', 'spare'] };
-    const context = { plan, cluster, surroundings } as unknown as CommandContext;
-    await clock.advanceUntilDone(execute({ do: 'start_final_reads' }, context));
-    assert.deepEqual(signals, ['client SIGUSR1']);
-    assert.ok(Math.abs(clock.elapsedMs() - expectedMs) < 500, `after ${clock.elapsedMs()} ms`);
-  },
-);

@@ -42,6 +42,7 @@ function chooseTarget(state: RunState, fault: number): { node: string } | 'wait'
     const previousNode = faults[fault - 1]?.target;
     return previousNode ? { node: previousNode } : 'wait';
   }
+  if (target === 'all' && plan.isLeaderless) return { node: plan.nodes[0]! };
   if (!leader) return 'wait';
   // a fault that hits all nodes is recorded with the leader as its target
   if (target === 'leader' || target === 'all') return { node: leader };
@@ -112,7 +113,8 @@ export function commandEvents(state: RunState, observation: Observed<'done'>): R
   const { kind } = state.plan.faults[fault]!;
   if (command.do === 'inject')
     return [eventAt(at, 'fault_injected', target, detail ? `${kind} ${detail}` : kind, fault)];
-  if (command.do === 'recover') return [eventAt(at, 'recovered', target, 'knows the leader', fault)];
+  const sign = state.plan.isLeaderless ? 'the fault has ended' : 'knows the leader';
+  if (command.do === 'recover') return [eventAt(at, 'recovered', target, sign, fault)];
   const when = at < state.endAt! ? 'as planned' : 'end of the workload';
   return [eventAt(at, 'fault_lifted', target, when, fault)];
 }

@@ -29,7 +29,7 @@ export class RunLoop {
   async run(): Promise<RunState> {
     const { cluster, signal } = this.options;
     signal.addEventListener('abort', () => this.abort(signal.reason), { signal: this.closing.signal });
-    const driverExit = cluster.driverExit.then((code) => this.onDriverExit(code));
+    const driverExit = cluster.driver.exit.then((code) => this.onDriverExit(code));
     const workloadStart = awaitWorkloadStart(this.context).then((at) => this.observe({ type: 'began', at }));
     for (const promise of [driverExit, workloadStart]) this.reportIfItFails({ do: 'await_driver' }, promise);
     this.setTimer();
@@ -95,13 +95,13 @@ export class RunLoop {
   private async onDriverExit(code: number): Promise<void> {
     if (this.closing.signal.aborted) return;
     const { cluster } = this.options;
-    const { killedForMemory } = await cluster.state(cluster.driver);
+    const { killedForMemory } = await cluster.state(cluster.driver.node);
     const logExcerpt = code === 0 && this.state.phase !== 'prepared' ? '' : await driverLogExcerpt(cluster);
     this.observe({ type: 'driver_ended', end: { code, killedForMemory, logExcerpt }, at: this.nowMs() });
   }
 }
 
 async function driverLogExcerpt(cluster: Cluster): Promise<string> {
-  const lines = (await cluster.log(cluster.driver)).trim().split('\n');
+  const lines = (await cluster.log(cluster.driver.node)).trim().split('\n');
   return lines.find((line) => /Error|error|panic/.test(line)) ?? (lines.at(-1) || 'nothing');
 }

@@ -39,7 +39,7 @@ async function begin(t: TestContext, script: Script, signal = new AbortControlle
   const prepare = (cluster: ScriptedCluster) => {
     t.onTestFinished(answerAsNodes(cluster, folder));
     cluster.leaderChanged = (leader) => {
-      if (leader !== cluster.driver) cluster.endDriver(0);
+      if (leader !== cluster.driver.node) cluster.endDriver(0);
     };
   };
   const runtime = new ScriptedRuntime([{ driver: null, prepare, ...script }]);

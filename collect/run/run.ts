@@ -1,6 +1,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describeClockOffset } from '../../src/vocabulary/clock-offset.js';
+import type { Failure } from '../../src/vocabulary/failures.js';
 import { CAPTURE } from '../capture/format.js';
 import { toCsv } from '../capture/write.js';
 import { rethrowBugs } from '../environment-error.js';
@@ -10,10 +11,14 @@ import type { Load } from '../load/config.js';
 import { DEFAULT_VOLUME_MB, initialRolesOf, nodeNames } from '../load/node-roles.js';
 import { Sampler } from '../observe/sampler.js';
 import type { PlannedRun } from '../planning/planned-run.js';
-import { CLIENT, type Cluster, type Node } from '../runtimes/parts/runtime.js';
+import { CLIENT, type Cluster } from '../runtimes/parts/runtime.js';
 import { crashReasonOf } from './execute.js';
 import { type Findings, findingsOf } from './findings.js';
 import { clusterUseOf, type KeptClusters } from './kept-clusters.js';
+import { benchmarkLoad } from './loads/benchmark.js';
+import { clientLoad, stackLoad } from './loads/client.js';
+import type { LoadProgram } from './loads/load.js';
+import { readLogs, StartError, writeLogs } from './logs.js';
 import { measureOtherCpu } from './other-cpu.js';
 import { RunLoop, type RunLoopOptions } from './run-loop.js';
 import { initState, type RunEvent, type RunPlan } from './state.js';
@@ -35,29 +40,32 @@ export async function makeRun(
 ): Promise<Findings> {
   await mkdir(join(folder, CAPTURE.results), { recursive: true });
   await mkdir(join(folder, CAPTURE.logs), { recursive: true });
-  const { nodeSettings: settings = {}, durationS, faults } = planned;
-  const nodes = nodeNames(settings);
-  const driver = { leader: nodes[0]!, follower: nodes[1]!, client: CLIENT }[planned.driverRole];
-  const hasFinalReads = load?.settings.final_reads ?? false;
-  const plan: RunPlan = { nodes, roles: initialRolesOf(settings), driver, durationS, faults, hasFinalReads };
+  const { nodeSettings: settings = {}, faults } = planned;
+  const plan = runPlanOf(planned, load);
   const needsVolumes = faults.some(({ kind }) => MECHANICS[kind].needs.includes('volumes'));
   const volumeMB = settings.volume_MB ?? (needsVolumes ? DEFAULT_VOLUME_MB : null);
   let cluster: Cluster;
   try {
-    cluster = await clusters.up({ ...planned, driver, load, volumeMB }, clusterUseOf(planned));
+    cluster = await clusters.up(
+      { ...planned, driver: plan.driver, load, volumeMB, signal },
+      clusterUseOf(planned),
+    );
   } catch (error) {
     if (signal.aborted) throw error;
     await writeTables(folder, [], [], []);
-    return runtimeFailure(error, plan, planned);
+    if (!(error instanceof StartError)) return runtimeFailure(error, plan, planned);
+    await writeLogs(join(folder, CAPTURE.logs), error.logs);
+    return runtimeFailure(error, plan, planned, 'workload_not_started');
   }
   const events: RunEvent[] = [];
   const sampler = new Sampler(cluster);
   let findings: Findings;
   let isReusable = false;
   try {
-    const loopOptions = { plan, cluster, surroundings, signal, outputFolder: join(folder, CAPTURE.results) };
+    const outputFolder = join(folder, CAPTURE.results);
+    const loopOptions = { plan, cluster, load: loadProgramOf(planned), surroundings, signal, outputFolder };
     findings = await runExperiment(planned, loopOptions, sampler, events);
-    await writeLogs(cluster, folder);
+    await writeLogs(join(folder, CAPTURE.logs), await readLogs(cluster));
     const hasCrashed = events.some(({ event, fault_no }) => event === 'node_exited' && fault_no === null);
     isReusable = findings.status === 'complete' && clusterUseOf(planned) !== 'exclusive' && !hasCrashed;
   } finally {
@@ -69,6 +77,27 @@ export async function makeRun(
   }
   await writeTables(folder, events, findings.evidence, sampler.samples);
   return findings;
+}
+
+function runPlanOf(
+  { nodeSettings, stack, driverRole, durationS, faults }: PlannedRun,
+  load: Load | null,
+): RunPlan {
+  const nodes = stack?.nodes ?? nodeNames(nodeSettings);
+  return {
+    nodes,
+    roles: stack ? nodes.map(() => 'voter') : initialRolesOf(nodeSettings),
+    driver: { leader: nodes[0]!, follower: nodes[1]!, client: CLIENT }[driverRole],
+    durationS,
+    faults,
+    hasFinalReads: load?.settings.final_reads ?? false,
+    isLeaderless: stack?.hasLeader === false,
+  };
+}
+
+function loadProgramOf({ stack, driverRole }: PlannedRun): LoadProgram {
+  if (stack) return stackLoad;
+  return driverRole === 'client' ? clientLoad : benchmarkLoad;
 }
 
 async function runExperiment(
@@ -112,7 +141,7 @@ async function runExperiment(
       },
     });
     stopLeaderWatch = surroundings.watchLeader(
-      cluster.nodes,
+      plan.isLeaderless ? [] : cluster.nodes,
       (leader, isSilent) =>
         loop.observe({ type: 'leader', node: leader?.name ?? null, isSilent, at: clock.nowMs() }),
       onBug,
@@ -138,14 +167,19 @@ async function runExperiment(
 }
 
 /** The stored value `engine_failed` is named after the Docker engine, but stands for every failure of a runtime or a host. */
-function runtimeFailure(error: unknown, plan: RunPlan, { driverRole }: PlannedRun): Findings {
-  const failure = { kind: 'engine_failed' as const, reason: rethrowBugs(error).message };
+function runtimeFailure(
+  error: unknown,
+  plan: RunPlan,
+  { driverRole }: PlannedRun,
+  kind: Failure = 'engine_failed',
+): Findings {
+  const failure = { kind, reason: rethrowBugs(error).message };
   return findingsOf({ ...initState(plan, 0), phase: 'failed', failure }, driverRole, null);
 }
 
 /** Returns an event for each node that crashed by itself. The run has already restarted the nodes that a fault brought down. */
 async function unplannedExits(cluster: Cluster, at: number): Promise<RunEvent[]> {
-  const others = cluster.nodes.filter((node) => node !== cluster.driver);
+  const others = cluster.nodes.filter((node) => node !== cluster.driver.node);
   const reasons = await Promise.all(others.map((node) => crashReasonOf(cluster, node)));
   return others.flatMap(({ name }, i) => (reasons[i] ? eventAt(at, 'node_exited', name, reasons[i]) : []));
 }
@@ -163,15 +197,4 @@ async function writeTables(
   await writeFile(join(folder, CAPTURE.events), toCsv('events', rows));
   await writeFile(join(folder, CAPTURE.evidence), toCsv('evidence', evidence));
   await writeFile(join(folder, CAPTURE.samples), toCsv('samples', samples));
-}
-
-async function writeLogs(cluster: Cluster, folder: string): Promise<void> {
-  const nodes = new Set([...cluster.nodes, cluster.driver]);
-  const writeLog = async (node: Node) => {
-    const text = await cluster
-      .log(node)
-      .catch((error) => `the log cannot be read: ${rethrowBugs(error).message}\n`);
-    await writeFile(join(folder, CAPTURE.logs, `${node.name}.log`), text);
-  };
-  await Promise.all([...nodes].map(writeLog));
 }

@@ -206,7 +206,7 @@ test('at the end all faults in force are lifted, and each node that was hit is s
     [5000, time],
     [5001, done('lift', 2)],
     [100_000, time],
-    [100_001, { type: 'done', command: { do: 'transfer_leadership' }, hadEffect: false }],
+    [100_001, { type: 'done', command: { do: 'end_load' }, hadEffect: false }],
     [100_002, done('lift', 0)],
     [100_003, done('lift', 1)],
     [100_004, done('recover', 2)],

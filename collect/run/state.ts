@@ -23,6 +23,8 @@ export interface RunPlan {
   readonly durationS: number;
   /** Whether the client waits after the workload until it is told to make its final reads. Default: false. */
   readonly hasFinalReads?: boolean;
+  /** Whether the system has no leader, so that none is watched or waited for. Default: false. */
+  readonly isLeaderless?: boolean;
   /** The faults in the order of the scenario. Commands refer to a fault by its index in this list. */
   readonly faults: readonly PlannedFault[];
 }
@@ -45,9 +47,8 @@ export interface RunState {
   readonly driverEnd: DriverEnd | null;
   /** The to-do list of the phase `ending`, in order. A command is started when it is first in the list, and removed when it returns. */
   readonly remaining: readonly Command[];
-  /** After the 2022 benchmark, the rows that it wrote are counted. This is the latest count; null if no leader has answered. */
+  /** The writes that the database held after the run; null unless the load has counted them. */
   readonly rowCount: number | null;
-  readonly countStartedAt: number | null;
   readonly failure: { readonly kind: Failure; readonly reason: string } | null;
 }
 
@@ -80,8 +81,8 @@ export type Command =
   | { readonly do: 'lift'; readonly fault: number }
   /** Waits until the fault has ended and its node knows the leader. `hadEffect` is false after a time-out. */
   | { readonly do: 'recover'; readonly fault: number }
-  /** Moves leadership to another node if the leader runs the 2022 benchmark. The benchmark's node exits when the workload ends. */
-  | { readonly do: 'transfer_leadership' }
+  /** Tells the load that its time is over. */
+  | { readonly do: 'end_load' }
   /** Starts a node that a fault has hit, if it is not running, so that there is a quorum. */
   | { readonly do: 'restart'; readonly node: string }
   /** Waits until the nodes agree on a leader, and tells the client to verify its writes. After a time-out, it is told so anyway. */
@@ -89,7 +90,7 @@ export type Command =
   | { readonly do: 'await_driver' }
   /** Copies the driver's output files. The observation's `value` is the number of files. */
   | { readonly do: 'copy' }
-  /** Counts the rows in the database after a short pause. The observation's `value` is the count, or missing if no leader answers. */
+  /** Lets the load count the writes in the database. The observation's `value` is the count, or missing if the load needs none. */
   | { readonly do: 'count' };
 
 export interface RunEvent {
@@ -116,7 +117,6 @@ export function initState(plan: RunPlan, upAt: number): RunState {
     driverEnd: null,
     remaining: [],
     rowCount: null,
-    countStartedAt: null,
     failure: null,
   };
 }

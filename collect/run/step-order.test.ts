@@ -59,13 +59,13 @@ test('a fault that takes until the end to inject is lifted when it is there', ()
     ...begin,
     [2000, time],
     [10_000, time],
-    [10_010, done('transfer_leadership')],
+    [10_010, done('end_load')],
     [10_500, done('inject')],
     [10_600, done('lift')],
   );
   assert.deepEqual(told.slice(2), [
     '2000: do inject',
-    '10000: do transfer_leadership',
+    '10000: do end_load',
     '10500: fault_injected (pause)',
     '10500: do lift',
     '10600: fault_lifted (end of the workload)',
@@ -82,11 +82,11 @@ test('the run waits for a lift that takes until the end, and transfers leadershi
     [6000, time],
     [10_000, time],
     [10_001, done('lift')],
-    [10_010, done('transfer_leadership')],
+    [10_010, done('end_load')],
   );
   assert.deepEqual(told.slice(5), [
     '6000: do lift',
-    '10000: do transfer_leadership',
+    '10000: do end_load',
     '10001: fault_lifted (end of the workload)',
     '10010: do restart',
   ]);
@@ -138,13 +138,13 @@ test('a run that is over ignores observations', () => {
 
 test('the run does not wait for a driver that has already ended', () => {
   const end = { code: 0, killedForMemory: false, logExcerpt: '' };
-  const { told } = play(...begin, [9900, { type: 'driver_ended', end }], [9950, done('transfer_leadership')]);
-  assert.deepEqual(told.slice(2), ['9900: do transfer_leadership', '9950: workload_ended', '9950: do copy']);
+  const { told } = play(...begin, [9900, { type: 'driver_ended', end }], [9950, done('end_load')]);
+  assert.deepEqual(told.slice(2), ['9900: do end_load', '9950: workload_ended', '9950: do copy']);
 });
 
 test('a step that never ends fails the run', () => {
   const toLift = [...begin, [2000, time], [2001, done('inject')], [6000, time], [10_000, time]] as const;
-  const transferred = [...toLift, [10_010, done('transfer_leadership')]] as [number, Seen][];
+  const transferred = [...toLift, [10_010, done('end_load')]] as [number, Seen][];
   assert.equal(play(...transferred, [10_000 + ENDING_TIMEOUT_MS - 1, time]).state.phase, 'ending');
   const { failure } = play(...transferred, [10_000 + ENDING_TIMEOUT_MS, time]).state;
   assert.equal(failure!.kind, 'lift_failed');
@@ -163,7 +163,7 @@ test('final reads begin when the fault is lifted and its node runs, and may take
     [2000, time],
     [2010, done('inject')],
     [10_000, time],
-    [10_010, done('transfer_leadership')],
+    [10_010, done('end_load')],
     [10_020, done('lift')],
     [10_030, done('restart')],
     [70_030, done('start_final_reads')],

@@ -3,13 +3,7 @@ import { test } from 'vitest';
 import { LEADER_DETECTION_MS } from '../../src/vocabulary/events.js';
 import type { Measurement } from '../faults/parts/fault.js';
 import type { PlannedFault } from '../planning/planned-run.js';
-import {
-  COUNT_TIMEOUT_MS,
-  DRIVER_EXIT_TIMEOUT_MS,
-  dueAt,
-  LEADER_TIMEOUT_MS,
-  START_TIMEOUT_MS,
-} from './due.js';
+import { DRIVER_EXIT_TIMEOUT_MS, dueAt, LEADER_TIMEOUT_MS, START_TIMEOUT_MS } from './due.js';
 import { findingsOf } from './findings.js';
 import { type Command, initState, type Observation, type RunPlan, type RunState } from './state.js';
 import { MAX_CLOCK_JUMP_MS, MAX_EARLY_EXIT_MS, step } from './step.js';
@@ -77,10 +71,10 @@ const recovered = [...lifted, leads('raft3'), done('recover')];
 const closing = [
   ...recovered,
   at(END),
-  done('transfer_leadership', undefined, false),
+  done('end_load', undefined, false),
   done('restart', undefined, false),
 ];
-const counted = [...closing, ended(0), done('copy', 8), done('count', 12), done('count', 12)];
+const counted = [...closing, ended(0), done('copy', 8), done('count', 12)];
 
 test('a run goes through all phases in their order', () => {
   const phases: string[] = [];
@@ -104,7 +98,7 @@ test('a run goes through all phases in their order', () => {
   assert.deepEqual(told, [
     'inject',
     ...['measure', 'measure', 'measure'],
-    ...['lift', 'recover', 'transfer_leadership', 'restart', 'await_driver', 'copy', 'count', 'count'],
+    ...['lift', 'recover', 'end_load', 'restart', 'await_driver', 'copy', 'count'],
   ]);
   assert.deepEqual(events, [
     'leader_changed raft1',
@@ -143,29 +137,20 @@ const failures: Record<string, [seen: (Observation | Seen)[], kind: string, of?:
   'the driver is killed for memory by its fault': [[...confirmed, ended(137, true)], 'killed_for_memory'],
   'the lift fails': [[...confirmed, at(BEGAN + 5000), failed('lift')], 'lift_failed'],
   'the lift at the end fails': [
-    [...confirmed, at(END), done('transfer_leadership'), failed('lift')],
+    [...confirmed, at(END), done('end_load'), failed('lift')],
     'lift_failed',
     plan({ ...crash, liftAtS: null }),
   ],
   'the engine is gone while it recovers': [[...lifted, failed('recover')], 'engine_failed'],
   'a node cannot be started again': [
-    [...recovered, at(END), done('transfer_leadership'), failed('restart')],
+    [...recovered, at(END), done('end_load'), failed('restart')],
     'lift_failed',
   ],
   'the driver does not end': [[...closing, at(END + DRIVER_EXIT_TIMEOUT_MS)], 'not_ended'],
   'the driver ends with an error at last': [[...closing, ended(2)], 'driver_failed'],
   'the driver leaves no results': [[...closing, ended(0), done('copy', 0)], 'no_results'],
   'results cannot be copied': [[...closing, ended(0), failed('copy')], 'no_results'],
-  'no leader answers when rows are counted': [
-    [
-      ...closing,
-      ended(0),
-      done('copy', 8),
-      done('count', undefined, false),
-      at(END + DRIVER_EXIT_TIMEOUT_MS + COUNT_TIMEOUT_MS),
-    ],
-    'not_counted',
-  ],
+  'the writes cannot be counted': [[...closing, ended(0), done('copy', 8), failed('count')], 'not_counted'],
   'the clock is set': [[...recovered, { type: 'clock_checked', jumpMs: -80 } as Seen], 'clock_stepped'],
 };
 
@@ -188,8 +173,8 @@ test('a tiny change of the clock is no failure', () => {
 });
 
 test('a fault without evidence is not confirmed, and the run continues', () => {
-  const seen = [...hit, measured(), at(BEGAN + 5000), done('lift'), done('recover'), ...counted.slice(-7)];
-  const { state, events } = play(plan(), ...seen.slice(0, -7), at(END), ...counted.slice(-6));
+  const seen = [...hit, measured(), at(BEGAN + 5000), done('lift'), done('recover')];
+  const { state, events } = play(plan(), ...seen, ...counted.slice(recovered.length));
   assert.equal(state.phase, 'complete');
   assert.equal(findingsOf(state, 'follower', 0).fault_confirmed, false);
   assert.ok(!events.includes('fault_confirmed raft1'));
@@ -241,10 +226,10 @@ test('a fault without a lift is lifted at the end, after the transfer of leaders
     plan({ ...crash, liftAtS: null }),
     ...confirmed,
     at(END),
-    done('transfer_leadership'),
+    done('end_load'),
     done('lift'),
   );
-  assert.deepEqual(told.slice(-3), ['transfer_leadership', 'lift', 'restart']);
+  assert.deepEqual(told.slice(-3), ['end_load', 'lift', 'restart']);
   assert.ok(events.includes('fault_lifted raft1'));
 });
 
@@ -261,20 +246,19 @@ test('if the fault has killed the node, no lift of its limits is recorded', () =
 });
 
 test('at the end, a run waits for lifts and recoveries in progress', () => {
-  const lifting = play(plan(), ...confirmed, at(BEGAN + 5000), at(END), done('transfer_leadership'));
-  assert.deepEqual(lifting.told.slice(-1), ['transfer_leadership']);
-  const recovering = play(plan(), ...lifted, at(END), done('transfer_leadership'));
+  const lifting = play(plan(), ...confirmed, at(BEGAN + 5000), at(END), done('end_load'));
+  assert.deepEqual(lifting.told.slice(-1), ['end_load']);
+  const recovering = play(plan(), ...lifted, at(END), done('end_load'));
   assert.ok(!recovering.told.slice(-1).includes('restart'));
-  assert.deepEqual(
-    play(plan(), ...lifted, at(END), done('transfer_leadership'), done('recover')).told.slice(-1),
-    ['restart'],
-  );
+  assert.deepEqual(play(plan(), ...lifted, at(END), done('end_load'), done('recover')).told.slice(-1), [
+    'restart',
+  ]);
 });
 
 test('a driver that ends slightly too early ends the workload, and the run does not wait for it', () => {
   const early = { ...at(END - 500), ...ended(0) } as Observation;
-  const { told, state } = play(plan(), ...recovered, early, done('transfer_leadership'), done('restart'));
-  assert.deepEqual(told.slice(-3), ['transfer_leadership', 'restart', 'copy']);
+  const { told, state } = play(plan(), ...recovered, early, done('end_load'), done('restart'));
+  assert.deepEqual(told.slice(-3), ['end_load', 'restart', 'copy']);
   assert.equal(state.phase, 'ending');
   const endsAt = (ms: number) => play(plan(), began, { ...at(ms), ...ended(0) } as Observation).state.phase;
   assert.deepEqual(
@@ -283,22 +267,9 @@ test('a driver that ends slightly too early ends the workload, and the run does 
   );
 });
 
-test('the number of rows counts once two results in a row agree', () => {
-  const counts = (...rows: number[]) =>
-    play(plan(), ...closing, ended(0), done('copy', 8), ...rows.map((n) => done('count', n)));
-  assert.equal(counts(9, 10, 12).state.phase, 'ending');
-  const { state } = counts(9, 10, 12, 12);
-  assert.deepEqual([state.phase, state.rowCount], ['complete', 12]);
-  const gap = play(
-    plan(),
-    ...closing,
-    ended(0),
-    done('copy', 8),
-    done('count', 9),
-    done('count', 0, false),
-    done('count', 9),
-  );
-  assert.equal(gap.state.phase, 'ending', 'a leader that was gone in between may have another count');
+test('a load that counts no writes completes its run without a count', () => {
+  const { state, events } = play(plan(), ...closing, ended(0), done('copy', 8), done('count'));
+  assert.deepEqual([state.phase, state.rowCount, events.at(-1)], ['complete', null, 'workload_ended raft2']);
 });
 
 test('a leader that is first seen just after the start counts as the leader at the start, a later one does not', () => {
@@ -328,7 +299,7 @@ test('a run is due at the next planned time', () => {
 
 test('a driver that has ended is not started again, because it would repeat the whole workload', () => {
   const limit = { ...crash, kind: 'cpu-limit', severity: 1, unit: 'cpus' } as PlannedFault;
-  const seen = [...recovered, at(END), done('transfer_leadership', undefined, false)];
+  const seen = [...recovered, at(END), done('end_load', undefined, false)];
   assert.ok(play(plan(limit), ...seen).told.includes('restart'));
   const { told } = play(plan(limit, { driver: 'raft1' }), ...seen);
   assert.ok(told.includes('await_driver') && !told.includes('restart'));

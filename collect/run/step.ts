@@ -95,7 +95,7 @@ function onDriverEnd(state: RunState, at: number): Transition {
 
 function onDone(state: RunState, observation: Extract<Observation, { type: 'done' }>): Transition {
   const { command, hadEffect, value, at } = observation;
-  if (command.do === 'count') return onCount(state, value ?? null, at);
+  if (command.do === 'count') return onCount(state, value, at);
   const hasNoFiles = command.do === 'copy' && value === 0;
   if (hasNoFiles) return fail(state, 'no_results', 'the driver wrote no output files');
   const events = commandEvents(state, observation);
@@ -112,20 +112,18 @@ function beginEnding(state: RunState, at: number): Transition {
     isActive(faultState) || injections.some((one) => one.fault === fault) ? [{ do: 'lift', fault }] : [],
   );
   const remaining: Command[] = [
-    // the node that runs the 2022 benchmark is about to exit. If that node is the leader, another node must take over first
-    { do: 'transfer_leadership' },
+    { do: 'end_load' },
     ...injections,
     ...lifts,
     ...pending.filter((one) => one.do === 'recover'),
-    // the node that runs the 2022 benchmark is not restarted, because it would begin the whole workload again
+    // a node that is also the driver is not restarted, because it would begin the whole workload again
     ...nodesHit(state)
       .filter((node) => node !== plan.driver)
       .map((node) => ({ do: 'restart', node }) as const),
     ...(plan.hasFinalReads ? [{ do: 'start_final_reads' } as const] : []),
     { do: 'await_driver' },
     { do: 'copy' },
-    // the 2022 benchmark, which runs on a node, does not record what it wrote, so the rows in its table are counted
-    ...(plan.nodes.includes(plan.driver) ? [{ do: 'count' } as const] : []),
+    { do: 'count' },
   ];
   return issueNext({ ...state, phase: 'ending', remaining }, at);
 }
@@ -148,20 +146,12 @@ function issueNext(state: RunState, at: number): Transition {
   return withEvents(transition, startsCopy ? [eventAt(at, 'workload_ended', state.plan.driver)] : []);
 }
 
-/** Counts the rows again until the number stays the same, because writes may still be arriving. */
-function onCount(state: RunState, rows: number | null, at: number): Transition {
-  const after = { ...state, countStartedAt: state.countStartedAt ?? at, rowCount: rows };
-  if (rows === null || rows !== state.rowCount) return issue(after, { do: 'count' });
-  const event = eventAt(at, 'count_taken', state.leader, `${rows} rows`);
-  return withEvents(goTo({ ...after, phase: 'complete' }), [event]);
+function onCount(state: RunState, rows: number | undefined, at: number): Transition {
+  const events = rows === undefined ? [] : [eventAt(at, 'count_taken', state.leader, `${rows} rows`)];
+  return withEvents(finishCommand({ ...state, rowCount: rows ?? null }, { do: 'count' }, at), events);
 }
 
 function onEndingTime(state: RunState): Transition {
-  if (state.countStartedAt !== null) {
-    const reason =
-      'the rows could not be counted after the run: no leader answered, or the number went on changing';
-    return fail(state, 'not_counted', reason);
-  }
   const { do: action } = state.remaining[0]!;
   if (action === 'await_driver') {
     const reason = `the driver was still running ${driverExitTimeoutMs(state.plan) / 1000} s after the end of the workload: see its log in logs/`;
@@ -174,5 +164,6 @@ function onEndingTime(state: RunState): Transition {
 function failureKindOf(action: Command['do']): Failure {
   if (action === 'inject') return 'inject_failed';
   if (action === 'lift' || action === 'restart') return 'lift_failed';
+  if (action === 'count') return 'not_counted';
   return action === 'copy' ? 'no_results' : 'engine_failed';
 }

@@ -13,7 +13,7 @@ import type { EventName } from '../../src/vocabulary/events.js';
 import { FAULT_KINDS, FAULTS, type FaultKind } from '../../src/vocabulary/faults.js';
 import { DEFAULT_VOLUME_MB } from '../load/node-roles.js';
 import type { PlannedFault, PlannedRun } from '../planning/planned-run.js';
-import type { Cluster, Node } from '../runtimes/parts/runtime.js';
+import type { Node } from '../runtimes/parts/runtime.js';
 import type { Findings } from './findings.js';
 import { makeRun } from './run.js';
 
@@ -300,7 +300,7 @@ function assertNothingInForce({ cluster }: ScriptedRuntime): void {
   for (const node of cluster.nodes) {
     const { name, isVoter, running, frozen, cpuLimit, memoryLimit, diskLimit, network, isTraced } = node;
     assert.ok(isVoter || name === NEWCOMER, name);
-    if (name === cluster.driver.name) continue;
+    if (name === cluster.driver.node.name) continue;
     const left = { running, frozen, cpuLimit, memoryLimit, diskLimit, network, traced: isTraced };
     const free = { running: true, frozen: false, cpuLimit: null, memoryLimit: null, diskLimit: null };
     assert.deepEqual(left, { ...free, network: 'free', traced: false }, name);
@@ -375,7 +375,7 @@ test('the client starts when every node has its role, and nodes join one after t
   const nodeSettings = { count: 5, standbys: 1 };
   const { runtime, findings, read } = await run(t, {}, { driverRole: 'client', nodeSettings });
   assert.equal(findings.status, 'complete');
-  assert.deepEqual(runtime.cluster.calls, ['start raft4', 'start raft5', 'startClient client']);
+  assert.deepEqual(runtime.cluster.calls, ['start raft4', 'start raft5', 'start client']);
   assert.match(await read('logs/client.log'), /ready/);
   const never = { driverRole: 'client', nodeSettings } as const;
   await fails(t, 'workload_not_started', /failed to join/, { joins: false }, never);
@@ -566,7 +566,7 @@ test('if a host was lost, that is the reason of a failed run; a run that did not
   assert.deepEqual([findings.status, findings.failure], ['complete', null]);
 });
 
-function loses(ms: number, ...parts: (keyof Cluster)[]): Script {
+function loses(ms: number, ...parts: (keyof NonNullable<Script['failing']>)[]): Script {
   const lose = ({ script }: ScriptedCluster) => {
     for (const part of parts) script.failing[part] = new Error('the engine is gone');
   };

@@ -1,7 +1,7 @@
 import { pollUntil } from '../../observe/clock.js';
 import { addressOf, type Node } from '../../runtimes/parts/runtime.js';
 import { knowsLeader } from '../parts/cluster-api.js';
-import { tryRequest } from '../parts/connect.js';
+import { leaderClientOf, tryRequest } from '../parts/connect.js';
 import { DqliteClient } from './client.js';
 
 const TIMEOUT_MS = 5000;
@@ -42,8 +42,8 @@ const nodesExcept = (node: Node, nodes: readonly Node[]) => nodes.filter((one) =
 
 /** Asks the nodes in turn for the leader, until one of them names a node of the list. Returns undefined if none does. */
 async function leaderOf(nodes: readonly Node[]): Promise<Node | undefined> {
-  for (const { address } of nodes) {
-    const answer = await tryRequest(new DqliteClient(address, LEADER_TIMEOUT_MS), (one) => one.leader());
+  for (const node of nodes) {
+    const answer = await tryRequest(leaderClientOf(node, LEADER_TIMEOUT_MS), (one) => one.leader());
     const leader = nodes.find((one) => addressOf(one) === answer);
     if (leader) return leader;
   }

@@ -1,6 +1,6 @@
 import { addressOf, type Cluster, type Node, runningNodes } from '../../runtimes/parts/runtime.js';
 import { DqliteClient } from '../dqlite/client.js';
-import { connectTo, tryRequest } from './connect.js';
+import { connectTo, leaderClientOf, tryRequest } from './connect.js';
 import type { MemberRole } from './database.js';
 
 /** Whether the workload of the 2022 benchmark has written something. */
@@ -20,11 +20,11 @@ export async function haveJoined(nodes: readonly Node[], roles?: readonly Member
 
 /** Returns the start of the client's load, as Unix time in ms on this machine's clock; undefined before the start. */
 export async function clientStartMs(cluster: Cluster): Promise<number | undefined> {
-  const log = await cluster.log(cluster.driver);
+  const log = await cluster.log(cluster.driver.node);
   const line = log.split('\n').find((one) => one.includes('"event":"started"'));
   if (line === undefined) return undefined;
   const { anchor, started_ns } = JSON.parse(line.slice(line.indexOf('{')));
-  const { offsetNs = 0n } = cluster.clocks?.().find(({ node }) => node === cluster.driver.name) ?? {};
+  const { offsetNs = 0n } = cluster.clocks?.().find(({ node }) => node === cluster.driver.node.name) ?? {};
   // `started_ns` is on the client's monotonic clock, which showed `anchor.reading_ns` at the Unix time `anchor.unix_ns`
   return Math.round((anchor.unix_ns + started_ns - anchor.reading_ns - Number(offsetNs)) / 1e6);
 }
@@ -37,13 +37,13 @@ export async function countRows(leader: Node | null, driver: Node): Promise<numb
 }
 
 export async function knowsLeader(node: Node): Promise<boolean> {
-  return (await tryRequest(connectTo(node.address, 500), (client) => client.leader())) !== undefined;
+  return (await tryRequest(leaderClientOf(node, 500), (client) => client.leader())) !== undefined;
 }
 
 /** Whether all `nodes` name the same one of them as the leader, and no other takes writes. A new connection then reaches that leader. */
 export async function agreeOnLeader(nodes: readonly Node[]): Promise<boolean> {
   const leaderSeenBy = (node: Node) =>
-    tryRequest(connectTo(node.address, 2000), async (client) => {
+    tryRequest(leaderClientOf(node, 2000), async (client) => {
       const leader = await client.leader();
       const leads = leader === addressOf(node);
       return ((await client.takesWrites?.()) ?? leads) === leads ? leader : undefined;
@@ -61,7 +61,7 @@ export async function transferLeadership(
   leader: Node | null,
   faultyNodes: readonly Node[],
 ) {
-  if (leader !== cluster.driver) return false;
+  if (leader !== cluster.driver.node) return false;
   const others = (await runningNodes(cluster)).filter((node) => node !== leader);
   const candidates = others.toSorted(
     (a, b) => Number(faultyNodes.includes(a)) - Number(faultyNodes.includes(b)),

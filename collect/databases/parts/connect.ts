@@ -4,11 +4,17 @@ import {
   databaseDescription,
 } from '../../../src/vocabulary/databases.js';
 import { rethrowBugs } from '../../environment-error.js';
+import type { Node } from '../../runtimes/parts/runtime.js';
 import { DATABASE_FOLDERS } from '../index.js';
-import type { Address, Database, NodeClient } from './database.js';
+import type { Address, Database, LeaderClient, NodeClient } from './database.js';
 
 export function connectTo(address: Address, timeoutMs: number): NodeClient {
   return databaseByName(address.database ?? 'dqlite').connect(address, timeoutMs);
+}
+
+/** Connects to a node of any system, to ask it for the leader. */
+export function leaderClientOf(node: Node, timeoutMs: number): LeaderClient {
+  return node.connect?.(timeoutMs) ?? connectTo(node.address, timeoutMs);
 }
 
 export function databaseByName(database: DatabaseName): Database {
@@ -20,7 +26,7 @@ export function folderNameOf(database: DatabaseName): DatabaseFolder {
 }
 
 /** Sends a request and closes the client. Returns undefined if the node refuses the request or does not answer. */
-export function tryRequest<T, C extends NodeClient>(client: C, request: (client: C) => Promise<T>) {
+export function tryRequest<T, C extends LeaderClient>(client: C, request: (client: C) => Promise<T>) {
   return request(client)
     .catch((error) => void rethrowBugs(error))
     .finally(() => client.close?.());

@@ -16,14 +16,18 @@ export type MemberRole = (typeof MEMBER_ROLES)[number];
 export const MEMBER_ROLES = ['voter', 'standby', 'spare'] as const;
 
 /** A connection to a node. The methods connect when needed, and reject after a timeout. */
-export interface NodeClient {
+export interface LeaderClient {
   /** Returns the address (host:port) of the leader that this node knows; undefined if it knows none. */
   leader(): Promise<string | undefined>;
   /** Whether the node takes writes. Only for a database whose deposed leader may still do so while it names its successor. */
   takesWrites?(): Promise<boolean>;
+  close?(): void;
+}
+
+/** A connection to a node of a built-in database. */
+export interface NodeClient extends LeaderClient {
   /** Each key is the address of a member (host:port). */
   members(): Promise<ReadonlyMap<string, { readonly role: MemberRole }>>;
-  close?(): void;
 }
 
 /** How to build and query a database. Each has a folder, such as `../etcd/`, with this object. Its Go code is in `collect/client/`. */

@@ -1,7 +1,7 @@
 import type { EvidenceMetric } from '../../../src/vocabulary/evidence.js';
 import type { Membership } from '../../databases/dqlite/membership.js';
 import type { Ability } from '../../planning/system.js';
-import type { Capability, Cluster, Node } from '../../runtimes/parts/runtime.js';
+import type { Capability, Node, Nodes } from '../../runtimes/parts/runtime.js';
 
 /** How a kind of fault is injected, measured and lifted. Its description and its evidence are in `src/vocabulary/faults.ts`. */
 export interface Fault {
@@ -16,7 +16,7 @@ export interface Fault {
 }
 
 export interface FaultContext {
-  readonly cluster: Cluster;
+  readonly cluster: Nodes;
   readonly membership: Membership;
   readonly release: string;
   /** The severity in the fault's unit; 0 if the fault has none. */

@@ -44,7 +44,7 @@ async function prepare(kind: keyof typeof MECHANICS, address: 'stays' | 'goes') 
   };
   const options = { nodes, spec, containers, client: { machine }, label: 'a=b', imageOf: () => 'image' };
   const cluster = await containerCluster(options as never);
-  const fault = await MECHANICS[kind].prepare({ cluster, severity: 1 } as FaultContext);
+  const fault = await MECHANICS[kind].prepare({ cluster, severity: 1 } as unknown as FaultContext);
   const node = cluster.nodes[0]!;
   const kill = () => running.delete(node.name);
   const restart = async () => {

@@ -1,4 +1,4 @@
-import { type Cluster, type NetworkShell, type Node, runningNodes } from '../../runtimes/parts/runtime.js';
+import { type NetworkShell, type Node, type Nodes, runningNodes } from '../../runtimes/parts/runtime.js';
 import type { FaultContext, Injection, Measurement } from './fault.js';
 
 interface NetworkFault {
@@ -31,13 +31,17 @@ export async function networkInjection({ cluster }: FaultContext, fault: Network
   };
 }
 
+/** Returns a command that runs `tc` on each network device of a node. `$dev` stands for the device. */
+export const onEachDevice = (command: string): string =>
+  `(cd /sys/class/net && for dev in eth*; do ${command} || exit; done)`;
+
 /** Picks the other end for a fault of a single link: the leader, or the first other node if `node` leads or no leader is known. */
-export function otherEnd({ nodes }: Cluster, node: Node, leader: Node | null): Node {
+export function otherEnd({ nodes }: Nodes, node: Node, leader: Node | null): Node {
   return leader && leader !== node ? leader : nodes.find((other) => other !== node)!;
 }
 
 /** Opens a shell in the network namespace of each running node. For a node that starts later, the first command opens the shell. */
-export async function openShells(cluster: Cluster) {
+export async function openShells(cluster: Nodes) {
   const shells = new Map<Node, NetworkShell>();
   const allShells: NetworkShell[] = [];
   const shellOf = async (node: Node) => {

@@ -1,6 +1,6 @@
-import type { Node } from '../../runtimes/parts/runtime.js';
+import { hostsOf, type Node } from '../../runtimes/parts/runtime.js';
 import type { Fault, Measurement } from './fault.js';
-import { openShells, otherEnd } from './network.js';
+import { onEachDevice, openShells, otherEnd } from './network.js';
 
 interface DelayOptions {
   readonly scope: 'all-links' | 'one-link';
@@ -20,8 +20,10 @@ interface DelayOptions {
 const netemCommands = (minMs: number, spreadMs: number) => ({
   name: 'netem',
   inject: () =>
-    `tc qdisc add dev eth0 root netem delay ${minMs + spreadMs / 2}ms ${spreadMs > 0 ? `${spreadMs / 2}ms` : ''}`,
-  lift: () => 'tc qdisc del dev eth0 root',
+    onEachDevice(
+      `tc qdisc add dev $dev root netem delay ${minMs + spreadMs / 2}ms ${spreadMs > 0 ? `${spreadMs / 2}ms` : ''}`,
+    ),
+  lift: () => onEachDevice('tc qdisc del dev $dev root'),
 });
 
 /** Each fault gets its own queue, because faults can overlap. The numbers wrap around, because the kernel allows none above 65,535. */
@@ -36,7 +38,7 @@ function queueCommands(minMs: number, spreadMs: number) {
   const number = lastQueueNumber;
   // if nfq-delay does not run, packets bypass the queue, and the fault is not confirmed
   const rule = (verb: string, from: Node | null) =>
-    `iptables -w -t mangle ${verb} INPUT ${from ? `-s ${from.address.host} ` : ''}-j NFQUEUE --queue-num ${number} --queue-bypass`;
+    `iptables -w -t mangle ${verb} INPUT ${from ? `-s ${hostsOf(from)} ` : ''}-j NFQUEUE --queue-num ${number} --queue-bypass`;
   return {
     name: 'a queue',
     inject: (from: Node | null) =>

@@ -1,4 +1,4 @@
-import { type Node, runningNodes } from '../../runtimes/parts/runtime.js';
+import { hostsOf, type Node, runningNodes } from '../../runtimes/parts/runtime.js';
 import type { Fault } from './fault.js';
 import { openShells } from './network.js';
 
@@ -22,19 +22,21 @@ export function partitionKeeping(linksToKeep: (nodes: PartitionNodes) => readonl
       let nodes: readonly Node[] = [];
       let links: readonly Link[] = [];
       let cutLinks: readonly Link[] = [];
-      const peerHosts = (candidates: readonly Link[], node: Node) =>
-        candidates.filter(([a]) => a === node).map(([, b]) => b.address.host);
+      const otherEnds = (candidates: readonly Link[], node: Node) =>
+        candidates.filter(([a]) => a === node).map(([, b]) => b);
       const runOnEachNode = (command: (node: Node) => string) =>
         Promise.all(nodes.map((node) => run(node, command(node) || 'true')));
       const changeRules = (verb: string) => (node: Node) =>
-        peerHosts(cutLinks, node)
-          .flatMap((host) => [`INPUT -s ${host}`, `OUTPUT -d ${host}`])
+        otherEnds(cutLinks, node)
+          .flatMap((other) => [`INPUT -s ${hostsOf(other)}`, `OUTPUT -d ${hostsOf(other)}`])
           .map((rule) => `iptables -w ${verb} ${rule} -j DROP`)
           .join(' && ');
       const countDeadLinks = async () => {
         const ping = `ping -n -q -c 1 -W ${PING_TIMEOUT_S} $host >/dev/null && echo reached`;
         const pings = (node: Node) =>
-          `for host in ${peerHosts(links, node).join(' ')}; do ${ping} & done; wait`;
+          `for host in ${otherEnds(links, node)
+            .map(({ address }) => address.host)
+            .join(' ')}; do ${ping} & done; wait`;
         const outputs = await runOnEachNode(pings);
         const reachedCount = outputs.join('').match(/reached/g)?.length ?? 0;
         return links.length - reachedCount;

@@ -20,8 +20,8 @@ test('the output of the 2022 benchmark is found if the driver has its own file s
     volumes: new Map([['raft1', { folder: temporaryFolder(t) } as Volume]]),
   });
   t.onTestFinished(() => cluster.down());
-  assert.equal(await cluster.driverExit, 0);
+  assert.equal(await cluster.driver.exit, 0);
   const output = temporaryFolder(t);
-  await cluster.copyDriverOutput(output);
+  await cluster.driver.copyOutput(output);
   assert.deepEqual(readdirSync(output), ['0-exec-1']);
 });

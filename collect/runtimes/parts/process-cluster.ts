@@ -15,7 +15,16 @@ import { cpuSettings, limitMemoryIn, writeSettings } from './cgroup-limits.js';
 import { hostCpuHogs } from './host-cpu-hogs.js';
 import { clientConfigJson, nodeArguments } from './node-arguments.js';
 import { makeGroup, removeGroup, removeGroups, whyNoGroups } from './process-cgroup.js';
-import { CLIENT, type Cluster, type ClusterSpec, type Node, type NodeUsage } from './runtime.js';
+import {
+  addressOf,
+  CLIENT,
+  CLIENT_NODE,
+  type Cluster,
+  type ClusterSpec,
+  type DriverProcess,
+  type Node,
+  type NodeUsage,
+} from './runtime.js';
 import { startInTurn } from './start-in-turn.js';
 import { cutPower, type Volume } from './volume.js';
 import { removeVolumes } from './volumes.js';
@@ -49,9 +58,10 @@ interface NodeProcess {
 export async function processCluster(options: ProcessClusterOptions): Promise<Cluster> {
   const { campaign, program, nodes, spec, folder, env } = options;
   const hasGroups = !whyNoGroups(campaign);
-  const client: Node | null = spec.load ? { name: CLIENT, address: { host: CLIENT, port: 0 } } : null;
+  const client: Node | null = spec.load ? CLIENT_NODE : null;
   const driver = client ?? nodes.find(({ name }) => name === spec.driver)!;
   const processes = new Map<string, NodeProcess>();
+  const starts = new EventEmitter();
   const processOf = (node: Node) => processes.get(node.name)!;
   const groupOf = (node: Node) => processOf(node).folders!;
   const logFileOf = (node: Node) => join(folder, `${node.name}.log`);
@@ -80,6 +90,7 @@ export async function processCluster(options: ProcessClusterOptions): Promise<Cl
       state.exitCode = code;
     });
     processes.set(node.name, state);
+    starts.emit(node.name);
   };
 
   const down = async () => {
@@ -92,29 +103,25 @@ export async function processCluster(options: ProcessClusterOptions): Promise<Cl
 
   mkdirSync(folder, { mode: 0o700 });
   await startInTurn(nodes.slice(0, voterCountOf(spec.nodeSettings)), async (node) => launch(node));
-  const clientFor = (load: Load) => {
-    const events = new EventEmitter();
-    return {
-      driverExit: once(events, 'start').then(() => processOf(driver).exit),
-      async startClient() {
-        mkdirSync(clientOutput, { recursive: true });
-        writeFileSync(clientConfig, clientConfigJson(nodes, { ...spec, load }));
-        launch(driver);
-        events.emit('start');
-      },
-    };
+  const copyOutput = (to: string) => {
+    const from = client ? clientOutput : join(dataFolderOf(driver), addressOf(driver), 'results');
+    return cp(from, to, { recursive: true });
+  };
+  const addClient = (load: Load): DriverProcess => {
+    mkdirSync(clientOutput, { recursive: true });
+    writeFileSync(clientConfig, clientConfigJson(nodes, { ...spec, load }));
+    return { node: driver, exit: once(starts, CLIENT).then(() => processOf(driver).exit), copyOutput };
   };
 
   const cluster: Cluster = {
     nodes,
-    driver,
-    ...(spec.load ? clientFor(spec.load) : { driverExit: processOf(driver).exit }),
+    driver: spec.load ? addClient(spec.load) : { node: driver, exit: processOf(driver).exit, copyOutput },
     ...(client && {
       async withLoad(load) {
         processes.delete(CLIENT);
         await rm(clientOutput, { recursive: true });
         await rm(logFileOf(driver));
-        return { ...cluster, ...clientFor(load) };
+        return { ...cluster, driver: addClient(load) };
       },
     }),
     async state(node) {
@@ -131,7 +138,7 @@ export async function processCluster(options: ProcessClusterOptions): Promise<Cl
       await processes.get(node.name)?.exit;
       launch(node);
     },
-    // `Cluster.restartWith` offers two changes: an empty data folder, or another release. This runtime has only one release, so the
+    // `restartWith` offers two changes: an empty data folder, or another release. This runtime has only one release, so the
     // requested change is always an empty data folder
     async restartWith(node) {
       await processes.get(node.name)?.exit;
@@ -181,11 +188,6 @@ export async function processCluster(options: ProcessClusterOptions): Promise<Cl
       });
     },
     startCpuHogs: (count, cpu) => hostCpuHogs(count, cpu, hasGroups ? campaign : null),
-    async copyDriverOutput(to) {
-      const { host, port } = driver.address;
-      const from = client ? clientOutput : join(dataFolderOf(driver), `${host}:${port}`, 'results');
-      await cp(from, to, { recursive: true });
-    },
     log: (node) => readFile(logFileOf(node), 'utf8'),
     down,
   };

@@ -2,16 +2,10 @@ import { readdir, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { Engine } from '../../docker/api.js';
 import { imageName } from '../../image/build.js';
+import type { ContainerDetails } from './containers.js';
 import { NODE_DATA_FOLDER, nodeArguments } from './node-arguments.js';
 import type { ClusterSpec, Node } from './runtime.js';
 import type { Volume } from './volume.js';
-
-export interface ContainerDetails {
-  State: { Running: boolean; Pid: number; ExitCode: number; OOMKilled: boolean };
-  Config: { Image: string; Cmd: string[]; Labels: Record<string, string> };
-  HostConfig: object;
-  NetworkSettings: { Networks: Record<string, { IPAMConfig: object }> };
-}
 
 /**
  * Replaces a node's container, and returns the id of the new container. `mode` says how the new node starts:

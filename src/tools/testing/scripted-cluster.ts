@@ -1,11 +1,14 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { initialNodes, initialRolesOf, nodeNames, voterCountOf } from '../../../collect/load/node-roles.js';
+import type { PlannedRun } from '../../../collect/planning/planned-run.js';
 import {
   CLIENT,
+  CLIENT_NODE,
   type Cluster,
   type ClusterSpec,
   type CpuHogs,
+  type DriverProcess,
   type EndingSignal,
   type Node,
   type NodeUsage,
@@ -13,6 +16,7 @@ import {
 import type { FakeClock } from './fake-clock.js';
 import { NET_COMMANDS, ScriptedNode } from './scripted-node.js';
 
+type Method = keyof Cluster | 'transfer' | 'copyDriverOutput';
 type Action = (cluster: ScriptedCluster) => void;
 
 /** How a scripted cluster behaves, unless its script says otherwise. `at` and `driver.afterMs` count in ms from the first write. */
@@ -41,7 +45,7 @@ const DEFAULT_BEHAVIOUR = {
   /** The log of each node. Default: one line with the version of dqlite. */
   log: undefined as string | undefined,
   /** The methods that throw, each with its error. */
-  failing: {} as Partial<Record<keyof Cluster, Error>>,
+  failing: {} as Partial<Record<Method, Error>>,
   /** Called before the run gets the cluster. */
   prepare: undefined as Action | undefined,
   /** Actions to run during the workload, each with its time. */
@@ -58,9 +62,7 @@ const ELECTION_MS = 300;
 export class ScriptedCluster implements Cluster {
   readonly script: typeof DEFAULT_BEHAVIOUR;
   readonly nodes: ScriptedNode[];
-  readonly driver: ScriptedNode;
-  readonly driverExit: Promise<number>;
-  readonly startClient?: () => Promise<void>;
+  readonly driver: DriverProcess & { readonly node: ScriptedNode };
   /** When the first write succeeded, as Unix time in ms. */
   firstWriteAtMs: number | null = null;
   leader: ScriptedNode | null = null;
@@ -79,13 +81,13 @@ export class ScriptedCluster implements Cluster {
 
   constructor(
     readonly clock: FakeClock,
-    readonly spec: ClusterSpec,
+    readonly spec: ClusterSpec & Pick<PlannedRun, 'stack'>,
     script: Script,
   ) {
     this.script = { ...DEFAULT_BEHAVIOUR, ...script, failing: { ...script.failing } };
     const { effective, leader, prepare } = this.script;
     const { nodeSettings } = spec;
-    this.nodes = nodeNames(nodeSettings).map((name, i) => {
+    this.nodes = (spec.stack?.nodes ?? nodeNames(nodeSettings)).map((name, i) => {
       const node = new ScriptedNode(name, { host: '127.0.0.1', port: 9001 + i }, clock);
       return Object.assign(node, { effective });
     });
@@ -93,24 +95,22 @@ export class ScriptedCluster implements Cluster {
     for (const node of this.nodes.slice(voterCountOf(nodeSettings), initialRolesOf(nodeSettings).length))
       node.running = false;
     const isClient = spec.driver === CLIENT;
-    this.driver = isClient
-      ? new ScriptedNode(CLIENT, { host: CLIENT, port: 0 }, clock)
-      : this.nodes.find(({ name }) => name === spec.driver)!;
-    this.driverExit = new Promise((resolve) => {
-      this.resolveDriverExit = resolve;
-    });
+    this.driver = {
+      node: isClient
+        ? new ScriptedNode(CLIENT, CLIENT_NODE.address, clock)
+        : this.nodes.find(({ name }) => name === spec.driver)!,
+      exit: new Promise((resolve) => {
+        this.resolveDriverExit = resolve;
+      }),
+      copyOutput: (folder) => this.copyDriverOutput(folder),
+    };
     this.setLeader(leader);
-    if (isClient) {
-      this.startClient = async () => {
-        this.recordCall('startClient', CLIENT);
-        this.beginWorkload();
-      };
-    } else this.beginWorkload();
+    if (!isClient) this.beginWorkload();
     prepare?.(this);
   }
 
   node(name: string): ScriptedNode {
-    return [...this.nodes, this.driver].find((node) => node.name === name)!;
+    return [...this.nodes, this.driver.node].find((node) => node.name === name)!;
   }
 
   setLeader(name: string | null): void {
@@ -125,9 +125,9 @@ export class ScriptedCluster implements Cluster {
   }
 
   endDriver(code: number, killedForMemory = false): void {
-    if (!this.driver.running) return;
-    this.driver.exit(code, killedForMemory);
-    this.replaceIfLeader(this.driver);
+    if (!this.driver.node.running) return;
+    this.driver.node.exit(code, killedForMemory);
+    this.replaceIfLeader(this.driver.node);
     this.resolveDriverExit(code);
   }
 
@@ -157,13 +157,14 @@ export class ScriptedCluster implements Cluster {
     const node = this.node(name);
     if (!node.effective) return;
     const code = signal === 'SIGKILL' ? 137 : 0;
-    if (node === this.driver) return this.endDriver(code);
+    if (node === this.driver.node) return this.endDriver(code);
     node.exit(code, false);
     this.replaceIfLeader(node);
   }
 
   async start({ name }: Node) {
     this.recordCall('start', name);
+    if (name === CLIENT) return this.beginWorkload();
     if (!this.script.restarts) return;
     const node = this.node(name);
     // If no node is responsive, schedule an election. The starting node is excluded, so the winner is another node that is back by then.
@@ -288,7 +289,7 @@ export class ScriptedCluster implements Cluster {
   }
 
   private replaceIfLeader(node: ScriptedNode): void {
-    if (this.leader !== node || !(node.effective || node === this.driver)) return;
+    if (this.leader !== node || !(node.effective || node === this.driver.node)) return;
     this.setLeader(null);
     this.electSoon(node);
   }
@@ -302,13 +303,13 @@ export class ScriptedCluster implements Cluster {
   }
 
   /** Records a call, and throws if the script lists the method in `failing`. */
-  private recordCall(method: keyof Cluster | 'transfer', ...details: unknown[]): void {
+  private recordCall(method: Method, ...details: unknown[]): void {
     if (details.length > 0) this.calls.push([method, ...details].join(' '));
     if (this.isDown) this.callsWhenDown.push(method);
-    const isStart = this.firstWriteAtMs === null && (method === 'start' || method === 'startClient');
+    const isStart = this.firstWriteAtMs === null && method === 'start';
     if (isStart && !this.nodes.every((node) => !node.running || this.hasJoined(node)))
       this.startedTooEarly.push(details.join(' '));
-    const error = this.script.failing[method as keyof Cluster];
+    const error = this.script.failing[method];
     if (error) throw error;
   }
 }

@@ -91,7 +91,7 @@ function scriptedSurroundings(clock: FakeClock, current: () => ScriptedCluster):
         return count;
       },
       transferLeadership: async (_cluster, leader, targets) => {
-        if (leader !== current().driver) return false;
+        if (leader !== current().driver.node) return false;
         const next = current().nodes.find(
           (one) => one !== leader && !targets.includes(one) && one.isResponsive,
         );

@@ -1,0 +1,49 @@
+import { pollUntil } from '../../observe/clock.js';
+import { runningNodes } from '../../runtimes/parts/runtime.js';
+import { type LoadContext, type LoadProgram, START_POLL_MS } from './load.js';
+
+const AGREEMENT_POLL_MS = 200;
+/** How long the final reads wait for the nodes to agree on a leader. Patroni can take more than 30 s to choose one. */
+export const AGREEMENT_TIMEOUT_MS = 60_000;
+/** Without a leader, nothing shows that a node has caught up. The final reads wait this long for it. */
+export const CATCH_UP_MS = 10_000;
+
+/** The load of a stack, with the user's driver. The stack is ready before the run begins. */
+export const stackLoad: LoadProgram = {
+  start: ({ cluster }) => cluster.start(cluster.driver.node),
+  startedAtMs: ({ cluster, surroundings }) => surroundings.clusterApi.clientStartMs(cluster),
+  async startFinalReads(context) {
+    const { plan, cluster, surroundings, closing } = context;
+    if (!plan.isLeaderless) await awaitAgreement(context);
+    else if (plan.faults.length > 0) await surroundings.clock.sleep(CATCH_UP_MS, closing);
+    const { node } = cluster.driver;
+    if ((await cluster.state(node)).running) await cluster.signal(node, 'SIGUSR1');
+  },
+};
+
+/** The Go client of a built-in database. It is told and heard like a stack's load, but must first wait for the members. */
+export const clientLoad: LoadProgram = {
+  ...stackLoad,
+  async start({ plan, cluster, surroundings: { clock, clusterApi }, closing }) {
+    const voters = plan.roles.filter((role) => role === 'voter').length;
+    // start standbys and spares one at a time, because dqlite gives out roles in the order in which nodes join. The voters already run
+    for (let count = voters; count <= plan.roles.length; count++) {
+      const joined = cluster.nodes.slice(0, count);
+      const newestNode = joined.at(-1)!;
+      if (count > voters && !(await cluster.state(newestNode)).running) await cluster.start(newestNode);
+      while (!(await clusterApi.haveJoined(joined, plan.roles))) await clock.sleep(START_POLL_MS, closing);
+      closing.throwIfAborted();
+    }
+    await cluster.start(cluster.driver.node);
+  },
+};
+
+/** Waits until all running nodes name one leader, or until that has taken too long. */
+async function awaitAgreement({ plan, cluster, surroundings, closing }: LoadContext): Promise<void> {
+  const { clock, clusterApi } = surroundings;
+  // a spare gets no messages from the leader, so it knows none
+  const nodes = cluster.nodes.filter((_, i) => plan.roles[i] !== 'spare');
+  const agree = async () =>
+    clusterApi.agreeOnLeader(await runningNodes({ nodes, state: (node) => cluster.state(node) }));
+  await pollUntil(agree, { everyMs: AGREEMENT_POLL_MS, forMs: AGREEMENT_TIMEOUT_MS, signal: closing, clock });
+}
