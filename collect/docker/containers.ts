@@ -10,11 +10,11 @@ interface ContainerSummary {
   Labels: Record<string, string>;
 }
 
-const labelFilter = (label: string) => encodeURIComponent(JSON.stringify({ label: [label] }));
+export const labelFilter = (label: string) => encodeURIComponent(JSON.stringify({ label: [label] }));
 
 /** Lists the containers that have the given label, written as `name=value`. */
-export function listContainers(engine: Engine, label: string): Promise<ContainerSummary[]> {
-  return engine.call<ContainerSummary[]>('GET', `/containers/json?all=1&filters=${labelFilter(label)}`);
+export function listContainers<T = ContainerSummary>(engine: Engine, label: string): Promise<T[]> {
+  return engine.call<T[]>('GET', `/containers/json?all=1&filters=${labelFilter(label)}`);
 }
 
 export async function createContainer(
@@ -61,6 +61,8 @@ export async function copyOut(engine: Engine, id: string, folder: string, outDir
 /** Returns the output of a container so far. Each line begins with a timestamp. */
 export async function containerLog(engine: Engine, id: string): Promise<string> {
   const bytes = await engine.bytes('GET', `/containers/${id}/logs?stdout=1&stderr=1&timestamps=1`);
+  // the log of a container with a terminal has no frames, and so begins with the digits of a year
+  if ((bytes[0] ?? 0) > 2) return bytes.toString('utf8');
   const chunks: Buffer[] = [];
   // Docker sends the log in frames. Each has an 8-byte header, whose last 4 bytes are the length of the text that follows
   for (let offset = 0; offset + 8 <= bytes.length; ) {

@@ -37,7 +37,7 @@ export function freeSubnet(
 }
 
 /** Parses /proc/net/route. Leaves out the default route, and the two /1 routes with which some VPNs replace it. */
-function parseRoutes(table: string) {
+export function parseRoutes(table: string) {
   const rows = table.trim().split('\n').slice(1);
   const parseLittleEndian = (hex: string) => Buffer.from(hex, 'hex').readUInt32LE();
   return rows

@@ -50,12 +50,12 @@ function holderOf(path: string): string | undefined {
   }
 }
 
-function isAlive(holder: string): boolean {
+export function isAlive(holder: string): boolean {
   return holder !== '' && holder === processIdentity(Number.parseInt(holder, 10));
 }
 
 /** Identifies a process by PID, start time and boot id, because PIDs are reused. Returns undefined if it has ended, or without /proc. */
-function processIdentity(pid: number): string | undefined {
+export function processIdentity(pid: number): string | undefined {
   try {
     const boot = readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim();
     const [state = '', ...fields] = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ').at(-1)!.split(' ');

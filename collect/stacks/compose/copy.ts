@@ -1,0 +1,144 @@
+import { randomBytes } from 'node:crypto';
+import { UserError } from '../../../src/common/errors.js';
+import type { Engine } from '../../docker/api.js';
+import { containerLog, listContainers } from '../../docker/containers.js';
+import { networkName, startClientHolder } from './holder.js';
+import { secretVariables } from './images.js';
+import { type Disk, isolate, mountAt } from './isolate.js';
+import { HOLDER_LABEL, labelsOf, SERVICE_LABEL } from './labels.js';
+import { planMounts } from './mounts.js';
+import { createNetwork } from './networks.js';
+import { requireIsolation, type StackCompose } from './read.js';
+import { lastLines, runCompose } from './run-compose.js';
+import { copyMounts, fillDisk, makeScratch } from './scratch.js';
+
+export interface CopyOptions {
+  readonly engine: Engine;
+  readonly campaign: string;
+  /** `dqlite-reliability.campaign=NAME` */
+  readonly label: string;
+  /** An image of Debian: the copy needs its Perl, bash and tar. */
+  readonly holderImage: string;
+  /** For some nodes, an empty folder of this machine to mount in place of the data folder. */
+  readonly disks?: ReadonlyMap<string, Disk>;
+  readonly nodeSysctls?: Record<string, string>;
+  readonly clientSysctls?: Record<string, string>;
+  readonly signal?: AbortSignal | undefined;
+}
+
+export interface CopiedService {
+  readonly id: string;
+  /** The container that has the network namespace of a node. */
+  readonly holderId?: string;
+  /** One for each of its networks. None if it has ended, or if it uses the network of another service. */
+  readonly addresses: string[];
+}
+
+/** A running copy of a stack. */
+export interface Copy {
+  /** The containers of the user's services, also those that have ended. Further replicas are called `NAME-2`, `NAME-3` and so on. */
+  readonly services: Map<string, CopiedService>;
+  /** A container on all networks of the copy, whose network namespace the client joins. */
+  readonly clientHolderId: string;
+  /** A private folder that is removed with the copy. */
+  readonly folder: string;
+}
+
+interface Container {
+  Id: string;
+  State: string;
+  Status: string;
+  Labels: Record<string, string>;
+  NetworkSettings: { Networks: Record<string, { IPAddress: string }> };
+}
+
+/** Starts an isolated copy of a stack, after `prepareImages`. If it fails, the containers stay for `logsOfCopy`, until `removeCopy`. */
+export async function startCopy(compose: StackCompose, options: CopyOptions): Promise<Copy> {
+  const { engine, campaign, label, holderImage: image, signal } = options;
+  const { disks = new Map<string, Disk>(), nodeSysctls = {}, clientSysctls = {} } = options;
+  const { config, stack, imageIds } = compose;
+  if (imageIds.size === 0) throw new Error('prepareImages must come before startCopy');
+  // the files may have changed since they were read, as when the user has started the stack
+  const plan = planMounts(config, stack.description);
+  requireIsolation(stack, plan.refusals);
+
+  // the name is short, because a container's name must fit into the 63 characters of a DNS label
+  const project = `dqlite-reliability-${randomBytes(4).toString('hex')}`;
+  const labels = labelsOf(label);
+  const place = { engine, image, label, labels };
+  const folder = makeScratch(campaign, image);
+  const copyOf = await copyMounts(place, plan, folder);
+  for (const [node, disk] of disks) {
+    const mount = mountAt(config, node, disk);
+    await fillDisk(
+      place,
+      disk,
+      mount?.type === 'bind' ? { copy: copyOf(mount.source!) } : { image: imageIds.get(node)! },
+    );
+  }
+  for (const [name, network] of Object.entries(config.networks))
+    await createNetwork(engine, networkName(project, name), network, labels);
+  const clientHolderId = await startClientHolder(engine, config, {
+    ...place,
+    project,
+    sysctls: clientSysctls,
+  });
+  const client = await engine.call<Container>('GET', `/containers/${clientHolderId}/json`);
+  signal?.throwIfAborted();
+
+  const { nodes, readyWithinS } = stack.description;
+  const file = isolate(config, {
+    ...{
+      project,
+      folder: compose.folder,
+      nodes,
+      labels,
+      imageIds,
+      holderImage: image,
+      disks,
+      nodeSysctls,
+      copyOf,
+    },
+    nameServerIn: (network) => client.NetworkSettings.Networks[networkName(project, network)]!.IPAddress,
+  });
+  const run = { cwd: folder, file, env: secretVariables(compose), timeoutMs: readyWithinS * 1000, signal };
+  const { failed, timedOut, all } = await runCompose(['-p', project, 'up', '-d', '--no-build'], run);
+  const containers = await listContainers<Container>(engine, label);
+  if (failed) {
+    const cause = timedOut
+      ? `it was still waiting after ${readyWithinS} s. If it needs longer, raise \`readyWithinS\``
+      : compose.redact(lastLines(all, 5));
+    const states = servicesIn(containers).map(([name, { Status }]) => `  ${name}: ${Status}`);
+    throw new UserError([`the stack could not be started: ${cause}`, ...states].join('\n'));
+  }
+  const services = servicesIn(containers).map(([name, container]): [string, CopiedService] => {
+    const holder = containers.find(({ Labels }) => Labels[HOLDER_LABEL] === name);
+    const networks = Object.entries((holder ?? container).NetworkSettings.Networks).sort(byName);
+    const addresses = networks.map(([, { IPAddress }]) => IPAddress).filter(Boolean);
+    return [name, { id: container.Id, ...(holder && { holderId: holder.Id }), addresses }];
+  });
+  return { services: new Map(services), clientHolderId, folder };
+}
+
+/** Returns the log of each service, without secrets. */
+export async function logsOfCopy(
+  engine: Engine,
+  label: string,
+  compose: StackCompose,
+): Promise<Map<string, string>> {
+  const services = servicesIn(await listContainers<Container>(engine, label));
+  const logs = services.map(
+    async ([name, { Id }]) => [name, compose.redact(await containerLog(engine, Id))] as const,
+  );
+  return new Map(await Promise.all(logs));
+}
+
+const byName = ([a]: [string, unknown], [b]: [string, unknown]) => a.localeCompare(b);
+
+function servicesIn(containers: readonly Container[]): [string, Container][] {
+  const named = containers.flatMap((container): [string, Container][] => {
+    const { [SERVICE_LABEL]: name, 'com.docker.compose.container-number': number = '1' } = container.Labels;
+    return name ? [[number === '1' ? name : `${name}-${number}`, container]] : [];
+  });
+  return named.sort(byName);
+}

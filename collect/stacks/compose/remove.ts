@@ -1,0 +1,68 @@
+import { UserError } from '../../../src/common/errors.js';
+import { lockCampaign } from '../../campaign/lock.js';
+import type { Engine } from '../../docker/api.js';
+import { labelFilter, listContainers, removeLabelled } from '../../docker/containers.js';
+import { removeVolumes } from '../../runtimes/parts/volumes.js';
+import { CAMPAIGN_LABEL, isGone, OWNER_LABEL } from './labels.js';
+import { listScratches, removeScratch } from './scratch.js';
+
+interface Labelled {
+  Name: string;
+  Labels: Record<string, string>;
+}
+
+/** Removes the containers, networks, volumes and scratch folders of a campaign, and returns their names. */
+export async function removeCopy(engine: Engine, campaign: string, label: string): Promise<string[]> {
+  const removed = await removeLabelled(engine, label);
+  const volumes = (await listVolumes(engine, label)).map(({ Name }) => Name);
+  for (const name of volumes) await engine.call('DELETE', `/volumes/${name}?force=1`);
+  const scratches = listScratches().filter((scratch) => scratch.campaign === campaign);
+  for (const scratch of scratches) await removeScratch(engine, label, scratch);
+  return [...removed, ...volumes, ...scratches.map(({ folder }) => folder)];
+}
+
+/** Removes the copies of all campaigns whose process has ended, and returns the names of their parts. */
+export async function removeAbandonedCopies(engine: Engine): Promise<string[]> {
+  const labelled = [
+    ...(await listContainers(engine, OWNER_LABEL)),
+    ...(await engine.call<Labelled[]>('GET', `/networks?filters=${labelFilter(OWNER_LABEL)}`)),
+    ...(await listVolumes(engine, OWNER_LABEL)),
+  ];
+  const parts = [
+    ...labelled.map(({ Labels }) => ({
+      campaign: Labels[CAMPAIGN_LABEL] ?? '',
+      owner: Labels[OWNER_LABEL]!,
+    })),
+    ...listScratches(),
+  ];
+  const removed: string[] = [];
+  for (const campaign of new Set(parts.map((part) => part.campaign))) {
+    if (!/^[\w.-]+$/.test(campaign)) continue;
+    if (!parts.every((part) => part.campaign !== campaign || isGone(part.owner))) continue;
+    // a campaign of this name may have started again. It holds the lock, and removes its own leftovers
+    const unlock = tryLock(campaign);
+    if (!unlock) continue;
+    try {
+      removed.push(...(await removeCopy(engine, campaign, `${CAMPAIGN_LABEL}=${campaign}`)));
+      // only root makes disks, and only root can remove them
+      if (process.getuid?.() === 0) removed.push(...(await removeVolumes(campaign)));
+    } finally {
+      unlock();
+    }
+  }
+  return removed;
+}
+
+function tryLock(campaign: string): (() => void) | undefined {
+  try {
+    return lockCampaign(campaign);
+  } catch (error) {
+    if (error instanceof UserError) return undefined;
+    throw error;
+  }
+}
+
+async function listVolumes(engine: Engine, label: string): Promise<Labelled[]> {
+  const path = `/volumes?filters=${labelFilter(label)}`;
+  return (await engine.call<{ Volumes: Labelled[] | null }>('GET', path)).Volumes ?? [];
+}
