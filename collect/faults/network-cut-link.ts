@@ -1,8 +1,12 @@
 import { hostsOf } from '../runtimes/parts/runtime.js';
+import type { Fault } from './parts/fault.js';
 import { packetDropFault } from './parts/packet-drop.js';
 
 /** Cuts the link between the target node and one peer: the leader, or the first follower if the target is itself the leader. */
-export default packetDropFault(({ other }) => [
-  `INPUT -s ${hostsOf(other)} -j DROP`,
-  `OUTPUT -d ${hostsOf(other)} -j DROP`,
-]);
+export default {
+  ...packetDropFault(({ other }) => [
+    `INPUT -s ${hostsOf(other)} -j DROP`,
+    `OUTPUT -d ${hostsOf(other)} -j DROP`,
+  ]),
+  requires: ['peers'],
+} satisfies Fault;

@@ -85,12 +85,16 @@ function refusal(feature: string, ability: Ability, run: OfSystem): string {
   const leaveOut = `leave out ${feature} or ${label}`;
   if (ability === 'benchmark-2022')
     return `${feature} only works with dqlite, not with ${label}: choose the workload registers${stack ? '' : ' or lists'}`;
+  const nameNode = `name a node in the scenario (target: ${nodes[0]})`;
+  const forTarget = feature === 'the target leader' ? `${nameNode}, or add --hit-first-node` : nameNode;
+  const withoutLeader = feature.startsWith('the target') ? forTarget : leaveOut;
   const stackReasons: Partial<Record<Ability, string>> = {
-    leader: `its file has no function leader(). Add that function, name a node in the scenario (target: ${nodes[0]}), or hit ${nodes[0]} in the place of the leader with --hit-first-node`,
+    leader: `its file has no function leader(). Add that function, or ${withoutLeader}`,
     'hand-over': `its file does not say how a leader hands over. Add the function handOver(), or ${leaveOut}`,
     transfer: `its file does not say who leads and how a leader hands over. Give it the functions leader() and handOver(), or ${leaveOut}`,
     'data-folder': `its file does not say where a node keeps its data. Add a field such as data: '/data', or ${leaveOut}`,
     peers: `it has only one node. List more services in its field nodes, or ${leaveOut}`,
+    'three-nodes': `it has fewer than three nodes. List more services in its field nodes, or ${leaveOut}`,
     'short-timeouts': `its time-outs are in its own files. Shorten them in a second stack, and leave out ${feature}`,
     'go-client': `that is a setting of the Go client. Set the options of your own client in connect(), and leave out ${feature}`,
     'all-operations':

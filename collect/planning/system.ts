@@ -10,6 +10,7 @@ const OF_EVERY_DATABASE = [
   'data-folder', // the folder of a node's data is known, so it can be put on a file system of its own
   'short-timeouts', // the options that shorten the time-outs of its nodes are known
   'peers', // it has more than one node
+  'three-nodes', // it has at least three nodes, so that a partition can cut some links and keep others
   'go-client', // the load comes from the Go client, and takes its settings
   'all-operations', // the load can do more than read and write, such as append to lists
 ] as const;
@@ -70,6 +71,7 @@ function stackSystem(stack: StackDescription): System {
     leader: stack.hasLeader,
     'hand-over': stack.canHandOver,
     transfer: stack.canHandOver && stack.hasLeader,
+    'three-nodes': nodes.length > 2,
     peers: nodes.length > 1,
     'data-folder': stack.data !== null,
   };

@@ -6,6 +6,7 @@ import { test } from 'vitest';
 import { loadScenario } from '../../collect/reading/read-scenario.js';
 import { packagePath } from '../common/paths.js';
 import { temporaryFolder } from '../tools/testing/made-up-runs.js';
+import { writeStackFiles } from '../tools/testing/made-up-stack.js';
 import { expandCampaignFile } from './campaign-file.js';
 import { newProgram } from './program.js';
 
@@ -23,6 +24,15 @@ test('a campaign file gives scenarios and options, and the command line override
   assert.throws(() => expandCampaignFile([file]), /option in .*slow\.yml: trails \(did you mean trials\?\)/);
   writeFileSync(file, 'scenarios: [baseline]\nresume: 5\n');
   assert.throws(() => expandCampaignFile([file]), /slow\.yml: resume: expected true or false, received 5/);
+});
+
+test('a campaign file finds its stacks beside itself, unless the command line names others', (context) => {
+  const path = writeStackFiles(context, { 'campaign.yml': 'stack: [a.ts, b.ts]', 'a.ts': '', 'b.ts': '' });
+  assert.deepEqual(expandCampaignFile([path('campaign.yml')]), [
+    `--stack=${path('a.ts')}`,
+    `--stack=${path('b.ts')}`,
+  ]);
+  assert.deepEqual(expandCampaignFile([path('campaign.yml'), '--stack', 'c.ts']), ['--stack', 'c.ts']);
 });
 
 const WRITTEN: Record<string, [text: string, args: string[]]> = {

@@ -79,7 +79,11 @@ choose --runtime process for campaigns, or use the system's engine: export DOCKE
 
 async function whyUnreachable(host: Host): Promise<string | undefined> {
   const format = '{{.SecurityOptions}} {{.OperatingSystem}}';
-  // a failure of this command is ignored, because `dockerEngine` already reports a missing engine
-  const { stdout } = await queryDocker(host, 'info', '--format', format);
+  const { stdout, failed } = await queryDocker(host, 'info', '--format', format);
+  if (failed) {
+    // Podman has other fields than Docker. Any other failure is ignored, because `dockerEngine` already reports a missing engine
+    const podman = await queryDocker(host, 'info', '--format', '{{.Host.Security.Rootless}}');
+    return podman.stdout?.trim() === 'true' ? 'is Podman without root' : undefined;
+  }
   return Object.entries(ISOLATED_ENGINES).find(([word]) => stdout?.includes(word))?.[1];
 }

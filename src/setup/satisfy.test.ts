@@ -37,6 +37,8 @@ test('an engine with unreachable containers is refused, with the alternatives', 
   const rootless = '[name=seccomp,profile=builtin name=rootless] Debian GNU/Linux 13 (trixie)';
   assert.match(await refused(rootless), /is rootless.*\n.*--runtime process.*DOCKER_HOST=unix:/);
   assert.match(await refused('[name=seccomp,profile=unconfined] Docker Desktop'), /virtual machine/);
+  const podman = fakeHost(t, { docker: 'case "$3" in *Rootless*) echo true ;; *) exit 125 ;; esac' });
+  assert.match(await complaint(podman, [reachableContainers]), /is Podman without root/);
   const system = engine('[name=seccomp,profile=builtin] Debian GNU/Linux 13 (trixie)');
   assert.equal((await satisfy([reachableContainers], system, silent)).length, 1);
 });

@@ -17,6 +17,7 @@ const PING_TIMEOUT_S = 0.3;
 export function partitionKeeping(linksToKeep: (nodes: PartitionNodes) => readonly Link[]): Fault {
   return {
     needs: ['network'],
+    requires: ['three-nodes'],
     async prepare({ cluster }) {
       const { running: runningBefore, run, forgetStaleShells, close } = await openShells(cluster);
       let nodes: readonly Node[] = [];
