@@ -18,7 +18,7 @@ import type { CollectOptions } from './campaign/options.js';
 import { createProgressReporter, expectedDurationS } from './campaign/progress.js';
 import { whyNotResumable } from './campaign/resume.js';
 import { runCampaign } from './campaign/run-campaign.js';
-import { findPlannedStacks, readStacks } from './campaign/stacks.js';
+import { checkComposeFiles, findPlannedStacks, readStacks } from './campaign/stacks.js';
 import { missingPlots } from './planning/missing-plots.js';
 import { describePlan } from './planning/plan.js';
 import { RUNTIME_KINDS } from './runtimes/index.js';
@@ -41,6 +41,7 @@ export async function collect(options: CollectOptions): Promise<string> {
   const stacks = resumed
     ? await findPlannedStacks(resumed, folder, options.stack)
     : await readStacks(options);
+  const isComposeChecked = await checkComposeFiles(stacks);
   const campaign = resumed ?? (await createCampaign(options, stacks));
   if (options.dryRun) {
     const missing = missingPlots(campaign.runs).map((line) => `  ${line}\n`);
@@ -48,6 +49,7 @@ export async function collect(options: CollectOptions): Promise<string> {
     const minutes = Math.ceil(expectedDurationS(campaign.runs) / 60);
     const totals = `${campaign.until ? 'at most ' : ''}${counted(campaign.runs.length, 'run')}, about ${minutes} min, seed ${campaign.seed}`;
     process.stdout.write(`${describePlan(campaign.runs)}\n${totals}\n${figuresNote}`);
+    if (!isComposeChecked) say('Note: the Compose files were not checked, because Compose is not installed');
     return captures;
   }
   if (!options.resume && existsSync(plan))
@@ -55,6 +57,7 @@ export async function collect(options: CollectOptions): Promise<string> {
       `${folder} already has a campaign: continue it with --resume, or choose another --out`,
     );
   await options.setUp(withDebianReleases(needsOf(campaign), { ...campaign.builds, ...stacks }));
+  if (!isComposeChecked) await checkComposeFiles(stacks);
   const { part } = campaign;
   // each part has its own lock and containers, because several parts may run on one machine
   const name = part ? `${campaign.name}-${part.number}of${part.of}` : campaign.name;

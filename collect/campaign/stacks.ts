@@ -3,7 +3,9 @@ import { resolve } from 'node:path';
 import { UserError } from '../../src/common/errors.js';
 import { RELEASE_NAMES } from '../../src/vocabulary/databases.js';
 import { DEFAULT_RUNTIME } from '../../src/vocabulary/runtimes.js';
+import { hasCompose } from '../docker/compose-command.js';
 import { systemOf } from '../planning/system.js';
+import { readCompose } from '../stacks/compose/read.js';
 import { describeStack, describeStacks, fingerprintOf } from '../stacks/describe.js';
 import type { StackFile } from '../stacks/stack.js';
 import type { Campaign } from './campaign.js';
@@ -32,6 +34,15 @@ export async function readStacks(
       `--build ${clash.description.database}=… has the name of the stack ${clash.path}: give the build another name`,
     );
   return Object.fromEntries(stacks.map((stack) => [stack.description.database, stack]));
+}
+
+/** Refuses a Compose file that lacks a node, or cannot be isolated. Returns false if that cannot be checked yet, because Compose is missing. */
+export async function checkComposeFiles(stacks: Stacks): Promise<boolean> {
+  for (const stack of Object.values(stacks)) {
+    if (!(await hasCompose())) return false;
+    await readCompose(stack);
+  }
+  return true;
 }
 
 /** Returns the field `stacks` of campaign.json. */

@@ -9,6 +9,13 @@ export function findCompose() {
   return cachedCompose;
 }
 
+/** A negative answer is not remembered, because Compose may be installed next. */
+export async function hasCompose(): Promise<boolean> {
+  const found = await findCompose().catch(() => undefined);
+  if (!found) cachedCompose = undefined;
+  return found !== undefined;
+}
+
 async function probeCompose() {
   for (const command of [['docker', 'compose'], ['docker-compose']]) {
     const args = [...command.slice(1), 'version', '--short'];

@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { stackSource, writeStackFiles } from '../../src/tools/testing/made-up-stack.js';
 import { FAULT_KINDS } from '../../src/vocabulary/faults.js';
+import { describeStack } from '../stacks/describe.js';
 import { listFaults } from './list-faults.js';
 
 test('the list has every kind of fault, with its unit, severities and needs, and whether it is available', async () => {
@@ -20,4 +22,12 @@ test('the list of faults fits into the terminal', async () => {
     lines.filter((line) => line.length > 80),
     [],
   );
+});
+
+test('for a stack, the list says what its file lacks', async (t) => {
+  const path = writeStackFiles(t, { 'mine.ts': stackSource() });
+  const { description } = await describeStack(path('mine.ts'));
+  const text = await listFaults('process', undefined, [description]);
+  assert.match(text, /^pause: .*\n.*\n {4}available here for mine$/m);
+  assert.match(text, /shutdown does not work with mine: .*handOver/);
 });

@@ -4,6 +4,7 @@ import { basename, dirname, join, parse, resolve } from 'node:path';
 import { UserError } from '../../src/common/errors.js';
 import { firstRepeated } from '../../src/common/repeated.js';
 import { DATABASES, RELEASE_NAMES } from '../../src/vocabulary/databases.js';
+import { composeFilesIn } from './compose/variables.js';
 import { evaluateStack } from './evaluate.js';
 import { FIELD_NAMES, readFields } from './fields.js';
 import { bundleSources } from './sources.js';
@@ -96,16 +97,12 @@ function requireSourceFile(file: string): void {
   throw new UserError(`${file} ${problem}: expected the TypeScript file of a stack. ${advice}`);
 }
 
-/** The files that Compose reads if none is named. */
-const DEFAULT_COMPOSE_FILE = /^(docker-)?compose(\.override)?\.ya?ml$/;
-
 /** Returns a digest of a stack's TypeScript files and Compose files. It stays the same if their folder moves. */
 export async function fingerprintOf({ path, description: { compose } }: StackFile): Promise<string> {
   const folder = dirname(path);
   const { sources } = await bundleSources(path);
-  const defaults = readdirSync(folder).filter((name) => DEFAULT_COMPOSE_FILE.test(name));
   const hash = createHash('sha256');
-  for (const file of [...sources, ...(compose.length > 0 ? compose : defaults.sort())]) {
+  for (const file of [...sources, ...(compose.length > 0 ? compose : composeFilesIn(folder))]) {
     const filePath = resolve(folder, file);
     const content = existsSync(filePath) ? readFileSync(filePath, 'latin1') : null;
     hash.update(JSON.stringify([basename(file), content]));
