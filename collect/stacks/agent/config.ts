@@ -1,0 +1,31 @@
+/** The fields of the Go client's configuration (collect/client/README.md) that apply to a stack. The user's client decides the rest. */
+export interface LoadConfig {
+  readonly seed: number;
+  readonly duration_ms: number;
+  readonly drain_ms: number;
+  readonly final_reads?: boolean;
+  readonly final_wait_ms?: number;
+  readonly final_timeout_ms?: number;
+  /** How long the final reads wait in all for values that are missing. The Go client does not have this field. */
+  readonly final_catch_up_ms?: number;
+  /** The number of final reads at a time. */
+  readonly connections: number;
+  readonly setup?: { readonly timeout_ms: number };
+  readonly arrivals: OpenLoop | { readonly kind: 'closed'; readonly workers: number };
+  readonly keys: {
+    readonly count: number;
+    readonly distribution: 'uniform' | 'zipf';
+    readonly exponent?: number;
+    readonly fresh?: boolean;
+  };
+  readonly mix: Readonly<Record<string, number>>;
+  readonly value_bytes: { readonly min: number; readonly max: number };
+  readonly timeouts: { readonly operation_ms: number };
+}
+
+export interface OpenLoop {
+  readonly kind: 'open';
+  readonly rate_per_s: number;
+  readonly spacing: 'uniform' | 'poisson';
+  readonly in_flight: number;
+}

@@ -1,0 +1,77 @@
+import type { Connection, Stack } from '../stack.js';
+import type { LoadConfig } from './config.js';
+import { connectUntil } from './connect-until.js';
+import type { Reply } from './recorder.js';
+import type { Sender } from './sender.js';
+import { sleep, within } from './time.js';
+import { errorText } from './values.js';
+
+/** The time-out of a final read, so that a node that hangs leaves time to ask another. A connection is replaced after so long without a success. */
+export const FINAL_STEP_MS = 3000;
+const PAUSE_AFTER_ERROR_MS = 100;
+const CATCH_UP_MS = 5000;
+/** The pauses before missing values are read again, as shares of the time for catching up. */
+const CATCH_UP_SHARES = [0.05, 0.15, 0.3, 0.5];
+
+/**
+ * Makes the reads that find lost writes, and repeats each as a new operation until it succeeds or the time is up. It connects anew, because
+ * the connection of the load may lead to a deposed leader, which still shows the writes that it lost.
+ * @param written the keys to read, each with its highest acknowledged value
+ */
+export async function makeFinalReads(
+  stack: Stack,
+  config: LoadConfig,
+  sender: Sender,
+  written: ReadonlyMap<number, number>,
+): Promise<void> {
+  const deadline = performance.now() + (config.final_timeout_ms || config.drain_ms);
+  const timeLeft = () => deadline - performance.now();
+  let connection: Promise<Connection | undefined> | undefined;
+  let workedAt = 0;
+  const reconnect = async () => {
+    workedAt = Infinity;
+    const made = await connectUntil(stack, deadline).catch((error) => {
+      console.error(`final reads: ${errorText(error)}`);
+      return undefined;
+    });
+    workedAt = performance.now();
+    return made;
+  };
+
+  /** Reads all keys, and returns those that lack their value. */
+  const readAll = async (keys: readonly number[]) => {
+    const queue = [...keys];
+    const missing: number[] = [];
+    let next = 0;
+    const work = async () => {
+      while (next < queue.length) {
+        const key = queue[next++]!;
+        connection ??= reconnect();
+        const current = await connection;
+        if (!current || timeLeft() <= 0) return;
+        const reply = await new Promise<Reply>((end) =>
+          sender.send(current, { key }, performance.now(), end),
+        );
+        if (reply.error === undefined) {
+          workedAt = Math.max(workedAt, performance.now());
+          if (Number(reply.found) < written.get(key)!) missing.push(key);
+          continue;
+        }
+        queue.push(key);
+        if (performance.now() - workedAt >= FINAL_STEP_MS) connection = reconnect();
+        await sleep(PAUSE_AFTER_ERROR_MS);
+      }
+    };
+    await within(timeLeft(), Promise.all(Array.from({ length: config.connections }, work)));
+    return missing;
+  };
+
+  let missing = await readAll([...written.keys()].sort((a, b) => a - b));
+  // a replica may still be catching up. A write only counts as lost if the last read of its key lacks it
+  for (const share of CATCH_UP_SHARES) {
+    const pauseMs = share * (config.final_catch_up_ms ?? CATCH_UP_MS);
+    if (missing.length === 0 || pauseMs >= timeLeft()) return;
+    await sleep(pauseMs);
+    missing = await readAll(missing);
+  }
+}

@@ -1,0 +1,98 @@
+import { once } from 'node:events';
+import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Stack } from '../stack.js';
+import type { LoadConfig } from './config.js';
+import { connectUntil } from './connect-until.js';
+import { FINAL_STEP_MS, makeFinalReads } from './final-reads.js';
+import { Generator, schedule } from './generate.js';
+import { runClosedLoop, runOpenLoop, sleepUntil } from './loops.js';
+import { Recorder } from './recorder.js';
+import { Sender } from './sender.js';
+import { readAnchor, sleep, toNs, within } from './time.js';
+
+const FLUSH_INTERVAL_MS = 40;
+const CONNECT_TIMEOUT_MS = 60_000;
+/** Postpones the first operation, so that client.json is written before the load begins. */
+const START_DELAY_MS = 20;
+
+export interface LoadSurroundings {
+  /** The folder for attempts.csv and client.json. */
+  readonly folder: string;
+  /** Ends the load early. */
+  readonly stop: AbortSignal;
+  /** Resolves when the cluster is ready for the final reads. */
+  readonly settled: Promise<unknown>;
+  /** Is told that the load has started, and that it has ended. */
+  readonly announce: (event: object) => void;
+  readonly redact: (text: string) => string;
+}
+
+/** The load of collect/client/ for registers, with the same configuration and files. It leaves all retries to the user's client. */
+export async function runLoad(
+  stack: Stack,
+  config: LoadConfig,
+  surroundings: LoadSurroundings,
+): Promise<void> {
+  const { folder, stop, settled, announce, redact } = surroundings;
+  const { arrivals } = config;
+  const generator = new Generator(config);
+  const stopped = stop.aborted ? Promise.resolve() : once(stop, 'abort').then(() => {});
+  const connectDeadline = performance.now() + (config.setup?.timeout_ms ?? CONNECT_TIMEOUT_MS);
+  const connection = await Promise.race([stopped, connectUntil(stack, connectDeadline)]);
+  if (!connection) throw new Error('stopped by a signal before the load began');
+
+  mkdirSync(folder, { recursive: true });
+  const recorder = new Recorder(join(folder, 'attempts.csv'), redact);
+  let sender = new Sender(recorder, config.timeouts.operation_ms);
+  const anchor = readAnchor();
+  const start = performance.now() + START_DELAY_MS;
+  const report = { format: 1, program: `node ${process.version}`, config, anchor, started_ns: toNs(start) };
+  writeReport(folder, report);
+  await sleepUntil(start - 2, stop);
+  announce({ event: 'started', started_ns: report.started_ns, anchor });
+  await sleepUntil(start, stop);
+  const flusher = setInterval(() => {
+    sender.endOverdue();
+    recorder.flush();
+  }, FLUSH_INTERVAL_MS);
+
+  let firstDue: number | undefined;
+  const begin = (due: number, onEnd?: () => void) => {
+    firstDue ??= due;
+    const operation = generator.next();
+    if (arrivals.kind === 'open' && sender.inFlight >= arrivals.in_flight)
+      return recorder.drop(operation, due);
+    sender.send(connection, operation, due, ({ error }) => {
+      generator.update(operation, error === undefined);
+      onEnd?.();
+    });
+  };
+  const period = { start, end: start + config.duration_ms, stop };
+  const lag = await (arrivals.kind === 'open'
+    ? runOpenLoop(period, schedule(arrivals, config.seed), begin)
+    : runClosedLoop(period, arrivals.workers, begin));
+  const drainDeadline = performance.now() + config.drain_ms;
+  while (!sender.isIdle && performance.now() < drainDeadline) await sleep(5);
+  sender.endAll();
+
+  if (config.final_reads) {
+    // a dataset counts the duration from the first operation, and recognizes final reads by being due after it
+    await sleepUntil((firstDue ?? start) + config.duration_ms, stop);
+    await within(config.final_wait_ms ?? 0, Promise.race([settled, stopped]));
+    sender = new Sender(recorder, FINAL_STEP_MS, sender.unusedClient);
+    await makeFinalReads(stack, config, sender, generator.written);
+    sender.endAll();
+  }
+  clearInterval(flusher);
+  await recorder.close();
+  const [ended_ns, totals, anchor_end] = [toNs(performance.now()), recorder.totals, readAnchor()];
+  writeReport(folder, { ...report, ended_ns, totals, anchor_end, dispatch_lag_ns: lag });
+  announce({ event: 'ended', ended_ns, totals, anchor: anchor_end });
+}
+
+function writeReport(folder: string, report: object): void {
+  const path = join(folder, 'client.json');
+  writeFileSync(`${path}.tmp`, `${JSON.stringify(report, null, 2)}\n`);
+  renameSync(`${path}.tmp`, path);
+}

@@ -1,0 +1,45 @@
+import type { Socket } from 'node:net';
+import { createInterface } from 'node:readline';
+import type { LoadConfig } from './config.js';
+
+/** A folder of the host is mounted here in the container. It has the following files. */
+export const AGENT_FOLDER = '/agent';
+export const AGENT_FILES = {
+  agent: 'agent.mjs',
+  stack: 'stack.mjs',
+  task: 'task.json',
+  socket: 'socket',
+} as const;
+export const RESULTS_FOLDER = '/results';
+
+export type Role =
+  | { readonly role: 'load'; readonly config: LoadConfig }
+  | { readonly role: 'watcher'; readonly addresses: Readonly<Record<string, readonly string[]>> };
+
+export type Task = Role & {
+  readonly variables: Readonly<Record<string, string>>;
+  readonly secrets: readonly string[];
+};
+
+/** From the collector to the watcher. */
+export interface Question {
+  readonly id: number;
+  readonly call: 'leader' | 'handOver';
+  readonly node: string;
+}
+
+/** From the watcher to the collector. */
+export type Message =
+  | { readonly kind: 'waiting' | 'mistake' | 'ready'; readonly text?: string }
+  | { readonly kind: 'answer' | 'error'; readonly id: number; readonly text?: string };
+
+/** Exchanges lines of JSON over a socket. Returns the function that sends one. Errors show as the socket's event `close`. */
+export function exchange<In, Out>(socket: Socket, receive: (message: In) => void): (message: Out) => void {
+  createInterface({ input: socket })
+    .on('line', (line) => {
+      if (line.endsWith('}') && !socket.readableEnded) receive(JSON.parse(line)); // else the sender died within the line
+    })
+    .on('error', () => {});
+  socket.on('error', () => {});
+  return (message) => void socket.write(`${JSON.stringify(message)}\n`);
+}
