@@ -35,6 +35,8 @@ export interface FiguresOptions {
   check?: true;
   watch?: true;
   list?: true;
+  /** Whether to print only errors. */
+  quiet?: true;
 }
 
 /** Draws the built-in figures, or the user's own if `files` is not empty. `options.only` can name figures of both kinds. */
@@ -58,6 +60,7 @@ export async function runFigures(files: readonly string[], options: FiguresOptio
   const out = options.out ?? join(figuresFolder(data), options.database ?? '');
   const { chosen, loadErrors } = await selectFigures(files, options);
   let dataset: Promise<Dataset> | undefined;
+  const print = (text: string) => options.quiet || process.stdout.write(text);
   const leftOut: FigureOutcome[] = [];
   const broken: FigureOutcome[] = [];
   const job: FigureJob = {
@@ -75,7 +78,7 @@ export async function runFigures(files: readonly string[], options: FiguresOptio
     onOutcome(outcome) {
       if (outcome.threw) broken.push(outcome);
       else if (outcome.missing !== undefined) leftOut.push(outcome);
-      else process.stdout.write(`${describeOutcome(outcome)}\n`);
+      else print(`${describeOutcome(outcome)}\n`);
     },
   };
   // check in the background whether the dataset was modified, and warn at the end
@@ -87,9 +90,9 @@ export async function runFigures(files: readonly string[], options: FiguresOptio
         `these figures do not match the dataset:\n  ${differences.join('\n  ')}\nDraw the figures again without --check, look at the changes, and commit the figures.`,
       );
     if (!options.check) await renderFigures(job);
-    process.stdout.write(describeLeftOut(leftOut, loadErrors));
-    if (!options.check) process.stdout.write(`figures are in ${job.out}\n`);
-    else if (broken.length === 0) process.stdout.write('all figures match the dataset\n');
+    print(describeLeftOut(leftOut, loadErrors));
+    if (!options.check) print(`figures are in ${job.out}\n`);
+    else if (broken.length === 0) print('all figures match the dataset\n');
     reportBroken(broken);
   } finally {
     process.stderr.write(await warning);

@@ -51,6 +51,18 @@ export const seconds = parser((text) => {
   return amount === undefined ? undefined : Number(amount) * UNIT_S[unit]!;
 }, 'a time such as 15s, 500ms or 2min');
 
+export const MAX_DOWNTIME = [
+  '--max-downtime <time>',
+  'end with 1 if a run has more downtime, such as 15s. In a closed loop, the longest time without an answer counts',
+  seconds,
+] as const;
+
+export const MAX_LOST = [
+  '--max-lost <n>',
+  'end with 1 if a run lost more acknowledged writes, even if its database allows that',
+  wholeNumber,
+] as const;
+
 function addBuild(text: string, builds: Record<string, string> = {}): Record<string, string> {
   const [, name = '', path = ''] = /^([a-z][a-z0-9.]*)=(.+)$/.exec(text) ?? [];
   if (path && !(RELEASES as readonly string[]).includes(name)) return { ...builds, [name]: path };

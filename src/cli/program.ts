@@ -8,7 +8,7 @@ import type { DefineCommand } from './options.js';
 
 /** The commands by their purpose, in the order in which a user needs them. */
 export const GROUPS: Readonly<Record<string, readonly string[]>> = {
-  'Start:': ['setup', 'reproduce'],
+  'Start:': ['setup', 'reproduce', 'failover'],
   'Look at a dataset:': ['figures', 'report', 'explore', 'summary'],
   'Use notebooks:': ['jupyter', 'notebooks', 'kernel'],
   'Measure:': ['collect', 'ingest', 'check', 'compare', 'known', 'hosts'],

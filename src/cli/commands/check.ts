@@ -1,13 +1,14 @@
 import { UserError } from '../../common/errors.js';
 import type { CheckedRun } from '../../consistency/check-dataset.js';
+import type { LimitOptions } from '../limits.js';
 import {
   BUILD,
   choice,
   type DefineCommand,
+  MAX_DOWNTIME,
+  MAX_LOST,
   NETWORK,
   positiveInteger,
-  seconds,
-  wholeNumber,
 } from '../options.js';
 
 export const check: DefineCommand = (program) => {
@@ -16,16 +17,8 @@ export const check: DefineCommand = (program) => {
     .description('check whether clients saw consistent data in each run, and whether writes were lost')
     .requiredOption('--data <dir>', 'folder of the dataset')
     .option('--run <id>', 'check only this run')
-    .option(
-      '--max-downtime <time>',
-      'end with 1 if a run has more downtime, such as 15s. In a closed loop, the longest time without an answer counts',
-      seconds,
-    )
-    .option(
-      '--max-lost <n>',
-      'end with 1 if a run lost more acknowledged writes, even if its database allows that',
-      wholeNumber,
-    )
+    .option(...MAX_DOWNTIME)
+    .option(...MAX_LOST)
     .addOption(
       choice(
         '--view <view>',
@@ -87,15 +80,14 @@ Examples:
         process.stderr.write('note: nothing was checked, because this dataset has no requests\n');
       process.stdout.write(verdictSummary(checkedRuns));
       if (checkedRuns.some(({ verdict }) => verdict === 'invalid')) process.exitCode = 1;
-      await checkLimits(options);
+      const { checkLimits } = await import('../limits.js');
+      process.stdout.write(await checkLimits(options.data, options, options.run));
     });
 };
 
-interface CheckOptions {
+interface CheckOptions extends LimitOptions {
   data: string;
   run?: string;
-  maxDowntime?: number;
-  maxLost?: number;
   view: 'attempts' | 'operations';
   reduce?: true;
   runs: number;
@@ -103,19 +95,6 @@ interface CheckOptions {
   build?: Record<string, string>;
   network?: string;
   export?: 'elle' | 'porcupine';
-}
-
-async function checkLimits({ data, run, maxDowntime: maxDowntimeS, maxLost }: CheckOptions): Promise<void> {
-  if (maxDowntimeS === undefined && maxLost === undefined) return;
-  const { withDataset } = await import('../../results/core/open.js');
-  const { exceededLimits } = await import('../../results/derived/limits.js');
-  const lines = await withDataset(data, (dataset) => exceededLimits(dataset, { maxDowntimeS, maxLost }, run));
-  if (lines.length > 0) process.exitCode = 1;
-  process.stdout.write(
-    lines.length > 0
-      ? `\nNot within the limits:\n${lines.map((line) => `  ${line}\n`).join('')}`
-      : '\nAll runs are within the limits.\n',
-  );
 }
 
 async function exportHistories({ data, run, export: tool }: CheckOptions, dir?: string): Promise<void> {

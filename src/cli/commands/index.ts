@@ -4,6 +4,7 @@ import { collect } from './collect.js';
 import { compare } from './compare.js';
 import { dataset } from './dataset.js';
 import { explore } from './explore.js';
+import { failover } from './failover.js';
 import { figures } from './figures.js';
 import { hosts } from './hosts.js';
 import { ingest } from './ingest.js';
@@ -23,6 +24,7 @@ export const COMMANDS: Readonly<Record<string, DefineCommand>> = {
   compare,
   dataset,
   explore,
+  failover,
   figures,
   hosts,
   ingest,

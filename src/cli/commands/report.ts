@@ -11,16 +11,10 @@ export const report: DefineCommand = (program) => {
     .addHelpText('after', '\nExample:\n  npm run report -- --data data/reference --out report.html')
     .action(async (options: { data?: string; database?: string; out: string }) => {
       const folder = dataOrExample(options.data);
-      const { withDataset } = await import('../../results/core/open.js');
       const { printChangesWarning } = await import('../../sharing/verify/checksums.js');
-      const { renderReport } = await import('../../report/report.js');
-      const { writeFileWhole } = await import('../../common/files.js');
+      const { writeReport } = await import('../write-report.js');
       await printChangesWarning(folder);
-      const onBroken = () => {
-        process.exitCode = 1;
-      };
-      const page = await withDataset(folder, (data) => renderReport(data, onBroken), options.database);
-      await writeFileWhole(options.out, page);
-      console.log(`${options.out}  ${(Buffer.byteLength(page) / 1e6).toFixed(1)} MB`);
+      const bytes = await writeReport(folder, options.out, options.database);
+      console.log(`${options.out}  ${(bytes / 1e6).toFixed(1)} MB`);
     });
 };

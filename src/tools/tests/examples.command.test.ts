@@ -22,6 +22,7 @@ const ONLY_READ = [
   'collect',
   'compare',
   'explore',
+  'failover',
   'figures',
   'hosts',
   'jupyter',

@@ -109,6 +109,7 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
   'src/setup/': ['src/common/', 'src/vocabulary/'],
   'src/tools/': ['src/', 'collect/'],
   'src/reproduce/': ['src/', 'collect/'],
+  'src/failover/': ['src/', 'collect/'],
   'src/cli/': ['src/', 'collect/'],
   'src/': ['src/', 'collect/'],
 };

@@ -1,0 +1,62 @@
+import { unknownName } from '../../common/errors.js';
+import type { FailoverOptions } from '../../failover/failover.js';
+import { LOSS_NAMES, type Loss } from '../../failover/losses.js';
+import { DATABASES } from '../../vocabulary/databases.js';
+import {
+  commaList,
+  type DefineCommand,
+  MAX_DOWNTIME,
+  MAX_LOST,
+  NETWORK,
+  positiveInteger,
+} from '../options.js';
+
+export const failover: DefineCommand = (program) => {
+  program
+    .command('failover')
+    .description('make a system lose its leader in five ways; print downtime, failover time and lost writes')
+    .argument(
+      '<system...>',
+      `the TypeScript file beside your Compose file, or a built-in database: ${Object.keys(DATABASES).join(', ')}`,
+    )
+    .option('--out <dir>', 'folder for the dataset, the figures and the report; default: failover/SYSTEM')
+    .option('--trials <n>', 'number of runs for each system and fault', positiveInteger, 1)
+    .option('--rate <n>', 'requests per second, half of them writes; default: 50', positiveInteger)
+    .option('--faults <list>', `only some of the five: ${LOSS_NAMES.join(', ')}`, parseLosses)
+    .option(...MAX_DOWNTIME)
+    .option(...MAX_LOST)
+    .option('--dry-run', 'print the planned runs and how long they take, without starting them')
+    .option(
+      '--name <name>',
+      'name of the campaign. Campaigns that run on the same machine at the same time need different names',
+      'failover',
+    )
+    .option(...NETWORK)
+    .addHelpText(
+      'after',
+      `
+The faults hit an isolated copy of your Compose file. docs/stacks.md tells how to write the TypeScript file, and how to read the table.
+
+If you stop the command, type it again to continue. After it has finished, or if files or options have changed, it measures anew, and moves
+the earlier results to earlier/ in its folder.
+
+The exit status is 1 if a run breaks what its system promises, exceeds a limit or cannot show that it keeps one, or if a system has no
+usable run.
+
+Examples:
+  npm run failover -- mine/valkey.ts
+  npm run failover -- mine/valkey.ts mine/valkey-detector.ts etcd --trials 3
+  npm run failover -- mine/valkey.ts --max-downtime 15s --max-lost 0`,
+    )
+    .action(async (systems: string[], options: FailoverOptions) => {
+      const { failover } = await import('../../failover/failover.js');
+      await failover(systems, options);
+    });
+};
+
+function parseLosses(text: string): Loss[] {
+  const names = commaList(text);
+  const unknown = names.length === 0 ? text : names.find((name) => !LOSS_NAMES.includes(name as Loss));
+  if (unknown !== undefined) throw unknownName('fault', unknown, LOSS_NAMES);
+  return LOSS_NAMES.filter((loss) => names.includes(loss));
+}

@@ -1,0 +1,90 @@
+import { appendFile } from 'node:fs/promises';
+import { collect } from '../../collect/collect.js';
+import type { ClientSettings } from '../../collect/load/settings.js';
+import { runFigures } from '../cli/figures.js';
+import { checkLimits, type LimitOptions } from '../cli/limits.js';
+import { writeReport } from '../cli/write-report.js';
+import { writeFileWhole } from '../common/files.js';
+import { say } from '../common/say.js';
+import { measure } from '../measure.js';
+import { withDataset } from '../results/core/open.js';
+import { runsBySystem } from '../results/derived/system-runs.js';
+import { claimFolder, defaultFolder, type ResultPaths, resultPaths } from './folder.js';
+import { LOSS_NAMES, type Loss } from './losses.js';
+import { readSystems } from './systems.js';
+import { failoverTables } from './table.js';
+
+export interface FailoverOptions extends LimitOptions {
+  out?: string;
+  faults?: readonly Loss[];
+  trials: number;
+  rate?: ClientSettings['rate'];
+  name: string;
+  network?: string;
+  dryRun?: boolean;
+}
+
+/** Makes each system lose its leader in five ways, and tells what that cost. `args` are stacks' files and names of built-in databases. */
+export async function failover(args: readonly string[], options: FailoverOptions): Promise<void> {
+  const { faults = LOSS_NAMES, trials, rate, name, network } = options;
+  const { names, releases, files, fingerprints } = await readSystems(args);
+  const folder = options.out ?? defaultFolder(names);
+  const paths = resultPaths(folder);
+  const campaign = {
+    scenarios: faults.map((loss) => `lost-leader/${loss}`),
+    releases,
+    stack: files,
+    hitFirstNode: true,
+    durationS: 1, // the scenarios and the systems say how long a run must be
+    seed: 2022,
+    trials,
+    rate,
+    name,
+    network,
+  };
+  if (options.dryRun) {
+    const planOnly = {
+      dryRun: true,
+      resume: false,
+      retries: 0,
+      repeatDisturbed: false,
+      setUp: async () => {},
+    };
+    await collect({ ...campaign, ...planOnly, out: paths.campaign });
+    return;
+  }
+  using claim = await claimFolder(folder, { systems: names, fingerprints, faults, trials, rate, name });
+  await measure({ ...campaign, campaignFolder: paths.campaign, datasetFolder: paths.dataset });
+  try {
+    say('drawing the figures and the report');
+    await runFigures([], {
+      data: paths.dataset,
+      out: paths.figures,
+      width: 'column',
+      theme: 'light',
+      quiet: true,
+    });
+    await writeReport(paths.dataset, paths.report);
+  } finally {
+    // a figure that cannot be drawn must not cost the answer
+    await claim.finish();
+    say('');
+    await printAnswer(paths, options);
+  }
+  say(`\nReport:  ${paths.report}\nFigures: ${paths.figures}\nDataset: ${paths.dataset}`);
+}
+
+/** Prints and saves the tables. Sets the exit status as `check` does, and also fails if a system has no usable run. */
+export async function printAnswer(paths: Pick<ResultPaths, 'dataset' | 'table'>, limits: LimitOptions) {
+  const [tables, systems] = await withDataset(paths.dataset, async (data) => {
+    return [await failoverTables(data), await runsBySystem(data)] as const;
+  });
+  const isInvalid = systems.some(({ runs }) => runs.some(({ consistency }) => consistency === 'invalid'));
+  if (isInvalid || systems.some(({ impacts }) => impacts.length === 0)) process.exitCode = 1;
+  const text = tables + (await checkLimits(paths.dataset, limits));
+  process.stdout.write(text);
+  await writeFileWhole(paths.table, text);
+  const { GITHUB_STEP_SUMMARY: summary } = process.env;
+  // in Markdown, indented lines are code, whatever a name or an error in them contains
+  if (summary) await appendFile(summary, `\n### Failover\n\n${text.replace(/^(?=.)/gm, '    ')}\n`);
+}

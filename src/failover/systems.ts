@@ -1,0 +1,32 @@
+import { existsSync, statSync } from 'node:fs';
+import { readStacks } from '../../collect/campaign/stacks.js';
+import { fingerprintOf } from '../../collect/stacks/describe.js';
+import { UserError, unknownName } from '../common/errors.js';
+import { firstRepeated } from '../common/repeated.js';
+import { DATABASES, RELEASE_NAMES } from '../vocabulary/databases.js';
+import { DEFAULT_RELEASE } from '../vocabulary/releases.js';
+
+/** Sorts the arguments of the command into built-in databases and stacks' files, and reads the stacks. */
+export async function readSystems(args: readonly string[]) {
+  const builtIns = args.filter((arg) => arg === 'dqlite' || RELEASE_NAMES.includes(arg));
+  const files = args.filter((arg) => !builtIns.includes(arg));
+  const unknown = files.find((arg) => !/[./]/.test(arg) && !(existsSync(arg) && statSync(arg).isDirectory()));
+  if (unknown !== undefined) {
+    const { message } = unknownName('database', unknown, Object.keys(DATABASES));
+    throw new UserError(
+      `${message}\nFor another system, give the TypeScript file of a stack: see docs/stacks.md`,
+    );
+  }
+  const releases = builtIns.map((name) => (name === 'dqlite' ? DEFAULT_RELEASE : name));
+  const repeated = firstRepeated(releases);
+  if (repeated)
+    throw new UserError(`${builtIns[releases.indexOf(repeated)]} is given twice: name each system only once`);
+  const stacks = Object.entries(await readStacks({ stack: files, releases }));
+  const fingerprints = stacks.map(async ([name, stack]) => [name, await fingerprintOf(stack)] as const);
+  return {
+    names: [...stacks.map(([name]) => name), ...builtIns].sort(),
+    releases,
+    files,
+    fingerprints: Object.fromEntries(await Promise.all(fingerprints)),
+  };
+}

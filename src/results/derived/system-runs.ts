@@ -1,0 +1,28 @@
+import { groupBy } from '../../common/group.js';
+import type { Row } from '../../dataset/schema.js';
+import { releaseOf } from '../../vocabulary/databases.js';
+import type { Queryable } from '../core/query.js';
+import { NOT_CALIBRATION } from '../core/setting.js';
+import { type Impact, impacts, type RunImpact } from './impacts.js';
+
+export type SystemRun = Row<'runs'> & Pick<RunImpact, 'lost_writes'>;
+
+export interface SystemRuns {
+  /** All its runs, also those that failed, were repeated or were not confirmed. */
+  runs: SystemRun[];
+  /** The configurations that have usable runs. */
+  impacts: Impact[];
+}
+
+/** Groups the runs of a dataset by their system: a stack, or a release of a built-in database. */
+export async function runsBySystem(data: Queryable): Promise<SystemRuns[]> {
+  const all = await data.query<SystemRun>(
+    `SELECT runs.*, lost_writes FROM runs LEFT JOIN impact USING (run_id) WHERE ${NOT_CALIBRATION}
+     ORDER BY database, debian_release, run_id`,
+  );
+  const allImpacts = await impacts(data);
+  return [...groupBy(all, releaseOf)].map(([release, runs]) => ({
+    runs,
+    impacts: allImpacts.filter((one) => releaseOf(one) === release),
+  }));
+}
