@@ -57,7 +57,7 @@ export async function runCampaign(campaign: Campaign, folder: string, options: C
   const provenance = new Map<string, RuntimeProvenance>();
   for (const release of releases) {
     // to prepare a stack is to start it on trial, and one trial serves all workloads
-    const ofStack = campaign.stacks?.[release] && (await runtime.prepare(release, workloads));
+    const ofStack = campaign.stacks?.[release] && (await runtime.prepare(release, workloads, signal));
     for (const workload of workloads)
       provenance.set(
         `${release} ${workload}`,

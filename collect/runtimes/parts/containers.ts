@@ -80,7 +80,8 @@ export class Containers {
   async findProcess(one: Named): Promise<void> {
     const { Pid: pid } = (await this.inspect(one)).State;
     const { machine, id } = this.of(one);
-    this.set(one, { machine, id, pid, group: await machine.groupOf(pid) });
+    // the pid of a container that has ended is 0
+    this.set(one, { machine, id, pid, group: pid ? await machine.groupOf(pid) : undefined });
   }
 
   /** Concurrent calls share one reading, so that requests do not pile up on a slow machine. */

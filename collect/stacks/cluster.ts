@@ -1,0 +1,111 @@
+import type { Engine } from '../docker/api.js';
+import { containerLog, createContainer, listContainers } from '../docker/containers.js';
+import { rethrowBugs } from '../environment-error.js';
+import { clientConfig } from '../load/config.js';
+import { StartError } from '../run/logs.js';
+import { containerDriver } from '../runtimes/parts/container-driver.js';
+import { CLIENT_NODE, type Cluster, type ClusterSpec } from '../runtimes/parts/runtime.js';
+import { thisMachine } from '../runtimes/parts/this-machine.js';
+import { makeVolumes, removeVolumes } from '../runtimes/parts/volumes.js';
+import { logsOfCopy, startCopy } from './compose/copy.js';
+import type { StackCompose } from './compose/read.js';
+import { removeCopy } from './compose/remove.js';
+import { type Driver, loadContainer } from './driver.js';
+import { stackNodes } from './nodes.js';
+import { startWatcher } from './watcher.js';
+
+/** A stack whose images are built, and the place where its copies run. */
+export interface PreparedStack {
+  readonly compose: StackCompose;
+  readonly driver: Driver;
+  readonly engine: Engine;
+  readonly campaign: string;
+  readonly label: string;
+  /** The image with Node and the network tools. */
+  readonly image: string;
+}
+
+type StartSpec = Pick<ClusterSpec, 'load' | 'nodeSettings' | 'volumeMB' | 'signal'>;
+
+/** Starts a copy of a stack, and waits until it is ready and its driver works. @throws StartError with the logs, if it does not */
+export const stackCluster = (stack: PreparedStack, spec: ClusterSpec): Promise<Cluster> =>
+  removeIfItFails(stack, spec, async () => {
+    const { compose, driver, engine, label, image } = stack;
+    const { copy, watcher, place, volumes } = await startReadyCopy(stack, spec);
+    const machine = await thisMachine(engine, image, label);
+    const losesAddress = spec.nodeSettings?.address === 'goes';
+    const parts = { compose, copy, watcher, machine, image, label, volumes, losesAddress };
+    const { nodes, containers, close } = await stackNodes(parts);
+    const config = clientConfig(spec.load!, compose.stack.description.nodes);
+    const id = await createContainer(engine, label, loadContainer(driver, place, config));
+    containers.set(CLIENT_NODE, { machine, id });
+    return {
+      ...nodes,
+      driver: containerDriver(containers, CLIENT_NODE),
+      otherLogs: () => logsOf(stack),
+      async down() {
+        await close();
+        await remove(stack, spec);
+      },
+    };
+  });
+
+/** Starts a copy of a stack, tries its driver, and removes the copy. @throws StartError with the logs */
+export async function tryStack(stack: PreparedStack, signal: AbortSignal | undefined): Promise<void> {
+  await removeIfItFails(stack, { signal }, () => startReadyCopy(stack, { signal }));
+  await remove(stack, {});
+}
+
+async function startReadyCopy(stack: PreparedStack, { load, nodeSettings, volumeMB, signal }: StartSpec) {
+  const { compose, driver, engine, campaign, label, image } = stack;
+  const { nodes, data } = compose.stack.description;
+  const volumes = volumeMB ? await makeVolumes(campaign, nodes, volumeMB) : new Map<string, never>();
+  const sysctls = (retries: number | undefined) =>
+    retries === undefined ? undefined : { 'net.ipv4.tcp_retries2': String(retries) };
+  const copy = await startCopy(compose, {
+    engine,
+    campaign,
+    label,
+    signal,
+    holderImage: image,
+    disks: new Map([...volumes].map(([node, { folder }]) => [node, { folder, target: data! }])),
+    nodeSysctls: sysctls(nodeSettings?.tcp_retries2),
+    clientSysctls: sysctls(load?.settings.tcp_retries2),
+  });
+  const { variables, secrets } = compose;
+  const place = { image, holderId: copy.clientHolderId, folder: copy.folder, variables, secrets };
+  const addresses = Object.fromEntries(nodes.map((node) => [node, copy.services.get(node)!.addresses]));
+  const watcher = await startWatcher(driver, { ...place, engine, label, addresses, signal });
+  return { copy, watcher, place, volumes };
+}
+
+async function removeIfItFails<T>(
+  stack: PreparedStack,
+  spec: StartSpec,
+  start: () => Promise<T>,
+): Promise<T> {
+  try {
+    return await start();
+  } catch (error) {
+    try {
+      spec.signal?.throwIfAborted();
+      // if the engine is gone, the logs cannot be read, and that error is thrown instead
+      throw new StartError(stack.compose.redact(rethrowBugs(error).message), await logsOf(stack));
+    } finally {
+      await remove(stack, spec);
+    }
+  }
+}
+
+async function logsOf({ engine, label, compose }: PreparedStack): Promise<Map<string, string>> {
+  const logs = await logsOfCopy(engine, label, compose);
+  const containers = await listContainers(engine, label);
+  const watcher = containers.find(({ Labels }) => Labels['dqlite-reliability.node'] === 'watcher');
+  if (watcher) logs.set('watcher', compose.redact(await containerLog(engine, watcher.Id)));
+  return logs;
+}
+
+async function remove({ engine, campaign, label }: PreparedStack, { volumeMB }: StartSpec): Promise<void> {
+  await removeCopy(engine, campaign, label);
+  if (volumeMB) await removeVolumes(campaign);
+}

@@ -1,0 +1,123 @@
+import { rethrowBugs } from '../environment-error.js';
+import { onEachDevice } from '../faults/parts/network.js';
+import { containerNodes, ownLimitsOf } from '../runtimes/parts/container-nodes.js';
+import { Containers } from '../runtimes/parts/containers.js';
+import type { Machine } from '../runtimes/parts/machine.js';
+import { addressOf, type NetworkShell, type Node, type Nodes } from '../runtimes/parts/runtime.js';
+import type { Volume } from '../runtimes/parts/volume.js';
+import type { Copy } from './compose/copy.js';
+import type { StackCompose } from './compose/read.js';
+import type { Watcher } from './watcher.js';
+
+interface StackNodesOptions {
+  readonly compose: StackCompose;
+  readonly copy: Copy;
+  readonly watcher: Watcher;
+  readonly machine: Machine;
+  readonly image: string;
+  readonly label: string;
+  readonly volumes: ReadonlyMap<string, Volume>;
+  /** Whether a node's address falls silent when the node ends, as if its host had failed. */
+  readonly losesAddress: boolean;
+}
+
+/** Takes over the nodes of a stack that is ready. `close` must be called before they are removed. */
+export async function stackNodes(options: StackNodesOptions) {
+  const { compose, copy, watcher, machine, image, label, volumes } = options;
+  const { nodes: names, proxies, canHandOver } = compose.stack.description;
+  const containers = new Containers(
+    [...copy.services, ['watcher', watcher] as const].map(([name, { id }]) => [name, { machine, id }]),
+  );
+  const serviceOf = (name: string): Node => {
+    const { addresses } = copy.services.get(name)!;
+    return { name, address: { host: addresses[0]!, port: 0 }, hosts: addresses };
+  };
+  const nodes = names.map(
+    (name): Node => ({
+      ...serviceOf(name),
+      connect: (timeoutMs) => ({
+        async leader() {
+          const leader = await watcher.leader(name, timeoutMs);
+          return leader && addressOf(serviceOf(leader));
+        },
+      }),
+    }),
+  );
+  const isProxy = (name: string) => proxies.some((one) => name === one || name.replace(/-\d+$/, '') === one);
+  const peers = [...copy.services]
+    .filter(([name, { addresses }]) => addresses.length > 0 && !names.includes(name) && !isProxy(name))
+    .map(([name]) => serviceOf(name));
+
+  // a stack may need its restart policy to start. From now on, the policy would undo a crash
+  await Promise.all(nodes.map((node) => containers.post(node, 'update', { RestartPolicy: { Name: 'no' } })));
+  // the other services are sampled too, so that their CPU time is not taken for that of other programs
+  await Promise.all([...copy.services.keys(), 'watcher'].map((name) => containers.findProcess({ name })));
+  const ownLimits = new Map<string, ReturnType<typeof ownLimitsOf>>();
+  for (const node of nodes) {
+    const { State, HostConfig } = await containers.inspect(node);
+    if (!State.Running) throw new Error(`the node ${node.name} has ended with exit code ${State.ExitCode}`);
+    ownLimits.set(node.name, ownLimitsOf(HostConfig));
+  }
+  const controls = containerNodes(containers, {
+    nodes,
+    toolsImage: image,
+    hogImage: image,
+    label,
+    volumes,
+    ownLimits,
+  });
+  // the holder keeps the network while its node is down
+  const networkShell = ({ name }: Node) => machine.networkShell(copy.services.get(name)!.holderId!);
+  const hosts = options.losesAddress ? await failingHosts(nodes, containers, networkShell) : undefined;
+  const stackControls: Nodes = {
+    ...controls,
+    peers,
+    ...(canHandOver && { handOver: ({ name }) => watcher.handOver(name) }),
+    async signal(node, signal) {
+      if (signal !== 'SIGTERM') return controls.signal(node, signal);
+      // as `docker stop` does it: with the image's own signal, and with SIGKILL after the grace period. The fault counts from now
+      containers.post(node, 'stop').catch(rethrowBugs);
+    },
+    async start(node) {
+      if (!hosts || !nodes.includes(node)) return controls.start(node);
+      await hosts.restart(node, () => controls.start(node));
+    },
+    networkShell,
+    log: async (node) => compose.redact(await controls.log(node)),
+  };
+  return { nodes: stackControls, containers, close: async () => hosts?.close() };
+}
+
+/**
+ * Takes the network devices of a node down when the node ends. Its name stays, as that of a real host does: a container that is gone loses
+ * its name too, and Valkey's sentinels, for one, then never fail over.
+ */
+async function failingHosts(
+  nodes: readonly Node[],
+  containers: Containers,
+  openShell: (node: Node) => Promise<NetworkShell>,
+) {
+  const shells = new Map(
+    await Promise.all(nodes.map(async (node) => [node, await openShell(node)] as const)),
+  );
+  const setDevices = (node: Node, state: 'up' | 'down') =>
+    shells.get(node)!.run(onEachDevice(`ip link set $dev ${state}`));
+  const failures = new Map<Node, Promise<unknown>>();
+  const watch = (node: Node) => {
+    const failure = containers.exitOf(node).then(() => setDevices(node, 'down'));
+    failure.catch(() => {}); // `restart` throws the error. Without a restart, the cluster has been removed
+    failures.set(node, failure);
+  };
+  nodes.forEach(watch);
+  return {
+    async restart(node: Node, start: () => Promise<void>) {
+      if (await containers.waitForExit(node)) {
+        await failures.get(node);
+        await setDevices(node, 'up');
+      }
+      await start();
+      watch(node);
+    },
+    close: () => Promise.all([...shells.values()].map((shell) => shell.close())),
+  };
+}

@@ -1,0 +1,45 @@
+import { join } from 'node:path';
+import { UserError } from '../../src/common/errors.js';
+import { DEFAULT_RELEASE } from '../../src/vocabulary/releases.js';
+import { buildImage, imageName } from '../image/build.js';
+import { StartError, writeLogs } from '../run/logs.js';
+import { type PreparedStack, tryStack } from './cluster.js';
+import { prepareImages } from './compose/images.js';
+import { readCompose } from './compose/read.js';
+import { bundleDriver } from './driver.js';
+import type { StackFile } from './stack.js';
+
+interface PrepareOptions extends Pick<PreparedStack, 'engine' | 'campaign' | 'label'> {
+  readonly say: (text: string) => void;
+  readonly logFolder: string | undefined;
+  readonly signal: AbortSignal | undefined;
+}
+
+/**
+ * Builds what a stack needs, and starts it once on trial, so that a mistake shows before the first run of any system.
+ * @returns the stack, and the columns that tell what its runs have measured
+ */
+export async function prepareStack(file: StackFile, { say, logFolder, signal, ...place }: PrepareOptions) {
+  const { database, label, nodes } = file.description;
+  const compose = await readCompose(file);
+  const driver = await bundleDriver(file);
+  const images = await prepareImages(compose, place.engine, say);
+  await buildImage(place.engine, 'driver', DEFAULT_RELEASE, say);
+  const stack: PreparedStack = { ...place, compose, driver, image: imageName('driver', DEFAULT_RELEASE) };
+  say(`trying ${label} and its driver …`);
+  await tryStack(stack, signal).catch(async (error) => {
+    if (!(error instanceof StartError) || !logFolder || error.logs.size === 0) throw error;
+    const folder = join(logFolder, database);
+    await writeLogs(folder, error.logs);
+    throw new UserError(`${error.message}\nThe logs of its containers are in ${folder}`);
+  });
+  const ofNodes = images.filter(({ service }) => nodes.includes(service));
+  const listed = (values: readonly string[]) => [...new Set(values)].join(';');
+  const columns = {
+    database,
+    database_version: listed(ofNodes.map(({ name }) => name)),
+    client_version: driver.clientVersion,
+    image_id: listed([...ofNodes, ...images].map(({ id }) => id)),
+  };
+  return { stack, columns };
+}
