@@ -115,9 +115,9 @@ export function parseConfig(printed: string): Config {
   visit(document, {
     Scalar(position, node) {
       const text = String(node.value);
-      const isLiteral = /^(null|true|false)$/.test(text) || (/^-?\d/.test(text) && `${+text}` === text);
+      const isLiteral = /^(|null|true|false)$/.test(text) || (/^-?\d/.test(text) && `${+text}` === text);
       const isValue = node.type === 'PLAIN' && position !== 'key' && isLiteral;
-      node.value = isValue ? JSON.parse(text) : text.split('$$').join('$');
+      node.value = isValue ? JSON.parse(text || 'null') : text.split('$$').join('$');
     },
   });
   const { data, error } = Config.safeParse(document.toJS({ maxAliasCount: -1 }));

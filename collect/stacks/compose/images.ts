@@ -42,7 +42,9 @@ export async function prepareImages(
     const id = await idOf(engine, reference);
     if (!id) throw new UserError(`the image ${reference} of ${name} has just been removed: try again`);
     compose.imageIds.set(name, id);
-    images.push({ service: name, name: service.image ?? `built from ${contextOf(compose, service)}`, id });
+    const source = service.image ?? `built from ${contextOf(compose, service)}`;
+    const isLiteral = compose.literalImages.includes(source);
+    images.push({ service: name, name: isLiteral ? source : compose.redact(source), id });
   }
   return images;
 }

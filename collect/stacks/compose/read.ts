@@ -23,6 +23,8 @@ export interface StackCompose {
   readonly secrets: string[];
   /** Removes the values of environments, variables, build arguments and secrets from a log or an error message. */
   redact(text: string): string;
+  /** The names of images as the files have them. Any other name was made from a variable. */
+  readonly literalImages: readonly string[];
   /** The image of each service, which `prepareImages` enters. */
   readonly imageIds: Map<string, string>;
 }
@@ -36,7 +38,7 @@ export async function readCompose(stack: StackFile): Promise<StackCompose> {
   const named = description.compose.map((file) => resolve(dirname(path), file));
   const folder = dirname(named[0] ?? path);
   const files = named.length > 0 ? named : composeFilesIn(folder);
-  const { values, defaults } = await readVariables(folder, files);
+  const { values, defaults, literalImages } = await readVariables(folder, files);
   // Compose would go on to the folders above, where it may find another stack
   if (files.length === 0 && !values['COMPOSE_FILE'])
     throw new UserError(
@@ -69,6 +71,7 @@ export async function readCompose(stack: StackFile): Promise<StackCompose> {
     variables: filterKeys(variables, (name) => !MACHINE_VARIABLE.test(name)),
     secrets,
     redact: redactor(secrets),
+    literalImages,
     imageIds: new Map(),
   };
 }

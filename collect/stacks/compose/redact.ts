@@ -1,12 +1,13 @@
 // This file imports nothing, because the load also uses it, inside its container.
 
 const MARK = '[redacted]';
-const SECRET_KEY = /pass|pwd|(^|_)pw($|_)|secret|token|key|auth|credential|cookie|salt|private/i;
-const SWITCH_KEY = /allow|enable|disable|random|require|skip|(^|_)(use|no)_/i;
+const SECRET_KEY =
+  /pass|pwd|(^|_)pw($|_)|secret|token|(^|[_.-]|api)key($|[_.-])|auth|credential|cookie|salt|private/i;
+const SWITCH_KEY = /allow|enable|disable|random|require|skip|auth$|(^|_)(use|no)_/i;
 const SWITCH_VALUE = /^(true|false|yes|no|on|off|none|0|1)$/i;
 /** A password in a URL, in a connection string, or among the arguments of a command. */
 const INNER_SECRETS = [
-  /[\w.-]*:([^\s/@:][^\s/]*)@/g,
+  /:([^\s/@:][^\s/]*)@/g,
   /(?:pass(?:word|wd)?|pwd|secret|token)["']?\s*[=:]\s*["']?([^\s"'&;,]+)/gi,
   /--[\w-]*(?:pass(?:word)?|secret|token|masterauth)\s+["']?([^\s"'-][^\s"']*)/gi,
 ];
@@ -29,14 +30,14 @@ export function secretValues(
     /^(\d{1,5}|0\.0\.0\.0|127\.0\.0\.1|localhost)$/.test(value) ||
     publicNames.includes(value.replace(/:\d+$/, ''));
   const values = [...settings].flatMap(([key, value]) => {
-    const lines = value.split(/[\r\n]+/).map((line) => line.trim());
+    const lines = value.trim().split(/\s*[\r\n]\s*/);
     const isSecret = SECRET_KEY.test(key) && !(SWITCH_KEY.test(key) && SWITCH_VALUE.test(value));
     if (!isSecret) return [...lines.filter((line) => !isPlain(line)), ...passwordsIn(value)];
-    // a value such as root:pw has the password at its end
-    const ends = lines.flatMap((line) => /^[\w.-]+[:=/](.*[^=].*)$/.exec(line)?.[1] ?? []);
     // in a file, a line such as `}` is no secret
-    const telling = lines.filter((line) => lines.filter(Boolean).length === 1 || /\w/.test(line));
-    return [...telling, ...ends, ...passwordsIn(value)];
+    if (lines.length > 1) return [...lines.filter((line) => /\w/.test(line)), ...passwordsIn(value)];
+    // a value such as root:pw has the password at its end
+    const end = /^[\w.-]+[:/](.+)$/.exec(lines[0]!)?.[1] ?? '';
+    return [...lines, end, ...passwordsIn(value)];
   });
   return [...new Set(values)].filter(Boolean);
 }
@@ -54,9 +55,7 @@ export function redactor(values: readonly string[]): (text: string) => string {
   const patterns = pieces.map(patternOf);
   return (text) => {
     // all values are looked for in the unchanged text, because two of them may overlap
-    const spans = patterns.flatMap((pattern) =>
-      [...text.matchAll(pattern)].map(({ index, 0: found }) => [index, index + found.length] as const),
-    );
+    const spans = patterns.flatMap((pattern) => [...spansOf(pattern, text)]);
     let [result, position] = ['', 0];
     for (const [start, end] of spans.sort((a, b) => a[0] - b[0])) {
       if (start >= position) result += text.slice(position, start) + MARK;
@@ -64,6 +63,14 @@ export function redactor(values: readonly string[]): (text: string) => string {
     }
     return result + text.slice(position);
   };
+}
+
+/** Unlike `matchAll`, this also finds matches that overlap. */
+function* spansOf(pattern: RegExp, text: string): Generator<[start: number, end: number]> {
+  for (let match = pattern.exec(text); match; match = pattern.exec(text)) {
+    yield [match.index, pattern.lastIndex];
+    pattern.lastIndex = match.index + 1;
+  }
 }
 
 function patternOf(value: string): RegExp {

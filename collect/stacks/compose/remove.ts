@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { UserError } from '../../../src/common/errors.js';
 import { lockCampaign } from '../../campaign/lock.js';
 import type { Engine } from '../../docker/api.js';
@@ -13,7 +14,12 @@ interface Labelled {
 
 /** Removes the containers, networks, volumes and scratch folders of a campaign, and returns their names. */
 export async function removeCopy(engine: Engine, campaign: string, label: string): Promise<string[]> {
-  const removed = await removeLabelled(engine, label);
+  // Compose outlives a killed campaign for a moment, and may add a container to a network that is about to be removed
+  const removed = await removeLabelled(engine, label).catch(async (error: { status?: number }) => {
+    if (error.status !== 403) throw error;
+    await sleep(1000);
+    return removeLabelled(engine, label);
+  });
   const volumes = (await listVolumes(engine, label)).map(({ Name }) => Name);
   for (const name of volumes) await engine.call('DELETE', `/volumes/${name}?force=1`);
   const scratches = listScratches().filter((scratch) => scratch.campaign === campaign);
@@ -21,8 +27,8 @@ export async function removeCopy(engine: Engine, campaign: string, label: string
   return [...removed, ...volumes, ...scratches.map(({ folder }) => folder)];
 }
 
-/** Removes the copies of all campaigns whose process has ended, and returns the names of their parts. */
-export async function removeAbandonedCopies(engine: Engine): Promise<string[]> {
+/** Removes the copies of all campaigns whose process has ended, and returns the names of their parts. Tests narrow `names` to their own. */
+export async function removeAbandonedCopies(engine: Engine, names = /^[\w.-]+$/): Promise<string[]> {
   const labelled = [
     ...(await listContainers(engine, OWNER_LABEL)),
     ...(await engine.call<Labelled[]>('GET', `/networks?filters=${labelFilter(OWNER_LABEL)}`)),
@@ -37,7 +43,7 @@ export async function removeAbandonedCopies(engine: Engine): Promise<string[]> {
   ];
   const removed: string[] = [];
   for (const campaign of new Set(parts.map((part) => part.campaign))) {
-    if (!/^[\w.-]+$/.test(campaign)) continue;
+    if (!names.test(campaign)) continue;
     if (!parts.every((part) => part.campaign !== campaign || isGone(part.owner))) continue;
     // a campaign of this name may have started again. It holds the lock, and removes its own leftovers
     const unlock = tryLock(campaign);

@@ -1,6 +1,7 @@
 import { lstatSync, mkdirSync, mkdtempSync, readdirSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from '../../../src/common/bundled/zod.js';
+import { UserError } from '../../../src/common/errors.js';
 import { readIfThere } from '../../../src/common/read-if-there.js';
 import type { Engine } from '../../docker/api.js';
 import { createContainer } from '../../docker/containers.js';
@@ -56,7 +57,12 @@ export async function removeScratch(
         args: names,
         mounts: [{ Source: folder, Target: '/copy' }],
       },
-    );
+    ).catch((cause: Error) => {
+      throw new UserError(
+        `${folder} has files of root, which could not be removed (${cause.message}): remove the folder with sudo`,
+        { cause },
+      );
+    });
   }
   rmSync(folder, { recursive: true, force: true });
 }

@@ -16,7 +16,7 @@ export function composeFilesIn(folder: string): string[] {
   return DEFAULT_FILES.map((name) => join(folder, name)).filter((path) => existsSync(path));
 }
 
-/** Reads the variables of `.env` and those that the files use, and the defaults that the files give them. */
+/** Reads the variables of `.env` and those that the files use, the defaults that the files give them, and the images that need none. */
 export async function readVariables(folder: string, files: readonly string[]) {
   const dotEnv = join(folder, '.env');
   const defined = [...(readIfThere(dotEnv) ?? '').matchAll(/^\s*(?:export\s+)?([A-Za-z_]\w*)\s*[=:]/gm)];
@@ -27,7 +27,12 @@ export async function readVariables(folder: string, files: readonly string[]) {
   );
   const names = [...new Set([...defined, ...used].map(([, name]) => name!))];
   const values = defined.length > 0 ? await askCompose(folder, names) : process.env;
-  return { values: Object.fromEntries(settingsOf(values).filter(([key]) => names.includes(key))), defaults };
+  const literalImages = [...text.matchAll(/\bimage["']?: +["']?([^\s"',}]+)/g)].map(([, image]) => image!);
+  return {
+    values: Object.fromEntries(settingsOf(values).filter(([key]) => names.includes(key))),
+    defaults,
+    literalImages,
+  };
 }
 
 /** Returns the variables of the shell that reach a service without a `$`, as with `environment: [PASSWORD]`. */
@@ -48,7 +53,9 @@ export function secretsOf(config: Config, variables: Record<string, string>, def
     ),
   );
   const secrets = Object.values(config.secrets).map(({ file, environment = '', content }): Setting => {
-    return ['secret', (file ? readIfThere(file) : (variables[environment] ?? content)) ?? ''];
+    const text = (file ? readIfThere(file) : (variables[environment] ?? content)) ?? '';
+    // a binary file, such as a key store, cannot stand in a log as it is
+    return ['secret', text.includes('\0') ? '' : text];
   });
   const commands = services.map(({ entrypoint, command }) =>
     [entrypoint ?? [], command ?? []].flat().join(' '),

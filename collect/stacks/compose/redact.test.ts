@@ -1,0 +1,68 @@
+import assert from 'node:assert/strict';
+import { test } from 'vitest';
+import { passwordsIn, redactor, secretValues } from './redact.js';
+
+const redact = (settings: Record<string, string>, text: string) =>
+  redactor(secretValues(Object.entries(settings), ['db1']))(text);
+
+test('a value is removed, whatever its key', () => {
+  assert.equal(redact({ CUSTOMER: 'Acme Ltd.' }, 'hello Acme Ltd.!'), 'hello [redacted]!');
+});
+
+test('switches, small numbers and names of services stay, so that a log can be read', () => {
+  const settings = {
+    VALKEY_ID: '1',
+    PORT: '6379',
+    PRIMARY: 'db1:6379',
+    TLS: 'false',
+    ALLOW_EMPTY_PASSWORD: 'yes',
+  };
+  const log = 'node 1 follows db1:6379: yes, tls false';
+  assert.equal(redact(settings, log), log);
+});
+
+test('a password is removed even if it is short, a number, a switch or the name of a service', () => {
+  for (const password of ['x', '1234', 'yes', 'db1'])
+    assert.equal(redact({ DB_PASSWORD: password }, `with "${password}"`), 'with "[redacted]"');
+});
+
+test('a short password is removed as a word, also after an escape or an option, and other words stay whole', () => {
+  assert.equal(
+    redact({ PASSWORD: 'ab' }, String.raw`table root%3Aab line\nab mysql -pab`),
+    String.raw`table root%3A[redacted] line\n[redacted] mysql -p[redacted]`,
+  );
+});
+
+test('a password is removed where it is escaped for a URL or for JSON', () => {
+  const PASSWORD = 'p@ss "wö\\rd"/<1>';
+  const json = (text: string) => JSON.stringify(text).slice(1, -1);
+  const spellings = [
+    encodeURIComponent(PASSWORD),
+    encodeURIComponent(PASSWORD).toLowerCase(),
+    new URLSearchParams({ a: PASSWORD }).toString().slice(2),
+    json(PASSWORD),
+    json(json(PASSWORD)),
+    json(PASSWORD).replace('<', '\\u003c').replace('ö', '\\u00F6').replace('/', '\\/'),
+  ];
+  for (const spelling of spellings) assert.equal(redact({ PASSWORD }, `(${spelling})`), '([redacted])');
+});
+
+test('a password that is part of a value is also removed where it stands alone', () => {
+  const settings = { URL: 'redis://:a%21b@db1', DSN: 'host=db1 password=cd', NEO4J_AUTH: 'neo4j/ef' };
+  assert.equal(redact(settings, 'a!b cd ef'), '[redacted] [redacted] [redacted]');
+});
+
+test('each line of a key file is removed, although a log puts a time before it', () => {
+  const secret = `{\nAAAA${'+/'.repeat(300)}\r\nBBBBBBBB\n}\n`;
+  assert.doesNotMatch(redact({ secret }, secret.replace(/^/gm, 'time ')), /A|B|\+/);
+  assert.equal(redact({ secret }, '{}'), '{}');
+});
+
+test('nothing is left of two values that overlap', () => {
+  assert.equal(redactor(['abcdefgh', 'efghijkl'])('abcdefghijkl'), '[redacted]');
+});
+
+test('passwords are found in a command', () => {
+  const command = 'server --requirepass one --masterauth "two" --password=three --port 1 --token $TOKEN';
+  assert.deepEqual([...new Set(passwordsIn(command))].sort(), ['one', 'three', 'two']);
+});

@@ -1,0 +1,36 @@
+import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import type { StackDescription, StackFile } from '../../../collect/stacks/stack.js';
+import type { Cleanup } from './made-up-runs.js';
+
+/** Writes the files of a user's project into a new folder, and returns its stack. The only node is `db`, unless `fields` say otherwise. */
+export function composeProject(
+  t: Cleanup,
+  files: Record<string, string | Buffer>,
+  fields: Partial<StackDescription> = {},
+): StackFile & { readonly folder: string } {
+  const folder = mkdtempSync(join(realpathSync(tmpdir()), 'project-'));
+  t.onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  for (const [name, content] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), content);
+  }
+  const description: StackDescription = {
+    database: 'mine',
+    label: 'mine',
+    compose: [],
+    profiles: [],
+    nodes: ['db'],
+    proxies: [],
+    data: null,
+    promises: 'none',
+    mayLoseWrites: false,
+    recoversWithinS: 30,
+    readyWithinS: 90,
+    hasLeader: false,
+    canHandOver: false,
+    ...fields,
+  };
+  return { path: join(folder, 'mine.ts'), folder, description };
+}
