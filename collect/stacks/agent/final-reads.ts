@@ -3,7 +3,7 @@ import type { LoadConfig } from './config.js';
 import { connectUntil } from './connect-until.js';
 import type { Reply } from './recorder.js';
 import type { Sender } from './sender.js';
-import { sleep, within } from './time.js';
+import { LATE, sleep, within } from './time.js';
 import { errorText } from './values.js';
 
 /** The time-out of a final read, so that a node that hangs leaves time to ask another. A connection is replaced after so long without a success. */
@@ -24,7 +24,7 @@ export async function makeFinalReads(
   sender: Sender,
   written: ReadonlyMap<number, number>,
 ): Promise<void> {
-  const deadline = performance.now() + (config.final_timeout_ms || config.drain_ms);
+  let deadline = performance.now() + (config.final_timeout_ms || config.drain_ms);
   const timeLeft = () => deadline - performance.now();
   let connection: Promise<Connection | undefined> | undefined;
   let workedAt = 0;
@@ -62,7 +62,9 @@ export async function makeFinalReads(
         await sleep(PAUSE_AFTER_ERROR_MS);
       }
     };
-    await within(timeLeft(), Promise.all(Array.from({ length: config.connections }, work)));
+    const workers = Promise.all(Array.from({ length: config.connections }, work));
+    // a timer may fire a little early, and no read must be sent after the last row
+    if ((await within(timeLeft(), workers)) === LATE) deadline = 0;
     return missing;
   };
 

@@ -49,9 +49,8 @@ export async function runLoad(
   const start = performance.now() + START_DELAY_MS;
   const report = { format: 1, program: `node ${process.version}`, config, anchor, started_ns: toNs(start) };
   writeReport(folder, report);
-  await sleepUntil(start - 2, stop);
-  announce({ event: 'started', started_ns: report.started_ns, anchor });
   await sleepUntil(start, stop);
+  announce({ event: 'started', started_ns: report.started_ns, anchor });
   const flusher = setInterval(() => {
     sender.endOverdue();
     recorder.flush();

@@ -19,7 +19,7 @@ const MAX_LOGGED_ERRORS = 100;
 const task: Task = JSON.parse(readFileSync(join(AGENT_FOLDER, AGENT_FILES.task), 'utf8'));
 const redact = redactor([...task.secrets]);
 const writeUnfiltered = process.stdout.write.bind(process.stdout);
-const print = (line: string) => new Promise((resolve) => writeUnfiltered(`${line}\n`, resolve));
+const print = (line: string) => writeUnfiltered(`${line}\n`);
 
 filterOutput();
 logUncaughtErrors();
@@ -46,10 +46,9 @@ if (task.role === 'watcher') {
       announce,
       redact,
     });
-    await print('');
     process.exit(0); // the user's client still has connections
   } catch (error) {
-    await print(redact(`error: ${errorText(error)}`));
+    print(redact(`error: ${errorText(error)}`));
     process.exit(1);
   }
 }

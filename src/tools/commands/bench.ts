@@ -6,7 +6,17 @@ import { unknownName } from '../../common/errors.js';
 import { packagePath } from '../../common/paths.js';
 
 /** Each benchmark is in `src/tools/bench/<name>.ts`. */
-const BENCHMARKS = ['attempts', 'check', 'collect', 'compare', 'explore', 'figures', 'ingest', 'reproduce'];
+const BENCHMARKS = [
+  'attempts',
+  'check',
+  'collect',
+  'compare',
+  'explore',
+  'figures',
+  'ingest',
+  'load',
+  'reproduce',
+];
 
 export const bench: DefineCommand = (program) => {
   program
@@ -15,7 +25,7 @@ export const bench: DefineCommand = (program) => {
     .argument('<name>', `one of: ${BENCHMARKS.join(', ')}`)
     .addHelpText(
       'after',
-      '\nEach name is that of the command to measure, with two special cases:\n  ingest    measures how fast files of dqlite-benchmark are ingested\n  attempts  measures how fast files of the client are ingested\n\nEach benchmark also has an npm script, bench:<name>.\n\nExample:\n  npm run bench:ingest',
+      '\nEach name is that of the command to measure, with three special cases:\n  ingest    measures how fast files of dqlite-benchmark are ingested\n  attempts  measures how fast files of the client are ingested\n  load      measures how late the load of a stack sends its requests\n\nEach benchmark also has an npm script, bench:<name>.\n\nExample:\n  npm run bench:ingest',
     )
     .action(async (name: string) => {
       if (!BENCHMARKS.includes(name)) throw unknownName('benchmark', name, BENCHMARKS);

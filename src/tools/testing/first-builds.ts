@@ -10,7 +10,7 @@ import { WORKLOADS, type WorkloadName } from '../../vocabulary/workloads.js';
 /** Builds the images of the default release, unless they are up to date. */
 export async function buildImages(): Promise<void> {
   const programs = new Set(Object.values(WORKLOADS).map(({ program }) => program));
-  for (const target of [...programs, 'network-tools'] as const)
+  for (const target of [...programs, 'network-tools', 'driver'] as const)
     await buildImage(localEngine(), target, DEFAULT_RELEASE, say);
 }
 

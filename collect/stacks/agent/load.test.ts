@@ -1,0 +1,213 @@
+import assert from 'node:assert/strict';
+import { parse } from 'csv-parse/sync';
+import { type TestContext, test } from 'vitest';
+import { temporaryFolder } from '../../../src/tools/testing/made-up-runs.js';
+import { loadConfig, memoryStack, never, runInProcess } from '../../../src/tools/testing/memory-stack.js';
+import type { Stack } from '../stack.js';
+import type { LoadConfig } from './config.js';
+import { Generator, schedule } from './generate.js';
+import type { LoadSurroundings } from './load.js';
+import { sleep } from './time.js';
+
+type Row = Record<
+  'client' | 'op' | 'key' | 'argument' | 'result' | 'intended_ns' | 'done_ns' | 'outcome' | 'error',
+  string
+>;
+
+async function load(
+  t: TestContext,
+  stack: Stack,
+  config: LoadConfig,
+  surroundings?: Partial<LoadSurroundings>,
+) {
+  const files = await runInProcess(stack, config, temporaryFolder(t), surroundings);
+  const rows: Row[] = parse(files['attempts.csv'], { columns: true, comment: '#' });
+  const report = JSON.parse(files['client.json']);
+  const finalRows = rows.filter(
+    (row) => Number(row.intended_ns) >= report.started_ns + config.duration_ms * 1e6,
+  );
+  return { rows, finalRows, report, text: files['attempts.csv'] };
+}
+
+const VERIFY = { final_reads: true, fresh_keys: true, mix: { write: 1 } };
+
+test('an open loop sends every request of its schedule, and reads what was written', async (t) => {
+  const stack = memoryStack();
+  const events: object[] = [];
+  const config = loadConfig({ settings: { value_bytes: 8 } });
+  const { rows, report, text } = await load(t, stack, config, { announce: (event) => events.push(event) });
+  assert.deepEqual(report.totals, { offered: 100, ok: 100, fail: 0, unknown: 0, dropped: 0 });
+  assert.match(text, /\n#flushed,\d+,100,100\n$/);
+  const values = new Map<string, string>();
+  for (const [i, { op, key, argument, result, intended_ns }] of rows.entries()) {
+    assert.ok(Math.abs(Number(intended_ns) - report.started_ns - i * 1e6) <= 1);
+    if (op === 'write') values.set(key, argument);
+    else assert.equal(result, values.get(key) ?? 'null');
+  }
+  assert.match(stack.store.get('k3')!, new RegExp(`^${values.get('3')}_[a-z]{7}$`));
+  assert.deepEqual(events[0], { event: 'started', started_ns: report.started_ns, anchor: report.anchor });
+});
+
+test('a driver that blocks the process shows in the lag', async (t) => {
+  const block = async () => void Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 3);
+  const { report } = await load(
+    t,
+    memoryStack(() => ({ read: block, write: block })),
+    loadConfig(),
+  );
+  const { median, p99, max } = report.dispatch_lag_ns;
+  assert.ok(median > 90e6 && p99 > 190e6 && max > 190e6, JSON.stringify(report.dispatch_lag_ns));
+});
+
+test('a request that hangs is unknown after its deadline, and keeps its place', async (t) => {
+  const config = loadConfig({ settings: { operation_timeout_s: 0.01 } });
+  const arrivals = { kind: 'open', rate_per_s: 1000, spacing: 'uniform', in_flight: 5 } as const;
+  const { rows, report } = await load(
+    t,
+    memoryStack(() => ({ read: never, write: never })),
+    { ...config, arrivals },
+  );
+  assert.deepEqual(report.totals, { offered: 100, ok: 0, fail: 0, unknown: 5, dropped: 95 });
+  assert.deepEqual(
+    rows
+      .filter(({ outcome }) => outcome === 'unknown')
+      .map(({ client, done_ns, error }) => [client, done_ns, error]),
+    ['0', '1', '2', '3', '4'].map((client) => [client, '', 'not answered by its deadline']),
+  );
+});
+
+test('without a deadline, the workers of a closed loop wait until the drain is over', async (t) => {
+  const config = {
+    ...loadConfig({ ratePerS: null, durationS: 0.5, settings: { operation_timeout_s: 'none' } }),
+    drain_ms: 20,
+  };
+  const { rows, report } = await load(
+    t,
+    memoryStack(() => ({ write: never })),
+    config,
+  );
+  const errors = rows.filter(({ op }) => op === 'write').map(({ error }) => error);
+  assert.deepEqual(errors, Array(4).fill('not answered by the end of the load'));
+  assert.equal(report.dispatch_lag_ns, undefined);
+});
+
+test('an error is unknown, is not retried, and becomes one line without secrets', async (t) => {
+  let calls = 0;
+  const write = () => {
+    calls++;
+    throw new Error('#1 "hunter22",\r\nrefused', { cause: new AggregateError([new RangeError('closed')]) });
+  };
+  const redact = (text: string) => text.replaceAll('hunter22', '…');
+  const { rows } = await load(
+    t,
+    memoryStack(() => ({ write })),
+    loadConfig({ settings: { mix: { write: 1 } } }),
+    { redact },
+  );
+  assert.equal(calls, 100);
+  assert.deepEqual(
+    [rows[0]!.outcome, rows[0]!.error],
+    ['unknown', '#1 "…", refused (AggregateError (RangeError: closed))'],
+  );
+});
+
+test('bytes and numbers are values, a foreign text is kept, and an object is told', async (t) => {
+  const answers: unknown[] = [Buffer.from('7'), 8, 9n, undefined, 'a,"b"', { value: '7' }];
+  const stack = memoryStack(() => ({ read: async () => answers.shift() as string }));
+  const { rows } = await load(t, stack, loadConfig({ settings: { mix: { read: 1 } } }));
+  assert.deepEqual(
+    rows.slice(0, 5).map(({ result }) => result),
+    ['7', '8', '9', 'null', JSON.stringify('a,"b"')],
+  );
+  assert.match(rows[5]!.error, /expected the value as a string.*received { value: '7' }/);
+});
+
+test('a stop ends the load early, with complete files', async (t) => {
+  const stop = new AbortController();
+  const stack = memoryStack((store) => ({
+    write: async (key, value) => store.set(key, value).size === 5 && stop.abort(),
+  }));
+  const config = loadConfig({ durationS: 3600, settings: VERIFY });
+  const { report } = await load(t, stack, config, { stop: stop.signal, settled: never() });
+  assert.deepEqual(report.totals, { offered: 10, ok: 10, fail: 0, unknown: 0, dropped: 0 });
+});
+
+test('final reads wait until they are told, use a new connection, and are repeated until they succeed', async (t) => {
+  let [isSettled, failures] = [false, 0];
+  const stack = memoryStack((store, connection) => {
+    if (connection === 1) return { read: never };
+    assert.ok(isSettled);
+    if (connection === 2) throw new Error('no leader yet');
+    return { read: async (key) => (failures++ < 6 ? Promise.reject(new Error('busy')) : store.get(key)) };
+  });
+  const settled = sleep(400).then(() => {
+    isSettled = true;
+  });
+  const { finalRows } = await load(t, stack, loadConfig({ settings: VERIFY }), { settled });
+  assert.equal(finalRows.filter(({ outcome }) => outcome === 'unknown').length, 6);
+  const found = finalRows
+    .filter(({ outcome }) => outcome === 'ok')
+    .map(({ key, result }) => [`k${key}`, result] as const);
+  assert.deepEqual(new Map(found), stack.store);
+});
+
+test('final reads leave a connection that hangs', async (t) => {
+  const stack = memoryStack((_, connection) => (connection === 2 ? { read: never } : {}));
+  const { finalRows } = await load(t, stack, loadConfig({ settings: VERIFY }));
+  assert.equal(finalRows.filter(({ outcome }) => outcome === 'ok').length, 100);
+});
+
+test('final reads end when their time is up', async (t) => {
+  const config = { ...loadConfig({ settings: VERIFY }), final_timeout_ms: 300 };
+  const { rows, report } = await load(
+    t,
+    memoryStack(() => ({ read: never })),
+    config,
+  );
+  assert.deepEqual(report.totals, { offered: 104, ok: 100, fail: 0, unknown: 4, dropped: 0 });
+  assert.equal(rows.length, 104);
+});
+
+test('a load that cannot connect, or that is to make lists, says so', async (t) => {
+  const refusing = { nodes: [], connect: () => Promise.reject(new Error('wrong password')) };
+  await assert.rejects(
+    load(t, refusing, { ...loadConfig(), setup: { timeout_ms: 50 } }),
+    /connect\(\) did not succeed in time: wrong password/,
+  );
+  await assert.rejects(
+    load(t, memoryStack(), loadConfig({ workload: 'lists' })),
+    /can only read and write, received append/,
+  );
+});
+
+test('the seed decides the operations, and Zipf’s law their keys', () => {
+  const keysOf = (seed: number) => {
+    const generator = new Generator(loadConfig({ seed, settings: { keys: 3, zipf: 1 } }));
+    return Array.from({ length: 11_000 }, () => generator.next().key);
+  };
+  assert.deepEqual(keysOf(1), keysOf(1));
+  assert.notDeepEqual(keysOf(1), keysOf(2));
+  const thousands = [0, 1, 2].map((key) => Math.round(keysOf(1).filter((one) => one === key).length / 1000));
+  assert.deepEqual(thousands, [6, 3, 2]);
+});
+
+test('with fresh keys, a read takes the key of the last acknowledged write', () => {
+  const generator = new Generator(loadConfig({ settings: { keys: 1, fresh_keys: true } }));
+  let [latest, writes] = [0, 0];
+  for (let i = 0; i < 50; i++) {
+    const operation = generator.next();
+    assert.equal(operation.key, operation.write ? 2 + writes++ : latest);
+    generator.update(operation, i % 3 === 0);
+    if (operation.write && i % 3 === 0) latest = operation.key;
+  }
+});
+
+test('the gaps of a Poisson schedule are exponential', () => {
+  const times = Array.from(
+    { length: 10_001 },
+    schedule({ kind: 'open', rate_per_s: 100, spacing: 'poisson', in_flight: 1 }, 1),
+  );
+  const longGaps = times.slice(1).filter((time, i) => time - times[i]! > 10);
+  assert.ok(Math.abs(times.at(-1)! / 100_000 - 1) < 0.03);
+  assert.ok(Math.abs(longGaps.length / 10_000 - 1 / Math.E) < 0.02);
+});
