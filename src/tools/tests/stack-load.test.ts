@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'vitest';
 import { csv } from '../../common/csv.js';
+import { writeCountsSql } from '../../dataset/checked-writes.js';
 import { openDataset } from '../../results/core/open.js';
 import { madeUpClient } from '../testing/made-up-client.js';
 import { ingestInto } from '../testing/made-up-dataset.js';
@@ -40,6 +41,6 @@ test('the files of a stack’s load are ingested, and count lost writes but not 
   await ingestInto(folder, join(folder, 'data'));
   const data = await openDataset(join(folder, 'data'));
   t.onTestFinished(() => data.close());
-  const [run] = await data.query('SELECT lost_writes, verified_writes, unverified_writes FROM runs');
-  assert.deepEqual(run, { lost_writes: 20, verified_writes: 70, unverified_writes: 0 });
+  const [run] = await data.query(writeCountsSql());
+  assert.deepEqual(run, { run_id: 'lossy', lost_writes: 20, verified_writes: 70, unverified_writes: 0 });
 });
