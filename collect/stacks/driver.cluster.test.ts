@@ -114,3 +114,15 @@ test('a file that throws is refused with its line, and the watcher ends when nob
     (await engine.call<unknown[]>('GET', `/containers/json?filters=${filters}`)).length === 0;
   assert.ok(await pollUntil(haveEnded, { everyMs: 100, forMs: 30_000 }));
 });
+
+test('a stack that is not ready in time, or whose process ends, is told', async () => {
+  const start = async (text: string, readyWithinS: number) => {
+    const { path, description } = stackFile(root, 'slow.ts', { 'slow.ts': text });
+    return startWatcher(await bundleDriver({ path, description: { ...description, readyWithinS } }), place);
+  };
+  await assert.rejects(
+    start('await new Promise(() => {});', 1),
+    /slow\.ts: the stack was not ready after 1 s: /,
+  );
+  await assert.rejects(start(`console.log('no licence'); process.exit(3);`, 60), /exit code 3 .*no licence/s);
+});
