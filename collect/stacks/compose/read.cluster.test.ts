@@ -74,10 +74,13 @@ test('a missing file, a broken file and an unknown node are each named', async (
 });
 
 test('the name of an image is only redacted if a variable went into it', async (t) => {
-  const file = `services: { db: { image: "debian:trixie-slim" }, app: { image: "debian:\${TAG}" } }`;
-  const compose = await readCompose(composeProject(t, { 'compose.yaml': file, '.env': 'TAG=trixie-slim' }));
-  const images = await prepareImages(compose, localEngine(), () => {});
-  assert.deepEqual(images.map(({ name }) => name).sort(), ['debian:[redacted]', 'debian:trixie-slim']);
+  const nameOf = async (image: string) => {
+    const files = { 'compose.yaml': `services: { db: { image: "${image}" } }`, '.env': 'TAG=trixie-slim' };
+    const [db] = await prepareImages(await readCompose(composeProject(t, files)), localEngine(), () => {});
+    return db!.name;
+  };
+  assert.equal(await nameOf('debian:trixie-slim'), 'debian:trixie-slim');
+  assert.equal(await nameOf('debian:$TAG'), 'debian:[redacted]');
 });
 
 test('an image that cannot be pulled or built is named, with the cause', async (t) => {
