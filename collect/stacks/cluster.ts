@@ -39,9 +39,13 @@ export const stackCluster = (stack: PreparedStack, spec: ClusterSpec): Promise<C
     const config = clientConfig(spec.load!, compose.stack.description.nodes);
     const id = await createContainer(engine, label, loadContainer(driver, place, config));
     containers.set(CLIENT_NODE, { machine, id });
+    // without its watcher, a run would record that there is no leader
+    const watcherLoss = containers.exitOf({ name: 'watcher' }).then((code): never => {
+      throw new Error(`the process that asks for the leader ended with exit code ${code}: see watcher.log`);
+    });
     return {
       ...nodes,
-      driver: containerDriver(containers, CLIENT_NODE),
+      driver: containerDriver(containers, CLIENT_NODE, watcherLoss),
       otherLogs: () => logsOf(stack),
       async down() {
         await close();

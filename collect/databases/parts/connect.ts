@@ -4,16 +4,15 @@ import {
   databaseDescription,
 } from '../../../src/vocabulary/databases.js';
 import { rethrowBugs } from '../../environment-error.js';
-import type { Node } from '../../runtimes/parts/runtime.js';
 import { DATABASE_FOLDERS } from '../index.js';
-import type { Address, Database, LeaderClient, NodeClient } from './database.js';
+import type { Address, Database, LeaderClient, NodeClient, Reachable } from './database.js';
 
 export function connectTo(address: Address, timeoutMs: number): NodeClient {
   return databaseByName(address.database ?? 'dqlite').connect(address, timeoutMs);
 }
 
 /** Connects to a node of any system, to ask it for the leader. */
-export function leaderClientOf(node: Node, timeoutMs: number): LeaderClient {
+export function leaderClientOf(node: Reachable, timeoutMs: number): LeaderClient {
   return node.connect?.(timeoutMs) ?? connectTo(node.address, timeoutMs);
 }
 

@@ -9,6 +9,13 @@ export interface Address {
   database?: DatabaseName;
 }
 
+/** How to reach a node. */
+export interface Reachable {
+  readonly address: Address;
+  /** Connects to a node that runs none of the built-in databases. */
+  connect?(timeoutMs: number): LeaderClient;
+}
+
 /** A voter has a copy of the log, and votes. A standby has a copy but no vote, and can become a voter. A spare has neither. */
 export type MemberRole = (typeof MEMBER_ROLES)[number];
 

@@ -9,16 +9,16 @@ export const CLIENT_OUTPUT = '/results';
 
 /**
  * Returns the driver in the container of `node`: the client, or the node that runs the 2022 benchmark.
- * @param hostLoss rejects when a host is lost
+ * @param breakdown rejects when the run cannot go on, as when a host is lost
  */
 export function containerDriver(
   containers: Containers,
   node: Node,
-  hostLoss?: Promise<never>,
+  breakdown?: Promise<never>,
 ): DriverProcess {
   const isClient = node === CLIENT_NODE;
   const ownExit = containers.exitOf(node, isClient ? 'next-exit' : 'not-running');
-  const exit = hostLoss ? Promise.race([ownExit, hostLoss]) : ownExit;
+  const exit = breakdown ? Promise.race([ownExit, breakdown]) : ownExit;
   exit.catch(() => {}); // avoids an unhandled rejection if the run has already failed
   return {
     node,
