@@ -44,7 +44,12 @@ export async function createCampaign(options: CollectOptions, stacks: Stacks): P
     // `runnableScenarios` probes the machine, so the programs that it needs are installed first
     if (!dryRun)
       await options.setUp(withDebianReleases({ runtime, releases, workloads }, { ...builds, ...stacks }));
-    const { scenarios, refused } = await runnableScenarios(everyFaultScenarios(), runtime, options.hosts);
+    // a stack's usual way to lose writes, a cut from the peers, has no scenario outside of lost-leader/
+    const candidates = [
+      ...everyFaultScenarios(),
+      ...(descriptions.length > 0 ? ['lost-leader/cut-off-from-peers'] : []),
+    ];
+    const { scenarios, refused } = await runnableScenarios(candidates, runtime, options.hosts);
     for (const reason of refused) say(`Left out: ${reason}`);
     names = [...new Set([...names, ...scenarios])];
   }

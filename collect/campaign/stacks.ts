@@ -38,10 +38,9 @@ export async function readStacks(
 
 /** Refuses a Compose file that lacks a node, or cannot be isolated. Returns false if that cannot be checked yet, because Compose is missing. */
 export async function checkComposeFiles(stacks: Stacks): Promise<boolean> {
-  for (const stack of Object.values(stacks)) {
-    if (!(await hasCompose())) return false;
-    await readCompose(stack);
-  }
+  const files = Object.values(stacks);
+  if (files.length > 0 && !(await hasCompose())) return false;
+  await Promise.all(files.map((stack) => readCompose(stack)));
   return true;
 }
 

@@ -124,6 +124,12 @@ test('all missing packages are named in one command, with its folder', async (t)
   assert.ok(message.endsWith(`In ${path('')}, type: npm install @scope/absent absent`), message);
 });
 
+test('the command installs what package.json lists, or makes a package.json first', async (t) => {
+  const listed = { 'package.json': '{ "dependencies": { "absent": "1.0.0" } }' };
+  assert.match(await refusal(described(t, `import 'absent';`, listed)), /type: npm install$/);
+  assert.match(await refusal(described(t, `import 'absent';`)), /type: npm init -y && npm install absent$/);
+});
+
 test('a folder, a Compose file or a wrong name leads to the stack’s file', async (t) => {
   const path = writeStackFiles(t, { 'mine.ts': stackSource(), 'compose.yml': COMPOSE_FILE });
   for (const [name, problem] of Object.entries({

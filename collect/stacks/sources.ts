@@ -3,6 +3,8 @@ import { isBuiltin } from 'node:module';
 import { dirname, join, resolve } from 'node:path';
 import { type BuildFailure, build, type Message, type Plugin } from 'esbuild';
 import { UserError } from '../../src/common/errors.js';
+import { packageRoot } from '../../src/common/paths.js';
+import { readText } from '../../src/common/read-text.js';
 
 /**
  * Bundles a stack's file with the user's files that it imports, for `evaluateStack`. Every package and every module of Node becomes a
@@ -34,7 +36,7 @@ export async function bundleSources(path: string): Promise<{ bundle: string; sou
   if (missingPackages.size > 0) {
     const names = [...missingPackages].sort();
     throw new UserError(
-      `${path} imports ${names.join(', ')}, which ${names.length > 1 ? 'are' : 'is'} not installed. In ${packageFolderOf(folder)}, type: npm install ${names.join(' ')}`,
+      `${path} imports ${names.join(', ')}, which ${names.length > 1 ? 'are' : 'is'} not installed. ${installAdvice(names, folder)}`,
     );
   }
   const sources = Object.keys(metafile.inputs).filter((one) => !/^(<stdin>$|stand-in:)/.test(one));
@@ -68,8 +70,15 @@ function describeError({ text, location }: Message, folder: string): string {
   return `${resolve(folder, location.file)}, line ${location.line}: ${text}\n  ${location.lineText.trim().slice(0, 200)}`;
 }
 
-/** npm installs into the nearest folder with a package.json. */
-const packageFolderOf = (folder: string) => findUp(folder, 'package.json') ?? folder;
+/** npm installs into the nearest folder with a package.json. That must not be the toolkit's own, in whose checkout a stack may lie. */
+function installAdvice(packages: readonly string[], folder: string): string {
+  const project = findUp(folder, 'package.json');
+  const names = packages.join(' ');
+  if (!project || project === packageRoot) return `In ${folder}, type: npm init -y && npm install ${names}`;
+  const manifest = readText(join(project, 'package.json'));
+  const areListed = packages.every((name) => manifest.includes(`"${name}":`));
+  return `In ${project}, type: npm install${areListed ? '' : ` ${names}`}`;
+}
 
 /** Returns the nearest folder that has this entry, from `folder` upwards. */
 function findUp(folder: string, entry: string): string | undefined {
