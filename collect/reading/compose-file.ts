@@ -7,6 +7,6 @@ export function refuseComposeFile(text: string, path: string): void {
     ? 'If it is one of the 2022 evaluation, a scenario in 2022/ does the same, for example: npm run collect -- 2022/crash-leader\n'
     : '';
   throw new UserError(
-    `${path} is a Compose file, not a scenario. ${of2022}To inject faults into your own services, write a short TypeScript file beside it that names the nodes and says how to read and write (collect/stacks/README.md). Then type: npm run collect -- --stack FILE.ts`,
+    `${path} is a Compose file, not a scenario. ${of2022}To inject faults into your own services, write a short TypeScript file beside it that names the nodes and says how to read and write (docs/stacks.md). Then type: npm run collect -- --stack FILE.ts`,
   );
 }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { appendFileSync, existsSync } from 'node:fs';
+import { appendFileSync, existsSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { type TestContext, test } from 'vitest';
@@ -68,6 +68,13 @@ for (const [name, code] of Object.entries(USES_OF_PACKAGES)) {
     assert.equal((await described(t, `#!/usr/bin/env node\n${code}\n${stackSource()}`)).nodes.length, 3);
   });
 }
+
+test('a file may be in UTF-16, and import by an alias of tsconfig.json', async (t) => {
+  const tsconfig = JSON.stringify({ compilerOptions: { paths: { '@own/*': ['./*'] } } });
+  const path = writeStackFiles(t, { 'tsconfig.json': tsconfig, 'base.ts': stackSource() });
+  writeFileSync(path('mine.ts'), `\ufeffexport { default } from '@own/base';\r\n`, 'utf16le');
+  assert.equal((await describeStack(path('mine.ts'))).description.nodes.length, 3);
+});
 
 test('a stack may be an instance of a class', async (t) => {
   const source = `class Mine { pool = 1; nodes = ['a']; connect() {} leader() {} } export default new Mine();`;

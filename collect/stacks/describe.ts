@@ -87,7 +87,7 @@ function requireSourceFile(file: string): void {
   const advice =
     candidates.length > 0 && candidates.length <= 5
       ? `Did you mean ${candidates.join(' or ')}?`
-      : 'That file lies beside the Compose file, names the nodes, and says how to read and write: see collect/stacks/README.md';
+      : 'That file lies beside the Compose file, names the nodes, and says how to read and write: see docs/stacks.md';
   const kind = stats?.isDirectory()
     ? 'a folder'
     : /\.ya?ml$/i.test(file)

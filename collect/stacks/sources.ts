@@ -52,12 +52,17 @@ function replacePackages(missingPackages: Set<string>): Plugin {
         const name = /^(@[^/]+\/)?[^/]+/.exec(path)![0];
         // a stack imports only types from the toolkit
         if (!isBuiltin(path) && name !== 'dqlite-reliability') {
-          const { errors } = await bundler.resolve(path, { kind, resolveDir, importer, pluginData: true });
+          const found = await bundler.resolve(path, { kind, resolveDir, importer, pluginData: true });
+          const { errors } = found;
+          // an alias in tsconfig.json, or a link, leads to the user's own files
+          if (errors.length === 0 && !found.path.includes('/node_modules/')) return undefined;
           if (errors.length > 0 && findUp(resolveDir, join('node_modules', name))) return { errors };
           if (errors.length > 0) missingPackages.add(name);
         }
         return { path, namespace: 'stand-in' };
       });
+      // esbuild itself reads only UTF-8
+      bundler.onLoad({ filter: /\.([cm]?[jt]s|json)$/, namespace: 'file' }, ({ path }) => ({ contents: readText(path), loader: 'default' }));
       bundler.onLoad({ filter: /^/, namespace: 'stand-in' }, () => ({
         contents: 'module.exports = globalThis.standIn();',
       }));

@@ -59,7 +59,7 @@ export const collect: DefineCommand = (program) => {
     )
     .option(
       '--stack <files>',
-      'measure your own Compose file: give the TypeScript file beside it, or several separated by commas; see collect/stacks/README.md',
+      'measure your own Compose file: give the TypeScript file beside it, or several separated by commas; see docs/stacks.md',
       (text: string, earlier: string[] = []) => [
         ...earlier,
         ...(existsSync(text) ? [text] : commaList(text)),
