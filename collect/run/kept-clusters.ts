@@ -1,9 +1,9 @@
-import { databaseDescription, parseRelease } from '../../src/vocabulary/databases.js';
 import { WORKLOADS } from '../../src/vocabulary/workloads.js';
 import { rethrowBugs } from '../environment-error.js';
 import { MECHANICS } from '../faults/index.js';
 import { initialRolesOf } from '../load/node-roles.js';
 import type { Configuration } from '../planning/planned-run.js';
+import { systemOf } from '../planning/system.js';
 import type { Cluster, ClusterSpec, Runtime } from '../runtimes/parts/runtime.js';
 
 /**
@@ -15,11 +15,11 @@ import type { Cluster, ClusterSpec, Runtime } from '../runtimes/parts/runtime.js
  */
 type ClusterUse = 'shared' | 'renewed' | 'exclusive';
 
-export function clusterUseOf({ faults, release, nodeSettings }: Configuration): ClusterUse {
+export function clusterUseOf({ faults, release, stack, nodeSettings }: Configuration): ClusterUse {
   // a fault can permanently promote a standby or spare to voter, but the next run needs the planned roles
   if (faults.length > 0 && initialRolesOf(nodeSettings).some((role) => role !== 'voter')) return 'exclusive';
   // nodes of other databases may still be recovering when a run ends
-  if (!databaseDescription(parseRelease(release).database).speaksDqlite) return 'exclusive';
+  if (!systemOf({ release, stack }).can('reuse')) return 'exclusive';
   const needs = new Set(faults.flatMap(({ kind }) => MECHANICS[kind].needs));
   if (needs.has('members') || needs.has('releases') || needs.has('volumes')) return 'exclusive';
   return needs.has('memory-limit') ? 'renewed' : 'shared';

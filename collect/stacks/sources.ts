@@ -62,7 +62,10 @@ function replacePackages(missingPackages: Set<string>): Plugin {
         return { path, namespace: 'stand-in' };
       });
       // esbuild itself reads only UTF-8
-      bundler.onLoad({ filter: /\.([cm]?[jt]s|json)$/, namespace: 'file' }, ({ path }) => ({ contents: readText(path), loader: 'default' }));
+      bundler.onLoad({ filter: /\.([cm]?[jt]s|json)$/, namespace: 'file' }, ({ path }) => ({
+        contents: readText(path),
+        loader: 'default',
+      }));
       bundler.onLoad({ filter: /^/, namespace: 'stand-in' }, () => ({
         contents: 'module.exports = globalThis.standIn();',
       }));
