@@ -1,6 +1,7 @@
 import { counted } from '../common/counted.js';
 import { groupBy } from '../common/group.js';
 import { meanOf } from '../results/core/interval.js';
+import { databasesOf } from '../results/core/one-database.js';
 import { downtimeCurve } from '../results/derived/downtime-curves.js';
 import { estimatesCsv } from '../results/derived/estimates.js';
 import { type Impact, impacts, lostWrites, outageOf, worstFirst } from '../results/derived/impacts.js';
@@ -61,7 +62,7 @@ async function query(data: Queryable): Promise<Matrix> {
     );
   const withCurve = async (one: Place): Promise<Cell> => ({ ...one, curve: await downtimeCurve(data, one) });
   const blocks: Cell[][][] = [];
-  // one fault alone in a second block would get a time axis of another length
+  // five faults are three and two, so that none stands alone
   const perBlock = columns.length === MAX_COLUMNS + 1 ? MAX_COLUMNS - 1 : MAX_COLUMNS;
   for (let from = 0, rows = 0; from < columns.length; from += perBlock) {
     const block = columns.slice(from, from + perBlock).sort(mildestFirst);
@@ -72,7 +73,8 @@ async function query(data: Queryable): Promise<Matrix> {
   const leftOut = columns.length - blocks.flat().length;
   const rows = [...groupBy(blocks.flat(2), ({ system }) => system).values()].sort(mildestFirst);
   const drawn = new Set(blocks.flat(2).map(databaseKey));
-  const absent = all.filter((one) => !drawn.has(databaseKey(one))).map(shortDatabaseLabels(all));
+  const known = await databasesOf(data);
+  const absent = known.filter((one) => !drawn.has(databaseKey(one))).map(shortDatabaseLabels(known));
   const notDrawn = commaList(leftOut > 0 && counted(leftOut, 'milder fault'), ...new Set(absent));
   const note = notDrawn ? `Not drawn: ${notDrawn}` : null;
   return { blocks, systems: rows.map(([one]) => one!.system), note };

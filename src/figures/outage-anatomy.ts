@@ -3,6 +3,7 @@ import { mainSetting } from '../results/core/setting.js';
 import { estimatesCsv } from '../results/derived/estimates.js';
 import { type LeaderOutage, leaderOutages, outageOf, worstFirst } from '../results/derived/impacts.js';
 import { causesLeaderLoss, type TrialRecovery } from '../results/derived/leader-losses.js';
+import { trials } from '../results/derived/trials.js';
 import { isStack } from '../vocabulary/databases.js';
 import { minRowHeight, noteBelow, rowAxis, styleEncoding } from './parts/axis.js';
 import { figure, type Spec } from './parts/figure.js';
@@ -13,7 +14,13 @@ import {
   someLostWords,
   trialsWordsOf,
 } from './parts/impact-words.js';
-import { faultLabels, haveSeveralReleases, settingLabels, wrapLabel } from './parts/labels.js';
+import {
+  faultLabels,
+  haveSeveralReleases,
+  settingLabels,
+  shortDatabaseLabels,
+  wrapLabel,
+} from './parts/labels.js';
 import { textsAtRight } from './parts/layers.js';
 import { commaList, faultOnRole, faultVariantWords, round, uncapitalize } from './parts/words.js';
 
@@ -30,8 +37,8 @@ const PHASES = [
   { name: 'some answers', colour: '$none' },
 ];
 
-/** `onlyRelease` is set if the rows of other releases were left out. `leftOut` counts the rows of stacks that are not drawn. */
-type Row = LeaderOutage & { onlyRelease?: string | null; leftOut?: number };
+/** `onlyRelease` is set if the rows of other releases were left out. `notes` say what else was. */
+type Row = LeaderOutage & { onlyRelease?: string | null; notes?: string[] };
 
 export default figure<Row[]>({
   name: 'outage-anatomy',
@@ -45,17 +52,27 @@ export default figure<Row[]>({
     );
     const releasesIn = () => new Set(kept.map(({ debian_release }) => debian_release)).size;
     const hadSeveralReleases = haveSeveralReleases(kept);
-    const stackRows = kept.filter(isStack).length;
-    // while there are too many rows, keeps only the database, the release and the campaign that the other figures show
+    const hasStacks = kept.some(isStack);
+    // while there are too many rows, keeps only the database, the release and the campaign that the other figures show. A user's
+    // stacks are all wanted, so with them only the mildest rows go
     const main = await mainSetting(data);
     for (const name of ['database', 'debian_release', 'campaign'] as const) {
-      const fewer = kept.filter((one) => one[name] === main[name] || isStack(one) || someLostWords(one.runs));
-      if (kept.length > MAX_ROWS && fewer.length > 0) kept = fewer;
+      const fewer = kept.filter((one) => one[name] === main[name] || someLostWords(one.runs));
+      if (!hasStacks && kept.length > MAX_ROWS && fewer.length > 0) kept = fewer;
     }
+    const milder = hasStacks ? kept.length - MAX_ROWS : 0;
     kept = kept.sort(worstFirst).slice(0, MAX_ROWS).reverse();
     const onlyRelease = hadSeveralReleases && releasesIn() === 1 ? kept[0]!.debian_release : null;
-    const leftOut = stackRows - kept.filter(isStack).length;
-    return kept.map((one) => ({ ...one, onlyRelease, leftOut }));
+    const leaderless = (await trials(data)).filter((one) => one.leaderless);
+    const notes = [
+      ...(milder > 0 ? [`Not drawn: ${counted(milder, 'milder row')}`] : []),
+      ...new Set(
+        leaderless
+          .map(shortDatabaseLabels(leaderless))
+          .map((label) => `Not drawn: ${label}, which has no leader`),
+      ),
+    ];
+    return kept.map((one) => ({ ...one, onlyRelease, notes }));
   },
   spec,
   tables: (all) => estimatesCsv(all, 'downtime_s', 'longest_gap_s', 'failover_s', 'lost_writes'),
@@ -123,7 +140,7 @@ function spec(all: readonly Row[]): Spec {
       `At right: ${hasDowntime ? 'downtime' : gap}, ${trialsWordsOf(all)}`,
       ...(all.some(isOtherMeasure) ? [`*: ${gap}, in a closed loop`] : []),
       ...(all[0]!.onlyRelease ? [`Release: ${all[0]!.onlyRelease}`] : []),
-      ...(all[0]!.leftOut ? [`Not drawn: ${counted(all[0]!.leftOut, 'milder fault')} of stacks`] : []),
+      ...(all[0]!.notes ?? []),
     ]),
     height: { step: height },
     layer: [

@@ -8,7 +8,7 @@ import { lostWritesWords } from '../figures/parts/impact-words.js';
 import { isDisturbed } from '../findings/setting.js';
 import { impactByRun, type RunImpact } from '../results/derived/impacts.js';
 import { allRuns } from '../results/runs/run.js';
-import { databaseLabels } from '../vocabulary/databases.js';
+import { databaseLabels, isStack } from '../vocabulary/databases.js';
 import { hasFlag } from '../vocabulary/flags.js';
 import { reportSections, type Section } from './content.js';
 import { bundleScript } from './script.js';
@@ -26,7 +26,7 @@ export async function renderReport(data: Dataset, onBroken?: () => void): Promis
   const head = html`<meta http-equiv="Content-Security-Policy" content="${POLICY}">`;
   const body = html`<header>
 <h1>${title}</h1>
-<p>${summaryOfWrites([...(await impactByRun(data)).values()])} ${summaryOfRuns(runs)} ${summaryOfVerdicts(sections)}</p>
+<p>${summaryOfWrites([...(await impactByRun(data)).values()])} ${summaryOfRuns(runs)} ${summaryOfVerdicts(sections, runs)}</p>
 <nav aria-label="Contents">${sections.map(({ id, title }) => html`<a href="#${id}">${title}</a> `)}</nav>
 </header>
 <main>
@@ -58,15 +58,18 @@ function summaryOfWrites(impacts: readonly RunImpact[]): string {
   return words ? `${capitalize(words)}.` : '';
 }
 
-function summaryOfVerdicts(sections: readonly Section[]): string {
+function summaryOfVerdicts(sections: readonly Section[], runs: readonly Row<'runs'>[]): string {
   const table = sections.find(({ id }) => id === 'consistency')?.table;
   if (!table) return '';
   const sum = (column: string) =>
     table.rows.reduce((total, row) => total + Number(row[table.names.indexOf(column)] ?? 0), 0);
   const judgedRuns = sum('valid') + sum('invalid');
-  return judgedRuns === 0
-    ? ''
-    : `Clients saw inconsistent data in ${sum('invalid')} of ${counted(judgedRuns, 'run')}.`;
+  if (judgedRuns === 0) return '';
+  const share = `${sum('invalid')} of ${counted(judgedRuns, 'run')}`;
+  // a stack may promise so little that a run with stale reads is valid
+  return runs.some(isStack)
+    ? `What the system promises was broken in ${share}.`
+    : `Clients saw inconsistent data in ${share}.`;
 }
 
 /** Says how many runs there are, and warns if the machine was busy during most of them, or if the load fell behind in any. */

@@ -62,12 +62,17 @@ export function matrixSpec({ blocks, systems, note }: Matrix): Spec {
     spacing: 12,
     vconcat: blocks.map((block, i) => ({
       ...(i === 0 && { title: { ...plotHeading(heading), anchor: 'start' } }),
-      ...blockSpec(block, systems, round(Math.max(1, ...ends), 4)),
+      ...blockSpec(block, systems, round(Math.max(1, ...ends), 4), blocks[0]!.length > 2 ? 2 : 4),
     })),
   } as Spec;
 }
 
-function blockSpec(columns: readonly Cell[][], systems: readonly string[], endS: number): object {
+function blockSpec(
+  columns: readonly Cell[][],
+  systems: readonly string[],
+  endS: number,
+  tickCount: number,
+): object {
   const cells = columns.flat();
   const rowLabel = (system: string) => {
     const mark = cells.some((one) => one.system === system && one.leaderless) ? NO_LEADER_MARK : '';
@@ -145,7 +150,7 @@ function blockSpec(columns: readonly Cell[][], systems: readonly string[], endS:
               scale: { domain: [0, endS], nice: false },
               axis: {
                 grid: false,
-                tickCount: columns.length > 2 ? 2 : 4,
+                tickCount,
                 labelFontSize: 8,
                 labelFlush: true,
                 labelOverlap: true,

@@ -6,6 +6,7 @@ import type { Dataset } from '../../dataset/open.js';
 import databases from '../../figures/databases.js';
 import everyRequest from '../../figures/every-request.js';
 import { figures } from '../../figures/index.js';
+import outageAnatomy from '../../figures/outage-anatomy.js';
 import type { Matrix } from '../../figures/parts/downtime-matrix.js';
 import { captionsOf } from '../../figures/parts/figure.js';
 import { FINDINGS_TABLES } from '../../findings/tables.js';
@@ -99,6 +100,8 @@ test('all systems stand under the same five losses, also two with one label, and
   );
   const panels = JSON.stringify(everyRequest.spec(await everyRequest.query(data, {})));
   for (const system of systems) assert.ok(panels.includes(system), system);
+  const anatomy = JSON.stringify(outageAnatomy.spec(await outageAnatomy.query(data, {})));
+  assert.match(anatomy, /Not drawn: 5 milder rows.*Not drawn: Galera, which has no leader/);
   const counts = countVerdicts(await allRuns(data)).filter(({ scenario }) => scenario === 'killed');
   assert.deepEqual(
     counts.map(({ release }) => release),
