@@ -86,10 +86,11 @@ for (const seed of [1, 2])
     const worstRun = worstOf(runs);
     const headline = plain(sections[0]!.title);
     assert.ok(
-      headline.startsWith(`${worstRun.label} of the leader: ${truthOf(worstRun).join(', ')} in one run`),
+      headline.startsWith(
+        `${worstRun.label} of the leader, ${worstRun.system}: ${truthOf(worstRun).join(', ')} in one run`,
+      ),
       headline,
     );
-    assert.ok(headline.endsWith(`(${worstRun.system}).`), headline);
     const { points } = await textLayoutOf(figureOf('every-request').spec);
     assert.equal(points!.filter(({ text }) => text === 'cross').length, worstRun.lost);
 
