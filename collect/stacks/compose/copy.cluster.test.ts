@@ -55,7 +55,7 @@ const FILES = {
         hostname: first
         networks: [back]
         volumes: ["./data/db1:/data", "./conf:/conf", "shared:/shared"]
-        healthcheck: { test: [CMD, "true"], interval: 300ms }
+        healthcheck: { test: [CMD, "true"], interval: 1s, timeout: 3s, retries: 30 }
         labels: [traefik.enable=true]
       db2:
         <<: *db
