@@ -9,6 +9,9 @@ import { say } from '../common/say.js';
 import { measure } from '../measure.js';
 import { withDataset } from '../results/core/open.js';
 import { runsBySystem } from '../results/derived/system-runs.js';
+import { setUpCampaign } from '../setup/setup.js';
+import { DEFAULT_RELEASE } from '../vocabulary/releases.js';
+import { setupFingerprintOf } from './fingerprint.js';
 import { claimFolder, defaultFolder, type ResultPaths, resultPaths } from './folder.js';
 import { LOSS_NAMES, type Loss } from './losses.js';
 import { readSystems } from './systems.js';
@@ -27,7 +30,7 @@ export interface FailoverOptions extends LimitOptions {
 /** Makes each system lose its leader in five ways, and tells what that cost. `args` are stacks' files and names of built-in databases. */
 export async function failover(args: readonly string[], options: FailoverOptions): Promise<void> {
   const { faults = LOSS_NAMES, trials, rate, name, network } = options;
-  const { names, releases, files, fingerprints } = await readSystems(args);
+  const { names, releases, files, stacks } = await readSystems(args);
   const folder = options.out ?? defaultFolder(names);
   const paths = resultPaths(folder);
   const campaign = {
@@ -53,6 +56,16 @@ export async function failover(args: readonly string[], options: FailoverOptions
     await collect({ ...campaign, ...planOnly, out: paths.campaign });
     return;
   }
+  // Compose reads the stacks' files, so it must be installed first
+  if (files.length > 0)
+    await setUpCampaign({
+      runtime: 'compose',
+      releases: [DEFAULT_RELEASE],
+      workloads: new Set(['registers']),
+    });
+  const fingerprints: Record<string, string> = {};
+  for (const system of Object.keys(stacks).sort())
+    fingerprints[system] = await setupFingerprintOf(stacks[system]!);
   using claim = await claimFolder(folder, { systems: names, fingerprints, faults, trials, rate, name });
   await measure({ ...campaign, campaignFolder: paths.campaign, datasetFolder: paths.dataset });
   try {

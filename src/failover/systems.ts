@@ -1,6 +1,5 @@
 import { existsSync, statSync } from 'node:fs';
 import { readStacks } from '../../collect/campaign/stacks.js';
-import { fingerprintOf } from '../../collect/stacks/describe.js';
 import { UserError, unknownName } from '../common/errors.js';
 import { firstRepeated } from '../common/repeated.js';
 import { DATABASES, RELEASE_NAMES } from '../vocabulary/databases.js';
@@ -21,12 +20,6 @@ export async function readSystems(args: readonly string[]) {
   const repeated = firstRepeated(releases);
   if (repeated)
     throw new UserError(`${builtIns[releases.indexOf(repeated)]} is given twice: name each system only once`);
-  const stacks = Object.entries(await readStacks({ stack: files, releases }));
-  const fingerprints = stacks.map(async ([name, stack]) => [name, await fingerprintOf(stack)] as const);
-  return {
-    names: [...stacks.map(([name]) => name), ...builtIns].sort(),
-    releases,
-    files,
-    fingerprints: Object.fromEntries(await Promise.all(fingerprints)),
-  };
+  const stacks = await readStacks({ stack: files, releases });
+  return { names: [...Object.keys(stacks), ...builtIns].sort(), releases, files, stacks };
 }

@@ -86,28 +86,6 @@ export const firstError = result({
         'title: Writes\nquestion: How many writes?\nworkload: kvwrite\nworkers: 4\ndriver: leader\n',
     },
   },
-  'A database': {
-    edits: {
-      'src/vocabulary/databases.ts': [
-        `  etcd: { label`,
-        `  tiny: { label: 'Tiny', version: /^tiny\\t(\\S+)/m, shortTimeouts: [] },\n`,
-      ],
-      'collect/databases/index.ts': [
-        '  postgres,',
-        `  tiny: added,\n`,
-        `import added from './tiny/index.js';\n`,
-      ],
-    },
-    files: {
-      'collect/databases/tiny/index.ts': `import etcd from '../etcd/index.js';
-import type { Database } from '../parts/database.js';
-export default {
-  image: { build: 'golang-tiny-dev', run: 'tiny', imports: 'tiny.org/client' },
-  connect: etcd.connect,
-} satisfies Database;
-`,
-    },
-  },
   'A runtime': {
     edits: {
       'src/vocabulary/runtimes.ts': [
@@ -158,9 +136,7 @@ for (const [heading, { files = {}, edits = {} }] of Object.entries(ADDED)) {
     const touched = [...Object.keys(edits), ...Object.keys(files)];
     const folder = (path: string) => (path.includes('<') ? dirname(path) : path);
     assert.deepEqual(
-      touched
-        .map((path) => (listed.includes(path) ? path : dirname(path).replace(/\/tiny$/, '/<name>')))
-        .sort(),
+      touched.map((path) => (listed.includes(path) ? path : dirname(path))).sort(),
       listed.map(folder).sort(),
     );
   });
@@ -174,7 +150,6 @@ test('with these, everything compiles, and each is found', async () => {
     import { figures } from './dist/src/figures/index.js';
     import { faultVariantWords } from './dist/src/figures/parts/words.js';
     import { RUNTIME_KINDS } from './dist/collect/runtimes/index.js';
-    import { databaseByName } from './dist/collect/databases/parts/connect.js';
     import { hostFacts } from './dist/collect/campaign/host-facts.js';
     import { openSynthetic } from './dist/src/tools/testing/synthetic-dataset.js';
     import { openDataset } from './dist/src/results/core/open.js';
@@ -192,7 +167,7 @@ test('with these, everything compiles, and each is found', async () => {
     reference.close();
     console.log(JSON.stringify({
       runs: runs.map(({ run_id }) => run_id).sort(), rows: rows[0], hosts, facts: hostFacts().hostname,
-      label: faultVariantWords({ fault: 'hiccup', lifted: true }), own, runtime: RUNTIME_KINDS.nowhere.releases(), database: databaseByName('tiny').image.run,
+      label: faultVariantWords({ fault: 'hiccup', lifted: true }), own, runtime: RUNTIME_KINDS.nowhere.releases(),
     }));`;
   writeFileSync(join(copy, 'look.mjs'), script);
   const { stdout } = await execa(process.execPath, [join(copy, 'look.mjs')]);
@@ -204,12 +179,11 @@ test('with these, everything compiles, and each is found', async () => {
     label: 'Hiccup',
     own: [['svg', 'pdf', 'png', 'vl.json'].map((ending) => `reads-by-fault.${ending}`)],
     runtime: ['none'],
-    database: 'tiny',
   });
 });
 
-test('a fault, a runtime or a database whose mechanics are forgotten does not compile', async (t) => {
-  for (const file of ['faults', 'runtimes', 'databases'].map((folder) => `collect/${folder}/index.ts`)) {
+test('a fault or a runtime whose mechanics are forgotten does not compile', async (t) => {
+  for (const file of ['faults', 'runtimes'].map((folder) => `collect/${folder}/index.ts`)) {
     const text = readFileSync(join(copy, file));
     t.onTestFinished(() => writeFileSync(join(copy, file), text));
     cpSync(packagePath(file), join(copy, file));
@@ -217,7 +191,6 @@ test('a fault, a runtime or a database whose mechanics are forgotten does not co
   await assert.rejects(build(), (error: { all?: string }) => {
     assert.match(error.all ?? '', /collect\/faults\/index\.ts.*hiccup/s);
     assert.match(error.all ?? '', /collect\/runtimes\/index\.ts.*nowhere/s);
-    assert.match(error.all ?? '', /collect\/databases\/index\.ts.*tiny/s);
     return true;
   });
 });

@@ -86,11 +86,12 @@ test('the examples in the help work', async () => {
 
 test('the commands on pages can be parsed', async () => {
   const folders = ['.', 'figures', 'collect/scenarios', 'collect/scenarios/2022', 'data'];
-  const readme = folders.map((one) => readFileSync(packagePath(one, 'README.md'), 'utf8')).join('\n');
+  const pages = [...folders.map((one) => join(one, 'README.md')), 'docs/stacks.md'];
+  const readme = pages.map((page) => readFileSync(packagePath(page), 'utf8')).join('\n');
   const blocks = [...readme.matchAll(/```sh\n(.*?)```/gs)].flatMap(([, block]) => block!.split('\n'));
   const inline = [...readme.matchAll(/`(npm run [^`]* -- [^`]*)`/g)].map(([, line]) => line!);
   const lines = [...blocks, ...inline].map((line) => line.replace(/\s+#.*/, '').trim());
-  const typed = lines.filter((line) => line.startsWith('npm '));
+  const typed = lines.filter((line) => /^npm (?!install )/.test(line));
   assert.ok(typed.length > 10);
   for (const line of typed) await type(line, true);
 });

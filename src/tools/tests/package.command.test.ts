@@ -43,6 +43,12 @@ test('the package has what it runs with, and nothing that is there to make it', 
   );
   for (const file of ['dist/src/index.d.ts', 'dist/LICENSES.txt', 'data/shipped/example/runs.csv'])
     assert.ok(files.includes(file), file);
+  for (const file of [
+    'docs/stacks.md',
+    'collect/examples/valkey/valkey.ts',
+    'collect/examples/valkey/package.json',
+  ])
+    assert.ok(files.includes(file), file);
   const {
     private: isPrivate,
     overrides,

@@ -1,0 +1,57 @@
+import assert from 'node:assert/strict';
+import { appendFileSync, cpSync, existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { test } from 'vitest';
+import { describeStack } from '../../../collect/stacks/describe.js';
+import { packagePath } from '../../common/paths.js';
+import { setupFingerprintOf } from '../../failover/fingerprint.js';
+import { withDataset } from '../../results/core/open.js';
+import { impactByRun } from '../../results/derived/impacts.js';
+import { runCli } from '../testing/installed.js';
+import { temporaryFolder } from '../testing/made-up-runs.js';
+
+/** The keys that the trial of the driver writes before the load. */
+const TRIAL_KEYS = 2;
+
+test('a copy of Valkey’s example loses writes, and Valkey itself has the others', {
+  timeout: 15 * 60_000,
+}, async (context) => {
+  const folder = temporaryFolder(context);
+  cpSync(packagePath('collect/examples/valkey'), folder, { recursive: true });
+  await execa('npm', ['install', '--no-audit', '--no-fund'], { cwd: folder });
+  const command = [process.execPath, packagePath('dist/src/cli/main.js')];
+  const options = ['--faults', 'cut-off-from-peers', '--max-lost', '0', '--name', `valkey-${process.pid}`];
+  const installation = { folder, command, env: { GITHUB_STEP_SUMMARY: '' } };
+  const { exitCode, stdout, all } = await runCli(installation, 'failover', 'valkey.ts', ...options);
+
+  assert.match(stdout, /^Valkey with Sentinel, through ioredis 6\.2\.0\n/, all);
+  const [, ...cells] = /^cut off from its peers .* s +([\d,]+) of ([\d,]+) /m.exec(stdout) ?? [];
+  const [lost = 0, acknowledged = 0] = cells.map((cell) => Number(cell.replaceAll(',', '')));
+  assert.ok(lost > 100, all);
+  assert.match(stdout, new RegExp(`Not within the limits:\n.*: ${cells[0]} lost writes, expected at most 0`));
+  assert.equal(exitCode, 1);
+  const out = join(folder, 'failover/valkey');
+  for (const file of ['report.html', 'figures/every-request.png'])
+    assert.ok(existsSync(join(out, file)), file);
+
+  // the deposed primary copies the data of its successor, and logs the number of keys
+  const [impact] = (await withDataset(join(out, 'dataset'), impactByRun)).values();
+  const logs = join(out, 'campaign/captures', impact!.run_id, 'logs');
+  const log = readFileSync(join(logs, readdirSync(logs).find((name) => name.startsWith('valkey1'))!), 'utf8');
+  const keys = Number([...log.matchAll(/keys loaded: (\d+)/g)].at(-1)?.[1]) - TRIAL_KEYS;
+  const kept = acknowledged - lost;
+  assert.ok(kept <= keys && keys <= kept + impact!.in_doubt!, `Valkey has ${keys} keys, expected ${kept}`);
+
+  // a stopped command would not continue with another configuration
+  const stack = await describeStack(join(folder, 'valkey.ts'));
+  const fingerprints = [await setupFingerprintOf(stack), await setupFingerprintOf(stack)];
+  for (const file of ['sentinel.conf', 'Dockerfile']) {
+    appendFileSync(join(folder, file), '# changed\n');
+    fingerprints.push(await setupFingerprintOf(stack));
+  }
+  assert.deepEqual(
+    fingerprints.map((one) => fingerprints.indexOf(one)),
+    [0, 0, 2, 3],
+  );
+});
