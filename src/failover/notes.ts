@@ -15,7 +15,7 @@ export function notesOn({ runs, impacts }: SystemRuns): string[] {
       ? ['A time with “≥” only tells how long the run lasted: it ended before service was back.']
       : []),
     ...withVerdict('invalid', runs).map(
-      (run) => `PROMISE BROKEN in ${run.run_id}: ${firstLine(run.consistency_reason)}`,
+      (run) => `PROMISE BROKEN in ${run.run_id}: ${firstLine(run.consistency_reason).split('; ')[0]}`,
     ),
     ...withVerdict('unknown', shown).map(
       (run) => `No verdict on ${run.run_id}: ${firstLine(run.consistency_reason)}`,
