@@ -44,7 +44,9 @@ export async function collect(options: CollectOptions): Promise<string> {
   const isComposeChecked = await checkComposeFiles(stacks);
   const campaign = resumed ?? (await createCampaign(options, stacks));
   if (options.dryRun) {
-    const missing = missingPlots(campaign.runs).map((line) => `  ${line}\n`);
+    const missing = (options.hasFixedScenarios ? [] : missingPlots(campaign.runs)).map(
+      (line) => `  ${line}\n`,
+    );
     const figuresNote = missing.length > 0 ? `These figures will be missing:\n${missing.join('')}` : '';
     const minutes = Math.ceil(expectedDurationS(campaign.runs) / 60);
     const totals = `${campaign.until ? 'at most ' : ''}${counted(campaign.runs.length, 'run')}, about ${minutes} min, seed ${campaign.seed}`;

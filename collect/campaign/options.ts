@@ -41,6 +41,8 @@ export interface CollectOptions extends Variation, Pick<CampaignRunOptions, 'hal
   client?: RawClientSettings;
   resume: boolean;
   dryRun: boolean;
+  /** Whether the user cannot add scenarios, so that a dry run does not advise it. */
+  hasFixedScenarios?: boolean;
   /** Installs what the campaign needs. It is called before the first file is written. */
   setUp(needs: CampaignNeeds): Promise<void>;
 }

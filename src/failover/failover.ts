@@ -53,7 +53,7 @@ export async function failover(args: readonly string[], options: FailoverOptions
       repeatDisturbed: false,
       setUp: async () => {},
     };
-    await collect({ ...campaign, ...planOnly, out: paths.campaign });
+    await collect({ ...campaign, ...planOnly, hasFixedScenarios: true, out: paths.campaign });
     return;
   }
   // Compose reads the stacks' files, so it must be installed first
