@@ -12,7 +12,7 @@ export function notesOn({ runs, impacts }: SystemRuns): string[] {
     some.filter(({ consistency }) => consistency === verdict);
   return [
     ...(isCutShort
-      ? ['A time with “≥” only tells how long the run lasted: it ended before service was back.']
+      ? ['A time with “≥” depends on the length of the run: it ended before service was back.']
       : []),
     ...withVerdict('invalid', runs).map(
       (run) => `PROMISE BROKEN in ${run.run_id}: ${firstLine(run.consistency_reason).split('; ')[0]}`,
