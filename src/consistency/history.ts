@@ -1,5 +1,5 @@
 import type { Row } from '../dataset/schema.js';
-import type { ATTEMPT_OUTCOMES } from '../vocabulary/attempts.js';
+import type { ATTEMPT_OUTCOMES, ClientOp } from '../vocabulary/attempts.js';
 
 export type Key = string | number;
 
@@ -13,7 +13,8 @@ type TimeColumn = 'intended_ns' | 'sent_ns' | 'done_ns';
 
 /** The columns of `attempts` that the checker needs. Times are ns since the first request of the run. */
 export interface AttemptRow
-  extends Omit<Row<'attempts'>, 'run_id' | 'reason' | 'final' | 'outcome' | 'key' | TimeColumn> {
+  extends Omit<Row<'attempts'>, 'run_id' | 'reason' | 'final' | 'outcome' | 'op' | 'key' | TimeColumn> {
+  readonly op: ClientOp;
   readonly key: Key | null;
   readonly outcome: Outcome;
   readonly intended_ns: number;

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { UserError, unknownName } from '../common/errors.js';
 import { whyAbsentFrom } from '../dataset/absent.js';
+import { HAS_KEYS } from '../dataset/checked-writes.js';
 import { readDataPackage } from '../dataset/datapackage.js';
 import { type Duck, literal, runSql } from '../dataset/duck.js';
 import { TABLES } from '../dataset/schema.js';
@@ -21,7 +22,7 @@ export interface RunWithAttempts {
   readonly first_ns: bigint;
 }
 
-/** Returns the runs that have attempts, or only `run` if it is given. Also defines the table that {@link readRunAttempts} queries. */
+/** Returns the runs that have attempts with keys, or only `run` if it is given. Also defines the table that {@link readRunAttempts} queries. */
 export async function runsWithAttempts(duck: Duck, folder: string, run?: string): Promise<RunWithAttempts[]> {
   const path = join(folder, ATTEMPTS_FILE);
   // if the file is missing although the dataset lists it, go on: the query below then fails, and says how to fetch the file
@@ -36,7 +37,7 @@ export async function runsWithAttempts(duck: Duck, folder: string, run?: string)
     duck,
     `select run_id, min(least(intended_ns, sent_ns)) as first_ns,
        ((sum(count(*)) over (order by run_id) - count(*)) // ${ATTEMPTS_PER_BATCH})::integer as batch
-     from attempts group by run_id order by run_id`,
+     from attempts where ${HAS_KEYS} group by run_id order by run_id`,
   );
   if (run === undefined) return runs;
   const matches = runs.filter(({ run_id }) => run_id === run);

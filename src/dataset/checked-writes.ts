@@ -1,3 +1,6 @@
+/** SQL for whether an attempt tells what it read or wrote. The requests of a load tool do not, so nothing can be checked of them. */
+export const HAS_KEYS = `(key IS NOT NULL OR op = 'txn')`;
+
 /**
  * Returns SQL with a row for each acknowledged write of the client: `run_id`, `operation`, `due_ns`, `done_ns` and `status`.
  *
@@ -22,7 +25,7 @@ export const checkedWritesSql = (runFilter = 'true'): string => `
     ) GROUP BY ALL
   ), late_reads AS NOT MATERIALIZED (
     SELECT run_id, op, key, result, sent_ns FROM attempts LEFT JOIN load_times USING (run_id) LEFT JOIN last_terms USING (run_id)
-    WHERE outcome = 'ok' AND op IN ('read', 'read-list', 'txn') AND ${runFilter}
+    WHERE outcome = 'ok' AND op IN ('read', 'read-list', 'txn') AND ${HAS_KEYS} AND ${runFilter}
       AND (intended_ns >= end_ns OR ${IS_OF_LAST_LEADER})
   ), writes AS MATERIALIZED (
     -- an attempt without an answer may take effect at any later time, so it leaves \`over_ns\` null
@@ -30,7 +33,7 @@ export const checkedWritesSql = (runFilter = 'true'): string => `
       min(sent_ns) AS sent_ns, min(done_ns) FILTER (outcome = 'ok') AS done_ns, if(bool_or(outcome = 'unknown'), NULL, max(done_ns)) AS over_ns,
       if(bool_or(outcome = 'ok' AND ${IS_OF_LAST_LEADER}), any_value(end_ns), 0) AS provable_ns
     FROM attempts LEFT JOIN load_times USING (run_id) LEFT JOIN last_terms USING (run_id)
-    WHERE op IN ('write', 'cas', 'append', 'txn') AND outcome IN ('ok', 'unknown') AND (op <> 'cas' OR result IS DISTINCT FROM 'false') AND ${runFilter}
+    WHERE op IN ('write', 'cas', 'append', 'txn') AND outcome IN ('ok', 'unknown') AND (op <> 'cas' OR result IS DISTINCT FROM 'false') AND ${HAS_KEYS} AND ${runFilter}
     GROUP BY run_id, operation
   ), ${REGISTERS_SQL}, ${LISTS_SQL}
   FROM checked_registers UNION ALL FROM checked_lists`;
@@ -78,8 +81,8 @@ const LISTS_SQL = `
 /** How many acknowledged writes of a run later reads found, proved to be gone, and could not check. */
 export type WriteCounts = Record<'verified_writes' | 'lost_writes' | 'unverified_writes', number>;
 
-/** Returns SQL with the `WriteCounts` of each run that has attempts. */
+/** Returns SQL with the `WriteCounts` of each run that has attempts with keys. */
 export const writeCountsSql = (runFilter = 'true'): string => `
   SELECT run_id, (count(*) FILTER (status = 'kept'))::INTEGER AS verified_writes, (count(*) FILTER (status = 'lost'))::INTEGER AS lost_writes,
     (count(*) FILTER (status = 'unverified'))::INTEGER AS unverified_writes
-  FROM (SELECT DISTINCT run_id FROM attempts WHERE ${runFilter}) LEFT JOIN (${checkedWritesSql(runFilter)}) USING (run_id) GROUP BY run_id`;
+  FROM (SELECT DISTINCT run_id FROM attempts WHERE ${HAS_KEYS} AND ${runFilter}) LEFT JOIN (${checkedWritesSql(runFilter)}) USING (run_id) GROUP BY run_id`;

@@ -1,4 +1,4 @@
-import { CLIENT_READS } from '../vocabulary/attempts.js';
+import { ANY_REQUEST, CLIENT_READS, REQUEST_KINDS } from '../vocabulary/attempts.js';
 import { type Duck, literal } from './duck.js';
 import { bigint, count, double, integer, nanoseconds, type TableDef, varchar } from './schema.js';
 
@@ -12,7 +12,7 @@ export const REQUESTS = {
     varchar('run_id', 'The run'),
     integer('client?', 'Number of the worker that sent it. A worker sends one request at a time'),
     bigint('number', 'Number of the request, unique for its run, kind and worker'),
-    varchar('kind', 'read or write', { oneOf: ['read', 'write'] }),
+    varchar('kind', 'read or write; request if that is not known', { oneOf: REQUEST_KINDS }),
     nanoseconds('due_ns?', 'When it was due; in a closed loop, when it was sent'),
     nanoseconds('sent_ns?', 'When it was first sent; null if it never was'),
     nanoseconds(
@@ -78,6 +78,8 @@ const LOAD_TIMES_SQL = `
 
 export const IS_READ = `op IN (${CLIENT_READS.map(literal).join(', ')})`;
 
+const KIND_SQL = `CASE WHEN ${IS_READ} THEN 'read' WHEN op = '${ANY_REQUEST}' THEN op ELSE 'write' END`;
+
 const IS_SOLE_ATTEMPT = '(final AND attempt <= 1)';
 
 /**
@@ -85,11 +87,11 @@ const IS_SOLE_ATTEMPT = '(final AND attempt <= 1)';
  * `unknown`. Requests with a single attempt skip the GROUP BY, which saves time.
  */
 export const CLIENT_REQUESTS_SQL = `
-  SELECT run_id, client, operation::BIGINT AS number, if(${IS_READ}, 'read', 'write') AS kind, intended_ns AS due_ns, sent_ns, done_ns,
+  SELECT run_id, client, operation::BIGINT AS number, ${KIND_SQL} AS kind, intended_ns AS due_ns, sent_ns, done_ns,
     attempt::BIGINT AS attempts, outcome, reason
   FROM attempts WHERE ${IS_SOLE_ATTEMPT}
   UNION ALL
-  SELECT run_id, any_value(client), operation, if(any_value(${IS_READ}), 'read', 'write'),
+  SELECT run_id, any_value(client), operation, any_value(${KIND_SQL}),
     min(intended_ns), min(sent_ns), coalesce(min(done_ns) FILTER (outcome = 'ok'), max(done_ns)), max(attempt),
     CASE WHEN bool_or(outcome = 'ok') THEN 'ok' WHEN bool_or(outcome = 'unknown') THEN 'unknown'
       WHEN bool_or(outcome = 'fail') THEN 'fail' ELSE 'dropped' END AS request_outcome,

@@ -65,7 +65,8 @@ function importNotes(settings: RunSettings | undefined, files: BenchmarkRun['fil
 }
 
 /** Each worker must have an exec file (writes) and a query file (reads), except that the write-only workload kvwrite has no query file. */
-function fileProblems({ workers, workload }: Row<'runs'>, files: BenchmarkRun['files']): string[] {
+function fileProblems(run: Row<'runs'>, files: BenchmarkRun['files']): string[] {
+  const [workers, workload] = [run.workers ?? 0, run.workload];
   const workersOf = (op: string) =>
     new Set(files.filter((file) => file.op === op).map(({ worker }) => worker));
   const [writers, readers] = [workersOf('exec'), workersOf('query')];

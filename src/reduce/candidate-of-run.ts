@@ -2,14 +2,14 @@ import { UserError } from '../common/errors.js';
 import type { Row } from '../dataset/schema.js';
 import { faultDescription, NO_FAULT } from '../vocabulary/faults.js';
 import { EXPECTED_MODEL } from '../vocabulary/models.js';
-import { isClientWorkload } from '../vocabulary/workloads.js';
+import { isClientWorkload, OWN_WORKLOAD } from '../vocabulary/workloads.js';
 import type { Candidate, CandidateFault } from './reduce.js';
 
 /** Rebuilds the scenario and duration of a run, as the first candidate for `reduce` to try. @throws UserError for a run of the 2022 benchmark */
 export function candidateOf(run: Row<'runs'>): Candidate {
-  if (!isClientWorkload(run.workload) || run.client_settings === null) {
+  if (!isClientWorkload(run.workload) || run.client_settings === null || run.workers === null) {
     throw new UserError(
-      `${run.run_id} was made with the 2022 benchmark. --reduce needs a run with another workload, such as registers`,
+      `${run.run_id} was made with ${run.workload === OWN_WORKLOAD ? 'a load of its own' : 'the 2022 benchmark'}. --reduce needs a run with another workload, such as registers`,
     );
   }
   // in older datasets, the policy kine-2023 has the name kine

@@ -74,5 +74,5 @@ async function describeLoadCurve(data: Dataset): Promise<string> {
   if (!peak) return '';
   const { value, low, high } = peak.throughput;
   const interval = low === null || high === null ? '' : ` (${number(low)} to ${number(high)})`;
-  return `Without a fault: up to ${number(value)} reads a second${interval}, with ${counted(peak.workers, 'worker')}.\n`;
+  return `Without a fault: up to ${number(value)} reads a second${interval}, with ${counted(peak.workers!, 'worker')}.\n`;
 }

@@ -2,6 +2,15 @@
 export const CLIENT_OPS = ['read', 'write', 'cas', 'append', 'read-list', 'txn'] as const;
 export type ClientOp = (typeof CLIENT_OPS)[number];
 
+/** A request of somebody's own load whose file does not tell whether it reads or writes. It is both an operation and a kind. */
+export const ANY_REQUEST = 'request';
+
+/** The operations in the table `attempts`. */
+export const ATTEMPT_OPS = [...CLIENT_OPS, ANY_REQUEST] as const;
+
+export const REQUEST_KINDS = ['read', 'write', ANY_REQUEST] as const;
+export type RequestKind = (typeof REQUEST_KINDS)[number];
+
 /** The operations that only read. `txn` is not among them, because a transaction can also write. */
 export const CLIENT_READS = ['read', 'read-list'] as const satisfies readonly ClientOp[];
 

@@ -54,7 +54,11 @@ export type WorkloadName = keyof typeof WORKLOADS;
 
 export const WORKLOAD_NAMES = Object.keys(WORKLOADS) as WorkloadName[];
 
+/** The workload of a load tool's file, of a history, and of a stack that brings its load. */
+export const OWN_WORKLOAD = 'own';
+
 const IMPORTED_WORKLOADS = {
+  [OWN_WORKLOAD]: { about: 'a load that this project did not make', label: 'Own load' },
   kvwrite: { about: 'only writes, which is the default of dqlite-benchmark', label: 'Writes' },
   unknown: {
     about: 'the workload of an imported run that has no row in the --mapping file',

@@ -1,4 +1,5 @@
 import { type Column, integer, runId, type TableDef, varchar } from '../../dataset/schema.js';
+import { REQUEST_KINDS } from '../../vocabulary/attempts.js';
 
 export { amount, count, nanoseconds } from '../../dataset/schema.js';
 
@@ -25,7 +26,7 @@ const definition = integer(
   { minimum: 0 },
 );
 
-export const kind = varchar('kind', 'read or write', { oneOf: ['read', 'write'] });
+export const kind = varchar('kind', 'read or write; request if that is not known', { oneOf: REQUEST_KINDS });
 
 /** Declares a result. Adds the columns `run_id` and `definition`, and puts `run_id` first in the key. */
 export function result<const N extends string, const C extends readonly Column[]>(declaration: {

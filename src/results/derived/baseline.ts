@@ -36,7 +36,7 @@ export function baselineOf<T extends Configuration>(one: Configuration, all: rea
 /** Finds the baseline of a load curve: its lowest load. */
 export function lowestLoad<T extends Configuration>(one: Configuration, all: readonly T[]): T | undefined {
   const curve = all.filter((other) => other.fault === NO_FAULT && loadCurveKey(other) === loadCurveKey(one));
-  const loadOf = ({ trials, workers }: T) => trials[0]!.offered_per_s ?? workers;
+  const loadOf = ({ trials, workers }: T) => trials[0]!.offered_per_s ?? workers ?? 0;
   return curve.sort((a, b) => loadOf(a) - loadOf(b))[0];
 }
 

@@ -74,7 +74,7 @@ export function configurations(all: readonly Trial[]): Configuration[] {
       (a, b) =>
         Number(b.fault === NO_FAULT) - Number(a.fault === NO_FAULT) ||
         a.scenario.localeCompare(b.scenario, 'en') ||
-        a.workers - b.workers ||
+        (a.workers ?? 0) - (b.workers ?? 0) ||
         severityRank(a.fault, a.severity) - severityRank(b.fault, b.severity),
     );
 }
@@ -92,7 +92,7 @@ export function configurationKey(one: KeyFields): string {
 /** Returns the number of workers that most trials with a fault have. Undefined if no trial has a fault. */
 export function usualWorkerCount(all: readonly Configuration[]): number | undefined {
   const faultTrials = all.flatMap(({ fault, trials }) => (fault === NO_FAULT ? [] : trials));
-  const groups = [...groupBy(faultTrials, ({ workers }) => workers)];
+  const groups = [...groupBy(faultTrials, ({ workers }) => workers ?? 0)].filter(([workers]) => workers > 0);
   return groups.sort(([a, some], [b, others]) => others.length - some.length || b - a)[0]?.[0];
 }
 

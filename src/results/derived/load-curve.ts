@@ -32,6 +32,8 @@ export interface LoadCurve {
 const MIN_SHARE = 0.95;
 
 const offeredPerS = ({ trials }: Estimates) => meanOf(trials.map(({ offered_per_s }) => offered_per_s!));
+const hasKnownLoad = (one: Estimates) =>
+  (one.arrivals === 'open' ? one.trials[0]!.offered_per_s : one.workers) !== null;
 const rateLabel = (one: Estimates) => `${Math.round(offeredPerS(one))}/s`;
 
 /**
@@ -40,7 +42,9 @@ const rateLabel = (one: Estimates) => `${Math.round(offeredPerS(one))}/s`;
  * @throws MissingData if there are fewer than two loads
  */
 export const loadCurve = cached(async (data): Promise<LoadCurve> => {
-  const withoutFault = (await absoluteEstimates(data)).filter(({ fault }) => fault === NO_FAULT);
+  const withoutFault = (await absoluteEstimates(data)).filter(
+    (one) => one.fault === NO_FAULT && hasKnownLoad(one),
+  );
   const countLoads = (one: readonly Estimates[]) => new Set(one.map(loadLabel)).size;
   const curves = [...groupBy(withoutFault, loadCurveKey).values()].filter((one) => countLoads(one) >= 2);
   const rank = (one: readonly Estimates[]) => countLoads(one) + (repeats2022(one[0]!) ? 1000 : 0);
@@ -60,7 +64,7 @@ export const loadCurve = cached(async (data): Promise<LoadCurve> => {
     const relative = ratio?.estimates ?? { answered: unity, mean_ms: unity };
     const rows = [...one.rows, ...(ratio?.rows ?? [])];
     const load = served_all ? rateLabel(one) : loadLabel(one);
-    const offered = one.trials[0]!.offered_per_s ?? one.workers;
+    const offered = one.trials[0]!.offered_per_s ?? one.workers!;
     return [{ ...one, throughput, relative, rows, load, offered }];
   });
   points.sort((a, b) => a.kind.localeCompare(b.kind) || a.offered - b.offered);

@@ -1,10 +1,12 @@
 import type { Row } from '../../dataset/schema.js';
+import type { ClientOp } from '../../vocabulary/attempts.js';
 import { MissingData, type Queryable } from '../core/query.js';
 import { allRuns, runByName, splitRunNames } from './run.js';
 
 /** One of the operations that prove an inconsistency. Seconds are from the start of the workload. */
 export interface WitnessOperation
-  extends Pick<Row<'attempts'>, 'op' | 'key' | 'argument' | 'result' | 'outcome' | 'node'> {
+  extends Pick<Row<'attempts'>, 'key' | 'argument' | 'result' | 'outcome' | 'node'> {
+  op: ClientOp;
   operation: string;
   client: number;
   sent_s: number;

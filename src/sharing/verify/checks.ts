@@ -2,6 +2,7 @@ import { type Duck, literal, runSql } from '../../dataset/duck.js';
 import { IS_READ } from '../../dataset/requests.js';
 import { type Column, TABLES, type TableDef } from '../../dataset/schema.js';
 import { RESULTS } from '../../results/index.js';
+import { ANY_REQUEST } from '../../vocabulary/attempts.js';
 import { ERROR_CLASSES } from '../../vocabulary/outcomes.js';
 import type { Check } from './problem.js';
 
@@ -102,7 +103,7 @@ export const CROSS_CHECKS: readonly Check[] = [
             from errors join runs using (run_id) where driver_role <> 'client' group by run_id
             union all select run_id, count(*) filter (where op = 'exec' and outcome = 'ok') from operations
             where run_id not in (select run_id from errors) group by run_id
-            union all select run_id, count(distinct operation) filter (where outcome = 'ok' and not ${IS_READ}) from attempts group by run_id)
+            union all select run_id, count(distinct operation) filter (where outcome = 'ok' and not ${IS_READ} and op <> '${ANY_REQUEST}') from attempts group by run_id)
           select _row as row, 'acknowledged_writes' as "column", 'says ' || acknowledged_writes || ', but ' || n || ' writes succeeded' as problem
           from runs join counted using (run_id) where status <> 'failed' and acknowledged_writes <> n`,
   },
