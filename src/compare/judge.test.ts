@@ -20,6 +20,7 @@ function campaign(slower: number, scatter = 0.01, blocks = 10): Point[] {
       median_ms,
       p99_ms: null,
       downtime_s: null,
+      longest_gap_s: null,
       lost_writes: null,
       first_write_s: null,
       back_s: null,

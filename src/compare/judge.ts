@@ -7,6 +7,7 @@ import type { MeasuredValues } from '../results/derived/measures.js';
 /** What is compared. Values below `floor` are raised to `floor`, because nobody notices differences between such small values. */
 export const MEASURES = {
   downtime_s: { column: 'downtime', worseIf: 'more', floor: 1 },
+  longest_gap_s: { column: 'longest gap', worseIf: 'more', floor: 0.25 },
   // the floor is below 1, so that one lost write differs from none
   lost_writes: { column: 'lost writes', worseIf: 'more', floor: 0.1 },
   served: { column: 'served', worseIf: 'less', floor: 0.01 },

@@ -3,10 +3,10 @@ import { capitalize } from '../common/capitalize.js';
 import { naturalOrder } from '../common/natural-order.js';
 import { packagePath } from '../common/paths.js';
 import { databaseDescription, databaseLabel, isBuiltIn, isStack } from '../vocabulary/databases.js';
-import { isClientWorkload } from '../vocabulary/workloads.js';
+import { isClientWorkload, OWN_WORKLOAD } from '../vocabulary/workloads.js';
 import type { Contributor } from './contributors.js';
 import { COMMON_KEYWORDS, type DatasetMetadata } from './datapackage.js';
-import { type Row, TABLES } from './schema.js';
+import { NOT_KNOWN, type Row, TABLES } from './schema.js';
 
 /** Derives the metadata of a dataset, for datapackage.json, from its runs. */
 export function describeRuns(
@@ -18,10 +18,15 @@ export function describeRuns(
   return {
     name: datasetNameOf(campaigns),
     title: overrides.title ?? `Operations on ${describeCluster(runs)} under faults: ${campaigns.join(', ')}`,
-    description: `${describeContent(runs)}, what happened to the cluster in the meantime, and the resources that the nodes used.`,
+    description: `${describeContent(runs)}${runs.length > 0 && runs.every(({ source }) => source === 'imported') ? '' : ', what happened to the cluster in the meantime, and the resources that the nodes used'}.`,
     created: String(distinct(runs, 'started_at').at(-1) ?? '1970-01-01T00:00:00.000Z'),
     ...(runs.length > 0 &&
-      !runs.some(speaksDqlite) && { keywords: [...new Set(runs.map(databaseLabel)), ...COMMON_KEYWORDS] }),
+      !runs.some(speaksDqlite) && {
+        keywords: [
+          ...new Set(runs.filter(({ database }) => database !== NOT_KNOWN).map(databaseLabel)),
+          ...COMMON_KEYWORDS,
+        ],
+      }),
     contributors: overrides.contributors ?? [],
     provenance: {
       made_with: `dqlite-reliability ${version}`,
@@ -49,15 +54,20 @@ function datasetNameOf(campaigns: readonly string[]): string {
 function describeContent(runs: readonly Row<'runs'>[]): string {
   const hasClientRuns = runs.some(({ workload }) => isClientWorkload(workload));
   // a dataset without runs gets the description for the 2022 benchmark
-  const hasBenchmarkRuns = runs.length === 0 || runs.some(({ workload }) => !isClientWorkload(workload));
+  const hasBenchmarkRuns =
+    runs.length === 0 ||
+    runs.some(({ workload }) => !isClientWorkload(workload) && workload !== OWN_WORKLOAD);
+  const ownRuns = runs.filter(({ workload }) => workload === OWN_WORKLOAD);
   const phrases = [
     hasBenchmarkRuns && 'every read and write that the workers of dqlite-benchmark tried on a dqlite cluster',
     hasClientRuns && `every attempt of a client to read or write on ${describeCluster(runs)}`,
+    ownRuns.length > 0 && `every request that a load tool recorded on ${describeCluster(ownRuns)}`,
   ];
   return capitalize(phrases.filter(Boolean).join(', '));
 }
 
 function describeCluster(runs: readonly Row<'runs'>[]): string {
+  if (runs.length > 0 && runs.every(({ database }) => database === NOT_KNOWN)) return 'an unnamed system';
   // what follows a comma in the label of a built-in database is a setting, such as “synchronous”
   const [first = 'dqlite', ...others] = [
     ...new Set(runs.map((run) => (isStack(run) ? databaseLabel(run) : databaseLabel(run).split(',')[0]!))),

@@ -1,3 +1,4 @@
+import { REQUEST_KINDS } from '../vocabulary/attempts.js';
 import { type Duck, escapeGlob, literal, runSql } from './duck.js';
 import { CLIENT_REQUESTS_SQL } from './requests.js';
 
@@ -71,7 +72,7 @@ function opsSql(every: number): string {
     UNION ALL
     SELECT run_id, kind, outcome, due_ns, if(outcome = 'ok', done_ns - due_ns, NULL) FROM (${CLIENT_REQUESTS_SQL}) ${sampleBy('number')}
   ), run AS (SELECT run_id AS id, start_ns, ${casts.join(', ')} FROM runs LEFT JOIN starts USING (run_id))
-  SELECT run.* EXCLUDE (id, start_ns), op::ENUM ('read', 'write') AS op,
+  SELECT run.* EXCLUDE (id, start_ns), op::ENUM (${REQUEST_KINDS.map(literal).join(', ')}) AS op,
     outcome::ENUM ('ok', 'fail', 'unknown', 'indeterminate', 'censored', 'dropped') AS outcome,
     ((begun_ns - start_ns) / 1e9)::FLOAT AS t_s, (latency_ns / 1e6)::FLOAT AS latency_ms,
     log10(nullif(latency_ns, 0) / 1e6)::FLOAT AS log10_ms

@@ -12,6 +12,7 @@ const KIND_STYLES = [
   { name: 'reads', dash: [] },
   { name: 'writes', dash: [4, 2] },
 ];
+const ANY_KIND_STYLE = { name: 'requests', dash: [1, 1] };
 
 export default figure<LoopPair[]>({
   name: 'closed-loop',
@@ -22,7 +23,10 @@ export default figure<LoopPair[]>({
   spec,
   caption: ([pair]) => {
     const { open, closed } = pair!;
-    const i = open[0]!.points.length > 0 ? 0 : 1; // the reads, or the writes if the load has no reads
+    const i = Math.max(
+      0,
+      open.findIndex(({ points }) => points.length > 0),
+    ); // the reads, if the load has any
     return `${faultOnRole(open[i]!)}: one ${open[i]!.kind} in a hundred takes over ${p99Words(open[i]!.points)}. If clients wait for each answer before they send again, one in a hundred takes over ${p99Words(closed[i]!.points)}.`;
   },
 });
@@ -30,6 +34,12 @@ export default figure<LoopPair[]>({
 function spec(pairs: LoopPair[]): Spec {
   const latencies = pairs.flatMap(({ open, closed }) => [...open, ...closed]);
   const ticks = powersOfTen(latencies.flatMap(({ points }) => points.map(({ ms }) => ms.value)));
+  const hasAnyKind = latencies.some(({ kind, points }) => kind === 'request' && points.length > 0);
+  const kindStyles = hasAnyKind
+    ? [...KIND_STYLES, ANY_KIND_STYLE].filter(({ name }) =>
+        latencies.some(({ kind, points }) => `${kind}s` === name && points.length > 0),
+      )
+    : KIND_STYLES;
   const settingLabel = settingLabels(pairs.map(({ open }) => open[0]!));
   const plot = (pair: LoopPair, i: number): Plot => {
     const isLast = i === pairs.length - 1;
@@ -59,7 +69,7 @@ function spec(pairs: LoopPair[]): Spec {
         },
         order: { field: 'share' },
         color: styleEncoding('loop', LOOPS, 'colour'),
-        strokeDash: styleEncoding('kind', KIND_STYLES, 'dash'),
+        strokeDash: styleEncoding('kind', kindStyles, 'dash'),
       },
     };
   };

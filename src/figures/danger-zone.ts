@@ -29,7 +29,7 @@ export default figure<Sweep[]>({
         Object.entries(sweep.criticalSeverities[kind] ?? {}).map(([level, { value, low, high }]) => ({
           ...sweep,
           role: sweep.target_role,
-          reads: round(sweep.readShare),
+          reads: Number.isNaN(sweep.readShare) ? null : round(sweep.readShare),
           unit: sweep.severity_unit,
           kind,
           level: CRITICAL_SHARES[level as keyof typeof CRITICAL_SHARES],
@@ -60,7 +60,10 @@ export default figure<Sweep[]>({
   caption: (all) => {
     // describes the first severity that costs at least half of the requests
     const critical = unservedShares(all).find(({ lost }) => lost >= CRITICAL_SHARES.half);
-    if (!critical) return 'No fault here cost clients half of their reads, or half of their writes.';
+    if (!critical)
+      return all.some(({ readShare }) => Number.isNaN(readShare))
+        ? 'No fault here cost clients half of their requests.'
+        : 'No fault here cost clients half of their reads, or half of their writes.';
     const isOnFollower = (one: Sweep) => one.fault === critical.fault && one.target_role === 'follower';
     const plotted = groupByTitle(all).flatMap(([, group]) => group);
     const isAsHard = (one: typeof critical) =>
@@ -89,7 +92,8 @@ function unservedShares(all: readonly Sweep[]) {
 /** Groups the sweeps by the title of their plot. Drops plots in which nearly all requests were served, unless no plot would remain. */
 function groupByTitle(all: readonly Sweep[]): [title: string, same: Sweep[]][] {
   const settingLabel = settingLabels(all);
-  const mix = ({ readShare }: Sweep) => `${Math.round(100 * readShare)} % reads`;
+  const mix = ({ readShare }: Sweep) =>
+    Number.isNaN(readShare) ? '' : `${Math.round(100 * readShare)} % reads`;
   const mixesDiffer = new Set(all.map(mix)).size > 1;
   const titleOf = (one: Sweep) =>
     commaList(faultOnRole({ ...one, severity: null }), mixesDiffer && mix(one), settingLabel(one));

@@ -6,7 +6,7 @@ import { downtimeCurve } from '../results/derived/downtime-curves.js';
 import { estimatesCsv } from '../results/derived/estimates.js';
 import { type Impact, impacts, lostWrites, outageOf, worstFirst } from '../results/derived/impacts.js';
 import { losesLeaderOrPeer } from '../results/derived/leader-losses.js';
-import { faultDurationS } from '../results/derived/trials.js';
+import { comparableDurationS } from '../results/derived/trials.js';
 import { databaseKey, isStack } from '../vocabulary/databases.js';
 import { NO_FAULT } from '../vocabulary/faults.js';
 import { type Cell, type Matrix, matrixSpec } from './parts/downtime-matrix.js';
@@ -130,7 +130,7 @@ function columnsOf(all: readonly Impact[], rowFields: readonly Field[]): Place[]
       roleOf(one),
       one.severity,
       one.workload,
-      faultDurationS(one),
+      comparableDurationS(one),
       settingLabel(asFault(one)),
     ].join('\n');
   // if a system met the same fault in several scenarios or campaigns, its worst stands for them

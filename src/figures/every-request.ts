@@ -1,5 +1,6 @@
 import type { Row } from '../dataset/schema.js';
 import { orEmpty } from '../results/core/query.js';
+import { isOwnLoad, isStated } from '../results/core/setting.js';
 import { impactByRun, outageS, type RunImpact, worstRunFirst } from '../results/derived/impacts.js';
 import { exampleRuns } from '../results/runs/examples.js';
 import { lostWritePoints, type RequestPoint, requestPoints } from '../results/runs/request-points.js';
@@ -30,10 +31,12 @@ interface RunRequests extends Outcome {
 const POINT_STYLES = [
   { kind: 'read', name: 'reads', shape: 'circle', fill: '$strong' },
   { kind: 'write', name: 'writes', shape: 'circle', fill: '$second' },
+  { kind: 'request', name: 'requests', shape: 'circle', fill: '$measured' },
   { kind: 'either', name: 'reads and writes', shape: 'circle', fill: '$measured' },
   { kind: 'failed', name: 'failed', shape: 'circle', fill: '$ink' },
 ];
 const LOST_MARK = { name: 'lost writes', shape: 'cross', fill: '$ink', size: 30 };
+const STATED_WINDOW_MARK = { ...WINDOW_MARK, name: 'the fault, as stated' };
 const HEIGHT_PX = 42;
 const MAX_HEADING_LENGTH = 54;
 const HEADING_LINE_PX = 11;
@@ -75,7 +78,8 @@ export default figure<RunRequests[]>({
 
 function caption(all: readonly RunRequests[]): string {
   const systemOf = systemLabels(all);
-  const nameOf = ({ run }: Outcome) => commaList(faultOnRole(run), systemOf(run));
+  const nameOf = ({ run }: Outcome) =>
+    commaList(faultOnRole(run), isStated(run) && 'as stated', systemOf(run));
   const sentence = (one: RunRequests) => `${nameOf(one)}: ${costWords(one).join(', ')} in ${trialsWords(1)}.`;
   const worst = all
     .toReversed()
@@ -101,9 +105,11 @@ function systemLabels(all: readonly RunRequests[]): (run: Row<'runs'>) => string
 }
 
 /** Returns `509 writes lost` and `downtime 5.4 s`, as far as there is something to tell. */
-function outcomeWords({ impact }: Outcome): string[] {
+function outcomeWords({ run, impact }: Outcome): string[] {
   if (!impact) return [];
-  const isFelt = outageS(impact) >= (impact.downtime_s === null ? MIN_GAP_S : MIN_DOWNTIME_S);
+  // for an own load in a closed loop, the longest gap is the answer, however short
+  const isFelt =
+    outageS(impact) >= (impact.downtime_s === null && !isOwnLoad(run) ? MIN_GAP_S : MIN_DOWNTIME_S);
   return [someLostWords([impact]) ?? [], (isFelt && runOutageWords(impact)) || []].flat();
 }
 
@@ -123,10 +129,11 @@ function spec(all: readonly RunRequests[]): Spec {
   const ticks = powersOfTen([...points, ...all.flatMap(({ lost }) => lost)].map(({ wait_ms }) => wait_ms));
   const styles = POINT_STYLES.filter(({ kind }) => points.some((one) => pointKind(one) === kind));
   const legendStyles = styles.filter(({ kind }) => kind !== 'failed');
+  const shaded = all.flatMap(({ run }) => (run.window ? run : []));
   const legend = legendLayer([
     ...legendStyles,
     ...(all.some(({ lost }) => lost.length > 0) ? [LOST_MARK] : []),
-    ...(all.some(({ run }) => run.window) ? [WINDOW_MARK] : []),
+    ...(shaded.length > 0 ? [shaded.some(isStated) ? STATED_WINDOW_MARK : WINDOW_MARK] : []),
   ]);
   // failed requests have no latency, so they are drawn at a made-up latency above all others
   const failedMs = points.some(hasFailed) ? 5 * ticks.at(-1)! : null;

@@ -68,7 +68,7 @@ async function typicalRunWithFault(data: Queryable): Promise<RunDetails> {
       const [run] = await orEmpty(typicalRun(data, kinds, role).then((one) => [one]));
       if (run) return run;
     }
-  throw new MissingData('no usable run with a fault');
+  throw new MissingData('no usable run with a fault that was measured');
 }
 
 function spec(run: RunDetails, use: readonly NodeUse[]): Spec {

@@ -1,5 +1,5 @@
 import { groupBy } from '../common/group.js';
-import { keepOneDatabase, mainSetting, repeats2022 } from '../results/core/setting.js';
+import { campaignAdvice, keepOneDatabase, mainSetting, repeats2022 } from '../results/core/setting.js';
 import type { Configuration } from '../results/derived/configurations.js';
 import { type Estimates, ratioEstimates } from '../results/derived/estimates.js';
 import { effectsCsv, type FaultRow, hardestEffects } from '../results/derived/hardest-effects.js';
@@ -79,8 +79,13 @@ async function rowsByFault(data: Queryable, role: FaultPlot['role'], of2022: Pub
   const losses = (await orEmpty(leaderOutages(data))).sort((a, b) => preference(b) - preference(a));
   const rows = hardestEffects(effects, losses, role, of2022);
   if (rows.length > 0) return rows;
+  const advice = await campaignAdvice(
+    data,
+    'the campaign needs such a fault, and the scenario “baseline”',
+    'a mapping tells the fault and the target_role of each file',
+  );
   throw new MissingData(
-    `no usable run with a fault ${onRole(role)}, or no equally long run without a fault: the campaign needs such a fault, and the scenario “baseline”`,
+    `no usable run with a fault ${onRole(role)}, or no equally long run without a fault${advice}`,
   );
 }
 

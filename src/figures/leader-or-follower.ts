@@ -13,7 +13,7 @@ import {
 import { KINDS, type Kind } from '../results/derived/find-service-levels.js';
 import { type Impact, leaderOutages, worstFirst } from '../results/derived/impacts.js';
 import { causesLeaderLoss } from '../results/derived/leader-losses.js';
-import { faultDurationS } from '../results/derived/trials.js';
+import { comparableDurationS } from '../results/derived/trials.js';
 import { severityRank } from '../vocabulary/faults.js';
 import { minRowHeight, noteBelow, plotHeading, rowAxis } from './parts/axis.js';
 import { figure, MissingData, orEmpty, type Plot, type Queryable, type Spec } from './parts/figure.js';
@@ -35,7 +35,7 @@ const ZERO = { value: 0, low: null, high: null, trials: 0 };
 /** A fault on the leader is paired with a fault on a follower that lasts as long, and has the same values in these columns. */
 const PAIR_COLUMNS = [...SETTING_COLUMNS, 'workers', 'fault', 'severity'] as const;
 const pairKey = (one: FaultEffect) =>
-  [faultDurationS(one), ...PAIR_COLUMNS.map((name) => one[name])].join('\n');
+  [comparableDurationS(one), ...PAIR_COLUMNS.map((name) => one[name])].join('\n');
 
 /** How well the reads, or the writes, were served during a fault on the leader or on a follower. */
 interface FaultEffect extends Configuration, Pick<Estimates, 'kind' | 'rows'> {

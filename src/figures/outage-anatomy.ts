@@ -65,6 +65,9 @@ export default figure<Row[]>({
     const onlyRelease = hadSeveralReleases && releasesIn() === 1 ? kept[0]!.debian_release : null;
     const leaderless = (await trials(data)).filter((one) => one.leaderless);
     const notes = [
+      ...(kept.some(({ recovered }) => recovered[0]!.newLeader === null)
+        ? ['Faults as stated; failover time not measured']
+        : []),
       ...(milder > 0 ? [`Not drawn: ${counted(milder, 'milder row')}`] : []),
       ...new Set(
         leaderless
@@ -92,7 +95,7 @@ function phaseEnds(one: LeaderOutage, trial: TrialRecovery): number[] {
   const { leader_survived_s: lostS, newLeader, firstWrite, back } = trial;
   // a fault that only slows the leader may take it away in some trials, and not in others
   const wasLost = causesLeaderLoss(one) || lostS > 0;
-  const electedS = wasLost ? Math.min(newLeader.time, firstWrite.time) : 0;
+  const electedS = wasLost && newLeader ? Math.min(newLeader.time, firstWrite.time) : 0;
   // these waits are cut short at the lift, but the outage may have gone on
   const { longest_gap_s, downtime_s } = one.runs.find(({ run_id }) => run_id === trial.run)!;
   const answeredS = Math.max(firstWrite.time, (firstWrite.censored && longest_gap_s) || 0);

@@ -1,9 +1,16 @@
-import { lostWritesWords, meanAndRangeText, totalWrites } from '../figures/parts/impact-words.js';
+import {
+  lostWritesWords,
+  meanAndRangeText,
+  missingWords,
+  totalWrites,
+} from '../figures/parts/impact-words.js';
 import { faultLabels } from '../figures/parts/labels.js';
+import { isOwnLoad, isStated } from '../results/core/setting.js';
 import type { ImpactMeasure } from '../results/derived/estimates.js';
 import { type Impact, impacts } from '../results/derived/impacts.js';
 import { losesLeaderOrPeer } from '../results/derived/leader-losses.js';
 import { NO_LEADER } from '../vocabulary/events.js';
+import { NO_FAULT } from '../vocabulary/faults.js';
 import type { FindingsTable } from './table.js';
 
 /** A shorter downtime, or time without an answer, also occurs without a fault. */
@@ -16,13 +23,15 @@ export const impactTable: FindingsTable = {
     const all = (await impacts(data)).filter(isWorthTelling);
     const labelOf = faultLabels(all);
     return all.map((one) => ({
-      fault: labelOf(one),
+      fault: `${labelOf(one)}${isStated(one) ? ', as stated' : ''}`,
       'on the': one.target_role,
       trials: one.trials.length,
-      'downtime, s': timeCell(one, 'downtime_s'),
+      'downtime, s': timeCell(one, 'downtime_s') ?? missingWords(one).downtime,
       'longest without an answer, s': timeCell(one, 'longest_gap_s'),
-      'failover time, s': one.leaderless ? NO_LEADER : timeCell(one, 'failover_s'),
-      'lost writes': lostWritesWords(one.runs) ?? null,
+      'failover time, s': one.leaderless
+        ? NO_LEADER
+        : (timeCell(one, 'failover_s') ?? missingWords(one).failover),
+      'lost writes': lostWritesWords(one.runs) ?? missingWords(one).lostWrites,
     }));
   },
 };
@@ -32,6 +41,7 @@ function isWorthTelling(one: Impact): boolean {
   const outageS = (downtime_s ?? longest_gap_s)?.max ?? 0;
   return (
     losesLeaderOrPeer(one) ||
+    (isOwnLoad(one) && one.fault !== NO_FAULT) ||
     failover_s !== undefined ||
     outageS >= MIN_OUTAGE_S ||
     totalWrites(one.runs).lost > 0

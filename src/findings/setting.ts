@@ -1,6 +1,8 @@
 import { naturalOrder } from '../common/natural-order.js';
 import type { Row } from '../dataset/schema.js';
+import { NOT_MEASURED } from '../figures/parts/impact-words.js';
 import { commaList } from '../figures/parts/words.js';
+import { isOwnLoad, isStated } from '../results/core/setting.js';
 import { allRuns } from '../results/runs/run.js';
 import { distinctLabels, isStack } from '../vocabulary/databases.js';
 import { hasFlag, MAX_LOAD_LAG_MS, MAX_OTHER_CPU_FRACTION } from '../vocabulary/flags.js';
@@ -22,14 +24,22 @@ export const settingTable: FindingsTable = {
         .join('; ') || 'not recorded';
     const count = (predicate: (run: Row<'runs'>) => unknown) => runs.filter(predicate).length;
     const labelOf = distinctLabels(runs);
-    const hasStacks = runs.some(isStack);
+    const measured = runs.filter(({ source }) => source === 'measured');
+    const hasStacks = measured.some(isStack);
+    const hasOwnLoads = runs.some(isOwnLoad);
+    // nobody watched the machine of an imported run
+    const ifMeasured = (value: number) => (measured.length > 0 ? value : NOT_MEASURED);
     return Object.entries({
       Runs: runs.length,
       'Not complete': count(({ status }) => status !== 'complete'),
-      'Fault not confirmed': count((run) => run.fault_confirmed === false && run.status !== 'failed'),
-      [`Disturbed: other programs used over ${100 * MAX_OTHER_CPU_FRACTION} % of the CPU`]:
+      'Fault not confirmed': ifMeasured(
+        count((run) => run.fault_confirmed === false && run.status !== 'failed'),
+      ),
+      ...(runs.some(isStated) && { 'Fault as stated': count(isStated) }),
+      [`Disturbed: other programs used over ${100 * MAX_OTHER_CPU_FRACTION} % of the CPU`]: ifMeasured(
         count(isDisturbed),
-      ...(hasStacks && {
+      ),
+      ...(measured.some((run) => isStack(run) && !isOwnLoad(run)) && {
         [`The load fell over ${MAX_LOAD_LAG_MS} ms behind its schedule`]: count((run) =>
           hasFlag(run, 'load_behind'),
         ),
@@ -42,10 +52,12 @@ export const settingTable: FindingsTable = {
         const system = release && (releaseRank(release) < RELEASES.length ? `Debian ${release}` : release);
         return commaList(`${labelOf(run)} ${version ?? ''}`.trim(), system);
       }),
-      ...(!(hasStacks && runs.every((run) => isStack(run) || !run.go_dqlite_version)) && {
+      ...(!((hasStacks || hasOwnLoads) && runs.every((run) => isStack(run) || !run.go_dqlite_version)) && {
         'go-dqlite': distinct((run) => run.go_dqlite_version),
       }),
-      ...(hasStacks && { 'Client of the stack': distinct((run) => run.client_version) }),
+      ...((hasStacks || hasOwnLoads) && {
+        [hasStacks ? 'Client of the stack' : 'Load tool']: distinct((run) => run.client_version),
+      }),
       'Nodes ran in': distinct(({ runtime }) => (runtime === 'unknown' ? null : RUNTIMES[runtime].label)),
       Workload: distinct(({ workload }) => (workload === 'unknown' ? null : workload)),
       'Length of a run': distinct(({ duration_s }) => `${duration_s} s`),

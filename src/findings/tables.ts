@@ -14,6 +14,7 @@ import { repeats2022 } from '../results/core/setting.js';
 import { claims } from '../results/derived/claims.js';
 import { configurationKey } from '../results/derived/configurations.js';
 import { type Estimates, ratioEstimates } from '../results/derived/estimates.js';
+import { KINDS } from '../results/derived/find-service-levels.js';
 import { knownBugs } from '../results/derived/known-bugs.js';
 import { sweeps } from '../results/derived/sweep.js';
 import { countVerdicts, hasHistory, type RunCategory } from '../results/derived/verdict-counts.js';
@@ -35,6 +36,7 @@ export const FINDINGS_TABLES = {
     rows: async (data) => {
       const all = (await ratioEstimates(data)).filter(({ fault }) => fault !== NO_FAULT);
       const labelOf = faultLabels(all);
+      const kinds = KINDS.filter((kind) => all.some((one) => one.kind === kind));
       const sorted = all.toSorted(
         (a, b) =>
           (b.target_role ?? '').localeCompare(a.target_role ?? '', 'en') ||
@@ -43,15 +45,19 @@ export const FINDINGS_TABLES = {
           naturalOrder(labelOf(a), labelOf(b)),
       );
       return [...groupBy(sorted, configurationKey).values()].map((same) => {
-        const [reads, writes] = ['read', 'write'].map((kind) => same.find((one) => one.kind === kind));
         return {
           fault: labelOf(same[0]!),
           'on the': same[0]!.target_role,
           trials: same[0]!.trials.length,
-          'reads served': ratioCell(reads, 'served'),
-          'reads: latency': ratioCell(reads, 'p99_ms'),
-          'writes served': ratioCell(writes, 'served'),
-          'writes: latency': ratioCell(writes, 'p99_ms'),
+          ...Object.fromEntries(
+            kinds.flatMap((kind) => {
+              const ofKind = same.find((one) => one.kind === kind);
+              return [
+                [`${kind}s served`, ratioCell(ofKind, 'served')],
+                [`${kind}s: latency`, ratioCell(ofKind, 'p99_ms')],
+              ];
+            }),
+          ),
         };
       });
     },
@@ -64,10 +70,11 @@ export const FINDINGS_TABLES = {
     rows: async (data) => {
       const all = await sweeps(data);
       const settingOf = settingLabels(all);
-      const mixOf = ({ readShare }: (typeof all)[number]) => `${Math.round(100 * readShare)} % reads`;
+      const mixOf = ({ readShare }: (typeof all)[number]) =>
+        Number.isNaN(readShare) ? '' : `${Math.round(100 * readShare)} % reads`;
       const hasSeveralMixes = new Set(all.map(mixOf)).size > 1;
       return all.flatMap((one) =>
-        one.points.map(({ severity, trials, read, write }) => ({
+        one.points.map(({ severity, trials, read, write, request }) => ({
           fault: commaList(
             faultWords(one.fault),
             severityWords({ ...one, severity }),
@@ -79,8 +86,10 @@ export const FINDINGS_TABLES = {
           trials,
           'reads late': read?.during ?? null,
           'writes late': write?.during ?? null,
+          'requests late': request?.during ?? null,
           'reads late after the lift': read?.after ?? null,
           'writes late after the lift': write?.after ?? null,
+          'requests late after the lift': request?.after ?? null,
         })),
       );
     },

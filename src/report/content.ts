@@ -5,16 +5,19 @@ import { say } from '../common/say.js';
 import type { Dataset } from '../dataset/open.js';
 import { figures } from '../figures/index.js';
 import type { Figure } from '../figures/parts/figure.js';
+import { missingWords } from '../figures/parts/impact-words.js';
 import { commaList, evidenceWords, faultWords, severityWords } from '../figures/parts/words.js';
 import { cellText, type FindingsRow } from '../findings/table.js';
 import { FINDINGS_TABLES } from '../findings/tables.js';
 import { databasesOf } from '../results/core/one-database.js';
 import { orEmpty } from '../results/core/query.js';
+import { isStated } from '../results/core/setting.js';
 import { impactByRun } from '../results/derived/impacts.js';
 import { summary } from '../results/derived/summary.js';
 import { evidenceByRun } from '../results/runs/evidence.js';
 import { exampleRuns } from '../results/runs/examples.js';
 import { allRuns, leaderlessRuns, runsWithTimeline } from '../results/runs/run.js';
+import { ANY_REQUEST } from '../vocabulary/attempts.js';
 import { isStack, releaseLabels } from '../vocabulary/databases.js';
 import { NO_LEADER } from '../vocabulary/events.js';
 import { type PageFigure, prepareFigure } from './page-figure.js';
@@ -92,7 +95,7 @@ export async function reportSections(data: Dataset, onBroken?: () => void): Prom
 }
 
 const RUNS_NOTE =
-  'All runs of the dataset. Figures leave out incomplete runs, and runs with a fault but no evidence that it took effect.';
+  'All runs of the dataset. Figures leave out incomplete runs, and runs with a fault but no evidence that it took effect. The fault of an imported run is taken as stated.';
 
 function withTextCells(row: FindingsRow): object {
   const cells = Object.entries(row).map(([name, cell]) => [
@@ -115,7 +118,10 @@ async function runTableRows(data: Dataset): Promise<object[]> {
     .map((run) => {
       const impact = impacts.get(run.run_id);
       const runSummaries = summaries.get(run.run_id);
-      const [reads, writes] = ['query', 'exec'].map((op) => runSummaries?.find((row) => row.op === op));
+      const missing = missingWords(run);
+      const [reads, writes, others] = ['query', 'exec', ANY_REQUEST].map((op) =>
+        runSummaries?.find((row) => row.op === op),
+      );
       return {
         run: run.run_id,
         scenario: run.scenario,
@@ -124,24 +130,33 @@ async function runTableRows(data: Dataset): Promise<object[]> {
         workers: run.workers,
         workload: run.workload,
         release: releaseOf(run),
-        'downtime, s': impact?.downtime_s,
+        'downtime, s': impact?.downtime_s ?? missing.downtime,
         'longest without an answer, s': impact?.longest_gap_s,
-        'failover time, s': leaderless.has(run.run_id) ? NO_LEADER : impact?.failover_s,
+        'failover time, s': leaderless.has(run.run_id) ? NO_LEADER : (impact?.failover_s ?? missing.failover),
         'service back': impact?.recovered == null ? null : impact.recovered ? 'yes' : 'no',
-        'lost writes': impact?.lost_writes,
+        'lost writes': impact?.lost_writes ?? missing.lostWrites,
         'reads a second': reads?.throughput_per_s,
         'reads: 99th percentile, ms': reads?.p99_ms,
         'writes a second': writes?.throughput_per_s,
         'writes: 99th percentile, ms': writes?.p99_ms,
+        'requests a second': others?.throughput_per_s,
+        'requests: 99th percentile, ms': others?.p99_ms,
         status: joinOrNull(run.status, run.status_reason, run.repeated && 'repeated'),
         'fault took effect':
-          run.fault_confirmed === null ? null : run.fault_confirmed ? 'yes' : 'not confirmed',
+          run.fault_confirmed === null
+            ? isStated(run)
+              ? 'as stated'
+              : null
+            : run.fault_confirmed
+              ? 'yes'
+              : 'not confirmed',
         evidence: joinOrNull(...(evidence.get(run.run_id) ?? []).map(evidenceWords)),
         'lag of the load, ms': run.load_lag_ms,
         flags: run.run_flags?.replaceAll(';', ', '),
         'acknowledged writes': run.acknowledged_writes,
         'rows found': run.rows_found,
-        consistency: joinOrNull(run.consistency, run.consistency_model, run.consistency_reason),
+        consistency:
+          joinOrNull(run.consistency, run.consistency_model, run.consistency_reason) ?? missing.verdict,
         'expected consistency': run.consistency_expected,
       };
     });

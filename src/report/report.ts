@@ -40,12 +40,14 @@ ${sections.map(
   return htmlPage(title, head, body);
 }
 
-/** Names the databases and the campaigns, or the dataset's folder if all campaigns have the default name `campaign`. */
+/** Names the databases and the campaigns, or the dataset's folder if all campaigns have a default name. */
 export function reportTitle(
   runs: readonly (Pick<Row<'runs'>, 'campaign'> & Partial<Row<'runs'>>)[],
   folder: string,
 ): string {
-  const campaigns = new Set(runs.map(({ campaign }) => campaign).filter((name) => name !== 'campaign'));
+  const campaigns = new Set(
+    runs.map(({ campaign }) => campaign).filter((name) => name !== 'campaign' && name !== 'imported'),
+  );
   return `${databaseLabels(runs)} under faults: ${[...campaigns].sort().join(', ') || basename(folder)}`;
 }
 

@@ -68,7 +68,7 @@ test('a closed loop hides the latency that an open loop shows', async () => {
 test('recovery is measured from the fault, and censored by the lift', async () => {
   const of = async (name: string) => (await leaderLosses(data)).find(({ scenario }) => scenario === name)!;
   for (const { newLeader, firstWrite } of (await of('pause-leader')).recovered) {
-    close(newLeader.time, 2);
+    close(newLeader!.time, 2);
     close(firstWrite.time, 4.005);
   }
   assert.deepEqual(

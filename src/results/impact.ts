@@ -1,24 +1,10 @@
 import { writeCountsSql } from '../dataset/checked-writes.js';
 import { boolean } from '../dataset/schema.js';
 import { gapsSql } from './core/gaps.js';
+import { LATE_SECONDS_SQL } from './core/late-seconds.js';
 import { LEADER_CHANGES_SQL } from './core/leaders.js';
 import { amount, count, result } from './core/result.js';
 import { MIN_SERVED_SHARE } from './recovery.js';
-
-/**
- * SQL for the seconds of each run from its first fault on, with the share of their requests that were not served in time (`late_share`).
- * `fault_s` is when the fault came. A second stands for the `length_s` until the next one in which a request was due.
- */
-export const LATE_SECONDS_SQL = `
-  SELECT run_id, second, fault_s, duration_s, offered, ok, unknown_writes, 1 - in_time / offered AS late_share,
-    lead(second::DOUBLE, 1, duration_s) OVER (PARTITION BY run_id ORDER BY second) - second AS length_s
-  FROM (
-    SELECT run_id, second, sum(offered) AS offered, sum(ok) AS ok, sum(within_1s) AS in_time, sum(unknown) FILTER (kind = 'write') AS unknown_writes
-    FROM seconds GROUP BY run_id, second
-  ) JOIN (
-    SELECT run_id, duration_s, (coalesce(fault_ns, start_ns) - start_ns) / 1e9 AS fault_s FROM runs JOIN load_times USING (run_id)
-  ) USING (run_id)
-  WHERE offered > 0 AND second + 1 > fault_s AND second < duration_s`;
 
 /** How long clients were without service, and what they lost. All but the writes and one gap come from other results. */
 export const impact = result({
@@ -38,10 +24,17 @@ export const impact = result({
       's',
       'Longest time without a successful answer; the measure of an outage for a closed loop',
     ),
-    amount('failover_s?', 's', 'Until another node led; null if none did'),
+    amount(
+      'failover_s?',
+      's',
+      'Until another node led; null if none did, or if nobody watched, as in an imported run',
+    ),
     boolean('recovered?', 'False if the load ended before service was back. The times are then lower bounds'),
     count('failed?', 'Requests that did not succeed'),
-    count('in_doubt?', 'Among them, writes that may have happened'),
+    count(
+      'in_doubt?',
+      'Among them, writes that may have happened; null if it is not known which were writes',
+    ),
     count(
       'lost_writes?',
       'Acknowledged writes of the whole run that later reads prove to be gone; null if the keys are not stored',
@@ -52,7 +45,8 @@ export const impact = result({
   perRun: `
     WITH late AS (
       -- Faults are lifted when the load ends, which may serve the requests of the last second in time. So the second before it decides
-      SELECT run_id, sum(late_share * length_s) AS downtime_s, sum(offered - ok) AS failed, coalesce(sum(unknown_writes), 0) AS in_doubt,
+      SELECT run_id, sum(late_share * length_s) AS downtime_s, sum(offered - ok) AS failed,
+        if(sum(unknown_requests) > 0, NULL, coalesce(sum(unknown_writes), 0)) AS in_doubt,
         NOT coalesce(arg_max(is_down, second) FILTER (second + 2 <= duration_s), arg_max(is_down, second)) AS is_back
       FROM (
         -- a single degraded second between good ones also occurs without a fault

@@ -1,4 +1,5 @@
 import { boolean } from '../dataset/schema.js';
+import { ANY_REQUEST } from '../vocabulary/attempts.js';
 import { NO_FAULT } from '../vocabulary/faults.js';
 import { gapsSql } from './core/gaps.js';
 import { LEADER_CHANGES_SQL } from './core/leaders.js';
@@ -53,7 +54,8 @@ export const recovery = result({
     ), waits AS (
       SELECT run_id, min(done_ns) FILTER (due_ns >= from_ns AND outcome = 'ok' AND kind = 'read') AS read_ns,
         min(done_ns) FILTER (due_ns >= from_ns AND outcome = 'ok' AND kind = 'write') AS write_ns,
-        max(done_ns - due_ns) FILTER (done_ns >= from_ns) AS wait_ns, count(*) FILTER (outcome = 'unknown' AND kind = 'write') AS unknown_writes
+        max(done_ns - due_ns) FILTER (done_ns >= from_ns) AS wait_ns,
+        if(bool_or(outcome = 'unknown' AND kind = '${ANY_REQUEST}'), NULL, count(*) FILTER (outcome = 'unknown' AND kind = 'write')) AS unknown_writes
       FROM requests JOIN faulty USING (run_id) GROUP BY run_id
     ), each_second AS (
       -- whole seconds from the fault

@@ -1,4 +1,5 @@
 import { NO_FAULT } from '../vocabulary/faults.js';
+import { OWN_WORKLOAD } from '../vocabulary/workloads.js';
 import type { Queryable } from './core/query.js';
 import { amount, count, kind, result } from './core/result.js';
 import { COUNTS_AS_TRIAL, SETTING_COLUMNS } from './core/setting.js';
@@ -45,7 +46,7 @@ const toMs = (name: string) => `list_transform(${name}, ns -> nullif(ns, ${NEVER
  * A closed loop needs two rules of its own:
  *
  * - The window begins once every worker has begun to read, because the 2022 benchmark, a closed loop, first writes its keys. If some
- *   workers read and others never do, the run has no row.
+ *   workers read and others never do, the run has no row. This rule is not for an own load, whose workers may have different jobs.
  * - Latency includes requests that were due before the window, but still under way in it. Workers send nothing while they wait, so these
  *   requests may be the only ones that show an outage.
  */
@@ -82,13 +83,13 @@ export const serviceLevels = result({
     ), reading AS (
       SELECT run_id, max(first_ns) AS reading_ns, count(first_ns) IN (0, count(*)) AS all_or_none_read FROM first_reads GROUP BY run_id
     ), starts AS (
-      SELECT run_id, from_s, to_s, arrivals, arrivals IS NOT DISTINCT FROM 'open' AS is_open, start_ns, end_ns, reading_ns, all_or_none_read,
+      SELECT run_id, from_s, to_s, arrivals, arrivals IS NOT DISTINCT FROM 'open' AS is_open, start_ns, end_ns, workload = '${OWN_WORKLOAD}' AS is_own, reading_ns, all_or_none_read,
         if(fault = '${NO_FAULT}' OR from_s <> coalesce(inject_at_s, 0), start_ns + (from_s * 1e9)::BIGINT, fault_ns) AS planned_ns
       FROM planned JOIN runs USING (run_id) JOIN load_times USING (run_id) JOIN reading USING (run_id)
     ), bounds AS MATERIALIZED (
-      SELECT run_id, from_s, to_s, arrivals, is_open, greatest(planned_ns, start_ns, if(is_open, NULL, reading_ns)) AS from_ns,
+      SELECT run_id, from_s, to_s, arrivals, is_open, greatest(planned_ns, start_ns, if(is_open OR is_own, NULL, reading_ns)) AS from_ns,
         least(planned_ns + ((to_s - from_s) * 1e9)::BIGINT, end_ns) AS to_ns
-      FROM starts WHERE is_open OR all_or_none_read
+      FROM starts WHERE is_open OR is_own OR all_or_none_read
     ), window_requests AS (
       SELECT run_id, from_s, to_s, kind, outcome, due_ns >= from_ns AS is_due, is_due OR NOT is_open AS has_latency,
         outcome = 'ok' AND done_ns >= from_ns AND done_ns < to_ns AS is_served,

@@ -1,6 +1,9 @@
 import { textTable } from '../common/table.js';
 import { readDataPackage } from '../dataset/datapackage.js';
 import { withDataset } from '../results/core/open.js';
+import { OWN_WORKLOAD } from '../vocabulary/workloads.js';
+
+const OWN_RUNS = `select run_id from runs where workload = '${OWN_WORKLOAD}'`;
 
 /** Returns an overview of a dataset for the terminal. */
 export async function datasetInfo(folder: string): Promise<string> {
@@ -8,7 +11,8 @@ export async function datasetInfo(folder: string): Promise<string> {
   return withDataset(folder, async (dataset) => {
     const counts = await dataset.query<{ n: number; what: string }>(
       `select count(*) as n, 'runs' as what from runs union all select count(*), 'operations of dqlite-benchmark' from operations
-       union all select count(*), 'attempts of the client' from attempts
+       union all select count(*), 'attempts of the client' from attempts where run_id not in (${OWN_RUNS})
+       union all select count(*), 'requests of an own load' from attempts where run_id in (${OWN_RUNS})
        union all select count(*), 'events' from events union all select count(*), 'samples' from samples`,
     );
     // counts the requests that were made but are not stored. Despite its name, the dataset's table `errors` counts successful requests too
@@ -24,7 +28,8 @@ export async function datasetInfo(folder: string): Promise<string> {
           where scenario = runs.scenario and fault = runs.fault) as severities,
          array_to_string(list_sort(list(distinct workers)), ', ') as workers,
          count(*) as runs, count(*) filter (where status <> 'complete') as not_complete,
-         count(*) filter (where fault_confirmed) as confirmed
+         count(*) filter (where fault_confirmed) as confirmed,
+         bool_and(source = 'imported' and fault not in ('none', 'unknown')) as stated
        from runs group by scenario, fault order by scenario, fault`,
     );
     const requests = await dataset.query(
@@ -36,7 +41,7 @@ export async function datasetInfo(folder: string): Promise<string> {
       `select min(started_at) as first, max(started_at) as last,
          string_agg(distinct campaign, ', ' order by campaign) as campaigns, string_agg(distinct installed, ', ' order by installed) as installed,
          string_agg(distinct runtime, ', ' order by runtime) as runtime, string_agg(distinct kernel, ', ' order by kernel) as kernel
-       from (select *, coalesce(database_label, database, 'dqlite') || ' ' || coalesce(database_version, 'of unknown version') as installed from runs)`,
+       from (select *, coalesce(database_label, if(database = 'unknown', 'a system', database), 'dqlite') || ' ' || coalesce(database_version, 'of unknown version') as installed from runs)`,
     );
     const bytes = description.resources.reduce((sum, resource) => sum + resource.bytes, 0);
     const formatCount = (n: number) => n.toLocaleString('en-US');
@@ -45,7 +50,10 @@ export async function datasetInfo(folder: string): Promise<string> {
       ({ n, runs }) =>
         `\n${formatCount(n)} operations of ${formatCount(runs)} runs are not stored, only their results in results/`,
     );
-    const tables = [scenarios, requests]
+    const tables = [
+      scenarios.map(({ stated, ...row }) => (stated ? { ...row, confirmed: 'as stated' } : row)),
+      requests,
+    ]
       .filter((rows) => rows.length > 0)
       .map((rows) => textTable(Object.keys(rows[0]!), rows));
     return `${description.title}

@@ -11,7 +11,7 @@ export const summary: DefineCommand = (program) => {
       'after',
       `
 Columns:
-  op                “query” for reads, “exec” for writes
+  op                “query” for reads, “exec” for writes, “request” if that is not known
   n_indeterminate   requests whose outcome is unknown, for example after a timeout
   n_censored        requests still in flight at the end of the run
   n_dropped         requests that were never sent

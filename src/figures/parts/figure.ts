@@ -1,6 +1,7 @@
 import type { TopLevelSpec } from 'vega-lite';
 import { groupBy } from '../../common/group.js';
 import { withNoBreakSpaces } from '../../common/no-break-spaces.js';
+import { NOT_KNOWN } from '../../dataset/schema.js';
 import { databasesOf } from '../../results/core/one-database.js';
 import { MissingData, orEmpty, type Queryable } from '../../results/core/query.js';
 import { databaseKey, isBuiltIn, type OfDatabase } from '../../vocabulary/databases.js';
@@ -90,7 +91,9 @@ export function databaseToName(answer: unknown): string | undefined {
   const [one, ...others] = databasesIn(answer, known);
   if (!one || others.length > 0) return undefined;
   const goesWithoutSaying = [one, ...known].every((each) => databaseKey(each) === databaseKey({}));
-  return goesWithoutSaying ? undefined : shortDatabaseLabels(known)(one);
+  return goesWithoutSaying || (one.database === NOT_KNOWN && known.length === 1)
+    ? undefined
+    : shortDatabaseLabels(known)(one);
 }
 
 /** @param known supplies the label for a row that has only the column `database` */

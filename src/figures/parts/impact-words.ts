@@ -1,7 +1,11 @@
 import { counted } from '../../common/counted.js';
+import type { Row } from '../../dataset/schema.js';
+import { isOwnLoad } from '../../results/core/setting.js';
 import type { Impact, ImpactEstimate, RunImpact } from '../../results/derived/impacts.js';
 
 // Every output takes its words for the two answers from here, so that all of them tell the same numbers in the same way.
+
+export const NOT_MEASURED = 'not measured';
 
 /** A lower bound is rounded down, because rounding up would claim too much. */
 function rounded(seconds: number, isLowerBound = false): number {
@@ -59,6 +63,17 @@ export function trialsWordsOf(all: readonly Pick<Impact, 'trials'>[]): string {
   const counts = all.map(({ trials }) => trials.length);
   const [least, most] = [Math.min(...counts), Math.max(...counts)];
   return least === most ? trialsWords(most) : `mean of ${least} to ${most} trials`;
+}
+
+/** Returns what stands in a table for each value that a run lacks. Null stays where it means “none”, or where a note explains it. */
+export function missingWords(run: Pick<Row<'runs'>, 'source' | 'workload'>) {
+  const ofOwnLoad = isOwnLoad(run) ? NOT_MEASURED : null;
+  return {
+    downtime: ofOwnLoad,
+    lostWrites: ofOwnLoad,
+    verdict: ofOwnLoad,
+    failover: run.source === 'imported' ? NOT_MEASURED : null,
+  };
 }
 
 /** Returns `failover time 5.1 s`, and says so if only some trials had a failover. Undefined if none had. */

@@ -16,5 +16,5 @@ export function isNearlyAllReads(one: Runs): boolean {
 
 /** Drops the writes of loads that are nearly all reads. Their throughput would look like a capacity, but only repeats the mix. */
 export function withoutRareWrites<T extends Runs & { kind: Kind }>(all: readonly T[]): T[] {
-  return all.filter((one) => one.kind === 'read' || !isNearlyAllReads(one));
+  return all.filter((one) => one.kind !== 'write' || !isNearlyAllReads(one));
 }

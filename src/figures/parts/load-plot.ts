@@ -1,5 +1,6 @@
 import { type Estimate, meanEstimate } from '../../results/core/interval.js';
 import { repeats2022 } from '../../results/core/setting.js';
+import { KINDS } from '../../results/derived/find-service-levels.js';
 import type { LoadCurve, LoadPoint } from '../../results/derived/load-curve.js';
 import { publishedCurve } from '../../results/derived/published.js';
 import { styleEncoding } from './axis.js';
@@ -11,6 +12,7 @@ import { round, scaleEstimate } from './words.js';
 const CURVE_STYLES = {
   reads: { colour: '$strong', dash: [] },
   writes: { colour: '$second', dash: [] },
+  requests: { colour: '$third', dash: [] },
   'reads in 2022': { colour: '$published', dash: [4, 2] },
 };
 
@@ -36,7 +38,7 @@ export function curvesOf({ points }: LoadCurve, without2022 = false): Curve[] {
     points: points.filter((one) => one.kind === kind),
   });
   if (!points.every((one) => repeats2022(one) && one.arrivals !== 'open')) {
-    const kinds = points.every(isNearlyAllReads) ? (['read'] as const) : (['read', 'write'] as const);
+    const kinds = points.every(isNearlyAllReads) ? KINDS.filter((kind) => kind !== 'write') : KINDS;
     return kinds.map(curveOf).filter((one) => one.points.length > 0);
   }
   const points2022 = publishedCurve().map(

@@ -1,5 +1,6 @@
 import { capitalize, uncapitalize } from '../../common/capitalize.js';
 import { number } from '../../common/quantities.js';
+import { NOT_KNOWN } from '../../dataset/schema.js';
 import type { Estimate, Ratio } from '../../results/core/interval.js';
 import { repeats2022 } from '../../results/core/setting.js';
 import type { Waits } from '../../results/core/waits.js';
@@ -64,6 +65,8 @@ export function onRole(role: string): string {
 export function faultOnRole(target: FaultOnRole): string {
   if (target.fault === NO_FAULT) return 'Without a fault';
   if (target.fault === 'unknown') return faultWords(target.fault);
+  if (target.target_role === NOT_KNOWN)
+    return capitalize(commaList(faultVariantWords(target), severityWords(target)));
   const description = faultDescription(target.fault);
   const ofRole = `${onRole(target.target_role).replace('on', 'of')}${hostSuffix(target)}`;
   const ofNode = description?.hitsAll ? 'of all nodes' : ofRole;
@@ -73,13 +76,17 @@ export function faultOnRole(target: FaultOnRole): string {
   // a label with a comma needs a second one: `Network cut, inbound, of the leader`
   if (description?.unavailable) return `${label.replace(/,.*/, '$&,')} ${ofNode}`;
   const severity = severityWords(target);
-  return `${faultVariantWords(target)}${severity && `, ${severity},`} ${onRole(target.target_role)}`;
+  return `${capitalize(faultVariantWords(target))}${severity && `, ${severity},`} ${onRole(target.target_role)}`;
 }
 
 /** Returns a role with its fault: `Leader: crash` or `Follower: CPU limit, 0.05 CPU`. */
 export function roleAndFaultWords(target: FaultOnRole): string {
   if (target.fault === NO_FAULT || target.fault === 'unknown') return faultWords(target.fault);
-  return `${capitalize(target.target_role)}: ${commaList(uncapitalize(faultVariantWords(target)), severityWords(target))}`;
+  if (target.target_role === NOT_KNOWN) return faultOnRole(target);
+  // a user's own name of a fault may begin with a proper noun
+  const isOurs = faultDescription(target.fault.split('+')[0]!) !== undefined;
+  const fault = isOurs ? uncapitalize(faultVariantWords(target)) : target.fault;
+  return `${capitalize(target.target_role)}: ${commaList(fault, severityWords(target))}`;
 }
 
 export const LATENCY_LABELS = { mean_ms: 'mean latency', p99_ms: '99th percentile' } as const;

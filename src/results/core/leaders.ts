@@ -4,8 +4,8 @@ import { FAULT_KINDS, FAULTS, UNAVAILABILITY_FAULTS } from '../../vocabulary/fau
 /** A fault with a severity slows its node down. The node may then answer the watch too late, although it leads all the time. */
 const SLOWING_FAULTS = FAULT_KINDS.filter((kind) => FAULTS[kind].unit !== null).map((kind) => `'${kind}'`);
 
-/** SQL for whether the fault of a run hit a node of a system that has no leader. In any other system, the run records at least the first leader. */
-export const LEADERLESS = `(target_role = 'node' AND status <> 'failed' AND run_id NOT IN (SELECT run_id FROM events WHERE event = 'leader_changed'))`;
+/** SQL for whether the fault of a run hit a node of a system that has no leader. In any other system, a measured run records at least the first leader. */
+export const LEADERLESS = `(target_role = 'node' AND source = 'measured' AND status <> 'failed' AND run_id NOT IN (SELECT run_id FROM events WHERE event = 'leader_changed'))`;
 
 /**
  * SQL that tells from the events what became of the leader during the load. Times count from the first fault, or from the start:

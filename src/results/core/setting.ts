@@ -1,12 +1,21 @@
-import type { Row } from '../../dataset/schema.js';
+import { NOT_KNOWN, type Row } from '../../dataset/schema.js';
 import { DATABASES, databaseKey } from '../../vocabulary/databases.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { DEFAULT_RUNTIME } from '../../vocabulary/runtimes.js';
-import { CALIBRATION_SCENARIO, WORKLOADS_OF_2022 } from '../../vocabulary/workloads.js';
-import { cached, MissingData } from './query.js';
+import { CALIBRATION_SCENARIO, OWN_WORKLOAD, WORKLOADS_OF_2022 } from '../../vocabulary/workloads.js';
+import { cached, MissingData, type Queryable } from './query.js';
 
 /** SQL for whether the fault of a run was confirmed. Runs without a fault count as confirmed, and so do imported runs without evidence. */
 export const CONFIRMED = `(fault = '${NO_FAULT}' OR fault_confirmed OR (source = 'imported' AND fault_confirmed IS NULL))`;
+
+/** Whether the fault of a run is only known from what its owner told. Nobody measured that it took effect, or watched who led. */
+export function isStated({ source, fault }: Pick<Row<'runs'>, 'source' | 'fault'>): boolean {
+  return source === 'imported' && fault !== NO_FAULT && fault !== NOT_KNOWN;
+}
+
+export function isOwnLoad({ workload }: Pick<Row<'runs'>, 'workload'>): boolean {
+  return workload === OWN_WORKLOAD;
+}
 
 /** SQL that excludes runs that a rerun replaced, because they failed or were disturbed. `repeated` marks the original, not the rerun. */
 export const NOT_REPLACED = 'repeated IS NOT TRUE';
@@ -59,6 +68,13 @@ export function keepOneDatabase<T extends WithDatabase>(all: readonly T[]): T[] 
 /** Whether these runs repeat the workload of 2022. Figures can then show the published values beside the measured values. */
 export function repeats2022(one: Pick<Setting, 'workload'> & WithDatabase): boolean {
   return WORKLOADS_OF_2022.includes(one.workload) && hasDatabase(one, 'dqlite');
+}
+
+/** Returns advice on scenarios, as the end of the reason why a figure is left out. Who only has imported runs has no campaign to change. */
+export async function campaignAdvice(data: Queryable, advice: string, ifImported = ''): Promise<string> {
+  const measured = await data.query(`SELECT 1 FROM runs WHERE source = 'measured' LIMIT 1`);
+  const text = measured.length > 0 ? advice : ifImported;
+  return text && `: ${text}`;
 }
 
 /**

@@ -16,7 +16,7 @@ export function comparableWith<T extends Configuration>(one: Configuration, all:
  * 1. A control: the same fault with the same client settings, at a severity that does nothing. A control is never compared with a control.
  * 2. A configuration without a fault, with the same client settings.
  * 3. A configuration without a fault whose client makes the same load, even if its time-outs differ.
- * For 2 and 3, only configurations with the same `driver_role` count, unless there are none.
+ * For 2 and 3, only configurations with the same `driver_role` count, unless there are none. Among imported runs, the nearest rate wins.
  */
 export function baselineOf<T extends Configuration>(one: Configuration, all: readonly T[]): T | undefined {
   const candidates = comparableWith(one, all);
@@ -25,6 +25,9 @@ export function baselineOf<T extends Configuration>(one: Configuration, all: rea
   const control = candidates.find((other) => isControl(other) && hasSameClient(other) && hasSameFault(other));
   if (control && !isControl(one)) return control;
   const healthy = candidates.filter(({ fault }) => fault === NO_FAULT);
+  // the rate of an imported run is in none of its settings
+  const distance = ({ offered_per_s: rate }: T) => Math.abs((rate ?? 0) - (one.offered_per_s ?? 0));
+  if (one.source === 'imported') healthy.sort((a, b) => distance(a) - distance(b));
   const sameDriver = healthy.filter((other) => other.driver_role === one.driver_role);
   const baselines = sameDriver.length > 0 ? sameDriver : healthy;
   return (

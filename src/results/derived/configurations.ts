@@ -2,7 +2,14 @@ import { groupBy } from '../../common/group.js';
 import { NO_FAULT, severityRank } from '../../vocabulary/faults.js';
 import { type Estimate, meanEstimate } from '../core/interval.js';
 import { cached, orEmpty, type Queryable } from '../core/query.js';
-import { CONFIRMED, isComparable, mainSetting, NOT_REPLACED, SETTING_COLUMNS } from '../core/setting.js';
+import {
+  CONFIRMED,
+  isComparable,
+  isOwnLoad,
+  mainSetting,
+  NOT_REPLACED,
+  SETTING_COLUMNS,
+} from '../core/setting.js';
 import { faultDurationS, type Trial, trials } from './trials.js';
 
 export type TrialMeasure = 'reads_per_s' | 'read_mean_ms' | 'steady_reads_per_s' | 'steady_read_mean_ms';
@@ -85,8 +92,15 @@ export function estimate(one: Configuration, measure: TrialMeasure): Estimate {
 }
 
 export function configurationKey(one: KeyFields): string {
-  const faultColumns = one.fault === NO_FAULT ? [] : FAULT_COLUMNS;
-  return [...KEY_COLUMNS, ...faultColumns].map((column) => one[column]).join('\n');
+  return [...KEY_COLUMNS, ...furtherColumns(one)].map((column) => one[column]).join('\n');
+}
+
+function furtherColumns(one: KeyFields): readonly (typeof FAULT_COLUMNS)[number][] {
+  if (one.source === 'imported' && isOwnLoad(one)) {
+    // stated times differ a little from trial to trial. Without a fault, only the scenario tells the rates of open loops apart
+    return one.fault === NO_FAULT && one.arrivals !== 'open' && one.workers !== null ? [] : ['scenario'];
+  }
+  return one.fault === NO_FAULT ? [] : FAULT_COLUMNS;
 }
 
 /** Returns the number of workers that most trials with a fault have. Undefined if no trial has a fault. */

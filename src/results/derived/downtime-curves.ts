@@ -1,7 +1,7 @@
 import { groupBy } from '../../common/group.js';
 import { sumOf } from '../core/interval.js';
+import { LATE_SECONDS_SQL } from '../core/late-seconds.js';
 import { cached, type Queryable } from '../core/query.js';
-import { LATE_SECONDS_SQL } from '../impact.js';
 import type { Impact } from './impacts.js';
 
 /** A curve has this share from `s` seconds after the fault until its next step. The last step has the share 0. */

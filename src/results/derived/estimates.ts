@@ -42,7 +42,7 @@ export const ESTIMATES = {
     varchar('fault', 'As in runs'),
     double('severity?', 'As in runs'),
     varchar('role', 'As target_role in runs'),
-    varchar('kind', 'read or write; all for the measures of the table impact', { oneOf: [...KINDS, 'all'] }),
+    varchar('kind', 'As in requests; all for the measures of the table impact', { oneOf: [...KINDS, 'all'] }),
     varchar(
       'measure',
       `${legendOf(SPEED_MEASURES)}. Shares of all requests: ${legendOf(REQUEST_SHARES)}. As in the table impact, over the trials that have a value: ${IMPACT_MEASURES.join(', ')}`,

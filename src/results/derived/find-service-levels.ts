@@ -1,27 +1,37 @@
 import type { RowOf } from '../../dataset/schema.js';
+import { REQUEST_KINDS } from '../../vocabulary/attempts.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { cached } from '../core/query.js';
+import { isOwnLoad } from '../core/setting.js';
 import type { serviceLevels } from '../service-levels.js';
 import type { Trial } from './trials.js';
 
-export const KINDS = ['read', 'write'] as const;
+export const KINDS = REQUEST_KINDS;
 export type Kind = (typeof KINDS)[number];
 
 /** Throughput, latency and outcomes of the reads, or of the writes, in a window of a run. */
 export type ServiceLevel = RowOf<typeof serviceLevels> & { kind: Kind };
 
-type Window = Pick<Trial, 'from_s' | 'to_s'> & { fault?: string };
+type Window = Pick<Trial, 'from_s' | 'to_s'> & { fault?: string; scenario?: string };
 
 /**
  * Returns a function that finds the service level of a trial, or undefined if it was not measured. By default, the trial's own window is
  * used. To use the window of another configuration, which must have a fault, pass that configuration as `window`.
+ *
+ * Runs of an own load need not follow one plan. So each trial of a fault keeps its own window, and a run without a fault that is too short
+ * for the window counts as a whole.
  */
 export const serviceLevelFinder = cached(async (data) => {
   const keyOf = (run: string, kind: Kind, { from_s, to_s }: Window) => [run, kind, from_s, to_s].join('\n');
   const rows = await data.query<ServiceLevel>('SELECT * FROM service_levels');
   const levels = new Map(rows.map((row) => [keyOf(row.run_id, row.kind, row), row]));
-  return (trial: Trial, kind: Kind, window: Window = trial) =>
-    levels.get(keyOf(trial.run_id, kind, window.fault === NO_FAULT ? trial : window));
+  return (trial: Trial, kind: Kind, window: Window = trial) => {
+    const levelIn = (one: Window) => levels.get(keyOf(trial.run_id, kind, one));
+    if (window.fault === NO_FAULT) return levelIn(trial);
+    if (!isOwnLoad(trial)) return levelIn(window);
+    if (trial.fault === NO_FAULT) return levelIn(window) ?? levelIn(trial);
+    return levelIn(trial.scenario === window.scenario ? trial : window);
+  };
 });
 
 /**

@@ -2,7 +2,7 @@ import { groupBy } from '../../common/group.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { type Estimate, geometricEstimate } from '../core/interval.js';
 import { cached, MissingData, type Queryable } from '../core/query.js';
-import { keepOneDatabase } from '../core/setting.js';
+import { campaignAdvice, keepOneDatabase } from '../core/setting.js';
 import { CURVE_SHARES, NAMED_SHARES } from '../latencies.js';
 import { baselineOf } from './baseline.js';
 import {
@@ -13,7 +13,7 @@ import {
 } from './configurations.js';
 import { KINDS, type Kind } from './find-service-levels.js';
 import { causesLeaderLoss } from './leader-losses.js';
-import { faultDurationS, trials } from './trials.js';
+import { comparableDurationS, trials } from './trials.js';
 
 /** The latency of successful reads, or writes, during a fault or without one. */
 export interface Latencies extends Configuration {
@@ -92,7 +92,9 @@ export const latencyDistributions = cached(async (data): Promise<Distribution[]>
   });
   const measured = candidates.filter(({ points }) => points.length > 0);
   if (measured.length === 0)
-    throw new MissingData('no usable run with a fault, or no run without a fault to compare with');
+    throw new MissingData(
+      'no usable run with a fault on the leader or a follower, or no run without a fault to compare with',
+    );
   return measured;
 });
 
@@ -116,7 +118,7 @@ export async function loopPairs(data: Queryable): Promise<LoopPair[]> {
   });
   if (pairs.length === 0)
     throw new MissingData(
-      'no fault in both an open and a closed loop: add the scenarios crash-leader and crash-leader-closed to the campaign',
+      `no fault in both an open and a closed loop${await campaignAdvice(data, 'add the scenarios crash-leader and crash-leader-closed to the campaign')}`,
     );
   return pairs;
 }
@@ -124,7 +126,7 @@ export async function loopPairs(data: Queryable): Promise<LoopPair[]> {
 /** Returns a key that two configurations share if they differ only in how requests arrive. */
 function loopPairKey(one: Configuration): string {
   const { arrivals: _, rate: __, spacing: ___, ...clientSettings } = JSON.parse(one.client_settings ?? '{}');
-  const fault = [one.fault, one.target_role, one.severity, faultDurationS(one)];
+  const fault = [one.fault, one.target_role, one.severity, comparableDurationS(one)];
   const cluster = [one.debian_release, one.node_address, one.node_settings];
   return JSON.stringify([fault, cluster, one.workload, one.workers, clientSettings]);
 }

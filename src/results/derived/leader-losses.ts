@@ -1,6 +1,8 @@
 import { groupBy } from '../../common/group.js';
 import { faultDescription } from '../../vocabulary/faults.js';
+import { OWN_WORKLOAD } from '../../vocabulary/workloads.js';
 import { cached, MissingData } from '../core/query.js';
+import { isStated } from '../core/setting.js';
 import { type Wait, waitUntil } from '../core/waits.js';
 import { MIN_SERVED_SHARE } from '../recovery.js';
 import { type Configuration, configurations } from './configurations.js';
@@ -11,7 +13,8 @@ export interface TrialRecovery {
   run: string;
   /** How long the leader went on leading after the fault. 0 for a fault such as a crash, which takes the leader away at once. */
   leader_survived_s: number;
-  newLeader: Wait;
+  /** Null if nobody watched who led. */
+  newLeader: Wait | null;
   /**
    * Until the first successful write, however slow. If no write was due after the fault, a read counts instead. In older datasets, this
    * wait and `read` both last until any request succeeded.
@@ -69,11 +72,12 @@ function takesNodeAway(fault: string): boolean {
  * However, a faulty leader may still answer for a while before it is lost. If so, the wait lasts until the end of the last second in which
  * no request was served in time, or until the end of an outage that began before the new leader led.
  * A closed loop sends nothing while it waits, so it may have no such second. Its wait lasts at least until the outage ends (`outage_s`).
+ * So does that of an own load, whose requests may be of no known kind, and whose fault may have come a little later than stated.
  */
 function firstSuccessSql(kind: 'read' | 'write'): string {
   const closedLoopWait = "if(arrivals = 'open', NULL, outage_s)";
   const handoverWait = 'if(outage_s - longest_gap_s <= new_leader_s, outage_s, NULL)';
-  return `CASE WHEN longest_wait_s IS NULL THEN if(recovered, outage_s, NULL) -- older datasets have only outage_s
+  return `CASE WHEN longest_wait_s IS NULL OR workload = '${OWN_WORKLOAD}' THEN if(recovered, outage_s, NULL) -- older datasets have only outage_s
      WHEN first_${kind}_s < coalesce(leader_lost_s, ${closedLoopWait}) THEN greatest(first_${kind}_s, ${kind}s_unserved_s, ${closedLoopWait}, ${handoverWait})
      WHEN first_${kind}_s < new_leader_s THEN greatest(first_${kind}_s, ${handoverWait})
      ELSE first_${kind}_s END AS ${kind}_s`;
@@ -120,7 +124,8 @@ export const leaderLosses = cached(async (data): Promise<LeaderLoss[]> => {
       return {
         run: row.run_id,
         leader_survived_s: causesLeaderLoss(one) ? 0 : row.leader_survived_s,
-        newLeader: waitUntil(row.failover_s, row.fault_end_s),
+        newLeader:
+          isStated(one) && row.failover_s === null ? null : waitUntil(row.failover_s, row.fault_end_s),
         firstWrite,
         read: waitUntil(row.read_s, row.fault_end_s),
         back: waitUntilBack(row, firstWrite, degradedByRun.get(row.run_id) ?? []),
@@ -128,7 +133,8 @@ export const leaderLosses = cached(async (data): Promise<LeaderLoss[]> => {
     });
     return [{ ...one, recovered }];
   });
-  if (allLosses.length === 0) throw new MissingData('no usable run in which the leader was lost');
+  if (allLosses.length === 0)
+    throw new MissingData('no usable run in which the leader is known to have been lost');
   return allLosses;
 });
 

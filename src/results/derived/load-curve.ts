@@ -4,7 +4,7 @@ import { NO_FAULT } from '../../vocabulary/faults.js';
 import { CALIBRATION_SCENARIO } from '../../vocabulary/workloads.js';
 import { type Estimate, meanOf, sumOf } from '../core/interval.js';
 import { cached, MissingData, type Queryable } from '../core/query.js';
-import { keepOneDatabase, NOT_REPLACED, repeats2022 } from '../core/setting.js';
+import { campaignAdvice, keepOneDatabase, NOT_REPLACED, repeats2022 } from '../core/setting.js';
 import { loadCurveKey, lowestLoad } from './baseline.js';
 import { absoluteEstimates, type Estimates, ratioEstimates, ratioToItself } from './estimates.js';
 
@@ -50,7 +50,9 @@ export const loadCurve = cached(async (data): Promise<LoadCurve> => {
   const rank = (one: readonly Estimates[]) => countLoads(one) + (repeats2022(one[0]!) ? 1000 : 0);
   const [first] = keepOneDatabase(curves.sort((a, b) => rank(b) - rank(a)).map(([one]) => one!));
   if (!first)
-    throw new MissingData('fewer than two loads without a fault: add the scenario capacity to the campaign');
+    throw new MissingData(
+      `fewer than two loads without a fault${await campaignAdvice(data, 'add the scenario capacity to the campaign')}`,
+    );
   const best = curves.find(([one]) => one === first)!;
   const keptUp = (same: readonly Estimates[]) =>
     sumOf(same.map(({ estimates }) => estimates.answered?.value ?? 0)) >= MIN_SHARE * offeredPerS(same[0]!);

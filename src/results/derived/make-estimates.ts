@@ -2,7 +2,7 @@ import { faultDescription, NO_FAULT, usesCpu } from '../../vocabulary/faults.js'
 import { type BlockModel, fitBlocks, type Observation } from '../core/block-model.js';
 import { geometricEstimate, meanEstimate, type Ratio, shareEstimate } from '../core/interval.js';
 import type { Queryable } from '../core/query.js';
-import { isComparable } from '../core/setting.js';
+import { isComparable, isOwnLoad } from '../core/setting.js';
 import { baselineOf, comparableWith, lowestLoad } from './baseline.js';
 import { measuredClaimParts } from './claims.js';
 import {
@@ -226,7 +226,7 @@ function modelFinder(all: readonly Configuration[], valueOfRun: Awaited<ReturnTy
     if (own.includes(null)) return null;
     // a configuration stays out of the model if one of its runs has no 99th percentile
     const excluded = new Set(runs.flatMap((run) => (run.value === null ? [run.configuration] : [])));
-    const window = one.fault === NO_FAULT ? [] : [one.from_s, one.to_s];
+    const window = one.fault === NO_FAULT ? [] : [one.from_s, one.to_s, isOwnLoad(one) && one.scenario];
     const first = configurationKey(included[0]!);
     const key = [kind, measure, ...window, included.length, first, base.driver_role].join('\n');
     const observations = runs.filter((run) => !excluded.has(run.configuration)) as Observation[];

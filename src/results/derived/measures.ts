@@ -1,4 +1,5 @@
 import { cached, orEmpty } from '../core/query.js';
+import { isOwnLoad } from '../core/setting.js';
 import type { Wait } from '../core/waits.js';
 import { type Configuration, confirmedConfigurations } from './configurations.js';
 import { KINDS, type Kind, serviceLevelFinder } from './find-service-levels.js';
@@ -6,13 +7,14 @@ import { impactByRun } from './impacts.js';
 import { causesLeaderLoss, leaderLosses } from './leader-losses.js';
 import type { Trial } from './trials.js';
 
-type TimeMeasure = 'downtime_s' | 'median_ms' | 'p99_ms' | 'first_write_s' | 'back_s';
+type TimeMeasure = 'downtime_s' | 'longest_gap_s' | 'median_ms' | 'p99_ms' | 'first_write_s' | 'back_s';
 
 /**
  * How well the reads, or the writes, of a run were served during its fault. Without a fault, the whole run counts.
  *
  * `first_write_s` is the time from the fault until a write succeeded, and `back_s` until service was back. Only writes have these times,
  * and only if the fault took the leader away. `downtime_s` and `lost_writes` are those of the table `impact`, and also stand with the writes.
+ * An own load has its downtime, or else its `longest_gap_s`, whatever the fault. They stand with the last kind of request that it has.
  */
 export interface MeasuredValues extends Record<TimeMeasure, number | null> {
   configuration: Configuration;
@@ -36,7 +38,9 @@ export const measures = cached(async (data): Promise<MeasuredValues[]> => {
     const isOpen = configuration.arrivals === 'open';
     const level = serviceLevelOf(trial, kind);
     // in an open loop, a run says nothing about a kind of request that was never due in its window
-    if (!level || (isOpen && !level.offered)) return [];
+    // an own load may have stopped for the whole window, which its downtime tells
+    const isOwn = isOwnLoad(trial);
+    if (!level || (isOpen && !level.offered && !isOwn)) return [];
     const latency = (ms: number | null): Wait | null => {
       // a closed loop sends nothing during an outage, so its latency would mislead
       if ((!isOpen && causesLeaderLoss(configuration)) || (ms === null && !level.offered)) return null;
@@ -45,13 +49,13 @@ export const measures = cached(async (data): Promise<MeasuredValues[]> => {
     };
     const { firstWrite, back } = (kind === 'write' ? byRun.get(trial.run_id) : undefined) ?? {};
     const [median, p99] = [latency(level.p50_due_ms), latency(level.p99_due_ms)];
-    const impact = kind === 'write' ? impacts.get(trial.run_id) : undefined;
-    const downtime =
-      firstWrite && impact?.downtime_s != null
-        ? { time: impact.downtime_s, censored: impact.recovered === false }
-        : null;
+    const impactKind = isOwn ? KINDS.findLast((one) => serviceLevelOf(trial, one)) : 'write';
+    const impact = kind === impactKind ? impacts.get(trial.run_id) : undefined;
+    const outage = (time: number | null | undefined) =>
+      time == null ? null : { time, censored: impact?.recovered === false };
     const waits = {
-      downtime_s: downtime,
+      downtime_s: firstWrite || isOwn ? outage(impact?.downtime_s) : null,
+      longest_gap_s: isOwn && !isOpen ? outage(impact?.longest_gap_s) : null,
       median_ms: median,
       p99_ms: p99,
       first_write_s: firstWrite,
@@ -65,7 +69,7 @@ export const measures = cached(async (data): Promise<MeasuredValues[]> => {
       block: trial.in_block,
       kind,
       ...(Object.fromEntries(times) as Record<TimeMeasure, number | null>),
-      served: isOpen ? level.within_1s! / level.offered! : level.served / level.seconds,
+      served: isOpen ? level.within_1s! / (level.offered || 1) : level.served / level.seconds,
       lost_writes: impact?.lost_writes ?? null,
       censored: names.filter((name) => waits[name]?.censored),
     };

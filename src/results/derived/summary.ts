@@ -1,3 +1,4 @@
+import type { ANY_REQUEST } from '../../vocabulary/attempts.js';
 import type { Op } from '../../vocabulary/outcomes.js';
 import type { Queryable } from '../core/query.js';
 import { SUMMARY_SHARES } from '../latencies.js';
@@ -6,7 +7,8 @@ import { SUMMARY_SHARES } from '../latencies.js';
 export interface SummaryRow {
   run_id: string;
   scenario: string;
-  op: Op;
+  /** `request` if the run does not tell reads from writes. */
+  op: Op | typeof ANY_REQUEST;
   n_ok: number;
   n_fail: number;
   n_indeterminate: number;
@@ -39,7 +41,7 @@ export const SUMMARY_SQL = `
       sum(wait_ns) / sum(n) FILTER (outcome = 'ok') / 1e6 AS mean_ms
     FROM errors GROUP BY run_id, kind -- despite its name, this table counts successful requests as well
   )
-  SELECT run_id, scenario, if(kind = 'read', 'query', 'exec') AS op, n_ok, n_fail, n_indeterminate, n_censored, n_dropped,
+  SELECT run_id, scenario, CASE kind WHEN 'read' THEN 'query' WHEN 'write' THEN 'exec' ELSE kind END AS op, n_ok, n_fail, n_indeterminate, n_censored, n_dropped,
     n_ok / duration_s AS throughput_per_s, mean_ms, ms[1] AS p50_ms, ms[2] AS p90_ms, ms[3] AS p99_ms, ms[4] AS p999_ms, ms[5] AS max_ms
   FROM totals LEFT JOIN percentile_lists USING (run_id, kind) JOIN runs USING (run_id)
   ORDER BY run_id, op`;

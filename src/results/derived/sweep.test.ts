@@ -4,7 +4,6 @@ import { packagePath } from '../../common/paths.js';
 import { afterFile } from '../../tools/testing/after-file.js';
 import { openClientDataset } from '../../tools/testing/open-client.js';
 import { openDataset } from '../core/open.js';
-import { KINDS } from './find-service-levels.js';
 import { sweeps } from './sweep.js';
 
 const all = await sweeps(await openClientDataset(afterFile));
@@ -14,7 +13,7 @@ const of = (role: string, forS: number) =>
 
 test('a sweep has the share of lost requests by severity, for each role and length', () => {
   const near = (role: string, forS: number, expected: readonly number[]) => {
-    for (const kind of KINDS) {
+    for (const kind of ['read', 'write'] as const) {
       const found = of(role, forS).points.map((point) => point[kind]!.during.value);
       // a write that is due a second before the end of an outage is answered a moment too late
       assert.ok(

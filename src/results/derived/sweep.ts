@@ -3,6 +3,7 @@ import { NO_FAULT } from '../../vocabulary/faults.js';
 import { crossingOf } from '../core/crossing.js';
 import { type Estimate, shareEstimate, sumOf } from '../core/interval.js';
 import { cached, MissingData } from '../core/query.js';
+import { campaignAdvice } from '../core/setting.js';
 import {
   type Configuration,
   configurationKey,
@@ -76,7 +77,7 @@ export const sweeps = cached(async (data): Promise<Sweep[]> => {
   const all = [...scenarios.values()].filter(isSweep).flat();
   if (all.length === 0)
     throw new MissingData(
-      'no fault with five severities in an open loop: add a scenario such as sweep-cpu-limit to the campaign',
+      `no fault with five severities in an open loop${await campaignAdvice(data, 'add a scenario such as sweep-cpu-limit to the campaign')}`,
     );
   // The share of reads varies by chance, but sweeps are sorted and labelled by it. Sweeps with the same mix therefore get one pooled share.
   const mixOf = ({ workload, client_settings }: Configuration) =>
@@ -84,7 +85,7 @@ export const sweeps = cached(async (data): Promise<Sweep[]> => {
   const readShareOf = (one: Configuration) => {
     const trials = all.filter((other) => mixOf(other) === mixOf(one)).flatMap((other) => other.trials);
     const reads = countOffered(trials, 'read');
-    return reads / (reads + countOffered(trials, 'write'));
+    return reads / (reads + countOffered(trials, 'write')); // NaN if the kinds are not known
   };
   const curves = groupBy(all, (one) => configurationKey({ ...one, severity: null, faults: null }));
   return [...curves.values()]

@@ -1,4 +1,5 @@
 import type { Row } from '../../dataset/schema.js';
+import { ANY_REQUEST } from '../../vocabulary/attempts.js';
 import { LEADERLESS } from '../core/leaders.js';
 import { cached } from '../core/query.js';
 import { SETTING_COLUMNS, USABLE } from '../core/setting.js';
@@ -40,7 +41,7 @@ export interface Trial extends Pick<Row<'runs'>, (typeof COLUMNS)[number]> {
   in_block: string;
   /** The name of the run's session. “Sitting” is an older word for session, which users' notebooks rely on. */
   sitting: string;
-  /** Successful reads, and writes, divided by the planned duration. */
+  /** Successful reads, and writes, divided by the planned duration. NaN if the run does not tell reads from writes. */
   reads_per_s: number;
   writes_per_s: number;
   /** Mean latency of successful reads; null if there were none, or if it was not recorded. */
@@ -83,17 +84,23 @@ export const trials = cached((data) =>
        FROM runs JOIN ${BLOCKS_SQL} USING (run_id) WHERE ${USABLE}
      ), succeeded AS (
        SELECT run_id, sum(n) FILTER (kind = 'read')::DOUBLE AS reads, sum(n) FILTER (kind = 'write')::DOUBLE AS writes,
-         sum(wait_ns) FILTER (kind = 'read')::DOUBLE / 1e6 AS wait_ms
+         sum(wait_ns) FILTER (kind = 'read')::DOUBLE / 1e6 AS wait_ms,
+         bool_and(kind = '${ANY_REQUEST}') AS has_no_kinds
        FROM errors WHERE outcome = 'ok' GROUP BY run_id -- despite its name, this table counts requests of every outcome
      ), whole_run AS (
        SELECT run_id, s.to_s AS duration_s, served / seconds AS steady_reads_per_s, mean_ms AS steady_read_mean_ms
        FROM service_levels s WHERE kind = 'read' AND s.from_s = 0
      )
-     SELECT usable.*, coalesce(reads, 0) / duration_s AS reads_per_s, wait_ms / reads AS read_mean_ms,
-       coalesce(writes, 0) / duration_s AS writes_per_s, steady_reads_per_s, steady_read_mean_ms
+     SELECT usable.*, if(has_no_kinds, 'NaN', coalesce(reads, 0) / duration_s) AS reads_per_s, wait_ms / reads AS read_mean_ms,
+       if(has_no_kinds, 'NaN', coalesce(writes, 0) / duration_s) AS writes_per_s, steady_reads_per_s, steady_read_mean_ms
      FROM usable LEFT JOIN succeeded USING (run_id) LEFT JOIN whole_run USING (run_id, duration_s) ORDER BY run_id`,
   ),
 );
+
+/** The length that two faults must share to be shown side by side. Stated times are too rough for that, so they are all alike. */
+export function comparableDurationS(one: Pick<Trial, 'source' | 'inject_at_s' | 'lift_at_s'>): number | null {
+  return one.source === 'imported' ? null : faultDurationS(one);
+}
 
 /** The planned length of a fault in s; null if it was not lifted. */
 export function faultDurationS(one: Pick<Trial, 'inject_at_s' | 'lift_at_s'>): number | null {

@@ -4,6 +4,7 @@ import { type OfDatabase, releaseLabels } from '../../vocabulary/databases.js';
 import { EXPECTED_MODEL } from '../../vocabulary/models.js';
 import { releaseRank } from '../../vocabulary/releases.js';
 import { RUN_WORKLOAD_NAMES } from '../../vocabulary/workloads.js';
+import { isOwnLoad } from '../core/setting.js';
 
 type VerdictColumn = 'fault_confirmed' | 'consistency' | 'consistency_expected' | 'consistency_reason';
 type GroupColumn = 'database' | 'debian_release' | 'scenario' | 'workload';
@@ -12,7 +13,7 @@ export type RunCategory = ReturnType<typeof categoryOf>;
 
 /** Whether a run was meant to record a history: it has a verdict, or a consistency model was expected of it, even if the run failed. */
 export function hasHistory(run: JudgedRun): boolean {
-  return run.consistency !== null || run.consistency_expected !== null;
+  return run.consistency !== null || (run.consistency_expected !== null && !isOwnLoad(run));
 }
 
 export function countVerdicts(runs: readonly JudgedRun[]) {

@@ -1,5 +1,5 @@
 import { groupBy } from '../../common/group.js';
-import type { Row } from '../../dataset/schema.js';
+import { NOT_KNOWN, type Row } from '../../dataset/schema.js';
 import { databaseKey } from '../../vocabulary/databases.js';
 import { NO_FAULT, UNAVAILABILITY_FAULTS } from '../../vocabulary/faults.js';
 import { cached, MissingData, type Queryable } from '../core/query.js';
@@ -120,11 +120,11 @@ function companions(main: Candidate, runs: readonly Candidate[]): Candidate[] {
     (kind) => leaders.find(({ fault }) => fault === kind) ?? [],
   );
   const byPreference = [main, pair, followers.slice(0, 1), leaderLoss, leaders, followers, ranked].flat();
-  // with faults on several nodes, only the scenario tells which nodes were hit, and when
+  // with faults on several nodes, or unknown ones, only the scenario tells which nodes were hit, and when
   return firstOfEach(byPreference, (one) => [
     one.fault,
     one.target_role,
-    one.target_role === 'several' && one.scenario,
+    (one.target_role === 'several' || one.fault === NOT_KNOWN) && one.scenario,
   ])
     .slice(1, MAX_RUNS)
     .sort((a, b) => a.target_role.localeCompare(b.target_role, 'en') || worstRunFirst(b, a));

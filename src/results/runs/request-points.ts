@@ -1,10 +1,11 @@
 import { checkedWritesSql } from '../../dataset/checked-writes.js';
+import type { RequestKind } from '../../vocabulary/attempts.js';
 import { MissingData, type Queryable } from '../core/query.js';
 import type { RunDetails } from './run.js';
 
 export interface RequestPoint {
   /** Null if the dataset has only counts of requests. */
-  kind: 'read' | 'write' | null;
+  kind: RequestKind | null;
   due_s: number;
   /** Latency from when the request was due; null if the request did not succeed. */
   wait_ms: number | null;
