@@ -4,7 +4,7 @@ import { UserError, unknownName } from '../common/errors.js';
 import { whyAbsentFrom } from '../dataset/absent.js';
 import { HAS_KEYS } from '../dataset/checked-writes.js';
 import { readDataPackage } from '../dataset/datapackage.js';
-import { type Duck, literal, runSql } from '../dataset/duck.js';
+import { type Duck, literal, openDuck, runSql } from '../dataset/duck.js';
 import { TABLES } from '../dataset/schema.js';
 import { defineTable } from '../dataset/views.js';
 import type { AttemptRow } from './history.js';
@@ -41,9 +41,24 @@ export async function runsWithAttempts(duck: Duck, folder: string, run?: string)
   );
   if (run === undefined) return runs;
   const matches = runs.filter(({ run_id }) => run_id === run);
-  if (matches.length > 0) return matches;
+  if (matches.length > 0 || (await keylessRuns(duck)).includes(run)) return matches;
   const runIds = runs.map(({ run_id }) => run_id);
   throw unknownName('run with attempts', run, runIds);
+}
+
+/** Returns the runs whose requests have no keys and values, so that nothing can be checked of them. If `run` is given, no other. */
+export async function runsWithoutKeys(folder: string, run?: string): Promise<string[]> {
+  using duck = await openDuck();
+  await defineTable(duck, folder, TABLES.attempts);
+  return (await keylessRuns(duck)).filter((one) => one === (run ?? one));
+}
+
+async function keylessRuns(duck: Duck): Promise<string[]> {
+  const rows = await runSql<{ run_id: string }>(
+    duck,
+    `select run_id from attempts group by run_id having not bool_or(${HAS_KEYS}) order by run_id`,
+  );
+  return rows.map(({ run_id }) => run_id);
 }
 
 /** Reads the attempts of a run. If `keys` is given, reads only the attempts on these keys. Transactions on lists have the key null. */

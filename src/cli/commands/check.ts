@@ -76,7 +76,14 @@ Examples:
         process.stdout.write(formatVerdict(checked));
         checkedRuns.push(checked);
       }
-      if (checkedRuns.length === 0)
+      const { runsWithoutKeys } = await import('../../consistency/read-attempts.js');
+      const keyless = await runsWithoutKeys(options.data, options.run);
+      for (const run of keyless)
+        process.stdout.write(`${run}  consistency and lost writes not measured: its requests have no keys\n`);
+      const hasLimits = options.maxDowntime !== undefined || options.maxLost !== undefined;
+      if (checkedRuns.length === 0 && keyless.length > 0 && !hasLimits)
+        throw new UserError('nothing could be checked. For such runs, give a limit, such as --max-downtime 15s');
+      if (checkedRuns.length + keyless.length === 0)
         process.stderr.write('note: nothing was checked, because this dataset has no requests\n');
       process.stdout.write(verdictSummary(checkedRuns));
       if (checkedRuns.some(({ verdict }) => verdict === 'invalid')) process.exitCode = 1;
