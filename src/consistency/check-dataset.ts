@@ -80,7 +80,7 @@ async function findUnprovenKeys(duck: Duck, runIds: readonly string[]): Promise<
            and (value is null or count_if(op = 'write') = if(value = 'null', 0, 1))
            and coalesce(min(sent_ns) filter (op = 'write') <= min(done_ns) filter (op = 'read'), true) as is_well_formed,
          if(value = 'null', 0, min(done_ns)) as start_ns,
-         max(sent_ns) as end_ns
+         max(sent_ns) as end_ns, count(done_ns) > 0 as has_success
        from accesses group by run_id, key, value),
      ordered_zones as (
        select *, max(end_ns) filter (start_ns < end_ns) over (
@@ -88,7 +88,7 @@ async function findUnprovenKeys(duck: Duck, runIds: readonly string[]): Promise<
          ) as earlier_zones_end_ns
        from zones),
      per_key as (
-       select run_id, key, bool_or(value is not null) as has_operations,
+       select run_id, key, bool_or(value is not null and has_success) as has_operations,
          bool_and(is_well_formed and coalesce(earlier_zones_end_ns <= start_ns, true)) as is_linearizable
        from ordered_zones group by run_id, key)
      select run_id, coalesce(list(key) filter (not is_linearizable), []) as keys,

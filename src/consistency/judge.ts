@@ -47,6 +47,8 @@ export function judgeRun(rows: readonly AttemptRow[], options: JudgeOptions = {}
     const reason = 'no operation had an effect: all failed, or were never sent';
     return { ...defaults, verdict: 'unknown', reason };
   }
+  if (!options.hasProvenOperations && !history.some(({ outcome }) => outcome === 'ok'))
+    return { ...defaults, verdict: 'unknown', reason: 'no operation succeeded, so no answer can be judged' };
   const { model } = verdict;
   if (verdict.verdict === 'valid') return { ...defaults, model, verdict: 'valid' };
   const worst = verdict.anomalies.find(({ isComplete }) => isComplete) ?? verdict.anomalies[0]!;

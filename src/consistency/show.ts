@@ -3,24 +3,21 @@ import { indent } from '../common/say.js';
 import { textTable } from '../common/table.js';
 import { EXPECTED_MODEL } from '../vocabulary/models.js';
 import type { CheckedRun } from './check-dataset.js';
-import type { WitnessOperation } from './judge.js';
+import type { RunVerdict, WitnessOperation } from './judge.js';
 
 /** Formats a run's verdict as one line, then the reason, and the operations that prove it. Times are in ms since the first request. */
-export function formatVerdict({
-  run_id,
-  model,
-  expected,
-  verdict,
-  reason,
-  witness,
-  writes,
-}: CheckedRun): string {
-  const expectation = verdict === 'invalid' || expected !== EXPECTED_MODEL ? `, expected ${expected}` : '';
+export function formatVerdict(run: CheckedRun): string {
+  const { run_id, reason, witness, writes } = run;
   const loss = writes.lost_writes > 0 ? `, ${counted(writes.lost_writes, 'write')} LOST` : '';
-  const line = `${run_id}  ${model}  ${verdict}${expectation}${loss}\n`;
+  const line = `${verdictLine(run_id, run)}${loss}\n`;
   if (reason === null) return line;
   const table = witness.length === 0 ? '' : indent(indent(witnessTable(witness)));
   return `${line}  ${reason}\n${table}`;
+}
+
+export function verdictLine(name: string, { model, expected, verdict }: RunVerdict): string {
+  const expectation = verdict === 'invalid' || expected !== EXPECTED_MODEL ? `, expected ${expected}` : '';
+  return `${name}  ${model}  ${verdict}${expectation}`;
 }
 
 function witnessTable(witness: readonly WitnessOperation[]): string {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import type { WitnessOperation } from '../results/runs/witness.js';
-import { operationWords } from './witness.js';
+import { operationWords } from './parts/witness-bars.js';
 
 const words = (changes: Partial<WitnessOperation>) =>
   operationWords({

@@ -15,3 +15,12 @@ export const EXPECTED_MODEL: Model = 'strict serializability';
 export function isAtLeastAsStrong(model: Model, other: Model): boolean {
   return MODELS.indexOf(model) <= MODELS.indexOf(other);
 }
+
+/** Finds a model by its name, with blanks or hyphens, or by Jepsen's name for it, such as `serializable` or `linearizable`. */
+export function findModel(text: string): Model | undefined {
+  const name = text
+    .toLowerCase()
+    .replace(/[-_]/g, ' ')
+    .replace(/izable$/, 'izability');
+  return name === 'linearizability' ? EXPECTED_MODEL : MODELS.find((model) => model === name);
+}

@@ -1,5 +1,8 @@
+import type { Command } from 'commander';
 import { UserError } from '../../common/errors.js';
 import type { CheckedRun } from '../../consistency/check-dataset.js';
+import { findModel, MODELS } from '../../vocabulary/models.js';
+import type { HistoryOptions } from '../check-histories.js';
 import type { LimitOptions } from '../limits.js';
 import {
   BUILD,
@@ -8,14 +11,19 @@ import {
   MAX_DOWNTIME,
   MAX_LOST,
   NETWORK,
+  parser,
   positiveInteger,
 } from '../options.js';
+
+const MODEL_NAMES = MODELS.map((model) => model.replace(' ', '-'));
 
 export const check: DefineCommand = (program) => {
   program
     .command('check')
-    .description('check whether clients saw consistent data in each run, and whether writes were lost')
-    .requiredOption('--data <dir>', 'folder of the dataset')
+    .description(
+      'check whether clients saw consistent data, in each run or in a Jepsen history, and whether writes were lost',
+    )
+    .option('--data <dir>', 'folder of the dataset')
     .option('--run <id>', 'check only this run')
     .option(...MAX_DOWNTIME)
     .option(...MAX_LOST)
@@ -43,25 +51,48 @@ export const check: DefineCommand = (program) => {
     .option('--tries <n>', 'with --reduce: maximum number of runs per smaller scenario', positiveInteger, 3)
     .option(BUILD[0], `with --reduce: ${BUILD[1]}`, BUILD[2])
     .option(NETWORK[0], `with --reduce: ${NETWORK[1]}`, NETWORK[2])
-    .argument('[output]', 'with --export or --reduce: the folder to write to')
+    .option(
+      '--expect <model>',
+      `for a history: the weakest consistency model that is good enough: ${MODEL_NAMES.join(', ')}. Default: the first, which for registers means linearizable`,
+      parser(findModel, `one of ${MODEL_NAMES.join(', ')}`),
+    )
+    .option(
+      '--out <dir>',
+      'for a history: folder for the picture of the witness; default: beside the history',
+    )
+    .argument(
+      '[paths...]',
+      'Jepsen histories of registers or lists, such as history.edn. With --export or --reduce: the folder to write to',
+    )
     .addHelpText(
       'after',
       `
-Prints a line for each run: its name, the strongest consistency model that fits the answers, and a verdict:
-  valid     the answers are as consistent as the scenario expects
+Prints a line for each run or history: its name, the strongest consistency model that fits the answers, and a verdict:
+  valid     the answers are as consistent as expected
   invalid   the answers are less consistent than expected; up to ten requests are printed as proof
-  unknown   the check could not decide, or the final reads failed
+  unknown   the check could not decide, no request succeeded, or the final reads failed
 
-Lost writes are told with any verdict. A table then counts the verdicts. The exit status is 1 if any run is invalid, exceeds a limit, or
-cannot show that it keeps a limit. See src/consistency/README.md for how runs are judged.
+For a dataset, lost writes are told with any verdict, and a table counts the verdicts. For an invalid history, the proof is also drawn.
+The exit status is 1 if any run or history is invalid, or if a run exceeds a limit or cannot show that it keeps it.
+See src/consistency/README.md for how runs are judged.
 
 Examples:
+  npm run check -- store/latest/history.edn --expect serializability
   npm run check -- --data data/my-dataset --max-downtime 15s --max-lost 0
   npm run check -- --data data/my-dataset --run pause-leader-registers-w08-t1
   npm run check -- --data data/my-dataset --export elle histories
   npm run check -- --data data/my-dataset --run pause-leader-registers-w08-t1 --reduce data/reduced`,
     )
-    .action(async (dir: string | undefined, options: CheckOptions) => {
+    .action(async (paths: string[], given: Partial<CheckOptions> & HistoryOptions, command: Command) => {
+      if (given.data === undefined) return checkFiles(paths, given, command);
+      const options = given as CheckOptions;
+      const [dir, extra] = paths;
+      if (given.expect !== undefined || given.out !== undefined)
+        program.error(
+          '--expect and --out are for a Jepsen history: leave them out, or give a history in place of --data',
+        );
+      if (extra !== undefined)
+        program.error(`unexpected argument ${extra}: with --data, expected at most one folder`);
       const { printChangesWarning } = await import('../../sharing/verify/checksums.js');
       await printChangesWarning(options.data);
       if (options.export !== undefined) return exportHistories(options, dir);
@@ -102,6 +133,28 @@ interface CheckOptions extends LimitOptions {
   build?: Record<string, string>;
   network?: string;
   export?: 'elle' | 'porcupine';
+}
+
+async function checkFiles(
+  paths: readonly string[],
+  options: HistoryOptions,
+  command: Command,
+): Promise<void> {
+  if (paths.length === 0)
+    command.error(
+      "required option '--data <dir>' not specified: give it, or a Jepsen history such as history.edn",
+    );
+  const misplaced = command.options.find(
+    (option) =>
+      !['expect', 'out'].includes(option.name()) &&
+      command.getOptionValueSource(option.attributeName()) === 'cli',
+  );
+  if (misplaced)
+    command.error(
+      `${misplaced.long} needs a dataset: give --data. The command ingest makes a dataset of a history`,
+    );
+  const { checkHistories } = await import('../check-histories.js');
+  if (await checkHistories(paths, options)) process.exitCode = 1;
 }
 
 async function exportHistories({ data, run, export: tool }: CheckOptions, dir?: string): Promise<void> {
