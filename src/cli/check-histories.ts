@@ -5,7 +5,7 @@ import { writeFileWhole } from '../common/files.js';
 import { indent, say } from '../common/say.js';
 import { describeHistory, judgeHistory, witnessTable } from '../consistency/jepsen/judge-history.js';
 import { type JepsenHistory, readJepsenHistory } from '../consistency/jepsen/read-history.js';
-import type { RunVerdict } from '../consistency/judge.js';
+import { PARTIAL_WITNESS, type RunVerdict } from '../consistency/judge.js';
 import { verdictLine } from '../consistency/show.js';
 import type { Model } from '../vocabulary/models.js';
 
@@ -70,12 +70,15 @@ async function drawWitness(history: JepsenHistory, verdict: RunVerdict, path: st
   const { hasTimes, numbering, numberOf, operations } = history;
   const bars = verdict.witness.map((one) => {
     const { call, end } = operations.find(({ row }) => row.operation === Number(one.operation))!;
-    const [from, to] = hasTimes ? [one.sent_ns / 1e6, one.done_ns! / 1e6] : [call, end ?? call].map(numberOf);
+    const [from, to] = [call, end ?? call].map((event) =>
+      hasTimes ? Number(event.time) / 1e6 : numberOf(event),
+    );
     const label = `${numbering} ${one.operation}, process ${one.client}`;
     return { ...one, label, from: from!, to: one.done_ns === null ? null : to! };
   });
-  const title = `${basename(path)}: ${verdict.reason!.split(/:\s|;/)[0]}`;
-  const axis = hasTimes ? 'Time in ms since the first call' : `Order in the file, by ${numbering}`;
+  const extent = verdict.reason!.includes(PARTIAL_WITNESS) ? ' (only a part of the proof)' : '';
+  const title = `${basename(path)}: ${verdict.reason!.split(/:\s|;/)[0]}${extent}`;
+  const axis = hasTimes ? 'Time in ms' : `Order in the file, by ${numbering}`;
   const rendered = await renderSpec(historyWitnessSpec(bars, title, axis, !hasTimes), { width: 'full' });
   const pictures = await renderPictures(rendered, title);
   try {

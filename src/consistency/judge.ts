@@ -36,6 +36,8 @@ export interface JudgeOptions extends CheckOptions {
   readonly hasProvenOperations?: boolean | undefined;
 }
 
+export const PARTIAL_WITNESS = 'the witness has only some of the operations that prove this';
+
 /** Judges a run by the attempts that its client recorded, in any order. */
 export function judgeRun(rows: readonly AttemptRow[], options: JudgeOptions = {}): RunVerdict {
   const expected = options.expected ?? EXPECTED_MODEL;
@@ -63,7 +65,7 @@ export function judgeRun(rows: readonly AttemptRow[], options: JudgeOptions = {}
       `${worst.name}${worst.key === null ? '' : ` of ${worst.key}`}: ${worst.explanation}`,
       ...(noTableRead ? [`${noTableRead.id} was told “${noTableRead.row!.error}”`] : []),
       ...(otherNames.length > 0 ? [`also ${otherNames.join(', ')}`] : []),
-      ...(worst.isComplete ? [] : ['the witness has only some of the operations that prove this']),
+      ...(worst.isComplete ? [] : [PARTIAL_WITNESS]),
     ].join('; '),
     witness: worst.witness.map(toWitnessOperation),
   };

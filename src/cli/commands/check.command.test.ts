@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { test } from 'vitest';
@@ -131,6 +131,33 @@ test('a loss that the database allows is told, and the limits make a gate of it'
     beyond.stdout,
     /lossy: downtime 3\.0 s, expected at most 2\.5 s\n {2}lossy: 50 lost writes, expected at most 0$/,
   );
+});
+
+test('judges Jepsen histories, draws the witness, and goes on after a file that it refuses', async (context) => {
+  const folder = temporaryFolder(context);
+  const [history, bank] = [join(folder, 'history.edn'), join(folder, 'bank.edn')];
+  writeFileSync(
+    history,
+    `{:index 4, :process 0, :type :invoke, :f :write, :value [:x 7]}
+     {:index 5, :process 0, :type :ok, :f :write, :value [:x 7]}
+     {:index 6, :process 3, :type :invoke, :f :read, :value [:x nil]}
+     {:index 7, :process 3, :type :ok, :f :read, :value [:x nil]}`,
+  );
+  writeFileSync(bank, '{:process 0, :type :invoke, :f :transfer}');
+  const invalid = await check(history);
+  assert.equal(invalid.exitCode, 1);
+  assert.match(invalid.stdout, /history\.edn {2}serializability {2}invalid, expected strict serializability/);
+  assert.match(invalid.stdout, /drawn in .*history-witness\.png/);
+  assert.match(
+    readFileSync(join(folder, 'history-witness.svg'), 'utf8'),
+    /index 6, process 3.*write 7 to :x/s,
+  );
+  assert.equal((await check(history, '--expect', 'serializable')).exitCode, 0);
+  const refused = await check(bank, history, '--expect', 'snapshot-isolation');
+  assert.equal(refused.exitCode, 1);
+  assert.match(refused.stdout, /valid, expected snapshot isolation/);
+  assert.match(refused.stderr, /bank\.edn, line 1: :transfer belongs to a bank/);
+  assert.match((await check(history, '--max-lost', '0')).stderr, /--max-lost needs a dataset/);
 });
 
 function check(...args: string[]) {

@@ -80,7 +80,10 @@ export function nameOf(value: Edn | undefined): string | undefined {
 }
 
 export function isCollection(value: Edn): boolean {
-  return typeof value === 'object' && value !== null && ('map' in value || 'set' in value);
+  return (
+    Array.isArray(value) ||
+    (typeof value === 'object' && value !== null && ('map' in value || 'set' in value))
+  );
 }
 
 export function ednText(value: Edn): string {
