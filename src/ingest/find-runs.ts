@@ -1,27 +1,42 @@
 import { type Dirent, existsSync, readdirSync, statSync } from 'node:fs';
-import { basename, join, posix, relative, resolve, sep } from 'node:path';
+import { basename, extname, join, posix, relative, resolve, sep } from 'node:path';
 import { CAPTURE } from '../../collect/capture/format.js';
 import { UserError } from '../common/errors.js';
 import { naturalOrder } from '../common/natural-order.js';
 import { normalizeText } from '../common/read-table.js';
 import type { Op } from '../vocabulary/outcomes.js';
+import { type FoundLog, logsAmong, logsOfFile, runsOfLogs } from './logs/find.js';
+import type { Log } from './logs/log.js';
+import { type LogOptions, parseLogOptions } from './logs/options.js';
 
-/** A run on the disk: a capture, or output files of the 2022 benchmark that belong to no capture. */
+/** A run on the disk: a capture, output files of the 2022 benchmark that belong to no capture, or a log. */
 export type RunLocation = {
+  /** For a log, its file. */
   folder: string;
   /**
    * The run's path relative to the folder that the user gave, such as `a/b`, or that folder's name if the run is directly in it. If several
    * runs share a folder, the time of their files is added: `a/b/1651335699`.
    */
   name: string;
-} & ({ kind: 'capture' } | { kind: 'benchmark'; files: BenchmarkFile[]; writtenAtS: number });
+} & (
+  | { kind: 'capture' }
+  | { kind: 'benchmark'; files: BenchmarkFile[]; writtenAtS: number }
+  | { kind: 'log'; log: Log }
+);
 
 /**
  * Returns the paths by which a mapping (`ingest --mapping`) can name a run, the most specific first. Runs without a capture may share a
- * folder, so they can also be named with the time of their files, as in `a/1651335699`.
+ * folder, so they can also be named with the time of their files, as in `a/1651335699`. A log is named by its file, or by a folder above it.
  */
 export function mappingPathsOf(location: RunLocation): string[] {
   const folder = comparablePath(location.folder);
+  if (location.kind === 'log') {
+    const { files, runName } = location.log;
+    const parents = folder.split('/').map((_, i, parts) => parts.slice(0, parts.length - i).join('/'));
+    const withoutEnding = folder.replace(/\.[^./]+(\.gz)?$/, '');
+    const own = [...files.map(({ path }) => comparablePath(path)), folder, withoutEnding];
+    return [...(runName === undefined ? [] : [`${folder}/${runName}`]), ...own, ...parents];
+  }
   return location.kind === 'capture' ? [folder] : [`${folder}/${location.writtenAtS}`, folder];
 }
 
@@ -30,26 +45,50 @@ export function comparablePath(path: string): string {
   return posix.normalize(normalizeText(path).replaceAll('\\', '/'));
 }
 
-export function findRuns(paths: readonly string[]): { locations: RunLocation[]; ignored: string[] } {
+/** Logs are only looked for in a folder that has no other runs, so that a stray table beside captures does not become a run. */
+export async function findRuns(paths: readonly string[], options: LogOptions = {}) {
+  const told = parseLogOptions(options);
   const locations: RunLocation[] = [];
-  const ignored: string[] = [];
+  const logs: FoundLog[] = [];
+  const otherFiles: string[] = [];
+  const notes: { about: string; note: string }[] = [];
   for (const path of paths) {
     const root = resolve(path);
-    if (!statSync(root, { throwIfNoEntry: false })?.isDirectory()) {
+    const stats = statSync(root, { throwIfNoEntry: false });
+    if (!stats?.isDirectory() && !stats?.isFile())
+      throw new UserError(`no such folder or file: ${path}: expected ${EXPECTED}`);
+    if (stats.isFile()) {
+      logs.push(...(await logsOfFile(root, told)));
+      continue;
+    }
+    const [runCount, others] = [locations.length, [] as string[]];
+    walk(root, root, locations, others);
+    for (const other of others) otherFiles.push(other);
+    if (locations.length > runCount) continue;
+    const files = others.filter((other) => existsSync(other) && statSync(other).isFile());
+    const { found, refused } = await logsAmong(files, root, told);
+    if (found.length === 0) {
+      const reasons = refused
+        .sort((a, b) => Number(b.isOfTool ?? false) - Number(a.isOfTool ?? false))
+        .slice(0, 3);
       throw new UserError(
-        `no such folder: ${path}: expected a folder with captures, or with output files of the 2022 benchmark`,
+        `${path} contains no run: expected ${EXPECTED}${ignoredFileHints(others)}${reasons.map((one) => `\n${one.path} ${one.refusal}`).join('')}`,
       );
     }
-    const [runCount, ignoredCount] = [locations.length, ignored.length];
-    walk(root, root, locations, ignored);
-    if (locations.length === runCount) {
-      throw new UserError(
-        `${path} contains no run: expected captures (folders with a ${CAPTURE.manifest}) or output files of the 2022 benchmark (named like 0-exec-1651335699)${ignoredFileHints(ignored.slice(ignoredCount))}`,
-      );
-    }
+    logs.push(...found);
+    // a file with the ending of a log may be a run that the user expects, so its reason is told
+    const endings = new Set(found.map(({ file }) => extname(file.path)));
+    for (const one of refused.filter(
+      (one) => endings.has(extname(one.path)) && !/mapping/i.test(basename(one.path)),
+    ))
+      notes.push({ about: one.path, note: `left out: it ${one.refusal.split('\n')[0]}` });
   }
-  return { locations, ignored };
+  locations.push(...(await runsOfLogs(logs, options)));
+  const logPaths = new Set(logs.map(({ file }) => file.path));
+  return { locations, ignored: otherFiles.filter((path) => !logPaths.has(path)), notes };
 }
+
+const EXPECTED = `captures (folders with a ${CAPTURE.manifest}), logs with a row for each request, or output files of the 2022 benchmark (named like 0-exec-1651335699)`;
 
 export function listBenchmarkFiles(folder: string): BenchmarkFile[] {
   const entries = readdirSync(folder, { withFileTypes: true }).filter(isFile);
@@ -89,7 +128,7 @@ function isFile(entry: Dirent): boolean {
 }
 
 function ignoredFileHints(ignored: readonly string[]): string {
-  const archive = ignored.find((path) => /\.(gz|tgz|zip|tar|xz|bz2|zst|7z)$/i.test(path));
+  const archive = ignored.find((path) => /\.(tar\.gz|tgz|zip|tar|xz|bz2|zst|7z)$/i.test(path));
   const link = ignored.find((path) => existsSync(path) && statSync(path).isDirectory());
   let hints = '';
   if (archive) hints += `\n${archive} is compressed: unpack it first`;

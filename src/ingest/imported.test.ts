@@ -159,12 +159,12 @@ test('links to files are read, and an error names linked folders and archives', 
   );
 });
 
-test('a link to itself is ignored, like a link to nothing', (context) => {
+test('a link to itself is ignored, like a link to nothing', async (context) => {
   const folder = temporaryFolder(context);
   symlinkSync('loop', join(folder, 'loop'));
-  assert.throws(() => findRuns([folder]), /contains no run/);
+  await assert.rejects(findRuns([folder]), /contains no run/);
   writeOutputFiles(join(folder, 'run'), oneWorker());
-  assert.deepEqual(findRuns([folder]).ignored, [join(folder, 'loop')]);
+  assert.deepEqual((await findRuns([folder])).ignored, [join(folder, 'loop')]);
 });
 
 test('compressed results files are read, with a note', async (context) => {
@@ -206,12 +206,12 @@ test('accents in the folder names of a Mac become normal letters', async (contex
   assert.deepEqual([runs[0]?.run_id, runs[0]?.scenario], ['r\u00e9seau', 'r\u00e9seau']);
 });
 
-test('a capture that collect has not finished is no run', (context) => {
+test('a capture that collect has not finished is no run', async (context) => {
   const folder = temporaryFolder(context);
   writeOutputFiles(join(folder, 'done'), oneWorker());
   writeOutputFiles(join(folder, 'crash-leader-t2.4242.tmp/results'), oneWorker(100));
   assert.deepEqual(
-    findRuns([folder]).locations.map(({ name }) => name),
+    (await findRuns([folder])).locations.map(({ name }) => name),
     ['done'],
   );
 });

@@ -1,62 +1,102 @@
 import { closestName } from '../common/errors.js';
+import { groupBy } from '../common/group.js';
+import { naturalOrder } from '../common/natural-order.js';
 import { NOT_KNOWN, type Row } from '../dataset/schema.js';
 import { FAULT_KINDS, faultDescription, NO_FAULT } from '../vocabulary/faults.js';
 import type { Flag } from '../vocabulary/flags.js';
+import { OWN_WORKLOAD } from '../vocabulary/workloads.js';
 import type { RunLocation } from './find-runs.js';
-import { findSettings, type Mapping, type RunSettings } from './mapping.js';
+import type { Log } from './logs/log.js';
+import { findSettings, type Mapping } from './mapping.js';
 import { EMPTY_COLUMNS, type RunToIngest, workersWithoutFiles } from './run.js';
+import type { RunSettings } from './told-run.js';
 
 type BenchmarkRun = Extract<RunLocation, { kind: 'benchmark' }>;
 
-/** Describes a run that has no capture, only output files of the 2022 benchmark. A mapping supplies settings that these files lack. */
-export function describeImportedRun(location: BenchmarkRun, mapping: Mapping): RunToIngest {
-  const { folder, name, files, writtenAtS } = location;
-  const settings = findSettings(location, mapping);
+/** Describes a run that has no capture: output files of the 2022 benchmark, or a log. The user supplies settings that these files lack. */
+export function describeImportedRun(
+  location: Exclude<RunLocation, { kind: 'capture' }>,
+  mapping: Mapping,
+  told: { shared: RunSettings; unmapped: RunSettings },
+): RunToIngest {
+  const { folder, name } = location;
+  const settings = findSettings(location, mapping) ?? (told.unmapped.fault ? told.unmapped : undefined);
+  const { stated, ...columns } = { ...told.shared, ...settings };
+  const isLog = location.kind === 'log';
+  // a log that stands alone is taken to have no fault; beside mapped ones, it must not become their baseline by accident
+  const isUnknown = !settings && (!isLog || mapping.size > 0 || location.log.runName !== undefined);
+  const files = isLog ? [] : location.files;
   const row: Row<'runs'> = {
     ...EMPTY_COLUMNS,
     run_id: name,
     campaign: 'imported',
     // leaves out the folder `results`, because dqlite-benchmark uses this name for every run
     scenario: name.replace(/\/results(?=\/\d+$|$)/, ''),
-    fault: NOT_KNOWN,
-    target_role: NOT_KNOWN,
-    workers: Math.max(...files.map(({ worker }) => worker)) + 1,
+    fault: isUnknown ? NOT_KNOWN : NO_FAULT,
+    target_role: isUnknown ? NOT_KNOWN : 'none',
+    workers: isLog ? null : Math.max(...files.map(({ worker }) => worker)) + 1,
     workload: NOT_KNOWN,
-    duration_s: Number.NaN, // filled in later, from the operations
+    duration_s: Number.NaN, // filled in later, from the requests
     trial: 1,
-    driver_node: NOT_KNOWN,
-    driver_role: NOT_KNOWN,
+    driver_node: isLog ? 'client' : NOT_KNOWN,
+    driver_role: isLog ? 'client' : NOT_KNOWN,
     status: 'complete',
+    database: isLog ? NOT_KNOWN : null,
     runtime: NOT_KNOWN,
     source: 'imported',
-    run_flags: settings ? null : ('not_mapped' satisfies Flag),
-    ...settings,
+    run_flags: isUnknown ? ('not_mapped' satisfies Flag) : null,
+    ...columns,
+    ...(isLog && { workload: OWN_WORKLOAD }),
   };
+  const sharesFolder = !isLog && name.endsWith(`/${location.writtenAtS}`);
   return {
     // `folder` names the run in messages. If several runs share a folder, the time at which their files were written tells them apart
-    folder: name.endsWith(`/${writtenAtS}`) ? `${folder}, files of ${writtenAtS}` : folder,
+    folder: sharesFolder ? `${folder}, files of ${location.writtenAtS}` : folder,
     row,
     benchmarkFiles: files,
+    log: isLog ? location.log : undefined,
+    stated,
     clientFolder: null,
     checksums: new Map(),
     events: [],
     evidence: [],
     samples: [],
-    problems: fileProblems(row, files),
-    notes: importNotes(settings, files),
+    problems: isLog ? [] : fileProblems(row, files),
+    notes: isLog ? logNotes(location.log, settings, isUnknown) : importNotes(settings, files),
   };
+}
+
+/** Numbers the imported runs of each configuration, in the order of their names. */
+export function numberTrials(runs: readonly RunToIngest[]): void {
+  const rows = runs.map(({ row }) => row).filter(({ source }) => source === 'imported');
+  const keyOf = (row: Row<'runs'>) =>
+    [row.scenario, row.database, row.fault, row.target_role, row.severity, row.workers].join('\n');
+  for (const trials of groupBy(rows, keyOf).values())
+    for (const [i, row] of trials.sort((a, b) => naturalOrder(a.run_id, b.run_id)).entries())
+      row.trial = i + 1;
+}
+
+function logNotes({ files }: Log, settings: RunSettings | undefined, isUnknown: boolean): string[] {
+  const notes = [...new Set(files.flatMap(({ layout }) => layout.notes))];
+  if (isUnknown) notes.push('no mapping describes this run (see --mapping), so its fault is unknown');
+  else if (!settings)
+    notes.push('no fault is stated (see --fault and --inject-at), so it counts as a run without one');
+  else if (settings.fault !== NO_FAULT && !settings.stated?.inject)
+    notes.push('the time of its fault is not stated, so the fault counts for the whole run');
+  return notes;
 }
 
 function importNotes(settings: RunSettings | undefined, files: BenchmarkRun['files']): string[] {
   const notes: string[] = [];
+  const fault = settings?.fault ?? NO_FAULT;
   if (!settings)
     notes.push(
       'no mapping describes this folder (see --mapping), so the scenario is named after the folder, and the duration comes from the data',
     );
-  else if (settings.fault !== NO_FAULT && !faultDescription(settings.fault)) {
-    const suggestion = closestName(settings.fault, FAULT_KINDS);
+  else if (fault !== NO_FAULT && fault !== NOT_KNOWN && !faultDescription(fault)) {
+    const suggestion = closestName(fault, FAULT_KINDS);
     notes.push(
-      `the fault ${settings.fault} is unknown here; the dataset keeps this name for it${suggestion ? ` (did you mean ${suggestion}?)` : ''}`,
+      `the fault ${fault} is unknown here; the dataset keeps this name for it${suggestion ? ` (did you mean ${suggestion}?)` : ''}`,
     );
   }
   const gzipCount = files.filter(({ path }) => path.endsWith('.gz')).length;

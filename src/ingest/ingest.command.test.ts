@@ -122,7 +122,7 @@ test('a folder with other files is not replaced', async (context) => {
   );
   await assertUserError(
     ingest({ paths: [join(folder, 'nothing')], out: join(folder, 'data') }),
-    /no such folder/,
+    /no such folder or file/,
   );
 });
 

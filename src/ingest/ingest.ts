@@ -16,17 +16,21 @@ import { storeEstimates, storeResults } from '../results/core/store.js';
 import { ALL_TABLES } from '../results/core/tables.js';
 import { readAttempts } from './attempts.js';
 import { readCapture } from './capture.js';
-import { findRuns, mappingPathsOf } from './find-runs.js';
-import { describeImportedRun } from './imported.js';
-import { type Mapping, readMapping } from './mapping.js';
+import { findRuns, mappingPathsOf, type RunLocation } from './find-runs.js';
+import { describeImportedRun, numberTrials } from './imported.js';
+import { type LogOptions, readLogs } from './logs/index.js';
+import { findSettings, type Mapping, readMapping } from './mapping.js';
 import { readOperations } from './operations.js';
 import { checkParts } from './parts.js';
 import type { RunToIngest } from './run.js';
+import { stateBenchmarkFaults } from './stated-fault.js';
+import { type RunOptions, settingsOfOptions } from './told-run.js';
 
-export interface IngestOptions {
+export interface IngestOptions extends LogOptions, RunOptions {
+  /** Folders with runs, and logs of requests. */
   paths: readonly string[];
   out: string;
-  /** The path of a CSV file with the settings of runs that have no capture, such as their fault. It has a row for each folder. */
+  /** The path of a CSV file with the settings of runs that have no capture, such as their fault. It has a row for each folder or file. */
   mapping?: string;
   /** Whether to accept incomplete runs, and mark them as partial. Default: false, so that such a run is an error. */
   partial?: boolean;
@@ -47,7 +51,7 @@ export interface IngestReport {
   notes: { about: string; note: string }[];
 }
 
-/** Makes a dataset from captures, output files of the 2022 benchmark, or both. After an error, whatever was at `out` is unchanged. */
+/** Makes a dataset from captures, logs of requests, and output files of the 2022 benchmark. After an error, whatever was at `out` is unchanged. */
 export async function ingest(options: IngestOptions): Promise<IngestReport> {
   const contributors = options.contributors?.map((one) =>
     typeof one === 'string' ? parseContributor(one) : one,
@@ -55,12 +59,17 @@ export async function ingest(options: IngestOptions): Promise<IngestReport> {
   const { runs, ignored, notes } = await discoverRuns(options);
   return createDataset(options.out, async (folder) => {
     const attempts = await readAttempts(runs, join(folder, TABLES.attempts.file), options.signal);
+    const logs = await readLogs(runs, join(folder, TABLES.attempts.file), options.signal);
+    notes.push(...logs.notes);
+    const facts = new Map([...attempts.facts, ...logs.facts]);
     const operationsFile = join(folder, TABLES.operations.file);
-    const benchmarkSources = await readOperations(runs, operationsFile, attempts.facts, options.signal);
+    const benchmarkSources = await readOperations(runs, operationsFile, facts, options.signal);
+    await stateBenchmarkFaults(runs, operationsFile);
+    numberTrials(runs);
     // reading the requests may have revealed more problems, such as a truncated file, so the runs are marked again
     markIncomplete(runs, options.partial);
     const rows = runs.map(({ row }) => row);
-    const sources = [...attempts.sources, ...benchmarkSources];
+    const sources = [...attempts.sources, ...logs.sources, ...benchmarkSources];
     const events = runs.flatMap((run) => run.events);
     const evidence = runs.flatMap((run) => run.evidence);
     const write = <N extends TableName>(name: N, rowsOfTable: readonly Row<N>[]) =>
@@ -89,18 +98,27 @@ export async function ingest(options: IngestOptions): Promise<IngestReport> {
 
 /** Finds the runs and describes them, but does not read their requests yet. */
 export async function discoverRuns(options: Omit<IngestOptions, 'out'>) {
-  const { locations, ignored } = findRuns(options.paths);
-  const notes: IngestReport['notes'] = [];
-  const mapping: Mapping = options.mapping ? readMapping(options.mapping) : new Map();
+  const told = settingsOfOptions(options);
+  const { locations, ignored, notes } = await findRuns(options.paths, options);
+  const { mapping = new Map() as Mapping, notes: warnings = [] } = options.mapping
+    ? readMapping(options.mapping)
+    : {};
+  notes.push(...warnings.map((note) => ({ about: options.mapping!, note })));
+  requireUseOfOptions(options, locations, mapping);
   for (const folder of mapping.keys()) {
     if (!locations.some((run) => mappingPathsOf(run).some((path) => `/${path}`.endsWith(`/${folder}`))))
       notes.push({ about: options.mapping!, note: `no folder matches the row for ${folder}` });
   }
   const runs: RunToIngest[] = [];
   for (const run of locations) {
-    runs.push(run.kind === 'capture' ? await readCapture(run.folder) : describeImportedRun(run, mapping));
+    runs.push(
+      run.kind === 'capture' ? await readCapture(run.folder) : describeImportedRun(run, mapping, told),
+    );
   }
-  for (const [folder, folderRuns] of groupBy(locations, (run) => run.folder)) {
+  for (const [folder, folderRuns] of groupBy(
+    locations.filter(({ kind }) => kind === 'benchmark'),
+    (run) => run.folder,
+  )) {
     if (folderRuns.length > 1)
       notes.push({
         about: folder,
@@ -117,7 +135,33 @@ export async function discoverRuns(options: Omit<IngestOptions, 'out'>) {
   notes.push(...checkParts(runs));
   for (const run of runs) notes.push(...run.notes.map((note) => ({ about: run.row.run_id, note })));
   const mappingPath = options.mapping && resolve(options.mapping);
-  return { runs, ignored: ignored.filter((path) => path !== mappingPath), notes };
+  return {
+    runs,
+    ignored: ignored.filter((path) => path !== mappingPath),
+    notes: notes.filter(({ about, note }) => about !== mappingPath || !note.startsWith('left out')),
+  };
+}
+
+/** @throws UserError if an option describes no run, because it would be dropped without a word */
+function requireUseOfOptions(
+  options: LogOptions & RunOptions,
+  locations: readonly RunLocation[],
+  mapping: Mapping,
+): void {
+  const imported = locations.filter(({ kind }) => kind !== 'capture');
+  const uses = [
+    [['columns', 'values', 'oneRun'], locations.some(({ kind }) => kind === 'log'), 'logs of requests'],
+    [['database', 'duration', 'workers'], imported.length > 0, 'runs without a capture'],
+    [
+      ['scenario', 'fault', 'role', 'injectAt', 'liftAt'],
+      imported.some((one) => !findSettings(one, mapping)),
+      'runs that neither a capture nor a mapping describes',
+    ],
+  ] as const;
+  for (const [names, isUsed, what] of uses) {
+    const name = names.find((one) => options[one])?.replace(/[A-Z]/, (letter) => `-${letter.toLowerCase()}`);
+    if (name && !isUsed) throw new UserError(`--${name} is for ${what}, but there are none: leave it out`);
+  }
 }
 
 /** Marks runs with problems as partial, unless they failed. @throws UserError if a run is partial and `allowsPartial` is false */

@@ -31,8 +31,8 @@ test('a user’s mapping describes folders', async (context) => {
   assert.match(notes.map(({ note }) => note).join(), /no folder matches the row for lost/);
   writeFileSync(mapping, `${header}\nmine,slow-disk,disk-throttle,follower,fast,bytes_per_s,2,30\n`);
   await assertUserError(discoverRuns(options), /mapping.csv, line 2, column severity: .*received "fast"/);
-  writeFileSync(mapping, 'folder,scenario\nmine,slow-disk\n');
-  await assertUserError(discoverRuns(options), /line 1: no column fault, target_role/);
+  writeFileSync(mapping, 'folder,fault\nmine,slow-disk\n');
+  await assertUserError(discoverRuns(options), /line 1: no column scenario/);
 });
 
 test('folders without a mapping, and folders with the same files, get a note', async (context) => {

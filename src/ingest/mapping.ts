@@ -1,66 +1,82 @@
-import { UserError } from '../common/errors.js';
-import {
-  findName,
-  nameIn,
-  numberIn,
-  positiveIn,
-  readTable,
-  type TableRow,
-  textIn,
-} from '../common/read-table.js';
-import type { Row } from '../dataset/schema.js';
+import { closestName, UserError } from '../common/errors.js';
+import { nameIn, numberIn, positiveIn, readTable, type TableRow, textIn } from '../common/read-table.js';
 import { FAULTS_OF_2022 } from '../evaluation-2022/faults.js';
 import { mapping2022 } from '../evaluation-2022/mapping.js';
-import { FAULT_KINDS, faultDescription, NO_FAULT } from '../vocabulary/faults.js';
+import { faultDescription } from '../vocabulary/faults.js';
 import { SEVERITY_UNITS } from '../vocabulary/severity-units.js';
-import { isClientWorkload, RUN_WORKLOAD_NAMES } from '../vocabulary/workloads.js';
+import { isClientWorkload, OWN_WORKLOAD, RUN_WORKLOAD_NAMES } from '../vocabulary/workloads.js';
 import { comparablePath, mappingPathsOf, type RunLocation } from './find-runs.js';
+import { statedTime } from './stated-time.js';
+import { databaseName, faultSettings, type RunSettings } from './told-run.js';
 
-export type RunSettings = Pick<Row<'runs'>, (typeof COLUMNS)[number]> & Partial<Row<'runs'>>;
-
-/** The settings of runs by folder, from the file of `ingest --mapping`. A key matches the end of a path: `b/c` matches `a/b/c`. */
+/** The settings of runs by folder or file, from the file of `ingest --mapping`. A key matches the end of a path: `b/c` matches `a/b/c`. */
 export type Mapping = ReadonlyMap<string, RunSettings>;
 
-const COLUMNS = [
-  'scenario',
+const REQUIRED_COLUMNS = ['folder', 'scenario'];
+const OPTIONAL_COLUMNS = [
+  'database',
   'fault',
   'target_role',
+  'inject_at_s',
+  'lift_at_s',
   'severity',
   'severity_unit',
   'workers',
   'duration_s',
-] as const;
+  'workload',
+];
 
 const UNITS_OF_2022 = Object.values(FAULTS_OF_2022).map(({ severity_unit }) => severity_unit);
 const UNITS = [...new Set([...Object.keys(SEVERITY_UNITS), ...UNITS_OF_2022])];
-const WORKLOADS = RUN_WORKLOAD_NAMES.filter((name) => !isClientWorkload(name));
+const WORKLOADS = RUN_WORKLOAD_NAMES.filter((name) => !isClientWorkload(name) && name !== OWN_WORKLOAD);
 
-export function readMapping(file: string): Mapping {
-  const rows = new Map<string, RunSettings>();
-  for (const row of readTable(file, ['folder', ...COLUMNS])) {
+export function readMapping(file: string): { mapping: Mapping; notes: string[] } {
+  const mapping = new Map<string, RunSettings>();
+  const rows = readTable(file, REQUIRED_COLUMNS);
+  for (const row of rows) {
     const folder = comparablePath(textIn(row, 'folder')).replace(/^\/+|\/+$/g, '');
-    if (rows.has(folder)) throw new UserError(`${row.place('folder')}: ${folder} has two rows: expected one`);
-    // an unknown fault keeps its name, because imported runs may have faults that this project cannot inject
-    const fault = findName([NO_FAULT, ...FAULT_KINDS], textIn(row, 'fault')) ?? textIn(row, 'fault');
-    rows.set(folder, {
-      scenario: textIn(row, 'scenario'),
-      fault,
-      target_role: nameIn(row, 'target_role', ['none', 'leader', 'follower']),
-      severity: numberIn(row, 'severity'),
-      severity_unit: severityUnitIn(row, fault),
-      workers: positiveIn(row, 'workers', true),
-      duration_s: positiveIn(row, 'duration_s'),
-      ...(row.fields['workload'] && { workload: nameIn(row, 'workload', WORKLOADS) }),
-    });
+    if (mapping.has(folder))
+      throw new UserError(`${row.place('folder')}: ${folder} has two rows: expected one`);
+    mapping.set(folder, settingsIn(row));
   }
-  return rows;
+  const known = [...REQUIRED_COLUMNS, ...OPTIONAL_COLUMNS];
+  const unused = Object.keys(rows[0]?.fields ?? {}).filter((name) => !known.includes(name));
+  const notes = unused.map((name) => {
+    const suggestion = closestName(name, OPTIONAL_COLUMNS);
+    return `the column ${name} is not used${suggestion ? ` (did you mean ${suggestion}?)` : ''}`;
+  });
+  return { mapping, notes };
 }
 
-/** Looks a run up in the user's mapping, and then among the folders of the 2022 evaluation. */
+function settingsIn(row: TableRow): RunSettings {
+  const { fields } = row;
+  const timeIn = (column: string) =>
+    fields[column] ? statedTime(fields[column], row.place(column)) : undefined;
+  const role = fields['target_role'] ? nameIn(row, 'target_role', ['none', 'leader', 'follower']) : undefined;
+  const fault = faultSettings(fields['fault'], role, {
+    inject: timeIn('inject_at_s'),
+    lift: timeIn('lift_at_s'),
+  });
+  return {
+    scenario: textIn(row, 'scenario'),
+    ...fault,
+    severity: numberIn(row, 'severity'),
+    severity_unit: severityUnitIn(row, fault.fault),
+    ...(fields['database'] && { database: databaseName(fields['database']) }),
+    ...(fields['workers'] && { workers: positiveIn(row, 'workers', true) }),
+    ...(fields['duration_s'] && { duration_s: positiveIn(row, 'duration_s') }),
+    ...(fields['workload'] && { workload: nameIn(row, 'workload', WORKLOADS) }),
+  };
+}
+
+/** Looks a run up in the user's mapping. Output files of the 2022 benchmark are then looked up among the folders of the 2022 evaluation. */
 export function findSettings(location: RunLocation, mapping: Mapping): RunSettings | undefined {
   return mappingPathsOf(location)
     .map(pathSuffixes)
-    .flatMap((suffixes) => [...suffixes.map((suffix) => mapping.get(suffix)), ...suffixes.map(mapping2022)])
+    .flatMap((suffixes) => [
+      ...suffixes.map((suffix) => mapping.get(suffix)),
+      ...(location.kind === 'benchmark' ? suffixes.map(mapping2022) : []),
+    ])
     .find(Boolean);
 }
 

@@ -25,7 +25,7 @@ export function describeIngest({ runs, sources, ignored, notes }: IngestReport, 
   }
   lines.push(
     `${counted(runs.length, 'run')}: ${format(count('complete'))} complete, ${format(count('partial'))} partial, ${format(count('failed'))} failed`,
-    `${format(sum('lines'))} lines read from ${counted(sources.length, 'file')} = ${format(sum('lines_kept'))} operations or attempts kept + ${format(sum('lines_layout'))} lines of layout (headers, comments, blank lines) + ${counted(sum('lines_cut'), 'incomplete last line')} + ${format(sum('lines_refused'))} lines left out because their run failed`,
+    `${format(sum('lines'))} lines read from ${counted(sources.length, 'file')} = ${format(sum('lines_kept'))} operations or attempts kept + ${format(sum('lines_layout'))} lines of layout (headers, comments, blank lines, other metrics) + ${counted(sum('lines_cut'), 'incomplete last line')} + ${format(sum('lines_refused'))} lines left out because their run failed`,
     `dataset written to ${out}`,
   );
   return `${lines.join('\n')}\n`;

@@ -3,6 +3,8 @@ import { CAPTURE } from '../../collect/capture/format.js';
 import { UserError } from '../common/errors.js';
 import { type OptionalColumn, type Row, TABLES } from '../dataset/schema.js';
 import type { BenchmarkFile } from './find-runs.js';
+import type { Log } from './logs/log.js';
+import type { StatedTimes } from './stated-time.js';
 
 /** A run while it is being ingested. Its row is filled in as its files are read. */
 export interface RunToIngest {
@@ -10,6 +12,10 @@ export interface RunToIngest {
   folder: string;
   row: Row<'runs'>;
   benchmarkFiles: BenchmarkFile[];
+  /** The files of a load tool, if they have the run's requests. */
+  log?: Log;
+  /** When the fault came and went, if the user told. */
+  stated?: StatedTimes;
   /** The folder with `client.json` and `attempts.csv`. Null if the run lacks one of these files. */
   clientFolder: string | null;
   /** The SHA-256 of each file in the capture's folder `results`, by name, as the manifest lists it. */

@@ -1,0 +1,72 @@
+import { counted } from '../../common/counted.js';
+import { UserError } from '../../common/errors.js';
+import type { Flag } from '../../vocabulary/flags.js';
+import type { RequestFacts } from '../complete-run.js';
+import type { RunToIngest } from '../run.js';
+import { stateFault } from '../stated-fault.js';
+import type { Totals } from './totals.js';
+
+/** Earlier times, before the year 2001, are on a clock that began with the tool or with its machine. */
+const MIN_UNIX_NS = 10n ** 18n;
+
+/** Completes the row and the events of a run with what its requests show. */
+export function completeLogRun(run: RunToIngest, totals: Totals) {
+  const { row } = run;
+  const { files, startNs: knownStartNs, runName } = run.log!;
+  const { firstNs, lastDueNs, lastEndNs, requests, outcomes } = totals;
+  const { tool, fields, values, zone } = files[0]!.layout;
+  if (fields.outcome && !values.ok && !tool && !outcomes['ok'] && outcomes['unknown'] === requests)
+    throw new UserError(
+      `${files[0]!.path}, column ${fields.outcome.label}: no value means success. Name those that do, like this: --values ok=0`,
+    );
+  const isUnix = firstNs >= MIN_UNIX_NS;
+  const zeroNs = !isUnix && firstNs >= 0n && firstNs < 1_000_000_000n ? 0n : firstNs;
+  const offsetNs = isUnix ? 0n : (knownStartNs ?? -zeroNs);
+  const startNs = knownStartNs ?? zeroNs + offsetNs;
+  const hasDueTimes = files.every(({ layout }) => layout.fields.due || layout.lagNs);
+  // a package's requests.csv repeats the time of sending as the due time of a closed loop
+  const isClosed = !hasDueTimes || (runName !== undefined && fields.start && !totals.hasLag);
+  row.arrivals ??= isClosed ? 'closed' : 'open';
+  row.client_version ??= tool;
+  const notes: string[] = [];
+  if (totals.hasWholeSeconds && requests > 2 * (Number(lastDueNs - firstNs) / 1e9 + 1)) {
+    row.run_flags = [row.run_flags, 'whole_seconds' satisfies Flag].filter(Boolean).join(';');
+    const advice = tool === 'k6' ? ': run k6 with K6_CSV_TIME_FORMAT=unix_micro, or with --out json' : '';
+    notes.push(
+      `its times are whole seconds, so a gap may be wrong by 1 s, and a steady load seems to have gaps of 1 s${advice}`,
+    );
+  }
+  const facts: RequestFacts = {
+    firstStartNs: startNs,
+    acknowledgedWrites: totals.acknowledgedWrites,
+    uncertainWrites: 0,
+  };
+  if (knownStartNs !== undefined) return { facts, offsetNs, notes };
+
+  // the load ends just after its last request, so that this one still belongs to it
+  const spanS = Number(((row.arrivals === 'open' ? lastDueNs : lastEndNs) - zeroNs) / 1_000_000n + 1n) / 1000;
+  const lastDueS = Number(lastDueNs - zeroNs) / 1e9;
+  if (Number.isNaN(row.duration_s)) {
+    row.duration_s = spanS;
+    if (tool === 'pgbench')
+      notes.push(
+        'pgbench’s log just stops if its server dies. To count the time after that, give the planned duration',
+      );
+  } else if (lastDueS >= row.duration_s) {
+    notes.push(
+      `its last request began after ${lastDueS.toFixed(3)} s. Those after the stated ${row.duration_s} s are stored, but results leave them out`,
+    );
+  }
+  row.workers ??= totals.clients || null;
+  if (isUnix && zone !== 'none') row.started_at = new Date(Number(startNs / 1_000_000n)).toISOString();
+  stateFault(run, { startNs, zeroNs, isUnix, zone });
+  const counts = Object.entries(outcomes).map(([name, n]) => `${n.toLocaleString('en-US')} ${name}`);
+  notes.unshift(
+    `${tool ?? 'a table'}, ${counted(requests, 'request')} in ${spanS} s, ${row.arrivals} loop: ${counts.join(', ')}`,
+  );
+  if (fields.kind && totals.withoutKind > 0)
+    notes.push(
+      `${counted(totals.withoutKind, 'request is', 'requests are')} neither read nor write. To tell, name values of the column ${fields.kind.label}: --values read=VALUE+VALUE,write=VALUE`,
+    );
+  return { facts, offsetNs, notes };
+}

@@ -1,0 +1,146 @@
+import { existsSync, readdirSync } from 'node:fs';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { basename, dirname, join, relative, sep } from 'node:path';
+import { UserError } from '../../common/errors.js';
+import { groupBy } from '../../common/group.js';
+import { openDuck, runSql } from '../../dataset/duck.js';
+import { PACKAGE_FILE } from '../../dataset/files.js';
+import { unreadable } from './diagnose.js';
+import type { Refusal } from './layout.js';
+import type { Log } from './log.js';
+import { type LogOptions, parseLogOptions, type Told } from './options.js';
+import { plainFileOf } from './plain-file.js';
+import { type LogFile, recognise } from './recognise.js';
+import { sourceSql } from './source-sql.js';
+
+export interface FoundLog {
+  file: LogFile;
+  /** The folder from which the name of its run counts. */
+  root: string;
+}
+
+export interface LogLocation {
+  kind: 'log';
+  /** The run's first file, or the folder of its files if they were joined with `oneRun`. */
+  folder: string;
+  name: string;
+  log: Log;
+}
+
+/** Recognises a file that the user named, and the files of its other threads. @throws UserError if it is no log */
+export async function logsOfFile(path: string, told: Told): Promise<FoundLog[]> {
+  const file = await recognise(path, told);
+  if ('refusal' in file) throw new UserError(`${path} ${file.refusal}`);
+  const root = dirname(path);
+  if (file.layout.tool !== 'pgbench') return [{ file, root }];
+  const threads = readdirSync(root)
+    .map((name) => join(root, name))
+    .filter((other) => firstThreadOf(other) === firstThreadOf(path));
+  return (await logsAmong(threads, root, told)).found;
+}
+
+/** Recognises the logs among the files below `root`. The tables of a dataset are no logs. */
+export async function logsAmong(paths: readonly string[], root: string, told: Told) {
+  const found: FoundLog[] = [];
+  const refused: (Refusal & { path: string })[] = [];
+  const isInDataset = (folder: string): boolean =>
+    existsSync(join(folder, PACKAGE_FILE)) || (folder.length > root.length && isInDataset(dirname(folder)));
+  for (const path of paths) {
+    const isHidden = relative(root, path)
+      .split(sep)
+      .some((name) => /^(\.|~\$|node_modules$)/.test(name));
+    if (isHidden || /\.(md|ipynb)$/i.test(path) || isInDataset(dirname(path))) continue;
+    const file = await recognise(path, told);
+    if ('refusal' in file) refused.push({ ...file, path });
+    else found.push({ file, root });
+  }
+  return { found, refused };
+}
+
+/** pgbench calls the logs of its threads PREFIX.PID, PREFIX.PID.1 and so on. */
+function firstThreadOf(path: string): string {
+  return path.replace(/\.gz$/, '').replace(/(\.\d+)\.\d+$/, '$1');
+}
+
+/** Divides logs into runs, and names the runs after their files. */
+export async function runsOfLogs(found: readonly FoundLog[], { oneRun }: LogOptions): Promise<LogLocation[]> {
+  const distinct = [...new Map(found.map((one) => [one.file.path, one])).values()];
+  const groups = groupBy(distinct, ({ file: { path, layout } }) => {
+    if (oneRun && !layout.fields.run) return dirname(path);
+    return layout.tool === 'pgbench' ? firstThreadOf(path) : path;
+  });
+  const candidates = [...groups].map(([path, [first]]) => {
+    const name = relative(first!.root, path) || basename(path);
+    const short = (one: string) =>
+      one.replace(/(\.(csv|tsv|txt|log|jsonl?|ndjson|jtl|parquet))?(\.gz)?$/i, '') || one;
+    const withFolder = join(basename(first!.root), name);
+    return [short(name), short(withFolder), name, withFolder, path.slice(1)].map((one) =>
+      one.split(sep).join('/').normalize(),
+    );
+  });
+  const counts = groupBy(
+    candidates.flatMap((names) => [...new Set(names)]),
+    (name) => name,
+  );
+  const locations: LogLocation[] = [];
+  for (const [i, [folder, group]] of [...groups].entries()) {
+    const files = group.map(({ file }) => file);
+    const name = candidates[i]!.find((one) => counts.get(one)!.length === 1) ?? folder;
+    const runNames = files[0]!.layout.fields.run ? await runNamesIn(files[0]!) : [];
+    if (runNames.length === 0) locations.push({ kind: 'log', folder, name, log: { files } });
+    for (const runName of runNames)
+      locations.push({
+        kind: 'log',
+        folder,
+        name: groups.size > 1 ? `${name}/${runName}` : runName,
+        log: { files, runName },
+      });
+  }
+  return locations;
+}
+
+async function runNamesIn(file: LogFile): Promise<string[]> {
+  const folder = await mkdtemp(join(tmpdir(), 'dqlite-log-'));
+  try {
+    const plain = await plainFileOf(file, join(folder, 'copy'));
+    const { source, fields } = file.layout;
+    using duck = await openDuck({ threads: '2' });
+    const rows = await runSql<{ name: string }>(
+      duck,
+      `SELECT DISTINCT (${fields.run!.sql})::VARCHAR AS name FROM ${sourceSql(source, [plain.plainPath])} ORDER BY 1`,
+    ).catch((cause: Error) => {
+      throw unreadable(plain, cause);
+    });
+    const names = rows.map(({ name }) => name).filter((name) => name?.trim() && name !== fields.run!.label);
+    if (names.length > 0) return names;
+    throw new UserError(`${file.path} has no request with a name in the column ${fields.run!.label}`);
+  } finally {
+    await rm(folder, { recursive: true });
+  }
+}
+
+/**
+ * Describes the logs of a load that ran from `startNs`, for the field `log` of a run. Empty files, and files that are no logs, are left
+ * out. @throws UserError if there are files with content, but none is a log
+ */
+export async function logOfCapture(
+  paths: readonly string[],
+  options: LogOptions,
+  startNs: bigint,
+): Promise<Log> {
+  const told = parseLogOptions(options);
+  const all = await Promise.all(paths.map(async (path) => ({ path, ...(await recognise(path, told)) })));
+  const files = all.flatMap((one) => ('refusal' in one ? [] : [one]));
+  const refused = all.flatMap((one) =>
+    'refusal' in one && !one.refusal.startsWith('is empty') ? [one] : [],
+  );
+  if (files.length === 0 && refused[0]) throw new UserError(`${refused[0].path} ${refused[0].refusal}`);
+  return {
+    files: files.map((file) => ({
+      ...file,
+      layout: { ...file.layout, fields: { ...file.layout.fields, run: undefined } },
+    })),
+    startNs,
+  };
+}

@@ -1,0 +1,58 @@
+import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
+import { constants, gunzipSync } from 'node:zlib';
+
+/** The beginning of a file, by which it is recognised. */
+export interface Head {
+  path: string;
+  /** The first bytes, unpacked. */
+  bytes: Buffer;
+  /** The first lines. A line that the end of the head cuts is left out. */
+  lines: string[];
+  isGzip: boolean;
+  encoding: 'utf-8' | 'utf-16le' | 'utf-16be';
+}
+
+const HEAD_BYTES = 1 << 16;
+
+export function readHead(path: string): Head {
+  const raw = readBytes(path, 0, HEAD_BYTES);
+  const isGzip = raw.toString('hex', 0, 2) === '1f8b';
+  const unpacked = isGzip ? unpack(raw) : raw;
+  const bytes = unpacked.subarray(0, HEAD_BYTES);
+  const mark = bytes.toString('hex', 0, 2);
+  const encoding = mark === 'fffe' ? 'utf-16le' : mark === 'feff' ? 'utf-16be' : 'utf-8';
+  const lines = new TextDecoder(encoding).decode(bytes).split(/\r*\n|\r/);
+  const isWhole = raw.length < HEAD_BYTES && unpacked.length <= HEAD_BYTES;
+  if (lines.at(-1) === '' || (!isWhole && lines.length > 1)) lines.pop();
+  return { path, bytes, lines, isGzip, encoding };
+}
+
+function unpack(bytes: Buffer): Buffer {
+  try {
+    return gunzipSync(bytes, { finishFlush: constants.Z_SYNC_FLUSH });
+  } catch {
+    return bytes;
+  }
+}
+
+/** Reads up to `length` bytes. A negative `position` counts from the end of the file. */
+export function readBytes(path: string, position: number, length: number): Buffer {
+  const file = openSync(path, 'r');
+  try {
+    const { size } = fstatSync(file);
+    const bytes = Buffer.allocUnsafe(Math.min(length, size));
+    const from = position < 0 ? Math.max(0, size + position) : position;
+    return bytes.subarray(0, readSync(file, bytes, 0, bytes.length, from));
+  } finally {
+    closeSync(file);
+  }
+}
+
+/** Returns the object on a line of JSON Lines, or undefined if the line holds anything else. */
+export function objectIn(line: string): Record<string, unknown> | undefined {
+  try {
+    return line.trimStart().startsWith('{') ? JSON.parse(line) : undefined;
+  } catch {
+    return undefined;
+  }
+}

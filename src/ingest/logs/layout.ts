@@ -1,0 +1,64 @@
+export const UNIT_NS = { s: 1e9, ms: 1e6, us: 1e3, ns: 1 } as const;
+export type Unit = keyof typeof UNIT_NS;
+
+/** How DuckDB reads a file. The columns of a CSV file are called `c0`, `c1` and so on. */
+export type Source =
+  | { format: 'csv'; separator: string; quote: string; width: number; hasHeader: boolean; isRagged?: boolean }
+  | { format: 'json'; types: Readonly<Record<string, string>> }
+  | { format: 'parquet' };
+
+export interface Field {
+  /** The name of its column in messages. */
+  label: string;
+  /** Its value, from the columns of the source. */
+  sql: string;
+}
+
+export interface TimeField extends Field {
+  /** `iso` is a date with a time. */
+  unit: Unit | 'iso';
+  /** Whether the numbers are so large, as in Unix time, that a double only holds their microseconds. */
+  isLarge?: boolean;
+}
+
+export const TIME_ROLES = ['due', 'start', 'end', 'latency'] as const;
+export const TEXT_ROLES = ['outcome', 'error', 'reason', 'kind', 'client', 'run'] as const;
+export type TimeRole = (typeof TIME_ROLES)[number];
+export type Role = TimeRole | (typeof TEXT_ROLES)[number];
+
+export type Fields = Partial<Record<TimeRole, TimeField> & Record<Exclude<Role, TimeRole>, Field>>;
+
+/** The values of the outcome and the kind that a user has named, in lower case. */
+export type Values = Partial<Record<'ok' | 'fail' | 'read' | 'write', readonly string[]>>;
+
+/** Where a file has what. This is all that the reader knows of a tool. */
+export interface Layout {
+  /** Null for a plain table. */
+  tool: string | null;
+  source: Source;
+  /** The latency counts from `due` if there is one, and otherwise from `start`. */
+  fields: Fields;
+  values: Values;
+  /** SQL for whether a row is a request. Default: each row is one. */
+  isRequest?: string;
+  /** Whether the times are due times, if `fields` has only the end and the latency. SQL for the ns from due to sent. */
+  lagNs?: string;
+  /** The lines above the header, such as a title. */
+  titleLines?: number;
+  hasDecimalComma?: boolean;
+  hasNamedClients?: boolean;
+  /** The offset from UTC of the file's dates, such as `+01:00`, or `none` if they have no zone. */
+  zone?: string;
+  notes: string[];
+}
+
+/** Why a file is no log of requests. It is an error if the user named the file, and no harm in a folder that has logs. */
+export interface Refusal {
+  refusal: string;
+  /** Whether the file is known to be the output of a load tool. */
+  isOfTool?: boolean;
+}
+
+export function quoteName(name: string): string {
+  return `"${name.replaceAll('"', '""')}"`;
+}

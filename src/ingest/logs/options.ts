@@ -1,0 +1,53 @@
+import { UserError, unknownName } from '../../common/errors.js';
+import { type Role, TEXT_ROLES, TIME_ROLES, UNIT_NS, type Unit, type Values } from './layout.js';
+
+/** What a user tells about the layout of logs. */
+export interface LogOptions {
+  /**
+   * Which column holds what, such as `start=ts:ms,latency=dur:us,outcome=status,kind=op`. The roles are due, start, end, latency, outcome,
+   * error, kind, client and run. The units are s, ms, us and ns.
+   */
+  columns?: string;
+  /** What the values of the outcome and the kind mean, such as `ok=done+cached,fail=rejected,read=lookup,write=store`. */
+  values?: string;
+  /** Whether the logs in a folder are together one run, such as those of a tool that was started again. Default: false. */
+  oneRun?: boolean;
+}
+
+export type ToldColumns = Partial<Record<Role | 'lag' | 'retries', { name: string; unit?: Unit }>>;
+
+export interface Told {
+  columns: ToldColumns;
+  values: Values;
+}
+
+export function parseLogOptions({ columns = '', values = '' }: LogOptions): Told {
+  const roles = [...TIME_ROLES, ...TEXT_ROLES, 'lag', 'retries'];
+  const toldColumns = pairsIn('--columns', columns, roles, 'start=ts:ms').map(([role, text]) => {
+    const isTime = (TIME_ROLES as readonly string[]).includes(role);
+    const [, name = text, unit] = (isTime && /^(.+):\s*([^:]*)$/.exec(text)) || [];
+    const plainUnit = unit?.toLowerCase().replace(/[µμ]/, 'u');
+    if (plainUnit !== undefined && !Object.hasOwn(UNIT_NS, plainUnit))
+      throw new UserError(
+        `--columns: ${role}=${text}: expected the unit s, ms, us or ns, received "${unit}"`,
+      );
+    return [role, { name: name.trim(), unit: plainUnit }];
+  });
+  const toldValues = pairsIn('--values', values, ['ok', 'fail', 'read', 'write'], 'ok=done+cached').map(
+    ([meaning, text]) => [meaning, text.split('+').map((value) => value.trim().toLowerCase())],
+  );
+  return { columns: Object.fromEntries(toldColumns), values: Object.fromEntries(toldValues) };
+}
+
+function pairsIn(option: string, text: string, keys: readonly string[], example: string): [string, string][] {
+  const pairs = new Map<string, string>();
+  for (const pair of text.split(',').filter((one) => one.trim())) {
+    const [, key, value] = /^\s*(\w+)\s*=\s*(\S.*?)\s*$/.exec(pair) ?? [];
+    if (!key || !value)
+      throw new UserError(`${option}: expected pairs such as ${example}, between commas, received "${pair}"`);
+    if (!keys.includes(key)) throw unknownName(`word in ${option}`, key, keys);
+    if (pairs.has(key)) throw new UserError(`${option}: ${key} is given twice: expected it once`);
+    pairs.set(key, value);
+  }
+  return [...pairs];
+}

@@ -1,0 +1,128 @@
+import { mkdir, rm } from 'node:fs/promises';
+import { basename, join } from 'node:path';
+import { UserError } from '../../common/errors.js';
+import { groupBy } from '../../common/group.js';
+import { type Duck, openDuck } from '../../dataset/duck.js';
+import type { Row } from '../../dataset/schema.js';
+import type { RequestFacts } from '../complete-run.js';
+import { changedFileError, type RunToIngest, sourceRowOf } from '../run.js';
+import { completeLogRun } from './complete.js';
+import { measureFile } from './count-lines.js';
+import { requireGoodRows } from './diagnose.js';
+import { type PlainFile, plainFileOf } from './plain-file.js';
+import { type Part, stage } from './stage.js';
+import { type Totals, totalsOf } from './totals.js';
+import { addAttempts, type StagedRun, writeAttempts } from './write-attempts.js';
+
+/** Adds the requests of all runs that have a `log` to the attempts at `path`, and completes these runs. */
+export async function readLogs(allRuns: readonly RunToIngest[], path: string, signal?: AbortSignal) {
+  const runs = allRuns.filter(({ log, row }) => log?.files.length && row.status !== 'failed');
+  const facts = new Map<string, RequestFacts>();
+  const sources: Row<'sources'>[] = [];
+  const notes: { about: string; note: string }[] = [];
+  if (runs.length === 0) return { facts, sources, notes };
+  const folder = `${path}.logs`;
+  await mkdir(folder);
+  {
+    using duck = await openDuck({
+      threads: '2',
+      memory_limit: '550MB',
+      temp_directory: join(folder, 'spilled'),
+    });
+    const files = new Map<string, PlainFile>();
+    for (const file of runs.flatMap(({ log }) => log!.files))
+      if (!files.has(file.path))
+        files.set(file.path, await plainFileOf(file, join(folder, String(files.size))));
+    const parts = runs
+      .flatMap((run, runNo) =>
+        run.log!.files.map(({ path }) => ({ run, runNo, file: files.get(path)!, runName: run.log!.runName })),
+      )
+      .map((part, partNo) => ({ ...part, partNo }));
+    const tasks = [measureFiles([...files.values()]), stage(duck, parts, folder, signal)] as const;
+    const [measures] = await Promise.all(tasks).finally(() => Promise.allSettled(tasks));
+    const totals = await totalsOf(
+      duck,
+      parts.map(({ runNo }) => runNo),
+    );
+    const stagedRuns: StagedRun[] = [];
+    for (const [run, own] of groupBy(parts, (part) => part.run)) {
+      const runId = run.row.run_id;
+      const total = totals.ofRun.get(own[0]!.runNo);
+      if (!total && run.log!.startNs === undefined)
+        throw new UserError(`${own[0]!.file.path} has no request: expected a row for each request`);
+      if (total) await requireSaneSpan(duck, own, total);
+      const completed = total && completeLogRun(run, total);
+      if (completed) facts.set(runId, completed.facts);
+      notes.push(...(completed?.notes ?? []).map((note) => ({ about: runId, note })));
+      stagedRuns.push({
+        runId,
+        parts: own.map(({ partNo }) => partNo),
+        requests: total?.requests ?? 0,
+        offsetNs: completed?.offsetNs ?? 0n,
+        hasNamedClients: own.some(({ file }) => file.layout.hasNamedClients),
+      });
+    }
+    for (const [file, own] of groupBy(parts, (part) => part.file)) {
+      const kept = own.map(({ partNo }) => totals.ofPart.get(partNo) ?? 0);
+      const allKept = kept.reduce((a, b) => a + b);
+      const { bytes, sha256, lines } = measures.get(file)!;
+      for (const [i, { run, runName }] of own.entries()) {
+        const name = basename(file.path);
+        if ((run.checksums.get(name) ?? sha256) !== sha256) throw changedFileError(file.path, run.folder);
+        // of several runs in a file, the first accounts for the lines that belong to none
+        const [lines_cut, lines_layout] =
+          i > 0 ? [0, 0] : [file.cutLines, (lines ?? allKept) - allKept - file.cutLines];
+        const counts = {
+          lines: kept[i]! + lines_cut + lines_layout,
+          lines_kept: kept[i]!,
+          lines_layout,
+          lines_cut,
+        };
+        sources.push(
+          sourceRowOf(run, {
+            worker: null,
+            op: null,
+            file: own.length > 1 ? `${name}, run ${runName}` : name,
+            bytes,
+            sha256,
+            ...counts,
+          }),
+        );
+      }
+      notes.push(...file.notes.map((note) => ({ about: file.path, note })));
+    }
+    signal?.throwIfAborted();
+    await writeAttempts(duck, stagedRuns, join(folder, 'attempts.parquet'));
+  }
+  await addAttempts(path, join(folder, 'attempts.parquet'));
+  await rm(folder, { recursive: true });
+  return { facts, sources, notes };
+}
+
+async function measureFiles(files: readonly PlainFile[]) {
+  const measures = new Map<PlainFile, Awaited<ReturnType<typeof measureFile>>>();
+  for (const file of files) measures.set(file, await measureFile(file));
+  return measures;
+}
+
+/** A chosen limit. Results have a row for each second of a run. */
+const MAX_SPAN_DAYS = 7;
+
+/** @throws UserError that names the row that is farthest from the others, if a run is absurdly long */
+async function requireSaneSpan(
+  duck: Duck,
+  parts: readonly Part[],
+  { firstNs, lastDueNs, meanNs }: Totals,
+): Promise<void> {
+  const days = Number(lastDueNs - firstNs) / 86_400e9;
+  if (days <= MAX_SPAN_DAYS) return;
+  const strayNs = meanNs - Number(firstNs) > Number(lastDueNs) - meanNs ? firstNs : lastDueNs;
+  const expected = `a time near those of the other requests. With this one, the run lasts ${Math.round(days).toLocaleString('en-US')} days, and the limit is ${MAX_SPAN_DAYS}: check that all rows have the same clock, and the unit that was told`;
+  for (const { file } of parts) {
+    const { due, start, end } = file.layout.fields;
+    await requireGoodRows(duck, file, [
+      { field: (due ?? start ?? end)!, isBroken: `row_due_ns = ${strayNs}`, expected },
+    ]);
+  }
+  throw new UserError(`${parts[0]!.file.path}: expected ${expected}`);
+}

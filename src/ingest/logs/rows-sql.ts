@@ -1,0 +1,145 @@
+import { literal } from '../../dataset/duck.js';
+import { ATTEMPT_REASONS } from '../../vocabulary/attempts.js';
+import { type Field, type Layout, TIME_ROLES, type TimeField, UNIT_NS } from './layout.js';
+import { endingSql, errorTextSql, isSuccessSql, isUnderstoodSql, opSql } from './meanings.js';
+import { sourceSql } from './source-sql.js';
+
+/** How a request can end, as its outcome and its reason. */
+export const ENDINGS = [
+  ['ok', null],
+  ['dropped', null],
+  ...Object.keys(ATTEMPT_REASONS).map((reason) => [
+    reason === 'lost' || reason === 'error' ? 'unknown' : 'fail',
+    reason,
+  ]),
+] as readonly (readonly [string, string | null])[];
+
+/** A rule for each row. `isBroken` is SQL over the columns of {@link rowsSql}. */
+export interface Check {
+  isBroken: string;
+  field: Field;
+  expected: string;
+}
+
+/** A chosen limit. A longer latency has the wrong unit, or is a time. */
+const MAX_LATENCY_NS = 86_400e9;
+const MISSING = `('', 'na', 'n/a', 'nan', 'null', 'none', '-')`;
+
+/**
+ * Returns SQL for the requests in files of one layout. The strict way is fast, and fails at anything unusual. The lenient way also reads
+ * what spreadsheets write, and has the number of each record, for messages.
+ */
+export function rowsSql(layout: Layout, paths: readonly string[], way: 'strict' | 'lenient'): string {
+  const { fields, source, values, isRequest } = layout;
+  const isStrict = way === 'strict';
+  const times = TIME_ROLES.flatMap((role) => (fields[role] ? [{ role, ...fields[role] }] : []));
+  const numbers = isStrict && !isRequest ? times.filter(({ unit }) => unit !== 'iso') : [];
+  const types = Object.fromEntries(numbers.map((field) => [field.sql, numberType(field)]));
+  if (isStrict && fields.client && !layout.hasNamedClients) types[fields.client.sql] = 'UINTEGER';
+  const from = sourceSql(source, paths, types, layout.hasDecimalComma);
+  const text = (field?: Field) => `(${field?.sql ?? 'NULL'})::VARCHAR`;
+  const [outcome, error] = [text(fields.outcome), errorTextSql(text(fields.error))];
+  const ns = times.map(
+    (field) => `${isStrict ? strictNs(field, layout) : lenientNs(field, layout)} AS ${field.role}_at`,
+  );
+  const client = layout.hasNamedClients
+    ? `if(${text(fields.client)} IS NULL, NULL, hash(${text(fields.client)}) >> 33)::INTEGER`
+    : `${isStrict ? 'CAST' : 'TRY_CAST'}(${fields.client?.sql ?? 'NULL'} AS UINTEGER)::INTEGER`;
+  const first = fields.due ? 'due_at' : fields.start && 'start_at';
+  const usesLatency = fields.latency && !(fields.due && fields.end);
+  const lag = fields.due && fields.start ? 'start_at - due_at' : (layout.lagNs ?? '0');
+  const reasons = ENDINGS.map(([name, reason]) => literal(reason ?? name)).join(', ');
+  const ending = `list_position([${reasons}], ${endingSql(outcome, 'error_text', values)})`;
+  const toldReason = `CASE ${outcome} || ' ' || ${text(fields.reason)} ${ENDINGS.map((pair, i) => `WHEN '${pair.join(' ')}' THEN ${i + 1}`).join(' ')} END`;
+  return `
+    SELECT *, ${usesLatency ? 'latency_at' : `end_at - ${first}`} AS row_latency_ns, ${first || 'end_at - coalesce(latency_at, 0)'} AS row_due_ns,
+      ${lag} AS row_lag_ns, (${fields.kind ? opSql(text(fields.kind), values) : 3})::UTINYINT AS row_op,
+      if(is_success AND error_text IS NULL, 1, ${fields.reason ? `coalesce(${toldReason}, ${ending})` : ending})::UTINYINT AS row_ending,
+      if(row_ending <= 2, NULL, coalesce(error_text, ${outcome})) AS row_error
+    FROM (
+      SELECT *, ${ns.join(', ')}, ${client} AS row_client, ${error} AS error_text,
+        ${fields.outcome ? `coalesce(${isSuccessSql(outcome, values)}, false)` : 'true'} AS is_success
+      FROM (SELECT *, file_index::INTEGER AS row_file${isStrict ? '' : ', row_number() OVER () AS row_record'} FROM ${from})
+      WHERE ${isRequest ?? 'true'} AND ${isStrict ? 'true' : isNoFillerSql(layout)})`;
+}
+
+export function checksOf({ fields, values, hasNamedClients }: Layout, way: 'strict' | 'lenient'): Check[] {
+  const checks: Check[] = [];
+  const add = (field: Field | undefined, isBroken: string, expected: string) =>
+    field && checks.push({ field, isBroken, expected });
+  const isGiven = (field?: Field) => `lower(trim((${field?.sql})::VARCHAR)) NOT IN ${MISSING}`;
+  const expectedIn = (field?: TimeField) =>
+    field?.unit === 'iso' ? 'a time such as 2027-01-15T09:00:00.123Z' : `a number of ${field?.unit}`;
+  if (way === 'lenient') {
+    for (const role of TIME_ROLES) {
+      const isNumber = `isfinite(TRY_CAST((${fields[role]?.sql})::VARCHAR AS DOUBLE))`;
+      if (fields[role]?.unit !== 'iso')
+        add(
+          fields[role],
+          `${role}_at IS NULL AND ${isNumber} AND abs(TRY_CAST(${fields[role]?.sql} AS DOUBLE)) > 1e9`,
+          `${expectedIn(fields[role])}, but this is too large for that unit`,
+        );
+      add(fields[role], `${role}_at IS NULL AND ${isGiven(fields[role])}`, expectedIn(fields[role]));
+    }
+    if (!hasNamedClients)
+      add(fields.client, `row_client IS NULL AND ${isGiven(fields.client)}`, 'a whole number from 0');
+  }
+  const time = fields.due ?? fields.start ?? fields.end;
+  const latency = fields.due && fields.end ? fields.end : (fields.latency ?? fields.end);
+  add(time, 'row_due_ns IS NULL', expectedIn(time));
+  add(
+    fields.outcome,
+    `CASE WHEN is_success OR error_text IS NOT NULL THEN false ELSE ${isUnderstoodSql(`(${fields.outcome?.sql})::VARCHAR`, values)} IS NOT TRUE END`,
+    'an outcome such as ok, fail, unknown, dropped, true, false or an HTTP status. Name the values that mean success like this: --values ok=VALUE+VALUE',
+  );
+  add(
+    latency,
+    'row_latency_ns IS NULL AND row_ending = 1',
+    `${expectedIn(latency)}, because the request succeeded`,
+  );
+  add(
+    latency,
+    'row_latency_ns < 0',
+    latency === fields.end ? 'an end that is not before the start' : 'a latency of 0 or more',
+  );
+  add(latency, `row_latency_ns > ${MAX_LATENCY_NS}`, 'a latency of less than a day (is the unit right?)');
+  if (fields.due) add(fields.start, 'row_lag_ns < -1e9', 'a start that is not before the request was due');
+  add(fields.run, `(${fields.run?.sql}) IS NULL`, 'the name of a run');
+  return checks;
+}
+
+const numberType = ({ unit }: TimeField) => (unit === 'ns' ? 'BIGINT' : 'DOUBLE');
+
+function strictNs(field: TimeField, { hasDecimalComma, source }: Layout): string {
+  if (field.unit === 'iso')
+    return `epoch_ns((${field.sql})::${source.format === 'parquet' ? 'VARCHAR::' : ''}TIMESTAMP_NS)`;
+  // DuckDB would take the point in 1.000 for a decimal one
+  if (hasDecimalComma && (field.unit === 'ns' || (source.format === 'csv' && source.separator === ',')))
+    return `error('decimal comma')::BIGINT`;
+  return scaled(`(${field.sql})::${numberType(field)}`, field);
+}
+
+function lenientNs(field: TimeField, { hasDecimalComma }: Layout): string {
+  const text = `trim((${field.sql})::VARCHAR, ' \t\u00a0')`;
+  if (field.unit === 'iso') return `TRY(epoch_ns(replace(${text}, ',', '.')::TIMESTAMP_NS))`;
+  const [thousands, decimal] = hasDecimalComma ? ['.', ','] : [',', '.'];
+  const marks = `[${thousands} ''’\u00a0\u202f]`;
+  const digits = `if(regexp_matches(${text}, '^[-+]?\\d{1,3}(${marks}\\d{3})+([${decimal}]\\d*)?$'), regexp_replace(${text}, '${marks}', '', 'g'), ${text})`;
+  const number = hasDecimalComma ? `translate(${digits}, ',.', '.!')` : digits;
+  return `TRY(${scaled(`(${number})::${numberType(field)}`, field)})`;
+}
+
+function scaled(number: string, { unit, isLarge }: TimeField): string {
+  if (unit === 'ns' || unit === 'iso') return number;
+  return isLarge
+    ? `(${number} * ${UNIT_NS[unit] / 1000})::BIGINT * 1000`
+    : `(${number} * ${UNIT_NS[unit]})::BIGINT`;
+}
+
+/** Leaves out rows of empty cells, and the header where it is repeated because files were joined. */
+function isNoFillerSql({ source, fields }: Layout): string {
+  if (source.format !== 'csv' || !source.hasHeader) return 'true';
+  const cells = Array.from({ length: source.width }, (_, i) => `c${i}`);
+  const { sql, label } = (fields.due ?? fields.start ?? fields.end)!;
+  return `trim(concat(${cells.join(', ')})) <> '' AND trim(${sql}) IS DISTINCT FROM ${literal(label)}`;
+}

@@ -1,0 +1,23 @@
+import { escapeGlob, literal } from '../../dataset/duck.js';
+import type { Source } from './layout.js';
+
+/** Returns SQL that reads files as one table. `numberTypes` has the columns that are parsed as numbers at once, which is fastest. */
+export function sourceSql(
+  source: Source,
+  paths: readonly string[],
+  numberTypes: Readonly<Record<string, string>> = {},
+  hasDecimalComma = false,
+): string {
+  const files = `[${paths.map((path) => literal(escapeGlob(path))).join(', ')}], hive_partitioning = false`;
+  if (source.format === 'parquet') return `read_parquet(${files})`;
+  const types =
+    source.format === 'json'
+      ? Object.entries(source.types)
+      : Array.from({ length: source.width }, (_, i) => [`c${i}`, numberTypes[`c${i}`] ?? 'VARCHAR'] as const);
+  const columns = `compression = 'uncompressed', columns = {${types.map(([name, type]) => `${literal(name)}: ${literal(type)}`).join(', ')}}`;
+  if (source.format === 'json') return `read_json(${files}, format = 'newline_delimited', ${columns})`;
+  const { separator, quote, hasHeader, isRagged = false } = source;
+  return `read_csv(${files}, auto_detect = false, header = ${hasHeader}, delim = ${literal(separator)}, quote = ${literal(quote)},
+    escape = ${literal(quote)}, null_padding = ${isRagged}, buffer_size = 4194304,
+    decimal_separator = '${hasDecimalComma && separator !== ',' ? ',' : '.'}', ${columns})`;
+}

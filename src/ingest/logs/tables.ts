@@ -1,0 +1,82 @@
+import { parse } from 'csv-parse/sync';
+import { openDuck, runSql } from '../../dataset/duck.js';
+import { type Head, objectIn } from './head.js';
+import { quoteName } from './layout.js';
+import type { Told } from './options.js';
+import { sourceSql } from './source-sql.js';
+import type { Table } from './table.js';
+
+const EXAMPLE_ROWS = 200;
+const MAX_TITLE_LINES = 20;
+const SEPARATORS = [',', ';', '\t', '|', ' '];
+
+/** Yields the ways to read a text as a table: with each of its first lines as the header, and each separator in that line. */
+export function* csvTables({ path, lines }: Head): Generator<Table> {
+  for (const [titleLines, line] of lines.slice(0, MAX_TITLE_LINES).entries()) {
+    for (const separator of SEPARATORS.filter((one) => line.trim().includes(one))) {
+      // blanks only separate names that look like a program's, or else any sentence would be a header
+      if (separator === ' ' && !/^\w+( \w+)+$/.test(line)) continue;
+      const [names = []] = cellsIn(line, separator);
+      if (!names.some((name) => /^\P{N}*\p{L}/u.test(name))) continue;
+      const rows = cellsIn(lines.slice(titleLines + 1, titleLines + 1 + EXAMPLE_ROWS).join('\n'), separator);
+      yield {
+        path,
+        titleLines,
+        source: { format: 'csv', separator, quote: '"', width: names.length, hasHeader: true },
+        columns: names.map((name, i) => ({
+          name,
+          sql: `c${i}`,
+          examples: examplesOf(rows.map((row) => row[i])),
+        })),
+      };
+    }
+  }
+}
+
+export function cellsIn(text: string, separator: string): string[][] {
+  const options = { relax_column_count: true, relax_quotes: true, skip_records_with_error: true };
+  const rows: string[][] = parse(text, { ...options, delimiter: separator, skip_empty_lines: true });
+  return rows.map((row) => row.map((cell) => cell.trim().replace(/^"(.*)"$/, '$1')));
+}
+
+export function jsonTable({ path, lines }: Head, told: Told): Table {
+  const rows = lines.slice(0, EXAMPLE_ROWS).map((line) => objectIn(line) ?? {});
+  // programs often write an error only where there is one, so the first rows may lack it
+  const keys = [...rows.flatMap(Object.keys), told.columns.error?.name ?? 'error'];
+  const names = keys.filter(
+    (key, i) => key && keys.findIndex((one) => one.toLowerCase() === key.toLowerCase()) === i,
+  );
+  return {
+    path,
+    titleLines: 0,
+    source: { format: 'json', types: Object.fromEntries(names.map((name) => [name, 'VARCHAR'])) },
+    columns: names.map((name) => ({
+      name,
+      sql: quoteName(name),
+      examples: examplesOf(rows.map((row) => row[name])),
+    })),
+  };
+}
+
+export async function parquetTable(path: string): Promise<Table> {
+  using duck = await openDuck({ threads: '1' });
+  const source = { format: 'parquet' } as const;
+  const from = sourceSql(source, [path]);
+  const columns = await runSql<{ column_name: string }>(duck, `DESCRIBE FROM ${from}`);
+  const rows = await runSql<Record<string, string>>(
+    duck,
+    `SELECT COLUMNS(*)::VARCHAR FROM ${from} LIMIT ${EXAMPLE_ROWS}`,
+  );
+  return {
+    path,
+    titleLines: 0,
+    source,
+    columns: columns.map(({ column_name: name }) => {
+      return { name, sql: quoteName(name), examples: examplesOf(rows.map((row) => row[name])) };
+    }),
+  };
+}
+
+function examplesOf(values: readonly unknown[]): string[] {
+  return values.map((value) => String(value ?? '')).filter(Boolean);
+}

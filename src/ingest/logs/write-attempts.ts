@@ -1,0 +1,83 @@
+import { existsSync } from 'node:fs';
+import { rename, rm } from 'node:fs/promises';
+import { type Duck, literal, openDuck, PARQUET_OPTIONS, readFilesSql, runSql } from '../../dataset/duck.js';
+import { TABLES } from '../../dataset/schema.js';
+import { OPS } from './meanings.js';
+import { ENDINGS } from './rows-sql.js';
+
+export interface StagedRun {
+  runId: string;
+  /** Its numbers in the column `part` of the table `staged`. They follow each other. */
+  parts: number[];
+  requests: number;
+  /** What turns the times of its files into Unix time. */
+  offsetNs: bigint;
+  hasNamedClients: boolean;
+}
+
+/** Writes the table `staged` as attempts. `runs` are in the order of their names and of their parts. */
+export async function writeAttempts(duck: Duck, runs: readonly StagedRun[], path: string): Promise<void> {
+  const firstRows = [0];
+  for (const { requests } of runs) firstRows.push(firstRows.at(-1)! + requests);
+  /** SQL that looks a value up by the part of a row. A join would reorder the rows. */
+  const ofRun = (sqlOf: (run: StagedRun, i: number) => string | number | bigint | boolean) => {
+    const values = runs.flatMap((run, i) => run.parts.map(() => sqlOf(run, i)));
+    return new Set(values).size === 1 ? `(${values[0]})` : `[${values.join(', ')}][part + 1]`;
+  };
+  const runNo = ofRun((_, i) => i);
+  if (runs.some(({ hasNamedClients }) => hasNamedClients))
+    await duck.connection.run(
+      `UPDATE staged SET client = number FROM (
+         SELECT ${runNo} AS run, client AS name, row_number() OVER (PARTITION BY run ORDER BY min(due_ns), name) - 1 AS number
+         FROM staged WHERE client IS NOT NULL AND ${ofRun((run) => run.hasNamedClients)} GROUP BY run, name
+       ) WHERE ${runNo} = run AND client = name`,
+    );
+  const disorder = await runSql(
+    duck,
+    `SELECT 1 FROM (SELECT run, due_ns, lag(run) OVER () AS last_run, lag(due_ns) OVER () AS last_ns FROM (SELECT ${runNo} AS run, due_ns FROM staged))
+     WHERE run < last_run OR (run = last_run AND due_ns < last_ns) LIMIT 1`,
+  );
+  const ordered =
+    disorder.length === 0
+      ? 'SELECT *, rowid AS position FROM staged'
+      : `SELECT *, row_number() OVER () - 1 AS position FROM (FROM staged ORDER BY ${runNo}::INTEGER, due_ns, rowid)`;
+  const pick = (values: readonly (string | null)[], index: string) =>
+    `CASE ${index} ${values.map((value, i) => `WHEN ${i + 1} THEN ${value === null ? 'NULL' : literal(value)}`).join(' ')} END`;
+  const due = `due_ns + ${ofRun(({ offsetNs }) => `${offsetNs}::BIGINT`)}`;
+  const values: Partial<Record<string, string>> = {
+    run_id: ofRun(({ runId }) => literal(runId)),
+    operation: `position - ${ofRun((_, i) => firstRows[i]!)}`,
+    attempt: 'ending <> 2',
+    client: 'if(ending = 2, NULL, client)',
+    op: pick(OPS, 'op'),
+    intended_ns: due,
+    sent_ns: `if(ending = 2, NULL, ${due} + coalesce(lag_ns, 0))`,
+    done_ns: `if(ending = 2, NULL, ${due} + latency_ns)`,
+    outcome: pick(
+      ENDINGS.map(([outcome]) => outcome),
+      'ending',
+    ),
+    reason: pick(
+      ENDINGS.map(([, reason]) => reason),
+      'ending',
+    ),
+    error: 'error',
+    final: 'true',
+  };
+  const columns = TABLES.attempts.columns.map(
+    ({ name, type }) => `(${values[name] ?? 'NULL'})::${type} AS "${name}"`,
+  );
+  await duck.connection.run(
+    `COPY (SELECT ${columns.join(', ')} FROM (${ordered})) TO ${literal(path)} (${PARQUET_OPTIONS})`,
+  );
+}
+
+/** Moves the attempts in the Parquet file `more` into the one at `path`, which may not exist yet. */
+export async function addAttempts(path: string, more: string): Promise<void> {
+  if (!existsSync(path)) return rename(more, path);
+  using duck = await openDuck({ threads: '2', memory_limit: '400MB', temp_directory: `${path}.spilled` });
+  const all = `FROM ${readFilesSql([path, more])} ORDER BY ${TABLES.attempts.sortedBy.join(', ')}`;
+  await duck.connection.run(`COPY (${all}) TO ${literal(`${path}.all`)} (${PARQUET_OPTIONS})`);
+  await rename(`${path}.all`, path);
+  await rm(more);
+}

@@ -1,0 +1,78 @@
+import { UserError } from '../common/errors.js';
+import { findName, normalizeText } from '../common/read-table.js';
+import { NOT_KNOWN, type Row } from '../dataset/schema.js';
+import { DATABASES } from '../vocabulary/databases.js';
+import { FAULT_KINDS, NO_FAULT } from '../vocabulary/faults.js';
+import { type StatedTimes, statedTime } from './stated-time.js';
+
+/** What a user tells about runs that have no capture. A row of the mapping takes its place, but for `database`, `duration` and `workers`. */
+export interface RunOptions {
+  /** The system under the load, such as `MySQL 8`. Default: unknown. */
+  database?: string;
+  /** Runs of one scenario are its trials. Default: the name of the run. */
+  scenario?: string;
+  /** One of this project's kinds of fault, or any text. Default: none. */
+  fault?: string;
+  /** The role of the node that the fault hit. */
+  role?: 'leader' | 'follower';
+  /** When the fault came: seconds after the start of the load, a time of day, an ISO time, or Unix time in seconds. */
+  injectAt?: number | string;
+  /** When the fault went, in the same forms. Default: never. */
+  liftAt?: number | string;
+  /** The planned duration of the load, in seconds. Default: until its last request. */
+  duration?: number;
+  /** The number of clients. Default: as many as the log names. */
+  workers?: number;
+}
+
+/** Columns of the table `runs`, and the times of the fault, which become columns once the start of the load is known. */
+export type RunSettings = Partial<Row<'runs'>> & { stated?: StatedTimes };
+
+/** Returns what holds for all runs without a capture, and what holds for those of them that no mapping describes. */
+export function settingsOfOptions(options: RunOptions): { shared: RunSettings; unmapped: RunSettings } {
+  const { database, scenario, fault, role, injectAt, liftAt, duration, workers } = options;
+  if (duration !== undefined && !(duration > 0 && Number.isFinite(duration)))
+    throw new UserError(`--duration: expected seconds above 0, received ${duration}`);
+  if (workers !== undefined && !(workers > 0 && Number.isInteger(workers)))
+    throw new UserError(`--workers: expected a whole number above 0, received ${workers}`);
+  const stated = {
+    inject: injectAt === undefined ? undefined : statedTime(injectAt, '--inject-at'),
+    lift: liftAt === undefined ? undefined : statedTime(liftAt, '--lift-at'),
+  };
+  const isDescribed = [scenario, fault, role, injectAt, liftAt].some((value) => value !== undefined);
+  return {
+    shared: {
+      ...(database?.trim() && { database: databaseName(database) }),
+      ...(duration && { duration_s: duration }),
+      ...(workers && { workers }),
+    },
+    unmapped: {
+      ...(scenario?.trim() && { scenario: normalizeText(scenario) }),
+      ...(isDescribed && faultSettings(fault, role, stated)),
+    },
+  };
+}
+
+export function databaseName(text: string): string {
+  return findName(Object.keys(DATABASES), text) ?? normalizeText(text);
+}
+
+/** A fault that this project does not know keeps its name. @throws UserError if the times do not fit the fault */
+export function faultSettings(
+  name: string | undefined,
+  role: Row<'runs'>['target_role'] | undefined,
+  stated: StatedTimes,
+): RunSettings & { fault: string } {
+  const text =
+    normalizeText(name ?? '') || (stated.inject || (role && role !== 'none') ? NOT_KNOWN : NO_FAULT);
+  const fault = findName([NO_FAULT, ...FAULT_KINDS], text) ?? text;
+  if (stated.lift && !stated.inject)
+    throw new UserError(
+      `${stated.lift.place}: tells when the fault went, but not when it came: give both times`,
+    );
+  if (stated.inject && fault === NO_FAULT)
+    throw new UserError(
+      `${stated.inject.place}: a run without a fault has no such time: name the fault, or leave the time out`,
+    );
+  return { fault, target_role: role ?? (fault === NO_FAULT ? 'none' : NOT_KNOWN), stated };
+}
