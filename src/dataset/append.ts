@@ -32,6 +32,12 @@ export async function appendRows(
 
 type Numbers = Int32Array | Uint32Array | Float64Array;
 
+/** A vector of numbers in @duckdb/node-api, whose types do not show `items`. */
+interface NumberVector {
+  readonly items: Numbers;
+  flush(): void;
+}
+
 /** DuckDB's vector size. */
 const MAX_CHUNK_ROWS = 2048;
 
@@ -41,8 +47,13 @@ export async function appendNumbers(duck: Duck, name: string, columns: readonly 
   // one chunk is reused for all rows, because Node is slow to free the memory of old chunks
   const chunk = DuckDBDataChunk.create(columns.map((_, i) => appender.columnType(i)));
   for (let from = 0; from < columns[0]!.length; from += MAX_CHUNK_ROWS) {
-    const slices = columns.map((values) => values.subarray(from, from + MAX_CHUNK_ROWS));
-    chunk.setColumns(slices as unknown as number[][]); // `setColumns` only reads items, so it accepts typed arrays
+    chunk.rowCount = Math.min(MAX_CHUNK_ROWS, columns[0]!.length - from);
+    for (const [i, values] of columns.entries()) {
+      // `setColumns` would copy the numbers one by one, which takes longer than parsing them
+      const vector = chunk.getColumnVector(i) as unknown as NumberVector;
+      vector.items.set(values.subarray(from, from + MAX_CHUNK_ROWS));
+      vector.flush();
+    }
     appender.appendDataChunk(chunk);
   }
   appender.closeSync();

@@ -53,6 +53,7 @@ export async function readOperations(
   await duck.connection.run(
     'CREATE TABLE raw_operations (file INTEGER, seconds UINTEGER, nanoseconds UINTEGER, latency DOUBLE, ending INTEGER)',
   );
+  await duck.connection.run('BEGIN'); // a commit for each file would copy its rows once more
   for (const run of runs) {
     signal?.throwIfAborted();
     const runFiles = readRun(run, clientFacts.get(run.row.run_id));
@@ -73,6 +74,7 @@ export async function readOperations(
       firstRow += rows;
     }
   }
+  await duck.connection.run('COMMIT');
   for (const [name, table, rows] of [
     ['files', FILES, files],
     ['endings', ENDINGS, endings],
