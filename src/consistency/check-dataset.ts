@@ -17,8 +17,13 @@ export interface CheckedRun extends RunVerdict {
   readonly writes: WriteCounts;
 }
 
-/** Yields the verdict on each run of a dataset. If `run` is given, only that run is checked. */
-export async function* checkDataset(folder: string, run?: string, options: JudgeOptions = {}) {
+/** Yields the verdict on each run of a dataset. If `run` is given, only that run is checked. Missing `writeCounts` are computed. */
+export async function* checkDataset(
+  folder: string,
+  run?: string,
+  options: JudgeOptions = {},
+  writeCounts?: ReadonlyMap<string, WriteCounts>,
+) {
   using duck = await openDuck();
   const runs = await runsWithAttempts(duck, folder, run);
   for (const table of [TABLES.runs, TABLES.events, TABLES.operations]) await defineTable(duck, folder, table);
@@ -28,7 +33,7 @@ export async function* checkDataset(folder: string, run?: string, options: Judge
   for (const batchRuns of groupBy(runs, ({ batch }) => batch).values()) {
     const runIds = batchRuns.map(({ run_id }) => run_id);
     const unproven = options.view === 'operations' ? undefined : await findUnprovenKeys(duck, runIds);
-    const writeChecks = await checkWrites(duck, runIds);
+    const writeChecks = await checkWrites(duck, runIds, writeCounts);
     for (const batchRun of batchRuns) {
       const { run_id, first_ns } = batchRun;
       const runRow = runRowsById.get(run_id) ?? null;

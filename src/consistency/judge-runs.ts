@@ -1,13 +1,18 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import type { WriteCounts } from '../dataset/checked-writes.js';
 import { type Row, TABLES } from '../dataset/schema.js';
 import { type CheckedRun, checkDataset } from './check-dataset.js';
 
 /** Fills in the consistency columns of `runs`, in place. Does nothing if the dataset has no attempts. */
-export async function judgeRuns(folder: string, runs: readonly Row<'runs'>[]): Promise<void> {
+export async function judgeRuns(
+  folder: string,
+  runs: readonly Row<'runs'>[],
+  writeCounts?: ReadonlyMap<string, WriteCounts>,
+): Promise<void> {
   if (!existsSync(join(folder, TABLES.attempts.file))) return;
   const rows = new Map(runs.map((row) => [row.run_id, row]));
-  for await (const checkedRun of checkDataset(folder)) {
+  for await (const checkedRun of checkDataset(folder, undefined, {}, writeCounts)) {
     const { run_id, verdict, model, reason } = checkedRun;
     Object.assign(rows.get(run_id)!, {
       consistency: verdict,

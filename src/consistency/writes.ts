@@ -1,5 +1,5 @@
 import { counted } from '../common/counted.js';
-import { type WriteCounts, writeCountsSql } from '../dataset/checked-writes.js';
+import { readWriteCounts, type WriteCounts, writeCountsSql } from '../dataset/checked-writes.js';
 import { type Duck, literal, runSql } from '../dataset/duck.js';
 import type { Row } from '../dataset/schema.js';
 import { databaseDescription, databaseLabel, isBuiltIn } from '../vocabulary/databases.js';
@@ -10,25 +10,34 @@ export interface WriteCheck extends WriteCounts {
   readonly unreadKeys: number;
 }
 
-/** Counts what became of the acknowledged writes of each run. `runIds` must be sorted. */
-export async function checkWrites(duck: Duck, runIds: readonly string[]): Promise<Map<string, WriteCheck>> {
+/**
+ * Counts what became of the acknowledged writes of each run. `runIds` must be sorted.
+ * @param knownCounts by run; they save the slowest query
+ */
+export async function checkWrites(
+  duck: Duck,
+  runIds: readonly string[],
+  knownCounts?: ReadonlyMap<string, WriteCounts>,
+): Promise<Map<string, WriteCheck>> {
   const runFilter = `run_id BETWEEN ${literal(runIds[0]!)} AND ${literal(runIds.at(-1)!)}`;
-  const rows = await runSql<WriteCheck & { run_id: string }>(
+  const counts = runIds.every((id) => knownCounts?.has(id))
+    ? knownCounts!
+    : await readWriteCounts(duck, writeCountsSql(runFilter));
+  const rows = await runSql<{ run_id: string; keys: number }>(
     duck,
     `WITH successes AS NOT MATERIALIZED (
        SELECT run_id, op, key, argument, result, intended_ns >= end_ns AS is_final FROM attempts JOIN load_times USING (run_id)
        WHERE outcome = 'ok' AND ${runFilter} AND run_id IN (SELECT run_id FROM runs WHERE (client_settings ->> 'final_reads') = 'true')
-     ), unread AS (
-       SELECT run_id, count(*)::INTEGER AS unreadKeys FROM (
-         (SELECT run_id, key FROM successes WHERE op IN ('write', 'append') OR op = 'cas' AND result = 'true'
-          UNION SELECT run_id, (step ->> 1)::INTEGER FROM (SELECT run_id, unnest(argument -> '$[*]') AS step FROM successes WHERE op = 'txn')
-          WHERE (step ->> 0) = 'append')
-         EXCEPT SELECT run_id, key FROM successes WHERE is_final
-       ) GROUP BY run_id
      )
-     SELECT * REPLACE (coalesce(unreadKeys, 0) AS unreadKeys) FROM (${writeCountsSql(runFilter)}) LEFT JOIN unread USING (run_id)`,
+     SELECT run_id, count(*)::INTEGER AS keys FROM (
+       (SELECT run_id, key FROM successes WHERE op IN ('write', 'append') OR op = 'cas' AND result = 'true'
+        UNION SELECT run_id, (step ->> 1)::INTEGER FROM (SELECT run_id, unnest(argument -> '$[*]') AS step FROM successes WHERE op = 'txn')
+        WHERE (step ->> 0) = 'append')
+       EXCEPT SELECT run_id, key FROM successes WHERE is_final
+     ) GROUP BY run_id`,
   );
-  return new Map(rows.map(({ run_id, ...check }) => [run_id, check]));
+  const unreadKeys = new Map(rows.map(({ run_id, keys }) => [run_id, keys]));
+  return new Map(runIds.map((id) => [id, { ...counts.get(id)!, unreadKeys: unreadKeys.get(id) ?? 0 }]));
 }
 
 /**

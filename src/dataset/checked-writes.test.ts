@@ -7,7 +7,7 @@ type Step = [
   op: string,
   argument: string | null,
   result: string | null,
-  more?: { outcome?: string; node?: string; sent?: number },
+  more?: { outcome?: string; node?: string; sent?: number; isRetry?: boolean },
 ];
 
 /** Judges the writes of a history on the key 7. Step i is sent at 10 × (i + 1), and takes 5. `leaders` has the time at which each began. */
@@ -18,14 +18,15 @@ async function statusesOf(
   using duck = await openDuck();
   const text = (one: string | null) => (one === null ? 'NULL::VARCHAR' : literal(one));
   const attempts = steps.map(
-    ([op, argument, result, { outcome = 'ok', node = 'a', sent: early } = {}], i) => {
+    ([op, argument, result, { outcome = 'ok', node = 'a', sent: early, isRetry } = {}], i) => {
       const [sent, done] = [early ?? 10 * (i + 1), outcome === 'ok' ? 10 * (i + 1) + 5 : 'NULL'];
-      return `('run', ${i}, 1, '${op}', 7, ${text(argument)}, ${text(result)}, ${sent}, ${sent}, ${done}, '${outcome}', '${node}')`;
+      const [operation, attempt, final] = [isRetry ? i - 1 : i, isRetry ? 2 : 1, !steps[i + 1]?.[3]?.isRetry];
+      return `('run', ${operation}, ${attempt}, ${final}, '${op}', 7, ${text(argument)}, ${text(result)}, ${sent}, ${sent}, ${done}, '${outcome}', '${node}')`;
     },
   );
   const events = [[0, 'a'], ...leaders].map(([at, node]) => `('run', 'leader_changed', ${at}, '${node}')`);
   await duck.connection.run(`
-    CREATE TABLE attempts AS FROM (VALUES ${attempts}) AS _(run_id, operation, attempt, op, key, argument, result, intended_ns, sent_ns, done_ns, outcome, node);
+    CREATE TABLE attempts AS FROM (VALUES ${attempts}) AS _(run_id, operation, attempt, final, op, key, argument, result, intended_ns, sent_ns, done_ns, outcome, node);
     CREATE TABLE events AS FROM (VALUES ${events}) AS _(run_id, event, time_ns, node);
     CREATE TABLE load_times AS SELECT 'run' AS run_id, 1 AS start_ns, 1000 AS end_ns, 2 AS fault_ns`);
   return (await runSql<{ status: string }>(duck, `FROM (${checkedWritesSql()}) ORDER BY operation`)).map(
@@ -43,6 +44,14 @@ const CASES: Record<string, [Step[], string[], [number, string][]?]> = {
   'a write that is overwritten, or never read, is unverified': [
     [write(1), write(2), read(2), write(3)],
     ['unverified', 'kept', 'unverified'],
+  ],
+  'the attempts of a write count once': [
+    [write(1, { outcome: 'unknown' }), write(1, { isRetry: true }), read(null, AFTER_LOAD)],
+    ['lost'],
+  ],
+  'a value proves no loss if an unanswered attempt may have written it again': [
+    [write(1, { outcome: 'unknown' }), write(1, { isRetry: true }), write(2), read(1, AFTER_LOAD)],
+    ['kept', 'unverified'],
   ],
   'an older value proves the loss of all writes since': [
     [write(1), write(2), write(3), read(1, AFTER_LOAD)],

@@ -1,3 +1,6 @@
+import { type Duck, runSql } from './duck.js';
+import { IS_SOLE_ATTEMPT } from './requests.js';
+
 /** SQL for whether an attempt tells what it read or wrote. The requests of a load tool do not, so nothing can be checked of them. */
 export const HAS_KEYS = `(key IS NOT NULL OR op = 'txn')`;
 
@@ -27,14 +30,18 @@ export const checkedWritesSql = (runFilter = 'true'): string => `
     SELECT run_id, op, key, result, sent_ns FROM attempts LEFT JOIN load_times USING (run_id) LEFT JOIN last_terms USING (run_id)
     WHERE outcome = 'ok' AND op IN ('read', 'read-list', 'txn') AND ${HAS_KEYS} AND ${runFilter}
       AND (intended_ns >= end_ns OR ${IS_OF_LAST_LEADER})
-  ), writes AS MATERIALIZED (
+  ), write_attempts AS NOT MATERIALIZED (
     -- an attempt without an answer may take effect at any later time, so it leaves \`over_ns\` null
-    SELECT run_id, operation, any_value(op) AS op, any_value(key) AS key, arg_max(argument, attempt) AS argument, min(intended_ns) AS due_ns,
-      min(sent_ns) AS sent_ns, min(done_ns) FILTER (outcome = 'ok') AS done_ns, if(bool_or(outcome = 'unknown'), NULL, max(done_ns)) AS over_ns,
-      if(bool_or(outcome = 'ok' AND ${IS_OF_LAST_LEADER}), any_value(end_ns), 0) AS provable_ns
+    SELECT run_id, operation, op, key, argument, intended_ns AS due_ns, sent_ns, if(outcome = 'ok', done_ns, NULL) AS done_ns,
+      if(outcome = 'ok', done_ns, NULL) AS over_ns, if(outcome = 'ok' AND ${IS_OF_LAST_LEADER}, end_ns, 0) AS provable_ns, attempt, final, outcome
     FROM attempts LEFT JOIN load_times USING (run_id) LEFT JOIN last_terms USING (run_id)
     WHERE op IN ('write', 'cas', 'append', 'txn') AND outcome IN ('ok', 'unknown') AND (op <> 'cas' OR result IS DISTINCT FROM 'false') AND ${HAS_KEYS} AND ${runFilter}
-    GROUP BY run_id, operation
+  ), writes AS MATERIALIZED (
+    SELECT * EXCLUDE (attempt, final, outcome) FROM write_attempts WHERE ${IS_SOLE_ATTEMPT}
+    UNION ALL
+    SELECT run_id, operation, any_value(op), any_value(key), arg_max(argument, attempt), min(due_ns), min(sent_ns), min(done_ns),
+      if(bool_or(outcome = 'unknown'), NULL, max(over_ns)), max(provable_ns)
+    FROM write_attempts WHERE NOT ${IS_SOLE_ATTEMPT} GROUP BY run_id, operation
   ), ${REGISTERS_SQL}, ${LISTS_SQL}
   FROM checked_registers UNION ALL FROM checked_lists`;
 
@@ -48,7 +55,8 @@ const REGISTERS_SQL = `
   ), seen AS MATERIALIZED (
     SELECT run_id, key, result AS argument, max(sent_ns) AS seen_ns FROM late_reads SEMI JOIN register_writes USING (run_id, key) WHERE op = 'read' GROUP BY ALL
   ), value_ends AS (
-    SELECT run_id, key, argument, if(count(over_ns) = count(*), max(over_ns), NULL) AS over_ns FROM register_writes GROUP BY ALL
+    SELECT run_id, key, argument, if(count(over_ns) = count(*), max(over_ns), NULL) AS over_ns
+    FROM register_writes SEMI JOIN seen USING (run_id, key, argument) GROUP BY ALL
   ), older AS (
     SELECT run_id, key, over_ns, max(seen_ns) OVER (PARTITION BY run_id, key ORDER BY over_ns) AS older_seen_ns FROM (
       SELECT run_id, key, seen_ns, if(argument = 'null', 0, over_ns) AS over_ns FROM seen LEFT JOIN value_ends USING (run_id, key, argument)
@@ -83,6 +91,18 @@ export type WriteCounts = Record<'verified_writes' | 'lost_writes' | 'unverified
 
 /** Returns SQL with the `WriteCounts` of each run that has attempts with keys. */
 export const writeCountsSql = (runFilter = 'true'): string => `
+  WITH keyed_runs AS MATERIALIZED (SELECT DISTINCT run_id FROM attempts WHERE ${HAS_KEYS} AND ${runFilter})
   SELECT run_id, (count(*) FILTER (status = 'kept'))::INTEGER AS verified_writes, (count(*) FILTER (status = 'lost'))::INTEGER AS lost_writes,
     (count(*) FILTER (status = 'unverified'))::INTEGER AS unverified_writes
-  FROM (SELECT DISTINCT run_id FROM attempts WHERE ${HAS_KEYS} AND ${runFilter}) LEFT JOIN (${checkedWritesSql(runFilter)}) USING (run_id) GROUP BY run_id`;
+  -- without such runs, DuckDB does not read the attempts again
+  FROM keyed_runs LEFT JOIN (${checkedWritesSql(`${runFilter} AND run_id IN (FROM keyed_runs)`)}) USING (run_id) GROUP BY run_id`;
+
+/** Returns the `WriteCounts` in the rows of a query, by run. Runs without counts are left out. */
+export async function readWriteCounts(duck: Duck, query: string): Promise<Map<string, WriteCounts>> {
+  const rows = await runSql<WriteCounts & { run_id: string }>(
+    duck,
+    `SELECT run_id, verified_writes::INTEGER AS verified_writes, lost_writes::INTEGER AS lost_writes, unverified_writes::INTEGER AS unverified_writes
+     FROM (${query}) WHERE lost_writes IS NOT NULL`,
+  );
+  return new Map(rows.map(({ run_id, ...counts }) => [run_id, counts]));
+}

@@ -80,7 +80,7 @@ export const IS_READ = `op IN (${CLIENT_READS.map(literal).join(', ')})`;
 
 const KIND_SQL = `CASE WHEN ${IS_READ} THEN 'read' WHEN op = '${ANY_REQUEST}' THEN op ELSE 'write' END`;
 
-const IS_SOLE_ATTEMPT = '(final AND attempt <= 1)';
+export const IS_SOLE_ATTEMPT = '(final AND attempt <= 1)';
 
 /**
  * Combines the client's attempts into requests. A request is `ok` if any attempt is `ok`, and otherwise `unknown` if any attempt is

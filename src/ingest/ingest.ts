@@ -81,9 +81,9 @@ export async function ingest(options: IngestOptions): Promise<IngestReport> {
     const samples = runs.flatMap((run) => run.samples);
     await writeRows(TABLES.samples, folder, samples);
     options.signal?.throwIfAborted();
-    // if one task fails, wait for the other before throwing, because the error removes the folder that both work in
-    const tasks = [judgeRuns(folder, rows), storeResults(folder)];
-    await Promise.all(tasks).finally(() => Promise.allSettled(tasks));
+    const writeCounts = await storeResults(folder);
+    options.signal?.throwIfAborted();
+    await judgeRuns(folder, rows, writeCounts);
     // the runs have verdicts now, so their table is written again
     await write('runs', rows);
     await storeEstimates(folder);

@@ -78,8 +78,10 @@ export const serviceLevels = result({
     WITH planned AS (
       ${PLANNED_WINDOWS}
       UNION SELECT run_id, 0, duration_s FROM runs WHERE status <> 'failed'
+    ), first_requests AS MATERIALIZED (
+      SELECT run_id, client, kind, min(due_ns) AS due_ns FROM requests GROUP BY ALL
     ), first_reads AS (
-      SELECT run_id, client, min(due_ns) FILTER (kind = 'read') AS first_ns FROM requests GROUP BY run_id, client
+      SELECT run_id, client, min(due_ns) FILTER (kind = 'read') AS first_ns FROM first_requests GROUP BY run_id, client
     ), reading AS (
       SELECT run_id, max(first_ns) AS reading_ns, count(first_ns) IN (0, count(*)) AS all_or_none_read FROM first_reads GROUP BY run_id
     ), starts AS (
@@ -109,7 +111,7 @@ export const serviceLevels = result({
     SELECT run_id, from_s, to_s, kind, (to_ns - from_ns) / 1e9 AS seconds,
       ${['served', 'offered', 'ok', 'fail', 'unknown', 'dropped', 'within_100ms', 'within_1s'].map((name) => `coalesce(${name}, 0) AS ${name}`).join(', ')},
       mean_ms, ${toMs('due_waits')}[1] AS p50_due_ms, ${toMs('due_waits')}[2] AS p99_due_ms, ${toMs('sent_waits')}[1] AS p50_sent_ms, ${toMs('sent_waits')}[2] AS p99_sent_ms
-    FROM bounds JOIN (SELECT DISTINCT run_id, kind FROM requests) USING (run_id) LEFT JOIN totals USING (run_id, from_s, to_s, kind)
+    FROM bounds JOIN (SELECT DISTINCT run_id, kind FROM first_requests) USING (run_id) LEFT JOIN totals USING (run_id, from_s, to_s, kind)
     WHERE to_ns - from_ns >= ${MIN_WINDOW_NS}`,
 });
 

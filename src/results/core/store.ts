@@ -1,8 +1,10 @@
-import { mkdir } from 'node:fs/promises';
+import { mkdir, mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { appendRows, createTable } from '../../dataset/append.js';
+import { readWriteCounts, type WriteCounts } from '../../dataset/checked-writes.js';
 import { defineTables } from '../../dataset/define-tables.js';
-import { type Duck, literal, openDuck, runSql } from '../../dataset/duck.js';
+import { type Duck, literal, openDuck, readFilesSql, runSql } from '../../dataset/duck.js';
 import { FORMAT } from '../../dataset/format.js';
 import type { Dataset } from '../../dataset/open.js';
 import { ALL_REQUESTS_SQL } from '../../dataset/requests.js';
@@ -27,10 +29,16 @@ export interface KeptRuns {
 
 const runIdIn = (runs: Iterable<string>) => `run_id IN (${[...runs].map(literal).join(', ')})`;
 
-/** Writes the results of every run into the folder of a dataset. The folder must already have the dataset's other tables. */
-export async function storeResults(folder: string, keptRuns: readonly KeptRuns[] = []): Promise<void> {
+/**
+ * Writes the results of every run into the folder of a dataset. The folder must already have the dataset's other tables.
+ * Returns what became of the writes of each run, because its verdict needs that too.
+ */
+export async function storeResults(
+  folder: string,
+  keptRuns: readonly KeptRuns[] = [],
+): Promise<Map<string, WriteCounts>> {
   using duck = await openDuck();
-  const computedRuns = new Set(await makeResults(duck, folder));
+  const computedRuns = new Set(await makeResults(duck, folder, folder));
   for (const result of RESULT_TABLES.filter(({ from }) => from === 'requests')) {
     for (const { dataset, runs: all } of keptRuns) {
       // Copied rows replace computed rows, so that all runs from one dataset were computed by the same version of the result's SQL, and
@@ -45,8 +53,10 @@ export async function storeResults(folder: string, keptRuns: readonly KeptRuns[]
     }
   }
   await mkdir(join(folder, 'results'), { recursive: true });
+  await duck.connection.run('SET preserve_insertion_order = true');
   await duck.connection.run('SET threads = 1'); // with one thread, the same rows give the same bytes
   for (const result of RESULT_TABLES) await writeTable(duck, result, folder, result.name);
+  return await readWriteCounts(duck, 'FROM impact'); // without `await`, DuckDB would be closed first
 }
 
 /** Writes the table `estimates` into the folder of a dataset. The other tables and the results must be there already. */
@@ -59,16 +69,19 @@ export async function storeEstimates(folder: string): Promise<void> {
   await writeTable(duck, sorted, folder, ESTIMATES.name);
 }
 
-/** Computes the results of all runs whose requests are in the folder, as tables in DuckDB. Returns the names of these runs. */
-export async function makeResults(duck: Duck, folder: string): Promise<string[]> {
+/**
+ * Computes the results of all runs whose requests are in the folder, as tables in DuckDB. Returns the names of these runs.
+ * @param scratchParent where temporary files go: about 30 bytes for each request of a batch
+ */
+export async function makeResults(duck: Duck, folder: string, scratchParent = tmpdir()): Promise<string[]> {
   const { connection } = duck;
   await defineTables(duck, folder, FORMAT);
   await connection.run('CREATE TABLE times AS FROM load_times');
   await connection.run('CREATE OR REPLACE VIEW load_times AS FROM times');
-  await connection.run(`CREATE OR REPLACE VIEW requests AS ${ALL_REQUESTS_SQL}`);
   // A join loads one side into memory. DuckDB misjudges the size of views, and would load the huge table of requests. With this optimizer
   // disabled, it loads the right-hand side, which is the smaller one in all of our queries.
   await connection.run("SET disabled_optimizers = 'build_side_probe_side'");
+  await connection.run('SET preserve_insertion_order = false'); // to keep the order, DuckDB would hold rows back in memory
   await connection.run('SET threads = 2'); // each thread needs memory for its own copy of the values for quantiles
   for (const result of RESULT_TABLES) await createTable(duck, result, result.name);
   const compute = async (from: Result['from'], runFilter = 'true') => {
@@ -78,22 +91,49 @@ export async function makeResults(duck: Duck, folder: string): Promise<string[]>
       );
   };
   await compute('samples');
-  // a batch ends with the run that fills it
-  const batches = await runSql<{ runs: string[] }>(
-    duck,
-    `SELECT list(run_id ORDER BY run_id) AS runs FROM (
-       SELECT run_id, (sum(count(*)) OVER (ORDER BY run_id) - count(*)) // ${BATCH_REQUESTS} AS batch
-       FROM requests GROUP BY run_id
-     ) GROUP BY batch ORDER BY batch`,
-  );
+  const ranges = await batchesOfRuns(duck);
   const tables = ['operations', 'attempts'];
   for (const table of tables) await connection.run(`ALTER VIEW ${table} RENAME TO all_${table}`);
-  for (const { runs } of batches) {
-    // a range lets DuckDB skip parts of a Parquet file; a list of names would be compared with every row
-    const range = `run_id BETWEEN ${literal(runs[0]!)} AND ${literal(runs.at(-1)!)}`;
-    for (const table of tables)
-      await connection.run(`CREATE OR REPLACE VIEW ${table} AS FROM all_${table} WHERE ${range}`);
-    await compute('requests', runIdIn(runs));
+  const computedRuns: string[] = [];
+  const scratch = await mkdtemp(join(scratchParent, 'requests-'));
+  try {
+    for (const [i, range] of ranges.entries()) {
+      for (const table of tables)
+        await connection.run(`CREATE OR REPLACE VIEW ${table} AS FROM all_${table} WHERE ${range}`);
+      const path = join(scratch, `${i}.parquet`); // DuckDB remembers the footer of a file by its name
+      const runs = await cacheRequests(duck, path);
+      if (runs.length > 0) await compute('requests', runIdIn(runs));
+      computedRuns.push(...runs);
+      await rm(path);
+    }
+  } finally {
+    await rm(scratch, { recursive: true, force: true });
   }
-  return batches.flatMap(({ runs }) => runs);
+  return computedRuns;
+}
+
+/** Returns an SQL condition for the runs of each batch. A batch ends with the run that fills it. */
+async function batchesOfRuns(duck: Duck): Promise<string[]> {
+  const batches = await runSql<{ first: string; last: string }>(
+    duck,
+    `SELECT min(run_id) AS first, max(run_id) AS last FROM (
+       SELECT run_id, (sum(count(*)) OVER (ORDER BY run_id) - count(*)) // ${BATCH_REQUESTS} AS batch
+       FROM (SELECT run_id FROM operations UNION ALL SELECT run_id FROM attempts) GROUP BY run_id
+     ) GROUP BY batch ORDER BY batch`,
+  );
+  // a range lets DuckDB skip parts of a Parquet file; a list of names would be compared with every row
+  return batches.map(({ first, last }) => `run_id BETWEEN ${literal(first)} AND ${literal(last)}`);
+}
+
+/**
+ * Makes the view `requests` read a new file at `path`, and returns its runs. The results read the requests a dozen times, and to derive
+ * them takes longer than most results do. A table would be no faster than this file, and one long run would fill the memory.
+ */
+async function cacheRequests(duck: Duck, path: string): Promise<string[]> {
+  // the limit leaves dictionaries to the columns with few values
+  const options = 'FORMAT parquet, COMPRESSION uncompressed, DICTIONARY_SIZE_LIMIT 1000';
+  await duck.connection.run(`COPY (${ALL_REQUESTS_SQL}) TO ${literal(path)} (${options})`);
+  await duck.connection.run(`CREATE OR REPLACE VIEW requests AS FROM ${readFilesSql(path)}`);
+  const runs = await runSql<{ run_id: string }>(duck, 'SELECT DISTINCT run_id FROM requests ORDER BY run_id');
+  return runs.map(({ run_id }) => run_id);
 }
