@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { madeUpClient } from '../testing/made-up-client.js';
 import { writeCapture } from '../testing/made-up-runs.js';
-import { compareCommands, ownCommand, PYTHON, reportMetric } from './measure-commands.js';
+import { compareCommands, ownCommand, PYTHON, reportMetric, type Usage } from './measure-commands.js';
 
 const RUNS = 90;
 const MAX_RATIO_TO_PANDAS = 2.5;
@@ -20,12 +20,18 @@ export async function run(folder: string): Promise<void> {
   await compareWithPandas(captures, PANDAS_SCRIPT, MAX_RATIO_TO_PANDAS);
 }
 
-/** Times `ingest` against a pandas script that reads the same folder, and checks the peak memory of `ingest`. */
-export async function compareWithPandas(folder: string, script: string, maxRatio: number): Promise<void> {
-  const { peak_MB } = await compareCommands(
-    ownCommand('ingest', folder, '--out', `${folder}-data`),
+/** Times `ingest` against a pandas script that reads the same folder, and checks the peak memory of `ingest`. `options` are for `ingest`. */
+export async function compareWithPandas(
+  folder: string,
+  script: string,
+  maxRatio?: number,
+  ...options: string[]
+): Promise<Usage> {
+  const usage = await compareCommands(
+    ownCommand('ingest', folder, '--out', `${folder}-data`, ...options),
     { pandas: [PYTHON, '-c', script, folder] },
     maxRatio,
   );
-  reportMetric('memory of ingest', peak_MB, 'MB', MAX_MB);
+  reportMetric('memory of ingest', usage.peak_MB, 'MB', MAX_MB);
+  return usage;
 }

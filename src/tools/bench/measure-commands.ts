@@ -6,7 +6,7 @@ import { textTable } from '../../common/table.js';
 
 export type Command = readonly [string, ...string[]];
 
-interface Usage {
+export interface Usage {
   /** The duration, including the start of the program. */
   s: number;
   /** In units of 2^20 bytes, like all memory in this project. */

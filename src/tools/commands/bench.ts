@@ -16,6 +16,7 @@ const BENCHMARKS = [
   'ingest',
   'load',
   'reproduce',
+  'tables',
 ];
 
 export const bench: DefineCommand = (program) => {
@@ -25,7 +26,7 @@ export const bench: DefineCommand = (program) => {
     .argument('<name>', `one of: ${BENCHMARKS.join(', ')}`)
     .addHelpText(
       'after',
-      '\nEach name is that of the command to measure, with three special cases:\n  ingest    measures how fast files of dqlite-benchmark are ingested\n  attempts  measures how fast files of the client are ingested\n  load      measures how late the load of a stack sends its requests\n\nEach benchmark also has an npm script, bench:<name>.\n\nExample:\n  npm run bench:ingest',
+      '\nEach name is that of the command to measure, with four special cases:\n  ingest    measures how fast files of dqlite-benchmark are ingested\n  attempts  measures how fast files of the client are ingested\n  tables    measures how fast plain tables of requests are ingested\n  load      measures how late the load of a stack sends its requests\n\nEach benchmark also has an npm script, bench:<name>.\nBENCH_REPEATS sets how often a command is timed; default: 3.\n\nExample:\n  npm run bench:ingest',
     )
     .action(async (name: string) => {
       if (!BENCHMARKS.includes(name)) throw unknownName('benchmark', name, BENCHMARKS);
