@@ -58,6 +58,10 @@ export function completeLogRun(run: RunToIngest, totals: Totals) {
     );
   }
   row.workers ??= totals.clients || null;
+  // to two digits, so that trials with the same schedule have the same rate
+  if (row.arrivals === 'open' && lastDueNs > firstNs)
+    row.offered_per_s ??=
+      Number(((requests - 1) / (Number(lastDueNs - firstNs) / 1e9)).toPrecision(2)) || null;
   if (isUnix && zone !== 'none') row.started_at = new Date(Number(startNs / 1_000_000n)).toISOString();
   stateFault(run, { startNs, zeroNs, isUnix, zone });
   const counts = Object.entries(outcomes).map(([name, n]) => `${n.toLocaleString('en-US')} ${name}`);

@@ -3,7 +3,14 @@ export type Unit = keyof typeof UNIT_NS;
 
 /** How DuckDB reads a file. The columns of a CSV file are called `c0`, `c1` and so on. */
 export type Source =
-  | { format: 'csv'; separator: string; quote: string; width: number; hasHeader: boolean; isRagged?: boolean }
+  | {
+      format: 'csv';
+      separator: string;
+      quote: string;
+      width: number;
+      hasHeader: boolean /** Columns that only hold numbers, and are not a field by themselves. */;
+      types?: Readonly<Record<string, string>>;
+    }
   | { format: 'json'; types: Readonly<Record<string, string>> }
   | { format: 'parquet' };
 
@@ -41,7 +48,7 @@ export interface Layout {
   values: Values;
   /** SQL for whether a row is a request. Default: each row is one. */
   isRequest?: string;
-  /** Whether the times are due times, if `fields` has only the end and the latency. SQL for the ns from due to sent. */
+  /** SQL for the ns from due to sent, if `fields` has only the end, and a latency that counts from when the request was due. */
   lagNs?: string;
   /** The lines above the header, such as a title. */
   titleLines?: number;
@@ -49,6 +56,8 @@ export interface Layout {
   hasNamedClients?: boolean;
   /** The offset from UTC of the file's dates, such as `+01:00`, or `none` if they have no zone. */
   zone?: string;
+  /** An aggregate over all rows of the file that makes it unusable. */
+  refusedIf?: { sql: string; why: string };
   notes: string[];
 }
 

@@ -9,7 +9,7 @@ const REFUSED =
 const UNCONNECTED =
   'connection refused|econnrefused|no such host|unknownhost|enotfound|connectexception|connect ?timed? ?out|dial[ :]';
 const LOST = 'time[d_ -]*out|deadline|reset|eof|broken pipe|^(unknown|indeterminate|info|0+|408|504)$';
-const OTHER_ERRORS = '^(false|no|ko|nok|[45]\\d\\d(\\D.*)?)$|fail|err|exception|unavailable';
+const OTHER_ERRORS = '^(false|no|ko|nok|[145]\\d\\d(\\D.*)?)$|fail|err|exception|unavailable';
 const NO_ERROR = [
   '',
   'none',

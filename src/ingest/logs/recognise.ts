@@ -34,7 +34,11 @@ async function layoutOf(head: Head, told: Told): Promise<Layout | Refusal> {
   if (firstLine === undefined) return { refusal: 'is empty: expected a row for each request' };
   for (const tool of TOOLS) {
     const layout = tool(head, told);
-    if (layout) return layout;
+    if (!layout) continue;
+    const hasFixedColumns = 'tool' in layout && layout.tool !== 'JMeter';
+    if (hasFixedColumns && Object.keys(told.columns).some((role) => role !== 'lag' && role !== 'retries'))
+      layout.notes.push(`the columns of ${layout.tool} are known, so --columns is not used for it`);
+    return layout;
   }
   const refusal = refusalOf(head);
   if (refusal) return refusal;

@@ -34,7 +34,11 @@ export function rowsSql(layout: Layout, paths: readonly string[], way: 'strict' 
   const isStrict = way === 'strict';
   const times = TIME_ROLES.flatMap((role) => (fields[role] ? [{ role, ...fields[role] }] : []));
   const numbers = isStrict && !isRequest ? times.filter(({ unit }) => unit !== 'iso') : [];
-  const types = Object.fromEntries(numbers.map((field) => [field.sql, numberType(field)]));
+  const types = Object.fromEntries(numbers.map((field) => [field.sql, numberType(field)])) as Record<
+    string,
+    string
+  >;
+  if (isStrict && source.format === 'csv') Object.assign(types, source.types);
   if (isStrict && fields.client && !layout.hasNamedClients) types[fields.client.sql] = 'UINTEGER';
   const from = sourceSql(source, paths, types, layout.hasDecimalComma);
   const text = (field?: Field) => `(${field?.sql ?? 'NULL'})::VARCHAR`;

@@ -16,8 +16,8 @@ export function sourceSql(
       : Array.from({ length: source.width }, (_, i) => [`c${i}`, numberTypes[`c${i}`] ?? 'VARCHAR'] as const);
   const columns = `compression = 'uncompressed', columns = {${types.map(([name, type]) => `${literal(name)}: ${literal(type)}`).join(', ')}}`;
   if (source.format === 'json') return `read_json(${files}, format = 'newline_delimited', ${columns})`;
-  const { separator, quote, hasHeader, isRagged = false } = source;
+  const { separator, quote, hasHeader } = source;
   return `read_csv(${files}, auto_detect = false, header = ${hasHeader}, delim = ${literal(separator)}, quote = ${literal(quote)},
-    escape = ${literal(quote)}, null_padding = ${isRagged}, buffer_size = 4194304,
+    escape = ${literal(quote)}, max_line_size = 4000000, buffer_size = 8000000,
     decimal_separator = '${hasDecimalComma && separator !== ',' ? ',' : '.'}', ${columns})`;
 }

@@ -1,7 +1,9 @@
-import { type Duck, literal } from '../../dataset/duck.js';
+import { UserError } from '../../common/errors.js';
+import { type Duck, literal, runSql } from '../../dataset/duck.js';
 import { requireGoodRows, unreadable } from './diagnose.js';
 import { type PlainFile, plainFileOf } from './plain-file.js';
 import { checksOf, rowsSql } from './rows-sql.js';
+import { sourceSql } from './source-sql.js';
 
 /** A file, or the rows of one of the runs in it. Its position in the list of all parts is `part` in the table `staged`. */
 export interface Part {
@@ -36,6 +38,7 @@ export async function stage(
          )})`,
     );
   };
+  for (const { file } of parts) await requireUsable(duck, file);
   for (const { files, first } of batchesOf(parts)) {
     signal?.throwIfAborted();
     const partSql = (offset: number) => partSqlOf(parts, first + offset);
@@ -63,6 +66,18 @@ export async function stage(
       });
     }
   }
+}
+
+async function requireUsable(duck: Duck, file: PlainFile): Promise<void> {
+  const { refusedIf, source } = file.layout;
+  if (!refusedIf) return;
+  const rows = await runSql(
+    duck,
+    `SELECT 1 FROM ${sourceSql(source, [file.plainPath])} HAVING ${refusedIf.sql}`,
+  ).catch((cause: Error) => {
+    throw unreadable(file, cause);
+  });
+  if (rows.length > 0) throw new UserError(`${file.path} ${refusedIf.why}`);
 }
 
 function partSqlOf(parts: readonly Part[], first: number): string {

@@ -1,8 +1,19 @@
-import type { Head } from '../head.js';
-import type { Layout, Refusal } from '../layout.js';
-import type { Told } from '../options.js';
+import { hey } from './hey.js';
+import { jmeter } from './jmeter.js';
+import { k6Csv, k6Json } from './k6.js';
+import { pgbench } from './pgbench.js';
+import type { Tool } from './tool.js';
+import { vegetaCsv, vegetaJson } from './vegeta.js';
+import { goYcsb, ycsb } from './ycsb.js';
 
-/** Returns the layout of a file, or undefined if the file is not from this tool. */
-export type Tool = (head: Head, told: Told) => Layout | Refusal | undefined;
-
-export const TOOLS: readonly Tool[] = [];
+export const TOOLS: readonly Tool[] = [
+  pgbench,
+  k6Csv,
+  k6Json,
+  vegetaCsv,
+  vegetaJson,
+  hey,
+  ycsb,
+  goYcsb,
+  jmeter,
+];

@@ -1,0 +1,55 @@
+import type { Tool } from './tool.js';
+
+/** Client, transaction, latency in µs or a word, script, the end in s and µs; then the lag with --rate, and the retries with --max-tries. */
+const LINE = /^\d{1,6} \d+ (\d+|skipped|failed|serialization|deadlock) \d+ \d{9,10} \d{1,6}( -?\d+){0,2}$/;
+
+/** Waking up for a transaction takes more µs than this, and few transactions are tried again so often. */
+const MIN_USUAL_LAG_US = 10;
+
+export const pgbench: Tool = ({ lines }, told) => {
+  if (!LINE.test(lines[0]!)) return undefined;
+  const rows = lines.map((line) => line.split(' '));
+  const width = rows[0]!.length;
+  const sent = rows.filter((row) => /^\d/.test(row[2] ?? ''));
+  const looksLikeLag =
+    rows.some((row) => row[2] === 'skipped') ||
+    sent.filter((row) => Number(row[6]) >= MIN_USUAL_LAG_US).length * 2 >= sent.length;
+  const isTold = told.columns.lag ?? told.columns.retries;
+  const hasLag = width === 8 || (width === 7 && (isTold ? told.columns.lag !== undefined : looksLikeLag));
+  const isWord = `c2 >= 'a'`;
+  return {
+    tool: 'pgbench',
+    source: {
+      format: 'csv',
+      separator: ' ',
+      quote: '',
+      width,
+      hasHeader: false,
+      types: { c4: 'BIGINT', c5: 'BIGINT', c6: 'BIGINT' },
+    },
+    fields: {
+      end: {
+        label: 'time_epoch',
+        sql: 'TRY_CAST(c4 AS BIGINT) * 1000000 + TRY_CAST(c5 AS BIGINT)',
+        unit: 'us',
+        isLarge: true,
+      },
+      latency: { label: 'time', sql: `if(${isWord}, NULL, c2)`, unit: 'us' },
+      // pgbench only logs a failure after it has rolled the transaction back
+      outcome: {
+        label: 'time',
+        sql: `CASE WHEN c2 = 'failed' THEN 'aborted' WHEN ${isWord} THEN c2 ELSE 'ok' END`,
+      },
+      client: { label: 'client_id', sql: 'c0' },
+      ...((told.values.read ?? told.values.write) && { kind: { label: 'script_no', sql: 'c3' } }),
+    },
+    lagNs: hasLag ? 'TRY_CAST(c6 AS BIGINT) * 1000' : undefined,
+    values: { read: told.values.read, write: told.values.write },
+    notes:
+      width === 7 && !isTold && !hasLag
+        ? [
+            'its seventh field is taken for the retries of --max-tries. If it is the lag of --rate, add --columns lag=7',
+          ]
+        : [],
+  };
+};
