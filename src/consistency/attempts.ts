@@ -89,10 +89,19 @@ function toOperation(row: AttemptRow, id: Operation['id'], overall: OutcomeAndTi
       );
   const { op, key, client } = row;
   const isRegister = op === 'read' || op === 'write' || op === 'cas';
-  const target = isRegister ? { kind: op, key } : { kind: 'txn', key: null };
-  const [argument, result] = [argumentOf(row), outcome === 'ok' ? resultOf(row) : null];
-  const request = { id, client: client ?? NO_CLIENT, ...target, argument, invoked_ns };
-  return { ...request, completed_ns, outcome, result, row } as Operation;
+  // the fields are listed one by one, because spreading objects takes most of the time of a long history
+  return {
+    id,
+    client: client ?? NO_CLIENT,
+    kind: isRegister ? op : 'txn',
+    key: isRegister ? key : null,
+    argument: argumentOf(row),
+    invoked_ns,
+    completed_ns,
+    outcome,
+    result: outcome === 'ok' ? resultOf(row) : null,
+    row,
+  } as Operation;
 }
 
 function argumentOf(row: AttemptRow): unknown {

@@ -84,7 +84,7 @@ async function findUnprovenKeys(duck: Duck, runIds: readonly string[]): Promise<
          bool_and(is_supported)
            and (value is null or count_if(op = 'write') = if(value = 'null', 0, 1))
            and coalesce(min(sent_ns) filter (op = 'write') <= min(done_ns) filter (op = 'read'), true) as is_well_formed,
-         if(value = 'null', 0, min(done_ns)) as start_ns,
+         if(value = 'null', -1, min(done_ns)) as start_ns,
          max(sent_ns) as end_ns, count(done_ns) > 0 as has_success
        from accesses group by run_id, key, value),
      ordered_zones as (

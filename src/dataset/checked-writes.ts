@@ -59,7 +59,7 @@ const REGISTERS_SQL = `
     FROM register_writes SEMI JOIN seen USING (run_id, key, argument) GROUP BY ALL
   ), older AS (
     SELECT run_id, key, over_ns, max(seen_ns) OVER (PARTITION BY run_id, key ORDER BY over_ns) AS older_seen_ns FROM (
-      SELECT run_id, key, seen_ns, if(argument = 'null', 0, over_ns) AS over_ns FROM seen LEFT JOIN value_ends USING (run_id, key, argument)
+      SELECT run_id, key, seen_ns, if(argument = 'null', -1, over_ns) AS over_ns FROM seen LEFT JOIN value_ends USING (run_id, key, argument)
     ) WHERE over_ns IS NOT NULL
   ), checked_registers AS (
     SELECT w.run_id, operation, due_ns, done_ns,

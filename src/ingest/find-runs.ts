@@ -1,17 +1,18 @@
 import { type Dirent, existsSync, readdirSync, statSync } from 'node:fs';
-import { basename, extname, join, posix, relative, resolve, sep } from 'node:path';
+import { basename, dirname, extname, join, posix, relative, resolve, sep } from 'node:path';
 import { CAPTURE } from '../../collect/capture/format.js';
 import { UserError } from '../common/errors.js';
 import { naturalOrder } from '../common/natural-order.js';
 import { normalizeText } from '../common/read-table.js';
 import type { Op } from '../vocabulary/outcomes.js';
+import { type FoundHistory, historiesAmong, isHistory, runsOfHistories } from './histories/find.js';
 import { type FoundLog, logsAmong, logsOfFile, runsOfLogs } from './logs/find.js';
 import type { Log } from './logs/log.js';
 import { type LogOptions, parseLogOptions } from './logs/options.js';
 
-/** A run on the disk: a capture, output files of the 2022 benchmark that belong to no capture, or a log. */
+/** A run on the disk: a capture, output files of the 2022 benchmark that belong to no capture, a log, or a Jepsen history. */
 export type RunLocation = {
-  /** For a log, its file. */
+  /** For a log or a history, its file. */
   folder: string;
   /**
    * The run's path relative to the folder that the user gave, such as `a/b`, or that folder's name if the run is directly in it. If several
@@ -22,6 +23,7 @@ export type RunLocation = {
   | { kind: 'capture' }
   | { kind: 'benchmark'; files: BenchmarkFile[]; writtenAtS: number }
   | { kind: 'log'; log: Log }
+  | { kind: 'history' }
 );
 
 /**
@@ -30,8 +32,8 @@ export type RunLocation = {
  */
 export function mappingPathsOf(location: RunLocation): string[] {
   const folder = comparablePath(location.folder);
-  if (location.kind === 'log') {
-    const { files, runName } = location.log;
+  if (location.kind === 'log' || location.kind === 'history') {
+    const { files = [], runName }: Partial<Log> = location.kind === 'log' ? location.log : {};
     const parents = folder.split('/').map((_, i, parts) => parts.slice(0, parts.length - i).join('/'));
     const withoutEnding = folder.replace(/\.[^./]+(\.gz)?$/, '');
     const own = [...files.map(({ path }) => comparablePath(path)), folder, withoutEnding];
@@ -50,6 +52,7 @@ export async function findRuns(paths: readonly string[], options: LogOptions = {
   const told = parseLogOptions(options);
   const locations: RunLocation[] = [];
   const logs: FoundLog[] = [];
+  const histories: FoundHistory[] = [];
   const otherFiles: string[] = [];
   const notes: { about: string; note: string }[] = [];
   for (const path of paths) {
@@ -58,7 +61,8 @@ export async function findRuns(paths: readonly string[], options: LogOptions = {
     if (!stats?.isDirectory() && !stats?.isFile())
       throw new UserError(`no such folder or file: ${path}: expected ${EXPECTED}`);
     if (stats.isFile()) {
-      logs.push(...(await logsOfFile(root, told)));
+      if (isHistory(root)) histories.push({ path: root, root: dirname(root) });
+      else logs.push(...(await logsOfFile(root, told)));
       continue;
     }
     const [runCount, others] = [locations.length, [] as string[]];
@@ -66,6 +70,9 @@ export async function findRuns(paths: readonly string[], options: LogOptions = {
     for (const other of others) otherFiles.push(other);
     if (locations.length > runCount) continue;
     const files = others.filter((other) => existsSync(other) && statSync(other).isFile());
+    const foundHistories = historiesAmong(files, root);
+    histories.push(...foundHistories);
+    if (foundHistories.length > 0) continue;
     const { found, refused } = await logsAmong(files, root, told);
     if (found.length === 0) {
       const reasons = refused
@@ -83,12 +90,12 @@ export async function findRuns(paths: readonly string[], options: LogOptions = {
     ))
       notes.push({ about: one.path, note: `left out: it ${one.refusal.split('\n')[0]}` });
   }
-  locations.push(...(await runsOfLogs(logs, options)));
-  const logPaths = new Set(logs.map(({ file }) => file.path));
+  locations.push(...(await runsOfLogs(logs, options)), ...runsOfHistories(histories));
+  const logPaths = new Set([...logs.map(({ file }) => file), ...histories].map(({ path }) => path));
   return { locations, ignored: otherFiles.filter((path) => !logPaths.has(path)), notes };
 }
 
-const EXPECTED = `captures (folders with a ${CAPTURE.manifest}), logs with a row for each request, or output files of the 2022 benchmark (named like 0-exec-1651335699)`;
+const EXPECTED = `captures (folders with a ${CAPTURE.manifest}), logs with a row for each request, Jepsen histories, or output files of the 2022 benchmark (named like 0-exec-1651335699)`;
 
 export function listBenchmarkFiles(folder: string): BenchmarkFile[] {
   const entries = readdirSync(folder, { withFileTypes: true }).filter(isFile);

@@ -13,7 +13,7 @@ import type { RunSettings } from './told-run.js';
 
 type BenchmarkRun = Extract<RunLocation, { kind: 'benchmark' }>;
 
-/** Describes a run that has no capture: output files of the 2022 benchmark, or a log. The user supplies settings that these files lack. */
+/** Describes a run that has no capture: output files of the 2022 benchmark, a log or a history. The user supplies settings that these files lack. */
 export function describeImportedRun(
   location: Exclude<RunLocation, { kind: 'capture' }>,
   mapping: Mapping,
@@ -22,10 +22,12 @@ export function describeImportedRun(
   const { folder, name } = location;
   const settings = findSettings(location, mapping) ?? (told.unmapped.fault ? told.unmapped : undefined);
   const { stated, ...columns } = { ...told.shared, ...settings };
-  const isLog = location.kind === 'log';
+  const isOwnLoad = location.kind !== 'benchmark';
+  const log = location.kind === 'log' ? location.log : undefined;
   // a log that stands alone is taken to have no fault; beside mapped ones, it must not become their baseline by accident
-  const isUnknown = !settings && (!isLog || mapping.size > 0 || location.log.runName !== undefined);
-  const files = isLog ? [] : location.files;
+  const isUnknown =
+    !settings && (!isOwnLoad || (log !== undefined && (mapping.size > 0 || log.runName !== undefined)));
+  const files = isOwnLoad ? [] : location.files;
   const row: Row<'runs'> = {
     ...EMPTY_COLUMNS,
     run_id: name,
@@ -34,35 +36,36 @@ export function describeImportedRun(
     scenario: name.replace(/\/results(?=\/\d+$|$)/, ''),
     fault: isUnknown ? NOT_KNOWN : NO_FAULT,
     target_role: isUnknown ? NOT_KNOWN : 'none',
-    workers: isLog ? null : Math.max(...files.map(({ worker }) => worker)) + 1,
+    workers: isOwnLoad ? null : Math.max(...files.map(({ worker }) => worker)) + 1,
     workload: NOT_KNOWN,
     duration_s: Number.NaN, // filled in later, from the requests
     trial: 1,
-    driver_node: isLog ? 'client' : NOT_KNOWN,
-    driver_role: isLog ? 'client' : NOT_KNOWN,
+    driver_node: isOwnLoad ? 'client' : NOT_KNOWN,
+    driver_role: isOwnLoad ? 'client' : NOT_KNOWN,
     status: 'complete',
-    database: isLog ? NOT_KNOWN : null,
+    database: isOwnLoad ? NOT_KNOWN : null,
     runtime: NOT_KNOWN,
     source: 'imported',
     run_flags: isUnknown ? ('not_mapped' satisfies Flag) : null,
     ...columns,
-    ...(isLog && { workload: OWN_WORKLOAD }),
+    ...(isOwnLoad && { workload: OWN_WORKLOAD }),
   };
-  const sharesFolder = !isLog && name.endsWith(`/${location.writtenAtS}`);
+  const sharesFolder = !isOwnLoad && name.endsWith(`/${location.writtenAtS}`);
   return {
     // `folder` names the run in messages. If several runs share a folder, the time at which their files were written tells them apart
     folder: sharesFolder ? `${folder}, files of ${location.writtenAtS}` : folder,
     row,
     benchmarkFiles: files,
-    log: isLog ? location.log : undefined,
+    log,
+    history: location.kind === 'history' ? folder : undefined,
     stated,
     clientFolder: null,
     checksums: new Map(),
     events: [],
     evidence: [],
     samples: [],
-    problems: isLog ? [] : fileProblems(row, files),
-    notes: isLog ? logNotes(location.log, settings, isUnknown) : importNotes(settings, files),
+    problems: isOwnLoad ? [] : fileProblems(row, files),
+    notes: log ? logNotes(log, settings, isUnknown) : isOwnLoad ? [] : importNotes(settings, files),
   };
 }
 

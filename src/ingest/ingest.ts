@@ -17,6 +17,7 @@ import { ALL_TABLES } from '../results/core/tables.js';
 import { readAttempts } from './attempts.js';
 import { readCapture } from './capture.js';
 import { findRuns, mappingPathsOf, type RunLocation } from './find-runs.js';
+import { readHistories } from './histories/read.js';
 import { describeImportedRun, numberTrials } from './imported.js';
 import { type LogOptions, readLogs } from './logs/index.js';
 import { findSettings, type Mapping, readMapping } from './mapping.js';
@@ -27,7 +28,7 @@ import { stateBenchmarkFaults } from './stated-fault.js';
 import { type RunOptions, settingsOfOptions } from './told-run.js';
 
 export interface IngestOptions extends LogOptions, RunOptions {
-  /** Folders with runs, and logs of requests. */
+  /** Folders with runs, logs of requests, and Jepsen histories. */
   paths: readonly string[];
   out: string;
   /** The path of a CSV file with the settings of runs that have no capture, such as their fault. It has a row for each folder or file. */
@@ -60,8 +61,9 @@ export async function ingest(options: IngestOptions): Promise<IngestReport> {
   return createDataset(options.out, async (folder) => {
     const attempts = await readAttempts(runs, join(folder, TABLES.attempts.file), options.signal);
     const logs = await readLogs(runs, join(folder, TABLES.attempts.file), options.signal);
-    notes.push(...logs.notes);
-    const facts = new Map([...attempts.facts, ...logs.facts]);
+    const histories = await readHistories(runs, join(folder, TABLES.attempts.file), options.signal);
+    notes.push(...logs.notes, ...histories.notes);
+    const facts = new Map([...attempts.facts, ...logs.facts, ...histories.facts]);
     const operationsFile = join(folder, TABLES.operations.file);
     const benchmarkSources = await readOperations(runs, operationsFile, facts, options.signal);
     await stateBenchmarkFaults(runs, operationsFile);
@@ -69,7 +71,7 @@ export async function ingest(options: IngestOptions): Promise<IngestReport> {
     // reading the requests may have revealed more problems, such as a truncated file, so the runs are marked again
     markIncomplete(runs, options.partial);
     const rows = runs.map(({ row }) => row);
-    const sources = [...attempts.sources, ...logs.sources, ...benchmarkSources];
+    const sources = [...attempts.sources, ...logs.sources, ...histories.sources, ...benchmarkSources];
     const events = runs.flatMap((run) => run.events);
     const evidence = runs.flatMap((run) => run.evidence);
     const write = <N extends TableName>(name: N, rowsOfTable: readonly Row<N>[]) =>

@@ -14,6 +14,8 @@ export interface RunToIngest {
   benchmarkFiles: BenchmarkFile[];
   /** The files of a load tool, if they have the run's requests. */
   log?: Log;
+  /** The path of a Jepsen history, if it has the run's requests. */
+  history?: string;
   /** When the fault came and went, if the user told. */
   stated?: StatedTimes;
   /** The folder with `client.json` and `attempts.csv`. Null if the run lacks one of these files. */

@@ -24,7 +24,7 @@ const LOG_LINE = /^(?:.* jepsen\.util(?: -|:) )?(\d+|:nemesis)\s+:(invoke|ok|fai
 
 /** Whether a text begins as a Jepsen history does, in EDN, in JSON or as lines of a log. */
 export function looksLikeHistory(start: string): boolean {
-  const hasCall = /[{,\s](:type\s+:|"type"\s*:\s*")invoke\b/.test(start);
+  const hasCall = /[{,\s](:type\s+:|"type"\s*:\s*")invoke\b/.test(start) && /[:"]process\b/.test(start);
   return (hasCall && beginsWithEntry(start)) || start.split('\n').some((line) => LOG_LINE.test(line));
 }
 

@@ -6,9 +6,12 @@ import { ednText } from './edn.js';
 import type { JepsenHistory, JepsenOperation } from './read-history.js';
 import { ONLY_REGISTER } from './workloads.js';
 
+/** A history may have all its operations on one register, so its search gets ten times the steps of a register of a run. */
+const MAX_STEPS = 10_000_000;
+
 export function judgeHistory({ operations }: JepsenHistory, expected?: Model): RunVerdict {
   const rows = operations.map(({ row }) => row);
-  const verdict = judgeRun(rows, { expected });
+  const verdict = judgeRun(rows, { expected, maxSteps: MAX_STEPS });
   return { ...verdict, reason: verdict.reason?.replace(`register ${ONLY_REGISTER}`, ONLY_REGISTER) ?? null };
 }
 

@@ -50,8 +50,12 @@ export function readJepsenHistory(path: string): JepsenHistory {
   const numberOf = (event: HistoryEvent) => (numbering === 'event' ? event.position : event[numbering]!);
   const operations = pairEvents(clientEvents, path).map(({ call, end }): JepsenOperation => {
     const outcome = OUTCOMES[(end ?? call).type];
+    const { op, key, argument, result } = requestOf(call, outcome === 'ok' ? end : undefined);
     const row = {
-      ...requestOf(call, outcome === 'ok' ? end : undefined),
+      op,
+      key,
+      argument,
+      result,
       operation: numberOf(call),
       attempt: 1,
       client: call.process as number,
