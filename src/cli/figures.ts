@@ -1,6 +1,7 @@
 import { basename, join, resolve } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
 import { adaptCommands } from '../common/adapt-commands.js';
+import { counted } from '../common/counted.js';
 import { UserError } from '../common/errors.js';
 import { SHORT_PROCESS_V8_FLAGS } from '../common/v8-flags.js';
 import type { Dataset } from '../dataset/open.js';
@@ -14,7 +15,7 @@ import type { FigureOutcome } from '../render/pages.js';
 import { readPalette } from '../render/palette.js';
 import { drawSpecFile } from '../render/spec-file.js';
 import type { Width } from '../render/width.js';
-import { dataOrExample } from './data-or-example.js';
+import { chooseData, isLog } from './data-or-log.js';
 import { reportBroken } from './figures-broken.js';
 import { readOwnFigures } from './own-figures.js';
 
@@ -51,34 +52,40 @@ export async function runFigures(files: readonly string[], options: FiguresOptio
     process.stdout.write(`${paths.join('\n')}\n`);
     return;
   }
-  const data = dataOrExample(options.data);
+  if (options.watch && isLog(options.data))
+    throw new UserError(`--watch needs a dataset. Make one: npm run ingest -- ${options.data} --out DATASET`);
+  const { data, database, answers } = await chooseData(options);
   if (options.watch) {
-    (await openForDrawing(data, options.database)).close(); // fail now if the dataset cannot be opened
+    (await openForDrawing(data, database)).close(); // fail now if the dataset cannot be opened
     const { watchFigures } = await import('./watch.js');
     return watchFigures(data, files);
   }
-  const out = options.out ?? join(figuresFolder(data), options.database ?? '');
+  const out = options.out ?? join(figuresFolder(data), database ?? '');
   const { chosen, loadErrors } = await selectFigures(files, options);
   let dataset: Promise<Dataset> | undefined;
   const print = (text: string) => options.quiet || process.stdout.write(text);
   const leftOut: FigureOutcome[] = [];
+  const drawn: FigureOutcome[] = [];
   const broken: FigureOutcome[] = [];
   const job: FigureJob = {
     ...options,
     ...style,
     out,
     chosen,
-    dataset: [basename(resolve(data)), options.database ?? []].flat().join('/'),
+    dataset: [basename(resolve(data)), database ?? []].flat().join('/'),
     hasAllFigures: files.length === 0 && !options.only && !options.run,
     withFormerNames: files.length === 0 && !options.only,
     open: () => {
-      dataset ??= openForDrawing(data, options.database);
+      dataset ??= openForDrawing(data, database);
       return dataset;
     },
     onOutcome(outcome) {
       if (outcome.threw) broken.push(outcome);
       else if (outcome.missing !== undefined) leftOut.push(outcome);
-      else print(`${describeOutcome(outcome)}\n`);
+      else {
+        drawn.push(outcome);
+        print(`${describeOutcome(outcome)}\n`);
+      }
     },
   };
   // check in the background whether the dataset was modified, and warn at the end
@@ -90,9 +97,16 @@ export async function runFigures(files: readonly string[], options: FiguresOptio
         `these figures do not match the dataset:\n  ${differences.join('\n  ')}\nDraw the figures again without --check, look at the changes, and commit the figures.`,
       );
     if (!options.check) await renderFigures(job);
-    print(describeLeftOut(leftOut, loadErrors));
+    // a single file lacks the runs for most figures, and their reasons would bury the answer
+    if (answers === undefined) print(describeLeftOut(leftOut, loadErrors));
+    else if (leftOut.length > 0)
+      print(
+        `${describeLeftOut([], loadErrors)}${counted(leftOut.length, 'figure')} left out: ${join(out, 'index.html')} tells why\n`,
+      );
     if (!options.check) print(`figures are in ${job.out}\n`);
     else if (broken.length === 0) print('all figures match the dataset\n');
+    const picture = drawn.flatMap((one) => one.files).find((file) => file.endsWith('.png'));
+    if (answers !== undefined) print(`\n${answers}${picture ? `The picture: ${join(out, picture)}\n` : ''}`);
     reportBroken(broken);
   } finally {
     process.stderr.write(await warning);

@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { z } from '../common/bundled/zod.js';
 import { checksum } from '../common/checksum.js';
@@ -82,18 +82,24 @@ export function parseDataPackage(text: string, place: string): DataPackage {
 
 export async function readDataPackage(folder: string): Promise<DataPackage> {
   const path = join(folder, PACKAGE_FILE);
+  if (statSync(folder, { throwIfNoEntry: false })?.isFile())
+    throw new UserError(
+      `no dataset in ${folder}: it is a file, but expected a folder that "npm run ingest" made\nFor a file of requests: npm run ingest -- ${folder} --out DATASET`,
+    );
   if (!existsSync(path))
     throw new UserError(`no dataset in ${folder}: expected a folder that "npm run ingest" made`);
   const parsed = parseDataPackage(readText(path), path);
-  return parsed.name === 'campaign' ? withFolderName(basename(resolve(folder)), parsed) : parsed;
+  return ['campaign', 'imported'].includes(parsed.name)
+    ? withFolderName(basename(resolve(folder)), parsed)
+    : parsed;
 }
 
-/** Names a dataset after its folder. This is for datasets of unnamed campaigns, which would all be called `campaign`. */
+/** Names a dataset after its folder. This is for datasets of unnamed campaigns, which would all be called `campaign` or `imported`. */
 function withFolderName(folder: string, dataPackage: DataPackage): DataPackage {
   // `normalize` splits é into e and an accent, and `replace` removes the accent
   const unaccented = folder.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
   const name = unaccented.replace(/[^a-z0-9._-]+/g, '-').replace(/^[^a-z0-9]+|-+$/g, '');
-  const title = dataPackage.title.replace(/: campaign$/, () => `: ${folder.normalize()}`);
+  const title = dataPackage.title.replace(/: (campaign|imported)$/, () => `: ${folder.normalize()}`);
   return { ...dataPackage, name: name || dataPackage.name, title };
 }
 

@@ -5,6 +5,7 @@ import { impactByRun, outageS, type RunImpact, worstRunFirst } from '../results/
 import { exampleRuns } from '../results/runs/examples.js';
 import { lostWritePoints, type RequestPoint, requestPoints } from '../results/runs/request-points.js';
 import { type RunDetails, runByName, splitRunNames } from '../results/runs/run.js';
+import { NO_FAULT } from '../vocabulary/faults.js';
 import { DURATION_LABEL, powersOfTen } from './parts/axis.js';
 import { figure, type Layer, type Plot, type Spec } from './parts/figure.js';
 import { runOutageWords, someLostWords, trialsWords } from './parts/impact-words.js';
@@ -79,7 +80,7 @@ export default figure<RunRequests[]>({
 function caption(all: readonly RunRequests[]): string {
   const systemOf = systemLabels(all);
   const nameOf = ({ run }: Outcome) =>
-    commaList(faultOnRole(run), isStated(run) && 'as stated', systemOf(run));
+    commaList(noFaultWords(run) ?? faultOnRole(run), isStated(run) && 'as stated', systemOf(run));
   const sentence = (one: RunRequests) => `${nameOf(one)}: ${costWords(one).join(', ')} in ${trialsWords(1)}.`;
   const worst = all
     .toReversed()
@@ -95,6 +96,10 @@ function caption(all: readonly RunRequests[]): string {
   const follower = all.find((one) => one !== worst && one.run.target_role === 'follower');
   return [worst, ...(follower ? [follower] : [])].map(sentence).join(' ');
 }
+
+/** A file of requests counts as a run without a fault unless its owner states one, but that does not prove that there was none. */
+const noFaultWords = (run: Row<'runs'>) =>
+  run.source === 'imported' && isOwnLoad(run) && run.fault === NO_FAULT ? 'No fault stated' : undefined;
 
 /** Returns a function that names the database and the release of a run, as far as the runs differ in them. */
 function systemLabels(all: readonly RunRequests[]): (run: Row<'runs'>) => string {
@@ -153,7 +158,7 @@ function spec(all: readonly RunRequests[]): Spec {
   const sharesTimeAxis = all.every(({ run }) => run.duration_s >= MIN_FILLED_SHARE * longestS);
   const plot = (one: RunRequests, i: number): Plot => {
     const { run } = one;
-    const title = commaList(roleAndFaultWords(run), systemOf(run));
+    const title = commaList(noFaultWords(run) ?? roleAndFaultWords(run), systemOf(run));
     const cost = costWords(one);
     const isLast = i === all.length - 1;
     const duration_s = sharesTimeAxis ? longestS : run.duration_s;

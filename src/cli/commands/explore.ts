@@ -1,24 +1,24 @@
 import { InvalidArgumentError } from 'commander';
-import { DEFAULT_DATA_HELP, dataOrExample } from '../data-or-example.js';
-import { DATABASE_OPTION, type DefineCommand } from '../options.js';
+import { addDataOptions, chooseData, type DataOptions } from '../data-or-log.js';
+import type { DefineCommand } from '../options.js';
 
 export const explore: DefineCommand = (program) => {
-  program
+  const command = program
     .command('explore')
-    .description('explore a dataset in the browser: charts, individual runs and SQL')
-    .option('--data <dir>', `folder of the dataset; ${DEFAULT_DATA_HELP}`)
-    .option(...DATABASE_OPTION)
+    .description('explore a dataset in the browser: charts, individual runs and SQL');
+  addDataOptions(command)
     .option('--port <n>', 'port on 127.0.0.1; default: a free port', parsePort)
     .option('--no-open', 'print the address, without opening a browser')
     .addHelpText('after', '\nExample:\n  npm run explore -- --data data/quick')
-    .action(async (options: { data?: string; database?: string; port?: number; open: boolean }) => {
-      const data = dataOrExample(options.data);
+    .action(async (options: DataOptions & { port?: number; open: boolean }) => {
+      const { data, database, answers = '' } = await chooseData(options);
+      process.stderr.write(answers);
       const { interruptible } = await import('../../common/interrupt.js');
       const { explore: run } = await import('../../explore/explore.js');
       const { changesWarning } = await import('../../sharing/verify/checksums.js');
       const warning = await changesWarning(data);
       process.stderr.write(warning);
-      await interruptible((signal) => run({ ...options, data, warning, signal }));
+      await interruptible((signal) => run({ ...options, data, database, warning, signal }));
     });
 };
 

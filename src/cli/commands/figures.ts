@@ -1,18 +1,17 @@
 import { parseWidth } from '../../render/width.js';
-import { DEFAULT_DATA_HELP } from '../data-or-example.js';
+import { addDataOptions } from '../data-or-log.js';
 import type { FiguresOptions } from '../figures.js';
-import { choice, commaList, DATABASE_OPTION, type DefineCommand, parser } from '../options.js';
+import { choice, commaList, type DefineCommand, parser } from '../options.js';
 
 export const figures: DefineCommand = (program) => {
-  program
+  const command = program
     .command('figures')
-    .description('draw the figures of a dataset, as SVG, PDF and PNG')
-    .argument('[files...]', 'files that define your own figures, to draw instead of the built-in ones')
-    .option('--data <dir>', `folder of the dataset; ${DEFAULT_DATA_HELP}`)
-    .option(...DATABASE_OPTION)
+    .description('draw the figures of a dataset, or of a file of requests, as SVG, PDF and PNG')
+    .argument('[files...]', 'files that define your own figures, to draw instead of the built-in ones');
+  addDataOptions(command)
     .option(
       '--out <dir>',
-      'output folder; default: figures/NAME for a dataset in a folder NAME. The figures of data/reference go directly into figures/. With --database, a folder of that name in it',
+      'output folder; default: figures/NAME for a dataset in a folder NAME, or for a file NAME.csv. The figures of data/reference go directly into figures/. With --database, a folder of that name in it',
     )
     .option('--only <names>', 'draw only these figures (comma-separated names from --list)', commaList)
     .option(
@@ -41,7 +40,7 @@ export const figures: DefineCommand = (program) => {
     .option('--list', 'list the figures and the question that each answers')
     .addHelpText(
       'after',
-      '\nExamples:\n  npm run figures -- --data data/reference --only baseline,leader-latency --width full\n  npm run figures -- ./my-figure.ts --watch',
+      '\nExamples:\n  npm run figures -- --data data/reference --only baseline,leader-latency --width full\n  npm run figures -- --data results.csv --fault crash --inject-at 20 --lift-at 40\n  npm run figures -- ./my-figure.ts --watch',
     )
     .action(async (files: string[], options: FiguresOptions) => {
       const { runFigures } = await import('../figures.js');

@@ -28,7 +28,8 @@ export function faultWords(fault: string): string {
 /** A fault, with the details that change its name: whether it was lifted, and whether the node's address disappeared with its process. */
 type FaultVariant = Pick<Configuration, 'fault'> & Partial<Pick<Configuration, 'lifted' | 'node_address'>>;
 type FaultSeverity = Pick<Configuration, 'fault' | 'severity' | 'severity_unit'>;
-type FaultOnRole = FaultVariant & FaultSeverity & { target_role: string };
+type FaultOnRole = FaultVariant &
+  FaultSeverity & { target_role: string } & Partial<Pick<Configuration, 'inject_at_s'>>;
 
 /** Names the variant of a fault: `Crash`, `Crash and restart` if it was lifted, or `Host failure`. */
 export function faultVariantWords(variant: FaultVariant): string {
@@ -64,7 +65,7 @@ export function onRole(role: string): string {
 /** Returns a fault with its severity and role: `Freeze of the leader` or `Memory limit, 24 MB, on a follower`. */
 export function faultOnRole(target: FaultOnRole): string {
   if (target.fault === NO_FAULT) return 'Without a fault';
-  if (target.fault === 'unknown') return faultWords(target.fault);
+  if (target.fault === NOT_KNOWN) return unnamedFaultWords(target);
   if (target.target_role === NOT_KNOWN)
     return capitalize(commaList(faultVariantWords(target), severityWords(target)));
   const description = faultDescription(target.fault);
@@ -79,9 +80,16 @@ export function faultOnRole(target: FaultOnRole): string {
   return `${capitalize(faultVariantWords(target))}${severity && `, ${severity},`} ${onRole(target.target_role)}`;
 }
 
+/** A user may tell when a fault came, and on which role, without giving it a name. */
+function unnamedFaultWords({ fault, inject_at_s, target_role }: FaultOnRole): string {
+  if (target_role !== NOT_KNOWN && target_role !== 'none') return `A fault ${onRole(target_role)}`;
+  return inject_at_s == null ? faultWords(fault) : 'A fault';
+}
+
 /** Returns a role with its fault: `Leader: crash` or `Follower: CPU limit, 0.05 CPU`. */
 export function roleAndFaultWords(target: FaultOnRole): string {
-  if (target.fault === NO_FAULT || target.fault === 'unknown') return faultWords(target.fault);
+  if (target.fault === NO_FAULT) return faultWords(target.fault);
+  if (target.fault === NOT_KNOWN) return unnamedFaultWords(target);
   if (target.target_role === NOT_KNOWN) return faultOnRole(target);
   // a user's own name of a fault may begin with a proper noun
   const isOurs = faultDescription(target.fault.split('+')[0]!) !== undefined;

@@ -9,8 +9,12 @@ import { cached, MissingData, type Queryable } from './query.js';
 export const CONFIRMED = `(fault = '${NO_FAULT}' OR fault_confirmed OR (source = 'imported' AND fault_confirmed IS NULL))`;
 
 /** Whether the fault of a run is only known from what its owner told. Nobody measured that it took effect, or watched who led. */
-export function isStated({ source, fault }: Pick<Row<'runs'>, 'source' | 'fault'>): boolean {
-  return source === 'imported' && fault !== NO_FAULT && fault !== NOT_KNOWN;
+export function isStated({
+  source,
+  fault,
+  inject_at_s,
+}: Pick<Row<'runs'>, 'source' | 'fault' | 'inject_at_s'>): boolean {
+  return source === 'imported' && fault !== NO_FAULT && (fault !== NOT_KNOWN || inject_at_s !== null);
 }
 
 export function isOwnLoad({ workload }: Pick<Row<'runs'>, 'workload'>): boolean {

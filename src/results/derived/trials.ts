@@ -1,5 +1,6 @@
 import type { Row } from '../../dataset/schema.js';
 import { ANY_REQUEST } from '../../vocabulary/attempts.js';
+import { OWN_WORKLOAD } from '../../vocabulary/workloads.js';
 import { LEADERLESS } from '../core/leaders.js';
 import { cached } from '../core/query.js';
 import { SETTING_COLUMNS, USABLE } from '../core/setting.js';
@@ -91,9 +92,12 @@ export const trials = cached((data) =>
        SELECT run_id, s.to_s AS duration_s, served / seconds AS steady_reads_per_s, mean_ms AS steady_read_mean_ms
        FROM service_levels s WHERE kind = 'read' AND s.from_s = 0
      )
-     SELECT usable.*, if(has_no_kinds, 'NaN', coalesce(reads, 0) / duration_s) AS reads_per_s, wait_ms / reads AS read_mean_ms,
+     -- the file of an own load does not tell its rate, so its requests are counted
+     SELECT usable.* REPLACE (coalesce(offered_per_s, if(workload = '${OWN_WORKLOAD}' AND arrivals = 'open', offered / duration_s, NULL)) AS offered_per_s),
+       if(has_no_kinds, 'NaN', coalesce(reads, 0) / duration_s) AS reads_per_s, wait_ms / reads AS read_mean_ms,
        if(has_no_kinds, 'NaN', coalesce(writes, 0) / duration_s) AS writes_per_s, steady_reads_per_s, steady_read_mean_ms
-     FROM usable LEFT JOIN succeeded USING (run_id) LEFT JOIN whole_run USING (run_id, duration_s) ORDER BY run_id`,
+     FROM usable LEFT JOIN succeeded USING (run_id) LEFT JOIN whole_run USING (run_id, duration_s)
+       LEFT JOIN (SELECT run_id, sum(n)::DOUBLE AS offered FROM errors GROUP BY run_id) USING (run_id) ORDER BY run_id`,
   ),
 );
 

@@ -1,0 +1,63 @@
+import { mkdtempSync, rmSync, statSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, join } from 'node:path';
+import type { Command } from 'commander';
+import { UserError } from '../common/errors.js';
+import { DEFAULT_DATA_HELP, dataOrExample } from './data-or-example.js';
+import { addLogOptions, logOptions } from './log-options.js';
+import { DATABASE_OPTION } from './options.js';
+
+/** Adds `--data`, which takes a dataset or a log of requests, and the options that go with each. */
+export function addDataOptions(command: Command): Command {
+  command
+    .option(
+      '--data <dir>',
+      `folder of the dataset, or a file with a row for each request, as ingest takes it; ${DEFAULT_DATA_HELP}`,
+    )
+    .option(DATABASE_OPTION[0], `${DATABASE_OPTION[1]}. For a file: the name of the system`);
+  return addLogOptions(command, 'If --data is a file:');
+}
+
+export interface DataOptions {
+  data?: string;
+  database?: string;
+}
+
+export interface ChosenData {
+  /** The folder of the dataset. */
+  data: string;
+  /** The database to keep, if not all. */
+  database: string | undefined;
+  /** Only for a log: how long its clients were without service, as text for the terminal. */
+  answers?: string;
+}
+
+export function isLog(data: string | undefined): data is string {
+  return data !== undefined && statSync(data, { throwIfNoEntry: false })?.isFile() === true;
+}
+
+/** Returns the dataset that `--data` names. Of a log, it makes one that lasts until the process ends, and has the name of the file. */
+export async function chooseData(options: DataOptions): Promise<ChosenData> {
+  const given = logOptions().filter((option) => Reflect.get(options, option.attributeName()) !== undefined);
+  if (!isLog(options.data)) {
+    const misplaced = given.find(({ long }) => long !== '--database');
+    if (!misplaced) return { data: dataOrExample(options.data), database: options.database };
+    throw new UserError(
+      `${misplaced.long} describes a file of requests, but --data names no such file. Give a file, or make a dataset of several first: npm run ingest -- FOLDER --mapping mapping.csv --out DATASET`,
+    );
+  }
+  const { interruptible } = await import('../common/interrupt.js');
+  const { ingest } = await import('../ingest/ingest.js');
+  const { withDataset } = await import('../results/core/open.js');
+  const { answersOfRuns } = await import('../findings/answers.js');
+  const folder = mkdtempSync(join(tmpdir(), 'dqlite-reliability-'));
+  process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
+  const paths = [options.data];
+  const out = join(folder, basename(options.data).replace(/(?<=[^.])(\.[a-z]+)?(\.gz)?$/i, ''));
+  const told = Object.fromEntries(
+    given.map((one) => [one.attributeName(), Reflect.get(options, one.attributeName())]),
+  );
+  const { notes } = await interruptible((signal) => ingest({ ...told, paths, out, signal }));
+  for (const { about, note } of notes) process.stderr.write(`note: ${about}: ${note}\n`);
+  return { data: out, database: undefined, answers: await withDataset(out, answersOfRuns) };
+}

@@ -1,0 +1,50 @@
+import { Command, type Option } from 'commander';
+import { choice, positiveInteger, seconds } from './options.js';
+
+/** Returns the options that describe a log of requests and its fault. */
+export function logOptions(): readonly Option[] {
+  return new Command()
+    .option(
+      '--mapping <file>',
+      'a CSV file that describes runs without a capture, with a row for each folder or file. Columns: folder, scenario, and optionally database, fault, target_role, inject_at_s, lift_at_s, severity, severity_unit, workers, duration_s, workload',
+    )
+    .option(
+      '--columns <role=name,...>',
+      'which column of a log holds what, such as start=ts:ms,latency=dur:us. Roles: due, start, end, latency, outcome, error, kind, client, run. Units: s, ms, us, ns',
+    )
+    .option(
+      '--values <meaning=value,...>',
+      'what the values of a log mean, such as ok=done+cached,read=lookup. Meanings: ok, fail (it had no effect), read, write',
+    )
+    .option(
+      '--one-run',
+      'the logs in a folder are together one run, such as those of a tool that was started again',
+    )
+    .option('--database <name>', 'the system under the load of a log')
+    .option('--scenario <name>', 'a name for what was tried; several logs are then its trials')
+    .option('--fault <name>', 'the fault during a log: one of this project’s, such as crash, or any text')
+    .addOption(choice('--role <role>', 'the role of the node that the fault hit', ['leader', 'follower']))
+    .option(
+      '--inject-at <time>',
+      'when the fault came: seconds after the start of the load, a time of day such as 14:03:10Z, an ISO time, or Unix time in seconds',
+    )
+    .option('--lift-at <time>', 'when the fault went; default: never')
+    .option(
+      '--duration <time>',
+      'the planned duration of the load, such as 60s; default: until its last request',
+      seconds,
+    )
+    .option('--workers <n>', 'the number of clients; default: as many as the log names', positiveInteger)
+    .options;
+}
+
+/**
+ * Adds the options for logs, except those that the command already has.
+ * @param heading under which the help lists them. Default: among the others
+ */
+export function addLogOptions(command: Command, heading?: string): Command {
+  for (const option of logOptions())
+    if (!command.options.some(({ long }) => long === option.long))
+      command.addOption(heading ? option.helpGroup(heading) : option);
+  return command;
+}
