@@ -8,6 +8,7 @@ import { seconds } from '../results/seconds.js';
 import { serviceLevels, TRIALS_WITH_WINDOW } from '../results/service-levels.js';
 import { NO_FAULT, UNAVAILABILITY_FAULTS } from '../vocabulary/faults.js';
 import { ERROR_CLASSES, OPS, OUTCOMES } from '../vocabulary/outcomes.js';
+import { OWN_WORKLOAD } from '../vocabulary/workloads.js';
 
 type ColumnOf<R extends Result, N> = Extract<R['columns'][number], { name: N }>;
 type NotNull<C> = C extends unknown ? Omit<C, 'optional'> : never;
@@ -24,7 +25,8 @@ const notNull = <C extends Column>({ optional: _, ...column }: C) => column as N
 
 const formerResult: typeof result = (declaration) => result({ ...declaration, from: 'results' });
 
-const CLIENT_RUNS = `JOIN runs USING (run_id) WHERE driver_role = 'client'`;
+// no earlier version had runs of an own load, and they lack values that its tables require
+const CLIENT_RUNS = `JOIN runs USING (run_id) WHERE driver_role = 'client' AND workload <> '${OWN_WORKLOAD}'`;
 const BENCHMARK_RUNS = `JOIN runs USING (run_id) WHERE driver_role <> 'client'`;
 
 const op = varchar('op', 'exec is a write, query a read', { oneOf: OPS });

@@ -114,6 +114,7 @@ function outcomeWords({ run, impact }: Outcome): string[] {
   if (!impact) return [];
   // for an own load in a closed loop, the longest gap is the answer, however short
   const isFelt =
+    (isOwnLoad(run) && impact.recovered === false) ||
     outageS(impact) >= (impact.downtime_s === null && !isOwnLoad(run) ? MIN_GAP_S : MIN_DOWNTIME_S);
   return [someLostWords([impact]) ?? [], (isFelt && runOutageWords(impact)) || []].flat();
 }

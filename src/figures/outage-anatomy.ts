@@ -6,7 +6,7 @@ import { causesLeaderLoss, type TrialRecovery } from '../results/derived/leader-
 import { trials } from '../results/derived/trials.js';
 import { isStack } from '../vocabulary/databases.js';
 import { minRowHeight, noteBelow, rowAxis, styleEncoding } from './parts/axis.js';
-import { figure, type Spec } from './parts/figure.js';
+import { figure, MissingData, type Spec } from './parts/figure.js';
 import {
   failoverWords,
   meanOutcomeWords,
@@ -50,6 +50,8 @@ export default figure<Row[]>({
     let kept = (await leaderOutages(data)).filter(
       (one) => one.recovered.some(isFelt) || someLostWords(one.runs),
     );
+    if (kept.length === 0)
+      throw new MissingData('no loss of the leader after which clients were seen to wait');
     const releasesIn = () => new Set(kept.map(({ debian_release }) => debian_release)).size;
     const hadSeveralReleases = haveSeveralReleases(kept);
     const hasStacks = kept.some(isStack);

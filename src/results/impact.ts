@@ -1,5 +1,6 @@
 import { writeCountsSql } from '../dataset/checked-writes.js';
 import { boolean } from '../dataset/schema.js';
+import { OWN_WORKLOAD } from '../vocabulary/workloads.js';
 import { gapsSql } from './core/gaps.js';
 import { LATE_SECONDS_SQL } from './core/late-seconds.js';
 import { LEADER_CHANGES_SQL } from './core/leaders.js';
@@ -63,7 +64,10 @@ export const impact = result({
     )
     -- the rounding makes the sum the same in whichever order it is taken
     SELECT run_id, if(arrivals = 'open', round(downtime_s, 6), NULL) AS downtime_s, coalesce(longest_gap_s, longest_ns / 1e9) AS longest_gap_s,
-      failover_s, if(arrivals = 'open', is_back, least(recovered, answers_at_end)) AS recovered, failed, in_doubt,
+      failover_s,
+      -- a tool may end with its server. If its file ends with the fault, nothing shows that service was back
+      CASE WHEN workload = '${OWN_WORKLOAD}' AND until_s < 1 THEN false WHEN arrivals = 'open' THEN is_back ELSE least(recovered, answers_at_end) END AS recovered,
+      failed, in_doubt,
       lost_writes, unverified_writes, verified_writes
     FROM runs LEFT JOIN late USING (run_id) LEFT JOIN answers USING (run_id) LEFT JOIN recovery USING (run_id)
       LEFT JOIN (${gapsSql('without_fault')}) USING (run_id) LEFT JOIN (${LEADER_CHANGES_SQL}) USING (run_id)
