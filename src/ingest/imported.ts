@@ -8,6 +8,7 @@ import { OWN_WORKLOAD } from '../vocabulary/workloads.js';
 import type { RunLocation } from './find-runs.js';
 import type { Log } from './logs/log.js';
 import { findSettings, type Mapping } from './mapping.js';
+import { packedSettings } from './packed-runs.js';
 import { EMPTY_COLUMNS, type RunToIngest, workersWithoutFiles } from './run.js';
 import type { RunSettings } from './told-run.js';
 
@@ -20,7 +21,10 @@ export function describeImportedRun(
   told: { shared: RunSettings; unmapped: RunSettings },
 ): RunToIngest {
   const { folder, name } = location;
-  const settings = findSettings(location, mapping) ?? (told.unmapped.fault ? told.unmapped : undefined);
+  const settings =
+    findSettings(location, mapping) ??
+    (told.unmapped.fault ? told.unmapped : undefined) ??
+    (location.kind === 'log' ? packedSettings(location.log) : undefined);
   const { stated, ...columns } = { ...told.shared, ...settings };
   const isOwnLoad = location.kind !== 'benchmark';
   const log = location.kind === 'log' ? location.log : undefined;

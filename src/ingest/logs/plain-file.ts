@@ -75,6 +75,10 @@ function isWhole(line: string, { source, tool, fields }: Layout): boolean {
   return !tool && cells.length >= source.width && !hasOpenQuote && !(needsLast && cells.at(-1) === '');
 }
 
+function withPlainLines(text: string): string {
+  return text.replace(/\r+\n?/g, '\n').replace(/\n[ \t]+(?=\n)/g, '\n');
+}
+
 async function decode({ path, isGzip, encoding, layout }: LogFile, copyPath: string): Promise<void> {
   const decoder = new TextDecoder(encoding);
   let linesToSkip = layout.titleLines ?? 0;
@@ -82,12 +86,12 @@ async function decode({ path, isGzip, encoding, layout }: LogFile, copyPath: str
     let heldBack = '';
     for await (const chunk of chunks) {
       let text = heldBack + decoder.decode(chunk, { stream: true });
-      heldBack = text.endsWith('\r') ? '\r' : ''; // the next chunk may begin with the rest of this line end
-      text = text.slice(0, text.length - heldBack.length).replace(/\r+\n?/g, '\n');
+      heldBack = text.slice(text.trimEnd().length); // the next chunk may have the rest of a line end, or of a blank line
+      text = withPlainLines(text.trimEnd());
       for (; linesToSkip > 0 && text.includes('\n'); linesToSkip--) text = text.slice(text.indexOf('\n') + 1);
       if (linesToSkip === 0) yield text;
     }
-    if (heldBack) yield '\n';
+    if (linesToSkip === 0) yield withPlainLines(heldBack);
   }
   const input = createReadStream(path, { highWaterMark: 1 << 20 });
   try {

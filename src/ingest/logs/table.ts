@@ -31,7 +31,11 @@ export const ISO_TIME = /^\d{4}[-/]\d\d?[-/]\d\d?[T ]\d\d?:\d\d/;
 /** Describes a plain table of requests. @throws UserError if the table has requests, but a unit or the meaning of its time is unclear */
 export function layoutOfTable(table: Table, told: Told): Layout | Refusal {
   const names = table.columns.map(({ name }) => name);
-  const has = `Its columns are: ${names.join(', ').slice(0, 300)}`;
+  const has = `Its columns are: ${table.columns
+    .filter(({ examples }) => examples.length > 0 || table.source.format !== 'json')
+    .map(({ name }) => name)
+    .join(', ')
+    .slice(0, 300)}`;
   const chosen = chooseColumns(table, told);
   if (typeof chosen === 'string')
     return { refusal: `has no column ${chosen}, which --columns names. ${has}` };
@@ -48,6 +52,8 @@ export function layoutOfTable(table: Table, told: Told): Layout | Refusal {
     return {
       refusal: `is no table of requests: expected a column with a time, such as sent_s or due_s, and one with a latency, such as latency_ms. ${has}\nName other columns like this: --columns start=NAME:ms,latency=NAME:us`,
     };
+  if (table.columns.every(({ examples }) => examples.length === 0))
+    return { refusal: 'has no request, only a header: expected a row for each request' };
   const fields: Fields = {};
   for (const role of TIME_ROLES) if (chosen[role]) fields[role] = timeField(table, role, chosen[role], told);
   for (const role of TEXT_ROLES)

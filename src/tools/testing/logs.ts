@@ -1,0 +1,48 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { openDuck, readFilesSql, runSql } from '../../dataset/duck.js';
+import { discoverRuns, type IngestOptions } from '../../ingest/ingest.js';
+import { readLogs } from '../../ingest/logs/index.js';
+import { temporaryFolder } from './made-up-runs.js';
+
+type Context = Parameters<typeof temporaryFolder>[0];
+
+export function writeFiles(context: Context, files: Readonly<Record<string, string | Buffer>>): string {
+  const folder = join(temporaryFolder(context), 'in');
+  for (const [name, content] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), content);
+  }
+  return folder;
+}
+
+/**
+ * Reads a log, or a folder of files, without computing results. Each request is a text such as `read ok 100-104`: its kind, its outcome,
+ * and when it was due and when it ended, in ms after the first request.
+ */
+export async function readLog(
+  context: Context,
+  content: string | Buffer | Readonly<Record<string, string | Buffer>>,
+  options: Partial<IngestOptions> = {},
+) {
+  const isFile = typeof content === 'string' || Buffer.isBuffer(content);
+  const folder = writeFiles(context, isFile ? { 'log.csv': content } : content);
+  const { runs, notes } = await discoverRuns({
+    paths: [isFile ? join(folder, 'log.csv') : folder],
+    ...options,
+  });
+  const path = join(folder, '../attempts.parquet');
+  const read = await readLogs(runs, path);
+  using duck = await openDuck({ threads: '1' });
+  const rows = await runSql<{ text: string }>(
+    duck,
+    `SELECT op || ' ' || outcome || ' ' || concat_ws('-', round((intended_ns - first_ns) / 1e6)::BIGINT, round((done_ns - first_ns) / 1e6)::BIGINT) AS text
+     FROM (SELECT *, min(intended_ns) OVER (PARTITION BY run_id) AS first_ns FROM ${readFilesSql(path)}) ORDER BY run_id, operation`,
+  );
+  return {
+    requests: rows.map(({ text }) => text),
+    runs: runs.map(({ row }) => row),
+    lines: read.sources.map((one) => [one.lines, one.lines_kept, one.lines_layout, one.lines_cut]),
+    notes: [...notes, ...read.notes].map(({ note }) => note).join('\n'),
+  };
+}
