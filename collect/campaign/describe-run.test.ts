@@ -15,6 +15,7 @@ function lineOf(scenario: string, findings: Partial<Findings> = {}, release = 't
 test('a run is told in an engineer’s words', () => {
   assert.equal(lineOf('crash-leader'), 'leader raft1 killed, confirmed');
   assert.equal(lineOf('crash-leader', {}, 'etcd'), 'etcd: leader raft1 killed, confirmed');
+  assert.equal(lineOf('lost-leader/host-gone'), 'leader raft1 killed with its host, confirmed');
   assert.equal(lineOf('2022/slow-cpu-follower'), 'follower raft1 limited to 0.25 CPU, confirmed');
   assert.equal(lineOf('reproduce/memory-baseline'), 'no fault, 9 workers');
   assert.match(lineOf('flapping-pause-leader'), /^leader raft1 frozen \d+ times, confirmed$/);

@@ -13,7 +13,9 @@ export function describeRun(run: PlannedRun, findings: Findings): string {
   if (status === 'failed') return `${run.run_id} FAILED: ${status_reason}`;
   if (run.faults.length === 0)
     return `${prefixOf(run)}${run.calibrates ? 'capacity measured' : 'no fault'}, ${describeLoad(run)}`;
-  const what = `${prefixOf(run)}${describeHits(run.faults, target_node)}`;
+  const failsHost =
+    run.nodeSettings?.address === 'goes' && run.faults.every(({ kind }) => FAULTS[kind].hostLabel);
+  const what = `${prefixOf(run)}${describeHits(run.faults, target_node)}${failsHost ? ' with its host' : ''}`;
   if (fault_confirmed) return `${what}, confirmed`;
   return `${what}, NOT CONFIRMED in ${run.run_id}: ${status_reason ?? 'no measurement shows that it took effect'}`;
 }
