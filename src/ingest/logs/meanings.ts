@@ -48,13 +48,13 @@ const WRITES = [
 ];
 
 const list = (values: readonly string[]) => `(${values.map(literal).join(', ')})`;
-export const normalized = (sql: string) => `lower(trim(${sql}, ' \t\u00a0'))`;
+const normalized = (sql: string) => `lower(trim(${sql}))`;
 
 /** SQL for whether an outcome is a success. The first test is for speed: it spares most rows the others. */
 export function isSuccessSql(text: string, { ok, fail }: Values): string {
   if (ok)
     return `CASE WHEN ${text} = ${literal(ok[0]!)} THEN true ELSE ${normalized(text)} IN ${list(ok)} END`;
-  return `CASE ${fail ? `WHEN ${normalized(text)} IN ${list(fail)} THEN false` : ''} WHEN ${text} = 'ok' OR ${text} = '200' THEN true
+  return `CASE ${fail ? `WHEN ${normalized(text)} IN ${list(fail)} THEN false` : ''} WHEN ${text} IN ('ok', '200', 'true') THEN true
     ELSE ${normalized(text)} IN ${list(SUCCESSES)} OR regexp_matches(trim(${text}), '^(101|[23]\\d\\d)(\\.0| .*)?$') END`;
 }
 
@@ -87,6 +87,6 @@ export const OPS = ['read', 'write', 'request'] as const;
 export function opSql(kind: string, { read = [], write = [] }: Values): string {
   const when = (values: readonly string[], op: number) =>
     values.length > 0 ? `WHEN ${normalized(kind)} IN ${list(values)} THEN ${op}` : '';
-  return `CASE ${when(read, 1)} ${when(write, 2)} WHEN ${kind} = 'read' THEN 1 WHEN ${kind} = 'write' THEN 2
+  return `CASE ${when(read, 1)} ${when(write, 2)} WHEN ${kind} IN ('read', 'GET', 'READ') THEN 1 WHEN ${kind} IN ('write', 'PUT', 'POST', 'UPDATE') THEN 2
     ${when(READS, 1)} ${when(WRITES, 2)} ELSE 3 END`;
 }

@@ -26,9 +26,11 @@ export async function readLogs(allRuns: readonly RunToIngest[], path: string, si
   {
     using duck = await openDuck({
       threads: '2',
-      memory_limit: '550MB',
+      memory_limit: '500MB',
       temp_directory: join(folder, 'spilled'),
     });
+    // DuckDB would turn a long IN list into a join, and compute it for all rows, even in a branch of CASE that few rows take
+    await duck.connection.run("SET disabled_optimizers = 'in_clause'");
     const files = new Map<string, PlainFile>();
     for (const file of runs.flatMap(({ log }) => log!.files))
       if (!files.has(file.path))

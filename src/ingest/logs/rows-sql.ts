@@ -124,7 +124,7 @@ function strictNs(field: TimeField, { hasDecimalComma, source }: Layout): string
 }
 
 function lenientNs(field: TimeField, { hasDecimalComma }: Layout): string {
-  const text = `trim((${field.sql})::VARCHAR, ' \t\u00a0')`;
+  const text = `trim((${field.sql})::VARCHAR)`;
   if (field.unit === 'iso') return `TRY(epoch_ns(replace(${text}, ',', '.')::TIMESTAMP_NS))`;
   const [thousands, decimal] = hasDecimalComma ? ['.', ','] : [',', '.'];
   const marks = `[${thousands} ''’\u00a0\u202f]`;
