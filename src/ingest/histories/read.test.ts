@@ -3,6 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { test } from 'vitest';
 import { openDuck, readFilesSql, runSql } from '../../dataset/duck.js';
+import { verify } from '../../sharing/verify/verify.js';
 import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
 import { ingest } from '../ingest.js';
 
@@ -60,6 +61,7 @@ test('the histories in Jepsen’s store become runs with verdicts, and the nemes
     ['imported', 'MyDB', 'Jepsen', 'closed', null],
   );
   assert.match(notes.map(({ note }) => note).join('\n'), /:x is 0, :y is 1.*is cut off at line 5/s);
+  assert.deepEqual(await verify(out), []);
   using duck = await openDuck();
   const rowsOf = async (columns: string, file: string) =>
     (await runSql(duck, `SELECT ${columns} FROM ${readFilesSql(join(out, file))}`)).map(Object.values);
