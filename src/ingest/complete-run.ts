@@ -5,7 +5,8 @@ import { type Flag, isDisturbed, MAX_LOAD_LAG_MS } from '../vocabulary/flags.js'
 export interface RequestFacts {
   /** When the first operation started (for runs of the client: was due), in ns of Unix time. Null if unknown. */
   firstStartNs: bigint | null;
-  acknowledgedWrites: number;
+  /** Null if it is not known which requests were writes. */
+  acknowledgedWrites: number | null;
   /**
    * Writes that ended in an error, but may still have added a row. Only used to check `rows_found`, the number of rows in the database
    * after the run. 0 for runs of the client, which have no `rows_found`.
@@ -35,7 +36,9 @@ function flagsOf(run: Row<'runs'>, events: readonly Row<'events'>[], facts: Requ
   const { rows_found: rows } = run;
   const flags = new Set((run.run_flags?.split(';') ?? []) as Flag[]);
   const isRowCountOk =
-    rows === null || (rows >= acknowledgedWrites && rows <= acknowledgedWrites + uncertainWrites);
+    rows === null ||
+    acknowledgedWrites === null ||
+    (rows >= acknowledgedWrites && rows <= acknowledgedWrites + uncertainWrites);
   if (run.status !== 'failed' && !isRowCountOk) flags.add('writes_disagree');
   if (run.status !== 'failed' && isDisturbed(run)) flags.add('other_cpu');
   if (run.status !== 'failed' && (run.load_lag_ms ?? 0) > MAX_LOAD_LAG_MS) flags.add('load_behind');

@@ -124,7 +124,8 @@ function readRun(run: RunToIngest, clientFacts?: RequestFacts): ParsedFile[] {
       facts.firstStartNs = times.firstNs;
     if (times && (lastNs === null || times.lastNs > lastNs)) lastNs = times.lastNs;
     if (file.op !== 'exec') continue;
-    facts.acknowledgedWrites += content.seconds.length - content.errors.length;
+    facts.acknowledgedWrites =
+      (facts.acknowledgedWrites ?? 0) + content.seconds.length - content.errors.length;
     const outcomes = content.errors.map((error) => outcomeOfError(classifyError(error), false));
     facts.uncertainWrites += outcomes.filter((outcome) => outcome !== 'fail').length;
   }

@@ -38,7 +38,7 @@ export function completeLogRun(run: RunToIngest, totals: Totals) {
   }
   const facts: RequestFacts = {
     firstStartNs: startNs,
-    acknowledgedWrites: totals.acknowledgedWrites,
+    acknowledgedWrites: totals.withoutKind > 0 ? null : totals.acknowledgedWrites,
     uncertainWrites: 0,
   };
   if (knownStartNs !== undefined) return { facts, offsetNs, notes };

@@ -1,0 +1,248 @@
+import assert from 'node:assert/strict';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { execa } from 'execa';
+import { type TestContext, test } from 'vitest';
+import { packagePath } from '../../common/paths.js';
+import { judge } from '../../compare/judge.js';
+import { commonConditions, ofDataset } from '../../compare/sides.js';
+import { readDataPackage } from '../../dataset/datapackage.js';
+import type { Dataset } from '../../dataset/open.js';
+import { figures } from '../../figures/index.js';
+import { captionsOf } from '../../figures/parts/figure.js';
+import { answersOfRuns } from '../../findings/answers.js';
+import { type IngestOptions, ingest } from '../../ingest/ingest.js';
+import { datasetPage } from '../../readme/dataset-page.js';
+import { reportSections } from '../../report/content.js';
+import { openDataset } from '../../results/core/open.js';
+import { exceededLimits } from '../../results/derived/limits.js';
+import { measures } from '../../results/derived/measures.js';
+import { summary } from '../../results/derived/summary.js';
+import { datasetInfo } from '../../sharing/info.js';
+import { temporaryFolder } from '../testing/made-up-runs.js';
+import { queryFigure } from '../testing/open-client.js';
+
+interface Load {
+  untilS?: number;
+  /** Without it, the load is an open loop. */
+  workers?: number;
+  perS?: number;
+  /** The latency in ms of a request that begins at this second. */
+  ms?: (s: number) => number;
+  outcome?: (s: number) => string;
+}
+
+/** Returns a table of requests that are of no known kind. */
+function table({ untilS = 12, workers, perS = 20, ms = () => 50, outcome = () => 'ok' }: Load): string {
+  const rows = [`${workers ? 'sent_s' : 'due_s'},latency_ms,outcome,client`];
+  for (let client = 0; client < (workers ?? 1); client++)
+    for (let atMs = 0; atMs < 1000 * untilS; atMs += workers ? ms(atMs / 1000) : 1000 / perS)
+      rows.push([atMs / 1000, ms(atMs / 1000), outcome(atMs / 1000), client].join());
+  return `${rows.join('\n')}\n`;
+}
+
+const stall = (fromS: number, toS: number) => (s: number) => (s >= fromS && s < toS ? 1000 * (toS - s) : 50);
+const slow = (fromS: number, toS: number, ms: number) => (s: number) => (s >= fromS && s < toS ? ms : 50);
+
+function write(folder: string, name: string, text: string): string {
+  mkdirSync(dirname(join(folder, name)), { recursive: true });
+  writeFileSync(join(folder, name), text);
+  return join(folder, name);
+}
+
+async function open(context: TestContext, loads: Record<string, Load>, options: Partial<IngestOptions> = {}) {
+  const folder = temporaryFolder(context);
+  const paths = Object.entries(loads).map(([name, load]) => write(folder, `${name}.csv`, table(load)));
+  const mapping = options.mapping && write(folder, 'mapping.csv', options.mapping);
+  await ingest({ ...options, paths, mapping, out: join(folder, 'mine') });
+  const data = await openDataset(join(folder, 'mine'));
+  context.onTestFinished(() => data.close());
+  return data;
+}
+
+/** Returns the caption of each figure that can be drawn, and all their specs as one text. */
+async function drawn(data: Dataset) {
+  const captions: Record<string, string> = {};
+  let specs = '';
+  for (const figure of figures.filter(({ drawnAs }) => !drawnAs)) {
+    const answer = await queryFigure(figure, data);
+    if (!answer) continue;
+    captions[figure.name] = captionsOf(figure, answer).long.replace(/\s/g, ' ');
+    specs += JSON.stringify(figure.spec(answer));
+  }
+  return { captions, specs };
+}
+
+const cli = (cwd: string, ...args: string[]) =>
+  execa(process.execPath, [packagePath('dist/src/cli/main.js'), ...args], { cwd, reject: false });
+
+test('one command goes from a file to its answer and its picture', async (context) => {
+  const folder = temporaryFolder(context);
+  write(folder, 'results.csv', table({ workers: 2, ms: stall(4, 7.5) }));
+  const fault = ['--fault', 'VM reboot', '--inject-at', '4', '--lift-at', '8'];
+  const { stdout } = await cli(folder, 'figures', '--data', 'results.csv', ...fault);
+  assert.match(stdout, /at 4 s on \(as stated\):\n {2}Longest time without an answer 3\.5 s\./);
+  assert.match(stdout, /Not measured: downtime .*, failover time, lost writes, consistency\./);
+  assert.match(stdout, /The picture: figures\/results\/every-request\.png$/);
+  assert.ok(existsSync(join(folder, 'figures/results/every-request.png')));
+  const svg = readFileSync(join(folder, 'figures/results/every-request.svg'), 'utf8');
+  assert.match(svg, /the fault, as stated/);
+  assert.doesNotMatch(svg, /reads|writes|unknown/);
+  assert.match((await cli(folder, 'figures', '--data', '.', ...fault)).stderr, /--fault describes a file/);
+});
+
+test('requests without keys get no verdict, and pass no limit on lost writes', async (context) => {
+  const { folder } = await open(context, { run: { ms: stall(4, 7) } }, { fault: 'crash', injectAt: 4 });
+  const check = (...args: string[]) => cli(folder, 'check', '--data', folder, ...args);
+  const plain = await check();
+  assert.equal(plain.stdout, 'run  consistency and lost writes not measured: its requests have no keys');
+  assert.equal(plain.exitCode, 1);
+  assert.equal((await check('--max-downtime', '3s', '--run', 'run')).exitCode, 0);
+  const strict = await check('--max-downtime', '1s', '--max-lost', '0');
+  assert.match(strict.stdout, /downtime 2\.0 s, expected at most 1 s\n.*lost writes are not known/);
+  assert.equal(strict.exitCode, 1);
+});
+
+test('a log that stops is an outage that did not end, and a light load is none', async (context) => {
+  const data = await open(
+    context,
+    { stops: { untilS: 5.5 }, ends: { untilS: 4.2 }, light: { untilS: 20, perS: 0.25 } },
+    {
+      mapping:
+        'folder,scenario,fault,inject_at_s,duration_s\nstops.csv,a,crash,4,20\nends.csv,b,crash,4,\nlight.csv,c,crash,4,20',
+    },
+  );
+  assert.deepEqual(await data.query('SELECT run_id, downtime_s, recovered FROM impact ORDER BY run_id'), [
+    { run_id: 'ends', downtime_s: 0, recovered: false },
+    { run_id: 'light', downtime_s: 0, recovered: true },
+    { run_id: 'stops', downtime_s: 14.5, recovered: false },
+  ]);
+  assert.match(await answersOfRuns(data), /Downtime ≥ 14\.5 s, longest time without an answer ≥ 14\.5 s/);
+  assert.equal(
+    (await drawn(data)).captions['every-request'],
+    'Crash, as stated: downtime ≥ 14 s in one run.',
+  );
+  assert.deepEqual(await exceededLimits(data, { maxDowntimeS: 60 }), [
+    'ends: downtime ≥ 0.0 s: the run ended before service was back',
+    'stops: downtime ≥ 14.5 s: the run ended before service was back',
+  ]);
+});
+
+test('a study of closed loops gets the five plots, and no word that its files do not tell', async (context) => {
+  const data = await open(
+    context,
+    {
+      // these are too short to cover the time of the faults
+      few: { workers: 2, untilS: 4 },
+      many: { workers: 8, untilS: 4, ms: () => 100 },
+      leader1: { workers: 2, ms: slow(5, 9, 200) },
+      leader2: { workers: 2, ms: slow(6, 10, 200), untilS: 14 },
+      follower: { workers: 2, ms: slow(5, 10, 100) },
+      crash: { workers: 2, ms: stall(5.5, 8.5), outcome: (s) => (s === 5.5 ? 'timeout' : 'ok') },
+    },
+    {
+      mapping: `folder,scenario,fault,target_role,inject_at_s,lift_at_s
+few.csv,baseline,none,,,
+many.csv,baseline,none,,,
+leader1.csv,backup,Backup job,leader,5.1,9.1
+leader2.csv,backup,Backup job,leader,6.1,10.1
+follower.csv,backup-follower,Backup job,follower,5.05,10.05
+crash.csv,crash,crash,leader,5,`,
+    },
+  );
+  const { captions, specs } = await drawn(data);
+  assert.equal(captions['baseline'], 'Throughput peaks at 78.0 requests a second, with 8 workers.');
+  assert.match(
+    captions['leader-throughput']!,
+    /^Backup job on the leader: the throughput of requests is 25 % /,
+  );
+  assert.match(captions['leader-latency']!, /the slowest requests take 4 times as long/);
+  assert.match(
+    captions['follower-throughput']!,
+    /^Backup job on a follower: the throughput of requests is 5[01] % /,
+  );
+  assert.match(captions['follower-latency']!, /the slowest requests take 2 times as long/);
+  assert.match(
+    captions['every-request']!,
+    /^Crash of the leader, as stated: no answer for 3\.0 s in one run/,
+  );
+  assert.equal(captions['outage-anatomy'], 'Crash of the leader: no answer for 3.0 s (one run).');
+  assert.deepEqual(
+    await data.query(`SELECT DISTINCT trials FROM estimates WHERE role = 'leader' AND fault <> 'crash'`),
+    [{ trials: 2 }],
+  );
+  assert.deepEqual(
+    await data.query(
+      `SELECT downtime_s, failover_s, failed, in_doubt, lost_writes, verified_writes FROM impact WHERE run_id = 'crash'`,
+    ),
+    [
+      {
+        downtime_s: null,
+        failover_s: null,
+        failed: 2,
+        in_doubt: null,
+        lost_writes: null,
+        verified_writes: null,
+      },
+    ],
+  );
+  assert.deepEqual([...new Set((await summary(data)).map(({ op }) => op))], ['request']);
+
+  const page = await datasetPage(data);
+  assert.match(
+    page,
+    /\| Crash, as stated \| leader \| 1 \| not measured \| 3\.0 \| not measured \| not measured \|/,
+  );
+  assert.match(page, /\| requests served \| requests: latency \|/);
+  const runs = (await reportSections(data)).find(({ id }) => id === 'runs')!.table!;
+  const cell = (name: string) => runs.rows.find(([run]) => run === 'crash')![runs.names.indexOf(name)];
+  assert.deepEqual(['fault took effect', 'consistency', 'acknowledged writes'].map(cell), [
+    'as stated',
+    'not measured',
+    undefined,
+  ]);
+  const { title, description, keywords } = await readDataPackage(data.folder);
+  const texts = [
+    ...Object.values(captions),
+    specs,
+    title,
+    description,
+    keywords,
+    await datasetInfo(data.folder),
+  ];
+  assert.doesNotMatch(
+    texts.join('\n'),
+    /dqlite|no leader|\b(reads|writes)\b(?! together)|NaN|undefined|null workers/i,
+  );
+  assert.doesNotMatch(page, /dqlite|valid|no leader/);
+});
+
+test('open loops make a curve of their rates, and a fault is compared with its own rate', async (context) => {
+  const data = await open(
+    context,
+    { low: { perS: 10 }, high: { perS: 40 }, backup: { perS: 40, ms: slow(4, 6, 1500) } },
+    {
+      mapping:
+        'folder,scenario,fault,target_role,inject_at_s,lift_at_s\nlow.csv,low,none,,,\nhigh.csv,high,none,,,\nbackup.csv,backup,Backup,leader,4,8',
+    },
+  );
+  const { captions } = await drawn(data);
+  assert.match(captions['baseline']!, /kept up with every load, up to (39|40)(\.\d)? requests a second/);
+  assert.match(captions['leader-throughput']!, /the throughput of requests is 50 % /);
+});
+
+test('two datasets of closed loops are compared by their longest gaps', async (context) => {
+  const side = async (name: string, gapS: number) => {
+    const trials = [0, 1, 2].map((i) => [`t${i}`, { workers: 1, ms: stall(4, 4 + gapS + i / 20) }]);
+    const options = { scenario: 'reboot', fault: 'reboot', injectAt: 3.9 };
+    return ofDataset(name, await measures(await open(context, Object.fromEntries(trials), options)));
+  };
+  const conditions = commonConditions(await side('before', 2), await side('after', 6));
+  const [only, ...others] = judge(
+    conditions.flatMap(({ points }) => points),
+    0.1,
+  );
+  assert.deepEqual([only!.kind, only!.measures.downtime_s, others], ['request', null, []]);
+  assert.equal(only!.measures.longest_gap_s!.verdict, 'worse');
+  assert.equal(only!.measures.longest_gap_s!.value.toFixed(1), '3.0');
+});
