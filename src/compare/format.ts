@@ -3,6 +3,7 @@ import { textTable } from '../common/table.js';
 import { faultLabels } from '../figures/parts/labels.js';
 import { UNPAIRED_EXPLANATION, UNPAIRED_MARK, unpairedMark } from '../figures/parts/words.js';
 import { cellText } from '../findings/table.js';
+import { isOwnLoad } from '../results/core/setting.js';
 import { ALL_MEASURES, hasCommonBlock, type JudgedRatio, type Judgement, MEASURES } from './judge.js';
 import type { CommonCondition } from './sides.js';
 
@@ -87,12 +88,15 @@ export function comparisonNotes(
   const isMarked = judgements.some(({ measures }) =>
     Object.values(measures).some((one) => unpairedMark(withUsefulInterval(one)) !== ''),
   );
+  const ownLoadNote = conditions.some(({ configuration }) => isOwnLoad(configuration))
+    ? 'An own load has its downtime after any fault. In a closed loop, its longest gap, the longest time without an answer, stands for it.\n'
+    : '';
   const markNote = isMarked ? `“${UNPAIRED_MARK}” is ${UNPAIRED_EXPLANATION}.\n` : '';
   return `${b} is worse than ${a} in ${count('worse')} of ${judgements.length} rows, better in ${count('better')}, the same in ${count('the same')}; ${count('undecided')} undecided.
 Ratios are ${b} / ${a}, with 95 % intervals if there are enough runs.
 "The same" means that the whole interval is within ${Number((100 * margin).toPrecision(12))} % of 1. A row's verdict combines all columns, but ignores "undecided" in the noisy column "${MEASURES.p99_ms.column}".
 Downtime: if the leader was lost, that of all requests, as in the table impact. Lost writes have a column if any run lost one.
-Served: the share of requests that succeeded within 1 s of when they were due. Without a schedule (closed loop): successful requests per second.
+${ownLoadNote}Served: the share of requests that succeeded within 1 s of when they were due. Without a schedule (closed loop): successful requests per second.
 First write: if the leader was lost, the time from the fault until writes succeed again.
 Service back: if the leader was lost, the time until 90 % of the requests succeed within 1 s again.
 A request that never succeeded counts as if it had waited for the whole fault. If both ${a} and ${b} have such waits, their ratio is unknown.

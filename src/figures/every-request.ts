@@ -46,6 +46,8 @@ const MIN_DOWNTIME_S = 0.05;
 const MIN_GAP_S = 0.5;
 /** If a run would fill less of a common time axis, each run gets an axis of its own. */
 const MIN_FILLED_SHARE = 0.6;
+/** The length of an imported run comes from its requests, and so differs a little from that of the next. */
+const MIN_SAME_LENGTH_SHARE = 0.98;
 
 export default figure<RunRequests[]>({
   name: 'every-request',
@@ -164,7 +166,8 @@ function spec(all: readonly RunRequests[]): Spec {
     const isLast = i === all.length - 1;
     const duration_s = sharesTimeAxis ? longestS : run.duration_s;
     const x = { ...secondsAxis({ duration_s }, isLast || !sharesTimeAxis), field: 's' };
-    const endNotes = run.duration_s < duration_s ? [{ s: run.duration_s, text: 'end of this run' }] : [];
+    const endsEarly = run.duration_s < MIN_SAME_LENGTH_SHARE * duration_s;
+    const endNotes = endsEarly ? [{ s: run.duration_s, text: 'end of this run' }] : [];
     return {
       height: HEIGHT_PX,
       layer: layersWithRows([

@@ -60,7 +60,9 @@ export const settingTable: FindingsTable = {
       }),
       'Nodes ran in': distinct(({ runtime }) => (runtime === 'unknown' ? null : RUNTIMES[runtime].label)),
       Workload: distinct(({ workload }) => (workload === 'unknown' ? null : workload)),
-      'Length of a run': distinct(({ duration_s }) => `${duration_s} s`),
+      'Length of a run': distinct(
+        (run) => `${isOwnLoad(run) ? Number(run.duration_s.toPrecision(3)) : run.duration_s} s`,
+      ),
       Host: distinct(({ host_cpus: cpus, host_cpu_model: model, host_memory_bytes: memory }) =>
         commaList(cpus && `${cpus} CPUs`, model, memory && `${(memory / 2 ** 30).toFixed(1)} GiB memory`),
       ),

@@ -4,6 +4,7 @@ import { KINDS, type Kind } from '../../results/derived/find-service-levels.js';
 import type { FaultRow } from '../../results/derived/hardest-effects.js';
 import { worstFirst } from '../../results/derived/impacts.js';
 import { matchesPublished } from '../../results/derived/published.js';
+import { ANY_REQUEST } from '../../vocabulary/attempts.js';
 import { logTicks, minRowHeight, noteBelow, plotHeading, plotTitle, rowAxis } from './axis.js';
 import type { Plot, Spec } from './figure.js';
 import { meanOutageWords, meanOutcomeWords, someLostWords, trialsWordsOf } from './impact-words.js';
@@ -264,9 +265,10 @@ export function faultSpec({ role, measure, rows: allRows }: FaultPlot): Spec {
     };
   };
   const hasMark = (mark: string) => bars.some(({ text }) => text.endsWith(mark));
+  const together = kinds.includes(ANY_REQUEST) ? 'all requests' : 'reads and writes together';
   const notes = [
     ...(outages.length > 0
-      ? [`Loss of the leader: reads and writes together, ${trialsWordsOf(lossesIn(rows))}`]
+      ? [`Loss of the leader: ${together}, ${trialsWordsOf(lossesIn(rows))}`]
       : []),
     ...(hasMark(FAILED_TEXT) ? [`${FAILED_TEXT}: over 1 % of the requests failed`] : []),
     // a ratio normally compares runs of the same block. The marked ratios had too few such pairs of runs

@@ -151,7 +151,7 @@ crash.csv,crash,crash,leader,5,`,
     },
   );
   const { captions, specs } = await drawn(data);
-  assert.equal(captions['baseline'], 'Throughput peaks at 78.0 requests a second, with 8 workers.');
+  assert.equal(captions['baseline'], 'Throughput peaks at 80 requests a second, with 8 workers.');
   assert.match(
     captions['leader-throughput']!,
     /^Backup job on the leader: the throughput of requests is 25 % /,
@@ -212,7 +212,7 @@ crash.csv,crash,crash,leader,5,`,
   ];
   assert.doesNotMatch(
     texts.join('\n'),
-    /dqlite|no leader|\b(reads|writes)\b(?! together)|NaN|undefined|null workers/i,
+    /dqlite|no leader|\b(reads|writes)\b|NaN|undefined|null workers/i,
   );
   assert.doesNotMatch(page, /dqlite|valid|no leader/);
 });
