@@ -35,7 +35,10 @@ export function* csvTables({ path, lines }: Head): Generator<Table> {
 
 export function cellsIn(text: string, separator: string): string[][] {
   const options = { relax_column_count: true, relax_quotes: true, skip_records_with_error: true };
-  const rows: string[][] = parse(text, { ...options, delimiter: separator, skip_empty_lines: true });
+  // splitting is many times faster, which counts in a folder with hundreds of logs
+  const rows: string[][] = text.includes('"')
+    ? parse(text, { ...options, delimiter: separator, skip_empty_lines: true })
+    : text.split('\n').flatMap((line) => (line ? [line.split(separator)] : []));
   return rows.map((row) => row.map((cell) => cell.trim().replace(/^"(.*)"$/, '$1')));
 }
 
