@@ -1,23 +1,34 @@
+import { isInstant, toUnixNs } from '../common/instants.js';
+
 export type Danfo = typeof import('danfojs-node');
 
 export function isMissing(value: unknown): boolean {
   return value === undefined || value === null || Number.isNaN(value);
 }
 
-/** Converts a column for danfojs. Bigints become strings. Missing values become null. Among numbers they become NaN, as null acts as 0. */
+/**
+ * Converts a column for danfojs, which has no bigints. They become numbers if all of them fit, as durations do. Otherwise they become
+ * digits, as Unix times in ns do. Missing values become null. Among numbers they become NaN, as null acts as 0.
+ */
 export function normalizeColumn(values: readonly unknown[]): unknown[] {
-  const areNumbers = everyPresent(values, (value) => typeof value === 'number');
-  const missing = areNumbers ? Number.NaN : null;
-  // a loop is faster than `map`, with which V8 would box each number
+  // loops are faster than `map`, with which V8 would box each number
   const result = new Array(values.length);
+  if (everyPresent(values, fitsNumber)) {
+    for (let i = 0; i < values.length; i++) result[i] = Number(values[i] ?? Number.NaN);
+    return result;
+  }
+  const areIntegers = everyPresent(values, (value) => typeof value === 'bigint' || Number.isInteger(value));
   for (let i = 0; i < values.length; i++) {
     const value = values[i];
-    result[i] = isMissing(value) ? missing : typeof value === 'bigint' ? String(value) : value;
+    result[i] = isMissing(value) ? null : areIntegers || typeof value === 'bigint' ? String(value) : value;
   }
   return result;
 }
 
-function everyPresent(values: readonly unknown[], predicate: (value: unknown) => boolean): boolean {
+const fitsNumber = (value: unknown) =>
+  typeof value === 'number' || (typeof value === 'bigint' && Number.isSafeInteger(Number(value)));
+
+export function everyPresent(values: readonly unknown[], predicate: (value: unknown) => boolean): boolean {
   for (let i = 0; i < values.length; i++) if (!predicate(values[i]) && !isMissing(values[i])) return false;
   return true;
 }
@@ -30,10 +41,24 @@ export function dtypeOf(values: readonly unknown[]): string {
   return everyPresent(values, (value) => value instanceof Date) ? 'datetime' : 'string';
 }
 
-/** Prepares a column for `<`. If it holds integers as strings, such as nanoseconds, they become bigints, because `'10' < '9'` is true. */
+export const isDigits = (value: unknown) => typeof value === 'string' && /^-?\d+$/.test(value);
+
+/** Whether a column holds integers that are too long for numbers, such as Unix times in ns. `fillNa` may have put numbers among them. */
+export function hasLongIntegers(values: readonly unknown[]): boolean {
+  return (
+    everyPresent(values, (value) => isDigits(value) || Number.isInteger(value)) &&
+    values.some((value) => typeof value === 'string' && value.length >= 16)
+  );
+}
+
+/** Prepares a column for `<`. Long integers and instants become numeric, because as text, `'10' < '9'`, and zones would be ignored. */
 export function toComparable(values: readonly unknown[]): readonly unknown[] {
-  const areIntegers = everyPresent(values, (value) => typeof value === 'string' && /^-?\d+$/.test(value));
-  return areIntegers ? values.map((value) => (isMissing(value) ? value : BigInt(value as string))) : values;
+  const first = values.find((value) => !isMissing(value));
+  const convertAll = (convert: (value: unknown) => unknown) =>
+    values.map((value) => (isMissing(value) ? value : convert(value)));
+  if (first instanceof Date && dtypeOf(values) === 'datetime') return convertAll(Number);
+  if (isInstant(first) && everyPresent(values, isInstant)) return convertAll(toUnixNs);
+  return hasLongIntegers(values) ? convertAll((value) => BigInt(value as string)) : values;
 }
 
 /** Returns the positions of the values, in the order that sorts them. Missing values come last. */

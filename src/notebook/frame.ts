@@ -46,7 +46,7 @@ interface TypedFrame<R extends object> extends DataFrame {
   readonly danfo: DataFrame;
 }
 
-/** Makes a danfojs DataFrame from rows. Missing numbers become NaN, and bigints, such as nanoseconds, become text. */
+/** Makes a danfojs DataFrame from rows. Missing numbers become NaN. Bigints become numbers if they fit, and otherwise digits. */
 export function frame<R extends object>(rows: readonly R[]): Frame<R> {
   return new (danfojs().DataFrame)(rows) as unknown as Frame<R>;
 }
