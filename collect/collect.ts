@@ -65,8 +65,8 @@ export async function collect(options: CollectOptions): Promise<string> {
   const name = part ? `${campaign.name}-${part.number}of${part.of}` : campaign.name;
   const unlock = lockCampaign(name);
   const progress = createProgressReporter(process.stderr);
-  const { hosts, network } = options;
-  const runtimeOptions = { hosts, network, builds: campaign.builds, stacks, logFolder: logs };
+  const { hosts, network, tryResults } = options;
+  const runtimeOptions = { hosts, network, builds: campaign.builds, stacks, logFolder: logs, tryResults };
   const runtime = RUNTIME_KINDS[campaign.runtime].open(name, progress.note, runtimeOptions);
   try {
     const summary = await interruptible((signal) => {

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { campaignPaths } from '../collect/campaign/campaign.js';
 import { type CollectOptions, collect } from '../collect/collect.js';
 import { ingest } from './ingest/ingest.js';
+import { tryResults } from './ingest/try-results.js';
 import { setUpCampaign } from './setup/setup.js';
 
 interface MeasureOptions
@@ -20,6 +21,7 @@ export async function measure({ campaignFolder, datasetFolder, ...options }: Mea
     repeatDisturbed: false,
     dryRun: false,
     setUp: setUpCampaign,
+    tryResults,
   });
   return ingest({ paths: [captures], out: datasetFolder });
 }

@@ -60,6 +60,11 @@ export async function createCampaign(options: CollectOptions, stacks: Stacks): P
   const hitFirstNode = options.hitFirstNode || options.everyFault;
   for (const { label, nodes } of descriptions.filter(({ hasLeader }) => hitFirstNode && !hasLeader))
     say(`Note: ${label} has no leader, so faults on the leader hit its first node, ${nodes[0]}`);
+  for (const { label, load } of descriptions)
+    if (load)
+      say(
+        `Note: ${load.service} makes the load of ${label}, so lost writes and consistency are not measured`,
+      );
   const allRuns = planCampaign({
     ...options,
     durationS: options.withinS ?? options.durationS,

@@ -2,11 +2,14 @@ import type { Part } from '../planning/part.js';
 import type { Until } from '../planning/until.js';
 import type { Variation } from '../planning/variants.js';
 import type { RawClientSettings } from '../reading/read-scenario.js';
-import type { Runtime } from '../runtimes/parts/runtime.js';
+import type { Runtime, RuntimeOptions } from '../runtimes/parts/runtime.js';
 import type { CampaignNeeds } from './campaign.js';
 import type { CampaignRunOptions } from './run-campaign.js';
 
-export interface CollectOptions extends Variation, Pick<CampaignRunOptions, 'halfWidths'> {
+export interface CollectOptions
+  extends Variation,
+    Pick<CampaignRunOptions, 'halfWidths'>,
+    Pick<RuntimeOptions, 'tryResults'> {
   scenarios: readonly string[];
   /** Adds the scenarios for all faults that this machine can inject. */
   everyFault?: boolean;

@@ -1,3 +1,4 @@
+import { OWN_WORKLOAD } from '../../src/vocabulary/workloads.js';
 import { partName } from '../planning/part.js';
 import type { PlannedRun } from '../planning/planned-run.js';
 import { systemOf } from '../planning/system.js';
@@ -34,5 +35,12 @@ export function plannedColumns(planned: PlannedRun, { name, seed, runtime, part 
     database,
     database_label: label,
     debian_release: debian,
+    // a stack's own load has no history to judge, and only its files tell whether it kept a schedule
+    ...(planned.stack?.load && {
+      workload: OWN_WORKLOAD as typeof OWN_WORKLOAD,
+      consistency_expected: null,
+      arrivals: null,
+      client_settings: null,
+    }),
   };
 }

@@ -7,6 +7,8 @@ import { type Column, type Row, TABLES } from '../../src/dataset/schema.js';
  *     manifest.json   the run as a row of `runs`, and every file with its size and sha256
  *     results/        the output files of the driver, unchanged. The client writes client.json and attempts.csv.
  *                     The 2022 benchmark writes <worker>-<exec|query>-<unix seconds>
+ *                     The files of a stack's own load keep their names, but are unpacked, and have no secrets
+ *     load.json       only for a stack's own load: the `columns` and `values` of its field `load`
  *     events.csv      rows of `events` without run_id and time_s
  *     evidence.csv    rows of `evidence` without run_id
  *     samples.csv     rows of `samples` without run_id; an empty field is null
@@ -17,6 +19,7 @@ import { type Column, type Row, TABLES } from '../../src/dataset/schema.js';
 export const CAPTURE = {
   manifest: 'manifest.json',
   results: 'results',
+  load: 'load.json',
   events: 'events.csv',
   evidence: 'evidence.csv',
   samples: 'samples.csv',

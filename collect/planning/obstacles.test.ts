@@ -148,3 +148,28 @@ test('flaps return to the named node, and two faults on one named node must not 
   assert.throws(() => plan(scenarioOf({ faults: [pause, pause] })), /overlaps/);
   assert.equal(refused(scenarioOf({ faults: [pause, { ...pause, target: 'leader3' }] })), '');
 });
+
+const OWN_LOAD = { load: { service: 'pgbench', file: '/results', hasSetUp: false } };
+
+test('a stack with its own load takes the five losses, without their final reads', () => {
+  for (const name of SCENARIOS_LOST_LEADER) {
+    assert.equal(refused(loadScenario(name), OWN_LOAD), '');
+    const runs = plan(loadScenario(name), OWN_LOAD);
+    assert.equal(runs[0]!.client!.final_reads, undefined);
+    assert.match(describePlan(runs), /-own-.* the service pgbench with LOAD_RATE=50,/);
+  }
+});
+
+test('a scenario cannot choose the requests of a stack’s own load', () => {
+  const refusedWith = (fields: object) => refused(scenarioOf(fields), OWN_LOAD);
+  assert.match(refusedWith({ client: { rate: '50%' } }), /^a rate in percent does not work .* --rate 50$/m);
+  assert.match(
+    refusedWith({ workload: 'lists' }),
+    /^the workload lists does not work .* --workloads registers[^\n]*$/,
+  );
+  for (const setting of [{ mix: 'mixed' }, { arrivals: 'closed' }, { keys: 5 }, { dial_timeout_s: 1 }])
+    assert.match(
+      refusedWith({ client: { rate: 50, ...setting } }),
+      new RegExp(`^${Object.keys(setting)} does not work with Mine: its service pgbench makes the load`),
+    );
+});

@@ -2,6 +2,7 @@ import { closestName } from '../../src/common/errors.js';
 import type { FaultKind } from '../../src/vocabulary/faults.js';
 import { nextRelease, RELEASES } from '../../src/vocabulary/releases.js';
 import { MECHANICS } from '../faults/index.js';
+import { type ClientSettings, clientSchema, shareOfCapacity } from '../load/settings.js';
 import type { Configuration, PlannedFault } from './planned-run.js';
 import { type Ability, type OfSystem, type System, systemOf } from './system.js';
 
@@ -72,11 +73,33 @@ function* requirementsOf(run: Configuration): Generator<[string, Ability]> {
   if (nodeSettings?.volume_MB) yield ['volume_MB', 'data-folder'];
   if (nodeSettings?.timeouts === 'short') yield ['timeouts: short', 'short-timeouts'];
   if (client && client.policy !== 'bare') yield [`policy: ${client.policy}`, 'go-client'];
+  if (client) for (const choice of requestChoicesOf(workload, client)) yield [choice, 'chosen-requests'];
+  if (run.stack?.load) return; // that has refused all of the following
   if (workload === 'lists') yield ['the workload lists', 'all-operations'];
   else if (typeof client?.mix === 'object') {
     for (const [op, share] of Object.entries(client.mix))
       if (op !== 'read' && op !== 'write' && share > 0) yield [`the operation ${op}`, 'all-operations'];
   }
+}
+
+const RATE_IN_PERCENT = 'a rate in percent';
+const REQUEST_SETTINGS = [
+  'arrivals',
+  'spacing',
+  'mix',
+  'keys',
+  'zipf',
+  'value_bytes',
+  'operation_timeout_s',
+  'tcp_retries2',
+] as const;
+const DEFAULT_SETTINGS = clientSchema.parse({});
+
+/** Yields what a scenario says about its requests, beyond the defaults and a number per second. */
+function* requestChoicesOf(workload: Configuration['workload'], client: ClientSettings): Generator<string> {
+  if (workload !== 'registers') yield `the workload ${workload}`;
+  if (shareOfCapacity(client) !== null) yield RATE_IN_PERCENT;
+  yield* REQUEST_SETTINGS.filter((name) => client[name] !== DEFAULT_SETTINGS[name]);
 }
 
 function refusal(feature: string, ability: Ability, run: OfSystem): string {
@@ -88,7 +111,15 @@ function refusal(feature: string, ability: Ability, run: OfSystem): string {
   const nameNode = `name a node in the scenario (target: ${nodes[0]})`;
   const forTarget = feature === 'the target leader' ? `${nameNode}, or add --hit-first-node` : nameNode;
   const withoutLeader = feature.startsWith('the target') ? forTarget : leaveOut;
+  const ownLoad = `its service ${stack?.load?.service} makes the load`;
+  const forOwnLoad = feature.startsWith('the workload')
+    ? `${ownLoad}. Add --workloads registers, which leaves the requests to that service`
+    : `${ownLoad}. Set that in the service, and leave out ${feature}`;
   const stackReasons: Partial<Record<Ability, string>> = {
+    'chosen-requests':
+      feature === RATE_IN_PERCENT
+        ? `${ownLoad}, so its capacity is not measured. Give requests per second, as with --rate 50`
+        : forOwnLoad,
     leader: `its file has no function leader(). Add that function, or ${withoutLeader}`,
     'hand-over': `its file does not say how a leader hands over. Add the function handOver(), or ${leaveOut}`,
     transfer: `its file does not say who leads and how a leader hands over. Give it the functions leader() and handOver(), or ${leaveOut}`,
@@ -96,7 +127,9 @@ function refusal(feature: string, ability: Ability, run: OfSystem): string {
     peers: `it has only one node. List more services in its field nodes, or ${leaveOut}`,
     'three-nodes': `it has fewer than three nodes. List more services in its field nodes, or ${leaveOut}`,
     'short-timeouts': `its time-outs are in its own files. Shorten them in a second stack, and leave out ${feature}`,
-    'go-client': `that is a setting of the Go client. Set the options of your own client in connect(), and leave out ${feature}`,
+    'go-client': stack?.load
+      ? forOwnLoad
+      : `that is a setting of the Go client. Set the options of your own client in connect(), and leave out ${feature}`,
     'all-operations':
       'a stack only reads and writes keys. Choose the workload registers, with reads and writes',
   };

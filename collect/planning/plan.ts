@@ -4,6 +4,7 @@ import { createRandom, shuffled } from '../../src/common/random.js';
 import { firstRepeated } from '../../src/common/repeated.js';
 import { DEFAULT_RELEASE } from '../../src/vocabulary/releases.js';
 import { isTargetName } from '../../src/vocabulary/targets.js';
+import { OWN_WORKLOAD } from '../../src/vocabulary/workloads.js';
 import { calibrationsOf } from '../load/calibration.js';
 import { nodeVariantsOf } from '../load/node-settings.js';
 import type { ClientSettings } from '../load/settings.js';
@@ -13,7 +14,7 @@ import type { StackDescription } from '../stacks/stack.js';
 import { combinationsOf } from './combinations.js';
 import { checkRunCount, describeFaults, isLeaderLoss, planFaults } from './plan-faults.js';
 import { type EarlierRun, isComparable, type NamedConfiguration, type PlannedRun } from './planned-run.js';
-import { systemOf } from './system.js';
+import { type System, systemOf } from './system.js';
 
 interface CampaignOptions {
   scenarios: readonly Scenario[];
@@ -119,12 +120,7 @@ function configurationsOf(scenario: Scenario, release: string, options: Campaign
     options.durationS,
   );
   const nodeVariants = nodeVariantsOf(scenario.nodes);
-  const variants = combinationsOf(
-    workerCounts,
-    nodeVariants,
-    faultPlans,
-    clientVariantsOf(scenario, can('go-client')),
-  );
+  const variants = combinationsOf(workerCounts, nodeVariants, faultPlans, clientVariantsOf(scenario, can));
   return variants.map(([workers, nodeVariant, faultPlan, clientVariant]): NamedConfiguration => {
     const { faults } = faultPlan;
     const recoveryTimesS = faults.filter(isLeaderLoss).map(({ injectAtS }) => injectAtS + recoversWithinS);
@@ -162,13 +158,18 @@ function withTargetsAmong(scenario: Scenario, nodes: readonly string[], replaces
 /** Returns the client's settings for each combination of mix, rate and deadline. `nameParts` goes into the names of the runs. */
 function clientVariantsOf(
   scenario: Scenario,
-  hasPolicies: boolean,
+  can: System['can'],
 ): { client: ClientSettings | null; nameParts: string[] }[] {
   const { client, workload } = scenario;
   if (!client) return [{ client: null, nameParts: [] }];
   const { mix: mixOrMixes, rate: rateOrRates, operation_timeout_s: deadline, ...rest } = client;
   // the load of a stack neither retries nor queues, so the default policy does not apply. `obstaclesOf` refuses the other policies
-  if (!hasPolicies && rest.policy === 'one-writer') rest.policy = 'bare';
+  if (!can('go-client') && rest.policy === 'one-writer') rest.policy = 'bare';
+  // these two only serve to find lost writes, which a stack's own load cannot show
+  if (!can('chosen-requests')) {
+    delete rest.final_reads;
+    delete rest.fresh_keys;
+  }
   const mixes = Array.isArray(mixOrMixes) ? mixOrMixes : [mixOrMixes];
   const rates = [rateOrRates].flat();
   const deadlines = [deadline].flat();
@@ -177,7 +178,7 @@ function clientVariantsOf(
     const shares = Object.entries(mix ?? {}).flat();
     const ratePart = typeof rate === 'number' ? `${rate}s` : rate.replace('%', 'pct'); // 200s stands for 200/s, not for a time
     const nameParts = [
-      workload,
+      can('chosen-requests') ? workload : OWN_WORKLOAD,
       ...(mixes.length > 1 ? [typeof mix === 'string' ? mix : shares.join('')] : []),
       ...(rates.length > 1 ? [ratePart] : []),
       ...(deadlines.length > 1 ? [suffix] : []),
@@ -195,7 +196,8 @@ export function describePlan(runs: readonly PlannedRun[]): string {
   return lines.join('\n');
 }
 
-function describeClient({ client, workers }: PlannedRun): string {
+function describeClient({ client, workers, stack }: PlannedRun): string {
+  if (stack?.load) return `the service ${stack.load.service} with LOAD_RATE=${client?.rate}`;
   if (client?.arrivals !== 'open') return `closed loop of ${workers} workers`;
   return `open loop at ${client.rate}${typeof client.rate === 'number' ? ' per second' : ' of capacity'}`;
 }

@@ -12,6 +12,7 @@ const OF_EVERY_DATABASE = [
   'peers', // it has more than one node
   'three-nodes', // it has at least three nodes, so that a partition can cut some links and keep others
   'go-client', // the load comes from the Go client, and takes its settings
+  'chosen-requests', // the load is the toolkit's, so a scenario chooses its requests, and its capacity can be measured
   'all-operations', // the load can do more than read and write, such as append to lists
 ] as const;
 
@@ -73,6 +74,7 @@ function stackSystem(stack: StackDescription): System {
     transfer: stack.canHandOver && stack.hasLeader,
     'three-nodes': nodes.length > 2,
     peers: nodes.length > 1,
+    'chosen-requests': !stack.load,
     'data-folder': stack.data !== null,
   };
   const can = (ability: Ability) => abilities[ability] ?? false;

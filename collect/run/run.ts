@@ -18,6 +18,7 @@ import { clusterUseOf, type KeptClusters } from './kept-clusters.js';
 import { benchmarkLoad } from './loads/benchmark.js';
 import { clientLoad, stackLoad } from './loads/client.js';
 import type { LoadProgram } from './loads/load.js';
+import { ownLoad } from './loads/own.js';
 import { readLogs, StartError, writeLogs } from './logs.js';
 import { measureOtherCpu } from './other-cpu.js';
 import { RunLoop, type RunLoopOptions } from './run-loop.js';
@@ -40,7 +41,9 @@ export async function makeRun(
 ): Promise<Findings> {
   await mkdir(join(folder, CAPTURE.results), { recursive: true });
   await mkdir(join(folder, CAPTURE.logs), { recursive: true });
-  const { nodeSettings: settings = {}, faults } = planned;
+  const { nodeSettings: settings = {}, faults, stack } = planned;
+  if (stack?.load)
+    await writeFile(join(folder, CAPTURE.load), `${JSON.stringify(stack.load, ['columns', 'values'])}\n`);
   const plan = runPlanOf(planned, load);
   const needsVolumes = faults.some(({ kind }) => MECHANICS[kind].needs.includes('volumes'));
   const volumeMB = settings.volume_MB ?? (needsVolumes ? DEFAULT_VOLUME_MB : null);
@@ -96,7 +99,7 @@ function runPlanOf(
 }
 
 function loadProgramOf({ stack, driverRole }: PlannedRun): LoadProgram {
-  if (stack) return stackLoad;
+  if (stack) return stack.load ? ownLoad : stackLoad;
   return driverRole === 'client' ? clientLoad : benchmarkLoad;
 }
 

@@ -12,6 +12,10 @@ import type { StackCompose } from './compose/read.js';
 import { removeCopy } from './compose/remove.js';
 import { type Driver, loadContainer } from './driver.js';
 import { stackNodes } from './nodes.js';
+import { awaitHealth } from './own-load/health.js';
+import { ownLoadProcess } from './own-load/process.js';
+import { TRIAL_ORDER, tryOwnLoad } from './own-load/trial.js';
+import type { TryResults } from './stack.js';
 import { startWatcher } from './watcher.js';
 
 /** A stack whose images are built, and the place where its copies run. */
@@ -23,6 +27,8 @@ export interface PreparedStack {
   readonly label: string;
   /** The image with Node and the network tools. */
   readonly image: string;
+  /** Whether the stack's own load ended without a signal in its trial. */
+  readonly loadEndsByItself?: boolean;
 }
 
 type StartSpec = Pick<ClusterSpec, 'load' | 'nodeSettings' | 'volumeMB' | 'signal'>;
@@ -36,17 +42,29 @@ export const stackCluster = (stack: PreparedStack, spec: ClusterSpec): Promise<C
     const losesAddress = spec.nodeSettings?.address === 'goes';
     const parts = { compose, copy, watcher, machine, image, label, volumes, losesAddress };
     const { nodes, containers, close } = await stackNodes(parts);
-    const config = clientConfig(spec.load!, compose.stack.description.nodes);
-    const id = await createContainer(engine, label, loadContainer(driver, place, config));
+    const { nodes: names, load: ownLoad } = compose.stack.description;
+    const id =
+      copy.loadId ??
+      (await createContainer(engine, label, loadContainer(driver, place, clientConfig(spec.load!, names))));
     containers.set(CLIENT_NODE, { machine, id });
     // without its watcher, a run would record that there is no leader
     const watcherLoss = containers.exitOf({ name: 'watcher' }).then((code): never => {
       throw new Error(`the process that asks for the leader ended with exit code ${code}: see watcher.log`);
     });
+    const endsByItself = stack.loadEndsByItself ?? false;
     return {
       ...nodes,
-      driver: containerDriver(containers, CLIENT_NODE, watcherLoss),
-      otherLogs: () => logsOf(stack),
+      driver: ownLoad
+        ? ownLoadProcess(containers, {
+            compose,
+            durationS: spec.durationS,
+            endsByItself,
+            breakdown: watcherLoss,
+          })
+        : containerDriver(containers, CLIENT_NODE, watcherLoss),
+      // the log of the load is kept as that of the client
+      otherLogs: async () =>
+        new Map([...(await logsOf(stack))].filter(([name]) => name !== ownLoad?.service)),
       async down() {
         await close();
         await remove(stack, spec);
@@ -54,10 +72,23 @@ export const stackCluster = (stack: PreparedStack, spec: ClusterSpec): Promise<C
     };
   });
 
-/** Starts a copy of a stack, tries its driver, and removes the copy. @throws StartError with the logs */
-export async function tryStack(stack: PreparedStack, signal: AbortSignal | undefined): Promise<void> {
-  await removeIfItFails(stack, { signal }, () => startReadyCopy(stack, { signal }));
+/**
+ * Starts a copy of a stack, tries its driver or its own load, and removes the copy.
+ * @returns whether it has a load of its own that ended by itself
+ * @throws StartError with the logs
+ */
+export async function tryStack(
+  stack: PreparedStack,
+  signal: AbortSignal | undefined,
+  tryResults?: TryResults,
+) {
+  const { compose, engine } = stack;
+  const loadEndsByItself = await removeIfItFails(stack, { signal }, async () => {
+    const { copy } = await startReadyCopy(stack, { signal });
+    return copy.loadId !== undefined && tryOwnLoad(compose, copy, { engine, signal, tryResults });
+  });
   await remove(stack, {});
+  return loadEndsByItself;
 }
 
 async function startReadyCopy(stack: PreparedStack, { load, nodeSettings, volumeMB, signal }: StartSpec) {
@@ -72,6 +103,7 @@ async function startReadyCopy(stack: PreparedStack, { load, nodeSettings, volume
     label,
     signal,
     holderImage: image,
+    order: load ?? TRIAL_ORDER,
     disks: new Map([...volumes].map(([node, { folder }]) => [node, { folder, target: data! }])),
     nodeSysctls: sysctls(nodeSettings?.tcp_retries2),
     clientSysctls: sysctls(load?.settings.tcp_retries2),
@@ -80,6 +112,7 @@ async function startReadyCopy(stack: PreparedStack, { load, nodeSettings, volume
   const place = { image, holderId: copy.clientHolderId, folder: copy.folder, variables, secrets };
   const addresses = Object.fromEntries(nodes.map((node) => [node, copy.services.get(node)!.addresses]));
   const watcher = await startWatcher(driver, { ...place, engine, label, addresses, signal });
+  if (copy.loadId) await awaitHealth(compose, copy, engine, signal);
   return { copy, watcher, place, volumes };
 }
 

@@ -95,11 +95,23 @@ test('the code of a stack reaches neither a server nor a file of the host', asyn
   assert.equal(existsSync(written), false);
 });
 
+const withLoad = (load: string) => `export default { nodes: ['db1'], load: { ${load} } };`;
+
+test('a stack may name a load in place of connect', async (t) => {
+  const { load } = await described(t, withLoad(`service: 'pgbench', file: '/results/log.*'`));
+  assert.deepEqual(load, { service: 'pgbench', file: '/results/log.*', hasSetUp: false });
+});
+
 const MISTAKES: [source: string, message: RegExp][] = [
   [stackSource('setup() {}'), /unknown field setup \(did you mean setUp\?\)/],
   ['export const stack = {};', /expected an object as its default export, but the file has none/],
   ['export default () => ({});', /default export, but received a function/],
   ['export default { nodes: ["a"] };', /connect: expected a function .*, received nothing/],
+  [stackSource(`load: { service: 'k6', file: '/out' }`), /load: a stack has either connect or load/],
+  [withLoad(`service: 'db1', file: '/out'`), /load: db1 is also a node/],
+  [withLoad(`service: 'k6', file: 'out.csv'`), /load: expected .* The path is absolute.*"out.csv"/],
+  [withLoad(`service: 'k6', file: '/*/out.csv'`), /load: expected .* only the name of a file in a folder/],
+  [withLoad(`service: 'k6', files: '/out'`), /load: expected { service, file }/],
   [stackSource('nodes: "db1"'), /nodes: expected a list .*, received "db1"/],
   [stackSource('nodes: [{ host: "a" }]'), /nodes: expected a list/],
   [stackSource('nodes: ["a", "a"]'), /nodes: expected a list of different services/],

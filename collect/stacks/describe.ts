@@ -21,7 +21,7 @@ export async function describeStack(file: string, database = databaseNameOf(file
   const path = resolve(file);
   const { bundle } = await bundleSources(path);
   const fields = readFields(await evaluateStack(bundle, file, FIELD_NAMES), file);
-  const { name, data, setUp: _, connect: __, leader, handOver, ...plainFields } = fields;
+  const { name, data, setUp, connect: _, load, leader, handOver, ...plainFields } = fields;
   const description = {
     database,
     label: name ?? database,
@@ -29,6 +29,7 @@ export async function describeStack(file: string, database = databaseNameOf(file
     data: data ?? null,
     hasLeader: leader !== undefined,
     canHandOver: handOver !== undefined,
+    ...(load && { load: { ...load, hasSetUp: setUp !== undefined } }),
   };
   return { path, description };
 }

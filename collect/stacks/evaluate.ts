@@ -26,7 +26,7 @@ let outcome;
 function reportExports(exports) {
   const stack = exports.default;
   // an instance of a class inherits its methods, and may have fields of its own
-  const isInstance = typeof stack === 'object' && stack?.connect && !Object.hasOwn(stack, 'connect');
+  const isInstance = typeof stack === 'object' && stack !== null && ${JSON.stringify(fields)}.some((name) => name in stack && !Object.hasOwn(stack, name));
   const value = isInstance ? Object.fromEntries(${JSON.stringify(fields)}.map((name) => [name, stack[name]])) : stack;
   function toPlain(key, one) {
     if (standIns.has(this[key])) return ${JSON.stringify(STAND_IN_TEXT)};

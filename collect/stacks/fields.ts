@@ -46,7 +46,19 @@ const schema = z.object({
   recoversWithinS: seconds.default(30).describe('a number of seconds, such as 30'),
   readyWithinS: seconds.default(90).describe('a number of seconds, such as 90'),
   setUp: method.optional().describe('a function'),
-  connect: method.describe('a function that returns { read, write }'),
+  connect: method.optional().describe('a function that returns { read, write }'),
+  load: z
+    .strictObject({
+      service: text.regex(/^[\w.-]+$/),
+      // a pattern needs a folder, because the whole folder is fetched from the container
+      file: text.regex(/^(\/[^*]+|\/[^*]+\/[^/]+)$/),
+      columns: text.optional(),
+      values: text.optional(),
+    })
+    .optional()
+    .describe(
+      "{ service, file } and optionally columns and values, such as { service: 'pgbench', file: '/results/log.*' }. The path is absolute, and only the name of a file in a folder may have a *",
+    ),
   leader: method.optional().describe('a function that asks one node who leads'),
   handOver: method.optional().describe('a function that makes the leader hand its role over'),
 } satisfies Record<keyof Stack, z.ZodType>);
@@ -82,6 +94,14 @@ export function readFields(exported: unknown, file: string): z.infer<typeof sche
     if (data?.proxies.includes(node))
       problems.push(`proxies: ${node} is also one of the nodes: leave it out of one of the lists`);
   }
+  if (!fields['connect'] && !fields['load'])
+    problems.push(
+      `connect: expected ${schema.shape.connect.description}, received nothing. To make the load with a service such as pgbench, name it in load`,
+    );
+  if (fields['connect'] && fields['load'])
+    problems.push('load: a stack has either connect or load: leave out one, or write a file for each');
+  if (data?.load && [...data.nodes, ...data.proxies].includes(data.load.service))
+    problems.push(`load: ${data.load.service} is also a node or a proxy: give the load a service of its own`);
   if (data && problems.length === 0) return data;
   throw new UserError(`${file} is not a stack:\n${problems.map((one) => `  ${one}`).join('\n')}`);
 }

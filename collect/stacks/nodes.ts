@@ -43,15 +43,17 @@ export async function stackNodes(options: StackNodesOptions) {
       }),
     }),
   );
-  const isProxy = (name: string) => proxies.some((one) => name === one || name.replace(/-\d+$/, '') === one);
-  const peers = [...copy.services]
-    .filter(([name, { addresses }]) => addresses.length > 0 && !names.includes(name) && !isProxy(name))
-    .map(([name]) => serviceOf(name));
 
   // a stack may need its restart policy to start. From now on, the policy would undo a crash
   await Promise.all(nodes.map((node) => containers.post(node, 'update', { RestartPolicy: { Name: 'no' } })));
   // the other services are sampled too, so that their CPU time is not taken for that of other programs
   await Promise.all([...copy.services.keys(), 'watcher'].map((name) => containers.findProcess({ name })));
+  const isProxy = (name: string) => proxies.some((one) => name === one || name.replace(/-\d+$/, '') === one);
+  // a service that has ended has given up its address, and the stack's own load may get it
+  const peers = [...copy.services]
+    .filter(([name, { addresses }]) => addresses.length > 0 && !names.includes(name) && !isProxy(name))
+    .filter(([name]) => containers.of({ name }).pid)
+    .map(([name]) => serviceOf(name));
   const ownLimits = new Map<string, ReturnType<typeof ownLimitsOf>>();
   for (const node of nodes) {
     const { State, HostConfig } = await containers.inspect(node);

@@ -7,27 +7,29 @@ import { type PreparedStack, tryStack } from './cluster.js';
 import { prepareImages } from './compose/images.js';
 import { readCompose } from './compose/read.js';
 import { bundleDriver } from './driver.js';
-import type { StackFile } from './stack.js';
+import type { StackFile, TryResults } from './stack.js';
 
 interface PrepareOptions extends Pick<PreparedStack, 'engine' | 'campaign' | 'label'> {
   readonly say: (text: string) => void;
   readonly logFolder: string | undefined;
   readonly signal: AbortSignal | undefined;
+  readonly tryResults?: TryResults | undefined;
 }
 
 /**
  * Builds what a stack needs, and starts it once on trial, so that a mistake shows before the first run of any system.
  * @returns the stack, and the columns that tell what its runs have measured
  */
-export async function prepareStack(file: StackFile, { say, logFolder, signal, ...place }: PrepareOptions) {
-  const { database, label, nodes } = file.description;
+export async function prepareStack(file: StackFile, options: PrepareOptions) {
+  const { say, logFolder, signal, tryResults, ...place } = options;
+  const { database, label, nodes, load } = file.description;
   const compose = await readCompose(file);
   const driver = await bundleDriver(file);
   const images = await prepareImages(compose, place.engine, say);
   await buildImage(place.engine, 'driver', DEFAULT_RELEASE, say);
   const stack: PreparedStack = { ...place, compose, driver, image: imageName('driver', DEFAULT_RELEASE) };
-  say(`trying ${label} and its driver …`);
-  await tryStack(stack, signal).catch(async (error) => {
+  say(`trying ${label} and its ${load ? 'load' : 'driver'} …`);
+  const loadEndsByItself = await tryStack(stack, signal, tryResults).catch(async (error) => {
     if (!(error instanceof StartError) || !logFolder || error.logs.size === 0) throw error;
     const folder = join(logFolder, database);
     await writeLogs(folder, error.logs);
@@ -38,8 +40,9 @@ export async function prepareStack(file: StackFile, { say, logFolder, signal, ..
   const columns = {
     database,
     database_version: listed(ofNodes.map(({ name }) => name)),
-    client_version: driver.clientVersion,
+    // `ingest` names the tool of a stack's own load, by its files
+    client_version: load ? null : driver.clientVersion,
     image_id: listed([...ofNodes, ...images].map(({ id }) => id)),
   };
-  return { stack, columns };
+  return { stack: { ...stack, loadEndsByItself }, columns };
 }

@@ -25,12 +25,28 @@ export interface Stack {
   /** Creates tables, and throws while the cluster could not survive the loss of a node. It is called again until it succeeds. */
   setUp?(): Promise<unknown>;
   /** Connects as the application does. It is called for the load, and again for the reads that verify the writes. */
-  connect(): Promise<Connection>;
+  connect?(): Promise<Connection>;
+  /** A service that makes the load, such as pgbench. A stack has either this or `connect`. */
+  readonly load?: OwnLoad;
   /** Asks this one node who leads. Returns a host name or an IP address, with or without a port. Left out for a system without a leader. */
   leader?(node: string): Promise<string | null | undefined>;
   /** Makes this node, the leader, hand its role to another. Only the faults shutdown and transfer need it. */
   handOver?(node: string): Promise<unknown>;
 }
+
+/** A service of the Compose file that starts when the stack is ready, with the variables LOAD_DURATION_S, LOAD_RATE and LOAD_WORKERS. */
+export interface OwnLoad {
+  readonly service: string;
+  /** Where it records its requests, in its container: a file, a folder, or a pattern such as `/results/log.*`. */
+  readonly file: string;
+  /** What the columns of a plain table mean, as `ingest --columns` takes it. */
+  readonly columns?: string | undefined;
+  /** What the outcomes and kinds in a plain table mean, as `ingest --values` takes it. */
+  readonly values?: string | undefined;
+}
+
+/** Reads the files in a folder as `ingest` will. @throws UserError if they cannot be read, or no request succeeded */
+export type TryResults = (folder: string, load: OwnLoad) => Promise<void>;
 
 /** One call is one request. A request that throws, or misses its deadline, may have happened. */
 export interface Connection {
@@ -56,6 +72,8 @@ export interface StackDescription {
   readonly readyWithinS: number;
   readonly hasLeader: boolean;
   readonly canHandOver: boolean;
+  /** Set if the stack brings its own load. Without `setUp`, that load waits for all health checks. */
+  readonly load?: OwnLoad & { readonly hasSetUp: boolean };
 }
 
 /** A stack on this machine. */

@@ -4,6 +4,7 @@ import type { ClientSettings } from '../../collect/load/settings.js';
 import { runFigures } from '../cli/figures.js';
 import { checkLimits, type LimitOptions } from '../cli/limits.js';
 import { writeReport } from '../cli/write-report.js';
+import { UserError } from '../common/errors.js';
 import { writeFileWhole } from '../common/files.js';
 import { say } from '../common/say.js';
 import { measure } from '../measure.js';
@@ -31,6 +32,11 @@ export interface FailoverOptions extends LimitOptions {
 export async function failover(args: readonly string[], options: FailoverOptions): Promise<void> {
   const { faults = LOSS_NAMES, trials, rate, name, network } = options;
   const { names, releases, files, stacks } = await readSystems(args);
+  const withOwnLoad = Object.values(stacks).find(({ description }) => description.load)?.description;
+  if (withOwnLoad && options.maxLost !== undefined)
+    throw new UserError(
+      `--max-lost cannot be checked for ${withOwnLoad.label}, because its own load records no keys: leave out --max-lost, or give the stack connect() in place of load`,
+    );
   const folder = options.out ?? defaultFolder(names);
   const paths = resultPaths(folder);
   const campaign = {

@@ -6,6 +6,7 @@ import type { Impact } from '../results/derived/impacts.js';
 import { runsBySystem, type SystemRun, type SystemRuns } from '../results/derived/system-runs.js';
 import { databaseLabel, isStack } from '../vocabulary/databases.js';
 import { EXPECTED_MODEL } from '../vocabulary/models.js';
+import { OWN_WORKLOAD } from '../vocabulary/workloads.js';
 import { LOSS_NAMES, LOSSES } from './losses.js';
 import { notesOn } from './notes.js';
 
@@ -21,25 +22,29 @@ function systemTable({ runs, impacts }: SystemRuns): string {
   const run = runs.find(({ status }) => status === 'complete') ?? runs[0]!;
   const hasLeader = run.target_role === 'leader';
   const hit = hasLeader ? 'the leader' : 'the first node';
+  // only a stack's own load can be one
+  const isClosedLoop = run.arrivals === 'closed';
+  const isOwnLoad = run.workload === OWN_WORKLOAD;
   const hasTrials = runs.some(({ trial }) => trial > 1);
   const rows = LOSS_NAMES.filter((loss) => runs.some(({ scenario }) => scenario === loss)).map(
     (loss): Record<string, string | number> => {
       const impact = impacts.find(({ scenario }) => scenario === loss);
-      const downtime = impact?.estimates.downtime_s;
+      const downtime = impact?.estimates[isClosedLoop ? 'longest_gap_s' : 'downtime_s'];
       return {
         [hit]: LOSSES[loss],
-        downtime: downtime ? meanAndRangeText(downtime) : NOT_MEASURED,
+        [isClosedLoop ? 'longest gap' : 'downtime']: downtime ? meanAndRangeText(downtime) : NOT_MEASURED,
         'failover time': hasLeader ? failoverCell(impact) : 'no leader',
-        ...writeCells(impact),
+        ...(isOwnLoad ? { 'lost writes': NOT_MEASURED } : writeCells(impact)),
         ...(hasTrials && { trials: impact?.trials.length ?? 0 }),
       };
     },
   );
-  const load =
+  const rate =
     run.offered_per_s === null ? '' : `${counted(Math.round(run.offered_per_s), 'request')} a second. `;
+  const load = isOwnLoad && rate ? `It was asked for ${rate}` : rate;
   const lines = [
     `${systemWords(run)}, through ${clientWords(run)}`,
-    promiseWords(run),
+    isOwnLoad ? 'This load records no keys, so the system’s promises are not checked.' : promiseWords(run),
     `${load}${hasTrials ? 'Times are the mean of the trials, with their range. Writes are of all trials.' : 'One run for each fault.'}`,
     '',
     textTable(Object.keys(rows[0]!), rows).trimEnd(),
@@ -57,6 +62,7 @@ function clientWords(run: SystemRun): string {
   const { database, client_version, go_dqlite_version } = run;
   if (client_version) return client_version;
   if (database === 'dqlite' && go_dqlite_version) return `go-dqlite ${go_dqlite_version}`;
+  if (run.workload === OWN_WORKLOAD) return 'its own load';
   return isStack(run) ? 'its driver' : 'its Go client';
 }
 

@@ -1,7 +1,9 @@
 import { boolean } from '../dataset/schema.js';
 import { ANY_REQUEST } from '../vocabulary/attempts.js';
 import { NO_FAULT } from '../vocabulary/faults.js';
+import { OWN_WORKLOAD } from '../vocabulary/workloads.js';
 import { gapsSql } from './core/gaps.js';
+import { STOPPED_SECONDS_SQL } from './core/late-seconds.js';
 import { LEADER_CHANGES_SQL } from './core/leaders.js';
 import { amount, count, result } from './core/result.js';
 
@@ -46,7 +48,7 @@ export const recovery = result({
   ],
   perRun: `
     WITH faulty AS (
-      SELECT run_id, arrivals, end_ns, fault_ns AS from_ns FROM runs JOIN load_times USING (run_id)
+      SELECT run_id, workload, arrivals, start_ns, end_ns, fault_ns AS from_ns FROM runs JOIN load_times USING (run_id)
       WHERE fault <> '${NO_FAULT}' AND status <> 'failed' AND fault_ns IS NOT NULL
     ), lifts AS (
       SELECT run_id, min(time_ns) AS lift_ns FROM events JOIN faulty USING (run_id)
@@ -63,10 +65,18 @@ export const recovery = result({
         count(*) FILTER (outcome = 'ok' AND done_ns - due_ns <= 1000000000) AS in_time
       FROM requests JOIN faulty USING (run_id)
       WHERE arrivals = 'open' AND due_ns >= from_ns AND from_ns + ((due_ns - from_ns) // 1000000000 + 1) * 1000000000 <= end_ns GROUP BY ALL
+    ), due AS (
+      SELECT run_id, (due_ns - start_ns) // 1000000000 AS second, count(*) AS offered
+      FROM requests JOIN (SELECT run_id, start_ns FROM faulty WHERE workload = '${OWN_WORKLOAD}') USING (run_id) GROUP BY ALL
+    ), without_rows AS (
+      -- a second in which an own load had stopped served nothing
+      SELECT run_id, second, 1 AS offered, 0 AS in_time FROM (
+        SELECT run_id, second - (from_ns - start_ns) // 1000000000 AS second, from_ns, end_ns FROM (${STOPPED_SECONDS_SQL}) JOIN faulty USING (run_id)
+      ) ANTI JOIN each_second USING (run_id, second) WHERE second >= 0 AND from_ns + (second + 1) * 1000000000 <= end_ns
     ), degradation AS (
       SELECT run_id, max(second) AS last_second, max(second) FILTER (in_time < ${MIN_SERVED_SHARE} * offered) AS last_degraded,
         count(*) FILTER (in_time < ${MIN_SERVED_SHARE} * offered) AS degraded_s, count(*) FILTER (in_time = 0) AS without_service_s
-      FROM each_second GROUP BY run_id
+      FROM (FROM each_second UNION ALL FROM without_rows) GROUP BY run_id
     )
     SELECT run_id, (end_ns - from_ns) / 1e9 AS until_s, (lift_ns - from_ns) / 1e9 AS lift_s, leader_lost_s,
       new_leader_s, (read_ns - from_ns) / 1e9 AS first_read_s, (write_ns - from_ns) / 1e9 AS first_write_s,

@@ -58,7 +58,7 @@ async function loadStack(): Promise<Stack> {
     console.error(error);
     throw new Mistake(`the file cannot be loaded: ${errorText(error)}${placeOf(error)}${adviceFor(error)}`);
   });
-  if (typeof stack?.connect === 'function') return stack;
+  if (typeof stack?.connect === 'function' || stack?.load) return stack;
   throw new Mistake(`expected a default export with the function connect, received ${show(stack, 0)}`);
 }
 

@@ -53,6 +53,7 @@ export async function becomeReady(
     onWaiting('leader(node) has not returned');
     await repeat(() => expectOneLeader(stack, findNode));
   }
+  if (stack.load) return;
   onWaiting('the trial of connect, read and write has not ended');
   await repeat((round) => tryDriver(stack, round), MAX_TRIAL_PAUSE_MS);
 }

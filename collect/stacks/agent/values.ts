@@ -39,7 +39,7 @@ export function textOfRead(answer: unknown): string | null {
 }
 
 export async function connect(stack: Stack): Promise<Connection> {
-  const connection = await stack.connect();
+  const connection = await stack.connect!();
   if (typeof connection?.read === 'function' && typeof connection.write === 'function') return connection;
   throw new Mistake(
     `connect(): expected an object with the functions read and write, received ${show(connection, 0)}`,

@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { UserError } from '../../../src/common/errors.js';
 import type { Engine } from '../../docker/api.js';
 import { containerLog, listContainers } from '../../docker/containers.js';
+import { type LoadOrder, withOrder } from '../own-load/service.js';
 import { networkName, startClientHolder } from './holder.js';
 import { secretVariables } from './images.js';
 import { type Disk, isolate, mountAt } from './isolate.js';
@@ -23,6 +24,8 @@ export interface CopyOptions {
   readonly disks?: ReadonlyMap<string, Disk>;
   readonly nodeSysctls?: Record<string, string>;
   readonly clientSysctls?: Record<string, string>;
+  /** What to ask of the stack's own load, if it has one. */
+  readonly order?: LoadOrder;
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -38,6 +41,8 @@ export interface CopiedService {
 export interface Copy {
   /** The containers of the user's services, also those that have ended. Further replicas are called `NAME-2`, `NAME-3` and so on. */
   readonly services: Map<string, CopiedService>;
+  /** The container of the stack's own load. It is not started, and not among the services. */
+  readonly loadId?: string;
   /** A container on all networks of the copy, whose network namespace the client joins. */
   readonly clientHolderId: string;
   /** A private folder that is removed with the copy. */
@@ -86,7 +91,7 @@ export async function startCopy(compose: StackCompose, options: CopyOptions): Pr
   const client = await engine.call<Container>('GET', `/containers/${clientHolderId}/json`);
   signal?.throwIfAborted();
 
-  const { nodes, readyWithinS } = stack.description;
+  const { nodes, readyWithinS, load } = stack.description;
   const file = isolate(config, {
     ...{
       project,
@@ -101,8 +106,13 @@ export async function startCopy(compose: StackCompose, options: CopyOptions): Pr
     },
     nameServerIn: (network) => client.NetworkSettings.Networks[networkName(project, network)]!.IPAddress,
   });
+  if (load) file.services[load.service] = withOrder(file.services[load.service]!, options.order!);
   const run = { cwd: folder, file, env: secretVariables(compose), timeoutMs: readyWithinS * 1000, signal };
-  const { failed, timedOut, all } = await runCompose(['-p', project, 'up', '-d', '--no-build'], run);
+  const up = (...args: string[]) => runCompose(['-p', project, 'up', '--no-build', ...args], run);
+  const others = load ? Object.keys(file.services).filter((name) => name !== load.service) : [];
+  const started = await up('-d', ...others);
+  const { failed, timedOut, all } =
+    load && !started.failed ? await up('--no-start', '--no-deps', load.service) : started;
   const containers = await listContainers<Container>(engine, label);
   if (failed) {
     const cause = timedOut
@@ -117,7 +127,9 @@ export async function startCopy(compose: StackCompose, options: CopyOptions): Pr
     const addresses = networks.map(([, { IPAddress }]) => IPAddress).filter(Boolean);
     return [name, { id: container.Id, ...(holder && { holderId: holder.Id }), addresses }];
   });
-  return { services: new Map(services), clientHolderId, folder };
+  const loadId = services.find(([name]) => name === load?.service)?.[1].id;
+  const running = services.filter(([, { id }]) => id !== loadId);
+  return { services: new Map(running), ...(loadId && { loadId }), clientHolderId, folder };
 }
 
 /** Returns the log of each service, without secrets. */

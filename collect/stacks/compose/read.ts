@@ -1,5 +1,6 @@
 import { dirname, resolve } from 'node:path';
 import { UserError } from '../../../src/common/errors.js';
+import { loadRefusals } from '../own-load/service.js';
 import type { StackFile } from '../stack.js';
 import { type Config, filterKeys, parseConfig } from './config.js';
 import { planMounts } from './mounts.js';
@@ -59,6 +60,7 @@ export async function readCompose(stack: StackFile): Promise<StackCompose> {
   const config = selectServices(parseConfig(printed.stdout), description);
   requireIsolation(stack, [
     ...refusalsOf(config, description.nodes),
+    ...(description.load ? loadRefusals(config, description.load.service) : []),
     ...subnetRefusals(config),
     ...planMounts(config, description).refusals,
   ]);

@@ -2,19 +2,20 @@ import { UserError, unknownName } from '../../../src/common/errors.js';
 import type { StackDescription } from '../stack.js';
 import { type Config, filterKeys, mapValues, type Service } from './config.js';
 
-type Selection = Pick<StackDescription, 'nodes' | 'proxies' | 'profiles'>;
+type Selection = Pick<StackDescription, 'nodes' | 'proxies' | 'profiles' | 'load'>;
 
 export const replicasOf = ({ scale, deploy }: Service) => scale ?? deploy?.replicas ?? 1;
 
 /** Returns the service in a setting such as `network_mode: service:db`. */
 export const serviceIn = (mode: string | null | undefined) => /^service:(.+)/.exec(mode ?? '')?.[1];
 
-/** Returns an error for the first node, proxy or profile that the Compose file lacks. */
-export function findUnknownName({ services }: Config, { nodes, proxies, profiles }: Selection) {
+/** Returns an error for the first node, proxy, load or profile that the Compose file lacks. */
+export function findUnknownName({ services }: Config, { nodes, proxies, profiles, load }: Selection) {
   const knownProfiles = [...new Set(Object.values(services).flatMap((one) => one.profiles ?? []))];
   const lists = [
     ['service in `nodes`', nodes, Object.keys(services)],
     ['service in `proxies`', proxies, Object.keys(services)],
+    ['service in `load`', load ? [load.service] : [], Object.keys(services)],
     ['profile', profiles, knownProfiles],
   ] as const;
   for (const [kind, names, known] of lists) {
@@ -28,13 +29,13 @@ export function findUnknownName({ services }: Config, { nodes, proxies, profiles
 export function selectServices(config: Config, selection: Selection): Config {
   const unknown = findUnknownName(config, selection);
   if (unknown) throw unknown;
-  const { nodes, proxies, profiles } = selection;
+  const { nodes, proxies, profiles, load } = selection;
   const active =
     profiles.length > 0 ? profiles : nodes.flatMap((node) => config.services[node]!.profiles ?? []);
   const isActive = (one: Service) =>
     replicasOf(one) > 0 && (!one.profiles?.length || one.profiles.some((name) => active.includes(name)));
   const activeNames = Object.keys(config.services).filter((name) => isActive(config.services[name]!));
-  const names = new Set([...nodes, ...proxies, ...activeNames]);
+  const names = new Set([...nodes, ...proxies, ...(load ? [load.service] : []), ...activeNames]);
   for (const name of names) {
     const service = config.services[name];
     if (!service) throw new UserError(`a service depends on ${name}, which the Compose file does not have`);
@@ -65,7 +66,7 @@ function withNetworks({ network_mode, ...service }: Service): Service {
   return Object.keys(service.networks ?? {}).length > 0 ? service : { ...service, networks: { default: {} } };
 }
 
-function neededBy({
+export function neededBy({
   depends_on = {},
   links = [],
   volumes_from = [],

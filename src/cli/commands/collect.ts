@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { rateSchema } from '../../../collect/load/settings.js';
 import { parsePart } from '../../../collect/planning/part.js';
 import { confidenceLevelOf, type Until } from '../../../collect/planning/until.js';
+import type { TryResults } from '../../../collect/stacks/stack.js';
 import { UserError, unknownName } from '../../common/errors.js';
 import { OTHER_DATABASES } from '../../vocabulary/databases.js';
 import { RELEASES } from '../../vocabulary/releases.js';
@@ -184,6 +185,8 @@ Examples:
         until: untilOption(options),
         halfWidths: async (captures: string, until: Until) =>
           (await import('../interval-widths.js')).halfWidthsOf(captures, confidenceLevelOf(until)),
+        tryResults: async (...args: Parameters<TryResults>) =>
+          (await import('../../ingest/try-results.js')).tryResults(...args),
         builds: options.build,
         setUp: setUpCampaign,
       });

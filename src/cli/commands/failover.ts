@@ -21,7 +21,11 @@ export const failover: DefineCommand = (program) => {
     )
     .option('--out <dir>', 'folder for the dataset, the figures and the report; default: failover/SYSTEM')
     .option('--trials <n>', 'number of runs for each system and fault', positiveInteger, 1)
-    .option('--rate <n>', 'requests per second, half of them writes; default: 50', positiveInteger)
+    .option(
+      '--rate <n>',
+      'requests per second, half of them writes unless a stack brings its load; default: 50',
+      positiveInteger,
+    )
     .option('--faults <list>', `only some of the five: ${LOSS_NAMES.join(', ')}`, parseLosses)
     .option(...MAX_DOWNTIME)
     .option(...MAX_LOST)

@@ -7,8 +7,9 @@ const MIN_MISSING = 10;
 /**
  * SQL for the seconds in which an own load had stopped, as pgbench does when it loses its connection. Its file has no rows for that time.
  * The second before and the second after are included, because they lack a part of their `usual` number of requests.
+ * It reads a table `due`, with `run_id`, `second` and `offered` for each second in which a request was due.
  */
-const STOPPED_SECONDS_SQL = `
+export const STOPPED_SECONDS_SQL = `
   SELECT DISTINCT run_id, usual, unnest(range(second, ceil(next_s)::BIGINT + 1))::INTEGER AS second FROM (
     SELECT run_id, second, lead(second::DOUBLE, 1, duration_s) OVER (run ORDER BY second) AS next_s, median(offered) OVER run AS usual,
       sum(offered) OVER run / (max(second) OVER run + 1) AS per_s

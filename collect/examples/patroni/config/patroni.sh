@@ -1,0 +1,3 @@
+# Starts the node $1.
+export PATRONI_NAME=$1 PATRONI_RESTAPI_CONNECT_ADDRESS=$1:8008 PATRONI_POSTGRESQL_CONNECT_ADDRESS=$1:5432
+exec patroni /config/patroni.yml
