@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { UserError, unknownName } from '../common/errors.js';
 import { whyAbsentFrom } from '../dataset/absent.js';
-import { HAS_KEYS } from '../dataset/checked-writes.js';
+import { KEYED_ATTEMPTS } from '../dataset/checked-writes.js';
 import { readDataPackage } from '../dataset/datapackage.js';
 import { type Duck, literal, openDuck, runSql } from '../dataset/duck.js';
 import { TABLES } from '../dataset/schema.js';
@@ -37,7 +37,7 @@ export async function runsWithAttempts(duck: Duck, folder: string, run?: string)
     duck,
     `select run_id, min(least(intended_ns, sent_ns)) as first_ns,
        ((sum(count(*)) over (order by run_id) - count(*)) // ${ATTEMPTS_PER_BATCH})::integer as batch
-     from attempts where ${HAS_KEYS} group by run_id order by run_id`,
+     from ${KEYED_ATTEMPTS} group by run_id order by run_id`,
   );
   if (run === undefined) return runs;
   const matches = runs.filter(({ run_id }) => run_id === run);
@@ -56,7 +56,7 @@ export async function runsWithoutKeys(folder: string, run?: string): Promise<str
 async function keylessRuns(duck: Duck): Promise<string[]> {
   const rows = await runSql<{ run_id: string }>(
     duck,
-    `select run_id from attempts group by run_id having not bool_or(${HAS_KEYS}) order by run_id`,
+    `select run_id from attempts except select run_id from ${KEYED_ATTEMPTS} order by run_id`,
   );
   return rows.map(({ run_id }) => run_id);
 }

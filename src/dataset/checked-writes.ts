@@ -1,8 +1,11 @@
 import { type Duck, runSql } from './duck.js';
 import { IS_SOLE_ATTEMPT } from './requests.js';
 
-/** SQL for whether an attempt tells what it read or wrote. The requests of a load tool do not, so nothing can be checked of them. */
-export const HAS_KEYS = `(key IS NOT NULL OR op = 'txn')`;
+/**
+ * SQL for the attempts that tell what they read or wrote. The requests of a load tool do not, so nothing can be checked of them. DuckDB
+ * skips such requests by the statistics of the Parquet file; with OR in place of UNION ALL, it would read them all.
+ */
+export const KEYED_ATTEMPTS = `(FROM attempts WHERE key IS NOT NULL UNION ALL FROM attempts WHERE key IS NULL AND op = 'txn')`;
 
 /**
  * Returns SQL with a row for each acknowledged write of the client: `run_id`, `operation`, `due_ns`, `done_ns` and `status`.
@@ -27,15 +30,15 @@ export const checkedWritesSql = (runFilter = 'true'): string => `
       SELECT *, max(time_ns) FILTER (node <> last_leader AND node IS DISTINCT FROM first_leader) OVER (PARTITION BY run_id) AS other_ns FROM leaders
     ) GROUP BY ALL
   ), late_reads AS NOT MATERIALIZED (
-    SELECT run_id, op, key, result, sent_ns FROM attempts LEFT JOIN load_times USING (run_id) LEFT JOIN last_terms USING (run_id)
-    WHERE outcome = 'ok' AND op IN ('read', 'read-list', 'txn') AND ${HAS_KEYS} AND ${runFilter}
+    SELECT run_id, op, key, result, sent_ns FROM ${KEYED_ATTEMPTS} LEFT JOIN load_times USING (run_id) LEFT JOIN last_terms USING (run_id)
+    WHERE outcome = 'ok' AND op IN ('read', 'read-list', 'txn') AND ${runFilter}
       AND (intended_ns >= end_ns OR ${IS_OF_LAST_LEADER})
   ), write_attempts AS NOT MATERIALIZED (
     -- an attempt without an answer may take effect at any later time, so it leaves \`over_ns\` null
     SELECT run_id, operation, op, key, argument, intended_ns AS due_ns, sent_ns, if(outcome = 'ok', done_ns, NULL) AS done_ns,
       if(outcome = 'ok', done_ns, NULL) AS over_ns, if(outcome = 'ok' AND ${IS_OF_LAST_LEADER}, end_ns, 0) AS provable_ns, attempt, final, outcome
-    FROM attempts LEFT JOIN load_times USING (run_id) LEFT JOIN last_terms USING (run_id)
-    WHERE op IN ('write', 'cas', 'append', 'txn') AND outcome IN ('ok', 'unknown') AND (op <> 'cas' OR result IS DISTINCT FROM 'false') AND ${HAS_KEYS} AND ${runFilter}
+    FROM ${KEYED_ATTEMPTS} LEFT JOIN load_times USING (run_id) LEFT JOIN last_terms USING (run_id)
+    WHERE op IN ('write', 'cas', 'append', 'txn') AND outcome IN ('ok', 'unknown') AND (op <> 'cas' OR result IS DISTINCT FROM 'false') AND ${runFilter}
   ), writes AS MATERIALIZED (
     SELECT * EXCLUDE (attempt, final, outcome) FROM write_attempts WHERE ${IS_SOLE_ATTEMPT}
     UNION ALL
@@ -91,11 +94,9 @@ export type WriteCounts = Record<'verified_writes' | 'lost_writes' | 'unverified
 
 /** Returns SQL with the `WriteCounts` of each run that has attempts with keys. */
 export const writeCountsSql = (runFilter = 'true'): string => `
-  WITH keyed_runs AS MATERIALIZED (SELECT DISTINCT run_id FROM attempts WHERE ${HAS_KEYS} AND ${runFilter})
   SELECT run_id, (count(*) FILTER (status = 'kept'))::INTEGER AS verified_writes, (count(*) FILTER (status = 'lost'))::INTEGER AS lost_writes,
     (count(*) FILTER (status = 'unverified'))::INTEGER AS unverified_writes
-  -- without such runs, DuckDB does not read the attempts again
-  FROM keyed_runs LEFT JOIN (${checkedWritesSql(`${runFilter} AND run_id IN (FROM keyed_runs)`)}) USING (run_id) GROUP BY run_id`;
+  FROM (SELECT DISTINCT run_id FROM ${KEYED_ATTEMPTS} WHERE ${runFilter}) LEFT JOIN (${checkedWritesSql(runFilter)}) USING (run_id) GROUP BY run_id`;
 
 /** Returns the `WriteCounts` in the rows of a query, by run. Runs without counts are left out. */
 export async function readWriteCounts(duck: Duck, query: string): Promise<Map<string, WriteCounts>> {
