@@ -1,10 +1,10 @@
 import type { TopLevelSpec } from 'vega-lite';
 import { groupBy } from '../../common/group.js';
 import { withNoBreakSpaces } from '../../common/no-break-spaces.js';
-import { NOT_KNOWN } from '../../dataset/schema.js';
 import { databasesOf } from '../../results/core/one-database.js';
 import { MissingData, orEmpty, type Queryable } from '../../results/core/query.js';
 import { databaseKey, isBuiltIn, type OfDatabase } from '../../vocabulary/databases.js';
+import { NOT_KNOWN } from '../../vocabulary/not-known.js';
 import { noteBelow } from './axis.js';
 import { shortDatabaseLabels } from './labels.js';
 

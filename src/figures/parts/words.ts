@@ -1,6 +1,5 @@
 import { capitalize, uncapitalize } from '../../common/capitalize.js';
 import { number } from '../../common/quantities.js';
-import { NOT_KNOWN } from '../../dataset/schema.js';
 import type { Estimate, Ratio } from '../../results/core/interval.js';
 import { repeats2022 } from '../../results/core/setting.js';
 import type { Waits } from '../../results/core/waits.js';
@@ -9,6 +8,7 @@ import type { Latencies } from '../../results/derived/latency-distributions.js';
 import type { Evidence } from '../../results/runs/evidence.js';
 import { describeEvidence, EVIDENCE_METRICS, formatEvidenceValue } from '../../vocabulary/evidence.js';
 import { faultDescription, NO_FAULT, severityWords } from '../../vocabulary/faults.js';
+import { NOT_KNOWN } from '../../vocabulary/not-known.js';
 
 export { capitalize, number, severityWords, uncapitalize };
 
