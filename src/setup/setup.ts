@@ -7,6 +7,7 @@ import { baseImage } from './base-image.js';
 import { chromium } from './chromium.js';
 import { compose, dockerEngine, reachableContainers } from './docker.js';
 import { thisHost } from './host.js';
+import { pandas } from './pandas.js';
 import { benchmarkSource, dqlite, jupyter, latex, multiMachineTools, ssh } from './programs.js';
 import { type Requirement, satisfy } from './satisfy.js';
 import { addSwap, removeSwap } from './swap.js';
@@ -18,7 +19,8 @@ const PURPOSES: Record<string, (releases: readonly string[]) => Requirement[]> =
   process: () => [dqlite, benchmarkSource],
   jupyter: () => [jupyter],
   chromium: () => [chromium],
-  test: (releases) => [...PURPOSES['collect']!(releases), dqlite, benchmarkSource, jupyter, chromium],
+  pandas: () => [pandas],
+  test: (releases) => [...PURPOSES['collect']!(releases), dqlite, benchmarkSource, jupyter, chromium, pandas],
   long: (releases) => [...PURPOSES['test']!(releases), multiMachineTools, latex],
 };
 

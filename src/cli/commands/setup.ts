@@ -25,6 +25,7 @@ Purposes:
   hosts     campaigns on several hosts (--runtime hosts)
   jupyter   notebooks
   chromium  the tests that use a browser
+  pandas    the tests that compare frames with pandas
   test      npm test
   long      npm run test:long
 

@@ -15,6 +15,7 @@ export const TEST_KINDS = {
   committed: {},
   browser: { needs: 'chromium' },
   kernel: { needs: 'jupyter' },
+  pandas: { needs: 'pandas' },
   process: { needs: 'process', alone: true },
   cluster: { needs: 'collect', alone: true },
   shipped: { extra: true },
