@@ -115,10 +115,10 @@ test('a window that moves over the rows says what SQL says, once it is full', as
   await fc.assert(
     fc.asyncProperty(tables, fc.integer({ min: 1, max: 5 }), fc.boolean(), async (table, width, byTime) => {
       const frame = frameOf(table).addColumn(
-        'second',
+        'time_s',
         table.map((_, i) => i),
       );
-      const moving = byTime ? frame['rolling'](width, { on: 'second' }) : frame['rolling'](width);
+      const moving = byTime ? frame['rolling'](`${width}s`, { on: 'time_s' }) : frame['rolling'](width);
       const window = `(ORDER BY row ROWS BETWEEN ${width - 1} PRECEDING AND CURRENT ROW)`;
       const sql = asked('waited_s', says).map(
         (said) => `if(count(waited_s) OVER ${window} < ${byTime ? 1 : width}, NULL, ${said} OVER ${window})`,

@@ -209,7 +209,7 @@ test('a window holds a whole number of rows', () => {
 test('a frame without rows has neither windows nor spans of time', () => {
   const frame = new DataFrame({ at_s: [1, 2], ms: [3, 4] });
   const none = frame.query(frame.column('ms').gt(9));
-  assert.deepEqual(none['rolling'](1, { on: 'at_s' }).mean().column('ms_mean').values, []);
+  assert.deepEqual(none['rolling']('1s', { on: 'at_s' }).mean().column('ms_mean').values, []);
   assert.deepEqual(none['resample'](1, { on: 'at_s' }).mean().column('ms_mean').values, []);
 });
 

@@ -5,6 +5,7 @@ import { fromContent, lazyColumn, storageMethods } from './cells.js';
 import { copyingGetters } from './copies.js';
 import { csvReader, type Papa, toCSV } from './csv.js';
 import { frameMethods } from './frames.js';
+import { groupMethods } from './group-methods.js';
 import { patchGroups } from './groups.js';
 import { createConcat } from './joined.js';
 import { seriesMethods } from './series.js';
@@ -40,7 +41,7 @@ function patchDanfo(danfo: Danfo, papa: Papa): Danfo {
   const seriesParent = Object.getPrototypeOf(Series.prototype);
   const groupsOf = patchGroups(danfo);
   patch(NDframe.prototype, storageMethods(danfo), copyingGetters, { toJSON: DataFrame.prototype.toJSON });
-  patch(frameParent, frameMethods(danfo, groupsOf));
+  patch(frameParent, frameMethods(danfo), groupMethods(danfo, groupsOf));
   patch(seriesParent, seriesMethods(danfo));
   for (const parent of [frameParent, seriesParent]) patch(parent, sharedMethods, printMethods(parent));
   for (const { prototype } of [DataFrame, Series]) patch(prototype, sharedMethods);

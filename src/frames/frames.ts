@@ -1,13 +1,9 @@
 import type { DataFrame, Series } from 'danfojs-node';
 import { UserError, unknownName } from '../common/errors.js';
-import { dateToJson } from '../common/instants.js';
 import { type ContentInit, contentOf, fromContent, returnOrUpdate, valuesOf } from './cells.js';
-import { type GroupsOf, groupingBy } from './groups.js';
-import { type JoinType, joinFrames } from './joined.js';
 import { positionsOf, positionsOfLabels, type Selector, selectColumns, selectRows } from './positions.js';
 import { cumulative, type Statistic, statistics } from './statistics.js';
 import { type Danfo, isMissing, normalizeColumn, sortedPositions } from './values.js';
-import { spansOf, type Width, windowsOf } from './windows.js';
 
 export interface InPlace {
   readonly inplace?: boolean;
@@ -15,9 +11,7 @@ export interface InPlace {
 
 /** Returns patched methods of DataFrame, and new ones such as `pivot`. A method changes its frame only if `inplace` is set. */
 export function frameMethods(
-  { DataFrame, NDframe, Series }: Danfo,
-  groupsOf: GroupsOf,
-): ThisType<DataFrame> & object {
+  { DataFrame, NDframe, Series }: Danfo): ThisType<DataFrame> & object {
   const { drop } = Object.getPrototypeOf(DataFrame.prototype);
   const frameOf = (init: ContentInit) => fromContent(DataFrame, init);
   const statisticMethods = Object.entries(statistics).map(([name, statistic]) => {
@@ -109,34 +103,6 @@ export function frameMethods(
       // the constructor reads an array as rows, and an object as columns
       return new DataFrame(axis === 1 ? results : { ...results }, { ...index, columns: [...this.columns] });
     },
-    groupby(by: string[]) {
-      return groupsOf(this, by);
-    },
-    resample(width: Width, { on }: { on: string }) {
-      return groupsOf(this, [on], spansOf(this['$getColumnData'](on, false), width));
-    },
-    rolling(width: Width, { on }: { on?: string } = {}) {
-      const values = on === undefined ? undefined : this['$getColumnData'](on, false);
-      return groupsOf(this, [on ?? 'row'], windowsOf(values, width, this.shape[0]!));
-    },
-    pivot({ index, columns, values, aggregate = 'mean' }: Pivot) {
-      const by = [index].flat();
-      const aggregated = groupsOf(this, [...by, columns]).agg({ [values]: aggregate });
-      const cells = contentOf(aggregated).cells.map((column) => column());
-      const { keys, rows } = groupingBy(cells.slice(0, by.length));
-      const [columnKeys, results] = cells.slice(by.length) as [unknown[], unknown[]];
-      // Dates become text, because `===` is false for two Date objects of the same time
-      const headers = columnKeys.map(dateToJson);
-      const distinct = [...new Set(headers)];
-      const sorted = sortedPositions(distinct).map((i) => distinct[i]);
-      const pivoted = sorted.map((header) =>
-        rows.map((positions) => results[positions.find((i) => headers[i] === header) ?? -1] ?? Number.NaN),
-      );
-      return frameOf({ columns: [...by, ...sorted.map(String)], cells: [...keys, ...pivoted] });
-    },
-    merge(right: DataFrame, { on, how = 'inner' }: { on: string | string[]; how?: JoinType }) {
-      return frameOf(joinFrames(this, right, [on].flat(), how));
-    },
 
     fillNa(filler: unknown, { columns, inplace = false }: InPlace & { columns?: string[] } = {}) {
       if (isMissing(filler)) throw new UserError('fillNa: expected a value that replaces missing values');
@@ -197,14 +163,6 @@ function mapAlongAxis<T>(frame: DataFrame, axis: number, compute: Statistic<T>) 
       : [frame['$dataIncolumnFormat'], frame.columns, 'column'];
   const results = (arrays as unknown[][]).map((values, i) => compute(values, `${noun} ${labels[i]}`));
   return { results, labels: [...labels] };
-}
-
-export interface Pivot {
-  readonly index: string | string[];
-  readonly columns: string;
-  readonly values: string;
-  /** A statistic that `agg` knows, such as `median` or `p99`. Default: mean. */
-  readonly aggregate?: string;
 }
 
 const CONVERTERS: Readonly<Record<string, (value: unknown) => unknown>> = {

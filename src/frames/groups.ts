@@ -1,28 +1,15 @@
 import type { DataFrame } from 'danfojs-node';
 import { UserError, unknownName } from '../common/errors.js';
 import { dateToJson } from '../common/instants.js';
-import { fromContent } from './cells.js';
-import { valuesAt } from './positions.js';
-import { cumulative, percentileFraction, presentNumbers, quantile, statistics } from './statistics.js';
-import { type Danfo, frequencies, groupEqualRows, isMissing } from './values.js';
+import { type ContentInit, contentOf, fromContent } from './cells.js';
+import { partOf, RESULT, spreadOverRows } from './group-results.js';
+import { type Grouping, groupingBy } from './grouping.js';
+import { stack } from './joined.js';
+import { selectRows, valuesAt } from './positions.js';
+import { checkFraction, cumulative } from './statistics.js';
+import { type Danfo, isMissing, normalizeColumn } from './values.js';
 
-const operations: typeof statistics = {
-  ...statistics,
-  ...cumulative,
-  mode: (values) => frequencies(values)[0]?.[0] ?? Number.NaN,
-};
-
-type Cells = readonly (readonly unknown[])[];
-
-/** How rows are grouped: by equal values (`groupby`), by intervals of time or numbers (`resample`), or by moving windows (`rolling`). */
-export interface Grouping {
-  /** One array per key column, with a value for each group. */
-  readonly keys: Cells;
-  /** The positions of the rows in each group. It is empty for moving windows, which overlap and would take too much memory. */
-  readonly rows: readonly (readonly number[])[];
-  /** Computes the statistic `name` of a column for each group. `source` names the column in errors. */
-  readonly aggregate: (values: readonly unknown[], name: string, source: string) => unknown[];
-}
+const STATISTICS = 'count sum mean median min max std var cumSum cumProd cumMin cumMax'.split(' ');
 
 /** What danfojs's `groupby` returns. Most members are private in its types. `groupColNames` holds the columns that `col` selected. */
 export interface Groups {
@@ -39,32 +26,6 @@ export interface Groups {
 /** Groups the rows of a frame. Without `grouping`, rows with the same values in the columns `by` form a group. */
 export type GroupsOf = (frame: DataFrame, by: readonly string[], grouping?: Grouping) => Groups;
 
-/** Groups rows by key columns. As in pandas, rows with a missing key are left out. With one numeric key, the groups are sorted. */
-export function groupingBy(cells: Cells): Grouping {
-  const rows = groupEqualRows(cells).filter(([first]) => !cells.some((values) => isMissing(values[first!])));
-  const firstKey = ([first]: readonly number[] = []) => cells[0]![first!];
-  if (cells.length === 1 && typeof firstKey(rows[0]) === 'number')
-    rows.sort((a, b) => Number(firstKey(a)) - Number(firstKey(b)));
-  const keys = cells.map((values) => rows.map(([first]) => values[first!]));
-  return groupingOf(keys, rows);
-}
-
-export function groupingOf(keys: Cells, rows: Grouping['rows']): Grouping {
-  const aggregate: Grouping['aggregate'] = (values, name, source) => {
-    const operation = groupOperation(name);
-    return rows.map((positions) => operation(valuesAt(values, positions), source));
-  };
-  return { keys, rows, aggregate };
-}
-
-export function groupOperation(name: string): (typeof statistics)[string] {
-  const fraction = percentileFraction(name);
-  if (fraction !== undefined) return (...args) => quantile(presentNumbers(...args).sort(), fraction);
-  const operation = operations[name];
-  if (operation) return operation;
-  throw unknownName('group operation', name, [...Object.keys(operations), 'p99']);
-}
-
 /** Joins a group's keys by `-`, as danfojs does. With two or more keys, escapes each key, so that (a-b, c) and (a, b-c) differ. */
 const groupName = (keys: readonly unknown[]) => {
   // Dates are written as JSON, because `String` would drop their milliseconds
@@ -72,96 +33,144 @@ const groupName = (keys: readonly unknown[]) => {
   return names.length === 1 ? names[0]! : names.map((name) => name.replace(/[-\\]/g, '\\$&')).join('-');
 };
 
-const groupNames = ({ keys, rows }: Grouping) =>
-  rows.map((_, i) => groupName(keys.map((values) => values[i])));
+const valuesIn = (data: DataFrame, name: string): readonly unknown[] => data['$getColumnData'](name, false);
+
+const valueColumns = ({ groupColNames, columnName, keyCol }: Groups) =>
+  groupColNames ?? columnName.filter((name) => !keyCol.includes(name));
+
+function rowsIn({ grouping }: Groups): NonNullable<Grouping['rows']> {
+  if (grouping.rows) return grouping.rows;
+  throw new UserError(
+    "moving windows only have statistics: use .mean(), .max() and so on, or .agg({ latency_ms: 'p99' })",
+  );
+}
+
+const groupsByName = new WeakMap<Grouping, Map<string, number>>();
+
+/** Maps the name of each group to its number. The map is kept, because `getGroup` is often called for each group. */
+function numbersByName(groups: Groups): Map<string, number> {
+  const { grouping } = groups;
+  const nameOf = (i: number) => groupName(grouping.keys.map((values) => values[i]));
+  const numbers = groupsByName.get(grouping) ?? new Map(rowsIn(groups).map((_, i) => [nameOf(i), i]));
+  groupsByName.set(grouping, numbers);
+  return numbers;
+}
 
 /** Patches danfojs's class of groups, and returns a factory for groups. The class is not exported, so we take it from an instance. */
-export function patchGroups({ concat, DataFrame }: Danfo): GroupsOf {
+export function patchGroups({ DataFrame }: Danfo): GroupsOf {
   const prototype = Object.getPrototypeOf(new DataFrame([[0]], { columns: ['key'] }).groupby(['key']));
-  const { concatGroups } = prototype;
 
-  /** Returns an object that maps each group's name to a value. Some methods of danfojs need such objects. */
-  const byGroupName = <T>({ grouping }: Groups, valueAt: (group: number) => T) =>
-    Object.fromEntries(groupNames(grouping).map((name, i) => [name, valueAt(i)]));
-  const valueColumns = ({ groupColNames, columnName, keyCol }: Groups) =>
-    groupColNames ?? columnName.filter((name) => !keyCol.includes(name));
-  const valuesIn = (data: DataFrame, name: string): readonly unknown[] => data['$getColumnData'](name, false);
+  const frameAt = (data: DataFrame, columns: readonly string[], rows: readonly number[]) => {
+    const cells = columns.map((name) => () => valuesIn(data, name));
+    return fromContent(DataFrame, selectRows({ ...contentOf(data), columns, cells }, rows));
+  };
+  /** Puts the keys before a result. As in danfojs, the key `node` is named `node_Group` unless `col` has selected columns. */
+  const withKeys = (groups: Groups, keys: Grouping['keys'], result: ContentInit & { columns: readonly string[] }) => {
+    const names = groups.keyCol.map((name) => (groups.groupColNames ? name : `${name}_Group`));
+    const isNew = (_: unknown, i: number) => !result.columns.includes(names[i]!);
+    const columns = [...names.filter(isNew), ...result.columns];
+    return fromContent(DataFrame, { ...result, columns, cells: [...keys.filter(isNew), ...result.cells] });
+  };
+  /** As in pandas, `first` and `last` take the first or last value of each column that is not missing. */
+  const presentAt = (groups: Groups, find: 'find' | 'findLast') => {
+    const columns = groups.groupColNames ?? groups.columnName;
+    const cells = columns.map((name) => {
+      const values = valuesIn(groups.data, name);
+      return normalizeColumn(rowsIn(groups).map((rows) => values[rows[find]((row) => !isMissing(values[row])) ?? -1]));
+    });
+    return withKeys(groups, groups.grouping.keys, { columns, cells });
+  };
 
   const methods: ThisType<Groups> & object = {
     get colDict() {
-      const { keys, rows } = this.grouping;
-      if (rows.length < keys[0]!.length)
-        throw new UserError(
-          "moving windows only have statistics: use .mean(), .max() and so on, or .agg({ latency_ms: 'p99' })",
-        );
       const names = this.groupColNames ?? this.columnName;
-      const dict = byGroupName(this, (i) =>
-        Object.fromEntries(names.map((name) => [name, valuesAt(valuesIn(this.data, name), rows[i]!)])),
-      );
-      Object.defineProperty(this, 'colDict', { value: dict });
-      return dict;
+      const columnsAt = (rows: readonly number[]) =>
+        Object.fromEntries(names.map((name) => [name, valuesAt(valuesIn(this.data, name), rows)]));
+      return Object.fromEntries([...numbersByName(this)].map(([name, i]) => [name, columnsAt(rowsIn(this)[i]!)]));
     },
     get groups() {
-      return structuredClone(this.colDict);
+      return this.colDict;
     },
     get keyToValue() {
-      return byGroupName(this, (i) => this.grouping.keys.map((values) => values[i]));
+      const { keys } = this.grouping;
+      return Object.fromEntries([...numbersByName(this)].map(([name, i]) => [name, keys.map((values) => values[i])]));
     },
-    colKeyDict: Object.keys,
+    get ngroups() {
+      return rowsIn(this).length;
+    },
 
-    col(selected?: readonly string[]) {
-      const names = selected ?? valueColumns(this);
+    col(selected?: string | readonly string[]) {
+      const names = [selected ?? valueColumns(this)].flat();
       for (const name of names) valuesIn(this.data, name); // throws if the column does not exist
-      return Object.assign(Object.create(prototype), this, { groupColNames: names.slice() });
+      return Object.assign(Object.create(prototype), this, { groupColNames: names });
     },
     agg(namesByColumn: Parameters<Groups['agg']>[0]) {
+      if (typeof namesByColumn !== 'object' || Array.isArray(namesByColumn))
+        throw new UserError("agg: expected statistics by column, such as { latency_ms: ['mean', 'p99'] }");
       const { data, keyCol, grouping } = this;
-      const results = Object.entries(namesByColumn).flatMap(([column, names]) =>
-        [names].flat().map((name) => {
-          const values = grouping.aggregate(valuesIn(data, column), name, `column ${column}`);
-          return { name: `${column}_${name}`, values };
-        }),
+      const asked = Object.entries(namesByColumn).flatMap(([column, names]) =>
+        [names].flat().map((name) => ({ column, name })),
       );
-      // a cumulative statistic has a value for each row of a group, so the keys and the other statistics are repeated for each row
-      const cells = [...grouping.keys, ...results.map(({ values }) => values)];
-      const expand = (values: readonly unknown[]) =>
-        values.flatMap((one, i) => {
-          const length = cells.map((others) => others[i]).find(Array.isArray)!.length;
-          return Array.isArray(one) ? one : new Array(length).fill(one);
-        });
-      return fromContent(DataFrame, {
-        columns: [...keyCol, ...results.map(({ name }) => name)],
-        cells: cells.some(([first]) => Array.isArray(first)) ? cells.map(expand) : cells,
-      });
+      const results = asked.map(({ column, name }) =>
+        grouping.aggregate(valuesIn(data, column), name, `column ${column}`),
+      );
+      const columns = [...keyCol, ...asked.map(({ column, name }) => `${column}_${name}`)];
+      const cells = [...grouping.keys, ...results];
+      const { index, rowCount } = contentOf(data);
+      // a result with a value for each row keeps the labels of the rows, as in pandas, so that it can be added to the frame
+      if (!grouping.rows) return fromContent(DataFrame, { columns, cells, index });
+      if (!asked.some(({ name }) => Object.hasOwn(cumulative, name))) return fromContent(DataFrame, { columns, cells });
+      const byRow = cells.map((values) => spreadOverRows(values, rowsIn(this), rowCount));
+      return fromContent(DataFrame, { columns, cells: byRow, index });
     },
     operations(...names: string[]) {
       return this.agg(Object.fromEntries(valueColumns(this).map((column) => [column, names])));
     },
-    // keeps the order of the groups. An object lists integer keys first, so the group 1 would come before the group 0.5
-    concatGroups(results: Readonly<Record<string, unknown>>) {
-      const names = groupNames(this.grouping);
-      const dfList = names.map((name) => concatGroups.call(this, { [name]: results[name] }));
-      return concat({ dfList, axis: 0 });
-    },
-    median() {
-      return this.operations('median');
-    },
+    ...Object.fromEntries(
+      STATISTICS.map((name) => [
+        name,
+        function (this: Groups, ...args: unknown[]) {
+          if (args.length > 0) throw new UserError(`${name} of groups has no options: choose columns with .col([…])`);
+          return this.operations(name.toLowerCase());
+        },
+      ]),
+    ),
     quantile(fraction: number | readonly number[] = 0.5) {
-      const names = [fraction].flat().map((one) => `p${Number((one * 100).toPrecision(12))}`);
+      const names = [fraction].flat().map((one) => `p${Number((checkFraction(one) * 100).toPrecision(12))}`);
       return this.operations(...names);
     },
-    getGroup(keys: unknown[]) {
-      const { data, grouping, keyCol } = this;
-      const names = groupNames(grouping);
-      const rows = grouping.rows[names.indexOf(groupName(keys))];
-      if (!rows) throw unknownName('group', groupName(keys), names);
-      const columns = [...new Set([...keyCol, ...(this.groupColNames ?? this.columnName)])];
-      const cells = columns.map((name) => valuesAt(valuesIn(data, name), rows));
-      return fromContent(DataFrame, { columns, cells });
+    size() {
+      return withKeys(this, this.grouping.keys, { columns: [RESULT], cells: [rowsIn(this).map(({ length }) => length)] });
+    },
+    first() {
+      return presentAt(this, 'find');
+    },
+    last() {
+      return presentAt(this, 'findLast');
+    },
+    apply(callable: (group: DataFrame) => unknown) {
+      const columns = this.groupColNames ?? this.columnName;
+      const parts = rowsIn(this).map((rows) => {
+        const group = frameAt(this.data, columns, rows);
+        return partOf(callable(group), group['$index']);
+      });
+      const keys = this.grouping.keys.map((values) =>
+        parts.flatMap(({ rowCount }, i) => new Array(rowCount).fill(values[i])),
+      );
+      const keepsRows = parts.every(({ index }) => index);
+      return withKeys(this, keys, { ...stack(parts), index: keepsRows ? parts.flatMap(({ index }) => index!) : undefined });
+    },
+    getGroup(keys: unknown) {
+      const [name, numbers] = [groupName([keys].flat()), numbersByName(this)];
+      if (!numbers.has(name)) throw unknownName('group', name, [...numbers.keys()]);
+      const columns = [...new Set([...this.keyCol, ...(this.groupColNames ?? this.columnName)])];
+      return frameAt(this.data, columns, rowsIn(this)[numbers.get(name)!]!);
     },
   };
   Object.defineProperties(prototype, Object.getOwnPropertyDescriptors(methods));
 
   return (data, by, grouping = groupingBy(by.map((name) => valuesIn(data, name)))) =>
-    Object.assign(Object.create(prototype), { data, keyCol: by.slice(), columnName: data.columns, grouping });
+    // the copy keeps the groups right if the frame later changes in place
+    Object.assign(Object.create(prototype), { data: data.copy(), keyCol: by.slice(), columnName: data.columns, grouping });
 }
+

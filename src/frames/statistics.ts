@@ -1,3 +1,4 @@
+import { UserError } from '../common/errors.js';
 import { isMissing, toComparable } from './values.js';
 
 /** Computes a statistic. `source` names the column or row in errors. */
@@ -29,9 +30,14 @@ export function percentileFraction(name: string): number | undefined {
   return percent === undefined || Number(percent) > 100 ? undefined : Number(percent) / 100;
 }
 
+export function checkFraction(fraction: number): number {
+  if (typeof fraction === 'number' && fraction >= 0 && fraction <= 1) return fraction;
+  throw new UserError(`quantile: expected a number from 0 to 1, such as 0.99, received ${fraction}`);
+}
+
 /** Returns a quantile of sorted numbers. Between two numbers, it interpolates as pandas and DuckDB's `quantile_cont` do. */
 export function quantile(sorted: ArrayLike<number>, fraction: number): number {
-  return quantileBy((position) => sorted[position]!, sorted.length, fraction);
+  return quantileBy((position) => sorted[position]!, sorted.length, checkFraction(fraction));
 }
 
 /** Like {@link quantile}, but reads the sorted numbers through a function. */
@@ -64,7 +70,7 @@ function extremeOf(values: readonly unknown[], isBetter: (a: number, b: number) 
   return best === undefined ? Number.NaN : values[best];
 }
 
-/** Returns the values that are not missing, as numbers. @throws Error if one is neither a number nor a boolean */
+/** Returns the values that are not missing, as numbers. @throws UserError if one is neither a number nor a boolean */
 export function presentNumbers(values: readonly unknown[], source: string): Float64Array {
   const present = new Float64Array(values.length);
   let length = 0;
@@ -72,7 +78,7 @@ export function presentNumbers(values: readonly unknown[], source: string): Floa
     const value = values[i];
     if (isMissing(value)) continue;
     if (typeof value !== 'number' && typeof value !== 'boolean')
-      throw new Error(`Can't perform math operation on ${source}`);
+      throw new UserError(`Can't perform math operation on ${source}`);
     present[length++] = Number(value);
   }
   return present.subarray(0, length);

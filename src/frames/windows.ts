@@ -1,167 +1,161 @@
-import { UserError, unknownName } from '../common/errors.js';
-import { toUnixMs } from '../common/instants.js';
-import { type Grouping, groupingOf } from './groups.js';
-import { percentileFraction, presentNumbers, quantileBy } from './statistics.js';
-import { isMissing } from './values.js';
+import { UserError } from '../common/errors.js';
+import { convertInstants, toUnixMs, toUnixNs } from '../common/instants.js';
+import { type Grouping, groupingOf } from './grouping.js';
+import { movingStatistic } from './moving-statistics.js';
+import { checkChoice } from './options.js';
+import { presentNumbers } from './statistics.js';
+import { everyPresent, isMissing } from './values.js';
 
-const UNIT_MS: Record<string, number> = { ms: 1, s: 1000, min: 60_000, h: 3_600_000, d: 86_400_000 };
+const DAY_MS = 86_400_000;
+const UNIT_NS = { ns: 1, us: 1e3, ms: 1e6, s: 1e9, min: 60e9, h: 3600e9, d: DAY_MS * 1e6 };
+type Unit = keyof typeof UNIT_NS;
 /** `resample` divides a column into spans of equal width. Their number is limited, because even a span without rows takes memory. */
 const MAX_SPANS = 10_000_000;
 
 /** The width of a window or span: a number of rows, a number in the unit of the column, or a text such as `10s` for times. */
 export type Width = number | string;
 
-/** Converts a column and a width to coordinates on one axis. Times become milliseconds. `valueOf` converts a coordinate back. */
-function axisOf(values: readonly unknown[], width: Width) {
-  const hasValues = (coordinates: number[]) => coordinates.some((one) => !Number.isNaN(one));
-  if (typeof width === 'number') {
-    const coordinates = values.map((value) => (typeof value === 'number' ? value : Number.NaN));
-    if (width > 0 && hasValues(coordinates)) return { coordinates, width, valueOf: (one: number) => one };
-  }
-  const [, count, unit = ''] = /^(\d*\.?\d*) ?(ms|s|min|h|d)$/i.exec(String(width)) ?? [];
-  const widthMs = Number(count || 1) * (UNIT_MS[unit.toLowerCase()] ?? 0);
-  const coordinates = values.map(toUnixMs);
-  if (widthMs > 0 && hasValues(coordinates))
-    return { coordinates, width: widthMs, valueOf: (ms: number) => new Date(ms) };
-  throw new UserError(
-    `the width ${width} does not fit a column with values such as ${values.find((value) => !isMissing(value))}\nFor numbers, expected a number above 0. For times, expected a text such as 500ms, 10s, 5min, 1h or 1d`,
-  );
+export interface RollingOptions {
+  /** Puts each row in the middle of its window of rows, instead of at its end. */
+  readonly center?: boolean;
+  /** A window with fewer values gives NaN. Default: its number of rows, or 1 for a span of time. */
+  readonly minPeriods?: number;
 }
+
+interface Column {
+  readonly name: string;
+  readonly values: readonly unknown[];
+}
+
+function nanosecondsOf(width: Width): number {
+  const [, count, unit = ''] = /^(\d*\.?\d*) ?(ns|us|ms|s|min|h|d)$/i.exec(String(width)) ?? [];
+  const ns = Math.round(Number(count || 1) * UNIT_NS[unit.toLowerCase() as Unit]);
+  // in pandas, MS means months
+  if (ns > 0 && unit !== 'MS') return ns;
+  throw new UserError(`${width} is not a span of time: expected a text such as 500ms, 10s, 5min, 1h or 1d`);
+}
+
+/** The nanoseconds in the unit of a column of numbers, if its name tells the unit, as `time_s` does. */
+function namedUnit({ name, values }: Column): number | undefined {
+  const unit = /_(ns|us|ms|s)$/.exec(name)?.[1];
+  return unit && areNumbers(values) ? UNIT_NS[unit as Unit] : undefined;
+}
+
+const areNumbers = (values: readonly unknown[]) => everyPresent(values, (value) => typeof value === 'number');
+
+/** Makes up for rounding errors: 0.6 / 0.2 is a little less than 3. Whole numbers have none, and may differ by less than this share. */
+const slackOf = (value: number, width: number) => (Number.isInteger(value) && Number.isInteger(width) ? 0 : 1e-9);
 
 /** Groups rows into spans of equal width, for `resample`. A span without rows is also a group. */
-export function spansOf(values: readonly unknown[], width: Width): Grouping {
-  if (values.length === 0) return groupingOf([[]], []);
-  const axis = axisOf(values, width);
-  // 1e-9 makes up for rounding errors: 0.6 / 0.2 is a little less than 3
-  const spans = axis.coordinates.map((coordinate) => Math.floor(coordinate / axis.width + 1e-9));
-  const present = spans.filter((span) => !Number.isNaN(span));
-  const first = present.reduce((a, b) => Math.min(a, b));
-  const length = present.reduce((a, b) => Math.max(a, b)) - first + 1;
-  if (length > MAX_SPANS)
-    throw new UserError(`${width} gives ${length} spans, more than ${MAX_SPANS}: choose a longer width`);
-  const rows = Array.from({ length }, (): number[] => []);
-  for (let row = 0; row < spans.length; row++) rows[spans[row]! - first]?.push(row);
-  return groupingOf([rows.map((_, i) => axis.valueOf((first + i) * axis.width))], rows);
+export function spansOf(column: Column, width: Width): Grouping {
+  if (typeof width !== 'number') return spansOfTime(column, nanosecondsOf(width) / 1e6);
+  if (!(width > 0 && width < Number.POSITIVE_INFINITY && areNumbers(column.values)))
+    throw new UserError(
+      `the width ${width} does not fit the column ${column.name}\nFor numbers, expected a number above 0. For times, expected a text such as 500ms, 10s, 5min, 1h or 1d`,
+    );
+  const spans = (column.values as number[]).map((value) => Math.floor(value / width + slackOf(value, width)));
+  return groupingOfSpans(spans, (span) => span * width);
 }
 
-/** Makes a moving window that ends at each row, for `rolling`. As in pandas, a width of n rows gives NaN for the first n - 1 rows. */
-export function windowsOf(values: readonly unknown[] | undefined, width: Width, rowCount: number): Grouping {
-  if (!values && !(Number.isInteger(Number(width)) && Number(width) >= 1))
+/** As in pandas, the spans are counted from the midnight before the first instant. */
+function spansOfTime(column: Column, widthMs: number): Grouping {
+  if (!Number.isInteger(widthMs)) throw new UserError('resample: a span must be whole milliseconds long');
+  const [unit, first] = [namedUnit(column), column.values.find((value) => !isMissing(value))];
+  // a duration of 2e9 ns has the size of a Unix time in seconds
+  if (unit && first !== undefined && !(Math.abs((Number(first) * unit) / 1e6 - toUnixMs(first)) < 1))
     throw new UserError(
-      `${width} is not a valid number of rows: for a span of time, name the column of times with the option "on"`,
+      `resample: ${column.name} holds no instants: give the width as a number in its unit, such as ${(widthMs * 1e6) / unit}`,
     );
-  const starts = values?.length ? windowStarts(axisOf(values, width)) : undefined;
-  const minCount = starts ? 1 : Number(width);
+  const times = convertInstants(column.values, toWholeMs);
+  const earliest = times.reduce((a, b) => (b < a ? b : a), Number.POSITIVE_INFINITY);
+  const midnight = Math.floor(earliest / DAY_MS) * DAY_MS;
+  const spans = times.map((ms) => Math.floor((ms - midnight) / widthMs));
+  return groupingOfSpans(spans, (span) => new Date(midnight + span * widthMs));
+}
+
+/** Rounds down. As a number, the last nanosecond of a second would be rounded up to the next second. */
+function toWholeMs(value: unknown): number {
+  if (typeof value === 'string' && /^\d{19}$/.test(value)) return Number(value.slice(0, -6));
+  return Math.floor(toUnixMs(value) + 0.0005); // half a microsecond, for seconds with a fraction
+}
+
+/** Takes the number of each row's span, or NaN. */
+function groupingOfSpans(spans: readonly number[], startOf: (span: number) => unknown): Grouping {
+  const present = spans.filter((span) => !Number.isNaN(span));
+  if (present.length === 0) return groupingOf([[]], []);
+  const first = present.reduce((a, b) => Math.min(a, b));
+  const length = present.reduce((a, b) => Math.max(a, b)) - first + 1;
+  if (!(length <= MAX_SPANS))
+    throw new UserError(`this width gives ${length} spans, more than ${MAX_SPANS}: choose a longer one`);
+  const rows = Array.from({ length }, (): number[] => []);
+  for (let row = 0; row < spans.length; row++) rows[spans[row]! - first]?.push(row);
+  return groupingOf([rows.map((_, i) => startOf(first + i))], rows);
+}
+
+/** Makes a moving window for each row, for `rolling`. As in pandas, a width of n rows gives NaN for the first n - 1 rows. */
+export function windowsOf(on: Column | undefined, width: Width, rowCount: number, options: RollingOptions): Grouping {
+  const starts = on && typeof width !== 'number' ? windowStarts(on, nanosecondsOf(width)) : undefined;
+  const rows = starts ? Number.POSITIVE_INFINITY : rowsInWindow(on, width);
+  const { center = false, minPeriods = starts ? 1 : rows } = options;
+  checkChoice('rolling: center', center, starts ? [false] : [true, false]);
+  if (!(Number.isInteger(minPeriods) && minPeriods >= 0 && minPeriods <= rows))
+    throw new UserError(`rolling: minPeriods must be a number of rows that a window can have, received ${minPeriods}`);
+  const ahead = center ? Math.floor((rows - 1) / 2) : 0;
   return {
-    keys: [values ?? new Array(rowCount).fill(0).map((_, i) => i)],
-    rows: [],
+    keys: [on?.values ?? new Array(rowCount).fill(0).map((_, i) => i)],
     aggregate: (column, name, source) => {
-      presentNumbers(column, source); // throws if a value is not numeric
+      // as in pandas, `count` needs `minPeriods` rows, with values or without
+      const isCount = name === 'count';
+      if (!isCount) presentNumbers(column, source); // throws if a value is not numeric
       const usable = new Float64Array(rowCount);
       const usableBefore = new Int32Array(rowCount + 1);
       let count = 0;
       for (let row = 0; row < rowCount; row++) {
-        const value = Number(column[row] ?? Number.NaN);
+        const value = isCount ? Number(!isMissing(column[row])) : Number(column[row] ?? Number.NaN);
         if (Number.isFinite(value)) usable[count++] = value; // as in pandas, infinite values count as missing
         usableBefore[row + 1] = count;
       }
-      const statistic = movingStatistic(usable.subarray(0, count), name);
+      const statistic = movingStatistic(usable.subarray(0, count), isCount ? 'sum' : name);
       return column.map((_, row) => {
-        const from = usableBefore[starts?.[row] ?? Math.max(0, row + 1 - Number(width))]!;
-        const to = usableBefore[row + 1]!;
-        return to - from < minCount ? Number.NaN : statistic(from, to);
+        const end = row + 1 + ahead;
+        const from = usableBefore[starts?.[row] ?? Math.max(0, end - rows)]!;
+        const to = usableBefore[Math.min(end, rowCount)]!;
+        return to - from < minPeriods ? Number.NaN : statistic(from, to);
       });
     },
   };
 }
 
+function rowsInWindow(on: Column | undefined, width: Width): number {
+  if (on?.values.length && areNumbers(on.values))
+    throw new UserError(
+      `rolling: ${width} can mean rows or a span of ${on.name}\nFor rows, leave out the option "on". For a span, give its unit, as in rolling('10s', { on: 'time_s' })`,
+    );
+  if (Number.isInteger(Number(width)) && Number(width) >= 1) return Number(width);
+  throw new UserError(
+    `${width} is not a valid number of rows: for a span of time, give a text such as 10s, and name the column of times with the option "on"`,
+  );
+}
+
 /** Returns, for each row, the position of the first row in its window. */
-function windowStarts({ coordinates, width }: ReturnType<typeof axisOf>): number[] {
-  if (coordinates.some(Number.isNaN))
+function windowStarts(on: Column, widthNs: number): number[] {
+  if (on.values.some(isMissing))
     throw new UserError('the option "on" needs a value in each row: leave out the other rows with .dropNa()');
+  const unit = namedUnit(on);
+  if (!unit) {
+    const width = BigInt(widthNs);
+    return startsOf(convertInstants(on.values, toUnixNs) as bigint[], (time, end) => end - time >= width);
+  }
+  const width = widthNs / unit;
+  return startsOf(on.values as number[], (time, end) => end - time >= width * (1 - slackOf(end - time, width)));
+}
+
+function startsOf<T>(times: readonly T[], isOutside: (time: T, end: T) => boolean): number[] {
   let start = 0;
-  return coordinates.map((end, row) => {
-    if (!(row === 0 || end >= coordinates[row - 1]!))
-      throw new UserError(
-        'the rows must be sorted by the column of the option "on": call .sortValues(…) first',
-      );
-    // 1e-9 makes up for rounding errors: 0.6 - 0.2 is a little less than 0.4
-    while (coordinates[start]! <= end - width * (1 - 1e-9)) start++;
+  return times.map((end, row) => {
+    if (row > 0 && end < times[row - 1]!)
+      throw new UserError('the rows must be sorted by the column of the option "on": call .sortValues(…) first');
+    while (isOutside(times[start]!, end)) start++;
     return start;
   });
-}
-
-const QUANTILES: Readonly<Record<string, number>> = { min: 0, median: 0.5, max: 1 };
-
-/** Computes a statistic of the values from position `from` up to, but not including, `to`. Neither may decrease from call to call. */
-type MovingStatistic = (from: number, to: number) => number;
-
-function movingStatistic(values: Float64Array, name: string): MovingStatistic {
-  const fraction = QUANTILES[name] ?? percentileFraction(name);
-  if (fraction !== undefined) return movingQuantile(values, fraction);
-  const sum = movingSum(values, (value) => value);
-  // the variance is computed from distances to a value in the window, because the squares of large values would lose digits
-  const distances = movingSum(values, (value, originValue) => value - originValue);
-  const squares = movingSum(values, (value, origin) => (value - origin) ** 2);
-  const variance: MovingStatistic = (from, to) =>
-    Math.max(0, squares(from, to) - distances(from, to) ** 2 / (to - from)) / (to - from - 1);
-  const formulas: Readonly<Record<string, MovingStatistic>> = {
-    count: (from, to) => to - from,
-    sum,
-    mean: (from, to) => sum(from, to) / (to - from),
-    var: variance,
-    std: (from, to) => Math.sqrt(variance(from, to)),
-  };
-  if (formulas[name]) return formulas[name];
-  throw unknownName('statistic of a window', name, [...Object.keys({ ...formulas, ...QUANTILES }), 'p99']);
-}
-
-/**
- * Sums a term for each value. It never subtracts a value that leaves the window, because 1e17 + 1 - 1e17 gives 0. Instead, it sums
- * outwards in both directions from `origin`, a position in the window, and starts again once the window has moved past that position.
- */
-function movingSum(
-  values: Float64Array,
-  term: (value: number, originValue: number) => number,
-): MovingStatistic {
-  const leftSums = new Float64Array(values.length);
-  let [origin, end, rightSum] = [-1, 0, 0];
-  return (from, to) => {
-    if (from > origin) {
-      origin = to - 1;
-      for (let i = origin - 1; i >= from; i--)
-        leftSums[i] = leftSums[i + 1]! + term(values[i]!, values[origin]!);
-      end = origin;
-      rightSum = 0;
-    }
-    while (end < to) rightSum += term(values[end++]!, values[origin]!);
-    return leftSums[from]! + rightSum;
-  };
-}
-
-/** Counts the values of the window by rank in a Fenwick tree, which finds the n-th smallest value in logarithmic time. */
-function movingQuantile(values: Float64Array, fraction: number): MovingStatistic {
-  const order = [...values.keys()].sort((a, b) => values[a]! - values[b]!);
-  const ranks = new Int32Array(values.length);
-  for (const [rank, position] of order.entries()) ranks[position] = rank;
-  const size = 2 ** Math.ceil(Math.log2(values.length + 1));
-  const counts = new Int32Array(size + 1);
-  const update = (position: number, sign: 1 | -1) => {
-    for (let i = ranks[position]! + 1; i <= size; i += i & -i) counts[i]! += sign;
-  };
-  const nthSmallest = (nth: number) => {
-    let [rank, remaining] = [0, nth];
-    for (let step = size / 2; step >= 1; step /= 2) {
-      if (counts[rank + step]! > remaining) continue;
-      rank += step;
-      remaining -= counts[rank]!;
-    }
-    return values[order[rank]!]!;
-  };
-  let [start, end] = [0, 0];
-  return (from, to) => {
-    while (end < to) update(end++, 1);
-    while (start < from) update(start++, -1);
-    return quantileBy(nthSmallest, to - from, fraction);
-  };
 }

@@ -1,5 +1,5 @@
 import { UserError } from '../common/errors.js';
-import { groupOperation } from '../frames/groups.js';
+import { groupOperation } from '../frames/grouping.js';
 import { valuesAt } from '../frames/positions.js';
 import { groupEqualRows, isMissing } from '../frames/values.js';
 import { type Bins, binsOf, edgeFields, type PlotChannel } from './encoding.js';

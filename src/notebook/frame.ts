@@ -1,8 +1,8 @@
 import type { DataFrame, Series } from 'danfojs-node';
 import { danfojs } from '../frames/danfo.js';
-import type { Pivot } from '../frames/frames.js';
+import type { Pivot } from '../frames/group-methods.js';
 import type { JoinType } from '../frames/joined.js';
-import type { Width } from '../frames/windows.js';
+import type { RollingOptions, Width } from '../frames/windows.js';
 
 /** A danfojs DataFrame whose column names TypeScript checks. Each column is also a property, such as `runs.fault`. */
 export type Frame<R extends object = Record<string, unknown>> = TypedFrame<R> & {
@@ -23,8 +23,8 @@ interface TypedFrame<R extends object> extends DataFrame {
   groupby(names: (keyof R & string)[]): Groups;
   /** Groups rows by spans of time, such as `10s`, or by ranges of numbers. Spans without rows are included. */
   resample(width: Width, options: { on: keyof R & string }): Groups;
-  /** For each row, makes the window that ends there. `width` is a number of rows or, with `on`, a span of that column, such as `10s`. */
-  rolling(width: Width, options?: { on?: keyof R & string }): Groups;
+  /** For each row, makes the window that ends there. `width` is a number of rows, or a span such as `10s` of the column `on`. */
+  rolling(width: Width, options?: RollingOptions & { on?: keyof R & string }): Groups;
   /**
    * `{ index: 'fault', columns: 'workers', values: 'outage_s' }` makes a row for each fault, and a column for each number of workers. The
    * cells have the mean of `outage_s`, or another `aggregate`.
