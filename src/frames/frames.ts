@@ -10,8 +10,7 @@ export interface InPlace {
 }
 
 /** Returns patched methods of DataFrame, and new ones such as `pivot`. A method changes its frame only if `inplace` is set. */
-export function frameMethods(
-  { DataFrame, NDframe, Series }: Danfo): ThisType<DataFrame> & object {
+export function frameMethods({ DataFrame, NDframe, Series }: Danfo): ThisType<DataFrame> & object {
   const { drop } = Object.getPrototypeOf(DataFrame.prototype);
   const frameOf = (init: ContentInit) => fromContent(DataFrame, init);
   const statisticMethods = Object.entries(statistics).map(([name, statistic]) => {

@@ -21,7 +21,10 @@ export interface Pivot {
 
 /** Returns the methods of DataFrame that group or join rows. */
 export function groupMethods({ DataFrame }: Danfo, groupsOf: GroupsOf): ThisType<DataFrame> & object {
-  const columnOf = (frame: DataFrame, name: string) => ({ name, values: frame['$getColumnData'](name, false) });
+  const columnOf = (frame: DataFrame, name: string) => ({
+    name,
+    values: frame['$getColumnData'](name, false),
+  });
   return {
     groupby(by: string | string[], options?: object) {
       if (options !== undefined)
@@ -51,7 +54,9 @@ export function groupMethods({ DataFrame }: Danfo, groupsOf: GroupsOf): ThisType
       const measure = nameIn(options.values, 'pivot: the option "values"');
       const { aggregate = 'mean' } = options;
       if (typeof aggregate !== 'string' || Object.hasOwn(cumulative, aggregate))
-        throw new UserError(`pivot: expected one statistic with one result, such as median, received ${aggregate}`);
+        throw new UserError(
+          `pivot: expected one statistic with one result, such as median, received ${aggregate}`,
+        );
       const aggregated = groupsOf(this, [...by, across]).agg({ [measure]: aggregate });
       const cells = contentOf(aggregated).cells.map((column) => column());
       const [headers, results] = cells.slice(by.length) as [unknown[], unknown[]];

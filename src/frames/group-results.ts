@@ -8,7 +8,11 @@ import { normalizeColumn } from './values.js';
 export const RESULT = 'applyOps';
 
 /** Takes a value or a list of values for each group, and returns a value for each row. Rows outside of all groups get a missing one. */
-export function spreadOverRows(values: readonly unknown[], groups: NonNullable<Grouping['rows']>, rowCount: number) {
+export function spreadOverRows(
+  values: readonly unknown[],
+  groups: NonNullable<Grouping['rows']>,
+  rowCount: number,
+) {
   const result = new Array(rowCount).fill(null);
   for (const [i, rows] of groups.entries()) {
     const value = values[i];

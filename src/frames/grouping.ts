@@ -1,6 +1,13 @@
 import { unknownName } from '../common/errors.js';
 import { valuesAt } from './positions.js';
-import { cumulative, percentileFraction, presentNumbers, quantile, type Statistic, statistics } from './statistics.js';
+import {
+  cumulative,
+  percentileFraction,
+  presentNumbers,
+  quantile,
+  type Statistic,
+  statistics,
+} from './statistics.js';
 import { frequencies, groupEqualRows, isMissing } from './values.js';
 
 const operations = new Map<string, Statistic<unknown>>([

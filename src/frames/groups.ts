@@ -65,7 +65,11 @@ export function patchGroups({ DataFrame }: Danfo): GroupsOf {
     return fromContent(DataFrame, selectRows({ ...contentOf(data), columns, cells }, rows));
   };
   /** Puts the keys before a result. As in danfojs, the key `node` is named `node_Group` unless `col` has selected columns. */
-  const withKeys = (groups: Groups, keys: Grouping['keys'], result: ContentInit & { columns: readonly string[] }) => {
+  const withKeys = (
+    groups: Groups,
+    keys: Grouping['keys'],
+    result: ContentInit & { columns: readonly string[] },
+  ) => {
     const names = groups.keyCol.map((name) => (groups.groupColNames ? name : `${name}_Group`));
     const isNew = (_: unknown, i: number) => !result.columns.includes(names[i]!);
     const columns = [...names.filter(isNew), ...result.columns];
@@ -76,7 +80,9 @@ export function patchGroups({ DataFrame }: Danfo): GroupsOf {
     const columns = groups.groupColNames ?? groups.columnName;
     const cells = columns.map((name) => {
       const values = valuesIn(groups.data, name);
-      return normalizeColumn(rowsIn(groups).map((rows) => values[rows[find]((row) => !isMissing(values[row])) ?? -1]));
+      return normalizeColumn(
+        rowsIn(groups).map((rows) => values[rows[find]((row) => !isMissing(values[row])) ?? -1]),
+      );
     });
     return withKeys(groups, groups.grouping.keys, { columns, cells });
   };
@@ -86,14 +92,18 @@ export function patchGroups({ DataFrame }: Danfo): GroupsOf {
       const names = this.groupColNames ?? this.columnName;
       const columnsAt = (rows: readonly number[]) =>
         Object.fromEntries(names.map((name) => [name, valuesAt(valuesIn(this.data, name), rows)]));
-      return Object.fromEntries([...numbersByName(this)].map(([name, i]) => [name, columnsAt(rowsIn(this)[i]!)]));
+      return Object.fromEntries(
+        [...numbersByName(this)].map(([name, i]) => [name, columnsAt(rowsIn(this)[i]!)]),
+      );
     },
     get groups() {
       return this.colDict;
     },
     get keyToValue() {
       const { keys } = this.grouping;
-      return Object.fromEntries([...numbersByName(this)].map(([name, i]) => [name, keys.map((values) => values[i])]));
+      return Object.fromEntries(
+        [...numbersByName(this)].map(([name, i]) => [name, keys.map((values) => values[i])]),
+      );
     },
     get ngroups() {
       return rowsIn(this).length;
@@ -119,7 +129,8 @@ export function patchGroups({ DataFrame }: Danfo): GroupsOf {
       const { index, rowCount } = contentOf(data);
       // a result with a value for each row keeps the labels of the rows, as in pandas, so that it can be added to the frame
       if (!grouping.rows) return fromContent(DataFrame, { columns, cells, index });
-      if (!asked.some(({ name }) => Object.hasOwn(cumulative, name))) return fromContent(DataFrame, { columns, cells });
+      if (!asked.some(({ name }) => Object.hasOwn(cumulative, name)))
+        return fromContent(DataFrame, { columns, cells });
       const byRow = cells.map((values) => spreadOverRows(values, rowsIn(this), rowCount));
       return fromContent(DataFrame, { columns, cells: byRow, index });
     },
@@ -130,7 +141,8 @@ export function patchGroups({ DataFrame }: Danfo): GroupsOf {
       STATISTICS.map((name) => [
         name,
         function (this: Groups, ...args: unknown[]) {
-          if (args.length > 0) throw new UserError(`${name} of groups has no options: choose columns with .col([…])`);
+          if (args.length > 0)
+            throw new UserError(`${name} of groups has no options: choose columns with .col([…])`);
           return this.operations(name.toLowerCase());
         },
       ]),
@@ -140,7 +152,10 @@ export function patchGroups({ DataFrame }: Danfo): GroupsOf {
       return this.operations(...names);
     },
     size() {
-      return withKeys(this, this.grouping.keys, { columns: [RESULT], cells: [rowsIn(this).map(({ length }) => length)] });
+      return withKeys(this, this.grouping.keys, {
+        columns: [RESULT],
+        cells: [rowsIn(this).map(({ length }) => length)],
+      });
     },
     first() {
       return presentAt(this, 'find');
@@ -157,8 +172,12 @@ export function patchGroups({ DataFrame }: Danfo): GroupsOf {
       const keys = this.grouping.keys.map((values) =>
         parts.flatMap(({ rowCount }, i) => new Array(rowCount).fill(values[i])),
       );
+      if (parts.length === 0) return withKeys(this, keys, { columns: [RESULT], cells: [[]] });
       const keepsRows = parts.every(({ index }) => index);
-      return withKeys(this, keys, { ...stack(parts), index: keepsRows ? parts.flatMap(({ index }) => index!) : undefined });
+      return withKeys(this, keys, {
+        ...stack(parts),
+        index: keepsRows ? parts.flatMap(({ index }) => index!) : undefined,
+      });
     },
     getGroup(keys: unknown) {
       const [name, numbers] = [groupName([keys].flat()), numbersByName(this)];
@@ -171,6 +190,10 @@ export function patchGroups({ DataFrame }: Danfo): GroupsOf {
 
   return (data, by, grouping = groupingBy(by.map((name) => valuesIn(data, name)))) =>
     // the copy keeps the groups right if the frame later changes in place
-    Object.assign(Object.create(prototype), { data: data.copy(), keyCol: by.slice(), columnName: data.columns, grouping });
+    Object.assign(Object.create(prototype), {
+      data: data.copy(),
+      keyCol: by.slice(),
+      columnName: data.columns,
+      grouping,
+    });
 }
-

@@ -6,12 +6,18 @@ const { DataFrame, concat } = danfojs();
 const trials = (...trial: unknown[]) => new DataFrame({ trial });
 
 test('keys of different types are refused, unless one frame has no keys', () => {
-  assert.throws(() => trials(1, 2)['merge'](trials('1'), { on: 'trial' }), /trial is a number in the left.*asType/);
+  assert.throws(
+    () => trials(1, 2)['merge'](trials('1'), { on: 'trial' }),
+    /trial is a number in the left.*asType/,
+  );
   assert.deepEqual(trials('a')['merge'](trials(null), { on: 'trial', how: 'outer' }).values, [['a'], [null]]);
 });
 
 test('a join that is unknown or too large is refused', () => {
-  assert.throws(() => trials(1)['merge'](trials(1), { on: 'trial', how: 'cross' }), /unknown kind of join: cross/);
+  assert.throws(
+    () => trials(1)['merge'](trials(1), { on: 'trial', how: 'cross' }),
+    /unknown kind of join: cross/,
+  );
   assert.throws(() => trials(1)['merge'](trials(1), { leftOn: 'trial' }), /unknown option of merge/);
   assert.throws(() => trials(1)['merge'](trials(1)), /"on" needs the name of a column/);
   const same = trials(...new Array(10_000).fill(1));

@@ -1,6 +1,14 @@
 import type { DataFrame, Series } from 'danfojs-node';
 import { UserError, unknownName } from '../common/errors.js';
-import { type Content, type ContentInit, contentOf, type FrameOrSeries, fromContent, type Label, lazyColumn } from './cells.js';
+import {
+  type Content,
+  type ContentInit,
+  contentOf,
+  type FrameOrSeries,
+  fromContent,
+  type Label,
+  lazyColumn,
+} from './cells.js';
 import { checkOptions } from './options.js';
 import { valuesAt } from './positions.js';
 import { type Danfo, isMissing, normalizeColumn, positionsById, rowIds } from './values.js';
@@ -34,7 +42,9 @@ export function joinFrames(left: DataFrame, right: DataFrame, on: string[], how:
   };
   const nonKeys = [...nonKeyColumns(left, leftRows), ...nonKeyColumns(right, rightRows)];
   const keys = leftKeys.map((values, i) =>
-    normalizeColumn(leftRows.map((row, pair) => (row === NO_ROW ? rightKeys[i]![rightRows[pair]!] : values[row]))),
+    normalizeColumn(
+      leftRows.map((row, pair) => (row === NO_ROW ? rightKeys[i]![rightRows[pair]!] : values[row])),
+    ),
   );
   return {
     columns: uniqueNames([...on, ...nonKeys.map(({ name }) => name)], '_'),
@@ -59,7 +69,9 @@ function matchRows(first: readonly number[], second: readonly number[], how: Joi
   const rowsById = positionsById(second);
   const count = first.reduce((sum, id) => sum + (rowsById[id]?.length ?? 0), 0);
   if (count > MAX_JOINED_ROWS)
-    throw new UserError(`merge: keys that repeat in both frames give ${count} rows: name more keys, or use SQL`);
+    throw new UserError(
+      `merge: keys that repeat in both frames give ${count} rows: name more keys, or use SQL`,
+    );
   const [firsts, seconds]: [number[], number[]] = [[], []];
   first.forEach((id, row) => {
     for (const other of rowsById[id] ?? (how === 'inner' ? [] : [NO_ROW])) {
@@ -98,11 +110,15 @@ const labelsOf = (table: FrameOrSeries): readonly Label[] => table['$index'];
 /** Rows keep their labels, as in pandas. Labels cannot repeat in danfojs, so the rows are numbered anew if they would. */
 function oneBelowAnother(tables: readonly FrameOrSeries[], areSeries: boolean): ContentInit {
   const contents = tables.map(contentOf);
-  const stacked = stack(areSeries ? contents.map((one) => ({ ...one, columns: contents[0]!.columns })) : contents);
+  const stacked = stack(
+    areSeries ? contents.map((one) => ({ ...one, columns: contents[0]!.columns })) : contents,
+  );
   const seen = new Set<Label>();
   const isNew = (label: Label) => seen.size < seen.add(label).size;
   const areNumbered = contents.every(({ index }) => !index);
-  return !areNumbered && tables.every((one) => labelsOf(one).every(isNew)) ? { ...stacked, index: [...seen] } : stacked;
+  return !areNumbered && tables.every((one) => labelsOf(one).every(isNew))
+    ? { ...stacked, index: [...seen] }
+    : stacked;
 }
 
 /** Stacks rows without their labels, matching columns by name. Gaps are filled with missing values. */

@@ -14,7 +14,9 @@ export function movingStatistic(values: Float64Array, name: string): MovingStati
   const distances = movingSum(values, (value, originValue) => value - originValue);
   const squares = movingSum(values, (value, origin) => (value - origin) ** 2);
   const variance: MovingStatistic = (from, to) =>
-    to - from < 2 ? Number.NaN : Math.max(0, squares(from, to) - distances(from, to) ** 2 / (to - from)) / (to - from - 1);
+    to - from < 2
+      ? Number.NaN
+      : Math.max(0, squares(from, to) - distances(from, to) ** 2 / (to - from)) / (to - from - 1);
   const formulas: Readonly<Record<string, MovingStatistic>> = {
     sum,
     mean: (from, to) => sum(from, to) / (to - from),
@@ -22,7 +24,11 @@ export function movingStatistic(values: Float64Array, name: string): MovingStati
     std: (from, to) => Math.sqrt(variance(from, to)),
   };
   if (Object.hasOwn(formulas, name)) return formulas[name]!;
-  throw unknownName('statistic of a window', name, ['count', ...Object.keys({ ...formulas, ...QUANTILES }), 'p99']);
+  throw unknownName('statistic of a window', name, [
+    'count',
+    ...Object.keys({ ...formulas, ...QUANTILES }),
+    'p99',
+  ]);
 }
 
 /**

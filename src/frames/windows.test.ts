@@ -7,7 +7,10 @@ const timeline = () => new DataFrame({ time_s: [0, 5, 10], ok: [10, 20, 30] });
 
 test('a window over a column of numbers needs a unit, since a bare number means rows in pandas', () => {
   assert.throws(() => timeline()['rolling'](2, { on: 'time_s' }), /can mean rows or a span of time_s/);
-  assert.deepEqual(timeline()['rolling']('10s', { on: 'time_s' }).mean().column('ok_mean').values, [10, 15, 25]);
+  assert.deepEqual(
+    timeline()['rolling']('10s', { on: 'time_s' }).mean().column('ok_mean').values,
+    [10, 15, 25],
+  );
 });
 
 test('a nanosecond decides about a span and a window', () => {
@@ -18,7 +21,8 @@ test('a nanosecond decides about a span and a window', () => {
 
 test('Unix times are resampled in their own unit, and durations are not taken for them', () => {
   const counts = (name: string, times: number[]) =>
-    new DataFrame({ [name]: times, ok: [1, 1] })['resample']('1s', { on: name }).count().column('ok_count').values;
+    new DataFrame({ [name]: times, ok: [1, 1] })['resample']('1s', { on: name }).count().column('ok_count')
+      .values;
   for (const [unit, perSecond] of Object.entries({ s: 1, ms: 1e3, us: 1e6 }))
     assert.deepEqual(counts(`time_${unit}`, [1.8e9 * perSecond, (1.8e9 + 2) * perSecond]), [1, 0, 1]);
   assert.throws(() => counts('latency_ns', [1.8e9, 1.8e9 + 2]), /holds no instants.*such as 1000000000/);

@@ -44,7 +44,8 @@ function namedUnit({ name, values }: Column): number | undefined {
 const areNumbers = (values: readonly unknown[]) => everyPresent(values, (value) => typeof value === 'number');
 
 /** Makes up for rounding errors: 0.6 / 0.2 is a little less than 3. Whole numbers have none, and may differ by less than this share. */
-const slackOf = (value: number, width: number) => (Number.isInteger(value) && Number.isInteger(width) ? 0 : 1e-9);
+const slackOf = (value: number, width: number) =>
+  Number.isInteger(value) && Number.isInteger(width) ? 0 : 1e-9;
 
 /** Groups rows into spans of equal width, for `resample`. A span without rows is also a group. */
 export function spansOf(column: Column, width: Width): Grouping {
@@ -93,13 +94,20 @@ function groupingOfSpans(spans: readonly number[], startOf: (span: number) => un
 }
 
 /** Makes a moving window for each row, for `rolling`. As in pandas, a width of n rows gives NaN for the first n - 1 rows. */
-export function windowsOf(on: Column | undefined, width: Width, rowCount: number, options: RollingOptions): Grouping {
+export function windowsOf(
+  on: Column | undefined,
+  width: Width,
+  rowCount: number,
+  options: RollingOptions,
+): Grouping {
   const starts = on && typeof width !== 'number' ? windowStarts(on, nanosecondsOf(width)) : undefined;
   const rows = starts ? Number.POSITIVE_INFINITY : rowsInWindow(on, width);
   const { center = false, minPeriods = starts ? 1 : rows } = options;
   checkChoice('rolling: center', center, starts ? [false] : [true, false]);
   if (!(Number.isInteger(minPeriods) && minPeriods >= 0 && minPeriods <= rows))
-    throw new UserError(`rolling: minPeriods must be a number of rows that a window can have, received ${minPeriods}`);
+    throw new UserError(
+      `rolling: minPeriods must be a number of rows that a window can have, received ${minPeriods}`,
+    );
   const ahead = center ? Math.floor((rows - 1) / 2) : 0;
   return {
     keys: [on?.values ?? new Array(rowCount).fill(0).map((_, i) => i)],
@@ -147,14 +155,19 @@ function windowStarts(on: Column, widthNs: number): number[] {
     return startsOf(convertInstants(on.values, toUnixNs) as bigint[], (time, end) => end - time >= width);
   }
   const width = widthNs / unit;
-  return startsOf(on.values as number[], (time, end) => end - time >= width * (1 - slackOf(end - time, width)));
+  return startsOf(
+    on.values as number[],
+    (time, end) => end - time >= width * (1 - slackOf(end - time, width)),
+  );
 }
 
 function startsOf<T>(times: readonly T[], isOutside: (time: T, end: T) => boolean): number[] {
   let start = 0;
   return times.map((end, row) => {
     if (row > 0 && end < times[row - 1]!)
-      throw new UserError('the rows must be sorted by the column of the option "on": call .sortValues(…) first');
+      throw new UserError(
+        'the rows must be sorted by the column of the option "on": call .sortValues(…) first',
+      );
     while (isOutside(times[start]!, end)) start++;
     return start;
   });

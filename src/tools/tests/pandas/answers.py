@@ -12,7 +12,7 @@ NUMBERS = ['workers', 'level', 'ms', 'score']
 
 
 def column(name, values):
-    if name in ('sent_ns', 'done_ns', 'at'):
+    if name in ('sent_ns', 'done_ns', 'when'):
         return pd.Series([pd.NaT if one is None else pd.Timestamp(int(one)) for one in values], dtype='datetime64[ns]')
     types = {'node': object, 'fault': object, 'ok': bool, 'workers': 'int64'}
     return pd.Series(values, dtype=types.get(name, 'float64'))

@@ -31,7 +31,10 @@ const NUMBERS = 't.loc({ columns: NUMBERS })';
 
 /** These calls keep the columns, so any call can follow them. */
 export const STEPS: readonly Call[] = [
-  call('t.sortValues($column, { ascending: $flag })', "t.sort_values($column, ascending=$flag, kind='stable')"),
+  call(
+    't.sortValues($column, { ascending: $flag })',
+    "t.sort_values($column, ascending=$flag, kind='stable')",
+  ),
   call("t.sortValues('score')", "t.sort_values('score', kind='stable')"),
   call('t.sortIndex({ ascending: $flag })', 't.sort_index(ascending=$flag)'),
   call('t.query(t[$number].gt($value))', 't[t[$number] > $value]'),
@@ -46,7 +49,10 @@ export const STEPS: readonly Call[] = [
   call("t.fillNa([$value], { columns: ['ms'] })", "t.fillna({'ms': $value})"),
   call("t.addColumn('ms', f[$small])", 't.assign(ms=f[$small]) if len(t) else t', { refused: 0.3 }),
   call('dfd.concat({ dfList: [t, other], axis: 0 })', 'stacked(t, other)'),
-  call('dfd.concat({ dfList: [t.query(t.ok), t.query(t.ok.eq(false))], axis: 0 })', 'pd.concat([t[t.ok], t[~t.ok]])'),
+  call(
+    'dfd.concat({ dfList: [t.query(t.ok), t.query(t.ok.eq(false))], axis: 0 })',
+    'pd.concat([t[t.ok], t[~t.ok]])',
+  ),
 ];
 
 const OF_SERIES = [
@@ -97,12 +103,17 @@ const OF_SERIES = [
   call('t[$column].nUnique()', 't[$column].nunique()'),
   call('t[$key].valueCounts()', 't[$key].value_counts()', { same: 'labels' }),
   call("t[$column].dropDuplicates({ keep: 'last' })", "t[$column].drop_duplicates(keep='last')"),
-  call('t[$column].sortValues({ ascending: $flag })', "t[$column].sort_values(ascending=$flag, kind='stable')"),
+  call(
+    't[$column].sortValues({ ascending: $flag })',
+    "t[$column].sort_values(ascending=$flag, kind='stable')",
+  ),
   call('t.score.argSort().resetIndex()', "t.score.argsort(kind='stable').reset_index(drop=True)"),
   ...each('head tail', (name) => call(`t[$column].${name}($count)`, `t[$column].${name}($count)`)),
   call('t[$column].loc(f.ok)', 't[$column].loc[f.ok]', { refused: 0.05 }),
   call('t[$column].loc([$count])', 't[$column].loc[[$count]]'),
-  ...each('map apply', (name) => call(`t[$number].${name}((x) => x * 2)`, `t[$number].${name}(lambda x: x * 2)`)),
+  ...each('map apply', (name) =>
+    call(`t[$number].${name}((x) => x * 2)`, `t[$number].${name}(lambda x: x * 2)`),
+  ),
   call("t.score.asType('int32')", "t.score.astype('int32')"),
   ...each('toUpperCase:upper toLowerCase:lower capitalize trim:strip len', (js, py) =>
     call(`t[$text].str.${js}()`, `t[$text].str.${py}()`),
@@ -117,7 +128,9 @@ const OF_SERIES = [
 ];
 
 const OF_FRAMES = [
-  ...each(STATISTICS, (name) => call(`${NUMBERS}.${name}({ axis: $axis })`, `t[NUMBERS].${name}(axis=$axis)`)),
+  ...each(STATISTICS, (name) =>
+    call(`${NUMBERS}.${name}({ axis: $axis })`, `t[NUMBERS].${name}(axis=$axis)`),
+  ),
   ...each(CUMULATIVE, (js, py) =>
     call(`${NUMBERS}.${js}({ axis: $axis })`, `t[NUMBERS].astype(float).${py}(axis=$axis)`),
   ),
@@ -137,16 +150,19 @@ const OF_FRAMES = [
   call('t.iat($count, 5)', 't.iat[$count, 5]'),
   call('t.at($count, $column)', 't.at[$count, $column]'),
   call("t.rename({ [$column]: 'new' })", "t.rename(columns={$column: 'new'})"),
-  call("t.replace($value, 7, { columns: [$small] })", 't.replace({$small: {$value: 7}})'),
+  call('t.replace($value, 7, { columns: [$small] })', 't.replace({$small: {$value: 7}})'),
   call("t.setIndex({ column: 'score', drop: true })", "t.set_index('score')", { refused: 0.3 }),
 ];
 
 const GROUPED = 'statistic(t.groupby($keys), $measure, $statistic).reset_index()';
 const RIGHT = "other.loc({ columns: [...$keys, 'score'] }).rename({ score: 'theirs' })";
 
-const OF_GROUPS = [
+export const OF_GROUPS = [
   call('t.groupby($keys).agg({ [$measure]: $statistic })', GROUPED, ANY_ORDER),
-  call("t.groupby(['level']).agg({ ms: $statistic })", "statistic(t.groupby('level'), 'ms', $statistic).reset_index()"),
+  call(
+    "t.groupby(['level']).agg({ ms: $statistic })",
+    "statistic(t.groupby('level'), 'ms', $statistic).reset_index()",
+  ),
   ...each(STATISTICS, (name) =>
     call(`t.groupby($keys).col([$measure]).${name}()`, GROUPED.replace('$statistic', `'${name}'`), ANY_ORDER),
   ),
@@ -154,10 +170,22 @@ const OF_GROUPS = [
     call(`t.groupby($keys).col(['ms']).${js}().ms_${py}`, `t.groupby($keys).ms.${py}()`),
   ),
   ...each('first last', (name) =>
-    call(`t.groupby($keys).col([$measure]).${name}()`, `t.groupby($keys)[$measure].${name}().reset_index()`, ANY_ORDER),
+    call(
+      `t.groupby($keys).col([$measure]).${name}()`,
+      `t.groupby($keys)[$measure].${name}().reset_index()`,
+      ANY_ORDER,
+    ),
   ),
-  call("t.groupby([$key]).agg({ done_ns: 'max' })", "statistic(t.groupby($key), 'done_ns', 'max').reset_index()", ANY_ORDER),
-  call("t.groupby($keys).col(['ms']).size()", "t.groupby($keys).size().rename('applyOps').reset_index()", ANY_ORDER),
+  call(
+    "t.groupby([$key]).agg({ done_ns: 'max' })",
+    "statistic(t.groupby($key), 'done_ns', 'max').reset_index()",
+    ANY_ORDER,
+  ),
+  call(
+    "t.groupby($keys).col(['ms']).size()",
+    "t.groupby($keys).size().rename('applyOps').reset_index()",
+    ANY_ORDER,
+  ),
   call('t.groupby([$key]).ngroups', 't[$key].nunique()'),
   call("t.groupby(['fault']).getGroup(['pause'])", "t.groupby('fault').get_group('pause')"),
   call(
@@ -176,7 +204,9 @@ const OF_GROUPS = [
       how === 'left' ? {} : ANY_ORDER,
     ),
   ),
-  call('dfd.concat({ dfList: [t.node, f[$number]], axis: 1 })', 'pd.concat([t.node, f[$number]], axis=1)', { same: 'labels' }),
+  call('dfd.concat({ dfList: [t.node, f[$number]], axis: 1 })', 'pd.concat([t.node, f[$number]], axis=1)', {
+    same: 'labels',
+  }),
   call('dfd.concat({ dfList: [t.ms, other[$number]], axis: 0 })', 'stacked(t.ms, other[$number])'),
   call(
     "t.pivot({ index: $index, columns: 'fault', values: $measure, aggregate: $statistic })",
@@ -199,7 +229,7 @@ const OF_GROUPS = [
     "statistic(t.rolling($count, min_periods=$count), 'score', $statistic).to_frame()",
     { refused: 0.7 },
   ),
-  ...each('sent_ns at', (on) =>
+  ...each('sent_ns when', (on) =>
     call(
       `t.sortValues('${on}').rolling($span, { on: '${on}' }).agg({ ms: $statistic })`,
       `(lambda s: s[['${on}']].assign(**{'ms_' + $statistic: statistic(s.set_index('${on}').rolling($span), 'ms', $statistic).values}))(t.sort_values('${on}', kind='stable'))`,

@@ -31,21 +31,21 @@ export function randomTable(random: () => number): Table {
     latency_ns: withGaps(() => integer(1, 999) * 10 ** integer(0, 8)),
     sent_ns: sent.map(String),
     done_ns: withGaps((row) => String(sent[row]! + BigInt(integer(0, 999) * 10 ** integer(0, 7)))),
-    at: full(() => String(START_NS + BigInt(integer(0, 120) * 5e8))),
+    when: full(() => String(START_NS + BigInt(integer(0, 120) * 5e8))),
   };
 }
 
 /** What each `$name` in a call can stand for. Within one call, it always stands for the same. */
 export const ARGUMENTS: Readonly<Record<string, readonly unknown[]>> = {
-  column: ['node', 'fault', 'ok', 'workers', 'level', 'ms', 'latency_ns', 'sent_ns', 'done_ns', 'at'],
+  column: ['node', 'fault', 'ok', 'workers', 'level', 'ms', 'latency_ns', 'sent_ns', 'done_ns', 'when'],
   number: ['workers', 'level', 'ms', 'score', 'latency_ns'],
   small: ['workers', 'level', 'ms'],
   measure: ['ms', 'score', 'latency_ns'],
-  instant: ['sent_ns', 'done_ns', 'at'],
+  instant: ['sent_ns', 'done_ns', 'when'],
   text: ['node', 'fault'],
   key: ['node', 'fault', 'ok', 'workers', 'level'],
   index: ['node', 'ok', 'workers', 'level'],
-  keys: [['node'], ['level'], ['ok'], ['at'], ['done_ns'], ['fault', 'node'], ['workers', 'level', 'ok']],
+  keys: [['node'], ['level'], ['ok'], ['when'], ['done_ns'], ['fault', 'node'], ['workers', 'level', 'ok']],
   value: [-2, -0.5, 0, 1, 2, 2.5, 100_000],
   word: ['leader', 'pause', 'a', 'e'],
   time: ['2026-12-21', '2026-12-20 23:59:45', '2026-12-21T00:00:10.5'],
