@@ -44,7 +44,9 @@ export function completeLogRun(run: RunToIngest, totals: Totals) {
   if (knownStartNs !== undefined) return { facts, offsetNs, notes };
 
   // the load ends just after its last request, so that this one still belongs to it
-  const spanS = Number(((row.arrivals === 'open' ? lastDueNs : lastEndNs) - zeroNs) / 1_000_000n + 1n) / 1000;
+  // pgbench has no rows for requests that are still overdue when it ends, so its last due time may be long before its end
+  const endsWhenDue = row.arrivals === 'open' && tool !== 'pgbench';
+  const spanS = Number(((endsWhenDue ? lastDueNs : lastEndNs) - zeroNs) / 1_000_000n + 1n) / 1000;
   const lastDueS = Number(lastDueNs - zeroNs) / 1e9;
   if (Number.isNaN(row.duration_s)) {
     row.duration_s = spanS;

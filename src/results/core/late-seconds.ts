@@ -1,4 +1,5 @@
 import { ANY_REQUEST } from '../../vocabulary/attempts.js';
+import { NO_FAULT } from '../../vocabulary/faults.js';
 import { OWN_WORKLOAD } from '../../vocabulary/workloads.js';
 
 /** A load may be so light that seconds pass without a request. It has only stopped if about this many are missing in a row. */
@@ -13,7 +14,9 @@ export const STOPPED_SECONDS_SQL = `
   SELECT DISTINCT run_id, usual, unnest(range(second, ceil(next_s)::BIGINT + 1))::INTEGER AS second FROM (
     SELECT run_id, second, lead(second::DOUBLE, 1, duration_s) OVER (run ORDER BY second) AS next_s, median(offered) OVER run AS usual,
       sum(offered) OVER run / (max(second) OVER run + 1) AS per_s
-    FROM due JOIN runs USING (run_id) WHERE workload = '${OWN_WORKLOAD}' AND arrivals = 'open' WINDOW run AS (PARTITION BY run_id)
+    -- a load that is still connecting when the fault comes has no row before its silence, so the second -1 stands in
+    FROM (FROM due UNION ALL BY NAME SELECT DISTINCT run_id, -1 AS second FROM due) JOIN runs USING (run_id)
+    WHERE workload = '${OWN_WORKLOAD}' AND arrivals = 'open' AND (second >= 0 OR fault <> '${NO_FAULT}') WINDOW run AS (PARTITION BY run_id)
   ) WHERE next_s - second - 1 >= greatest(1, ${MIN_MISSING} / per_s)`;
 
 /**

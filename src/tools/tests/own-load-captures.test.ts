@@ -54,6 +54,11 @@ killed      6.5 s     2.0 s          not measured
   assert.deepEqual(recovery, [{ back_s: 6, without_service_s: 6 }]);
 });
 
+test('so is the time until its first row, if the fault came while it was connecting', async (t) => {
+  const { table } = await measured(t, { 'log.31': pgbenchLog(8.5, 20) });
+  assert.match(table, /^killed +6\.5 s/m);
+});
+
 test('a log that never goes on gives a lower bound', async (t) => {
   const { table, recovery } = await measured(t, { 'log.9': pgbenchLog(0, 2) });
   assert.match(table, /^killed +≥ 18 s/m);

@@ -130,6 +130,11 @@ test('the threads of pgbench are one run, and its restarts are one on request', 
   assert.deepEqual([joined.runs.length, joined.requests.at(-1)], [1, 'request ok 9000-9003']);
 });
 
+test('a pgbench that has fallen behind its schedule lasts until its last answer', async (context) => {
+  const log = '0 1 4000 0 1800000000 4000 90\n0 2 7000000 0 1800000008 0 6990000\n';
+  assert.equal((await readLog(context, log)).runs[0]!.duration_s, 8.001);
+});
+
 test('retries in pgbench’s seventh field make no open loop', async (context) => {
   const log = '0 1 4000 0 1800000000 4000 0\n0 2 4000 0 1800000000 9000 2\n';
   assert.equal((await readLog(context, log)).runs[0]!.arrivals, 'closed');
