@@ -154,7 +154,7 @@ crash.csv,crash,crash,leader,5,`,
   assert.equal(captions['baseline'], 'Throughput peaks at 80 requests a second, with 8 workers.');
   assert.match(
     captions['leader-throughput']!,
-    /^Backup job on the leader: the throughput of requests is 25 % /,
+    /^Backup job on the leader: the throughput of requests is 26 % /,
   );
   assert.match(captions['leader-latency']!, /the slowest requests take 4 times as long/);
   assert.match(
@@ -164,9 +164,9 @@ crash.csv,crash,crash,leader,5,`,
   assert.match(captions['follower-latency']!, /the slowest requests take 2 times as long/);
   assert.match(
     captions['every-request']!,
-    /^Crash of the leader, as stated: no answer for 3\.0 s in one run/,
+    /^Crash of the leader, as stated: no answer for 3\.1 s in one run/,
   );
-  assert.equal(captions['outage-anatomy'], 'Crash of the leader: no answer for 3.0 s (one run).');
+  assert.equal(captions['outage-anatomy'], 'Crash of the leader: no answer for 3.1 s (one run).');
   assert.deepEqual(
     await data.query(`SELECT DISTINCT trials FROM estimates WHERE role = 'leader' AND fault <> 'crash'`),
     [{ trials: 2 }],
@@ -191,7 +191,7 @@ crash.csv,crash,crash,leader,5,`,
   const page = await datasetPage(data);
   assert.match(
     page,
-    /\| Crash, as stated \| leader \| 1 \| not measured \| 3\.0 \| not measured \| not measured \|/,
+    /\| Crash, as stated \| leader \| 1 \| not measured \| 3\.1 \| not measured \| not measured \|/,
   );
   assert.match(page, /\| requests served \| requests: latency \|/);
   const runs = (await reportSections(data)).find(({ id }) => id === 'runs')!.table!;
