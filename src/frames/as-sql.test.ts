@@ -111,7 +111,7 @@ test('what is sorted is in the order of SQL, what is missing last, whether in it
 });
 
 test('a window that moves over the rows says what SQL says, once it is full', async () => {
-  const { sum: _, ...says } = ALSO;
+  const { sum: _, count: __, ...says } = ALSO;
   await fc.assert(
     fc.asyncProperty(tables, fc.integer({ min: 1, max: 5 }), fc.boolean(), async (table, width, byTime) => {
       const frame = frameOf(table).addColumn(

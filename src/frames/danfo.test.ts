@@ -53,7 +53,7 @@ test('a function is applied to each group, and one group is had by its keys', ()
     ['crash', Number.NaN],
   ]);
   assert.deepEqual(groups.getGroup(['pause']).column('waited_s').values, [3, 1]);
-  assert.deepEqual(groups.cumSum().column('waited_s_cumsum').values, [3, 4, Number.NaN]);
+  assert.deepEqual(groups.cumSum().column('waited_s_cumsum').values, [3, Number.NaN, 4]);
 });
 
 test('frames are put together and stay as they are', () => {

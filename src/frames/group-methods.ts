@@ -38,7 +38,8 @@ export function groupMethods({ DataFrame }: Danfo, groupsOf: GroupsOf): ThisType
     },
     rolling(width: Width, options: RollingOptions & { on?: string } = {}) {
       checkOptions('rolling', options, ['on', 'center', 'minPeriods']);
-      const on = options.on === undefined ? undefined : columnOf(this, options.on);
+      const on =
+        options.on === undefined ? undefined : columnOf(this, nameIn(options.on, 'rolling: the option "on"'));
       return groupsOf(this, [on?.name ?? 'row'], windowsOf(on, width, this.shape[0]!, options));
     },
     merge(right: DataFrame, options: { on?: string | string[]; how?: JoinType } = {}) {

@@ -115,11 +115,11 @@ export function patchGroups({ DataFrame }: Danfo): GroupsOf {
       return Object.assign(Object.create(prototype), this, { groupColNames: names });
     },
     agg(namesByColumn: Parameters<Groups['agg']>[0]) {
-      if (typeof namesByColumn !== 'object' || Array.isArray(namesByColumn))
+      if (!namesByColumn || typeof namesByColumn !== 'object' || Array.isArray(namesByColumn))
         throw new UserError("agg: expected statistics by column, such as { latency_ms: ['mean', 'p99'] }");
       const { data, keyCol, grouping } = this;
       const asked = Object.entries(namesByColumn).flatMap(([column, names]) =>
-        [names].flat().map((name) => ({ column, name })),
+        [names].flat().map((name) => ({ column, name: String(name) })),
       );
       const results = asked.map(({ column, name }) =>
         grouping.aggregate(valuesIn(data, column), name, `column ${column}`),

@@ -9,6 +9,7 @@ import {
   type Label,
   lazyColumn,
 } from './cells.js';
+import { isTable, labelKey } from './labels.js';
 import { checkOptions } from './options.js';
 import { valuesAt } from './positions.js';
 import { type Danfo, isMissing, normalizeColumn, positionsById, rowIds } from './values.js';
@@ -96,7 +97,7 @@ export function createConcat({ DataFrame, Series }: Danfo): Concat {
   return (options) => {
     checkOptions('concat', options, ['dfList', 'axis']);
     const { dfList, axis = 0 } = options;
-    if (!Array.isArray(dfList) || dfList.length === 0 || !dfList.every((one) => one?.ndim))
+    if (!Array.isArray(dfList) || dfList.length === 0 || !dfList.every(isTable))
       throw new UserError('concat: expected one or more frames, as in { dfList: [first, second], axis: 0 }');
     const areSeries = dfList.every(({ ndim }) => ndim === 1);
     const content = axis === 1 ? sideBySide(dfList) : oneBelowAnother(dfList, areSeries);
@@ -113,11 +114,11 @@ function oneBelowAnother(tables: readonly FrameOrSeries[], areSeries: boolean): 
   const stacked = stack(
     areSeries ? contents.map((one) => ({ ...one, columns: contents[0]!.columns })) : contents,
   );
-  const seen = new Set<Label>();
-  const isNew = (label: Label) => seen.size < seen.add(label).size;
+  const seen = new Set<unknown>();
+  const isNew = (label: Label) => seen.size < seen.add(labelKey(label)).size;
   const areNumbered = contents.every(({ index }) => !index);
   return !areNumbered && tables.every((one) => labelsOf(one).every(isNew))
-    ? { ...stacked, index: [...seen] }
+    ? { ...stacked, index: tables.flatMap(labelsOf) }
     : stacked;
 }
 
@@ -145,12 +146,12 @@ function sideBySide(tables: readonly FrameOrSeries[]): ContentInit {
   const first = lists[0]!;
   if (lists.every((labels) => labels.length === first.length && labels.every((one, i) => one === first[i])))
     return { ...contents[0]!, columns, cells: contents.flatMap(({ cells }) => cells) };
-  const index = [...new Set(lists.flat())];
+  const index = [...new Map(lists.flat().map((label) => [labelKey(label), label])).values()];
   const cells = contents.flatMap((content, i) => {
-    const positions = new Map(lists[i]!.map((label, row) => [label, row]));
+    const positions = new Map(lists[i]!.map((label, row) => [labelKey(label), row]));
     if (positions.size < content.rowCount)
       throw new UserError('concat: rows cannot be matched by labels that repeat: call .resetIndex() first');
-    const rows = index.map((label) => positions.get(label) ?? NO_ROW);
+    const rows = index.map((label) => positions.get(labelKey(label)) ?? NO_ROW);
     return content.cells.map((column) => normalizeColumn(valuesAt(column(), rows)));
   });
   return { columns, cells, index };
