@@ -116,6 +116,11 @@ test('a dataset that leaves out requests keeps the table, and warns those who qu
     assert.deepEqual(await impactByRun(small), byRun);
     assert.match((await leftOutWarning(small, 'select count(*) from requests'))!, /only 1 of its 10 runs/);
     assert.equal(await leftOutWarning(small, 'select count(*) as requests from seconds'), undefined);
+    assert.equal(
+      await leftOutWarning(small, 'select kind, n as requests from errors order by kind, requests'),
+      undefined,
+    );
+    assert.ok(await leftOutWarning(small, 'select count(*) from runs r, requests'));
   });
   assert.equal(await leftOutWarning(data, 'requests'), undefined);
 });

@@ -1,7 +1,9 @@
 import { counted } from '../../common/counted.js';
 import type { Queryable } from '../core/query.js';
 
-const READS_REQUESTS = /(^\s*|\b(from|join)\s+|,\s*)"?(requests|attempts|operations)\b/i;
+/** A name after a comma is a table, unless it is in the list of an `order by` or `group by`. */
+const READS_REQUESTS =
+  /(^\s*|\b(from|join)\s+|,(?<!\bby\s+([\w.]+( desc| asc)?,\s*)+)\s*)"?(requests|attempts|operations)\b/i;
 
 /** Returns a warning if a query reads single requests, and the dataset has left out those of some runs. */
 export async function leftOutWarning(data: Queryable, sql: string): Promise<string | undefined> {
