@@ -1,7 +1,8 @@
+import { setImmediate } from 'node:timers/promises';
 import { format } from 'node:util';
 import { type ConverterSet, createExecutor, type Executor } from 'tslab/dist/executor.js';
 import { completeInQuery, completeInString } from './completion.js';
-import { openDatasets } from './data.js';
+import { openDatasets, runningQueries } from './data.js';
 import { declareQueries, mergeDeclarations, restoreUnassigned } from './declarations.js';
 import { NODE_TYPES, patchTypeResolution, requireFromPackage } from './module-resolution.js';
 import { isFrame, isGroups } from './rows.js';
@@ -13,6 +14,21 @@ Error.stackTraceLimit = 50;
 
 // must run before any TypeScript compiler is created, because a new compiler copies the functions that this call replaces
 patchTypeResolution();
+
+/** Ends the running cell with an error. Undefined between cells. */
+let failCell: ((error: unknown) => void) | undefined;
+
+/**
+ * Lets an error that nothing catches, as in a callback, end the running cell. Otherwise the cell could wait for ever for that callback.
+ * Between cells, the error is only printed. Replaces the handlers of tslab, which print a stack and go on.
+ */
+export function failCellsOnUncaughtErrors(): void {
+  const onError = (error: unknown) => (failCell ? failCell(error) : console.error(shortError(error)));
+  process.removeAllListeners('uncaughtException').on('uncaughtException', onError);
+  process.removeAllListeners('unhandledRejection').on('unhandledRejection', onError);
+  // without a listener, Node warns when a later cell awaits a promise that has failed
+  process.on('rejectionHandled', () => {});
+}
 
 /** Extends tslab's executor. It shows a cell's last value, waits for its outputs, shortens errors, and completes names inside strings. */
 export function createCellExecutor(folder: string, converters: ConverterSet): Executor {
@@ -32,6 +48,7 @@ export function createCellExecutor(folder: string, converters: ConverterSet): Ex
   let newTypes: string | undefined;
   let lastValue: unknown;
   let errors: string[] = [];
+  let hasUncaughtError = false;
   let cancel = (_: Error) => {};
 
   const wrappedConverters: ConverterSet = {
@@ -63,20 +80,33 @@ export function createCellExecutor(folder: string, converters: ConverterSet): Ex
   const executor = createExecutor(folder, wrappedConverters, {
     log: (value) => {
       lastValue = value;
+      // the value is awaited only later. Until then, its failure would count as uncaught
+      if (value instanceof Promise && !(value instanceof OutputPromise)) value.catch(() => {});
     },
     error: (first, ...rest) => {
       // when Ctrl-C stops a cell's code, this exception is the only sign of it, so the cell's queries are interrupted here
       if ((first as NodeJS.ErrnoException)?.code === 'ERR_SCRIPT_EXECUTION_INTERRUPTED') stopQueries();
+      if (hasUncaughtError) return; // tslab reports that the cell was interrupted
       errors.push(rest.length === 0 ? shortError(first, script, executor.locals) : format(first, ...rest));
     },
   });
   const { __tslab__ } = globalThis as unknown as { __tslab__: { require: NodeJS.Require } };
   __tslab__.require = requireFromPackage(__tslab__.require);
   const { execute, interrupt, complete } = executor;
+  const stop = () => {
+    interrupt();
+    cancel(new Error('Interrupted'));
+    stopQueries();
+  };
 
   return Object.assign(executor, {
     execute: async (source: string) => {
-      [script, newTypes, lastValue, errors] = ['', undefined, undefined, []];
+      [script, newTypes, lastValue, errors, hasUncaughtError] = ['', undefined, undefined, [], false];
+      failCell = (error) => {
+        if (errors.length === 0) errors = [shortError(error, script)];
+        hasUncaughtError = true;
+        stop();
+      };
       const interrupted = new Promise<never>((_, reject) => {
         cancel = reject;
       });
@@ -96,18 +126,16 @@ export function createCellExecutor(folder: string, converters: ConverterSet): Ex
             : mergeDeclarations(knownTypes, newTypes, restoreUnassigned(executor.locals, oldLocals));
         }
         await Promise.race([showLastValue(lastValue), interrupted]);
+        await Promise.race([waitForQueries(), interrupted]);
       } catch (error) {
         if (errors.length === 0) errors = [shortError(error, script)];
         ok = false;
       }
+      failCell = undefined;
       if (errors.length > 0) console.error(shortDiagnostics(errors));
       return ok;
     },
-    interrupt: () => {
-      interrupt();
-      cancel(new Error('Interrupted'));
-      stopQueries();
-    },
+    interrupt: stop,
     complete: (source: string, position: number) =>
       completeInQuery(source, position) ?? completeInString(source, position, complete(source, position)),
   });
@@ -115,6 +143,12 @@ export function createCellExecutor(folder: string, converters: ConverterSet): Ex
 
 function stopQueries(): void {
   for (const dataset of openDatasets) dataset.interrupt();
+}
+
+/** Waits for queries that the cell did not await, so that a mistake in one fails this cell, and not the next. */
+async function waitForQueries(): Promise<void> {
+  await Promise.allSettled(runningQueries);
+  await setImmediate(); // Node reports unhandled rejections after the microtasks
 }
 
 async function showLastValue(lastValue: unknown): Promise<void> {

@@ -16,6 +16,9 @@ const MAX_ROWS = 1_000_000;
 /** The open datasets, so that stopping a cell can interrupt their queries. */
 export const openDatasets = new Set<Dataset>();
 
+/** The queries that have no answer yet. A cell waits for them. */
+export const runningQueries = new Set<Promise<unknown>>();
+
 export interface Data extends Omit<Dataset, 'frame'> {
   /**
    * Runs an SQL query (in DuckDB’s dialect). In a notebook, the rows are typed.
@@ -51,10 +54,12 @@ export async function openDataset(folder: string = defaultDataset()): Promise<Da
   openDatasets.add(dataset);
   let hasWarned = false;
   const answer = async <A>(result: Promise<A>, text: string, parameters?: QueryParameters): Promise<A> => {
-    const [rows, warning] = await Promise.all([
+    const running = Promise.all([
       explainErrors(result, text, parameters),
       hasWarned ? undefined : leftOutWarning(dataset, text).catch(() => undefined), // the user's own query tells what is wrong
     ]);
+    runningQueries.add(running);
+    const [rows, warning] = await running.finally(() => runningQueries.delete(running));
     if (warning && !hasWarned) console.warn(`warning: ${warning}`);
     hasWarned ||= warning !== undefined;
     return rows;

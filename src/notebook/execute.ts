@@ -1,10 +1,8 @@
 /** The child process that runs a notebook's cells. Jupyter's own runner is not used, because it reports skipped cells as successful. */
-import { setImmediate } from 'node:timers/promises';
 import { createConverter } from 'tslab/dist/converter.js';
-import { createCellExecutor } from './cells.js';
+import { createCellExecutor, failCellsOnUncaughtErrors } from './cells.js';
 import { tslabJupyter } from './display.js';
 import { mergeStreams, type Output } from './ipynb.js';
-import { shortError } from './short-error.js';
 
 export interface ExecutionResult {
   /** The outputs of each code cell, up to the first that failed. */
@@ -21,7 +19,6 @@ async function execute(sources: readonly string[]): Promise<ExecutionResult> {
   const converters = { node, browser: node, close: () => node.close() };
   const executor = createCellExecutor(process.cwd(), converters);
   const outputs: Output[][] = [];
-  const uncaught: unknown[] = [];
   const record = (output: Output) => outputs.at(-1)?.push(output);
   for (const name of ['stdout', 'stderr'] as const)
     process[name].write = (chunk: string | Uint8Array, ...rest: unknown[]) => {
@@ -30,17 +27,14 @@ async function execute(sources: readonly string[]): Promise<ExecutionResult> {
       if (typeof callback === 'function') process.nextTick(callback);
       return true;
     };
-  process.on('unhandledRejection', (reason) => uncaught.push(reason));
-  process.on('uncaughtException', (error) => uncaught.push(error));
+  failCellsOnUncaughtErrors();
   tslabJupyter.lastWriteDisplayData = ({ data, metadata }) =>
     record({ output_type: 'display_data', data, metadata });
 
   for (const [cell, source] of sources.entries()) {
     outputs.push([]);
     const ok: boolean = await executor.execute(source);
-    await setImmediate();
-    const errors = [...(ok ? [] : [stderrOf(outputs[cell]!)]), ...uncaught.map((one) => shortError(one))];
-    if (errors.length > 0) return { outputs, failed: { cell, message: errors.join('\n') } };
+    if (!ok) return { outputs, failed: { cell, message: stderrOf(outputs[cell]!) } };
   }
   return { outputs: outputs.map(mergeStreams) };
 }

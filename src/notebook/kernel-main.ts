@@ -3,7 +3,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import tslabExecutor from 'tslab/dist/executor.js';
 import { JupyterHandlerImpl } from 'tslab/dist/jupyter.js';
 import { startKernel } from 'tslab/dist/main.js';
-import { createCellExecutor } from './cells.js';
+import { createCellExecutor, failCellsOnUncaughtErrors } from './cells.js';
 
 /** tslab skips any cell that arrives within this time after an error. We delay the error reply as long, so that the next cell runs. */
 const SKIP_AFTER_ERROR_MS = 200;
@@ -41,3 +41,4 @@ prototype.handleExecute = async function (request, send, display) {
 
 tslabExecutor.createExecutor = createCellExecutor;
 startKernel({ configPath: process.argv[2], enableFindLocal: false });
+failCellsOnUncaughtErrors();

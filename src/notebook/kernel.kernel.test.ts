@@ -38,7 +38,7 @@ test('the installed kernel runs in any folder, shows last expressions, and short
   const JUPYTER_DATA_DIR = join(dataset, 'jupyter');
   const installed = await execa({ env: { JUPYTER_DATA_DIR } })`node ${main} kernel install`;
   assert.match(installed.stdout, new RegExp(`^${JUPYTER_DATA_DIR}/kernels/${KERNEL}\n`));
-  const [, figure, frame, grouped, unawaited, misspelt, wrong] = await ask(
+  const [, figure, frame, grouped, unawaited, misspelt, wrong, lastLine, assigned, callback] = await ask(
     [
       `import { openDataset, show } from 'dqlite-reliability';\nconst data = await openDataset();
        const runs = await data.frame('select scenario, workers from runs');`,
@@ -51,6 +51,9 @@ test('the installed kernel runs in any folder, shows last expressions, and short
       `show(data.sql('select 1 as one'))`,
       `await data.sql('select scenari from runs');`,
       `await data.figure('baselin')`,
+      `data.sql('select scenari from runs')`,
+      `const rows = data.sql('select scenari from runs');`,
+      `await new Promise(() => setTimeout(() => { throw new Error('in a callback'); }))`,
     ],
     { JUPYTER_DATA_DIR },
     dataset,
@@ -58,12 +61,15 @@ test('the installed kernel runs in any folder, shows last expressions, and short
   const [first] = figure!.outputs;
   assert.ok(first?.output_type === 'display_data');
   assert.match(String(first.data['image/png']), /^iVBOR/);
-  assert.ok(first.data['application/vnd.vegalite.v5+json']);
   assert.match(JSON.stringify(frame!.outputs), /<th[^>]*>scenario/);
   assert.match(JSON.stringify(grouped!.outputs), /<th[^>]*>workers_median/);
   assert.match(JSON.stringify(unawaited!.outputs), /<th[^>]*>one/);
-  assert.equal(misspelt!.status, 'error');
-  assert.equal(printedText(misspelt!), 'no such column: scenari (did you mean scenario?)\n');
+  for (const reply of [misspelt!, lastLine!, assigned!]) {
+    assert.equal(reply.status, 'error');
+    assert.equal(printedText(reply), 'no such column: scenari (did you mean scenario?)\n');
+  }
+  assert.equal(callback!.status, 'error');
+  assert.match(printedText(callback!), /^Error: in a callback\nat: [^\n]*\n$/);
   assert.match(printedText(wrong!), /^unknown figure: baselin \(did you mean baseline\?\)\n[^\n]*\n$/);
   await execa({ env: { JUPYTER_DATA_DIR } })`node ${main} kernel uninstall`;
   assert.equal(existsSync(join(JUPYTER_DATA_DIR, 'kernels', KERNEL)), false);

@@ -3,6 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { afterAll, test } from 'vitest';
 import { packagePath } from '../common/paths.js';
+import { EXAMPLE } from '../dataset/places.js';
 import { writeTestNotebook } from '../tools/testing/write-notebook.js';
 import type { Notebook } from './ipynb.js';
 import { runNotebook } from './run.js';
@@ -19,6 +20,26 @@ test('every error names its cell', async () => {
   assert.match((await fails('Promise.reject(new Error("nobody waits"));', '1'))!, /nobody waits/);
   assert.match((await fails('const n: number = "one";', '1'))!, /code cell 1 .*\n1:7 - Type 'string'/);
   assert.match((await fails('process.exit(3)'))!, /ended early/);
+});
+
+test('a mistake in SQL is one line, and fails its own cell, also without await', async () => {
+  const open = `import { openDataset } from 'dqlite-reliability';\nconst data = await openDataset();`;
+  for (const cell of [
+    `data.sql('select fualt from runs')`,
+    `const rows = data.frame('select fualt from runs');`,
+  ]) {
+    const path = await writeTestNotebook(folder, [open, cell, '1']);
+    const { problem } = await runNotebook(path, { dataset: EXAMPLE });
+    assert.equal(problem, `code cell 2 (${cell}):\nno such column: fualt (did you mean fault?)`);
+  }
+});
+
+test('an error in a callback ends the cell that waits for the callback', async () => {
+  const never = `new Promise((done) => { setInterval(() => done(JSON.parse('{')), 1); })`;
+  for (const cell of [never, `const parsed = await ${never};`]) {
+    const { problem } = await runNotebook(await writeTestNotebook(folder, [cell]), {});
+    assert.match(problem!, /^code cell 1 .*\nSyntaxError: .*JSON/);
+  }
 });
 
 test('writes outputs only on request, and compares them with those in the file', async () => {

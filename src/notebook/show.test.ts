@@ -5,6 +5,7 @@ import { svgSize } from '../render/svg.js';
 import { type MimeBundle, tslabJupyter } from './display.js';
 import { plot } from './plot.js';
 import { say, show, waitForOutputs } from './show.js';
+import { vegaLite } from './vega-lite.js';
 
 let shown: MimeBundle[];
 beforeEach(() => {
@@ -34,15 +35,32 @@ test('shows rows as a table, with dashes for missing values, and escapes markup'
   assert.match(html, /&lt;i&gt;/);
 });
 
-test('shows a plot as a picture with double resolution, and as Vega-Lite', async () => {
+test('shows a plot so large that its letters match the text of Jupyter, which has 14 px', async () => {
   const drawn = await plot(rows, { mark: 'bar', x: 'latency_ms', y: 'node' });
   assert.ok('svg' in drawn);
+  let shownWidth = 0;
+  tslabJupyter.lastWriteDisplayData = ({ data, metadata }) => {
+    shown.push(data);
+    shownWidth = Object(metadata)['image/png'].width;
+  };
   await show(drawn);
   const [bundle] = shown;
   const png = Buffer.from(String(bundle!['image/png']), 'base64');
   const [width, height] = svgSize(drawn.svg);
   assert.deepEqual([png.readUInt32BE(16), png.readUInt32BE(20)], [2 * width, 2 * height].map(Math.ceil));
-  const spec = bundle!['application/vnd.vegalite.v5+json'] as { $schema: string; data: { values: object[] } };
+  const sizes = [...drawn.svg.matchAll(/font-size="([\d.]+)px"/g)].map(([, px]) => Number(px));
+  const shownSizes = new Set(sizes.map((px) => (px * shownWidth) / width));
+  assert.deepEqual(shownSizes, new Set([13.5, 14.25, 12]), 'labels, titles and a footnote');
+  assert.deepEqual(Object.keys(bundle!), ['image/png', 'text/plain']);
+});
+
+test('shows an interactive spec also as Vega-Lite', async () => {
+  const encoding = { x: { field: 'latency_ms', type: 'quantitative' } };
+  await show(vegaLite({ mark: { type: 'point', tooltip: true }, encoding }, rows));
+  const spec = shown[0]!['application/vnd.vegalite.v5+json'] as {
+    $schema: string;
+    data: { values: object[] };
+  };
   assert.match(spec.$schema, /\/v5\.json$/);
   assert.equal(spec.data.values.length, 2);
 });

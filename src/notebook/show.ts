@@ -5,6 +5,7 @@ import { textTable } from '../common/table.js';
 import { number } from '../figures/parts/words.js';
 import { isMissing } from '../frames/values.js';
 import { svgSize } from '../render/svg.js';
+import { widthInPx } from '../render/width.js';
 import { currentDisplay, type Display, type MimeBundle } from './display.js';
 import type { Drawing } from './drawing.js';
 import { isFrame, type TableLike, tableColumns, tableRows } from './rows.js';
@@ -15,9 +16,16 @@ const VEGA_LITE_5 = 'https://vega.github.io/schema/vega-lite/v5.json';
 /** A longer spec is left out of the output, because it would bloat the notebook file. The PNG is still shown. */
 const MAX_SPEC_LENGTH = 1_000_000;
 
+/** Pictures are made for print, with letters of 9 px. The text of Jupyter has 14 px, and its tables have 12 px. */
+const ZOOM = 1.5;
+
+/** A picture is not enlarged beyond this width, which is about that of a cell. */
+const MAX_ZOOMED_WIDTH_PX = ZOOM * widthInPx('full');
+
 /**
  * Displays a figure, a plot or a table below the cell. A table may be the rows of a query, or a danfojs DataFrame or Series. Only its first
- * 50 rows are shown. If the dataset lacks the data for a figure, a sentence says what is missing.
+ * 50 rows are shown. A picture is enlarged by half, to match the text. If the dataset lacks the data for a figure, a sentence says what is
+ * missing.
  *
  * The cell waits for the output, even without `await`.
  */
@@ -80,14 +88,19 @@ async function showDrawing(drawing: Drawing, display: Display): Promise<void> {
   }
   const { title, caption, svg, spec, png } = drawing;
   const [width, height] = svgSize(svg);
+  const zoom = Math.max(1, Math.min(ZOOM, MAX_ZOOMED_WIDTH_PX / width));
   const json = JSON.stringify({ ...spec, $schema: VEGA_LITE_5 });
+  // JupyterLab and VS Code prefer a spec to the picture, and draw it at the size for print. That is only worth it for a user's interactive spec
+  const isInteractive = drawing.name === 'plot' && /"(params|tooltip)":/.test(json);
   display(
     {
       'image/png': Buffer.from(await png(2)).toString('base64'),
-      ...(json.length < MAX_SPEC_LENGTH ? { 'application/vnd.vegalite.v5+json': JSON.parse(json) } : {}),
+      ...(isInteractive && json.length < MAX_SPEC_LENGTH
+        ? { 'application/vnd.vegalite.v5+json': JSON.parse(json) }
+        : {}),
       'text/plain': [title, caption].filter(Boolean).join('\n'),
     },
-    { 'image/png': { width, height } },
+    { 'image/png': { width: Math.round(zoom * width), height: Math.round(zoom * height) } },
   );
   if (caption) display(sentenceBundle(['', ''], [caption]));
 }
