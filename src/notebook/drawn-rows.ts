@@ -1,8 +1,10 @@
 import { UserError } from '../common/errors.js';
+import { convertInstants, toUnixMs } from '../common/instants.js';
 import { groupOperation } from '../frames/grouping.js';
 import { valuesAt } from '../frames/positions.js';
 import { groupEqualRows, isMissing } from '../frames/values.js';
-import { type Bins, binsOf, edgeFields, type PlotChannel } from './encoding.js';
+import { type Bins, binsOf, edgeFields } from './bins.js';
+import type { PlotChannel } from './encoding.js';
 import { type Channel, channelOptions, facetsOf, type PlotOptions } from './plot-options.js';
 import { type Columns, type DataRow, toVegaRow } from './rows.js';
 
@@ -26,9 +28,7 @@ export async function drawnRows(columns: Columns, options: PlotOptions<DataRow>)
     const defaultTitle = field === undefined ? 'Number of rows' : `${prefix}${field.replace(/\s+/g, ' ')}`;
     const settings = { title: title === undefined ? defaultTitle : title, scale, zero, aggregate };
     const rawColumn = columns.get(field ?? '') ?? first;
-    // datasets have Unix time in ns, and Vega expects ms
-    const inMs = (value: unknown) => (/^\d{16,19}$/.test(String(value)) ? Number(value) / 1e6 : value);
-    const column = scale === 'time' ? rawColumn.map(inMs) : rawColumn;
+    const column = scale === 'time' && field ? convertInstants(rawColumn, toUnixMs) : rawColumn;
     if (aggregate || field === undefined) {
       const name = aggregate ?? 'count';
       const combine = groupOperation(OPERATION_NAMES[name] ?? name);
@@ -53,6 +53,8 @@ export async function drawnRows(columns: Columns, options: PlotOptions<DataRow>)
   };
   const [x, y] = [await prepare(options.x), await prepare(options.y)];
   const color = options.color ? await prepare(options.color) : undefined;
+  const { order } = options;
+  if (order !== undefined && columns.has(order) && !keys.has(order)) keys.set(order, columns.get(order)!);
 
   const equalRows = () => (keys.size > 0 ? groupEqualRows([...keys.values()]) : [[...first.keys()]]);
   const groups = aggregates.size > 0 ? equalRows() : first.map((_, row) => [row]);

@@ -1,7 +1,7 @@
-import { isInstant } from '../common/instants.js';
-import { powersOfTen } from '../figures/parts/axis.js';
+import { isInstant, toUnixMs } from '../common/instants.js';
+import { logTicks, powersOfTen } from '../figures/parts/axis.js';
 import { SERIES_COLOURS } from '../render/theme.js';
-import { loadVega } from '../render/view.js';
+import { type Bins, edgeFields } from './bins.js';
 import type { Channel } from './plot-options.js';
 import type { DataRow } from './rows.js';
 
@@ -12,60 +12,96 @@ export interface PlotChannel extends Pick<Exclude<Channel<DataRow>, string>, 'sc
   readonly bins?: Bins;
 }
 
-function encodeChannel(channel: PlotChannel, rows: DataRow[]): Record<string, unknown> {
+/** Returns what Vega-Lite calls the type of a channel: names, numbers or times. */
+export function typeOf({ field, scale, bins }: PlotChannel, rows: readonly DataRow[]) {
+  if (scale === 'time') return 'temporal';
+  if (bins || scale === 'linear' || scale === 'log') return 'quantitative';
+  if (scale) return 'nominal';
+  const present = rows.map((row) => row[field]).filter((value) => value !== null);
+  if (present.some((value) => typeof value === 'number')) return 'quantitative';
+  return present.length > 0 && present.every(isInstant) ? 'temporal' : 'nominal';
+}
+
+/** Returns the place of a value on an axis of numbers or times, or NaN if it has none. */
+export function numberOf(value: unknown): number {
+  if (typeof value === 'number') return value;
+  if (isInstant(value)) return toUnixMs(value);
+  return value === null || value === '' ? Number.NaN : Number(value);
+}
+
+export function encodeChannel(channel: PlotChannel, rows: readonly DataRow[]): Record<string, unknown> {
   const { field, title, scale, zero, bins } = channel;
-  const base = { field: vegaName(field), title };
-  if (bins?.vegaLiteOption) {
-    const axis = bins.areIntegers ? { format: ',d' } : undefined;
-    return { ...base, type: 'quantitative', bin: bins.vegaLiteOption, axis };
-  }
-  const column = rows.map((row) => row[field]);
-  const isNumber = column.some((value) => typeof value === 'number');
-  const present = column.filter((value) => value !== null && value !== undefined);
-  const areInstants = present.length > 0 && present.every(isInstant);
-  if (scale === 'time' || (!scale && !isNumber && areInstants)) {
-    const utcTitle = title === field ? `${title} (UTC)` : title;
-    return { ...base, title: utcTitle, type: 'temporal', axis: { format: TIME_FORMATS } };
-  }
-  if (scale === 'nominal' || (!scale && !isNumber)) return { ...base, type: 'nominal', sort: null };
-  if (scale !== 'log') return { ...base, type: 'quantitative', scale: { zero: zero ?? true } };
-  const axis = { values: powersOfTen(column.map((value) => Number(value ?? 0))) };
-  return { ...base, type: 'quantitative', scale: { type: 'log', nice: true }, axis };
+  const type = typeOf(channel, rows);
+  const base = { field: vegaName(field), title, type };
+  const bin = bins?.vegaLiteOption;
+  if (type === 'temporal')
+    return {
+      ...base,
+      bin,
+      title: title === field ? `${title} (UTC)` : title,
+      axis: { format: bin ? BIN_TIME_FORMAT : TIME_FORMATS },
+    };
+  if (bin) return { ...base, bin, axis: bins.areIntegers ? { format: ',d' } : undefined };
+  if (type === 'nominal') return { ...base, sort: null };
+  if (scale !== 'log') return { ...base, scale: { zero: zero ?? true } };
+  const fields = bins ? Object.values(edgeFields(field)) : [field];
+  const powers = powersOfTen(fields.flatMap((name) => rows.map((row) => numberOf(row[name]))));
+  return { ...base, ...logAxis(powers[0]!, powers.at(-1)!) };
+}
+
+/** A logarithmic axis between two powers of ten. */
+function logAxis(low: number, high: number) {
+  const domain = low === high ? [low / 10, high * 10] : [low, high];
+  return { scale: { type: 'log', domain }, axis: { values: logTicks(domain), format: ',~r' } };
 }
 
 /** Shows times of day as 14:30, as tables do. Days and months keep Vega's default format. */
 const TIME_FORMATS = { hours: '%H:%M', minutes: '%H:%M' };
+
+/** The edges of bins are no round times. */
+const BIN_TIME_FORMAT = '%d %b %H:%M:%S';
 
 /** Escapes the characters of a column name that Vega would read as a path or as code, as in `max(a.ms)` or `it's`. */
 export function vegaName(field: string): string {
   return field.replace(/[^\p{L}\p{N}_ ()]/gu, (char) => `_${char.codePointAt(0)}_`) || '_';
 }
 
-export const ZERO_BASED_MARKS = ['bar', 'area'];
-
-/** The length in px of the shortest bar on a logarithmic axis. Without this padding, that bar would be invisible. */
-const MIN_BAR_PX = 12;
-
-/** Returns the names of the columns that hold the two edges of each bin. */
-export const edgeFields = (field: string) => ({ from: `${field} (from)`, to: `${field} (to)` });
-
-/** Encodes x or y. A logarithmic axis has no 0, so bars and areas begin at its lower end. A binned bar or rectangle spans its whole bin. */
+/** Encodes an axis along which no mark grows. A binned bar or rectangle spans its whole bin. */
 export function encodePosition(name: 'x' | 'y', channel: PlotChannel, mark: string, values: DataRow[]) {
   const encoded = encodeChannel(channel, values);
-  const { scale, bins, field, aggregate } = channel;
-  if (name === 'x' && encoded['type'] === 'nominal') encoded['axis'] = { labelOverlap: 'greedy' }; // hides labels that would overlap
+  const { scale, bins, field } = channel;
+  // a rectangle takes its size from a bin or a name, so each number counts as a name
+  if (mark === 'rect' && !bins && encoded['type'] === 'quantitative')
+    Object.assign(encoded, {
+      type: 'ordinal',
+      scale: { reverse: name === 'y' },
+      axis: { labelAngle: 0, format: ',~r' },
+    });
+  // hides labels that would overlap
+  if (name === 'x' && /nominal|ordinal/.test(String(encoded['type'])))
+    encoded['axis'] = { ...Object(encoded['axis']), labelOverlap: 'greedy' };
   if (scale === 'log' && bins && ['bar', 'rect'].includes(mark)) {
     const { from, to } = edgeFields(field);
     const start = { ...encoded, field: vegaName(from), bin: 'binned' };
     return { [name]: start, [`${name}2`]: { field: vegaName(to) } };
   }
-  if (scale === 'log' && !bins && ZERO_BASED_MARKS.includes(mark)) {
-    const logScale = { type: 'log', nice: !aggregate, padding: MIN_BAR_PX };
-    return { [name]: { ...encoded, stack: null, scale: logScale } };
-  }
-  // counts and sums add up, so they can be stacked. Other aggregates cannot
-  const canStack = !aggregate || ['count', 'sum'].includes(aggregate);
-  return { [name]: canStack ? encoded : { ...encoded, stack: null } };
+  return { [name]: encoded };
+}
+
+/** On a logarithmic axis, the shortest bar stands for at least this many times the value at which the axis begins. */
+const MIN_LOG_BAR = 1.5;
+
+/** The length in px of the shortest bar on an axis that does not begin at 0. */
+const MIN_BAR_PX = 12;
+
+/** Encodes the axis along which bars, areas or rules grow. If it has no 0, it begins below the least value, which would have no length. */
+export function encodeLength(channel: PlotChannel, values: DataRow[], isStacked: boolean): object {
+  const encoded = { ...encodeChannel(channel, values), stack: isStacked ? 'zero' : null };
+  if (channel.scale !== 'log')
+    return channel.zero === false ? { ...encoded, scale: { zero: false, padding: MIN_BAR_PX } } : encoded;
+  const numbers = values.map((row) => numberOf(row[channel.field]));
+  const powers = powersOfTen(numbers.flatMap((value) => [value / MIN_LOG_BAR, value]));
+  return { ...encoded, ...logAxis(powers[0]!, powers.at(-1)!) };
 }
 
 /** Tells apart categories that have to share a colour: points also differ in shape, and lines in dashes. Other marks have only colour. */
@@ -83,7 +119,7 @@ export function encodeColour(color: PlotChannel, mark: string, values: DataRow[]
   const base = encodeChannel(color, values);
   if (base['type'] !== 'nominal') {
     const { type } = (base['scale'] ?? {}) as { type?: string };
-    return { color: { ...base, scale: type ? { type } : {} } };
+    return { color: { ...base, axis: undefined, scale: type ? { type } : {} } };
   }
   const categories = distinctValues(color.field, values);
   const second = SECOND_CHANNEL[mark];
@@ -95,55 +131,4 @@ export function encodeColour(color: PlotChannel, mark: string, values: DataRow[]
 
 export function distinctValues(field: string, values: readonly DataRow[]): unknown[] {
   return [...new Set(values.map((row) => row[field]))];
-}
-
-/** Bins of numbers that are equally wide on their axis. */
-export interface Bins {
-  indexOf(value: number): number;
-  at(index: number): { from: number; middle: number; to: number };
-  /** The option `bin` of Vega-Lite that makes the same bins. Undefined on a logarithmic scale, where Vega-Lite cannot bin. */
-  readonly vegaLiteOption?: object;
-  readonly areIntegers?: boolean;
-}
-
-export async function binsOf(column: readonly unknown[], maxbins: number, isLog: boolean): Promise<Bins> {
-  const { bin, extent } = await loadVega();
-  const numbers = column.filter((value) => typeof value === 'number' && !Number.isNaN(value)) as number[];
-  const [low = 0, high = 0] = extent(numbers);
-  if (isLog) return logarithmicBins(Math.log10(low), Math.log10(high), maxbins);
-  const areIntegers = numbers.every(Number.isInteger);
-  // without `+ 1`, the last bin would hold one more integer than the others
-  const domain = areIntegers ? { extent: [low, high + 1], minstep: 1 } : { extent: [low, high] };
-  const { start, stop, step } = bin({ maxbins, ...domain });
-  return {
-    areIntegers,
-    vegaLiteOption: { extent: [start, stop], step },
-    indexOf: (value) => Math.floor((Math.min(value, stop - step) - start) / step + 1e-14),
-    at(index) {
-      const from = start + step * index;
-      return { from, middle: from + step / 2, to: from + step };
-    },
-  };
-}
-
-/** `low` and `high` are the logarithms (to base 10) of the smallest and the largest number. */
-function logarithmicBins(low: number, high: number, maxBins: number): Bins {
-  const perDecade = binsPerDecade(low, high, maxBins);
-  const last = Math.ceil(high * perDecade) - 1;
-  // the last digit of a power differs between releases of Node, and would change the saved outputs of a notebook
-  const edge = (index: number) => Number((10 ** (index / perDecade)).toPrecision(12));
-  return {
-    indexOf: (value) => Math.min(Math.floor(Math.log10(value) * perDecade), last),
-    at: (index) => ({ from: edge(index), middle: edge(index + 0.5), to: edge(index + 1) }),
-  };
-}
-
-/** Returns the number of bins per power of ten, to get at most `maxBins` in all. It is below 1 if a bin covers several powers. */
-function binsPerDecade(low: number, high: number, maxBins: number): number {
-  const fits = (perDecade: number) => Math.ceil(high * perDecade) - Math.floor(low * perDecade) <= maxBins;
-  const finest = [10, 5, 4, 3, 2, 1].find(fits);
-  if (finest) return finest;
-  let powers = 2;
-  while (!fits(1 / powers) && powers < high - low) powers++;
-  return 1 / powers;
 }

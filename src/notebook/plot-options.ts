@@ -2,6 +2,7 @@ import type { Width } from '../render/width.js';
 import type { DataRow } from './rows.js';
 
 export const MARKS = ['line', 'bar', 'point', 'area', 'tick', 'boxplot', 'rule', 'rect'] as const;
+export const SCALES = ['linear', 'log', 'time', 'nominal'] as const;
 export const AGGREGATES = ['count', 'sum', 'mean', 'median', 'min', 'max', 'q1', 'q3', 'stdev'] as const;
 
 /** What x, y or the colour shows: the name of a column, or a column with options. */
@@ -11,8 +12,11 @@ export type Channel<R> =
       /** The name of the column. It may be left out if `aggregate` is `count`. */
       readonly field?: keyof R & string;
       readonly title?: string | null;
-      /** Default: `linear` for numbers, `time` (in UTC) for dates, otherwise `nominal`, which keeps the order of the rows. */
-      readonly scale?: 'linear' | 'log' | 'time' | 'nominal';
+      /**
+       * Default: `linear` for numbers, `time` (in UTC) for dates, otherwise `nominal`, which keeps the order of the rows.
+       * `time` also takes Unix times in s, ms, µs or ns.
+       */
+      readonly scale?: (typeof SCALES)[number];
       /** Whether a linear axis begins at 0. Default: true. */
       readonly zero?: boolean;
       /** Groups numbers into about this many bins, or 10 for `true`. The bins are equally wide on the scale. */
@@ -26,6 +30,13 @@ export interface PlotOptions<R> {
   readonly x: Channel<R>;
   readonly y: Channel<R>;
   readonly color?: Channel<R>;
+  /**
+   * Whether bars or areas at the same place are put on top of each other. If not, bars stand side by side, and areas are translucent.
+   * Default: only counts and sums are stacked, because latencies and percentiles do not add up.
+   */
+  readonly stack?: boolean;
+  /** The order in which a line joins its points, for a curve that bends back: that of a column, or of the `rows`. Default: along the axis. */
+  readonly order?: (keyof R & string) | 'rows';
   /** Draws a small plot for each value of a column. `row` and `column` make a grid, with a small plot for each pair of values. */
   readonly facet?:
     | (keyof R & string)
@@ -44,5 +55,9 @@ export function channelOptions(channel: Channel<DataRow>): Exclude<Channel<DataR
 }
 
 export function facetsOf({ facet }: PlotOptions<DataRow>): string[] {
-  return typeof facet === 'object' ? Object.values(facet) : facet ? [facet] : [];
+  return typeof facet === 'object'
+    ? Object.values(facet).filter((one) => one !== undefined)
+    : facet
+      ? [facet]
+      : [];
 }

@@ -27,15 +27,8 @@ test('refuses zeros and stacks on a logarithmic axis', async () => {
     plot(zero, { mark: 'point', x: 'node', y }),
     /^UserError: ms is 0, negative or infinite in 1 of 4 rows/,
   );
-  await assert.rejects(plot(waits, { mark: 'bar', x: 'fault', y }), /3 values at 2 positions/);
-  const colours = {
-    mark: 'bar',
-    x: 'fault',
-    y: { aggregate: 'count', scale: 'log' },
-    color: 'node',
-  } as const;
-  await assert.rejects(plot(waits, colours), /3 values at 2 positions/);
-  await bars(plot(waits, { ...colours, facet: 'node' }));
+  const stacked = { mark: 'bar', x: 'fault', y, color: 'node', stack: true } as const;
+  await assert.rejects(plot(waits, stacked), /can only be stacked on a linear axis/);
 });
 
 test('ranges on a logarithmic scale have equal widths, and contain every value once', async () => {

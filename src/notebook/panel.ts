@@ -1,0 +1,141 @@
+/** Makes the Vega-Lite spec of one plot, or of each panel of a faceted plot, so that no mark hides another. */
+import { UserError } from '../common/errors.js';
+import type { DrawnRows } from './drawn-rows.js';
+import {
+  encodeColour,
+  encodeLength,
+  encodePosition,
+  type PlotChannel,
+  typeOf,
+  vegaName,
+} from './encoding.js';
+import { countCovered, coveredNote, equalIn } from './plot-notes.js';
+import { facetsOf, type PlotOptions } from './plot-options.js';
+import type { DataRow } from './rows.js';
+import { type Arrangement, sideBySide } from './side-by-side.js';
+
+type Options = PlotOptions<DataRow>;
+
+const ROW_NUMBER = '(row)';
+
+/** The outline of a bar keeps it visible if it is very short or very narrow. */
+const OUTLINE_PX = 0.6;
+
+export function panelOf(
+  options: Options,
+  rows: DrawnRows,
+): { panel: object; values: DataRow[]; notes: string[] } {
+  const { mark, height } = options;
+  const { x, y, color } = rows;
+  const valueAxis = valueAxisOf(rows);
+  const placeAxis = valueAxis === 'x' ? 'y' : 'x';
+  const isStacked = isStackedOn(options, valueAxis && rows[valueAxis]);
+  const grows = valueAxis !== undefined && ['bar', 'area', 'rule'].includes(mark);
+  const standsInGroups = valueAxis !== undefined && ['bar', 'boxplot', 'rule'].includes(mark);
+  const arranged: Arrangement = standsInGroups
+    ? sideBySide(options, rows, placeAxis, isStacked)
+    : inOrder(options, rows);
+  const colours: { color?: object } = color ? encodeColour(color, mark, rows.values) : {};
+  const isOriented = valueAxis !== undefined && !['point', 'tick', 'rect'].includes(mark);
+  const panel = {
+    mark: {
+      type: mark,
+      // with numbers on both axes, Vega-Lite cannot infer the direction
+      ...(isOriented ? { orient: valueAxis === 'x' ? 'horizontal' : 'vertical' } : {}),
+      ...styleOf(options, rows, isStacked),
+      ...arranged.mark,
+    },
+    height: arranged.height ?? height,
+    encoding: {
+      ...encodePosition('x', x, mark, rows.values),
+      ...encodePosition('y', y, mark, rows.values),
+      ...(grows ? { [valueAxis]: encodeLength(rows[valueAxis], rows.values, isStacked) } : {}),
+      ...colours,
+      ...(mark === 'bar' && color ? { stroke: colours.color } : {}),
+      ...arranged.encoding,
+    },
+  };
+  const notes = isStacked ? [] : overlapNotes(options, rows, valueAxis && rows[placeAxis]);
+  return { panel, values: arranged.values, notes };
+}
+
+/** Returns the axis that measures the marks; the other one places them. Undefined if both have names or bins, as in a heat map. */
+function valueAxisOf({ values, x, y }: DrawnRows): 'x' | 'y' | undefined {
+  const rank = (channel: PlotChannel) => {
+    const type = typeOf(channel, values);
+    if (channel.bins || type === 'nominal') return 0;
+    return channel.aggregate ? 3 : type === 'quantitative' ? 2 : 1;
+  };
+  const [across, up] = [rank(x), rank(y)];
+  if (across === 0 && up === 0) return undefined;
+  return across > up ? 'x' : 'y';
+}
+
+/** @throws UserError if the user asks for stacks on an axis on which their lengths have no meaning */
+function isStackedOn({ mark, stack }: Options, length: PlotChannel | undefined): boolean {
+  const beginsAtZero = length !== undefined && length.scale !== 'log' && length.zero !== false;
+  if (stack && !beginsAtZero)
+    throw new UserError(
+      `${mark}s can only be stacked on a linear axis of numbers that begins at 0: leave out "stack"`,
+    );
+  const addsUp = length?.aggregate === 'count' || length?.aggregate === 'sum';
+  return stack ?? (beginsAtZero && addsUp && (mark === 'bar' || mark === 'area'));
+}
+
+function styleOf(options: Options, { values, color }: DrawnRows, isStacked: boolean): object {
+  switch (options.mark) {
+    case 'line':
+      return { point: true };
+    case 'bar':
+      return { strokeWidth: OUTLINE_PX, binSpacing: 1 + OUTLINE_PX, ...(color ? {} : { stroke: '$strong' }) };
+    case 'rule':
+      return { strokeWidth: 2, strokeCap: 'square' }; // the cap shows a rule of length 0
+    case 'boxplot':
+      // the default median is white, and would hide a narrow box
+      return { box: { opacity: 0.55 }, median: { color: '$ink' } };
+    case 'area': {
+      const series = equalIn(values, [...facetsOf(options), ...(color ? [color.field] : [])]);
+      // an area of one point has no width
+      const point = series.some((rows) => rows.length === 1);
+      return { point, line: true, ...(color && !isStacked ? { fillOpacity: 0.2 } : {}) };
+    }
+    default:
+      return {};
+  }
+}
+
+function inOrder({ order }: Options, { values }: DrawnRows): Arrangement {
+  if (order === undefined) return { values };
+  if (!(order in values[0]!))
+    return {
+      values: values.map((row, i) => ({ ...row, [ROW_NUMBER]: i })),
+      encoding: { order: { field: ROW_NUMBER, type: 'quantitative' } },
+    };
+  if (values.some((row) => row[order] === null))
+    throw new UserError(`the line cannot follow ${order}, which is missing in some rows: leave them out`);
+  return { values, encoding: { order: { field: vegaName(order), type: 'ordinal' } } };
+}
+
+/** @throws UserError if a rectangle would hide one with another colour */
+function overlapNotes(
+  options: Options,
+  { values, x, y, color }: DrawnRows,
+  place: PlotChannel | undefined,
+): string[] {
+  const { mark, order } = options;
+  const facets = facetsOf(options);
+  const notes: string[] = [];
+  if (place && ['bar', 'rule', 'line', 'area'].includes(mark) && order === undefined) {
+    const placed = values.filter((row) => row[place.field] !== null);
+    const marks = equalIn(placed, [place.field, ...facets, ...(color ? [color.field] : [])]);
+    if (marks.length < placed.length)
+      notes.push(`Several rows have the same ${place.field}, and each is drawn.`);
+  }
+  if (place && ['bar', 'rule', 'boxplot'].includes(mark)) return notes;
+  const covered = countCovered(values, [x.field, y.field, ...facets], color);
+  if (covered > 0 && (mark === 'rect' || mark === 'bar'))
+    throw new UserError(
+      `rows with the same x and y differ in ${color!.field}, so one would hide the other: give color an aggregate such as 'mean', or use facet`,
+    );
+  return covered > 0 ? [...notes, coveredNote(covered, values.length)] : notes;
+}

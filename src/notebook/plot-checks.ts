@@ -1,0 +1,106 @@
+/** Checks the options of a plot at run time, because types do not cover the columns of a danfojs frame, or options from JSON. */
+import { inspect } from 'node:util';
+import { UserError, unknownName } from '../common/errors.js';
+import { parseWidth } from '../render/width.js';
+import { AGGREGATES, channelOptions, facetsOf, MARKS, type PlotOptions, SCALES } from './plot-options.js';
+import type { Columns, DataRow } from './rows.js';
+
+/** The names that an option may have, or a test of its value. */
+type Rule = readonly string[] | { expected: string; accepts(value: unknown): boolean };
+
+const isText = (value: unknown) => typeof value === 'string';
+const isObject = (value: unknown) => typeof value === 'object' && value !== null && !Array.isArray(value);
+const isPositive = (value: unknown) => Number.isFinite(value) && (value as number) > 0;
+const isCount = (value: unknown) => Number.isInteger(value) && isPositive(value);
+
+const COLUMN: Rule = { expected: 'the name of a column', accepts: isText };
+const BOOLEAN: Rule = { expected: 'true or false', accepts: (value) => typeof value === 'boolean' };
+const TITLE: Rule = { expected: 'a text', accepts: (value) => value === null || isText(value) };
+const CHANNEL = {
+  expected: 'the name of a column, or { field: … }',
+  accepts: (value: unknown) => isText(value) || isObject(value),
+};
+
+const PLOT_RULES: Record<keyof PlotOptions<DataRow>, Rule> = {
+  mark: MARKS,
+  x: CHANNEL,
+  y: CHANNEL,
+  color: CHANNEL,
+  stack: BOOLEAN,
+  order: { ...COLUMN, expected: "the name of a column, or 'rows'" },
+  facet: { ...CHANNEL, expected: 'the name of a column, or { row: …, column: … }' },
+  columns: { expected: 'a whole number above 0', accepts: isCount },
+  title: TITLE,
+  width: {
+    expected: "'full', 'column', 'slide', or a number of px",
+    accepts: (value) => isPositive(value) || (isText(value) && parseWidth(value) === value),
+  },
+  height: { expected: 'a number of px', accepts: isPositive },
+};
+
+const CHANNEL_RULES: Record<keyof ReturnType<typeof channelOptions>, Rule> = {
+  field: COLUMN,
+  title: TITLE,
+  scale: SCALES,
+  zero: BOOLEAN,
+  bin: {
+    expected: 'true, or a number of bins',
+    accepts: (value) => typeof value === 'boolean' || isCount(value),
+  },
+  aggregate: AGGREGATES,
+};
+
+/** @throws UserError for an unknown option or value, and for an option that would have no effect */
+export function checkOptions(options: PlotOptions<DataRow>): void {
+  checkRules(Object(options), PLOT_RULES, '');
+  const { mark, x, y, color, facet, stack, order }: PlotOptions<DataRow> = Object(options);
+  if (mark === undefined) throw new UserError(`mark is missing\nThere are: ${MARKS.join(', ')}`);
+  for (const [name, channel] of Object.entries({ x, y, color })) {
+    if (channel === undefined && name !== 'color')
+      throw new UserError(`${name} is missing\nExpected: ${CHANNEL.expected}`);
+    if (typeof channel !== 'object') continue;
+    checkRules(channel, CHANNEL_RULES, `${name}.`);
+    if (channel.bin && channel.aggregate)
+      throw new UserError(`${name} has both "bin" and "aggregate": bin one axis, and aggregate the other`);
+  }
+  if (typeof facet === 'object') checkRules(facet, { row: COLUMN, column: COLUMN }, 'facet.');
+  if (stack && mark !== 'bar' && mark !== 'area')
+    throw new UserError(`only bars and areas can be stacked: leave out "stack", or use mark: 'area'`);
+  if (order !== undefined && mark !== 'line')
+    throw new UserError('only a line has an "order": to order the names on an axis, sort the rows');
+}
+
+function checkRules(options: object, rules: Record<string, Rule>, prefix: string): void {
+  for (const [name, value] of Object.entries(options)) {
+    if (!Object.hasOwn(rules, name))
+      throw unknownName(
+        'option',
+        prefix + name,
+        Object.keys(rules).map((known) => prefix + known),
+      );
+    const rule = rules[name]!;
+    if (value === undefined) continue;
+    if (!('accepts' in rule)) {
+      if (!rule.includes(value)) throw unknownName(name, isText(value) ? value : inspect(value), rule);
+    } else if (!rule.accepts(value))
+      throw new UserError(`${prefix}${name} is ${inspect(value)}\nExpected: ${rule.expected}`);
+  }
+}
+
+/** @throws UserError if the options name a column that the table lacks */
+export function checkColumns(options: PlotOptions<DataRow>, columns: Columns): void {
+  const { x, y, color, order } = options;
+  const names = [...columns.keys()];
+  const checkName = (name: string) => {
+    if (!columns.has(name)) throw unknownName('column', name, names);
+  };
+  for (const [name, channel] of Object.entries({ x, y, color })) {
+    if (channel === undefined) continue;
+    const { field, aggregate } = channelOptions(channel);
+    if (field !== undefined) checkName(field);
+    else if (aggregate !== 'count')
+      throw new UserError(`${name} has no column\nThere are: ${names.join(', ')}`);
+  }
+  for (const field of facetsOf(options)) checkName(field);
+  if (order !== undefined && order !== 'rows') checkName(order);
+}

@@ -1,0 +1,46 @@
+/** The notes below a plot, which tell of values that cannot be seen. */
+import { groupBy } from '../common/group.js';
+import type { DrawnRows } from './drawn-rows.js';
+import { numberOf, type PlotChannel, typeOf } from './encoding.js';
+import { channelOptions, type PlotOptions } from './plot-options.js';
+import type { Columns, DataRow } from './rows.js';
+
+const outOf = (part: number, all: number) => `${part.toLocaleString('en')} of ${all.toLocaleString('en')}`;
+
+/** Vega leaves out a row without a number or a time. A missing name is drawn, as `null`. */
+export function missingNotes(columns: Columns, options: PlotOptions<DataRow>, rows: DrawnRows): string[] {
+  const notes = (['x', 'y', 'color'] as const).flatMap((name) => {
+    const channel = rows[name];
+    if (!channel || typeOf(channel, rows.values) === 'nominal') return [];
+    const { field = '' } = channelOptions(options[name]!);
+    const column = channel.aggregate ? rows.values.map((row) => row[channel.field]) : columns.get(field)!;
+    const count = column.filter((value) => !Number.isFinite(numberOf(value ?? null))).length;
+    const lack = channel.aggregate
+      ? `groups without a ${channel.field}`
+      : `rows without a value for ${field}`;
+    return count === 0 ? [] : `Not drawn: ${outOf(count, column.length)} ${lack}.`;
+  });
+  return [...new Set(notes)];
+}
+
+/** Groups the rows that are equal in these fields. */
+export function equalIn(values: readonly DataRow[], fields: readonly string[]): DataRow[][] {
+  return [...groupBy(values, (row) => JSON.stringify(fields.map((field) => row[field]))).values()];
+}
+
+/** Returns the number of rows that lie exactly below a row with another colour. `place` names the fields of both axes and the facets. */
+export function countCovered(
+  values: readonly DataRow[],
+  place: readonly string[],
+  color?: PlotChannel,
+): number {
+  if (!color) return 0;
+  const present = values.filter((row) => place.every((field) => row[field] !== null));
+  return equalIn(present, place).flatMap((rows) =>
+    rows.filter((row) => row[color.field] !== rows.at(-1)![color.field]),
+  ).length;
+}
+
+export function coveredNote(count: number, all: number): string {
+  return `Exactly below another colour: ${outOf(count, all)} values.`;
+}
