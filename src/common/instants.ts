@@ -3,8 +3,12 @@ import { UserError } from './errors.js';
 /** A time without a time zone, such as `2026-05-01 12:00:00.123`. The program YCSB writes a colon instead of the decimal point. */
 const ZONELESS = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d)(:\d\d)?(?:[.,:](\d+))?$/;
 
+/** The form in which `dateRange` of danfojs writes times. */
+const AMERICAN = /^\d\d?\/\d\d?\/\d{4}, \d\d?:\d\d:\d\d\s[AP]M$/;
+
 /** Marks a time without a zone as UTC, so that its meaning does not depend on the machine. Returns any other text unchanged. */
 export function assumeUtc(text: string): string {
+  if (AMERICAN.test(text)) return `${text} UTC`;
   return text.replace(
     ZONELESS,
     (_, day, minutes, seconds = ':00', fraction = '0') => `${day}T${minutes}${seconds}.${fraction}Z`,
@@ -13,7 +17,8 @@ export function assumeUtc(text: string): string {
 
 /** Whether a value is a Date, or a text such as `2026-05-01` or `2026-05-01 12:00`. */
 export function isInstant(value: unknown): boolean {
-  return value instanceof Date || /^\d{4}-\d\d-\d\d($|[T ]\d\d:\d\d)/.test(String(value));
+  if (typeof value !== 'string') return value instanceof Date;
+  return /^\d{4}-\d\d-\d\d($|[T ]\d\d:\d\d)/.test(value) || AMERICAN.test(value);
 }
 
 /** The nanoseconds in a unit of Unix time, by its number of digits. From 2001 to 2286, it has 10 in s, 13 in ms, 16 in µs and 19 in ns. */
@@ -22,7 +27,7 @@ const NS_BY_DIGITS: Readonly<Record<number, number>> = { 10: 1e9, 13: 1e6, 16: 1
 /** Returns the nanoseconds in the unit of a Unix time, or undefined if the value is none. */
 function unitOf(value: unknown): number | undefined {
   if (typeof value !== 'number')
-    return NS_BY_DIGITS[/^([1-9]\d*)(\.\d+)?$/.exec(String(value))?.[1]!.length ?? 0];
+    return NS_BY_DIGITS[/^([1-9]\d*)(\.\d+)?$/.exec(String(value))?.[1]?.length ?? 0];
   for (let low = 1e9, unit = 1e9; unit >= 1; low *= 1000, unit /= 1000)
     if (value >= low && value < low * 10) return unit;
   return undefined;

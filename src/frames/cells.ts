@@ -156,7 +156,15 @@ export function storageMethods({ NDframe }: Danfo): ThisType<Internals> & object
     loadObjectIntoNdframe({ data, columns, ...init }: ContentInit & { data: object }) {
       const wrapper = data as { [INIT]?: ContentInit };
       if (wrapper[INIT]) return this.$setContent(wrapper[INIT]);
-      const byName = Array.isArray(data) ? objectsToColumns(data) : Object.entries(data);
+      let byName = Array.isArray(data) ? objectsToColumns(data) : Object.entries(data);
+      if (
+        this.$isSeries ||
+        !byName.every(([, values]) => Array.isArray(values) || ArrayBuffer.isView(values))
+      )
+        throw new UserError('expected an array of values for each column: for a Series, pass its .values');
+      // as in pandas, names that the data has select its columns. Other names rename them, as in danfojs
+      const selected = columns?.map((name) => byName.find(([own]) => own === name));
+      if (selected?.length && selected.every(Boolean)) byName = selected as typeof byName;
       const cells = byName.map(([, values]) => normalizeColumn(values));
       const lengths = cells.map((values) => values.length);
       if (new Set(lengths).size > 1) throw new UserError(`columns of different lengths: ${lengths}`);
@@ -176,6 +184,9 @@ function objectsToColumns(rows: readonly Record<string, unknown>[]): [string, un
 function rowsToColumns(rows: readonly unknown[], names: readonly string[] = []): unknown[][] {
   if (rows.length === 0) return names.map(() => []);
   if (!Array.isArray(rows[0])) return [normalizeColumn(rows)];
+  const { length } = rows[0];
+  const other = rows.findIndex((row) => (row as unknown[])?.length !== length);
+  if (other >= 0) throw new UserError(`expected ${length} values in row ${other}, as in the first row`);
   return rows[0].map((_, i) => normalizeColumn((rows as unknown[][]).map((row) => row[i])));
 }
 

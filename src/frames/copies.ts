@@ -7,7 +7,17 @@ interface Reads {
   /** What the copy was made from. A change in place replaces it. */
   readonly source: unknown;
   count: number;
-  copy?: unknown;
+  copy?: readonly unknown[];
+  /** Some items of `copy`, which show whether a caller has since sorted or shortened it. */
+  probes?: readonly unknown[];
+}
+
+const PROBES = 16;
+
+function probesOf(items: readonly unknown[]): unknown[] {
+  const probes: unknown[] = [items.length];
+  for (let i = 0; i <= PROBES; i++) probes.push(items[Math.floor((i * (items.length - 1)) / PROBES)]);
+  return probes;
 }
 
 /**
@@ -16,7 +26,7 @@ interface Reads {
  */
 function createCopier() {
   let readsByTable: WeakMap<object, Reads> | undefined;
-  return (table: object, source: unknown, copy: () => unknown): unknown => {
+  return (table: object, source: unknown, copy: () => readonly unknown[]): unknown => {
     if (!readsByTable) {
       readsByTable = new WeakMap();
       setImmediate(() => {
@@ -27,7 +37,10 @@ function createCopier() {
     const reads: Reads = earlier && earlier.source === source ? earlier : { source, count: 0 };
     readsByTable.set(table, reads);
     if (++reads.count <= MAX_COPIES) return copy();
-    reads.copy ??= copy();
+    if (!reads.copy || !probesOf(reads.copy).every((item, i) => Object.is(item, reads.probes![i]))) {
+      reads.copy = copy();
+      reads.probes = probesOf(reads.copy);
+    }
     return reads.copy;
   };
 }
@@ -44,7 +57,7 @@ export const copyingGetters: ThisType<FrameOrSeries> & object = {
   get getColumnData() {
     const { cells } = contentOf(this);
     const copy = () => cells.map((column) => column().slice());
-    return copyColumnData(this, cells, () => (this.ndim === 1 ? copy()[0] : copy()));
+    return copyColumnData(this, cells, () => (this.ndim === 1 ? copy()[0]! : copy()));
   },
   get index() {
     const labels: readonly Label[] = this['$index'];

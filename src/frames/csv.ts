@@ -4,6 +4,7 @@ import { csvLine } from '../common/csv.js';
 import { UserError } from '../common/errors.js';
 import { readText } from '../common/read-text.js';
 import { fromContent } from './cells.js';
+import { checkOptions } from './options.js';
 import { type Danfo, isMissing, normalizeColumn } from './values.js';
 
 /** The texts that pandas reads as missing values. */
@@ -13,8 +14,20 @@ const NUMBER = /^\s*[-+]?(\d+\.?\d*|\.\d+)(e[-+]?\d+)?\s*$/i;
 
 /** Papa Parse, the parser that danfojs uses for CSV. */
 export interface Papa {
-  parse(text: string, options: object): { data: Record<string, string>[]; meta: { fields?: string[] } };
+  parse(
+    text: string,
+    options: object,
+  ): {
+    data: Record<string, string>[];
+    meta: { fields?: string[] };
+    errors: { code: string; message: string; row?: number }[];
+  };
 }
+
+const READ_OPTIONS =
+  'frameConfig dynamicTyping header delimiter delimitersToGuess newline quoteChar escapeChar comments preview skipEmptyLines skipFirstNLines transform transformHeader beforeFirstChunk fastMode encoding'.split(
+    ' ',
+  );
 
 type ReadOptions = NonNullable<Parameters<Danfo['readCSV']>[1]> & {
   readonly dynamicTyping?: boolean | Readonly<Record<string, boolean>> | ((column: string) => boolean);
@@ -23,6 +36,7 @@ type ReadOptions = NonNullable<Parameters<Danfo['readCSV']>[1]> & {
 /** Returns `readCSV`. As in pandas, a column of numbers is parsed. It stays text if one of its integers would lose digits. */
 export function csvReader({ DataFrame }: Danfo, { parse }: Papa): Danfo['readCSV'] {
   return async (path, { dynamicTyping = true, frameConfig = {}, ...papaOptions }: ReadOptions = {}) => {
+    checkOptions('readCSV', papaOptions, READ_OPTIONS);
     const isTyped = (name: string, i: number) => {
       if (frameConfig.dtypes?.[i] === 'string') return false;
       if (typeof dynamicTyping === 'function') return dynamicTyping(name);
@@ -35,7 +49,13 @@ export function csvReader({ DataFrame }: Danfo, { parse }: Papa): Danfo['readCSV
     const [first = []] = parse(text, { ...options, header: false, preview: 1 }).data;
     // empty lines are skipped, unless the file has a single column: there, an empty line is a missing value
     const skipEmptyLines = Object.keys(first).length > 1;
-    const { data, meta } = parse(text, { header: true, skipEmptyLines, ...options });
+    const { data, meta, errors } = parse(text, { header: true, skipEmptyLines, ...options });
+    // both would lose values. Too few fields are missing values, as in pandas
+    const error = errors.find(({ code }) => code === 'TooManyFields' || code === 'MissingQuotes');
+    if (error)
+      throw new UserError(
+        `${path}: ${error.message}\nMend the file, or name its separator with { delimiter: ';' }`,
+      );
     const columns = meta.fields ?? Object.keys(first);
     const cells = columns.map((name, i) => {
       const texts = data.map((row) => row[name] ?? '');
@@ -63,7 +83,9 @@ function isExactNumber(text: string): boolean {
 }
 
 /** Writes a DataFrame or Series to a file, or returns the text if there is no `filePath`. Missing values become empty fields. */
-export const toCSV: Danfo['toCSV'] = (table, { filePath, sep = ',', header = true } = {}) => {
+export const toCSV: Danfo['toCSV'] = (table, options = {}) => {
+  checkOptions('toCSV', options, ['filePath', 'sep', 'header']);
+  const { filePath, sep = ',', header = true } = options;
   const cell = (value: unknown) => (isMissing(value) ? null : value);
   const line = (values: readonly unknown[]) => csvLine(values.map(cell), sep);
   const rows = [...(header ? [table.columns] : []), ...(table['$data'] as unknown[][])];

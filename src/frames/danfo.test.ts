@@ -217,7 +217,7 @@ test('booleans for more rows than a frame has are refused', () => {
   const frame = new DataFrame({ ms: [1, 2, 3] });
   const isLong = frame.column('ms').gt(1);
   const two = frame.head(2);
-  assert.throws(() => two.loc({ rows: isLong }), /there is no row or column 2/);
+  assert.throws(() => two.loc({ rows: isLong.values as boolean[] }), /expected 2 values, received 3/);
 });
 
 test('missing values keep their places in rows and columns', () => {
@@ -273,7 +273,7 @@ test('a column of booleans with gaps chooses the rows in which it is true', () =
 });
 
 test('nanoseconds are subtracted only from a column of the same length', () => {
-  assert.throws(() => new Series([10n, 20n]).sub(new Series([1n])), /same length|labels/i);
+  assert.throws(() => new Series([10n, 20n]).sub(new Series([1n])), /lacks the label 1/);
 });
 
 test('an empty label does not select the label 0', () => {

@@ -1,6 +1,14 @@
 import { createRequire } from 'node:module';
 import type { DataFrame } from 'danfojs-node';
 import { packagePath } from '../common/paths.js';
+import {
+  checkArguments,
+  checkConstructor,
+  FRAME_SIGNATURES,
+  SERIES_SIGNATURES,
+  TEXT_SIGNATURES,
+} from './arguments.js';
+import { arithmeticMethods } from './arithmetic.js';
 import { fromContent, lazyColumn, storageMethods } from './cells.js';
 import { copyingGetters } from './copies.js';
 import { csvReader, type Papa, toCSV } from './csv.js';
@@ -8,8 +16,12 @@ import { frameMethods } from './frames.js';
 import { groupMethods } from './group-methods.js';
 import { patchGroups } from './groups.js';
 import { createConcat } from './joined.js';
-import { seriesMethods } from './series.js';
-import { dateRange, printMethods, refuseExcel, sharedMethods, timeMethods } from './shared-methods.js';
+import { jsonFunctions } from './json.js';
+import { withLabelsOf } from './labels.js';
+import { rowMethods } from './rows.js';
+import { seriesMethods, textMethods } from './series.js';
+import { correctedMethods, refuseExcel, sharedMethods } from './shared-methods.js';
+import { createDt, dateRange } from './times.js';
 import { type Danfo, normalizeColumn } from './values.js';
 
 let danfo: Danfo | undefined;
@@ -32,9 +44,10 @@ export function frameFromColumns(
   return fromContent(danfojs().DataFrame, { columns, cells: converted, rowCount: cells[0]?.length ?? 0 });
 }
 
-/** Patches danfojs so that it works as documented, like pandas. */
+/** Patches danfojs so that it follows the rule in docs/frames.md. */
 function patchDanfo(danfo: Danfo, papa: Papa): Danfo {
-  const { DataFrame, Series, NDframe, Utils, Dt } = danfo;
+  const { DataFrame, Series, NDframe, Utils, Str } = danfo;
+  const Dt = createDt(danfo);
   // The exported DataFrame and Series are subclasses, but their methods, such as `head`, return instances of the parent classes.
   // Most patches therefore go to the parent classes, so that these results are patched too.
   const frameParent = Object.getPrototypeOf(DataFrame.prototype);
@@ -42,10 +55,17 @@ function patchDanfo(danfo: Danfo, papa: Papa): Danfo {
   const groupsOf = patchGroups(danfo);
   patch(NDframe.prototype, storageMethods(danfo), copyingGetters, { toJSON: DataFrame.prototype.toJSON });
   patch(frameParent, frameMethods(danfo), groupMethods(danfo, groupsOf));
-  patch(seriesParent, seriesMethods(danfo));
-  for (const parent of [frameParent, seriesParent]) patch(parent, sharedMethods, printMethods(parent));
-  for (const { prototype } of [DataFrame, Series]) patch(prototype, sharedMethods);
-  patch(Dt.prototype, timeMethods);
+  patch(seriesParent, seriesMethods({ ...danfo, Dt }));
+  patch(frameParent, rowMethods(danfo));
+  for (const parent of [frameParent, seriesParent])
+    patch(parent, sharedMethods, arithmeticMethods, correctedMethods(parent));
+  for (const { prototype } of [DataFrame, Series])
+    patch(prototype, { toCSV: frameParent.toCSV, toExcel: refuseExcel });
+  patch(Str.prototype, textMethods(danfo));
+  checkArguments(frameParent, FRAME_SIGNATURES);
+  checkArguments(seriesParent, SERIES_SIGNATURES);
+  checkArguments(Str.prototype, TEXT_SIGNATURES);
+  for (const { prototype } of [danfo.LabelEncoder, danfo.OneHotEncoder]) keepLabels(prototype);
   patch(Utils.prototype, {
     // the original method wrongly returns false if the first value is undefined, a bigint or a Date
     is1DArray: (values: unknown) =>
@@ -53,7 +73,29 @@ function patchDanfo(danfo: Danfo, papa: Papa): Danfo {
   });
   const merge: Danfo['merge'] = ({ left, right, ...options }) => left['merge'](right, options);
   const files = { readCSV: csvReader(danfo, papa), toCSV, readExcel: refuseExcel, toExcel: refuseExcel };
-  return { ...danfo, ...files, concat: createConcat(danfo), dateRange, merge };
+  return {
+    ...danfo,
+    ...files,
+    ...jsonFunctions(danfo),
+    DataFrame: checkConstructor(DataFrame, 'DataFrame'),
+    Series: checkConstructor(Series, 'Series'),
+    Dt,
+    toDateTime: (data) => new Dt(data),
+    getDummies: (table, options) => table.getDummies(options as object),
+    concat: createConcat(danfo),
+    dateRange,
+    merge,
+  };
+}
+
+function keepLabels(encoder: object): void {
+  for (const name of ['transform', 'inverseTransform']) {
+    const original = Reflect.get(encoder, name);
+    if (original)
+      Reflect.set(encoder, name, function (this: unknown, data: unknown) {
+        return withLabelsOf(data, original.call(this, data));
+      });
+  }
 }
 
 function patch(prototype: object, ...patches: object[]): void {

@@ -1,17 +1,23 @@
 import type { DataFrame, Series } from 'danfojs-node';
 import { UserError, unknownName } from '../common/errors.js';
-import { type ContentInit, contentOf, fromContent, returnOrUpdate, valuesOf } from './cells.js';
-import { positionsOf, positionsOfLabels, type Selector, selectColumns, selectRows } from './positions.js';
+import { type ContentInit, contentOf, fromContent } from './cells.js';
+import { asType, fillMissing } from './conversions.js';
+import { valuesForRows } from './labels.js';
+import { checkChoice, checkInteger } from './options.js';
+import {
+  alignMask,
+  isMask,
+  positionsOf,
+  positionsOfLabels,
+  type Selector,
+  selectColumns,
+  selectRows,
+} from './positions.js';
 import { cumulative, type Statistic, statistics } from './statistics.js';
-import { type Danfo, isMissing, normalizeColumn, sortedPositions } from './values.js';
+import { type Danfo, frequencies, isMissing, modesOf, normalizeColumn, sortedPositions } from './values.js';
 
-export interface InPlace {
-  readonly inplace?: boolean;
-}
-
-/** Returns patched methods of DataFrame, and new ones such as `pivot`. A method changes its frame only if `inplace` is set. */
+/** Returns patched methods of DataFrame. */
 export function frameMethods({ DataFrame, NDframe, Series }: Danfo): ThisType<DataFrame> & object {
-  const { drop } = Object.getPrototypeOf(DataFrame.prototype);
   const frameOf = (init: ContentInit) => fromContent(DataFrame, init);
   const statisticMethods = Object.entries(statistics).map(([name, statistic]) => {
     const method = function (this: DataFrame, { axis = 1 } = {}) {
@@ -20,6 +26,18 @@ export function frameMethods({ DataFrame, NDframe, Series }: Danfo): ThisType<Da
     };
     return [name, method];
   });
+
+  // keeps missing values. The original methods drop them, which shifts later values to the wrong rows
+  const cumulativeMethod = (name: string) =>
+    function (this: DataFrame, { axis }: { axis?: 0 | 1 } = {}) {
+      if (axis === undefined)
+        throw new UserError(
+          `cum${name}: danfojs and pandas differ in the default axis\nAdd { axis: 0 } to go down each column, or { axis: 1 } to go along each row`,
+        );
+      const { results } = mapAlongAxis(this, axis, cumulative[`cum${name.toLowerCase()}`]!);
+      const cells = axis === 1 ? this.columns.map((_, i) => results.map((row) => row[i])) : results;
+      return frameOf({ ...contentOf(this), cells });
+    };
 
   const columnIndex = ({ columns }: DataFrame, name: string) => {
     if (!columns.includes(name)) throw unknownName('column', name, columns);
@@ -42,11 +60,21 @@ export function frameMethods({ DataFrame, NDframe, Series }: Danfo): ThisType<Da
   return {
     ...Object.fromEntries(statisticMethods),
 
-    // keeps missing values. The original method drops them, which shifts later values to the wrong rows
-    cumOps(operation: string, axis: 0 | 1, inplace: boolean) {
-      const { results } = mapAlongAxis(this, axis, cumulative[`cum${operation}`]!);
-      const cells = axis === 1 ? this.columns.map((_, i) => results.map((row) => row[i])) : results;
-      return returnOrUpdate(this, frameOf({ ...contentOf(this), cells }), inplace);
+    ...Object.fromEntries(
+      ['Sum', 'Prod', 'Min', 'Max'].map((name) => [`cum${name}`, cumulativeMethod(name)]),
+    ),
+    mode({ axis = 1, keep = 0 } = {}) {
+      checkInteger('mode: keep', keep);
+      const { results, labels } = mapAlongAxis(this, axis, modesOf);
+      return new Series(
+        results.map((modes) => modes[modes.length === 1 ? 0 : keep]),
+        { index: labels },
+      );
+    },
+    nUnique(axis = 1) {
+      checkChoice('nUnique: the axis', axis, [0, 1]);
+      const { results, labels } = mapAlongAxis(this, axis, (values) => frequencies(values).length);
+      return new Series(results, { index: labels });
     },
 
     describe() {
@@ -62,35 +90,40 @@ export function frameMethods({ DataFrame, NDframe, Series }: Danfo): ThisType<Da
     iloc({ rows, columns }: { rows?: Selector; columns?: Selector }) {
       const content = contentOf(this);
       const subset = columns ? selectColumns(content, positionsOf(columns, content.columns.length)) : content;
-      return frameOf(rows ? selectRows(subset, positionsOf(rows, this.shape[0]!)) : subset);
+      return frameOf(
+        rows ? selectRows(subset, positionsOf(alignMask(this, rows, 'iloc'), this.shape[0]!)) : subset,
+      );
     },
     loc({ rows, columns }: { rows?: Selector; columns?: Selector }) {
       const content = contentOf(this);
       const positions = columns && positionsOfLabels(columns, content.columns, 'column');
       const subset = positions ? selectColumns(content, positions) : content;
-      return frameOf(rows ? selectRows(subset, positionsOfLabels(rows, this['$index'], 'label')) : subset);
+      if (!rows) return frameOf(subset);
+      return frameOf(
+        selectRows(subset, positionsOfLabels(alignMask(this, rows, 'loc'), this['$index'], 'label')),
+      );
     },
-    query(condition: Series | boolean[], { inplace = false }: InPlace = {}) {
-      const positions = positionsOf(condition, this.shape[0]!);
-      return returnOrUpdate(this, frameOf(selectRows(contentOf(this), positions)), inplace);
+    query(condition: Series | boolean[]) {
+      const mask = alignMask(this, condition, 'query');
+      const isEmpty = this.shape[0] === 0;
+      if (!isEmpty && !(Array.isArray(mask) && isMask(mask)))
+        throw new UserError("query: expected a boolean for each row, such as frame.node.eq('leader')");
+      const positions = isEmpty ? [] : positionsOf(mask, this.shape[0]!);
+      return frameOf(selectRows(contentOf(this), positions));
     },
-    sortValues(by: string, { ascending = true, inplace = false }: InPlace & { ascending?: boolean } = {}) {
+    sortValues(by: string, { ascending = true } = {}) {
       const positions = sortedPositions(this['$getColumnData'](by, false), ascending);
-      return returnOrUpdate(this, frameOf(selectRows(contentOf(this), positions)), inplace);
-    },
-    // wraps a single name in an array. The original method would match substrings: `fault_confirmed` would also drop `fault`
-    drop({ columns, ...options }: Parameters<DataFrame['drop']>[0] = {}) {
-      return drop.call(this, { ...options, columns: columns === undefined ? undefined : [columns].flat() });
+      return frameOf(selectRows(contentOf(this), positions));
     },
     // axis 1 drops rows and axis 0 drops columns, as in danfojs and unlike pandas
-    dropNa({ axis = 1, inplace = false }: InPlace & { axis?: 0 | 1 } = {}) {
+    dropNa({ axis = 1 } = {}) {
       const content = contentOf(this);
       const cells = content.cells.map((column) => column());
       const isFullRow = (row: number) => !cells.some((values) => isMissing(values[row]));
       const isFullColumn = (i: number) => !cells[i]!.some(isMissing);
       const fullColumns = () => selectColumns(content, [...cells.keys()].filter(isFullColumn));
       const fullRows = () => selectRows(content, [...new Array(content.rowCount).keys()].filter(isFullRow));
-      return returnOrUpdate(this, frameOf(axis === 0 ? fullColumns() : fullRows()), inplace);
+      return frameOf(axis === 0 ? fullColumns() : fullRows());
     },
 
     // passes missing values to `callable`. The original method drops them, which shifts later values to the wrong positions
@@ -103,34 +136,32 @@ export function frameMethods({ DataFrame, NDframe, Series }: Danfo): ThisType<Da
       return new DataFrame(axis === 1 ? results : { ...results }, { ...index, columns: [...this.columns] });
     },
 
-    fillNa(filler: unknown, { columns, inplace = false }: InPlace & { columns?: string[] } = {}) {
-      if (isMissing(filler)) throw new UserError('fillNa: expected a value that replaces missing values');
+    fillNa(filler: unknown, { columns }: { columns?: string[] } = {}) {
       if (Array.isArray(filler) && filler.length !== columns?.length)
         throw new UserError(`fillNa: expected a value for each name in columns, received ${filler.length}`);
       const fill = (values: readonly unknown[], i: number) =>
-        values.map((value) => (isMissing(value) ? (Array.isArray(filler) ? filler[i] : filler) : value));
-      return returnOrUpdate(this, mapColumns(this, columns ?? this.columns, fill), inplace);
+        fillMissing(values, Array.isArray(filler) ? filler[i] : filler);
+      return mapColumns(this, columns ?? this.columns, fill);
     },
-    asType(column: string, type: string, { inplace = false }: InPlace = {}) {
+    asType(column: string, type: string) {
       const result = mapColumns(this, [column], (values) => asType(values, type));
       Object.assign(result, { $dtypes: this.columns.map((name) => (name === column ? type : undefined)) });
-      return returnOrUpdate(this, result, inplace);
+      return result;
     },
-    addColumn(
-      name: string,
-      data: Series | unknown[],
-      { inplace = false, atIndex }: InPlace & { atIndex?: number | string } = {},
-    ) {
+    addColumn(name: string, data: Series | unknown[], { atIndex }: { atIndex?: number | string } = {}) {
       const { columns, cells, index } = contentOf(this);
-      const values = normalizeColumn(Array.isArray(data) ? data : valuesOf(data));
-      if (columns.length > 0 && values.length !== this.shape[0])
-        throw new UserError(`addColumn: expected ${this.shape[0]} values, received ${values.length}`);
+      if (columns.length === 0)
+        return Array.isArray(data)
+          ? new DataFrame({ [name]: data })
+          : frameOf({ ...contentOf(data), columns: [name] });
+      const values = normalizeColumn(valuesForRows(this, data, 'addColumn'));
       const position = typeof atIndex === 'string' ? columnIndex(this, atIndex) : (atIndex ?? columns.length);
+      checkInteger('addColumn: atIndex', position);
       const column = () => values;
-      if (columns.includes(name)) return returnOrUpdate(this, mapColumns(this, [name], column), inplace);
+      if (columns.includes(name)) return mapColumns(this, [name], column);
       const names = columns.toSpliced(position, 0, name);
       const newCells = cells.toSpliced(position, 0, column);
-      return returnOrUpdate(this, frameOf({ columns: names, cells: newCells, index }), inplace);
+      return frameOf({ columns: names, cells: newCells, index });
     },
     $setColumnData(name: string, values: Series | unknown[]) {
       this.addColumn(name, values as Series, { inplace: true });
@@ -162,17 +193,4 @@ function mapAlongAxis<T>(frame: DataFrame, axis: number, compute: Statistic<T>) 
       : [frame['$dataIncolumnFormat'], frame.columns, 'column'];
   const results = (arrays as unknown[][]).map((values, i) => compute(values, `${noun} ${labels[i]}`));
   return { results, labels: [...labels] };
-}
-
-const CONVERTERS: Readonly<Record<string, (value: unknown) => unknown>> = {
-  float32: Number,
-  int32: (value) => Math.trunc(Number(value)),
-  string: String,
-  boolean: Boolean,
-};
-
-export function asType(values: readonly unknown[], type: string): unknown[] {
-  const convert = CONVERTERS[type];
-  if (!convert) throw unknownName('type', type, Object.keys(CONVERTERS));
-  return values.map((value) => (isMissing(value) ? value : convert(value)));
 }

@@ -1,6 +1,6 @@
 import type { Series } from 'danfojs-node';
 import { UserError } from '../common/errors.js';
-import { contentOf, type FrameOrSeries, type Label, valuesOf } from './cells.js';
+import { contentOf, type FrameOrSeries, fromContent, type Label, valuesOf } from './cells.js';
 
 export const isTable = (value: unknown): value is FrameOrSeries =>
   typeof value === 'object' && value !== null && '$isSeries' in value;
@@ -53,4 +53,11 @@ export function valuesForRows(
   if (Array.isArray(other) && other.length === table.shape[0]) return other;
   const received = Array.isArray(other) ? other.length : 'neither an array nor a Series';
   throw new UserError(`${method}: expected ${table.shape[0]} values, received ${received}`);
+}
+
+/** Gives the result of a function of danfojs the labels of its input back, because masks and columns are matched by them. */
+export function withLabelsOf<T>(input: unknown, result: T): T {
+  if (!isTable(input) || !isTable(result)) return result;
+  const content = { ...contentOf(result), index: contentOf(input).index };
+  return fromContent(result.constructor as typeof Series, content) as T;
 }

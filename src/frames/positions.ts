@@ -1,12 +1,25 @@
 import type { Series } from 'danfojs-node';
 import { UserError, unknownName } from '../common/errors.js';
-import { type Content, type Label, lazyColumn, valuesOf } from './cells.js';
+import { type Content, type FrameOrSeries, type Label, lazyColumn, valuesOf } from './cells.js';
+import { isSeries, labelKey, valuesForRows } from './labels.js';
+import { brief } from './options.js';
 import { isMissing } from './values.js';
 
 /** Selects rows or columns, in the forms that danfojs accepts: positions, labels, a range such as `['1:3']`, or a mask of booleans. */
 export type Selector = readonly (string | number | boolean)[] | Series;
 
-const itemsOf = (selector: Selector) => (Array.isArray(selector) ? selector : valuesOf(selector as Series));
+function itemsOf(selector: Selector): readonly unknown[] {
+  if (Array.isArray(selector)) return selector;
+  if (isSeries(selector)) return valuesOf(selector);
+  throw new UserError(
+    `expected an array or a Series, such as frame.node.eq('leader'), received ${brief(selector)}`,
+  );
+}
+
+/** If the selector is a mask, returns its value for each row of `table`. Returns other selectors unchanged. */
+export function alignMask(table: FrameOrSeries, selector: Selector, method: string): Selector {
+  return isMask(itemsOf(selector)) ? (valuesForRows(table, selector, method) as boolean[]) : selector;
+}
 
 /** To suggest a label in place of an unknown one (“did you mean …?”), at most this many labels are searched. */
 const MAX_LABELS = 1000;
@@ -43,7 +56,13 @@ export function positionsOf(selector: Selector, length: number): number[] {
   const items = itemsOf(selector);
   const [, from, to] = (items.length === 1 && /^(-?\d*):(-?\d*)$/.exec(String(items[0]))) || [];
   if (from !== undefined) return [...new Array(length).keys()].slice(Number(from), Number(to || length));
-  const positions = positionsOfMask(items) ?? (items.slice() as number[]);
+  if (isMask(items)) {
+    if (items.length !== length) throw new UserError(`expected ${length} booleans, received ${items.length}`);
+    const positions: number[] = [];
+    for (let i = 0; i < length; i++) if (items[i]) positions.push(i);
+    return positions;
+  }
+  const positions = items.slice() as number[];
   const invalid = positions.find((i) => !(Number.isInteger(i) && i >= 0 && i < length));
   if (invalid !== undefined)
     throw new UserError(`there is no row or column ${invalid}: there are ${length}, counted from 0`);
@@ -51,17 +70,19 @@ export function positionsOf(selector: Selector, length: number): number[] {
 }
 
 /** Returns the positions that an argument of `loc` selects. The range `a:c` ends before c. Labels may be quoted. `noun` is for errors. */
-export function positionsOfLabels(selector: Selector, labels: readonly Label[], noun: string): number[] {
+export function positionsOfLabels(selector: Selector, given: readonly Label[], noun: string): number[] {
   const items = itemsOf(selector);
-  if (positionsOfMask(items)) return positionsOf(selector, labels.length);
+  const labels = (given[0] as unknown) instanceof Date ? (given.map(labelKey) as Label[]) : given;
+  if (isMask(items)) return positionsOf(selector, labels.length);
   // building a map pays off only if several labels are looked up. It is filled in reverse, so a repeated label gets its first position
   const positions = items.length > 1 && new Map(labels.map((label, i) => [label, i] as const).reverse());
   const find = (label: Label) => (positions ? (positions.get(label) ?? -1) : labels.indexOf(label));
   const positionOf = (label: Label) => {
     const unquoted = String(label).replace(/^(['"`])(.*)\1$/, '$2');
     const asNumber = unquoted === '' ? Number.NaN : Number(unquoted);
-    const found = [label, unquoted, asNumber].map(find).find((position) => position >= 0);
-    if (found === undefined) throw unknownName(noun, unquoted, labels.slice(0, MAX_LABELS).map(String));
+    let found = find(labelKey(label) as Label);
+    for (const form of [unquoted, asNumber]) if (found < 0) found = find(form);
+    if (found < 0) throw unknownName(noun, unquoted, labels.slice(0, MAX_LABELS).map(String));
     return found;
   };
   const wanted = items as Label[];
@@ -70,9 +91,16 @@ export function positionsOfLabels(selector: Selector, labels: readonly Label[], 
   return [...labels.keys()].slice(from ? positionOf(from) : 0, to ? positionOf(to) : labels.length);
 }
 
-/** Returns the positions of `true`, or undefined if `items` is not a mask of booleans. */
-function positionsOfMask(items: readonly unknown[]): number[] | undefined {
-  // a missing value counts as false. For example, `fault_confirmed` is missing in runs without a fault
-  const isMask = items.length > 0 && items.every((one) => typeof one === 'boolean' || isMissing(one));
-  return isMask ? [...items.keys()].filter((position) => items[position]) : undefined;
+/** In a mask, a missing value counts as false. For example, `fault_confirmed` is missing in runs without a fault. */
+export function isMask(items: readonly unknown[]): boolean {
+  return items.length > 0 && items.every((one) => typeof one === 'boolean' || isMissing(one));
+}
+
+/** Returns the position of one row, for `at`. */
+export function positionOfLabel({ index, rowCount }: Content, label: Label): number {
+  if (!index && typeof label === 'number') return positionsOf([label], rowCount)[0]!;
+  const labels = index ?? [...new Array(rowCount).keys()];
+  const position = labels.indexOf(label);
+  // a list of one label could be taken for a range
+  return position >= 0 ? position : positionsOfLabels([label, label], labels, 'label')[0]!;
 }

@@ -1,85 +1,132 @@
 import type { Series } from 'danfojs-node';
 import { UserError } from '../common/errors.js';
-import { type ContentInit, contentOf, fromContent, returnOrUpdate, valuesOf } from './cells.js';
-import { asType, type InPlace } from './frames.js';
-import { positionsOf, positionsOfLabels, type Selector, selectRows } from './positions.js';
+import { mapColumns } from './arithmetic.js';
+import { type ContentInit, contentOf, fromContent, type Label, valuesOf } from './cells.js';
+import { asType, fillMissing } from './conversions.js';
+import { isSeries, valuesForRows } from './labels.js';
+import { brief, checkChoice, checkInteger } from './options.js';
+import {
+  alignMask,
+  positionOfLabel,
+  positionsOf,
+  positionsOfLabels,
+  type Selector,
+  selectRows,
+} from './positions.js';
 import { cumulative, presentNumbers, quantile, statistics } from './statistics.js';
 import {
   type Danfo,
   frequencies,
   groupEqualRows,
   isMissing,
+  modesOf,
   normalizeColumn,
   sortedPositions,
   toComparable,
 } from './values.js';
 
-export function seriesMethods({ Series }: Danfo): ThisType<Series> & object {
-  const { sub, boolOps } = Object.getPrototypeOf(Series.prototype); // the unpatched methods
+export function seriesMethods({ Series, Dt, Str }: Danfo): ThisType<Series> & object {
   const seriesOf = (init: ContentInit) => fromContent(Series, init);
   const rowsAt = (series: Series, rows: readonly number[]) => seriesOf(selectRows(contentOf(series), rows));
   return {
     ...Object.fromEntries(Object.entries(statistics).map(([name, statistic]) => [name, asMethod(statistic)])),
     quantile(fraction = 0.5) {
+      if (!(typeof fraction === 'number' && fraction >= 0 && fraction <= 1))
+        throw new UserError(
+          `quantile: expected one number from 0 to 1, such as 0.99, received ${brief(fraction)}`,
+        );
       return quantile(presentNumbers(valuesOf(this), `column ${this.columns[0]}`).sort(), fraction);
     },
 
-    cumOps(operation: string, { inplace = false }) {
-      const values = cumulative[`cum${operation}`]!(valuesOf(this), `column ${this.columns[0]}`);
-      return returnOrUpdate(
-        this,
-        new Series(values, { index: this['$index'], columns: this.columns }),
-        inplace,
-      );
+    mode() {
+      return modesOf(valuesOf(this));
+    },
+    cumOps(operation: string) {
+      return mapColumns(this, (values, name) => cumulative[`cum${operation}`]!(values, `column ${name}`));
+    },
+    argMax() {
+      return positionOfExtreme(this, (a, b) => a > b);
+    },
+    argMin() {
+      return positionOfExtreme(this, (a, b) => a < b);
+    },
+    // the original method returns labels, not positions
+    argSort({ ascending = true } = {}) {
+      return mapColumns(this, (values) => sortedPositions(values, ascending));
+    },
+    sortValues({ ascending = true } = {}) {
+      return rowsAt(this, sortedPositions(valuesOf(this), ascending));
     },
 
-    sub(other: Series | number, { inplace = false }: InPlace = {}) {
-      // nanosecond times are strings, because numbers would lose digits. They are subtracted as bigints, and the difference fits a number
-      const hasIntegers = (series: Series) =>
-        valuesOf(series).every((value) => isMissing(value) || /^-?\d+$/.test(value as string));
-      if (typeof other !== 'object' || this.dtypes[0] !== 'string' || ![this, other].every(hasIntegers))
-        return sub.call(this, other, { inplace });
-      if (other.shape[0] !== this.shape[0])
-        throw new UserError(`sub: expected ${this.shape[0]} values, received ${other.shape[0]}`);
-      const subtrahends = valuesOf(other);
-      const differences = valuesOf(this).map((value, i) => {
-        const subtrahend = subtrahends[i];
-        if (isMissing(value) || isMissing(subtrahend)) return null;
-        return Number(BigInt(value as string) - BigInt(subtrahend as string));
-      });
-      const cells = [normalizeColumn(differences)];
-      return returnOrUpdate(this, seriesOf({ ...contentOf(this), cells }), inplace);
-    },
-
-    boolOps(other: Series | unknown[] | number | string, operation: string) {
-      if (typeof other !== 'object' || Array.isArray(other)) return boolOps.call(this, other, operation);
-      // nanosecond times are strings, so they are compared as bigints: as strings, '10' < '9'
-      const all = toComparable([...valuesOf(this), ...valuesOf(other)]);
-      const { length } = valuesOf(this);
-      const left = { $data: all.slice(0, length), $index: this['$index'], config: this.config };
-      return boolOps.call(left, all.slice(length), operation);
-    },
-
-    sortValues({ ascending = true, inplace = false } = {}) {
-      return returnOrUpdate(this, rowsAt(this, sortedPositions(valuesOf(this), ascending)), inplace);
-    },
     iloc(rows: Selector) {
-      return rowsAt(this, positionsOf(rows, this.shape[0]!));
+      return rowsAt(this, positionsOf(alignMask(this, rows, 'iloc'), this.shape[0]!));
     },
     loc(rows: Selector) {
-      return rowsAt(this, positionsOfLabels(rows, this['$index'], 'label'));
+      return rowsAt(this, positionsOfLabels(alignMask(this, rows, 'loc'), this['$index'], 'label'));
     },
-    asType(type: string, { inplace = false }: InPlace = {}) {
-      const cells = [normalizeColumn(asType(valuesOf(this), type))];
-      return returnOrUpdate(this, seriesOf({ ...contentOf(this), cells, dtypes: [type] }), inplace);
+    iat(row: number) {
+      checkInteger('iat', row);
+      return valuesOf(this)[positionsOf([row], this.shape[0]!)[0]!];
     },
-    // the original method can reverse the Series that it is called on, and takes quadratic time
-    dropDuplicates({ keep = 'first', inplace = false }: InPlace & { keep?: 'first' | 'last' } = {}) {
-      const positions = groupEqualRows([valuesOf(this)]).map((rows) => rows.at(keep === 'last' ? -1 : 0)!);
-      positions.sort((a, b) => a - b);
-      return returnOrUpdate(this, rowsAt(this, positions), inplace);
+    at(label: Label) {
+      return valuesOf(this)[positionOfLabel(contentOf(this), label)];
     },
 
+    asType(type: string) {
+      const cells = [normalizeColumn(asType(valuesOf(this), type))];
+      return seriesOf({ ...contentOf(this), cells, dtypes: [type] });
+    },
+    fillNa(filler: unknown) {
+      if (!isSeries(filler)) return mapColumns(this, (values) => fillMissing(values, filler));
+      const fillers = valuesForRows(this, filler, 'fillNa');
+      return mapColumns(this, (values) =>
+        normalizeColumn(values.map((one, i) => (isMissing(one) ? fillers[i] : one))),
+      );
+    },
+    // as in danfojs, and unlike in pandas, a value that the object does not name stays as it is
+    map(mapper: ((value: unknown, i: number) => unknown) | Record<string, unknown>) {
+      if (typeof mapper !== 'function' && mapper?.constructor?.name !== 'Object')
+        throw new UserError(
+          `map: expected a function or an object such as { leader: 1 }, received ${brief(mapper)}`,
+        );
+      const convert = (value: unknown, i: number) => {
+        if (typeof mapper === 'function') return mapper(value, i);
+        return Object.hasOwn(mapper, String(value)) ? mapper[String(value)] : value;
+      };
+      return mapColumns(this, (values) => normalizeColumn(values.map(convert)));
+    },
+    append(added: unknown, labels: Label | Label[]) {
+      const values = isSeries(added) ? valuesOf(added) : [added].flat();
+      const index = [labels ?? []].flat();
+      if (index.length !== values.length)
+        throw new UserError(
+          `append: expected ${values.length} labels as the second argument, received ${index.length}`,
+        );
+      return new Series(valuesOf(this).concat(values), {
+        index: this.index.concat(index),
+        columns: this.columns,
+      });
+    },
+    get dt() {
+      return new Dt(this);
+    },
+    // the original getter refuses a column in which all text is missing
+    get str() {
+      if (this.dtype === 'string' || valuesOf(this).every(isMissing)) return new Str(this);
+      throw new UserError(`.str needs text, and ${this.columns[0]} has none: call .asType('string') first`);
+    },
+
+    // the original method can reverse the Series that it is called on, and takes quadratic time
+    dropDuplicates({ keep = 'first' } = {}) {
+      checkChoice('dropDuplicates: keep', keep, ['first', 'last']);
+      const positions = groupEqualRows([valuesOf(this)]).map((rows) => rows.at(keep === 'last' ? -1 : 0)!);
+      positions.sort((a, b) => a - b);
+      return rowsAt(this, positions);
+    },
+    unique() {
+      const values = valuesOf(this.dtype === 'datetime' ? this.dropDuplicates() : this);
+      return seriesOf({ cells: [[...new Set(values)]] });
+    },
     nUnique() {
       return frequencies(valuesOf(this)).length;
     },
@@ -96,3 +143,47 @@ const asMethod = (statistic: (typeof statistics)[string]) =>
   function (this: Series) {
     return statistic(valuesOf(this), `column ${this.columns[0]}`);
   };
+
+function positionOfExtreme(series: Series, isBetter: (a: number, b: number) => boolean): number {
+  const keys = toComparable(valuesOf(series)) as readonly number[];
+  let best = -1;
+  for (let i = 0; i < keys.length; i++)
+    if (!isMissing(keys[i]) && (best < 0 || isBetter(keys[i]!, keys[best]!))) best = i;
+  if (best < 0)
+    throw new UserError(`${series.columns[0]} has no value, so it has no largest or smallest one`);
+  return best;
+}
+
+/** Returns the methods of `.str` in which danfojs gives other text than pandas. */
+export function textMethods({ Str }: Danfo): ThisType<{ series: Series }> & object {
+  const { slice, substring } = Str.prototype;
+  const mapTexts = (series: Series, convert: (text: string, row: number) => unknown) =>
+    mapColumns(series, (values) =>
+      normalizeColumn(values.map((one, row) => (isMissing(one) ? null : convert(String(one), row)))),
+    );
+  return {
+    // the original method only replaces the first match
+    replace(search: string | RegExp = '', replacement = '') {
+      if (typeof search === 'string')
+        return mapTexts(this.series, (text) => text.replaceAll(search, () => replacement));
+      const pattern = new RegExp(search, `${search.flags.replace('g', '')}g`);
+      return mapTexts(this.series, (text) => text.replace(pattern, replacement));
+    },
+    concat(other: string | string[] | Series, position = 1) {
+      checkChoice('concat: the position', position, [0, 1]);
+      const others = typeof other === 'object' ? valuesForRows(this.series, other, 'concat') : undefined;
+      return mapTexts(this.series, (text, row) => {
+        const added = others ? others[row] : other;
+        if (isMissing(added)) return null;
+        return position === 1 ? `${text}${added}` : `${added}${text}`;
+      });
+    },
+    // without an end, the original methods end after the first character
+    slice(start = 0, end = Infinity) {
+      return slice.call(this, start, end);
+    },
+    substring(start = 0, end = Infinity) {
+      return substring.call(this, start, end);
+    },
+  };
+}

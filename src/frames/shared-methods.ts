@@ -1,11 +1,12 @@
 import type { DataFrame } from 'danfojs-node';
 import { UserError } from '../common/errors.js';
-import { dateToJson, toUnixMs } from '../common/instants.js';
+import { dateToJson } from '../common/instants.js';
 import { createRandom, shuffled } from '../common/random.js';
 import { contentOf, type FrameOrSeries, fromContent, lazyColumn } from './cells.js';
 import { toCSV } from './csv.js';
+import { withLabelsOf } from './labels.js';
+import { checkInteger } from './options.js';
 import { selectRows } from './positions.js';
-import { type Danfo, isMissing } from './values.js';
 
 /** Methods that replace or add to those of danfojs, in both DataFrame and Series. */
 export const sharedMethods: ThisType<FrameOrSeries> & object = {
@@ -19,6 +20,7 @@ export const sharedMethods: ThisType<FrameOrSeries> & object = {
   /** Returns `count` random rows, or all rows in random order for -1. The same seed gives the same rows. */
   async sample(count = 5, { seed = 1 } = {}) {
     const content = contentOf(this);
+    checkInteger('sample', count);
     if (count > content.rowCount || count < -1)
       throw new UserError(`cannot sample ${count} rows: expected 0 to ${content.rowCount}, or -1 for all`);
     const positions = shuffled([...new Array(content.rowCount).keys()], createRandom(seed));
@@ -41,28 +43,25 @@ export function refuseExcel(): never {
   );
 }
 
-/** A Date whose getters, such as `getHours`, use UTC, as datasets do. Those of a plain Date use local time. */
-class UtcDate extends Date {
-  /** Uses the format of danfojs's documentation, regardless of the machine's locale. */
-  override toLocaleString(): string {
-    return super.toLocaleString('en-US', { timeZone: 'UTC' });
-  }
-}
-for (const part of ['FullYear', 'Month', 'Date', 'Day', 'Hours', 'Minutes', 'Seconds'] as const)
-  UtcDate.prototype[`get${part}`] = Date.prototype[`getUTC${part}`];
-
-/** Parses a time, such as `2026-05-01` or `May 1, 2026`. A time without a zone is in UTC. */
-function parseDate(value: unknown): UtcDate {
-  const time = isMissing(value) ? Number.NaN : toUnixMs(value);
-  return new UtcDate(Number.isNaN(time) ? `${value} UTC` : time);
-}
-
-/** Makes `series.dt` work in UTC. */
-export const timeMethods = { processData: (values: readonly unknown[]) => values.map(parseDate) };
-
-/** Returns a `toString` that prints Dates in UTC. The original `toString` prints them in local time. */
-export function printMethods({ toString: original }: FrameOrSeries): ThisType<FrameOrSeries> & object {
+/** Returns methods of both classes that correct the input or the output of the original ones. */
+export function correctedMethods({
+  toString: original,
+  replace,
+  getDummies,
+}: FrameOrSeries): ThisType<FrameOrSeries> & object {
   return {
+    // the original method changes nothing if it is given a list or an object, which pandas takes
+    replace(oldValue: string, newValue: string, options?: object) {
+      if ([oldValue, newValue].some((value) => Object(value) === value))
+        throw new UserError(
+          'replace: expected one number, text or boolean to replace, and one to put in its place',
+        );
+      return Reflect.apply(replace, this, [oldValue, newValue, options]);
+    },
+    getDummies(options?: object) {
+      return withLabelsOf(this, getDummies.call(this, options));
+    },
+    // the original method prints Dates in local time
     toString() {
       const { cells, ...content } = contentOf(this);
       const printed = cells.map((column) => lazyColumn(() => column().map(dateToJson)));
@@ -70,28 +69,3 @@ export function printMethods({ toString: original }: FrameOrSeries): ThisType<Fr
     },
   };
 }
-
-const DATE_FIELDS = { Y: 'FullYear', M: 'Month', D: 'Date', H: 'Hours', m: 'Minutes', s: 'Seconds' } as const;
-
-/** Returns evenly spaced times in UTC. danfojs returns local times, and too few if the range crosses into a new month, day or hour. */
-export const dateRange: Danfo['dateRange'] = ({ start, end, period = 1, offset = 1, freq = 'D' }) => {
-  const [, stepSize = offset, unit] = /^(\d+)?([YMDHms])$/.exec(freq) ?? [];
-  const first = parseDate(start ?? end);
-  const last = parseDate(end ?? start);
-  if (!unit || !(Number(stepSize) >= 1) || Number.isNaN(first.getTime() + last.getTime()))
-    throw new UserError(
-      `dateRange: expected a start or an end such as 2026-05-01, and a freq of Y, M, D, H, m or s, such as 10s; received ${start ?? end} and ${freq}`,
-    );
-  const field = DATE_FIELDS[unit as keyof typeof DATE_FIELDS];
-  const dateAt = (i: number) => {
-    const date = new UtcDate(first);
-    date[`setUTC${field}`](date[`getUTC${field}`]() + i * Number(stepSize));
-    // if the month is too short, takes its last day: one month after January 31 is the end of February
-    if ('YM'.includes(unit) && date.getUTCDate() < first.getUTCDate()) date.setUTCDate(0);
-    return date;
-  };
-  const dates: UtcDate[] = [];
-  if (start && end) for (let date = first; date <= last; date = dateAt(dates.length)) dates.push(date);
-  else for (let i = 0; i < period; i++) dates.push(dateAt(start ? i : i + 1 - period));
-  return dates.map((date) => date.toLocaleString());
-};

@@ -108,6 +108,13 @@ function valueIds(values: readonly unknown[]): number[] {
   });
 }
 
+/** Returns the most frequent values, in ascending order. */
+export function modesOf(values: readonly unknown[]): unknown[] {
+  const counts = frequencies(values);
+  const modes = counts.filter(([, count]) => count === counts[0]![1]).map(([value]) => value);
+  return sortedPositions(modes).map((position) => modes[position]);
+}
+
 /** Counts how often each value occurs, ignoring missing values. The most frequent value comes first. */
 export function frequencies(values: readonly unknown[]): [value: unknown, count: number][] {
   return groupEqualRows([values])

@@ -18,6 +18,8 @@ interface TypedFrame<R extends object> extends DataFrame {
   column(name: keyof R & string): Series;
   head(rows?: number): Frame<R>;
   tail(rows?: number): Frame<R>;
+  /** Moves all values down by this number of rows. Default: 1. */
+  shift(periods?: number): Frame<R>;
   loc(labels: { rows?: (string | number | boolean)[] | Series; columns?: (keyof R & string)[] }): DataFrame;
   query(condition: Series | boolean[], options?: { inplace?: boolean }): Frame<R>;
   groupby(names: (keyof R & string)[]): Groups;

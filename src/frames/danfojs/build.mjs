@@ -4,7 +4,7 @@ import { dirname, join, relative } from 'node:path';
 
 /**
  * The getters `values` and `index` of a frame return copies (src/frames/copies.ts), and danfojs reads them once for each row in many
- * loops. This plugin makes danfojs read the private fields behind them.
+ * loops. This plugin makes danfojs read the private fields behind them. It also keeps danfojs from giving new values the old types.
  */
 const DANFO_READS_ITS_FIELDS = {
   name: 'danfo-reads-its-fields',
@@ -12,6 +12,7 @@ const DANFO_READS_ITS_FIELDS = {
     onLoad({ filter: /danfojs-base[\\/]core[\\/]\w[\w.]*\.js$/ }, ({ path }) => ({
       contents: readFileSync(path, 'utf8')
         .replace(/\.values\b(?!\()/g, () => '.$data')
+        .replace(/dtypes: (__spreadArray\(\[\], this\.dtypes, true\)|this\.dtypes),/g, '')
         .replace(/\b(_?this|ndFrame)\.index\b/g, (_, frame) => `${frame}.$index`),
     }));
   },
@@ -37,8 +38,37 @@ const MISSING_IMPORTS = /from (["'])(table|plotly\.js-dist-min|node-fetch|papapa
  */
 const UNWANTED_LINES = /^( *(private |protected |\$)|\/\/\/ <reference types="node").*\n/gm;
 
-/** The types of danfojs do not let a column be compared with strings, so the build adds `string` to this parameter. */
-const COMPARISON_PARAMETER = /(\(other: Series \| number) \| Array<number>/g;
+/** Other changes to the types: the end of a file's path, a pattern, and its replacement. */
+const TYPE_CHANGES = [
+  // these need TensorFlow
+  ['.d.ts', /^ *get tensor\(\): any;\n/gm, ''],
+  ['src/index.d.ts', / (MinMaxScaler|StandardScaler|tensorflow),/g, ''],
+  // with this line, any method of pandas would compile. Frames need it for their columns
+  ['src/core/series.d.ts', /^ *\[key: string\]: any;\n/m, ''],
+  [
+    '.d.ts',
+    /\b(lt|le|gt|ge|eq|ne)\(other: /g,
+    '$&string | boolean | bigint | Date | Array<number | string | Date> | ',
+  ],
+  ['.d.ts', /\bsub\(other: /g, '$&string | bigint | Date | '],
+  ['.d.ts', /\b(diff|pctChange)\(other:/g, '$1(other?:'],
+  ['base/core/frame.d.ts', /^ *copy\(\): DataFrame;\n/m, '$&    shift(periods?: number): DataFrame;\n'],
+  [
+    'base/core/series.d.ts',
+    /^ *copy\(\): Series;\n/m,
+    `$&${['diff', 'pctChange', 'shift'].map((name) => `    ${name}(periods?: number): Series;\n`).join('')}    quantile(share?: number): number;\n    get danfo(): Series;\n`,
+  ],
+  ['.d.ts', /\bfillNa\(value: (?=number)/g, '$&Series | Date | '],
+  ['.d.ts', /\b(i?loc\(rows: )(?=Array)/g, '$1Series | '],
+  ['.d.ts', /\bat\(row: string\)/g, 'at(row: string | number)'],
+  ['base/core/series.d.ts', /("boolean") \| "undefined"/g, '$1'],
+];
+
+const changeTypes = (path, text) =>
+  TYPE_CHANGES.reduce(
+    (changed, [end, ...change]) => (path.endsWith(end) ? changed.replace(...change) : changed),
+    text,
+  );
 
 /** Matches `mean` in danfojs's type for groups. After it, the build declares `median` and `quantile`, which `src/frames/` adds. */
 const GROUP_MEAN = /^( *)mean(\(\): DataFrame;\n)/m;
@@ -70,11 +100,10 @@ export function copyDanfoTypes(root) {
     const file = join(dist, path);
     const text = readFileSync(file, 'utf8');
     const patched = file.startsWith(to)
-      ? text
+      ? changeTypes(path, text)
           .replace(MISSING_IMPORTS, `from ${pathTo(file, 'absent')}`)
           .replace(UNWANTED_LINES, '')
           .replace(GROUP_MEAN, GROUP_MEAN_AND_ADDITIONS)
-          .replace(COMPARISON_PARAMETER, '$1 | string | Array<number | string>')
       : text.replace(/(["'])danfojs-node\1/g, pathTo(file, `${types}.js`));
     if (patched !== text) writeFileSync(file, patched);
   }
