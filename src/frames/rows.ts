@@ -1,7 +1,7 @@
 import type { DataFrame } from 'danfojs-node';
 import { UserError } from '../common/errors.js';
 import { contentOf, fromContent, type Label, valuesOf } from './cells.js';
-import { isSeries, isTable, labelsDiffer, matchLabels } from './labels.js';
+import { isSeries, isTable, labelKey, labelsDiffer, matchLabels } from './labels.js';
 import { brief, checkInteger } from './options.js';
 import {
   positionOfLabel,
@@ -11,7 +11,7 @@ import {
   selectRows,
   valuesAt,
 } from './positions.js';
-import { type Danfo, sortedPositions } from './values.js';
+import { type Danfo, normalizeColumn, sortedPositions } from './values.js';
 
 /** Returns the methods of DataFrame that find, add, drop or rename rows and columns by their labels. */
 export function rowMethods({ DataFrame }: Danfo): ThisType<DataFrame> & object {
@@ -41,6 +41,15 @@ export function rowMethods({ DataFrame }: Danfo): ThisType<DataFrame> & object {
     },
     sortIndex({ ascending = true } = {}) {
       return fromContent(DataFrame, selectRows(contentOf(this), sortedPositions(this['$index'], ascending)));
+    },
+    // the original method loses the columns of a frame without rows
+    transpose() {
+      const cells = (this['$data'] as unknown[][]).map(normalizeColumn);
+      const columns = this.index.map((label) => String(labelKey(label)));
+      return fromContent(DataFrame, { columns, cells, rowCount: this.shape[1]!, index: this.columns });
+    },
+    get T() {
+      return this.transpose();
     },
     resetIndex() {
       return fromContent(DataFrame, { ...contentOf(this), index: undefined });

@@ -4,11 +4,12 @@ import { convertInstants, toUnixMs } from '../common/instants.js';
 import { contentOf, fromContent, valuesOf } from './cells.js';
 import { isSeries } from './labels.js';
 import { checkOptions } from './options.js';
-import { type Danfo, normalizeColumn } from './values.js';
+import { type Danfo, isDigits, normalizeColumn } from './values.js';
 
 /** Like `toUnixMs`, but also reads a text with a year in another form, such as `May 1, 2026`, as danfojs documents. */
 function parseTime(value: unknown): number {
-  const time = toUnixMs(value);
+  // as a number, the last nanosecond of a second would be rounded up to the next second
+  const time = toUnixMs(isDigits(value) ? (value as string).slice(0, 16) : value);
   const hasYear = typeof value === 'string' && /\D\d{4}\b|^\d{4}\//.test(value);
   return Number.isNaN(time) && hasYear
     ? Date.parse(/GMT|UTC|:\d\d ?[+-]/.test(value) ? value : `${value} UTC`)
