@@ -87,7 +87,8 @@ const OF_SERIES = [
   call('t.done_ns.sub(t.sent_ns)', 't.done_ns - t.sent_ns'),
   call('t.done_ns.sub(f.sent_ns)', 't.done_ns - f.sent_ns', ALIGNED),
   call('t[$number].diff($step)', 't[$number].diff($step)'),
-  call('t[$instant].diff()', 't[$instant].diff()'),
+  call('t.sent_ns.diff()', 't.sent_ns.diff()'),
+  call('t.when.diff()', "t.when.diff() / pd.Timedelta('1ms')"),
   call('t[$column].shift($step)', 't[$column].shift($step)'),
   call('t[$number].abs()', 't[$number].abs()'),
   call('t[$number].round($digits)', 't[$number].round($digits)'),
@@ -134,7 +135,7 @@ const OF_FRAMES = [
   ...each(CUMULATIVE, (js, py) =>
     call(`${NUMBERS}.${js}({ axis: $axis })`, `t[NUMBERS].astype(float).${py}(axis=$axis)`),
   ),
-  call(`${NUMBERS}.diff($step, { axis: 0 })`, 't[NUMBERS].diff($step)'),
+  call(`${NUMBERS}.diff($step)`, 't[NUMBERS].diff($step)'),
   call(`${NUMBERS}.abs()`, 't[NUMBERS].abs()'),
   call(`${NUMBERS}.round($digits)`, 't[NUMBERS].round($digits)'),
   call(`${NUMBERS}.describe().head(4)`, 't[NUMBERS].describe().head(4)'),
