@@ -67,18 +67,22 @@ function spansOfTime(column: Column, widthMs: number): Grouping {
     throw new UserError(
       `resample: ${column.name} holds no instants: give the width as a number in its unit, such as ${(widthMs * 1e6) / unit}`,
     );
-  const times = convertInstants(column.values, toWholeMs);
+  const times = wholeMilliseconds(column.values);
   const earliest = times.reduce((a, b) => (b < a ? b : a), Number.POSITIVE_INFINITY);
   const midnight = Math.floor(earliest / DAY_MS) * DAY_MS;
   const spans = times.map((ms) => Math.floor((ms - midnight) / widthMs));
   return groupingOfSpans(spans, (span) => new Date(midnight + span * widthMs));
 }
 
-/** Rounds down. As a number, the last nanosecond of a second would be rounded up to the next second. */
-function toWholeMs(value: unknown): number {
-  if (typeof value === 'string' && /^\d{19}$/.test(value)) return Number(value.slice(0, -6));
-  return Math.floor(toUnixMs(value) + 0.0005); // half a microsecond, for seconds with a fraction
+/** Rounds instants down. As a number, the last nanosecond of a second would be rounded up to the next second. */
+function wholeMilliseconds(values: readonly unknown[]): number[] {
+  if (everyPresent(values, isUnixNs))
+    return values.map((value) => (isMissing(value) ? Number.NaN : Number((value as string).slice(0, -6))));
+  // half a microsecond makes up for rounding errors in seconds with a fraction
+  return convertInstants(values, (value) => Math.floor(toUnixMs(value) + 0.0005));
 }
+
+const isUnixNs = (value: unknown): value is string => typeof value === 'string' && /^\d{19}$/.test(value);
 
 /** Takes the number of each row's span, or NaN. */
 function groupingOfSpans(spans: readonly number[], startOf: (span: number) => unknown): Grouping {
@@ -152,7 +156,9 @@ function windowStarts(on: Column, widthNs: number): number[] {
   const unit = namedUnit(on);
   if (!unit) {
     const width = BigInt(widthNs);
-    return startsOf(convertInstants(on.values, toUnixNs) as bigint[], (time, end) => end - time >= width);
+    // the instants of datasets take the faster way
+    const times = on.values.every(isUnixNs) ? on.values.map(BigInt) : convertInstants(on.values, toUnixNs);
+    return startsOf(times as bigint[], (time, end) => end - time >= width);
   }
   const width = widthNs / unit;
   return startsOf(
