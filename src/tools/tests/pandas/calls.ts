@@ -48,6 +48,14 @@ export const STEPS: readonly Call[] = [
   call('t.copy()', 't.copy()'),
   call("t.fillNa([$value], { columns: ['ms'] })", "t.fillna({'ms': $value})"),
   call("t.addColumn('ms', f[$small])", 't.assign(ms=f[$small]) if len(t) else t', { refused: 0.3 }),
+  call(
+    "t.addColumn('ms', t.rolling(2).col(['score']).sum().score_sum)",
+    't.assign(ms=t.score.rolling(2).sum())',
+  ),
+  call(
+    "t.addColumn('ms', t.groupby([$key]).col(['level']).cumSum().level_cumsum)",
+    't.assign(ms=t.groupby($key)["level"].cumsum())',
+  ),
   call('dfd.concat({ dfList: [t, other], axis: 0 })', 'stacked(t, other)'),
   call(
     'dfd.concat({ dfList: [t.query(t.ok), t.query(t.ok.eq(false))], axis: 0 })',
@@ -87,8 +95,22 @@ const OF_SERIES = [
   call('t.done_ns.sub(t.sent_ns)', 't.done_ns - t.sent_ns'),
   call('t.done_ns.sub(f.sent_ns)', 't.done_ns - f.sent_ns', ALIGNED),
   call('t[$number].diff($step)', 't[$number].diff($step)'),
-  call('t.sent_ns.diff()', 't.sent_ns.diff()'),
+  call('t.done_ns.diff()', 't.done_ns.diff()'),
   call('t.when.diff()', "t.when.diff() / pd.Timedelta('1ms')"),
+  call('t[$number].pctChange($step)', 't[$number].pct_change($step, fill_method=None)'),
+  call('t[$column].iat($count)', 't[$column].iat[$count]'),
+  call('t[$column].iloc([$count, 0])', 't[$column].iloc[[$count, 0]]'),
+  call('t[$column].resetIndex()', 't[$column].reset_index(drop=True)'),
+  call('t.ms.append([$value], [999])', 'pd.concat([t.ms, pd.Series([$value], [999])])'),
+  call("t.level.asType('boolean').dropNa()", 't.level.dropna().astype(bool)'),
+  call("t.workers.asType('string')", 't.workers.astype(str)'),
+  call('t[$text].str.repeat($count)', 't[$text].str.repeat($count)'),
+  call('t[$text].str.lastIndexOf($word)', 't[$text].str.rfind($word)'),
+  call("t[$text].str.replace($word, 'X')", "t[$text].str.replace($word, 'X', regex=False)"),
+  call('t[$text].str.concat($word, 1)', 't[$text] + $word'),
+  call('t[$instant].dt.month()', 't[$instant].dt.month'),
+  call('t[$instant].dt.monthName()', 't[$instant].dt.month_name()'),
+  call('t[$instant].dt.dayOfWeek()', 't[$instant].dt.dayofweek'),
   call('t[$column].shift($step)', 't[$column].shift($step)'),
   call('t[$number].abs()', 't[$number].abs()'),
   call('t[$number].round($digits)', 't[$number].round($digits)'),
@@ -110,6 +132,8 @@ const OF_SERIES = [
   ),
   call('t.score.argSort().resetIndex()', "t.score.argsort(kind='stable').reset_index(drop=True)"),
   ...each('head tail', (name) => call(`t[$column].${name}($count)`, `t[$column].${name}($count)`)),
+  call('t.iloc({ rows: [0, 1, 0] }).query(f.ok)', 't.iloc[[0, 1, 0]].loc[f.ok]', { refused: 0.1 }),
+  call('f.query(t.ok)', 'f.loc[t.ok]'),
   call('t[$column].loc(f.ok)', 't[$column].loc[f.ok]', { refused: 0.05 }),
   call('t[$column].loc([$count])', 't[$column].loc[[$count]]'),
   ...each('map apply', (name) =>
@@ -136,6 +160,23 @@ const OF_FRAMES = [
     call(`${NUMBERS}.${js}({ axis: $axis })`, `t[NUMBERS].astype(float).${py}(axis=$axis)`),
   ),
   call(`${NUMBERS}.diff($step)`, 't[NUMBERS].diff($step)'),
+  call(`${NUMBERS}.pctChange($step)`, 't[NUMBERS].pct_change($step, fill_method=None)'),
+  call('t.shift($step)', 't.shift($step)'),
+  ...each(`add sub mul div mod ${COMPARISONS}`, (name) => [
+    call(`${NUMBERS}.${name}($value)`, `t[NUMBERS].astype(float).${name}($value)`),
+    call(`${NUMBERS}.${name}(f.ms, { axis: 0 })`, `t[NUMBERS].${name}(f.ms, axis=0)`, ALIGNED),
+  ]),
+  call(`${NUMBERS}.sub(f.loc({ columns: NUMBERS }))`, 't[NUMBERS] - f[NUMBERS]', ALIGNED),
+  call(`${NUMBERS}.sub(${NUMBERS}.mean({ axis: 0 }))`, 't[NUMBERS] - t[NUMBERS].mean()'),
+  call(`${NUMBERS}.mode({ axis: 0 })`, 't[NUMBERS].mode().reindex([0]).iloc[0]'),
+  call(
+    `${NUMBERS}.append([[1, 2, 3, 4]], [999])`,
+    'pd.concat([t[NUMBERS], pd.DataFrame([[1, 2, 3, 4]], [999], NUMBERS)])',
+  ),
+  call(
+    "t.loc({ columns: [$text, 'ms'] }).dropNa().getDummies({ columns: [$text] })",
+    "pd.get_dummies(t[[$text, 'ms']].dropna(), columns=[$text], dtype=int)",
+  ),
   call(`${NUMBERS}.abs()`, 't[NUMBERS].abs()'),
   call(`${NUMBERS}.round($digits)`, 't[NUMBERS].round($digits)'),
   call(`${NUMBERS}.describe().head(4)`, 't[NUMBERS].describe().head(4)'),
@@ -158,7 +199,7 @@ const OF_FRAMES = [
 const GROUPED = 'statistic(t.groupby($keys), $measure, $statistic).reset_index()';
 const RIGHT = "other.loc({ columns: [...$keys, 'score'] }).rename({ score: 'theirs' })";
 
-export const OF_GROUPS = [
+const OF_GROUPS = [
   call('t.groupby($keys).agg({ [$measure]: $statistic })', GROUPED, ANY_ORDER),
   call(
     "t.groupby(['level']).agg({ ms: $statistic })",

@@ -8,7 +8,7 @@ import { createRandom } from '../../../common/random.js';
 import { danfojs, frameFromColumns } from '../../../frames/danfo.js';
 import { pythonWithPandas } from '../../../setup/pandas.js';
 import { type Answer, answerOf, differenceOf } from './answers.js';
-import { CALLS, type Call, OF_GROUPS, STEPS } from './calls.js';
+import { CALLS, type Call, STEPS } from './calls.js';
 import { ARGUMENTS, pick, randomTable, type Table } from './random-tables.js';
 
 const SEED = Number(process.env['SEED'] ?? 1);
@@ -101,11 +101,8 @@ beforeAll(async () => {
 
 const shortest = (reports: readonly string[]) => reports.toSorted((a, b) => a.length - b.length)[0];
 
-// PENDING: methods of Series and frames still differ. ALL_CALLS=1 checks them; remove this switch once they pass.
-const isPending = (call: Call) => !process.env['ALL_CALLS'] && !OF_GROUPS.includes(call);
-
 for (const [call, result] of results)
-  test.skipIf(isPending(call))(call.js, () => {
+  test(call.js, () => {
     const { equal, refusals, wrong } = result;
     assert.ok(wrong.length === 0, `${wrong.length} wrong, such as: ${shortest(wrong)}`);
     const share = refusals.length / (refusals.length + equal);
@@ -115,7 +112,7 @@ for (const [call, result] of results)
     );
   });
 
-test.skipIf(!process.env['ALL_CALLS'])('at least 5,000 calls have an answer in both libraries', () => {
+test('at least 5,000 calls have an answer in both libraries', () => {
   const equal = [...results.values()].reduce((sum, one) => sum + one.equal, 0);
   assert.ok(equal >= 5000, `only ${equal}`);
 });
