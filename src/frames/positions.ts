@@ -18,7 +18,9 @@ function itemsOf(selector: Selector): readonly unknown[] {
 
 /** If the selector is a mask, returns its value for each row of `table`. Returns other selectors unchanged. */
 export function alignMask(table: FrameOrSeries, selector: Selector, method: string): Selector {
-  return isMask(itemsOf(selector)) ? (valuesForRows(table, selector, method) as boolean[]) : selector;
+  // a mask that was made from a frame without rows has no booleans to tell it by
+  const needsMatch = isMask(itemsOf(selector)) || (isSeries(selector) && selector.shape[0] === 0);
+  return needsMatch ? (valuesForRows(table, selector, method) as boolean[]) : selector;
 }
 
 /** To suggest a label in place of an unknown one (“did you mean …?”), at most this many labels are searched. */
