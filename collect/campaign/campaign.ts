@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { UserError } from '../../src/common/errors.js';
 import { writeFileWhole } from '../../src/common/files.js';
+import { requireShallow } from '../../src/common/nesting.js';
 import { parseRelease } from '../../src/vocabulary/databases.js';
 import { DEFAULT_RELEASE, nextRelease } from '../../src/vocabulary/releases.js';
 import { LEGACY_NODE_ADDRESS } from '../../src/vocabulary/runtimes.js';
@@ -26,6 +27,11 @@ export interface Campaign {
   /** Set if --until may end the campaign early. `runs` then has the runs of all blocks up to --max-trials. */
   until?: Until;
   runs: PlannedRun[];
+}
+
+/** The name of a campaign's lock and containers. Each part has its own, because several parts may run on one machine. */
+export function nameOnHost({ name, part }: Campaign): string {
+  return part ? `${name}-${part.number}of${part.of}` : name;
 }
 
 export const campaignPaths = (folder: string) => ({
@@ -81,6 +87,7 @@ export async function readCampaign(folder: string): Promise<Campaign> {
     );
   try {
     const { format = 0, ...campaign } = JSON.parse(await readFile(plan, 'utf8'));
+    requireShallow(campaign);
     if (format > FORMAT)
       throw new Error(
         `a newer dqlite-reliability wrote this file (format ${format}, expected at most ${FORMAT}): update dqlite-reliability`,

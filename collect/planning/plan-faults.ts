@@ -13,7 +13,6 @@ const MIN_AFTER_FAULT_S = 10;
 /** Plans the faults for each combination of targets, severities and durations. `nameParts` goes into the names of the runs. */
 export function planFaults(scenario: Scenario, defaultDurationS: number) {
   const variants = scenario.faults.map(faultVariantsOf);
-  checkRunCount(variants.reduce((count, choices) => count * choices.length, 1));
   return combinationsOf(...variants).map((combination) => {
     const hasFaultDuration = combination.some(({ forS }) => forS !== null);
     const neededS = combination.map(({ fault, forS }) => {
@@ -44,16 +43,6 @@ function faultVariantsOf(fault: ScenarioFault) {
     ];
     return { fault, target, severity, forS, nameParts };
   });
-}
-
-/** A larger campaign is refused as a probable mistake, because it would take days. */
-const MAX_RUNS = 100_000;
-
-export function checkRunCount(runCount: number): void {
-  if (runCount <= MAX_RUNS) return;
-  throw new UserError(
-    `the campaign would have ${runCount} runs, expected at most ${MAX_RUNS}: choose fewer severities or trials`,
-  );
 }
 
 function planRepetitions(

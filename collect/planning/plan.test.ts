@@ -425,3 +425,19 @@ test('a database that takes longer to recover is watched for longer, and its bas
     'postgres killed': 47,
   });
 });
+
+test('all lists of a scenario are counted before a combination is built', () => {
+  const list = `[${Array.from({ length: 100 }, (_, i) => i + 1)}]`;
+  const text = `title: Many
+question: Which setting matters?
+workload: registers
+workers: [1, 2]
+client: { rate: ${list}, operation_timeout_s: ${list} }
+nodes: { network_latency_ms: ${list}, snapshot_threshold: ${list} }
+fault: { kind: pause, target: [leader, follower], inject_at: 1, for: ${list} }`;
+  const scenarios = [parseScenario(text, 'many.yml')];
+  assert.throws(
+    () => planCampaign({ ...options, scenarios, releases: ['trixie', 'sid'] }),
+    / 160000000000 runs, expected at most 100000/,
+  );
+});

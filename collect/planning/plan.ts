@@ -12,8 +12,9 @@ import type { Scenario } from '../reading/scenario.js';
 import { clusterUseOf } from '../run/kept-clusters.js';
 import type { StackDescription } from '../stacks/stack.js';
 import { combinationsOf } from './combinations.js';
-import { checkRunCount, describeFaults, isLeaderLoss, planFaults } from './plan-faults.js';
+import { describeFaults, isLeaderLoss, planFaults } from './plan-faults.js';
 import { type EarlierRun, isComparable, type NamedConfiguration, type PlannedRun } from './planned-run.js';
+import { checkRunCount } from './run-count.js';
 import { type System, systemOf } from './system.js';
 
 interface CampaignOptions {
@@ -38,6 +39,7 @@ interface CampaignOptions {
  */
 export function planCampaign(options: CampaignOptions): PlannedRun[] {
   const { scenarios, releases, trials, after = [], seed } = options;
+  checkRunCount(scenarios, trials * releases.length, options.faultWorkers);
   const configurations = releases.flatMap((release) =>
     scenarios.flatMap((scenario) => configurationsOf(scenario, release, options)),
   );
@@ -49,7 +51,6 @@ export function planCampaign(options: CampaignOptions): PlannedRun[] {
   if (clash)
     throw new UserError(`${clash} would be planned twice: name each scenario, release and value only once`);
   const blockRuns = configurations.flatMap((one) => Array.from({ length: one.perBlock }, () => one));
-  checkRunCount(blockRuns.length * trials);
   const lastTrials = new Map<string, number>();
   for (const { run_id, trial } of after) {
     const name = run_id.replace(/-t\d+$/, '');

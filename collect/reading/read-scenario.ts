@@ -1,7 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, extname, relative, resolve, sep } from 'node:path';
-import { parse } from 'yaml';
 import { UserError, unknownName } from '../../src/common/errors.js';
+import { parseYaml } from '../../src/common/parse-yaml.js';
 import { packagePath } from '../../src/common/paths.js';
 import { readText } from '../../src/common/read-text.js';
 import { scenarioClientSchema } from '../load/settings.js';
@@ -135,7 +135,7 @@ export function parseScenario(
     new UserError(`${path} is not a scenario:\n${problems.map((one) => `  ${one}`).join('\n')}`);
   let data: unknown;
   try {
-    const parsed = parse(text.replaceAll('\u00a0', ' '));
+    const parsed = parseYaml(text.replaceAll('\u00a0', ' ')) as { client?: object } | null;
     const overridden = client && parsed ? { ...parsed, client: { ...parsed.client, ...client } } : parsed;
     data = normalizeInput(overridden, Object.values(KNOWN_NAMES).flat());
   } catch (error) {
@@ -154,6 +154,7 @@ export function parseScenario(
 }
 
 function describeYamlError(error: Error & { code?: string }, text: string): string {
+  if (error instanceof UserError) return error.message;
   if (error.code === 'MULTIPLE_DOCS')
     return 'expected one scenario in the file, received several, separated by ---';
   if (error.code === 'BLOCK_AS_IMPLICIT_KEY')

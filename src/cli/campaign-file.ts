@@ -2,8 +2,8 @@ import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, resolve } from 'node:path';
 import { Command } from 'commander';
-import { parse } from 'yaml';
 import { UserError, unknownName } from '../common/errors.js';
+import { parseYaml } from '../common/parse-yaml.js';
 import { findName } from '../common/read-table.js';
 import { readText } from '../common/read-text.js';
 import { collect } from './commands/collect.js';
@@ -32,7 +32,7 @@ export function expandCampaignFile(args: readonly string[]): readonly string[] {
 function readCampaign(file: string): YamlMapping | undefined {
   const text = readText(file).replaceAll('\u00a0', ' ');
   try {
-    const content: YamlValue = parse(text, { schema: 'failsafe' });
+    const content = parseYaml(text, { schema: 'failsafe' });
     const isCampaign = Object.keys(Object(content)).some((name) => findName(['scenarios', 'stack'], name));
     return isCampaign ? (content as YamlMapping) : undefined;
   } catch (error) {

@@ -1,12 +1,16 @@
 import type { z } from './bundled/zod.js';
 import { UserError } from './errors.js';
+import { requireShallow } from './nesting.js';
 
 export function parseJson<S extends z.ZodType>(text: string, source: string, schema: S): z.output<S> {
   let content: unknown;
   try {
     content = parseLenientJson(text);
   } catch (cause) {
-    throw new UserError(`${source}: not JSON: ${(cause as Error).message}`, { cause });
+    throw new UserError(
+      `${source}: ${cause instanceof UserError ? '' : 'not JSON: '}${(cause as Error).message}`,
+      { cause },
+    );
   }
   return validateJson(content, source, schema);
 }
@@ -25,8 +29,14 @@ export function validateJson<S extends z.ZodType>(
   throw new UserError(`${source}: ${path || 'the text'}: ${issue!.message}`);
 }
 
-/** Parses JSON, and allows comments and trailing commas, because people write them. */
+/** Parses JSON, and allows comments and trailing commas, because people write them. @throws UserError if it is nested too deeply */
 export function parseLenientJson(text: string): unknown {
+  const content = parseWithComments(text);
+  requireShallow(content);
+  return content;
+}
+
+function parseWithComments(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {

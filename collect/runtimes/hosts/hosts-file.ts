@@ -1,8 +1,8 @@
 import { homedir } from 'node:os';
 import { dirname, resolve } from 'node:path';
-import { parse } from 'yaml';
 import { z } from '../../../src/common/bundled/zod.js';
 import { UserError } from '../../../src/common/errors.js';
+import { parseYaml } from '../../../src/common/parse-yaml.js';
 import { readText } from '../../../src/common/read-text.js';
 import { firstRepeated } from '../../../src/common/repeated.js';
 
@@ -32,7 +32,7 @@ export function readHosts(path: string): z.infer<typeof fileSchema> {
   const text = readText(path);
   let content: unknown;
   try {
-    content = parse(text);
+    content = parseYaml(text);
   } catch (cause) {
     throw new UserError(`the hosts file ${path} cannot be read: ${(cause as Error).message}`, { cause });
   }
