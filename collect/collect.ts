@@ -6,6 +6,7 @@ import { interruptible } from '../src/common/interrupt.js';
 import { say } from '../src/common/say.js';
 import {
   campaignPaths,
+  nameOnHost,
   needsOf,
   RESUME_ADVICE,
   readCampaign,
@@ -13,7 +14,7 @@ import {
   writeCampaign,
 } from './campaign/campaign.js';
 import { createCampaign } from './campaign/create-campaign.js';
-import { lockCampaign } from './campaign/lock.js';
+import { lockCampaign, wasKilled } from './campaign/lock.js';
 import type { CollectOptions } from './campaign/options.js';
 import { createProgressReporter, expectedDurationS } from './campaign/progress.js';
 import { whyNotResumable } from './campaign/resume.js';
@@ -54,15 +55,10 @@ export async function collect(options: CollectOptions): Promise<string> {
     if (!isComposeChecked) say('Note: the Compose files were not checked, because Compose is not installed');
     return captures;
   }
-  if (!options.resume && existsSync(plan))
-    throw new UserError(
-      `${folder} already has a campaign: continue it with --resume, or choose another --out`,
-    );
+  if (!options.resume && existsSync(plan)) throw await existingCampaignError(folder);
   await options.setUp(withDebianReleases(needsOf(campaign), { ...campaign.builds, ...stacks }));
   if (!isComposeChecked) await checkComposeFiles(stacks);
-  const { part } = campaign;
-  // each part has its own lock and containers, because several parts may run on one machine
-  const name = part ? `${campaign.name}-${part.number}of${part.of}` : campaign.name;
+  const name = nameOnHost(campaign);
   const unlock = lockCampaign(name);
   const progress = createProgressReporter(process.stderr);
   const { hosts, network, tryResults } = options;
@@ -88,6 +84,17 @@ export async function collect(options: CollectOptions): Promise<string> {
     unlock();
   }
   return captures;
+}
+
+async function existingCampaignError(folder: string): Promise<UserError> {
+  const earlier = await readCampaign(folder).catch(() => undefined);
+  const leftovers =
+    earlier && wasKilled(nameOnHost(earlier))
+      ? `\nThat campaign was killed, so its cluster may still be running. --resume removes the cluster, and so does a new campaign with --name ${earlier.name}`
+      : '';
+  return new UserError(
+    `${folder} already has a campaign: continue it with --resume, or choose another --out${leftovers}`,
+  );
 }
 
 function printSummary(summary: Awaited<ReturnType<typeof runCampaign>>): void {

@@ -3,7 +3,7 @@ import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'vitest';
-import { lockCampaign } from './lock.js';
+import { lockCampaign, wasKilled } from './lock.js';
 
 const isRoot = process.getuid!() === 0;
 
@@ -22,4 +22,14 @@ test('a lock that another user has left says to choose another name', { skip: !i
     process.seteuid!(0);
     rmSync(folder, { recursive: true });
   }
+});
+
+test('a campaign was killed if its lock has outlived its process', () => {
+  const name = `killed-${process.pid}`;
+  writeFileSync(join(tmpdir(), `dqlite-reliability-${name}.lock`), '1 1 another-boot');
+  assert.equal(wasKilled(name), true);
+  const unlock = lockCampaign(name);
+  assert.equal(wasKilled(name), false);
+  unlock();
+  assert.equal(wasKilled(name), false);
 });
