@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { UserError } from '../../src/common/errors.js';
 import { readTable } from '../../src/common/read-table.js';
+import { restoreIfHidden } from '../../src/dataset/backup.js';
 import { TABLES } from '../../src/dataset/schema.js';
 import { campaignPaths, readCampaign } from '../campaign/campaign.js';
 import type { EarlierRun } from './planned-run.js';
@@ -17,6 +18,7 @@ export async function readEarlierRuns(folder: string, campaign: string): Promise
 }
 
 async function readRuns(folder: string): Promise<(EarlierRun & { campaign: string })[]> {
+  restoreIfHidden(folder);
   const tablePath = join(folder, TABLES.runs.file);
   if (!existsSync(tablePath) || existsSync(campaignPaths(folder).plan)) {
     const { name, runs } = await readCampaign(folder);

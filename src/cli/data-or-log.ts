@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import type { Command } from 'commander';
 import { UserError } from '../common/errors.js';
+import { refuseArchive } from '../dataset/archives.js';
 import { DEFAULT_DATA_HELP, dataOrExample } from './data-or-example.js';
 import { addLogOptions, logOptions } from './log-options.js';
 import { DATABASE_OPTION } from './options.js';
@@ -32,7 +33,9 @@ export interface ChosenData {
   answers?: string;
 }
 
+/** Whether `--data` names a file of requests. @throws UserError if it names an archive */
 export function isLog(data: string | undefined): data is string {
+  if (data !== undefined) refuseArchive(data);
   return data !== undefined && statSync(data, { throwIfNoEntry: false })?.isFile() === true;
 }
 

@@ -1,7 +1,14 @@
+import { escapeFormulas } from './formulas.js';
+
 /** Formats rows as CSV with a header and LF line ends. Null is written as an empty field, and an empty string is written as `""`. */
 export function csv(columns: readonly string[], rows: readonly object[]): string {
   const cells = rows.map((row) => columns.map((name) => (row as Record<string, unknown>)[name]));
   return [columns, ...cells].map((line) => `${csvLine(line)}\n`).join('');
+}
+
+/** Like {@link csv}, for a file that people open in a spreadsheet: text that looks like a formula gets an apostrophe before it. */
+export function spreadsheetCsv(columns: readonly string[], rows: readonly object[]): string {
+  return escapeFormulas(csv(columns, rows));
 }
 
 export function csvLine(values: readonly unknown[], separator = ','): string {

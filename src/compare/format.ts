@@ -1,4 +1,4 @@
-import { csv } from '../common/csv.js';
+import { spreadsheetCsv } from '../common/csv.js';
 import { textTable } from '../common/table.js';
 import { faultLabels } from '../figures/parts/labels.js';
 import { UNPAIRED_EXPLANATION, UNPAIRED_MARK, unpairedMark } from '../figures/parts/words.js';
@@ -40,7 +40,7 @@ export function comparisonCsv(conditions: readonly CommonCondition[], judgements
       ];
     }),
   );
-  return csv(CSV_COLUMNS, rows);
+  return spreadsheetCsv(CSV_COLUMNS, rows);
 }
 
 /** Whether A and B have no block in common under any condition. */

@@ -1,21 +1,22 @@
-import { existsSync, readFileSync, realpathSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { cp, mkdir, readdir, rename, rm } from 'node:fs/promises';
-import { join, relative, resolve } from 'node:path';
+import { join, relative } from 'node:path';
 import { UserError } from '../common/errors.js';
-import { temporariesBeside, temporaryBeside } from '../common/files.js';
+import { temporaryBeside } from '../common/files.js';
 import { writeWithLock } from '../common/write-with-lock.js';
+import { backupOf, backupsOf, realFolder, restoreBackup } from './backup.js';
 import { README_FILE, readDataPackage } from './datapackage.js';
 import { PACKAGE_FILE } from './files.js';
 
 /** Creates or replaces the dataset `target`. `fill` writes the files into a temporary folder, so an error leaves `target` unchanged. */
 export async function createDataset<T>(target: string, fill: (folder: string) => Promise<T>): Promise<T> {
-  const path = existsSync(target) ? realpathSync(target) : resolve(target);
+  const path = realFolder(target);
   return writeWithLock(path, async (folder) => {
     await restoreOrRemoveBackup(path); // an earlier process may have been killed while it replaced the dataset, and left a backup
     await requireReplaceable(path);
     await mkdir(folder);
     const result = await fill(folder);
-    if (existsSync(path)) await rename(path, temporaryBeside(`${path}.old`));
+    if (existsSync(path)) await rename(path, backupOf(path));
     await rename(folder, path).finally(() => restoreOrRemoveBackup(path));
     return result;
   });
@@ -51,8 +52,12 @@ async function requireReplaceable(path: string): Promise<void> {
 
 /** Restores the old dataset from its backup if `path` is missing. If the new dataset is in place, removes the backup. */
 async function restoreOrRemoveBackup(path: string): Promise<void> {
-  for (const backup of await temporariesBeside(`${path}.old`)) {
-    if (existsSync(path)) await rm(backup, { recursive: true, force: true });
-    else await rename(backup, path);
+  restoreBackup(path);
+  if (!existsSync(join(path, PACKAGE_FILE))) return;
+  for (const backup of backupsOf(path)) {
+    // a kill during the removal must not leave half a dataset under the name of a backup
+    const discarded = temporaryBeside(path);
+    await rename(backup, discarded);
+    await rm(discarded, { recursive: true, force: true });
   }
 }

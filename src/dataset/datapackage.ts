@@ -6,6 +6,8 @@ import { UserError } from '../common/errors.js';
 import { writeFileWhole } from '../common/files.js';
 import { parseJson, parseLenientJson } from '../common/parse-json.js';
 import { readText } from '../common/read-text.js';
+import { refuseArchive } from './archives.js';
+import { restoreIfHidden } from './backup.js';
 import type { Contributor } from './contributors.js';
 import { PACKAGE_FILE } from './files.js';
 import { FORMAT, requireKnownFormat } from './format.js';
@@ -57,6 +59,8 @@ const packageSchema = z.looseObject({
       path: z.string(),
       bytes: z.int().min(0),
       hash: z.string().regex(/^sha256:[0-9a-f]{64}$/, 'expected sha256: and 64 hexadecimal digits'),
+      /** Whether `pack` has put an apostrophe before texts that a spreadsheet would run as formulas. */
+      formulasEscaped: z.boolean().optional(),
       schema: z.looseObject({ fields: z.array(z.looseObject({ name: z.string() })) }).optional(),
     }),
   ),
@@ -82,6 +86,8 @@ export function parseDataPackage(text: string, place: string): DataPackage {
 
 export async function readDataPackage(folder: string): Promise<DataPackage> {
   const path = join(folder, PACKAGE_FILE);
+  restoreIfHidden(folder);
+  refuseArchive(folder);
   if (statSync(folder, { throwIfNoEntry: false })?.isFile())
     throw new UserError(
       `no dataset in ${folder}: it is a file, but expected a folder that "npm run ingest" made\nFor a file of requests: npm run ingest -- ${folder} --out DATASET`,

@@ -1,6 +1,8 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { packagePath, packageRoot } from '../common/paths.js';
+import { refuseArchive } from './archives.js';
+import { restoreIfHidden } from './backup.js';
 import { PACKAGE_FILE } from './files.js';
 
 /** The dataset that comes with this program, for users who have none yet. */
@@ -13,12 +15,16 @@ export function figuresFolder(data: string): string {
   return path === resolve(REFERENCE) ? 'figures' : join('figures', basename(path));
 }
 
+/** Whether a folder has a dataset. One that a killed command had moved aside is put back first. */
 export function isDataset(folder: string): boolean {
+  restoreIfHidden(folder);
   return existsSync(join(folder, PACKAGE_FILE));
 }
 
 export function findDataset(folder: string): string | undefined {
-  return candidatePaths(folder).find(isDataset);
+  const path = candidatePaths(folder).find(isDataset);
+  if (!path) refuseArchive(folder);
+  return path;
 }
 
 /** Resolves a path such as `data` against the current folder, each of its ancestors, and this program's folder, in this order. */

@@ -1,9 +1,10 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { UserError } from '../common/errors.js';
 import { numberIn, readTable, type TableRow, textIn } from '../common/read-table.js';
 import { whyAbsentFrom } from './absent.js';
 import { createTable } from './append.js';
+import { inspectCsv } from './csv-file.js';
 import { type Duck, literal, readFilesSql, runSql } from './duck.js';
 import { type Column, type TableDef, varchar } from './schema.js';
 
@@ -34,16 +35,20 @@ export async function defineTable(
       const columns = (await readColumnTypes(duck, path)).map(({ name }) => name);
       await define('view', columns, readFilesSql(path));
     } else {
-      const columns = readCsvHeader(path);
+      const { header: columns, withTrueText } = inspectCsv(folder, table);
       if (columns) {
-        const isLoaded = await define('table', columns, readCsvSql(path, columns, table))
+        const isLoaded = await define(
+          'table',
+          columns,
+          withTrueText(readCsvSql(path, columns, table), columns),
+        )
           .then(() => hasAllRequiredValues(duck, table, view))
           .catch(() => false);
         if (isLoaded) return;
       }
       await duck.connection.run(`drop table if exists ${view}`);
       const rewritten = await loadRewrittenCsv(duck, path, table);
-      await define('table', rewritten.columns, rewritten.from);
+      await define('table', rewritten.columns, withTrueText(rewritten.from, rewritten.columns));
     }
   } catch (cause) {
     if (cause instanceof UserError) throw cause;
@@ -112,14 +117,6 @@ async function loadRewrittenCsv(duck: Duck, path: string, table: TableDef) {
   );
   await createTable(duck, textTable, from, values);
   return { columns: columns.map(({ name }) => name), from };
-}
-
-/** Returns the column names of a CSV file, or undefined if another program has rewritten it, for example with quotes or semicolons. */
-export function readCsvHeader(path: string): string[] | undefined {
-  const text = readFileSync(path, 'utf8').replace(/^\ufeff/, '');
-  const [header] = /^[a-z0-9_]+(,[a-z0-9_]+)*(?=\n)/.exec(text) ?? [];
-  // spreadsheets write CRLF, numbers such as 1.7E+18, and dates such as 5/1/2026 12:00
-  return /\r|\dE\+\d|\d[/.]\d\d?[/.]\d{4} \d\d?:/.test(text) ? undefined : header?.split(',');
 }
 
 /** Returns SQL that reads a CSV file with the types of the table's columns. Unknown columns are read as VARCHAR. */

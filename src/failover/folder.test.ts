@@ -58,3 +58,12 @@ test('the default folder is below the current one, and never in node_modules', (
   assert.equal(defaultFolder(['etcd', 'valkey'], '/home/me'), 'failover/etcd+valkey');
   assert.equal(defaultFolder(['nats'], '/home/me/node_modules/toolkit/nats'), '../../../failover/nats');
 });
+
+test('a measurement that a kill left half moved is moved whole, and not continued', async (context) => {
+  const folder = temporaryFolder(context);
+  await type(folder, { trials: 1 }, 'two runs', 'stopped');
+  const { started_at } = JSON.parse(readFileSync(join(folder, 'failover.json'), 'utf8'));
+  mkdirSync(join(folder, 'earlier', started_at.replaceAll(':', '-')), { recursive: true });
+  assert.equal((await type(folder, { trials: 1 }, 'new runs', 'finished')).continues, false);
+  assert.deepEqual(earlierRuns(folder), ['two runs']);
+});

@@ -5,6 +5,7 @@ import { UserError } from '../common/errors.js';
 import { writeFileWhole } from '../common/files.js';
 import { takeLock } from '../common/lock.js';
 import { say } from '../common/say.js';
+import { restoreIfHidden } from '../dataset/backup.js';
 
 const RESULT_NAMES = {
   campaign: 'campaign',
@@ -50,7 +51,9 @@ export async function claimFolder(folder: string, request: object) {
   try {
     const earlier = await readState(folder);
     const isSame = JSON.stringify(earlier?.request) === JSON.stringify(request);
-    const continued = isSame && !earlier?.finished ? earlier : undefined;
+    // a kill may have left a measurement half moved. The rest then follows, because half of it cannot be continued
+    const isOpen = earlier && !earlier.finished && !existsSync(earlierFolder(folder, earlier));
+    const continued = isSame && isOpen ? earlier : undefined;
     if (continued) say(`continuing the measurement that began at ${continued.started_at}`);
     else if (earlier) await setAside(folder, earlier);
     const state = continued ?? { request, started_at: new Date().toISOString(), finished: false };
@@ -81,15 +84,20 @@ function parseState(text = 'null'): State | undefined {
   }
 }
 
-async function setAside(folder: string, { started_at, finished }: State): Promise<void> {
+function earlierFolder(folder: string, { started_at }: State): string {
+  // GitHub refuses an artifact with a colon in a path
+  return join(folder, 'earlier', started_at.replaceAll(':', '-'));
+}
+
+async function setAside(folder: string, state: State): Promise<void> {
+  restoreIfHidden(resultPaths(folder).dataset);
   const names = Object.values(RESULT_NAMES).filter((name) => existsSync(join(folder, name)));
   if (names.length === 0) return;
-  // GitHub refuses an artifact with a colon in a path
-  const target = join(folder, 'earlier', started_at.replaceAll(':', '-'));
+  const target = earlierFolder(folder, state);
   await mkdir(target, { recursive: true });
   for (const name of names) await rename(join(folder, name), join(target, name));
   say(
-    finished
+    state.finished
       ? `measuring anew; the earlier results are now in ${target}`
       : `measuring anew, because the files or options have changed; the stopped measurement is now in ${target}`,
   );

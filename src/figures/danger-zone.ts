@@ -1,4 +1,4 @@
-import { csv } from '../common/csv.js';
+import { spreadsheetCsv } from '../common/csv.js';
 import { groupBy } from '../common/group.js';
 import { SETTING_COLUMNS } from '../results/core/setting.js';
 import { KINDS } from '../results/derived/find-service-levels.js';
@@ -55,7 +55,7 @@ export default figure<Sweep[]>({
       'high',
       'database',
     ];
-    return { csv: csv(columns, rows) };
+    return { csv: spreadsheetCsv(columns, rows) };
   },
   caption: (all) => {
     // describes the first severity that costs at least half of the requests

@@ -1,4 +1,4 @@
-import { csv } from '../common/csv.js';
+import { spreadsheetCsv } from '../common/csv.js';
 import { groupBy } from '../common/group.js';
 import { escapeLatex } from '../common/latex.js';
 import type { Ratio } from '../results/core/interval.js';
@@ -60,7 +60,7 @@ export default figure({
   spec: ({ rows, notCompared }) => spec(rows, notCompared),
   tables: ({ all }) => {
     const rows = publishedRows(all);
-    return { csv: csv(Object.keys(rows[0]!), rows), tex: publishedTex(all) };
+    return { csv: spreadsheetCsv(Object.keys(rows[0]!), rows), tex: publishedTex(all) };
   },
   caption: ({ rows }) => {
     const agreements = rows.flatMap(({ ratio, oursRatio: ours }) =>

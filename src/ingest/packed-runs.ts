@@ -1,20 +1,29 @@
 import { existsSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { readTable } from '../common/read-table.js';
+import { basename, dirname, join } from 'node:path';
+import { readTable, type TableRow } from '../common/read-table.js';
+import { trueText } from '../dataset/csv-file.js';
 import { PACKAGE_FILE } from '../dataset/files.js';
 import { NOT_KNOWN, TABLES } from '../dataset/schema.js';
 import { NO_FAULT } from '../vocabulary/faults.js';
 import type { Log } from './logs/log.js';
 import type { RunSettings } from './told-run.js';
 
+/** Returns the name of a run in a log, without the apostrophe that `pack` puts before a name such as `=a`. */
+export function trueRunName(logPath: string, cell: string): string {
+  return trueText(dirname(logPath), basename(logPath), cell);
+}
+
 /** Returns the settings of a run in the requests.csv of a package, from the runs.csv beside it. Undefined for any other log. */
-export function packedSettings({ files, runName }: Log): RunSettings | undefined {
+export function packedSettings({ files, runName: cell }: Log): RunSettings | undefined {
   const folder = dirname(files[0]!.path);
+  const runName = cell && trueRunName(files[0]!.path, cell);
   const path = join(folder, TABLES.runs.file);
   if (runName === undefined || !existsSync(path) || !existsSync(join(folder, PACKAGE_FILE))) return undefined;
-  const row = readTable(path, ['run_id']).find(({ fields }) => fields['run_id'] === runName);
+  const cellOf = ({ fields }: TableRow, column: string) =>
+    trueText(folder, TABLES.runs.file, fields[column] ?? '');
+  const row = readTable(path, ['run_id']).find((one) => cellOf(one, 'run_id') === runName);
   if (!row) return undefined;
-  const text = (column: string) => (row.fields[column] !== 'none' && row.fields[column]) || undefined;
+  const text = (column: string) => (row.fields[column] !== 'none' && cellOf(row, column)) || undefined;
   const number = (column: string) => (Number.isFinite(Number(text(column))) ? Number(text(column)) : null);
   const time = (column: string) => {
     const isDuringLoad = text('fault') && (number(column) ?? Number.NaN) < (number('duration_s') ?? 0);

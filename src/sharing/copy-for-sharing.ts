@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { copyFile, mkdir, symlink, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { checksum } from '../common/checksum.js';
+import { escapeFormulas } from '../common/formulas.js';
 import { parseLenientJson } from '../common/parse-json.js';
 import { readText } from '../common/read-text.js';
 import { FORMER_RESULTS } from '../compat/former-results.js';
@@ -51,9 +52,25 @@ export async function copyForSharing(folder: string, out: string): Promise<DataP
   const tables = Object.values(FORMER_RESULTS).filter((one) => !isStored(one));
   for (const table of await writeFormerResults(folder, format, { out, tables, skipsEmpty: true }))
     newResources.push(await resourceOf(out, table));
-  const text = JSON.stringify({ ...content, name, title, resources: newResources }, null, 2);
+  const resources: Resource[] = [];
+  for (const resource of newResources) resources.push(await withEscapedFormulas(out, resource as Resource));
+  const text = JSON.stringify({ ...content, name, title, resources }, null, 2);
   await writeFile(join(out, PACKAGE_FILE), `${text}\n`);
   return parseDataPackage(text, PACKAGE_FILE);
+}
+
+type Resource = DataPackage['resources'][number];
+
+/** Escapes the formulas in a CSV file of the copy, unless an earlier `pack` has done so. Returns the file's new description. */
+async function withEscapedFormulas(out: string, resource: Resource): Promise<Resource> {
+  if (!resource.path.endsWith('.csv') || resource.formulasEscaped) return resource;
+  const path = join(out, resource.path);
+  const text = readFileSync(path, 'utf8');
+  const escaped = escapeFormulas(text);
+  if (escaped === text) return resource;
+  await writeFile(path, escaped);
+  const { bytes, sha256 } = await checksum(path);
+  return { ...resource, bytes, hash: `sha256:${sha256}`, formulasEscaped: true };
 }
 
 async function isEmpty(duck: Duck, path: string): Promise<boolean> {

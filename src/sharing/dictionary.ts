@@ -35,6 +35,10 @@ function howToOpen(requestsFile: string): string {
 Spreadsheets open the \`.csv\` files. In Excel, use “Data, From Text/CSV”. \`runs.csv\` has a row for each run, and \`run_id\` names the run in
 all other files. \`due_s\` and \`time_s\` are seconds from the start of a run's load.
 
+A spreadsheet would run a text that begins with \`=\`, \`+\`, \`-\`, \`@\`, a tab or a carriage return as a formula. In the \`.csv\` files, such a
+text has an apostrophe before it, and one more if it began with apostrophes. \`datapackage.json\` marks these files with \`formulasEscaped\`.
+dqlite-reliability removes the apostrophe when it reads them. Parquet files have the true text.
+
 The 99th percentile of latency, in pandas:
 
 \`\`\`python

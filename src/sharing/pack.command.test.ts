@@ -13,6 +13,7 @@ import { afterFile } from '../tools/testing/after-file.js';
 import { contentsByFileName, madeUpDataset } from '../tools/testing/made-up-dataset.js';
 import { temporaryFolder } from '../tools/testing/made-up-runs.js';
 import { assertUserError } from '../tools/testing/rejects.js';
+import { zipOf } from '../tools/testing/zip.js';
 import { changeDescription } from './describe.js';
 import { DOCUMENTS } from './documents/documents.js';
 import { pack } from './pack.js';
@@ -99,10 +100,49 @@ test('unpack recognises other kinds of file', async (context) => {
   writeFileSync(join(folder, 'sent.zip'), Buffer.from('PK\x03\x04…'));
   await assertUserError(
     unpack(join(folder, 'sent.zip'), join(folder, 'a')),
-    /sent\.zip is not a complete tar file.*such as \.zip, unpack it with another program/s,
+    /sent\.zip is not a complete \.zip file.*Get the file again/s,
   );
   await assertUserError(unpack(folder, folder), /is a folder/);
 });
+
+test('a .zip is unpacked, with a folder around the dataset and the files of a Mac', async (context) => {
+  const folder = temporaryFolder(context);
+  const files = (await entriesOf(packed)).map(([{ name }, content]): [string, Buffer] => [
+    `Sent/${name}`,
+    content,
+  ]);
+  const ofMac: [string, Buffer] = [`__MACOSX/Sent/${TOP}._datapackage.json`, Buffer.from('x')];
+  writeFileSync(join(folder, 'a.zip'), zipOf([['Sent/', Buffer.alloc(0)], ofMac, ...files.reverse()]));
+  await unpack(join(folder, 'a.zip'), join(folder, 'theirs'));
+  assert.deepEqual(tablesOf(join(folder, 'theirs')), await tablesIn(packed));
+});
+
+test('a .zip has the guards of a tar file, and cannot lie about a size', async (context) => {
+  const folder = temporaryFolder(context);
+  const description = (await entriesOf(packed))[0]![1];
+  const refuses = async (entries: Parameters<typeof zipOf>[0], message: RegExp) => {
+    writeFileSync(join(folder, 'a.zip'), zipOf(entries));
+    await assertUserError(unpack(join(folder, 'a.zip'), join(folder, 'theirs')), message);
+    assert.deepEqual(readdirSync(folder), ['a.zip']);
+  };
+  const last: [string, Buffer] = ['datapackage.json', description];
+  await refuses([['runs.csv', Buffer.alloc(1e6)], last], /has 1000000 bytes, but datapackage.json says/);
+  await refuses([['runs.csv', Buffer.alloc(1e6), 10], last], /not a complete \.zip file: too many bytes/);
+  await refuses([['more.csv', Buffer.alloc(1)], last], /does not list the file "more.csv"/);
+  await refuses([['../runs.csv', Buffer.alloc(1)], last], /invalid relative path/);
+  await refuses([['a.tar', packed]], /holds another archive, "a.tar"/);
+});
+
+test.for(['figures', 'summary', 'check', 'notebooks'])(
+  '%s --data says that a .zip must be unpacked',
+  async (command, context) => {
+    const cwd = temporaryFolder(context);
+    writeFileSync(join(cwd, 'a.zip'), zipOf([['a.tar', packed]]));
+    const args = [packagePath('dist/src/cli/main.js'), command, '--data', 'a.zip'];
+    const { stderr } = await execa(process.execPath, args, { cwd, reject: false });
+    assert.match(stderr, /^error: a\.zip is a \.zip archive.*\n.*unpack a\.zip/);
+  },
+);
 
 test('sha256sum confirms the checksums in a package', async (context) => {
   const folder = withPackage(context);
@@ -181,6 +221,10 @@ const packages: Record<string, [change: (entries: Entry[]) => Entry[], message: 
       ];
     },
     /is not in runs, received "crash-1"/,
+  ],
+  'a longer file before the description': [
+    (e) => e.map(([h, c]): Entry => [h, h.name === `${TOP}runs.csv` ? Buffer.alloc(1e6) : c]).reverse(),
+    /runs.csv: has 1000000 bytes, but datapackage.json says \d+\. Nothing was unpacked/,
   ],
   'a longer file': [
     (e) => e.map(([h, c]) => (h.name === `${TOP}runs.csv` ? [h, Buffer.concat([c, c])] : [h, c])),

@@ -1,18 +1,16 @@
-import { createReadStream, existsSync, statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { basename, dirname, isAbsolute, join } from 'node:path';
-import { PassThrough } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
-import { pipeline } from 'node:stream/promises';
-import { createGunzip } from 'node:zlib';
-import tar from 'tar-stream';
 import { checksum } from '../common/checksum.js';
 import { UserError } from '../common/errors.js';
-import { fileErrorMessage } from '../common/file-errors.js';
-import { readText } from '../common/read-text.js';
+import { decodeText } from '../common/read-text.js';
+import { ARCHIVE_EXTENSION } from '../dataset/archives.js';
+import { restoreIfHidden } from '../dataset/backup.js';
 import { createDataset } from '../dataset/create.js';
-import { type DataPackage, parseDataPackage } from '../dataset/datapackage.js';
+import { type DataPackage, parseDataPackage, README_FILE } from '../dataset/datapackage.js';
 import { PACKAGE_FILE } from '../dataset/files.js';
+import { type ArchiveEntry, entriesOf } from './archive-entries.js';
 import { DOCUMENTS } from './documents/documents.js';
 import { describeProblems } from './verify/problem.js';
 import { verify } from './verify/verify.js';
@@ -21,22 +19,26 @@ import { verify } from './verify/verify.js';
 const MAX_TOTAL_BYTES = 20e9;
 const MAX_NON_TABLE_BYTES = 10e6;
 
-/** Unpacks a dataset from the tar archive that `pack` made. @throws UserError if the archive is incomplete or changed, or if `target` exists */
+/** Unpacks a dataset from the archive that `pack` made, or from a .zip of its folder. @throws UserError if the archive is incomplete or changed, or if `target` exists */
 export async function unpack(file: string, target: string, maxBytes = MAX_TOTAL_BYTES): Promise<DataPackage> {
   if (!existsSync(file)) throw new UserError(`no such file: ${file}`);
   if (statSync(file).isDirectory())
     throw new UserError(`${file} is a folder. To check it, type: npm run dataset -- verify ${file}`);
+  restoreIfHidden(target);
   if (existsSync(target))
     throw new UserError(`${target} exists already, so nothing was unpacked. Choose a new folder with --out`);
+  const { root, description } = await findDescription(file, maxBytes);
+  const statedBytes = description.resources.reduce((sum, { bytes }) => sum + bytes, 0);
+  requireWithin(maxBytes, statedBytes, `${file}: what ${PACKAGE_FILE} lists`);
   return createDataset(target, async (folder) => {
-    const names = await extract(file, folder, maxBytes);
-    const description = parseDataPackage(readText(join(folder, PACKAGE_FILE)), `${file}: ${PACKAGE_FILE}`);
-    const known: string[] = [PACKAGE_FILE, ...DOCUMENTS, ...description.resources.map(({ path }) => path)];
-    const unknown = [...names].find((name) => !known.includes(name));
-    if (unknown)
-      throw new UserError(
-        `${file}: ${PACKAGE_FILE} does not list the file "${unknown}". Nothing was unpacked: get the original archive`,
-      );
+    const names = new Set<string>();
+    for await (const entry of filesOf(file, maxBytes)) {
+      const name = checkedName(file, entry, root, description);
+      if (names.has(name)) throw new UserError(`${placeOf(file, entry)} comes twice`);
+      names.add(name);
+      await mkdir(dirname(join(folder, name)), { recursive: true });
+      await writeFile(join(folder, name), entry.content());
+    }
     await checkDocuments(file, folder);
     const problems = await verify(folder);
     if (problems.length > 0) throw new UserError(`${file}: ${describeProblems(problems)}`);
@@ -50,75 +52,75 @@ const SYSTEM_FILES = /(^|\/)(__MACOSX\/|(\._[^/]*|\.DS_Store|desktop\.ini|Thumbs
 /** The paths that the files of a dataset can have, relative to its folder. */
 const VALID_NAME = /^(results\/)?\w[\w.-]*$/;
 
-async function extract(file: string, folder: string, maxBytes: number): Promise<Set<string>> {
-  const names = new Set<string>();
-  const root = await datasetFolderIn(file);
+const placeOf = (file: string, { path }: ArchiveEntry) => `${file}: ${JSON.stringify(path)}`;
+
+/** Returns the name of an entry in the dataset. @throws UserError unless it is a file that `description` allows, with that size */
+function checkedName(file: string, entry: ArchiveEntry, root: string, description: DataPackage): string {
+  const { path, type, size } = entry;
+  const name = path.slice(root.length);
+  const isOutside = !path.startsWith(root) || isAbsolute(path) || path.split('/').includes('..');
+  if (isOutside || !VALID_NAME.test(name))
+    throw new UserError(
+      `${placeOf(file, entry)}: expected all files in one folder, with names such as runs.csv`,
+    );
+  if (type !== 'file') throw new UserError(`${placeOf(file, entry)} is a ${type}: expected only files`);
+  const refusal = (problem: string) =>
+    new UserError(`${file}: ${problem}. Nothing was unpacked: get the original archive`);
+  const resource = description.resources.find((one) => one.path === name);
+  if (resource && size > resource.bytes)
+    throw refusal(`${name}: has ${size} bytes, but ${PACKAGE_FILE} says ${resource.bytes}`);
+  if (resource) return name;
+  if (![PACKAGE_FILE, ...DOCUMENTS].includes(name))
+    throw refusal(`${PACKAGE_FILE} does not list the file "${name}"`);
+  requireSmall(file, entry);
+  return name;
+}
+
+/** Reads datapackage.json, wherever it is in the archive. `root` is its folder, which people who repack a dataset may rename. */
+async function findDescription(file: string, maxBytes: number) {
+  let innerArchive: string | undefined;
+  for await (const entry of filesOf(file, maxBytes)) {
+    if (ARCHIVE_EXTENSION.test(entry.path)) innerArchive = entry.path;
+    if (basename(entry.path) !== PACKAGE_FILE) continue;
+    requireSmall(file, entry);
+    const place = `${file}: ${PACKAGE_FILE}`;
+    const description = parseDataPackage(decodeText(await buffer(entry.content()), place), place);
+    return { root: entry.path.slice(0, -PACKAGE_FILE.length), description };
+  }
+  const hint = innerArchive
+    ? `\nIt holds another archive, ${JSON.stringify(innerArchive)}: take that out with unzip or tar, and unpack it`
+    : '';
+  throw new UserError(`${file} is not a packed dataset: it has no ${PACKAGE_FILE}${hint}`);
+}
+
+/** Leaves out folders and `SYSTEM_FILES`. Their sizes count too, because a tar file must be read to get past them. */
+async function* filesOf(file: string, maxBytes: number): AsyncGenerator<ArchiveEntry> {
   let totalBytes = 0;
   for await (const entry of entriesOf(file)) {
-    const { name: path, type, size = 0 } = entry.header;
-    const where = `${file}: ${JSON.stringify(path)}`;
-    const name = path.slice(root.length);
-    const isOutside = !path.startsWith(root) || isAbsolute(path) || path.split('/').includes('..');
-    if (isOutside || !VALID_NAME.test(name))
-      throw new UserError(`${where}: expected all files in one folder, with names such as runs.csv`);
-    if (type !== 'file') throw new UserError(`${where} is a ${type}: expected only files`);
-    if (names.has(name)) throw new UserError(`${where} comes twice`);
-    totalBytes += size;
-    if (!/\.(csv|parquet)$/.test(name) && size > MAX_NON_TABLE_BYTES)
-      throw new UserError(`${where} is too large: ${size} bytes, expected at most ${MAX_NON_TABLE_BYTES}`);
-    if (totalBytes > maxBytes)
-      throw new UserError(
-        `${where} makes the archive too large: ${totalBytes} bytes, expected at most ${maxBytes}. --max-bytes allows more`,
-      );
-    names.add(name);
-    await mkdir(dirname(join(folder, name)), { recursive: true });
-    await writeFile(join(folder, name), entry as AsyncIterable<Buffer>).catch((error) => {
-      throw toReadError(file, error);
-    });
-  }
-  return names;
-}
-
-/** Finds the dataset's folder inside an archive by looking for datapackage.json. People who repack a dataset may rename the folder. */
-async function datasetFolderIn(file: string): Promise<string> {
-  for await (const { header } of entriesOf(file))
-    if (basename(header.name) === PACKAGE_FILE) return header.name.slice(0, -PACKAGE_FILE.length);
-  throw new UserError(`${file} is not a packed dataset: it has no ${PACKAGE_FILE}`);
-}
-
-async function* entriesOf(file: string) {
-  // some browsers unpack a .gz file but keep its name, so only the first bytes tell whether a file is compressed
-  const isGzip = (await buffer(createReadStream(file, { end: 1 }))).equals(Buffer.of(0x1f, 0x8b));
-  // no `await` may come between this line and `pipeline`: a stream error without a listener would end the process
-  const input = createReadStream(file);
-  const archive = tar.extract();
-  pipeline(input, isGzip ? createGunzip() : new PassThrough(), archive).catch(() => {}); // the loop below gets the error from `archive`
-  try {
-    for await (const entry of archive) {
-      if (entry.header.type !== 'directory' && !SYSTEM_FILES.test(entry.header.name)) yield entry;
-      entry.resume();
-    }
-  } catch (error) {
-    throw toReadError(file, error);
-  } finally {
-    input.destroy();
-    archive.destroy();
+    totalBytes += entry.size;
+    requireWithin(maxBytes, totalBytes, placeOf(file, entry));
+    if (entry.type !== 'directory' && !SYSTEM_FILES.test(entry.path)) yield entry;
   }
 }
 
-/** Reports an error as a damaged archive, unless it is already a UserError or came from the operating system. */
-function toReadError(file: string, error: unknown): unknown {
-  if (error instanceof UserError || fileErrorMessage(error)) return error;
-  return new UserError(
-    `${file} is not a complete tar file: ${(error as Error).message}\nIf it is another kind of archive, such as .zip, unpack it with another program`,
-    { cause: error },
+function requireWithin(maxBytes: number, totalBytes: number, cause: string): void {
+  if (totalBytes <= maxBytes) return;
+  throw new UserError(
+    `${cause} makes the archive too large: ${totalBytes} bytes, expected at most ${maxBytes}. --max-bytes allows more`,
   );
 }
 
-/** Checks the README and the other `DOCUMENTS` that `pack` adds to a dataset. Very old archives have none of them. */
+function requireSmall(file: string, entry: ArchiveEntry): void {
+  if (entry.size <= MAX_NON_TABLE_BYTES) return;
+  throw new UserError(
+    `${placeOf(file, entry)} is too large: ${entry.size} bytes, expected at most ${MAX_NON_TABLE_BYTES}`,
+  );
+}
+
+/** Checks the README and the other `DOCUMENTS` that `pack` adds to a dataset. Very old archives have none, and a folder that was never packed has at most a README. */
 async function checkDocuments(file: string, folder: string): Promise<void> {
   const present = DOCUMENTS.filter((name) => existsSync(join(folder, name)));
-  if (present.length === 0) return;
+  if (present.every((name) => name === README_FILE)) return;
   const missing = DOCUMENTS.find((name) => !present.includes(name));
   if (missing) throw new UserError(`${file} is incomplete: ${missing} is missing. Get the original archive`);
   const sums = (await readFile(join(folder, 'SHA256SUMS'), 'utf8')).split('\n');

@@ -2,6 +2,7 @@ import { basename, resolve } from 'node:path';
 import type { Command } from 'commander';
 import { counted } from '../../common/counted.js';
 import { say } from '../../common/say.js';
+import { ARCHIVE_EXTENSION } from '../../dataset/archives.js';
 import type { DescribeOptions } from '../../sharing/describe.js';
 import type { SubsetOptions } from '../../sharing/rewrite/subset.js';
 import { commaList, type DefineCommand, wholeNumber } from '../options.js';
@@ -82,12 +83,12 @@ export const dataset: DefineCommand = (program) => {
 
   command('unpack', 'unpack reference.tar --out data/theirs')
     .description('verify a packed dataset, and unpack it')
-    .argument('<file>', 'the packed dataset')
-    .option('--out <dir>', 'folder to unpack to; default: the file’s name without .tar')
+    .argument('<file>', 'the packed dataset: .tar, .tar.gz or .zip')
+    .option('--out <dir>', 'folder to unpack to; default: the file’s name without its extension')
     .option('--max-bytes <n>', 'refuse to unpack more than n bytes; default: 20 GB', wholeNumber)
     .action(async (file: string, options: { out?: string; maxBytes?: number }) => {
       const { unpack } = await import('../../sharing/unpack.js');
-      const target = options.out ?? file.replace(/\.(tar|tar\.gz|tgz)$/i, '');
+      const target = options.out ?? file.replace(ARCHIVE_EXTENSION, '');
       const { title, resources } = await unpack(file, target, options.maxBytes);
       process.stdout.write(
         `${target}: ${title}: ${resources.length} tables, sound: complete and unchanged\n`,

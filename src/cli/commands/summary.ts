@@ -29,7 +29,7 @@ Example:
       const { runsWithoutOperations, SUMMARY_SQL, summary } = await import(
         '../../results/derived/summary.js'
       );
-      const { csv } = await import('../../common/csv.js');
+      const { spreadsheetCsv } = await import('../../common/csv.js');
       const { textTable } = await import('../../common/table.js');
       await printChangesWarning(data);
       const [rows, columns, emptyRuns] = await withDataset(data, (dataset) =>
@@ -39,6 +39,6 @@ Example:
         process.stderr.write(`note: ${run_id} has no requests: ${status_reason ?? 'none were recorded'}\n`);
       const names = Object.keys(columns) as (keyof SummaryRow)[];
       if (format === 'json') process.stdout.write(`${JSON.stringify(rows, null, 2)}\n`);
-      else process.stdout.write((format === 'csv' ? csv : textTable)(names, rows));
+      else process.stdout.write((format === 'csv' ? spreadsheetCsv : textTable)(names, rows));
     });
 };

@@ -6,6 +6,7 @@ import { UserError } from '../../common/errors.js';
 import { groupBy } from '../../common/group.js';
 import { openDuck, runSql } from '../../dataset/duck.js';
 import { PACKAGE_FILE } from '../../dataset/files.js';
+import { trueRunName } from '../packed-runs.js';
 import { unreadable } from './diagnose.js';
 import type { Refusal } from './layout.js';
 import type { Log } from './log.js';
@@ -93,7 +94,7 @@ export async function runsOfLogs(found: readonly FoundLog[], { oneRun }: LogOpti
       locations.push({
         kind: 'log',
         folder,
-        name: groups.size > 1 ? `${name}/${runName}` : runName,
+        name: `${groups.size > 1 ? `${name}/` : ''}${trueRunName(files[0]!.path, runName)}`,
         log: { files, runName },
       });
   }

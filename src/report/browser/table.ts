@@ -1,4 +1,5 @@
 import { csvLine } from '../../common/csv.js';
+import { escapeFormulas } from '../../common/formulas.js';
 import type { Tabular } from '../tabular.js';
 import { button, downloadFile, element } from './dom.js';
 
@@ -46,7 +47,7 @@ export function dataTable(name: string, { names, rows }: Tabular, toCsv = tableT
 }
 
 async function tableToCsv({ names, rows }: Tabular): Promise<BlobPart> {
-  return [names, ...rows].map((row) => `${csvLine(row)}\n`).join('');
+  return escapeFormulas([names, ...rows].map((row) => `${csvLine(row)}\n`).join(''));
 }
 
 /** The page rounds fractions to 6 significant digits, and shows whole numbers in full. The CSV file has all digits. */

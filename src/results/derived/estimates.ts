@@ -1,4 +1,4 @@
-import { csv } from '../../common/csv.js';
+import { spreadsheetCsv } from '../../common/csv.js';
 import { groupBy } from '../../common/group.js';
 import {
   boolean,
@@ -133,7 +133,7 @@ export function estimatesCsv(
 ): Record<string, string> {
   const rows = all.flatMap((one) => one.rows.filter(({ measure }) => measures.includes(measure as Measure)));
   const names = ESTIMATES.columns.map(({ name }) => name);
-  return rows.length > 0 ? { csv: csv(names, rows) } : {};
+  return rows.length > 0 ? { csv: spreadsheetCsv(names, rows) } : {};
 }
 
 /** Returns the estimates that are ratios. A fault is compared with its baseline. A point of a load curve is compared with the first point. */

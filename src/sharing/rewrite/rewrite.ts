@@ -13,9 +13,9 @@ import {
   writeDataPackage,
 } from '../../dataset/datapackage.js';
 import { literal, openDuck } from '../../dataset/duck.js';
-import { PACKAGE_FILE } from '../../dataset/files.js';
 import { FORMAT } from '../../dataset/format.js';
 import type { Dataset } from '../../dataset/open.js';
+import { isDataset } from '../../dataset/places.js';
 import { type Row, TABLES, type TableDef, type TableName } from '../../dataset/schema.js';
 import { defineTable } from '../../dataset/views.js';
 import { writeTable } from '../../dataset/write-table.js';
@@ -51,7 +51,7 @@ export interface RewriteOptions {
 /** Makes a dataset from the runs of other datasets, which may have older formats. Returns the number of its runs. */
 export async function rewrite(folders: readonly string[], out: string, options: RewriteOptions) {
   const { describe, updateVerdicts, replace, copyOtherFiles } = options;
-  if (!replace && existsSync(join(out, PACKAGE_FILE)))
+  if (!replace && isDataset(out))
     throw new UserError(`${out} has a dataset already: use a new folder, or add --force to replace it`);
   for (const folder of new Set(folders)) await requireUnchanged(folder);
   const packages = await Promise.all(folders.map(readDataPackage));

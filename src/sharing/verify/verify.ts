@@ -2,10 +2,11 @@ import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { UserError } from '../../common/errors.js';
 import { whyAbsent } from '../../dataset/absent.js';
+import { inspectCsv } from '../../dataset/csv-file.js';
 import { readDataPackage } from '../../dataset/datapackage.js';
 import { type Duck, literal, openDuck, readFilesSql } from '../../dataset/duck.js';
 import type { TableDef } from '../../dataset/schema.js';
-import { readColumnTypes, readCsvHeader, readCsvSql, selectList } from '../../dataset/views.js';
+import { readColumnTypes, readCsvSql, selectList } from '../../dataset/views.js';
 import { openDataset } from '../../results/core/open.js';
 import { ALL_TABLES } from '../../results/core/tables.js';
 import { CROSS_CHECKS, tableChecks } from './checks.js';
@@ -40,7 +41,7 @@ async function checkTables(folder: string, changed: ReadonlySet<string>): Promis
   for (const table of ALL_TABLES) {
     // skips a Parquet file whose wrong checksum was already reported, because the checks can find the damaged row only in a CSV file
     if (changed.has(table.file) && table.file.endsWith('.parquet')) continue;
-    const loadProblems = await loadTable(duck, folder, table);
+    const loadProblems = await loadTable(duck, folder, table, changed.has(table.file));
     problems.push(...loadProblems);
     if (loadProblems.length === 0) readable.push(table);
   }
@@ -54,7 +55,12 @@ async function checkTables(folder: string, changed: ReadonlySet<string>): Promis
 }
 
 /** Loads a table into DuckDB, with the row number (from 1) in the column `_row`. Returns the problems with its columns and types. */
-async function loadTable(duck: Duck, folder: string, table: TableDef): Promise<Problem[]> {
+async function loadTable(
+  duck: Duck,
+  folder: string,
+  table: TableDef,
+  isChanged: boolean,
+): Promise<Problem[]> {
   const { file, name, columns } = table;
   const path = join(folder, file);
   const define = (kind: string, row: string, names: readonly string[], from: string) =>
@@ -67,11 +73,19 @@ async function loadTable(duck: Duck, folder: string, table: TableDef): Promise<P
   }
   try {
     if (file.endsWith('.csv')) {
-      const header = readCsvHeader(path); // undefined if the file has traces of a spreadsheet, such as semicolons or rounded numbers
-      if (!header) return [{ file, problem: 'was saved again by another program: use the original file' }];
+      const { header, withTrueText } = inspectCsv(folder, table);
+      if (!header && isChanged)
+        return [{ file, problem: 'was saved again by another program: use the original file' }];
+      if (!header)
+        return [
+          {
+            file,
+            problem: 'expected a first line of column names, with commas, without quotes, and ending in LF',
+          },
+        ];
       const problems = columnProblems(table, header);
       if (problems.length > 0) return problems;
-      const rows = readCsvSql(path, header, table, ', store_rejects = true');
+      const rows = withTrueText(readCsvSql(path, header, table, ', store_rejects = true'), header);
       await define('table', 'row_number() over ()', header, `from ${rows}`);
       const rejectsSql = `select line - 1 as row, column_name as "column", regexp_replace(error_message, '^[^.]*\\. ', '') as problem
         from reject_errors join reject_scans using (scan_id, file_id) where file_path = ${literal(path)}`;

@@ -24,7 +24,7 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
     'type src/figures/parts/',
   ],
   'src/dataset/': ['src/common/', 'src/frames/', 'src/vocabulary/', 'src/compat/dataset-1.ts'],
-  'collect/': ['src/common/', 'src/vocabulary/', 'src/dataset/schema.ts'],
+  'collect/': ['src/common/', 'src/vocabulary/', 'src/dataset/schema.ts', 'src/dataset/backup.ts'],
   'src/results/': ['src/common/', 'src/vocabulary/', 'src/evaluation-2022/', 'src/dataset/', 'src/compat/'],
   'src/sharing/': [
     'src/common/',
