@@ -58,7 +58,7 @@ export interface Dataset {
 export type BeforeQuery = (sql: string) => Promise<string>;
 
 /** DuckDB's `ResultReturnType.INVALID`: the query ended with an error. */
-const INVALID_RESULT = 0;
+export const INVALID_RESULT = 0;
 
 /** A larger danfojs frame might not fit into Node's memory. */
 const MAX_FRAME_ROWS = 5_000_000;
@@ -143,23 +143,31 @@ export function createQueryQueue({ connection, close }: Duck) {
   let lastQuery: Promise<unknown> = Promise.resolve();
   let isClosed = false;
   let interruptCount = 0;
+  const interruptUntil = (ended: Promise<unknown>) => {
+    // DuckDB ignores an interrupt between two statements, so it is repeated until the running query has ended
+    const timer = setInterval(() => connection.interrupt(), 20);
+    ended.then(() => clearInterval(timer));
+    connection.interrupt();
+  };
   return {
-    async enqueue<T>(runQuery: () => Promise<T>): Promise<T> {
+    /** `signal` ends this query alone, whether it runs or waits. */
+    async enqueue<T>(runQuery: () => Promise<T>, signal?: AbortSignal): Promise<T> {
       if (isClosed) throw new Error('the dataset was closed before this query: open it again');
       const earlierInterrupts = interruptCount;
+      const stop = () => interruptUntil(ended);
       const result = lastQuery.then(() => {
-        if (interruptCount > earlierInterrupts) throw new Error('the query was interrupted');
-        return runQuery();
+        if (interruptCount > earlierInterrupts || signal?.aborted)
+          throw new Error('the query was interrupted');
+        signal?.addEventListener('abort', stop);
+        return runQuery().finally(() => signal?.removeEventListener('abort', stop));
       });
-      lastQuery = result.catch(() => {});
+      const ended: Promise<unknown> = result.catch(() => {});
+      lastQuery = ended;
       return result;
     },
     interrupt(): void {
       interruptCount += 1;
-      // DuckDB ignores an interrupt between two statements, so it is repeated until the running query has ended
-      const timer = setInterval(() => connection.interrupt(), 20);
-      lastQuery.then(() => clearInterval(timer));
-      connection.interrupt();
+      interruptUntil(lastQuery);
     },
     close(): void {
       if (!isClosed) lastQuery.then(close);

@@ -16,6 +16,24 @@ test('closing the explorer interrupts a running query', async (context) => {
   data.close();
 });
 
+test('a signal ends its own query, whether it runs or waits, and no other', async (context) => {
+  const data = await openExplorerData((await madeUpDataset(context)).data);
+  context.onTestFinished(() => data.close());
+  const slow = 'SELECT count(*) FROM range(1_000_000_000_000) t(i) WHERE i % 7 = 3';
+  const signal = AbortSignal.timeout(100);
+  const stopped = [1, 2].map(() => assert.rejects(data.select(slow, signal), /interrupt/i));
+  assert.deepEqual((await data.select('SELECT 1')).rows, [[1]]);
+  await Promise.all(stopped);
+  await assert.rejects(data.select('FROM range(1_000_000_000_000)'), /more than 1,000,000 rows/);
+  const failsLate = "SELECT if(i < 500_000, i, error('too late')) FROM range(600_000) t(i)";
+  await assert.rejects(data.select(failsLate), /too late/);
+});
+
+test('a downloaded text is no formula', async (context) => {
+  const { csv } = await asking(context);
+  assert.equal(await csv("SELECT '=1+1' AS text, -1 AS n"), "text,n\n'=1+1,-1\n");
+});
+
 test('values stay in their columns, even if the names of columns are numbers', async (context) => {
   const { rows, csv } = await asking(context);
   const counts = 'count(*) FILTER (workers = 2) AS "2", count(*) FILTER (workers = 1) AS "1"';

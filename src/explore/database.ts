@@ -5,7 +5,7 @@ import { UserError } from '../common/errors.js';
 import { readDataPackage } from '../dataset/datapackage.js';
 import type { Duck } from '../dataset/duck.js';
 import { createFlatTables, type FlatCounts, restrictFiles } from '../dataset/flat.js';
-import { type Dataset, openTables } from '../dataset/open.js';
+import { type Dataset, INVALID_RESULT, openTables } from '../dataset/open.js';
 import type { Tabular } from '../report/tabular.js';
 import { defineResults } from '../results/core/open.js';
 
@@ -16,8 +16,8 @@ const MAX_ROWS = 1_000_000;
 
 export interface ExplorerData extends FlatCounts, Dataset {
   readonly title: string;
-  /** Runs a query. @throws UserError if it is not a single SELECT, or if DuckDB refuses it */
-  select(sql: string): Promise<Tabular>;
+  /** Runs a query, until `signal` aborts. @throws UserError if it is not a single SELECT, or if DuckDB refuses it */
+  select(sql: string, signal?: AbortSignal): Promise<Tabular>;
 }
 
 /** Opens a dataset and adds the explorer's tables `ops`, `kinds` and `marks`. Queries can read only the dataset's files, and write none. */
@@ -35,7 +35,7 @@ export async function openExplorerData(
     additions = {
       ...counts,
       title: database ? `${title} (only ${database})` : title,
-      select: (sql) => queue.enqueue(async () => select(duck, await prepare(sql))),
+      select: (sql, signal) => queue.enqueue(async () => select(duck, await prepare(sql)), signal),
     };
     const files = resources.map((one) => join(path, one.path));
     await restrictFiles(duck, path, files);
@@ -50,7 +50,12 @@ export async function openExplorerData(
 
 async function select(duck: Duck, sql: string): Promise<Tabular> {
   await requireSelect(duck, sql);
-  const reader = await orUserError(duck.connection.runAndReadUntil(sql, MAX_ROWS + 1));
+  const reader = await orUserError(duck.connection.streamAndReadUntil(sql, MAX_ROWS + 1));
+  // if a query fails after its first rows, the stream ends without an error. Running it again without streaming throws the error
+  if (reader.returnType === INVALID_RESULT) {
+    await orUserError(duck.connection.run(sql));
+    throw new UserError('the query was interrupted');
+  }
   if (reader.currentRowCount > MAX_ROWS)
     throw new UserError(
       `more than ${MAX_ROWS.toLocaleString('en-US')} rows: aggregate them in SQL, or add a LIMIT`,

@@ -136,6 +136,23 @@ test('an SQL query gives rows, a CSV file and a figure with its spec', async () 
   assert.deepEqual(troubles, []);
 });
 
+test('a slow query ends with the button Stop, and with a new query', async () => {
+  const run = async (sql: string) => {
+    await page.getByLabel('SQL').fill(sql);
+    await page.getByRole('button', { name: 'Run (Ctrl+Enter)' }).click();
+  };
+  const slow = 'SELECT count(*) FROM range(1_000_000_000_000) t(i) WHERE i % 7 = 3';
+  await page.locator('#answer td').first().waitFor();
+  await run(slow);
+  await page.getByRole('button', { name: 'Stop' }).click();
+  assert.equal(await page.locator('#problem').textContent(), 'The query was stopped.');
+  await run(slow);
+  await run('SELECT 1 AS quick');
+  await page.locator('#answer th', { hasText: 'quick' }).waitFor();
+  assert.ok(await page.getByRole('button', { name: 'Stop' }).isDisabled());
+  assert.deepEqual(troubles, []);
+});
+
 test('a statement that is no query is refused with a reason, and changes nothing', async () => {
   for (const [sql, words] of [
     ['DROP TABLE ops', /single SELECT/],

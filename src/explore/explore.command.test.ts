@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -25,4 +26,23 @@ test('a browser that runs in the foreground is neither awaited nor ended', async
   explorer.kill('SIGINT');
   await explorer;
   assert.doesNotThrow(() => process.kill(browserPid), 'the browser still runs');
+});
+
+test('a query ends with its request, and Ctrl-C ends the explorer without a stack trace', async (context) => {
+  const { data } = await madeUpDataset(context);
+  const args = [packagePath('dist/src/cli/main.js'), 'explore', '--data', data, '--no-open'];
+  const explorer = execa(process.execPath, args, { reject: false });
+  context.onTestFinished(() => void explorer.kill('SIGKILL'));
+  const url = new URL(String(await once(explorer.stdout, 'data')));
+  const headers = { authorization: `Bearer ${url.searchParams.get('token')}` };
+  const ask = (sql: string, signal?: AbortSignal) =>
+    fetch(new URL('/csv', url), { method: 'POST', headers, body: JSON.stringify({ sql }), signal });
+  const slow = 'SELECT count(*) FROM range(1_000_000_000_000) t(i) WHERE i % 7 = 3';
+  await assert.rejects(ask(slow, AbortSignal.timeout(500)));
+  assert.equal(await (await ask('SELECT 1 AS one')).text(), 'one\n1\n');
+  const unanswered = [1, 2].map(() => assert.rejects(ask(slow)));
+  await pause(500);
+  explorer.kill('SIGINT');
+  assert.match((await explorer).stderr, /Ctrl-C ends the explorer\.\nerror: stopped by SIGINT$/);
+  await Promise.all(unanswered);
 });

@@ -23,6 +23,7 @@ export async function explore({
   process.stderr.write(`reading ${data} …\n`);
   const dataset = await openExplorerData(data, undefined, database);
   try {
+    signal.throwIfAborted();
     const server = await serve(dataset, port, warning);
     process.stdout.write(`${server.url}\n`);
     process.stderr.write('Ctrl-C ends the explorer.\n');

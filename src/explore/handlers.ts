@@ -1,5 +1,5 @@
 import { z } from '../common/bundled/zod.js';
-import { csv } from '../common/csv.js';
+import { spreadsheetCsv } from '../common/csv.js';
 import { UserError } from '../common/errors.js';
 import { figures } from '../figures/index.js';
 import { plot } from '../notebook/plot.js';
@@ -14,9 +14,15 @@ import type { ExplorerData } from './database.js';
 /** The page shows or draws at most this many rows of a query. CSV downloads have no such limit, nor do requests that set `allRows`. */
 const MAX_ROWS = 5_000;
 
-const HANDLERS: Record<string, (data: ExplorerData, request: Record<string, string>) => Promise<unknown>> = {
-  '/rows': async (data, { sql = '', allRows }) => {
-    const { names, rows } = await data.select(sql);
+type Handler = (
+  data: ExplorerData,
+  request: Record<string, string>,
+  signal?: AbortSignal,
+) => Promise<unknown>;
+
+const HANDLERS: Record<string, Handler> = {
+  '/rows': async (data, { sql = '', allRows }, signal) => {
+    const { names, rows } = await data.select(sql, signal);
     return {
       names,
       rows: allRows ? rows : rows.slice(0, MAX_ROWS),
@@ -24,12 +30,12 @@ const HANDLERS: Record<string, (data: ExplorerData, request: Record<string, stri
       warning: await leftOutWarning(data, sql),
     };
   },
-  '/csv': async (data, { sql = '' }) => {
-    const result = await data.select(sql);
-    return csv(result.names, asObjects(result));
+  '/csv': async (data, { sql = '' }, signal) => {
+    const result = await data.select(sql, signal);
+    return spreadsheetCsv(result.names, asObjects(result));
   },
-  '/plot': async (data, { sql = '', mark, x, y, color }) => {
-    const result = await data.select(sql);
+  '/plot': async (data, { sql = '', mark, x, y, color }, signal) => {
+    const result = await data.select(sql, signal);
     if (result.rows.length > MAX_ROWS)
       throw new UserError(`${result.rows.length} rows, expected at most ${MAX_ROWS}: aggregate them in SQL`);
     const options = { mark, x, y, ...(color && { color }) } as PlotOptions<Record<string, unknown>>;
@@ -51,11 +57,16 @@ const HANDLERS: Record<string, (data: ExplorerData, request: Record<string, stri
 };
 
 /** Handles a request of the page, and returns CSV or JSON. @throws UserError for an unknown path, a malformed request, or a DuckDB error */
-export async function handleRequest(data: ExplorerData, path: string, body: unknown): Promise<string> {
+export async function handleRequest(
+  data: ExplorerData,
+  path: string,
+  body: unknown,
+  signal?: AbortSignal,
+): Promise<string> {
   const handler = HANDLERS[path];
   const { success, data: request } = z.record(z.string(), z.string()).safeParse(body);
   if (!handler || !success) throw new UserError(`unknown or malformed request: ${path}`);
-  const response = await handler(data, request);
+  const response = await handler(data, request, signal);
   if (typeof response === 'string') return response;
   return JSON.stringify(response, (_, one) => (typeof one === 'bigint' ? String(one) : one));
 }

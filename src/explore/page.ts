@@ -31,7 +31,7 @@ ${warning ? html`<p role="alert">${warning.trim()}</p>\n` : ''}<p id="page-error
 <h2 id="own">Your own query</h2>
 <p>Write SQL for DuckDB. The table <code>ops</code> has the operations in the charts, and <code>marks</code> has the events of runs. You can also use every table of the dataset, such as <code>runs</code> and <code>impact</code>.</p>
 <textarea id="sql" rows="6" spellcheck="false" aria-label="SQL"></textarea>
-<p class="tools"><button type="button" id="ask">Run (Ctrl+Enter)</button>
+<p class="tools"><button type="button" id="ask">Run (Ctrl+Enter)</button><button type="button" id="stop" disabled>Stop</button>
 <label>Draw <select id="mark">${chartTypes}</select></label>
 <label>x <select id="x"></select></label><label>y <select id="y"></select></label><label>colour <select id="color"></select></label>
 <button type="button" id="draw">Draw</button><button type="button" id="spec" disabled>Save the figure’s spec (.vl.json)</button></p>

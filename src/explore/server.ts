@@ -17,6 +17,7 @@ export async function serve(data: ExplorerData, port = 0, warning = '') {
   const site = { data, page: explorerPage(data, warning), script, token };
   const server = createServer((request, response) => {
     respond(site, request, response).catch((error: Error) => {
+      if (request.socket.destroyed) return; // the query was interrupted, because nobody waits for it
       if (error instanceof UserError) return send(response, 400, 'text/plain', error.message);
       send(response, 500, 'text/plain', 'the explorer failed: see the error in its terminal');
       console.error(error);
@@ -55,10 +56,12 @@ async function respond(
   }
   if (request.method !== 'POST') return refuse(405, 'expected GET or POST');
   if (!matchesSecret(request.headers.authorization, `Bearer ${token}`)) return refuse(403, BAD_TOKEN);
+  const ended = new AbortController();
+  response.on('close', () => ended.abort());
   const body = await json(request).catch(() => {
     throw new UserError('expected JSON');
   });
-  return send(response, 200, 'text/plain', await handleRequest(data, pathname, body));
+  return send(response, 200, 'text/plain', await handleRequest(data, pathname, body, ended.signal));
 }
 
 /** Names that always mean this machine. Any port is accepted, because an ssh tunnel may use another one. */

@@ -4,6 +4,7 @@ import { setUpQueryForm } from './query-form.js';
 import { showRun } from './runs.js';
 
 const showError = (error: Error) => {
+  if (error.name === 'AbortError') return; // the user has stopped a download
   byId('page-error').textContent = error.message;
 };
 addEventListener('error', ({ error }) => showError(error));

@@ -9,26 +9,45 @@ const INITIAL_QUERY = `SELECT scenario, op, count(*) AS operations, quantile_con
 FROM ops WHERE outcome = 'ok'
 GROUP BY ALL ORDER BY p99_ms DESC LIMIT 20`;
 
-/** Sets up the SQL form. Its buttons run the query, draw its rows, and save the spec. */
+/** Sets up the SQL form. Its buttons run and stop the query, draw its rows, and save the spec. */
 export function setUpQueryForm(): void {
   const sql = byId<HTMLTextAreaElement>('sql');
   sql.value = INITIAL_QUERY;
+  const stop = byId<HTMLButtonElement>('stop');
+  let running: AbortController | undefined;
+  /** Sends a query in place of the one that still runs. The server ends a query when its request ends. */
+  const send = async (path: string, request: object): Promise<Blob> => {
+    running?.abort();
+    const own = new AbortController();
+    running = own;
+    stop.disabled = false;
+    try {
+      return await (await post(path, request, own.signal)).blob();
+    } finally {
+      if (running === own) stop.disabled = true;
+    }
+  };
+  const sendForJson = async (path: string, request: object) =>
+    JSON.parse(await (await send(path, request)).text());
+  const showProblem = (error: Error) => {
+    if (error.name !== 'AbortError') byId('problem').textContent = error.message;
+  };
+  stop.onclick = () => {
+    running?.abort();
+    byId('problem').textContent = 'The query was stopped.';
+  };
   const onClick = (id: string, work: () => Promise<void>) => {
     byId(id).onclick = async () => {
       byId('problem').textContent = '';
-      await work().catch((error: Error) => {
-        byId('problem').textContent = error.message;
-      });
+      await work().catch(showProblem);
     };
   };
   onClick('ask', async () => {
     byId('answer').replaceChildren();
     const query = sql.value;
-    const result: Tabular & { total: number; warning?: string } = await (
-      await post('/rows', { sql: query })
-    ).json();
+    const result: Tabular & { total: number; warning?: string } = await sendForJson('/rows', { sql: query });
     const { names, rows, total } = result;
-    const resultTable = dataTable('rows', result, async () => (await post('/csv', { sql: query })).blob());
+    const resultTable = dataTable('rows', result, () => send('/csv', { sql: query }));
     byId('answer').replaceChildren(resultTable);
     if (rows.length < total) byId('answer').prepend(`The first ${rows.length} of ${total} rows`);
     if (result.warning) byId('problem').textContent = `Warning: ${result.warning}.`;
@@ -45,7 +64,7 @@ export function setUpQueryForm(): void {
   let spec: TopLevelSpec;
   onClick('draw', async () => {
     const options = ['mark', 'x', 'y', 'color'].map((id) => [id, byId<HTMLSelectElement>(id).value]);
-    spec = await (await post('/plot', { sql: sql.value, ...Object.fromEntries(options) })).json();
+    spec = await sendForJson('/plot', { sql: sql.value, ...Object.fromEntries(options) });
     await drawSpec(byId('drawn'), spec);
     byId<HTMLButtonElement>('spec').disabled = false;
   });

@@ -3,9 +3,10 @@
 /** The token that the server requires. It is left in the URL, so that reloading the page works. */
 const token = new URL(location.href).searchParams.get('token') ?? '';
 
-export async function post(path: string, request: object): Promise<Response> {
+export async function post(path: string, request: object, signal?: AbortSignal): Promise<Response> {
   const response = await fetch(path, {
     method: 'POST',
+    signal,
     headers: { 'content-type': 'application/json', authorization: `Bearer ${token}` },
     body: JSON.stringify(request),
   });
