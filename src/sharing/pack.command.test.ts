@@ -140,7 +140,7 @@ test.for(['figures', 'summary', 'check', 'notebooks'])(
     writeFileSync(join(cwd, 'a.zip'), zipOf([['a.tar', packed]]));
     const args = [packagePath('dist/src/cli/main.js'), command, '--data', 'a.zip'];
     const { stderr } = await execa(process.execPath, args, { cwd, reject: false });
-    assert.match(stderr, /^error: a\.zip is a \.zip archive.*\n.*unpack a\.zip/);
+    assert.match(stderr, /^error: \S*a\.zip is a \.zip archive.*\n.*unpack \S*a\.zip/);
   },
 );
 
