@@ -1,7 +1,7 @@
 import { UserError } from '../common/errors.js';
 import { convertInstants, isInstant, toUnixMs, toUnixNs } from '../common/instants.js';
 import { brief } from './options.js';
-import { everyPresent, hasLongIntegers, isDigits, isMissing, normalizeColumn } from './values.js';
+import { everyPresent, hasLongIntegers, isDigits, isJsonDate, isMissing, normalizeColumn } from './values.js';
 
 type Values = readonly unknown[];
 
@@ -30,7 +30,7 @@ function combine<T>(left: Values, right: Values, compute: (a: T, b: T) => unknow
 
 const example = (values: Values) => brief(values.find((value) => !isMissing(value)));
 
-/** Integers can be written in both forms, so that digits are computed exactly. */
+/** Makes an operator. `exact` is used instead of `compute` for integers that are too long for numbers. */
 function arithmetic(compute: (a: number, b: number) => number, exact?: (a: bigint, b: bigint) => unknown) {
   const operator: Operator = (left, right, source) => {
     const kinds = [kindOf(left), kindOf(right)];
@@ -38,9 +38,9 @@ function arithmetic(compute: (a: number, b: number) => number, exact?: (a: bigin
       throw new UserError(
         `${source}: expected numbers, received ${example([left, right][kinds.findIndex((kind) => kind === 'text' || kind === 'instants')]!)}\nChoose the columns of numbers with .loc({ columns: […] }), or compute in SQL`,
       );
-    const areIntegers = (values: Values) =>
-      everyPresent(values, (one) => isDigits(one) || Number.isInteger(one));
-    if (exact && kinds.includes('digits') && areIntegers(left) && areIntegers(right))
+    const areIntegers = (values: Values, side: number) =>
+      kinds[side] === 'digits' || everyPresent(values, Number.isInteger);
+    if (exact && kinds.includes('digits') && [left, right].every(areIntegers))
       return normalizeColumn(combine<string>(left, right, (a, b) => exact(BigInt(a), BigInt(b)), null));
     const step = right.length === 1 ? 0 : 1;
     const results = new Array(left.length);
@@ -87,6 +87,9 @@ const toBigints = (values: Values) => values.map((one) => (isDigits(one) ? BigIn
 
 /** Converts two columns so that `<` is right for them. Returns undefined if they hold different things, such as numbers and text. */
 function toSameKind(left: Values, right: Values): [Values, Values] | undefined {
+  const ns = right.length === 1 && isInstant(right[0]) ? toUnixNs(right[0]) : undefined;
+  if (ns !== undefined && ns % 1_000_000n === 0n && everyPresent(left, isJsonDate))
+    return [left, [new Date(Number(ns / 1_000_000n)).toJSON()]];
   const kinds = new Set([kindOf(left), kindOf(right)]);
   const isDate = (value: unknown) => value instanceof Date;
   if (kinds.has('nothing')) return [left, right];

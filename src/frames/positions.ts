@@ -98,11 +98,17 @@ export function isMask(items: readonly unknown[]): boolean {
   return items.length > 0 && items.every((one) => typeof one === 'boolean' || isMissing(one));
 }
 
-/** Returns the position of one row, for `at`. */
+/** `at` is often called for each row, so the positions of the labels are kept. */
+const positionsByLabels = new WeakMap<readonly Label[], Map<unknown, number>>();
+
+/** Returns the position of one row, for `at`. A repeated label has its first position. */
 export function positionOfLabel({ index, rowCount }: Content, label: Label): number {
-  if (!index && typeof label === 'number') return positionsOf([label], rowCount)[0]!;
-  const labels = index ?? [...new Array(rowCount).keys()];
-  const position = labels.indexOf(label);
-  // a list of one label could be taken for a range
-  return position >= 0 ? position : positionsOfLabels([label, label], labels, 'label')[0]!;
+  if (!index && Number.isInteger(label)) return positionsOf([label], rowCount)[0]!;
+  if (!index) throw new UserError(`there is no row ${brief(label)}: the labels are numbers, counted from 0`);
+  if (!positionsByLabels.has(index))
+    positionsByLabels.set(index, new Map(index.map((one, i) => [labelKey(one), i] as const).reverse()));
+  const position = positionsByLabels.get(index)!.get(labelKey(label));
+  if (position === undefined)
+    throw unknownName('label', String(label), index.slice(0, MAX_LABELS).map(String));
+  return position;
 }

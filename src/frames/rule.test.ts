@@ -55,6 +55,7 @@ test('a missing value is not less, greater or equal', () => {
 test('instants in every form are compared with each other', () => {
   const forms = [
     ['2027-01-15T09:00:00+01:00', '2027-01-15 08:00:01'],
+    ['2027-01-15T08:00:00.000Z', '2027-01-15T08:00:00.001Z'],
     [new Date(1_800_000_000_000), new Date(1_800_000_001_000)],
     [1_800_000_000_000_000, 1_800_000_001_000_000],
     [1_800_000_000_000_000_000n, 1_800_000_000_000_000_001n],
@@ -118,7 +119,7 @@ test('unknown options and values are refused', () => {
     [() => waits()['node'].dropDuplicates({ keep: false }), /keep must be 'first' or 'last'/],
     [() => waits()['node'].asType('float32'), /'leader' is not a number/],
     [() => waits()['node'].replace({ leader: 1 }, 0), /expected one number, text or boolean/],
-    [() => waits()['node'].at(7), /there is no row/],
+    [() => waits()['node'].at(7), /there is no row|unknown label/],
     [() => waits().fillNa({ wait_s: 0 } as never), /columns: /],
     [() => waits().rename({ columns: { node: 'role' } } as never), /old_name/],
     [() => waits().cumSum(), /Add \{ axis: 0 \}/],

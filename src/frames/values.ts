@@ -51,12 +51,21 @@ export function hasLongIntegers(values: readonly unknown[]): boolean {
   );
 }
 
+/** Whether a value has the form that `toJSON` gives a Date. Such texts are in the order of their times, so they need no slow parsing. */
+export const isJsonDate = (value: unknown) =>
+  typeof value === 'string' &&
+  value.length === 24 &&
+  value[10] === 'T' &&
+  value[19] === '.' &&
+  value[23] === 'Z';
+
 /** Prepares a column for `<`. Long integers and instants become numeric, because as text, `'10' < '9'`, and zones would be ignored. */
 export function toComparable(values: readonly unknown[]): readonly unknown[] {
   const first = values.find((value) => !isMissing(value));
   const convertAll = (convert: (value: unknown) => unknown) =>
     values.map((value) => (isMissing(value) ? value : convert(value)));
   if (first instanceof Date && dtypeOf(values) === 'datetime') return convertAll(Number);
+  if (everyPresent(values, isJsonDate)) return values;
   if (isInstant(first) && everyPresent(values, isInstant)) return convertAll(toUnixNs);
   return hasLongIntegers(values) ? convertAll((value) => BigInt(value as string)) : values;
 }
