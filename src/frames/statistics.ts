@@ -78,7 +78,9 @@ export function presentNumbers(values: readonly unknown[], source: string): Floa
     const value = values[i];
     if (isMissing(value)) continue;
     if (typeof value !== 'number' && typeof value !== 'boolean')
-      throw new UserError(`Can't perform math operation on ${source}`);
+      throw new UserError(
+        `Can't perform math operation on ${source}\nChoose columns of numbers: .loc({ columns: […] }), or .col([…]) for groups`,
+      );
     present[length++] = Number(value);
   }
   return present.subarray(0, length);

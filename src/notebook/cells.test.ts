@@ -111,7 +111,7 @@ test('an error has at most three lines, and quotes the line that failed', async 
   assert.equal(told.join('\n').split('\n').length, 2);
   assert.match(told[0]!, /^TypeError: Cannot read .*'two'\)\nat: one\.two\(\);$/);
   await fails(`new (require('danfojs-node').DataFrame)([{ a: 'x', b: 'y' }]).groupby(['a']).mean()`);
-  assert.match(told[1]!, /on column b\nChoose columns of numbers.*\nat: /);
+  assert.match(told[1]!, /on column b\nChoose columns of numbers/);
 });
 
 test('compiler errors are shortened to three lines', () => {

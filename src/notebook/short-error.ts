@@ -13,8 +13,6 @@ export function shortError(error: unknown, script = '', locals: Record<string, u
     return keptLines.join('\n');
   }
   const lines = linesOf(message ? `${name}: ${message}` : name);
-  if (/^Can't perform math operation on column/.test(message))
-    lines.push('Choose columns of numbers: .groupby([…]).col([…])');
   const line = failingLine(script, error.stack);
   const promise = line?.match(/(?<!await )\b\w+/g)?.find((one) => locals[one] instanceof Promise);
   if (promise) lines.splice(1, Infinity, `${promise} is ${AWAIT_HINT}`);
