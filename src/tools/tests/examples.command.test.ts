@@ -11,7 +11,7 @@ import { packagePath } from '../../common/paths.js';
 import { ingest } from '../../ingest/ingest.js';
 import { TOOLS } from '../commands/index.js';
 import { madeUpClient } from '../testing/made-up-client.js';
-import { writeCapture } from '../testing/made-up-runs.js';
+import { writeCapture, writeOutputFiles } from '../testing/made-up-runs.js';
 
 // Runs the commands that help texts and README show, in a folder with small datasets of the same names.
 
@@ -55,6 +55,13 @@ beforeAll(async () => {
     );
     if (name !== 'mine') await ingest({ paths: [captures], out: join('data', name) });
   }
+  const requests = Array.from({ length: 60 }, (_, second) => `${second},5\n`);
+  writeOutputFiles(folder, {
+    'requests.csv': `due_s,latency_ms\n${requests.join('')}`,
+    'store/latest/history.edn': ['invoke', 'ok']
+      .map((type) => `{:process 0, :type :${type}, :f :write, :value 1}\n`)
+      .join(''),
+  });
 });
 afterAll(() => {
   process.chdir(home);
@@ -86,7 +93,7 @@ test('the examples in the help work', async () => {
 
 test('the commands on pages can be parsed', async () => {
   const folders = ['.', 'figures', 'collect/scenarios', 'collect/scenarios/2022', 'data'];
-  const pages = [...folders.map((one) => join(one, 'README.md')), 'docs/stacks.md'];
+  const pages = [...folders.map((one) => join(one, 'README.md')), 'docs/stacks.md', 'docs/measurements.md'];
   const readme = pages.map((page) => readFileSync(packagePath(page), 'utf8')).join('\n');
   const blocks = [...readme.matchAll(/```sh\n(.*?)```/gs)].flatMap(([, block]) => block!.split('\n'));
   const inline = [...readme.matchAll(/`(npm run [^`]* -- [^`]*)`/g)].map(([, line]) => line!);
