@@ -77,6 +77,8 @@ export function encodePosition(name: 'x' | 'y', channel: PlotChannel, mark: stri
       scale: { reverse: name === 'y' },
       axis: { labelAngle: 0, format: ',~r' },
     });
+  if (mark === 'boxplot' && encoded['type'] === 'nominal')
+    Object.assign(encoded, namesInOrder(field, values));
   // hides labels that would overlap
   if (name === 'x' && /nominal|ordinal/.test(String(encoded['type'])))
     encoded['axis'] = { ...Object(encoded['axis']), labelOverlap: 'greedy' };
@@ -122,12 +124,19 @@ export function encodeColour(color: PlotChannel, mark: string, values: DataRow[]
     return { color: { ...base, axis: undefined, scale: type ? { type } : {} } };
   }
   const categories = distinctValues(color.field, values);
+  if (mark === 'boxplot') return { color: { ...base, ...namesInOrder(color.field, values) } };
   const second = SECOND_CHANNEL[mark];
   if (!second || categories.length <= SERIES_COLOURS.length) return { color: base };
   const { channel, range, legend = {} } = second;
   const styles = categories.map((_, i) => range[Math.floor(i / SERIES_COLOURS.length) % range.length]);
   return { color: { ...base, legend }, [channel]: { ...base, scale: { range: styles }, legend } };
 }
+
+/** Keeps the order of the rows in a box plot, where Vega-Lite would begin with the names that have outliers. */
+const namesInOrder = (field: string, values: DataRow[]) => ({
+  sort: undefined,
+  scale: { domain: distinctValues(field, values) },
+});
 
 export function distinctValues(field: string, values: readonly DataRow[]): unknown[] {
   return [...new Set(values.map((row) => row[field]))];

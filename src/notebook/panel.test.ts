@@ -48,6 +48,11 @@ test('horizontal bars and boxes lie below each other, also in panels, and have a
   }
 });
 
+test('boxes keep the order of the rows, also if a later one has an outlier', async () => {
+  const waits = [rows[0]!, ...[1, 2, 3, 4, 90].map((ms) => ({ ...rows[3], ms }))];
+  assert.match(await svgOf(waits, { ...bars, mark: 'boxplot' }), />cpu<.*>memory<.*>leader<.*>follower</s);
+});
+
 test('counts are stacked, and latencies only on request', async () => {
   const places = async (options: object) =>
     new Set(boxesOf(await svgOf(rows, { ...bars, ...options }), 'bar').map(({ x }) => x)).size;

@@ -55,7 +55,13 @@ export function sideBySide(
     return {
       values: values.map((row) => ({ ...row, [SLOT]: slots.get(row) })),
       mark: size(slotPx),
-      encoding: { [`${axis}Offset`]: { field: SLOT, type: 'ordinal', scale: { paddingInner: 0.15 } } },
+      encoding: {
+        [`${axis}Offset`]: {
+          field: SLOT,
+          type: 'ordinal',
+          scale: { domain: [...Array(count).keys()], paddingInner: 0.15 },
+        },
+      },
       ...(grows ? { height: { step: slotPx, for: 'offset' } } : {}),
     };
   }
