@@ -113,7 +113,9 @@ Examples:
         process.stdout.write(`${run}  consistency and lost writes not measured: its requests have no keys\n`);
       const hasLimits = options.maxDowntime !== undefined || options.maxLost !== undefined;
       if (checkedRuns.length === 0 && keyless.length > 0 && !hasLimits)
-        throw new UserError('nothing could be checked. For such runs, give a limit, such as --max-downtime 15s');
+        throw new UserError(
+          'nothing could be checked. For such runs, give a limit, such as --max-downtime 15s',
+        );
       if (checkedRuns.length + keyless.length === 0)
         process.stderr.write('note: nothing was checked, because this dataset has no requests\n');
       process.stdout.write(verdictSummary(checkedRuns));

@@ -267,9 +267,7 @@ export function faultSpec({ role, measure, rows: allRows }: FaultPlot): Spec {
   const hasMark = (mark: string) => bars.some(({ text }) => text.endsWith(mark));
   const together = kinds.includes(ANY_REQUEST) ? 'all requests' : 'reads and writes together';
   const notes = [
-    ...(outages.length > 0
-      ? [`Loss of the leader: ${together}, ${trialsWordsOf(lossesIn(rows))}`]
-      : []),
+    ...(outages.length > 0 ? [`Loss of the leader: ${together}, ${trialsWordsOf(lossesIn(rows))}`] : []),
     ...(hasMark(FAILED_TEXT) ? [`${FAILED_TEXT}: over 1 % of the requests failed`] : []),
     // a ratio normally compares runs of the same block. The marked ratios had too few such pairs of runs
     ...(hasMark(UNPAIRED_MARK) ? [`${UNPAIRED_MARK}: ratio of the means over all runs`] : []),

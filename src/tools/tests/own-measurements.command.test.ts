@@ -210,10 +210,7 @@ crash.csv,crash,crash,leader,5,`,
     keywords,
     await datasetInfo(data.folder),
   ];
-  assert.doesNotMatch(
-    texts.join('\n'),
-    /dqlite|no leader|\b(reads|writes)\b|NaN|undefined|null workers/i,
-  );
+  assert.doesNotMatch(texts.join('\n'), /dqlite|no leader|\b(reads|writes)\b|NaN|undefined|null workers/i);
   assert.doesNotMatch(page, /dqlite|valid|no leader/);
 });
 
