@@ -103,11 +103,16 @@ test('a Unix time is drawn at the same place in every unit', async () => {
   await assert.rejects(drawn(1e-6), /expected an instant/);
 });
 
+test('more bars than there is room for are drawn, and the picture says so', async () => {
+  const svg = await svgOf(Array(1000).fill(rows[0]), bars);
+  assert.equal(boxesOf(svg, 'bar').length, 1000);
+  assert.match(svg, /Up to 1,000 values stand at one fault/);
+});
+
 test('refuses what would be hidden or ignored', async () => {
   const fails = (options: object, message: RegExp, table: DataRow[] = rows) =>
     assert.rejects(svgOf(table, { ...bars, ...options }), message);
   await fails({ mark: 'rect', y: 'workers', color: 'ms' }, /one would hide the other/);
-  await fails({}, /no room for 1,000 values side by side at each fault/, Array(1000).fill(rows[0]));
   await fails({ colour: 'role' }, /unknown option: colour \(did you mean color\?\)/);
   await fails({ y: { field: 'ms', domain: [0, 5] } }, /unknown option: y\.domain/);
   await fails({ facet: { col: 'role' } }, /unknown option: facet\.col/);

@@ -56,7 +56,7 @@ export function panelOf(
     },
   };
   const notes = isStacked ? [] : overlapNotes(options, rows, valueAxis && rows[placeAxis]);
-  return { panel, values: arranged.values, notes };
+  return { panel, values: arranged.values, notes: arranged.note ? [arranged.note] : notes };
 }
 
 /** Returns the axis that measures the marks; the other one places them. Undefined if both have names or bins, as in a heat map. */

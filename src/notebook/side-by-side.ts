@@ -1,5 +1,4 @@
 /** Puts bars, boxes and rules side by side if they have the same place on their axis. */
-import { UserError } from '../common/errors.js';
 import { widthInPx } from '../render/width.js';
 import { distinctValues, encodeChannel, numberOf, type PlotChannel, typeOf, vegaName } from './encoding.js';
 import { equalIn } from './plot-notes.js';
@@ -26,6 +25,8 @@ export interface Arrangement {
   mark?: object;
   encoding?: object;
   height?: object;
+  /** Says in the picture what cannot be seen. */
+  note?: string;
 }
 
 /** `axis` is the one on which the marks stand. `isStacked` bars only get a width at which they do not cover their neighbours. */
@@ -39,13 +40,13 @@ export function sideBySide(
   const slots = isStacked ? new Map<DataRow, number>() : slotsOf(options, values, channel, color);
   const count = [...slots.values()].reduce((most, slot) => Math.max(most, slot + 1), 1);
   const roomPx = axis === 'y' ? (options.height ?? USUAL_HEIGHT_PX) : panelWidth(options, values);
-  const size = (slotPx: number) => {
-    if (count > 1 && slotPx < MIN_SLOT_PX)
-      throw new UserError(
-        `there is no room for ${count.toLocaleString('en')} values side by side at each ${channel.field}: use an aggregate such as 'mean', fewer places, or mark: 'point'`,
-      );
-    return options.mark === 'boxplot' ? { size: Math.min(BOX_PX, slotPx * GROUP_SHARE) } : {};
-  };
+  const sized = (slotPx: number) => ({
+    mark: options.mark === 'boxplot' ? { size: Math.min(BOX_PX, slotPx * GROUP_SHARE) } : {},
+    ...(count > 1 &&
+      slotPx < MIN_SLOT_PX && {
+        note: `Up to ${count.toLocaleString('en')} values stand at one ${channel.field}, too many to tell apart: use an aggregate, or points.`,
+      }),
+  });
 
   if (typeOf(channel, values) === 'nominal') {
     if (count === 1) return { values };
@@ -54,7 +55,7 @@ export function sideBySide(
     const slotPx = grows ? Math.min(SLOT_PX, MAX_HEIGHT_PX / total) : (roomPx * GROUP_SHARE) / total;
     return {
       values: values.map((row) => ({ ...row, [SLOT]: slots.get(row) })),
-      mark: size(slotPx),
+      ...sized(slotPx),
       encoding: {
         [`${axis}Offset`]: {
           field: SLOT,
@@ -106,7 +107,7 @@ export function sideBySide(
   };
   return {
     values: placed,
-    mark: size((stepPx * GROUP_SHARE) / count),
+    ...sized((stepPx * GROUP_SHARE) / count),
     encoding: {
       [axis]: { ...position, ...(isBar ? { bin: 'binned' } : {}) },
       [`${axis}2`]: isBar ? { field: vegaName(TO) } : undefined,

@@ -30,9 +30,9 @@ const REASONS: [RegExp, (shape: Shape, word: string) => boolean][] = [
     (shape, fault) =>
       shape.severities < 2 || !shape.faults.some((one) => one === fault) || !hasRatio(shape, 'leader'),
   ],
-  [/^no usable run in which the leader was lost/, (shape) => !losesLeader(shape)],
+  [/^no usable run in which the leader is known to have been lost/, (shape) => !losesLeader(shape)],
   [
-    /^no usable run with a fault, or no run without/,
+    /^no usable run with a fault on the leader or a follower, or no run without/,
     (shape) => !hasAnyRatio(shape) && !(shape.load === 'open' && shape.baselines > 0),
   ],
   [/^no run like those of 2022/, ({ load }) => load !== 'benchmark'],
