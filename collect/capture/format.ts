@@ -61,9 +61,10 @@ const capturedColumns = (TABLES.runs.columns as readonly Column[]).filter(
   ({ name }) => !(COLUMNS_FROM_INGEST as readonly string[]).includes(name),
 );
 
-export const runSchema = z.strictObject(
-  Object.fromEntries(capturedColumns.map((column) => [column.name, columnSchema(column)])),
-);
+export const runSchema = z.strictObject({
+  ...Object.fromEntries(capturedColumns.map((column) => [column.name, columnSchema(column)])),
+  workers: z.int(), // only an imported run may lack them
+});
 
 /** Checks a manifest except for its `run`. `ingest` first converts the `run` of an older format, and then checks it with `runSchema`. */
 export const manifestSchema = z.strictObject({

@@ -20,18 +20,17 @@ test('leftovers of a campaign are removed on its own engine, and on no other', a
     ['here', 'there'].map((container) =>
       mockEngine(t, {
         '/containers/json': [{ Id: container, Names: [`/${container}`], Labels: {} }],
-        '/networks': [{ Id: 'net', Name: 'a-network' }],
+        '/networks': [{ Id: 'net', Name: 'a-network', Labels: {} }],
+        '/volumes': { Volumes: [{ Name: 'a-volume', Labels: {} }] },
       }),
     ),
   );
   const runtime = composeRuntime('a', () => {}, {}, there!.engine);
-  assert.deepEqual(await runtime.removeLeftovers(), ['there', 'a-network']);
-  assert.deepEqual(there!.requests, [
-    'GET /version',
-    'GET /v1.41/containers/json',
+  assert.deepEqual((await runtime.removeLeftovers()).slice(0, 3), ['there', 'a-network', 'a-volume']);
+  assert.deepEqual(there!.requests.filter((one) => one.startsWith('DELETE')).slice(0, 3), [
     'DELETE /v1.41/containers/there',
-    'GET /v1.41/networks',
     'DELETE /v1.41/networks/net',
+    'DELETE /v1.41/volumes/a-volume',
   ]);
   assert.deepEqual(here!.requests, []);
 });

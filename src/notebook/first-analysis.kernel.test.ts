@@ -48,10 +48,10 @@ alt.Chart(one).mark_line().encode(x='second', y='ok', color='kind')
 reads = pd.read_csv(folder + '/results/errors.csv').query('kind == "read" and outcome == "ok"')
 runs['reads_per_s'] = runs.run_id.map(reads.groupby('run_id').n.sum()) / runs.duration_s
 slowed = runs[(runs.scenario == 'slow-cpu-leader') & (runs.severity == 3)].set_index('block')
-alike = runs[(runs.scenario == 'load') & (runs.workers == 9)]
-ratios = np.log(slowed.reads_per_s) - np.log(alike.reads_per_s).groupby(alike.block).mean()
-ratio = np.exp(ratios.mean())
-low, high = np.exp(stats.t.interval(0.95, len(ratios) - 1, ratios.mean(), stats.sem(ratios)))
+alike = runs[(runs.scenario == 'load') & (runs.workers == 9)].set_index('block')
+fit = stats.linregress(slowed.other_cpu_fraction - alike.other_cpu_fraction, np.log(slowed.reads_per_s / alike.reads_per_s))
+ratio = np.exp(fit.intercept)
+low, high = np.exp(stats.t.interval(0.95, len(slowed) - 2, fit.intercept, fit.intercept_stderr))
 waits[['run_id', 'fault', 'longest_wait_s']].to_csv('waits.csv', index=False)`;
 
 test('a first analysis in an empty folder takes no more lines than in pandas, and gives the same numbers', async (context) => {
