@@ -10,7 +10,7 @@ export interface TestOptions {
 }
 
 /** How long `npm test` takes on two cores. */
-export const MINUTES = 20;
+export const MINUTES = 30;
 
 /** Runs vitest, and sets the exit code. `filters` are substrings of file paths. Without filters or a kind, types and lint come first. */
 export async function test(options: TestOptions, filters: readonly string[]): Promise<void> {
