@@ -15,7 +15,7 @@ import { type Result, rowsSql } from './result.js';
 import { RESULT_TABLES } from './tables.js';
 
 /** Results are computed for about this many requests at once, so that memory does not grow with the dataset. */
-const BATCH_REQUESTS = 4_000_000;
+const BATCH_REQUESTS = 2_000_000;
 
 /**
  * Runs whose results are copied from `dataset`. A run is among them if its requests are not stored, because its results then cannot be
