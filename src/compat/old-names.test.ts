@@ -28,3 +28,8 @@ test('former tables that have become results are found by name, but are not list
   assert.ok(TABLES.tallies.columns.some(({ name }) => name === 'error_class'));
   assert.deepEqual(Object.keys(TABLES).includes('percentiles'), false);
 });
+
+test('the column `database` still lists the built-in databases', () => {
+  const columns: readonly { name: string; oneOf?: readonly string[] }[] = TABLES.runs.columns;
+  assert.ok(columns.find(({ name }) => name === 'database')?.oneOf?.includes('postgres-sync'));
+});

@@ -1,6 +1,7 @@
 import type { Duck } from '../dataset/duck.js';
 import { type RowOf, TABLES as TABLES_NOW } from '../dataset/schema.js';
 import { RESULTS as RESULTS_NOW } from '../results/index.js';
+import { DATABASES } from '../vocabulary/databases.js';
 import { FORMER_RESULTS } from './former-results.js';
 
 /** All results that a dataset can be queried for. */
@@ -27,9 +28,17 @@ const tallies = {
 const { percentiles, windows, outages } = RESULTS;
 const formerTables = { tallies, percentiles, windows, outages };
 
+// `database` is free text now. Older programs read the built-in databases from its `oneOf`
+const runs = {
+  ...TABLES_NOW.runs,
+  columns: TABLES_NOW.runs.columns.map((column) =>
+    column.name === 'database' ? { ...column, oneOf: Object.keys(DATABASES) } : column,
+  ),
+};
+
 /** The current tables. Former tables, such as `TABLES.windows`, can be used by name, but `Object.keys` leaves them out. */
 export const TABLES = Object.defineProperties(
-  { ...TABLES_NOW },
+  { ...TABLES_NOW, runs: runs as unknown },
   Object.fromEntries(Object.entries(formerTables).map(([name, value]) => [name, { value }])),
 ) as typeof TABLES_NOW & typeof formerTables;
 
