@@ -26,7 +26,8 @@ function pythons(): string[] {
 }
 
 async function findPython(): Promise<string | undefined> {
-  const hasPandas = 'import importlib.util as util, sys; sys.exit(not util.find_spec("pandas"))';
+  // a package that was removed can leave a folder, which Python takes for an empty package without an origin
+  const hasPandas = 'import importlib.util as util; assert util.find_spec("pandas").origin';
   for (const python of pythons())
     if (!(await execa(python, ['-c', hasPandas], { reject: false })).failed) return python;
   return undefined;
