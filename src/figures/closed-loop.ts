@@ -23,10 +23,8 @@ export default figure<LoopPair[]>({
   spec,
   caption: ([pair]) => {
     const { open, closed } = pair!;
-    const i = Math.max(
-      0,
-      open.findIndex(({ points }) => points.length > 0),
-    ); // the reads, if the load has any
+    const firstWithRequests = open.findIndex(({ points }) => points.length > 0);
+    const i = Math.max(0, firstWithRequests);
     return `${faultOnRole(open[i]!)}: one ${open[i]!.kind} in a hundred takes over ${p99Words(open[i]!.points)}. If clients wait for each answer before they send again, one in a hundred takes over ${p99Words(closed[i]!.points)}.`;
   },
 });

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { StackDescription, StackFile } from '../../../collect/stacks/stack.js';
 import type { Cleanup } from './made-up-runs.js';
+import { STORE } from './memory-stack.js';
 
 /** Writes the files of a user's project into a new folder, and returns its stack. The only node is `db`, unless `fields` say otherwise. */
 export function composeProject(
@@ -16,21 +17,7 @@ export function composeProject(
     mkdirSync(dirname(join(folder, name)), { recursive: true });
     writeFileSync(join(folder, name), content);
   }
-  const description: StackDescription = {
-    database: 'mine',
-    label: 'mine',
-    compose: [],
-    profiles: [],
-    nodes: ['db'],
-    proxies: [],
-    data: null,
-    promises: 'none',
-    mayLoseWrites: false,
-    recoversWithinS: 30,
-    readyWithinS: 90,
-    hasLeader: false,
-    canHandOver: false,
-    ...fields,
-  };
+  const plain = { database: 'mine', label: 'mine', nodes: ['db'], hasLeader: false, canHandOver: false };
+  const description: StackDescription = { ...STORE, ...plain, ...fields };
   return { path: join(folder, 'mine.ts'), folder, description };
 }

@@ -55,25 +55,24 @@ export async function runInProcess(
   return { 'attempts.csv': read('attempts.csv'), 'client.json': read('client.json') };
 }
 
+export const STORE: StackFile['description'] = {
+  database: 'store',
+  label: 'store',
+  compose: [],
+  profiles: [],
+  nodes: NODES,
+  proxies: [],
+  data: null,
+  promises: 'none',
+  mayLoseWrites: false,
+  recoversWithinS: 30,
+  readyWithinS: 90,
+  hasLeader: true,
+  canHandOver: true,
+};
+
 /** Writes the files of a user, and describes the stack in the one with the name `main`. */
 export function stackFile(folder: string, main: string, files: Readonly<Record<string, string>>): StackFile {
   writeOutputFiles(folder, files);
-  return {
-    path: join(folder, main),
-    description: {
-      database: 'store',
-      label: 'store',
-      compose: [],
-      profiles: [],
-      nodes: NODES,
-      proxies: [],
-      data: null,
-      promises: 'none',
-      mayLoseWrites: false,
-      recoversWithinS: 30,
-      readyWithinS: 90,
-      hasLeader: true,
-      canHandOver: true,
-    },
-  };
+  return { path: join(folder, main), description: STORE };
 }
