@@ -11,7 +11,7 @@ import { loadScenario } from './reading/read-scenario.js';
 import { composeRuntime } from './runtimes/compose.js';
 import type { Cluster } from './runtimes/parts/runtime.js';
 
-/** Checks the rows with ● in collect/scenarios/2022/README.md on a running cluster. */
+/** Checks the rows with ● in docs/reference/2022.md on a running cluster. */
 
 const campaign = `test-fidelity-${process.pid}`;
 const runtime = composeRuntime(campaign, () => {});

@@ -9,7 +9,7 @@ import (
 	"os"
 )
 
-// Config says which requests the client sends, and how. README.md explains each field.
+// Config says which requests the client sends, and how. docs/reference/client.md explains each field.
 type Config struct {
 	Addresses      []string          `json:"addresses"`
 	Database       string            `json:"database"`

@@ -1,5 +1,5 @@
 // dqlite-client is either a node of a cluster, or a client that puts a load on the cluster and records every attempt.
-// The files of a database begin with its name, and build tags choose one database. See README.md.
+// The files of a database begin with its name, and build tags choose one database. See docs/reference/client.md.
 package main
 
 import (

@@ -21,7 +21,7 @@ const FINAL_READS_S = 30;
 /** At most this many requests wait for an answer at once. Beyond that, the client records requests as dropped instead of sending them. */
 const MAX_IN_FLIGHT = 10_000;
 
-/** Returns the client's configuration, which `collect/client/README.md` describes. */
+/** Returns the client's configuration, which `docs/reference/client.md` describes. */
 export function clientConfig(load: Load, addresses: readonly string[]): object {
   const { workload, settings, workers, durationS, ratePerS, seed } = load;
   const { mix = (WORKLOADS[workload] as { mix?: object }).mix, zipf } = settings;

@@ -47,7 +47,7 @@ export const clientSchema = z.strictObject({
   value_bytes: z.int().min(0).max(1_048_576).default(0),
   /** Whether writes to registers return the row that they wrote (RETURNING). Default: false. */
   returning: z.boolean().optional(),
-  /** How the client retries requests and queues writes (collect/client/README.md). */
+  /** How the client retries requests and queues writes (docs/reference/client.md). */
   policy: z
     .enum(['bare', 'retry', 'one-writer', 'kine', 'kine-2025', 'kine-2023', 'lxd', 'lxd-2022'])
     .transform((name) => CURRENT_POLICY[name] ?? name)

@@ -44,7 +44,7 @@ export function frameFromColumns(
   return fromContent(danfojs().DataFrame, { columns, cells: converted, rowCount: cells[0]?.length ?? 0 });
 }
 
-/** Patches danfojs so that it follows the rule in docs/frames.md. */
+/** Patches danfojs so that it follows the rule in docs/notebooks.md. */
 function patchDanfo(danfo: Danfo, papa: Papa): Danfo {
   const { DataFrame, Series, NDframe, Utils, Str } = danfo;
   const Dt = createDt(danfo);

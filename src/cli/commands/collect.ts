@@ -51,7 +51,7 @@ export const collect: DefineCommand = (program) => {
     )
     .option(
       '--hosts <file>',
-      'put each node on its own host, as listed in this file; see collect/runtimes/hosts/README.md',
+      'put each node on its own host, as listed in this file; see docs/reference/hosts.md',
     )
     .option(
       '--releases <list>',
@@ -89,7 +89,7 @@ export const collect: DefineCommand = (program) => {
     )
     .option(
       '--client <settings>',
-      'change settings of the client, such as policy=lxd,tcp_user_timeout_s=30; collect/scenarios/README.md lists them',
+      'change settings of the client, such as policy=lxd,tcp_user_timeout_s=30; docs/scenarios.md lists them',
       parser(parseSettings, 'names and values, such as policy=lxd,tcp_user_timeout_s=30'),
     )
     .option(

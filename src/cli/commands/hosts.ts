@@ -8,7 +8,7 @@ export const hosts: DefineCommand = (program) => {
   group
     .command('check')
     .description('check each host’s Docker, image, kernel, cores, disk, clock and network')
-    .argument('<file>', 'YAML file that lists the hosts: see collect/runtimes/hosts/README.md')
+    .argument('<file>', 'YAML file that lists the hosts: see docs/reference/hosts.md')
     .option('--release <name>', 'look for the Docker image of this Debian release', 'trixie')
     .addHelpText('after', '\nExample:\n  npm run hosts -- check hosts.yml')
     .action(async (file: string, { release }: { release: string }) => {
@@ -26,7 +26,7 @@ export const hosts: DefineCommand = (program) => {
   group
     .command('prepare')
     .description('build the Docker images on this machine, and copy them to the hosts')
-    .argument('<file>', 'YAML file that lists the hosts: see collect/runtimes/hosts/README.md')
+    .argument('<file>', 'YAML file that lists the hosts: see docs/reference/hosts.md')
     .option('--releases <list>', 'Debian releases, such as bookworm,trixie; default: trixie', commaList)
     .addHelpText('after', '\nExample:\n  npm run hosts -- prepare hosts.yml --releases bookworm,trixie')
     .action(async (file: string, { releases }: { releases?: string[] }) => {

@@ -8,7 +8,7 @@ import { ednHistory, jsonHistory } from './elle.js';
 import { listEvents, registerEvents } from './events.js';
 import { porcupineHistory } from './porcupine.js';
 
-/** Exports the history of each run, or only of `run`, into `outFolder`. Returns the paths of the files, which ../README.md explains. */
+/** Exports the history of each run, or only of `run`, into `outFolder`. Returns the paths of the files, which docs/reference/consistency.md explains. */
 export async function writeHistories(
   tool: 'elle' | 'porcupine',
   folder: string,

@@ -6,9 +6,9 @@ import { DATABASES } from '../../vocabulary/databases.js';
 import { closeCommitted, recoveryRange } from '../testing/committed-datasets.js';
 import { passagesOf, testNumbersOnPage } from '../testing/pages.js';
 
-// Compares the numbers in data/DATABASES.md with the data. Settings of clients come from the sources that the page links to.
+// Compares the numbers in docs/comparison.md with the data. Settings of clients come from the sources that the page links to.
 
-const PAGE = 'data/DATABASES.md';
+const PAGE = 'docs/comparison.md';
 afterAll(closeCommitted);
 
 const killed = (database: string, timeouts: 'default' | 'short', digits = 0) =>

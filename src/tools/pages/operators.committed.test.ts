@@ -2,9 +2,9 @@ import { afterAll } from 'vitest';
 import { closeCommitted, countRuns, downtimeRange, openCommitted } from '../testing/committed-datasets.js';
 import { passagesOf, testNumbersOnPage } from '../testing/pages.js';
 
-// Compares the numbers in data/OPERATORS.md with the data. Deadlines of programs come from the sources that the page links to.
+// Compares the numbers in docs/dqlite.md with the data. Deadlines of programs come from the sources that the page links to.
 
-const PAGE = 'data/OPERATORS.md';
+const PAGE = 'docs/dqlite.md';
 afterAll(closeCommitted);
 
 const as = (program: string, scenario: string) =>

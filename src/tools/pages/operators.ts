@@ -77,7 +77,7 @@ const SLOW_LEADER_ROWS = {
   },
 };
 
-/** The scenarios of the table `living-leader` in `data/DATABASES.md`. In them, the leader keeps running. */
+/** The scenarios of the table `living-leader` in `docs/comparison.md`. In them, the leader keeps running. */
 const SLOW_LEADER_SCENARIOS = ['cpu-starved', 'slow-disk'];
 
 /** Returns a table of what clients of each database notice while its leader is slow. */

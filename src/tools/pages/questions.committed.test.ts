@@ -14,9 +14,9 @@ import {
 } from '../testing/committed-datasets.js';
 import { passagesOf, testNumbersOnPage } from '../testing/pages.js';
 
-// Compares the numbers in data/QUESTIONS.md with the data.
+// Compares the numbers in docs/questions.md with the data.
 
-const PAGE = 'data/QUESTIONS.md';
+const PAGE = 'docs/questions.md';
 afterAll(closeCommitted);
 
 const rows = passagesOf(PAGE)

@@ -9,9 +9,9 @@ import { databasesTable, slowLeaderTable, waitsTable } from './operators.js';
 
 export async function pagesFromData(): Promise<PageUpdate[]> {
   const pages = [
-    await fillTables('collect/scenarios/README.md', { kinds: faultKindsTable }),
-    await fillTables('data/OPERATORS.md', { waits: waitsTable }),
-    await fillTables('data/DATABASES.md', { waits: databasesTable, 'living-leader': slowLeaderTable }),
+    await fillTables('docs/scenarios.md', { kinds: faultKindsTable }),
+    await fillTables('docs/dqlite.md', { waits: waitsTable }),
+    await fillTables('docs/comparison.md', { waits: databasesTable, 'living-leader': slowLeaderTable }),
   ];
   for (const name of COMMITTED_DATASETS) pages.push(await pageFromData(packagePath('data', name)));
   return pages;

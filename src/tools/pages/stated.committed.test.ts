@@ -25,7 +25,7 @@ const LONG = "scenario IN ('silent-loss-leader-long', 'cut-off-long')";
 const SLOW = "fault = 'network-delay' AND severity = 5 AND target_role = 'leader'";
 
 testNumbersOnPage('README.md', passagesOf('README.md', 'What it found'), {
-  'data/OPERATORS.md': async () => [
+  'docs/dqlite.md': async () => [
     await downtimeRange('leader-lost', "scenario = 'killed'"),
     await downtimeRange('leader-lost', "scenario = 'cut-off'"),
     '10 s',

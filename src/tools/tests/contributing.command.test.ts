@@ -8,7 +8,7 @@ import { packagePath } from '../../common/paths.js';
 
 // The lists of .github/CONTRIBUTING.md, followed in a copy of the project for a thing of each kind, and nothing else touched.
 
-const FIGURES = readFileSync(packagePath('figures/README.md'), 'utf8');
+const FIGURES = readFileSync(packagePath('docs/figures.md'), 'utf8');
 const GUIDE = readFileSync(packagePath('.github/CONTRIBUTING.md'), 'utf8');
 let copy: string;
 
@@ -64,7 +64,7 @@ export const firstError = result({
   },
   'A figure': {
     files: {
-      // the one that figures/README.md tells people to begin with
+      // the one that docs/figures.md tells people to begin with
       'src/figures/reads-by-fault.ts': /```ts\n(.*?)```/s.exec(FIGURES)![1]!,
     },
   },

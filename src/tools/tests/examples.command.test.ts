@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Command } from 'commander';
@@ -92,8 +92,8 @@ test('the examples in the help work', async () => {
 });
 
 test('the commands on pages can be parsed', async () => {
-  const folders = ['.', 'figures', 'collect/scenarios', 'collect/scenarios/2022', 'data'];
-  const pages = [...folders.map((one) => join(one, 'README.md')), 'docs/stacks.md', 'docs/measurements.md'];
+  const manual = readdirSync(packagePath('docs'), { recursive: true, encoding: 'utf8' });
+  const pages = ['README.md', ...manual.filter((file) => file.endsWith('.md')).map((file) => `docs/${file}`)];
   const readme = pages.map((page) => readFileSync(packagePath(page), 'utf8')).join('\n');
   const blocks = [...readme.matchAll(/```sh\n(.*?)```/gs)].flatMap(([, block]) => block!.split('\n'));
   const inline = [...readme.matchAll(/`(npm run [^`]* -- [^`]*)`/g)].map(([, line]) => line!);
@@ -104,7 +104,7 @@ test('the commands on pages can be parsed', async () => {
 });
 
 test('the examples on the page about scenarios are valid scenarios', () => {
-  const page = readFileSync(packagePath('collect/scenarios/README.md'), 'utf8');
+  const page = readFileSync(packagePath('docs/scenarios.md'), 'utf8');
   const [text = '', list = ''] = [...page.matchAll(/```yaml\n(.*?)```/gs)].map(([, block]) => block);
   assert.match(JSON.stringify(parseScenario(text, 'my-scenario.yml')), /network-delay/);
   const { faults } = parseScenario(text.replace(/^fault:.*\n( {2}.*\n)*/m, list), 'my-scenario.yml');
