@@ -1,10 +1,10 @@
 import { counted } from '../common/counted.js';
 import { textTable } from '../common/table.js';
 import { meanAndRangeText, totalWrites } from '../figures/parts/impact-words.js';
+import { clientWords, systemWords } from '../figures/parts/system-words.js';
 import type { Queryable } from '../results/core/query.js';
 import type { Impact } from '../results/derived/impacts.js';
 import { runsBySystem, type SystemRun, type SystemRuns } from '../results/derived/system-runs.js';
-import { databaseLabel, isStack } from '../vocabulary/databases.js';
 import { EXPECTED_MODEL } from '../vocabulary/models.js';
 import { OWN_WORKLOAD } from '../vocabulary/workloads.js';
 import { LOSS_NAMES, LOSSES } from './losses.js';
@@ -51,19 +51,6 @@ function systemTable({ runs, impacts }: SystemRuns): string {
   ];
   const notes = notesOn({ runs, impacts });
   return `${[...lines, ...(notes.length > 0 ? ['', ...notes] : [])].join('\n')}\n`;
-}
-
-function systemWords(run: SystemRun): string {
-  const hasVersion = !isStack(run) && run.database_version;
-  return `${databaseLabel(run)}${hasVersion ? ` ${run.database_version}` : ''}`;
-}
-
-function clientWords(run: SystemRun): string {
-  const { database, client_version, go_dqlite_version } = run;
-  if (client_version) return client_version;
-  if (database === 'dqlite' && go_dqlite_version) return `go-dqlite ${go_dqlite_version}`;
-  if (run.workload === OWN_WORKLOAD) return 'its own load';
-  return isStack(run) ? 'its driver' : 'its Go client';
 }
 
 function promiseWords({ consistency_expected, may_lose_writes }: SystemRun): string {

@@ -1,20 +1,10 @@
-import type { Step } from '../../results/derived/downtime-curves.js';
-import { type Impact, lostWrites, outageOf } from '../../results/derived/impacts.js';
+import { lostWrites, outageOf } from '../../results/derived/impacts.js';
 import { noteBelow, plotHeading } from './axis.js';
+import type { Cell } from './comparison.js';
 import type { Spec } from './figure.js';
 import { meanText, rangeText, trialsWordsOf } from './impact-words.js';
 import { wrapLabel, wrapWords } from './labels.js';
 import { onRole, round } from './words.js';
-
-/** One fault on one system. */
-export interface Cell extends Impact {
-  /** The labels of its row and of its column. */
-  system: string;
-  heading: string;
-  /** The settings that the column stands for, if any. */
-  setting: string;
-  curve: Step[];
-}
 
 export interface Matrix {
   /** Blocks stand below each other. Each is a list of columns. */
