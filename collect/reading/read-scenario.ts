@@ -16,7 +16,7 @@ const SCENARIO_FOLDER = packagePath('collect', 'scenarios');
 let cachedFileNames: readonly string[] | undefined;
 
 /** Lists the files of the built-in scenarios, without .yml. The list is cached, because reading the folders is slow. */
-function builtInFileNames(): readonly string[] {
+export function builtInFileNames(): readonly string[] {
   cachedFileNames ??= readdirSync(SCENARIO_FOLDER, { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.yml') && !basename(file).startsWith('.'))
     .map((file) => file.replaceAll(sep, '/').slice(0, -'.yml'.length));
@@ -36,7 +36,7 @@ export function scenarioNames(): string[] {
     .sort();
 }
 
-const ROLES = ['leader', 'follower'] as const;
+export const ROLES = ['leader', 'follower'] as const;
 type Role = (typeof ROLES)[number];
 const ROLE_SUFFIX = new RegExp(`^(.+)-(${ROLES.join('|')})$`);
 
@@ -99,7 +99,9 @@ export function loadScenario(
       `${nameOrPath} is not a scenario. If it is the file of a stack, type: --stack ${nameOrPath}`,
     );
   if (extname(nameOrPath))
-    throw new UserError(`${nameOrPath}: expected a .yml file, or the name of a scenario that --list shows`);
+    throw new UserError(
+      `${nameOrPath}: expected a .yml file, or the name of a scenario that --list --all shows`,
+    );
   const files = builtInFileNames();
   if (files.includes(nameOrPath)) return loadScenario(`${SCENARIO_FOLDER}/${nameOrPath}.yml`, client);
   const [, file = '', role] = ROLE_SUFFIX.exec(nameOrPath) ?? [];

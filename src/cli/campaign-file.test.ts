@@ -35,6 +35,15 @@ test('a campaign file finds its stacks beside itself, unless the command line na
   assert.deepEqual(expandCampaignFile([path('campaign.yml'), '--stack', 'c.ts']), ['--stack', 'c.ts']);
 });
 
+test('--databases and --releases on the command line replace either in a campaign file', (context) => {
+  const file = join(temporaryFolder(context), 'mine.yml');
+  writeFileSync(file, 'scenarios: [baseline]\ndatabases: [dqlite, etcd]\n');
+  assert.deepEqual(expandCampaignFile([file]), ['baseline', '--databases=dqlite,etcd']);
+  assert.deepEqual(expandCampaignFile([file, '--releases', 'sid']), ['baseline', '--releases', 'sid']);
+  writeFileSync(file, 'scenarios: [baseline]\nreleases: [sid]\n');
+  assert.deepEqual(expandCampaignFile([file, '--databases=etcd']), ['baseline', '--databases=etcd']);
+});
+
 const WRITTEN: Record<string, [text: string, args: string[]]> = {
   'as text': [
     'scenarios: baseline, pause\nout: 2024.10\nname: 0123',

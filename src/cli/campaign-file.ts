@@ -12,6 +12,9 @@ import { collect } from './commands/collect.js';
 type YamlValue = string | YamlValue[] | YamlMapping;
 type YamlMapping = { [name: string]: YamlValue };
 
+/** Options that would not override those of the file: --stack adds to an earlier --stack, and --databases excludes --releases. */
+const REPLACED_OPTIONS = [/^--stack(=|$)/, /^--(databases|releases)(=|$)/];
+
 /**
  * Replaces the path of a campaign file in `args` with the arguments that the file stands for. A campaign file is YAML with the key
  * `scenarios` or `stack`; every other key names an option of `collect`. Options on the command line override options in the file.
@@ -20,9 +23,8 @@ export function expandCampaignFile(args: readonly string[]): readonly string[] {
   for (const file of args.filter((arg) => /\.ya?ml$/i.test(arg) && existsSync(arg))) {
     const campaign = readCampaign(file);
     if (!campaign) continue;
-    // --stack adds to an earlier --stack, so it would not override the file
-    const hasStack = args.some((arg) => /^--stack(=|$)/.test(arg));
-    const fromFile = toArguments(campaign, file).filter((arg) => !(hasStack && arg.startsWith('--stack=')));
+    const overridden = REPLACED_OPTIONS.filter((pattern) => args.some((arg) => pattern.test(arg)));
+    const fromFile = toArguments(campaign, file).filter((arg) => !overridden.some((one) => one.test(arg)));
     return [...fromFile, ...args.filter((arg) => arg !== file)];
   }
   return args;

@@ -5,6 +5,11 @@ import { RELEASES } from '../vocabulary/releases.js';
 
 export type DefineCommand = (program: Command) => void;
 
+/** The first group has no heading of its own. Programs that read the help look for commands in the indented lines below `Commands:`. */
+export function commandsHeading(heading = ''): string {
+  return heading ? `  ${heading}` : 'Commands:';
+}
+
 export function choice(flags: string, help: string, choices: readonly string[], fallback?: string): Option {
   return new Option(flags, help).choices(choices).default(fallback);
 }

@@ -4,15 +4,13 @@ import { adaptCommands } from '../common/adapt-commands.js';
 import { closestName, UserError } from '../common/errors.js';
 import { isCheckout, packagePath } from '../common/paths.js';
 import { COMMANDS } from './commands/index.js';
-import type { DefineCommand } from './options.js';
+import { commandsHeading, type DefineCommand } from './options.js';
 
-/** The commands by their purpose, in the order in which a user needs them. */
+/** The commands under their headings. Those that most people need come first. */
 export const GROUPS: Readonly<Record<string, readonly string[]>> = {
-  'Start:': ['setup', 'reproduce', 'failover'],
-  'Look at a dataset:': ['figures', 'report', 'explore', 'summary'],
-  'Use notebooks:': ['jupyter', 'notebooks', 'kernel'],
-  'Measure:': ['collect', 'ingest', 'check', 'compare', 'known', 'hosts'],
-  'Share:': ['dataset'],
+  '': ['failover', 'reproduce', 'collect', 'ingest', 'report', 'figures', 'explore', 'jupyter'],
+  'More to do with a dataset:': ['check', 'compare', 'summary', 'dataset'],
+  'Rarely needed:': ['setup', 'hosts', 'known', 'notebooks', 'kernel'],
   'Develop dqlite-reliability:': ['test', 'bench', 'readme'],
 };
 
@@ -42,12 +40,13 @@ export function newProgram(tools = isCheckout ? TOOL_STARTERS : {}): Command {
     writeOut: (text) => process.stdout.write(adaptCommands(text)),
     outputError: (text, write) => write(suggestChoice(text)),
   });
-  // programs that read this help look for the heading `Commands:`, so the groups are indented below that heading
-  for (const [i, [heading, names]] of Object.entries(GROUPS).entries()) {
-    program.commandsGroup(`${i === 0 ? 'Commands:\n' : ''}  ${heading}`);
+  for (const [heading, names] of Object.entries(GROUPS)) {
+    program.commandsGroup(commandsHeading(heading));
     for (const name of names) commands[name]?.(program);
   }
-  program.commandsGroup('  Help:').helpCommand('help [command]', 'show options and examples of a command');
+  program
+    .commandsGroup(commandsHeading('Help:'))
+    .helpCommand('help [command]', 'show options and examples of a command');
   // List commands without their arguments. Set this last, or commands such as `dataset` would inherit it for their subcommands.
   program.configureHelp({ subcommandTerm: (command) => command.name() });
   for (const command of [program, ...program.commands.flatMap((one) => [one, ...one.commands])]) {
@@ -66,7 +65,7 @@ export function suggestChoice(text: string): string {
 }
 
 /** These options are never rejected: npm has settings of the same names, which can come from `.npmrc` instead of the command line. */
-const NPM_OWN_OPTIONS = ['--browser', '--force', '--no-browser', '--only'];
+const NPM_OWN_OPTIONS = ['--all', '--browser', '--force', '--no-browser', '--only'];
 
 /** Throws if the user forgot the `--`, as in `npm run collect --trials 3`. npm then keeps the option, and sets `npm_config_trials`. */
 function rejectOptionsTakenByNpm(command: Command): void {

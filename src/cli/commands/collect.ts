@@ -4,8 +4,8 @@ import { parsePart } from '../../../collect/planning/part.js';
 import { confidenceLevelOf, type Until } from '../../../collect/planning/until.js';
 import type { TryResults } from '../../../collect/stacks/stack.js';
 import { UserError, unknownName } from '../../common/errors.js';
-import { OTHER_DATABASES } from '../../vocabulary/databases.js';
-import { RELEASES } from '../../vocabulary/releases.js';
+import { DATABASES } from '../../vocabulary/databases.js';
+import { DEFAULT_RELEASE, RELEASES } from '../../vocabulary/releases.js';
 import { DEFAULT_RUNTIME, RUNTIME_NAMES } from '../../vocabulary/runtimes.js';
 import { isClientWorkload, WORKLOAD_NAMES, type WorkloadName } from '../../vocabulary/workloads.js';
 import {
@@ -28,17 +28,34 @@ export const collect: DefineCommand = (program) => {
       '[scenario...]',
       'names from --list, or your own YAML files. A file describes one scenario, or lists several scenarios and options. Default: the scenarios of the 2022 evaluation; with --stack, five ways to lose the leader',
     )
-    .option('--out <dir>', 'folder to write the campaign to', 'data/campaign')
+    .option(
+      '--list',
+      'list the scenarios that most people need. A pipe or a file gets every name, one a line',
+    )
+    .option(
+      '--databases <list>',
+      'built-in databases to measure, such as dqlite,etcd,postgres (see “Databases” below); default: dqlite, or none with --stack',
+      commaList,
+    )
+    .option(
+      '--stack <files>',
+      'measure your own Compose file: give the TypeScript file beside it, or several separated by commas; see docs/stacks.md',
+      (text: string, earlier: string[] = []) => [
+        ...earlier,
+        ...(existsSync(text) ? [text] : commaList(text)),
+      ],
+    )
     .option(
       '--trials <n>',
-      'number of runs for each combination of scenario, severity, release and workload',
+      'number of runs for each combination of scenario, severity, database and workload',
       positiveInteger,
       1,
     )
-    .option('--duration <s>', 'seconds per run, unless the scenario asks for longer runs', parseSeconds, 30)
-    .option('--resume', 'continue the stopped campaign in --out')
+    .option('--out <dir>', 'folder to write the campaign to', 'data/campaign')
     .option('--dry-run', 'print the planned runs and how long they take, without starting them')
-    .option('--list', 'list the scenarios and the question that each answers')
+
+    .optionsGroup('More lists:')
+    .option('--all', 'with --list: list all scenarios, by their subject')
     .option('--list-faults', 'list the kinds of fault, and say which kinds work on this machine')
 
     .optionsGroup('Cluster:')
@@ -55,21 +72,14 @@ export const collect: DefineCommand = (program) => {
     )
     .option(
       '--releases <list>',
-      'databases to measure, such as trixie,etcd (see “Releases” below); default: trixie and every --build, or none with --stack',
+      `releases of dqlite to measure, instead of --databases: ${RELEASES.join(', ')} (those of Debian), or the name of a --build; default: trixie and every --build`,
       commaList,
-    )
-    .option(
-      '--stack <files>',
-      'measure your own Compose file: give the TypeScript file beside it, or several separated by commas; see docs/stacks.md',
-      (text: string, earlier: string[] = []) => [
-        ...earlier,
-        ...(existsSync(text) ? [text] : commaList(text)),
-      ],
     )
     .option(...BUILD)
     .option(...NETWORK)
 
     .optionsGroup('Changes to the scenarios:')
+    .option('--duration <s>', 'seconds per run, unless the scenario asks for longer runs', parseSeconds, 30)
     .option('--hardest', 'use only the hardest severity of each fault')
     .option('--hit-first-node', 'in a stack without a leader, faults on the leader hit the first node')
     .option(
@@ -99,6 +109,7 @@ export const collect: DefineCommand = (program) => {
     )
 
     .optionsGroup('Long campaigns:')
+    .option('--resume', 'continue the stopped campaign in --out')
     .option(
       '--until <percent>',
       'add trials until the throughput with each fault is known to this precision. 10% means ± 10% of the throughput without a fault',
@@ -125,14 +136,14 @@ export const collect: DefineCommand = (program) => {
     .option('--seed <n>', 'random seed for the order of the runs and their requests', positiveInteger, 2022)
     .option('--retries <n>', 'how many times to retry a run that failed', wholeNumber, 2)
     .option('--repeat-disturbed', 'also retry a run during which other programs used over 5% of the CPU')
-    .optionsGroup('Options:')
+    .helpOption('-h, --help')
     .addHelpText(
       'after',
       `
-Releases:
-  ${RELEASES.join(', ').padEnd(40)}the dqlite of that Debian release
-  ${OTHER_DATABASES.join(', ').padEnd(40)}another database
-  ${'the name of a --build'.padEnd(40)}your own dqlite
+Databases:
+  ${Object.keys(DATABASES).join(', ')}
+These are the packages of Debian ${DEFAULT_RELEASE}. For those of another release, add its name: dqlite-bookworm, dqlite-sid, etcd-sid.
+Every --stack and --build is measured beside --databases.
 With --runtime process, you can measure only the dqlite that is installed on this machine (the default), and your own builds.
 
 In the scenarios of the 2022 evaluation, the 2022 benchmark makes the load. These scenarios ignore --workloads and --rate, and refuse --client.
@@ -141,22 +152,17 @@ In the scenarios of the 2022 evaluation, the 2022 benchmark makes the load. Thes
 3 trials, or after --trials if that is more, and then after every further trial.
 
 Examples:
+  npm run collect -- lost-leader/killed --databases dqlite,etcd,postgres --out data/killed
   npm run collect -- crash-leader pause-leader --trials 5 --out data/outages
   npm run collect -- crash-leader pause-leader --runtime process --out data/no-docker
-  npm run collect -- lost-leader/frozen --stack mine/valkey.ts --releases etcd --out data/mine
+  npm run collect -- lost-leader/frozen --stack mine/valkey.ts --databases etcd --out data/mine
   npm run collect -- --every-fault --workloads registers,lists --dry-run
   npm run collect -- baseline cpu-limit-leader --until 10% --max-trials 15 --out data/precise`,
     )
     .action(async (scenarios: string[], options) => {
-      const { loadScenario, SCENARIOS_2022, SCENARIOS_LOST_LEADER, scenarioNames } = await import(
-        '../../../collect/reading/read-scenario.js'
-      );
-      if (options.list) {
-        const names = scenarioNames();
-        const width = Math.max(...names.map((name) => name.length));
-        for (const name of names) console.log(`${name.padEnd(width)}  ${loadScenario(name).question}`);
-        return;
-      }
+      if (options.list) return printScenarios(options.all);
+      if (options.all)
+        throw new UserError('--all needs --list. To inject every kind of fault, use --every-fault');
       const runtime = options.runtime ?? (options.hosts && 'hosts');
       const { collect } = await import('../../../collect/collect.js');
       if (options.listFaults) {
@@ -171,6 +177,10 @@ Examples:
         return;
       }
       const { setUpCampaign } = await import('../../setup/setup.js');
+      const { chosenReleases } = await import('../chosen-releases.js');
+      const { SCENARIOS_2022, SCENARIOS_LOST_LEADER } = await import(
+        '../../../collect/reading/read-scenario.js'
+      );
       const hasScenarios = scenarios.length > 0 || options.resume || options.everyFault;
       const defaults = options.stack
         ? { scenarios: SCENARIOS_LOST_LEADER, hitFirstNode: true }
@@ -178,6 +188,7 @@ Examples:
       await collect({
         ...options,
         ...(hasScenarios ? { scenarios } : defaults),
+        releases: chosenReleases(options, runtime),
         withinS: options.within,
         durationS: options.duration,
         faultWorkers: options.workers,
@@ -192,6 +203,21 @@ Examples:
       });
     });
 };
+
+async function printScenarios(showsAll = false): Promise<void> {
+  const lists = await import('../../../collect/reading/list-scenarios.js');
+  const { stdout, stderr } = process;
+  const width = stdout.columns || undefined;
+  if (showsAll) stdout.write(lists.listAllScenarios(width));
+  else if (stdout.isTTY) stdout.write(lists.listMainScenarios(width));
+  else {
+    // programs look for a name in this list, so they must get all
+    stdout.write(lists.listScenarioNames());
+    stderr.write(
+      `Note: only a terminal gets the short list. Most people need: ${lists.MAIN_NAMES.join(', ')}\n`,
+    );
+  }
+}
 
 /** Converts the options to the fields of campaign.json: `reach` is the precision to reach, and `most` is the maximum number of trials. */
 function untilOption({ until, maxTrials }: { until?: number; maxTrials?: number }) {

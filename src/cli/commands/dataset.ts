@@ -5,7 +5,7 @@ import { say } from '../../common/say.js';
 import { ARCHIVE_EXTENSION } from '../../dataset/archives.js';
 import type { DescribeOptions } from '../../sharing/describe.js';
 import type { SubsetOptions } from '../../sharing/rewrite/subset.js';
-import { commaList, type DefineCommand, wholeNumber } from '../options.js';
+import { commaList, commandsHeading, type DefineCommand, wholeNumber } from '../options.js';
 
 const FORCE_OPTION = [
   '--force',
@@ -15,20 +15,12 @@ const FORCE_OPTION = [
 export const dataset: DefineCommand = (program) => {
   const group = program
     .command('dataset')
-    .description('verify, describe, share, merge and upgrade datasets, and copy parts of them')
-    .addHelpText('after', '\nExample:\n  npm run dataset -- verify data/reference');
+    .description('describe, share, merge, upgrade and verify datasets, and copy parts of them')
+    .addHelpText('after', '\nExample:\n  npm run dataset -- info data/reference');
   const command = (name: string, example: string): Command =>
     group.command(name).addHelpText('after', `\nExample:\n  npm run dataset -- ${example}`);
   const commandOnDataset = (name: string, example: string): Command =>
     command(name, example).argument('<dir>', 'folder of the dataset');
-
-  commandOnDataset('verify', 'verify data/reference')
-    .description('check that a dataset is complete and unchanged')
-    .action(async (dir: string) => {
-      const { requireValid } = await import('../../sharing/verify/verify.js');
-      await requireValid(dir);
-      process.stdout.write(`${dir} is sound: complete and unchanged\n`);
-    });
 
   commandOnDataset('info', 'info data/reference')
     .description('print a short overview of a dataset')
@@ -51,17 +43,6 @@ export const dataset: DefineCommand = (program) => {
     .action(async (dir: string, options: DescribeOptions) => {
       const { changeDescription } = await import('../../sharing/describe.js');
       process.stdout.write(await changeDescription(dir, options));
-    });
-
-  commandOnDataset('page', 'page data/reference')
-    .description('update the generated tables in a dataset’s README.md, and keep your own text')
-    .action(async (dir: string) => {
-      const { pageFromData, writePage } = await import('../../readme/dataset-page.js');
-      const { printChangesWarning } = await import('../../sharing/verify/checksums.js');
-      await printChangesWarning(dir);
-      const page = await pageFromData(dir);
-      await writePage(page);
-      console.log(page.path);
     });
 
   commandOnDataset('pack', 'pack data/reference reference.tar')
@@ -95,6 +76,7 @@ export const dataset: DefineCommand = (program) => {
       );
     });
 
+  group.commandsGroup(commandsHeading('Make a dataset from others:'));
   command('merge', 'merge data/monday data/tuesday --out data/both')
     .description('merge several datasets into one')
     .argument('<dirs...>', 'folders of the datasets')
@@ -145,6 +127,26 @@ export const dataset: DefineCommand = (program) => {
       process.stdout.write(`${out ?? dir}: ${counted(await upgrade(dir, out, force), 'run')}\n`);
     });
 
+  group.commandsGroup(commandsHeading('Rarely needed:'));
+  commandOnDataset('verify', 'verify data/reference')
+    .description('check that a dataset is complete and unchanged')
+    .action(async (dir: string) => {
+      const { requireValid } = await import('../../sharing/verify/verify.js');
+      await requireValid(dir);
+      process.stdout.write(`${dir} is sound: complete and unchanged\n`);
+    });
+
+  commandOnDataset('page', 'page data/reference')
+    .description('update the generated tables in a dataset’s README.md, and keep your own text')
+    .action(async (dir: string) => {
+      const { pageFromData, writePage } = await import('../../readme/dataset-page.js');
+      const { printChangesWarning } = await import('../../sharing/verify/checksums.js');
+      await printChangesWarning(dir);
+      const page = await pageFromData(dir);
+      await writePage(page);
+      console.log(page.path);
+    });
+
   commandOnDataset('restore', 'restore data/reference --out benchmark-output')
     .description('recreate the original output files of the 2022 benchmark (dqlite-benchmark)')
     .requiredOption('--out <dir>', 'folder for the files; it must not exist yet')
@@ -166,6 +168,7 @@ export const dataset: DefineCommand = (program) => {
       const { writeFileWhole } = await import('../../common/files.js');
       await writeFileWhole('data/README.md', dictionary());
     });
+  group.helpCommand('help [command]', 'show options and examples of a command');
 };
 
 type MergeOptions = { out: string; campaign?: string; force?: boolean };

@@ -27,14 +27,20 @@ export const hosts: DefineCommand = (program) => {
     .command('prepare')
     .description('build the Docker images on this machine, and copy them to the hosts')
     .argument('<file>', 'YAML file that lists the hosts: see docs/reference/hosts.md')
-    .option('--releases <list>', 'Debian releases, such as bookworm,trixie; default: trixie', commaList)
+    .option(
+      '--databases <list>',
+      'as for collect, such as dqlite,dqlite-sid. Hosts can only run dqlite',
+      commaList,
+    )
+    .option('--releases <list>', 'releases of dqlite, such as bookworm,trixie; default: trixie', commaList)
     .addHelpText('after', '\nExample:\n  npm run hosts -- prepare hosts.yml --releases bookworm,trixie')
-    .action(async (file: string, { releases }: { releases?: string[] }) => {
+    .action(async (file: string, options: { databases?: string[]; releases?: string[] }) => {
       const { RUNTIME_KINDS } = await import('../../../collect/runtimes/index.js');
       const { setUpCampaign } = await import('../../setup/setup.js');
+      const { chosenReleases } = await import('../chosen-releases.js');
       const kind = RUNTIME_KINDS.hosts;
       const workloads = new Set(WORKLOAD_NAMES.filter(isClientWorkload));
-      const releaseNames = kind.releases(releases);
+      const releaseNames = kind.releases(chosenReleases(options, 'hosts'));
       await setUpCampaign({ runtime: 'hosts', releases: releaseNames, workloads });
       const runtime = kind.open(`prepare-${process.pid}`, say, { hosts: file });
       try {

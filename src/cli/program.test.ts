@@ -1,0 +1,29 @@
+import assert from 'node:assert/strict';
+import { test } from 'vitest';
+import { newProgram } from './program.js';
+
+const program = newProgram();
+const helpOf = (name: string) => program.commands.find((one) => one.name() === name)!.helpInformation();
+
+/** Returns the commands or options between a heading and the next empty line. */
+function firstGroup(help: string, heading: string): string[] {
+  const group = help.split(`\n${heading}\n`)[1]!.split('\n\n')[0]!;
+  return [...group.matchAll(/^ {2}([a-z-]+) /gm)].map(([, name]) => name!);
+}
+
+test('the help leads with what most people need', () => {
+  assert.deepEqual(firstGroup(program.helpInformation(), 'Commands:'), [
+    ...['failover', 'reproduce', 'collect', 'ingest', 'report', 'figures', 'explore', 'jupyter'],
+  ]);
+  assert.deepEqual(firstGroup(helpOf('collect'), 'Options:'), [
+    ...['--list', '--databases', '--stack', '--trials', '--out', '--dry-run'],
+  ]);
+  assert.deepEqual(firstGroup(helpOf('dataset'), 'Commands:'), ['info', 'describe', 'pack', 'unpack']);
+});
+
+test('programs find every command in the indented lines below “Commands:”', () => {
+  for (const command of [program, program.commands.find((one) => one.name() === 'dataset')!]) {
+    const listed = command.helpInformation().split('\nCommands:\n')[1]!.split(/^\S/m)[0]!;
+    for (const one of command.commands) assert.match(listed, new RegExp(`^ {2}${one.name()} `, 'm'));
+  }
+});
