@@ -3,7 +3,7 @@ import { databasesOf } from '../results/core/one-database.js';
 import { estimatesCsv } from '../results/derived/estimates.js';
 import { worstFirst } from '../results/derived/impacts.js';
 import { databaseKey } from '../vocabulary/databases.js';
-import { type Cell, comparedColumns, comparedSystems, mildestFirst } from './parts/comparison.js';
+import { type Cell, comparedColumns, comparedSystems } from './parts/comparison.js';
 import { type Matrix, matrixSpec } from './parts/downtime-matrix.js';
 import { figure, type Queryable } from './parts/figure.js';
 import { meanOutcomeWords, trialsWordsOf } from './parts/impact-words.js';
@@ -42,7 +42,7 @@ async function query(data: Queryable): Promise<Matrix> {
   // five faults are three and two, so that none stands alone
   const perBlock = columns.length === MAX_COLUMNS + 1 ? MAX_COLUMNS - 1 : MAX_COLUMNS;
   for (let from = 0, rows = 0; from < columns.length; from += perBlock) {
-    const block = columns.slice(from, from + perBlock).sort(mildestFirst);
+    const block = columns.slice(from, from + perBlock);
     rows += new Set(block.flat().map(({ system }) => system)).size;
     if (rows > MAX_ROWS && blocks.length > 0) break;
     blocks.push(block);

@@ -4,9 +4,11 @@ import { downtimeCurve, type Step } from '../../results/derived/downtime-curves.
 import { type Impact, impacts, lostWrites, outageOf, worstFirst } from '../../results/derived/impacts.js';
 import { losesLeaderOrPeer } from '../../results/derived/leader-losses.js';
 import { comparableDurationS } from '../../results/derived/trials.js';
-import { databaseKey, isStack } from '../../vocabulary/databases.js';
+import { databaseKey, databaseLabel, isStack } from '../../vocabulary/databases.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
+import { isSpecialCaseOf, lossPosition } from '../../vocabulary/node-losses.js';
 import { MissingData, type Queryable } from './figure.js';
+import { lostInTrialsText, meanText, rangeText } from './impact-words.js';
 import { faultLabels, settingLabels, shortDatabaseLabels } from './labels.js';
 import { faultVariantWords } from './words.js';
 
@@ -17,7 +19,10 @@ export interface Cell extends Impact {
   heading: string;
   /** The settings that the column stands for, if any. */
   setting: string;
+  /** Its area is the mean. */
   curve: Step[];
+  /** Such as `≥ 38 s`, `24–≥ 46` and `509 lost in 2 of 10`. The last two are empty if there is nothing to tell. */
+  words: { mean: string; range: string; lost: string };
 }
 
 /** A fault is left out unless some system loses writes, or is down for longer than this on average. */
@@ -26,10 +31,11 @@ const MIN_OUTAGE_S = 1;
 const SOFTWARE = ['database', 'database_label', 'debian_release'] as const;
 const SETTINGS = ['client_settings', 'node_settings'] as const;
 type Field = (typeof SOFTWARE | typeof SETTINGS)[number];
-type Place = Omit<Cell, 'curve'>;
+type Place = Omit<Cell, 'curve' | 'words'>;
 
 /**
- * Returns the cells of the figure `databases` and of the page's matrix: a column for each fault, the worst first.
+ * Returns a column for each fault: the usual ones in their fixed order, and then the others, the worst first. To draw them, take
+ * `downtimeMatrix` of `matrix.ts`, which arranges them in rows with their clients, and says why a place is empty.
  * @throws MissingData if there is nothing to compare
  */
 export async function comparedColumns(data: Queryable): Promise<Cell[][]> {
@@ -44,25 +50,77 @@ export async function comparedColumns(data: Queryable): Promise<Cell[][]> {
     throw new MissingData(
       `no fault that was measured with two databases, releases or settings, and cost over ${MIN_OUTAGE_S} s or a write`,
     );
-  const withCurve = async (one: Place): Promise<Cell> => ({ ...one, curve: await downtimeCurve(data, one) });
-  return Promise.all(columns.map((column) => Promise.all(column.map(withCurve))));
+  const place = (column: readonly Place[]) =>
+    isUsual(column) ? lossPosition(column[0]!)! : Number.MAX_VALUE;
+  const sorted = columns.toSorted((a, b) => place(a) - place(b));
+  return Promise.all(sorted.map((column) => Promise.all(column.map((one) => cellOf(data, one)))));
 }
 
-/** Returns the labels of the rows that these cells stand in, in their order. */
+async function cellOf(data: Queryable, one: Place): Promise<Cell> {
+  const outage = outageOf(one)!;
+  const words = {
+    mean: `${meanText(outage)} s`,
+    range: rangeText(outage).replace(' to ', '–'),
+    lost: lostInTrialsText(one.runs),
+  };
+  return { ...one, words, curve: await downtimeCurve(data, one) };
+}
+
+/** The labels of the variants of a system begin with the same word: `MongoDB, w=1` and `MongoDB, majority`. */
+export function familyOf(one: Impact): string {
+  return databaseLabel(one).split(/[\s,]/)[0]!;
+}
+
+/**
+ * Returns the labels of the rows that these cells stand in, in their order. The family with the least downtime comes first. In a family,
+ * the database with the shortest name does, because a variant adds to the name of the default: `etcd` and `etcd-keepalive`.
+ */
 export function comparedSystems(cells: readonly Cell[]): string[] {
-  return [...groupBy(cells, ({ system }) => system).values()].sort(mildestFirst).map(([one]) => one!.system);
+  const meanOutage = (all: readonly Cell[]) => meanOf(all.map((one) => outageOf(one)!.value));
+  const mildestFirst = (a: readonly Cell[], b: readonly Cell[]) => meanOutage(a) - meanOutage(b);
+  const nameLength = ([one]: readonly Cell[]) => one!.database?.length ?? 0;
+  return [...groupBy(cells, familyOf).values()]
+    .sort(mildestFirst)
+    .flatMap((family) =>
+      [...groupBy(family, ({ system }) => system).values()].sort(
+        (a, b) => nameLength(a) - nameLength(b) || mildestFirst(a, b),
+      ),
+    )
+    .map(([one]) => one!.system);
 }
 
-/** Who brings a stack wants to see each loss of a node, also one that clients did not notice. */
+/** Whether a column is of the handover or of one of the five faults of `failover`. */
+export function isUsual(column: readonly Place[]): boolean {
+  return column.every(
+    (one) => losesLeaderOrPeer(one) && !one.lifted && !one.setting && lossPosition(one) !== undefined,
+  );
+}
+
+/**
+ * A special case of a usual fault that at most half of its systems met gets no column. It stands in rows of its own, in the column of
+ * the usual fault. Returns that column.
+ */
+export function hostOf<Column extends readonly Place[]>(column: Column, all: readonly Column[]) {
+  const one = column[0]!;
+  if (lossPosition(one) !== undefined || one.lifted) return undefined;
+  return all.find(
+    (other) =>
+      isUsual(other) &&
+      isSpecialCaseOf(one.fault, other[0]!.fault) &&
+      other.some(
+        ({ target_role, node_address }) =>
+          target_role === one.target_role && node_address === one.node_address,
+      ) &&
+      other.length >= 2 * column.length,
+  );
+}
+
+/** Who brings a stack, or compares databases, wants to see each loss of a node, also one that clients did not notice. */
 function hurts(column: readonly Impact[]): boolean {
   const [worst] = column as [Impact];
-  const isAskedFor = column.some((one) => isStack(one) && losesLeaderOrPeer(one));
+  const isAskedFor =
+    column.some(losesLeaderOrPeer) && (column.some(isStack) || new Set(column.map(databaseKey)).size > 1);
   return isAskedFor || lostWrites(worst) > 0 || outageOf(worst)!.value > MIN_OUTAGE_S;
-}
-
-export function mildestFirst(a: readonly Impact[], b: readonly Impact[]): number {
-  const meanOutage = (all: readonly Impact[]) => meanOf(all.map((one) => outageOf(one)!.value));
-  return meanOutage(a) - meanOutage(b);
 }
 
 /** If several databases were each measured with the same settings, a setting gets columns, and the rows are only the databases. */
@@ -74,7 +132,7 @@ function bestColumns(all: readonly Impact[]): Place[][] {
   const gaps = (columns: readonly Place[][]) =>
     columns.length * new Set(columns.flat().map(({ system }) => system)).size - columns.flat().length;
   // if each database has settings of its own, their columns would keep the databases apart
-  const keepsApart = gaps(withSettingsInRows) === 0 && gaps(withSettingsInColumns) > 0;
+  const keepsApart = gaps(withSettingsInRows) < gaps(withSettingsInColumns);
   return isComplete && !keepsApart ? withSettingsInColumns : withSettingsInRows;
 }
 
@@ -107,18 +165,19 @@ function columnsOf(all: readonly Impact[], rowFields: readonly Field[]): Place[]
       settingLabel(asFault(one)),
     ].join('\n');
   // if a system met the same fault in several scenarios or campaigns, its worst stands for them
-  const columns = [...groupBy(all.toSorted(worstFirst), faultKey).values()]
-    .map((same) => [...groupBy(same, systemOf).values()].map(([worst]) => worst!))
-    // no other figure tells what the loss of a node costs a system without a leader
-    .filter((column) => column.length > 1 || column[0]!.leaderless);
-  const faults = columns.filter(hurts).map(([one]) => asFault(one!));
-  const faultLabel = faultLabels(faults, new Set(faults.map(({ target_role }) => target_role)).size > 1);
-  return columns.map((column) =>
-    column.map((one) => ({
-      ...one,
-      system: systemOf(one),
-      setting: settingLabel(asFault(one)),
-      heading: faultLabel(asFault(column[0]!)),
+  const ofFaults = [...groupBy(all.toSorted(worstFirst), faultKey).values()].map((same) =>
+    [...groupBy(same, systemOf).values()].map(([worst]) => ({
+      ...worst!,
+      system: systemOf(worst!),
+      setting: settingLabel(asFault(worst!)),
+      heading: '',
     })),
   );
+  // no other figure tells what the loss of a node costs a system without a leader
+  const columns = ofFaults.filter(
+    (column) => column.length > 1 || column[0]!.leaderless || hostOf(column, ofFaults),
+  );
+  const faults = columns.filter(hurts).map(([one]) => asFault(one!));
+  const faultLabel = faultLabels(faults, new Set(faults.map(({ target_role }) => target_role)).size > 1);
+  return columns.map((column) => column.map((one) => ({ ...one, heading: faultLabel(asFault(column[0]!)) })));
 }

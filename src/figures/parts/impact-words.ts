@@ -96,6 +96,13 @@ export function someLostWords(runs: readonly RunImpact[], withRuns = true): stri
   return withRuns ? lostWritesWords(runs) : `${counted(lost, 'write')} lost`;
 }
 
+/** Returns `509 lost in 2 of 10`, which counts the trials that lost any, or `509 lost` for one run. Empty if no write was lost. */
+export function lostInTrialsText(runs: readonly RunImpact[]): string {
+  const { lost, losingRuns } = totalWrites(runs);
+  if (lost === 0) return '';
+  return `${lost.toLocaleString('en-US')} lost${runs.length > 1 ? ` in ${losingRuns} of ${runs.length}` : ''}`;
+}
+
 /** Adds up the acknowledged writes of those runs whose keys are stored. */
 export function totalWrites(runs: readonly RunImpact[]) {
   const known = runs.filter(({ lost_writes }) => lost_writes !== null);

@@ -49,3 +49,39 @@ export function fiveLosses(systems: Record<string, MadeUpSystem>): Record<string
   );
   return Object.fromEntries(runs);
 }
+
+const HANDOVER = { scenario: 'handed-over', fault: 'shutdown' };
+const SERVER_ALONE = { scenario: 'server-killed', fault: 'crash-server' };
+
+/**
+ * Returns a comparison of built-in databases and stacks, each with settings of its own. All but the one without a leader also hand over,
+ * and PostgreSQL has a fault that the others lack. A system that loses writes does so in its first trial only.
+ */
+export function manySystems(systems: Record<string, MadeUpSystem>, trials = 2): Record<string, MadeUpLoad> {
+  const runs = Object.entries(fiveLosses(systems)).flatMap(([name, load]) => {
+    const { database, scenario, target_role } = load.run!;
+    const further = [
+      ...(target_role === 'leader' ? [HANDOVER] : []),
+      ...(database!.startsWith('postgres') ? [SERVER_ALONE] : []),
+    ].map((loss): [string, MadeUpLoad] => [
+      `${loss.scenario}-${database}`,
+      { ...load, outage: { fromS: 2, toS: loss === HANDOVER ? 3.2 : 5 }, run: { ...load.run, ...loss } },
+    ]);
+    return [[name, load] as const, ...(scenario === 'killed' ? further : [])];
+  });
+  const trialsOf = ([name, load]: (typeof runs)[number]) =>
+    Array.from({ length: trials }, (_, i): [string, MadeUpLoad] => [
+      `${name}-t${i + 1}`,
+      {
+        ...load,
+        ...(i > 0 && { verify: {}, outage: { fromS: 2, toS: load.outage!.toS + 1 } }),
+        run: {
+          ...load.run,
+          trial: i + 1,
+          client_settings: JSON.stringify({ policy: load.stack ? 'bare' : 'one-writer', rate: '20' }),
+          ...(load.run!.database === 'dqlite' && { debian_release: 'sid', go_dqlite_version: '3.0.4' }),
+        },
+      },
+    ]);
+  return Object.fromEntries(runs.flatMap(trialsOf));
+}
