@@ -2,12 +2,13 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
+import { FINDINGS_TABLES } from '../findings/tables.js';
 import { afterFile } from '../tools/testing/after-file.js';
 import { temporaryFolder } from '../tools/testing/made-up-runs.js';
 import { openClientDataset } from '../tools/testing/open-client.js';
 import { assertUserError } from '../tools/testing/rejects.js';
-import { datasetPage, pageFromData } from './dataset-page.js';
-import { markdownTable } from './markdown.js';
+import { datasetPage, packedPage, pageFromData } from './dataset-page.js';
+import { emptyMarkers, markdownTable } from './markdown.js';
 
 const client = await openClientDataset(afterFile);
 const page = await datasetPage(client);
@@ -30,6 +31,29 @@ test('an update replaces the tables, and keeps the rest of the page', async () =
   assert.equal(
     await datasetPage(client, changed),
     page.replace('## Notes', '## Notes\n\nMine: <!-- not a marker -->'),
+  );
+});
+
+test('a page with a legend links to the explanations, but its package has them, and no link that leads out', async () => {
+  const own = 'See [the other](../other/README.md), [dqlite](https://dqlite.io) and `[code](../x)`.';
+  const made = await datasetPage(
+    client,
+    `${own}\n\n${['legend', 'recovery'].map(emptyMarkers).join('\n\n')}\n`,
+  );
+  assert.match(made, /\]\(\S*docs\/reference\/tables\.md\)/);
+  assert.ok(made.includes('| Crash, 50 % |') && !made.includes(FINDINGS_TABLES.recovery.about));
+
+  writeFileSync(join(client.folder, 'README.md'), made);
+  const packed = await packedPage(client.folder);
+  assert.ok(packed.startsWith('See the other, [dqlite](https://dqlite.io) and `[code](../x)`.'));
+  assert.ok(packed.includes(FINDINGS_TABLES.recovery.about));
+  assert.doesNotMatch(packed, /legend|How to read/);
+});
+
+test('the verdicts can be summed up in a line', async () => {
+  assert.match(
+    await datasetPage(client, emptyMarkers('verdicts')),
+    /: 64 valid, 3 invalid, 2 not tested\.\n/,
   );
 });
 

@@ -3,6 +3,7 @@ import { join, relative, resolve } from 'node:path';
 import { adaptCommands } from '../common/adapt-commands.js';
 import { writeFileWhole } from '../common/files.js';
 import { escapeHtml } from '../common/html.js';
+import { packagePath } from '../common/paths.js';
 import { readText } from '../common/read-text.js';
 import { README_FILE, readDataPackage } from '../dataset/datapackage.js';
 import type { Dataset } from '../dataset/open.js';
@@ -11,9 +12,17 @@ import { figures } from '../figures/index.js';
 import { captionsOf } from '../figures/parts/figure.js';
 import type { FindingsTable } from '../findings/table.js';
 import { FINDINGS_TABLES } from '../findings/tables.js';
+import { sumOf } from '../results/core/interval.js';
 import { withDataset } from '../results/core/open.js';
 import { orEmpty } from '../results/core/query.js';
-import { emptyMarkers, escapeMarkdown, fillMarkers, hasMarkers, markdownTable } from './markdown.js';
+import {
+  emptyMarkers,
+  escapeMarkdown,
+  fillMarkers,
+  hasMarkers,
+  markdownTable,
+  withoutOuterLinks,
+} from './markdown.js';
 
 export interface PageUpdate {
   path: string;
@@ -23,27 +32,37 @@ export interface PageUpdate {
 
 /** Returns a dataset's README.md before and after its tables are regenerated. Writes no file. */
 export async function pageFromData(folder: string): Promise<PageUpdate> {
-  const path = resolve(folder, README_FILE);
-  const before = existsSync(path) ? readText(path) : '';
+  const before = readPage(folder);
   const after = await withDataset(folder, (data) => datasetPage(data, before));
-  return { path, before, after };
+  return { path: resolve(folder, README_FILE), before, after };
 }
 
 export async function datasetPage(data: Dataset, before = ''): Promise<string> {
   const { title } = await readDataPackage(data.folder);
+  const hasLegend = before.includes(LEGEND_MARKER);
   return fillMarkers(withMarkers(before), async (name) => {
+    if (name === 'legend') return `[How to read these tables](${relative(data.folder, LEGEND_PAGE)})`;
+    if (name === 'verdicts') return verdictsLine(data);
     if (name === 'title') return `# ${escapeMarkdown(title)}`;
     if (name.startsWith(FIGURE_MARKER_PREFIX))
       return figureSection(name.slice(FIGURE_MARKER_PREFIX.length), data);
     return name in FINDINGS_TABLES
-      ? tableSection(FINDINGS_TABLES[name as keyof typeof FINDINGS_TABLES], data)
+      ? tableSection(FINDINGS_TABLES[name as keyof typeof FINDINGS_TABLES], data, hasLegend)
       : undefined;
   });
 }
 
-/** Removes the pictures from a page, because they lie outside of the dataset's folder. */
-export function withoutPictures(page: string): Promise<string> {
-  return fillMarkers(page, async (name) => (name.startsWith(FIGURE_MARKER_PREFIX) ? '' : undefined));
+/** Returns the page for the package of a dataset. It explains its own tables, and has no picture or link that lies outside of the folder. */
+export async function packedPage(folder: string): Promise<string> {
+  const before = readPage(folder).replace(LEGEND_SECTION, '');
+  const page = await withDataset(folder, (data) => datasetPage(data, before));
+  const isPicture = (name: string) => name.startsWith(FIGURE_MARKER_PREFIX);
+  return withoutOuterLinks(await fillMarkers(page, async (name) => (isPicture(name) ? '' : undefined)));
+}
+
+function readPage(folder: string): string {
+  const path = resolve(folder, README_FILE);
+  return existsSync(path) ? readText(path) : '';
 }
 
 export async function writePage({ path, before, after }: PageUpdate): Promise<void> {
@@ -52,6 +71,11 @@ export async function writePage({ path, before, after }: PageUpdate): Promise<vo
 
 /** A page shows the figure NAME at the marker `<!-- figure-NAME -->`. */
 const FIGURE_MARKER_PREFIX = 'figure-';
+
+/** A page with this marker links to the manual's explanations of its tables, and does not repeat them. */
+const LEGEND_MARKER = '<!-- legend -->';
+const LEGEND_SECTION = /<!-- legend -->[\s\S]*?<!-- \/legend -->\s*/g;
+const LEGEND_PAGE = packagePath('docs/reference/tables.md');
 
 const HINT = adaptCommands(
   '<!-- "npm run dataset -- page" regenerates the text between each pair of markers. The rest is yours. -->',
@@ -72,11 +96,25 @@ function withMarkers(page: string): string {
   return `${parts.join('\n\n').trim()}\n`;
 }
 
-async function tableSection({ title, about, rows }: FindingsTable, data: Dataset): Promise<string> {
+async function tableSection(
+  { title, about, rows }: FindingsTable,
+  data: Dataset,
+  hasLegend: boolean,
+): Promise<string> {
   const tableRows = await orEmpty(rows(data));
-  return tableRows.length === 0
-    ? ''
-    : `## ${title}\n\n${adaptCommands(about)}\n\n${markdownTable(tableRows)}`;
+  if (tableRows.length === 0) return '';
+  const explanation = hasLegend ? [] : [adaptCommands(about)];
+  return [`## ${title}`, ...explanation, markdownTable(tableRows)].join('\n\n');
+}
+
+/** Sums up the table of verdicts, for a page on which they are not the subject. */
+async function verdictsLine(data: Dataset): Promise<string> {
+  const rows = await orEmpty(FINDINGS_TABLES.consistency.rows(data));
+  const counts = (['valid', 'invalid', 'unknown', 'not tested', 'failed'] as const).flatMap((verdict) => {
+    const runs = sumOf(rows.map((row) => row[verdict]));
+    return runs > 0 ? `${runs} ${verdict}` : [];
+  });
+  return counts.length > 0 ? `Runs by their verdict on consistency: ${counts.join(', ')}.` : '';
 }
 
 async function figureSection(name: string, data: Dataset): Promise<string | undefined> {

@@ -20,6 +20,14 @@ export function markdownTable(rows: readonly FindingsRow[]): string {
   ].join('\n');
 }
 
+/** Matches code, or a link or picture whose path leaves the page's folder. */
+const CODE_OR_OUTER_LINK = /(`+)[\s\S]*?\1|(?<!\\)!?\[([^[\]]*)\]\(\.\.\/[^)]*\)/g;
+
+/** Replaces each link that leaves the page's folder by its text. */
+export function withoutOuterLinks(page: string): string {
+  return page.replace(CODE_OR_OUTER_LINK, (match, isCode, text: string) => (isCode ? match : text));
+}
+
 /** Generated text in a page stands between two markers: `<!-- name -->` and `<!-- /name -->`. */
 const MARKED_SECTION = /<!-- ([\w-]+) -->\n[\s\S]*?<!-- \/\1 -->/g;
 

@@ -25,7 +25,7 @@ export function packedDictionary(files: readonly { name: string; path: string }[
 \`datapackage.json\` (Data Package v2) has the same descriptions for programs, with the length and SHA-256 of each file.
 
 ${howToOpen(tables.find(({ name }) => name === REQUESTS.name)?.file ?? REQUESTS.file)}
-${page.slice(page.indexOf('<!-- tables -->')).replace(/## Opening it.*?(?=## Words)/s, '')}`;
+${page.slice(page.indexOf('<!-- tables -->'))}`;
 }
 
 function howToOpen(requestsFile: string): string {

@@ -1,4 +1,6 @@
-// The program of the containers that run a user's file: the load, or the watcher.
+// The program of the two containers that run a user's file, on Debian's Node. The watcher decides when the stack is ready (readiness.ts), and
+// then asks the nodes for the leader until the collector ends. The load is described in docs/reference/client.md. Both have the user's
+// node_modules, read-only, and each file that the code or a variable names by a relative path.
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createConnection } from 'node:net';

@@ -74,7 +74,7 @@ Prints a line for each run or history: its name, the strongest consistency model
 
 For a dataset, lost writes are told with any verdict, and a table counts the verdicts. For an invalid history, the proof is also drawn.
 The exit status is 1 if any run or history is invalid, or if a run exceeds a limit or cannot show that it keeps it.
-See docs/reference/consistency.md for how runs are judged.
+See docs/method.md for how runs are judged.
 
 Examples:
   npm run check -- store/latest/history.edn --expect serializability

@@ -50,11 +50,9 @@ export const dataset: DefineCommand = (program) => {
     .argument('[file]', '.tar or .tar.gz file to write; default: <name of the dataset’s folder>.tar')
     .action(async (dir: string, file?: string) => {
       const { pack } = await import('../../sharing/pack.js');
-      const { pageFromData, withoutPictures } = await import('../../readme/dataset-page.js');
+      const { packedPage } = await import('../../readme/dataset-page.js');
       const target = file ?? `${basename(resolve(dir))}.tar`;
-      const { files, bytes, doiUrl } = await pack(dir, target, async (folder) =>
-        withoutPictures((await pageFromData(folder)).after),
-      );
+      const { files, bytes, doiUrl } = await pack(dir, target, packedPage);
       process.stdout.write(`${target}: ${files} files, ${bytes} bytes\n`);
       if (doiUrl === undefined)
         say(

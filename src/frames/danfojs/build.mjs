@@ -1,4 +1,4 @@
-// What the build changes in danfojs: its imports, its reads of two getters, and its types. See ../README.md.
+// What the build changes in danfojs: its imports, its reads of two getters, and its types. See .github/CONTRIBUTING.md.
 import { cpSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 

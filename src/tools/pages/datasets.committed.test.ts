@@ -22,7 +22,8 @@ import { COMMITTED_DATASETS } from './committed-datasets.js';
 
 afterAll(closeCommitted);
 
-const lost = (scenario: string) => downtimeRange('leader-lost', `scenario = '${scenario}'`);
+const lost = (scenario: string, where = 'true') =>
+  countRuns('leader-lost', `scenario = '${scenario}' AND (${where})`);
 const library = (release: string) => downtimeRange('library', `campaign = 'library-${release}'`, 1);
 const writes = (name: string, fault: string, severity: number) =>
   ratesDuringFault(
@@ -33,11 +34,18 @@ const writes = (name: string, fault: string, severity: number) =>
 /** The expected numbers, by dataset and by a text that occurs in only one paragraph or list item of its page. */
 const NUMBERS: Readonly<Record<string, Parameters<typeof testNumbersOnPage>[2]>> = {
   'leader-lost': {
-    'six ways': async () => [await lost('killed'), await lost('host-gone'), await lost('cut-off'), '20 s'],
-    'handed over': async () => [
-      await countRuns('leader-lost', "scenario = 'handed-over' AND unknown_writes > 0"),
-      await countRuns('leader-lost', "scenario = 'handed-over'"),
+    'six ways': async () => [
+      '20 s',
+      await lost('frozen', 'first_write_s IS NULL OR first_write_s > 20'),
+      await lost('frozen'),
     ],
+    'handed over': async () => [
+      '0.3 s',
+      await lost('handed-over', 'first_write_s < 0.3'),
+      await lost('handed-over'),
+      await lost('handed-over', 'unknown_writes > 0'),
+    ],
+    'a cluster of its own': async () => [await lost('removed-node-returns')],
     'of what the cluster can do': async () => ['50', '6 %'],
   },
   library: {
@@ -59,8 +67,29 @@ const NUMBERS: Readonly<Record<string, Parameters<typeof testNumbersOnPage>[2]>>
       );
       return ['10 ms', `${Math.round(took)} ms`, late.served, '5 ms', slow.served, slow.offered];
     },
+    'fit into a second': async () => {
+      const took = Math.round(
+        await medianWriteMs(
+          'faults',
+          "target_role = 'leader' AND fault = 'network-delay' AND severity = 100",
+        ),
+      );
+      return [
+        '100 ms',
+        `${took} ms`,
+        Math.round(1000 / took),
+        '100 ms',
+        (await writes('faults', 'disk-slow', 100)).served,
+      ];
+    },
   },
   sweeps: {
+    'already hurts': async () => [
+      '1 %',
+      (await writes('sweeps', 'network-loss', 1)).served,
+      (await writes('sweeps', 'network-loss', 10)).served,
+      '10 %',
+    ],
     'Writes take turns, so': async () => {
       const all =
         "kind = 'write' AND target_role = 'leader' AND (fault = 'network-delay' AND severity = 5 OR fault = 'network-loss' AND severity = 5 OR fault = 'cpu-limit' AND severity = 0.05)";
@@ -79,6 +108,13 @@ const NUMBERS: Readonly<Record<string, Parameters<typeof testNumbersOnPage>[2]>>
   releases: {
     'Without any fault a read': async () => [await readTook('sid'), await readTook('trixie')],
     'one way only': async () => ['10 s'],
+    'the kernel killed': async () => [
+      '24 MB',
+      await countRuns(
+        'releases',
+        "fault = 'memory-limit' AND run_id IN (SELECT run_id FROM evidence WHERE metric = 'memory_kills')",
+      ),
+    ],
     'to the leader’s disk': async () => {
       const servedBy = async (releases: string) => {
         const slow = `fault = 'disk-slow' AND kind = 'write' AND debian_release IN (${releases})`;
@@ -136,6 +172,15 @@ const NUMBERS: Readonly<Record<string, Parameters<typeof testNumbersOnPage>[2]>>
       await downtimeRange('silent-loss', "scenario = 'silent-loss-leader-long'"),
       await downtimeRange('silent-loss', "scenario = 'cut-off-long'"),
     ],
+    'on all hosts': async () => {
+      const sysctl = "scenario = 'silent-loss-leader-tcp-retries-client' AND campaign LIKE '%k8s%'";
+      return [
+        5,
+        await downtimeRange('silent-loss', sysctl),
+        await countRuns('silent-loss', `${sysctl} AND first_write_s < lift_s`),
+        await countRuns('silent-loss', sysctl),
+      ];
+    },
     'With MicroK8s’s settings, on sid': async () => ['18 minutes', '5'],
     'keep-alive': async () => {
       const first = (await downtimeRange('silent-loss', "scenario = 'cut-off-long'")).split(' ')[0];

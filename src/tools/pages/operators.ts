@@ -2,6 +2,7 @@ import { loadScenario } from '../../../collect/reading/read-scenario.js';
 import { packagePath } from '../../common/paths.js';
 import { meanAndRangeText } from '../../figures/parts/impact-words.js';
 import { markdownTable } from '../../readme/markdown.js';
+import { sumOf } from '../../results/core/interval.js';
 import { withDataset } from '../../results/core/open.js';
 import { type Impact, impacts } from '../../results/derived/impacts.js';
 import { type LivingLeader, livingLeaders } from '../../results/derived/living-leaders.js';
@@ -69,12 +70,9 @@ function clientLabel({ client_settings, dqlite_version }: Impact): string {
 const SLOW_LEADER_ROWS = {
   'another node leads': (runs: LivingLeader[]) =>
     `${runs.filter(({ replaced }) => replaced).length} of ${runs.length}`,
-  '1 % of writes take longer than': (runs: LivingLeader[]) => {
-    const p99s = runs.flatMap(({ p99_write_s }) => p99_write_s ?? []);
-    // a run has no 99th percentile if more than 1 % of its writes failed
-    const failed = runs.length - p99s.length;
-    return failed > 0 ? `(over 1 % fail in ${failed} of ${runs.length} runs)` : `${formatRange(p99s)} s`;
-  },
+  // a percentile of latency would only repeat the length of the fault where writes queue until it ends
+  'writes that succeed within 1 s': (runs: LivingLeader[]) =>
+    `${Math.round((100 * sumOf(runs.map((run) => run.writes_in_time))) / sumOf(runs.map((run) => run.writes)))} %`,
 };
 
 /** The scenarios of the table `living-leader` in `docs/comparison.md`. In them, the leader keeps running. */
@@ -97,11 +95,4 @@ export async function slowLeaderTable(): Promise<string> {
       })),
     ),
   );
-}
-
-function formatRange(values: readonly number[]): string {
-  const [min, max] = [Math.min(...values), Math.max(...values)].map((value) =>
-    value.toLocaleString('en-US', { maximumSignificantDigits: 2 }),
-  );
-  return min === max ? min! : `${min} to ${max}`;
 }

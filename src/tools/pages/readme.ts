@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { packagePath } from '../../common/paths.js';
+import { FINDINGS_TABLES } from '../../findings/tables.js';
 import { type PageUpdate, pageFromData } from '../../readme/dataset-page.js';
 import { fillMarkers, markdownTable } from '../../readme/markdown.js';
 import { FAULT_KINDS, FAULTS } from '../../vocabulary/faults.js';
@@ -12,6 +13,7 @@ export async function pagesFromData(): Promise<PageUpdate[]> {
     await fillTables('docs/scenarios.md', { kinds: faultKindsTable }),
     await fillTables('docs/dqlite.md', { waits: waitsTable }),
     await fillTables('docs/comparison.md', { waits: databasesTable, 'living-leader': slowLeaderTable }),
+    await fillTables('docs/reference/tables.md', { explanations }),
   ];
   for (const name of COMMITTED_DATASETS) pages.push(await pageFromData(packagePath('data', name)));
   return pages;
@@ -32,4 +34,10 @@ function faultKindsTable(): string {
       'what happens': FAULTS[kind].about,
     })),
   );
+}
+
+function explanations(): string {
+  return Object.values(FINDINGS_TABLES)
+    .map(({ title, about }) => `## ${title}\n\n${about}`)
+    .join('\n\n');
 }

@@ -2,16 +2,12 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { afterAll, test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
+import { USABLE } from '../../results/core/setting.js';
 import { claims } from '../../results/derived/claims.js';
 import {
   closeCommitted,
-  countRuns,
   countRunsReadingNewLeader,
-  downtimeRange,
-  IS_CONFIRMED_AND_CHECKED,
-  medianWriteMs,
   openCommitted,
-  ratesDuringFault,
   recoveryRange,
 } from '../testing/committed-datasets.js';
 import { passagesOf, testNumbersOnPage } from '../testing/pages.js';
@@ -22,28 +18,26 @@ import { MINUTES } from '../testing/run.js';
 afterAll(closeCommitted);
 
 const LONG = "scenario IN ('silent-loss-leader-long', 'cut-off-long')";
-const SLOW = "fault = 'network-delay' AND severity = 5 AND target_role = 'leader'";
 
-testNumbersOnPage('README.md', passagesOf('README.md', 'What it found'), {
+/** The mean downtimes of the comparison, with the default time-outs. */
+async function meanDowntimes(scenario: string): Promise<string[]> {
+  const rows = await (await openCommitted('shipped/databases')).query<{ database: string; mean: number }>(
+    `SELECT database, avg(downtime_s) AS mean FROM impact JOIN runs USING (run_id)
+     WHERE ${USABLE} AND scenario = '${scenario}' AND coalesce(node_settings, '') NOT LIKE '%"short"%' GROUP BY database`,
+  );
+  return ['etcd', 'dqlite', 'postgres'].map((name) => {
+    const { mean } = rows.find(({ database }) => database === name)!;
+    return `${mean.toFixed(mean < 10 ? 1 : 0)} s`;
+  });
+}
+
+testNumbersOnPage('README.md', passagesOf('README.md', 'Findings'), {
+  '**A killed leader**': () => meanDowntimes('killed'),
+  '**A frozen leader**': () => meanDowntimes('frozen'),
   'docs/dqlite.md': async () => [
-    await downtimeRange('leader-lost', "scenario = 'killed'"),
-    await downtimeRange('leader-lost', "scenario = 'cut-off'"),
-    '10 s',
     (await recoveryRange('silent-loss', 'downtime_s / 60', LONG)).replace(' s', ' minutes'),
-    '0.3 s',
-    await countRuns('leader-lost', "scenario = 'handed-over' AND first_write_s < 0.3"),
-    await countRuns('leader-lost', "scenario = 'handed-over'"),
   ],
-  'data/sweeps/README.md': async () => [
-    '5 ms',
-    `${Math.round(await medianWriteMs('sweeps', SLOW))} ms`,
-    (await ratesDuringFault('sweeps', `${SLOW} AND kind = 'write'`)).served,
-  ],
-  'data/verdicts/README.md': async () => [
-    await countRunsReadingNewLeader(),
-    await countRuns('verdicts', `${IS_CONFIRMED_AND_CHECKED} AND consistency = 'invalid'`),
-    (await countRuns('verdicts', IS_CONFIRMED_AND_CHECKED)).toLocaleString('en-US'),
-  ],
+  'data/verdicts/README.md': async () => [await countRunsReadingNewLeader()],
   'data/reference/README.md': async () => {
     const all = await claims(await openCommitted('reference'));
     return [all.filter(({ verdict }) => verdict === 'holds').length, all.length];
@@ -52,4 +46,8 @@ testNumbersOnPage('README.md', passagesOf('README.md', 'What it found'), {
 
 test('README.md: how long the tests take', () => {
   assert.match(readFileSync(packagePath('README.md'), 'utf8'), new RegExp(`npm test +# ${MINUTES} minutes`));
+});
+
+test('README.md stays short: what does not fit belongs in docs/', () => {
+  assert.ok(readFileSync(packagePath('README.md'), 'utf8').trimEnd().split('\n').length <= 90);
 });

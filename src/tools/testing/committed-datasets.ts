@@ -38,6 +38,14 @@ export async function recoveryRange(dataset: string, column: string, where: stri
   return `${formatRange(seconds, digits)} s`;
 }
 
+/** Returns the range of a value of `table` in the runs that `where` selects, such as `26 to 38`. */
+export async function rangeOf(dataset: string, value: string, table: string, where: string): Promise<string> {
+  const rows = await (await openCommitted(dataset)).query<{ value: number }>(
+    `SELECT (${value})::DOUBLE AS value FROM ${table} JOIN runs USING (run_id) WHERE ${NOT_REPLACED} AND (${where})`,
+  );
+  return formatRange(rows.map((row) => row.value));
+}
+
 /** Returns the range of the downtime in the runs that `where` selects. Runs in which no write succeeded before the lift are left out. */
 export function downtimeRange(dataset: string, where: string, digits = 0): Promise<string> {
   // without a lift, the limit is the end of the workload (`until_s`). A lift can be recorded up to 0.05 s late, hence the margin

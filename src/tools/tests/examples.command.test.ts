@@ -105,7 +105,10 @@ test('the commands on pages can be parsed', async () => {
 
 test('the examples on the page about scenarios are valid scenarios', () => {
   const page = readFileSync(packagePath('docs/scenarios.md'), 'utf8');
-  const [text = '', list = ''] = [...page.matchAll(/```yaml\n(.*?)```/gs)].map(([, block]) => block);
+  const blocks = [...page.matchAll(/```yaml\n(.*?)```/gs)].map(([, block]) => block!);
+  const [text = '', list = ''] = ['title:', 'faults:'].map((start) =>
+    blocks.find((one) => one.startsWith(start)),
+  );
   assert.match(JSON.stringify(parseScenario(text, 'my-scenario.yml')), /network-delay/);
   const { faults } = parseScenario(text.replace(/^fault:.*\n( {2}.*\n)*/m, list), 'my-scenario.yml');
   assert.equal(faults.length, 3);

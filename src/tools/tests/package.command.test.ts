@@ -11,6 +11,7 @@ import {
   assertShowsExample,
   type Installation,
 } from '../testing/installed.js';
+import { brokenLinks } from '../testing/links.js';
 
 // The package as npm makes it, beside the packages that it asks for and no others; in package.long.test.ts npm installs it.
 
@@ -66,6 +67,10 @@ test('the package has what it runs with, and nothing that is there to make it', 
     ),
     [['canvas', 'npm:@napi-rs/canvas@1.0.11']],
   );
+});
+
+test('all links of its pages resolve', () => {
+  assert.deepEqual(brokenLinks(join(installed.folder, 'node_modules/dqlite-reliability'), files), []);
 });
 
 test('without any dataset it draws its example, also as a figure of one’s own', () =>

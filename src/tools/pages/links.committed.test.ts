@@ -1,0 +1,35 @@
+import assert from 'node:assert/strict';
+import { existsSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { test } from 'vitest';
+import { packagePath } from '../../common/paths.js';
+import { packedPage } from '../../readme/dataset-page.js';
+import { pack } from '../../sharing/pack.js';
+import { brokenLinks } from '../testing/links.js';
+import { temporaryFolder } from '../testing/made-up-runs.js';
+
+// package.command.test.ts follows the links in the npm package.
+
+// only git knows which pictures a clone has: `npm run figures` draws many more
+test.runIf(existsSync(packagePath('.git')))('all links of the repository’s pages resolve', async () => {
+  const args = ['ls-files', '-z', '--cached', '--others', '--exclude-standard'];
+  const files = (await execa('git', args, { cwd: packagePath() })).stdout.split('\0');
+  assert.ok(files.includes('README.md'));
+  assert.deepEqual(
+    brokenLinks(
+      packagePath(),
+      files.filter((file) => existsSync(packagePath(file))),
+    ),
+    [],
+  );
+});
+
+test('all links in the package of a dataset resolve, although its page has a picture and links to other pages', async (context) => {
+  const folder = temporaryFolder(context);
+  await pack(packagePath('data/leader-lost'), join(folder, 'a.tar'), packedPage);
+  await execa('tar', ['-xf', 'a.tar', '--strip-components=1'], { cwd: folder });
+  const files = readdirSync(folder, { recursive: true, encoding: 'utf8' });
+  assert.ok(files.includes('README.md') && files.includes('DICTIONARY.md'));
+  assert.deepEqual(brokenLinks(folder, files), []);
+});
