@@ -16,7 +16,7 @@ test('the description names the source of the operations: the 2022 benchmark, th
 
 test('the description and the title name other databases than dqlite', () => {
   const { title, description } = describeRuns([{ ...run('one', 'registers'), database: 'etcd' }]);
-  assert.equal(title, 'Operations on a cluster of etcd under faults: one');
+  assert.equal(title, 'etcd under faults: one');
   assert.match(description, /to read or write on a cluster of etcd/);
 });
 

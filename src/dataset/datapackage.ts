@@ -12,6 +12,7 @@ import type { Contributor } from './contributors.js';
 import { PACKAGE_FILE } from './files.js';
 import { FORMAT, requireKnownFormat } from './format.js';
 import type { Column, SqlType, TableDef } from './schema.js';
+import { titleInFolder, UNNAMED_CAMPAIGNS } from './title.js';
 
 /** The names of SQL types in datapackage.json. Types that are not listed here are called `integer`. */
 const TYPES: Partial<Record<SqlType, string>> = { VARCHAR: 'string', DOUBLE: 'number', BOOLEAN: 'boolean' };
@@ -95,9 +96,7 @@ export async function readDataPackage(folder: string): Promise<DataPackage> {
   if (!existsSync(path))
     throw new UserError(`no dataset in ${folder}: expected a folder that "npm run ingest" made`);
   const parsed = parseDataPackage(readText(path), path);
-  return ['campaign', 'imported'].includes(parsed.name)
-    ? withFolderName(basename(resolve(folder)), parsed)
-    : parsed;
+  return UNNAMED_CAMPAIGNS.includes(parsed.name) ? withFolderName(basename(resolve(folder)), parsed) : parsed;
 }
 
 /** Names a dataset after its folder. This is for datasets of unnamed campaigns, which would all be called `campaign` or `imported`. */
@@ -105,7 +104,7 @@ function withFolderName(folder: string, dataPackage: DataPackage): DataPackage {
   // `normalize` splits é into e and an accent, and `replace` removes the accent
   const unaccented = folder.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
   const name = unaccented.replace(/[^a-z0-9._-]+/g, '-').replace(/^[^a-z0-9]+|-+$/g, '');
-  const title = dataPackage.title.replace(/: (campaign|imported)$/, () => `: ${folder.normalize()}`);
+  const title = titleInFolder(dataPackage.title, folder);
   return { ...dataPackage, name: name || dataPackage.name, title };
 }
 

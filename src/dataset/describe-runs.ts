@@ -7,6 +7,7 @@ import { isClientWorkload, OWN_WORKLOAD } from '../vocabulary/workloads.js';
 import type { Contributor } from './contributors.js';
 import { COMMON_KEYWORDS, type DatasetMetadata } from './datapackage.js';
 import { NOT_KNOWN, type Row, TABLES } from './schema.js';
+import { defaultTitle } from './title.js';
 
 /** Derives the metadata of a dataset, for datapackage.json, from its runs. */
 export function describeRuns(
@@ -17,7 +18,7 @@ export function describeRuns(
   const { version } = JSON.parse(readFileSync(packagePath('package.json'), 'utf8')) as { version: string };
   return {
     name: datasetNameOf(campaigns),
-    title: overrides.title ?? `Operations on ${describeCluster(runs)} under faults: ${campaigns.join(', ')}`,
+    title: overrides.title ?? defaultTitle(runs),
     description: `${describeContent(runs)}${runs.length > 0 && runs.every(({ source }) => source === 'imported') ? '' : ', what happened to the cluster in the meantime, and the resources that the nodes used'}.`,
     created: String(distinct(runs, 'started_at').at(-1) ?? '1970-01-01T00:00:00.000Z'),
     ...(runs.length > 0 &&

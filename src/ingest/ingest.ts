@@ -11,6 +11,7 @@ import { writeDataPackage } from '../dataset/datapackage.js';
 import { describeRuns } from '../dataset/describe-runs.js';
 import { FORMAT } from '../dataset/format.js';
 import { NOT_KNOWN, type Row, TABLES, type TableName } from '../dataset/schema.js';
+import { parseTitle } from '../dataset/title.js';
 import { writeRows } from '../dataset/write-table.js';
 import { storeEstimates, storeResults } from '../results/core/store.js';
 import { ALL_TABLES } from '../results/core/tables.js';
@@ -35,7 +36,7 @@ export interface IngestOptions extends LogOptions, RunOptions {
   mapping?: string;
   /** Whether to accept incomplete runs, and mark them as partial. Default: false, so that such a run is an error. */
   partial?: boolean;
-  /** The title of the dataset. Default: a title with the names of the campaigns. */
+  /** The title of the dataset. Default: a title with the names of the systems and campaigns. */
   title?: string;
   /** The people who made the dataset. Each is a `Contributor`, or a text: "Name" or "Name <ORCID iD or https address>". */
   contributors?: readonly (Contributor | string)[];
@@ -57,6 +58,7 @@ export async function ingest(options: IngestOptions): Promise<IngestReport> {
   const contributors = options.contributors?.map((one) =>
     typeof one === 'string' ? parseContributor(one) : one,
   );
+  const title = parseTitle(options.title);
   const { runs, ignored, notes } = await discoverRuns(options);
   return createDataset(options.out, async (folder) => {
     const attempts = await readAttempts(runs, join(folder, TABLES.attempts.file), options.signal);
@@ -91,7 +93,7 @@ export async function ingest(options: IngestOptions): Promise<IngestReport> {
     await storeEstimates(folder);
     if (!isShipped(options.out)) await writeFormerResults(folder, FORMAT);
     options.signal?.throwIfAborted();
-    await writeDataPackage(folder, describeRuns(rows, { ...options, contributors }), ALL_TABLES);
+    await writeDataPackage(folder, describeRuns(rows, { title, contributors }), ALL_TABLES);
     await copyUserFiles(options.out, folder);
     notes.push(...duplicateRunNotes(sources));
     return { runs: rows, sources, ignored, notes };

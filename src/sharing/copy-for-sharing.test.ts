@@ -59,6 +59,6 @@ test('a dataset without the name of a campaign is named after its folder', async
   for (const [called, expected] of Object.entries(names)) {
     cpSync(join(folder, 'data'), join(folder, called), { recursive: true });
     const { name, title } = await readDataPackage(join(folder, called));
-    assert.deepEqual([name, title], [expected, `Operations on a dqlite cluster under faults: ${called}`]);
+    assert.deepEqual([name, title], [expected, `dqlite under load: ${called}`]);
   }
 });

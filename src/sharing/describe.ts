@@ -1,6 +1,7 @@
 import { UserError } from '../common/errors.js';
 import { parseContributor } from '../dataset/contributors.js';
 import { updateDataPackage } from '../dataset/datapackage.js';
+import { parseTitle } from '../dataset/title.js';
 
 /** The changes to the description of a dataset. Omitted fields stay unchanged. `by` lists the authors. */
 export interface DescribeOptions {
@@ -12,7 +13,8 @@ export interface DescribeOptions {
 
 /** Changes the description of a dataset, and returns the changes as text. @throws UserError for an invalid author, version or DOI */
 export async function changeDescription(folder: string, options: DescribeOptions): Promise<string> {
-  const { title, by, dataVersion: version, doi } = options;
+  const { by, dataVersion: version, doi } = options;
+  const title = parseTitle(options.title);
   if (version !== undefined && !/^\d+\.\d+\.\d+$/.test(version))
     throw new UserError(`--data-version ${version}: expected three numbers, such as 1.1.0`);
   if (doi !== undefined && !/^10\.\d{4,9}\/[^\s"<>]+$/.test(doi))

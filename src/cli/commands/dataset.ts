@@ -48,12 +48,21 @@ export const dataset: DefineCommand = (program) => {
   commandOnDataset('pack', 'pack data/reference reference.tar')
     .description('pack a dataset into one file, to send or publish')
     .argument('[file]', '.tar or .tar.gz file to write; default: <name of the dataset’s folder>.tar')
-    .action(async (dir: string, file?: string) => {
+    .option('--title <title>', 'first set the title of the dataset, as describe does')
+    .option('--by <people...>', 'first set its authors, each as "Name" or "Name <ORCID iD>"')
+    .action(async (dir: string, file: string | undefined, { title, by }: DescribeOptions) => {
+      const { changeDescription } = await import('../../sharing/describe.js');
+      const { readDataPackage } = await import('../../dataset/datapackage.js');
+      if (title !== undefined || by) process.stdout.write(await changeDescription(dir, { title, by }));
       const { pack } = await import('../../sharing/pack.js');
       const { packedPage } = await import('../../readme/dataset-page.js');
       const target = file ?? `${basename(resolve(dir))}.tar`;
       const { files, bytes, doiUrl } = await pack(dir, target, packedPage);
       process.stdout.write(`${target}: ${files} files, ${bytes} bytes\n`);
+      if ((await readDataPackage(dir)).contributors.length === 0)
+        say(
+          'note: the dataset names no author, so its citation says “anonymous”. To name one, pack again under a new name with --by "Your Name"',
+        );
       if (doiUrl === undefined)
         say(
           `note: the dataset has no DOI. You only need one if you publish the dataset. To add it, run this command, and then pack again under a new name: npm run dataset -- describe ${dir} --doi DOI`,
@@ -83,10 +92,20 @@ export const dataset: DefineCommand = (program) => {
       '--campaign <name>',
       'put all runs into one campaign with this name, so that runs from different datasets are compared with each other',
     )
+    .option(
+      '--title <title>',
+      'default: the title that you gave all the datasets, or else one with the names of the systems',
+    )
+    .option(
+      '--by <people...>',
+      'authors, each as "Name" or "Name <ORCID iD>"; default: those of all the datasets',
+    )
     .option(...FORCE_OPTION)
-    .action(async (dirs: string[], { out, campaign, force }: MergeOptions) => {
+    .action(async (dirs: string[], { out, campaign, force, title, by }: MergeOptions) => {
       const { incomparableRuns, merge } = await import('../../sharing/rewrite/merge.js');
-      process.stdout.write(`${out}: ${counted(await merge(dirs, out, campaign, force), 'run')}\n`);
+      process.stdout.write(
+        `${out}: ${counted(await merge(dirs, out, campaign, force, { title, by }), 'run')}\n`,
+      );
       const runs = await incomparableRuns(out);
       if (runs.length > 0)
         process.stderr.write(
@@ -169,4 +188,7 @@ export const dataset: DefineCommand = (program) => {
   group.helpCommand('help [command]', 'show options and examples of a command');
 };
 
-type MergeOptions = { out: string; campaign?: string; force?: boolean };
+type MergeOptions = { out: string; campaign?: string; force?: boolean } & Pick<
+  DescribeOptions,
+  'title' | 'by'
+>;

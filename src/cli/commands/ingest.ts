@@ -15,7 +15,7 @@ export const ingest: DefineCommand = (program) => {
     .requiredOption('--out <dir>', 'folder for the dataset. An existing dataset there is replaced');
   addLogOptions(command)
     .option('--partial', 'include incomplete runs, marked as partial')
-    .option('--title <title>', 'title of the dataset')
+    .option('--title <title>', 'title to cite the dataset by; default: one with the names of the systems')
     .option('--by <people...>', 'authors, each as "Name" or "Name <ORCID iD>"')
     .addHelpText(
       'after',

@@ -17,6 +17,7 @@ export function croissant(dataPackage: DataPackage): string {
     '@type': 'sc:Dataset',
     conformsTo: 'http://mlcommons.org/croissant/1.0',
     name: dataPackage.name,
+    alternateName: dataPackage.title,
     description: dataPackage.description,
     version: dataPackage.version,
     datePublished: dataPackage.created.slice(0, 10),

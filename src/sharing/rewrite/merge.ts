@@ -1,17 +1,35 @@
-import type { Contributor } from '../../dataset/contributors.js';
+import { type Contributor, parseContributor } from '../../dataset/contributors.js';
 import type { DataPackage } from '../../dataset/datapackage.js';
 import { describeRuns } from '../../dataset/describe-runs.js';
+import { parseTitle } from '../../dataset/title.js';
 import { withDataset } from '../../results/core/open.js';
 import { runsMissingWindows } from '../../results/service-levels.js';
-import { rewrite } from './rewrite.js';
+import type { DescribeOptions } from '../describe.js';
+import { rewrite, type Source } from './rewrite.js';
 
 /** Merges datasets, and returns the number of runs. If `campaign` is given, all runs become one campaign, and can be compared. */
-export function merge(folders: readonly string[], out: string, campaign?: string, replace = false) {
+export function merge(
+  folders: readonly string[],
+  out: string,
+  campaign?: string,
+  replace = false,
+  description: Pick<DescribeOptions, 'title' | 'by'> = {},
+) {
+  const [title, authors] = [parseTitle(description.title), description.by?.map(parseContributor)];
   return rewrite(folders, out, {
     campaign,
     replace,
-    describe: (packages, runs) => describeRuns(runs, { contributors: distinctPeople(packages) }),
+    describe: (sources, runs) =>
+      describeRuns(runs, {
+        title: title ?? sharedTitle(sources),
+        contributors: authors ?? distinctPeople(sources),
+      }),
   });
+}
+
+/** The title of only some of the datasets may be untrue of the others. */
+function sharedTitle([first, ...others]: readonly Source[]): string | undefined {
+  return others.every(({ ownTitle }) => ownTitle === first?.ownTitle) ? first?.ownTitle : undefined;
 }
 
 /**

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import { UserError } from '../../common/errors.js';
 import { TRANSLATED_VERSION } from '../../compat/translated.js';
 import { isShipped, writeFormerResults } from '../../compat/write-former-results.js';
@@ -17,6 +17,7 @@ import { FORMAT } from '../../dataset/format.js';
 import type { Dataset } from '../../dataset/open.js';
 import { isDataset } from '../../dataset/places.js';
 import { type Row, TABLES, type TableDef, type TableName } from '../../dataset/schema.js';
+import { isDefaultTitle } from '../../dataset/title.js';
 import { defineTable } from '../../dataset/views.js';
 import { writeTable } from '../../dataset/write-table.js';
 import { openDataset } from '../../results/core/open.js';
@@ -35,12 +36,19 @@ interface ChosenRun {
   isTrimmed: boolean;
 }
 
+/** The description of a dataset that runs are copied from. */
+export interface Source extends DataPackage {
+  runCount: number;
+  /** Its title, unless that was derived from its runs. */
+  ownTitle: string | undefined;
+}
+
 export interface RewriteOptions {
   /** Selects runs of a dataset. `runs` is sorted by run_id. Default: all. */
   choose?: (runs: readonly Row<'runs'>[]) => readonly Row<'runs'>[];
   /** The name of a campaign for all runs. Default: they keep their campaigns. */
   campaign?: string | undefined;
-  describe: (packages: readonly DataPackage[], runs: readonly Row<'runs'>[]) => DatasetMetadata;
+  describe: (sources: readonly Source[], runs: readonly Row<'runs'>[]) => DatasetMetadata;
   /** Whether to copy the requests of a run. The new dataset has the run's results in any case. Default: true. */
   keepsRequests?: (run: Row<'runs'>) => boolean;
   updateVerdicts?: (folder: string, runs: readonly Row<'runs'>[]) => Promise<void>;
@@ -57,6 +65,7 @@ export async function rewrite(folders: readonly string[], out: string, options: 
   const packages = await Promise.all(folders.map(readDataPackage));
   const datasets = await Promise.all(folders.map((folder) => openDataset(folder)));
   try {
+    const sources = await Promise.all(datasets.map((one, i) => sourceOf(one, packages[i]!, folders[i]!)));
     const chosen = await chosenRuns(datasets, options);
     if (chosen.length === 0)
       throw new UserError('no run matches all options, so the dataset would be empty: use fewer options');
@@ -75,7 +84,7 @@ export async function rewrite(folders: readonly string[], out: string, options: 
       await storeResults(folder, copiedResults);
       await storeEstimates(folder);
       if (!isShipped(out)) await writeFormerResults(folder, FORMAT);
-      const description = describe(packages, runs);
+      const description = describe(sources, runs);
       const leftOutCount = chosen.filter(({ isTrimmed }) => isTrimmed).length;
       if (leftOutCount > 0)
         description.description += ` To save space, the operations of ${leftOutCount} of the ${runs.length} runs are not stored, only their results in results/.`;
@@ -86,6 +95,12 @@ export async function rewrite(folders: readonly string[], out: string, options: 
   } finally {
     for (const dataset of datasets) dataset.close();
   }
+}
+
+async function sourceOf(dataset: Dataset, dataPackage: DataPackage, folder: string): Promise<Source> {
+  const runs = await dataset.query<Row<'runs'>>('from runs');
+  const isDerived = isDefaultTitle(dataPackage.title, runs, basename(resolve(folder)));
+  return { ...dataPackage, runCount: runs.length, ownTitle: isDerived ? undefined : dataPackage.title };
 }
 
 async function chosenRuns(datasets: readonly Dataset[], options: RewriteOptions): Promise<ChosenRun[]> {

@@ -1,6 +1,6 @@
 import { unknownName } from '../../common/errors.js';
 import { describeRuns } from '../../dataset/describe-runs.js';
-import { rewrite } from './rewrite.js';
+import { rewrite, type Source } from './rewrite.js';
 
 /** A run is copied if it matches each of the lists `run`, `scenario` and `status` that is given. */
 export interface SubsetOptions {
@@ -28,10 +28,19 @@ export function subset(folder: string, out: string, options: SubsetOptions): Pro
         (one) => allows(run, one.run_id) && allows(scenario, one.scenario) && allows(status, one.status),
       );
     },
-    describe: ([description], chosen) =>
-      describeRuns(chosen, { title: description!.title, contributors: description!.contributors }),
+    describe: ([source], chosen) =>
+      describeRuns(chosen, {
+        title: titleOfSubset(source!, chosen.length),
+        contributors: source!.contributors,
+      }),
     keepsRequests: ({ run_id, trial }) => trial <= operationsOfTrials && allows(operationsOfRuns, run_id),
   });
+}
+
+/** A part must not be cited as the whole. Undefined if the title is to be derived from the runs, which may be of fewer systems now. */
+function titleOfSubset({ title, ownTitle, runCount }: Source, chosenCount: number): string | undefined {
+  if (chosenCount === runCount) return title;
+  return ownTitle?.replace(/( \(subset\))?$/, ' (subset)');
 }
 
 /** A list that the user did not give allows every name. */

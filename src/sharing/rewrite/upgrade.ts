@@ -2,6 +2,7 @@ import { resolve } from 'node:path';
 import { judgeRuns } from '../../consistency/judge-runs.js';
 import { copyUserFiles } from '../../dataset/create.js';
 import { describeRuns } from '../../dataset/describe-runs.js';
+import { isGarbledTitle } from '../../dataset/title.js';
 import { rewrite } from './rewrite.js';
 
 /** Computes results and verdicts again. Keeps the title, authors, version, README.md and the user's files. Returns the number of runs. */
@@ -10,7 +11,9 @@ export async function upgrade(folder: string, out = folder, overwritesOut = fals
     updateVerdicts: judgeRuns,
     replace: overwritesOut || resolve(out) === resolve(folder),
     describe: ([oldPackage], runs) => {
-      const { title, contributors, version, keywords, id } = oldPackage!;
+      const { contributors, version, keywords, id } = oldPackage!;
+      // even a derived title stays, because it may have been cited
+      const title = isGarbledTitle(oldPackage!.title) ? undefined : oldPackage!.title;
       return { ...describeRuns(runs, { title, contributors }), version, keywords, id };
     },
     copyOtherFiles: (newFolder) => copyUserFiles(folder, newFolder),
