@@ -45,3 +45,23 @@ test('a node has recovered from a fault only if it knows the leader before the f
 test('a node has not recovered if it learns of the leader too late', async () => {
   assert.equal(await recovers({ leaderAtMs: 25_000, repeatedAtMs: 30_000 }), false);
 });
+
+test('a fault is measured less often the longer it has been confirmed', async () => {
+  const pauseMs = async (stage: string, ageS: number) => {
+    const { clock, surroundings } = new ScriptedRuntime([{}]);
+    const begin = clock.nowMs();
+    const state = () => ({
+      plan: { faults: [{ injectAtS: 2 }] },
+      faults: [{ stage, measurements: [{}] }],
+      beganAt: begin - 1000 * (2 + ageS),
+      pending: [],
+    });
+    const context = { surroundings, state } as unknown as CommandContext;
+    await clock.advanceUntilDone(execute({ do: 'measure', fault: 0 }, context));
+    return clock.nowMs() - begin;
+  };
+  assert.equal(await pauseMs('injected', 60), 200);
+  assert.equal(await pauseMs('confirmed', 1), 200);
+  assert.equal(await pauseMs('confirmed', 10), 1000);
+  assert.equal(await pauseMs('confirmed', 60), 2000);
+});

@@ -6,11 +6,12 @@ import { pollUntil } from '../observe/clock.js';
 import type { Cluster, Node } from '../runtimes/parts/runtime.js';
 import { isMeasurable } from './fault-steps.js';
 import { type LoadContext, type LoadProgram, START_POLL_MS } from './loads/load.js';
-import type { Command, Observation } from './state.js';
+import type { Command, Observation, RunState } from './state.js';
 
 // the pauses between two queries to the cluster
 const FIRST_MEASURE_PAUSE_MS = 20;
 const MEASURE_PAUSE_MS = 200;
+const MAX_MEASURE_PAUSE_MS = 2000;
 /** This limit applies twice: to the wait until a fault has ended, and to the wait until its node knows the leader. */
 const RECOVERY_TIMEOUT_MS = 20_000;
 
@@ -40,9 +41,7 @@ export async function execute(command: Command, context: CommandContext): Promis
     }
     case 'measure': {
       const { fault } = command;
-      // the first measurement comes sooner: the evidence of a crash is the exit code, which is gone once the node is started again
-      const isFirst = state().faults[fault]!.measurements.length === 0;
-      await clock.sleep(isFirst ? FIRST_MEASURE_PAUSE_MS : MEASURE_PAUSE_MS, context.closing);
+      await clock.sleep(measurePauseMs(state(), fault, clock.nowMs()), context.closing);
       if (!isMeasurable(state(), fault)) return { type: 'measured', fault, measurements: [] };
       // a measurement can fail while a node is exiting, so its error is recorded and does not fail the run
       return injections[fault]!.measure(targetOf(fault)).then(
@@ -85,6 +84,16 @@ export async function execute(command: Command, context: CommandContext): Promis
     case 'count':
       return doneResult(true, { value: await load.countWrites?.(context) });
   }
+}
+
+function measurePauseMs({ plan, faults, beganAt }: RunState, fault: number, now: number): number {
+  const { measurements, stage } = faults[fault]!;
+  // the first measurement comes sooner: the evidence of a crash is the exit code, which is gone once the node is started again
+  if (measurements.length === 0) return FIRST_MEASURE_PAUSE_MS;
+  if (stage !== 'confirmed') return MEASURE_PAUSE_MS;
+  // measurements cost CPU time, and after the confirmation only the last one is kept
+  const ageMs = now - beganAt! - 1000 * plan.faults[fault]!.injectAtS;
+  return Math.min(Math.max(Math.round(ageMs / 10), MEASURE_PAUSE_MS), MAX_MEASURE_PAUSE_MS);
 }
 
 /** Starts the load, waits until its workload begins, and returns the Unix time in ms of that start. */
