@@ -74,7 +74,7 @@ export const stackCluster = (stack: PreparedStack, spec: ClusterSpec): Promise<C
 
 /**
  * Starts a copy of a stack, tries its driver or its own load, and removes the copy.
- * @returns whether it has a load of its own that ended by itself
+ * @returns the version that it tells, and whether it has a load of its own that ended by itself
  * @throws StartError with the logs
  */
 export async function tryStack(
@@ -83,12 +83,15 @@ export async function tryStack(
   tryResults?: TryResults,
 ) {
   const { compose, engine } = stack;
-  const loadEndsByItself = await removeIfItFails(stack, { signal }, async () => {
-    const { copy } = await startReadyCopy(stack, { signal });
-    return copy.loadId !== undefined && tryOwnLoad(compose, copy, { engine, signal, tryResults });
+  const found = await removeIfItFails(stack, { signal }, async () => {
+    const { copy, watcher } = await startReadyCopy(stack, { signal });
+    const version = await watcher.version();
+    const loadEndsByItself =
+      copy.loadId !== undefined && (await tryOwnLoad(compose, copy, { engine, signal, tryResults }));
+    return { version, loadEndsByItself };
   });
   await remove(stack, {});
-  return loadEndsByItself;
+  return found;
 }
 
 async function startReadyCopy(stack: PreparedStack, { load, nodeSettings, volumeMB, signal }: StartSpec) {

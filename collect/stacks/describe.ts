@@ -21,7 +21,7 @@ export async function describeStack(file: string, database = databaseNameOf(file
   const path = resolve(file);
   const { bundle } = await bundleSources(path);
   const fields = readFields(await evaluateStack(bundle, file, FIELD_NAMES), file);
-  const { name, data, setUp, connect: _, load, leader, handOver, ...plainFields } = fields;
+  const { name, data, setUp, connect: _, load, leader, handOver, version: __, ...plainFields } = fields;
   const description = {
     database,
     label: name ?? database,

@@ -61,6 +61,7 @@ const schema = z.object({
     ),
   leader: method.optional().describe('a function that asks one node who leads'),
   handOver: method.optional().describe('a function that makes the leader hand its role over'),
+  version: method.optional().describe('a function that asks one node for its version'),
 } satisfies Record<keyof Stack, z.ZodType>);
 
 export const FIELD_NAMES = Object.keys(schema.shape);

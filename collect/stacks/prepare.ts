@@ -29,7 +29,7 @@ export async function prepareStack(file: StackFile, options: PrepareOptions) {
   await buildImage(place.engine, 'driver', DEFAULT_RELEASE, say);
   const stack: PreparedStack = { ...place, compose, driver, image: imageName('driver', DEFAULT_RELEASE) };
   say(`trying ${label} and its ${load ? 'load' : 'driver'} …`);
-  const loadEndsByItself = await tryStack(stack, signal, tryResults).catch(async (error) => {
+  const { version, loadEndsByItself } = await tryStack(stack, signal, tryResults).catch(async (error) => {
     if (!(error instanceof StartError) || !logFolder || error.logs.size === 0) throw error;
     const folder = join(logFolder, database);
     await writeLogs(folder, error.logs);
@@ -39,7 +39,7 @@ export async function prepareStack(file: StackFile, options: PrepareOptions) {
   const listed = (values: readonly string[]) => [...new Set(values)].join(';');
   const columns = {
     database,
-    database_version: listed(ofNodes.map(({ name }) => name)),
+    database_version: version ?? listed(ofNodes.map(({ name }) => name)),
     // `ingest` names the tool of a stack's own load, by its files
     client_version: load ? null : driver.clientVersion,
     image_id: listed([...ofNodes, ...images].map(({ id }) => id)),

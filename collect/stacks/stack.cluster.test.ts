@@ -59,6 +59,7 @@ export default {
   name: 'A store in files',
   nodes: ['db-a', 'db-b'],
   recoversWithinS: 1,
+  version: async (node) => '1.0 on ' + node + ', with ' + process.env.STORE_PASSWORD,
   connect: async () => ({ read: ${read}, write: (key, value) => call(key + '/' + value) }),
 };`;
 
@@ -116,6 +117,7 @@ test('faults hit the named nodes of a stack on two networks, and no password is 
   const rows = (name: string) => parse<Record<string, string>>(read(name), { columns: true, comment: '#' });
   const { run } = JSON.parse(read('manifest.json'));
   assert.deepEqual([run.status, run.database, run.database_label], ['complete', 'files', 'A store in files']);
+  assert.match(run.database_version, /^1\.0 on db-a, with /);
   assert.deepEqual([run.image_id, run.debian_release], [image, null]);
 
   const exits = rows('evidence.csv').filter(({ metric }) => metric === 'exit_code');

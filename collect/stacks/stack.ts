@@ -32,6 +32,8 @@ export interface Stack {
   leader?(node: string): Promise<string | null | undefined>;
   /** Makes this node, the leader, hand its role to another. Only the faults shutdown and transfer need it. */
   handOver?(node: string): Promise<unknown>;
+  /** Asks this node for the version of its server, which each run records. Default: the runs record the names of the images. */
+  version?(node: string): Promise<string | null | undefined>;
 }
 
 /** A service of the Compose file that starts when the stack is ready, with the variables LOAD_DURATION_S, LOAD_RATE and LOAD_WORKERS. */

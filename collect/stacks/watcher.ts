@@ -9,6 +9,7 @@ import { LATE, within } from './agent/time.js';
 import { type Driver, type DriverPlace, prepareAgent } from './driver.js';
 import { leaderQuestions } from './leader-questions.js';
 
+const MAX_VERSION_MS = 10_000;
 const MAX_HAND_OVER_MS = 30_000;
 
 /**
@@ -21,6 +22,8 @@ export interface Watcher {
   /** Returns the node that `node` takes for the leader; undefined if it knows none. */
   leader(node: string, timeoutMs: number): Promise<string | undefined>;
   handOver(node: string): Promise<void>;
+  /** Returns the version of the first node; undefined if the stack does not tell it. */
+  version(): Promise<string | undefined>;
 }
 
 export interface WatcherPlace extends DriverPlace {
@@ -105,6 +108,12 @@ export async function startWatcher(driver: Driver, place: WatcherPlace): Promise
           'ETIMEDOUT',
           `handOver('${node}') did not return within ${MAX_HAND_OVER_MS / 1000} s`,
         );
+    },
+    async version() {
+      const node = description.nodes[0]!;
+      const answer = await within(MAX_VERSION_MS, ask('version', node));
+      if (answer !== LATE) return answer;
+      throw errorWith('ETIMEDOUT', `version('${node}') did not return within ${MAX_VERSION_MS / 1000} s`);
     },
   };
 }

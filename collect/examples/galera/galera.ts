@@ -36,4 +36,11 @@ export default {
       write: (key, value) => pool.query('REPLACE INTO registers VALUES (?, ?)', [key, value]),
     };
   },
+  async version(host) {
+    const db = await mysql.createConnection({ host, ...login });
+    const [[row]] = await db
+      .query<RowDataPacket[]>('SELECT version() AS version')
+      .finally(() => db.destroy());
+    return row?.version;
+  },
 } satisfies Stack;

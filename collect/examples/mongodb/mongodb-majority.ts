@@ -35,4 +35,5 @@ export default {
   connect: () => connect('w=majority&readConcernLevel=majority'),
   leader: async (node) => (await admin(node).command({ hello: 1 })).primary,
   handOver: (node) => admin(node).command({ replSetStepDown: 60 }),
+  version: async (node) => (await admin(node).command({ buildInfo: 1 })).version,
 } satisfies Stack;

@@ -1,6 +1,6 @@
 import { Kvm } from '@nats-io/kv';
 import { connect } from '@nats-io/transport-node';
-import type { Stack } from 'dqlite-reliability';
+import type { Connection, Stack } from 'dqlite-reliability';
 
 const nodes = ['nats1', 'nats2', 'nats3'];
 
@@ -10,6 +10,13 @@ async function groupOf(
 ): Promise<{ leader?: string; replicas?: { current: boolean }[] } | undefined> {
   const answer = await (await fetch(`http://${node}:8222/jsz?streams=true`)).json();
   return answer.account_details?.[0]?.stream_detail?.[0]?.cluster;
+}
+
+export async function connectKv(options: { pingInterval?: number } = {}): Promise<Connection> {
+  const kv = await new Kvm(await connect({ servers: nodes, ...options })).create('registers', {
+    replicas: 3,
+  });
+  return { read: async (key) => (await kv.get(key))?.string(), write: (key, value) => kv.put(key, value) };
 }
 
 export default {
@@ -26,13 +33,11 @@ export default {
     const isInSync = groups.some((group) => group?.replicas?.filter(({ current }) => current).length === 2);
     if (!isInSync) throw new Error('the replicas of the bucket are not current yet');
   },
-  async connect() {
-    const kv = await new Kvm(await connect({ servers: nodes })).create('registers', { replicas: 3 });
-    return { read: async (key) => (await kv.get(key))?.string(), write: (key, value) => kv.put(key, value) };
-  },
+  connect: connectKv,
   leader: async (node) => (await groupOf(node))?.leader,
   async handOver(node) {
     const nats = await connect({ servers: node });
     await nats.request('$JS.API.STREAM.LEADER.STEPDOWN.KV_registers').finally(() => nats.close());
   },
+  version: async (node) => (await (await fetch(`http://${node}:8222/varz`)).json()).version,
 } satisfies Stack;

@@ -34,4 +34,5 @@ export default {
     return role === 'master' ? node : String(primary);
   },
   handOver: () => direct('sentinel1', 26379).call('SENTINEL', 'FAILOVER', 'main'),
+  version: async (node) => /valkey_version:(\S+)/.exec(await direct(node).info('server'))?.[1],
 } satisfies Stack;

@@ -24,7 +24,7 @@ export type Task = Role & {
 /** From the collector to the watcher. */
 export interface Question {
   readonly id: number;
-  readonly call: 'leader' | 'handOver';
+  readonly call: 'leader' | 'handOver' | 'version';
   readonly node: string;
 }
 

@@ -23,7 +23,8 @@ export async function watch(
   const send = exchange<Question, Message>(collector, async ({ id, call, node }) => {
     try {
       const answer = await stack[call]?.(node);
-      send({ kind: 'answer', id, text: call === 'leader' ? await findNode(answer) : undefined });
+      const version = call === 'version' && answer ? clean(String(answer)) : undefined;
+      send({ kind: 'answer', id, text: call === 'leader' ? await findNode(answer) : version });
     } catch (error) {
       send({ kind: 'error', id, text: clean(errorText(error)) });
     }
