@@ -77,7 +77,7 @@ export async function createCampaign(options: CollectOptions, stacks: Stacks): P
     scenarios: scenarios.flatMap((one) => variantsOf(one, { ...options, hardest })),
   });
   if (until) requireComparison(allRuns);
-  const runs = possibleRuns(allRuns, options.everyFault ?? false);
+  const runs = possibleRuns(allRuns, Boolean(options.everyFault || options.skipUnsupported));
   return {
     name,
     seed,
@@ -100,7 +100,7 @@ function releasesOf(options: CollectOptions, builds: readonly string[], stacks: 
   return [...releases, ...stacks.filter((one) => !releases.includes(one))];
 }
 
-/** --every-fault leaves out the runs that a system does not support, such as the removal of an etcd node. Otherwise they are refused. */
+/** Leaves out or refuses the runs that a system does not support, such as the removal of an etcd node. */
 function possibleRuns(runs: readonly PlannedRun[], leavesOut: boolean): PlannedRun[] {
   const reasons = [...new Set(runs.flatMap(obstaclesOf))];
   const possible = runs.filter((run) => obstaclesOf(run).length === 0);

@@ -21,6 +21,8 @@ export interface CollectOptions
   stack?: readonly string[];
   /** Whether the target `leader` means the first node in a stack that has no leader. Default: false, so such a run is refused. */
   hitFirstNode?: boolean;
+  /** Whether runs that their system does not support are left out. Default: false, so the campaign is refused. */
+  skipUnsupported?: boolean;
   trials: number;
   /** The options --until and --max-trials, which add blocks until the results are precise enough. Default: exactly `trials` blocks. */
   until?: Pick<Until, 'reach' | 'most'>;

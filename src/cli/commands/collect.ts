@@ -83,8 +83,12 @@ export const collect: DefineCommand = (program) => {
     .option('--hardest', 'use only the hardest severity of each fault')
     .option('--hit-first-node', 'in a stack without a leader, faults on the leader hit the first node')
     .option(
+      '--skip-unsupported',
+      'leave out the runs that their system does not support, instead of refusing the campaign',
+    )
+    .option(
       '--every-fault',
-      'add every kind of fault that works on this machine; implies --hardest and --hit-first-node',
+      'add every kind of fault that works on this machine; implies --hardest, --hit-first-node and --skip-unsupported',
     )
     .option(
       '--workers <n>',
