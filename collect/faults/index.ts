@@ -4,6 +4,7 @@ import cpuContention from './cpu-contention.js';
 import cpuContentionPinned from './cpu-contention-pinned.js';
 import cpuLimit from './cpu-limit.js';
 import crash from './crash.js';
+import crashServer from './crash-server.js';
 import diskFull from './disk-full.js';
 import diskReadOnly from './disk-read-only.js';
 import diskSlow from './disk-slow.js';
@@ -42,6 +43,7 @@ export const MECHANICS: Readonly<Record<FaultKind, Fault>> = {
   'cpu-contention-pinned': cpuContentionPinned,
   'cpu-limit': cpuLimit,
   crash,
+  'crash-server': crashServer,
   'disk-full': diskFull,
   'disk-read-only': diskReadOnly,
   'disk-slow': diskSlow,

@@ -58,12 +58,12 @@ test('a stack takes the faults that need only containers, and more if its file s
     FAULT_KINDS.filter(
       (kind) => faultObstaclesOf(kind, { release: 'mine', stack: { ...STACK, ...stack } }).length > 0,
     ).sort();
-  const ofDqlite = ['close', 'disk-slow', 'join', 'remove', 'replace', 'upgrade'];
-  assert.deepEqual(missing({ data: '/data', canHandOver: true }), ofDqlite);
-  assert.deepEqual(missing({ data: '/data' }), [...ofDqlite, 'shutdown', 'transfer'].sort());
+  const ofBuiltIns = ['close', 'crash-server', 'disk-slow', 'join', 'remove', 'replace', 'upgrade'];
+  assert.deepEqual(missing({ data: '/data', canHandOver: true }), ofBuiltIns);
+  assert.deepEqual(missing({ data: '/data' }), [...ofBuiltIns, 'shutdown', 'transfer'].sort());
   assert.deepEqual(
     missing({ canHandOver: true }),
-    [...ofDqlite, 'disk-full', 'disk-read-only', 'power-cut'].sort(),
+    [...ofBuiltIns, 'disk-full', 'disk-read-only', 'power-cut'].sort(),
   );
   for (const name of SCENARIOS_LOST_LEADER) assert.equal(refused(loadScenario(name)), '');
 });
@@ -172,4 +172,10 @@ test('a scenario cannot choose the requests of a stack’s own load', () => {
       refusedWith({ client: { rate: 50, ...setting } }),
       new RegExp(`^${Object.keys(setting)} does not work with Mine: its service pgbench makes the load`),
     );
+});
+
+test('only a PostgreSQL under Patroni can be killed alone', () => {
+  const reasons = (release: string) => faultObstaclesOf('crash-server', { release }).join();
+  assert.deepEqual(['postgres', 'postgres-sync'].map(reasons), ['', '']);
+  assert.match(reasons('etcd'), /^crash-server only works with the built-in PostgreSQL, not with etcd/);
 });

@@ -108,6 +108,8 @@ function refusal(feature: string, ability: Ability, run: OfSystem): string {
   const leaveOut = `leave out ${feature} or ${label}`;
   if (ability === 'benchmark-2022')
     return `${feature} only works with dqlite, not with ${label}: choose the workload registers${stack ? '' : ' or lists'}`;
+  if (ability === 'patroni')
+    return `${feature} only works with the built-in PostgreSQL, not with ${label}: ${leaveOut}`;
   const nameNode = `name a node in the scenario (target: ${nodes[0]})`;
   const forTarget = feature === 'the target leader' ? `${nameNode}, or add --hit-first-node` : nameNode;
   const withoutLeader = feature.startsWith('the target') ? forTarget : leaveOut;

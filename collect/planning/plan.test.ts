@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { faultColumns } from '../campaign/fault-columns.js';
 import { loadScenario, parseScenario, SCENARIOS_2022, scenarioNames } from '../reading/read-scenario.js';
+import type { Scenario } from '../reading/scenario.js';
 import { describePlan, planCampaign } from './plan.js';
 
 const options = { releases: ['trixie'], trials: 2, durationS: 10, seed: 7 };
@@ -418,9 +419,9 @@ test('a database that takes longer to recover is watched for longer, and its bas
   );
   assert.deepEqual(lengths, {
     'trixie baseline': 24,
-    'trixie killed': 15,
+    'trixie killed': 20,
     'etcd baseline': 24,
-    'etcd killed': 15,
+    'etcd killed': 20,
     'postgres baseline': 47,
     'postgres killed': 47,
   });
@@ -440,4 +441,14 @@ fault: { kind: pause, target: [leader, follower], inject_at: 1, for: ${list} }`;
     () => planCampaign({ ...options, scenarios, releases: ['trixie', 'sid'] }),
     / 160000000000 runs, expected at most 100000/,
   );
+});
+
+test('etcd-keepalive is etcd with a short probe time-out, unless a scenario has its own', () => {
+  const timeoutsOf = (scenario: Scenario) =>
+    ['etcd', 'etcd-keepalive'].map((release) => {
+      const [run] = planCampaign({ ...options, trials: 1, releases: [release], scenarios: [scenario] });
+      return run!.client!.probe_timeout_s;
+    });
+  assert.deepEqual(timeoutsOf(loadScenario('lost-leader/frozen')), [undefined, 3]);
+  assert.deepEqual(timeoutsOf(loadScenario('lost-leader/frozen', { probe_timeout_s: '7' })), [7, 7]);
 });

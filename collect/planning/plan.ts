@@ -108,7 +108,8 @@ function rotateToNewNodes(block: readonly NamedConfiguration[]): NamedConfigurat
 function configurationsOf(scenario: Scenario, release: string, options: CampaignOptions) {
   const { workload, driver: driverRole, consistency, per_block: perBlock, max_blocks: maxBlocks } = scenario;
   const stack = options.stacks?.find(({ database }) => database === release);
-  const { recoversWithinS, nodes, can } = systemOf({ release, stack });
+  const system = systemOf({ release, stack });
+  const { recoversWithinS, nodes, can } = system;
   // only the go-dqlite of sid has this setting. The user's own builds lack it, because they use the go-dqlite of the default release
   if (scenario.nodes?.busy_timeout_ms && can('dqlite-settings') && release !== 'sid')
     throw new UserError(
@@ -121,7 +122,7 @@ function configurationsOf(scenario: Scenario, release: string, options: Campaign
     options.durationS,
   );
   const nodeVariants = nodeVariantsOf(scenario.nodes);
-  const variants = combinationsOf(workerCounts, nodeVariants, faultPlans, clientVariantsOf(scenario, can));
+  const variants = combinationsOf(workerCounts, nodeVariants, faultPlans, clientVariantsOf(scenario, system));
   return variants.map(([workers, nodeVariant, faultPlan, clientVariant]): NamedConfiguration => {
     const { faults } = faultPlan;
     const recoveryTimesS = faults.filter(isLeaderLoss).map(({ injectAtS }) => injectAtS + recoversWithinS);
@@ -159,11 +160,16 @@ function withTargetsAmong(scenario: Scenario, nodes: readonly string[], replaces
 /** Returns the client's settings for each combination of mix, rate and deadline. `nameParts` goes into the names of the runs. */
 function clientVariantsOf(
   scenario: Scenario,
-  can: System['can'],
+  { can, clientDefaults }: System,
 ): { client: ClientSettings | null; nameParts: string[] }[] {
   const { client, workload } = scenario;
   if (!client) return [{ client: null, nameParts: [] }];
-  const { mix: mixOrMixes, rate: rateOrRates, operation_timeout_s: deadline, ...rest } = client;
+  const {
+    mix: mixOrMixes,
+    rate: rateOrRates,
+    operation_timeout_s: deadline,
+    ...rest
+  } = { ...clientDefaults, ...client };
   // the load of a stack neither retries nor queues, so the default policy does not apply. `obstaclesOf` refuses the other policies
   if (!can('go-client') && rest.policy === 'one-writer') rest.policy = 'bare';
   // these two only serve to find lost writes, which a stack's own load cannot show

@@ -1,6 +1,7 @@
 import { databaseDescription, parseRelease } from '../../src/vocabulary/databases.js';
 import { EXPECTED_MODEL, type Model } from '../../src/vocabulary/models.js';
 import { nodeNames } from '../load/node-roles.js';
+import type { ClientSettings } from '../load/settings.js';
 import type { StackDescription } from '../stacks/stack.js';
 import type { PlannedRun } from './planned-run.js';
 
@@ -28,8 +29,12 @@ const OF_DQLITE = [
   'reuse', // the nodes have recovered when a run ends, so the next run can use them
 ] as const;
 
+const OF_POSTGRES = [
+  'patroni', // Patroni supervises the server, and keeps its lock in an etcd on the same nodes
+] as const;
+
 /** Something that only some systems can do, and that a fault, a target or a setting may require. */
-export type Ability = (typeof OF_EVERY_DATABASE | typeof OF_DQLITE)[number];
+export type Ability = (typeof OF_EVERY_DATABASE | typeof OF_DQLITE | typeof OF_POSTGRES)[number];
 
 /** What a run measures: a built-in database, or a user's stack. */
 export interface System {
@@ -44,6 +49,8 @@ export interface System {
   readonly mayLoseWrites: boolean;
   /** A run continues for at least this long after a leader loss. */
   readonly recoversWithinS: number;
+  /** Settings of the client that belong to the system. A scenario may override them. */
+  readonly clientDefaults?: Pick<ClientSettings, 'probe_timeout_s'>;
   can(ability: Ability): boolean;
 }
 
@@ -52,8 +59,13 @@ export type OfSystem = Pick<PlannedRun, 'release' | 'stack' | 'nodeSettings'>;
 export function systemOf(run: OfSystem): System {
   if (run.stack) return stackSystem(run.stack);
   const { database, debian } = parseRelease(run.release);
-  const { label, promises, mayLoseWrites, recoversWithinS, speaksDqlite } = databaseDescription(database);
-  const abilities: readonly Ability[] = [...OF_EVERY_DATABASE, ...(speaksDqlite ? OF_DQLITE : [])];
+  const { label, promises, mayLoseWrites, recoversWithinS, speaksDqlite, hasPatroni, probeTimeoutS } =
+    databaseDescription(database);
+  const abilities: readonly Ability[] = [
+    ...OF_EVERY_DATABASE,
+    ...(speaksDqlite ? OF_DQLITE : []),
+    ...(hasPatroni ? OF_POSTGRES : []),
+  ];
   return {
     database,
     label,
@@ -62,6 +74,7 @@ export function systemOf(run: OfSystem): System {
     promises: promises ?? EXPECTED_MODEL,
     mayLoseWrites: mayLoseWrites ?? false,
     recoversWithinS: recoversWithinS ?? 0,
+    ...(probeTimeoutS && { clientDefaults: { probe_timeout_s: probeTimeoutS } }),
     can: (ability) => abilities.includes(ability),
   };
 }

@@ -9,6 +9,7 @@ export function findingsOf(
   state: RunState,
   plannedRole: Row<'runs'>['driver_role'],
   otherCpuFraction: number | null,
+  storeLeader: string | null = null,
 ) {
   const { plan, faults, failure, beganAt, firstLeader } = state;
   const observedRole = firstLeader === plan.driver ? 'leader' : 'follower';
@@ -18,6 +19,7 @@ export function findingsOf(
   );
   const columns = {
     target_node: nodesHit(state).join(';') || null,
+    store_leader: storeLeader,
     driver_node: plan.driver,
     driver_role: usesPlannedRole ? plannedRole : observedRole,
     started_at: beganAt === null ? null : new Date(beganAt).toISOString(),

@@ -4,6 +4,7 @@ import { describeClockOffset } from '../../src/vocabulary/clock-offset.js';
 import type { Failure } from '../../src/vocabulary/failures.js';
 import { CAPTURE } from '../capture/format.js';
 import { toCsv } from '../capture/write.js';
+import { placeStoreLeader } from '../databases/postgres/store-leader.js';
 import { rethrowBugs } from '../environment-error.js';
 import { MECHANICS } from '../faults/index.js';
 import type { Injection } from '../faults/parts/fault.js';
@@ -11,6 +12,7 @@ import type { Load } from '../load/config.js';
 import { DEFAULT_VOLUME_MB, initialRolesOf, nodeNames } from '../load/node-roles.js';
 import { Sampler } from '../observe/sampler.js';
 import type { PlannedRun } from '../planning/planned-run.js';
+import { systemOf } from '../planning/system.js';
 import { CLIENT, type Cluster } from '../runtimes/parts/runtime.js';
 import { crashReasonOf } from './execute.js';
 import { type Findings, findingsOf } from './findings.js';
@@ -117,6 +119,10 @@ async function runExperiment(
   const otherCpu = measureOtherCpu(surroundings, cluster, sampler, injections);
   let stopLeaderWatch = () => {};
   try {
+    const storeLeader =
+      plan.faults.length > 0 && systemOf(planned).can('patroni')
+        ? await placeStoreLeader(cluster.nodes, planned.trial, clock, signal)
+        : null;
     for (const [i, { kind, severity, target }] of plan.faults.entries()) {
       const previous = plan.faults[i - 1];
       const isRepetition = target === 'same' && previous?.kind === kind && previous.severity === severity;
@@ -159,7 +165,7 @@ async function runExperiment(
     // if a host was lost, that is reported as the cause of the failure, even if another error came first
     const reason = endState.phase === 'failed' && cluster.whyHostLost?.();
     const state = reason ? { ...endState, failure: { kind: 'engine_failed' as const, reason } } : endState;
-    return findingsOf(state, planned.driverRole, await otherCpu.shareOfOtherPrograms());
+    return findingsOf(state, planned.driverRole, await otherCpu.shareOfOtherPrograms(), storeLeader);
   } catch (error) {
     if (signal.aborted) throw error;
     return runtimeFailure(error, plan, planned);

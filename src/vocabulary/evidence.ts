@@ -20,6 +20,7 @@ const METRICS = {
   },
   memory_kills: { about: 'processes of the node killed for memory', unit: 'kills' },
   exit_code: { about: 'exit code of the node’s process, which has ended', unit: 'code' },
+  processes_ended: { about: 'killed processes that have ended', unit: 'processes' },
   cpu_time: {
     about: 'CPU time that the node used between two measurements',
     unit: 'ns',

@@ -73,6 +73,13 @@ const FAULT_ENTRIES = {
     endsProcess: true,
     evidence: ['exit_code'],
   },
+  'crash-server': {
+    label: 'Crash of PostgreSQL alone',
+    done: 'with PostgreSQL killed',
+    about: 'PostgreSQL is killed (SIGKILL), but not the node’s Patroni, which starts it again',
+    unavailable: true,
+    evidence: ['processes_ended'],
+  },
   stop: {
     label: 'Stop',
     done: 'stopped',

@@ -2,7 +2,7 @@ import type { Address, Database, MemberRole, NodeClient } from '../parts/databas
 import { fetchJson, postJson } from '../parts/post-json.js';
 
 /** The port of the etcd member that `postgres_node.go` runs beside Patroni. */
-const ETCD_PORT = 2379;
+export const ETCD_PORT = 2379;
 const PATRONI_PORT = 8008;
 const KEY_PREFIX = '/service/main/';
 

@@ -6,5 +6,5 @@ expect: >-
 workload: registers
 workers: 8
 client: { rate: 50, fresh_keys: true, final_reads: true }
-at_least_s: 50
+at_least_s: 60
 fault: { kind: network-cut-peers, target: leader, inject_at: 2 }

@@ -3,5 +3,5 @@ question: For how long do clients wait when the network of the leader is cut in 
 workload: registers
 workers: 8
 client: { rate: 50, fresh_keys: true, final_reads: true }
-at_least_s: 24
+at_least_s: 40
 fault: { kind: network-cut, target: leader, inject_at: 2 }

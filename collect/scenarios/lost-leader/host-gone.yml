@@ -4,5 +4,5 @@ workload: registers
 workers: 8
 nodes: { address: goes }
 client: { rate: 50, fresh_keys: true, final_reads: true }
-at_least_s: 24
+at_least_s: 40
 fault: { kind: crash, target: leader, inject_at: 2 }

@@ -24,16 +24,18 @@ export interface RecordedRun {
 export async function runScenarios(
   folder: string,
   runtime: Runtime,
-  scenariosToRun: readonly { scenario: object; durationS: number }[],
+  scenariosToRun: readonly { scenario: object; durationS: number; trial?: number }[],
   release?: string,
 ): Promise<RecordedRun[]> {
   const out = await mkdtemp(join(folder, 'run-'));
   const { captures } = campaignPaths(out);
   const data = join(out, 'data');
   const releases = RUNTIME_KINDS[runtime.name].releases(release ? [release] : undefined);
-  const plans = scenariosToRun.map(({ scenario, durationS }, i) => {
+  const plans = scenariosToRun.map(({ scenario, durationS, trial = 1 }, i) => {
     const scenarios = [parseScenario(JSON.stringify(scenario), `played-${i}.yml`)];
-    return planCampaign({ scenarios, releases, trials: 1, durationS, seed: 1 });
+    return planCampaign({ scenarios, releases, trials: trial, durationS, seed: 1 }).filter(
+      ({ block }) => block === trial,
+    );
   });
   const campaign = { name: 'once', seed: 1, created_at: '', runtime: runtime.name, runs: plans.flat() };
   const { signal } = new AbortController();

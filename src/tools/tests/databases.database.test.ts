@@ -13,6 +13,7 @@ import { say } from '../../common/say.js';
 import { checkDataset } from '../../consistency/check-dataset.js';
 import type { Row } from '../../dataset/schema.js';
 import { withDataset } from '../../results/core/open.js';
+import { impactByRun } from '../../results/derived/impacts.js';
 import type { DatabaseName } from '../../vocabulary/databases.js';
 import { type RecordedRun, runScenarios } from '../testing/run-scenarios.js';
 
@@ -149,6 +150,7 @@ test.concurrent('asynchronous PostgreSQL loses the writes that its primary ackno
         { node: run.target_node },
       ),
     );
+    assert.ok(run.store_leader && run.store_leader !== run.target_node, 'a first trial spares etcd’s leader');
     const { lost_writes, unverified_writes, after_cut } = writes!;
     assert.equal(unverified_writes, 0);
     // a few more writes can be lost while the cut is being made
@@ -156,6 +158,33 @@ test.concurrent('asynchronous PostgreSQL loses the writes that its primary ackno
       after_cut > 0 && lost_writes >= after_cut && lost_writes <= after_cut + 10,
       JSON.stringify(writes),
     );
+  } finally {
+    await rm(folder, { recursive: true });
+  }
+});
+
+test.concurrent('Patroni restarts a PostgreSQL that is killed alone, on a node that also leads its etcd in the second trial', async () => {
+  const scenario = {
+    title: 'PostgreSQL alone is killed',
+    question: 'Does the primary stay?',
+    workload: 'registers',
+    workers: 4,
+    client: { rate: 20, fresh_keys: true, final_reads: true },
+    nodes: { timeouts: 'short' },
+    fault: { kind: 'crash-server', target: 'leader', inject_at: 3 },
+  };
+  const folder = await mkdtemp(join(tmpdir(), 'databases-'));
+  try {
+    const runtime = composeRuntime(`test-server-${process.pid}`, say);
+    const { data, run } = (
+      await runScenarios(folder, runtime, [{ scenario, durationS: 45, trial: 2 }], 'postgres')
+    )[0]!;
+    assert.ok(run.fault_confirmed, run.status_reason ?? '');
+    assert.equal(run.store_leader, run.target_node);
+    const [impact] = (await withDataset(data, impactByRun)).values();
+    const { failed, recovered, failover_s, lost_writes } = impact!;
+    assert.ok(failed! > 0);
+    assert.deepEqual([recovered, failover_s, lost_writes], [true, null, 0]);
   } finally {
     await rm(folder, { recursive: true });
   }
