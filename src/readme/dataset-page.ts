@@ -15,6 +15,7 @@ import { FINDINGS_TABLES } from '../findings/tables.js';
 import { sumOf } from '../results/core/interval.js';
 import { withDataset } from '../results/core/open.js';
 import { orEmpty } from '../results/core/query.js';
+import { withCitation } from './citation.js';
 import {
   emptyMarkers,
   escapeMarkdown,
@@ -57,7 +58,8 @@ export async function packedPage(folder: string): Promise<string> {
   const before = readPage(folder).replace(LEGEND_SECTION, '');
   const page = await withDataset(folder, (data) => datasetPage(data, before));
   const isPicture = (name: string) => name.startsWith(FIGURE_MARKER_PREFIX);
-  return withoutOuterLinks(await fillMarkers(page, async (name) => (isPicture(name) ? '' : undefined)));
+  const withoutPictures = await fillMarkers(page, async (name) => (isPicture(name) ? '' : undefined));
+  return withCitation(withoutOuterLinks(withoutPictures), await readDataPackage(folder));
 }
 
 function readPage(folder: string): string {
