@@ -29,6 +29,8 @@ export class ScriptedNode implements Node {
   diskLimit: number | null = null;
   network: 'free' | 'limited' | 'cut' = 'free';
   isTraced = false;
+  /** The process of PostgreSQL, which is replaced as soon as it is killed. */
+  private serverPid = 20;
   /** The comment that the latest fault put on its firewall rules. */
   private ruleComment = '';
   readonly volume = scriptedVolume(this);
@@ -120,6 +122,11 @@ export class ScriptedNode implements Node {
       close: async () => {},
       run: async (command) => {
         onCommand(command);
+        if (command.includes('-x postgres')) {
+          const pid = this.serverPid;
+          if (command.startsWith('pkill') && this.effective) this.serverPid++;
+          return `${pid}\n`;
+        }
         if (command.startsWith('strace')) this.isTraced = true;
         if (command.startsWith('pkill')) this.isTraced = false;
         if (command.startsWith('grep')) return `TracerPid:\t${this.isTraced ? 9 : 0}\n`;
