@@ -34,7 +34,7 @@ test('an update replaces the tables, and keeps the rest of the page', async () =
   );
 });
 
-test('a page with a legend links to the explanations, but its package has them, and no link that leads out', async () => {
+test('a page with a legend links to the explanations, but its package has them, all tables, and no link that leads out', async () => {
   const own = 'See [the other](../other/README.md), [dqlite](https://dqlite.io) and `[code](../x)`.';
   const made = await datasetPage(
     client,
@@ -47,6 +47,7 @@ test('a page with a legend links to the explanations, but its package has them, 
   const packed = await packedPage(client.folder);
   assert.ok(packed.startsWith('See the other, [dqlite](https://dqlite.io) and `[code](../x)`.'));
   assert.ok(packed.includes(FINDINGS_TABLES.recovery.about));
+  assert.ok(packed.includes('| Crash | 0 | 3 |') && !made.includes('| Crash | 0 | 3 |'));
   assert.doesNotMatch(packed, /legend|How to read/);
 });
 

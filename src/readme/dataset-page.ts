@@ -53,9 +53,14 @@ export async function datasetPage(data: Dataset, before = ''): Promise<string> {
   });
 }
 
-/** Returns the page for the package of a dataset. It explains its own tables, and has no picture or link that lies outside of the folder. */
+/**
+ * Returns the page for the package of a dataset, which has no manual beside it. A page with a legend gets the explanations, and the tables that
+ * it left to the manual. No picture or link leaves the folder.
+ */
 export async function packedPage(folder: string): Promise<string> {
-  const before = readPage(folder).replace(LEGEND_SECTION, '');
+  const own = readPage(folder);
+  const missing = Object.keys(FINDINGS_TABLES).filter((name) => !own.includes(`<!-- ${name} -->`));
+  const before = own.replace(LEGEND_SECTION, missing.map(emptyMarkers).join('\n\n'));
   const page = await withDataset(folder, (data) => datasetPage(data, before));
   const isPicture = (name: string) => name.startsWith(FIGURE_MARKER_PREFIX);
   const withoutPictures = await fillMarkers(page, async (name) => (isPicture(name) ? '' : undefined));
@@ -76,7 +81,7 @@ const FIGURE_MARKER_PREFIX = 'figure-';
 
 /** A page with this marker links to the manual's explanations of its tables, and does not repeat them. */
 const LEGEND_MARKER = '<!-- legend -->';
-const LEGEND_SECTION = /<!-- legend -->[\s\S]*?<!-- \/legend -->\s*/g;
+const LEGEND_SECTION = /<!-- legend -->[\s\S]*?<!-- \/legend -->/;
 const LEGEND_PAGE = packagePath('docs/reference/tables.md');
 
 const HINT = adaptCommands(
