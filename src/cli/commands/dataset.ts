@@ -59,13 +59,13 @@ export const dataset: DefineCommand = (program) => {
       const target = file ?? `${basename(resolve(dir))}.tar`;
       const { files, bytes, doiUrl } = await pack(dir, target, packedPage);
       process.stdout.write(`${target}: ${files} files, ${bytes} bytes\n`);
-      if ((await readDataPackage(dir)).contributors.length === 0)
-        say(
-          'note: the dataset names no author, so its citation says “anonymous”. To name one, pack again under a new name with --by "Your Name"',
-        );
       if (doiUrl === undefined)
         say(
           `note: the dataset has no DOI. You only need one if you publish the dataset. To add it, run this command, and then pack again under a new name: npm run dataset -- describe ${dir} --doi DOI`,
+        );
+      if ((await readDataPackage(dir)).contributors.length === 0)
+        say(
+          'note: the dataset names no author, so its citation says “anonymous”. To name one, pack again under a new name with --by "Your Name"',
         );
     });
 
