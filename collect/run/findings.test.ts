@@ -20,7 +20,13 @@ const share: Measurement = {
 
 test('the findings of a run that ended early have null for what is not known', () => {
   assert.deepEqual(findingsOf(initState(plan, 0), 'leader', null), {
-    ...{ target_node: null, store_leader: null, driver_node: 'raft2', driver_role: 'leader', started_at: null },
+    ...{
+      target_node: null,
+      store_leader: null,
+      driver_node: 'raft2',
+      driver_role: 'leader',
+      started_at: null,
+    },
     ...{ status: 'complete', status_reason: null, failure: null, fault_confirmed: false },
     ...{ rows_found: null, other_cpu_fraction: null, evidence: [] },
   });

@@ -26,6 +26,7 @@ import { readOperations } from './operations.js';
 import { checkParts } from './parts.js';
 import type { RunToIngest } from './run.js';
 import { stateBenchmarkFaults } from './stated-fault.js';
+import { thinSamples } from './thin-samples.js';
 import { type RunOptions, settingsOfOptions } from './told-run.js';
 
 export interface IngestOptions extends LogOptions, RunOptions {
@@ -36,6 +37,8 @@ export interface IngestOptions extends LogOptions, RunOptions {
   mapping?: string;
   /** Whether to accept incomplete runs, and mark them as partial. Default: false, so that such a run is an error. */
   partial?: boolean;
+  /** Keeps only one sample of a node's resources in so many seconds. Default: all samples. */
+  sampleEvery?: number;
   /** The title of the dataset. Default: a title with the names of the systems and campaigns. */
   title?: string;
   /** The people who made the dataset. Each is a `Contributor`, or a text: "Name" or "Name <ORCID iD or https address>". */
@@ -82,7 +85,10 @@ export async function ingest(options: IngestOptions): Promise<IngestReport> {
     await write('sources', sources);
     await write('events', events);
     await write('evidence', evidence);
-    const samples = runs.flatMap((run) => run.samples);
+    const { sampleEvery } = options;
+    const samples = runs.flatMap((run) =>
+      sampleEvery ? thinSamples(run.samples, sampleEvery) : run.samples,
+    );
     await writeRows(TABLES.samples, folder, samples);
     options.signal?.throwIfAborted();
     const writeCounts = await storeResults(folder);

@@ -1,6 +1,6 @@
 import type { IngestOptions } from '../../ingest/ingest.js';
 import { addLogOptions } from '../log-options.js';
-import type { DefineCommand } from '../options.js';
+import { type DefineCommand, seconds } from '../options.js';
 
 export const ingest: DefineCommand = (program) => {
   const command = program
@@ -15,6 +15,11 @@ export const ingest: DefineCommand = (program) => {
     .requiredOption('--out <dir>', 'folder for the dataset. An existing dataset there is replaced');
   addLogOptions(command)
     .option('--partial', 'include incomplete runs, marked as partial')
+    .option(
+      '--sample-every <time>',
+      'to save space, keep only one sample of a node’s CPU, memory and traffic in this time, such as 5s',
+      seconds,
+    )
     .option('--title <title>', 'title to cite the dataset by; default: one with the names of the systems')
     .option('--by <people...>', 'authors, each as "Name" or "Name <ORCID iD>"')
     .addHelpText(
