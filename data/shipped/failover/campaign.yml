@@ -7,7 +7,7 @@ scenarios:
   - lost-leader/frozen
   - lost-leader/cut-off-from-peers
   - lost-leader/server-killed
-releases: [sid, cowsql, etcd, etcd-keepalive, postgres, postgres-sync]
+databases: [dqlite-sid, cowsql, etcd, etcd-keepalive, postgres, postgres-sync]
 stack:
   - ../../../collect/examples/valkey/valkey.ts
   - ../../../collect/examples/valkey/valkey-detector.ts

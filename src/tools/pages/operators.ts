@@ -32,7 +32,7 @@ export async function waitsTable(): Promise<string> {
 /** Returns a table of how long clients of each database waited. In the last rows, time-outs are as short as possible. */
 export async function databasesTable(): Promise<string> {
   const all = await withDataset(packagePath('data/shipped/databases'), impacts);
-  const columns = Object.values(DATABASES).map(({ label }) => label);
+  const columns = databasesIn(all).map(([, { label }]) => label);
   const timeoutsOf = ({ node_settings }: Impact) => JSON.parse(node_settings ?? '{}').timeouts ?? 'default';
   const scenarioRows = (name: string, timeouts: 'default' | 'short') => {
     const losses = all.filter((one) => one.scenario === name && timeoutsOf(one) === timeouts);
@@ -43,6 +43,10 @@ export async function databasesTable(): Promise<string> {
   };
   const defaultRows = LEADER_LOSSES.flatMap((name) => scenarioRows(name, 'default'));
   return markdownTable([...defaultRows, ...scenarioRows('killed', 'short')]);
+}
+
+function databasesIn(runs: readonly { database: string | null }[]) {
+  return Object.entries(DATABASES).filter(([name]) => runs.some(({ database }) => database === name));
 }
 
 function waitRows(
@@ -87,7 +91,7 @@ export async function slowLeaderTable(): Promise<string> {
         'what happens': i === 0 ? loadScenario(`databases/${name}`).title : '',
         'what is seen': rowLabel,
         ...Object.fromEntries(
-          Object.entries(DATABASES).map(([database, { label }]) => {
+          databasesIn(all).map(([database, { label }]) => {
             const runs = all.filter((run) => run.scenario === name && run.database === database);
             return [label, runs.length === 0 ? null : formatCell(runs)];
           }),
