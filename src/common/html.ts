@@ -24,7 +24,7 @@ function toHtml(value: Interpolation): string {
   return typeof value === 'object' ? value.map(toHtml).join('') : escapeHtml(String(value));
 }
 
-export function htmlPage(title: string, head: Html, body: Html): string {
+export function htmlPage(title: string, head: Html, body: Html, moreStyle = ''): string {
   return html`<!doctype html>
 <html lang="en">
 <head>
@@ -33,7 +33,7 @@ export function htmlPage(title: string, head: Html, body: Html): string {
 ${head}
 <title>${title}</title>
 <link rel="icon" href="data:,">
-<style>${new Html(STYLE)}</style>
+<style>${new Html(STYLE + moreStyle)}</style>
 </head>
 <body>
 ${body}

@@ -12,7 +12,6 @@ article p, figcaption, .note, summary, footer { color: var(--muted); font-size: 
 footer { margin: 3rem 0; }
 figure { margin: .5rem 0; }
 img { max-width: 100%; }
-.found, #found h2 { font-size: 1.3rem; font-weight: 600; }
 .figures { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 26rem), 1fr)); gap: 2rem; }
 article { min-width: 0; max-width: 32rem; }
 #figures article:first-child:nth-last-child(odd) { grid-column: 1 / -1; }
@@ -41,7 +40,7 @@ th[aria-sort="descending"] button::after { content: " ▼"; }
 @page { margin: 15mm; }
 @media print {
   :root { color-scheme: light; }
-  nav, .tools, details, select, #runs, #over-time { display: none; }
+  nav, .tools, details, select, #runs { display: none; }
   html { font-size: 8pt; }
   body { max-width: none; padding: 0; font-size: 1rem; }
   .figures { display: block; columns: 2; column-gap: 8mm; }

@@ -15,7 +15,6 @@ const { DuckDBDecimalValue, DuckDBTimestampTZValue, DuckDBTimestampValue, Statem
 const MAX_ROWS = 1_000_000;
 
 export interface ExplorerData extends FlatCounts, Dataset {
-  readonly title: string;
   /** Runs a query, until `signal` aborts. @throws UserError if it is not a single SELECT, or if DuckDB refuses it */
   select(sql: string, signal?: AbortSignal): Promise<Tabular>;
 }
@@ -30,11 +29,10 @@ export async function openExplorerData(
   const data = await openTables(folder, async (duck, path, format, queue) => {
     const prepare = await defineResults(duck, path, format, database);
     await prepare('estimates');
-    const { resources, title } = await readDataPackage(path);
+    const { resources } = await readDataPackage(path);
     const counts = await createFlatTables(duck, maxOperations);
     additions = {
       ...counts,
-      title: database ? `${title} (only ${database})` : title,
       select: (sql, signal) => queue.enqueue(async () => select(duck, await prepare(sql)), signal),
     };
     const files = resources.map((one) => join(path, one.path));

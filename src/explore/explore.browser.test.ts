@@ -108,15 +108,15 @@ test('a menu filters the operations', async () => {
   assert.equal(numberIn(await waitForStableCount(page)), writes![0]);
 });
 
-test('the page shows the figures and events of the chosen run', async () => {
-  const found = page.locator('#found');
-  await found.filter({ hasText: /(downtime|no answer for) .* in one run/ }).waitFor();
-  const run = await page.locator('#run').inputValue();
-  assert.match(run, /crash|pause|stop|cut/, 'it opens on a run whose leader was lost');
-  await page.locator('#events td', { hasText: 'fault_injected' }).waitFor();
-  await page.locator('#run').selectOption('baseline-trixie-w9-t1');
-  await found.filter({ hasText: 'Without a fault' }).waitFor();
-  await page.locator('#events td', { hasText: 'fault_injected' }).waitFor({ state: 'detached' });
+test('the server has the page of the report, and sends a run with its figures when it is asked for', async () => {
+  assert.match((await page.locator('#found').textContent())!, /(downtime|no answer for) .* in one run/);
+  await page.locator('#run').selectOption('pause-leader-trixie-w9-t2');
+  await page.getByText('Events and downloads of pause-leader-trixie-w9-t2').click();
+  assert.match(page.url(), /\?token=.*#run=pause-leader-trixie-w9-t2$/);
+  await page.locator('.run td', { hasText: 'fault_injected' }).waitFor();
+  await page.locator('.run figcaption', { hasText: 'Freeze of the leader' }).first().waitFor();
+  await page.locator('#runs').getByRole('link', { name: 'baseline-trixie-w9-t1' }).waitFor();
+  assert.deepEqual(troubles, []);
 });
 
 test('an SQL query gives rows, a CSV file and a figure with its spec', async () => {
@@ -132,7 +132,7 @@ test('an SQL query gives rows, a CSV file and a figure with its spec', async () 
   await page.waitForSelector('#drawn svg');
   const spec = JSON.parse(await downloaded(page.locator('main'), 'Save the figure’s spec (.vl.json)'));
   assert.match(spec.$schema ?? '', /vega-lite/);
-  assert.equal(await page.title(), 'Explore: A made-up dataset');
+  assert.equal(await page.title(), 'dqlite under faults: synthetic');
   assert.deepEqual(troubles, []);
 });
 

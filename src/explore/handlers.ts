@@ -4,15 +4,20 @@ import { UserError } from '../common/errors.js';
 import { figures } from '../figures/index.js';
 import { plot } from '../notebook/plot.js';
 import type { PlotOptions } from '../notebook/plot-options.js';
+import { reportSections } from '../report/content.js';
 import { type PageFigure, prepareFigure } from '../report/page-figure.js';
+import { runViews } from '../report/run-view.js';
 import type { Tabular } from '../report/tabular.js';
-import { orEmpty } from '../results/core/query.js';
+import { cached } from '../results/core/query.js';
 import { leftOutWarning } from '../results/derived/left-out.js';
-import { exampleRuns } from '../results/runs/examples.js';
 import type { ExplorerData } from './database.js';
 
 /** The page shows or draws at most this many rows of a query. CSV downloads have no such limit, nor do requests that set `allRows`. */
 const MAX_ROWS = 5_000;
+/** A run with more requests is thinned. */
+const MAX_RUN_REQUESTS = 100_000;
+
+const sectionsOf = cached((data) => reportSections(data as ExplorerData));
 
 type Handler = (
   data: ExplorerData,
@@ -43,12 +48,10 @@ const HANDLERS: Record<string, Handler> = {
     if ('missing' in drawing) throw new UserError(`there is nothing to draw: ${drawing.missing}`);
     return drawing.spec;
   },
-  '/run': async (data, { run: requested }) => {
-    const [run] = requested
-      ? [requested]
-      : await orEmpty(exampleRuns(data).then(({ main }) => [main.run_id]));
+  '/sections': sectionsOf,
+  '/run': async (data, { run = '' }) => (await runViews(data, [run], MAX_RUN_REQUESTS))[0],
+  '/figures': async (data, { run = '' }) => {
     const runFigures: PageFigure[] = [];
-    if (run === undefined) return runFigures;
     // a renamed figure is also listed under its old name, with `drawnAs`. That entry is skipped, or the figure would appear twice
     for (const figure of figures.filter(({ ofRun, drawnAs }) => ofRun && !drawnAs))
       runFigures.push(...(await prepareFigure(data, figure, run)));

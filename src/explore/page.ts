@@ -1,8 +1,10 @@
 import { counted } from '../common/counted.js';
-import { Html, html, htmlPage } from '../common/html.js';
+import { Html, html } from '../common/html.js';
 import type { FlatCounts } from '../dataset/flat.js';
 import type { Spec } from '../figures/parts/figure.js';
 import { resolveColours, themeConfig } from '../render/theme.js';
+import { renderPage } from '../report/page.js';
+import type { ExplorerData } from './database.js';
 
 /** The page may only contact this server. Vega needs `unsafe-eval`, because it compiles its expressions. */
 export const CONTENT_SECURITY_POLICY =
@@ -10,25 +12,18 @@ export const CONTENT_SECURITY_POLICY =
 
 export const SCRIPT_PATH = '/explore.js';
 
-export function explorerPage({ title, ...counts }: FlatCounts & { title: string }, warning = ''): string {
+/** Returns the page of the dataset, with the sections that need SQL. */
+export function explorerPage(data: ExplorerData, warning = ''): Promise<string> {
   const chartTypes = 'bar point line area boxplot tick'
     .split(' ')
     .map((one) => html`<option>${one}</option>`);
-  const body = html`<header>
-<h1>${title}</h1>
-<p>${describeOperations(counts)} Drag over a chart or click a bar to filter the other charts. To undo the filter, click an empty part of the chart.</p>
-${warning ? html`<p role="alert">${warning.trim()}</p>\n` : ''}<p id="page-error" role="alert"></p>
-</header>
-<main>
-<p class="found" id="found"></p>
-<p><label>Run <select id="run"></select></label></p>
-<div class="figures" id="run-figures"></div>
-<div id="events"></div>
-<h2>All runs</h2>
+  const more = html`<section id="all"><h2>All requests</h2>
+<p class="note">${describeOperations(data)} Drag over a chart or click a bar to filter the other charts. To undo the filter, click an empty part of the chart.</p>
 <p class="tools" id="filters"></p>
-<p class="tools"><output id="count">…</output> <button type="button" id="reset">Show all again</button></p>
+<p class="tools"><output id="count">…</output> <button type="button" id="reset">Show all again</button> <select id="run" aria-label="Open one of their runs"></select></p>
 <div class="figures" id="overview"></div>
-<h2 id="own">Your own query</h2>
+</section>
+<section id="own"><h2>Your own query</h2>
 <p>Write SQL for DuckDB. The table <code>ops</code> has the operations in the charts, and <code>marks</code> has the events of runs. You can also use every table of the dataset, such as <code>runs</code> and <code>impact</code>.</p>
 <textarea id="sql" rows="6" spellcheck="false" aria-label="SQL"></textarea>
 <p class="tools"><button type="button" id="ask">Run (Ctrl+Enter)</button><button type="button" id="stop" disabled>Stop</button>
@@ -38,10 +33,10 @@ ${warning ? html`<p role="alert">${warning.trim()}</p>\n` : ''}<p id="page-error
 <p id="problem" role="alert"></p>
 <div class="drawing" id="drawn"></div>
 <div id="answer"></div>
-</main>
-<script type="application/json" id="specs">${new Html(JSON.stringify(CHARTS))}</script>
+</section>`;
+  const scripts = html`<script type="application/json" id="specs">${new Html(JSON.stringify(CHARTS))}</script>
 <script type="module" src="${SCRIPT_PATH}"></script>`;
-  return htmlPage(`Explore: ${title}`, html``, body);
+  return renderPage(data, { warning, more, scripts, footer: 'This page is served by your own machine.' });
 }
 
 function describeOperations({ operations, every, runs, summarised }: FlatCounts): Html {

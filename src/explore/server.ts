@@ -14,7 +14,7 @@ import { CONTENT_SECURITY_POLICY, explorerPage, SCRIPT_PATH } from './page.js';
 export async function serve(data: ExplorerData, port = 0, warning = '') {
   const token = randomBytes(24).toString('base64url');
   const script = await bundleScript('dist/src/explore/browser/main.js');
-  const site = { data, page: explorerPage(data, warning), script, token };
+  const site = { data, page: await explorerPage(data, warning), script, token };
   const server = createServer((request, response) => {
     respond(site, request, response).catch((error: Error) => {
       if (request.socket.destroyed) return; // the query was interrupted, because nobody waits for it

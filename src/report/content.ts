@@ -9,45 +9,36 @@ import { missingWords } from '../figures/parts/impact-words.js';
 import { commaList, evidenceWords, faultWords, severityWords } from '../figures/parts/words.js';
 import { cellText, type FindingsRow } from '../findings/table.js';
 import { FINDINGS_TABLES } from '../findings/tables.js';
-import { databasesOf } from '../results/core/one-database.js';
 import { orEmpty } from '../results/core/query.js';
 import { isStated } from '../results/core/setting.js';
 import { impactByRun } from '../results/derived/impacts.js';
 import { summary } from '../results/derived/summary.js';
 import { evidenceByRun } from '../results/runs/evidence.js';
-import { exampleRuns } from '../results/runs/examples.js';
-import { allRuns, leaderlessRuns, runsWithTimeline } from '../results/runs/run.js';
+import { allRuns, leaderlessRuns } from '../results/runs/run.js';
 import { ANY_REQUEST } from '../vocabulary/attempts.js';
-import { isStack, releaseLabels } from '../vocabulary/databases.js';
+import { releaseLabels } from '../vocabulary/databases.js';
 import { NO_LEADER } from '../vocabulary/events.js';
 import { type PageFigure, prepareFigure } from './page-figure.js';
 import { type Tabular, toTabular } from './tabular.js';
 
-/** A section of a report. It has figures, a table, or runs from which the reader chooses one. */
+/** A section of the page below its answer. It has figures or a table. */
 export interface Section {
   readonly id: string;
   readonly title: string;
   readonly about?: string;
   readonly figures?: readonly PageFigure[];
   readonly table?: Tabular;
-  readonly runs?: readonly PageFigure[];
 }
 
 /** The names of the figures in the section “Throughput and latency”. */
 const MAIN = ['baseline', 'leader-throughput', 'leader-latency', 'follower-throughput', 'follower-latency'];
 const DETAIL_TABLES = ['faults', 'severities', 'writes', 'claims'] as const;
-/** The figure that opens the report, and that the section “Single runs” draws for each run. */
-const RUN_FIGURE = 'every-request';
-/** The figure that compares databases, releases or settings. */
-const SYSTEMS_FIGURE = 'databases';
-/** How many runs “Single runs” offers besides the worst. More would take long to draw, and make the file large. */
-const MAX_RUNS = 60;
 
 /** Returns the sections of a report, without those for which the dataset has no data. Calls `onBroken` if a figure throws. */
 export async function reportSections(data: Dataset, onBroken?: () => void): Promise<Section[]> {
-  const prepareOrLeaveOut = (figure: Figure, run?: string) =>
-    prepareFigure(data, figure, run).catch((error: Error) => {
-      say(`error: ${figure.name}${run ? ` of run ${run}` : ''} could not be drawn: ${error.message}`);
+  const prepareOrLeaveOut = (figure: Figure) =>
+    prepareFigure(data, figure).catch((error: Error) => {
+      say(`error: ${figure.name} could not be drawn: ${error.message}`);
       onBroken?.();
       return [];
     });
@@ -55,43 +46,25 @@ export async function reportSections(data: Dataset, onBroken?: () => void): Prom
   for (const figure of figures.filter(({ drawnAs }) => !drawnAs))
     pageFigures.push(...(await prepareOrLeaveOut(figure)));
   const isMain = ({ name }: PageFigure) => MAIN.includes(name);
-  const isRunFigure = ({ name }: PageFigure) => name === RUN_FIGURE;
-  const comparesSystems = ({ name }: PageFigure) => name === SYSTEMS_FIGURE;
-  const runs: PageFigure[] = [];
-  const runFigure = figures.find(({ name }) => name === RUN_FIGURE)!;
-  const first = await orEmpty(exampleRuns(data).then(({ main, worst }) => [main.run_id, worst.run_id]));
-  for (const run of new Set([...first, ...(await runsWithTimeline(data, MAX_RUNS))]))
-    runs.push(...(await prepareOrLeaveOut(runFigure, run)));
   const tableSection = async (id: keyof typeof FINDINGS_TABLES): Promise<Section> => {
     const { title, about, rows } = FINDINGS_TABLES[id];
     const textRows = (await orEmpty<FindingsRow>(rows(data))).map(withTextCells);
     return { id, title, about: adaptCommands(about), table: toTabular(textRows) };
   };
-  const [database, ...otherDatabases] = await databasesOf(data);
-  const hasOnlyOneStack = database && isStack(database) && otherDatabases.length === 0;
   const sections: Section[] = [
-    ...pageFigures
-      .filter(isRunFigure)
-      .map((one) => ({ id: 'found', title: one.caption, figures: [{ ...one, caption: '' }] })),
-    {
-      id: 'systems',
-      title: hasOnlyOneStack ? 'The cost of each fault' : 'Systems compared',
-      figures: pageFigures.filter(comparesSystems),
-    },
     await tableSection('recovery'),
     { id: 'figures', title: 'Throughput and latency', figures: pageFigures.filter(isMain) },
     await tableSection('consistency'),
     {
       id: 'more',
       title: pageFigures.some(isMain) ? 'More figures' : 'Figures',
-      figures: pageFigures.filter((one) => !isMain(one) && !isRunFigure(one) && !comparesSystems(one)),
+      figures: pageFigures.filter((one) => !isMain(one)),
     },
-    { id: 'over-time', title: 'Single runs', runs },
     ...(await Promise.all(DETAIL_TABLES.map(tableSection))),
     { id: 'runs', title: 'Every run', about: RUNS_NOTE, table: toTabular(await runTableRows(data)) },
     await tableSection('setting'),
   ];
-  return sections.filter((one) => (one.figures ?? one.runs ?? one.table!.rows).length > 0);
+  return sections.filter((one) => (one.figures ?? one.table!.rows).length > 0);
 }
 
 const RUNS_NOTE =

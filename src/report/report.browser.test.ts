@@ -1,12 +1,11 @@
 import assert from 'node:assert/strict';
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
-import { chromium, type Page } from 'playwright-core';
-import { afterAll, beforeAll, test } from 'vitest';
-import { openDataset } from '../results/core/open.js';
-import { chromiumPath } from '../tools/testing/chromium.js';
+import { test } from 'vitest';
+import { withDataset } from '../results/core/open.js';
+import { afterFile } from '../tools/testing/after-file.js';
+import { temporaryFolder } from '../tools/testing/made-up-runs.js';
+import { type PageInBrowser, pageInBrowser } from '../tools/testing/page-in-browser.js';
 import { writeSyntheticDataset } from '../tools/testing/synthetic-dataset.js';
 import { renderReport } from './report.js';
 
@@ -14,16 +13,15 @@ const EVIL = `<script>document.title = 'owned'</script>`;
 const DESK = { width: 1440, height: 900 };
 const PHONE = { width: 390, height: 800 };
 
-let made: ReportInBrowser;
-let page: Page;
-let troubles: string[];
-beforeAll(async () => {
-  made = await reportInBrowser(EVIL);
-  ({ page, troubles } = await made.open(DESK));
-});
-afterAll(() => made?.remove());
+const made = await syntheticReport(EVIL);
+const { page, troubles } = await made.open({ viewport: DESK });
 
-test('every figure is drawn without an error, and no request leaves the page', async () => {
+test('every figure is drawn when it comes into sight, without an error, and no request leaves the page', async () => {
+  assert.equal(await page.locator('#more .drawing svg').count(), 0);
+  for (const drawing of await page.locator('.drawing').all()) {
+    await drawing.scrollIntoViewIfNeeded();
+    await drawing.locator('svg text').first().waitFor({ state: 'attached' });
+  }
   const marks = await page.$$eval('.drawing', (all) =>
     all.map((one) => one.querySelectorAll('svg path, svg text').length),
   );
@@ -31,10 +29,12 @@ test('every figure is drawn without an error, and no request leaves the page', a
   assert.deepEqual(troubles, []);
 });
 
-test('the report begins with a single run, and the five plots of throughput and latency', async () => {
-  const titles = await page.locator('main section:not(#systems) h3').allTextContents();
-  assert.deepEqual(titles.slice(0, 6), [
-    'Every request, by how long it took',
+test('the page of one database begins with single runs, and its first figures are the five plots of throughput and latency', async () => {
+  assert.equal(await page.locator('main > section').first().getAttribute('id'), 'viewer');
+  assert.match((await page.locator('#found').textContent())!, /no answer for .* in one run/);
+  assert.equal(await page.locator('.timeline svg').count(), 3);
+  const titles = await page.locator('article h3').allTextContents();
+  assert.deepEqual(titles.slice(0, 5), [
     'Throughput and latency without a fault',
     'Throughput with a fault on the leader',
     'Latency with a fault on the leader',
@@ -58,15 +58,10 @@ test('hovering over a mark shows its values', async () => {
   for (const field of [/label\s+\w/, /value\s+\d/]) assert.match(text, field);
 });
 
-test('the reader can choose a run', async () => {
-  const run = page.getByRole('combobox', { name: 'Run' });
-  await run.selectOption('pause-leader-trixie-w9-t1');
-  await page.locator('#over-time figcaption', { hasText: 'Freeze of the leader' }).waitFor();
-  await page.locator('#over-time svg').waitFor();
-  await page.locator('#over-time article').first().getByText('Data', { exact: true }).click();
-  // the table has a row for each request. The page makes it shortly after the click
-  const rows = page.locator('#over-time article:first-of-type tbody tr');
-  await rows.nth(100).waitFor({ state: 'attached' });
+test('the table of all runs opens a run', async () => {
+  await page.locator('#runs').getByRole('link', { name: 'pause-leader-trixie-w9-t2' }).click();
+  await page.locator('.run summary', { hasText: 'pause-leader-trixie-w9-t2' }).waitFor();
+  assert.match((await page.locator('.run h3').textContent())!, /^Freeze, leader/);
 });
 
 test('a table can be searched, and sorted by a click on a heading', async () => {
@@ -84,7 +79,7 @@ test('a table can be searched, and sorted by a click on a heading', async () => 
 
 test('each figure can be saved as SVG, and its data as CSV with the run of each row', async () => {
   // an offline browser refuses downloads, even of data that the page itself holds
-  const { page } = await made.open(DESK, false);
+  const { page } = await made.open({ viewport: DESK, offline: false });
   const recovery = page.locator('article', {
     has: page.getByText('Failover time and downtime when the leader is lost'),
   });
@@ -104,11 +99,9 @@ test('each figure can be saved as SVG, and its data as CSV with the run of each 
 });
 
 test('the report fits on a phone, and charts have names for screen readers', async () => {
-  const phone = await made.open(PHONE);
+  const phone = await made.open({ viewport: PHONE });
   assert.equal(await phone.page.evaluate(() => document.documentElement.scrollWidth), PHONE.width);
-  const names = await phone.page.$$eval('.drawing', (all) =>
-    all.map((one) => one.getAttribute('aria-label')),
-  );
+  const names = await page.$$eval('.drawing', (all) => all.map((one) => one.getAttribute('aria-label')));
   assert.ok(names.every(Boolean), names.join());
   assert.deepEqual(phone.troubles, []);
   await phone.page.close();
@@ -125,53 +118,19 @@ test('charts are dark only on a dark screen', async () => {
 });
 
 test('the report has at most twelve printed pages, and is a small file', async () => {
+  const { page } = await made.open({ viewport: DESK });
   const pdf = (await page.pdf({ format: 'A4' })).toString('latin1');
+  assert.equal(await page.locator('.drawing:not(:has(svg text))').count(), 0, 'printing draws all figures');
   const pages = pdf.match(/\/Type \/Page\b/g)!.length;
   assert.ok(pages > 2 && pages <= 12, `${pages} pages`);
   assert.ok((await readFile(made.file)).length < 5e6);
 });
 
-/** The report of a synthetic dataset, in a browser. */
-interface ReportInBrowser {
-  file: string;
-  /** Opens the report. `troubles` collects errors of the page, and requests to other addresses. */
-  open(
-    viewport: { width: number; height: number },
-    offline?: boolean,
-  ): Promise<{ page: Page; troubles: string[] }>;
-  remove(): Promise<void>;
-}
-
 /** @param scenario a name to use in place of `memory-follower` */
-async function reportInBrowser(scenario: string): Promise<ReportInBrowser> {
-  const folder = await mkdtemp(join(tmpdir(), 'report-'));
+async function syntheticReport(scenario: string): Promise<PageInBrowser> {
+  const folder = temporaryFolder(afterFile);
   await writeSyntheticDataset(folder, { operations: 60_000 });
   const runs = join(folder, 'runs.csv');
   await writeFile(runs, (await readFile(runs, 'utf8')).replaceAll(',memory-follower,', `,"${scenario}",`));
-  const data = await openDataset(folder);
-  const file = join(folder, 'report.html');
-  await writeFile(file, await renderReport(data).finally(() => data.close()));
-  const browser = await chromium.launch({ executablePath: chromiumPath(), args: ['--no-sandbox'] });
-  return {
-    file,
-    async open(viewport, offline = true) {
-      const context = await browser.newContext({ viewport, offline, acceptDownloads: true });
-      const page = await context.newPage();
-      const troubles: string[] = [];
-      page.on('console', (message) => {
-        if (['error', 'warning'].includes(message.type())) troubles.push(message.text());
-      });
-      page.on('pageerror', (error) => troubles.push(String(error)));
-      page.on('request', (request) => {
-        if (!/^(file|data|blob):/.test(request.url())) troubles.push(`request: ${request.url()}`);
-      });
-      await page.goto(pathToFileURL(file).href);
-      await page.waitForSelector('html[data-drawn=yes]', { state: 'attached' });
-      return { page, troubles };
-    },
-    async remove() {
-      await browser.close();
-      await rm(folder, { recursive: true, force: true });
-    },
-  };
+  return pageInBrowser(afterFile, await withDataset(folder, renderReport));
 }

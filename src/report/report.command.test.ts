@@ -1,45 +1,30 @@
 import assert from 'node:assert/strict';
 import { test, vi } from 'vitest';
+import everyRequest from '../figures/every-request.js';
 import { afterFile } from '../tools/testing/after-file.js';
 import { openClientDataset, openDatasetOfLoads } from '../tools/testing/open-client.js';
 import { reportSections } from './content.js';
-import { reportTitle, summaryOfRuns } from './report.js';
+import { renderReport } from './report.js';
+import { reportTitle, summaryOfRuns } from './summary.js';
 
 const sections = await reportSections(await openClientDataset(afterFile));
 
 test('a report has no empty sections', () => {
   const ids = sections.map(({ id }) => id);
-  assert.deepEqual(ids.slice(0, 4), ['found', 'recovery', 'figures', 'consistency']);
+  assert.deepEqual(ids.slice(0, 4), ['recovery', 'figures', 'consistency', 'more']);
   assert.ok(!ids.includes('claims'), 'there is no run of the 2022 benchmark');
-  for (const { id, figures, runs, table } of sections)
-    assert.ok((figures ?? runs ?? table!.rows).length > 0, id);
+  for (const { id, figures, table } of sections) assert.ok((figures ?? table!.rows).length > 0, id);
 });
 
-test('the first single run is the one in which clients waited longest, and no run is there twice', () => {
-  const runs = sections.find(({ id }) => id === 'over-time')!.runs!.map(({ run }) => run!);
-  assert.match(runs[0]!, /-leader/);
-  assert.ok(runs.length > 3);
-  assert.equal(new Set(runs).size, runs.length);
-});
-
-test('a run that cannot be drawn is named and left out, and the report keeps the other runs', async (t) => {
-  const data = await openDatasetOfLoads(t, {
-    broken: { run: { scenario: 'broken' } },
-    whole: { run: { scenario: 'whole' } },
-  });
-  const query = data.query.bind(data);
-  vi.spyOn(data, 'query').mockImplementation((...[sql, values = {}]: Parameters<typeof query>) =>
-    'run' in values && /broken/.test(String(values.run))
-      ? Promise.reject(new Error('out of memory'))
-      : query(sql, values),
-  );
+test('a figure that cannot be drawn is named and left out, and the page keeps the others', async (t) => {
+  const data = await openDatasetOfLoads(t, { whole: { run: { scenario: 'whole' } } });
+  vi.spyOn(everyRequest, 'query').mockRejectedValue(new Error('out of memory'));
   const stderr = vi.spyOn(process.stderr, 'write').mockImplementation(() => true);
   const onBroken = vi.fn();
-  const { runs } = (await reportSections(data, onBroken)).find(({ id }) => id === 'over-time')!;
-  assert.match(runs!.map(({ run }) => run).join(), /^[^,]*whole$/);
+  assert.match(await renderReport(data, onBroken), /id="block\/run\/\S*whole"/);
   const said = stderr.mock.calls.map(([text]) => text).join('');
-  assert.match(said, /^error: every-request of run \S*broken could not be drawn: out of memory$/m);
-  assert.ok(onBroken.mock.calls.length > 0);
+  assert.match(said, /^error: every-request could not be drawn: out of memory$/m);
+  assert.equal(onBroken.mock.calls.length, 1);
 });
 
 test('the table of all runs has throughput and verdicts', () => {

@@ -1,91 +1,43 @@
-import { basename } from 'node:path';
-import { capitalize } from '../common/capitalize.js';
-import { counted } from '../common/counted.js';
-import { Html, html, htmlPage } from '../common/html.js';
+import { gzipSync } from 'node:zlib';
+import { Html, html } from '../common/html.js';
 import type { Dataset } from '../dataset/open.js';
-import type { Row } from '../dataset/schema.js';
-import { lostWritesWords } from '../figures/parts/impact-words.js';
-import { isDisturbed } from '../findings/setting.js';
-import { impactByRun, type RunImpact } from '../results/derived/impacts.js';
+import { storedRequests } from '../results/runs/over-time.js';
 import { allRuns } from '../results/runs/run.js';
-import { databaseLabels, isStack } from '../vocabulary/databases.js';
-import { hasFlag } from '../vocabulary/flags.js';
-import { reportSections, type Section } from './content.js';
+import { reportSections } from './content.js';
+import { renderPage } from './page.js';
+import { runViews } from './run-view.js';
 import { bundleScript } from './script.js';
 
 /** The content security policy of the page. It allows only what the file itself contains, so that the page sends no requests. */
 const POLICY =
   "default-src 'none'; script-src 'unsafe-inline' 'unsafe-eval'; style-src 'unsafe-inline'; img-src data: blob:";
 
+/** A request takes about 4 bytes of the file. Its runs share this number of requests, within the limits for one run. */
+const MAX_REQUESTS = 1_500_000;
+const MAX_RUN_REQUESTS = 25_000;
+const MIN_RUN_REQUESTS = 2_500;
+/** So many runs are read at once. */
+const BATCH_RUNS = 150;
+
+/** Returns the page as one file that works alone. Calls `onBroken` if a figure cannot be drawn. */
 export async function renderReport(data: Dataset, onBroken?: () => void): Promise<string> {
-  const runs = await allRuns(data);
-  const sections = await reportSections(data, onBroken);
-  const title = reportTitle(runs, data.folder);
-  // escaped, so that no text in the data can end the script element
-  const content = new Html(JSON.stringify(sections).replaceAll('<', '\\u003c'));
-  const head = html`<meta http-equiv="Content-Security-Policy" content="${POLICY}">`;
-  const body = html`<header>
-<h1>${title}</h1>
-<p>${summaryOfWrites([...(await impactByRun(data)).values()])} ${summaryOfRuns(runs)} ${summaryOfVerdicts(sections, runs)}</p>
-<nav aria-label="Contents">${sections.map(({ id, title }) => html`<a href="#${id}">${title}</a> `)}</nav>
-</header>
-<main>
-${sections.map(
-  ({ id, title, about = '' }) =>
-    html`<section id="${id}"><h2>${title}</h2><p class="note">${withCodeTags(about)}</p></section>\n`,
-)}</main>
-<footer>Made by dqlite-reliability. This file works offline, and sends no requests.</footer>
-<script type="application/json" id="content">${content}</script>
-<script type="module">${new Html(await bundleScript('dist/src/report/browser/main.js'))}</script>`;
-  return htmlPage(title, head, body);
+  const ids = (await allRuns(data)).map(({ run_id }) => run_id);
+  const share = Math.floor(MAX_REQUESTS / (await storedRequests(data)).size);
+  const maxRequests = Math.min(MAX_RUN_REQUESTS, Math.max(MIN_RUN_REQUESTS, share));
+  const blocks = [block('sections', await reportSections(data, onBroken))];
+  for (let from = 0; from < ids.length; from += BATCH_RUNS)
+    for (const view of await runViews(data, ids.slice(from, from + BATCH_RUNS), maxRequests))
+      blocks.push(block(`run/${encodeURIComponent(view.id)}`, view));
+  const script = new Html(await bundleScript('dist/src/report/browser/main.js'));
+  return renderPage(data, {
+    head: html`<meta http-equiv="Content-Security-Policy" content="${POLICY}">`,
+    footer: 'This file works offline, and sends no requests.',
+    scripts: html`${blocks}<script type="module">${script}</script>`,
+  });
 }
 
-/** Names the databases and the campaigns, or the dataset's folder if all campaigns have a default name. */
-export function reportTitle(
-  runs: readonly (Pick<Row<'runs'>, 'campaign'> & Partial<Row<'runs'>>)[],
-  folder: string,
-): string {
-  const campaigns = new Set(
-    runs.map(({ campaign }) => campaign).filter((name) => name !== 'campaign' && name !== 'imported'),
-  );
-  return `${databaseLabels(runs)} under faults: ${[...campaigns].sort().join(', ') || basename(folder)}`;
-}
-
-function withCodeTags(text: string): Html {
-  return html`${text.split('`').map((part, i) => (i % 2 === 0 ? part : html`<code>${part}</code>`))}`;
-}
-
-function summaryOfWrites(impacts: readonly RunImpact[]): string {
-  const words = lostWritesWords(impacts);
-  return words ? `${capitalize(words)}.` : '';
-}
-
-function summaryOfVerdicts(sections: readonly Section[], runs: readonly Row<'runs'>[]): string {
-  const table = sections.find(({ id }) => id === 'consistency')?.table;
-  if (!table) return '';
-  const sum = (column: string) =>
-    table.rows.reduce((total, row) => total + Number(row[table.names.indexOf(column)] ?? 0), 0);
-  const judgedRuns = sum('valid') + sum('invalid');
-  if (judgedRuns === 0) return '';
-  const share = `${sum('invalid')} of ${counted(judgedRuns, 'run')}`;
-  // a stack may promise so little that a run with stale reads is valid
-  return runs.some(isStack)
-    ? `What the system promises was broken in ${share}.`
-    : `Clients saw inconsistent data in ${share}.`;
-}
-
-/** Says how many runs there are, and warns if the machine was busy during most of them, or if the load fell behind in any. */
-export function summaryOfRuns(runs: readonly Pick<Row<'runs'>, 'scenario' | 'run_flags'>[]): string {
-  const scenarios = new Set(runs.map(({ scenario }) => scenario)).size;
-  const busyRuns = runs.filter(isDisturbed).length;
-  const warning =
-    busyRuns > runs.length / 2
-      ? ` The times may be too long, because other programs used the CPU during ${counted(busyRuns, 'run')}.`
-      : '';
-  const lateRuns = runs.filter((run) => hasFlag(run, 'load_behind')).length;
-  const lag =
-    lateRuns > 0
-      ? ` The load itself fell behind in ${counted(lateRuns, 'run')}, which adds to the latencies.`
-      : '';
-  return `${counted(runs.length, 'run')} of ${counted(scenarios, 'scenario')}.${warning}${lag}`;
+/** A page that is opened as a file cannot fetch other files. So it holds its data as compressed text, and unpacks what the reader asks for. */
+function block(name: string, content: unknown): Html {
+  const text = gzipSync(JSON.stringify(content)).toString('base64');
+  return html`<script type="application/gzip" id="block/${name}">${text}</script>\n`;
 }

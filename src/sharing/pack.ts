@@ -12,8 +12,11 @@ import { copyForSharing } from './copy-for-sharing.js';
 import { documentsOf } from './documents/documents.js';
 import { requireValid } from './verify/verify.js';
 
+/** Makes a document about the dataset in a folder. */
+type Writer = (folder: string) => Promise<string>;
+
 /** Packs a dataset into a tar file. The same dataset gives the same bytes. */
-export async function pack(folder: string, file: string, makeReadme: (folder: string) => Promise<string>) {
+export async function pack(folder: string, file: string, makeReadme: Writer, makePage?: Writer) {
   const isCompressed = /\.(tar\.gz|tgz)$/i.test(file);
   if (!isCompressed && /\.(zip|gz|xz|bz2|zst|7z|rar)$/i.test(file))
     throw new UserError(`${file}: expected a name that ends in .tar or .tar.gz`);
@@ -24,7 +27,7 @@ export async function pack(folder: string, file: string, makeReadme: (folder: st
     const copy = join(temporary, 'copy');
     const dataPackage = await copyForSharing(folder, copy);
     const tables = [PACKAGE_FILE, ...dataPackage.resources.map(({ path }) => path)];
-    const documents = documentsOf(copy, dataPackage, await makeReadme(folder));
+    const documents = documentsOf(copy, dataPackage, await makeReadme(folder), await makePage?.(folder));
     const rootFolder = /^[a-z0-9][a-z0-9._-]*$/.test(dataPackage.name) ? dataPackage.name : 'dataset';
     // people may repack the files as .zip, which has no dates before 1980
     const mtime = new Date(Math.max(Date.parse(dataPackage.created) || 0, Date.UTC(1980, 0, 2)));

@@ -11,7 +11,7 @@ import { createDataset } from '../dataset/create.js';
 import { type DataPackage, parseDataPackage, README_FILE } from '../dataset/datapackage.js';
 import { PACKAGE_FILE } from '../dataset/files.js';
 import { type ArchiveEntry, entriesOf } from './archive-entries.js';
-import { DOCUMENTS } from './documents/documents.js';
+import { DOCUMENTS, PAGE_FILE } from './documents/documents.js';
 import { describeProblems } from './verify/problem.js';
 import { verify } from './verify/verify.js';
 
@@ -69,7 +69,8 @@ function checkedName(file: string, entry: ArchiveEntry, root: string, descriptio
   const resource = description.resources.find((one) => one.path === name);
   if (resource && size > resource.bytes)
     throw refusal(`${name}: has ${size} bytes, but ${PACKAGE_FILE} says ${resource.bytes}`);
-  if (resource) return name;
+  // the page grows with the dataset, so only the limit of the whole archive holds for it
+  if (resource || name === PAGE_FILE) return name;
   if (![PACKAGE_FILE, ...DOCUMENTS].includes(name))
     throw refusal(`${PACKAGE_FILE} does not list the file "${name}"`);
   requireSmall(file, entry);
@@ -119,11 +120,14 @@ function requireSmall(file: string, entry: ArchiveEntry): void {
 
 /** Checks the README and the other `DOCUMENTS` that `pack` adds to a dataset. Very old archives have none, and a folder that was never packed has at most a README. */
 async function checkDocuments(file: string, folder: string): Promise<void> {
-  const present = DOCUMENTS.filter((name) => existsSync(join(folder, name)));
+  const present = [...DOCUMENTS, PAGE_FILE].filter((name) => existsSync(join(folder, name)));
   if (present.every((name) => name === README_FILE)) return;
-  const missing = DOCUMENTS.find((name) => !present.includes(name));
+  const sums = present.includes('SHA256SUMS')
+    ? (await readFile(join(folder, 'SHA256SUMS'), 'utf8')).split('\n')
+    : [];
+  const hadPage = sums.some((line) => line.endsWith(`  ${PAGE_FILE}`));
+  const missing = [...DOCUMENTS, ...(hadPage ? [PAGE_FILE] : [])].find((name) => !present.includes(name));
   if (missing) throw new UserError(`${file} is incomplete: ${missing} is missing. Get the original archive`);
-  const sums = (await readFile(join(folder, 'SHA256SUMS'), 'utf8')).split('\n');
   for (const name of present) {
     const { sha256 } = await checksum(join(folder, name));
     if (name !== 'SHA256SUMS' && !sums.includes(`${sha256}  ${name}`))

@@ -56,8 +56,9 @@ export const dataset: DefineCommand = (program) => {
       if (title !== undefined || by) process.stdout.write(await changeDescription(dir, { title, by }));
       const { pack } = await import('../../sharing/pack.js');
       const { packedPage } = await import('../../readme/dataset-page.js');
+      const { pageForPackage } = await import('../write-report.js');
       const target = file ?? `${basename(resolve(dir))}.tar`;
-      const { files, bytes, doiUrl } = await pack(dir, target, packedPage);
+      const { files, bytes, doiUrl } = await pack(dir, target, packedPage, pageForPackage);
       process.stdout.write(`${target}: ${files} files, ${bytes} bytes\n`);
       if (doiUrl === undefined)
         say(

@@ -1,16 +1,18 @@
+/** The script of the page on the server. It adds SQL, and asks the server for runs and sections. */
 import { byId } from '../../report/browser/dom.js';
+import { showPage } from '../../report/browser/page.js';
 import { showOverview } from './overview.js';
 import { setUpQueryForm } from './query-form.js';
-import { showRun } from './runs.js';
+import { post } from './requests.js';
 
-const showError = (error: Error) => {
-  if (error.name === 'AbortError') return; // the user has stopped a download
-  byId('page-error').textContent = error.message;
-};
-addEventListener('error', ({ error }) => showError(error));
-addEventListener('unhandledrejection', ({ reason }) => showError(reason));
+const ask = async (path: string, request = {}) => (await post(path, request)).json();
+
 setUpQueryForm();
 byId('reset').onclick = showOverview;
-await showRun();
-await showOverview();
-byId('ask').click();
+const overview = showOverview().then(() => byId('ask').click());
+await showPage({
+  run: (run) => ask('/run', { run }),
+  figuresOf: (run) => ask('/figures', { run }),
+  // the sections take longest, and the server answers one query at a time
+  sections: () => overview.then(() => ask('/sections')),
+});

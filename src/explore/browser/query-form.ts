@@ -47,7 +47,7 @@ export function setUpQueryForm(): void {
     const query = sql.value;
     const result: Tabular & { total: number; warning?: string } = await sendForJson('/rows', { sql: query });
     const { names, rows, total } = result;
-    const resultTable = dataTable('rows', result, () => send('/csv', { sql: query }));
+    const resultTable = dataTable('rows', result, { toCsv: () => send('/csv', { sql: query }) });
     byId('answer').replaceChildren(resultTable);
     if (rows.length < total) byId('answer').prepend(`The first ${rows.length} of ${total} rows`);
     if (result.warning) byId('problem').textContent = `Warning: ${result.warning}.`;

@@ -5,20 +5,29 @@ import { button, downloadFile, element } from './dom.js';
 import { drawSpec } from './draw.js';
 import { dataTable } from './table.js';
 
-export async function showFigure(container: HTMLElement, figure: PageFigure): Promise<void> {
+/** A figure can take seconds to draw, in which the page does not answer. So it is drawn once it comes into sight, or is printed. */
+export function figureArticle(figure: PageFigure): HTMLElement {
   const { name, title, question, caption, spec, rows } = figure;
   const drawing = element('div', { className: 'drawing' });
   const details = element('details', {}, element('summary', { textContent: 'Data' }));
-  container.replaceChildren(
+  let view: ReturnType<typeof drawSpec> | undefined;
+  const draw = () => {
+    view ??= drawSpec(drawing, { ...spec, description: title });
+    return view;
+  };
+  new IntersectionObserver((seen) => seen.some((one) => one.isIntersecting) && draw()).observe(drawing);
+  addEventListener('beforeprint', draw);
+  const svgButton = button('SVG', async () => downloadFile(`${name}.svg`, await (await draw()).toSVG()));
+  const showData = () => details.append(svgButton, dataTable(name, rows ?? tableOfSpec(spec)));
+  details.addEventListener('toggle', showData, { once: true });
+  return element(
+    'article',
+    {},
     element('h3', { textContent: title }),
     element('p', { textContent: question }),
     element('figure', {}, drawing, element('figcaption', { textContent: caption })),
     details,
   );
-  const view = await drawSpec(drawing, { ...spec, description: title });
-  const svgButton = button('SVG', async () => downloadFile(`${name}.svg`, await view.toSVG()));
-  const showData = () => details.append(svgButton, dataTable(name, rows ?? tableOfSpec(spec)));
-  details.addEventListener('toggle', showData, { once: true });
 }
 
 /** Collects the rows of all inline data in a spec. JSON.stringify only serves to visit every nested value. */

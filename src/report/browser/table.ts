@@ -6,12 +6,19 @@ import { button, downloadFile, element } from './dom.js';
 /** Longer tables get a search field. */
 const MAX_ROWS_WITHOUT_SEARCH = 20;
 
-/**
- * Creates a table that can be sorted, searched and downloaded as CSV. By default, the download has the rows of the table. A caller that
- * shows only the first rows of its data passes `toCsv` to supply all of them.
- */
-export function dataTable(name: string, { names, rows }: Tabular, toCsv = tableToCsv): HTMLElement {
-  const tableRows = rows.map((row) => element('tr', {}, ...row.map(cellElement)));
+interface TableOptions {
+  /** Makes the download. A caller that shows only the first rows of its data supplies all of them here. */
+  toCsv?: typeof tableToCsv;
+  /** Makes a link of the text in the first column. */
+  linkOf?: (text: string) => HTMLElement;
+}
+
+/** Creates a table that can be sorted, searched and downloaded as CSV. */
+export function dataTable(name: string, { names, rows }: Tabular, options: TableOptions = {}): HTMLElement {
+  const { toCsv = tableToCsv, linkOf } = options;
+  const cellOf = (value: unknown, column: number) =>
+    linkOf && column === 0 ? element('td', {}, linkOf(String(value))) : cellElement(value);
+  const tableRows = rows.map((row) => element('tr', {}, ...row.map(cellOf)));
   const body = element('tbody', {}, ...tableRows);
   const sortButtons = names.map((title, column) => button(title, () => sort(column)));
   const headings = sortButtons.map((sortButton) => element('th', {}, sortButton));
@@ -46,7 +53,7 @@ export function dataTable(name: string, { names, rows }: Tabular, toCsv = tableT
   return element('div', {}, tools, scroll);
 }
 
-async function tableToCsv({ names, rows }: Tabular): Promise<BlobPart> {
+export async function tableToCsv({ names, rows }: Tabular): Promise<BlobPart> {
   return escapeFormulas([names, ...rows].map((row) => `${csvLine(row)}\n`).join(''));
 }
 

@@ -19,14 +19,15 @@ const GRID = { columns: 160, rowsPerDecade: 8 };
  * - `busy`: another write or a checkpoint was in progress. The worker of the 2022 benchmark then sends a new write at once.
  * - `run_ended`, for a request due in the last second: the run ended before the answer came.
  */
-const IS_HARMLESS = `done_ns IS NULL AND (reason = 'busy' OR reason = 'run_ended' AND due_ns > $start::BIGINT + ($length - 1) * 1e9)`;
+export const isHarmlessSql = (dueS: string, lengthS: string): string =>
+  `done_ns IS NULL AND (reason = 'busy' OR reason = 'run_ended' AND ${dueS} > ${lengthS} - 1)`;
 
 /** Selects the slowest request in each cell of a grid, so that a plot has few points but still shows rare requests. */
 export async function requestPoints(data: Queryable, run: RunDetails): Promise<RequestPoint[]> {
   const points = await data.query<RequestPoint>(
     `WITH waits AS (
        SELECT kind, (due_ns - $start::BIGINT) / 1e9 AS due_s, if(outcome = 'ok', greatest(done_ns - due_ns, 1000) / 1e6, NULL) AS wait_ms
-       FROM requests WHERE run_id = $run AND (${IS_HARMLESS}) IS NOT TRUE
+       FROM requests WHERE run_id = $run AND (${isHarmlessSql('(due_ns - $start::BIGINT) / 1e9', '$length')}) IS NOT TRUE
      ), cells AS (
        SELECT kind, max(struct_pack(wait_ms, due_s)) AS slowest FROM waits WHERE due_s BETWEEN 0 AND $length
        GROUP BY kind, floor(due_s / $length * ${GRID.columns}), floor(log10(wait_ms) * ${GRID.rowsPerDecade})

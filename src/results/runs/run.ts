@@ -89,22 +89,18 @@ async function withTimes(data: Queryable, run: Row<'runs'>): Promise<RunDetails>
      WHERE run_id = $run ORDER BY time_ns, event, node`,
     { run: run.run_id, start: start.start_ns },
   );
-  // The window lasts from the first injection until all faults are lifted, or until the workload ends. A lift is not recorded if its node
-  // is down, so the planned time of the last lift is used if there are fewer lifts than injections.
+  return { ...run, ...start, window: faultWindow(run, marks), marks };
+}
+
+/**
+ * The window lasts from the first injection until all faults are lifted, or until the workload ends. A lift is not recorded if its node
+ * is down, so the planned time of the last lift is used if there are fewer lifts than injections.
+ */
+export function faultWindow(run: Row<'runs'>, marks: readonly Mark[]): RunDetails['window'] {
   const injections = marks.filter(({ event }) => event === 'fault_injected');
   const lifts = marks.filter(({ event }) => event === 'fault_lifted');
   const from_s = injections[0]?.time_s ?? run.inject_at_s;
   const lifted_s = lifts[injections.length - 1]?.time_s ?? run.lift_at_s;
   const to_s = Math.min(lifted_s ?? run.duration_s, run.duration_s);
-  const window = run.fault === NO_FAULT || from_s == null ? null : { from_s: Math.max(0, from_s), to_s };
-  return { ...run, ...start, window, marks };
-}
-
-/** Selects up to `limit` runs that have a timeline. Each fault of a scenario gets one run before any fault gets a second run. */
-export async function runsWithTimeline(data: Queryable, limit: number): Promise<string[]> {
-  const rows = await data.query<{ run_id: string }>(
-    `SELECT run_id FROM runs WHERE run_id IN (SELECT run_id FROM timelines)
-     ORDER BY row_number() OVER (PARTITION BY scenario, fault, target_role, severity ORDER BY trial, run_id), run_id LIMIT ${limit}`,
-  );
-  return rows.map(({ run_id }) => run_id);
+  return run.fault === NO_FAULT || from_s == null ? null : { from_s: Math.max(0, from_s), to_s };
 }

@@ -51,6 +51,7 @@ export function roCrate(dataPackage: DataPackage, documents: readonly string[]):
 const DESCRIPTIONS: Record<string, string> = {
   [PACKAGE_FILE]: 'Every table with its columns, types, length and SHA-256 (Data Package v2)',
   'README.md': 'What is in this dataset',
+  'index.html': 'The results and each run, for a browser',
   'DICTIONARY.md': 'What every column means',
   LICENSE: 'The licence of the data',
   'CITATION.cff': 'How to cite this dataset',
@@ -62,6 +63,7 @@ const MEDIA_TYPES: Record<string, string> = {
   parquet: 'application/vnd.apache.parquet',
   json: 'application/json',
   md: 'text/markdown',
+  html: 'text/html',
 };
 
 function fileEntity(path: string, description: string) {

@@ -76,6 +76,7 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
     'src/findings/',
     'src/figures/',
     'src/render/',
+    'src/dataset/datapackage.ts',
     'type src/dataset/',
   ],
   'src/explore/': [

@@ -5,6 +5,7 @@ import everyRequest from '../../figures/every-request.js';
 import { captionsOf } from '../../figures/parts/figure.js';
 import { datasetPage } from '../../readme/dataset-page.js';
 import { reportSections } from '../../report/content.js';
+import { runViews } from '../../report/run-view.js';
 import { meanOf, sumOf } from '../../results/core/interval.js';
 import { withDataset } from '../../results/core/open.js';
 import type { Step } from '../../results/derived/downtime-curves.js';
@@ -84,7 +85,7 @@ for (const seed of [1, 2])
     const textsOf = async (name: string) => (await textLayoutOf(figureOf(name).spec)).texts;
 
     const worstRun = worstOf(runs);
-    const headline = plain(sections[0]!.title);
+    const headline = plain(figureOf('every-request').caption);
     assert.ok(
       headline.startsWith(
         `${worstRun.label} of the leader, ${worstRun.system}: ${truthOf(worstRun).join(', ')} in one run`,
@@ -94,10 +95,15 @@ for (const seed of [1, 2])
     const { points } = await textLayoutOf(figureOf('every-request').spec);
     assert.equal(points!.filter(({ text }) => text === 'cross').length, worstRun.lost);
 
-    const singleRuns = sections.find(({ id }) => id === 'over-time')!.runs!;
-    for (const run of runs) {
-      const { caption, spec } = singleRuns.find((one) => one.run === run.name)!;
-      assert.deepEqual([toldIn(caption), toldIn(JSON.stringify(spec))], [truthOf(run), truthOf(run)]);
+    const views = await runViews(
+      data,
+      runs.map(({ name }) => name),
+      1000,
+    );
+    for (const [i, run] of runs.entries()) {
+      const { outcome, lost } = views[i]!;
+      assert.deepEqual(toldIn(outcome.toLowerCase()).sort(), truthOf(run).sort());
+      assert.equal(lost.length, run.lost);
     }
 
     // each number of the matrix stands in the row of its database, and in the column of its fault

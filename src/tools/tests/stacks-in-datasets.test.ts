@@ -11,7 +11,7 @@ import type { Matrix } from '../../figures/parts/downtime-matrix.js';
 import { captionsOf } from '../../figures/parts/figure.js';
 import { FINDINGS_TABLES } from '../../findings/tables.js';
 import { datasetPage } from '../../readme/dataset-page.js';
-import { reportTitle, summaryOfRuns } from '../../report/report.js';
+import { reportTitle, summaryOfRuns } from '../../report/summary.js';
 import { measures } from '../../results/derived/measures.js';
 import { countVerdicts } from '../../results/derived/verdict-counts.js';
 import { allRuns } from '../../results/runs/run.js';

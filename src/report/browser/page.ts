@@ -1,0 +1,47 @@
+/** The script of the page. Text from the data becomes text nodes and attributes, never HTML. */
+import { addressOf } from '../address.js';
+import type { Section } from '../content.js';
+import { byId, element } from './dom.js';
+import { figureArticle } from './figure.js';
+import type { Source } from './source.js';
+import { dataTable } from './table.js';
+import { startViewer } from './viewer.js';
+
+/** Shows the runs that the address names, and then the figures and tables below them. */
+export async function showPage(source: Source): Promise<void> {
+  const showError = (error: Error) => {
+    if (error?.name === 'AbortError') return; // the user has stopped a download
+    byId('page-error').textContent = error?.message ?? '';
+  };
+  addEventListener('error', ({ error }) => showError(error));
+  addEventListener('unhandledrejection', ({ reason }) => showError(reason));
+  await startViewer(JSON.parse(byId('index').textContent!), source);
+  byId('sections').append(...(await source.sections()).map(sectionElement));
+  const headings = document.querySelectorAll('#contents ~ section > h2, #sections h2');
+  const linkTo = ({ parentElement, textContent }: Element) =>
+    element('a', { href: `#${parentElement!.id}`, textContent });
+  byId('contents').append(...[...headings].map(linkTo));
+  // the browser looked for the section of the address before it was there
+  if (scrollY === 0) document.getElementById(location.hash.slice(1))?.scrollIntoView();
+  document.documentElement.dataset['drawn'] = 'yes';
+}
+
+function sectionElement({ id, title, about = '', figures = [], table }: Section): HTMLElement {
+  const note = about.split('`').map((part, i) => (i % 2 === 0 ? part : element('code', {}, part)));
+  const content = table
+    ? dataTable(id, table, id === 'runs' ? { linkOf: runLink } : {})
+    : element('div', { className: 'figures' }, ...figures.map(figureArticle));
+  return element(
+    'section',
+    { id },
+    element('h2', {}, title),
+    element('p', { className: 'note' }, ...note),
+    content,
+  );
+}
+
+function runLink(run: string): HTMLElement {
+  const link = element('a', { href: addressOf({ runs: [run] }) }, run);
+  link.dataset['run'] = run;
+  return link;
+}

@@ -1,0 +1,83 @@
+/** What the page of a dataset adds to the style of all pages. */
+export const PAGE_STYLE = `
+:root { --read: light-dark(#0b5c94, #6db0fb); --write: light-dark(#d9822b, #e8a04f); --down: light-dark(#b34710, #e87b3c); --window: light-dark(#fbeccb, #4d4120); --leaderless: light-dark(#f0cdb8, #6b3a1d); --leader: light-dark(#dbe9f5, #1d3a55); --next-leader: light-dark(#d5ecdf, #1f4635); }
+body { max-width: 78rem; }
+h1 { font-size: clamp(1.45rem, 4vw, 2.1rem); letter-spacing: -.01em; }
+#page-error:empty, #found:empty { display: none; }
+#found { font-size: 1.15rem; font-weight: 600; }
+#contents { margin-top: 2rem; }
+#sections .figures { grid-template-columns: repeat(auto-fill, minmax(min(100%, 23rem), 1fr)); }
+#sections #figures article:first-child { grid-column: auto; }
+#sections .drawing:empty { min-height: 14rem; }
+#runs td:first-child { min-width: 14rem; }
+
+.matrix { overflow-x: auto; }
+.matrix table { width: 100%; min-width: calc(9rem + var(--columns) * 5rem); max-width: calc(18rem + var(--columns) * 14rem); table-layout: fixed; height: 1px; }
+.matrix thead th { position: static; vertical-align: bottom; padding: .3rem .4rem; border-color: var(--muted); }
+.matrix thead th:first-child { width: 21%; padding-left: 0; color: var(--muted); font-weight: 400; }
+.matrix tbody th { padding: .3rem .4rem .3rem 0; font-size: .95rem; line-height: 1.25; overflow-wrap: anywhere; }
+.matrix small { color: var(--muted); font-size: .75rem; font-weight: 400; }
+.matrix th small { display: block; }
+.matrix td { padding: 0; height: 100%; min-width: 0; }
+.matrix td.missing { padding: .4rem; color: var(--muted); font-size: .75rem; }
+.matrix a { display: flex; flex-direction: column; justify-content: space-between; gap: .15rem; height: 100%; padding: .3rem .4rem .35rem; color: inherit; text-decoration: none; line-height: 1.2; border-radius: .3rem; outline-offset: -3px; }
+.matrix a:hover { background: var(--leader); }
+.matrix a[aria-current] { box-shadow: inset 0 0 0 2px var(--strong); }
+.matrix a b { font-size: 1.05rem; }
+.matrix a b, .matrix a small { white-space: nowrap; }
+.matrix strong { display: inline-block; padding: 0 .3em; border-radius: .25rem; background: var(--ink); color: var(--paper); font-size: .75rem; }
+.matrix svg { display: block; width: 100%; height: 1.15rem; fill: var(--down); background: var(--soft); }
+@media screen and (max-width: 44rem) {
+  .matrix { margin: 0 -.6rem; overflow: visible; }
+  .matrix table { --across: min(var(--columns), 8); }
+  .matrix table, .matrix tbody { display: block; min-width: 0; height: auto; }
+  .matrix thead { display: block; position: sticky; top: 0; z-index: 1; }
+  .matrix tr { display: grid; grid-template-columns: repeat(var(--across), minmax(0, 1fr)); }
+  .matrix thead th { display: flex; align-items: end; padding: .3rem 0 .3rem .15rem; font-size: min(.75rem, 18vw / var(--across)); font-weight: 500; line-height: 1.15; overflow-wrap: anywhere; }
+  .matrix thead th:first-child { position: absolute; clip-path: inset(50%); }
+  .matrix tbody th { grid-column: 1 / -1; padding: .4rem .2rem 0; border: 0; }
+  .matrix th small { display: inline; }
+  .matrix a, .matrix td.missing { padding: .25rem .2rem .35rem; }
+  .matrix a b { font-size: min(.95rem, 24vw / var(--across)); }
+  .matrix a small { display: block; }
+  .matrix a small, .matrix td.missing, .matrix strong { font-size: min(.75rem, 18vw / var(--across)); }
+  }
+
+#viewer { outline: none; }
+#view > .tools { gap: .35rem; position: sticky; top: 0; z-index: 2; margin: 0; padding: .4rem 0; background: var(--paper); }
+#view > .tools select { width: 10rem; }
+#view button { min-width: 2.3rem; }
+button:disabled { opacity: .4; cursor: default; }
+.legend { display: flex; flex-wrap: wrap; gap: 0 1rem; margin: 0; }
+.legend i { display: inline-block; width: .6em; height: .6em; margin-right: .35em; border-radius: 50%; background: currentColor; }
+.run { margin: .9rem 0 1.4rem; }
+.run header { display: flex; gap: .5rem; align-items: start; justify-content: space-between; }
+.run h3 { font-size: 1.1rem; overflow-wrap: anywhere; }
+.run p { margin: .15rem 0; overflow-wrap: anywhere; }
+.run .trials { gap: .25rem; margin: .35rem 0; font-size: .8rem; }
+.trials a { min-width: 1.9rem; padding: .2rem .45rem; border: 1px solid var(--line); border-radius: .4rem; color: inherit; text-align: center; text-decoration: none; white-space: nowrap; }
+.trials a:hover { background: var(--leader); }
+.trials a[aria-current] { background: var(--strong); border-color: var(--strong); color: var(--paper); }
+.trials a:not([aria-current]) small { color: var(--muted); }
+.timeline { position: relative; touch-action: pan-y; user-select: none; -webkit-user-select: none; cursor: crosshair; }
+.timeline svg { display: block; max-width: 100%; height: auto; font-size: 11px; }
+.timeline text { fill: var(--muted); }
+.timeline .bar-text { fill: var(--ink); }
+.timeline .grid { stroke: var(--line); stroke-width: .6; }
+.timeline .limit { stroke: var(--muted); stroke-dasharray: 3 4; stroke-width: .8; }
+.timeline .dots { fill: none; stroke: currentColor; stroke-linecap: round; }
+.read, .request { color: var(--read); }
+.write { color: var(--write); }
+.timeline .lost { fill: none; stroke: var(--ink); stroke-width: 1.4; }
+.timeline .fault { fill: var(--window); }
+.timeline .shade { fill: var(--window); opacity: .28; }
+.timeline .first-leader { fill: var(--leader); }
+.timeline .next-leader { fill: var(--next-leader); }
+.timeline .no-leader { fill: var(--leaderless); }
+.timeline .lane { fill: var(--soft); }
+.timeline .late { fill: var(--down); }
+.timeline .heat { fill: var(--read); }
+.selection { position: absolute; top: 0; bottom: 20px; min-width: 1px; background: color-mix(in srgb, var(--strong) 25%, transparent); pointer-events: none; }
+.tip { position: absolute; z-index: 3; width: max-content; max-width: 14rem; padding: .2rem .5rem; border-radius: .3rem; background: var(--ink); color: var(--paper); font-size: .8rem; pointer-events: none; }
+@media print { .hint, .run header button { display: none; } .run { break-inside: avoid; } .matrix a[aria-current] { box-shadow: none; } }
+`;

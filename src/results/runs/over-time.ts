@@ -1,0 +1,126 @@
+import { groupBy } from '../../common/group.js';
+import { checkedWritesSql } from '../../dataset/checked-writes.js';
+import type { RequestKind } from '../../vocabulary/attempts.js';
+import { LATE_SECONDS_SQL } from '../core/late-seconds.js';
+import { cached, type Queryable } from '../core/query.js';
+import { impactByRun } from '../derived/impacts.js';
+import { isHarmlessSql } from './request-points.js';
+import type { Mark } from './run.js';
+
+export interface RunEvent extends Mark {
+  fault_no: number | null;
+  detail: string | null;
+}
+
+export interface TimedRequest {
+  due_s: number;
+  /** Latency from when the request was due; null if it did not succeed. */
+  wait_ms: number | null;
+  kind: RequestKind;
+  outcome: string;
+  reason: string | null;
+}
+
+/** All that a dataset knows of the course of one run. Times count from the start of its load. */
+export interface RunOverTime {
+  events: RunEvent[];
+  /** In the order in which they were due. */
+  requests: TimedRequest[];
+  /** How many requests the dataset has of the run, and how many of them are harmless (see `isHarmlessSql`), and so not in `requests`. */
+  stored: number;
+  harmless: number;
+  lost: { due_s: number; wait_ms: number }[];
+  /** Only if the dataset lacks the requests. */
+  heat: Record<'time_s' | 'width_s' | 'from_ms' | 'to_ms' | 'operations', number>[];
+  /** Only for an open loop: the seconds whose shares add up to the downtime. */
+  late: Record<'second' | 'length_s' | 'late_share', number>[];
+}
+
+/** Thinning keeps every request that did not succeed in time, and so many of the slowest others. */
+export const KEPT_SLOWEST = 500;
+const IN_TIME_MS = 1000;
+/** Of the rest, it keeps the slowest in each cell of a grid. A column of the grid has about so many cells with a request. */
+const POINTS_PER_COLUMN = 25;
+const ROWS_PER_DECADE = 8;
+
+const IS_CHOSEN = `run_id IN (SELECT unnest(from_json($runs, '["VARCHAR"]')))`;
+
+/** How many requests the dataset has of each run, without the runs of which it has none. */
+export const storedRequests = cached(async (data): Promise<ReadonlyMap<string, number>> => {
+  const rows = await data.query<{ run_id: string; n: number }>(
+    'SELECT run_id, count(*)::DOUBLE AS n FROM requests SEMI JOIN runs USING (run_id) GROUP BY run_id',
+  );
+  return new Map(rows.map(({ run_id, n }) => [run_id, n]));
+});
+
+/**
+ * Returns the course of each of these runs. It asks for all at once, because a query for one run takes nearly as long.
+ * @param maxRequests a run with more requests is thinned
+ */
+export async function runsOverTime(
+  data: Queryable,
+  runIds: readonly string[],
+  maxRequests: number,
+): Promise<RunOverTime[]> {
+  const [stored, impacts] = [await storedRequests(data), await impactByRun(data)];
+  const rowsOf = async <R extends object>(sql: string, isWanted = (_id: string): unknown => true) => {
+    const ids = runIds.filter(isWanted);
+    const rows =
+      ids.length > 0 ? await data.query<R & { run_id: string }>(sql, { runs: JSON.stringify(ids) }) : [];
+    return groupBy(rows, ({ run_id }) => run_id);
+  };
+  // if a leader was missed and seen in the same instant, it leads afterwards
+  const events = await rowsOf<RunEvent>(
+    `SELECT run_id, (time_ns - start_ns)::DOUBLE / 1e9 AS time_s, event, fault_no, node, detail
+     FROM events JOIN load_times USING (run_id) WHERE ${IS_CHOSEN} ORDER BY time_ns, event, node NULLS FIRST, detail`,
+  );
+  const requests = await rowsOf<TimedRequest>(thinnedSql(maxRequests), (id) => stored.has(id));
+  const harmless = await rowsOf<{ n: number }>(
+    `SELECT run_id, count(*)::DOUBLE AS n FROM (${WAITS_SQL}) WHERE is_harmless GROUP BY run_id`,
+    (id) => (stored.get(id) ?? 0) > (requests.get(id)?.length ?? 0),
+  );
+  const lost = await rowsOf<RunOverTime['lost'][number]>(
+    `SELECT run_id, (due_ns - start_ns) / 1e9 AS due_s, (done_ns - due_ns) / 1e6 AS wait_ms
+     FROM (${checkedWritesSql(IS_CHOSEN)}) JOIN load_times USING (run_id) WHERE status = 'lost' ORDER BY ALL`,
+    (id) => stored.has(id) && impacts.get(id)?.lost_writes,
+  );
+  const heat = await rowsOf<RunOverTime['heat'][number]>(
+    `SELECT run_id, time_s, width_s, from_ms, to_ms, operations::DOUBLE AS operations FROM latency_heat
+     WHERE ${IS_CHOSEN} ORDER BY run_id, from_ms, time_s`,
+    (id) => !stored.has(id),
+  );
+  const late = await rowsOf<RunOverTime['late'][number]>(
+    `SELECT run_id, second, length_s, late_share FROM (${LATE_SECONDS_SQL}) WHERE late_share > 0 AND ${IS_CHOSEN} ORDER BY ALL`,
+    (id) => impacts.get(id)?.downtime_s,
+  );
+  return runIds.map((id) => ({
+    events: events.get(id) ?? [],
+    requests: requests.get(id) ?? [],
+    stored: stored.get(id) ?? 0,
+    harmless: harmless.get(id)?.[0]?.n ?? 0,
+    lost: lost.get(id) ?? [],
+    heat: heat.get(id) ?? [],
+    late: late.get(id) ?? [],
+  }));
+}
+
+const WAITS_SQL = `
+  SELECT run_id, duration_s, due_s, if(outcome = 'ok', greatest(latency_ms, 0.001), NULL) AS wait_ms, kind, outcome, reason,
+    (${isHarmlessSql('due_s', 'duration_s')}) IS TRUE AS is_harmless
+  FROM requests JOIN runs USING (run_id) WHERE ${IS_CHOSEN}`;
+
+function thinnedSql(maxRequests: number): string {
+  const column = `floor(due_s / duration_s * ${Math.ceil(maxRequests / POINTS_PER_COLUMN)})`;
+  return `
+    WITH waits AS MATERIALIZED (FROM (${WAITS_SQL}) WHERE NOT is_harmless AND due_s IS NOT NULL), limits AS (
+      SELECT run_id, count(*) AS n, list_min(max(wait_ms, ${KEPT_SLOWEST}) FILTER (wait_ms <= ${IN_TIME_MS})) AS slow_ms FROM waits GROUP BY run_id
+    ), marked AS (
+      SELECT *, n <= ${maxRequests} OR wait_ms IS NULL OR wait_ms > ${IN_TIME_MS} OR wait_ms > slow_ms AS is_kept FROM waits JOIN limits USING (run_id)
+    )
+    SELECT run_id, due_s, wait_ms, kind, outcome, reason FROM marked WHERE is_kept
+    UNION ALL
+    SELECT run_id, slowest.due_s, slowest.wait_ms, kind, 'ok', NULL FROM (
+      SELECT run_id, kind, max(struct_pack(wait_ms, due_s)) AS slowest FROM marked WHERE NOT is_kept
+      GROUP BY run_id, kind, ${column}, floor(log10(wait_ms) * ${ROWS_PER_DECADE})
+    ) ORDER BY ALL`;
+}
