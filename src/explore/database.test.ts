@@ -92,7 +92,7 @@ test('the page tells how many runs have results but no operations', async (conte
   ] as const) {
     const explored = await openExplorerData(dir);
     context.onTestFinished(() => explored.close());
-    assert.match(explorerPage(explored), words);
+    assert.match(await explorerPage(explored), words);
   }
 });
 

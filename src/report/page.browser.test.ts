@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import type { Page } from 'playwright-core';
-import { test } from 'vitest';
+import { afterEach, test } from 'vitest';
 import { afterFile } from '../tools/testing/after-file.js';
 import type { MadeUpLoad } from '../tools/testing/made-up-client.js';
 import { openDatasetOfLoads } from '../tools/testing/open-client.js';
@@ -31,6 +31,7 @@ const data = await openDatasetOfLoads(afterFile, {
   'pause-postgres-t1': load({ ...pause, database: 'postgres' }, 20),
 });
 const made = await pageInBrowser(afterFile, await renderReport(data, assert.fail));
+afterEach(() => made.closePages());
 
 /** Waits until the page shows these runs over this span of time. */
 async function shows(page: Page, runs: readonly string[], span = 'from 0 to 12 s'): Promise<void> {

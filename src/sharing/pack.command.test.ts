@@ -47,6 +47,26 @@ test('packing and unpacking a dataset changes nothing', async (context) => {
   assert.ok(gunzipSync(readFileSync(join(folder, 'b.tar.gz'))).equals(packed));
 });
 
+test('a package has the page of its dataset, under its checksums', async (context) => {
+  const folder = temporaryFolder(context);
+  // larger than any other document may be
+  const html = `<!doctype html>${' '.repeat(11e6)}`;
+  await pack(data, join(folder, 'a.tar'), page, async () => html);
+  await unpack(join(folder, 'a.tar'), join(folder, 'theirs'));
+  assert.ok(readFileSync(join(folder, 'theirs/index.html'), 'utf8') === html);
+  assert.match(readFileSync(join(folder, 'theirs/README.md'), 'utf8'), /\]\(index\.html\)/);
+  const entries = await entriesOf(readFileSync(join(folder, 'a.tar')));
+  const others = entries.filter(([{ name }]) => name !== `${TOP}index.html`);
+  const changed: Entry = [{ name: `${TOP}index.html` }, Buffer.from('<!doctype html>')];
+  for (const [all, words] of [
+    [others, /index\.html is missing/],
+    [[...others, changed], /index\.html was changed/],
+  ] as const) {
+    writeFileSync(join(folder, 'b.tar'), await tarOf([...all]));
+    await assertUserError(unpack(join(folder, 'b.tar'), join(folder, 'damaged')), words);
+  }
+});
+
 test('the name of a package tells its format', async (context) => {
   const folder = withPackage(context);
   await assertUserError(

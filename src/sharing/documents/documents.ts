@@ -32,19 +32,12 @@ const HOW_TO_LOOK = `Open [${PAGE_FILE}](${PAGE_FILE}) in a browser to see the r
 
 /** Returns the text of each of `DOCUMENTS`, and of the page. The same dataset gives the same bytes. */
 export function documentsOf(folder: string, dataPackage: DataPackage, readme: string, page?: string) {
-  const files = [
-    PACKAGE_FILE,
-    ...DOCUMENTS,
-    ...(page ? [PAGE_FILE] : []),
-    ...dataPackage.resources.map(({ path }) => path),
-  ];
-  const text = withLinksOnlyTo(files, readme);
   const hints = [
-    page && !text.includes(HOW_TO_LOOK) && HOW_TO_LOOK,
-    !text.includes(DICTIONARY) && HOW_TO_OPEN,
+    page && !readme.includes(HOW_TO_LOOK) && HOW_TO_LOOK,
+    !readme.includes(DICTIONARY) && HOW_TO_OPEN,
   ].filter(Boolean);
   const documents = new Map<DocumentName, string>([
-    ['README.md', `${[text.trimEnd(), ...hints].join('\n\n')}\n`],
+    ['README.md', `${[readme.trimEnd(), ...hints].join('\n\n')}\n`],
     ['DICTIONARY.md', packedDictionary(dataPackage.resources)],
     ['LICENSE', LICENSE],
     ['CITATION.cff', citation(dataPackage)],
@@ -59,16 +52,6 @@ export function documentsOf(folder: string, dataPackage: DataPackage, readme: st
   ];
   documents.set('SHA256SUMS', sums.map(([name, sum]) => `${sum}  ${name}\n`).join(''));
   return documents;
-}
-
-/** A README may link to the files around its dataset, which a package lacks. Only the words of such a link stay. */
-function withLinksOnlyTo(files: readonly string[], markdown: string): string {
-  const codeOrLink = /(`+)[\s\S]*?\1|!?\[([^\]]*)\]\(([^)\s]+)\)/g;
-  return markdown.replace(codeOrLink, (whole, _ticks, words: string, target?: string) => {
-    if (target === undefined || /^([a-z]+:|#)/i.test(target)) return whole;
-    const path = target.replace(/^\.\/|\/?(#.*)?$/g, '');
-    return files.some((file) => file === path || file.startsWith(`${path}/`)) ? whole : words;
-  });
 }
 
 const LICENSE = `The data in this folder is licensed under the Creative Commons Attribution 4.0 International License (CC BY 4.0).

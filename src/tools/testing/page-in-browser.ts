@@ -9,6 +9,7 @@ export interface PageInBrowser {
   file: string;
   /** Opens the file, offline by default. `troubles` collects errors of the page, and requests to other addresses. */
   open(options?: BrowserContextOptions, hash?: string): Promise<{ page: Page; troubles: string[] }>;
+  closePages(): Promise<unknown>;
 }
 
 /** Saves the page of a dataset as a file, and starts a browser for it. */
@@ -19,6 +20,7 @@ export async function pageInBrowser(context: Cleanup, text: string): Promise<Pag
   context.onTestFinished(() => browser.close());
   return {
     file,
+    closePages: () => Promise.all(browser.contexts().map((one) => one.close())),
     async open(options = {}, hash = '') {
       const page = await browser.newPage({ offline: true, ...options });
       const troubles: string[] = [];
