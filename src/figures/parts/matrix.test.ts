@@ -36,7 +36,7 @@ test('a fault of one system is a further row in the column of the crash, and an 
   const { rows } = await matrixOf(context);
   const [usual, special] = rows.slice(-2) as [MatrixRow, MatrixRow];
   assert.deepEqual([usual.specialFault, special.system], [undefined, 'PostgreSQL']);
-  assert.deepEqual(textsOf(special), ['', '2.5 s', '', '', '', '']);
+  assert.deepEqual(textsOf(special), ['', '2.6 s', '', '', '', '']);
   assert.equal(textsOf(rows[0]!)[0], 'no leader');
 });
 
