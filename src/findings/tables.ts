@@ -3,6 +3,7 @@ import { naturalOrder } from '../common/natural-order.js';
 import { databaseLabels, faultLabels, settingLabels } from '../figures/parts/labels.js';
 import {
   commaList,
+  faultVariantWords,
   faultWords,
   severityWords,
   UNPAIRED_EXPLANATION,
@@ -105,7 +106,7 @@ export const FINDINGS_TABLES = {
         (run) => hasHistory(run) && !(run.repeated && run.status === 'failed'),
       );
       const databaseOf = databaseLabels(runs);
-      return [...groupBy(runs, (run) => commaList(faultWords(run.fault), databaseOf(run)))]
+      return [...groupBy(runs, (run) => commaList(faultVariantWords(run), databaseOf(run)))]
         .toSorted(([a], [b]) => naturalOrder(a, b))
         .map(([fault, same]) => {
           const counts = countVerdicts(same);

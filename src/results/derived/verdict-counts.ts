@@ -1,9 +1,11 @@
+import { counted } from '../../common/counted.js';
 import { groupBy } from '../../common/group.js';
 import type { Row } from '../../dataset/schema.js';
-import { type OfDatabase, releaseLabels } from '../../vocabulary/databases.js';
+import { databaseLabel, type OfDatabase, releaseLabels } from '../../vocabulary/databases.js';
 import { EXPECTED_MODEL } from '../../vocabulary/models.js';
 import { releaseRank } from '../../vocabulary/releases.js';
 import { RUN_WORKLOAD_NAMES } from '../../vocabulary/workloads.js';
+import { sumOf } from '../core/interval.js';
 import { isOwnLoad } from '../core/setting.js';
 
 type VerdictColumn = 'fault_confirmed' | 'consistency' | 'consistency_expected' | 'consistency_reason';
@@ -25,8 +27,7 @@ export function countVerdicts(runs: readonly JudgedRun[]) {
     const { scenario, workload } = same[0]!;
     const count = (category: RunCategory) => same.filter((run) => categoryOf(run) === category).length;
     const reasons = same.flatMap(({ consistency, consistency_reason: reason }) => {
-      // a loss is told even if the database allows it
-      if (reason === null || (consistency === 'valid' && !reason.startsWith('lost write:'))) return [];
+      if (reason === null || consistency === 'valid') return [];
       return consistency === 'unknown' ? reason.replace(/, so .*/, '') : shortReason(reason);
     });
     return {
@@ -40,7 +41,7 @@ export function countVerdicts(runs: readonly JudgedRun[]) {
       unknown: count('unknown'),
       untested: count('untested'),
       failed: count('failed'),
-      why: [...new Set(reasons)],
+      why: [...new Set(reasons), ...toleratedLoss(same)],
     };
   });
   return counts.sort(
@@ -50,6 +51,19 @@ export function countVerdicts(runs: readonly JudgedRun[]) {
       a.scenario.localeCompare(b.scenario, 'en') ||
       RUN_WORKLOAD_NAMES.indexOf(a.workload) - RUN_WORKLOAD_NAMES.indexOf(b.workload),
   );
+}
+
+/** A valid run can have lost writes. Tells how many, and why that is no broken promise. Both are in the reason of its verdict. */
+function toleratedLoss(runs: readonly JudgedRun[]): string[] {
+  const losses = runs.flatMap(({ consistency, consistency_reason: reason }) => {
+    const found = consistency === 'valid' && /^lost write: ([\d,]+) [^,;]*(, which)?/.exec(reason ?? '');
+    return found ? [{ writes: Number(found[1]!.replaceAll(',', '')), isAllowed: Boolean(found[2]) }] : [];
+  });
+  if (losses.length === 0) return [];
+  const lost = `${counted(sumOf(losses.map(({ writes }) => writes)), 'lost write')} in ${counted(losses.length, 'run')}`;
+  return losses.every(({ isAllowed }) => isAllowed)
+    ? [`${lost}, which the documentation of ${databaseLabel(runs[0]!)} allows`]
+    : [`${lost}, which the scenario tolerates`];
 }
 
 function categoryOf({ consistency, fault_confirmed }: JudgedRun) {
