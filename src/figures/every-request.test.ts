@@ -70,3 +70,9 @@ test('a worse run is drawn even if it has a closed loop, or else the caption tel
     /: no answer for 8\.5 s in the worst run; downtime 5\.5 s in the one run/,
   );
 });
+
+test('a note says that each panel is one run', async (context) => {
+  const loads = { short: crash('follower', 2, 'closed'), long: crash('leader', 8, 'closed') };
+  const { title } = everyRequest.spec(await everyRequest.query(await openDatasetOfLoads(context, loads), {}));
+  assert.deepEqual(Object(title).text, ['Each panel is one run']);
+});

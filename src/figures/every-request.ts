@@ -6,7 +6,7 @@ import { exampleRuns } from '../results/runs/examples.js';
 import { lostWritePoints, type RequestPoint, requestPoints } from '../results/runs/request-points.js';
 import { type RunDetails, runByName, splitRunNames } from '../results/runs/run.js';
 import { NO_FAULT } from '../vocabulary/faults.js';
-import { DURATION_LABEL, powersOfTen } from './parts/axis.js';
+import { DURATION_LABEL, noteBelow, powersOfTen } from './parts/axis.js';
 import { figure, type Layer, type Plot, type Spec } from './parts/figure.js';
 import { runOutageWords, someLostWords, trialsWords } from './parts/impact-words.js';
 import { databaseLabels, haveSeveralReleases, wrapLabel } from './parts/labels.js';
@@ -197,7 +197,8 @@ function spec(all: readonly RunRequests[]): Spec {
       ]),
     };
   };
-  return { spacing: 6, vconcat: all.map(plot), resolve: { scale: { x: 'independent' } } };
+  const title = noteBelow([all.length > 1 ? 'Each panel is one run' : 'One run']);
+  return { title, spacing: 6, vconcat: all.map(plot), resolve: { scale: { x: 'independent' } } };
 }
 
 /**
