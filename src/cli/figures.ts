@@ -27,7 +27,7 @@ export interface FiguresOptions {
   out?: string;
   only?: string[];
   run?: string;
-  width: Width | number;
+  width?: Width | number;
   theme: 'light' | 'dark';
   font?: string[];
   palette?: string;

@@ -67,7 +67,7 @@ function firstWithData(all: readonly Figure[]): Figure {
       }
       throw new MissingData('no figure to choose from');
     },
-    spec: ({ chosen, answer }) => chosen.spec(answer),
+    spec: ({ chosen, answer }, widthPx) => chosen.spec(answer, widthPx),
     caption: ({ chosen, answer }) => chosen.caption(answer),
     tables: ({ chosen, answer }) => chosen.tables?.(answer) ?? {},
   };

@@ -1,5 +1,6 @@
 import { captionsOf, type Figure, type FigureOptions, type Spec } from '../figures/parts/figure.js';
 import { type RenderOptions, renderSpec } from '../render/render.js';
+import { widthInPx } from '../render/width.js';
 import { MissingData, type Queryable } from '../results/core/query.js';
 
 /** A rendered figure, or a note on the data that the dataset lacks for it. */
@@ -36,7 +37,8 @@ export async function drawFigure(data: Queryable, figure: Figure, options: Drawi
   const { name, title, question } = figure;
   try {
     const result = await figure.query(data, options);
-    const rendered = await renderSpec(figure.spec(result), { ...options, width: options.width ?? 'full' });
+    const { width = 'full' } = options;
+    const rendered = await renderSpec(figure.spec(result, widthInPx(width)), { ...options, width });
     return { name, title, question, claim: question, caption: captionsOf(figure, result).long, ...rendered };
   } catch (error) {
     if (error instanceof MissingData) return { name, title, missing: error.message };

@@ -15,6 +15,7 @@ import { type Rendered, type RenderOptions, renderSpec, TooNarrow } from './rend
 import { svgSize } from './svg.js';
 import { fixTextWidths } from './text-widths.js';
 import { loadVega } from './view.js';
+import { type Width, widthInPx } from './width.js';
 
 export interface FigureNotes {
   captions?: Captions;
@@ -62,9 +63,10 @@ async function drawFigure(figure: Figure, query: Promise<unknown>, options: Draw
     isQueryDone = true;
     const fullTitle = [figure.title, databaseToName(answer)].filter(Boolean).join(': ');
     const title = options.width === 'slide' ? fullTitle : undefined;
-    const spec = figure.spec(answer);
+    const width = options.width ?? (figure.isWide?.(answer) ? 'full' : 'column');
+    const spec = figure.spec(answer, widthInPx(width));
     refuseUnknownFields(spec, figure.name);
-    const rendered = await renderSpec(spec, { ...options, title });
+    const rendered = await renderSpec(spec, { ...options, width, title });
     const stem = fileStem(figure, options);
     const files = {
       ...(options.skipPictures ? {} : await renderPictures(rendered, figure.title, options.fonts)),
@@ -72,7 +74,7 @@ async function drawFigure(figure: Figure, query: Promise<unknown>, options: Draw
       ...figure.tables?.(answer),
     };
     return {
-      note: rendered.note ?? heightWarning(rendered.svg, options),
+      note: rendered.note ?? heightWarning(rendered.svg, width),
       captions: captionsOf(figure, answer),
       files: Object.fromEntries(Object.entries(files).map(([suffix, file]) => [`${stem}.${suffix}`, file])),
     };
@@ -95,7 +97,7 @@ export async function renderPictures({ svg, pdf, png }: Rendered, title: string,
 /** A column of a page has this much room for a figure with a caption of two lines. */
 const MAX_COLUMN_HEIGHT_PX = 720;
 
-function heightWarning(svg: string, { width = 'column' }: DrawOptions): string | undefined {
+function heightWarning(svg: string, width: Width | number): string | undefined {
   const [, height] = svgSize(svg);
   if (width !== 'column' || height <= MAX_COLUMN_HEIGHT_PX) return undefined;
   return `${Math.round(height)} px high, but a column has room for ${MAX_COLUMN_HEIGHT_PX} px. Try --width full, or draw a dataset with fewer runs: npm run dataset -- subset`;

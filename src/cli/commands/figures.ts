@@ -20,9 +20,8 @@ export const figures: DefineCommand = (program) => {
     )
     .option(
       '--width <width>',
-      'width of a figure: column (one column of a paper), full (both columns), slide, or a length such as 84mm or 252pt',
+      'width of a figure: column (one column of a paper), full (both columns), slide, or a length such as 84mm or 252pt; default: column, but full for a comparison of five or more databases',
       parser(parseWidth, 'column, full, slide, or a length up to 48in, such as 84mm or 240pt'),
-      'column',
     )
     .addOption(choice('--theme <theme>', 'colours for paper or a dark screen', ['light', 'dark'], 'light'))
     .option('--font <files>', 'use your own .ttf or .otf font: my.ttf, or my.ttf,my-semibold.ttf', commaList)

@@ -1,166 +1,206 @@
-import { lostWrites, outageOf } from '../../results/derived/impacts.js';
+import { counted } from '../../common/counted.js';
 import { noteBelow, plotHeading } from './axis.js';
 import type { Cell } from './comparison.js';
 import type { Spec } from './figure.js';
-import { meanText, rangeText, trialsWordsOf } from './impact-words.js';
-import { wrapLabel, wrapWords } from './labels.js';
-import { onRole, round } from './words.js';
+import { axisEndS, cellsOf, isCell, type Matrix, type MatrixRow } from './matrix.js';
+import { type Block, fillLines, type Layout, labelLines, layOut, textPx, wrapPx } from './matrix-layout.js';
+import { matrixHeading, matrixNotes } from './matrix-words.js';
+import { commaList, round } from './words.js';
 
-export interface Matrix {
-  /** Blocks stand below each other. Each is a list of columns. */
-  blocks: Cell[][][];
-  /** The order of the rows. */
-  systems: string[];
-  /** What is not drawn. */
-  note: string | null;
-}
+/** The space between two rows of one family, and between two families. */
+const ROW_GAP_PX = 4;
+const FAMILY_GAP_PX = 7;
+/** The space around the text of lost writes, inside its box. */
+const BOX_PADDING_PX = 2;
+/** The room that a label of the time axis needs. */
+const MIN_PX_PER_TICK = 26;
 
-const AREA_PX = 19;
-const LINE_PX = 10;
-const LABEL_LINE_PX = 9;
-const MAX_SYSTEM_LENGTH = 16;
-const MAX_NOTE_LENGTH = 60;
-const NO_LEADER_MARK = '*';
-/** So many letters of headings fit side by side. */
-const HEADING_LETTERS = 52;
-/** The time axis ends where the last curve falls below this share, which is too low to be seen. */
-const MIN_VISIBLE_SHARE = 0.02;
+const lineHeight = (fontPx: number) => Math.ceil(1.1 * fontPx);
 
-/** Draws systems by faults. A cell has the curve whose area is its number, and above it that number, its range and any lost writes. */
-export function matrixSpec({ blocks, systems, note }: Matrix): Spec {
-  const cells = blocks.flat(2);
-  const withLeader = cells.filter(({ leaderless }) => !leaderless);
-  const [role = 'node', ...otherRoles] = new Set(withLeader.map(({ target_role }) => target_role));
-  const isOpen = cells[0]!.estimates.downtime_s !== undefined;
-  const measure = isOpen ? 'Downtime' : 'Longest time without an answer';
-  const heading = `${measure} after a fault${otherRoles.length === 0 ? ` ${onRole(role)}` : ''}`;
+/** Draws systems by faults. A cell has the curve whose area is its number, above it that number and its range, and below it lost writes. */
+export function matrixSpec(matrix: Matrix, widthPx: number): Spec {
+  // a client that all rows have is named once
+  const [client, ...otherClients] = new Set(matrix.rows.map((row) => row.client));
+  const rows = otherClients.length > 0 ? matrix.rows : matrix.rows.map((row) => ({ ...row, client: '' }));
+  const layout = layOut({ ...matrix, rows }, widthPx);
+  const { blocks, sizes } = layout;
+  const drawn = { rows: blocks.flatMap((block) => block.rows) };
+  const leftOut = matrix.columns.length - blocks.flatMap(({ columns }) => columns).length;
+  const notDrawn = commaList(leftOut > 0 && counted(leftOut, 'milder fault'), ...matrix.absent);
+  const endS = round(axisEndS(cellsOf(drawn)), 4);
   const notes = [
-    isOpen
-      ? 'Area: requests not served within 1 s (0 to 100 %), over time'
-      : 'Area: trials that had no answer for so long (0 to 100 %)',
-    `Number: the area, ${trialsWordsOf(cells)}${cells.some((one) => rangeText(outageOf(one)!)) ? '; beside it their range' : ''}`,
-    cells.some((one) => outageOf(one)!.lower_bound) && '≥: a run ended before service was back',
-    cells.some(lostWrites) && 'lost: acknowledged writes that are gone, in all trials together',
-    withLeader.length < cells.length && `${NO_LEADER_MARK}: has no leader, so the fault hit one of its nodes`,
-    ...(note ? wrapWords(note, MAX_NOTE_LENGTH).split('\n') : []),
-  ];
-  const ends = cells.map(
-    ({ curve }) => curve[curve.findLastIndex(({ share }) => share >= MIN_VISIBLE_SHARE) + 1]!.s,
-  );
+    ...matrixNotes(drawn),
+    cellsOf(drawn).some((one) => watchedS(one) < endS) && 'Grey: until the runs ended',
+    otherClients.length === 0 && client && `Client: ${client}`,
+    notDrawn && `Not drawn: ${notDrawn}`,
+  ].flatMap((note) => (note ? wrapPx(note, sizes.note, layout.widthPx) : []));
+  const heading = { ...plotHeading(matrixHeading(drawn)), fontSize: sizes.mean + 0.5, anchor: 'start' };
   return {
-    title: noteBelow(notes.filter((line) => typeof line === 'string')),
+    title: { ...noteBelow(fillLines(notes, sizes.note, layout.widthPx, '  ·  ')), fontSize: sizes.note },
     spacing: 12,
     vconcat: blocks.map((block, i) => ({
-      ...(i === 0 && { title: { ...plotHeading(heading), anchor: 'start' } }),
-      ...blockSpec(block, systems, round(Math.max(1, ...ends), 4), blocks[0]!.length > 2 ? 2 : 4),
+      ...(i === 0 && { title: heading }),
+      ...blockSpec(block, layout, endS),
     })),
   } as Spec;
 }
 
-function blockSpec(
-  columns: readonly Cell[][],
-  systems: readonly string[],
-  endS: number,
-  tickCount: number,
-): object {
-  const cells = columns.flat();
-  const rowLabel = (system: string) => {
-    const mark = cells.some((one) => one.system === system && one.leaderless) ? NO_LEADER_MARK : '';
-    const lines = wrapLabel(system, MAX_SYSTEM_LENGTH).split('\n');
-    return `${lines.map((line) => wrapWords(line, MAX_SYSTEM_LENGTH + 2)).join('\n')}${mark}`;
-  };
-  const columnLabel = ({ heading }: Cell) => wrapWords(heading, Math.floor(HEADING_LETTERS / columns.length));
-  const values = cells.flatMap((one) => {
-    const place = { system: rowLabel(one.system), fault: columnLabel(one) };
-    const [outage, lost] = [outageOf(one)!, lostWrites(one)];
-    const mean = `${meanText(outage)} s`;
-    const texts = {
-      mean,
-      meanPx: 2.5 * mean.length + 3 * mean.replace(/[. ]/g, '').length,
-      range: rangeText(outage).replace(' to ', '–'),
-      lost: lost > 0 ? `${lost.toLocaleString('en-US')} lost` : '',
-    };
-    const steps = one.curve.map(({ s, share }) => ({ ...place, s: round(s, 4), share: round(share, 3) }));
-    return [{ ...place, ...texts }, ...steps];
+/** For how long the runs of a cell went on after the fault. */
+function watchedS({ trials }: Cell): number {
+  return Math.max(...trials.map(({ duration_s, inject_at_s }) => duration_s - (inject_at_s ?? 0)));
+}
+
+/** Returns the data of a row's marks, and where its label and each cell end. `y` and `y2` are px from the top of the block, so that rows can differ in height. */
+function rowMarks(row: MatrixRow, top: number, faults: readonly string[], layout: Layout, endS: number) {
+  const { sizes, cellPx } = layout;
+  const textY = top + sizes.mean - 1;
+  const floorY = textY + 3 + sizes.area;
+  const lostLines = ({ words }: Cell) =>
+    words.lost
+      ? fillLines(words.lost.split(/ (?=in )/), sizes.lost, cellPx + sizes.gap / 2 - 2 * BOX_PADDING_PX)
+      : [];
+  const boxEndY = (one: Cell) =>
+    one.words.lost ? floorY + 1 + lostLines(one).length * lineHeight(sizes.lost) + BOX_PADDING_PX : floorY;
+  const ofCells = row.cells.flatMap((one, i): object[] => {
+    const place = { system: row.system, fault: faults[i] };
+    if (!isCell(one)) return [{ ...place, missing: one.missing, y: textY }];
+    const { mean, range } = one.words;
+    const lost = lostLines(one);
+    const boxPx = Math.max(0, ...lost.map((line) => textPx(line, sizes.lost))) + 3 * BOX_PADDING_PX;
+    return [
+      { ...place, mean, range, meanPx: round(textPx(`${mean} `, sizes.mean), 3), y: textY },
+      { ...place, watchedS: round(Math.min(endS, watchedS(one)), 4), y: floorY - sizes.area, y2: floorY },
+      ...one.curve.map(({ s, share }) => ({ ...place, s: round(s, 4), share: round(share, 3), y2: floorY })),
+      ...(lost.length > 0
+        ? [{ ...place, lost, boxPx: round(boxPx, 3), y: floorY + 1, y2: boxEndY(one) }]
+        : []),
+    ];
   });
-  // Vega-Lite moves cells to wrong places unless each place has data
-  const gaps = systems
-    .filter((system) => cells.some((one) => one.system === system))
-    .flatMap((system) =>
-      columns
-        .filter((column) => column.every((one) => one.system !== system))
-        .map(([one]) => ({ system: rowLabel(system), fault: columnLabel(one!), missing: 'not measured' })),
-    );
-  const labelLines = Math.max(...cells.map(({ system }) => rowLabel(system).split('\n').length));
-  const height = Math.max(
-    AREA_PX + LINE_PX * (cells.some(lostWrites) ? 2 : 1) + 1,
-    LABEL_LINE_PX * labelLines,
-  );
-  const text = (field: string, mark: object) => ({
-    transform: [{ filter: `datum.${field}` }],
-    mark: { type: 'text', align: 'left', baseline: 'alphabetic', x: 0, y: LINE_PX - 2, ...mark },
-    encoding: { text: { field } },
-  });
-  const facet = (field: string, sort: string[], header: object) => ({
+  // the label of a special fault stands next to its only cell
+  const fault = faults[row.specialFault ? row.cells.findIndex(isCell) : 0];
+  const { name, small } = labelLines(row, sizes);
+  const smallY = textY + name.length * lineHeight(sizes.name);
+  const labelEndY = smallY + (small.length - 1) * lineHeight(sizes.small) + 2;
+  const labels = [
+    ...(name.length > 0 ? [{ fault, name, y: textY }] : []),
+    ...(small.length > 0 ? [{ fault, small, y: smallY }] : []),
+  ];
+  const cellEnds = row.cells.map((one) => (isCell(one) ? boxEndY(one) : floorY));
+  return { values: [...labels, ...ofCells], labelEndY, cellEnds };
+}
+
+function blockSpec({ rows, columns }: Block, layout: Layout, endS: number): object {
+  const { sizes, cellPx, labelPx } = layout;
+  const faults = columns.map(({ heading }) => wrapPx(heading, sizes.name, cellPx).join('\n'));
+  const values: object[] = [];
+  let height = 0;
+  let cellEnds: number[] = [];
+  for (const [i, row] of rows.entries()) {
+    const isNewFamily = row.family !== rows[i - 1]?.family;
+    // a special fault moves up to the cell above it, unless the label of its system is in the way
+    const at = row.specialFault ? row.cells.findIndex(isCell) : 0;
+    const above = at > 0 && !isNewFamily ? Math.max(...cellEnds.slice(at - 1, at + 1)) : height;
+    const top = above + (isNewFamily && i > 0 ? FAMILY_GAP_PX : ROW_GAP_PX);
+    if (isNewFamily) {
+      const y = i === 0 ? 0 : height + FAMILY_GAP_PX / 2 + 0.5;
+      values.push(
+        ...faults.map((fault, at) => ({ fault, y, ruleFrom: at === 0 ? -Math.round(labelPx) : -sizes.gap })),
+      );
+    }
+    const marks = rowMarks(row, top, faults, layout, endS);
+    values.push(...marks.values);
+    cellEnds = marks.cellEnds;
+    height = Math.max(height, marks.labelEndY, ...cellEnds);
+  }
+  const x = (field: string) => ({
     field,
-    type: 'nominal',
-    sort,
-    header: {
-      title: null,
-      labelExpr: "split(datum.value, '\\n')",
-      labelFontSize: 8.5,
-      labelLineHeight: LABEL_LINE_PX,
-      labelPadding: 4,
-      ...header,
+    type: 'quantitative',
+    title: null,
+    scale: { domain: [0, endS], nice: false },
+    axis: {
+      grid: false,
+      tickCount: Math.max(2, Math.floor(cellPx / MIN_PX_PER_TICK)),
+      labelFontSize: sizes.note,
+      labelColor: '$muted',
+      labelFlush: true,
+      labelOverlap: true,
+      labelSeparation: 3,
+      labelExpr: "format(datum.value, ',~g') + ' s'",
     },
   });
+  const y = { field: 'y', type: 'quantitative', scale: { domain: [height, 0], nice: false }, axis: null };
+  const y2 = { field: 'y2' };
+  const layer = (field: string, mark: object, encoding: object) => ({
+    transform: [{ filter: `isValid(datum.${field}) && datum.${field} !== ''` }],
+    mark,
+    encoding: { y, ...encoding },
+  });
+  const text = (field: string, fontSize: number, mark: object) =>
+    layer(
+      field,
+      {
+        type: 'text',
+        align: 'left',
+        baseline: 'alphabetic',
+        x: 0,
+        fontSize,
+        lineHeight: lineHeight(fontSize),
+        ...mark,
+      },
+      { text: { field } },
+    );
+  const label = { align: 'right', x: -sizes.gap };
   return {
-    data: { values: [...values, ...gaps] },
-    spacing: { row: 6, column: 7 },
+    data: { values },
+    spacing: sizes.gap,
     bounds: 'flush',
     facet: {
-      row: facet('system', systems.map(rowLabel), { labelAngle: 0, labelAlign: 'left' }),
-      column: facet(
-        'fault',
-        columns.map(([one]) => columnLabel(one!)),
-        { labelAnchor: 'start', labelAlign: 'left', labelFontWeight: 600 },
-      ),
+      column: {
+        field: 'fault',
+        type: 'nominal',
+        sort: faults,
+        header: {
+          title: null,
+          labelExpr: "split(datum.value, '\\n')",
+          labelFontSize: sizes.name,
+          labelLineHeight: lineHeight(sizes.name),
+          labelPadding: 4,
+          labelAnchor: 'start',
+          labelAlign: 'left',
+        },
+      },
     },
     spec: {
       height,
       layer: [
+        layer(
+          'ruleFrom',
+          { type: 'rule', color: '$line', strokeWidth: 0.5, x: { expr: 'datum.ruleFrom' }, x2: 'width' },
+          {},
+        ),
+        layer('watchedS', { type: 'rect', color: '$grid' }, { x: x('watchedS'), x2: { datum: 0 }, y2 }),
         {
-          transform: [{ filter: 'isValid(datum.s)' }],
-          mark: { type: 'area', interpolate: 'step-after', color: '$fail', opacity: 1, clip: true },
-          encoding: {
-            x: {
-              field: 's',
-              type: 'quantitative',
-              title: null,
-              scale: { domain: [0, endS], nice: false },
-              axis: {
-                grid: false,
-                tickCount,
-                labelFontSize: 8,
-                labelFlush: true,
-                labelOverlap: true,
-                labelExpr: "format(datum.value, ',~g') + ' s'",
-              },
-            },
-            y: {
-              field: 'share',
-              type: 'quantitative',
-              title: null,
-              stack: null,
-              scale: { domain: [0, 1], range: [height, height - AREA_PX] },
-              axis: { values: [0, 1], labels: false, ticks: false, domain: false, grid: true },
-            },
+          transform: [
+            { filter: 'isValid(datum.s)' },
+            { calculate: `datum.y2 - ${sizes.area} * datum.share`, as: 'y' },
+          ],
+          mark: {
+            type: 'area',
+            orient: 'vertical',
+            interpolate: 'step-after',
+            color: '$fail',
+            opacity: 1,
+            clip: true,
           },
+          encoding: { x: x('s'), y, y2, detail: { field: 'y2' } },
         },
-        text('mean', { fontSize: 9, fontWeight: 600 }),
-        text('range', { fontSize: 7, color: '$muted', dx: { expr: 'datum.meanPx + 2' } }),
-        text('missing', { fontSize: 7, color: '$muted' }),
-        text('lost', { fontSize: 8.5, fontWeight: 600, color: '$fail', y: 2 * LINE_PX - 2 }),
+        layer('lost', { type: 'rect', color: '$ink', x: 0, x2: { expr: 'datum.boxPx' } }, { y2 }),
+        text('name', sizes.name, { ...label, fontWeight: 600 }),
+        text('small', sizes.small, { ...label, color: '$muted' }),
+        text('mean', sizes.mean, { fontWeight: 600 }),
+        text('range', sizes.small, { color: '$muted', dx: { expr: 'datum.meanPx' } }),
+        text('missing', sizes.small, { color: '$muted' }),
+        text('lost', sizes.lost, { fontWeight: 600, color: '$paper', dx: BOX_PADDING_PX, dy: sizes.lost }),
       ],
     },
   };

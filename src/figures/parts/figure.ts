@@ -13,6 +13,9 @@ export { MissingData, orEmpty, type Queryable };
 /** A Vega-Lite spec with its data. Width, fonts and colours come from the theme. */
 export type Spec = TopLevelSpec;
 
+/** The width of a column of a paper: 3.33 inches. */
+export const COLUMN_PX = 320;
+
 /** What a caller may choose for a figure, besides the dataset. */
 export interface FigureOptions {
   /** The run to show, for figures of single runs. Default: the figure chooses. */
@@ -41,8 +44,10 @@ export interface Figure<A = unknown> {
   ofRun?: boolean;
   /** Queries the dataset. The other methods receive the result as `answer`. @throws MissingData if the dataset lacks the needed runs */
   query(data: Queryable, options: FigureOptions): Promise<A>;
-  /** Makes the spec. It must depend on nothing but the answer. */
-  spec(answer: A): Spec;
+  /** Whether it gets the width of a page instead of a column, if no width is chosen. Default: false. */
+  isWide?(answer: A): boolean;
+  /** Makes the spec. It must depend on nothing but its arguments. `widthPx` is the width of the picture. Default: `COLUMN_PX`. */
+  spec(answer: A, widthPx?: number): Spec;
   /** A caption of at most 60 words in plain text, for places with little room. Default: the caption. */
   short?(answer: A): string;
   /** Says in plain text what the data shows, in whole sentences. */
@@ -78,7 +83,7 @@ export function figure<A>(definition: Figure<A>): Figure {
       if (answer instanceof Object) databasesOfDataset.set(answer, await databasesOf(data));
       return answer;
     },
-    spec: (answer: A) => withDatabaseNote(definition.spec(answer), databaseToName(answer)),
+    spec: (answer: A, widthPx) => withDatabaseNote(definition.spec(answer, widthPx), databaseToName(answer)),
   };
 }
 

@@ -1,10 +1,13 @@
 import { outageOf, worstFirst } from '../../results/derived/impacts.js';
+import { isHandover, lossPosition } from '../../vocabulary/node-losses.js';
 import type { Cell } from './comparison.js';
 import { meanOutcomeWords, trialsWordsOf } from './impact-words.js';
 import { cellsOf, isCell, type Matrix, type MatrixRow } from './matrix.js';
 import { commaList, faultOnRole, onRole } from './words.js';
 
 const NO_LEADER_MARK = '*';
+/** With fewer, the sentence about the worst fault names all systems. */
+const MIN_SYSTEMS_FOR_SUMMARY = 3;
 
 const isOpenLoop = (matrix: Pick<Matrix, 'rows'>) => cellsOf(matrix)[0]!.estimates.downtime_s !== undefined;
 
@@ -26,7 +29,7 @@ export function matrixNotes(matrix: Pick<Matrix, 'rows'>): string[] {
   const cells = cellsOf(matrix);
   const lossy = cells.filter(({ words }) => words.lost);
   const inTrials = lossy.some(({ runs }) => runs.length > 1)
-    ? ', summed over the trials; in how many of them'
+    ? '; their sum, and in how many of the trials'
     : '';
   return [
     isOpenLoop(matrix)
@@ -40,20 +43,44 @@ export function matrixNotes(matrix: Pick<Matrix, 'rows'>): string[] {
   ].filter((line) => typeof line === 'string');
 }
 
-/** Says what the matrix shows, in whole sentences. */
+/** Says what the matrix shows: its worst fault, and with several systems also their commonest one, and who lost writes. */
 export function matrixCaption(matrix: Matrix): string {
+  const systems = matrix.rows.filter(({ specialFault }) => !specialFault);
+  if (systems.length < MIN_SYSTEMS_FOR_SUMMARY) return worstFaultSentence(matrix);
   const cells = cellsOf(matrix);
-  const [worst] = cells.toSorted(worstFirst) as [Cell];
-  const column = matrix.rows.map(({ cells }) => cells.indexOf(worst)).find((index) => index >= 0)!;
+  const losing = new Set(cells.filter(({ words }) => words.lost).map(({ system }) => system));
+  const unfinished = cells.filter((one) => outageOf(one)!.lower_bound);
+  const plainest = systems
+    .flatMap((row) => row.cells.filter((_, i) => matrix.columns[i]!.isUsual).filter(isCell))
+    .filter(({ fault }) => !isHandover(fault))
+    .sort((a, b) => lossPosition(a)! - lossPosition(b)!)[0];
+  const sentences = [
+    worstFaultSentence(matrix),
+    plainest && faultSentence(matrix, plainest),
+    losing.size > 0 && `${losing.size} of ${systems.length} systems lost writes: ${[...losing].join('; ')}.`,
+    unfinished.length > 0 &&
+      `In ${unfinished.length} of ${cells.length} cells, a run ended before service was back (≥).`,
+  ];
+  return [...new Set(sentences.filter(Boolean))].join(' ');
+}
+
+export function worstFaultSentence(matrix: Matrix): string {
+  return faultSentence(matrix, cellsOf(matrix).toSorted(worstFirst)[0]!);
+}
+
+/** Tells the worst and the best system under the fault of this cell. */
+function faultSentence(matrix: Matrix, cell: Cell): string {
+  const column = matrix.rows.map(({ cells }) => cells.indexOf(cell)).find((index) => index >= 0)!;
   const sameFault = matrix.rows
     .map(({ cells }) => cells[column]!)
     .filter(isCell)
-    .filter(({ heading }) => heading === worst.heading);
-  const best = sameFault.toSorted(worstFirst).at(-1)!;
+    .filter(({ heading }) => heading === cell.heading)
+    .sort(worstFirst);
+  const [worst, best] = [sameFault[0]!, sameFault.at(-1)!];
   const words = (one: Cell) =>
-    `${meanOutcomeWords(one)} with ${one.system}${one.target_role === worst.target_role ? '' : ` (${onRole(one.target_role)})`}`;
+    `${meanOutcomeWords(one)} ${one.system.includes(' with ') ? 'for' : 'with'} ${one.system}${one.target_role === worst.target_role ? '' : ` (${onRole(one.target_role)})`}`;
   const fault = commaList(faultOnRole(worst), worst.setting);
   if (best === worst)
-    return `${fault}: ${cells.every(({ system }) => system === worst.system) ? meanOutcomeWords(worst) : words(worst)} (${trialsWordsOf([worst])}).`;
+    return `${fault}: ${cellsOf(matrix).every(({ system }) => system === worst.system) ? meanOutcomeWords(worst) : words(worst)} (${trialsWordsOf([worst])}).`;
   return `${fault}: ${words(worst)}; ${words(best)} (${trialsWordsOf([worst, best])} each).`;
 }

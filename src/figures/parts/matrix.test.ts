@@ -2,7 +2,9 @@ import assert from 'node:assert/strict';
 import { type TestContext, test } from 'vitest';
 import { manySystems } from '../../tools/testing/made-up-stacks.js';
 import { openDatasetOfLoads } from '../../tools/testing/open-client.js';
-import { downtimeMatrix, isCell, type MatrixRow } from './matrix.js';
+import { layoutAt, textProblems } from '../../tools/testing/text-boxes.js';
+import databases from '../databases.js';
+import { cellsOf, downtimeMatrix, isCell, type Matrix, type MatrixRow } from './matrix.js';
 
 const SYSTEMS = manySystems({
   dqlite: { slowness: 2 },
@@ -45,5 +47,64 @@ test('a cell tells how many writes were lost, and in how many trials', async (co
   assert.deepEqual(
     cells.filter(({ words }) => words.lost).map(({ words }) => words),
     [{ mean: '16 s', range: '15–16', lost: '10 lost in 1 of 2' }],
+  );
+});
+
+/** Makes 13 systems of the five, by repeating rows under other names. */
+async function dozenOf(context: TestContext): Promise<Matrix> {
+  const matrix = await matrixOf(context);
+  const copies = ['A', 'B'].flatMap((letter) =>
+    matrix.rows.slice(0, 4).map((row) => ({ ...row, system: `${letter} ${row.system}`, family: letter })),
+  );
+  return { ...matrix, rows: [...copies, ...matrix.rows] };
+}
+
+test('13 systems keep all six faults: side by side on a page, which is no higher than wide, and in blocks in a column', async (context) => {
+  const matrix = await dozenOf(context);
+  const [page, column] = [
+    await layoutAt(databases.spec(matrix, 672), 672),
+    await layoutAt(databases.spec(matrix)),
+  ];
+  const ranges = cellsOf(matrix).filter(({ words }) => words.range);
+  assert.ok(ranges.length > 11 * 6);
+  for (const layout of [page, column]) {
+    assert.deepEqual(textProblems(layout), []);
+    assert.equal(layout.texts.filter(({ text }) => text.includes('–')).length, ranges.length);
+  }
+  const bottomOf = (heading: string) => page.texts.find(({ text }) => text === heading)!.bottom;
+  assert.equal(new Set(matrix.columns.map(({ heading }) => Math.round(bottomOf(heading)))).size, 1);
+  assert.ok(page.height <= page.width, `${page.height} px high`);
+  for (const text of ['go-dqlite 3.0.4', 'no leader', '10 lost in 1 of 2'])
+    assert.ok(
+      page.texts.some((one) => one.text === text),
+      text,
+    );
+});
+
+test('a long heading stays above its own column', async (context) => {
+  const matrix = await matrixOf(context);
+  const heading = 'Stop and removal of a member';
+  const columns = matrix.columns.map((one, i) => (i === 0 ? { ...one, heading } : one));
+  const { texts } = await layoutAt(databases.spec({ ...matrix, columns }));
+  const boxOf = (text: string) => texts.find((one) => one.text === text)!;
+  assert.ok(boxOf(heading).right < boxOf('Crash').left);
+});
+
+test('five databases get the width of a page unless a width is chosen, and four a column', async (context) => {
+  const matrix = await matrixOf(context);
+  const four = { ...matrix, rows: matrix.rows.slice(1) };
+  assert.deepEqual([databases.isWide!(matrix), databases.isWide!(four)], [true, false]);
+});
+
+test('the caption tells the worst fault, the crash, who lost writes, and where service did not come back', async (context) => {
+  assert.equal(
+    databases.caption(await matrixOf(context)),
+    [
+      'Network cut of the leader from its peers: 10 writes lost in 1 run, downtime 16 s with PostgreSQL;',
+      'downtime 1.6 s for Valkey with failoverDetector (mean of 2 trials each).',
+      'Crash of the leader: downtime 5.1 s for Valkey with Sentinel;',
+      'downtime 0.8 s for Valkey with failoverDetector (mean of 2 trials each).',
+      '1 of 5 systems lost writes: PostgreSQL. In 2 of 30 cells, a run ended before service was back (≥).',
+    ].join(' '),
   );
 });

@@ -1,12 +1,11 @@
 import { databasesOf } from '../../results/core/one-database.js';
 import { allRuns } from '../../results/runs/run.js';
-import { databaseKey } from '../../vocabulary/databases.js';
+import { clientLabel, databaseKey } from '../../vocabulary/databases.js';
 import { isHandover } from '../../vocabulary/node-losses.js';
 import { type Cell, comparedColumns, comparedSystems, familyOf, hostOf, isUsual } from './comparison.js';
 import type { Queryable } from './figure.js';
 import { NOT_MEASURED } from './impact-words.js';
 import { shortDatabaseLabels } from './labels.js';
-import { clientWords } from './system-words.js';
 
 /** A place without runs. `missing` says why, such as `no leader`. It is empty in the row of a special fault. */
 export interface Gap {
@@ -15,6 +14,7 @@ export interface Gap {
 
 export interface MatrixRow {
   system: string;
+  /** Empty if it is not known. */
   client: string;
   /** The variants of one system have the same family, and stand together. */
   family: string;
@@ -62,10 +62,10 @@ export async function downtimeMatrix(data: Queryable): Promise<Matrix> {
   const runs = new Map((await allRuns(data)).map((run) => [run.run_id, run]));
   const rows = comparedSystems(columns.flat()).flatMap((system): MatrixRow[] => {
     const cells = faults.flat().filter((one) => one.system === system);
-    const clients = cells.flatMap(({ trials }) => trials.map(({ run_id }) => clientWords(runs.get(run_id)!)));
+    const clients = cells.flatMap(({ trials }) => trials.map(({ run_id }) => clientLabel(runs.get(run_id)!)));
     const row = {
       system,
-      client: [...new Set(clients)].join(' or '),
+      client: [...new Set(clients)].filter(Boolean).join(' or '),
       family: familyOf(cells[0]!),
       leaderless: cells.some(({ leaderless }) => leaderless),
     };

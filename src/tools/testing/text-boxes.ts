@@ -26,7 +26,7 @@ export interface TextLayout {
 /** Checks that a figure has the right size, and that no text is cut off or covers another text or a point. */
 export async function assertFits(figure: Figure, data: unknown, width: Width): Promise<void> {
   const title = width === 'slide' ? figure.title : undefined;
-  const { svg, spec, note } = await renderSpec(figure.spec(data), { width, title });
+  const { svg, spec, note } = await renderSpec(figure.spec(data, widthInPx(width)), { width, title });
   assert.equal(note, undefined);
   const expected = width === 'slide' ? SLIDE.width : widthInPx(width);
   const [actual, height] = svgSize(svg);

@@ -8,6 +8,7 @@ import { figuresFolder } from '../../dataset/places.js';
 import { figures as all } from '../../figures/index.js';
 import { checkFigures, chooseFigures } from '../../render/figures.js';
 import { renderSpec } from '../../render/render.js';
+import { widthInPx } from '../../render/width.js';
 import { openDataset } from '../../results/core/open.js';
 import { DATASETS_WITH_FIGURES } from '../pages/committed-datasets.js';
 import { openClientDataset, queryFigure, queryFigureInAny } from '../testing/open-client.js';
@@ -29,7 +30,6 @@ for (const name of DATASETS_WITH_FIGURES) {
       chosen: chooseFigures(figures, []),
       hasAllFigures: true,
       out,
-      width: 'column',
       theme: 'light',
       dataset: name,
       open: async () => dataset,
@@ -73,7 +73,7 @@ for (const [name, widths] of [
       if (answer === undefined) continue;
       drawn += 1;
       for (const width of widths) {
-        const { spec } = await renderSpec(figure.spec(answer), { width });
+        const { spec } = await renderSpec(figure.spec(answer, widthInPx(width)), { width });
         assert.deepEqual(textProblems(await textLayoutOf(spec)), [], `${figure.name}, ${width}`);
       }
     }

@@ -113,12 +113,12 @@ for (const seed of [1, 2])
     for (const { system, label, downtime, lost } of cells) {
       const inCell = matrix.texts.filter(
         ({ left, top }) =>
-          Math.abs(left - 20 - boxOf(label).left) < 22 && Math.abs(top + 8 - boxOf(system).top) < 14,
+          Math.abs(left - 20 - boxOf(label).left) < 22 && Math.abs(top - 15 - boxOf(system).top) < 19,
       );
       const range = `${(downtime - 0.5).toFixed(1)}–${(downtime + 0.5).toFixed(1)}`;
       assert.deepEqual(
-        inCell.map(({ text }) => text),
-        [`${downtime.toFixed(1)} s`, range, ...(lost ? [`${lost} lost`] : [])],
+        inCell.map(({ text }) => text).filter((text) => !/^\d+ s$/.test(text)), // without the time axis
+        [`${downtime.toFixed(1)} s`, range, ...(lost ? [`${lost} lost in 2 of 2`] : [])],
       );
       const values: (Step & Record<string, unknown>)[] = Object(figureOf('databases').spec).vconcat[0].data
         .values;

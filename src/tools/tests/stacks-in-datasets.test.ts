@@ -7,8 +7,8 @@ import databases from '../../figures/databases.js';
 import everyRequest from '../../figures/every-request.js';
 import { figures } from '../../figures/index.js';
 import outageAnatomy from '../../figures/outage-anatomy.js';
-import type { Matrix } from '../../figures/parts/downtime-matrix.js';
 import { captionsOf } from '../../figures/parts/figure.js';
+import { cellsOf, isCell, type Matrix } from '../../figures/parts/matrix.js';
 import { FINDINGS_TABLES } from '../../findings/tables.js';
 import { datasetPage } from '../../readme/dataset-page.js';
 import { reportTitle, summaryOfRuns } from '../../report/summary.js';
@@ -71,7 +71,7 @@ test('a system without a leader has a downtime for each loss, and no failover ti
       ['Crash', '1.1', 'no leader'],
     ],
   );
-  assert.equal((await matrixOf(data)).blocks.flat(2).length, 5);
+  assert.equal(cellsOf(await matrixOf(data)).length, 5);
 });
 
 test('a named node of a system with a leader is not told as “no leader”', async (context) => {
@@ -88,10 +88,13 @@ test('all systems stand under the same five losses, also two with one label, and
   const data = await openMixed(context);
   const systems = ['Galera', 'dqlite', 'MongoDB (w1)', 'MongoDB (majority)'];
   const matrix = await matrixOf(data);
-  assert.deepEqual(matrix.systems, systems);
   assert.deepEqual(
-    matrix.blocks.flat().map(({ length }) => length),
-    [4, 4, 4, 4, 4],
+    matrix.rows.map(({ system }) => system),
+    systems,
+  );
+  assert.deepEqual(
+    matrix.rows.map(({ cells }) => cells.filter(isCell).length),
+    [5, 5, 5, 5],
   );
   assert.match(JSON.stringify(databases.spec(matrix)), /\*: has no leader.*on the leader.*"Galera\*"/);
   assert.match(

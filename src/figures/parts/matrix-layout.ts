@@ -1,0 +1,127 @@
+import { wrapLabel } from './labels.js';
+import { cellsOf, isCell, type Matrix, type MatrixRow } from './matrix.js';
+import { systemText } from './matrix-words.js';
+
+/** Sizes of fonts and of other parts, in px. The wide ones can still be read if a page's width is shrunk to that of a phone. */
+const NARROW = { mean: 9, name: 8.5, small: 7, lost: 7.5, note: 8, area: 13, gap: 6, maxLabel: 78 };
+const WIDE = { mean: 12.5, name: 10.5, small: 8.5, lost: 8.5, note: 9, area: 13, gap: 8, maxLabel: 122 };
+const MIN_WIDE_PX = 560;
+/** The padding of the theme, on both sides together. */
+const PADDING_PX = 8;
+/** A block of unusual faults is only added if all blocks together have at most this many rows. */
+const MAX_ROWS = 12;
+/** The height of the curves in a matrix of no more rows than that. */
+const TALL_AREA_PX = 18;
+
+export type Sizes = typeof NARROW;
+
+/** Some columns of the matrix, with the rows that have a cell in them. */
+export type Block = Pick<Matrix, 'rows' | 'columns'>;
+
+export interface Layout {
+  sizes: Sizes;
+  /** They stand below each other. */
+  blocks: Block[];
+  /** The widths of the rows' labels, of a cell, and of the whole. */
+  labelPx: number;
+  cellPx: number;
+  widthPx: number;
+}
+
+/** Estimates the width of a text in the theme's font, because a spec is made before any font is loaded. */
+export function textPx(text: string, fontPx: number): number {
+  const emOf = (letter: string) => {
+    if (/[ .,:;'’ijlI]/.test(letter)) return 0.27;
+    if (/[frt1/()-]/.test(letter)) return 0.41;
+    if (/[mwMW@%…]/.test(letter) || letter > '\u2e7f') return 0.95;
+    return /[A-Z]/.test(letter) ? 0.69 : 0.61;
+  };
+  return fontPx * [...text].reduce((sum, letter) => sum + emOf(letter), 0);
+}
+
+/** Joins parts into lines of at most `maxPx`. A part that is wider has a line of its own. */
+export function fillLines(
+  parts: readonly string[],
+  fontPx: number,
+  maxPx: number,
+  separator = ' ',
+): string[] {
+  const lines: string[] = [];
+  for (const part of parts) {
+    const joined = `${lines.at(-1)}${separator}${part}`;
+    if (lines.length > 0 && textPx(joined, fontPx) <= maxPx) lines[lines.length - 1] = joined;
+    else lines.push(part);
+  }
+  return lines;
+}
+
+/** A number stays with its unit. */
+const wordsOf = (text: string) => text.split(/(?<!\d) |(?<=,) /);
+
+/** Breaks a text between words into lines of at most `maxPx`. */
+export function wrapPx(text: string, fontPx: number, maxPx: number): string[] {
+  return fillLines(wordsOf(text), fontPx, maxPx);
+}
+
+/** Returns the lines of a row's label. Of a client that is a long list of packages, only the first is named. */
+export function labelLines(row: MatrixRow, { name, small, maxLabel }: Sizes) {
+  if (row.specialFault) return { name: [], small: wrapPx(row.specialFault, small, 0.65 * maxLabel) };
+  const system = systemText(row);
+  const halves =
+    textPx(system, name) > maxLabel ? wrapLabel(system, system.length - 1).split('\n') : [system];
+  const [first, ...others] = row.client.split(', ');
+  const isList = others.length > 0 && / \d/.test(first!) && textPx(row.client, small) > maxLabel;
+  return {
+    name: halves.flatMap((half) => wrapPx(half, name, maxLabel)),
+    small: wrapPx(isList ? `${first} …` : row.client, small, maxLabel).filter(Boolean),
+  };
+}
+
+/** Puts as many columns side by side as their texts allow. The usual faults and the worst of the others are always drawn. */
+export function layOut(matrix: Matrix, fullWidthPx: number): Layout {
+  const sizes = fullWidthPx >= MIN_WIDE_PX ? WIDE : NARROW;
+  const widthPx = fullWidthPx - PADDING_PX;
+  const labelPx = Math.max(
+    ...matrix.rows.flatMap((row) => {
+      const { name, small } = labelLines(row, sizes);
+      return [
+        ...name.map((line) => textPx(line, sizes.name)),
+        ...small.map((line) => textPx(line, sizes.small)),
+      ];
+    }),
+    0,
+  );
+  const neededPx = Math.max(
+    ...cellsOf(matrix).map(
+      ({ words }) => textPx(words.mean, sizes.mean) + textPx(` ${words.range}`, sizes.small),
+    ),
+    ...matrix.columns.flatMap(({ heading }) => wordsOf(heading).map((word) => textPx(word, sizes.name))),
+  );
+  // a text may reach half-way into the gap before the next column
+  const fitting = Math.max(1, Math.floor((widthPx - labelPx) / (neededPx + sizes.gap / 2)));
+  const usual = matrix.columns.filter(({ isUsual }) => isUsual).length;
+  const blocks: Block[] = [];
+  for (let from = 0, rows = 0; from < matrix.columns.length; ) {
+    const left = matrix.columns.length - from;
+    const even = Math.ceil(left / Math.ceil(left / fitting));
+    // the usual faults stay together if they can
+    const to = from + (from === 0 && usual <= fitting ? Math.max(even, usual) : even);
+    const block = blockOf(matrix, from, to);
+    rows += block.rows.length;
+    if (rows > MAX_ROWS && from > usual) break;
+    blocks.push(block);
+    from = to;
+  }
+  const cellPx = (widthPx - labelPx) / Math.max(...blocks.map(({ columns }) => columns.length)) - sizes.gap;
+  const hasRoom = blocks.flatMap(({ rows }) => rows).length <= MAX_ROWS;
+  return { sizes: hasRoom ? { ...sizes, area: TALL_AREA_PX } : sizes, blocks, labelPx, cellPx, widthPx };
+}
+
+function blockOf({ rows, columns }: Matrix, from: number, to: number): Block {
+  return {
+    columns: columns.slice(from, to),
+    rows: rows
+      .map((row) => ({ ...row, cells: row.cells.slice(from, to) }))
+      .filter(({ cells }) => cells.some(isCell)),
+  };
+}
