@@ -44,8 +44,8 @@ export async function renderPage(data: Dataset, parts: PageParts): Promise<strin
   );
   const opening = (examples.length > 0 ? examples : runs.slice(0, 1)).map(({ run_id }) => run_id);
   const index: PageIndex = { groups: await runGroups(data, cells), opening };
-  const { name, title: datasetTitle } = await readDataPackage(data.folder);
-  const title = opensWithMatrix && cells.some(losesLeaderOrPeer) ? QUESTION : reportTitle(runs, name);
+  const { title: datasetTitle } = await readDataPackage(data.folder);
+  const title = opensWithMatrix && cells.some(losesLeaderOrPeer) ? QUESTION : reportTitle(runs, data.folder);
   const matrix = comparison ? matrixTable(comparison) : html``;
   const summary = html`<p class="note">${await summaryOfDataset(data)}</p>`;
   const viewer = (heading: Html) =>

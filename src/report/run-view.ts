@@ -185,7 +185,7 @@ function requestNotes(
   const drawable = stored - harmless;
   return [
     requests.length < drawable &&
-      `${count(requests.length)} of ${count(drawable)} requests are drawn: all that failed or took over 1 s, the ${KEPT_SLOWEST} next slowest, and of the rest the slowest among neighbours. Every lost write is drawn.`,
+      `${count(requests.length)} of ${count(drawable)} requests are drawn: all that failed or took over 1 s, the ${KEPT_SLOWEST} next slowest, and of the rest the slowest among neighbours.${impact?.lost_writes ? ' Every lost write is drawn.' : ''}`,
     harmless > 0 &&
       `Not drawn: ${counted(harmless, 'request')} that met another write or a checkpoint, or the end of the run.`,
   ].filter((note) => typeof note === 'string');

@@ -50,7 +50,7 @@ export function drawTimeline(run: ShownRun, axes: Axes): Lanes {
   for (const name of ['failed', 'unknown'] as const) {
     const points = byOutcome.get(name);
     const top = points ? lanes.add(name, LANE_PX) : 0;
-    drawDots(lanes, points ?? [], ({ kind }) => top + (kind === 'write' ? 11 : 5));
+    drawDots(lanes, points ?? [], ({ kind }) => top + { read: 5, request: 8, write: 11 }[kind]);
   }
   if (run.points.length + run.heat.length > 0) drawLatencies(lanes, run, byOutcome.get('ok') ?? [], axes);
   if (run.lost.length > 0) drawLost(lanes, run.lost);
@@ -115,7 +115,9 @@ function drawLatencies(
     const bar = lanes.bar([from, to], y(toMs), y(fromMs) - y(toMs), 'heat', words);
     bar?.rect.setAttribute('opacity', (0.3 + (0.7 * Math.log(n)) / Math.log(mostRequests)).toFixed(2));
   }
-  drawDots(lanes, served, ({ ms }) => y(ms));
+  // late requests are drawn apart, so that a few of them get large dots
+  for (const same of groupBy(served, ({ ms }) => String(ms > IN_TIME_MS)).values())
+    drawDots(lanes, same, ({ ms }) => y(ms));
 }
 
 /** All dots of a kind are one path, with at most one dot on a pixel: a browser is slow with an element for each. */

@@ -109,6 +109,7 @@ const WAITS_SQL = `
     (${isHarmlessSql('due_s', 'duration_s')}) IS TRUE AS is_harmless
   FROM requests JOIN runs USING (run_id) WHERE ${IS_CHOSEN}`;
 
+/** The rows of each column are shifted, or the slowest requests of the cells would form stripes. */
 function thinnedSql(maxRequests: number): string {
   const column = `floor(due_s / duration_s * ${Math.ceil(maxRequests / POINTS_PER_COLUMN)})`;
   return `
@@ -121,6 +122,6 @@ function thinnedSql(maxRequests: number): string {
     UNION ALL
     SELECT run_id, slowest.due_s, slowest.wait_ms, kind, 'ok', NULL FROM (
       SELECT run_id, kind, max(struct_pack(wait_ms, due_s)) AS slowest FROM marked WHERE NOT is_kept
-      GROUP BY run_id, kind, ${column}, floor(log10(wait_ms) * ${ROWS_PER_DECADE})
+      GROUP BY run_id, kind, ${column}, floor(log10(wait_ms) * ${ROWS_PER_DECADE} + ${column} * 0.618)
     ) ORDER BY ALL`;
 }
