@@ -209,6 +209,7 @@ async function open(): Promise<Page> {
     if (outside) troubles.push(one.url());
   });
   await opened.goto(server.url);
+  await opened.waitForSelector('html[data-drawn]', { state: 'attached', timeout: 0 });
   return opened;
 }
 

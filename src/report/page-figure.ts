@@ -1,11 +1,12 @@
 import { captionsOf, type Figure, type Queryable, type Spec } from '../figures/parts/figure.js';
 import { renderSpec, TooNarrow } from '../render/render.js';
+import { widthInPx } from '../render/width.js';
 import { orEmpty } from '../results/core/query.js';
-import type { RunDetails } from '../results/runs/run.js';
 import { findRunRows, type Tabular, toTabular } from './tabular.js';
 
 export interface PageFigure extends Pick<Figure, 'name' | 'title' | 'question'> {
-  readonly run?: string | undefined;
+  /** Whether it has the width of a page, and not that of a column. */
+  readonly isWide: boolean;
   readonly caption: string;
   /** The same spec that `npm run figures` writes. */
   readonly spec: Spec;
@@ -17,15 +18,18 @@ export interface PageFigure extends Pick<Figure, 'name' | 'title' | 'question'> 
 export async function prepareFigure(data: Queryable, figure: Figure, run?: string): Promise<PageFigure[]> {
   const { name, title, question } = figure;
   const prepare = async (queryResult: unknown) => {
-    const original = figure.spec(queryResult);
-    const { spec } = await renderSpec(original).catch((error) => {
-      if (error instanceof TooNarrow) return renderSpec(original, { width: 'full' });
+    const draw = async (isWide: boolean) => {
+      const width = isWide ? 'full' : 'column';
+      const { spec } = await renderSpec(figure.spec(queryResult, widthInPx(width)), { width });
+      return { spec, isWide };
+    };
+    const drawn = await draw(figure.isWide?.(queryResult) ?? false).catch((error) => {
+      if (error instanceof TooNarrow) return draw(true);
       throw error;
     });
     const texts = { name, title, question, caption: captionsOf(figure, queryResult).long };
-    const runId = run ?? (queryResult as { run?: RunDetails }).run?.run_id;
     const runs = findRunRows(queryResult);
-    return [{ ...texts, run: runId, spec, ...(runs.length > 1 && { rows: toTabular(runs) }) }];
+    return [{ ...texts, ...drawn, ...(runs.length > 1 && { rows: toTabular(runs) }) }];
   };
   return orEmpty(figure.query(data, run ? { run } : {}).then(prepare));
 }

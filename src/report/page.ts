@@ -62,8 +62,8 @@ ${parts.warning ? html`<p role="alert">${parts.warning.trim()}</p>\n` : ''}<p id
 </header>
 <main>
 ${answer}
-<nav id="contents" aria-label="Contents"></nav>
 ${parts.more ?? ''}
+<nav id="contents" aria-label="Contents"></nav>
 <div id="sections"></div>
 </main>
 <footer>Dataset: ${datasetTitle}. Made by dqlite-reliability. ${parts.footer}</footer>

@@ -6,8 +6,9 @@ h1 { font-size: clamp(1.45rem, 4vw, 2.1rem); letter-spacing: -.01em; }
 #page-error:empty, #found:empty { display: none; }
 #found { font-size: 1.15rem; font-weight: 600; }
 #contents { margin-top: 2rem; }
-#sections .figures { grid-template-columns: repeat(auto-fill, minmax(min(100%, 23rem), 1fr)); }
+#sections .figures { grid-template-columns: repeat(auto-fill, minmax(min(100%, 23rem), 1fr)); grid-auto-flow: dense; }
 #sections #figures article:first-child { grid-column: auto; }
+#sections article.wide { grid-column: 1 / -1; max-width: 56rem; }
 #sections .drawing:empty { min-height: 14rem; }
 #runs td:first-child { min-width: 14rem; }
 
@@ -79,5 +80,5 @@ button:disabled { opacity: .4; cursor: default; }
 .timeline .heat { fill: var(--read); }
 .selection { position: absolute; top: 0; bottom: 20px; min-width: 1px; background: color-mix(in srgb, var(--strong) 25%, transparent); pointer-events: none; }
 .tip { position: absolute; z-index: 3; width: max-content; max-width: 14rem; padding: .2rem .5rem; border-radius: .3rem; background: var(--ink); color: var(--paper); font-size: .8rem; pointer-events: none; }
-@media print { .hint, .run header button { display: none; } .run { break-inside: avoid; } .matrix a[aria-current] { box-shadow: none; } }
+@media print { article.wide { column-span: all; } .hint, .run header button { display: none; } .run { break-inside: avoid; } .matrix a[aria-current] { box-shadow: none; } }
 `;

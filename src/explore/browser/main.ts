@@ -9,10 +9,13 @@ const ask = async (path: string, request = {}) => (await post(path, request)).js
 
 setUpQueryForm();
 byId('reset').onclick = showOverview;
-const overview = showOverview().then(() => byId('ask').click());
 await showPage({
   run: (run) => ask('/run', { run }),
   figuresOf: (run) => ask('/figures', { run }),
-  // the sections take longest, and the server answers one query at a time
-  sections: () => overview.then(() => ask('/sections')),
+  // the page fills from the top, so that nothing moves under the reader's pointer
+  sections: async () => {
+    await showOverview();
+    byId('ask').click();
+    return ask('/sections');
+  },
 });

@@ -17,7 +17,7 @@ export async function showPage(source: Source): Promise<void> {
   addEventListener('unhandledrejection', ({ reason }) => showError(reason));
   await startViewer(JSON.parse(byId('index').textContent!), source);
   byId('sections').append(...(await source.sections()).map(sectionElement));
-  const headings = document.querySelectorAll('#contents ~ section > h2, #sections h2');
+  const headings = document.querySelectorAll('#sections h2');
   const linkTo = ({ parentElement, textContent }: Element) =>
     element('a', { href: `#${parentElement!.id}`, textContent });
   byId('contents').append(...[...headings].map(linkTo));

@@ -57,7 +57,10 @@ export async function startViewer({ groups, opening }: PageIndex, source: Source
     for (const id of opened) document.getElementById(id)?.setAttribute('open', '');
     if (focused) document.getElementById(focused)?.focus({ preventScroll: true });
     // the headline tells of the opening runs
-    document.getElementById('found')?.toggleAttribute('hidden', ids.some((id) => !opening.includes(id)));
+    document.getElementById('found')?.toggleAttribute(
+      'hidden',
+      ids.some((id) => !opening.includes(id)),
+    );
     const shownGroups = ids.map((id) => groupOf.get(id));
     for (const link of document.querySelectorAll<HTMLElement>('.matrix a'))
       link.ariaCurrent = shownGroups.includes(groupOf.get(link.dataset['run']!)) ? 'true' : null;

@@ -24,7 +24,8 @@ export async function run(folder: string): Promise<void> {
     await page.goto(server.url);
     await waitForStableCount(page);
     reportMetric('draw the first charts', performance.now() - pageStart, 'ms');
-    await page.waitForLoadState('networkidle');
+    await page.waitForSelector('html[data-drawn]', { state: 'attached', timeout: 0 });
+    reportMetric('load the whole page', performance.now() - pageStart, 'ms');
     const [first, ...others] = await dragSelection(page, MOUSE_MOVES);
     reportMetric('react to the first move of a selection', first!, 'ms');
     reportMetric('react to a later move, median', percentile(others, 0.5), 'ms');
