@@ -16,7 +16,7 @@ import {
   type TimedRequest,
 } from '../results/runs/over-time.js';
 import { allRuns, faultWindow } from '../results/runs/run.js';
-import { NO_LEADER } from '../vocabulary/events.js';
+import { NO_LEADER, SILENT_LEADER } from '../vocabulary/events.js';
 import type { Tabular } from './tabular.js';
 
 /** A bar on the time axis. */
@@ -81,10 +81,10 @@ function viewOf(run: Row<'runs'>, impact: RunImpact | undefined, course: RunOver
     notes: [...statusNotes(run), ...requestNotes(course, impact)],
     duration_s,
     faults: faultSpans(run, events),
-    leaders: leadersIn({ marks: events, duration_s }).map(({ node, time_s }, i, all) => ({
+    leaders: leadersIn({ marks: events, duration_s }).map(({ node, time_s, detail }, i, all) => ({
       from_s: toMs(time_s),
       to_s: toMs(all[i + 1]?.time_s ?? duration_s),
-      text: node || NO_LEADER,
+      text: node || (detail === SILENT_LEADER ? SILENT_LEADER : NO_LEADER),
       isNone: !node,
     })),
     events: {

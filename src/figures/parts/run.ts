@@ -84,7 +84,7 @@ export function eventBars(run: RunDetails): Plot[] {
 }
 
 /** Returns the leaders of a run in order. Each led from its `time_s` until the next began. If `node` is null, there was no leader. */
-export function leadersIn({ marks, duration_s }: Pick<RunDetails, 'marks' | 'duration_s'>): Mark[] {
+export function leadersIn<M extends Mark>({ marks, duration_s }: { marks: M[]; duration_s: number }): M[] {
   const changes = marks.filter(({ event }) => event === 'leader_changed');
   const beforeStart = changes.findLast(({ time_s }) => time_s <= 0);
   // the first leader may have been recorded shortly after the workload began
