@@ -51,7 +51,7 @@ const COUNT_AXIS = { ...OPERATIONS, title: 'operations', axis: { tickCount: 4, f
 const BAR_CHART = {
   data: { name: 'rows' },
   mark: { type: 'bar', color: '$strong' },
-  width: 330,
+  width: 360,
   autosize: { type: 'fit-x', resize: true },
 };
 

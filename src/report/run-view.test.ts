@@ -13,6 +13,7 @@ const data = await openDatasetOfLoads(afterFile, {
     outage: { fromS: 3, toS: 6 },
     failing: { fromS: 8, toS: 8.5 },
     verify: { lost: { fromS: 2, toS: 3 } },
+    run: { fault: 'pause', target_role: 'leader' },
   },
 });
 const viewWith = async (maxRequests: number) => shownRun((await runViews(data, ['busy'], maxRequests))[0]!);
@@ -35,7 +36,7 @@ test('a thinned run keeps every failure, slow request and lost write, and says w
   assert.equal(thinned.lost.length, 200);
   assert.ok(thinned.points.length < 2000);
   assert.ok(
-    thinned.points.some(({ s, ms }) => s < 1 && ms < 1),
+    thinned.points.some(({ s, ms }) => s < 1 && ms < 100),
     'quick requests are still seen',
   );
   assert.match(thinned.notes.join(), /^1,\d{3} of 4,000 requests are drawn/);

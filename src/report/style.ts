@@ -10,6 +10,8 @@ h1 { font-size: clamp(1.45rem, 4vw, 2.1rem); letter-spacing: -.01em; }
 #sections #figures article:first-child { grid-column: auto; }
 #sections article.wide { grid-column: 1 / -1; max-width: 56rem; }
 #sections .drawing:empty { min-height: 14rem; }
+/* Vega places a selection beside the pointer if its chart is scaled */
+#overview svg { width: auto; max-width: 100%; }
 #runs td:first-child { min-width: 14rem; }
 
 .matrix { overflow-x: auto; }
@@ -39,9 +41,9 @@ h1 { font-size: clamp(1.45rem, 4vw, 2.1rem); letter-spacing: -.01em; }
   .matrix tbody th { grid-column: 1 / -1; padding: .4rem .2rem 0; border: 0; }
   .matrix th small { display: inline; }
   .matrix a, .matrix td.missing { padding: .25rem .2rem .35rem; }
-  .matrix a b { font-size: min(.95rem, 24vw / var(--across)); }
+  .matrix a b { font-size: min(.88rem, 23vw / var(--across)); }
   .matrix a small { display: block; }
-  .matrix a small, .matrix td.missing, .matrix strong { font-size: min(.75rem, 18vw / var(--across)); }
+  .matrix a small, .matrix td.missing, .matrix strong { font-size: min(.66rem, 17vw / var(--across)); }
   }
 
 #viewer { outline: none; }
