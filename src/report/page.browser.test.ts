@@ -26,7 +26,10 @@ const data = await openDatasetOfLoads(afterFile, {
   'crash-etcd-t2': load({ ...crash, database: 'etcd', trial: 2 }, 2),
   'crash-postgres-t1': load({ ...crash, database: 'postgres', trial: 1 }, 4),
   'crash-postgres-t2': load({ ...crash, database: 'postgres', trial: 2 }, 5, true),
-  'crash-mine-t1': load({ ...crash, database: 'mine', database_label: EVIL }, 3),
+  'crash-mine-t1': load(
+    { ...crash, database: 'mine', database_label: EVIL, client_version: 'my-driver 1.2' },
+    3,
+  ),
   'pause-etcd-t1': load({ ...pause, database: 'etcd' }, 2),
   'pause-postgres-t1': load({ ...pause, database: 'postgres' }, 20),
 });
@@ -53,9 +56,9 @@ test('the page of several databases opens with their matrix, even without JavaSc
   assert.equal(await plain.title(), 'How long is your database down when its leader dies?');
   const rows = await plain.locator('main > section:first-child tbody tr').allInnerTexts();
   const [etcd, mine, postgres] = rows.map((row) => row.replace(/\s+/g, ' ').trim());
-  assert.equal(etcd, 'etcd its Go client 1.5 s 1.0–2.0 2.0 s');
-  assert.equal(mine, `${EVIL} its driver 3.0 s not measured`);
-  assert.match(postgres!, /^PostgreSQL its Go client 4\.5 s 4\.0–5\.0 10 lost in 1 of 2 ≥ \d\.\d s$/);
+  assert.equal(etcd, 'etcd 1.5 s 1.0–2.0 2.0 s');
+  assert.equal(mine, `${EVIL} my-driver 1.2 3.0 s not measured`);
+  assert.match(postgres!, /^PostgreSQL 4\.5 s 4\.0–5\.0 10 lost in 1 of 2 ≥ \d\.\d s$/);
   assert.equal(await page.locator('img').count(), 0);
   assert.deepEqual(troubles, []);
 });
