@@ -4,16 +4,18 @@ import { describeClockOffset } from '../../src/vocabulary/clock-offset.js';
 import type { Failure } from '../../src/vocabulary/failures.js';
 import { CAPTURE } from '../capture/format.js';
 import { toCsv } from '../capture/write.js';
-import { placeStoreLeader } from '../databases/postgres/store-leader.js';
+import { balanceTrial } from '../databases/postgres/balance-trial.js';
 import { rethrowBugs } from '../environment-error.js';
 import { MECHANICS } from '../faults/index.js';
 import type { Injection } from '../faults/parts/fault.js';
 import type { Load } from '../load/config.js';
 import { DEFAULT_VOLUME_MB, initialRolesOf, nodeNames } from '../load/node-roles.js';
+import { pollUntil } from '../observe/clock.js';
 import { Sampler } from '../observe/sampler.js';
 import type { PlannedRun } from '../planning/planned-run.js';
 import { systemOf } from '../planning/system.js';
 import { CLIENT, type Cluster } from '../runtimes/parts/runtime.js';
+import { START_TIMEOUT_MS } from './due.js';
 import { crashReasonOf } from './execute.js';
 import { type Findings, findingsOf } from './findings.js';
 import { clusterUseOf, type KeptClusters } from './kept-clusters.js';
@@ -119,10 +121,7 @@ async function runExperiment(
   const otherCpu = measureOtherCpu(surroundings, cluster, sampler, injections);
   let stopLeaderWatch = () => {};
   try {
-    const storeLeader =
-      plan.faults.length > 0 && systemOf(planned).can('patroni')
-        ? await placeStoreLeader(cluster.nodes, planned.trial, clock, signal)
-        : null;
+    const storeLeader = await arrangePatroni(planned, loopOptions);
     for (const [i, { kind, severity, target }] of plan.faults.entries()) {
       const previous = plan.faults[i - 1];
       const isRepetition = target === 'same' && previous?.kind === kind && previous.severity === severity;
@@ -173,6 +172,22 @@ async function runExperiment(
     stopLeaderWatch();
     for (const injection of new Set(injections)) await injection.cleanUp?.().catch(rethrowBugs);
   }
+}
+
+/** Returns the column `store_leader`. If the cluster does not form, the start of the load fails the run. */
+async function arrangePatroni(
+  planned: PlannedRun,
+  {
+    plan,
+    cluster,
+    signal,
+    surroundings: { clock, clusterApi },
+  }: Pick<RunLoopOptions, 'plan' | 'cluster' | 'signal' | 'surroundings'>,
+): Promise<string | null> {
+  if (plan.faults.length === 0 || !systemOf(planned).can('patroni')) return null;
+  const pollOptions = { everyMs: 200, forMs: START_TIMEOUT_MS, clock, signal };
+  const isReady = await pollUntil(() => clusterApi.haveJoined(cluster.nodes, plan.roles), pollOptions);
+  return isReady ? balanceTrial(cluster.nodes, planned.trial, clock, signal) : null;
 }
 
 /** The stored value `engine_failed` is named after the Docker engine, but stands for every failure of a runtime or a host. */

@@ -7,13 +7,17 @@ import { ETCD_PORT } from './index.js';
 const TIMEOUT_MS = 5000;
 /** Patroni's `loop_wait`, and a multiple of the short one. */
 const PATRONI_ROUND_MS = 10_000;
+/** The faults of so many pairs of trials are spread evenly over a round. */
+const PHASES = 5;
 
 /**
- * Puts the leader of Patroni's etcd on the primary's node in even trials, and on another node in odd ones. A new leader of etcd renews
- * all leases (https://github.com/etcd-io/etcd/issues/9395), so a primary that is lost together with it keeps its lock for longer.
+ * Varies over the trials the two things that decide for how long a lost primary keeps its lock:
+ * - The leader of Patroni's etcd is on the primary's node in even trials, and on another node in odd ones. A new leader of etcd renews all
+ *   leases (https://github.com/etcd-io/etcd/issues/9395), so the lock lasts longer if both are lost together.
+ * - The load begins later with each pair of trials. Patroni renews the lock once in a round, and a cluster becomes ready in step with it.
  * @returns the name of the node on which etcd's leader is
  */
-export async function placeStoreLeader(
+export async function balanceTrial(
   nodes: readonly Node[],
   trial: number,
   clock: Clock,
@@ -24,15 +28,16 @@ export async function placeStoreLeader(
   const before = await pollUntil(() => storeOf(nodes), pollOptions);
   if (!primary || !before) throw new Error('Patroni or its etcd has no leader before the load');
   const isPlaced = ({ node }: Member) => (node === primary) === (trial % 2 === 0);
-  if (isPlaced(before.leader)) return before.leader.node.name;
-  const { id, node } = before.members.find(isPlaced)!;
-  await ask(before.leader.node, '/v3/maintenance/transfer-leadership', { targetID: id });
-  // The transfer has renewed the lock. After a whole round, the lock is as old as it would have been without the transfer
-  await clock.sleep(PATRONI_ROUND_MS, signal);
-  const after = await storeOf(nodes);
-  if (after?.leader.node !== node)
-    throw new Error(`the leader of Patroni’s etcd did not move to ${node.name}`);
-  return node.name;
+  if (!isPlaced(before.leader)) {
+    const targetID = before.members.find(isPlaced)!.id;
+    await ask(before.leader.node, '/v3/maintenance/transfer-leadership', { targetID });
+    // The transfer has renewed the lock. After a whole round, the lock is as old as it would have been without the transfer
+    await clock.sleep(PATRONI_ROUND_MS, signal);
+  }
+  await clock.sleep((PATRONI_ROUND_MS * (Math.floor((trial - 1) / 2) % PHASES)) / PHASES, signal);
+  const after = await pollUntil(() => storeOf(nodes), pollOptions);
+  if (!after) throw new Error('the etcd of Patroni has lost its leader before the load');
+  return after.leader.node.name;
 }
 
 interface Member {
