@@ -21,7 +21,8 @@ export async function describeStack(file: string, database = databaseNameOf(file
   const path = resolve(file);
   const { bundle } = await bundleSources(path);
   const fields = readFields(await evaluateStack(bundle, file, FIELD_NAMES), file);
-  const { name, data, setUp, connect: _, load, leader, handOver, version: __, ...plainFields } = fields;
+  const { name, data, setUp, load, leader, handOver, ...rest } = fields;
+  const { connect: _connect, connectToVerify: _verify, version: _version, ...plainFields } = rest;
   const description = {
     database,
     label: name ?? database,

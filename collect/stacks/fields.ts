@@ -47,6 +47,7 @@ const schema = z.object({
   readyWithinS: seconds.default(90).describe('a number of seconds, such as 90'),
   setUp: method.optional().describe('a function'),
   connect: method.optional().describe('a function that returns { read, write }'),
+  connectToVerify: method.optional().describe('a function that returns { read, write }'),
   load: z
     .strictObject({
       service: text.regex(/^[\w.-]+$/),

@@ -26,6 +26,8 @@ export interface Stack {
   setUp?(): Promise<unknown>;
   /** Connects as the application does. It is called for the load, and again for the reads that verify the writes. */
   connect?(): Promise<Connection>;
+  /** Connects for the reads that verify the writes. Needed if a replica that lags behind can answer a read. Default: `connect`. */
+  connectToVerify?(): Promise<Connection>;
   /** A service that makes the load, such as pgbench. A stack has either this or `connect`. */
   readonly load?: OwnLoad;
   /** Asks this one node who leads. Returns a host name or an IP address, with or without a port. Left out for a system without a leader. */

@@ -1,8 +1,21 @@
-import type { Stack } from 'dqlite-reliability';
+import type { Connection, Stack } from 'dqlite-reliability';
 import mysql, { type RowDataPacket } from 'mysql2/promise';
 
 const nodes = ['galera1', 'galera2', 'galera3'];
 const login = { user: 'app', password: 'app', database: 'app' };
+
+export async function connect(options: { connectTimeout?: number } = {}): Promise<Connection> {
+  const cluster = mysql.createPoolCluster();
+  for (const host of nodes) cluster.add(host, { host, ...login, ...options });
+  const pool = cluster.of('*', 'ORDER');
+  return {
+    async read(key) {
+      const [[row]] = await pool.query<RowDataPacket[]>('SELECT v FROM registers WHERE k = ?', [key]);
+      return row?.v;
+    },
+    write: (key, value) => pool.query('REPLACE INTO registers VALUES (?, ?)', [key, value]),
+  };
+}
 
 // Galera has no leader, so faults hit the first node. That is the node which this client uses as long as it can connect to it.
 export default {
@@ -24,18 +37,9 @@ export default {
       }
     }
   },
-  async connect() {
-    const cluster = mysql.createPoolCluster();
-    for (const host of nodes) cluster.add(host, { host, ...login });
-    const pool = cluster.of('*', 'ORDER');
-    return {
-      async read(key) {
-        const [[row]] = await pool.query<RowDataPacket[]>('SELECT v FROM registers WHERE k = ?', [key]);
-        return row?.v;
-      },
-      write: (key, value) => pool.query('REPLACE INTO registers VALUES (?, ?)', [key, value]),
-    };
-  },
+  connect,
+  // there is no role to hand over: on SIGTERM, a node tells the others that it leaves
+  async handOver() {},
   async version(host) {
     const db = await mysql.createConnection({ host, ...login });
     const [[row]] = await db

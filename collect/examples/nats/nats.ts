@@ -12,10 +12,8 @@ async function groupOf(
   return answer.account_details?.[0]?.stream_detail?.[0]?.cluster;
 }
 
-export async function connectKv(options: { pingInterval?: number } = {}): Promise<Connection> {
-  const kv = await new Kvm(await connect({ servers: nodes, ...options })).create('registers', {
-    replicas: 3,
-  });
+export async function connectKv(bucket: { allow_direct: boolean }, options = {}): Promise<Connection> {
+  const kv = await new Kvm(await connect({ servers: nodes, ...options })).open('registers', bucket);
   return { read: async (key) => (await kv.get(key))?.string(), write: (key, value) => kv.put(key, value) };
 }
 
@@ -33,7 +31,9 @@ export default {
     const isInSync = groups.some((group) => group?.replicas?.filter(({ current }) => current).length === 2);
     if (!isInSync) throw new Error('the replicas of the bucket are not current yet');
   },
-  connect: connectKv,
+  // a client that creates a bucket lets replicas answer its reads
+  connect: () => connectKv({ allow_direct: true }),
+  connectToVerify: () => connectKv({ allow_direct: false }),
   leader: async (node) => (await groupOf(node))?.leader,
   async handOver(node) {
     const nats = await connect({ servers: node });

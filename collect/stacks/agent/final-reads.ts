@@ -24,13 +24,14 @@ export async function makeFinalReads(
   sender: Sender,
   written: ReadonlyMap<number, number>,
 ): Promise<void> {
+  const verifier = stack.connectToVerify ? { ...stack, connect: () => stack.connectToVerify!() } : stack;
   let deadline = performance.now() + (config.final_timeout_ms || config.drain_ms);
   const timeLeft = () => deadline - performance.now();
   let connection: Promise<Connection | undefined> | undefined;
   let workedAt = 0;
   const reconnect = async () => {
     workedAt = Infinity;
-    const made = await connectUntil(stack, deadline).catch((error) => {
+    const made = await connectUntil(verifier, deadline).catch((error) => {
       console.error(`final reads: ${errorText(error)}`);
       return undefined;
     });

@@ -151,6 +151,13 @@ test('final reads wait until they are told, use a new connection, and are repeat
   assert.deepEqual(new Map(found), stack.store);
 });
 
+test('final reads use connectToVerify, so a replica that lags behind shows no loss', async (t) => {
+  const stack = memoryStack((_, connection) => (connection === 1 ? {} : { read: async () => null }));
+  const connectToVerify = async () => ({ read: async (key: string) => stack.store.get(key), write: never });
+  const { finalRows } = await load(t, { ...stack, connectToVerify }, loadConfig({ settings: VERIFY }));
+  assert.deepEqual(new Map(finalRows.map(({ key, result }) => [`k${key}`, result])), stack.store);
+});
+
 test('final reads leave a connection that hangs', async (t) => {
   const stack = memoryStack((_, connection) => (connection === 2 ? { read: never } : {}));
   const { finalRows } = await load(t, stack, loadConfig({ settings: VERIFY }));

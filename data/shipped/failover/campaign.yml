@@ -14,8 +14,9 @@ stack:
   - ../../../collect/examples/mongodb/mongodb-w1.ts
   - ../../../collect/examples/mongodb/mongodb-majority.ts
   - ../../../collect/examples/nats/nats.ts
-  - ../../../collect/examples/nats/nats-ping.ts
+  - ../../../collect/examples/nats/nats-tuned.ts
   - ../../../collect/examples/galera/galera.ts
+  - ../../../collect/examples/galera/galera-timeout.ts
 hit-first-node: true
 skip-unsupported: true
 rate: 20
