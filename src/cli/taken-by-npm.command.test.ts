@@ -9,7 +9,7 @@ const npmRun = (words: string, env: Record<string, string> = {}) =>
 test('an option that npm kept for itself is refused, with what to type', async () => {
   const refused: Record<string, string> = {
     'collect no-such.yml --dry-run': 'collect -- no-such.yml --dry-run',
-    'collect no-such.yml --out x --trials 3': 'collect -- … --out <dir> --trials <n>',
+    'collect no-such.yml --out x --trials 3': 'collect -- … --trials <n> --out <dir>',
     'collect:verdicts no-such.yml --out=x': 'collect:verdicts -- … --out <dir>',
     'dataset subset no-such --out=x': 'dataset -- … --out <dir>',
   };
