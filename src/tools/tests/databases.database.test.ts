@@ -3,7 +3,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { afterAll, beforeAll, describe, test } from 'vitest';
+import { afterAll, beforeAll, describe, type TestContext, test } from 'vitest';
 import { folderNameOf } from '../../../collect/databases/parts/connect.js';
 import { localEngine } from '../../../collect/docker/api.js';
 import { buildImage, CLIENT_FOLDER, dockerfileArgsOf } from '../../../collect/image/build.js';
@@ -125,67 +125,59 @@ describe.concurrent.for(CASES)('$name, whose leader is killed', ({ database, tim
   });
 });
 
-test.concurrent('asynchronous PostgreSQL loses the writes that its primary acknowledged while cut off from its peers', async () => {
+/** Runs a trial of a fault on the primary of asynchronous PostgreSQL, whose Patroni has the short timeouts. */
+async function hitPrimary(
+  { onTestFinished }: TestContext,
+  { kind, rate, trial }: { kind: string; rate: number; trial: number },
+): Promise<RecordedRun> {
+  const folder = await mkdtemp(join(tmpdir(), 'databases-'));
+  onTestFinished(() => rm(folder, { recursive: true }));
   const scenario = {
-    title: 'The primary is cut off from its peers',
-    question: 'Which writes are lost?',
+    title: 'The primary is hit',
+    question: 'Does it stay, and which writes are lost?',
     workload: 'registers',
     workers: 4,
-    client: { rate: 30, fresh_keys: true, final_reads: true },
+    client: { rate, fresh_keys: true, final_reads: true },
     nodes: { timeouts: 'short' },
-    fault: { kind: 'network-cut-peers', target: 'leader', inject_at: 3 },
+    fault: { kind, target: 'leader', inject_at: 3 },
   };
-  const folder = await mkdtemp(join(tmpdir(), 'databases-'));
-  try {
-    const runtime = composeRuntime(`test-postgres-${process.pid}`, say);
-    const { data, run } = (
-      await runScenarios(folder, runtime, [{ scenario, durationS: 45 }], 'postgres')
-    )[0]!;
-    const [writes] = await withDataset(data, (dataset) =>
-      dataset.query<{ lost_writes: number; unverified_writes: number; after_cut: number }>(
-        `SELECT lost_writes, unverified_writes, (
-           SELECT count(*)::INTEGER FROM attempts JOIN load_times USING (run_id)
-           WHERE op = 'write' AND outcome = 'ok' AND node = $node AND sent_ns > fault_ns
-         ) AS after_cut FROM impact`,
-        { node: run.target_node },
-      ),
-    );
-    assert.ok(run.store_leader && run.store_leader !== run.target_node, 'a first trial spares etcd’s leader');
-    const { lost_writes, unverified_writes, after_cut } = writes!;
-    assert.equal(unverified_writes, 0);
-    // a few more writes can be lost while the cut is being made
-    assert.ok(
-      after_cut > 0 && lost_writes >= after_cut && lost_writes <= after_cut + 10,
-      JSON.stringify(writes),
-    );
-  } finally {
-    await rm(folder, { recursive: true });
-  }
+  const runtime = composeRuntime(`test-${kind}-${process.pid}`, say);
+  return (await runScenarios(folder, runtime, [{ scenario, durationS: 45, trial }], 'postgres'))[0]!;
+}
+
+test.concurrent('asynchronous PostgreSQL loses the writes that its primary acknowledged while cut off from its peers', async (context) => {
+  const { data, run } = await hitPrimary(context, { kind: 'network-cut-peers', rate: 30, trial: 1 });
+  const [writes] = await withDataset(data, (dataset) =>
+    dataset.query<{ lost_writes: number; unverified_writes: number; after_cut: number }>(
+      `SELECT lost_writes, unverified_writes, (
+         SELECT count(*)::INTEGER FROM attempts JOIN load_times USING (run_id)
+         WHERE op = 'write' AND outcome = 'ok' AND node = $node AND sent_ns > fault_ns
+       ) AS after_cut FROM impact`,
+      { node: run.target_node },
+    ),
+  );
+  assert.ok(run.store_leader && run.store_leader !== run.target_node, 'a first trial spares etcd’s leader');
+  const { lost_writes, unverified_writes, after_cut } = writes!;
+  assert.equal(unverified_writes, 0);
+  // a few more writes can be lost while the cut is being made
+  assert.ok(
+    after_cut > 0 && lost_writes >= after_cut && lost_writes <= after_cut + 10,
+    JSON.stringify(writes),
+  );
 });
 
-test.concurrent('Patroni restarts a PostgreSQL that is killed alone, on a node that also leads its etcd in the second trial', async () => {
-  const scenario = {
-    title: 'PostgreSQL alone is killed',
-    question: 'Does the primary stay?',
-    workload: 'registers',
-    workers: 4,
-    client: { rate: 20, fresh_keys: true, final_reads: true },
-    nodes: { timeouts: 'short' },
-    fault: { kind: 'crash-server', target: 'leader', inject_at: 3 },
-  };
-  const folder = await mkdtemp(join(tmpdir(), 'databases-'));
-  try {
-    const runtime = composeRuntime(`test-server-${process.pid}`, say);
-    const { data, run } = (
-      await runScenarios(folder, runtime, [{ scenario, durationS: 45, trial: 2 }], 'postgres')
-    )[0]!;
-    assert.ok(run.fault_confirmed, run.status_reason ?? '');
-    assert.equal(run.store_leader, run.target_node);
-    const [impact] = (await withDataset(data, impactByRun)).values();
-    const { failed, recovered, failover_s, lost_writes } = impact!;
-    assert.ok(failed! > 0);
+test.concurrent('Patroni restarts a PostgreSQL that is killed alone, on a node that also leads its etcd in the second trial', async (context) => {
+  const { data, run } = await hitPrimary(context, { kind: 'crash-server', rate: 20, trial: 2 });
+  assert.ok(run.fault_confirmed, run.status_reason ?? '');
+  assert.equal(run.store_leader, run.target_node);
+  await withDataset(data, async (dataset) => {
+    // The restart can be so quick that every request succeeds when it is tried again. So attempts are looked at, not requests.
+    const turnedAway = await dataset.query(
+      "FROM attempts JOIN load_times USING (run_id) WHERE outcome <> 'ok' AND intended_ns > fault_ns",
+    );
+    assert.ok(turnedAway.length > 0, 'the client noticed that the server was gone');
+    const [impact] = (await impactByRun(dataset)).values();
+    const { recovered, failover_s, lost_writes } = impact!;
     assert.deepEqual([recovered, failover_s, lost_writes], [true, null, 0]);
-  } finally {
-    await rm(folder, { recursive: true });
-  }
+  });
 });
