@@ -38,7 +38,7 @@ export interface CollectOptions
   runtime?: Runtime['name'];
   /** The path of the hosts file, for the runtime `hosts`. */
   hosts?: string;
-  /** The address range of the nodes, such as 198.18.0.0/16. Default: see `docker/subnet.ts`. */
+  /** The address range of the nodes, such as 198.19.0.0/16. Default: see `docker/subnet.ts`. */
   network?: string;
   /** The folders of the user's own builds of dqlite. Each key is a build's name in `releases`. */
   builds?: Readonly<Record<string, string>>;

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, test } from 'vitest';
 import { DEFAULT_RELEASE } from '../../src/vocabulary/releases.js';
 import { localEngine } from '../docker/api.js';
 import { openNetworkShell } from '../docker/network-shell.js';
-import { freeSubnet } from '../docker/subnet.js';
+import { freeSubnets } from '../docker/subnet.js';
 import { buildImage, imageName } from '../image/build.js';
 import type { Cluster, Node } from '../runtimes/parts/runtime.js';
 import { MECHANICS } from './index.js';
@@ -19,7 +19,7 @@ let nodes: Node[];
 
 beforeAll(async () => {
   await buildImage(localEngine(), 'network-tools', DEFAULT_RELEASE, () => {});
-  const subnet = freeSubnet();
+  const [subnet] = freeSubnets();
   await execa('docker', ['network', 'create', '--label', LABEL, '--subnet', `${subnet}.0/24`, NETWORK]);
   nodes = Array.from({ length: 4 }, (_, i) => ({
     name: `${NETWORK}-${i + 1}`,

@@ -78,6 +78,12 @@ test('if all addresses are in use, the error has the engine’s message and says
   });
 });
 
+test('if Docker has given all of 172.28.0.0/16 to a network without a route, the nodes get other addresses', async (t) => {
+  const up = `case "$(/bin/cat)" in *172.28.*) echo 'Pool overlaps' ;; *198.18.0.11*) echo 'got as far as 198.18.0.11' ;; esac; exit 1`;
+  const runtime = await runtimeWith(t, up);
+  await assert.rejects(runtime.up(registers), /got as far as 198.18.0.11/);
+});
+
 test('if the kernel sends packets for the nodes elsewhere, the run fails at once', async (t) => {
   const runtime = await runtimeWith(t, 'true', { network: '127.9.9.0/24' });
   await assert.rejects(runtime.up(registers), /127.9.9.11 .* lo .*VPN/);

@@ -84,9 +84,9 @@ export const BUILD = [
 
 export const NETWORK = [
   '--network <range>',
-  'IP range for the containers, such as 198.18.0.0/16. Use this if the default range, 172.28.0.0/16, conflicts with a VPN',
+  'IP range for the containers, such as 198.19.0.0/16. Use this if the default ranges, 172.28.0.0/16 and 198.18.0.0/16, conflict with a VPN',
   parser(
     (text) => (isAddressRange(text) ? text : undefined),
-    'a range with at least 256 addresses, such as 198.18.0.0/16',
+    'a range with at least 256 addresses, such as 198.19.0.0/16',
   ),
 ] as const;
