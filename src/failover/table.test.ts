@@ -69,6 +69,16 @@ test('trials give a mean and a range, and a run that ended too soon a bound', as
   assert.match(table, /it ended before service was back/);
 });
 
+test('a downtime beyond the failover time is explained by the error that the client saw most', async (context) => {
+  const table = await tableOf(context, {
+    again: killed({}, { failing: { fromS: 10, toS: 15 } }),
+    brief: killed({ scenario: 'frozen' }, { failing: { fromS: 10, toS: 11 } }),
+  });
+  assert.deepEqual(table.match(/^Down for longer.*/gm), [
+    'Down for longer than the failover (killed). Most common error, 100 times: "database is locked"',
+  ]);
+});
+
 test('what was not measured is never 0, and the notes say why', async (context) => {
   const table = await tableOf(context, {
     unread: killed({}, { verify: { unread: 200 } }),

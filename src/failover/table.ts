@@ -7,6 +7,7 @@ import type { Impact } from '../results/derived/impacts.js';
 import { runsBySystem, type SystemRun, type SystemRuns } from '../results/derived/system-runs.js';
 import { EXPECTED_MODEL } from '../vocabulary/models.js';
 import { OWN_WORKLOAD } from '../vocabulary/workloads.js';
+import { clientErrors } from './client-errors.js';
 import { LOSS_NAMES, LOSSES } from './losses.js';
 import { notesOn } from './notes.js';
 
@@ -14,10 +15,13 @@ const NOT_MEASURED = 'not measured';
 
 /** Returns a table for each system: what each loss of the leader cost its clients. */
 export async function failoverTables(data: Queryable): Promise<string> {
-  return (await runsBySystem(data)).map(systemTable).join('\n');
+  const tables: string[] = [];
+  for (const system of await runsBySystem(data))
+    tables.push(systemTable(system, await clientErrors(data, system.impacts)));
+  return tables.join('\n');
 }
 
-function systemTable({ runs, impacts }: SystemRuns): string {
+function systemTable({ runs, impacts }: SystemRuns, errors: readonly string[]): string {
   // a run that failed may lack the versions
   const run = runs.find(({ status }) => status === 'complete') ?? runs[0]!;
   const hasLeader = run.target_role === 'leader';
@@ -49,7 +53,7 @@ function systemTable({ runs, impacts }: SystemRuns): string {
     '',
     textTable(Object.keys(rows[0]!), rows).trimEnd(),
   ];
-  const notes = notesOn({ runs, impacts });
+  const notes = [...errors, ...notesOn({ runs, impacts })];
   return `${[...lines, ...(notes.length > 0 ? ['', ...notes] : [])].join('\n')}\n`;
 }
 

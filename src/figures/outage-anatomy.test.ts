@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import type { LeaderLoss } from '../results/derived/leader-losses.js';
+import type { MadeUpLoad } from '../tools/testing/made-up-client.js';
 import { openDatasetOfLoads } from '../tools/testing/open-client.js';
 import outageAnatomy from './outage-anatomy.js';
 
@@ -21,4 +22,15 @@ test('other releases are left out, even if the main release alone has too many r
     rows.map(({ debian_release }) => debian_release),
     Array(10).fill('trixie'),
   );
+});
+
+test('a note tells of downtime that comes after service was first back', async (context) => {
+  const run = { scenario: 'crash', fault: 'crash', target_role: 'leader' as const };
+  const once = { durationS: 30, perS: 20, outage: { fromS: 1, toS: 4 }, run };
+  const specOf = async (load: MadeUpLoad) =>
+    JSON.stringify(
+      outageAnatomy.spec(await outageAnatomy.query(await openDatasetOfLoads(context, { load }), {})),
+    );
+  assert.doesNotMatch(await specOf(once), /after the end of a bar/);
+  assert.match(await specOf({ ...once, failing: { fromS: 15, toS: 22 } }), /after the end of a bar/);
 });

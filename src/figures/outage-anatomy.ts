@@ -29,6 +29,8 @@ const MAX_ROWS = 10;
 const MAX_LINE_LENGTH = 30;
 /** A leader loss is left out unless it lost writes, or writes waited longer than this in some trial. Clients do not notice shorter waits. */
 const MIN_WAIT_S = 0.05;
+/** Downtime is counted by whole seconds of the load, so it can exceed a bar by this much without a second outage. */
+const MAX_EXCESS_S = 1;
 
 const PHASES = [
   { name: 'old leader', colour: '$ok' },
@@ -105,6 +107,13 @@ function phaseEnds(one: LeaderOutage, trial: TrialRecovery): number[] {
   return ends.map((_, i) => round(Math.max(...ends.slice(0, i + 1))));
 }
 
+function wasDownAgain(one: LeaderOutage): boolean {
+  return one.recovered.some((trial) => {
+    const { downtime_s } = one.runs.find(({ run_id }) => run_id === trial.run)!;
+    return (downtime_s ?? 0) > phaseEnds(one, trial).at(-1)! + MAX_EXCESS_S;
+  });
+}
+
 /** Draws a row for each configuration, and in it a line for each trial, from the fault until service was back. */
 function spec(all: readonly Row[]): Spec {
   const [fault, ...others] = new Set(all.map(faultVariantWords));
@@ -144,6 +153,7 @@ function spec(all: readonly Row[]): Spec {
     title: noteBelow([
       `At right: ${hasDowntime ? 'downtime' : gap}, ${trialsWordsOf(all)}`,
       ...(all.some(isOtherMeasure) ? [`*: ${gap}, in a closed loop`] : []),
+      ...(all.some(wasDownAgain) ? ['Some of it came after the end of a bar'] : []),
       ...(all[0]!.onlyRelease ? [`Release: ${all[0]!.onlyRelease}`] : []),
       ...(all[0]!.notes ?? []),
     ]),
