@@ -108,5 +108,7 @@ function printSummary(summary: Awaited<ReturnType<typeof runCampaign>>): void {
       `  UNCERTAIN ${run_id}: ${reason}. This run measured the cluster's capacity, its highest throughput. The request rates of later runs are percentages of it`,
     );
   for (const { run_id, other_cpu_fraction: fraction } of disturbed)
-    say(`  DISTURBED ${run_id}: other programs used ${(100 * fraction!).toFixed(0)} % of the host's CPU`);
+    say(
+      `  DISTURBED ${run_id}: other programs used ${(100 * fraction!).toFixed(0)} % of the host's CPU, so its times may be too long`,
+    );
 }

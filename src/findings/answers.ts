@@ -14,7 +14,8 @@ export async function answersOfRuns(data: Queryable): Promise<string> {
     if (!impact) return [];
     const since = inject_at_s === null ? '' : `, from the fault at ${inject_at_s} s on (as stated)`;
     const missing = commaList(
-      impact.downtime_s === null && 'downtime (the file does not tell when requests were due)',
+      impact.downtime_s === null &&
+        'downtime (if your load keeps a schedule, say when requests were due: --columns due=NAME)',
       impact.failover_s === null && 'failover time',
       impact.lost_writes === null && 'lost writes',
       consistency === null && 'consistency',

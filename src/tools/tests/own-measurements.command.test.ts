@@ -82,7 +82,10 @@ test('one command goes from a file to its answer and its picture', async (contex
   const fault = ['--fault', 'VM reboot', '--inject-at', '4', '--lift-at', '8'];
   const { stdout } = await cli(folder, 'figures', '--data', 'results.csv', ...fault);
   assert.match(stdout, /at 4 s on \(as stated\):\n {2}Longest time without an answer 3\.5 s\./);
-  assert.match(stdout, /Not measured: downtime .*, failover time, lost writes, consistency\./);
+  assert.match(
+    stdout,
+    /Not measured: downtime .*--columns due=NAME\), failover time, lost writes, consistency\./,
+  );
   assert.match(stdout, /The picture: figures\/results\/every-request\.png$/);
   assert.ok(existsSync(join(folder, 'figures/results/every-request.png')));
   const svg = readFileSync(join(folder, 'figures/results/every-request.svg'), 'utf8');
