@@ -5,7 +5,7 @@ import { test } from 'vitest';
 import { FINDINGS_TABLES } from '../findings/tables.js';
 import { afterFile } from '../tools/testing/after-file.js';
 import { temporaryFolder } from '../tools/testing/made-up-runs.js';
-import { openClientDataset } from '../tools/testing/open-client.js';
+import { openClientDataset, openDatasetOfLoads } from '../tools/testing/open-client.js';
 import { assertUserError } from '../tools/testing/rejects.js';
 import { datasetPage, packedPage, pageFromData } from './dataset-page.js';
 import { emptyMarkers, markdownTable } from './markdown.js';
@@ -56,6 +56,17 @@ test('the verdicts can be summed up in a line', async () => {
     await datasetPage(client, emptyMarkers('verdicts')),
     /: 64 valid, 3 invalid, 2 not tested\.\n/,
   );
+});
+
+test('that line does not hide the writes that valid runs lost', async (context) => {
+  const load = {
+    durationS: 8,
+    perS: 20,
+    verify: { lost: { fromS: 1, toS: 2 } },
+    run: { may_lose_writes: true, consistency_expected: 'none' },
+  } as const;
+  const page = await datasetPage(await openDatasetOfLoads(context, { load }), emptyMarkers('verdicts'));
+  assert.match(page, /: 1 valid\. 10 writes lost; /);
 });
 
 test('a page without markers is kept, with the tables below it', async () => {

@@ -10,11 +10,13 @@ import type { Dataset } from '../dataset/open.js';
 import { figuresFolder } from '../dataset/places.js';
 import { figures } from '../figures/index.js';
 import { captionsOf } from '../figures/parts/figure.js';
+import { someLostWords } from '../figures/parts/impact-words.js';
 import type { FindingsTable } from '../findings/table.js';
 import { FINDINGS_TABLES } from '../findings/tables.js';
 import { sumOf } from '../results/core/interval.js';
 import { withDataset } from '../results/core/open.js';
 import { orEmpty } from '../results/core/query.js';
+import { impactByRun } from '../results/derived/impacts.js';
 import { withCitation } from './citation.js';
 import {
   emptyMarkers,
@@ -121,7 +123,10 @@ async function verdictsLine(data: Dataset): Promise<string> {
     const runs = sumOf(rows.map((row) => row[verdict]));
     return runs > 0 ? `${runs} ${verdict}` : [];
   });
-  return counts.length > 0 ? `Runs by their verdict on consistency: ${counts.join(', ')}.` : '';
+  if (counts.length === 0) return '';
+  const lost = someLostWords([...(await impactByRun(data)).values()]);
+  // a run is valid in spite of a loss that its system allows, so the verdicts alone would hide it
+  return `Runs by their verdict on consistency: ${counts.join(', ')}.${lost ? ` ${lost}; a run is still valid if its system allows that.` : ''}`;
 }
 
 async function figureSection(name: string, data: Dataset): Promise<string | undefined> {
