@@ -50,6 +50,26 @@ test('a capture becomes a dataset: its row, operations, events and samples', asy
   );
 });
 
+test('with sampleEvery, a dataset keeps fewer samples, and is sound', async (context) => {
+  const folder = temporaryFolder(context);
+  const samples = [0n, 1n, 2n, 3n, 4n].map((s) => ({
+    node: 'raft1',
+    time_ns: START_NS + s * 1_000_000_000n,
+    cpu_ns: s,
+  }));
+  writeCapture(join(folder, 'captures/baseline-1'), { samples });
+  const out = join(folder, 'data');
+  await ingest({ paths: [join(folder, 'captures')], out, sampleEvery: 3 });
+  const dataset = await openDataset(out);
+  const kept = await dataset.query<Row<'samples'>>('select * from samples order by time_ns');
+  dataset.close();
+  assert.deepEqual(
+    kept.map(({ cpu_ns }) => cpu_ns),
+    [0n, 3n, 4n],
+  );
+  assert.deepEqual(await verify(out), []);
+});
+
 test('contributors may be texts, as after --by', async (context) => {
   const folder = temporaryFolder(context);
   writeCapture(join(folder, 'in/run'));
