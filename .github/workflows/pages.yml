@@ -5,7 +5,7 @@ on:
     branches: [main]
   workflow_dispatch:
 env:
-  COMPARISON: data/shipped/databases
+  COMPARISON: data/shipped/failover
 permissions:
   contents: read
 concurrency:

@@ -12,9 +12,10 @@ export const DATASETS_WITH_FIGURES: readonly string[] = [
   'partial-failures',
   'releases',
   'shipped/databases',
+  'shipped/failover',
 ];
 
-/** All datasets in the repository. The npm package contains only `shipped/example`; `shipped/databases` is left out despite its path. */
+/** All datasets in the repository. The npm package contains only `shipped/example`; the others in `shipped/` are left out despite their path. */
 export const COMMITTED_DATASETS: readonly string[] = [
   ...DATASETS_WITH_FIGURES,
   'verdicts',

@@ -2,8 +2,10 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { afterAll, test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
+import { downtimeMatrix } from '../../figures/parts/matrix.js';
+import { USABLE } from '../../results/core/setting.js';
 import { DATABASES } from '../../vocabulary/databases.js';
-import { closeCommitted, countRuns, rangeOf, recoveryRange } from '../testing/committed-datasets.js';
+import { closeCommitted, countRuns, openCommitted, rangeOf } from '../testing/committed-datasets.js';
 import { passagesOf, testNumbersOnPage } from '../testing/pages.js';
 
 // Compares the numbers in docs/comparison.md with the data. Settings of clients come from the sources that the page links to.
@@ -11,17 +13,14 @@ import { passagesOf, testNumbersOnPage } from '../testing/pages.js';
 const PAGE = 'docs/comparison.md';
 afterAll(closeCommitted);
 
-const DATA = 'shipped/databases';
-const DEFAULTS = `coalesce(node_settings, '') NOT LIKE '%"short"%'`;
-const LOSSES = `scenario IN ('killed', 'host-gone', 'cut-off', 'frozen') AND ${DEFAULTS}`;
-const POSTGRES = `${LOSSES} AND database LIKE 'postgres%'`;
-const IS_SLOW = 'new_leader_s > 30';
+const DATA = 'shipped/failover';
+const LOST_PRIMARY = "database LIKE 'postgres%' AND scenario NOT IN ('handed-over', 'server-killed')";
 
 const inDoubt = (database: string) =>
-  rangeOf(DATA, 'in_doubt', 'impact', `scenario = 'killed' AND database = '${database}' AND ${DEFAULTS}`);
+  rangeOf(DATA, 'in_doubt', 'impact', `scenario = 'killed' AND database = '${database}'`);
 const writeRate = (databases: string) =>
   rangeOf(
-    DATA,
+    'shipped/databases',
     'during / 1000',
     'evidence',
     `scenario = 'slow-disk' AND metric = 'write_rate' AND database IN (${databases})`,
@@ -31,33 +30,37 @@ testNumbersOnPage(
   PAGE,
   passagesOf(PAGE).filter((part) => !part.startsWith('|')),
   {
-    '**dqlite** elects': async () => ['10 s', '15 s', '5 s'],
-    '**etcd** elects': async () => [
-      await recoveryRange(DATA, 'back_s', "scenario = 'frozen' AND database = 'etcd'"),
-      '10 s',
-    ],
+    '**dqlite** elects': async () => ['10 s', '5 s', '15 s'],
+    '**etcd** elects': async () => ['10 s', '3 s'],
     '**Writes in doubt**': async () => [await inDoubt('etcd'), await inDoubt('dqlite')],
     '**PostgreSQL** with': async () => ['30 s', '20 s'],
-    '**Do not rank': async () => [
-      await recoveryRange(DATA, 'new_leader_s', `${POSTGRES} AND NOT ${IS_SLOW}`),
-      await recoveryRange(DATA, 'new_leader_s', `${POSTGRES} AND ${IS_SLOW}`),
-      await countRuns(DATA, `${LOSSES} AND database = 'postgres' AND ${IS_SLOW}`),
-      await countRuns(DATA, `${LOSSES} AND database = 'postgres'`),
-      await countRuns(DATA, `${LOSSES} AND database = 'postgres-sync' AND ${IS_SLOW}`),
-    ],
+    '**Where Patroni': async () => {
+      const [together, apart] = ['=', '<>'].map((is) => `${LOST_PRIMARY} AND store_leader ${is} target_node`);
+      assert.equal(await countRuns(DATA, together!), await countRuns(DATA, apart!));
+      return Promise.all(
+        [together!, apart!].map(async (where) => `${await rangeOf(DATA, 'failover_s', 'impact', where)} s`),
+      );
+    },
+    '**Valkey**': async () => ['5 s', '30 s'],
+    '**MongoDB** elects': async () => ['10 s'],
+    '**NATS** lets': async () => ['20 s'],
+    '**Galera** commits': async () => ['5 s', '10 s'],
     '**Hardly any CPU time**': async () => ['0.02 CPU'],
     '**The slow disk**': async () => [20, '8 s'],
     '**The disks were not': async () => [
       await writeRate("'etcd', 'postgres', 'postgres-sync'"),
       await writeRate("'dqlite', 'cowsql'"),
     ],
-    '**Short time-outs**': async () => ['5 ms', '10 ms'],
-    '**The clients**': async () => [50, '10 s'],
+    'the shortest time-outs': async () => ['5 ms', '10 ms'],
+    '**The load**': async () => [
+      await rangeOf(DATA, 'offered_per_s', '(SELECT run_id FROM runs)', 'true'),
+      '10 s',
+    ],
   },
 );
 
 test('each database has its promise with a source, and only etcd promises strict serializability', () => {
-  const [, section] = readFileSync(packagePath(PAGE), 'utf8').split('## What each database promises');
+  const [, section] = readFileSync(packagePath(PAGE), 'utf8').split('## What each system promises');
   const rowOf = (label: string) => section!.split('\n').find((line) => line.startsWith(`| ${label} |`)) ?? '';
   // a setting of the client changes no promise
   const labels = Object.values(DATABASES).flatMap((one) => ('probeTimeoutS' in one ? [] : one.label));
@@ -67,4 +70,48 @@ test('each database has its promise with a source, and only etcd promises strict
     ['etcd'],
   );
   assert.match(rowOf('PostgreSQL, synchronous'), /cancelled .* can be lost/);
+});
+
+test('each cell of the comparison has ten trials, in which every acknowledged write was read again', async () => {
+  const cells = await (await openCommitted(DATA)).query(
+    `SELECT DISTINCT count(*)::INTEGER AS trials, sum(unverified_writes)::INTEGER AS unverified
+     FROM impact JOIN runs USING (run_id) WHERE ${USABLE} GROUP BY database, scenario`,
+  );
+  assert.deepEqual(cells, [{ trials: 10, unverified: 0 }]);
+});
+
+type Loss = Record<'logged' | 'lost' | 'verified' | 'in_doubt', number> & { run_id: string; unit: string };
+
+const KEYS_BEFORE_LOAD = 2;
+const WAL_BYTES_PER_WRITE = 226;
+const isBetween = (value: number, low: number, high: number) => value >= low && value <= high;
+
+/** A write in doubt may be on either side of a failover. */
+const AGREES: Readonly<Record<string, (run: Loss) => boolean>> = {
+  'writes rolled back': ({ logged, lost, in_doubt }) => isBetween(logged, lost, lost + in_doubt),
+  'keys kept': ({ logged, verified, in_doubt }) =>
+    isBetween(logged - KEYS_BEFORE_LOAD, verified, verified + in_doubt),
+  'bytes of WAL given up': ({ logged, lost }) =>
+    isBetween(logged / WAL_BYTES_PER_WRITE, 0.95 * lost, 1.05 * lost),
+};
+
+test('the log of the old leader confirms each loss', async () => {
+  const runs = await (await openCommitted(DATA)).query<Loss>(
+    `SELECT run_id, unit, logged::DOUBLE AS logged, lost_writes::DOUBLE AS lost, verified_writes::DOUBLE AS verified, in_doubt::DOUBLE AS in_doubt
+     FROM (FROM impact WHERE lost_writes > 0) FULL JOIN read_csv($path) USING (run_id)`,
+    { path: packagePath('data', DATA, 'losses-in-logs.csv') },
+  );
+  assert.deepEqual(new Set(runs.map(({ unit }) => unit)), new Set(Object.keys(AGREES)));
+  assert.deepEqual(
+    runs.filter((run) => !AGREES[run.unit]!(run)),
+    [],
+  );
+});
+
+test('no label of the matrix is cut', async () => {
+  const { rows } = await downtimeMatrix(await openCommitted(DATA));
+  assert.deepEqual(
+    rows.map(({ system }) => system).filter((label) => label.includes('…')),
+    [],
+  );
 });

@@ -25,12 +25,7 @@ testNumbersOnPage(
     '**One writer at a time**': async () => ['5 s'],
     '**A lower network latency**': async () => ['5 ms'],
     '**A killed leader**': async () => {
-      const slowThere = (scenario: string) =>
-        countRuns(
-          'shipped/databases',
-          `scenario = '${scenario}' AND database = 'dqlite' AND new_leader_s > 8`,
-        );
-      assert.deepEqual([await slowThere('killed'), await slowThere('cut-off')], [0, 1]);
+      assert.equal(await countRuns('shipped/failover', "database = 'dqlite' AND new_leader_s > 8"), 0);
       const here = "scenario = 'killed' AND debian_release = 'trixie'";
       return [
         await countRuns('leader-lost', `${here} AND new_leader_s > 8`),

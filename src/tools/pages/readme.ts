@@ -6,23 +6,24 @@ import { fillMarkers, markdownTable } from '../../readme/markdown.js';
 import { FAULT_KINDS, FAULTS } from '../../vocabulary/faults.js';
 import { displayName } from '../../vocabulary/severity-units.js';
 import { COMMITTED_DATASETS } from './committed-datasets.js';
-import { databasesTable, slowLeaderTable, waitsTable } from './operators.js';
+import { comparisonTables } from './comparison.js';
+import { waitsTable } from './operators.js';
 
 export async function pagesFromData(): Promise<PageUpdate[]> {
   const pages = [
-    await fillTables('docs/scenarios.md', { kinds: faultKindsTable }),
-    await fillTables('docs/dqlite.md', { waits: waitsTable }),
-    await fillTables('docs/comparison.md', { waits: databasesTable, 'living-leader': slowLeaderTable }),
-    await fillTables('docs/reference/tables.md', { explanations }),
+    await fillTables('docs/scenarios.md', { kinds: faultKindsTable() }),
+    await fillTables('docs/dqlite.md', { waits: await waitsTable() }),
+    await fillTables('docs/comparison.md', await comparisonTables()),
+    await fillTables('docs/reference/tables.md', { explanations: explanations() }),
   ];
   for (const name of COMMITTED_DATASETS) pages.push(await pageFromData(packagePath('data', name)));
   return pages;
 }
 
-async function fillTables(page: string, tables: Record<string, () => string | Promise<string>>) {
+async function fillTables(page: string, tables: Readonly<Record<string, string>>) {
   const path = packagePath(page);
   const before = await readFile(path, 'utf8');
-  const after = await fillMarkers(before, async (name) => tables[name]?.());
+  const after = await fillMarkers(before, async (name) => tables[name]);
   return { path, before, after };
 }
 

@@ -19,11 +19,11 @@ afterAll(closeCommitted);
 
 const LONG = "scenario IN ('silent-loss-leader-long', 'cut-off-long')";
 
-/** The mean downtimes of the comparison, with the default time-outs. */
+/** The mean downtimes of the comparison. */
 async function meanDowntimes(scenario: string): Promise<string[]> {
-  const rows = await (await openCommitted('shipped/databases')).query<{ database: string; mean: number }>(
+  const rows = await (await openCommitted('shipped/failover')).query<{ database: string; mean: number }>(
     `SELECT database, avg(downtime_s) AS mean FROM impact JOIN runs USING (run_id)
-     WHERE ${USABLE} AND scenario = '${scenario}' AND coalesce(node_settings, '') NOT LIKE '%"short"%' GROUP BY database`,
+     WHERE ${USABLE} AND scenario = '${scenario}' GROUP BY database`,
   );
   return ['etcd', 'dqlite', 'postgres'].map((name) => {
     const { mean } = rows.find(({ database }) => database === name)!;
@@ -34,6 +34,16 @@ async function meanDowntimes(scenario: string): Promise<string[]> {
 testNumbersOnPage('README.md', passagesOf('README.md', 'Findings'), {
   '**A killed leader**': () => meanDowntimes('killed'),
   '**A frozen leader**': () => meanDowntimes('frozen'),
+  'were lost': async () => {
+    const losing = await (await openCommitted('shipped/failover')).query<{ database: string }>(
+      'SELECT DISTINCT database FROM impact JOIN runs USING (run_id) WHERE lost_writes > 0 ORDER BY ALL',
+    );
+    assert.deepEqual(
+      losing.map(({ database }) => database),
+      ['mongodb-w1', 'postgres', 'valkey', 'valkey-detector'],
+    );
+    return [];
+  },
   'docs/dqlite.md': async () => [
     (await recoveryRange('silent-loss', 'downtime_s / 60', LONG)).replace(' s', ' minutes'),
   ],
