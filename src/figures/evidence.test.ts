@@ -42,3 +42,24 @@ test('no line of memory bridges the time in which a node was down', () => {
     ['1', '1', 'null', '1'],
   );
 });
+
+test('nodes with a single sample each are drawn as points', () => {
+  const run = {
+    fault: 'crash',
+    target_role: 'leader',
+    target_node: 'raft1',
+    duration_s: 40,
+    marks: [],
+  } as unknown as RunDetails;
+  const hasPoints = (...times: number[]) => {
+    const use = times.map((time_s) => ({
+      node: 'raft1',
+      time_s,
+      cpu_cores: 0.1,
+      throttled: 0,
+      memory_bytes: 1,
+    }));
+    return JSON.stringify(evidence.spec({ run, use, evidence: [] })).includes('"point":true');
+  };
+  assert.deepEqual([hasPoints(30), hasPoints(10, 20)], [true, false]);
+});

@@ -89,6 +89,8 @@ function spec(run: RunDetails, use: readonly NodeUse[]): Spec {
     memory: one.memory_bytes === null || isRestart(i) ? null : round(one.memory_bytes / MB),
   }));
   const styles = Object.values(groups).filter(({ name }) => values.some(({ who }) => who === name));
+  // a line through one sample is invisible
+  const hasNoLine = new Set(use.map(({ node }) => node)).size === use.length;
   const plot = (field: string, title: string, axis: object, atBottom: boolean): Plot => {
     const x = { ...secondsAxis(run, atBottom), field: 'time' };
     return {
@@ -97,7 +99,12 @@ function spec(run: RunDetails, use: readonly NodeUse[]): Spec {
         faultWindowLayer(run, x),
         {
           data: { values },
-          mark: { type: 'line', strokeWidth: 1.3, invalid: 'break-paths-show-path-domains' },
+          mark: {
+            type: 'line',
+            strokeWidth: 1.3,
+            invalid: 'break-paths-show-path-domains',
+            ...(hasNoLine && { point: true }),
+          },
           encoding: {
             x,
             y: {
