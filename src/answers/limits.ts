@@ -1,10 +1,13 @@
 import type { Queryable } from '../results/core/query.js';
 import { type LimitedRun, limitedRuns } from '../results/derived/limits.js';
-import { MEASURES, type MeasureName, NOT_MEASURED } from './measures.js';
-import { labelledText, type Reading, runOutage, runReading } from './readings.js';
+import { runDisruptionWords } from './disruption-words.js';
+import { CANNOT_TELL, doubtOfWrites, doubtsOf } from './doubts.js';
+import { MEASURES, type MeasureName } from './measures.js';
+import { labelledText, type Reading, runReading } from './readings.js';
 import { withUnit } from './units.js';
 
 export interface Limits {
+  readonly maxDisruptionS?: number | undefined;
   readonly maxDowntimeS?: number | undefined;
   readonly maxLost?: number | undefined;
 }
@@ -22,7 +25,7 @@ export interface LimitsVerdict {
  * cannot show that it keeps a limit does not pass.
  */
 export async function judgeLimits(data: Queryable, limits: Limits, run?: string): Promise<LimitsVerdict> {
-  if (limits.maxDowntimeS === undefined && limits.maxLost === undefined)
+  if (Object.values(limits).every((limit) => limit === undefined))
     return { passed: true, problems: [], text: '' };
   const problems = (await limitedRuns(data, run)).flatMap((one) =>
     [...problemsOf(one, limits)].map((problem) => `${one.run_id}: ${problem}`),
@@ -34,30 +37,38 @@ export async function judgeLimits(data: Queryable, limits: Limits, run?: string)
   return { passed, problems, text };
 }
 
-function* problemsOf(run: LimitedRun, { maxDowntimeS, maxLost }: Limits): Generator<string> {
-  if (run.status === 'failed') return yield `${NOT_MEASURED}, because the run failed`;
-  if (run.fault_confirmed === false) yield `${NOT_MEASURED}, because its fault was not confirmed`;
+function* problemsOf(run: LimitedRun, limits: Limits): Generator<string> {
+  if (run.status === 'failed') return yield cannotTell('the run failed');
+  const { maxDisruptionS, maxDowntimeS, maxLost } = limits;
+  const lost = runReading(run, 'lost_writes');
+  const losesTooMany = lost && maxLost !== undefined && lost.value > maxLost;
+  if (losesTooMany) yield excessWords(lost, maxLost);
+  if (run.repeated) return;
+  const doubts = doubtsOf(run);
+  if (maxDisruptionS !== undefined) {
+    const told = runDisruptionWords(run, maxDisruptionS);
+    if (run.disruption_s! > maxDisruptionS) yield `${told}, expected at most ${maxDisruptionS} s`;
+    else if (told === undefined) doubts.push(whyMissing('disruption_s', run));
+  }
   if (maxDowntimeS !== undefined) {
-    const outage = runOutage(run);
-    if (!outage) yield missingWords('downtime_s', run);
-    else if (outage.isBound)
-      yield `${labelledText(outage, maxDowntimeS)}: the run ${outage.measure.bound?.why}`;
-    else if (outage.value > maxDowntimeS) yield excessWords(outage, maxDowntimeS);
+    const downtime = downtimeOf(run);
+    if (!downtime) doubts.push(whyMissing('downtime_s', run));
+    else if (downtime.value > maxDowntimeS) yield excessWords(downtime, maxDowntimeS);
   }
-  if (maxLost !== undefined) {
-    const lost = runReading(run, 'lost_writes');
-    if (!lost) yield missingWords('lost_writes', run);
-    else if (lost.value > maxLost) yield excessWords(lost, maxLost);
-    else if (run.consistency === 'unknown' || (run.verified_writes === 0 && run.unverified_writes! > 0))
-      yield `${lost.measure.label} ${NOT_MEASURED}, because reads could not verify the writes`;
-  }
+  if (maxLost !== undefined && !losesTooMany) doubts.push(...[doubtOfWrites(run) ?? []].flat());
+  yield* doubts.map(cannotTell);
 }
+
+/** A closed loop has no downtime. Its longest gap stands in: that of all requests, or that of its reads or its writes. */
+function downtimeOf(run: LimitedRun): Reading | undefined {
+  const gaps = (['longest_gap_s', 'longest_down_s'] as const).flatMap((name) => runReading(run, name) ?? []);
+  return runReading(run, 'downtime_s') ?? gaps.toSorted((a, b) => b.value - a.value)[0];
+}
+
+const cannotTell = (why: string): string => `${CANNOT_TELL}, because ${why}`;
+
+const whyMissing = (name: MeasureName, run: LimitedRun): string => MEASURES[name].missing(run).why;
 
 function excessWords(reading: Reading, limit: number): string {
   return `${labelledText(reading, limit)}, expected at most ${withUnit(reading.measure.unit, limit)}`;
-}
-
-function missingWords(name: MeasureName, run: LimitedRun): string {
-  const { text, why } = MEASURES[name].missing(run);
-  return `${MEASURES[name].label} ${text}, because ${why}`;
 }

@@ -41,7 +41,16 @@ export interface Measure {
 }
 
 /** A new column of the table `impact` does not compile until it is declared here. */
-export type MeasureName = Exclude<keyof RunImpact, 'run_id' | 'definition' | 'recovered'>;
+export type MeasureName = Exclude<keyof RunImpact, 'run_id' | 'definition' | Qualifier>;
+
+/** These columns only say more of a measure: how deep a disruption was, how it ended, and whether a number can be trusted. */
+type Qualifier =
+  | `${'reads' | 'writes' | 'requests'}_hit`
+  | 'back_s'
+  | 'recovered'
+  | 'until_lift'
+  | 'healthy_before'
+  | 'abandoned_writes';
 
 const UNTIL_BACK = {
   holdsFor: ({ recovered }: RunValues) => recovered === false,
@@ -61,6 +70,7 @@ const withoutKeys = (run: Circumstances): Missing => ({
 });
 
 const DECLARED = {
+  disruption_s: { label: 'disruption', unit: SHORT_SECONDS, bound: UNTIL_BACK, missing: withoutRequests },
   downtime_s: {
     label: 'downtime',
     unit: SECONDS,
@@ -80,6 +90,13 @@ const DECLARED = {
     bound: UNTIL_BACK,
     missing: withoutRequests,
   },
+  longest_down_s: {
+    label: 'longest time without reads or writes',
+    unit: SHORT_SECONDS,
+    bound: UNTIL_BACK,
+    missing: withoutRequests,
+    isDetail: true,
+  },
   failover_s: {
     label: 'failover time',
     unit: SECONDS,
@@ -95,13 +112,20 @@ const DECLARED = {
     unit: COUNT,
     phrase: (text, n) => `${text} ${n === 1 ? 'write' : 'writes'} lost`,
     bound: {
-      holdsFor: ({ unverified_writes }) => unverified_writes! > 0,
-      why: 'has writes that no later read could check',
+      holdsFor: (run) => run.unverified_writes! > 0 || (run.lost_writes! > 0 && run.abandoned_writes! > 0),
+      why: 'has writes that no later read could check, or whose late acknowledgement was not recorded',
     },
     missing: withoutKeys,
   },
   verified_writes: { label: 'verified writes', unit: COUNT, missing: withoutKeys, isDetail: true },
   unverified_writes: { label: 'unverified writes', unit: COUNT, missing: withoutKeys, isDetail: true },
+  unreadable_writes: {
+    label: 'unreadable writes',
+    singular: 'unreadable write',
+    unit: COUNT,
+    missing: withoutKeys,
+    isDetail: true,
+  },
   failed: {
     label: 'failed requests',
     singular: 'failed request',

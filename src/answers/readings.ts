@@ -35,8 +35,9 @@ export function meanReading(one: Impact | undefined, name: MeasureName): MeanRea
   const estimates: Partial<Record<MeasureName, ImpactEstimate>> = one?.estimates ?? {};
   const estimate = estimates[name];
   if (!one || !estimate) return undefined;
-  const { measure, isBound } = sumReading(one.runs, name);
-  const [least] = one.runs.flatMap((run) => runReading(run, name) ?? []).sort((a, b) => a.value - b.value);
+  const runs = name === 'disruption_s' ? one.runs.filter(({ recovered }) => recovered) : one.runs;
+  const { measure, isBound } = sumReading(runs, name);
+  const [least] = runs.flatMap((run) => runReading(run, name) ?? []).sort((a, b) => a.value - b.value);
   return {
     measure,
     value: estimate.value,

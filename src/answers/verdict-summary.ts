@@ -4,7 +4,7 @@ import type { CheckedRun } from '../consistency/check-dataset.js';
 import { countVerdicts } from '../results/derived/verdict-counts.js';
 import { isAtLeastAsStrong } from '../vocabulary/models.js';
 import { totalWrites } from './impact-words.js';
-import { MEASURES } from './measures.js';
+import { MEASURES, type MeasureName } from './measures.js';
 import { bareText, sumReading } from './readings.js';
 
 export function verdictSummary(checkedRuns: readonly CheckedRun[]): string {
@@ -35,7 +35,7 @@ function describeWrites(checkedRuns: readonly CheckedRun[]): string {
   const runs = checkedRuns.map(({ writes }) => writes);
   const { acknowledged, losingRuns } = totalWrites(runs);
   if (acknowledged === 0) return '';
-  const sum = (name: keyof CheckedRun['writes']) => bareText(sumReading(runs, name));
+  const sum = (name: MeasureName) => bareText(sumReading(runs, name));
   const inRuns = losingRuns > 0 ? ` (in ${counted(losingRuns, 'run')})` : '';
   return `\nOf ${counted(acknowledged, 'acknowledged write')}: ${sum('lost_writes')} lost${inRuns}, ${sum('verified_writes')} verified, ${sum('unverified_writes')} that no later read could check\n`;
 }

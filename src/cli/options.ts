@@ -57,9 +57,15 @@ export const seconds = parser((text) => {
   return amount === undefined ? undefined : Number(amount) * UNIT_S[unit]!;
 }, 'a time such as 15s, 500ms or 2min');
 
+export const MAX_DISRUPTION = [
+  '--max-disruption <time>',
+  'end with 1 if reads or writes of a run failed for longer, such as 15s',
+  seconds,
+] as const;
+
 export const MAX_DOWNTIME = [
   '--max-downtime <time>',
-  'end with 1 if a run has more downtime, such as 15s. In a closed loop, the longest time without an answer counts',
+  'end with 1 if a run has more downtime: the length of its disruption, times the share of requests that failed. In a closed loop, the longest time without reads or without writes counts',
   seconds,
 ] as const;
 
@@ -69,14 +75,15 @@ export const MAX_LOST = [
   wholeNumber,
 ] as const;
 
-/** The options --max-downtime and --max-lost. */
+/** The options --max-disruption, --max-downtime and --max-lost. */
 export interface LimitOptions {
+  maxDisruption?: number;
   maxDowntime?: number;
   maxLost?: number;
 }
 
-export function limitsOf({ maxDowntime, maxLost }: LimitOptions): Limits {
-  return { maxDowntimeS: maxDowntime, maxLost };
+export function limitsOf({ maxDisruption, maxDowntime, maxLost }: LimitOptions): Limits {
+  return { maxDisruptionS: maxDisruption, maxDowntimeS: maxDowntime, maxLost };
 }
 
 function addBuild(text: string, builds: Record<string, string> = {}): Record<string, string> {

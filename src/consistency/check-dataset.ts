@@ -49,13 +49,13 @@ export async function* checkRuns(
         hasProvenOperations,
         ...options,
       });
-      const { unreadKeys, ...writes } = writeChecks.get(run_id)!;
+      const { readError, ...writes } = writeChecks.get(run_id)!;
       yield {
         run_id,
         runRow,
         first_ns,
         writes,
-        ...judgeWrites(verdict, { unreadKeys, ...writes }, runRow),
+        ...judgeWrites(verdict, { readError, ...writes }, runRow),
       } satisfies CheckedRun;
     }
   }

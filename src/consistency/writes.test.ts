@@ -6,9 +6,15 @@ import { AFTER_LOAD, defineHistories, read, write } from '../tools/testing/made-
 import type { RunVerdict } from './judge.js';
 import { checkWrites, judgeWrites, type WriteCheck } from './writes.js';
 
-const NO_WRITES = { verified_writes: 0, lost_writes: 0, unverified_writes: 0 };
+const NO_WRITES = {
+  verified_writes: 0,
+  lost_writes: 0,
+  unverified_writes: 0,
+  unreadable_writes: 0,
+  abandoned_writes: 0,
+};
 
-test('a key is unread if it has an acknowledged write, and no answered read after the load', async () => {
+test('an acknowledged write is unreadable if its key has no answered read after the load', async () => {
   const histories = {
     a_read: { steps: [write(1), read(1, AFTER_LOAD)] },
     b_read_too_early: { steps: [write(1), read(1)] },
@@ -27,7 +33,7 @@ test('a key is unread if it has an acknowledged write, and no answered read afte
   await defineHistories(duck, histories);
   const checks = await checkWrites(duck, Object.keys(histories));
   assert.deepEqual(
-    [...checks.values()].map(({ unreadKeys }) => unreadKeys),
+    [...checks.values()].map(({ unreadable_writes }) => unreadable_writes),
     [0, 1, 1, 0, 3, 0],
   );
 });
@@ -52,7 +58,7 @@ function judged(
   const model = 'serializability';
   return judgeWrites(
     { model, expected: model, verdict: 'valid', reason: null, witness: [], ...history },
-    { ...NO_WRITES, unreadKeys: 0, ...writes },
+    { ...NO_WRITES, ...writes },
     run as Row<'runs'> | null,
   );
 }
@@ -80,14 +86,16 @@ test('a lost write makes a run invalid, unless its system or its scenario allows
 
 test('a run that could not read its written keys is not called valid', () => {
   assert.equal(judged({ unverified_writes: 5 }, null).verdict, 'valid');
-  const { verdict, reason } = judged({ unreadKeys: 2 }, null, { reason: 'stale read' });
+  const { verdict, reason } = judged({ unreadable_writes: 2, readError: 'stream not found' }, null, {
+    reason: 'stale read',
+  });
   assert.equal(verdict, 'unknown');
-  assert.match(reason!, /2 written keys.*; stale read$/);
+  assert.match(reason!, /2 acknowledged writes are unreadable.*stream not found.*; stale read$/);
 });
 
 test('a history that is invalid or unknown keeps its verdict and its reason', () => {
   for (const verdict of ['invalid', 'unknown'] as const) {
-    const result = judged({ unreadKeys: 2 }, null, { verdict, reason: 'its own' });
+    const result = judged({ unreadable_writes: 2 }, null, { verdict, reason: 'its own' });
     assert.deepEqual([result.verdict, result.reason], [verdict, 'its own']);
   }
 });

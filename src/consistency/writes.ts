@@ -6,8 +6,8 @@ import { databaseDescription, databaseLabel, isBuiltIn } from '../vocabulary/dat
 import type { RunVerdict } from './judge.js';
 
 export interface WriteCheck extends WriteCounts {
-  /** For a run with `final_reads`: how many keys have an acknowledged write, and were not read successfully after the load. */
-  readonly unreadKeys: number;
+  /** The most common error of the final reads, if some writes are unreadable. */
+  readonly readError?: string | undefined;
 }
 
 /**
@@ -23,21 +23,17 @@ export async function checkWrites(
   const counts = runIds.every((id) => knownCounts?.has(id))
     ? knownCounts!
     : await readWriteCounts(duck, writeCountsSql(runFilter));
-  const rows = await runSql<{ run_id: string; keys: number }>(
-    duck,
-    `WITH successes AS NOT MATERIALIZED (
-       SELECT run_id, op, key, argument, result, intended_ns >= end_ns AS is_final FROM attempts JOIN load_times USING (run_id)
-       WHERE outcome = 'ok' AND ${runFilter} AND run_id IN (SELECT run_id FROM runs WHERE (client_settings ->> 'final_reads') = 'true')
-     )
-     SELECT run_id, count(*)::INTEGER AS keys FROM (
-       (SELECT run_id, key FROM successes WHERE op IN ('write', 'append') OR op = 'cas' AND result = 'true'
-        UNION SELECT run_id, (step ->> 1)::INTEGER FROM (SELECT run_id, unnest(argument -> '$[*]') AS step FROM successes WHERE op = 'txn')
-        WHERE (step ->> 0) = 'append')
-       EXCEPT SELECT run_id, key FROM successes WHERE is_final
-     ) GROUP BY run_id`,
-  );
-  const unreadKeys = new Map(rows.map(({ run_id, keys }) => [run_id, keys]));
-  return new Map(runIds.map((id) => [id, { ...counts.get(id)!, unreadKeys: unreadKeys.get(id) ?? 0 }]));
+  const rows = runIds.some((id) => counts.get(id)?.unreadable_writes)
+    ? await runSql<{ run_id: string; error: string }>(
+        duck,
+        `SELECT run_id, first(error ORDER BY n DESC, error) AS error FROM (
+           SELECT run_id, error, count(*) AS n FROM attempts JOIN load_times USING (run_id)
+           WHERE error IS NOT NULL AND intended_ns >= end_ns AND ${runFilter} GROUP BY ALL
+         ) GROUP BY run_id`,
+      )
+    : [];
+  const errors = new Map(rows.map(({ run_id, error }) => [run_id, error]));
+  return new Map(runIds.map((id) => [id, { ...counts.get(id)!, readError: errors.get(id) }]));
 }
 
 /**
@@ -47,19 +43,28 @@ export async function checkWrites(
 export function judgeWrites(verdict: RunVerdict, writes: WriteCheck, run: Row<'runs'> | null): RunVerdict {
   if (verdict.verdict === 'invalid') return verdict;
   const withReason = (reason: string) => [reason, verdict.reason].filter(Boolean).join('; ');
+  const unreadable = unreadableWords(writes);
   if (writes.lost_writes > 0) {
     const database = run?.database ?? 'dqlite';
     const stated = run?.may_lose_writes ?? null;
     const mayLoseWrites = stated ?? (isBuiltIn(database) && databaseDescription(database).mayLoseWrites);
     const label = databaseLabel(run ?? {});
-    const lost = `lost write: ${counted(writes.lost_writes, 'acknowledged write is', 'acknowledged writes are')} gone`;
+    const lost = `lost write: ${counted(writes.lost_writes, 'acknowledged write is', 'acknowledged writes are')} gone or changed`;
     // a scenario that expects no consistency at all expects nothing of its writes either, unless the run states that they stay
     const expectsNothing = stated === null && verdict.expected === 'none';
     if (!mayLoseWrites && !expectsNothing)
       return { ...verdict, verdict: 'invalid', reason: withReason(lost) };
-    return { ...verdict, reason: withReason(mayLoseWrites ? `${lost}, which ${label} allows` : lost) };
+    const told = [mayLoseWrites ? `${lost}, which ${label} allows` : lost, unreadable]
+      .filter(Boolean)
+      .join('; ');
+    return { ...verdict, reason: withReason(told) };
   }
-  if (writes.unreadKeys === 0 || verdict.verdict === 'unknown') return verdict;
-  const reason = `the final reads failed or ran out of time, so ${counted(writes.unreadKeys, 'written key was', 'written keys were')} not verified`;
-  return { ...verdict, verdict: 'unknown', reason: withReason(reason) };
+  if (!unreadable) return verdict;
+  return { ...verdict, verdict: 'unknown', reason: withReason(unreadable) };
+}
+
+function unreadableWords({ unreadable_writes: count, readError }: WriteCheck): string | undefined {
+  if (!count) return undefined;
+  const cause = readError === undefined ? 'or ran out of time' : `with ${JSON.stringify(readError)}`;
+  return `${counted(count, 'acknowledged write is', 'acknowledged writes are')} unreadable: the final reads failed ${cause}`;
 }

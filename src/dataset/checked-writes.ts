@@ -1,4 +1,5 @@
-import { type Duck, runSql } from './duck.js';
+import { ABANDONED } from '../vocabulary/abandoned.js';
+import { type Duck, literal, runSql } from './duck.js';
 import { IS_SOLE_ATTEMPT } from './requests.js';
 
 /**
@@ -11,7 +12,8 @@ export const KEYED_ATTEMPTS = `(FROM attempts WHERE key IS NOT NULL UNION ALL FR
  * Returns SQL with a row for each acknowledged write of the client: `run_id`, `operation`, `due_ns`, `done_ns` and `status`.
  *
  * - `kept`: a later read found it.
- * - `lost`: a later read found the state from before it, and no read found it after that.
+ * - `lost`: a later read found the state from before it, or a value that nobody wrote, and no read found it after that.
+ * - `unreadable`: the run has final reads, and none of its key succeeded.
  * - `unverified`: no later read can tell, because its key was not read, or was written again first.
  *
  * A deposed leader may still show writes that its successor lacks, or lack writes that its successor has. So a read only counts if the
@@ -30,7 +32,7 @@ export const checkedWritesSql = (runFilter = 'true'): string => `
       SELECT *, max(time_ns) FILTER (node <> last_leader AND node IS DISTINCT FROM first_leader) OVER (PARTITION BY run_id) AS other_ns FROM leaders
     ) GROUP BY ALL
   ), late_reads AS NOT MATERIALIZED (
-    SELECT run_id, op, key, result, sent_ns FROM ${KEYED_ATTEMPTS} LEFT JOIN load_times USING (run_id) LEFT JOIN last_terms USING (run_id)
+    SELECT run_id, op, key, result, sent_ns, intended_ns >= end_ns AS is_final FROM ${KEYED_ATTEMPTS} LEFT JOIN load_times USING (run_id) LEFT JOIN last_terms USING (run_id)
     WHERE outcome = 'ok' AND op IN ('read', 'read-list', 'txn') AND ${runFilter}
       AND (intended_ns >= end_ns OR ${IS_OF_LAST_LEADER})
   ), write_attempts AS NOT MATERIALIZED (
@@ -45,29 +47,37 @@ export const checkedWritesSql = (runFilter = 'true'): string => `
     SELECT run_id, operation, any_value(op), any_value(key), arg_max(argument, attempt), min(due_ns), min(sent_ns), min(done_ns),
       if(bool_or(outcome = 'unknown'), NULL, max(over_ns)), max(provable_ns)
     FROM write_attempts WHERE NOT ${IS_SOLE_ATTEMPT} GROUP BY run_id, operation
+  ), unread_keys AS MATERIALIZED (
+    SELECT DISTINCT run_id, key FROM (
+      SELECT run_id, key FROM writes WHERE op <> 'txn'
+      UNION ALL SELECT run_id, (unnest(argument -> '$[*]') ->> 1)::INTEGER FROM writes WHERE op = 'txn'
+    ) SEMI JOIN (FROM runs WHERE (client_settings ->> 'final_reads') = 'true') USING (run_id)
+    ANTI JOIN (FROM late_reads WHERE is_final) USING (run_id, key)
   ), ${REGISTERS_SQL}, ${LISTS_SQL}
   FROM checked_registers UNION ALL FROM checked_lists`;
 
 const IS_OF_LAST_LEADER =
   'sent_ns >= greatest(fault_ns, elected_ns, 0) AND coalesce(node = last_leader, true)';
 
-/** A value is older than a write if its own write was over before that write was sent. null, the first value, is older than all. */
+const WITH_IS_UNREAD = 'LEFT JOIN (SELECT *, true AS is_unread FROM unread_keys) USING (run_id, key)';
+
+/** A value is older than a write if its own write was over before that write was sent. null, the first value, is older than all, and so is a value that nobody wrote. */
 const REGISTERS_SQL = `
   register_writes AS (
     SELECT * REPLACE (if(op = 'cas', (argument -> 1)::VARCHAR, argument) AS argument) FROM writes WHERE op IN ('write', 'cas')
   ), seen AS MATERIALIZED (
     SELECT run_id, key, result AS argument, max(sent_ns) AS seen_ns FROM late_reads SEMI JOIN register_writes USING (run_id, key) WHERE op = 'read' GROUP BY ALL
   ), value_ends AS (
-    SELECT run_id, key, argument, if(count(over_ns) = count(*), max(over_ns), NULL) AS over_ns
+    SELECT run_id, key, argument, if(count(over_ns) = count(*), max(over_ns), NULL) AS over_ns, true AS is_written
     FROM register_writes SEMI JOIN seen USING (run_id, key, argument) GROUP BY ALL
   ), older AS (
     SELECT run_id, key, over_ns, max(seen_ns) OVER (PARTITION BY run_id, key ORDER BY over_ns) AS older_seen_ns FROM (
-      SELECT run_id, key, seen_ns, if(argument = 'null', -1, over_ns) AS over_ns FROM seen LEFT JOIN value_ends USING (run_id, key, argument)
+      SELECT run_id, key, seen_ns, if(argument = 'null' OR is_written IS NULL, -1, over_ns) AS over_ns FROM seen LEFT JOIN value_ends USING (run_id, key, argument)
     ) WHERE over_ns IS NOT NULL
   ), checked_registers AS (
     SELECT w.run_id, operation, due_ns, done_ns,
-      CASE WHEN older_seen_ns > greatest(done_ns, seen_ns, provable_ns - 1) THEN 'lost' WHEN seen_ns IS NOT NULL THEN 'kept' ELSE 'unverified' END AS status
-    FROM (FROM register_writes LEFT JOIN seen USING (run_id, key, argument) WHERE done_ns IS NOT NULL) w
+      CASE WHEN older_seen_ns > greatest(done_ns, seen_ns, provable_ns - 1) THEN 'lost' WHEN is_unread THEN 'unreadable' WHEN seen_ns IS NOT NULL THEN 'kept' ELSE 'unverified' END AS status
+    FROM (FROM register_writes LEFT JOIN seen USING (run_id, key, argument) ${WITH_IS_UNREAD} WHERE done_ns IS NOT NULL) w
       ASOF LEFT JOIN older ON w.run_id = older.run_id AND w.key = older.key AND w.sent_ns > older.over_ns
   )`;
 
@@ -84,25 +94,32 @@ const LISTS_SQL = `
       FROM (SELECT *, unnest(result -> '$[*]') AS step FROM late_reads WHERE op = 'txn') WHERE (step ->> 0) = 'r'
     ) GROUP BY run_id, key
   ), checked_lists AS (
-    SELECT run_id, operation, due_ns, done_ns, CASE WHEN bool_and(is_found) THEN 'kept' WHEN bool_or(read_ns > greatest(done_ns, provable_ns - 1) AND NOT is_found) THEN 'lost' ELSE 'unverified' END
-    FROM (SELECT *, coalesce(list_contains(elements, element), false) AS is_found FROM appends LEFT JOIN last_lists USING (run_id, key))
+    SELECT run_id, operation, due_ns, done_ns, CASE WHEN bool_or(read_ns > greatest(done_ns, provable_ns - 1) AND NOT is_found) THEN 'lost'
+      WHEN bool_or(is_unread) THEN 'unreadable' WHEN bool_and(is_found) THEN 'kept' ELSE 'unverified' END
+    FROM (SELECT *, coalesce(list_contains(elements, element), false) AS is_found FROM appends LEFT JOIN last_lists USING (run_id, key) ${WITH_IS_UNREAD})
     WHERE done_ns IS NOT NULL GROUP BY run_id, operation, due_ns, done_ns
   )`;
 
-/** How many acknowledged writes of a run later reads found, proved to be gone, and could not check. */
-export type WriteCounts = Record<'verified_writes' | 'lost_writes' | 'unverified_writes', number>;
+/** How many acknowledged writes of a run later reads found, proved to be gone, and could not check. The last include the unreadable. */
+export type WriteCounts = Record<
+  `${'verified' | 'lost' | 'unverified' | 'unreadable' | 'abandoned'}_writes`,
+  number
+>;
 
 /** Returns SQL with the `WriteCounts` of each run that has attempts with keys. */
 export const writeCountsSql = (runFilter = 'true'): string => `
   SELECT run_id, (count(*) FILTER (status = 'kept'))::INTEGER AS verified_writes, (count(*) FILTER (status = 'lost'))::INTEGER AS lost_writes,
-    (count(*) FILTER (status = 'unverified'))::INTEGER AS unverified_writes
-  FROM (SELECT DISTINCT run_id FROM ${KEYED_ATTEMPTS} WHERE ${runFilter}) LEFT JOIN (${checkedWritesSql(runFilter)}) USING (run_id) GROUP BY run_id`;
+    (count(*) FILTER (status IN ('unverified', 'unreadable')))::INTEGER AS unverified_writes,
+    (count(*) FILTER (status = 'unreadable'))::INTEGER AS unreadable_writes, any_value(abandoned)::INTEGER AS abandoned_writes
+  FROM (
+    SELECT run_id, count(*) FILTER (op = 'write' AND error = ${literal(ABANDONED)}) AS abandoned FROM ${KEYED_ATTEMPTS} WHERE ${runFilter} GROUP BY run_id
+  ) LEFT JOIN (${checkedWritesSql(runFilter)}) USING (run_id) GROUP BY run_id`;
 
 /** Returns the `WriteCounts` in the rows of a query, by run. Runs without counts are left out. */
 export async function readWriteCounts(duck: Duck, query: string): Promise<Map<string, WriteCounts>> {
   const rows = await runSql<WriteCounts & { run_id: string }>(
     duck,
-    `SELECT run_id, verified_writes::INTEGER AS verified_writes, lost_writes::INTEGER AS lost_writes, unverified_writes::INTEGER AS unverified_writes
+    `SELECT run_id, COLUMNS('_writes$')::INTEGER
      FROM (${query}) WHERE lost_writes IS NOT NULL`,
   );
   return new Map(rows.map(({ run_id, ...counts }) => [run_id, counts]));

@@ -10,6 +10,7 @@ import {
   type DefineCommand,
   type LimitOptions,
   limitsOf,
+  MAX_DISRUPTION,
   MAX_DOWNTIME,
   MAX_LOST,
   NETWORK,
@@ -28,6 +29,7 @@ export const check: DefineCommand = (program) => {
     )
     .option('--data <dir>', 'folder of the dataset')
     .option('--run <id>', 'check only this run')
+    .option(...MAX_DISRUPTION)
     .option(...MAX_DOWNTIME)
     .option(...MAX_LOST)
     .addOption(
@@ -40,6 +42,7 @@ export const check: DefineCommand = (program) => {
     )
     .addOption(
       choice('--export <tool>', 'export the requests for another checker', ['elle', 'porcupine']).conflicts([
+        'maxDisruption',
         'maxDowntime',
         'maxLost',
         'reduce',
@@ -81,7 +84,7 @@ See docs/method.md for how runs are judged.
 
 Examples:
   npm run check -- store/latest/history.edn --expect serializability
-  npm run check -- --data data/my-dataset --max-downtime 15s --max-lost 0
+  npm run check -- --data data/my-dataset --max-disruption 15s --max-lost 0
   npm run check -- --data data/my-dataset --run pause-leader-registers-w08-t1
   npm run check -- --data data/my-dataset --export elle histories
   npm run check -- --data data/my-dataset --run pause-leader-registers-w08-t1 --reduce data/reduced`,
@@ -114,10 +117,10 @@ Examples:
       const keyless = await runsWithoutKeys(options.data, options.run);
       for (const run of keyless)
         print(`${run}  consistency and lost writes not measured: its requests have no keys\n`);
-      const hasLimits = options.maxDowntime !== undefined || options.maxLost !== undefined;
+      const hasLimits = Object.values(limitsOf(options)).some((limit) => limit !== undefined);
       if (checkedRuns.length === 0 && keyless.length > 0 && !hasLimits)
         throw new UserError(
-          'nothing could be checked. For such runs, give a limit, such as --max-downtime 15s',
+          'nothing could be checked. For such runs, give a limit, such as --max-disruption 15s',
         );
       if (checkedRuns.length + keyless.length === 0)
         printAside('note: nothing was checked, because this dataset has no requests\n');

@@ -11,6 +11,7 @@ import {
   type DefineCommand,
   type LimitOptions,
   limitsOf,
+  MAX_DISRUPTION,
   MAX_DOWNTIME,
   MAX_LOST,
   NETWORK,
@@ -36,6 +37,7 @@ export const failover: DefineCommand = (program) => {
       positiveInteger,
     )
     .option('--faults <list>', `only some of the five: ${LOSS_NAMES.join(', ')}`, parseLosses)
+    .option(...MAX_DISRUPTION)
     .option(...MAX_DOWNTIME)
     .option(...MAX_LOST)
     .option('--dry-run', 'print the planned runs and how long they take, without starting them')
@@ -59,7 +61,7 @@ usable run.
 Examples:
   npm run failover -- mine/valkey.ts
   npm run failover -- mine/valkey.ts mine/valkey-detector.ts etcd --trials 3
-  npm run failover -- mine/valkey.ts --max-downtime 15s --max-lost 0`,
+  npm run failover -- mine/valkey.ts --max-disruption 15s --max-lost 0`,
     )
     .action(async (systems: string[], given: Options) => {
       const { failover, planFailover } = await import('../../workflows/failover/failover.js');

@@ -3,7 +3,7 @@ import { NO_FAULT } from '../../vocabulary/faults.js';
 import { OWN_WORKLOAD } from '../../vocabulary/workloads.js';
 
 /** A load may be so light that seconds pass without a request. It has only stopped if about this many are missing in a row. */
-const MIN_MISSING = 10;
+export const MIN_MISSING = 10;
 
 /**
  * SQL for the seconds in which an own load had stopped, as pgbench does when it loses its connection. Its file has no rows for that time.

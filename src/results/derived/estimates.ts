@@ -23,8 +23,14 @@ export const SPEED_MEASURES = {
 } as const;
 export type SpeedMeasure = keyof typeof SPEED_MEASURES;
 
-/** The columns of `impact` that are estimated over trials. They are of reads and writes together. */
-export const IMPACT_MEASURES = ['downtime_s', 'longest_gap_s', 'failover_s', 'lost_writes'] as const;
+/** The columns of `impact` that are estimated over trials. They are of reads and writes together. `disruption_s` is only of the trials that came back. */
+export const IMPACT_MEASURES = [
+  'disruption_s',
+  'downtime_s',
+  'longest_gap_s',
+  'failover_s',
+  'lost_writes',
+] as const;
 export type ImpactMeasure = (typeof IMPACT_MEASURES)[number];
 
 export type Measure = SpeedMeasure | keyof typeof REQUEST_SHARES;
@@ -80,7 +86,7 @@ export const ESTIMATES = {
 export type EstimateRow = RowOf<typeof ESTIMATES>;
 
 /** The version of the rules in `make-estimates.ts`. Raise it with every change that gives other numbers for the same runs. */
-export const ESTIMATES_VERSION = 6;
+export const ESTIMATES_VERSION = 7;
 
 /** The estimates for the reads, or the writes, of a configuration. */
 export interface Estimates extends Configuration {

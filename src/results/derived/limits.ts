@@ -5,12 +5,23 @@ import type { RunImpact } from './impacts.js';
 
 /** A run with its impact. All measures of a run that failed are null. */
 export type LimitedRun = RunImpact &
-  Pick<Row<'runs'>, 'status' | 'fault_confirmed' | 'consistency' | 'source' | 'workload'>;
+  Pick<
+    Row<'runs'>,
+    | 'status'
+    | 'status_reason'
+    | 'repeated'
+    | 'fault'
+    | 'fault_confirmed'
+    | 'consistency'
+    | 'consistency_reason'
+    | 'source'
+    | 'workload'
+  >;
 
 /** Returns the runs that must keep the limits, or only `run`. Writes that were lost in a run that was then repeated count all the same. */
 export function limitedRuns(data: Queryable, run?: string): Promise<LimitedRun[]> {
   return data.query<LimitedRun>(
-    `SELECT status, fault_confirmed, consistency, source, workload, run_id, impact.* EXCLUDE (run_id) FROM runs LEFT JOIN impact USING (run_id)
+    `SELECT status, status_reason, repeated, fault, fault_confirmed, consistency, consistency_reason, source, workload, run_id, impact.* EXCLUDE (run_id) FROM runs LEFT JOIN impact USING (run_id)
      WHERE (${NOT_REPLACED} AND ${NOT_CALIBRATION} OR lost_writes > 0) AND run_id = coalesce($run, run_id) ORDER BY run_id`,
     { run: run ?? null },
   );

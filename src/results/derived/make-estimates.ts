@@ -135,7 +135,8 @@ export async function makeEstimates(data: Queryable, confidence = 0.95): Promise
     IMPACT_MEASURES.flatMap((measure) => {
       const runs = one.trials
         .flatMap(({ run_id }) => byRun.get(run_id) ?? [])
-        .filter((run) => run[measure] !== null);
+        // the length of a disruption that did not end only tells how long the run was
+        .filter((run) => run[measure] !== null && (measure !== 'disruption_s' || run.recovered));
       if (runs.length === 0) return [];
       const runValues = runs.map((run) => run[measure]!);
       const endsWithService = measure === 'downtime_s' || measure === 'longest_gap_s';

@@ -58,7 +58,7 @@ async function createDigests(catalog: Catalog): Promise<void> {
 
 async function createWriteCounts(catalog: Catalog): Promise<void> {
   await catalog.query(
-    'CREATE OR REPLACE TABLE digest_writes (run_id VARCHAR, verified_writes INTEGER, lost_writes INTEGER, unverified_writes INTEGER)',
+    'CREATE OR REPLACE TABLE digest_writes (run_id VARCHAR, verified_writes INTEGER, lost_writes INTEGER, unverified_writes INTEGER, unreadable_writes INTEGER, abandoned_writes INTEGER)',
   );
   for (const { filter } of await batchesOf(catalog, KEYED_ATTEMPTS))
     await catalog.query(`INSERT INTO digest_writes BY NAME ${writeCountsSql(filter)}`);

@@ -1,12 +1,14 @@
+import { CANNOT_TELL, doubtOfWrites, EVIDENCE } from '../../answers/doubts.js';
 import { failoverTables } from '../../answers/failover/table.js';
 import { judgeLimits, type Limits } from '../../answers/limits.js';
 import type { Queryable } from '../../results/core/query.js';
-import { runsBySystem } from '../../results/derived/system-runs.js';
+import { isOwnLoad } from '../../results/core/setting.js';
+import { runsBySystem, type SystemRun } from '../../results/derived/system-runs.js';
 
 export interface Answer {
   /** A table for each system, and what the limits say. */
   readonly text: string;
-  /** False if a run breaks a promise or is not within the limits, or if a system has no usable run. */
+  /** False if a run breaks a promise, cannot show that it keeps it, or is not within the limits, or if a system has no usable run. */
   readonly passed: boolean;
 }
 
@@ -14,6 +16,22 @@ export async function answerOf(data: Queryable, limits: Limits): Promise<Answer>
   const systems = await runsBySystem(data);
   const isInvalid = systems.some(({ runs }) => runs.some(({ consistency }) => consistency === 'invalid'));
   const isMeasured = systems.every(({ impacts }) => impacts.length > 0);
+  const unproven = systems.flatMap(({ runs }) => runs.flatMap(unprovenWords));
   const { passed, text } = await judgeLimits(data, limits);
-  return { text: (await failoverTables(data)) + text, passed: passed && isMeasured && !isInvalid };
+  const untold = unproven.filter((line) => !text.includes(line));
+  const doubts = untold.length > 0 ? `\nNot shown:\n${untold.map((line) => `  ${line}\n`).join('')}` : '';
+  return {
+    text: (await failoverTables(data)) + doubts + text,
+    passed: passed && isMeasured && !isInvalid && unproven.length === 0,
+  };
+}
+
+/** Even without limits, a run must have been healthy before its fault, and show the writes that its system promises to keep. */
+function unprovenWords(run: SystemRun): string[] {
+  if (run.status === 'failed' || run.repeated) return [];
+  const mustKeep = !run.may_lose_writes && !isOwnLoad(run);
+  const ofWrites = mustKeep ? [EVIDENCE['writes read back'](run), doubtOfWrites(run)] : [];
+  return [EVIDENCE['healthy before'](run), ...ofWrites].flatMap((why) =>
+    why ? `${run.run_id}: ${CANNOT_TELL}, because ${why}` : [],
+  );
 }

@@ -1,0 +1,50 @@
+import { counted } from '../common/counted.js';
+import type { LimitedRun } from '../results/derived/limits.js';
+import { NO_FAULT } from '../vocabulary/faults.js';
+import { MEASURES } from './measures.js';
+
+export const CANNOT_TELL = 'cannot tell';
+
+/** Returns what a run lacks for a pass, or nothing. Each text follows “because”. */
+type Condition = (run: LimitedRun) => string | false;
+
+/** What a run must show to pass any limit. It does not pass because nothing was found. */
+export const EVIDENCE = {
+  complete: ({ status, status_reason }) =>
+    status === 'partial' && `the run is incomplete: ${status_reason?.split('\n')[0]}`,
+  'healthy before': ({ fault, healthy_before }) =>
+    fault !== NO_FAULT &&
+    healthy_before !== true &&
+    (healthy_before === false
+      ? 'requests failed even before the fault'
+      : 'no second before the fault shows that service was healthy'),
+  'fault took effect': ({ fault, fault_confirmed, source }) =>
+    // the fault of an imported run is as its owner states it
+    fault !== NO_FAULT && !(fault_confirmed ?? source === 'imported') && 'its fault was not confirmed',
+  'back at the end': ({ recovered, disruption_s, healthy_before }) =>
+    recovered !== true &&
+    (disruption_s !== null || healthy_before !== false) &&
+    `the run ${MEASURES.disruption_s.bound?.why}`,
+  'writes read back': ({ unreadable_writes, consistency_reason }) =>
+    unreadable_writes! > 0 &&
+    (/[^;]*\bunreadable\b.*/.exec(consistency_reason ?? '')?.[0].trim() ??
+      `${counted(unreadable_writes!, 'acknowledged write is', 'acknowledged writes are')} unreadable`),
+} satisfies Record<string, Condition>;
+
+/** Returns why a run that did not fail cannot show that it keeps a limit. */
+export function doubtsOf(run: LimitedRun): string[] {
+  return Object.values<Condition>(EVIDENCE).flatMap((condition) => condition(run) || []);
+}
+
+/** Returns why the lost writes of a run may be more than were counted, unless `doubtsOf` tells it. */
+export function doubtOfWrites(run: LimitedRun): string | undefined {
+  const { lost_writes: lost, verified_writes: verified, unverified_writes: unverified } = run;
+  if (lost === null) return MEASURES.lost_writes.missing(run).why;
+  const unchecked = unverified! - (run.unreadable_writes ?? 0);
+  if (unchecked > 0)
+    return `no read could verify ${counted(unchecked, 'acknowledged write')}: a scenario needs fresh_keys and final_reads for that`;
+  if (lost + verified! + unverified! === 0) return 'no write was acknowledged';
+  if (lost > 0 && run.abandoned_writes! > 0)
+    return `${counted(run.abandoned_writes!, 'write')} may have been acknowledged after the deadline, and lost too: measure again`;
+  return undefined;
+}
