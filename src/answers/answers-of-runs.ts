@@ -1,32 +1,35 @@
 import { capitalize } from '../common/capitalize.js';
 import type { Row } from '../dataset/schema.js';
 import type { Queryable } from '../results/core/query.js';
-import { impactByRun, type RunImpact } from '../results/derived/impacts.js';
+import { impactByRun, isNotBack, type RunImpact, wasDownBefore } from '../results/derived/impacts.js';
 import { allRuns } from '../results/runs/run.js';
+import { commonestErrorWords, NOT_HEALTHY } from './causes.js';
+import { runOutageWords } from './disruption-words.js';
 import { lostWritesWords } from './impact-words.js';
 import { COUNTS, MEASURE_NAMES, MEASURES, type MeasureName, NOT_MEASURED, TIMES } from './measures.js';
-import { labelledText, phraseOf, runOutage, runReading } from './readings.js';
+import { costReading, labelledText, outageMeasureOf, phraseOf } from './readings.js';
 import { commaList } from './words.js';
 
 /** Tells for each run how long its clients were without service, and what its requests cannot show. For the terminal. */
 export async function answersOfRuns(data: Queryable): Promise<string> {
   const impacts = await impactByRun(data);
-  const answers = (await allRuns(data)).flatMap((run) => {
+  const answers: string[] = [];
+  for (const run of await allRuns(data)) {
     const impact = impacts.get(run.run_id);
-    if (!impact) return [];
+    if (!impact) continue;
     const since = run.inject_at_s === null ? '' : `, from the fault at ${run.inject_at_s} s on (as stated)`;
-    const lines = sentencesOf(run, impact).map((sentence) => `  ${capitalize(sentence)}.\n`);
-    return `${run.run_id}${since}:\n${lines.join('')}`;
-  });
+    const sentences = sentencesOf(run, impact, await commonestErrorWords(data, [impact]));
+    answers.push(`${run.run_id}${since}:\n`, ...sentences.map((sentence) => `  ${capitalize(sentence)}.\n`));
+  }
   return answers.join('');
 }
 
 const isTold = (name: MeasureName) => !MEASURES[name].isDetail;
 
-function sentencesOf(run: Row<'runs'>, impact: RunImpact): string[] {
+function sentencesOf(run: Row<'runs'>, impact: RunImpact, error: string | undefined): string[] {
   const readings = (names: readonly MeasureName[]) =>
-    names.filter(isTold).flatMap((name) => runReading(impact, name) ?? []);
-  const outage = runOutage(impact);
+    names.filter(isTold).flatMap((name) => costReading(impact, name) ?? []);
+  const outage = outageMeasureOf([impact]);
   // lost writes are told with the verdict
   const counts = readings(COUNTS.filter((name) => name !== 'lost_writes')).filter(({ value }) => value > 0);
   const unmeasured = MEASURE_NAMES.filter((name) => isTold(name) && impact[name] === null).flatMap((name) => {
@@ -35,9 +38,12 @@ function sentencesOf(run: Row<'runs'>, impact: RunImpact): string[] {
   });
   const missing = commaList(...unmeasured, run.consistency === null && 'consistency');
   return [
-    commaList(...readings(TIMES).map((one) => labelledText(one))),
-    outage?.isBound && `the load ${outage.measure.bound?.why}`,
+    runOutageWords(impact),
+    impact.healthy_before === false && !wasDownBefore(impact) && NOT_HEALTHY,
+    isNotBack(impact) && `the load ${MEASURES[outage].bound?.why}`,
+    commaList(...readings(TIMES.filter((name) => name !== outage)).map((one) => labelledText(one))),
     ...counts.map(phraseOf),
+    error && `most common error, ${error}`,
     commaList(run.consistency && `consistency: ${run.consistency}`, lostWritesWords([impact])),
     missing && `${NOT_MEASURED}: ${missing}`,
   ].flatMap((sentence) => sentence || []);

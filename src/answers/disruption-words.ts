@@ -1,10 +1,20 @@
 import { meanOf } from '../results/core/interval.js';
-import type { Impact } from '../results/derived/impacts.js';
+import { type Impact, isNotBack, wasDownBefore } from '../results/derived/impacts.js';
 import type { RunValues } from './measures.js';
-import { meanAndRangeText, meanReading, runReading, valueText } from './readings.js';
+import {
+  meanAndRangeText,
+  meanOutage,
+  outageMeasureOf,
+  phraseOf,
+  type Reading,
+  runReading,
+  valueText,
+} from './readings.js';
+import { commaList } from './words.js';
 
 export const NO_DISRUPTION = 'no disruption';
 export const NOT_BACK = 'not back';
+export const DOWN_BEFORE = 'already down before the fault';
 const UNTIL_LIFT = 'until the fault was lifted';
 
 /** From this share on, requests are down. A queue lets some through in time as it drains, so the share is seldom 1. */
@@ -25,24 +35,39 @@ const FRACTIONS = [
   [3 / 4, 'three quarters'],
 ] as const;
 
-export function shareWords(share: number): string {
+function shareWords(share: number): string {
   const [nearest] = FRACTIONS.toSorted(([a], [b]) => Math.abs(a - share) - Math.abs(b - share));
   return share < 0.08 ? `${Math.max(1, Math.round(100 * share))} %` : nearest![1];
 }
 
-/** Tells how deep the disruption of some runs was: `down`, `writes down`, or `a third of the requests failed`. */
-export function depthWords(runs: readonly RunValues[]): string {
+/** What a disruption hit. Without `share`, these were down. */
+export interface Depth {
+  readonly of: 'reads' | 'writes' | 'requests';
+  /** Such as `a third`. */
+  readonly share?: string;
+}
+
+export function depthOf(runs: readonly RunValues[]): Depth {
   const [reads, writes, all = 1] = (['reads_hit', 'writes_hit', 'requests_hit'] as const).map((name) => {
     const shares = runs.flatMap((run) => run[name] ?? []);
     return shares.length > 0 ? meanOf(shares) : undefined;
   });
   if (reads !== undefined && writes !== undefined) {
     const [most, least] = [Math.max(reads, writes), Math.min(reads, writes)];
-    const kind = writes > reads ? 'writes' : 'reads';
-    if (most >= MIN_DOWN_SHARE && least < MAX_SIDE_SHARE) return `${kind} down`;
-    if (least < MAX_SPARED_SHARE && least < most / 2) return `${shareWords(most)} of the ${kind} failed`;
+    const of = writes > reads ? 'writes' : 'reads';
+    if (most >= MIN_DOWN_SHARE && least < MAX_SIDE_SHARE) return { of };
+    if (least < MAX_SPARED_SHARE && least < most / 2) return { of, share: shareWords(most) };
   }
-  return all >= MIN_DOWN_SHARE ? 'down' : `${shareWords(all)} of the requests failed`;
+  return all >= MIN_DOWN_SHARE ? { of: 'requests' } : { of: 'requests', share: shareWords(all) };
+}
+
+const DOWN = 'down';
+
+/** Tells how deep the disruption of some runs was: `down`, `writes down`, or `a third of the requests failed`. */
+export function depthWords(runs: readonly RunValues[]): string {
+  const { of, share } = depthOf(runs);
+  if (share) return `${share} of the ${of} failed`;
+  return of === 'requests' ? DOWN : `${of} ${DOWN}`;
 }
 
 /**
@@ -52,32 +77,59 @@ export function depthWords(runs: readonly RunValues[]): string {
  */
 export function runDisruptionWords(run: RunValues, limit?: number): string | undefined {
   const length = runReading(run, 'disruption_s');
-  if (!length) return run.healthy_before === false ? 'already down before the fault' : undefined;
+  if (!length) return wasDownBefore(run) ? DOWN_BEFORE : undefined;
   if (length.value === 0) return run.recovered === false ? 'not shown to be back' : NO_DISRUPTION;
   const told = `${depthWords([run])} for ${valueText(length, limit)}`;
   if (run.recovered === false) return `${NOT_BACK}: ${told}`;
   return run.until_lift ? `${told}, ${UNTIL_LIFT}` : told;
 }
 
-/** Returns `not back in 3 of 10 trials`. Undefined if service came back in all that were measured. */
-export function notBackWords(runs: readonly RunValues[]): string | undefined {
-  const { length } = runs.filter((run) => run.disruption_s != null && run.recovered === false);
-  return length > 0 ? `${NOT_BACK} in ${length} of ${runs.length} trials` : undefined;
+/** The trials whose length and depth are told: those that were disrupted, and came back. */
+export const disruptedRuns = (runs: readonly RunValues[]): RunValues[] =>
+  runs.filter((run) => run.recovered && run.disruption_s);
+
+/** Tells the trials that no mean includes: `not back in 3 of 10 trials`. Empty if there are none. */
+function unfinishedWords(runs: readonly RunValues[]): string {
+  const inTrials = (words: string, { length }: readonly RunValues[]) =>
+    length > 0 && `${words} in ${length} of ${runs.length} trials`;
+  return commaList(
+    inTrials(NOT_BACK, runs.filter(isNotBack)),
+    inTrials(DOWN_BEFORE, runs.filter(wasDownBefore)),
+  );
+}
+
+/** Like `runDisruptionWords`, but a run of the oldest datasets gets its longest gap: `no answer for 5.5 s`. */
+export function runOutageWords(run: RunValues): string | undefined {
+  const gap = runReading(run, 'longest_gap_s');
+  return runDisruptionWords(run) ?? (gap && `${isNotBack(run) ? `${NOT_BACK}: ` : ''}${phraseOf(gap)}`);
 }
 
 /**
  * The same over the trials of a configuration: `down for 5.3 s`, or `not back in 3 of 10 trials, otherwise down for 5.3 s`. The length is the
- * mean of the trials that came back.
+ * mean of the trials that came back: say so with `meanTrialsWords`.
  */
 export function meanDisruptionWords(one: Impact, { withRange = false } = {}): string | undefined {
   const [first, second] = one.runs;
-  const mean = meanReading(one, 'disruption_s');
-  const notBack = notBackWords(one.runs);
-  if (!second || (!mean && !notBack)) return first && runDisruptionWords(first);
-  if (!mean) return notBack;
-  const disrupted = one.runs.filter((run) => run.recovered && run.disruption_s);
-  const length = withRange ? meanAndRangeText(mean) : valueText(mean);
-  const lift = disrupted.every((run) => run.until_lift) ? `, ${UNTIL_LIFT}` : '';
-  const told = disrupted.length === 0 ? NO_DISRUPTION : `${depthWords(disrupted)} for ${length}${lift}`;
-  return notBack ? `${notBack}, otherwise ${told}` : told;
+  if (!second) return first && runOutageWords(first);
+  const mean = meanOutage(one);
+  const unfinished = unfinishedWords(one.runs);
+  if (!mean) {
+    const depth = depthWords(one.runs.filter(isNotBack));
+    return `${unfinished}${depth === DOWN ? '' : `: ${depth}`}` || undefined;
+  }
+  const lengthWords = (textOf: (length: Reading) => string) =>
+    withRange ? meanAndRangeText(mean, textOf) : textOf(mean);
+  const told =
+    outageMeasureOf(one.runs) === 'disruption_s'
+      ? depthAndLengthWords(disruptedRuns(one.runs), lengthWords(valueText))
+      : lengthWords(phraseOf);
+  return unfinished ? `${unfinished}, otherwise ${told}` : told;
+}
+
+function depthAndLengthWords(disrupted: readonly RunValues[], length: string): string {
+  if (disrupted.length === 0) return NO_DISRUPTION;
+  return commaList(
+    `${depthWords(disrupted)} for ${length}`,
+    disrupted.every((run) => run.until_lift) && UNTIL_LIFT,
+  );
 }

@@ -1,37 +1,16 @@
 import { capitalize } from '../common/capitalize.js';
 import { counted } from '../common/counted.js';
 import type { Impact, RunImpact } from '../results/derived/impacts.js';
-import { OUTAGES, type RunValues, TIMES } from './measures.js';
-import {
-  bareText,
-  meanOutage,
-  meanReading,
-  phraseOf,
-  runOutage,
-  runReading,
-  sumReading,
-} from './readings.js';
+import { meanDisruptionWords, runOutageWords } from './disruption-words.js';
+import type { RunValues } from './measures.js';
+import { bareText, meanOutage, meanReading, phraseOf, runReading, sumReading } from './readings.js';
 import { countText } from './units.js';
 import { commaList } from './words.js';
 
-/** Tells how long the clients of one run were without service: `downtime 4.9 s`, or `no answer for 5.5 s` in a closed loop. */
-export function runOutageWords(run: RunImpact): string | undefined {
-  const outage = runOutage(run);
-  return outage && phraseOf(outage);
-}
-
-/** The same over the trials of a configuration. It is their mean: say so with `trialsWords`. */
-export function meanOutageWords(one: Impact): string | undefined {
-  const outage = meanOutage(one);
-  return outage && phraseOf(outage);
-}
-
-/** Returns `Downtime 4.9 s, failover time 5.1 s; no write lost, 480 of 500 verified`. */
+/** Returns `Down for 4.9 s, failover time 5.1 s; no write lost, 480 of 500 verified`. */
 export function runOutcomeWords(run: RunImpact): string {
-  const others = TIMES.filter((name) => !OUTAGES.includes(name)).flatMap(
-    (name) => runReading(run, name) ?? [],
-  );
-  const times = commaList(runOutageWords(run), ...others.map(phraseOf));
+  const failover = runReading(run, 'failover_s');
+  const times = commaList(runOutageWords(run), failover && phraseOf(failover));
   return capitalize([times, lostWritesWords([run])].filter(Boolean).join('; '));
 }
 
@@ -47,6 +26,15 @@ export function trialsWordsOf(all: readonly Pick<Impact, 'trials'>[]): string {
   return least === most ? trialsWords(most) : `mean of ${least} to ${most} trials`;
 }
 
+/** Returns what follows the first answer of these configurations: ` (mean of 10 trials)`. Empty if it has no number. */
+export function meanTrialsWords(all: readonly Impact[]): string {
+  const withNumber = all.filter((one) => one.runs.length === 1 || meanOutage(one));
+  if (withNumber.length === 0) return '';
+  const hasOthers = withNumber.some((one) => (meanOutage(one)?.trials ?? 1) < one.trials.length);
+  if (hasOthers) return ' (mean of the trials that came back)';
+  return ` (${trialsWordsOf(withNumber)}${withNumber.length > 1 ? ' each' : ''})`;
+}
+
 /** Returns `failover time 5.1 s`, and says so if only some trials had a failover. Undefined if none had. */
 export function failoverWords(one: Impact): string | undefined {
   const failover = meanReading(one, 'failover_s');
@@ -55,29 +43,37 @@ export function failoverWords(one: Impact): string | undefined {
   return `${phraseOf(failover)}${trials < allTrials ? ` in the ${counted(trials, 'trial')} with one` : ''}`;
 }
 
-/** Tells both answers, the worse first: `509 writes lost in 2 runs, downtime 28 s`. Lost writes are only told if there are any. */
+/** Tells both answers, the worse first: `509 writes lost in 2 runs, down for 28 s`. Lost writes are only told if there are any. */
 export function meanOutcomeWords(one: Impact): string {
-  return commaList(someLostWords(one.runs), meanOutageWords(one));
+  return commaList(someLostWords(one.runs), meanDisruptionWords(one));
 }
 
-/** Like `lostWritesWords`, but undefined unless writes were lost. Without `withRuns`, it is only `509 writes lost`. */
+/** Returns `111 unreadable`. Empty if the final reads could read every write. */
+export function unreadableText(runs: readonly RunValues[], noun = false): string {
+  const { value } = sumReading(runs, 'unreadable_writes');
+  return value > 0 ? `${noun ? counted(value, 'write') : countText(value)} unreadable` : '';
+}
+
+/** Like `lostWritesWords`, but undefined unless writes were lost or unreadable. Without `withRuns`, it is only `509 writes lost`. */
 export function someLostWords(runs: readonly RunImpact[], withRuns = true): string | undefined {
   const lost = sumReading(runs, 'lost_writes');
-  if (lost.value === 0) return undefined;
+  if (lost.value === 0) return unreadableText(runs, true) || undefined;
   const inRuns = withRuns && runs.length > 1 ? ` in ${counted(totalWrites(runs).losingRuns, 'run')}` : '';
-  return `${phraseOf(lost)}${inRuns}`;
+  return commaList(`${phraseOf(lost)}${inRuns}`, unreadableText(runs));
 }
 
-/** Returns `509 lost in 2 of 10`, which counts the trials that lost any, or `509 lost` for one run. Empty if no write was lost. */
+/** Returns `509 lost in 2 of 10`, which counts the trials that lost any, `509 lost` for one run, or `111 unreadable`. Empty if all is well. */
 export function lostInTrialsText(runs: readonly RunImpact[]): string {
   const lost = sumReading(runs, 'lost_writes');
-  if (lost.value === 0) return '';
+  if (lost.value === 0) return unreadableText(runs);
   return `${bareText(lost)} lost${runs.length > 1 ? ` in ${totalWrites(runs).losingRuns} of ${runs.length}` : ''}`;
 }
 
-/** Returns `509 of 12,000`: the lost writes among the acknowledged ones. */
+/** Returns `509 of 12,000`: the lost writes among the acknowledged ones. Unreadable writes follow, or stand in place of 0. */
 export function lostOfAllText(runs: readonly RunImpact[]): string {
-  return `${bareText(sumReading(runs, 'lost_writes'))} of ${countText(totalWrites(runs).acknowledged)}`;
+  const [lost, unreadable] = [sumReading(runs, 'lost_writes'), unreadableText(runs)];
+  if (lost.value === 0 && unreadable) return unreadable;
+  return commaList(`${bareText(lost)} of ${countText(totalWrites(runs).acknowledged)}`, unreadable);
 }
 
 /** Adds up the acknowledged writes of those runs whose keys are stored. */
@@ -88,11 +84,9 @@ export function totalWrites(runs: readonly RunValues[]) {
   return { lost, verified, acknowledged: lost + verified + sum('unverified_writes'), losingRuns };
 }
 
-/** Returns `509 writes lost`, `509 writes lost in 2 runs` or `no write lost, 480 of 500 verified`. Undefined if no write could be checked. */
+/** Returns `509 writes lost in 2 runs`, `111 writes unreadable` or `no write lost, 480 of 500 verified`. Undefined if no write was checked. */
 export function lostWritesWords(runs: readonly RunImpact[]): string | undefined {
-  const { lost, verified, acknowledged } = totalWrites(runs);
-  if (lost > 0) return someLostWords(runs);
-  return verified === 0
-    ? undefined
-    : `no write lost, ${countText(verified)} of ${countText(acknowledged)} verified`;
+  const { verified, acknowledged } = totalWrites(runs);
+  const none = `no write lost, ${countText(verified)} of ${countText(acknowledged)} verified`;
+  return someLostWords(runs) ?? (verified > 0 ? none : undefined);
 }

@@ -2,7 +2,6 @@ import type { Row } from '../dataset/schema.js';
 import { isOwnLoad } from '../results/core/setting.js';
 import { IMPACT_MEASURES } from '../results/derived/estimates.js';
 import type { RunImpact } from '../results/derived/impacts.js';
-import { NO_LEADER } from '../vocabulary/events.js';
 import { COUNT, SECONDS, SHORT_SECONDS, type Unit } from './units.js';
 
 export const NOT_MEASURED = 'not measured';
@@ -101,7 +100,8 @@ const DECLARED = {
     label: 'failover time',
     unit: SECONDS,
     missing: ({ leaderless, source }) => {
-      if (leaderless) return { text: NO_LEADER, why: 'the system has no leader' };
+      if (leaderless)
+        return { text: NOT_MEASURED, why: 'the system has no leader, or its stack does not name it' };
       if (source === 'imported') return { text: NOT_MEASURED, why: 'nobody watched the leader' };
       return { text: 'no new leader', why: 'no other node came to lead', isUsual: true };
     },
@@ -145,9 +145,6 @@ const DECLARED = {
 export const MEASURES: Readonly<Record<MeasureName, Measure>> = DECLARED;
 
 export const MEASURE_NAMES = Object.keys(MEASURES) as MeasureName[];
-
-/** The measures of how long clients were without service. An output with room for one takes the first that has a value. */
-export const OUTAGES: readonly MeasureName[] = ['downtime_s', 'longest_gap_s'];
 
 export const TIMES = MEASURE_NAMES.filter((name) => MEASURES[name].unit !== COUNT);
 /** The times that have a mean over trials. */

@@ -1,6 +1,7 @@
 import { sumOf } from '../results/core/interval.js';
-import type { Impact, ImpactEstimate } from '../results/derived/impacts.js';
-import { MEASURES, type Measure, type MeasureName, OUTAGES, type RunValues } from './measures.js';
+import { LAST_UNTIL_BACK } from '../results/derived/estimates.js';
+import { type Impact, type ImpactEstimate, wasDownBefore } from '../results/derived/impacts.js';
+import { MEASURES, type Measure, type MeasureName, type RunValues } from './measures.js';
 import { type Amount, COUNT, numberText, rounded, withUnit } from './units.js';
 
 /** A value of a measure: that of a run, or the mean or the sum of several. */
@@ -30,12 +31,20 @@ export function sumReading(runs: readonly RunValues[], name: MeasureName): Readi
   return { measure, value, isBound: !isNone && known.some((run) => measure.bound?.holdsFor(run)) };
 }
 
-/** Undefined if no trial has a value, or if the measure is not estimated over trials. */
+/** Like `runReading`, but a run in which nothing worked even before its fault has no time that tells what the fault cost. */
+export function costReading(run: RunValues | undefined, name: MeasureName): Reading | undefined {
+  return run && wasDownBefore(run) && LAST_UNTIL_BACK.includes(name) ? undefined : runReading(run, name);
+}
+
+/**
+ * Undefined if no trial has a value, or if the measure is not estimated over trials. A time that lasts until service is back is only of
+ * the trials that came back.
+ */
 export function meanReading(one: Impact | undefined, name: MeasureName): MeanReading | undefined {
   const estimates: Partial<Record<MeasureName, ImpactEstimate>> = one?.estimates ?? {};
   const estimate = estimates[name];
-  if (!one || !estimate) return undefined;
-  const runs = name === 'disruption_s' ? one.runs.filter(({ recovered }) => recovered) : one.runs;
+  if (!one || !estimate || estimate.lower_bound) return undefined;
+  const runs = one.runs.filter(({ recovered }) => recovered !== false || !LAST_UNTIL_BACK.includes(name));
   const { measure, isBound } = sumReading(runs, name);
   const [least] = runs.flatMap((run) => runReading(run, name) ?? []).sort((a, b) => a.value - b.value);
   return {
@@ -49,12 +58,15 @@ export function meanReading(one: Impact | undefined, name: MeasureName): MeanRea
   };
 }
 
-export function runOutage(run: RunValues | undefined): Reading | undefined {
-  return OUTAGES.map((name) => runReading(run, name)).find(Boolean);
+/** The measure of the first answer. The oldest datasets lack the disruption of some runs, and then the longest gap stands in for all. */
+export function outageMeasureOf(runs: readonly RunValues[]): MeasureName {
+  const isOld = (run: RunValues) =>
+    run.disruption_s == null && run.longest_gap_s != null && !wasDownBefore(run);
+  return runs.some(isOld) ? 'longest_gap_s' : 'disruption_s';
 }
 
 export function meanOutage(one: Impact): MeanReading | undefined {
-  return OUTAGES.map((name) => meanReading(one, name)).find(Boolean);
+  return meanReading(one, outageMeasureOf(one.runs));
 }
 
 /** Returns `4.9` or `≥ 14`. */

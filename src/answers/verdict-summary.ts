@@ -3,9 +3,11 @@ import { textTable } from '../common/table.js';
 import type { CheckedRun } from '../consistency/check-dataset.js';
 import { countVerdicts } from '../results/derived/verdict-counts.js';
 import { isAtLeastAsStrong } from '../vocabulary/models.js';
-import { totalWrites } from './impact-words.js';
+import { totalWrites, unreadableText } from './impact-words.js';
 import { MEASURES, type MeasureName } from './measures.js';
 import { bareText, sumReading } from './readings.js';
+import { countText } from './units.js';
+import { commaList } from './words.js';
 
 export function verdictSummary(checkedRuns: readonly CheckedRun[]): string {
   const runRows = checkedRuns.flatMap(({ runRow, verdict, expected, reason }) =>
@@ -30,12 +32,27 @@ export function verdictSummary(checkedRuns: readonly CheckedRun[]): string {
   return `${summary}\n${invalidRuns.length} of ${counted(checkedRuns.length, 'run')} ${verb} less consistent than expected:\n${lines.join('')}`;
 }
 
-/** “0 lost” only means something beside the number of writes that were verified. */
+/** “0 lost” only means something beside the number of writes that were verified, and is not said if any could not be read. */
 function describeWrites(checkedRuns: readonly CheckedRun[]): string {
   const runs = checkedRuns.map(({ writes }) => writes);
   const { acknowledged, losingRuns } = totalWrites(runs);
   if (acknowledged === 0) return '';
   const sum = (name: MeasureName) => bareText(sumReading(runs, name));
   const inRuns = losingRuns > 0 ? ` (in ${counted(losingRuns, 'run')})` : '';
-  return `\nOf ${counted(acknowledged, 'acknowledged write')}: ${sum('lost_writes')} lost${inRuns}, ${sum('verified_writes')} verified, ${sum('unverified_writes')} that no later read could check\n`;
+  const unreadable = unreadableText(runs);
+  const unchecked = sumReading(runs, 'unverified_writes').value - sumReading(runs, 'unreadable_writes').value;
+  const counts = commaList(
+    (losingRuns > 0 || !unreadable) && `${sum('lost_writes')} lost${inRuns}`,
+    unreadable,
+    `${sum('verified_writes')} verified`,
+    `${countText(unchecked)} that no later read could check`,
+  );
+  const causes = new Set(
+    checkedRuns.flatMap(({ reason }) => /\bunreadable: (.*)/.exec(reason ?? '')?.[1] ?? []),
+  );
+  const lines = [
+    `Of ${counted(acknowledged, 'acknowledged write')}: ${counts}`,
+    ...[...causes].map((cause) => `Unreadable, because ${cause}`),
+  ];
+  return `\n${lines.join('\n')}\n`;
 }

@@ -11,13 +11,14 @@ const MAX_IN_COLUMN = 4;
 export default figure<Matrix>({
   name: 'databases',
   order: 54,
-  title: 'Downtime and lost writes of each system',
+  title: 'Disruption and lost writes of each system',
   question: 'How long is each database, release or setting down after a fault, and what does it lose?',
   query: downtimeMatrix,
   isWide: (matrix) =>
     Math.min(new Set(cellsOf(matrix).map(databaseKey)).size, matrix.columns.length) > MAX_IN_COLUMN,
   spec: (matrix, widthPx = COLUMN_PX) => matrixSpec(matrix, widthPx),
-  tables: (matrix) => estimatesCsv(cellsOf(matrix), 'downtime_s', 'longest_gap_s', 'lost_writes'),
+  tables: (matrix) =>
+    estimatesCsv(cellsOf(matrix), 'disruption_s', 'downtime_s', 'longest_gap_s', 'lost_writes'),
   short: worstFaultSentence,
   caption: matrixCaption,
 });

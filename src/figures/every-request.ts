@@ -1,11 +1,12 @@
-import { runOutageWords, someLostWords, trialsWords } from '../answers/impact-words.js';
+import { NO_DISRUPTION, runOutageWords } from '../answers/disruption-words.js';
+import { someLostWords, trialsWords } from '../answers/impact-words.js';
 import { databaseLabels, haveSeveralReleases } from '../answers/labels.js';
 import { MEASURES } from '../answers/measures.js';
 import { commaList, durationWords, faultOnRole, roleAndFaultWords, round } from '../answers/words.js';
 import type { Row } from '../dataset/schema.js';
 import { orEmpty } from '../results/core/query.js';
 import { isOwnLoad, isStated } from '../results/core/setting.js';
-import { impactByRun, outageS, type RunImpact, worstRunFirst } from '../results/derived/impacts.js';
+import { impactByRun, type RunImpact, worstRunFirst } from '../results/derived/impacts.js';
 import { exampleRuns } from '../results/runs/examples.js';
 import { lostWritePoints, type RequestPoint, requestPoints } from '../results/runs/request-points.js';
 import { type RunDetails, runByName, splitRunNames } from '../results/runs/run.js';
@@ -43,9 +44,13 @@ const STATED_WINDOW_MARK = { ...WINDOW_MARK, name: 'the fault, as stated' };
 const HEIGHT_PX = 42;
 const MAX_HEADING_LENGTH = 54;
 const HEADING_LINE_PX = 11;
-/** Shorter times are not told: such a downtime rounds to 0, and such a time without an answer also occurs without a fault. */
-const MIN_DOWNTIME_S = 0.05;
+/** A longer answer takes two lines of the heading. */
+const MAX_ANSWER_LENGTH = 32;
+/** A shorter time without an answer is not told, because it also occurs without a fault. */
 const MIN_GAP_S = 0.5;
+/** The axis of latency if no request has one. */
+const DEFAULT_TICKS_MS = [1, 10, 100, 1000];
+const NO_SUCCESS = 'no request succeeded';
 /** If a run would fill less of a common time axis, each run gets an axis of its own. */
 const MIN_FILLED_SHARE = 0.6;
 /** The length of an imported run comes from its requests, and so differs a little from that of the next. */
@@ -113,13 +118,12 @@ function systemLabels(all: readonly RunRequests[]): (run: Row<'runs'>) => string
   return (run) => commaList(databaseOf(run), releasesDiffer && run.debian_release);
 }
 
-/** Returns `509 writes lost` and `downtime 5.4 s`, as far as there is something to tell. */
-function outcomeWords({ run, impact }: Outcome): string[] {
+/** Returns `509 writes lost` and `down for 5.4 s`, as far as there is something to tell. */
+function outcomeWords({ impact }: Outcome): string[] {
   if (!impact) return [];
-  // for an own load in a closed loop, the longest gap is the answer, however short
   const isFelt =
-    (isOwnLoad(run) && impact.recovered === false) ||
-    outageS(impact) >= (impact.downtime_s === null && !isOwnLoad(run) ? MIN_GAP_S : MIN_DOWNTIME_S);
+    impact.recovered === false ||
+    (impact.disruption_s === null ? impact.longest_gap_s! >= MIN_GAP_S : impact.disruption_s > 0);
   return [someLostWords([impact]) ?? [], (isFelt && runOutageWords(impact)) || []].flat();
 }
 
@@ -127,8 +131,20 @@ function outcomeWords({ run, impact }: Outcome): string[] {
 function costWords(one: RunRequests): string[] {
   const outcome = outcomeWords(one);
   if (outcome.length > 0) return outcome;
+  if (one.points.every(hasFailed)) return [NO_SUCCESS];
   const slowest = Math.max(0, ...one.points.map(({ wait_ms }) => wait_ms ?? 0));
-  return [`answers within ${durationWords(slowest)}${one.points.some(hasFailed) ? ', some fail' : ''}`];
+  const isSpared = one.run.fault !== NO_FAULT && one.impact?.disruption_s === 0;
+  return [
+    ...(isSpared ? [NO_DISRUPTION] : []),
+    `answers within ${durationWords(slowest)}${one.points.some(hasFailed) ? ', some fail' : ''}`,
+  ];
+}
+
+/** Breaks a long answer after `not back:`, after a comma, or else before its length. */
+function headingLines(answer: string): string[] {
+  if (answer.length <= MAX_ANSWER_LENGTH) return [answer];
+  const at = [/(?<=[:,]) /, / (?=for )/].map((place) => answer.search(place)).find((index) => index > 0);
+  return at ? [answer.slice(0, at), answer.slice(at + 1)].flatMap(headingLines) : [answer];
 }
 
 const hasFailed = ({ wait_ms }: RequestPoint) => wait_ms === null;
@@ -136,11 +152,13 @@ const pointKind = (point: RequestPoint) => (hasFailed(point) ? 'failed' : (point
 
 function spec(all: readonly RunRequests[]): Spec {
   const points = all.flatMap((one) => one.points);
-  const ticks = powersOfTen([...points, ...all.flatMap(({ lost }) => lost)].map(({ wait_ms }) => wait_ms));
+  const latencies = [...points, ...all.flatMap(({ lost }) => lost)].flatMap(({ wait_ms }) => wait_ms ?? []);
+  const ticks = latencies.length > 0 ? powersOfTen(latencies) : DEFAULT_TICKS_MS;
   const styles = POINT_STYLES.filter(({ kind }) => points.some((one) => pointKind(one) === kind));
   const legendStyles = styles.filter(({ kind }) => kind !== 'failed');
   const shaded = all.flatMap(({ run }) => (run.window ? run : []));
   const legend = legendLayer([
+    ...(legendStyles.length === 0 ? styles : []),
     ...legendStyles,
     ...(all.some(({ lost }) => lost.length > 0) ? [LOST_MARK] : []),
     ...(shaded.length > 0 ? [shaded.some(isStated) ? STATED_WINDOW_MARK : WINDOW_MARK] : []),
@@ -164,12 +182,15 @@ function spec(all: readonly RunRequests[]): Spec {
   const plot = (one: RunRequests, i: number): Plot => {
     const { run } = one;
     const title = commaList(noFaultWords(run) ?? roleAndFaultWords(run), systemOf(run));
-    const cost = costWords(one);
+    const cost = costWords(one).flatMap(headingLines);
     const isLast = i === all.length - 1;
     const duration_s = sharesTimeAxis ? longestS : run.duration_s;
     const x = { ...secondsAxis({ duration_s }, isLast || !sharesTimeAxis), field: 's' };
     const endsEarly = run.duration_s < MIN_SAME_LENGTH_SHARE * duration_s;
-    const endNotes = endsEarly ? [{ s: run.duration_s, text: 'end of this run' }] : [];
+    const notes = [
+      ...(one.points.every(hasFailed) ? [{ s: 0, text: NO_SUCCESS }] : []),
+      ...(endsEarly ? [{ s: run.duration_s, text: 'end of this run' }] : []),
+    ];
     return {
       height: HEIGHT_PX,
       layer: layersWithRows([
@@ -186,7 +207,7 @@ function spec(all: readonly RunRequests[]): Spec {
           LOST_MARK,
         ),
         {
-          data: { values: endNotes },
+          data: { values: notes },
           mark: { type: 'text', align: 'left', dx: 6, color: '$muted' },
           encoding: { x, y: { value: HEIGHT_PX / 2 }, text: { field: 'text' } },
         },

@@ -1,4 +1,5 @@
-import { meanOutageWords, meanOutcomeWords, trialsWordsOf } from '../answers/impact-words.js';
+import { meanDisruptionWords } from '../answers/disruption-words.js';
+import { meanOutcomeWords, meanTrialsWords, trialsWordsOf } from '../answers/impact-words.js';
 import { faultLabels } from '../answers/labels.js';
 import { faultOnRole, faultVariantWords, isUnclear, percent, round } from '../answers/words.js';
 import { capitalize } from '../common/capitalize.js';
@@ -54,14 +55,14 @@ export default figure<FaultEffect[]>({
   question: 'Does it matter whether a fault is on the leader or on a follower?',
   query,
   spec,
-  tables: (all) => estimatesCsv(all, 'served', 'in_time', 'downtime_s', 'longest_gap_s'),
+  tables: (all) => estimatesCsv(all, 'served', 'in_time', 'disruption_s', 'downtime_s', 'longest_gap_s'),
   caption: (all) => {
     const worst = all.filter(({ target_role }) => target_role === 'leader').sort(costliestFirst)[0]!;
     const onFollower = all.find(
       (one) => one.target_role === 'follower' && pairKey(one) === pairKey(worst) && one.kind === worst.kind,
     )!;
     const cost = worst.loss
-      ? `: ${meanOutcomeWords(worst.loss)} (${trialsWordsOf([worst.loss])})`
+      ? `: ${meanOutcomeWords(worst.loss)}${meanTrialsWords([worst.loss])}`
       : ` leaves clients ${shareWords(worst)} of their ${worst.kind}s`;
     const isNoise = onFollower.arrivals !== 'open' && isUnclear(onFollower.share);
     const followerCost = isNoise
@@ -132,7 +133,7 @@ function spec(all: readonly FaultEffect[]): Spec {
     kind: one.kind,
     mark: MARKS[one.target_role as keyof typeof MARKS].name,
     ...scaleEstimate(one.share, 100),
-    text: (one.loss && meanOutageWords(one.loss)) ?? '',
+    text: (one.loss && meanDisruptionWords(one.loss)) ?? '',
   }));
   const isOpen = all.every(({ arrivals }) => arrivals === 'open');
   const kinds = KINDS.filter((kind) => dots.some((dot) => dot.kind === kind));

@@ -1,12 +1,20 @@
-import { failoverWords, meanOutcomeWords, someLostWords, trialsWordsOf } from '../answers/impact-words.js';
+import { shortOutage } from '../answers/cell-words.js';
+import { NOT_BACK } from '../answers/disruption-words.js';
+import {
+  failoverWords,
+  meanOutcomeWords,
+  meanTrialsWords,
+  someLostWords,
+  trialsWordsOf,
+} from '../answers/impact-words.js';
 import { faultLabels, haveSeveralReleases, settingLabels, shortDatabaseLabels } from '../answers/labels.js';
 import { MEASURES, NOT_MEASURED } from '../answers/measures.js';
-import { meanOutage, valueText } from '../answers/readings.js';
+import { outageMeasureOf } from '../answers/readings.js';
 import { commaList, faultOnRole, faultVariantWords, round, uncapitalize } from '../answers/words.js';
 import { counted } from '../common/counted.js';
 import { mainSetting } from '../results/core/setting.js';
 import { estimatesCsv } from '../results/derived/estimates.js';
-import { type LeaderOutage, leaderOutages, worstFirst } from '../results/derived/impacts.js';
+import { isNotBack, type LeaderOutage, leaderOutages, worstFirst } from '../results/derived/impacts.js';
 import { causesLeaderLoss, type TrialRecovery } from '../results/derived/leader-losses.js';
 import { trials } from '../results/derived/trials.js';
 import { isStack } from '../vocabulary/databases.js';
@@ -20,8 +28,8 @@ const MAX_ROWS = 10;
 const MAX_LINE_LENGTH = 30;
 /** A leader loss is left out unless it lost writes, or writes waited longer than this in some trial. Clients do not notice shorter waits. */
 const MIN_WAIT_S = 0.05;
-/** Downtime is counted by whole seconds of the load, so it can exceed a bar by this much without a second outage. */
-const MAX_EXCESS_S = 1;
+/** The height of a line of the texts at the right. */
+const LINE_PX = 9;
 
 const PHASES = [
   { name: 'old leader', colour: '$ok' },
@@ -36,10 +44,11 @@ type Row = LeaderOutage & { onlyRelease?: string | null; notes?: string[] };
 export default figure<Row[]>({
   name: 'outage-anatomy',
   order: 55,
-  title: 'Failover time and downtime when the leader is lost',
+  title: 'Failover time and disruption when the leader is lost',
   question: 'How long do clients wait when the leader is lost, and for what?',
   query: async (data) => {
-    const isFelt = (trial: TrialRecovery) => trial.firstWrite.time - trial.leader_survived_s > MIN_WAIT_S;
+    const isFelt = (trial: TrialRecovery) =>
+      Math.max(trial.firstWrite.time, trial.back?.time ?? 0) - trial.leader_survived_s > MIN_WAIT_S;
     let kept = (await leaderOutages(data)).filter(
       (one) => one.recovered.some(isFelt) || someLostWords(one.runs),
     );
@@ -73,7 +82,8 @@ export default figure<Row[]>({
     return kept.map((one) => ({ ...one, onlyRelease, notes }));
   },
   spec,
-  tables: (all) => estimatesCsv(all, 'downtime_s', 'longest_gap_s', 'failover_s', 'lost_writes'),
+  tables: (all) =>
+    estimatesCsv(all, 'disruption_s', 'downtime_s', 'longest_gap_s', 'failover_s', 'lost_writes'),
   caption: (all) => {
     const worst = all.toSorted(worstFirst)[0]!;
     const name = commaList(
@@ -81,41 +91,25 @@ export default figure<Row[]>({
       settingLabels(all, ['workers', 'campaign'])(worst),
       worst.onlyRelease,
     );
-    return `${name}: ${commaList(meanOutcomeWords(worst), failoverWords(worst))} (${trialsWordsOf([worst])}).`;
+    return `${name}: ${commaList(meanOutcomeWords(worst), failoverWords(worst))}${meanTrialsWords([worst])}.`;
   },
 });
 
-/** Returns when each of the `PHASES` of a trial ended. A closed loop cannot tell when service was back, so it ends with the first write. */
+/** Returns when each of the `PHASES` of a trial ended. The oldest datasets cannot tell when service was back, so there it ends with the first write. */
 function phaseEnds(one: LeaderOutage, trial: TrialRecovery): number[] {
   const { leader_survived_s: lostS, newLeader, firstWrite, back } = trial;
   // a fault that only slows the leader may take it away in some trials, and not in others
   const wasLost = causesLeaderLoss(one) || lostS > 0;
   const electedS = wasLost && newLeader ? Math.min(newLeader.time, firstWrite.time) : 0;
   // these waits are cut short at the lift, but the outage may have gone on
-  const { longest_gap_s, downtime_s } = one.runs.find(({ run_id }) => run_id === trial.run)!;
+  const { longest_gap_s } = one.runs.find(({ run_id }) => run_id === trial.run)!;
   const answeredS = Math.max(firstWrite.time, (firstWrite.censored && longest_gap_s) || 0);
-  const ends = [lostS, electedS, answeredS, Math.max(back?.time ?? 0, (back?.censored && downtime_s) || 0)];
+  const ends = [lostS, electedS, answeredS, back?.time ?? 0];
   return ends.map((_, i) => round(Math.max(...ends.slice(0, i + 1))));
 }
 
-function wasDownAgain(one: LeaderOutage): boolean {
-  return one.recovered.some((trial) => {
-    const { downtime_s } = one.runs.find(({ run_id }) => run_id === trial.run)!;
-    return (downtime_s ?? 0) > phaseEnds(one, trial).at(-1)! + MAX_EXCESS_S;
-  });
-}
-
-/** Draws a row for each configuration, and in it a line for each trial, from the fault until service was back. */
-function spec(all: readonly Row[]): Spec {
-  const [fault, ...others] = new Set(all.map(faultVariantWords));
-  // if all rows have the same fault, the axis names it, and the labels do not
-  const commonFault = others.length === 0 && all.length > 1 ? fault! : null;
-  const fullLabel = faultLabels(all);
-  const prefix = commonFault ? `${commonFault}, ` : '';
-  const labelOf = (one: LeaderOutage) => wrapLabel(fullLabel(one).replace(prefix, ''), MAX_LINE_LENGTH);
-  const labels = all.map(labelOf);
-  const height = Math.max(Math.min(24, 150 / all.length), minRowHeight(labels));
-  const bars = all.flatMap((one) =>
+function barsOf(all: readonly Row[], labelOf: (one: Row) => string, height: number) {
+  return all.flatMap((one) =>
     one.recovered
       .map((trial) => phaseEnds(one, trial))
       .sort((a, b) => a.at(-1)! - b.at(-1)!)
@@ -127,24 +121,47 @@ function spec(all: readonly Row[]): Spec {
         });
       }),
   );
+}
+
+/** Draws a row for each configuration, and in it a line for each trial, from the fault until service was back. */
+function spec(all: readonly Row[]): Spec {
+  const [fault, ...others] = new Set(all.map(faultVariantWords));
+  // if all rows have the same fault, the axis names it, and the labels do not
+  const commonFault = others.length === 0 && all.length > 1 ? fault! : null;
+  const fullLabel = faultLabels(all);
+  const prefix = commonFault ? `${commonFault}, ` : '';
+  const labelOf = (one: LeaderOutage) => wrapLabel(fullLabel(one).replace(prefix, ''), MAX_LINE_LENGTH);
+  const labels = all.map(labelOf);
+  const hasOnlyGap = ({ runs }: LeaderOutage) => outageMeasureOf(runs) === 'longest_gap_s';
+  const hasDisruption = !all.every(hasOnlyGap);
+  const isOtherMeasure = (one: LeaderOutage) => hasDisruption && hasOnlyGap(one);
+  const answers = all.map((one) => {
+    const { mean, remarks } = shortOutage(one);
+    return {
+      label: labelOf(one),
+      text: `${mean}${isOtherMeasure(one) ? '*' : ''}`,
+      remarks: [...remarks, ...(someLostWords(one.runs, false)?.split(', ') ?? [])],
+    };
+  });
+  const remarks = answers.flatMap(({ label, remarks: lines }) =>
+    lines.map((text, i) => ({ label, text, line: i + 1 - lines.length / 2 })),
+  );
+  const means = answers.map(({ label, text, remarks: { length } }) => ({ label, text, line: -length / 2 }));
+  const mostLines = 1 + Math.max(...answers.map((one) => one.remarks.length));
+  const height = Math.max(Math.min(24, 150 / all.length), minRowHeight(labels), LINE_PX * mostLines + 1);
+  const bars = barsOf(all, labelOf, height);
   const phases = PHASES.filter(({ name }) => bars.some(({ what }) => what === name));
-  const hasDowntime = all.some(({ estimates }) => estimates.downtime_s);
-  const isOtherMeasure = ({ estimates }: LeaderOutage) => hasDowntime && !estimates.downtime_s;
-  const means = all.map((one) => ({
-    label: labelOf(one),
-    text: commaList(
-      `${valueText(meanOutage(one)!)}${isOtherMeasure(one) ? '*' : ''}`,
-      someLostWords(one.runs, false),
-    ),
-  }));
+  const dy = { expr: `${LINE_PX} * datum.line` };
   const gap = MEASURES.longest_gap_s.label;
   const legend = { title: null, symbolType: 'stroke', symbolStrokeWidth: 7 };
   const y = rowAxis(labels);
   return {
     title: noteBelow([
-      `At right: ${hasDowntime ? MEASURES.downtime_s.label : gap}, ${trialsWordsOf(all)}`,
-      ...(all.some(isOtherMeasure) ? [`*: ${gap}, in a closed loop`] : []),
-      ...(all.some(wasDownAgain) ? ['Some of it came after the end of a bar'] : []),
+      `At right: ${hasDisruption ? MEASURES.disruption_s.label : gap}, ${trialsWordsOf(all)}`,
+      ...(all.some(isOtherMeasure) ? [`*: ${gap}, of older runs`] : []),
+      ...(all.some(({ runs }) => runs.some(isNotBack))
+        ? [`${NOT_BACK}: in no mean; the bar ends with the run`]
+        : []),
       ...(all[0]!.onlyRelease ? [`Release: ${all[0]!.onlyRelease}`] : []),
       ...(all[0]!.notes ?? []),
     ]),
@@ -167,7 +184,8 @@ function spec(all: readonly Row[]): Spec {
           color: styleEncoding('what', phases, 'colour', legend),
         },
       },
-      textsAtRight(means, y, { fontWeight: 600 }),
+      textsAtRight(means, y, { fontWeight: 600, dy }),
+      ...(remarks.length > 0 ? [textsAtRight(remarks, y, { fontSize: 7.5, dy })] : []),
     ],
   };
 }

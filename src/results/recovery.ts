@@ -8,7 +8,7 @@ import { amount, count, result } from './core/result.js';
 import { SECONDS } from './seconds.js';
 
 /** A second is degraded if less than this share of its requests is served in time. */
-export const MIN_SERVED_SHARE = 0.9;
+const MIN_SERVED_SHARE = 0.9;
 
 const duration = <const N extends string>(name: N, about: string) => amount(`${name}?`, 's', about);
 
@@ -32,11 +32,14 @@ export const recovery = result({
       'outage_s',
       'Time from the fault until the end of the first outage. Only outages of at least 0.25 s count. 0 if there is no outage. If no request succeeded again: until the end of the workload',
     ),
-    boolean('recovered?', 'Whether the outage ended during the workload'),
+    boolean(
+      'recovered?',
+      'Whether the outage ended during the workload. For the rule by which service is back, see impact.recovered',
+    ),
     duration('longest_gap_s', 'Longest time without a success after the fault; exact to 1 ms'),
     duration(
       'back_s',
-      'Until service was back: from then on, in every second 90 % of the requests succeeded within 1 s. 0 if that was always so. Null if service never came back, and for a closed loop',
+      'From then on, in every second 90 % of the requests succeeded within 1 s. 0 if that was always so. Null if it never was, and for a closed loop. Outputs do not use it: impact.back_s has the rule by which service is back',
     ),
     duration('degraded_s', 'Number of seconds in which less than 90 % of the requests succeeded within 1 s'),
     duration('without_service_s', 'Number of seconds in which no request succeeded within 1 s'),

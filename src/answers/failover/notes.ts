@@ -1,15 +1,18 @@
 import { counted } from '../../common/counted.js';
+import { isNotBack } from '../../results/derived/impacts.js';
 import type { SystemRun, SystemRuns } from '../../results/derived/system-runs.js';
 import { FLAGS, type Flag, hasFlag } from '../../vocabulary/flags.js';
-import { labelledText, meanOutage, runReading, sumReading } from '../readings.js';
-import { BOUND_SIGN } from '../units.js';
+import { NOT_HEALTHY } from '../causes.js';
+import { NOT_BACK } from '../disruption-words.js';
+import { EVIDENCE } from '../doubts.js';
+import { MEASURES } from '../measures.js';
+import { labelledText, runReading, sumReading } from '../readings.js';
 
 /** Returns what the table of a system does not show: the runs that it leaves out, doubts about the others, and broken promises. */
 export function notesOn({ runs, impacts }: SystemRuns): string[] {
   const inTable = new Set(impacts.flatMap(({ trials }) => trials.map(({ run_id }) => run_id)));
   const shown = runs.filter(({ run_id }) => inTable.has(run_id));
   const leftOut = runs.filter((run) => !shown.includes(run));
-  const cutShort = impacts.map(meanOutage).find((outage) => outage?.isBound);
   const lost = sumReading(
     impacts.flatMap((one) => one.runs),
     'lost_writes',
@@ -17,9 +20,16 @@ export function notesOn({ runs, impacts }: SystemRuns): string[] {
   const withVerdict = (verdict: SystemRun['consistency'], some: readonly SystemRun[]) =>
     some.filter(({ consistency }) => consistency === verdict);
   return [
-    ...(cutShort
-      ? [`A time with “${BOUND_SIGN}” depends on the length of the run: it ${cutShort.measure.bound?.why}.`]
+    ...(shown.some(isNotBack)
+      ? [`“${NOT_BACK}”: the run ${MEASURES.disruption_s.bound?.why}, so it cannot tell how long that takes.`]
       : []),
+    ...shown
+      .filter((run) => run.healthy_before === false)
+      .map(({ run_id }) => `In ${run_id}, ${NOT_HEALTHY}.`),
+    // the reason of the verdict `unknown` tells it already
+    ...shown
+      .filter((run) => run.unreadable_writes && run.consistency !== 'unknown')
+      .map((run) => `In ${run.run_id}, ${EVIDENCE['writes read back'](run)}`),
     ...(lost.isBound ? [`More writes may be lost: a run ${lost.measure.bound?.why}.`] : []),
     ...withVerdict('invalid', runs).map(
       (run) => `PROMISE BROKEN in ${run.run_id}: ${firstLine(run.consistency_reason).split('; ')[0]}`,

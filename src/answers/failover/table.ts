@@ -5,17 +5,11 @@ import type { Impact } from '../../results/derived/impacts.js';
 import { runsBySystem, type SystemRun, type SystemRuns } from '../../results/derived/system-runs.js';
 import { EXPECTED_MODEL } from '../../vocabulary/models.js';
 import { OWN_WORKLOAD } from '../../vocabulary/workloads.js';
-import { lostOfAllText, totalWrites } from '../impact-words.js';
-import {
-  type Circumstances,
-  ESTIMATED_TIMES,
-  headingOf,
-  MEASURES,
-  type MeasureName,
-  NOT_MEASURED,
-  OUTAGES,
-} from '../measures.js';
-import { meanAndRangeText, meanCell, meanReading } from '../readings.js';
+import { timeCell } from '../cell-words.js';
+import { meanDisruptionWords } from '../disruption-words.js';
+import { lostOfAllText, totalWrites, unreadableText } from '../impact-words.js';
+import { type Circumstances, headingOf, MEASURES, type MeasureName, NOT_MEASURED } from '../measures.js';
+import { meanAndRangeText, meanReading } from '../readings.js';
 import { countText } from '../units.js';
 import { clientErrors } from './client-errors.js';
 import { LOSS_NAMES, LOSSES } from './losses.js';
@@ -36,8 +30,7 @@ function systemTable({ runs, impacts }: SystemRuns, errors: readonly string[]): 
   const hasLeader = run.target_role === 'leader';
   const hit = hasLeader ? 'the leader' : 'the first node';
   // only a stack's own load can be a closed loop
-  const outage = run.arrivals === 'closed' ? 'longest_gap_s' : 'downtime_s';
-  const times = ESTIMATED_TIMES.filter((name) => name === outage || !OUTAGES.includes(name));
+  const times = [run.arrivals === 'closed' ? 'longest_gap_s' : 'downtime_s', 'failover_s'] as const;
   const circumstances = { ...run, leaderless: !hasLeader };
   const isOwnLoad = run.workload === OWN_WORKLOAD;
   const hasTrials = runs.some(({ trial }) => trial > 1);
@@ -46,7 +39,9 @@ function systemTable({ runs, impacts }: SystemRuns, errors: readonly string[]): 
       const impact = impacts.find(({ scenario }) => scenario === loss);
       return {
         [hit]: LOSSES[loss],
-        ...Object.fromEntries(times.map((name) => [headingOf(name), timeCell(impact, name, circumstances)])),
+        [headingOf('disruption_s')]:
+          (impact && meanDisruptionWords(impact, { withRange: true })) ?? NOT_MEASURED,
+        ...Object.fromEntries(times.map((name) => [headingOf(name), timeText(impact, name, circumstances)])),
         [headingOf('lost_writes')]: lostCell(impact),
         ...(!isOwnLoad && { verified: verifiedCell(impact) }),
         ...(hasTrials && { trials: impact?.trials.length ?? 0 }),
@@ -59,11 +54,15 @@ function systemTable({ runs, impacts }: SystemRuns, errors: readonly string[]): 
   const lines = [
     `${systemWords(run)}, through ${clientWords(run)}`,
     isOwnLoad ? 'This load records no keys, so the system’s promises are not checked.' : promiseWords(run),
-    `${load}${hasTrials ? 'Times are the mean of the trials, with their range. Writes are of all trials.' : 'One run for each fault.'}`,
+    `${load}${hasTrials ? 'Times are the mean of the trials that came back, with their range. Writes are of all trials.' : 'One run for each fault.'}`,
     '',
     textTable(Object.keys(rows[0]!), rows).trimEnd(),
   ];
-  const notes = [...errors, ...notesOn({ runs, impacts })];
+  const failover = MEASURES.failover_s;
+  const noFailover = hasLeader
+    ? []
+    : [`No ${failover.label}, because ${failover.missing(circumstances).why}.`];
+  const notes = [...errors, ...noFailover, ...notesOn({ runs, impacts })];
   return `${[...lines, ...(notes.length > 0 ? ['', ...notes] : [])].join('\n')}\n`;
 }
 
@@ -73,15 +72,13 @@ function promiseWords({ consistency_expected, may_lose_writes }: SystemRun): str
   return `Its promise: ${reads}; acknowledged writes ${may_lose_writes ? 'may be lost' : 'stay'}.`;
 }
 
-function timeCell(impact: Impact | undefined, name: MeasureName, run: Circumstances): string {
-  if (!impact) return NOT_MEASURED;
-  const mean = meanReading(impact, name);
-  return mean ? meanCell(mean) : MEASURES[name].missing(run).text;
+function timeText(impact: Impact | undefined, name: MeasureName, run: Circumstances): string {
+  return impact ? (timeCell(impact, name) ?? MEASURES[name].missing(run).text) : NOT_MEASURED;
 }
 
 function lostCell(impact: Impact | undefined): string {
   const { lost, verified } = totalWrites(impact?.runs ?? []);
-  if (!impact || lost + verified === 0) return NOT_MEASURED;
+  if (!impact || lost + verified === 0) return unreadableText(impact?.runs ?? []) || NOT_MEASURED;
   const mean = meanReading(impact, 'lost_writes');
   const spread = mean && mean.trials > 1 && lost > 0 ? `; a trial: ${meanAndRangeText(mean)}` : '';
   return `${lostOfAllText(impact.runs)}${spread}`;

@@ -2,15 +2,22 @@ import { groupBy } from '../../common/group.js';
 import { meanOf } from '../../results/core/interval.js';
 import { MissingData, type Queryable } from '../../results/core/query.js';
 import { downtimeCurve, type Step } from '../../results/derived/downtime-curves.js';
-import { type Impact, impacts, lostWrites, outageOf, worstFirst } from '../../results/derived/impacts.js';
+import {
+  hasOutage,
+  type Impact,
+  impacts,
+  lostWrites,
+  outageRank,
+  worstFirst,
+} from '../../results/derived/impacts.js';
 import { losesLeaderOrPeer } from '../../results/derived/leader-losses.js';
 import { comparableDurationS } from '../../results/derived/trials.js';
 import { databaseKey, databaseLabel, isStack } from '../../vocabulary/databases.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { isSpecialCaseOf, lossPosition } from '../../vocabulary/node-losses.js';
+import { type ShortOutage, shortOutage } from '../cell-words.js';
 import { lostInTrialsText } from '../impact-words.js';
 import { faultLabels, settingLabels, shortDatabaseLabels } from '../labels.js';
-import { meanOutage, rangeText, valueText } from '../readings.js';
 import { faultVariantWords } from '../words.js';
 
 /** One fault on one system. */
@@ -20,10 +27,9 @@ export interface Cell extends Impact {
   heading: string;
   /** The settings that the column stands for, if any. */
   setting: string;
-  /** Its area is the mean. */
   curve: Step[];
-  /** Such as `≥ 38 s`, `24–≥ 46` and `509 lost in 2 of 10`. The last two are empty if there is nothing to tell. */
-  words: { mean: string; range: string; lost: string };
+  /** `lost` is such as `509 lost in 2 of 10`, and empty if there is nothing to tell. */
+  words: ShortOutage & { lost: string };
 }
 
 /** A fault is left out unless some system loses writes, or is down for longer than this on average. */
@@ -40,7 +46,7 @@ type Place = Omit<Cell, 'curve' | 'words'>;
  * @throws MissingData if there is nothing to compare
  */
 export async function comparedColumns(data: Queryable): Promise<Cell[][]> {
-  const all = (await impacts(data)).filter((one) => one.fault !== NO_FAULT && outageOf(one));
+  const all = (await impacts(data)).filter((one) => one.fault !== NO_FAULT && hasOutage(one));
   // open and closed loops have different measures, so they do not share a matrix
   const columns = [true, false]
     .map((isOpen) =>
@@ -58,12 +64,7 @@ export async function comparedColumns(data: Queryable): Promise<Cell[][]> {
 }
 
 async function cellOf(data: Queryable, one: Place): Promise<Cell> {
-  const outage = meanOutage(one)!;
-  const words = {
-    mean: valueText(outage),
-    range: rangeText(outage).replace(' to ', '–'),
-    lost: lostInTrialsText(one.runs),
-  };
+  const words = { ...shortOutage(one), lost: lostInTrialsText(one.runs) };
   return { ...one, words, curve: await downtimeCurve(data, one) };
 }
 
@@ -73,11 +74,11 @@ export function familyOf(one: Impact): string {
 }
 
 /**
- * Returns the labels of the rows that these cells stand in, in their order. The family with the least downtime comes first. In a family,
+ * Returns the labels of the rows that these cells stand in, in their order. The family with the shortest disruptions comes first. In a family,
  * the database with the shortest name does, because a variant adds to the name of the default: `etcd` and `etcd-keepalive`.
  */
 export function comparedSystems(cells: readonly Cell[]): string[] {
-  const meanS = (all: readonly Cell[]) => meanOf(all.map((one) => outageOf(one)!.value));
+  const meanS = (all: readonly Cell[]) => meanOf(all.map(outageRank));
   const mildestFirst = (a: readonly Cell[], b: readonly Cell[]) => meanS(a) - meanS(b);
   const nameLength = ([one]: readonly Cell[]) => one!.database?.length ?? 0;
   return [...groupBy(cells, familyOf).values()]
@@ -121,7 +122,7 @@ function hurts(column: readonly Impact[]): boolean {
   const [worst] = column as [Impact];
   const isAskedFor =
     column.some(losesLeaderOrPeer) && (column.some(isStack) || new Set(column.map(databaseKey)).size > 1);
-  return isAskedFor || lostWrites(worst) > 0 || outageOf(worst)!.value > MIN_OUTAGE_S;
+  return isAskedFor || lostWrites(worst) > 0 || outageRank(worst) > MIN_OUTAGE_S;
 }
 
 /** If several databases were each measured with the same settings, a setting gets columns, and the rows are only the databases. */

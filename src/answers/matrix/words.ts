@@ -1,8 +1,10 @@
 import { capitalize } from '../../common/capitalize.js';
-import { worstFirst } from '../../results/derived/impacts.js';
+import { isNotBack, lostWrites, worstFirst } from '../../results/derived/impacts.js';
 import { isHandover, lossPosition } from '../../vocabulary/node-losses.js';
-import { meanOutcomeWords, trialsWordsOf } from '../impact-words.js';
-import { meanOutage, sumReading } from '../readings.js';
+import { NOT_BACK } from '../disruption-words.js';
+import { meanOutcomeWords, meanTrialsWords, trialsWordsOf } from '../impact-words.js';
+import { MEASURES } from '../measures.js';
+import { outageMeasureOf, sumReading } from '../readings.js';
 import { BOUND_SIGN } from '../units.js';
 import { commaList, faultOnRole, onRole } from '../words.js';
 import type { Cell } from './columns.js';
@@ -14,39 +16,48 @@ const MIN_SYSTEMS_FOR_SUMMARY = 3;
 
 const isOpenLoop = (matrix: Pick<Matrix, 'rows'>) => cellsOf(matrix)[0]!.estimates.downtime_s !== undefined;
 
-const boundsOf = (cells: readonly Cell[]) =>
-  cells.map((one) => meanOutage(one)!).filter(({ isBound }) => isBound);
+const withoutEnd = (cells: readonly Cell[]) => cells.filter(({ runs }) => runs.some(isNotBack));
+
+/** Of the oldest datasets, a cell has the longest time without an answer. */
+const hasOnlyGap = ({ runs }: Cell) => outageMeasureOf(runs) === 'longest_gap_s';
 
 /** Returns the name of a row's system, with the mark that `matrixNotes` explains. */
 export function systemText({ system, leaderless }: MatrixRow): string {
   return `${system}${leaderless ? NO_LEADER_MARK : ''}`;
 }
 
-/** Such as `Downtime after a fault on the leader`. */
+/** Such as `Disruption after a fault on the leader`. */
 export function matrixHeading(matrix: Pick<Matrix, 'rows'>): string {
   const withLeader = cellsOf(matrix).filter(({ leaderless }) => !leaderless);
   const [role = 'node', ...otherRoles] = new Set(withLeader.map(({ target_role }) => target_role));
-  const measure = capitalize(meanOutage(cellsOf(matrix)[0]!)!.measure.label);
+  const measure = capitalize(
+    MEASURES[cellsOf(matrix).every(hasOnlyGap) ? 'longest_gap_s' : 'disruption_s'].label,
+  );
   return `${measure} after a fault${otherRoles.length === 0 ? ` ${onRole(role)}` : ''}`;
 }
 
 /** Returns a line for each kind of mark that the matrix has. */
 export function matrixNotes(matrix: Pick<Matrix, 'rows'>): string[] {
   const cells = cellsOf(matrix);
-  const lossy = cells.filter(({ words }) => words.lost);
-  const [cutShort] = boundsOf(cells);
+  const lossy = cells.filter((one) => lostWrites(one) > 0);
   const lost = cells.map(({ runs }) => sumReading(runs, 'lost_writes')).find(({ isBound }) => isBound);
   const inTrials = lossy.some(({ runs }) => runs.length > 1)
     ? '; their sum, and in how many of the trials'
     : '';
   return [
+    `Number: ${cells.every(hasOnlyGap) ? MEASURES.longest_gap_s.label : 'for how long reads or writes failed'}, ${trialsWordsOf(cells)}${cells.some(({ words }) => words.range) ? '; beside it their range' : ''}`,
+    cells.some(hasOnlyGap) &&
+      !cells.every(hasOnlyGap) &&
+      `Of older runs: the ${MEASURES.longest_gap_s.label}`,
     isOpenLoop(matrix)
       ? 'Area: requests not served within 1 s (0 to 100 %), over time'
-      : 'Area: trials that had no answer for so long (0 to 100 %)',
-    `Number: the area, ${trialsWordsOf(cells)}${cells.some(({ words }) => words.range) ? '; beside it their range' : ''}`,
-    cutShort && `${BOUND_SIGN}: a run ${cutShort.measure.bound?.why}`,
+      : 'Area: trials in which it lasted so long (0 to 100 %)',
+    withoutEnd(cells).length > 0 &&
+      `${NOT_BACK}: the run ${MEASURES.disruption_s.bound?.why}, and is in no mean`,
     lossy.length > 0 && `lost: acknowledged writes that are gone${inTrials}`,
-    lost && `${BOUND_SIGN} before lost: a run ${lost.measure.bound?.why}`,
+    lost && `${BOUND_SIGN}: a run ${lost.measure.bound?.why}`,
+    cells.some(({ words }) => words.lost.endsWith('unreadable')) &&
+      'unreadable: acknowledged writes that could not be read again',
     cells.some(({ leaderless }) => leaderless) &&
       `${NO_LEADER_MARK}: has no leader, so the fault hit one of its nodes`,
   ].filter((line) => typeof line === 'string');
@@ -57,8 +68,8 @@ export function matrixCaption(matrix: Matrix): string {
   const systems = matrix.rows.filter(({ specialFault }) => !specialFault);
   if (systems.length < MIN_SYSTEMS_FOR_SUMMARY) return worstFaultSentence(matrix);
   const cells = cellsOf(matrix);
-  const losing = new Set(cells.filter(({ words }) => words.lost).map(({ system }) => system));
-  const unfinished = boundsOf(cells);
+  const losing = new Set(cells.filter((one) => lostWrites(one) > 0).map(({ system }) => system));
+  const unfinished = withoutEnd(cells);
   const plainest = systems
     .flatMap((row) => row.cells.filter((_, i) => matrix.columns[i]!.isUsual).filter(isCell))
     .filter(({ fault }) => !isHandover(fault))
@@ -68,7 +79,7 @@ export function matrixCaption(matrix: Matrix): string {
     plainest && faultSentence(matrix, plainest),
     losing.size > 0 && `${losing.size} of ${systems.length} systems lost writes: ${[...losing].join('; ')}.`,
     unfinished.length > 0 &&
-      `In ${unfinished.length} of ${cells.length} cells, a run ${unfinished[0]!.measure.bound?.why} (${BOUND_SIGN}).`,
+      `In ${unfinished.length} of ${cells.length} cells, a run ${MEASURES.disruption_s.bound?.why}.`,
   ];
   return [...new Set(sentences.filter(Boolean))].join(' ');
 }
@@ -90,6 +101,6 @@ function faultSentence(matrix: Matrix, cell: Cell): string {
     `${meanOutcomeWords(one)} ${one.system.includes(' with ') ? 'for' : 'with'} ${one.system}${one.target_role === worst.target_role ? '' : ` (${onRole(one.target_role)})`}`;
   const fault = commaList(faultOnRole(worst), worst.setting);
   if (best === worst)
-    return `${fault}: ${cellsOf(matrix).every(({ system }) => system === worst.system) ? meanOutcomeWords(worst) : words(worst)} (${trialsWordsOf([worst])}).`;
-  return `${fault}: ${words(worst)}; ${words(best)} (${trialsWordsOf([worst, best])} each).`;
+    return `${fault}: ${cellsOf(matrix).every(({ system }) => system === worst.system) ? meanOutcomeWords(worst) : words(worst)}${meanTrialsWords([worst])}.`;
+  return `${fault}: ${words(worst)}; ${words(best)}${meanTrialsWords([worst, best])}.`;
 }

@@ -1,19 +1,23 @@
 import { isOwnLoad, isStated } from '../../results/core/setting.js';
-import { type Impact, impacts, outageOf } from '../../results/derived/impacts.js';
+import { type Impact, impacts, isNotBack, outageS } from '../../results/derived/impacts.js';
 import { losesLeaderOrPeer } from '../../results/derived/leader-losses.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
-import { lostWritesWords, totalWrites } from '../impact-words.js';
+import { timeCell } from '../cell-words.js';
+import { meanDisruptionWords } from '../disruption-words.js';
+import { lostWritesWords, someLostWords } from '../impact-words.js';
 import { faultLabels } from '../labels.js';
-import { ESTIMATED_TIMES, headingWithUnit, MEASURES, type MeasureName, missingCell } from '../measures.js';
-import { bareText, meanCell, meanReading } from '../readings.js';
+import { ESTIMATED_TIMES, headingOf, headingWithUnit, MEASURES, missingCell } from '../measures.js';
+import { bareText } from '../readings.js';
 import type { FindingsTable } from './table.js';
 
-/** A shorter downtime, or time without an answer, also occurs without a fault. */
+/** A shorter disruption also occurs without a fault. */
 const MIN_OUTAGE_S = 1;
+
+const OTHER_TIMES = ESTIMATED_TIMES.filter((name) => name !== 'disruption_s');
 
 export const impactTable: FindingsTable = {
   title: 'Downtime and lost writes',
-  about: `Each time is the mean of the trials, with their range in brackets. Downtime adds up, for each second after the fault, the share of requests that did not succeed within 1 s. A closed loop has none: see its longest time without an answer. Failover time lasts until another node led. “≥” before a time: a run ${MEASURES.downtime_s.bound?.why}. Before lost writes: a run ${MEASURES.lost_writes.bound?.why}. Writes are checked in the runs whose requests are stored, or were when their results were computed. A fault is left out if it kept the leader, lost no write, and cost less than ${MIN_OUTAGE_S} s.`,
+  about: `The disruption is for how long reads or writes failed, or took over 1 s. Each time is the mean of the trials, with their range in brackets. “not back”: a run ${MEASURES.disruption_s.bound?.why}; it is counted, and is in no mean but that of the failover time. Downtime adds up, for each second after the fault, the share of requests that did not succeed within 1 s. A closed loop has none: see its longest time without an answer. Failover time lasts until another node led. “≥” before lost writes: a run ${MEASURES.lost_writes.bound?.why}. Writes are checked in the runs whose requests are stored, or were when their results were computed. A fault is left out if it kept the leader, lost no write, and cost less than ${MIN_OUTAGE_S} s.`,
   rows: async (data) => {
     const all = (await impacts(data)).filter(isWorthTelling);
     const labelOf = faultLabels(all);
@@ -21,24 +25,24 @@ export const impactTable: FindingsTable = {
       fault: `${labelOf(one)}${isStated(one) ? ', as stated' : ''}`,
       'on the': one.target_role,
       trials: one.trials.length,
-      ...Object.fromEntries(ESTIMATED_TIMES.map((name) => [headingWithUnit(name), timeCell(one, name)])),
+      [headingOf('disruption_s')]: meanDisruptionWords(one, { withRange: true }) ?? null,
+      ...Object.fromEntries(
+        OTHER_TIMES.map((name) => [
+          headingWithUnit(name),
+          timeCell(one, name, bareText) ?? missingCell(name, one),
+        ]),
+      ),
       [headingWithUnit('lost_writes')]: lostWritesWords(one.runs) ?? missingCell('lost_writes', one),
     }));
   },
 };
 
 function isWorthTelling(one: Impact): boolean {
-  const outageS = outageOf(one)?.max ?? 0;
   return (
     losesLeaderOrPeer(one) ||
     (isOwnLoad(one) && one.fault !== NO_FAULT) ||
     one.estimates.failover_s !== undefined ||
-    outageS >= MIN_OUTAGE_S ||
-    totalWrites(one.runs).lost > 0
+    one.runs.some((run) => outageS(run) >= MIN_OUTAGE_S || isNotBack(run)) ||
+    someLostWords(one.runs) !== undefined
   );
-}
-
-function timeCell(one: Impact, name: MeasureName): string | null {
-  const mean = meanReading(one, name);
-  return mean ? meanCell(mean, bareText) : missingCell(name, one);
 }

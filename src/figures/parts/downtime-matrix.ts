@@ -18,7 +18,7 @@ const MIN_PX_PER_TICK = 26;
 
 const lineHeight = (fontPx: number) => Math.ceil(1.1 * fontPx);
 
-/** Draws systems by faults. A cell has the curve whose area is its number, above it that number and its range, and below it lost writes. */
+/** Draws systems by faults. A cell has a curve, above it the length of the disruption and its range, and below it remarks and lost writes. */
 export function matrixSpec(matrix: Matrix, widthPx: number): Spec {
   // a client that all rows have is named once
   const [client, ...otherClients] = new Set(matrix.rows.map((row) => row.client));
@@ -60,20 +60,25 @@ function rowMarks(row: MatrixRow, top: number, faults: readonly string[], layout
     words.lost
       ? fillLines(words.lost.split(/ (?=in )/), sizes.lost, cellPx + sizes.gap / 2 - 2 * BOX_PADDING_PX)
       : [];
+  const remarkLines = ({ words }: Cell) =>
+    words.remarks.flatMap((remark) => wrapPx(remark, sizes.small, cellPx + sizes.gap / 2));
+  const remarksEndY = (one: Cell) => floorY + remarkLines(one).length * lineHeight(sizes.small);
   const boxEndY = (one: Cell) =>
-    one.words.lost ? floorY + 1 + lostLines(one).length * lineHeight(sizes.lost) + BOX_PADDING_PX : floorY;
+    remarksEndY(one) +
+    (one.words.lost ? 1 + lostLines(one).length * lineHeight(sizes.lost) + BOX_PADDING_PX : 0);
   const ofCells = row.cells.flatMap((one, i): object[] => {
     const place = { system: row.system, fault: faults[i] };
     if (!isCell(one)) return [{ ...place, missing: one.missing, y: textY }];
     const { mean, range } = one.words;
-    const lost = lostLines(one);
+    const [remarks, lost] = [remarkLines(one), lostLines(one)];
     const boxPx = Math.max(0, ...lost.map((line) => textPx(line, sizes.lost))) + 3 * BOX_PADDING_PX;
     return [
       { ...place, mean, range, meanPx: round(textPx(`${mean} `, sizes.mean), 3), y: textY },
       { ...place, watchedS: round(Math.min(endS, watchedS(one)), 4), y: floorY - sizes.area, y2: floorY },
       ...one.curve.map(({ s, share }) => ({ ...place, s: round(s, 4), share: round(share, 3), y2: floorY })),
+      ...(remarks.length > 0 ? [{ ...place, remarks, y: floorY + sizes.small }] : []),
       ...(lost.length > 0
-        ? [{ ...place, lost, boxPx: round(boxPx, 3), y: floorY + 1, y2: boxEndY(one) }]
+        ? [{ ...place, lost, boxPx: round(boxPx, 3), y: remarksEndY(one) + 1, y2: boxEndY(one) }]
         : []),
     ];
   });
@@ -200,6 +205,7 @@ function blockSpec({ rows, columns }: Block, layout: Layout, endS: number): obje
         text('small', sizes.small, { ...label, color: '$muted' }),
         text('mean', sizes.mean, { fontWeight: 600 }),
         text('range', sizes.small, { color: '$muted', dx: { expr: 'datum.meanPx' } }),
+        text('remarks', sizes.small, {}),
         text('missing', sizes.small, { color: '$muted' }),
         text('lost', sizes.lost, { fontWeight: 600, color: '$paper', dx: BOX_PADDING_PX, dy: sizes.lost }),
       ],

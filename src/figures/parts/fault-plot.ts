@@ -1,6 +1,7 @@
+import { meanDisruptionWords } from '../../answers/disruption-words.js';
 import {
-  meanOutageWords,
   meanOutcomeWords,
+  meanTrialsWords,
   someLostWords,
   trialsWordsOf,
 } from '../../answers/impact-words.js';
@@ -92,13 +93,16 @@ export function hasBars({ measure, rows }: Omit<FaultPlot, 'role'>): boolean {
   return effectsIn(rowsToDraw(rows), measureOf({ measure, rows })).some(({ baseline }) => baseline != null);
 }
 
+/** A longer text on a lost leader would leave its frame. */
+const MAX_OUTAGE_LENGTH = 24;
+
 const lossesIn = (rows: readonly FaultRow[]) => rows.flatMap(({ loss }) => loss ?? []);
 
 /** Describes the worst bar, and the worst leader loss. Lost writes come first. */
 export function faultCaption(plot: FaultPlot): string {
   const [loss] = lossesIn(rowsToDraw(plot.rows)).sort(worstFirst);
   if (!loss) return barCaption(plot);
-  const outage = `${faultOnRole(loss)}: ${meanOutcomeWords(loss)} (${trialsWordsOf([loss])}).`;
+  const outage = `${faultOnRole(loss)}: ${meanOutcomeWords(loss)}${meanTrialsWords([loss])}.`;
   return someLostWords(loss.runs) ? `${outage} ${barCaption(plot)}` : `${barCaption(plot)} ${outage}`;
 }
 
@@ -186,7 +190,12 @@ export function faultSpec({ role, measure, rows: allRows }: FaultPlot): Spec {
     ...(has2022 ? [MARK_2022] : []),
   ]);
   const outages = rows.flatMap((row) => {
-    const lines = row.loss ? [someLostWords(row.loss.runs, false), meanOutageWords(row.loss)] : [];
+    const lines = row.loss
+      ? [
+          someLostWords(row.loss.runs, false),
+          wrapLabel(meanDisruptionWords(row.loss) ?? '', MAX_OUTAGE_LENGTH),
+        ]
+      : [];
     return row.loss ? { label: labelOf(row), text: lines.filter(Boolean).join('\n') } : [];
   });
   const hasTwoLines = has2022 || outages.some(({ text }) => text.includes('\n'));

@@ -1,3 +1,5 @@
+import { runOutageWords } from '../../answers/disruption-words.js';
+import { unreadableText } from '../../answers/impact-words.js';
 import {
   COUNTS,
   headingWithUnit,
@@ -6,7 +8,7 @@ import {
   NOT_MEASURED,
   TIMES,
 } from '../../answers/measures.js';
-import { bareText, runReading } from '../../answers/readings.js';
+import { bareText, costReading } from '../../answers/readings.js';
 import { FINDINGS_TABLES } from '../../answers/tables/index.js';
 import { cellText, type FindingsRow } from '../../answers/tables/table.js';
 import { commaList, evidenceWords, faultWords, severityWords } from '../../answers/words.js';
@@ -105,7 +107,9 @@ async function runTableRows(data: Dataset): Promise<object[]> {
       const runSummaries = summaries.get(run.run_id);
       const circumstances = { ...run, leaderless: leaderless.has(run.run_id) };
       const cellOf = (name: MeasureName) => {
-        const reading = runReading(impact, name);
+        if (name === 'lost_writes' && impact?.lost_writes === 0 && impact.unreadable_writes)
+          return unreadableText([impact]);
+        const reading = costReading(impact, name);
         return reading ? new ShownNumber(reading.value, bareText(reading)) : missingCell(name, circumstances);
       };
       const cells = (names: readonly MeasureName[]) =>
@@ -121,6 +125,7 @@ async function runTableRows(data: Dataset): Promise<object[]> {
         workers: run.workers,
         workload: run.workload,
         release: releaseOf(run),
+        'what clients saw': impact && runOutageWords(impact),
         ...cells(TIMES),
         'service back': impact?.recovered == null ? null : impact.recovered ? 'yes' : 'no',
         ...cells(COUNTS),

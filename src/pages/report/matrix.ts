@@ -38,13 +38,13 @@ function rowHtml(row: MatrixRow, endS: number): Html {
 }
 
 function cellHtml(cell: Cell, endS: number): Html {
-  const { mean, range, lost } = cell.words;
+  const { mean, range, remarks, lost } = cell.words;
   const first = inTrialOrder(cell.trials)[0]!.run_id;
-  const outage = meanOutage(cell)!;
-  const trials = range && `trials from ${withUnit(outage.measure.unit, rangeText(outage))}`;
+  const outage = meanOutage(cell);
+  const trials = outage && range && `trials from ${withUnit(outage.measure.unit, rangeText(outage))}`;
   const spoken = `${commaList(cell.system, cell.heading)}: ${commaList(meanOutcomeWords(cell), trials)}`;
   const steps = cell.curve.map(({ s, share }) => `H${round(s, 4)}V${round(1 - share, 3)}`).join('');
-  const words = html`<span><b>${mean}</b> <small>${range}</small> ${lost && html`<strong>${lost}</strong>`}</span>`;
+  const words = html`<span><b>${mean}</b> <small>${range}</small> ${remarks.map((remark) => html`<em>${remark}</em> `)}${lost && html`<strong>${lost}</strong>`}</span>`;
   const picture = html`<svg viewBox="0 0 ${endS} 1" preserveAspectRatio="none" aria-hidden="true"><path d="M0 1${steps}V1Z"/></svg>`;
   return html`<td><a href="${addressOf({ runs: [first] })}" data-run="${first}" aria-label="${spoken}">${words}${picture}</a></td>`;
 }

@@ -1,7 +1,9 @@
+import { shortRunOutage } from '../../answers/cell-words.js';
+import { meanDisruptionWords } from '../../answers/disruption-words.js';
 import { lostInTrialsText, someLostWords, trialsWords } from '../../answers/impact-words.js';
 import { faultLabels } from '../../answers/labels.js';
 import type { Cell } from '../../answers/matrix/columns.js';
-import { meanAndRangeText, meanOutage, phraseOf, runOutage, valueText } from '../../answers/readings.js';
+import { meanOutage } from '../../answers/readings.js';
 import { commaList } from '../../answers/words.js';
 import { capitalize } from '../../common/capitalize.js';
 import { groupBy } from '../../common/group.js';
@@ -20,7 +22,7 @@ export interface RunGroup {
   shelf: string;
   /** The answer over all its trials; empty if there is only one. */
   summary: string;
-  /** Such as `≥ 14 s` and `509 lost`. They are empty if there is nothing to tell. */
+  /** Such as `14 s` and `509 lost`. They are empty if there is nothing to tell. */
   runs: { id: string; trial: number; outage: string; lost: string }[];
 }
 
@@ -35,11 +37,10 @@ export async function runGroups(data: Queryable, cells: readonly Cell[]): Promis
   const entries = (runs: readonly Pick<Row<'runs'>, 'run_id' | 'trial'>[]) =>
     inTrialOrder(runs).map(({ run_id: id, trial }) => {
       const impact = byRun.get(id);
-      const outage = runOutage(impact);
       return {
         id,
         trial,
-        outage: outage ? valueText(outage) : '',
+        outage: impact ? shortRunOutage(impact) : '',
         lost: impact ? lostInTrialsText([impact]) : '',
       };
     });
@@ -78,11 +79,8 @@ export async function runGroups(data: Queryable, cells: readonly Cell[]): Promis
 }
 
 function summaryOf(one: Impact): string {
-  const outage = meanOutage(one);
-  if (!outage || one.trials.length < 2) return '';
-  return commaList(
-    capitalize(meanAndRangeText(outage, phraseOf)),
-    trialsWords(outage.trials),
-    someLostWords(one.runs),
-  );
+  const words = meanDisruptionWords(one, { withRange: true });
+  if (!words || one.trials.length < 2) return '';
+  const mean = meanOutage(one);
+  return commaList(capitalize(words), mean && trialsWords(mean.trials), someLostWords(one.runs));
 }

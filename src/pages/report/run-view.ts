@@ -29,7 +29,7 @@ export interface Span {
 /** What the page draws of one run. A page has up to a million requests, so they are lists of short numbers. */
 export interface RunView {
   id: string;
-  /** `Downtime 4.9 s, failover time 5.1 s; no write lost, 480 of 500 verified` */
+  /** `Down for 4.9 s, failover time 5.1 s; no write lost, 480 of 500 verified` */
   outcome: string;
   /** What is not drawn, or what the reader must know about the run. */
   notes: string[];
@@ -174,6 +174,7 @@ function requestNotes(
   }
   const drawable = stored - harmless;
   return [
+    requests.every(({ outcome }) => outcome !== 'ok') && 'No request succeeded.',
     requests.length < drawable &&
       `${countText(requests.length)} of ${countText(drawable)} requests are drawn: all that failed or took over 1 s, the ${KEPT_SLOWEST} next slowest, and of the rest the slowest among neighbours.${impact?.lost_writes ? ' Every lost write is drawn.' : ''}`,
     harmless > 0 &&

@@ -28,6 +28,7 @@ h1 { font-size: clamp(1.45rem, 4vw, 2.1rem); letter-spacing: -.01em; }
 .matrix a[aria-current] { box-shadow: inset 0 0 0 2px var(--strong); }
 .matrix a b { font-size: 1.05rem; }
 .matrix a b, .matrix a small { white-space: nowrap; }
+.matrix em { display: block; font-size: .75rem; font-style: normal; }
 .matrix strong { display: inline-block; padding: 0 .3em; border-radius: .25rem; background: var(--ink); color: var(--paper); font-size: .75rem; }
 .matrix svg { display: block; width: 100%; height: 1.15rem; fill: var(--down); background: var(--soft); }
 @media screen and (max-width: 44rem) {
@@ -43,7 +44,7 @@ h1 { font-size: clamp(1.45rem, 4vw, 2.1rem); letter-spacing: -.01em; }
   .matrix a, .matrix td.missing { padding: .25rem .2rem .35rem; }
   .matrix a b { font-size: min(.88rem, 23vw / var(--across)); }
   .matrix a small { display: block; }
-  .matrix a small, .matrix td.missing, .matrix strong { font-size: min(.66rem, 17vw / var(--across)); }
+  .matrix a small, .matrix em, .matrix td.missing, .matrix strong { font-size: min(.66rem, 17vw / var(--across)); }
   }
 
 #viewer { outline: none; }

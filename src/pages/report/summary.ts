@@ -49,7 +49,11 @@ function summaryOfVerdicts(runs: readonly Row<'runs'>[]): string {
 }
 
 /** Says how many runs there are, and warns if the machine was busy during most of them, or if the load fell behind in any. */
-export function summaryOfRuns(runs: readonly Pick<Row<'runs'>, 'scenario' | 'run_flags'>[]): string {
+export function summaryOfRuns(
+  all: readonly (Pick<Row<'runs'>, 'scenario' | 'run_flags'> & Partial<Row<'runs'>>)[],
+): string {
+  // as on the page of the dataset, a run that another one replaces does not count
+  const runs = all.filter(({ repeated }) => !repeated);
   const scenarios = new Set(runs.map(({ scenario }) => scenario)).size;
   const busyRuns = runs.filter(isDisturbed).length;
   const warning =
@@ -61,5 +65,7 @@ export function summaryOfRuns(runs: readonly Pick<Row<'runs'>, 'scenario' | 'run
     lateRuns > 0
       ? ` The load itself fell behind in ${counted(lateRuns, 'run')}, which adds to the latencies.`
       : '';
-  return `${counted(runs.length, 'run')} of ${counted(scenarios, 'scenario')}.${warning}${lag}`;
+  const repeated =
+    all.length > runs.length ? `, and ${all.length - runs.length} more that had to be repeated` : '';
+  return `${counted(runs.length, 'run')} of ${counted(scenarios, 'scenario')}${repeated}.${warning}${lag}`;
 }

@@ -23,7 +23,7 @@ export const SPEED_MEASURES = {
 } as const;
 export type SpeedMeasure = keyof typeof SPEED_MEASURES;
 
-/** The columns of `impact` that are estimated over trials. They are of reads and writes together. `disruption_s` is only of the trials that came back. */
+/** The columns of `impact` that are estimated over trials. They are of reads and writes together. */
 export const IMPACT_MEASURES = [
   'disruption_s',
   'downtime_s',
@@ -32,6 +32,9 @@ export const IMPACT_MEASURES = [
   'lost_writes',
 ] as const;
 export type ImpactMeasure = (typeof IMPACT_MEASURES)[number];
+
+/** These times are only lower bounds in a run that ended before service was back. Their means are of the trials that came back. */
+export const LAST_UNTIL_BACK: readonly string[] = ['disruption_s', 'downtime_s', 'longest_gap_s'];
 
 export type Measure = SpeedMeasure | keyof typeof REQUEST_SHARES;
 
@@ -51,7 +54,7 @@ export const ESTIMATES = {
     varchar('kind', 'As in requests; all for the measures of the table impact', { oneOf: [...KINDS, 'all'] }),
     varchar(
       'measure',
-      `${legendOf(SPEED_MEASURES)}. Shares of all requests: ${legendOf(REQUEST_SHARES)}. As in the table impact, over the trials that have a value: ${IMPACT_MEASURES.join(', ')}`,
+      `${legendOf(SPEED_MEASURES)}. Shares of all requests: ${legendOf(REQUEST_SHARES)}. As in the table impact, over the trials that have a value: ${IMPACT_MEASURES.join(', ')}. Of these, ${LAST_UNTIL_BACK.join(', ')} leave out the trials in which service was not back`,
       {
         oneOf: [...Object.keys({ ...SPEED_MEASURES, ...REQUEST_SHARES }), ...IMPACT_MEASURES],
       },
@@ -78,7 +81,7 @@ export const ESTIMATES = {
     double('max?', 'For the measures of impact: the greatest value of a trial'),
     boolean(
       'lower_bound?',
-      'For the measures of impact: whether the time is a lower bound, because a trial ended before service was back',
+      'For the measures of impact: whether service was back in no trial. The time is then of all trials, and only tells how long they went on',
     ),
   ],
 } as const satisfies TableDef;

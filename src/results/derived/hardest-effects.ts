@@ -80,5 +80,12 @@ export function hardestEffects(
 export function effectsCsv(rows: readonly FaultRow[], ...measures: Measure[]): Record<string, string> {
   const effects = rows.flatMap((row) => row.effects);
   const losses = rows.flatMap(({ loss }) => loss ?? []);
-  return estimatesCsv([...effects, ...losses], ...measures, 'downtime_s', 'longest_gap_s', 'lost_writes');
+  return estimatesCsv(
+    [...effects, ...losses],
+    ...measures,
+    'disruption_s',
+    'downtime_s',
+    'longest_gap_s',
+    'lost_writes',
+  );
 }

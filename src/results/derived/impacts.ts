@@ -1,6 +1,6 @@
 import { groupBy } from '../../common/group.js';
 import type { RowOf } from '../../dataset/schema.js';
-import { type Estimate, sumOf } from '../core/interval.js';
+import { type Estimate, meanOf, sumOf } from '../core/interval.js';
 import { cached } from '../core/query.js';
 import type { impact } from '../impact.js';
 import { type Configuration, confirmedConfigurations } from './configurations.js';
@@ -14,7 +14,7 @@ export type RunImpact = RowOf<typeof impact>;
 export interface ImpactEstimate extends Estimate {
   min: number;
   max: number;
-  /** Whether a run ended before service was back. Show the mean and the maximum with “≥” then. */
+  /** Whether service was back in no trial. The mean then only tells how long the runs were. */
   lower_bound: boolean;
 }
 
@@ -58,25 +58,35 @@ export const leaderOutages = cached(async (data): Promise<LeaderOutage[]> => {
   const byFirstRun = new Map((await impacts(data)).map((one) => [one.trials[0]!.run_id, one]));
   return losses.flatMap((loss) => {
     const impact = byFirstRun.get(loss.trials[0]!.run_id);
-    return impact && outageOf(impact) ? { ...loss, ...impact } : [];
+    return impact && hasOutage(impact) ? { ...loss, ...impact } : [];
   });
 });
 
-/** The downtime of a run, or the longest time without an answer if it has a closed loop. */
-export const outageS = (run: RunImpact): number => run.downtime_s ?? run.longest_gap_s ?? 0;
+/** Whether nothing worked even before the fault, so that no time tells what the fault cost. */
+export const wasDownBefore = (run: Partial<RunImpact>): boolean =>
+  run.healthy_before === false && run.disruption_s == null;
 
-/** The same over trials. */
-export const outageOf = ({ estimates }: Pick<Impact, 'estimates'>): ImpactEstimate | undefined =>
-  estimates.downtime_s ?? estimates.longest_gap_s;
+/** Whether a run ended before service was back. */
+export const isNotBack = (run: Partial<RunImpact>): boolean => run.recovered === false && !wasDownBefore(run);
+
+/** How long a run was disrupted. The oldest datasets only have the longest time without an answer. */
+export const outageS = (run: RunImpact): number => run.disruption_s ?? run.longest_gap_s ?? 0;
+
+export const hasOutage = ({ runs }: Pick<Impact, 'runs'>): boolean =>
+  runs.some((run) => run.disruption_s !== null || run.longest_gap_s !== null);
+
+/** Only to sort and to choose configurations, and never to be shown: it includes the trials that were not back. */
+export const outageRank = ({ runs }: Pick<Impact, 'runs'>): number => meanOf(runs.map(outageS));
 
 /** The lost writes of all trials together. */
 export const lostWrites = ({ runs }: Pick<Impact, 'runs'>): number =>
   sumOf(runs.map(({ lost_writes }) => lost_writes ?? 0));
 
-/** Sorts runs by their outcome. A lost write is worse than any outage. */
+/** Sorts runs by their outcome. A lost write is worse than any outage, and an outage without an end is worse than any other. */
 export function worstRunFirst(a: RunImpact, b: RunImpact): number {
   return (
     (b.lost_writes ?? 0) - (a.lost_writes ?? 0) ||
+    Number(isNotBack(b)) - Number(isNotBack(a)) ||
     outageS(b) - outageS(a) ||
     (b.longest_gap_s ?? 0) - (a.longest_gap_s ?? 0)
   );
@@ -84,5 +94,6 @@ export function worstRunFirst(a: RunImpact, b: RunImpact): number {
 
 /** Sorts configurations in the same way. */
 export function worstFirst(a: Impact, b: Impact): number {
-  return lostWrites(b) - lostWrites(a) || (outageOf(b)?.value ?? 0) - (outageOf(a)?.value ?? 0);
+  const shareNotBack = ({ runs }: Impact) => runs.filter(isNotBack).length / runs.length;
+  return lostWrites(b) - lostWrites(a) || shareNotBack(b) - shareNotBack(a) || outageRank(b) - outageRank(a);
 }

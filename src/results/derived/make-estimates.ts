@@ -16,6 +16,7 @@ import {
   type EstimateRow,
   IMPACT_MEASURES,
   type ImpactMeasure,
+  LAST_UNTIL_BACK,
   type Measure,
   SPEED_MEASURES,
 } from './estimates.js';
@@ -133,18 +134,21 @@ export async function makeEstimates(data: Queryable, confidence = 0.95): Promise
   const byRun = await impactByRun(data);
   const impactRows = all.flatMap((one) =>
     IMPACT_MEASURES.flatMap((measure) => {
-      const runs = one.trials
+      const known = one.trials
         .flatMap(({ run_id }) => byRun.get(run_id) ?? [])
-        // the length of a disruption that did not end only tells how long the run was
-        .filter((run) => run[measure] !== null && (measure !== 'disruption_s' || run.recovered));
+        .filter((run) => run[measure] !== null);
+      // a time that did not end only tells how long the run was, so it is never mixed with those that did
+      const ended = known.filter(
+        ({ recovered }) => recovered !== false || !LAST_UNTIL_BACK.includes(measure),
+      );
+      const runs = ended.length > 0 || measure === 'disruption_s' ? ended : known;
       if (runs.length === 0) return [];
       const runValues = runs.map((run) => run[measure]!);
-      const endsWithService = measure === 'downtime_s' || measure === 'longest_gap_s';
       return {
         ...rowOf(one, 'all', measure, { ...meanEstimate(runValues), method: 'mean' }),
         min: round(Math.min(...runValues)),
         max: round(Math.max(...runValues)),
-        lower_bound: endsWithService && runs.some(({ recovered }) => recovered === false),
+        lower_bound: ended.length === 0,
       };
     }),
   );

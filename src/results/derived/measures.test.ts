@@ -12,7 +12,15 @@ function of(
   kind: 'read' | 'write',
 ): Omit<
   MeasuredValues,
-  'configuration' | 'block' | 'kind' | 'run_id' | 'censored' | 'downtime_s' | 'longest_gap_s' | 'lost_writes'
+  | 'disruption_s'
+  | 'configuration'
+  | 'block'
+  | 'kind'
+  | 'run_id'
+  | 'censored'
+  | 'downtime_s'
+  | 'longest_gap_s'
+  | 'lost_writes'
 > {
   const { served, median_ms, p99_ms, first_write_s, back_s } = all.find(
     (one) => one.run_id === `${scenario}-t1` && one.kind === kind,

@@ -4,17 +4,24 @@ import type { Wait } from '../core/waits.js';
 import { type Configuration, confirmedConfigurations } from './configurations.js';
 import { KINDS, type Kind, serviceLevelFinder } from './find-service-levels.js';
 import { impactByRun } from './impacts.js';
-import { causesLeaderLoss, leaderLosses } from './leader-losses.js';
+import { causesLeaderLoss, leaderLosses, losesLeaderOrPeer } from './leader-losses.js';
 import type { Trial } from './trials.js';
 
-type TimeMeasure = 'downtime_s' | 'longest_gap_s' | 'median_ms' | 'p99_ms' | 'first_write_s' | 'back_s';
+type TimeMeasure =
+  | 'disruption_s'
+  | 'downtime_s'
+  | 'longest_gap_s'
+  | 'median_ms'
+  | 'p99_ms'
+  | 'first_write_s'
+  | 'back_s';
 
 /**
  * How well the reads, or the writes, of a run were served during its fault. Without a fault, the whole run counts.
  *
  * `first_write_s` is the time from the fault until a write succeeded, and `back_s` until service was back. Only writes have these times,
- * and only if the fault took the leader away. `downtime_s` and `lost_writes` are those of the table `impact`, and also stand with the writes.
- * An own load has its downtime, or else its `longest_gap_s`, whatever the fault. They stand with the last kind of request that it has.
+ * and only if the fault took the leader away. `disruption_s`, `downtime_s` and `lost_writes` are those of the table `impact`, and also stand with the writes.
+ * An own load has its disruption, and its downtime or else its `longest_gap_s`, whatever the fault. They stand with the last kind of request that it has.
  */
 export interface MeasuredValues extends Record<TimeMeasure, number | null> {
   configuration: Configuration;
@@ -53,8 +60,10 @@ export const measures = cached(async (data): Promise<MeasuredValues[]> => {
     const impact = kind === impactKind ? impacts.get(trial.run_id) : undefined;
     const outage = (time: number | null | undefined) =>
       time == null ? null : { time, censored: impact?.recovered === false };
+    const hasOutage = firstWrite || isOwn || losesLeaderOrPeer(configuration);
     const waits = {
-      downtime_s: firstWrite || isOwn ? outage(impact?.downtime_s) : null,
+      disruption_s: hasOutage ? outage(impact?.disruption_s) : null,
+      downtime_s: hasOutage ? outage(impact?.downtime_s) : null,
       longest_gap_s: isOwn && !isOpen ? outage(impact?.longest_gap_s) : null,
       median_ms: median,
       p99_ms: p99,
@@ -70,7 +79,9 @@ export const measures = cached(async (data): Promise<MeasuredValues[]> => {
       kind,
       ...(Object.fromEntries(times) as Record<TimeMeasure, number | null>),
       served: isOpen ? level.within_1s! / (level.offered || 1) : level.served / level.seconds,
-      lost_writes: impact?.lost_writes ?? null,
+      // that none was lost is not known of writes that could not be read
+      lost_writes:
+        impact?.lost_writes === 0 && impact.unreadable_writes ? null : (impact?.lost_writes ?? null),
       censored: names.filter((name) => waits[name]?.censored),
     };
   };

@@ -1,8 +1,9 @@
 import { loadScenario } from '../../../collect/reading/read-scenario.js';
+import { shortOutage, timeCell } from '../../answers/cell-words.js';
 import { lostOfAllText, totalWrites } from '../../answers/impact-words.js';
 import { downtimeMatrix, isCell, type Matrix } from '../../answers/matrix/matrix.js';
 import { headingOf } from '../../answers/measures.js';
-import { meanAndRangeText, meanReading } from '../../answers/readings.js';
+import { commaList } from '../../answers/words.js';
 import { packagePath } from '../../common/paths.js';
 import { withDataset } from '../../compat/open.js';
 import { markdownTable } from '../../pages/readme/markdown.js';
@@ -19,8 +20,9 @@ export async function comparisonTables(): Promise<Record<string, string>> {
     'living-leader': slowLeaderTable(await livingLeaders(data)),
   }));
   return {
-    downtimes: timesTable(matrix, 'downtime_s'),
-    failovers: timesTable(matrix, 'failover_s'),
+    disruptions: timesTable(matrix, disruptionText),
+    downtimes: timesTable(matrix, (one) => timeText(one, 'downtime_s')),
+    failovers: timesTable(matrix, (one) => timeText(one, 'failover_s')),
     losses: lossesTable(matrix),
     ...other,
   };
@@ -29,15 +31,19 @@ export async function comparisonTables(): Promise<Record<string, string>> {
 type Time = 'downtime_s' | 'failover_s';
 
 function timeText(one: Impact | undefined, time: Time): string {
-  const mean = meanReading(one, time);
-  return mean ? meanAndRangeText(mean) : '';
+  return (one && timeCell(one, time)) ?? '';
+}
+
+function disruptionText(one: Impact): string {
+  const { mean, range, remarks } = shortOutage(one);
+  return commaList(`${mean}${range && ` (${range.replace('–', ' to ')})`}`, ...remarks);
 }
 
 /** Has the rows and columns of the figure `databases`, but no row that would be empty. */
-function timesTable({ rows, columns }: Matrix, time: Time): string {
+function timesTable({ rows, columns }: Matrix, textOf: (one: Impact) => string): string {
   return markdownTable(
     rows.flatMap(({ system, specialFault, cells }) => {
-      const texts = cells.map((one) => timeText(isCell(one) ? one : undefined, time));
+      const texts = cells.map((one) => (isCell(one) ? textOf(one) : ''));
       const byFault = Object.fromEntries(columns.map(({ heading }, i) => [heading, texts[i]!]));
       const label = specialFault ? `${system}: ${specialFault}` : system;
       return texts.some(Boolean) ? { system: label, ...byFault } : [];
@@ -74,7 +80,7 @@ function byDatabase<Run extends OfDatabase>(runs: readonly Run[], textOf: (runs:
 function shortTimeoutsTable(all: readonly Impact[]): string {
   const short = all.filter(({ node_settings }) => JSON.parse(node_settings ?? '{}').timeouts === 'short');
   return markdownTable([
-    { what: headingOf('downtime_s'), ...byDatabase(short, ([one]) => timeText(one, 'downtime_s')) },
+    { what: headingOf('disruption_s'), ...byDatabase(short, ([one]) => disruptionText(one!)) },
     { what: headingOf('failover_s'), ...byDatabase(short, ([one]) => timeText(one, 'failover_s')) },
   ]);
 }

@@ -1,6 +1,6 @@
 import { loadScenario } from '../../../collect/reading/read-scenario.js';
+import { timeCell } from '../../answers/cell-words.js';
 import { headingOf } from '../../answers/measures.js';
-import { meanAndRangeText, meanReading } from '../../answers/readings.js';
 import { packagePath } from '../../common/paths.js';
 import { withDataset } from '../../compat/open.js';
 import { markdownTable } from '../../pages/readme/markdown.js';
@@ -10,7 +10,7 @@ import { type Impact, impacts } from '../../results/derived/impacts.js';
 const LEADER_LOSSES = ['handed-over', 'stopped', 'killed', 'host-gone', 'cut-off', 'frozen'];
 /** The real program that each retry policy of the client imitates. The table of waits uses the program's name as a column heading. */
 const PROGRAM_BY_POLICY: Readonly<Record<string, string>> = { 'lxd-2022': 'LXD', 'kine-2025': 'MicroK8s' };
-const WAIT_ROWS = ['downtime_s', 'failover_s'] as const;
+const WAIT_ROWS = ['disruption_s', 'failover_s'] as const;
 
 /** Returns a table of how long clients of dqlite waited. If a scenario NAME also has runs as NAME-long, those are used instead. */
 export async function waitsTable(): Promise<string> {
@@ -35,8 +35,7 @@ function waitRows(
   return WAIT_ROWS.map((measure, i) => {
     const cell = (column: string) => {
       const loss = losses.findLast((one) => clientLabel(one) === column);
-      const mean = meanReading(loss, measure);
-      return [column, mean ? meanAndRangeText(mean) : ''];
+      return [column, (loss && timeCell(loss, measure)) ?? ''];
     };
     return {
       'what happens': i === 0 ? label : '',

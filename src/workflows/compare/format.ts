@@ -1,9 +1,11 @@
+import { NOT_BACK } from '../../answers/disruption-words.js';
 import { faultLabels } from '../../answers/labels.js';
 import { cellText } from '../../answers/tables/table.js';
 import { UNPAIRED_EXPLANATION, UNPAIRED_MARK, unpairedMark } from '../../answers/words.js';
 import { spreadsheetCsv } from '../../common/csv.js';
 import { textTable } from '../../common/table.js';
 import { isOwnLoad } from '../../results/core/setting.js';
+import { LAST_UNTIL_BACK } from '../../results/derived/estimates.js';
 import { ALL_MEASURES, hasCommonBlock, type JudgedRatio, type Judgement, MEASURES } from './judge.js';
 import type { CommonCondition } from './sides.js';
 
@@ -16,11 +18,18 @@ export function comparisonTable(conditions: readonly CommonCondition[], judgemen
     of: `${one.kind}s`,
     verdict: describeVerdict(one),
     ...Object.fromEntries(
-      measures.map((name) => [MEASURES[name].column, cellText(withUsefulInterval(one.measures[name]))]),
+      measures.map((name) => [MEASURES[name].column, ratioCell(name, one.measures[name])]),
     ),
   }));
   const columns = measures.map((name) => MEASURES[name].column);
   return textTable(['fault', 'of', 'verdict', ...columns] as 'fault'[], rows);
+}
+
+/** The time of a run that was not back only tells how long the run was, so no ratio of it is shown. */
+function ratioCell(measure: string, ratio: JudgedRatio | null): string {
+  const isUntilBack = measure === 'back_s' || LAST_UNTIL_BACK.includes(measure);
+  if (isUntilBack && ratio?.censored.length) return `${ratio.censored.join(', ')} ${NOT_BACK}`;
+  return cellText(withUsefulInterval(ratio));
 }
 
 const CSV_COLUMNS = 'fault,kind,measure,ratio,low,high,verdict,a,b,cut_short,trials,method'.split(',');
@@ -89,16 +98,16 @@ export function comparisonNotes(
     Object.values(measures).some((one) => unpairedMark(withUsefulInterval(one)) !== ''),
   );
   const ownLoadNote = conditions.some(({ configuration }) => isOwnLoad(configuration))
-    ? 'An own load has its downtime after any fault. In a closed loop, its longest time without an answer stands for it.\n'
+    ? 'An own load has its disruption and downtime after any fault. In a closed loop, its longest time without an answer stands for the downtime.\n'
     : '';
   const markNote = isMarked ? `“${UNPAIRED_MARK}” is ${UNPAIRED_EXPLANATION}.\n` : '';
   return `${b} is worse than ${a} in ${count('worse')} of ${judgements.length} rows, better in ${count('better')}, the same in ${count('the same')}; ${count('undecided')} undecided.
 Ratios are ${b} / ${a}, with 95 % intervals if there are enough runs.
 "The same" means that the whole interval is within ${Number((100 * margin).toPrecision(12))} % of 1. A row's verdict combines all columns, but ignores "undecided" in the noisy column "${MEASURES.p99_ms.column}".
-Downtime: if the leader was lost, that of all requests, as in the table impact. Lost writes have a column if any run lost one.
+Disruption and downtime: if the leader was lost, those of all requests, as in the table impact. Lost writes have a column if any run lost one.
 ${ownLoadNote}Served: the share of requests that succeeded within 1 s of when they were due. Without a schedule (closed loop): successful requests per second.
 First write: if the leader was lost, the time from the fault until writes succeed again.
-Service back: if the leader was lost, the time until 90 % of the requests succeed within 1 s again.
+Service back: if the leader was lost, the time until the disruption was over. "${NOT_BACK}": a run of ${a} (A) or ${b} (B) ended before that.
 A request that never succeeded counts as if it had waited for the whole fault. If both ${a} and ${b} have such waits, their ratio is unknown.
 ${sensitivityNote(judgements)}${markNote}${unpairedNote}`;
 }

@@ -19,6 +19,7 @@ function campaign(slower: number, scatter = 0.01, blocks = 10): Point[] {
       served: 1,
       median_ms,
       p99_ms: null,
+      disruption_s: null,
       downtime_s: null,
       longest_gap_s: null,
       lost_writes: null,

@@ -7,6 +7,7 @@ import type { MeasuredValues } from '../../results/derived/measures.js';
 
 /** What is compared. Values below `floor` are raised to `floor`, because nobody notices differences between such small values. */
 export const MEASURES = {
+  disruption_s: { column: headingOf('disruption_s'), worseIf: 'more', floor: 1 },
   downtime_s: { column: headingOf('downtime_s'), worseIf: 'more', floor: 1 },
   longest_gap_s: { column: headingOf('longest_gap_s'), worseIf: 'more', floor: 0.25 },
   // the floor is below 1, so that one lost write differs from none
@@ -15,7 +16,6 @@ export const MEASURES = {
   median_ms: { column: 'median wait', worseIf: 'more', floor: 0.001 },
   p99_ms: { column: 'slowest 1 %', worseIf: 'more', floor: 0.001 },
   first_write_s: { column: 'first write', worseIf: 'more', floor: 0.1 },
-  // this time is measured in whole seconds
   back_s: { column: 'service back', worseIf: 'more', floor: 1 },
 } as const;
 type Measure = keyof typeof MEASURES;

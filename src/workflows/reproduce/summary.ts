@@ -1,4 +1,5 @@
-import { meanOutageWords, trialsWords } from '../../answers/impact-words.js';
+import { meanDisruptionWords } from '../../answers/disruption-words.js';
+import { meanTrialsWords } from '../../answers/impact-words.js';
 import { NOT_MEASURED } from '../../answers/measures.js';
 import { number, roleAndFaultWords, severityWords } from '../../answers/words.js';
 import { counted } from '../../common/counted.js';
@@ -23,7 +24,7 @@ export async function summarise(data: Dataset): Promise<string> {
   });
   const losses = (await impacts(data)).filter(causesLeaderLoss).map((one) => ({
     ...one,
-    here: `${meanOutageWords(one) ?? NOT_MEASURED} (${trialsWords(one.trials.length)})`,
+    here: `${meanDisruptionWords(one) ?? NOT_MEASURED}${meanTrialsWords([one])}`,
   }));
   const all = [...ratios, ...losses];
   const has2022 = all.some(repeats2022);

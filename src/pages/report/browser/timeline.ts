@@ -52,7 +52,8 @@ export function drawTimeline(run: ShownRun, axes: Axes): Lanes {
     const top = points ? lanes.add(name, LANE_PX) : 0;
     drawDots(lanes, points ?? [], ({ kind }) => top + { read: 5, request: 8, write: 11 }[kind]);
   }
-  if (run.points.length + run.heat.length > 0) drawLatencies(lanes, run, byOutcome.get('ok') ?? [], axes);
+  const served = byOutcome.get('ok') ?? [];
+  if (served.length + run.heat.length > 0) drawLatencies(lanes, run, served, axes);
   if (run.lost.length > 0) drawLost(lanes, run.lost);
   if (run.late) drawLate(lanes, run.late);
   drawAxis(lanes, run.duration_s);

@@ -1,0 +1,16 @@
+import { counted } from '../common/counted.js';
+import type { Queryable } from '../results/core/query.js';
+import { commonestError } from '../results/derived/commonest-error.js';
+import { type RunImpact, wasDownBefore } from '../results/derived/impacts.js';
+
+export const NOT_HEALTHY = 'requests failed even before the fault';
+
+/** Returns `100 times: "connection refused"`, for the runs that were disrupted. Undefined if none was, or if requests were only late. */
+export async function commonestErrorWords(
+  data: Queryable,
+  runs: readonly RunImpact[],
+): Promise<string | undefined> {
+  const disrupted = runs.filter((run) => run.disruption_s || wasDownBefore(run)).map(({ run_id }) => run_id);
+  const most = disrupted.length > 0 ? await commonestError(data, disrupted) : undefined;
+  return most && `${counted(most.attempts, 'time')}: ${JSON.stringify(most.error)}`;
+}

@@ -1,0 +1,75 @@
+import { LAST_UNTIL_BACK } from '../results/derived/estimates.js';
+import { type Impact, isNotBack, wasDownBefore } from '../results/derived/impacts.js';
+import { depthOf, disruptedRuns, NOT_BACK } from './disruption-words.js';
+import { type MeasureName, NOT_MEASURED, type RunValues } from './measures.js';
+import {
+  costReading,
+  meanCell,
+  meanOutage,
+  meanReading,
+  outageMeasureOf,
+  type Reading,
+  rangeText,
+  valueText,
+} from './readings.js';
+
+/** The first answer, in parts that are short enough for a picture. */
+export interface ShortOutage {
+  /** `5.3 s` or `not back`. */
+  mean: string;
+  /** `3.7–5.8`; empty if there is nothing to tell. */
+  range: string;
+  /** What else the whole phrase says: `a third failed`, `only writes`, `until lifted`, `not back in 1 of 10`. */
+  remarks: string[];
+}
+
+const NOT_HEALTHY = 'down before';
+
+/** Returns `5.3 s` or `not back`. Empty if it is not measured. */
+export function shortRunOutage(run: RunValues): string {
+  if (wasDownBefore(run)) return NOT_HEALTHY;
+  const length = costReading(run, outageMeasureOf([run]));
+  if (!length) return '';
+  return isNotBack(run) ? NOT_BACK : valueText(length);
+}
+
+export function shortOutage(one: Impact): ShortOutage {
+  const { runs } = one;
+  const [mean, notBack] = [meanOutage(one), runs.filter(isNotBack)];
+  const told = mean ? disruptedRuns(runs) : notBack;
+  const inSome = (words: string, { length }: readonly RunValues[]) =>
+    length > 0 && length < runs.length && `${words} in ${length} of ${runs.length}`;
+  const remarks = [
+    depthRemark(told),
+    told.length > 0 && told.every((run) => run.until_lift) && 'until lifted',
+    inSome(NOT_BACK, notBack),
+    inSome(NOT_HEALTHY, runs.filter(wasDownBefore)),
+  ];
+  return {
+    mean: mean ? valueText(mean) : shortRunOutage(notBack[0] ?? runs[0]!) || NOT_MEASURED,
+    range: mean ? rangeText(mean).replace(' to ', '–') : '',
+    remarks: remarks.flatMap((remark) => remark || []),
+  };
+}
+
+function depthRemark(runs: readonly RunValues[]): string | false {
+  const { of, share } = depthOf(runs);
+  if (of === 'requests') return share !== undefined && `${share} failed`;
+  return share ? `${share} of ${of}` : `only ${of}`;
+}
+
+/**
+ * Returns a time of a configuration for a table: `4.9 s (3.7 to 5.8), in 7 of 10 trials`. If no trial came back, it is `not back`, or the
+ * lower bound of the only run. Undefined if it is not measured.
+ */
+export function timeCell(
+  one: Impact,
+  name: MeasureName,
+  textOf: (time: Reading) => string = valueText,
+): string | undefined {
+  const mean = meanReading(one, name);
+  if (mean) return meanCell(mean, textOf);
+  const [bound] = one.runs.flatMap((run) => costReading(run, name) ?? []);
+  if (!bound || !LAST_UNTIL_BACK.includes(name)) return undefined;
+  return one.runs.length === 1 ? textOf(bound) : NOT_BACK;
+}
