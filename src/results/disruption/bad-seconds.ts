@@ -18,14 +18,16 @@ const PERIODS = `periods AS MATERIALIZED (
  */
 const CELLS = `late_requests AS MATERIALIZED (
   SELECT run_id, kind, (due_ns - start_ns) / 1e9 AS due_s, (done_ns - start_ns) / 1e9 AS done_s,
+    -- a request that was only just late waited in a queue. Those behind it were in time, and yet waited as long
+    if(outcome = 'ok' AND done_s - due_s < ${2 * IN_TIME_S}, due_s + ${IN_TIME_S}, due_s) AS hit_until_s,
     -- the end of the load came before this request could be late
     outcome <> 'ok' AND reason IS NOT DISTINCT FROM 'run_ended' AND due_s > duration_s - ${IN_TIME_S} AS is_cut_off
   FROM requests JOIN periods USING (run_id) WHERE outcome <> 'ok' OR done_ns - due_ns > ${IN_TIME_S * 1e9}
 ), cells AS MATERIALIZED (
-  SELECT run_id, second, kind, offered - coalesce(cut_off, 0) AS n, offered - within_1s - coalesce(cut_off, 0) AS late, fail, served, first_s, last_s
+  SELECT run_id, second, kind, offered - coalesce(cut_off, 0) AS n, offered - within_1s - coalesce(cut_off, 0) AS late, fail, served, first_s, last_s, hit_until_s
   FROM seconds JOIN periods USING (run_id) LEFT JOIN (
     SELECT run_id, floor(due_s)::INTEGER AS second, kind, count(*) FILTER (is_cut_off) AS cut_off,
-      min(due_s) FILTER (NOT is_cut_off) AS first_s, max(due_s) FILTER (NOT is_cut_off) AS last_s
+      min(due_s) FILTER (NOT is_cut_off) AS first_s, max(due_s) FILTER (NOT is_cut_off) AS last_s, max(hit_until_s) FILTER (NOT is_cut_off) AS hit_until_s
     FROM late_requests GROUP BY ALL
   ) USING (run_id, second, kind) WHERE second < duration_s
 )`;
@@ -91,9 +93,9 @@ export const BAD_SECONDS_SQL = `${PERIODS}, ${CELLS}, ${BEFORE}, ${WAITS}, bad_c
   FROM since WHERE late > 0 AND ${isTooLate('late', 'n', 2.5)}
 ), bad_seconds AS MATERIALIZED (
   SELECT run_id, second, max(share) AS share, min(first_s) AS first_s, max(last_s) AS last_s, arg_max(kind, last_s) AS last_kind,
-    max(until_s) AS until_s, bool_or(is_wait) AS has_wait
+    max(until_s) AS until_s, bool_or(is_wait) AS has_wait, bool_or(is_wait AND until_s IS NULL) AS is_silent
   FROM (
-    SELECT run_id, second, kind, late / n AS share, first_s, last_s, NULL AS until_s, false AS is_wait FROM bad_cells
+    SELECT run_id, second, kind, late / n AS share, first_s, last_s, hit_until_s AS until_s, false AS is_wait FROM bad_cells
     UNION ALL SELECT run_id, second, kind, share, NULL, NULL, until_s, true FROM waits
     -- the few requests that began a wait do not make their second bad, but tell when it began
     UNION ALL SELECT run_id, second, kind, late / n, first_s, last_s, NULL, false FROM since

@@ -23,12 +23,15 @@ const GROUPS = `grouped AS MATERIALIZED (
     WINDOW run AS (PARTITION BY bad.run_id ORDER BY bad.second)
   )
 ), groups AS MATERIALIZED (
-  SELECT run_id, span, min(second) AS first_second, max(second) AS last_second, min(first_s) AS first_s, max(last_s) AS last_s,
+  SELECT run_id, span, min(second) AS first_second, max(second) AS last_second,
     arg_max(last_kind, last_s) AS last_kind, max(until_s) AS until_s, bool_or(has_wait) AS has_wait, max(sent_so_far) AS sent,
-    max(second) FILTER (has_wait AND until_s IS NULL) + 1 AS silent_until_s,
-    -- without requests, the seconds at the edges count by how bad they are beside the worst
-    if(max(second) - min(second) < 2, 1, max(share)) AS worst, arg_min(share, second) / worst AS first_part, arg_max(share, second) / worst AS last_part
-  FROM grouped GROUP BY run_id, span
+    max(second) FILTER (is_silent) + 1 AS silent_until_s,
+    -- the seconds at the edges count by how bad they are beside the worst, if requests are not stored, or if some fail all the time
+    if(max(second) - min(second) < 2, 1, max(share)) AS worst, arg_min(share, second) / worst AS first_part, arg_max(share, second) / worst AS last_part,
+    bool_or(has_errors) AND NOT bool_or(has_wait) AND max(second) - min(second) >= 2 AND count(first_s) > 0 AS is_blurred,
+    if(is_blurred, greatest(min(first_s), min(second) + 1 - first_part), min(first_s)) AS first_s,
+    if(is_blurred, least(max(last_s), max(second) + last_part), max(last_s)) AS last_s
+  FROM grouped LEFT JOIN (SELECT run_id, max(usual) > 0 AS has_errors FROM since GROUP BY run_id) USING (run_id) GROUP BY run_id, span
 ), span_seconds AS MATERIALIZED (
   -- one more second follows, in which requests may be in time again
   SELECT *, unnest(range(first_second, last_second + 2))::INTEGER AS second FROM groups
