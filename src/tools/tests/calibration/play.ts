@@ -1,5 +1,5 @@
 import { createRandom } from '../../../common/random.js';
-import { START_NS, type MadeUpCapture, toNs } from '../../testing/made-up-runs.js';
+import { type MadeUpCapture, START_NS, toNs } from '../../testing/made-up-runs.js';
 import type { Truth } from './truths.js';
 
 const LATENCY_S = 0.002;
@@ -29,9 +29,21 @@ export function play(truth: Truth): { capture: MadeUpCapture; writes: number } {
   for (const [i, write] of requests.entries()) {
     if (write.kind !== 'write' || !write.isOk || (defect === 'not read back' && chosen.has(write))) continue;
     const spoiled = chosen.has(write) ? defect : undefined;
-    const found = spoiled === 'damaged' ? '"""garbage"""' : spoiled === 'lost' || spoiled === 'late and lost' ? 'null' : `${i + 1}`;
+    const found =
+      spoiled === 'damaged'
+        ? '"""garbage"""'
+        : spoiled === 'lost' || spoiled === 'late and lost'
+          ? 'null'
+          : `${i + 1}`;
     const dueS = durationS + LATE_S + 1 + i * 1e-5;
-    rows.push(rowOf(rows.length, { kind: 'read', client: 0, dueS, doneS: dueS + 1e-6, isOk: spoiled !== 'unreadable' }, i + 1, found));
+    rows.push(
+      rowOf(
+        rows.length,
+        { kind: 'read', client: 0, dueS, doneS: dueS + 1e-6, isOk: spoiled !== 'unreadable' },
+        i + 1,
+        found,
+      ),
+    );
   }
   const failed = rows.filter((row) => row.includes(',fail,')).length;
   const event = (atS: number, name: string) => `${START_NS + toNs(atS)},${name},n1,\n`;
@@ -77,14 +89,22 @@ function requestsOf(truth: Truth): Request[] {
     const outage = truth.outages.find(({ fromS, toS }) => dueS >= fromS && dueS < toS);
     const isSpared = !outage || (truth.hasBursts && (dueS - outage.fromS) % 0.5 >= 0.25);
     const isHit = !isSpared && [kind, 'both'].includes(truth.hits) && random() < truth.share;
-    const isSick = defect === 'never worked' || (defect === 'sick before' && dueS < faultS && kind === 'write');
+    const isSick =
+      defect === 'never worked' || (defect === 'sick before' && dueS < faultS && kind === 'write');
     const isOk = !isSick && random() >= truth.background && (!isHit || truth.queues);
-    return { kind, client, dueS, isOk, doneS: (isHit && isOk ? outage.toS : dueS) + LATENCY_S * (workers ? Math.min(1, (200 * workers) / perS) : 1) };
+    return {
+      kind,
+      client,
+      dueS,
+      isOk,
+      doneS:
+        (isHit && isOk ? outage.toS : dueS) + LATENCY_S * (workers ? Math.min(1, (200 * workers) / perS) : 1),
+    };
   };
   const requests: Request[] = [];
   for (let client = 0; client < (workers ?? 1); client++) {
     // a dataset counts its time from the first request
-    for (let dueS = (client / perS); dueS < durationS; ) {
+    for (let dueS = client / perS; dueS < durationS; ) {
       const request = send(dueS, client);
       requests.push(request);
       const waitS = request.doneS - dueS;
@@ -94,10 +114,16 @@ function requestsOf(truth: Truth): Request[] {
   return requests.sort((a, b) => a.dueS - b.dueS);
 }
 
-const HEADER = 'operation,attempt,client,op,key,argument,result,intended_ns,sent_ns,done_ns,outcome,reason,error,node,final\n';
+const HEADER =
+  'operation,attempt,client,op,key,argument,result,intended_ns,sent_ns,done_ns,outcome,reason,error,node,final\n';
 
 /** A write stores the number of its key. */
-function rowOf(operation: number, { kind, client, dueS, doneS, isOk }: Request, key: number, found: string): string {
+function rowOf(
+  operation: number,
+  { kind, client, dueS, doneS, isOk }: Request,
+  key: number,
+  found: string,
+): string {
   const values = kind === 'write' ? `${key},` : `,${isOk ? found : ''}`;
   const [due, done] = [Math.round(dueS * 1e9), Math.round(doneS * 1e9)];
   return `${operation},1,${client},${kind},${key},${values},${due},${due},${done},${isOk ? 'ok,,' : 'fail,busy,no leader'},,1\n`;

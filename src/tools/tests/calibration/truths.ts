@@ -67,7 +67,9 @@ export function truthOf(seed: number): Truth {
   const hitsPerS = perS * (hits === 'both' ? 1 : 0.5);
   const wanted = oneOf([0, 0, 0.01, 0.03]);
   const background = (wanted * perS * (faultS - 2)) / 2 >= MIN_SEEN_BEFORE ? wanted : 0;
-  const shares = [1, 1, 1, 1 / 2, 1 / 3, 1 / 6].filter((one) => one * hitsPerS >= MIN_HITS_PER_S && one >= 10 * background);
+  const shares = [1, 1, 1, 1 / 2, 1 / 3, 1 / 6].filter(
+    (one) => one * hitsPerS >= MIN_HITS_PER_S && one >= 10 * background,
+  );
   const share = isLate ? 1 : oneOf(shares);
   const queues = defect !== 'never back' && random() < 0.4;
   const hasBursts = !queues && share === 1 && hitsPerS >= 2 * MIN_HITS_PER_S && random() < 0.25;
@@ -77,26 +79,42 @@ export function truthOf(seed: number): Truth {
   const first = { fromS: faultS, toS: faultS + length() };
   const againS = first.toS + between(6, 8);
   const hasOutage = isLate || defect === 'never back' || random() < 0.9;
-  const outages = hasOutage ? [first, ...(random() < 0.2 ? [{ fromS: againS, toS: againS + between(2, 3) }] : [])] : [];
+  const outages = hasOutage
+    ? [first, ...(random() < 0.2 ? [{ fromS: againS, toS: againS + between(2, 3) }] : [])]
+    : [];
   const durationS = Math.ceil((outages.at(-1)?.toS ?? faultS) + between(9, 12));
   if (defect === 'never back') outages.splice(0, 2, { fromS: faultS, toS: durationS });
   const rest = { hasBursts, queues, hits, share, background, defect, writes: oneOf([1, 2, 3]) } as const;
   if (defect === 'fails at the very end')
-    return { seed, perS: Math.max(perS, 20), workers, durationS, faultS, ...rest, hasBursts: false, queues: false, share: 1, outages: [{ fromS: durationS - 2, toS: durationS }] };
+    return {
+      seed,
+      perS: Math.max(perS, 20),
+      workers,
+      durationS,
+      faultS,
+      ...rest,
+      hasBursts: false,
+      queues: false,
+      share: 1,
+      outages: [{ fromS: durationS - 2, toS: durationS }],
+    };
   return { seed, perS, workers, durationS, faultS, outages, ...rest };
 }
 
-export const lengthOf = ({ outages }: Truth): number => outages.reduce((sum, { fromS, toS }) => sum + toS - fromS, 0);
+export const lengthOf = ({ outages }: Truth): number =>
+  outages.reduce((sum, { fromS, toS }) => sum + toS - fromS, 0);
 
 /** The share of the reads, or of the writes, that were hit during the outages. */
 export const depthOf = ({ hits, share, hasBursts }: Truth, kind: 'read' | 'write'): number =>
   hits === 'both' || hits === kind ? share * (hasBursts ? 0.5 : 1) : 0;
 
 /** The mean time between two requests that are hit. Requests cannot show the edges of an outage more finely. */
-export const grainOf = (truth: Truth): number => 2 / (truth.perS * (depthOf(truth, 'read') + depthOf(truth, 'write')));
+export const grainOf = (truth: Truth): number =>
+  2 / (truth.perS * (depthOf(truth, 'read') + depthOf(truth, 'write')));
 
 /** The error that docs/method.md states for the length. */
 export function statedErrorS(truth: Truth): number {
-  const edges = (truth.hasBursts ? 0.35 : 0.1) + 12 * grainOf(truth) + (truth.background > 0 ? 3 : 0);
+  const edges =
+    0.1 / truth.share + (truth.hasBursts ? 0.25 : 0) + 12 * grainOf(truth) + (truth.background > 0 ? 3 : 0);
   return Math.max(1, truth.outages.length) * edges;
 }

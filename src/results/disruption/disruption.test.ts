@@ -1,0 +1,137 @@
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'vitest';
+import { withDataset } from '../../compat/open.js';
+import { ingest } from '../../ingest/ingest.js';
+import { subset } from '../../sharing/rewrite/subset.js';
+import { afterFile } from '../../tools/testing/after-file.js';
+import { writeFiles } from '../../tools/testing/logs.js';
+import { impactByRun } from '../derived/impacts.js';
+
+// Loads of 40 s with a fault at 10 s, lifted at 20 s. src/tools/tests/calibration has the usual shapes; these are the odd ones.
+
+type Answer = { ms: number; outcome?: string } | undefined;
+const OK = { ms: 2 };
+const FAIL = { ms: 2, outcome: 'fail' };
+const during = (s: number, from: number, to: number) => s >= from && s < to;
+
+/** Reads and writes take turns. A request without an answer has no row. */
+function openLoop(perS: number, answer: (s: number, kind: string) => Answer): string {
+  const rows = Array.from({ length: 40 * perS }, (_, i) => {
+    const kind = i % 2 ? 'write' : 'read';
+    const got = answer(i / perS, kind);
+    return got ? `${i / perS},${got.ms},${got.outcome ?? 'ok'},${kind}\n` : '';
+  });
+  return `due_s,latency_ms,outcome,kind\n${rows.join('')}`;
+}
+
+/** Of six workers, the first two write. Each pauses for 20 ms after an answer. */
+function closedLoop(answer: (s: number, worker: number) => Answer): string {
+  const rows: string[] = [];
+  for (let worker = 0; worker < 6; worker++)
+    for (let s = 0; s < 40; ) {
+      const got = answer(s, worker);
+      if (got)
+        rows.push(
+          `${s.toFixed(3)},${got.ms.toFixed(1)},${got.outcome ?? 'ok'},${worker < 2 ? 'write' : 'read'},${worker}\n`,
+        );
+      s += 0.02 + (got?.ms ?? 0) / 1000;
+    }
+  return `sent_s,latency_ms,outcome,kind,client\n${rows.join('')}`;
+}
+
+const waitUntil = (s: number, end: number) => ({ ms: 1000 * (end - s) + 2 });
+
+/** For each load: its file, how long it was disrupted, and the shares of its reads and its writes that were hit. */
+const LOADS: Record<string, [file: string, lengthS: number, reads: number, writes: number]> = {
+  refused: [openLoop(50, (s) => (during(s, 10.3, 14.6) ? FAIL : OK)), 4.3, 1, 1],
+  queued: [openLoop(50, (s) => (during(s, 10.3, 14.6) ? waitUntil(s, 14.6) : OK)), 4.3, 1, 1],
+  slow: [openLoop(50, (s) => (during(s, 10, 20) ? { ms: 3000 } : OK)), 10, 1, 1],
+  writes: [openLoop(50, (s, kind) => (kind === 'write' && during(s, 10, 20) ? FAIL : OK)), 10, 0, 1],
+  stopped: [openLoop(50, (s) => (during(s, 10.3, 16.6) ? undefined : OK)), 6.3, 1, 1],
+  'stopped-closed': [closedLoop((s) => (during(s, 10.3, 16.6) ? undefined : OK)), 6.3, 1, 1],
+  'writers-wait': [
+    closedLoop((s, worker) => (worker < 2 && during(s, 10.3, 24) ? waitUntil(s, 24) : OK)),
+    13.7,
+    0,
+    1,
+  ],
+  'a-reader-waits': [
+    closedLoop((s, worker) => (worker === 5 && during(s, 10.3, 24) ? waitUntil(s, 24) : OK)),
+    13.7,
+    1 / 6,
+    0,
+  ],
+};
+
+const folder = writeFiles(afterFile, {
+  ...Object.fromEntries(Object.entries(LOADS).map(([name, [file]]) => [`${name}.csv`, file])),
+  'probe.csv': openLoop(0.5, (s) => (during(s, 10, 20) ? FAIL : OK)),
+  'calm-probe.csv': openLoop(0.5, () => OK),
+  'just-back.csv': openLoop(50, (s) => (during(s, 10, 37) ? FAIL : OK)),
+  'back.csv': openLoop(50, (s) => (during(s, 10, 35) ? FAIL : OK)),
+  'slow-start.csv': openLoop(50, (s) => (s < 2 ? { ms: 2000 } : OK)),
+  'down-since-6.csv': openLoop(50, (s) => (during(s, 6, 12) ? FAIL : OK)),
+});
+const [data, trimmed] = [join(folder, '../data'), join(folder, '../trimmed')];
+await ingest({ paths: [folder], out: data, fault: 'crash', injectAt: 10, liftAt: 20, duration: 40 });
+const impacts = await withDataset(data, impactByRun);
+
+function assertNear(actual: number | null | undefined, expected: number, error: number): void {
+  assert.ok(
+    actual != null && Math.abs(actual - expected) <= error,
+    `expected ${expected}, received ${actual}`,
+  );
+}
+
+test.for(Object.entries(LOADS))('the length and the depth of “%s”', ([name, [, lengthS, reads, writes]]) => {
+  const run = impacts.get(name)!;
+  assertNear(run.disruption_s, lengthS, 0.1);
+  assertNear(run.reads_hit, reads, 0.1);
+  assertNear(run.writes_hit, writes, 0.1);
+  assert.deepEqual([run.healthy_before, run.recovered], [true, true]);
+});
+
+test('a probe every two seconds shows its outage, and its pauses are none', () => {
+  assertNear(impacts.get('probe')!.disruption_s, 10, 0.1);
+  assert.deepEqual(
+    [impacts.get('calm-probe')!.disruption_s, impacts.get('calm-probe')!.recovered],
+    [0, true],
+  );
+});
+
+test('a disruption that ends with the lift lasted until then', () => {
+  assert.deepEqual(
+    ['writes', 'refused', 'writers-wait'].map((name) => impacts.get(name)!.until_lift),
+    [true, false, false],
+  );
+});
+
+test('service is back after five good seconds, and not after three', () => {
+  assertNear(impacts.get('back')!.back_s, 25, 0.1);
+  assert.deepEqual([impacts.get('just-back')!.recovered, impacts.get('just-back')!.back_s], [false, null]);
+});
+
+test('the last seconds before the fault decide whether service was healthy', () => {
+  assert.deepEqual(
+    ['slow-start', 'down-since-6'].map((name) => impacts.get(name)!.healthy_before),
+    [true, false],
+  );
+});
+
+test('an older dataset without requests tells the length from its seconds', async () => {
+  await subset(data, trimmed, { withoutOperations: true });
+  const stored = join(trimmed, 'results/impact.csv');
+  writeFileSync(stored, `run_id,definition\n${[...impacts.keys()].map((id) => `${id},1\n`).join('')}`);
+  const fromSeconds = await withDataset(trimmed, impactByRun);
+  for (const [name, error] of Object.entries({
+    refused: 0.1,
+    writes: 0.1,
+    stopped: 0.1,
+    queued: 1.1,
+    'writers-wait': 1,
+  }))
+    assertNear(fromSeconds.get(name)!.disruption_s, LOADS[name]![1], error);
+  assertNear(fromSeconds.get('writes')!.writes_hit, 1, 0.05);
+});
