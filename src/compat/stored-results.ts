@@ -8,8 +8,9 @@ import { RESULTS } from '../results/index.js';
 import { createEstimates } from '../results/store/estimates.js';
 import { RESULT_TABLES } from '../results/store/tables.js';
 import { declareFormerResults, FORMER_RESULTS } from './former-results.js';
+import { completedImpactSql, declareDisruptionOfSeconds } from './impact-1.js';
 import { defineResultsOfFormat1 } from './results-1.js';
-import { completedImpactSql, storedSql, TRANSLATED_VERSION, translatedSql } from './translated.js';
+import { storedSql, TRANSLATED_VERSION, translatedSql } from './translated.js';
 
 /** The full name finds all runs, even if a temporary table hides those of other databases. */
 const RUNS_WITHOUT_REQUESTS = `memory.main.runs WHERE status <> 'failed'
@@ -41,13 +42,16 @@ export function declareStoredResults(catalog: Catalog, folder: string, format: n
     // Runs with requests get freshly computed rows, and the other runs keep their stored rows.
     if (isStored(result) && mayMixVersions && !(hasNewTables && isCurrent))
       return `${computed} UNION ALL BY NAME ${stored} WHERE run_id NOT IN (SELECT run_id FROM requests)`;
-    if (result === RESULTS.impact && isStored(result) && !isCurrent) return completedImpactSql(computed);
+    if (result === RESULTS.impact && !isCurrent) return completedImpactSql(computed);
     if (isCurrent || (isStored(result) && from === 'requests' && (await lacksRequests()))) return stored;
-    if (from === 'samples' || result.worksWithoutRequests || !(await lacksRequests())) return computed;
+    if (from === 'samples' || !(await lacksRequests())) return computed;
     // in format 1, `translated` only has the runs whose requests were left out of the dataset, so the other runs are computed
     return format > 1 ? translated : `${translated} UNION ALL BY NAME ${computed}`;
   };
-  for (const result of RESULT_TABLES) catalog.declareView(result.name, () => sourceOf(result));
+  for (const result of RESULT_TABLES) {
+    if (result === RESULTS.impact) declareDisruptionOfSeconds(catalog);
+    catalog.declareView(result.name, () => sourceOf(result));
+  }
   declareFormerResults(catalog, async (result) => !hasNewTables && isStored(result) && lacksRequests());
   declareEstimates(catalog, folder);
 }

@@ -26,13 +26,6 @@ const correctRecovery = (stored: string) => `
   SELECT r.* REPLACE (c.leader_lost_s AS leader_lost_s, c.new_leader_s AS new_leader_s, if(definition = 2, 3, definition) AS definition)
   FROM (${correctLongestWait(stored)}) r LEFT JOIN (${LEADER_CHANGES_SQL}) c USING (run_id)`;
 
-/** Returns SQL for `impact` by today's rules. What takes requests to compute stays as it was stored, for the runs that lack theirs. */
-export function completedImpactSql(computed: string): string {
-  const kept = ['longest_gap_s', 'lost_writes', 'unverified_writes', 'verified_writes'];
-  return `SELECT c.* REPLACE (${kept.map((name) => `coalesce(c.${name}, s.${name}) AS ${name}`).join(', ')})
-    FROM (${computed}) c LEFT JOIN stored_impact s USING (run_id)`;
-}
-
 /** Returns SQL for stored rows of which some are not of the current version, with the corrections that need no requests. */
 export function storedSql({ name }: Result): string {
   return name === 'recovery' ? correctRecovery('FROM stored_recovery') : `FROM stored_${name}`;

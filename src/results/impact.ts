@@ -2,7 +2,7 @@ import { boolean, double } from '../dataset/schema.js';
 import { GAPS } from './core/gaps.js';
 import { LATE_SECONDS_SQL } from './core/late-seconds.js';
 import { amount, count, result } from './core/result.js';
-import { DISRUPTION_SQL } from './disruption/disruption.js';
+import { DISRUPTION } from './disruption/disruption.js';
 
 /** How long clients were without service, and what they lost. Where requests are not stored, it does with the other results. */
 export const impact = result({
@@ -74,7 +74,7 @@ export const impact = result({
       'Writes that may have been acknowledged after their deadline, which the load of a stack did not record up to release 0.3.0',
     ),
   ],
-  digests: [GAPS],
+  digests: [GAPS, DISRUPTION],
   perRun: `
     WITH late AS (
       SELECT run_id, sum(late_share * length_s) AS downtime_s, sum(offered - ok) AS failed,
@@ -88,7 +88,7 @@ export const impact = result({
       failover_s, failed, in_doubt, lost_writes, unverified_writes, verified_writes, unreadable_writes, abandoned_writes,
       -- the oldest datasets have no \`seconds\`, and only tell whether the outage ended
       disruption.* EXCLUDE (run_id) REPLACE (coalesce(disruption.recovered, recovery.recovered) AS recovered)
-    FROM runs LEFT JOIN late USING (run_id) LEFT JOIN recovery USING (run_id) LEFT JOIN (${DISRUPTION_SQL}) disruption USING (run_id)
+    FROM runs LEFT JOIN late USING (run_id) LEFT JOIN recovery USING (run_id) LEFT JOIN digest_disruption disruption USING (run_id)
       LEFT JOIN without_fault USING (run_id) LEFT JOIN digest_leaders USING (run_id) LEFT JOIN digest_writes USING (run_id)
     WHERE status <> 'failed'`,
 });

@@ -121,7 +121,7 @@ test('the last seconds before the fault decide whether service was healthy', () 
 });
 
 test('an older dataset without requests tells the length from its seconds', async () => {
-  await subset(data, trimmed, { withoutOperations: true });
+  await subset(data, trimmed, { operationsOfTrials: 0 });
   const stored = join(trimmed, 'results/impact.csv');
   writeFileSync(stored, `run_id,definition\n${[...impacts.keys()].map((id) => `${id},1\n`).join('')}`);
   const fromSeconds = await withDataset(trimmed, impactByRun);

@@ -1,67 +1,119 @@
+import { groupBy } from '../../common/group.js';
 import { OWN_WORKLOAD } from '../../vocabulary/workloads.js';
-import { isTooLate } from './bad-seconds.js';
-import { BACK_FOR_S, MAX_LATE_SHARE } from './rules.js';
-import { SPANS_SQL } from './spans.js';
+import { type Digest, digestColumns } from '../core/digest.js';
+import { gapsOf } from '../core/gaps.js';
+import { sumOf } from '../core/interval.js';
+import { type Before, beforeFault } from './before.js';
+import { type Cell, cellsOf, type Load } from './load.js';
+import { BACK_FOR_S, IN_TIME_S, isTooLate, MAX_LATE_SHARE, tallyOf } from './rules.js';
+import { type Span, spansOf } from './spans.js';
+import { stretchesOf } from './stretches.js';
 
-/** A disruption that ends at most this long after its fault was lifted has lasted until then. */
-const LIFT_TAKES_S = 2;
+/** A disruption that ends in this time around the lift of its fault has lasted until then. */
+const AROUND_LIFT_S = [-0.5, 2] as const;
 
-/** The share of a kind that was hit in a span. The requests that a closed loop did not send while it waited count too. */
-const HITS = `hits AS MATERIALIZED (
-  SELECT run_id, span, kind, to_s - from_s AS length_s, greatest(late / nullif(n, 0), waited) AS share, n
-  FROM spans JOIN (SELECT DISTINCT run_id, kind FROM since WHERE n > 0 UNION SELECT run_id, kind FROM before WHERE usual <= 0.5) USING (run_id)
-    LEFT JOIN counts USING (run_id, span, kind) LEFT JOIN (
-      SELECT run_id, span, kind, sum(share) / greatest(any_value(last_second - first_second), count(*)) AS waited FROM (
-        SELECT run_id, span, second, first_second, last_second, kinds.kind, max(share) AS share
-        FROM waits JOIN span_seconds USING (run_id, second) JOIN (SELECT DISTINCT run_id, kind FROM cells) kinds USING (run_id)
-        WHERE coalesce(waits.kind = kinds.kind, true) GROUP BY ALL
-      ) GROUP BY ALL
-    ) USING (run_id, span, kind)
-)`;
+/** The columns of `impact` that tell for how long a run was disrupted, and how deeply. */
+export const DISRUPTION: Digest<{ workers: number | null }> = {
+  name: 'digest_disruption',
+  columns: digestColumns({
+    disruption_s: 'DOUBLE',
+    reads_hit: 'DOUBLE',
+    writes_hit: 'DOUBLE',
+    requests_hit: 'DOUBLE',
+    longest_down_s: 'DOUBLE',
+    back_s: 'DOUBLE',
+    recovered: 'BOOLEAN',
+    healthy_before: 'BOOLEAN',
+    until_lift: 'BOOLEAN',
+  }),
+  inputs: 'SELECT run_id, workers::INTEGER AS workers FROM runs',
+  rowsOf(run, [input]) {
+    const toS = (ns: number | null) => (ns === null ? null : ns / 1e9);
+    const cells = cellsOf(run.kinds, run.endNs / 1e9);
+    if (cells.length === 0) return [];
+    const load: Load = {
+      durationS: run.endNs / 1e9,
+      faultS: toS(run.faultNs),
+      liftS: toS(run.liftNs),
+      isOpen: run.arrivals === 'open',
+      isOwn: run.workload === OWN_WORKLOAD,
+      workers: input?.workers ?? null,
+      cells,
+      requests: run.kinds,
+      longestGapS: () => gapsOf(run).longestNs / 1e9,
+    };
+    return [disruptionOf(load)];
+  },
+};
 
-const meanHit = (filter: string) =>
-  `sum(share * length_s) FILTER (${filter}) / sum(length_s) FILTER (share IS NOT NULL AND ${filter})`;
+/** Returns a row with the columns of `DISRUPTION`. What it lacks is not known. */
+export function disruptionOf(load: Load): object {
+  const before = beforeFault(load);
+  if (before.wasDown) return { recovered: false, healthy_before: false };
+  const cellsByKind = [...groupBy(load.cells, ({ kind }) => kind)].filter(([kind]) => before.tells(kind));
+  const since = load.cells.filter(({ second, kind }) => second >= before.fromSecond && before.tells(kind));
+  const hasErrors = cellsByKind.some(([kind]) => before.usual(kind).late > 0);
+  const spans = spansOf(load, stretchesOf(load, since, before), hasErrors);
+  const hits = cellsByKind.flatMap(([kind, cells]) => {
+    const weight = tallyOf(cells).offered;
+    return spans.flatMap((span) => {
+      const share = span.hit(kind);
+      return share === undefined
+        ? []
+        : { kind, share, lengthS: lengthOf(span), weight: weight * lengthOf(span) };
+    });
+  });
+  const meanHit = (some: typeof hits) => {
+    const total = sumOf(some.map(({ weight }) => weight));
+    return total > 0 ? round(sumOf(some.map(({ share, weight }) => share * weight)) / total) : null;
+  };
+  // whole seconds tell that a load was silent. Its longest gap tells exactly for how long
+  const gapS = spans.some(({ waits }) => waits.length > 0) ? load.longestGapS() : 0;
+  const lengthS = Math.max(sumOf(spans.map(lengthOf)), gapS > IN_TIME_S ? gapS : 0);
+  const recovered = isBack(load, since, before, spans);
+  const backS = Math.max(0, (spans.at(-1)?.toS ?? 0) - (load.faultS ?? 0));
+  return {
+    disruption_s: round(lengthS),
+    reads_hit: meanHit(hits.filter(({ kind }) => kind === 'read')),
+    writes_hit: meanHit(hits.filter(({ kind }) => kind === 'write')),
+    requests_hit: meanHit(hits),
+    longest_down_s: round(hits.reduce((most, one) => Math.max(most, one.share > 0.5 ? one.lengthS : 0), 0)),
+    back_s: recovered ? round(backS) : null,
+    recovered,
+    healthy_before: before.isHealthy,
+    until_lift: recovered && lastsUntilLift(load, backS, lengthS),
+  };
+}
+
+const lengthOf = ({ fromS, toS }: Span): number => toS - fromS;
+
+const round = (value: number): number => Number(value.toFixed(6));
 
 /**
  * The one rule for “service is back”: the last seconds of the load are good, taken together, and enough requests have passed since the last
  * disruption to show that it is over.
  */
-const NOT_BACK = `not_back AS (
-  SELECT run_id FROM since JOIN periods USING (run_id) WHERE second >= ceil(duration_s) - ${BACK_FOR_S} GROUP BY run_id, kind, usual, n_before
-  HAVING sum(late) > if(usual > 0, 2, 1) AND ${isTooLate('sum(late)', 'sum(n)', 4)}
-  UNION SELECT run_id FROM spans JOIN periods USING (run_id) LEFT JOIN depths USING (run_id)
-    LEFT JOIN (SELECT run_id, sum(n) AS sent_in_all FROM since GROUP BY run_id) USING (run_id)
-  WHERE (has_wait AND to_s > duration_s - ${BACK_FOR_S} * (1 - ${MAX_LATE_SHARE})) OR (to_s >= duration_s AND late_in_all > 1)
-    OR (late_in_all >= 5 AND sent_in_all - sent < min_proof)
-)`;
+function isBack(load: Load, since: readonly Cell[], before: Before, spans: readonly Span[]): boolean {
+  const { durationS, faultS } = load;
+  // a tool may end with its server. If its file ends with the fault, nothing shows that service was back
+  if (load.isOwn && faultS !== null && durationS - faultS < 1) return false;
+  const lastSeconds = since.filter(({ second }) => second >= Math.ceil(durationS) - BACK_FOR_S);
+  const endsBadly = [...groupBy(lastSeconds, ({ kind }) => kind)].some(([kind, cells]) => {
+    const [tally, usual] = [tallyOf(cells), before.usual(kind)];
+    // a stray error is no disruption
+    return tally.late > (usual.late > 0 ? 2 : 1) && isTooLate(tally, usual, 4);
+  });
+  const waitsLate = spans.some(
+    ({ waits, toS }) => waits.length > 0 && toS > durationS - BACK_FOR_S * (1 - MAX_LATE_SHARE),
+  );
+  const last = spans.at(-1);
+  const goesOn =
+    last !== undefined && (!last.isOver || (last.toS >= durationS && tallyOf(last.bad).late > 1));
+  return !endsBadly && !waitsLate && !goesOn;
+}
 
-/** SQL with a row for each run that has `seconds`: the columns of `impact` that tell for how long it was disrupted, and how deeply. */
-export const DISRUPTION_SQL = `
-  WITH ${SPANS_SQL}, ${HITS}, ${NOT_BACK}, lengths AS (
-    SELECT run_id, sum(to_s - from_s) AS length_s, max(to_s) AS last_s, bool_or(has_wait) AS has_wait FROM spans GROUP BY run_id
-  ), shares AS (
-    SELECT run_id, ${meanHit("kind = 'read'")} AS reads_hit, ${meanHit("kind = 'write'")} AS writes_hit,
-      sum(share * length_s * weight) / sum(length_s * weight) FILTER (share IS NOT NULL) AS requests_hit,
-      max(length_s) FILTER (share > 0.5) AS longest_down_s
-    FROM hits JOIN (SELECT run_id, kind, sum(n) AS weight FROM cells GROUP BY ALL) USING (run_id, kind) GROUP BY run_id
-  ), health AS (
-    SELECT run_id, NOT bool_or(is_sick) AND bool_or(is_served) AS is_healthy, bool_and(usual > 0.5) AS was_down FROM before GROUP BY run_id
-  ), told AS (
-    SELECT *, coalesce(was_down, false) AS is_unknown, run_id NOT IN (FROM not_back) AND NOT is_cut_short AS is_back
-    FROM (
-      -- a tool may end with its server. If its file ends with the fault, nothing shows that service was back
-      SELECT *, workload = '${OWN_WORKLOAD}' AND has_fault AND duration_s - fault_s < 1 AS is_cut_short FROM periods SEMI JOIN cells USING (run_id)
-    )
-      LEFT JOIN lengths USING (run_id) LEFT JOIN shares USING (run_id) LEFT JOIN health USING (run_id)
-      LEFT JOIN (SELECT run_id, lift_s, longest_gap_s FROM recovery) USING (run_id)
-  )
-  SELECT run_id,
-    -- whole seconds tell when a load was silent. The longest gap tells it exactly
-    if(is_unknown, NULL, round(greatest(length_s, if(has_wait AND longest_gap_s > 1, longest_gap_s, 0), 0), 6)) AS disruption_s,
-    round(reads_hit, 6) AS reads_hit, round(writes_hit, 6) AS writes_hit, round(requests_hit, 6) AS requests_hit,
-    if(is_unknown, NULL, round(coalesce(longest_down_s, 0), 6)) AS longest_down_s,
-    if(is_back AND NOT is_unknown, round(greatest(last_s - fault_s, 0), 6), NULL) AS back_s,
-    is_back AND NOT is_unknown AS recovered,
-    if(has_fault, is_healthy, NULL) AS healthy_before,
-    coalesce(is_back AND last_s - fault_s BETWEEN lift_s - 0.5 AND lift_s + ${LIFT_TAKES_S} AND length_s > lift_s / 2, false) AS until_lift
-  FROM told`;
+function lastsUntilLift({ faultS, liftS }: Load, backS: number, lengthS: number): boolean {
+  if (faultS === null || liftS === null) return false;
+  const afterLiftS = faultS + backS - liftS;
+  return afterLiftS >= AROUND_LIFT_S[0] && afterLiftS <= AROUND_LIFT_S[1] && lengthS > (liftS - faultS) / 2;
+}

@@ -11,6 +11,33 @@ export const HEALTHY = { maxLateShare: 0.1, seconds: 3 } as const;
 /** Requests without a late one among them show that a disruption was over, unless that happens by chance more often than this. */
 export const MAX_CHANCE = 0.001;
 
-/** Returns SQL for the most late requests that chance explains, among `n` of which each is late with the probability `share`. */
-export const byChance = (n: string, share: string | number, deviations: number): string =>
-  `(${n} * ${share} + ${deviations} * sqrt(${n} * ${share} * (1 - ${share})))`;
+export interface Tally {
+  readonly offered: number;
+  readonly late: number;
+}
+
+export function tallyOf(parts: readonly Tally[]): Tally {
+  return parts.reduce(
+    (sum, one) => ({ offered: sum.offered + one.offered, late: sum.late + one.late }),
+    NONE,
+  );
+}
+
+export const NONE: Tally = { offered: 0, late: 0 };
+
+export const shareOf = ({ offered, late }: Tally): number => (offered > 0 ? late / offered : 0);
+
+/**
+ * Returns how many of `offered` requests may be late by the errors that also came `before` the fault. Both counts vary by chance, which
+ * `deviations` allows for. It stays well below all requests, so that a full outage is never excused.
+ */
+export function usualLate(offered: number, before: Tally, deviations: number): number {
+  const share = shareOf(before);
+  if (share === 0) return 0;
+  const deviation = Math.sqrt(offered * share * (1 - share) * (1 + offered / before.offered));
+  return Math.min(offered * share + deviations * deviation, (offered * (1 + share)) / 2);
+}
+
+export function isTooLate({ offered, late }: Tally, before: Tally, deviations: number): boolean {
+  return late > offered * MAX_LATE_SHARE + usualLate(offered, before, deviations) + 1e-9;
+}

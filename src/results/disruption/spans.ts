@@ -1,78 +1,127 @@
-import { BAD_SECONDS_SQL } from './bad-seconds.js';
-import { IN_TIME_S, MAX_CHANCE } from './rules.js';
+import { groupBy } from '../../common/group.js';
+import { spanOf } from '../core/digest.js';
+import { type Cell, isInTime, type Load } from './load.js';
+import { NONE, shareOf, tallyOf } from './rules.js';
+import type { Stretch } from './stretches.js';
+
+/** A time in which a run was disrupted, in s from the start of its load. */
+export interface Span extends Stretch {
+  readonly fromS: number;
+  readonly toS: number;
+  /** The share of a kind that was hit. Undefined if none of it was due. */
+  hit(kind: string): number | undefined;
+}
+
+/** The requests of a stretch from its first late one to its last, and when the next one of that kind was answered in time. */
+interface Counts {
+  readonly firstS: number;
+  readonly lastS: number;
+  readonly lastKind: string;
+  readonly byKind: Map<string, { offered: number; late: number }>;
+  resumedS?: number;
+}
 
 /**
- * Where few requests are sent and only some fail, seconds pass without a failure by chance. `min_proof` is the number of good requests that
- * it takes to rule this out. `sent` counts the requests of a run up to the end of a second.
+ * A span begins when its first late request was due. It ends when the next request after its last late one is answered, so that a queue and
+ * a refusal of the same length are told alike.
+ * @param hasErrors whether some requests fail all the time, so that the first and the last late one need not be the fault's
  */
-const PROOF = `totals AS MATERIALIZED (
-  SELECT run_id, second, sum(n) AS n, sum(late) AS late, sum(sum(n)) OVER (PARTITION BY run_id ORDER BY second) AS sent FROM since GROUP BY run_id, second
-), depths AS MATERIALIZED (
-  SELECT run_id, sum(late) AS late_in_all, sum(late) / sum(n) AS depth, if(depth >= 1, 1, ln(${MAX_CHANCE}) / ln(1 - depth)) AS min_proof
-  FROM totals SEMI JOIN bad_cells USING (run_id, second) GROUP BY run_id
-)`;
+export function spansOf(load: Load, stretches: readonly Stretch[], hasErrors: boolean): Span[] {
+  const counts = stretches.map((stretch) => lateRangeOf(stretch, hasErrors));
+  countRequests(load, stretches, counts);
+  const gapS = ((load.cells.at(-1)?.second ?? 0) + 1) / tallyOf(load.cells).offered;
+  return stretches.map((stretch, i) => {
+    const { firstSecond, lastSecond, bad, waits } = stretch;
+    const count = counts[i];
+    const [firstPart, lastPart] = edgeParts(stretch);
+    const fromS = count && count.firstS < firstSecond + 1 ? count.firstS : firstSecond + 1 - firstPart;
+    const isOpenEnded = count?.resumedS === undefined && lastSecond + 1 >= load.durationS;
+    const ends = [
+      count ? (count.resumedS ?? count.lastS + gapS) : Math.max(lastSecond + lastPart, fromS + firstPart),
+      ...bad.map(({ queuedUntilS = 0 }) => queuedUntilS),
+      ...waits.map(({ second, untilS }) => untilS ?? second + 1),
+    ];
+    const toS = isOpenEnded ? load.durationS : Math.min(load.durationS, maxOf(ends));
+    return { ...stretch, fromS, toS, hit: (kind) => hitOf(stretch, count, kind) };
+  });
+}
 
-/** Bad seconds join across one good second, and across good seconds that prove nothing. */
-const GROUPS = `grouped AS MATERIALIZED (
-  SELECT *, sum(is_first::INTEGER) OVER (PARTITION BY run_id ORDER BY second) AS span FROM (
-    SELECT bad.*, coalesce(sent, 0) AS sent_so_far, coalesce(
-      bad.second - lag(bad.second) OVER run > 2
-      AND sent_so_far - if(totals.second = bad.second, n, 0) - lag(sent_so_far) OVER run >= coalesce(min_proof, 0), true) AS is_first
-    FROM bad_seconds bad ASOF LEFT JOIN totals ON bad.run_id = totals.run_id AND bad.second >= totals.second
-      LEFT JOIN depths ON bad.run_id = depths.run_id
-    WINDOW run AS (PARTITION BY bad.run_id ORDER BY bad.second)
-  )
-), groups AS MATERIALIZED (
-  SELECT run_id, span, min(second) AS first_second, max(second) AS last_second,
-    arg_max(last_kind, last_s) AS last_kind, max(until_s) AS until_s, bool_or(has_wait) AS has_wait, max(sent_so_far) AS sent,
-    max(second) FILTER (is_silent) + 1 AS silent_until_s,
-    -- the seconds at the edges count by how bad they are beside the worst, if requests are not stored, or if some fail all the time
-    if(max(second) - min(second) < 2, 1, max(share)) AS worst, arg_min(share, second) / worst AS first_part, arg_max(share, second) / worst AS last_part,
-    bool_or(has_errors) AND NOT bool_or(has_wait) AND max(second) - min(second) >= 2 AND count(first_s) > 0 AS is_blurred,
-    if(is_blurred, greatest(min(first_s), min(second) + 1 - first_part), min(first_s)) AS first_s,
-    if(is_blurred, least(max(last_s), max(second) + last_part), max(last_s)) AS last_s
-  FROM grouped LEFT JOIN (SELECT run_id, max(usual) > 0 AS has_errors FROM since GROUP BY run_id) USING (run_id) GROUP BY run_id, span
-), span_seconds AS MATERIALIZED (
-  -- one more second follows, in which requests may be in time again
-  SELECT *, unnest(range(first_second, last_second + 2))::INTEGER AS second FROM groups
-)`;
+/** Unlike `Math.max`, it takes as many values as a run of days has seconds. */
+const maxOf = (values: readonly number[]): number => values.reduce((a, b) => Math.max(a, b), -Infinity);
 
-/**
- * `counts` has the reads and the writes from the first late request of a span to its last, and when the first request after that one was
- * answered in time. Without stored requests, it has those of the span's seconds, but for the edges of a long span.
- */
-const COUNTS = `counts AS MATERIALIZED (
-  SELECT run_id, span, kind, count(*) FILTER (due_s <= last_s) AS n, count(*) FILTER (due_s <= last_s AND NOT is_in_time) AS late,
-    min(done_s) FILTER (due_s > last_s AND is_in_time AND kind = last_kind) AS resumed_s
-  FROM (
-    SELECT run_id, kind, (due_ns - start_ns) / 1e9 AS due_s, (done_ns - start_ns) / 1e9 AS done_s, floor(due_s)::INTEGER AS second,
-      outcome = 'ok' AND coalesce(done_ns - due_ns <= ${IN_TIME_S * 1e9}, true) AS is_in_time
-    FROM requests JOIN (FROM periods SEMI JOIN groups USING (run_id)) USING (run_id)
-  ) JOIN span_seconds USING (run_id, second) WHERE due_s >= first_s GROUP BY ALL
-  UNION ALL
-  SELECT run_id, span, kind, sum(n), sum(late), NULL FROM since JOIN span_seconds USING (run_id, second)
-  WHERE span_seconds.first_s IS NULL AND second <= last_second AND (last_second - first_second < 2 OR second NOT IN (first_second, last_second))
-  GROUP BY ALL
-)`;
+/** Returns how much of its first and of its last second a stretch fills, judged by how bad they are beside the worst. */
+function edgeParts({ firstSecond, lastSecond, bad, waits }: Stretch): [number, number] {
+  const shares = [...bad.map((cell) => ({ second: cell.second, share: shareOf(cell) })), ...waits];
+  const worstOf = (some: typeof shares) => maxOf(some.map(({ share }) => share));
+  const worst = lastSecond - firstSecond < 2 ? 1 : worstOf(shares);
+  const part = (edge: number) => worstOf(shares.filter(({ second }) => second === edge)) / worst;
+  return [part(firstSecond), part(lastSecond)];
+}
 
-/**
- * Common table expressions that end with `spans`: the times in which a run was disrupted. A span begins when its first late request was due.
- * It ends when the next request after its last late one is answered, so that a queue and a refusal of the same length are told alike.
- */
-export const SPANS_SQL = `${BAD_SECONDS_SQL}, ${PROOF}, ${GROUPS}, ${COUNTS}, spans AS MATERIALIZED (
-  SELECT run_id, span, first_second, last_second, has_wait, sent,
-    coalesce(if(first_s < first_second + 1, first_s, NULL), if(has_wait AND NOT first_part < 1, first_second, first_second + 1 - first_part)) AS from_s,
-    least(duration_s, greatest(
-      from_s + if(first_s IS NULL, least(first_part, 1), 0), until_s, silent_until_s,
-      coalesce(resumed_s, last_s + gap_s, last_second + last_part),
-      if(resumed_s IS NULL AND last_second + 1 >= duration_s, duration_s, NULL)
-    )) AS to_s
-  FROM groups JOIN periods USING (run_id)
-    LEFT JOIN (SELECT run_id, span, min(resumed_s) AS resumed_s FROM counts GROUP BY ALL) USING (run_id, span)
-    JOIN (SELECT run_id, (max(second) + 1) / sum(n) AS gap_s FROM cells GROUP BY run_id) USING (run_id)
-  -- among errors that also came before the fault, a few bad seconds are chance
-  WHERE has_wait OR (run_id, span) IN (
-    SELECT (run_id, span) FROM since JOIN span_seconds USING (run_id, second) WHERE second <= last_second GROUP BY run_id, span, kind, usual, n_before
-    HAVING sum(late) > if(usual = 0, 0, 2 + least(sum(n) * (1 + usual) / 2, sum(n) * usual + 4 * sqrt(sum(n) * usual * (1 + sum(n) / n_before))))
-  )
-)`;
+function lateRangeOf(stretch: Stretch, hasErrors: boolean): Counts | undefined {
+  const { firstSecond, lastSecond, bad, waits } = stretch;
+  const timed = bad.filter((cell): cell is Required<Cell> => cell.lastS !== undefined);
+  if (timed.length === 0) return undefined;
+  const last = timed.reduce((a, b) => (b.lastS > a.lastS ? b : a));
+  const firstS = -maxOf(timed.map((cell) => -cell.firstS));
+  const [firstPart, lastPart] =
+    hasErrors && waits.length === 0 && lastSecond - firstSecond >= 2 ? edgeParts(stretch) : [1, 1];
+  return {
+    firstS: Math.max(firstS, firstSecond + 1 - firstPart),
+    lastS: Math.min(last.lastS, lastSecond + lastPart),
+    lastKind: last.kind,
+    byKind: new Map(),
+  };
+}
+
+function countRequests(
+  { requests }: Load,
+  stretches: readonly Stretch[],
+  all: readonly (Counts | undefined)[],
+): void {
+  const bySecond = new Map<number, Counts | undefined>();
+  // in the second after a stretch, requests may be in time again
+  for (const [i, { firstSecond, lastSecond }] of stretches.entries())
+    for (let second = firstSecond; second <= lastSecond + 1; second++) bySecond.set(second, all[i]);
+  if (bySecond.size === 0) return;
+  for (const arrays of requests) {
+    const { kind, length, due, done } = arrays;
+    for (const counts of all) counts?.byKind.set(kind, { ...NONE });
+    for (let i = 0; i < length; i++) {
+      const counts = bySecond.get(spanOf(due[i]!, 1e9));
+      const dueS = due[i]! / 1e9;
+      if (!counts || dueS < counts.firstS) continue;
+      if (dueS <= counts.lastS) {
+        const tally = counts.byKind.get(kind)!;
+        tally.offered++;
+        if (!isInTime(arrays, i)) tally.late++;
+      } else if (
+        kind === counts.lastKind &&
+        isInTime(arrays, i) &&
+        done[i]! / 1e9 < (counts.resumedS ?? Infinity)
+      )
+        counts.resumedS = done[i]! / 1e9;
+    }
+  }
+}
+
+/** The requests that a load did not send while it waited count too. */
+function hitOf(
+  { firstSecond, lastSecond, cells, waits }: Stretch,
+  counts: Counts | undefined,
+  kind: string,
+): number | undefined {
+  const isInside = ({ second }: Cell) =>
+    lastSecond - firstSecond < 2 || (second > firstSecond && second < lastSecond);
+  const sent =
+    counts?.byKind.get(kind) ?? tallyOf(cells.filter((cell) => cell.kind === kind && isInside(cell)));
+  const waited = [
+    ...groupBy(
+      waits.filter((one) => (one.kind ?? kind) === kind),
+      ({ second }) => second,
+    ).values(),
+  ];
+  if (sent.offered === 0 && waited.length === 0) return undefined;
+  const missing = waited.reduce((sum, same) => sum + maxOf(same.map(({ share }) => share)), 0);
+  return Math.max(shareOf(sent), missing / Math.max(1, lastSecond - firstSecond, waited.length));
+}
