@@ -8,6 +8,8 @@ export interface LoadConfig {
   readonly final_timeout_ms?: number;
   /** How long the final reads wait in all for values that are missing. The Go client does not have this field. */
   readonly final_catch_up_ms?: number;
+  /** For how long all requests must succeed before the load begins, and how long it waits for that. Nor does the Go client have this one. */
+  readonly warm_up?: { readonly healthy_ms: number; readonly timeout_ms: number };
   /** The number of final reads at a time. */
   readonly connections: number;
   readonly setup?: { readonly timeout_ms: number };

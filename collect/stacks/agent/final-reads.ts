@@ -4,7 +4,7 @@ import { connectUntil } from './connect-until.js';
 import type { Reply } from './recorder.js';
 import type { Sender } from './sender.js';
 import { LATE, sleep, within } from './time.js';
-import { errorText } from './values.js';
+import type { WrittenKeys } from './written-keys.js';
 
 /** The time-out of a final read, so that a node that hangs leaves time to ask another. A connection is replaced after so long without a success. */
 export const FINAL_STEP_MS = 3000;
@@ -16,28 +16,26 @@ const CATCH_UP_SHARES = [0.05, 0.15, 0.3, 0.5];
 /**
  * Makes the reads that find lost writes, and repeats each as a new operation until it succeeds or the time is up. It connects anew, because
  * the connection of the load may lead to a deposed leader, which still shows the writes that it lost.
- * @param written the keys to read, each with its highest acknowledged value
  */
 export async function makeFinalReads(
   stack: Stack,
   config: LoadConfig,
   sender: Sender,
-  written: ReadonlyMap<number, number>,
+  written: WrittenKeys,
 ): Promise<void> {
   const verifier = stack.connectToVerify ? { ...stack, connect: () => stack.connectToVerify!() } : stack;
   let deadline = performance.now() + (config.final_timeout_ms || config.drain_ms);
   const timeLeft = () => deadline - performance.now();
-  let connection: Promise<Connection | undefined> | undefined;
+  let connection: Promise<Connection | Error> | undefined;
   let workedAt = 0;
   const reconnect = async () => {
     workedAt = Infinity;
-    const made = await connectUntil(verifier, deadline).catch((error) => {
-      console.error(`final reads: ${errorText(error)}`);
-      return undefined;
-    });
+    const made = await connectUntil(verifier, deadline).catch((error: Error) => error);
     workedAt = performance.now();
     return made;
   };
+  const read = (through: Connection, key: number) =>
+    new Promise<Reply>((end) => sender.send(through, { key }, performance.now(), end));
 
   /** Reads all keys, and returns those that lack their value. */
   const readAll = async (keys: readonly number[]) => {
@@ -49,13 +47,11 @@ export async function makeFinalReads(
         const key = queue[next++]!;
         connection ??= reconnect();
         const current = await connection;
-        if (!current || timeLeft() <= 0) return;
-        const reply = await new Promise<Reply>((end) =>
-          sender.send(current, { key }, performance.now(), end),
-        );
+        if (current instanceof Error || timeLeft() <= 0) return;
+        const reply = await read(current, key);
         if (reply.error === undefined) {
           workedAt = Math.max(workedAt, performance.now());
-          if (Number(reply.found) < written.get(key)!) missing.push(key);
+          if (written.isMissing(key, reply.found)) missing.push(key);
           continue;
         }
         queue.push(key);
@@ -66,15 +62,29 @@ export async function makeFinalReads(
     const workers = Promise.all(Array.from({ length: config.connections }, work));
     // a timer may fire a little early, and no read must be sent after the last row
     if ((await within(timeLeft(), workers)) === LATE) deadline = 0;
+    // only a read can bring the error of `connect` into the dataset
+    const last = await connection;
+    if (last instanceof Error) await read(refusing(last), queue[next - 1]!);
     return missing;
   };
 
-  let missing = await readAll([...written.keys()].sort((a, b) => a - b));
-  // a replica may still be catching up. A write only counts as lost if the last read of its key lacks it
-  for (const share of CATCH_UP_SHARES) {
-    const pauseMs = share * (config.final_catch_up_ms ?? CATCH_UP_MS);
-    if (missing.length === 0 || pauseMs >= timeLeft()) return;
-    await sleep(pauseMs);
-    missing = await readAll(missing);
-  }
+  /** A replica may still be catching up. A write only counts as lost if the last read of its key lacks it. */
+  const verify = async (keys: readonly number[]) => {
+    let missing = await readAll(keys);
+    for (const share of CATCH_UP_SHARES) {
+      const pauseMs = share * (config.final_catch_up_ms ?? CATCH_UP_MS);
+      if (missing.length === 0 || pauseMs >= timeLeft()) return;
+      await sleep(pauseMs);
+      missing = await readAll(missing);
+    }
+  };
+
+  // a write that is acknowledged meanwhile needs a read that comes after it
+  for (let keys = written.takeUnread(); keys.length > 0 && timeLeft() > 0; keys = written.takeUnread())
+    await verify(keys);
+}
+
+function refusing(error: Error): Connection {
+  const refuse = () => Promise.reject(error);
+  return { read: refuse, write: refuse };
 }

@@ -1,6 +1,7 @@
 import { createRandom } from '../../../src/common/random.js';
 import type { LoadConfig, OpenLoop } from './config.js';
 import { valueTexts } from './values.js';
+import { WrittenKeys } from './written-keys.js';
 
 export interface Operation {
   readonly key: number;
@@ -10,8 +11,8 @@ export interface Operation {
 
 /** Makes operations like collect/client/generate.go, and remembers where the writes went. */
 export class Generator {
-  /** Has each key that a write may have changed, with its highest acknowledged value, or 0. Only filled for final reads. */
-  readonly written = new Map<number, number>();
+  /** Only filled for final reads. */
+  readonly written = new WrittenKeys();
   /** With fresh keys: has the key of the last acknowledged write of each slot, which is the register that was chosen. */
   private readonly latest = new Map<number, number>();
   private readonly random: () => number;
@@ -43,12 +44,11 @@ export class Generator {
     return { key: this.config.keys.fresh ? this.nextFreshKey++ : slot, write: { value, text, slot } };
   }
 
-  /** Takes note of an operation that was sent. */
+  /** Takes note of an operation that was sent, and again if it is acknowledged late. */
   update({ key, write }: Operation, isOk: boolean): void {
     if (!write) return;
     if (isOk && this.config.keys.fresh) this.latest.set(write.slot, key);
-    if (this.config.final_reads)
-      this.written.set(key, Math.max(this.written.get(key) ?? 0, isOk ? write.value : 0));
+    if (this.config.final_reads) this.written.update(key, write.value, isOk);
   }
 }
 

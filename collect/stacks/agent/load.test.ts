@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { EventEmitter, once } from 'node:events';
 import { parse } from 'csv-parse/sync';
 import { type TestContext, test } from 'vitest';
 import { temporaryFolder } from '../../../src/tools/testing/made-up-runs.js';
@@ -59,8 +60,14 @@ test('a driver that blocks the process shows in the lag', async (t) => {
   assert.ok(median > 90e6 && p99 > 190e6 && max > 190e6, JSON.stringify(report.dispatch_lag_ns));
 });
 
-test('a request that hangs is unknown after its deadline, and keeps its place', async (t) => {
-  const config = loadConfig({ settings: { operation_timeout_s: 0.01 } });
+test.for([
+  ['read', 'not answered by its deadline'],
+  ['write', 'not answered by the end of the run'],
+] as const)('a %s that hangs is unknown, and keeps its place', async ([kind, text], t) => {
+  const config = {
+    ...loadConfig({ settings: { operation_timeout_s: 0.01, mix: { [kind]: 1 } } }),
+    drain_ms: 50,
+  };
   const arrivals = { kind: 'open', rate_per_s: 1000, spacing: 'uniform', in_flight: 5 } as const;
   const { rows, report } = await load(
     t,
@@ -72,7 +79,7 @@ test('a request that hangs is unknown after its deadline, and keeps its place', 
     rows
       .filter(({ outcome }) => outcome === 'unknown')
       .map(({ client, done_ns, error }) => [client, done_ns, error]),
-    ['0', '1', '2', '3', '4'].map((client) => [client, '', 'not answered by its deadline']),
+    ['0', '1', '2', '3', '4'].map((client) => [client, '', text]),
   );
 });
 
@@ -87,8 +94,84 @@ test('without a deadline, the workers of a closed loop wait until the drain is o
     config,
   );
   const errors = rows.filter(({ op }) => op === 'write').map(({ error }) => error);
-  assert.deepEqual(errors, Array(4).fill('not answered by the end of the load'));
+  assert.deepEqual(errors, Array(4).fill('not answered by the end of the run'));
   assert.equal(report.dispatch_lag_ns, undefined);
+});
+
+test('a write that is acknowledged late is ok at its true time, and a later read checks it', async (t) => {
+  const moments = new EventEmitter();
+  const settled = sleep(600);
+  // the store drops the writes 1 to 3, and acknowledges them after their deadline, while the cluster settles, and after the key has been read
+  const acknowledgements = [() => sleep(60), () => settled, () => once(moments, 'reading')];
+  const acknowledgedAt: number[] = [];
+  const stack = memoryStack((store) => ({
+    async write(key, value) {
+      const index = Number(value) - 1;
+      await (acknowledgements[index]?.() ?? store.set(key, value));
+      acknowledgedAt[index] = performance.now();
+    },
+    async read(key) {
+      await sleep(1);
+      if (key === 'k29') moments.emit('reading');
+      return store.get(key);
+    },
+  }));
+  const settings = { ...VERIFY, keys: 10, operation_timeout_s: 0.02 };
+  const config = { ...loadConfig({ settings }), drain_ms: 100, final_catch_up_ms: 0 };
+  const { rows } = await load(t, stack, config, { settled });
+  for (const i of [0, 1, 2]) {
+    const write = rows.find(({ argument }) => argument === String(i + 1))!;
+    const lastRead = rows.findLast(({ op, key }) => op === 'read' && key === write.key)!;
+    assert.deepEqual([write.outcome, lastRead.result], ['ok', 'null']);
+    assert.ok(Number(write.done_ns) / 1e6 >= acknowledgedAt[i]!);
+    assert.ok(Number(lastRead.intended_ns) > Number(write.done_ns), `write ${i + 1}`);
+  }
+});
+
+test('the worker of a closed loop moves on at the deadline of a write', async (t) => {
+  const settings = { operation_timeout_s: 0.01, mix: { write: 1 } };
+  const config = loadConfig({ ratePerS: null, workers: 1, durationS: 0.5, settings });
+  const { report } = await load(
+    t,
+    memoryStack(() => ({ write: () => sleep(600) })),
+    config,
+  );
+  assert.ok(
+    report.totals.ok > 1 && report.totals.ok === report.totals.offered,
+    JSON.stringify(report.totals),
+  );
+});
+
+test('the load begins after a healthy time, whose requests are not recorded', async (t) => {
+  let [calls, failedAt] = [0, 0];
+  const stack = memoryStack((store) => ({
+    async write(key, value) {
+      if (![1, 3].includes(++calls)) return store.set(key, value);
+      failedAt = performance.now();
+      throw new Error('warming up');
+    },
+  }));
+  const config = { ...loadConfig(), warm_up: { healthy_ms: 300, timeout_ms: 60_000 } };
+  const { report } = await load(t, stack, config);
+  assert.ok(calls > 3 && report.started_ns / 1e6 >= failedAt + 300);
+  assert.deepEqual(report.totals, { offered: 100, ok: 100, fail: 0, unknown: 0, dropped: 0 });
+});
+
+test.for([
+  ['refuses', () => Promise.reject(new Error('no backend')), /no fault was injected.*"no backend".*setUp/],
+  ['hangs', never, /no fault was injected.*"not answered within 1 s"/],
+] as const)('a load does not begin on a stack that %s', async ([, read, message], t) => {
+  const config = { ...loadConfig(), warm_up: { healthy_ms: 100, timeout_ms: 200 } };
+  const announce = () => assert.fail('the load has begun');
+  await assert.rejects(
+    load(
+      t,
+      memoryStack(() => ({ read })),
+      config,
+      { announce },
+    ),
+    message,
+  );
 });
 
 test('an error is unknown, is not retried, and becomes one line without secrets', async (t) => {
@@ -174,6 +257,31 @@ test('final reads end when their time is up', async (t) => {
   assert.deepEqual(report.totals, { offered: 104, ok: 100, fail: 0, unknown: 4, dropped: 0 });
   assert.equal(rows.length, 104);
 });
+
+test('if the final reads cannot connect, a failed read tells why', async (t) => {
+  const stack = { ...memoryStack(), connectToVerify: () => Promise.reject(new Error('stream not found')) };
+  const { finalRows } = await load(t, stack, { ...loadConfig({ settings: VERIFY }), final_timeout_ms: 300 });
+  assert.deepEqual(
+    finalRows.map(({ op, outcome }) => [op, outcome]),
+    [['read', 'unknown']],
+  );
+  assert.match(finalRows[0]!.error, /stream not found/);
+});
+
+test.for(['garbage', '1', '999'])(
+  'a final read that finds the wrong value %s is made again',
+  async (wrong, t) => {
+    const answers = [wrong];
+    const stack = memoryStack((store) => ({
+      read: async (key) => (store.get(key) === '50' && answers.pop()) || store.get(key),
+    }));
+    const { finalRows } = await load(t, stack, {
+      ...loadConfig({ settings: VERIFY }),
+      final_catch_up_ms: 10,
+    });
+    assert.deepEqual([finalRows.length, finalRows.at(-1)!.result], [101, '50']);
+  },
+);
 
 test('a load that cannot connect, or that is to make lists, says so', async (t) => {
   const refusing = { nodes: [], connect: () => Promise.reject(new Error('wrong password')) };

@@ -10,6 +10,7 @@ import { runClosedLoop, runOpenLoop, sleepUntil } from './loops.js';
 import { Recorder } from './recorder.js';
 import { Sender } from './sender.js';
 import { readAnchor, sleep, toNs, within } from './time.js';
+import { warmUp } from './warm-up.js';
 
 const FLUSH_INTERVAL_MS = 40;
 const CONNECT_TIMEOUT_MS = 60_000;
@@ -40,11 +41,16 @@ export async function runLoad(
   const stopped = stop.aborted ? Promise.resolve() : once(stop, 'abort').then(() => {});
   const connectDeadline = performance.now() + (config.setup?.timeout_ms ?? CONNECT_TIMEOUT_MS);
   const connection = await Promise.race([stopped, connectUntil(stack, connectDeadline)]);
-  if (!connection) throw new Error('stopped by a signal before the load began');
+  if (connection) await warmUp(connection, config, stop);
+  if (!connection || stop.aborted) throw new Error('stopped by a signal before the load began');
 
   mkdirSync(folder, { recursive: true });
   const recorder = new Recorder(join(folder, 'attempts.csv'), redact);
-  let sender = new Sender(recorder, config.timeouts.operation_ms);
+  const sender = new Sender(recorder, {
+    timeoutMs: config.timeouts.operation_ms,
+    onLateWrite: (operation) => generator.update(operation, true),
+  });
+  let finalSender: Sender | undefined;
   const anchor = readAnchor();
   const start = performance.now() + START_DELAY_MS;
   const report = { format: 1, program: `node ${process.version}`, config, anchor, started_ns: toNs(start) };
@@ -52,7 +58,7 @@ export async function runLoad(
   await sleepUntil(start, stop);
   announce({ event: 'started', started_ns: report.started_ns, anchor });
   const flusher = setInterval(() => {
-    sender.endOverdue();
+    (finalSender ?? sender).endOverdue();
     recorder.flush();
   }, FLUSH_INTERVAL_MS);
 
@@ -73,16 +79,17 @@ export async function runLoad(
     : runClosedLoop(period, arrivals.workers, begin));
   const drainDeadline = performance.now() + config.drain_ms;
   while (!sender.isIdle && performance.now() < drainDeadline) await sleep(5);
-  sender.endAll();
+  sender.endWaiting();
 
   if (config.final_reads) {
     // a dataset counts the duration from the first operation, and recognizes final reads by being due after it
     await sleepUntil((firstDue ?? start) + config.duration_ms, stop);
     await within(config.final_wait_ms ?? 0, Promise.race([settled, stopped]));
-    sender = new Sender(recorder, FINAL_STEP_MS, sender.unusedClient);
-    await makeFinalReads(stack, config, sender, generator.written);
-    sender.endAll();
+    finalSender = new Sender(recorder, { timeoutMs: FINAL_STEP_MS, firstClient: sender.unusedClient });
+    await makeFinalReads(stack, config, finalSender, generator.written);
+    finalSender.close();
   }
+  sender.close();
   clearInterval(flusher);
   await recorder.close();
   const [ended_ns, totals, anchor_end] = [toNs(performance.now()), recorder.totals, readAnchor()];

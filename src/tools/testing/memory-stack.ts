@@ -25,16 +25,17 @@ export function memoryStack(
 
 export const never = () => new Promise<never>(() => {});
 
-/** The configuration that a run would give to the load. */
+/** The configuration that a run would give to the load, but without the wait for a healthy second. */
 export function loadConfig({
   settings,
   ...load
 }: Partial<Omit<Load, 'settings'>> & { settings?: object } = {}): LoadConfig {
   const defaults = { workload: 'registers', workers: 4, durationS: 0.1, ratePerS: 1000, seed: 1 } as const;
-  return clientConfig(
+  const config = clientConfig(
     { ...defaults, ...load, settings: clientSchema.parse({ spacing: 'uniform', ...settings }) },
     NODES,
   ) as LoadConfig;
+  return { ...config, warm_up: { healthy_ms: 0, timeout_ms: 0 } };
 }
 
 /** Runs a load in this process, and returns the text of its files. */

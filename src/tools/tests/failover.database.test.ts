@@ -11,8 +11,8 @@ import { setupFingerprintOf } from '../../workflows/failover/fingerprint.js';
 import { runInstalled } from '../testing/installed.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
 
-/** The keys that the trial of the driver writes before the load. */
-const TRIAL_KEYS = 2;
+/** The keys that the trial of the driver, and the wait for a healthy second, write before the load. */
+const TRIAL_KEYS = 3;
 
 test('a copy of Valkey’s example loses writes, and Valkey itself has the others', {
   timeout: 15 * 60_000,

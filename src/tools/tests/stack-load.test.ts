@@ -42,5 +42,12 @@ test('the files of a stack’s load are ingested, and count lost writes but not 
   const data = await openDataset(join(folder, 'data'));
   t.onTestFinished(() => data.close());
   const [run] = await data.query(writeCountsSql());
-  assert.deepEqual(run, { run_id: 'lossy', lost_writes: 20, verified_writes: 70, unverified_writes: 0 });
+  assert.deepEqual(run, {
+    run_id: 'lossy',
+    lost_writes: 20,
+    verified_writes: 70,
+    unverified_writes: 0,
+    unreadable_writes: 0,
+    abandoned_writes: 0,
+  });
 });
