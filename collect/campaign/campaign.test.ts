@@ -37,7 +37,15 @@ async function make(t: TestContext, scripts: (Script | Error)[], asked: Asked = 
   const runtime = new ScriptedRuntime(scripts);
   const nodeSets = asked.reusesNodes ? reuseNodes(runtime) : [];
   const notes: string[] = [];
-  const progress = { begin() {}, start() {}, done() {}, skip() {}, note: notes.push.bind(notes), end() {} };
+  const progress = {
+    begin() {},
+    start() {},
+    stage() {},
+    done() {},
+    skip() {},
+    note: notes.push.bind(notes),
+    end() {},
+  };
   const { campaign = campaignOf(1), repeatDisturbed = false } = asked;
   const signal = asked.signal ?? new AbortController().signal;
   const run = { surroundings: runtime.surroundings };
@@ -294,7 +302,7 @@ test('a fault that this machine cannot make is refused before the first run', as
   const folder = temporaryFolder(t);
   const runtime = new ScriptedRuntime([{}]);
   runtime.whyUnavailable = async (what) => (what === 'cpu-limit' ? 'no control groups' : undefined);
-  const progress = { begin() {}, start() {}, done() {}, skip() {}, note() {}, end() {} };
+  const progress = { begin() {}, start() {}, stage() {}, done() {}, skip() {}, note() {}, end() {} };
   const { signal } = new AbortController();
   const work = runCampaign(campaignOf(1, fault), folder, { runtime, retries: 0, progress, signal });
   await assert.rejects(work, /:\n\s+"cpu-limit" needs cpu-limit: no control groups/);

@@ -3,12 +3,15 @@ import { isClientWorkload } from '../../src/vocabulary/workloads.js';
 import type { PlannedRun } from '../planning/planned-run.js';
 import type { Findings } from '../run/findings.js';
 import { clusterUseOf } from '../run/kept-clusters.js';
+import { STARTING } from '../run/stage.js';
 import { describeRun } from './describe-run.js';
 
 export type Progress = ReturnType<typeof createProgressReporter>;
 
 /** The typical time in which a stack starts, gets ready, recovers for its final reads, and is removed. */
 const STACK_OVERHEAD_S = 30;
+/** A log only gets the stages of runs that are expected to take so long. */
+const MIN_LONG_RUN_S = 20;
 
 /** Estimates how long runs take in total. Besides its workload, a run needs 1 s if it can reuse nodes, or 5 s if it must start new ones. */
 export function expectedDurationS(runs: readonly PlannedRun[]): number {
@@ -17,7 +20,10 @@ export function expectedDurationS(runs: readonly PlannedRun[]): number {
   return runs.reduce((sum, run) => sum + run.durationS + overheadS(run), 0);
 }
 
-/** Prints one line for each run when it ends. On a terminal, a line for the current run counts its seconds until then. */
+/**
+ * Prints one line for each run when it ends. Until then, a line on a terminal has its stage and counts its seconds. A log gets a line for
+ * each stage of a long run.
+ */
 export function createProgressReporter(stream: Stream) {
   let runs: readonly PlannedRun[] = [];
   let finished = 0;
@@ -25,6 +31,7 @@ export function createProgressReporter(stream: Stream) {
   /** Sums over the finished runs. `actualS / expectedS` corrects the estimate for the remaining runs. */
   const finishedTime = { expectedS: 0, actualS: 0 };
   let ticker: NodeJS.Timeout | undefined;
+  let showStage: (stage: string) => void = () => {};
 
   const note = (text: string): void => {
     stream.write(stream.isTTY ? `\r\x1b[K${text}\n` : `${text}\n`);
@@ -39,6 +46,30 @@ export function createProgressReporter(stream: Stream) {
     clearInterval(ticker);
     ticker = undefined;
   };
+  const elapsed = () => `${((Date.now() - startedAt) / 1000).toFixed(0)} s`;
+  const startTicker = (label: string) => {
+    let current = '';
+    const show = () => {
+      const status = `  ${elapsed()}, ${current}, ${timeLeft(Date.now() - startedAt)}`;
+      const width = Math.max(20, (stream.columns ?? 80) - 1);
+      // a long name gives way to what changes
+      const text = label.slice(0, Math.max(counter().length, width - status.length)) + status;
+      stream.write(`\r\x1b[K${text.slice(0, width)}`);
+    };
+    ticker = setInterval(show, 500);
+    return (stage: string) => {
+      current = stage;
+      show();
+    };
+  };
+  /** A fault that goes on and off is only told once. */
+  const stageLogger = (label: string) => {
+    const told = new Set<string>();
+    return (stage: string) => {
+      if (!told.has(stage)) note(`  ${label}  ${elapsed()}, ${stage}`);
+      told.add(stage);
+    };
+  };
 
   return {
     begin(allRuns: readonly PlannedRun[]) {
@@ -47,16 +78,12 @@ export function createProgressReporter(stream: Stream) {
     start(run: PlannedRun, tryNumber: number) {
       end(); // if the run is being repeated, the ticker of its previous try is still going, because `done` was not called
       startedAt = Date.now();
-      if (!stream.isTTY) return;
       const label = `${counter()} ${run.run_id}${tryNumber > 1 ? `, try ${tryNumber}` : ''}`;
-      const show = () => {
-        const seconds = ((Date.now() - startedAt) / 1000).toFixed(0);
-        const text = `${label}  ${seconds} s, ${timeLeft(Date.now() - startedAt)}`;
-        stream.write(`\r\x1b[K${text.slice(0, Math.max(20, (stream.columns ?? 80) - 1))}`);
-      };
-      show();
-      ticker = setInterval(show, 500);
+      if (stream.isTTY) showStage = startTicker(label);
+      else showStage = expectedDurationS([run]) >= MIN_LONG_RUN_S ? stageLogger(label) : () => {};
+      showStage(STARTING);
     },
+    stage: (stage: string): void => showStage(stage),
     done(run: PlannedRun, findings: Findings) {
       end();
       finishedTime.actualS += (Date.now() - startedAt) / 1000;

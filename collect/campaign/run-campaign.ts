@@ -98,7 +98,8 @@ export async function runCampaign(campaign: Campaign, folder: string, options: C
       const tmpFolder = `${finalFolder}.${process.pid}.tmp`;
       const run = planForTry(planned, tryNumber);
       const load = loadOf(run, capacity, campaign.seed);
-      const findings = await makeRun(run, clusters, tmpFolder, signal, { ...options.run, load });
+      const runOptions = { ...options.run, load, onStage: progress.stage };
+      const findings = await makeRun(run, clusters, tmpFolder, signal, runOptions);
       const uncertainty = run.calibrates && !findings.failure ? whyUncertain(findings, tmpFolder) : undefined;
       const { evidence: _, ...findingColumns } = findings;
       const row: CapturedRun = {

@@ -3,6 +3,7 @@ import { rethrowBugs } from '../environment-error.js';
 import type { Cluster } from '../runtimes/parts/runtime.js';
 import { dueAt } from './due.js';
 import { awaitWorkloadStart, type CommandContext, execute } from './execute.js';
+import { stageOf } from './stage.js';
 import { type Command, initState, isOver, type Observation, type RunEvent, type RunState } from './state.js';
 import { step } from './step.js';
 
@@ -10,6 +11,8 @@ export interface RunLoopOptions extends Omit<CommandContext, 'state' | 'closing'
   readonly signal: AbortSignal;
   record(event: RunEvent): void;
   onPhaseChange(state: RunState): void;
+  /** Is told when the run comes to another stage: see `stageOf`. */
+  onStage?(stage: string): void;
 }
 
 /** The event loop of a run. It executes the commands of the state machine (`step`), and feeds their results and the time back to it. */
@@ -42,11 +45,12 @@ export class RunLoop {
 
   observe(observation: Observation): void {
     if (this.closing.signal.aborted) return;
-    const previousPhase = this.state.phase;
+    const previous = this.state;
     const { state, commands, events } = step(this.state, observation);
     this.state = state;
     for (const event of events) this.options.record(event);
-    if (state.phase !== previousPhase) this.options.onPhaseChange(state);
+    if (state.phase !== previous.phase) this.options.onPhaseChange(state);
+    if (stageOf(state) !== stageOf(previous)) this.options.onStage?.(stageOf(state));
     if (isOver(this.state)) {
       this.closing.abort();
       return;

@@ -33,6 +33,7 @@ import { eventAt } from './transitions.js';
 export interface RunOptions {
   surroundings?: Surroundings;
   load?: Load | null;
+  onStage?: RunLoopOptions['onStage'];
 }
 
 /** Makes one run and writes its capture, even if the run fails. Throws only if `signal` is aborted, or on a bug. */
@@ -41,7 +42,7 @@ export async function makeRun(
   clusters: Pick<KeptClusters, 'up'>,
   folder: string,
   signal: AbortSignal,
-  { surroundings = realSurroundings, load = null }: RunOptions = {},
+  { surroundings = realSurroundings, load = null, onStage }: RunOptions = {},
 ): Promise<Findings> {
   await mkdir(join(folder, CAPTURE.results), { recursive: true });
   await mkdir(join(folder, CAPTURE.logs), { recursive: true });
@@ -71,7 +72,7 @@ export async function makeRun(
   try {
     const outputFolder = join(folder, CAPTURE.results);
     const loopOptions = { plan, cluster, load: loadProgramOf(planned), surroundings, signal, outputFolder };
-    findings = await runExperiment(planned, loopOptions, sampler, events);
+    findings = await runExperiment(planned, { ...loopOptions, onStage }, sampler, events);
     await writeLogs(join(folder, CAPTURE.logs), await readLogs(cluster));
     const hasCrashed = events.some(({ event, fault_no }) => event === 'node_exited' && fault_no === null);
     isReusable = findings.status === 'complete' && clusterUseOf(planned) !== 'exclusive' && !hasCrashed;

@@ -1,0 +1,17 @@
+import { isActive, type RunState } from './state.js';
+
+/** The stage of a run until its load has begun. */
+export const STARTING = 'starting';
+
+/** Tells a user in a few words how far a run has come. */
+export function stageOf({ phase, plan, faults, remaining }: RunState): string {
+  if (phase === 'prepared') return STARTING;
+  if (phase === 'workload') {
+    if (faults.some(isActive)) return 'fault injected';
+    return faults.some(({ stage }) => stage !== 'planned') ? 'fault lifted' : 'ready, load begun';
+  }
+  const next = phase === 'ending' ? remaining[0]?.do : undefined;
+  if (next === 'start_final_reads' && faults.length > 0) return 'fault lifted, settling';
+  if (next === 'await_driver' && plan.hasFinalReads) return 'final reads';
+  return next === undefined || next === 'copy' || next === 'count' ? 'cleaning up' : 'load ended';
+}
