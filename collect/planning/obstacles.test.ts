@@ -124,10 +124,10 @@ test('without a leader, a role is refused, unless the first node may be hit inst
   assert.deepEqual(targetOf({}), ['leader', undefined]);
 });
 
-test('a scenario names a node, and the run lasts until the stack has recovered', () => {
+test('a scenario names a node, and the run lasts until the stack has recovered, and 5 s more', () => {
   assert.match(
     describePlan(plan(faultOn('DB2'))),
-    /run-registers-w02-mine-t1 {2}42 s, .* crash on DB2 from 2 s/,
+    /run-registers-w02-mine-t1 {2}47 s, .* crash on DB2 from 2 s/,
   );
   assert.equal(plan(faultOn('leader3'))[0]!.faults[0]!.node, 'leader3');
   assert.equal(refused(faultOn('raft2'), {}, { releases: ['etcd'] }), '');

@@ -2,6 +2,7 @@ import { UserError } from '../../src/common/errors.js';
 import { groupBy } from '../../src/common/group.js';
 import { createRandom, shuffled } from '../../src/common/random.js';
 import { firstRepeated } from '../../src/common/repeated.js';
+import { BACK_FOR_S } from '../../src/vocabulary/back.js';
 import { DEFAULT_RELEASE } from '../../src/vocabulary/releases.js';
 import { isTargetName } from '../../src/vocabulary/targets.js';
 import { OWN_WORKLOAD } from '../../src/vocabulary/workloads.js';
@@ -125,7 +126,8 @@ function configurationsOf(scenario: Scenario, release: string, options: Campaign
   const variants = combinationsOf(workerCounts, nodeVariants, faultPlans, clientVariantsOf(scenario, system));
   return variants.map(([workers, nodeVariant, faultPlan, clientVariant]): NamedConfiguration => {
     const { faults } = faultPlan;
-    const recoveryTimesS = faults.filter(isLeaderLoss).map(({ injectAtS }) => injectAtS + recoversWithinS);
+    const watchedS = recoversWithinS > 0 ? recoversWithinS + BACK_FOR_S : 0;
+    const recoveryTimesS = faults.filter(isLeaderLoss).map(({ injectAtS }) => injectAtS + watchedS);
     const parts = [faultPlan, nodeVariant, clientVariant].flatMap(({ nameParts }) => nameParts);
     const releaseParts = release === DEFAULT_RELEASE ? [] : [release];
     return {

@@ -18,7 +18,7 @@ export interface Stack {
   readonly promises?: Model;
   /** Whether its documentation allows acknowledged writes to be lost. Default: false, so a run that loses one is invalid. */
   readonly mayLoseWrites?: boolean;
-  /** The longest time that the system needs to replace a lost node. A run continues for at least this long after the loss. Default: 30. */
+  /** The longest time that the system needs to replace a lost node. After the loss, a run continues for at least this long and 5 s. Default: 30. */
   readonly recoversWithinS?: number;
   /** The longest time that the stack may need from its start until it is ready. Default: 90. */
   readonly readyWithinS?: number;

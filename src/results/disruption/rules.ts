@@ -1,11 +1,11 @@
 // The rules by which a run is disrupted, healthy and back. docs/method.md tells them, and a test holds them against made-up truths.
 
+export { BACK_FOR_S } from '../../vocabulary/back.js';
+
 /** A request is late if it has not succeeded this long after it was due. The table `seconds` counts by the same time. */
 export const IN_TIME_S = 1;
 /** A second is bad if more than this share of its reads, or of its writes, is late, above the share before the fault. */
 export const MAX_LATE_SHARE = 0.05;
-/** Service is back if so many seconds at the end of the load are good, taken together. */
-export const BACK_FOR_S = 5;
 /** Service was healthy if at most this share of the reads, and of the writes, was late in so many seconds before the fault. */
 export const HEALTHY = { maxLateShare: 0.1, seconds: 3 } as const;
 /** Requests without a late one among them show that a disruption was over, unless that happens by chance more often than this. */
