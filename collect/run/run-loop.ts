@@ -107,5 +107,7 @@ export class RunLoop {
 
 async function driverLogExcerpt(cluster: Cluster): Promise<string> {
   const lines = (await cluster.log(cluster.driver.node)).trim().split('\n');
-  return lines.find((line) => /Error|error|panic/.test(line)) ?? (lines.at(-1) || 'nothing');
+  // the load of a stack ends with its reason. The user's client may have logged errors before it
+  const [, reason] = /^(?:\S+ )?error: (.*)/.exec(lines.at(-1)!) ?? [];
+  return reason ?? lines.find((line) => /Error|error|panic/.test(line)) ?? (lines.at(-1) || 'nothing');
 }

@@ -421,6 +421,7 @@ test('if the workload does not begin, or its driver ends before, the failure has
   await fails(t, 'driver_failed', / 1; its log says: panic: no such database/, script);
   const words = async (log: string, said: RegExp) => fails(t, 'driver_failed', said, { ...script, log });
   await words('ready\nbye\n', /its log says: bye$/);
+  await words('uncaught: Error: closed\n2026-01-01T00:00:00Z error: not healthy\n', /says: not healthy$/);
   await words('', /its log says: nothing$/);
   const early: Script = { ...script, driver: { afterMs: 500 } };
   await fails(t, 'driver_failed', /before .*; its log says: panic/, early);
