@@ -9,15 +9,16 @@ import { judgeLimits, type Limits } from './limits.js';
 const of = (scenario: string) => ({ fault: 'pause', target_role: 'leader', scenario }) as const;
 const outage = { fromS: 5, toS: 9 };
 /** Has a downtime of 2 s. `LOSS` takes 10 of its writes. */
-const short = { durationS: 10, perS: 20, outage: { fromS: 3, toS: 5.98 } };
+const short = { durationS: 12, perS: 20, outage: { fromS: 3, toS: 5.98 } };
 const LOSS = { lost: { fromS: 2, toS: 3 } };
 const data = await openDatasetOfLoads(afterFile, {
   calm: { verify: {} },
   down: { outage, unknown: 3, verify: {}, run: of('down') },
   // 1,202 of the requests are due over 1 s before the outage ends, at 100 a second
-  long: { outage: { fromS: 2, toS: 15.015 }, verify: {}, run: of('long') },
-  endless: { outage: { fromS: 5, toS: 20 }, run: of('endless') },
+  long: { durationS: 22, outage: { fromS: 2, toS: 15.015 }, verify: {}, run: of('long') },
+  endless: { outage: { fromS: 5, toS: 20 }, verify: {}, run: of('endless') },
   closed: { outage, arrivals: 'closed', run: of('closed') },
+  'closed-writes': { outage: { fromS: 5, toS: 5.001 }, failing: { fromS: 5, toS: 13, only: 'write' }, arrivals: 'closed', run: of('writes') },
   unread: { outage, verify: { unread: 7 }, run: of('unread') },
   lossy: { ...short, verify: LOSS, run: of('lossy') },
   'lossy-repeated': { ...short, verify: LOSS, run: { ...of('lossy'), repeated: true } },
@@ -31,9 +32,9 @@ test('a run passes a limit only if it shows that it keeps it', async () => {
   const judged = (run: string) => judgeLimits(data, { maxDowntimeS: 20, maxLost: 0 }, run);
   for (const run of ['calm', 'down']) assert.equal((await judged(run)).passed, true, run);
   for (const [run, why] of Object.entries({
-    endless: /downtime ≥ 14 s.*before service was back/,
-    unread: /could not verify/,
-    closed: /could not verify/,
+    endless: /cannot tell.*before service was back/,
+    unread: /cannot tell.* 7 acknowledged writes are unreadable.*read: timeout/,
+    closed: /cannot tell.*no read could verify/,
   })) {
     const { passed, text } = await judged(run);
     assert.equal(passed, false, run);
@@ -63,13 +64,17 @@ test('each limit is checked by itself, and a run may reach it', async () => {
   await assertJudged('lossy', { maxDowntimeS: 1.9 }, /^lossy: downtime 2\.0 s.* 1\.9 s/);
   await assertJudged('lossy', { maxLost: 10 }, 'passes');
   await assertJudged('lossy', { maxLost: 9 }, /^lossy: 10 lost writes.* 9/);
-  await assertJudged('endless', { maxLost: 0 }, /verify/);
-  await assertJudged('unread', { maxDowntimeS: 20 }, 'passes');
+  await assertJudged('endless', { maxLost: 0 }, /before service was back/);
+  await assertJudged('unread', { maxDowntimeS: 20 }, /7 .*unreadable/);
+  await assertJudged('lossy', { maxDisruptionS: 3.1 }, 'passes');
+  await assertJudged('lossy', { maxDisruptionS: 2.9 }, /^lossy: down for 3\.0 s.* 2\.9 s/);
 });
 
-test('a closed loop is judged by its longest gap', async () => {
+test('a closed loop is judged by the longest gap of its reads, or of its writes', async () => {
   await assertJudged('closed', { maxDowntimeS: 4.1 }, 'passes');
-  await assertJudged('closed', { maxDowntimeS: 3.9 }, /without an answer 4\.0 s/);
+  await assertJudged('closed', { maxDowntimeS: 3.9 }, /without .* 4\.0 s/);
+  await assertJudged('closed-writes', { maxDowntimeS: 8.1 }, 'passes');
+  await assertJudged('closed-writes', { maxDowntimeS: 7.9 }, /without reads or writes 8\.0 s/);
 });
 
 test('a repeated run only counts if it lost writes, and a calibration does not count', async () => {
@@ -79,34 +84,34 @@ test('a repeated run only counts if it lost writes, and a calibration does not c
 });
 
 test('a run that failed, or whose fault was not confirmed, keeps no limit', async () => {
-  await assertJudged('failed', { maxDowntimeS: 60, maxLost: 0 }, /not measured.*failed/);
+  await assertJudged('failed', { maxDowntimeS: 60, maxLost: 0 }, /cannot tell.*failed/);
   await assertJudged('missed', { maxDowntimeS: 60, maxLost: 0 }, /not confirmed/);
 });
 
 test('of all runs, each one that exceeds a limit is named', async () => {
   const { passed, problems } = await judgeLimits(data, { maxDowntimeS: 10 });
   assert.deepEqual(
-    [passed, problems.map((problem) => problem.split(':')[0])],
-    [false, ['endless', 'failed', 'long', 'missed']],
+    [passed, [...new Set(problems.map((problem) => problem.split(':')[0]))]],
+    [false, ['endless', 'failed', 'long', 'missed', 'unread']],
   );
 });
 
-test('what was not measured keeps no limit, but writes need not all be verified', async () => {
+test('what was not measured keeps no limit, and neither do writes that were not all read back', async () => {
   const calmWith = (measures: Partial<LimitedRun>): Queryable => ({
     ...data,
     query: async <R extends object>(...query: Parameters<Queryable['query']>) =>
       (await data.query<R>(...query)).map((row) => ({ ...row, ...measures })),
   });
   const limits = { maxDowntimeS: 60, maxLost: 0 };
-  await assertJudged(
-    'calm',
-    limits,
-    /downtime.*not (known|measured)/,
-    calmWith({ downtime_s: null, longest_gap_s: null }),
-  );
-  await assertJudged('calm', limits, /lost writes.*not (known|measured)/, calmWith({ lost_writes: null }));
-  await assertJudged('calm', limits, /verify/, calmWith({ verified_writes: 0, unverified_writes: 1 }));
-  await assertJudged('calm', limits, 'passes', calmWith({ verified_writes: 1, unverified_writes: 999 }));
-  await assertJudged('calm', limits, 'passes', calmWith({ verified_writes: 0, unverified_writes: 0 }));
-  await assertJudged('calm', { maxLost: 0 }, 'passes', calmWith({ recovered: false }));
+  const cannotTell = (why: RegExp, measures: Partial<LimitedRun>, of: Limits = limits) =>
+    assertJudged('calm', of, new RegExp(`cannot tell.*${why.source}`), calmWith(measures));
+  await cannotTell(/due/, { downtime_s: null, longest_gap_s: null, longest_down_s: null });
+  await cannotTell(/no requests/, { disruption_s: null }, { maxDisruptionS: 60 });
+  await cannotTell(/no keys/, { lost_writes: null });
+  await cannotTell(/verify 1 acknowledged write/, { verified_writes: 999, unverified_writes: 1 });
+  await cannotTell(/no write was acknowledged/, { verified_writes: 0 });
+  await cannotTell(/after the deadline/, { lost_writes: 7, abandoned_writes: 5 }, { maxLost: 10 });
+  await cannotTell(/back/, { recovered: false }, { maxLost: 0 });
+  // a load that overwrites its keys, or has none, can still keep a limit of time
+  await assertJudged('calm', { maxDisruptionS: 1 }, 'passes', calmWith({ unverified_writes: 999 }));
 });

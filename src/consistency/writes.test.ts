@@ -96,6 +96,7 @@ test('a run that could not read its written keys is not called valid', () => {
 test('a history that is invalid or unknown keeps its verdict and its reason', () => {
   for (const verdict of ['invalid', 'unknown'] as const) {
     const result = judged({ unreadable_writes: 2 }, null, { verdict, reason: 'its own' });
-    assert.deepEqual([result.verdict, result.reason], [verdict, 'its own']);
+    assert.equal(result.verdict, verdict);
+    assert.match(result.reason!, /its own$/);
   }
 });

@@ -199,7 +199,7 @@ afterFile.onTestFinished(duck.close);
 await defineHistories(
   duck,
   Object.fromEntries(
-    Object.entries(CASES).map(([name, [steps, , leaders, faultAt]]) => [name, { steps, leaders, faultAt }]),
+    Object.entries(CASES).map(([name, [steps, , leaders, faultAt]]) => [name, { steps, leaders, faultAt, hasFinalReads: false }]),
   ),
 );
 const checked = await runSql<{ run_id: string; status: string }>(
@@ -218,8 +218,20 @@ test('the writes of each run are counted by their status', async () => {
     const count = (status: string) => statuses.filter((one) => one === status).length;
     assert.deepEqual(
       counts.get(name),
-      { verified_writes: count('kept'), lost_writes: count('lost'), unverified_writes: count('unverified') },
+      { verified_writes: count('kept'), lost_writes: count('lost'), unverified_writes: count('unverified'), unreadable_writes: 0, abandoned_writes: 0 },
       name,
     );
   }
+});
+
+test('a value that nobody wrote is a loss, and a key without a final read is unreadable, even if it was seen before', async () => {
+  using own = await openDuck();
+  await defineHistories(own, {
+    damaged: { steps: [write(1), ['read', null, '"garbage"', AFTER_LOAD]] },
+    'of another key': { steps: [write(1), read(2, AFTER_LOAD)] },
+    'of a write in doubt': { steps: [write(1), write(2, { outcome: 'unknown' }), read(2, AFTER_LOAD)] },
+    unreadable: { steps: [write(1), read(1), read(1, { ...AFTER_LOAD, outcome: 'unknown' })] },
+  });
+  const rows = await runSql<{ status: string }>(own, `FROM (${checkedWritesSql()}) ORDER BY run_id`);
+  assert.deepEqual(rows.map(({ status }) => status), ['lost', 'unverified', 'lost', 'unreadable']);
 });

@@ -58,8 +58,8 @@ test('service is not back if only the end of the run brought it back', () => {
   assert.equal(byRun.get('endless')!.recovered, false);
 });
 
-test('one bad second near the end is no outage that goes on', () => {
-  assert.equal(byRun.get('hiccup')!.recovered, true);
+test('service is not back if one of its last five seconds is bad', () => {
+  assert.equal(byRun.get('hiccup')!.recovered, false);
 });
 
 test('a closed loop has a longest gap, but no downtime', () => {

@@ -35,7 +35,7 @@ export async function defineHistories(duck: Duck, histories: Record<string, Made
   const times = rows(({ faultAt = 2 }) => [`1, ${AFTER_LOAD.sent}, ${faultAt}`]);
   const runs = rows(({ hasFinalReads = true }) => [`'{"final_reads": ${hasFinalReads}}'`]);
   await duck.connection.run(`
-    CREATE TABLE attempts AS FROM (VALUES ${rows(attemptsOf)}) AS _(run_id, operation, attempt, final, op, key, argument, result, intended_ns, sent_ns, done_ns, outcome, node);
+    CREATE TABLE attempts AS SELECT *, NULL::VARCHAR AS error FROM (VALUES ${rows(attemptsOf)}) AS _(run_id, operation, attempt, final, op, key, argument, result, intended_ns, sent_ns, done_ns, outcome, node);
     CREATE TABLE events AS FROM (VALUES ${events}) AS _(run_id, event, time_ns, node);
     CREATE TABLE load_times AS FROM (VALUES ${times}) AS _(run_id, start_ns, end_ns, fault_ns);
     CREATE TABLE runs AS FROM (VALUES ${runs}) AS _(run_id, client_settings)`);
