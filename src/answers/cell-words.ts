@@ -52,6 +52,12 @@ export function shortOutage(one: Impact): ShortOutage {
   };
 }
 
+/** The same for a table: `40 s (39 to 40), a third failed`. */
+export function outageCell(one: Impact): string {
+  const { mean, range, remarks } = shortOutage(one);
+  return [range ? `${mean} (${range.replace('–', ' to ')})` : mean, ...remarks].join(', ');
+}
+
 function depthRemark(runs: readonly RunValues[]): string | false {
   const { of, share } = depthOf(runs);
   if (of === 'requests') return share !== undefined && `${share} failed`;

@@ -6,13 +6,18 @@ import { openDatasetOfLoads } from '../tools/testing/open-client.js';
 import { layoutAt, textProblems } from '../tools/testing/text-boxes.js';
 import databases from './databases.js';
 
-const SYSTEMS = manySystems({
+const LOADS = manySystems({
   dqlite: { slowness: 2 },
   postgres: { slowness: 3, losesWrites: true },
   'valkey-detector': { label: 'Valkey with failoverDetector', slowness: 0.2 },
   valkey: { label: 'Valkey with Sentinel', slowness: 4.5 },
   galera: { label: 'MariaDB Galera', hasLeader: false },
 });
+
+/** The runs are so long that only the two worst faults of the slowest system outlast them. */
+const SYSTEMS = Object.fromEntries(
+  Object.entries(LOADS).map(([name, load]) => [name, { ...load, durationS: 25 }]),
+);
 
 const matrixOf = async (context: TestContext) => downtimeMatrix(await openDatasetOfLoads(context, SYSTEMS));
 const textsOf = ({ cells }: MatrixRow) => cells.map((one) => (isCell(one) ? one.words.mean : one.missing));
@@ -38,7 +43,7 @@ test('a fault of one system is a further row in the column of the crash, and an 
   const { rows } = await matrixOf(context);
   const [usual, special] = rows.slice(-2) as [MatrixRow, MatrixRow];
   assert.deepEqual([usual.specialFault, special.system], [undefined, 'PostgreSQL']);
-  assert.deepEqual(textsOf(special), ['', '2.6 s', '', '', '', '']);
+  assert.deepEqual(textsOf(special), ['', '3.5 s', '', '', '', '']);
   assert.equal(textsOf(rows[0]!)[0], 'no leader');
 });
 
@@ -46,7 +51,7 @@ test('a cell tells how many writes were lost, and in how many trials', async (co
   const cells = (await matrixOf(context)).rows.flatMap(({ cells }) => cells.filter(isCell));
   assert.deepEqual(
     cells.filter(({ words }) => words.lost).map(({ words }) => words),
-    [{ mean: '16 s', range: '15–16', lost: '10 lost in 1 of 2' }],
+    [{ mean: '17 s', range: '16–17', remarks: [], lost: '10 lost in 1 of 2' }],
   );
 });
 
@@ -66,7 +71,7 @@ test('13 systems keep all six faults: side by side on a page, which is no higher
     await layoutAt(databases.spec(matrix)),
   ];
   const ranges = cellsOf(matrix).filter(({ words }) => words.range);
-  assert.ok(ranges.length > 11 * 6);
+  assert.ok(ranges.length > 10 * 6);
   for (const layout of [page, column]) {
     assert.deepEqual(textProblems(layout), []);
     assert.equal(layout.texts.filter(({ text }) => text.includes('–')).length, ranges.length);
@@ -74,7 +79,7 @@ test('13 systems keep all six faults: side by side on a page, which is no higher
   const bottomOf = (heading: string) => page.texts.find(({ text }) => text === heading)!.bottom;
   assert.equal(new Set(matrix.columns.map(({ heading }) => Math.round(bottomOf(heading)))).size, 1);
   assert.ok(page.height <= page.width, `${page.height} px high`);
-  for (const text of ['go-dqlite 3.0.4', 'no leader', '10 lost in 1 of 2'])
+  for (const text of ['go-dqlite 3.0.4', 'no leader', 'not back', '10 lost in 1 of 2'])
     assert.ok(
       page.texts.some((one) => one.text === text),
       text,
@@ -99,8 +104,8 @@ test('five databases get the width of a page unless a width is chosen, and four 
 test('the caption tells the worst fault, the crash, who lost writes, and where service did not come back', async (context) => {
   const caption = databases.caption(await matrixOf(context));
   for (const facts of [
-    /^Network cut.* peers.* 10 writes lost.* 1 run.* 16 s.* PostgreSQL.* 1\.6 s.* Valkey with failoverDetector.* 2 trials/,
-    /Crash.* 5\.1 s.* Valkey with Sentinel.* 0\.8 s.* Valkey with failoverDetector/,
+    /^Network cut.* peers\. PostgreSQL: 10 writes lost in 1 run, down for 17 s; Valkey with failoverDetector: down for 2\.5 s.* 2 trials/,
+    /Crash.* Valkey with Sentinel: down for 6\.0 s; Valkey with failoverDetector: down for 1\.7 s/,
     /1 of 5 systems lost.* PostgreSQL/,
     /2 of 30 .*before service was back/,
   ])

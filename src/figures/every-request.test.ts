@@ -6,6 +6,7 @@ import { type MadeUpLoad, madeUpClient } from '../tools/testing/made-up-client.j
 import { ingestInto } from '../tools/testing/made-up-dataset.js';
 import { temporaryFolder, writeCapture } from '../tools/testing/made-up-runs.js';
 import { openDatasetOfLoads } from '../tools/testing/open-client.js';
+import { layoutAt, textProblems } from '../tools/testing/text-boxes.js';
 import everyRequest from './every-request.js';
 
 /** Returns the names of the runs that the figure shows, and where the time axis of each ends. */
@@ -64,10 +65,10 @@ test('a worse run is drawn even if it has a closed loop, or else the caption tel
     const loads = { open: crash('leader', 8, 'open'), closed: crash('leader', durationS, 'closed') };
     return everyRequest.caption(await everyRequest.query(await openDatasetOfLoads(context, loads), {}));
   };
-  assert.match(await captionWith(20), /^Crash.* no answer for 19 s.* one run/);
+  assert.match(await captionWith(20), /^Crash.* not back: down for ≥ 18 s.* one run/);
   assert.match(
     await captionWith(10),
-    /: no answer for 8\.5 s in the worst run; downtime 5\.5 s in the one run/,
+    /: not back: down for ≥ 8\.\d s in the worst run; not back: down for ≥ 6\.\d s in the one run/,
   );
 });
 
@@ -75,4 +76,20 @@ test('a note says that each panel is one run', async (context) => {
   const loads = { short: crash('follower', 2, 'closed'), long: crash('leader', 8, 'closed') };
   const { title } = everyRequest.spec(await everyRequest.query(await openDatasetOfLoads(context, loads), {}));
   assert.deepEqual(Object(title).text, ['Each panel is one run']);
+});
+
+test('a run in which every request failed shows that, and a long answer stays clear of the heading', async (context) => {
+  const run = { scenario: 'killed', fault: 'crash', target_role: 'leader' } as const;
+  const common = { perS: 30, outage: { fromS: 5, toS: 5.01 }, run };
+  const data = await openDatasetOfLoads(context, {
+    dead: { ...common, failing: { fromS: 0, toS: 20 } },
+    third: { ...common, hanging: { fromS: 5, toS: 20 } },
+  });
+  const layoutOf = async (run: string) =>
+    layoutAt(everyRequest.spec(await everyRequest.query(data, { run })));
+  const dead = await layoutOf('dead');
+  const texts = dead.texts.map(({ text }) => text);
+  for (const text of ['failed', 'no request succeeded', 'already down before the fault'])
+    assert.ok(texts.includes(text), `${text} among ${texts}`);
+  assert.deepEqual([...textProblems(dead), ...textProblems(await layoutOf('third'))], []);
 });

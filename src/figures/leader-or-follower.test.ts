@@ -39,7 +39,7 @@ test('the length of an outage does not cover the mark of the follower', async (c
       plan.scenario === 'crash-follower' ? { ...plan, reads_per_s: plan.reads_per_s / 4 } : plan,
   });
   const layout = await layoutAt(leaderOrFollower.spec(await leaderOrFollower.query(data, {})));
-  assert.ok(layout.texts.some(({ text }) => text.startsWith('no answer for')));
+  assert.ok(layout.texts.some(({ text }) => /down for/.test(text)));
   assert.deepEqual(textProblems(layout), []);
 });
 

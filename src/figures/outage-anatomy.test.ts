@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'vitest';
+import { type TestContext, test } from 'vitest';
 import type { LeaderLoss } from '../results/derived/leader-losses.js';
 import type { MadeUpLoad } from '../tools/testing/made-up-client.js';
 import { openDatasetOfLoads } from '../tools/testing/open-client.js';
@@ -24,13 +24,27 @@ test('other releases are left out, even if the main release alone has too many r
   );
 });
 
-test('a note tells of downtime that comes after service was first back', async (context) => {
-  const run = { scenario: 'crash', fault: 'crash', target_role: 'leader' as const };
-  const once = { durationS: 30, perS: 20, outage: { fromS: 1, toS: 4 }, run };
-  const specOf = async (load: MadeUpLoad) =>
-    JSON.stringify(
-      outageAnatomy.spec(await outageAnatomy.query(await openDatasetOfLoads(context, { load }), {})),
-    );
-  assert.doesNotMatch(await specOf(once), /after the end of a bar/);
-  assert.match(await specOf({ ...once, failing: { fromS: 15, toS: 22 } }), /after the end of a bar/);
+/** Returns the phases of the only bar, with their ends in whole seconds. */
+async function barOf(context: TestContext, load: MadeUpLoad) {
+  const run = { scenario: 'lost', fault: 'network-cut-peers', target_role: 'leader' as const };
+  const data = await openDatasetOfLoads(context, { load: { durationS: 30, perS: 20, run, ...load } });
+  const spec = outageAnatomy.spec(await outageAnatomy.query(data, {}));
+  const bars: { what: string; to: number }[] = Object(spec).layer[0].data.values;
+  return bars.map(({ what, to }) => `${what} ${Math.round(to)}`);
+}
+
+test('a bar lasts until service was back for good, or else until the run ended', async (context) => {
+  const outage = { fromS: 1, toS: 4 };
+  assert.deepEqual(await barOf(context, { outage }), ['no leader 2', 'no answer 3']);
+  assert.equal((await barOf(context, { outage, failing: { fromS: 15, toS: 22 } })).at(-1), 'some answers 21');
+  assert.equal((await barOf(context, { outage, failing: { fromS: 15, toS: 30 } })).at(-1), 'some answers 29');
+});
+
+test('no bar ends at a write of the old leader', async (context) => {
+  // cut off at 2 s, it acknowledges writes until 10 s. Another node leads at 12 s, and answers at 16 s
+  const stops = await barOf(context, { outage: { faultS: 2, fromS: 10, toS: 16 } });
+  assert.match(stops.join(', '), /^old leader [78], no leader 10, no answer 1[34]/);
+  assert.match(stops.at(-1)!, / 14$/);
+  const goesOn = { outage: { faultS: 2, fromS: 10, toS: 10.01 }, verify: { lost: { fromS: 2, toS: 12 } } };
+  assert.deepEqual(await barOf(context, goesOn), ['old leader 10']);
 });

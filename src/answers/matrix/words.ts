@@ -98,9 +98,10 @@ function faultSentence(matrix: Matrix, cell: Cell): string {
     .sort(worstFirst);
   const [worst, best] = [sameFault[0]!, sameFault.at(-1)!];
   const words = (one: Cell) =>
-    `${meanOutcomeWords(one)} ${one.system.includes(' with ') ? 'for' : 'with'} ${one.system}${one.target_role === worst.target_role ? '' : ` (${onRole(one.target_role)})`}`;
+    `${one.system}${one.target_role === worst.target_role ? '' : ` (${onRole(one.target_role)})`}: ${meanOutcomeWords(one)}`;
   const fault = commaList(faultOnRole(worst), worst.setting);
-  if (best === worst)
-    return `${fault}: ${cellsOf(matrix).every(({ system }) => system === worst.system) ? meanOutcomeWords(worst) : words(worst)}${meanTrialsWords([worst])}.`;
-  return `${fault}: ${words(worst)}; ${words(best)}${meanTrialsWords([worst, best])}.`;
+  const told = [...new Set([worst, best])];
+  const hasOneSystem = cellsOf(matrix).every(({ system }) => system === worst.system);
+  const outcomes = hasOneSystem ? `: ${meanOutcomeWords(worst)}` : `. ${told.map(words).join('; ')}`;
+  return `${fault}${outcomes}${meanTrialsWords(told)}.`;
 }

@@ -24,7 +24,9 @@ type Options = Omit<FailoverOptions, 'limits'> & LimitOptions & { dryRun?: true 
 export const failover: DefineCommand = (program) => {
   program
     .command('failover')
-    .description('make a system lose its leader in five ways; print downtime, failover time and lost writes')
+    .description(
+      'make a system lose its leader in five ways; print disruption, failover time and lost writes',
+    )
     .argument(
       '<system...>',
       `the TypeScript file beside your Compose file, or a built-in database: ${Object.keys(DATABASES).join(', ')}`,

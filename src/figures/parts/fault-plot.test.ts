@@ -46,15 +46,17 @@ for (const measure of ['throughput', 'latency'] as const)
   });
 
 test('the loss of the leader is told beside the bars of other faults, but is no bar itself', () => {
-  const runs = [{ lost_writes: 7, verified_writes: 0, unverified_writes: 0 }];
-  const estimates = { downtime_s: { value: 5.4, lower_bound: false } };
+  const runs = [
+    { disruption_s: 5.4, recovered: true, lost_writes: 7, verified_writes: 0, unverified_writes: 0 },
+  ];
+  const estimates = { disruption_s: { value: 5.4, lower_bound: false } };
   const loss = { ...ROW, fault: 'crash', runs, estimates } as unknown as NonNullable<FaultRow['loss']>;
   const lossRow = { configuration: loss, effects: [], loss, published: null };
   const plot: FaultPlot = { role: 'leader', measure: 'throughput', rows: [lossRow, row(0.5, 0.4, 0.6)] };
-  assert.match(JSON.stringify(faultSpec(plot)), /7 writes lost\\ndowntime 5\.4 s/);
+  assert.match(JSON.stringify(faultSpec(plot)), /7 writes lost\\ndown for 5\.4 s/);
   assert.match(
     faultCaption(plot),
-    /^Crash of the leader: 7 writes lost, downtime 5\.4 s \(one run\)\. .* 50 %/,
+    /^Crash of the leader: 7 writes lost, down for 5\.4 s \(one run\)\. .* 50 %/,
   );
   assert.deepEqual([hasBars(plot), hasBars({ ...plot, rows: [lossRow] })], [true, false]);
 });

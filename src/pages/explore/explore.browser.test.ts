@@ -109,7 +109,7 @@ test('a menu filters the operations', async () => {
 });
 
 test('the server has the page of the report, and sends a run with its figures when it is asked for', async () => {
-  assert.match((await page.locator('#found').textContent())!, /(downtime|no answer for) .* in one run/);
+  assert.match((await page.locator('#found').textContent())!, /down for .* in one run/);
   await page.locator('#run').selectOption('pause-leader-trixie-w9-t2');
   await page.getByText('Events and downloads of pause-leader-trixie-w9-t2').click();
   assert.match(page.url(), /\?token=.*#run=pause-leader-trixie-w9-t2$/);

@@ -19,7 +19,10 @@ const row = (start: string) => page.split('\n').find((line) => line.startsWith(`
 test('a new page has a title and all tables', () => {
   assert.match(page, /^<!-- .* -->\n\n<!-- title -->\n# .+\n<!-- \/title -->/);
   assert.match(row('Disk throttle, 100 kB/s | follower'), /\| 2\.40 \([\d.]+ to [\d.]+\) \|$/);
-  assert.equal(row('Crash, 50 % | leader'), '| Crash, 50 % | leader | 3 | 4.0 | 5.0 | 2.0 |');
+  assert.equal(
+    row('Crash, 50 % | leader'),
+    '| Crash, 50 % | leader | 3 | down for 5.0 s | 4.0 | 5.0 | 2.0 |',
+  );
   assert.match(page, /\| Crash \| 0 \| 3 \| 0 \| 0 \| 0 \| stale read \|/);
   assert.match(page, /<!-- claims -->\n<!-- \/claims -->/, 'no run of the 2022 benchmark');
 });

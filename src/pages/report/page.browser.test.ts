@@ -24,8 +24,8 @@ const [crash, pause] = ['crash', 'pause'].map((fault) => ({ fault, scenario: fau
 const data = await openDatasetOfLoads(afterFile, {
   'crash-etcd-t1': load({ ...crash, database: 'etcd', trial: 1 }, 1),
   'crash-etcd-t2': load({ ...crash, database: 'etcd', trial: 2 }, 2),
-  'crash-postgres-t1': load({ ...crash, database: 'postgres', trial: 1 }, 4),
-  'crash-postgres-t2': load({ ...crash, database: 'postgres', trial: 2 }, 5, true),
+  'crash-postgres-t1': load({ ...crash, database: 'postgres', trial: 1 }, 3),
+  'crash-postgres-t2': load({ ...crash, database: 'postgres', trial: 2 }, 4, true),
   'crash-mine-t1': load(
     { ...crash, database: 'mine', database_label: EVIL, client_version: 'my-driver 1.2' },
     3,
@@ -34,7 +34,7 @@ const data = await openDatasetOfLoads(afterFile, {
     ...load({ ...pause, database: 'etcd' }, 2),
     writeMs: 20,
     unknown: 2,
-    dropped: 2, // adds 0.1 s of downtime
+    dropped: 2,
   },
   'pause-postgres-t1': load({ ...pause, database: 'postgres' }, 20),
 });
@@ -61,14 +61,14 @@ test('the page of several databases opens with their matrix, even without JavaSc
   assert.equal(await plain.title(), 'How long is your database down when its leader dies?');
   const rows = await plain.locator('main > section:first-child tbody tr').allInnerTexts();
   const [etcd, mine, postgres] = rows.map((row) => row.replace(/\s+/g, ' ').trim());
-  assert.equal(etcd, 'etcd 1.5 s 1.0–2.0 2.1 s');
-  assert.equal(mine, `${EVIL} my-driver 1.2 3.0 s not measured`);
-  assert.match(postgres!, /^PostgreSQL 4\.5 s 4\.0–5\.0 10 lost in 1 of 2 ≥ \d\.\d s$/);
+  assert.equal(etcd, 'etcd 2.5 s 2.0–3.0 3.0 s');
+  assert.equal(mine, `${EVIL} my-driver 1.2 4.0 s not measured`);
+  assert.match(postgres!, /^PostgreSQL 4\.5 s 4\.0–5\.0 10 lost in 1 of 2 not back$/);
   assert.equal(await page.locator('img').count(), 0);
   assert.deepEqual(troubles, []);
 });
 
-test('the table of all runs shows a downtime as the matrix does', async () => {
+test('the table of all runs rounds a time as the matrix does', async () => {
   const { page } = await made.open();
   const column = (await page.locator('#runs th').allTextContents()).indexOf('downtime, s');
   const cellOf = (run: string) => page.locator('#runs tr', { hasText: run }).locator('td').nth(column);
@@ -79,12 +79,12 @@ test('the table of all runs shows a downtime as the matrix does', async () => {
 
 test('a cell opens its trials, and back and forward retrace the steps', async () => {
   const { page } = await made.open();
-  await page.getByRole('link', { name: /^etcd, Crash: downtime 1\.5/ }).press('Enter');
+  await page.getByRole('link', { name: /^etcd, Crash: down for 2\.5/ }).press('Enter');
   await shows(page, ['crash-etcd-t1']);
-  assert.match(await page.locator('.matrix [aria-current]').innerText(), /^1\.5/);
+  assert.match(await page.locator('.matrix [aria-current]').innerText(), /^2\.5/);
   await page.getByRole('link', { name: 'Next trial' }).press('Enter');
   await shows(page, ['crash-etcd-t2']);
-  assert.match(await page.locator('.outcome').innerText(), /^Trial 2\. Downtime 2\.0 s/);
+  assert.match(await page.locator('.outcome').innerText(), /^Trial 2\. Down for 3\.0 s/);
   assert.equal(await page.locator(':focus').getAttribute('aria-label'), 'Next trial');
   await page.goBack();
   await shows(page, ['crash-etcd-t1']);

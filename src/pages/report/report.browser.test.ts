@@ -31,7 +31,7 @@ test('every figure is drawn when it comes into sight, without an error, and no r
 
 test('the page of one database begins with single runs, and its first figures are the five plots of throughput and latency', async () => {
   assert.equal(await page.locator('main > section').first().getAttribute('id'), 'viewer');
-  assert.match((await page.locator('#found').textContent())!, /no answer for .* in one run/);
+  assert.match((await page.locator('#found').textContent())!, /down for .* in one run/);
   assert.equal(await page.locator('.timeline svg').count(), 3);
   const titles = await page.locator('article h3').allTextContents();
   assert.deepEqual(titles.slice(0, 5), [
@@ -81,7 +81,7 @@ test('each figure can be saved as SVG, and its data as CSV with the run of each 
   // an offline browser refuses downloads, even of data that the page itself holds
   const { page } = await made.open({ viewport: DESK, offline: false });
   const recovery = page.locator('article', {
-    has: page.getByText('Failover time and downtime when the leader is lost'),
+    has: page.getByText('Failover time and disruption when the leader is lost'),
   });
   await recovery.getByText('Data', { exact: true }).click();
   const content = async (name: string) => {

@@ -37,9 +37,9 @@ test('the table of all runs has throughput and verdicts', () => {
 
 test('the table of all runs tells what happened in each, with reads and writes apart', async (t) => {
   const data = await openDatasetOfLoads(t, {
-    // of 100 writes, 20 are refused and 10 lost. Reads take 4 ms
+    // of 200 writes, 20 are refused and 10 lost. Reads take 4 ms
     bad: {
-      ...{ durationS: 10, perS: 20, writeMs: 20 },
+      ...{ durationS: 20, perS: 20, writeMs: 20 },
       outage: { fromS: 3.01, toS: 3.02 },
       failing: { fromS: 4, toS: 6, only: 'write' },
       verify: { lost: { fromS: 2, toS: 3 } },
@@ -52,6 +52,7 @@ test('the table of all runs tells what happened in each, with reads and writes a
     scenario: 'frozen',
     'on the': 'leader',
     workers: 8,
+    'what clients saw': 'writes down for 2.0 s',
     'downtime, s': 1,
     'longest without an answer, s': 0.1,
     'failover time, s': 2,
@@ -59,7 +60,7 @@ test('the table of all runs tells what happened in each, with reads and writes a
     'lost writes': 10,
     'reads a second': 10,
     'reads: 99th percentile, ms': 4,
-    'writes a second': 8,
+    'writes a second': 9,
     'writes: 99th percentile, ms': 20,
     'acknowledged writes': 80,
     'fault took effect': 'yes',

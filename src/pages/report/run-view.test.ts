@@ -43,3 +43,11 @@ test('a thinned run keeps every failure, slow request and lost write, and says w
 });
 
 test('an unknown run is refused', () => assertUserError(runViews(data, ['idle'], 500), /unknown run: idle/));
+
+test('a run in which every request failed says so', async (context) => {
+  const dead = await openDatasetOfLoads(context, {
+    dead: { durationS: 5, perS: 10, failing: { fromS: 0, toS: 5 } },
+  });
+  const [view] = await runViews(dead, ['dead'], 500);
+  assert.deepEqual(view!.notes, ['No request succeeded.']);
+});

@@ -9,10 +9,10 @@ const run = { fault: 'pause', target_role: 'leader' } as const;
 // the leader is lost after 5 s, and nobody is answered for 2 s
 const outage = { fromS: 5, toS: 7 };
 const data = await openDatasetOfLoads(afterFile, {
-  partly: { outage, hanging: { fromS: 7, toS: 15 }, run: { ...run, scenario: 'partly' } },
+  partly: { durationS: 25, outage, hanging: { fromS: 7, toS: 15 }, run: { ...run, scenario: 'partly' } },
   'to-the-end': { outage, hanging: { fromS: 7, toS: 20 }, run: { ...run, scenario: 'to-the-end' } },
   lifted: {
-    ...{ outage, hanging: { fromS: 16, toS: 19 } },
+    ...{ durationS: 30, outage, hanging: { fromS: 16, toS: 19 } },
     run: { ...run, scenario: 'lifted', lift_at_s: 16 },
   },
   'once-more': {
@@ -26,7 +26,7 @@ const all = await leaderLosses(data);
 /** The first success after the fault, in whole seconds, and when service was back. */
 const of = (name: string) => {
   const { firstWrite, back } = all.find(({ scenario }) => scenario === name)!.recovered[0]!;
-  return [Math.floor(firstWrite.time), back && { ...back, time: Math.floor(back.time) }];
+  return [Math.floor(firstWrite.time), back && { ...back, time: Math.round(back.time) }];
 };
 
 test('service is not back while a third of the requests hang', () => {
@@ -35,16 +35,16 @@ test('service is not back while a third of the requests hang', () => {
 });
 
 test('if requests hang until the end of the run, the time is censored', () => {
-  assert.deepEqual(of('to-the-end'), [2, { time: 14, censored: true }]);
+  assert.deepEqual(of('to-the-end'), [2, { time: 15, censored: true }]);
 });
 
-test('requests that hang after the lift, or long after service was back, do not count', () => {
-  assert.deepEqual(of('lifted'), [2, { time: 2, censored: false }]);
-  assert.deepEqual(of('once-more'), [2, { time: 2, censored: false }]);
+test('service is only back after a second stall, also one after the lift', () => {
+  assert.deepEqual(of('lifted'), [2, { time: 13, censored: false }]);
+  assert.deepEqual(of('once-more'), [2, { time: 17, censored: false }]);
 });
 
-test('a closed loop has no such time', () => {
-  assert.deepEqual(of('closed'), [2, null]);
+test('a closed loop is back when its workers are answered', () => {
+  assert.deepEqual(of('closed'), [2, { time: 2, censored: false }]);
 });
 
 test('readers of the 2022 benchmark wait for the whole outage, even if a read succeeds right after the fault', async (context) => {

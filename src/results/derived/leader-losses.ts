@@ -75,7 +75,7 @@ function firstSuccessSql(kind: 'read' | 'write'): string {
   const closedLoopWait = "if(arrivals = 'open', NULL, outage_s)";
   const handoverWait = 'if(outage_s - longest_gap_s <= new_leader_s, outage_s, NULL)';
   return `CASE WHEN longest_wait_s IS NULL OR workload = '${OWN_WORKLOAD}' THEN if(recovered, outage_s, NULL) -- older datasets have only outage_s
-     WHEN ${kind === 'write'} AND has_old_writes AND writes_unserved_s > 0 THEN greatest(writes_unserved_s, failover_s)
+     WHEN ${kind === 'write'} AND has_old_writes AND writes_unserved_s > 0 THEN greatest(writes_unserved_s, failover_s, ${handoverWait})
      WHEN first_${kind}_s < coalesce(leader_lost_s, ${closedLoopWait}) THEN greatest(first_${kind}_s, ${kind}s_unserved_s, ${closedLoopWait}, ${handoverWait})
      WHEN first_${kind}_s < new_leader_s THEN greatest(first_${kind}_s, ${handoverWait})
      ELSE first_${kind}_s END AS ${kind}_s`;

@@ -35,6 +35,13 @@ test('a run without a fault is measured as a whole', () => {
   });
 });
 
+test('the loss of the leader has its disruption, also in a closed loop', () => {
+  for (const run of ['pause-leader-t1', 'pause-leader-closed-t1']) {
+    const { disruption_s } = all.find((one) => one.run_id === run && one.kind === 'write')!;
+    assert.equal(disruption_s?.toFixed(1), '4.0', run);
+  }
+});
+
 test('a closed loop is measured by successful requests per second', () => {
   assert.equal(of('baseline-closed', 'read').served, 50);
 });

@@ -1,9 +1,8 @@
 import { loadScenario } from '../../../collect/reading/read-scenario.js';
-import { shortOutage, timeCell } from '../../answers/cell-words.js';
+import { outageCell, timeCell } from '../../answers/cell-words.js';
 import { lostOfAllText, totalWrites } from '../../answers/impact-words.js';
 import { downtimeMatrix, isCell, type Matrix } from '../../answers/matrix/matrix.js';
 import { headingOf } from '../../answers/measures.js';
-import { commaList } from '../../answers/words.js';
 import { packagePath } from '../../common/paths.js';
 import { withDataset } from '../../compat/open.js';
 import { markdownTable } from '../../pages/readme/markdown.js';
@@ -20,7 +19,7 @@ export async function comparisonTables(): Promise<Record<string, string>> {
     'living-leader': slowLeaderTable(await livingLeaders(data)),
   }));
   return {
-    disruptions: timesTable(matrix, disruptionText),
+    disruptions: timesTable(matrix, outageCell),
     downtimes: timesTable(matrix, (one) => timeText(one, 'downtime_s')),
     failovers: timesTable(matrix, (one) => timeText(one, 'failover_s')),
     losses: lossesTable(matrix),
@@ -32,11 +31,6 @@ type Time = 'downtime_s' | 'failover_s';
 
 function timeText(one: Impact | undefined, time: Time): string {
   return (one && timeCell(one, time)) ?? '';
-}
-
-function disruptionText(one: Impact): string {
-  const { mean, range, remarks } = shortOutage(one);
-  return commaList(`${mean}${range && ` (${range.replace('–', ' to ')})`}`, ...remarks);
 }
 
 /** Has the rows and columns of the figure `databases`, but no row that would be empty. */
@@ -80,7 +74,7 @@ function byDatabase<Run extends OfDatabase>(runs: readonly Run[], textOf: (runs:
 function shortTimeoutsTable(all: readonly Impact[]): string {
   const short = all.filter(({ node_settings }) => JSON.parse(node_settings ?? '{}').timeouts === 'short');
   return markdownTable([
-    { what: headingOf('disruption_s'), ...byDatabase(short, ([one]) => disruptionText(one!)) },
+    { what: headingOf('disruption_s'), ...byDatabase(short, ([one]) => outageCell(one!)) },
     { what: headingOf('failover_s'), ...byDatabase(short, ([one]) => timeText(one, 'failover_s')) },
   ]);
 }

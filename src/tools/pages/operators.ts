@@ -1,5 +1,5 @@
 import { loadScenario } from '../../../collect/reading/read-scenario.js';
-import { timeCell } from '../../answers/cell-words.js';
+import { outageCell, timeCell } from '../../answers/cell-words.js';
 import { headingOf } from '../../answers/measures.js';
 import { packagePath } from '../../common/paths.js';
 import { withDataset } from '../../compat/open.js';
@@ -35,7 +35,10 @@ function waitRows(
   return WAIT_ROWS.map((measure, i) => {
     const cell = (column: string) => {
       const loss = losses.findLast((one) => clientLabel(one) === column);
-      return [column, (loss && timeCell(loss, measure)) ?? ''];
+      return [
+        column,
+        (loss && (measure === 'disruption_s' ? outageCell(loss) : timeCell(loss, measure))) ?? '',
+      ];
     };
     return {
       'what happens': i === 0 ? label : '',

@@ -13,10 +13,10 @@ afterAll(closeCommitted);
 
 const LONG = "scenario IN ('silent-loss-leader-long', 'cut-off-long')";
 
-/** The mean downtimes of the comparison. */
-async function meanDowntimes(scenario: string): Promise<string[]> {
+/** The mean disruptions of the comparison. Every trial must have come back. */
+async function meanDisruptions(scenario: string): Promise<string[]> {
   const rows = await (await openCommitted('shipped/failover')).query<{ database: string; mean: number }>(
-    `SELECT database, avg(downtime_s) AS mean FROM impact JOIN runs USING (run_id)
+    `SELECT database, if(bool_and(recovered), avg(disruption_s), NULL) AS mean FROM impact JOIN runs USING (run_id)
      WHERE ${USABLE} AND scenario = '${scenario}' GROUP BY database`,
   );
   return ['etcd', 'dqlite', 'postgres'].map((name) => {
@@ -26,8 +26,8 @@ async function meanDowntimes(scenario: string): Promise<string[]> {
 }
 
 testNumbersOnPage('README.md', passagesOf('README.md', 'Findings'), {
-  '**A killed leader**': () => meanDowntimes('killed'),
-  '**A frozen leader**': () => meanDowntimes('frozen'),
+  '**A killed leader**': () => meanDisruptions('killed'),
+  '**A frozen leader**': () => meanDisruptions('frozen'),
   'were lost': async () => {
     const losing = await (await openCommitted('shipped/failover')).query<{ database: string }>(
       'SELECT DISTINCT database FROM impact JOIN runs USING (run_id) WHERE lost_writes > 0 ORDER BY ALL',

@@ -33,7 +33,7 @@ interface Load {
 }
 
 /** Returns a table of requests that are of no known kind. */
-function table({ untilS = 12, workers, perS = 20, ms = () => 50, outcome = () => 'ok' }: Load): string {
+function table({ untilS = 14, workers, perS = 20, ms = () => 50, outcome = () => 'ok' }: Load): string {
   const rows = [`${workers ? 'sent_s' : 'due_s'},latency_ms,outcome,client`];
   for (let client = 0; client < (workers ?? 1); client++)
     for (let atMs = 0; atMs < 1000 * untilS; atMs += workers ? ms(atMs / 1000) : 1000 / perS)
@@ -80,7 +80,10 @@ test('one command goes from a file to its answer and its picture', async (contex
   write(folder, 'results.csv', table({ workers: 2, ms: stall(4, 7.5) }));
   const fault = ['--fault', 'VM reboot', '--inject-at', '4', '--lift-at', '8'];
   const { stdout } = await cli(folder, 'figures', '--data', 'results.csv', ...fault);
-  assert.match(stdout, /at 4 s on \(as stated\):\n {2}Longest time without an answer 3\.5 s\./);
+  assert.match(
+    stdout,
+    /at 4 s on \(as stated\):\n {2}Down for 3\.5 s\.\n {2}Longest time without an answer 3\.5 s\./,
+  );
   assert.match(
     stdout,
     /Not measured: downtime .*--columns due=NAME\), failover time, lost writes, consistency\./,
@@ -101,7 +104,7 @@ test('requests without keys get no verdict, and pass no limit on lost writes', a
   assert.equal(plain.exitCode, 1);
   assert.equal((await check('--max-downtime', '3s', '--run', 'run')).exitCode, 0);
   const strict = await check('--max-downtime', '1s', '--max-lost', '0');
-  assert.match(strict.stdout, /downtime 2\.0 s, expected at most 1 s\n.*lost writes not measured/);
+  assert.match(strict.stdout, /downtime 2\.0 s, expected at most 1 s\n.*cannot tell, because .*no keys/);
   assert.equal(strict.exitCode, 1);
 });
 
@@ -119,18 +122,21 @@ test('a log that stops is an outage that did not end, and a light load is none',
     { run_id: 'light', downtime_s: 0, recovered: true },
     { run_id: 'stops', downtime_s: 14.5, recovered: false },
   ]);
-  assert.match(await answersOfRuns(data), /Downtime ≥ 14 s, longest time without an answer ≥ 14 s/);
+  assert.match(
+    await answersOfRuns(data),
+    /Not back: down for ≥ 14 s\.\n.*\n *Downtime ≥ 14 s, longest time without an answer ≥ 14 s/,
+  );
   assertTells(
     (await drawn(data)).captions['every-request'],
     'Crash',
     'as stated',
-    'downtime ≥ 14 s',
+    'not back: down for ≥ 14 s',
     'one run',
   );
   assertEachTells(
     (await judgeLimits(data, { maxDowntimeS: 60 })).problems,
-    ['ends', 'downtime ≥ 0.0 s', 'before service was back'],
-    ['stops', 'downtime ≥ 14 s', 'before service was back'],
+    ['ends', 'cannot tell', 'before service was back'],
+    ['stops', 'cannot tell', 'before service was back'],
   );
 });
 
@@ -162,14 +168,8 @@ crash.csv,crash,crash,leader,5,`,
   assert.match(captions['leader-latency']!, /the slowest requests take 4 times as long/);
   assert.match(captions['follower-throughput']!, /Backup job.*follower.*throughput\D*5[01] %/);
   assert.match(captions['follower-latency']!, /the slowest requests take 2 times as long/);
-  assertTells(
-    captions['every-request']!,
-    'Crash of the leader',
-    'as stated',
-    'no answer for 3.1 s',
-    'one run',
-  );
-  assertTells(captions['outage-anatomy'], 'Crash of the leader', 'no answer for 3.1 s', 'one run');
+  assertTells(captions['every-request']!, 'Crash of the leader', 'as stated', 'down for 3.1 s', 'one run');
+  assertTells(captions['outage-anatomy'], 'Crash of the leader', 'down for 3.1 s', 'one run');
   assert.deepEqual(
     await data.query(`SELECT DISTINCT trials FROM estimates WHERE role = 'leader' AND fault <> 'crash'`),
     [{ trials: 2 }],
@@ -243,6 +243,7 @@ test('two datasets of closed loops are compared by their longest gaps', async (c
     0.1,
   );
   assert.deepEqual([only!.kind, only!.measures.downtime_s, others], ['request', null, []]);
+  assert.equal(only!.measures.disruption_s!.verdict, 'worse');
   assert.equal(only!.measures.longest_gap_s!.verdict, 'worse');
   assert.equal(only!.measures.longest_gap_s!.value.toFixed(1), '3.0');
 });

@@ -16,9 +16,9 @@ import { textLayoutOf, textProblems } from '../testing/text-boxes.js';
 
 const DATABASES = { dqlite: 'dqlite', etcd: 'etcd', postgres: 'PostgreSQL' };
 const FAULTS = { crash: 'Crash', pause: 'Freeze' };
-const [DURATION_S, FAULT_S, PER_S, TRIALS] = [12, 3, 20, 2];
+const [DURATION_S, FAULT_S, PER_S, TRIALS] = [16, 3, 40, 2];
 
-/** Makes up a campaign in which each run has a known downtime and a known number of lost writes. One database lacks one fault. */
+/** Makes up a campaign in which each run has a known disruption and a known number of lost writes. One database lacks one fault. */
 function campaignOf(seed: number) {
   const random = createRandom(seed);
   const databases = shuffled(Object.entries(DATABASES), random);
@@ -46,8 +46,8 @@ function campaignOf(seed: number) {
   for (const { name, database, fault, trial, downtime, lost } of runs)
     loads[name] = {
       ...common,
-      // requests of the last second of an outage are served in time
-      outage: { fromS: FAULT_S, toS: FAULT_S + downtime + 0.98 },
+      outage: { fromS: FAULT_S, toS: FAULT_S + 0.01 },
+      failing: { fromS: FAULT_S, toS: FAULT_S + downtime },
       verify: { lost: { fromS: FAULT_S - lost / (PER_S / 2), toS: FAULT_S } },
       run: { database, fault, trial, scenario: fault, target_role: 'leader' } as MadeUpLoad['run'],
     };
@@ -70,13 +70,13 @@ function campaignOf(seed: number) {
 type Outcome = Record<'downtime' | 'lost', number>;
 const worstOf = <T extends Outcome>(all: readonly T[]) =>
   all.toSorted((a, b) => b.lost - a.lost || b.downtime - a.downtime)[0]!;
-const downtimeWords = ({ downtime }: Outcome) => `downtime ${downtime.toFixed(1)} s`;
+const disruptionWords = ({ downtime }: Outcome) => `down for ${downtime.toFixed(1)} s`;
 const plain = (text: string) => text.replace(/\s/g, ' ');
-const toldIn = (text: string) => plain(text).match(/downtime \d\S* s|\d+ writes lost/g) ?? [];
-const truthOf = (one: Outcome) => [...(one.lost ? [`${one.lost} writes lost`] : []), downtimeWords(one)];
+const toldIn = (text: string) => plain(text).match(/down for \d\S* s|\d+ writes lost/g) ?? [];
+const truthOf = (one: Outcome) => [...(one.lost ? [`${one.lost} writes lost`] : []), disruptionWords(one)];
 
 for (const seed of [1, 2])
-  test(`figures, report and page tell the true downtime and lost writes: campaign ${seed}`, async (context) => {
+  test(`figures, report and page tell the true disruption and lost writes: campaign ${seed}`, async (context) => {
     const { cells, runs, loads } = campaignOf(seed);
     const data = await openDatasetOfLoads(context, loads);
     const sections = await reportSections(data, assert.fail);
@@ -140,8 +140,8 @@ for (const seed of [1, 2])
       const shown = ofDqlite.filter(({ fault }) => name !== 'leader-or-follower' || fault === 'pause');
       const { caption, spec } = figureOf(name);
       assert.deepEqual(toldIn(caption), truthOf(worstOf(shown)), name);
-      const downtimes = toldIn(JSON.stringify(spec)).filter((words) => words.startsWith('downtime'));
-      assert.deepEqual(new Set(downtimes), new Set(shown.map(downtimeWords)), name);
+      const downtimes = toldIn(JSON.stringify(spec)).filter((words) => words.startsWith('down for'));
+      assert.deepEqual(new Set(downtimes), new Set(shown.map(disruptionWords)), name);
       assert.match(caption, /dqlite\)\.$/);
       assert.match(JSON.stringify(spec), /Database: dqlite/);
     }
@@ -153,7 +153,7 @@ for (const seed of [1, 2])
         .split('\n')
         .find((one) => one.startsWith(`| ${label}, ${system} | leader | ${TRIALS} |`))!;
       for (const row of [line, rows.find(([fault]) => fault === `${label}, ${system}`)!.join(' | ')]) {
-        assert.ok(row.includes(`| ${TRIALS} | ${downtime.toFixed(1)} (`), row);
+        assert.ok(row.includes(`| ${TRIALS} | down for ${downtime.toFixed(1)} s (`), row);
         assert.ok(row.includes(lost ? `| ${lost} writes lost` : '| no write lost'), row);
       }
     }

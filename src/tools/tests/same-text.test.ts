@@ -26,7 +26,7 @@ import type { MadeUpLoad } from '../testing/made-up-client.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
 import { openDatasetOfLoads } from '../testing/open-client.js';
 
-/** The leader is killed at 5 s of 20. 100 requests are due a second, and those in `failing` fail. */
+/** The leader is killed at 5 s of 20, or of 25. 100 requests are due a second, and those in `failing` fail. */
 const killed = (database: string, load: MadeUpLoad): MadeUpLoad => ({
   outage: { fromS: 5, toS: 5.2 },
   verify: {},
@@ -38,6 +38,7 @@ const data = await openDatasetOfLoads(afterFile, {
   bound: killed('dqlite', { failing: { fromS: 5.035, toS: 20 } }),
   // 11.6 s. 100 writes are lost, and the last 7 are never read
   plain: killed('etcd', {
+    durationS: 25,
     failing: { fromS: 5, toS: 16.595 },
     verify: { lost: { fromS: 1, toS: 3 }, unread: 7 },
   }),
@@ -63,7 +64,7 @@ async function outputsOf(run: string): Promise<Record<string, string>> {
   return {
     'the answers of runs': await answersOfRuns(data),
     'the table of failover': await failoverTables(data),
-    'the limits': (await judgeLimits(data, { maxDowntimeS: 1, maxLost: 0 }, run)).text,
+    'the limits': (await judgeLimits(data, { maxDisruptionS: 1, maxLost: 0 }, run)).text,
     'every-request': await figureTexts(everyRequest, run),
     databases: await figureTexts(databases),
     'outage-anatomy': await figureTexts(outageAnatomy),
@@ -79,16 +80,19 @@ for (const { run, text, anyRounding } of [
   { run: 'bound', text: '≥ 14', anyRounding: /(≥ )?(?<![\d.])1[45](\.\d+)?(?= s\b)/g },
   { run: 'plain', text: '12', anyRounding: /(≥ )?(?<![\d.])1[12](\.\d+)?(?= s\b)/g },
 ])
-  test(`every output prints the downtime of the run “${run}” as ${text}`, async () => {
+  test(`every output prints the disruption of the run “${run}” as ${text}`, async () => {
     for (const [name, output] of Object.entries(await outputsOf(run))) {
       // the page also tells where its time axis ends
       const told = plain(output)
         .replace(/until \d+ s/, '')
         .match(anyRounding);
-      assert.deepEqual([...new Set(told)], [text], name);
+      // a picture may only have room to say that service was not back
+      const isOnlyNotBack = run === 'bound' && !told && output.includes('not back');
+      if (!isOnlyNotBack) assert.deepEqual([...new Set(told)], [text], name);
     }
-    assert.equal(await shownInTableOfRuns(data, run, 'downtime, s'), text);
-    assert.ok((await markdownOf(data)).includes(`| leader | 1 | ${text} |`));
+    for (const column of ['disruption, s', 'downtime, s'])
+      assert.equal(await shownInTableOfRuns(data, run, column), text);
+    assert.ok((await markdownOf(data)).includes(`down for ${text} s | ${text} |`));
   });
 
 test('every output prints lost writes as a bound if other writes were not read', async () => {
@@ -122,12 +126,27 @@ test('every output prints lost writes that a file of requests cannot show as not
   await ingest({ paths: [file], out, fault: 'crash', injectAt: 5, scenario: 'killed' });
   await withDataset(out, async (own) => {
     assert.match(await answersOfRuns(own), /Not measured: .*lost writes/);
-    assert.match(
-      (await judgeLimits(own, { maxLost: 0 })).text,
-      /lost writes not measured, because .*no keys/,
-    );
+    assert.match((await judgeLimits(own, { maxLost: 0 })).text, /cannot tell, because .*no keys/);
     assert.match(await failoverTables(own), /lost writes\nkilled .* not measured$/m);
     assert.match(await markdownOf(own), /lost writes \|\n.*\n.*\| not measured \|$/);
     assert.equal(await shownInTableOfRuns(own, 'log', 'lost writes'), 'not measured');
   });
+});
+
+test('no output says that no write was lost if writes could not be read', async (context) => {
+  const unread = await openDatasetOfLoads(context, { unread: killed('etcd', { verify: { unread: 111 } }) });
+  const checked = [];
+  for await (const one of checkDataset(unread.folder)) checked.push(one);
+  const outputs = {
+    check: verdictSummary(checked),
+    failover: await failoverTables(unread),
+    Markdown: await markdownOf(unread),
+    'the run on the page': (await runViews(unread, ['unread'], 100))[0]!.outcome,
+    'the table of runs': await shownInTableOfRuns(unread, 'unread', 'lost writes'),
+  };
+  for (const [name, output] of Object.entries(outputs)) {
+    assert.match(output, /111 (writes )?unreadable/, name);
+    assert.doesNotMatch(output, /\b0 (lost|of)|no write lost/i, name);
+  }
+  assert.match(outputs.check, /^Unreadable, because .*read: timeout/m);
 });

@@ -64,17 +64,17 @@ test('a system without a leader has a downtime for each loss, and no failover ti
   assert.deepEqual(
     rows.map((row) => [row['fault'], row['downtime, s'], row['failover time, s']]),
     [
-      ['Network cut', '3.1', 'no leader'],
-      ['Cut off from its peers', '5.1', 'no leader'],
-      ['Freeze', '4.1', 'no leader'],
-      ['Host failure', '2.1', 'no leader'],
-      ['Crash', '1.1', 'no leader'],
+      ['Network cut', '3.1', 'not measured'],
+      ['Cut off from its peers', '5.1', 'not measured'],
+      ['Freeze', '4.1', 'not measured'],
+      ['Host failure', '2.1', 'not measured'],
+      ['Crash', '1.1', 'not measured'],
     ],
   );
   assert.equal(cellsOf(await matrixOf(data)).length, 5);
 });
 
-test('a named node of a system with a leader is not told as “no leader”', async (context) => {
+test('a named node of a system with a leader has its failover time', async (context) => {
   const load: MadeUpLoad = {
     perS: 10,
     outage: { fromS: 2, toS: 6 },

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { createRandom } from '../../common/random.js';
 import { drawNormals } from '../../tools/testing/normals.js';
+import { comparisonTable } from './format.js';
 import { judge, type Point } from './judge.js';
 
 /** Each block is faster than the one before, and has a run of A and one of B, which takes `slower` times as long. */
@@ -95,4 +96,18 @@ test('a side that loses writes is worse, and no loss on either side gets no colu
   const [worse] = judge(losing(1), 0.1);
   assert.deepEqual([worse!.verdict, worse!.measures.lost_writes!.verdict], ['worse', 'worse']);
   assert.equal(judge(losing(0), 0.1)[0]!.measures.lost_writes, null);
+});
+
+test('a longer disruption is worse although the downtime is the same, and one without an end shows no ratio', () => {
+  const points = campaign(1).map((one, i) => ({
+    ...one,
+    downtime_s: 5,
+    disruption_s: (one.side === 'B' ? 15 : 5) + i / 100,
+  }));
+  const { verdict, measures } = judge(points, 0.1)[0]!;
+  assert.deepEqual([verdict, measures.disruption_s!.value.toFixed(1)], ['worse', '3.0']);
+  const endless = points.map(
+    (one): Point => (one.side === 'B' ? { ...one, censored: ['disruption_s'] } : one),
+  );
+  assert.match(comparisonTable([], judge(endless, 0.1)), /worse: disruption +B not back /);
 });

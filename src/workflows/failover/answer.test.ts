@@ -32,14 +32,14 @@ test('the table names the system, its client and its promise, and has a row for 
 Its promise: reads may be stale; acknowledged writes stay.
 20 requests a second. One run for each fault.
 
-the leader              downtime  failover time  lost writes  verified
-killed                  1.1 s     2.0 s          0 of 200     200
-host failure            2.1 s     2.0 s          0 of 200     200
-cut off                 3.1 s     2.0 s          0 of 200     200
-frozen                  4.1 s     2.0 s          0 of 200     200
-cut off from its peers  5.1 s     2.0 s          10 of 200    190
+the leader              disruption      downtime  failover time  lost writes  verified
+killed                  down for 2.0 s  1.1 s     2.0 s          0 of 200     200
+host failure            down for 3.0 s  2.1 s     2.0 s          0 of 200     200
+cut off                 down for 4.0 s  3.1 s     2.0 s          0 of 200     200
+frozen                  down for 5.0 s  4.1 s     2.0 s          0 of 200     200
+cut off from its peers  down for 6.0 s  5.1 s     2.0 s          10 of 200    190
 
-PROMISE BROKEN in cut-off-from-peers-valkey: lost write: 10 acknowledged writes are gone
+PROMISE BROKEN in cut-off-from-peers-valkey: lost write: 10 acknowledged writes are gone or changed
 `,
   );
 });
@@ -48,31 +48,45 @@ test('each system has a table of its own, and one without a leader has no failov
   const systems = { etcd: {}, galera: { label: 'Galera', hasLeader: false, slowness: 2 } };
   const [etcd, galera] = (await tableOf(context, fiveLosses(systems))).split(/^(?=Galera)/m);
   assert.match(etcd!, /^etcd.*, through its Go client$/m);
-  assert.deepEqual(cellsOf(etcd!, 'frozen'), ['4.1 s', '2.0 s', '0 of 200', '200']);
+  assert.deepEqual(cellsOf(etcd!, 'frozen'), ['down for 5.0 s', '4.1 s', '2.0 s', '0 of 200', '200']);
   assert.match(galera!, /^the first node /m);
-  assert.deepEqual(cellsOf(galera!, 'frozen'), ['8.1 s', 'no leader', '0 of 200', '200']);
+  assert.deepEqual(cellsOf(galera!, 'frozen'), [
+    'down for 9.0 s',
+    '8.1 s',
+    'not measured',
+    '0 of 200',
+    '200',
+  ]);
+  assert.match(galera!, /^No failover time, because .* has no leader, or its stack does not name it/m);
 });
 
-test('trials give a mean and a range, and a run that ended too soon a bound', async (context) => {
+test('trials give a mean and a range, without a run that ended too soon', async (context) => {
   const table = await tableOf(context, {
     first: killed({ trial: 1 }, LOSS),
     second: killed({ trial: 2 }, { failing: { fromS: 10, toS: 20 } }),
   });
-  const [downtime, , lost, , trials] = cellsOf(table, 'killed');
+  const [disruption, downtime, , lost, , trials] = cellsOf(table, 'killed');
   assert.deepEqual(
-    [downtime, lost, trials],
-    ['≥ 6.0 s (1.1 to ≥ 11)', '10 of 300; a trial: 5 (0 to 10)', '2'],
+    [disruption, downtime, lost, trials],
+    [
+      'not back in 1 of 2 trials, otherwise down for 2.0 s',
+      '1.1 s, in 1 of 2 trials',
+      '10 of 300; a trial: 5 (0 to 10)',
+      '2',
+    ],
   );
-  assert.match(table, /it ended before service was back/);
+  assert.match(table, /the run ended before service was back/);
 });
 
-test('a downtime beyond the failover time is explained by the error that the client saw most', async (context) => {
+test('each disruption gets the error that the client saw most, also without a leader', async (context) => {
   const table = await tableOf(context, {
     again: killed({}, { failing: { fromS: 10, toS: 15 } }),
-    brief: killed({ scenario: 'frozen' }, { failing: { fromS: 10, toS: 11 } }),
+    brief: killed({ scenario: 'frozen', target_role: 'node' }, { failing: { fromS: 10, toS: 11 } }),
+    late: killed({ scenario: 'cut-off' }),
   });
-  assert.deepEqual(table.match(/^Down for longer.*/gm), [
-    'Down for longer than the failover (killed). Most common error, 100 times: "database is locked"',
+  assert.deepEqual(table.match(/^Most common.*/gm), [
+    'Most common error (killed), 100 times: "database is locked"',
+    'Most common error (frozen), 20 times: "database is locked"',
   ]);
 });
 
@@ -88,9 +102,15 @@ test('what was not measured is never 0, and the notes say why', async (context) 
     }),
     late: killed({ scenario: 'host-gone' }, { stack: { nodes: ['db-a', 'db-b'], lagMs: 500 } }),
   });
-  assert.deepEqual(cellsOf(table, 'killed'), ['1.1 s', '2.0 s', 'not measured', '0 of 200']);
+  assert.deepEqual(cellsOf(table, 'killed'), [
+    'down for 2.0 s',
+    '1.1 s',
+    '2.0 s',
+    '200 unreadable',
+    '0 of 200',
+  ]);
   for (const loss of ['frozen', 'cut off'])
-    assert.deepEqual(cellsOf(table, loss), ['not measured', 'not measured', 'not measured', '–']);
+    assert.deepEqual(cellsOf(table, loss), [...Array(4).fill('not measured'), '–']);
   assert.match(table, /^No verdict on unread: /m);
   assert.match(table, /^Not in the table: failed failed: no disk$/m);
   assert.match(table, /^Not in the table: unconfirmed\b.* 10 lost writes.* no evidence/m);
@@ -107,7 +127,7 @@ test('a loss that the system allows passes, unless it exceeds a limit', async (c
   assert.equal((await gate(context, loads, { maxDowntimeS: 2, maxLost: 10 })).passed, true);
   const { passed, text } = await gate(context, loads, { maxDowntimeS: 0.5, maxLost: 9 });
   assert.equal(passed, false);
-  assert.match(text, /downtime 1\.1 s, expected at most 0\.5 s\n.*10 lost writes, expected at most 9\n$/);
+  assert.match(text, /10 lost writes, expected at most 9\n.*downtime 1\.1 s, expected at most 0\.5 s\n$/);
 });
 
 test('a broken promise fails without limits, and so does a system without a usable run', async (context) => {

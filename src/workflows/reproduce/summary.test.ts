@@ -18,7 +18,8 @@ test('the summary of a reproduction has each fault beside 2022’s ratio, in few
   assert.match(cellsOf('Leader: CPU contention, 3 CPU hogs')[2]!, /^0\.\d\d \(0\.\d\d to 0\.\d\d\)$/);
   assert.equal(cellsOf('Leader: memory limit, 6 MB')[1], '0.68 at 30 MB');
   assert.equal(cellsOf('Leader: crash')[1], 'not measured');
-  assert.match(cellsOf('Leader: crash')[2]!, /^no answer for [\d.]+ s \(mean of 3 trials\)$/);
+  // these runs end about a second after the first answer
+  assert.equal(cellsOf('Leader: crash')[2], 'not back in 3 of 3 trials');
 });
 
 test('an interval that includes 1 is no clear effect', () => {
@@ -29,7 +30,7 @@ test('an interval that includes 1 is no clear effect', () => {
 
 test('another load than that of 2022 is not put beside it', async () => {
   const summary = await summarise(await openClientDataset(afterFile));
-  assert.match(summary, /^Leader: /m);
+  assert.match(summary, /^Leader: .* down for \d\.\d s.*\(mean of \d trials\)/m);
   assert.doesNotMatch(summary, /2022/);
 });
 

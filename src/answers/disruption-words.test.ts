@@ -1,0 +1,98 @@
+import assert from 'node:assert/strict';
+import { test } from 'vitest';
+import { impacts } from '../results/derived/impacts.js';
+import { afterFile } from '../tools/testing/after-file.js';
+import type { MadeUpLoad } from '../tools/testing/made-up-client.js';
+import { openDatasetOfLoads } from '../tools/testing/open-client.js';
+import { answersOfConfigurations } from './answers-of-configurations.js';
+import { answersOfRuns } from './answers-of-runs.js';
+import { outageCell, timeCell } from './cell-words.js';
+import { meanDisruptionWords, runOutageWords } from './disruption-words.js';
+import { failoverTables } from './failover/table.js';
+import { meanTrialsWords } from './impact-words.js';
+
+/** A run of 30 s with a fault at 5 s. */
+const hit = (scenario: string, load: MadeUpLoad, run: MadeUpLoad['run'] = {}): MadeUpLoad => ({
+  durationS: 30,
+  perS: 60,
+  outage: { fromS: 5, toS: 5.01 },
+  verify: {},
+  ...load,
+  run: { scenario, fault: 'crash', target_role: 'leader', ...run },
+});
+const refused = (toS: number): MadeUpLoad => ({ failing: { fromS: 5, toS } });
+const data = await openDatasetOfLoads(afterFile, {
+  first: hit('killed', refused(8), { trial: 1 }),
+  second: hit('killed', refused(10), { trial: 2 }),
+  endless: hit('killed', refused(30), { trial: 3 }),
+  writes: hit('cut-off', { failing: { fromS: 5, toS: 15, only: 'write' } }, { fault: 'network-cut' }),
+  third: hit('frozen', { hanging: { fromS: 5, toS: 17 } }, { fault: 'pause', lift_at_s: 17 }),
+  dead: hit('host-gone', { failing: { fromS: 0, toS: 30 } }, { node_address: 'goes' }),
+  'never-1': hit('never', { hanging: { fromS: 5, toS: 30 } }, { fault: 'stop', trial: 1 }),
+  'never-2': hit('never', { hanging: { fromS: 5, toS: 30 } }, { fault: 'stop', trial: 2 }),
+  unread: hit('cut-off-from-peers', { verify: { unread: 111 } }, { fault: 'network-cut-peers' }),
+});
+const all = await impacts(data);
+const of = (name: string) => all.find(({ scenario }) => scenario === name)!;
+
+test('the phrase and the cell tell the length and the depth apart', () => {
+  const told = (name: string) => [meanDisruptionWords(of(name)), outageCell(of(name))];
+  assert.deepEqual(told('cut-off'), ['writes down for 10 s', '10 s, only writes']);
+  assert.deepEqual(told('cut-off-from-peers'), ['no disruption', '0.0 s']);
+  // what was due in the last second of the fault is answered in time
+  assert.match(told('frozen').join('; '), /^a third of the requests failed for 11 s.*; 11 s, a third failed/);
+  assert.deepEqual(told('host-gone'), ['already down before the fault', 'down before']);
+});
+
+test('a trial that was not back is counted, and is in no mean of any time', () => {
+  const one = of('killed');
+  assert.equal(
+    meanDisruptionWords(one, { withRange: true }),
+    'not back in 1 of 3 trials, otherwise down for 4.0 s (3.0 to 5.0)',
+  );
+  assert.equal(meanTrialsWords([one]), ' (mean of the trials that came back)');
+  assert.equal(outageCell(one), '4.0 s (3.0 to 5.0), not back in 1 of 3');
+  for (const time of ['downtime_s', 'longest_gap_s'] as const)
+    assert.equal(timeCell(one, time), '4.0 s (3.0 to 5.0), in 2 of 3 trials');
+});
+
+test('if no trial was back, no time is told, but the depth is', () => {
+  const one = of('never');
+  assert.equal(meanDisruptionWords(one), 'not back in 2 of 2 trials: a third of the requests failed');
+  assert.deepEqual([timeCell(one, 'downtime_s'), meanTrialsWords([one])], ['not back', '']);
+});
+
+test('a run of the oldest datasets has its longest gap', () => {
+  const old = { disruption_s: null, longest_gap_s: 5.5 };
+  assert.equal(runOutageWords({ ...old, recovered: true }), 'no answer for 5.5 s');
+  assert.equal(runOutageWords({ ...old, recovered: false }), 'not back: no answer for ≥ 5.5 s');
+});
+
+test('the answers of a run lead with the phrase, and name the most common error', async () => {
+  const answers = (await answersOfRuns(data)).split(/^(?=\S)/m);
+  const answerOf = (run: string) => answers.find((one) => one.startsWith(`${run},`))!;
+  // 30 writes a second are refused for 10 s
+  assert.match(
+    answerOf('writes'),
+    /:\n {2}Writes down for 10 s\.\n.*Most common error, 300 times: "database is locked"/s,
+  );
+  assert.match(answerOf('dead'), /:\n {2}Already down before the fault\.\n.*"database is locked"/s);
+  assert.doesNotMatch(answerOf('dead'), /downtime/i);
+  assert.match(answerOf('unread'), /111 writes unreadable/);
+  assert.doesNotMatch(answerOf('unread'), /no write lost|common error/i);
+});
+
+test('the table of failover tells a run that was down before, and unreadable writes with their error', async () => {
+  const table = await failoverTables(data);
+  assert.match(table, /^host failure +already down before the fault +not measured /m);
+  assert.match(table, /^In dead, requests failed even before the fault/m);
+  assert.match(table, /^cut off from its peers .* 111 unreadable +789 /m);
+  assert.match(table, /unread: 111 .* unreadable.*read: timeout/);
+});
+
+test('the summary has both answers for each configuration', async () => {
+  const lines = (await answersOfConfigurations(data)).trimEnd().split('\n');
+  assert.equal(lines.length, 1 + 6);
+  // 900 writes, of which 300 were refused
+  assert.ok(lines.some((line) => / 1 +writes down for 10 s +no write lost, 600 of 600 verified$/.test(line)));
+});
