@@ -1,6 +1,8 @@
 import { readFile } from 'node:fs/promises';
+import { failoverTables } from '../../answers/failover/table.js';
 import { FINDINGS_TABLES } from '../../answers/tables/index.js';
 import { packagePath } from '../../common/paths.js';
+import { withDataset } from '../../compat/open.js';
 import { type PageUpdate, pageFromData } from '../../pages/readme/dataset-page.js';
 import { fillMarkers, markdownTable } from '../../pages/readme/markdown.js';
 import { FAULT_KINDS, FAULTS } from '../../vocabulary/faults.js';
@@ -12,6 +14,7 @@ import { waitsTable } from './operators.js';
 export async function pagesFromData(): Promise<PageUpdate[]> {
   const pages = [
     await fillTables('docs/scenarios.md', { kinds: faultKindsTable() }),
+    await fillTables('docs/stacks.md', { sample: await sampleOfFailover() }),
     await fillTables('docs/dqlite.md', { waits: await waitsTable() }),
     await fillTables('docs/comparison.md', await comparisonTables()),
     await fillTables('docs/reference/tables.md', { explanations: explanations() }),
@@ -25,6 +28,11 @@ async function fillTables(page: string, tables: Readonly<Record<string, string>>
   const before = await readFile(path, 'utf8');
   const after = await fillMarkers(before, async (name) => tables[name]);
   return { path, before, after };
+}
+
+async function sampleOfFailover(): Promise<string> {
+  const table = await withDataset(packagePath('data/shipped/failover'), failoverTables, 'valkey');
+  return ['```', table.trimEnd(), '```'].join('\n');
 }
 
 function faultKindsTable(): string {

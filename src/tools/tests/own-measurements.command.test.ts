@@ -4,7 +4,8 @@ import { dirname, join } from 'node:path';
 import { type TestContext, test } from 'vitest';
 import { answersOfRuns } from '../../answers/answers-of-runs.js';
 import { judgeLimits } from '../../answers/limits.js';
-import { openDataset } from '../../compat/open.js';
+import { packagePath } from '../../common/paths.js';
+import { openDataset, withDataset } from '../../compat/open.js';
 import { readDataPackage } from '../../dataset/datapackage.js';
 import type { Dataset } from '../../dataset/open.js';
 import { figures } from '../../figures/index.js';
@@ -94,6 +95,23 @@ test('one command goes from a file to its answer and its picture', async (contex
   assert.match(svg, /the fault, as stated/);
   assert.doesNotMatch(svg, /reads|writes|unknown/);
   assert.match((await cli(folder, 'figures', '--data', '.', ...fault)).stderr, /--fault describes a file/);
+});
+
+test('the sample of the manual is what a file with failed writes gives, and summary leads with the same', async (context) => {
+  const folder = temporaryFolder(context);
+  const rows = Array.from({ length: 600 }, (_, i) => {
+    const isRefused = i % 2 === 0 && i >= 200 && i < 400;
+    return `${i / 20},3,${i % 2 === 0 ? 'write' : 'read'},${isRefused ? 'fail,read-only replica' : 'ok,'}\n`;
+  });
+  const file = write(folder, 'results.csv', `due_s,latency_ms,kind,outcome,error\n${rows.join('')}`);
+  const out = join(folder, 'mine');
+  await ingest({ paths: [file], out, fault: 'crash', injectAt: 10 });
+  const answers = await withDataset(out, answersOfRuns);
+  assert.match(answers, /:\n {2}Writes down for 10 s\./);
+  assert.ok(readFileSync(packagePath('docs/measurements.md'), 'utf8').includes(answers), answers);
+  const summaryAs = async (format: string) => (await cli(folder, 'summary', '--data', out, '--format', format)).stdout;
+  assert.match(await summaryAs('table'), /^configuration .*\n.* writes down for 10 s .*\n\nrun_id /);
+  assert.match(await summaryAs('csv'), /^\W?run_id,/);
 });
 
 test('requests without keys get no verdict, and pass no limit on lost writes', async (context) => {
