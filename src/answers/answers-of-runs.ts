@@ -1,10 +1,10 @@
 import { capitalize } from '../common/capitalize.js';
 import type { Row } from '../dataset/schema.js';
 import type { Queryable } from '../results/core/query.js';
-import { impactByRun, isNotBack, type RunImpact, wasDownBefore } from '../results/derived/impacts.js';
+import { impactByRun, isNotBack, type RunImpact } from '../results/derived/impacts.js';
 import { allRuns } from '../results/runs/run.js';
-import { commonestErrorWords, NOT_HEALTHY } from './causes.js';
-import { runOutageWords } from './disruption-words.js';
+import { commonestErrorWords } from './causes.js';
+import { runOutageWords, sicknessWords } from './disruption-words.js';
 import { lostWritesWords } from './impact-words.js';
 import { COUNTS, MEASURE_NAMES, MEASURES, type MeasureName, NOT_MEASURED, TIMES } from './measures.js';
 import { costReading, labelledText, outageMeasureOf, phraseOf } from './readings.js';
@@ -39,7 +39,7 @@ function sentencesOf(run: Row<'runs'>, impact: RunImpact, error: string | undefi
   const missing = commaList(...unmeasured, run.consistency === null && 'consistency');
   return [
     runOutageWords(impact),
-    impact.healthy_before === false && !wasDownBefore(impact) && NOT_HEALTHY,
+    sicknessWords(impact),
     isNotBack(impact) && `the load ${MEASURES[outage].bound?.why}`,
     commaList(...readings(TIMES.filter((name) => name !== outage)).map((one) => labelledText(one))),
     ...counts.map(phraseOf),

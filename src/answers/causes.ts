@@ -3,8 +3,6 @@ import type { Queryable } from '../results/core/query.js';
 import { commonestError } from '../results/derived/commonest-error.js';
 import { type RunImpact, wasDownBefore } from '../results/derived/impacts.js';
 
-export const NOT_HEALTHY = 'requests failed even before the fault';
-
 /** Returns `100 times: "connection refused"`, for the runs that were disrupted. Undefined if none was, or if requests were only late. */
 export async function commonestErrorWords(
   data: Queryable,

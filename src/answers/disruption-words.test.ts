@@ -39,8 +39,7 @@ test('the phrase and the cell tell the length and the depth apart', () => {
   const told = (name: string) => [meanDisruptionWords(of(name)), outageCell(of(name))];
   assert.deepEqual(told('cut-off'), ['writes down for 10 s', '10 s, only writes']);
   assert.deepEqual(told('cut-off-from-peers'), ['no disruption', '0.0 s']);
-  // what was due in the last second of the fault is answered in time
-  assert.match(told('frozen').join('; '), /^a third of the requests failed for 11 s.*; 11 s, a third failed/);
+  assert.match(told('frozen').join('; '), /^a third of the requests failed for 12 s.*; 12 s, a third failed/);
   assert.deepEqual(told('host-gone'), ['already down before the fault', 'down before']);
 });
 

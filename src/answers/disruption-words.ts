@@ -15,6 +15,7 @@ import { commaList } from './words.js';
 export const NO_DISRUPTION = 'no disruption';
 export const NOT_BACK = 'not back';
 export const DOWN_BEFORE = 'already down before the fault';
+export const NOT_HEALTHY = 'requests failed even before the fault';
 const UNTIL_LIFT = 'until the fault was lifted';
 
 /** From this share on, requests are down. A queue lets some through in time as it drains, so the share is seldom 1. */
@@ -83,6 +84,10 @@ export function runDisruptionWords(run: RunValues, limit?: number): string | und
   if (run.recovered === false) return `${NOT_BACK}: ${told}`;
   return run.until_lift ? `${told}, ${UNTIL_LIFT}` : told;
 }
+
+/** Warns that not all of a disruption may be the fault's work. Undefined after a healthy start, and where the first answer says it. */
+export const sicknessWords = (run: RunValues): string | undefined =>
+  run.healthy_before === false && !wasDownBefore(run) ? NOT_HEALTHY : undefined;
 
 /** The trials whose length and depth are told: those that were disrupted, and came back. */
 export const disruptedRuns = (runs: readonly RunValues[]): RunValues[] =>

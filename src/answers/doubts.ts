@@ -1,6 +1,7 @@
 import { counted } from '../common/counted.js';
 import type { LimitedRun } from '../results/derived/limits.js';
 import { NO_FAULT } from '../vocabulary/faults.js';
+import { NOT_HEALTHY } from './disruption-words.js';
 import { MEASURES } from './measures.js';
 
 export const CANNOT_TELL = 'cannot tell';
@@ -15,9 +16,7 @@ export const EVIDENCE = {
   'healthy before': ({ fault, healthy_before }) =>
     fault !== NO_FAULT &&
     healthy_before !== true &&
-    (healthy_before === false
-      ? 'requests failed even before the fault'
-      : 'no second before the fault shows that service was healthy'),
+    (healthy_before === false ? NOT_HEALTHY : 'no second before the fault shows that service was healthy'),
   'fault took effect': ({ fault, fault_confirmed, source }) =>
     // the fault of an imported run is as its owner states it
     fault !== NO_FAULT && !(fault_confirmed ?? source === 'imported') && 'its fault was not confirmed',

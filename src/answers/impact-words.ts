@@ -1,7 +1,7 @@
 import { capitalize } from '../common/capitalize.js';
 import { counted } from '../common/counted.js';
 import type { Impact, RunImpact } from '../results/derived/impacts.js';
-import { meanDisruptionWords, runOutageWords } from './disruption-words.js';
+import { meanDisruptionWords, runOutageWords, sicknessWords } from './disruption-words.js';
 import type { RunValues } from './measures.js';
 import { bareText, meanOutage, meanReading, phraseOf, runReading, sumReading } from './readings.js';
 import { countText } from './units.js';
@@ -11,7 +11,7 @@ import { commaList } from './words.js';
 export function runOutcomeWords(run: RunImpact): string {
   const failover = runReading(run, 'failover_s');
   const times = commaList(runOutageWords(run), failover && phraseOf(failover));
-  return capitalize([times, lostWritesWords([run])].filter(Boolean).join('; '));
+  return capitalize([times, sicknessWords(run), lostWritesWords([run])].filter(Boolean).join('; '));
 }
 
 /** Says what a number is of: `one run` or `mean of 10 trials`. */

@@ -18,7 +18,12 @@ const data = await openDatasetOfLoads(afterFile, {
   long: { durationS: 22, outage: { fromS: 2, toS: 15.015 }, verify: {}, run: of('long') },
   endless: { outage: { fromS: 5, toS: 20 }, verify: {}, run: of('endless') },
   closed: { outage, arrivals: 'closed', run: of('closed') },
-  'closed-writes': { outage: { fromS: 5, toS: 5.001 }, failing: { fromS: 5, toS: 13, only: 'write' }, arrivals: 'closed', run: of('writes') },
+  'closed-writes': {
+    outage: { fromS: 5, toS: 5.001 },
+    failing: { fromS: 5, toS: 13, only: 'write' },
+    arrivals: 'closed',
+    run: of('writes'),
+  },
   unread: { outage, verify: { unread: 7 }, run: of('unread') },
   lossy: { ...short, verify: LOSS, run: of('lossy') },
   'lossy-repeated': { ...short, verify: LOSS, run: { ...of('lossy'), repeated: true } },

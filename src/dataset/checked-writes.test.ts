@@ -199,7 +199,10 @@ afterFile.onTestFinished(duck.close);
 await defineHistories(
   duck,
   Object.fromEntries(
-    Object.entries(CASES).map(([name, [steps, , leaders, faultAt]]) => [name, { steps, leaders, faultAt, hasFinalReads: false }]),
+    Object.entries(CASES).map(([name, [steps, , leaders, faultAt]]) => [
+      name,
+      { steps, leaders, faultAt, hasFinalReads: false },
+    ]),
   ),
 );
 const checked = await runSql<{ run_id: string; status: string }>(
@@ -218,7 +221,13 @@ test('the writes of each run are counted by their status', async () => {
     const count = (status: string) => statuses.filter((one) => one === status).length;
     assert.deepEqual(
       counts.get(name),
-      { verified_writes: count('kept'), lost_writes: count('lost'), unverified_writes: count('unverified'), unreadable_writes: 0, abandoned_writes: 0 },
+      {
+        verified_writes: count('kept'),
+        lost_writes: count('lost'),
+        unverified_writes: count('unverified'),
+        unreadable_writes: 0,
+        abandoned_writes: 0,
+      },
       name,
     );
   }
@@ -233,5 +242,8 @@ test('a value that nobody wrote is a loss, and a key without a final read is unr
     unreadable: { steps: [write(1), read(1), read(1, { ...AFTER_LOAD, outcome: 'unknown' })] },
   });
   const rows = await runSql<{ status: string }>(own, `FROM (${checkedWritesSql()}) ORDER BY run_id`);
-  assert.deepEqual(rows.map(({ status }) => status), ['lost', 'unverified', 'lost', 'unreadable']);
+  assert.deepEqual(
+    rows.map(({ status }) => status),
+    ['lost', 'unverified', 'lost', 'unreadable'],
+  );
 });

@@ -1,4 +1,4 @@
-import { NO_DISRUPTION, runOutageWords } from '../answers/disruption-words.js';
+import { NO_DISRUPTION, runOutageWords, sicknessWords } from '../answers/disruption-words.js';
 import { someLostWords, trialsWords } from '../answers/impact-words.js';
 import { databaseLabels, haveSeveralReleases } from '../answers/labels.js';
 import { MEASURES } from '../answers/measures.js';
@@ -124,7 +124,9 @@ function outcomeWords({ impact }: Outcome): string[] {
   const isFelt =
     impact.recovered === false ||
     (impact.disruption_s === null ? impact.longest_gap_s! >= MIN_GAP_S : impact.disruption_s > 0);
-  return [someLostWords([impact]) ?? [], (isFelt && runOutageWords(impact)) || []].flat();
+  return [someLostWords([impact]), isFelt && runOutageWords(impact), sicknessWords(impact)].flatMap(
+    (words) => words || [],
+  );
 }
 
 /** Describes what a run cost its clients: its outcome, or else `answers within 65 ms`. */

@@ -30,8 +30,7 @@ const of = (name: string) => {
 };
 
 test('service is not back while a third of the requests hang', () => {
-  // requests that were due in the last second succeed within 1 s
-  assert.deepEqual(of('partly'), [2, { time: 9, censored: false }]);
+  assert.deepEqual(of('partly'), [2, { time: 10, censored: false }]);
 });
 
 test('if requests hang until the end of the run, the time is censored', () => {
@@ -39,8 +38,8 @@ test('if requests hang until the end of the run, the time is censored', () => {
 });
 
 test('service is only back after a second stall, also one after the lift', () => {
-  assert.deepEqual(of('lifted'), [2, { time: 13, censored: false }]);
-  assert.deepEqual(of('once-more'), [2, { time: 17, censored: false }]);
+  assert.deepEqual(of('lifted'), [2, { time: 14, censored: false }]);
+  assert.deepEqual(of('once-more'), [2, { time: 18, censored: false }]);
 });
 
 test('a closed loop is back when its workers are answered', () => {

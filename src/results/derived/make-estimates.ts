@@ -1,6 +1,6 @@
 import { faultDescription, NO_FAULT, usesCpu } from '../../vocabulary/faults.js';
 import { type BlockModel, fitBlocks, type Observation } from '../core/block-model.js';
-import { geometricEstimate, meanEstimate, type Ratio, shareEstimate } from '../core/interval.js';
+import { meanEstimate, type Ratio, shareEstimate } from '../core/interval.js';
 import type { Queryable } from '../core/query.js';
 import { isComparable, isOwnLoad } from '../core/setting.js';
 import { baselineOf, comparableWith, lowestLoad } from './baseline.js';
@@ -164,7 +164,6 @@ function meanOverRuns(measure: Measure, values: readonly RunValue[]): Ratio | nu
   const numbers = recorded.filter((value) => value !== null);
   if (recorded.length === 0) return undefined;
   if (numbers.length < recorded.length) return null;
-  if (measure.endsWith('_ms')) return { ...geometricEstimate(numbers), method: 'geometric mean' };
   return { ...(measure in REQUEST_SHARES ? shareEstimate(numbers) : meanEstimate(numbers)), method: 'mean' };
 }
 

@@ -106,11 +106,6 @@ async function runFailover(t: TestContext, defect: string, file: string) {
   const options = [...OPTIONS, '--name', `${defect}-${process.pid}`, '--out', 'out'];
   for (let tries = 1; ; tries++) {
     const { exitCode, all } = await runInstalled(installation, 'failover', stack, ...options);
-    if (process.env['KEEP'])
-      (await import('node:fs')).appendFileSync(
-        `/tmp/w/collector-out/${defect}.txt`,
-        `${all}\nstatus ${exitCode}\n`,
-      ); // TEMPORARY
     if (tries === MAX_TRIES || !all.includes('fell behind its schedule'))
       return { exitCode, all, out: join(installation.folder, 'out') };
   }

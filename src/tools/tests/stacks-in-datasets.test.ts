@@ -97,10 +97,7 @@ test('all systems stand under the same five losses, also two with one label, and
     [5, 5, 5, 5],
   );
   assert.match(JSON.stringify(databases.spec(matrix)), /\*: has no leader.*on the leader.*"Galera\*"/);
-  assert.match(
-    databases.caption(matrix),
-    /10 writes lost.* with MongoDB \(w1\); .* with Galera \(on a node\)/,
-  );
+  assert.match(databases.caption(matrix), /MongoDB \(w1\): 10 writes lost.*; Galera \(on a node\): down/);
   const panels = JSON.stringify(everyRequest.spec(await everyRequest.query(data, {})));
   for (const system of systems) assert.ok(panels.includes(system), system);
   const anatomy = JSON.stringify(outageAnatomy.spec(await outageAnatomy.query(data, {})));

@@ -2,14 +2,14 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
-import { withDataset } from '../../compat/open.js';
-import { ingest } from '../../ingest/ingest.js';
-import { subset } from '../../sharing/rewrite/subset.js';
-import { afterFile } from '../../tools/testing/after-file.js';
-import { writeFiles } from '../../tools/testing/logs.js';
-import { impactByRun } from '../derived/impacts.js';
+import { withDataset } from '../../../compat/open.js';
+import { ingest } from '../../../ingest/ingest.js';
+import { impactByRun } from '../../../results/derived/impacts.js';
+import { subset } from '../../../sharing/rewrite/subset.js';
+import { afterFile } from '../../testing/after-file.js';
+import { writeFiles } from '../../testing/logs.js';
 
-// Loads of 40 s with a fault at 10 s, lifted at 20 s. src/tools/tests/calibration has the usual shapes; these are the odd ones.
+// Loads of 40 s with a fault at 10 s, lifted at 20 s. The seeded test beside this one has the usual shapes; these are the odd ones.
 
 type Answer = { ms: number; outcome?: string } | undefined;
 const OK = { ms: 2 };
