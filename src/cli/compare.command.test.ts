@@ -41,7 +41,7 @@ test('two datasets are compared, and drawn together', async () => {
   assert.equal(exitCode, 0);
   assert.match(
     stdout,
-    /^No fault +writes +worse: median wait, slowest 1 % +– +1\.00 .* 1\.60 \(1\.60 to 1\.60\)/m,
+    /^No fault +writes +worse: median wait, slowest 1 % +– +– +1\.00 .* 1\.60 \(1\.60 to 1\.60\)/m,
   );
   assert.match(stdout, /not measured side by side/);
   assert.ok(readdirSync(join(folder, 'figures/compare/before-after')).includes('recovery.svg'));

@@ -153,7 +153,7 @@ function spec(all: readonly Row[]): Spec {
   const phases = PHASES.filter(({ name }) => bars.some(({ what }) => what === name));
   const dy = { expr: `${LINE_PX} * datum.line` };
   const gap = MEASURES.longest_gap_s.label;
-  const legend = { title: null, symbolType: 'stroke', symbolStrokeWidth: 7 };
+  const legend = { title: null, symbolType: 'stroke', symbolStrokeWidth: 7, clipHeight: 12 };
   const y = rowAxis(labels);
   return {
     title: noteBelow([

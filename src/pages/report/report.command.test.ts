@@ -62,7 +62,7 @@ test('the table of all runs tells what happened in each, with reads and writes a
     'reads: 99th percentile, ms': 4,
     'writes a second': 9,
     'writes: 99th percentile, ms': 20,
-    'acknowledged writes': 80,
+    'acknowledged writes': 180,
     'fault took effect': 'yes',
     status: 'complete',
   };

@@ -119,7 +119,9 @@ function companions(main: Candidate, runs: readonly Candidate[]): Candidate[] {
   const [leaderLoss = []] = UNAVAILABILITY_FAULTS.flatMap(
     (kind) => leaders.find(({ fault }) => fault === kind) ?? [],
   );
-  const byPreference = [main, pair, followers.slice(0, 1), leaderLoss, leaders, followers, ranked].flat();
+  const isLoss = UNAVAILABILITY_FAULTS.some((kind) => kind === main.fault);
+  const next = isLoss ? [...followers.slice(0, 1), leaderLoss] : [leaderLoss, ...followers.slice(0, 1)];
+  const byPreference = [main, pair, next.flat(), leaders, followers, ranked].flat();
   // with faults on several nodes, or unknown ones, only the scenario tells which nodes were hit, and when
   return firstOfEach(byPreference, (one) => [
     one.fault,

@@ -83,7 +83,7 @@ test('one command goes from a file to its answer and its picture', async (contex
   const { stdout } = await cli(folder, 'figures', '--data', 'results.csv', ...fault);
   assert.match(
     stdout,
-    /at 4 s on \(as stated\):\n {2}Down for 3\.5 s\.\n {2}Longest time without an answer 3\.5 s\./,
+    /at 4 s on \(as stated\):\n {2}Down for 3\.6 s, until the fault was lifted\.\n {2}Longest time without an answer 3\.5 s\./,
   );
   assert.match(
     stdout,
@@ -213,7 +213,7 @@ crash.csv,crash,crash,leader,5,`,
   const page = await datasetPage(data);
   assert.match(
     page,
-    /\| Crash, as stated \| leader \| 1 \| not measured \| 3\.1 \| not measured \| not measured \|/,
+    /\| Crash, as stated \| leader \| 1 \| down for 3\.1 s \| not measured \| 3\.1 \| not measured \| not measured \|/,
   );
   assert.match(page, /\| requests served \| requests: latency \|/);
   const runs = (await reportSections(data)).find(({ id }) => id === 'runs')!.table!;
