@@ -1,4 +1,5 @@
 import { Help } from 'commander';
+import { typedName } from '../../src/vocabulary/fault-labels.js';
 import { FAULT_KINDS, FAULTS } from '../../src/vocabulary/faults.js';
 import type { RuntimeName } from '../../src/vocabulary/runtimes.js';
 import { displayName, SEVERITY_UNITS } from '../../src/vocabulary/severity-units.js';
@@ -25,7 +26,7 @@ export async function listFaults(
   const scenarios = scenarioNames().map((one) => loadScenario(one));
   let text = '';
   for (const kind of FAULT_KINDS) {
-    const { about, unit } = FAULTS[kind];
+    const { about, label, unit } = FAULTS[kind];
     const { needs, needsClientWorkload } = MECHANICS[kind];
     const faultsOfKind = scenarios.flatMap(({ faults }) => faults).filter((fault) => fault.kind === kind);
     const severities = new Set(faultsOfKind.flatMap(({ severity }) => severity ?? []));
@@ -39,6 +40,7 @@ export async function listFaults(
     });
     const lines = [
       `${kind}: ${about}`,
+      typedName(label) !== kind && `scenarios may call it ${typedName(label)}, as figures do`,
       unit && `severity in ${displayName(unit)}: ${SEVERITY_UNITS[unit]}${list && `; scenarios use ${list}`}`,
       `needs ${[...needs, ...(needsClientWorkload ? ['workload: registers, lists or reads'] : [])].join(', ')}`,
       ...(reasons ? [`not available here: ${reasons}`] : stacks.length > 0 ? verdicts : ['available here']),

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { UserError } from '../../src/common/errors.js';
+import { normalizeInput } from './normalize-input.js';
 import { parseScenario, scenarioWarnings } from './read-scenario.js';
 
 const PLAIN = `title: A slow follower
@@ -86,4 +87,10 @@ test('a time below one second is accepted, with a note that it may be meant as a
   assert.equal(scenario.faults[0]!.inject_at, 0.25);
   assert.match(scenarioWarnings(scenario).join('\n'), /^slow: inject_at: .* 0.25 s .* 25%$/);
   assert.deepEqual(scenarioWarnings(read(PLAIN)), []);
+});
+
+test('a kind of fault may be written as its label', () => {
+  const faultOf = (fault: object) => normalizeInput(fault, ['kind', 'severity']);
+  assert.deepEqual(faultOf({ kind: 'freeze' }), { kind: 'pause' });
+  assert.deepEqual(faultOf({ kind: 'Slow disk', severity: '1 s' }), { kind: 'disk-slow', severity: 1000 });
 });

@@ -1,5 +1,6 @@
 import { findName } from '../../src/common/read-table.js';
 import { firstRepeated } from '../../src/common/repeated.js';
+import { kindLabelled } from '../../src/vocabulary/fault-labels.js';
 import { FAULT_KINDS, faultDescription } from '../../src/vocabulary/faults.js';
 import { MODELS } from '../../src/vocabulary/models.js';
 import { TARGET_NAMES } from '../../src/vocabulary/targets.js';
@@ -22,7 +23,7 @@ const FREE_TEXT_FIELDS = ['title', 'question', 'expect'];
 
 /**
  * Converts what users type in a scenario into what the schema expects. `10 s` and `"8"` become numbers, `1, 2` becomes a list, and `yes`
- * becomes true. Names may be written in capitals. An ambiguous value stays as it is, so that the schema refuses it.
+ * becomes true. Names may be written in capitals, and a kind of fault as its label. An ambiguous value stays as it is, so that the schema refuses it.
  * @param names the names of all fields
  * @param unit the unit (such as `s`) of the field that holds `input`
  */
@@ -37,10 +38,13 @@ export function normalizeInput(input: unknown, names: readonly string[], unit = 
   const fields = Object.entries(input).map(([key, value]) => [findName(names, key) ?? key, value] as const);
   // if a field is there in two spellings, such as `lift_at` and `lift-at`, converting would drop one value. Let the schema refuse it
   if (firstRepeated(fields.map(([name]) => name)) !== undefined) return input;
-  const { kind } = Object.fromEntries(fields);
+  const { kind: typedKind } = Object.fromEntries(fields);
+  const kind = (typeof typedKind === 'string' && kindLabelled(typedKind)) || typedKind;
   const normalizedFields = fields.map(([name, value]) => [
     name,
-    FREE_TEXT_FIELDS.includes(name) ? asText(value) : normalizeInput(value, names, unitOfField(name, kind)),
+    FREE_TEXT_FIELDS.includes(name)
+      ? asText(value)
+      : normalizeInput(name === 'kind' ? kind : value, names, unitOfField(name, kind)),
   ]);
   return Object.fromEntries(normalizedFields);
 }

@@ -7,51 +7,26 @@ import type { Configuration } from '../results/derived/configurations.js';
 import type { Evidence } from '../results/derived/evidence.js';
 import type { Latencies } from '../results/derived/latency-distributions.js';
 import { describeEvidence, EVIDENCE_METRICS, formatEvidenceValue } from '../vocabulary/evidence.js';
+import {
+  type FaultVariant,
+  faultOrRestartWords,
+  faultVariantWords,
+  faultWords,
+  hostSuffix,
+} from '../vocabulary/fault-labels.js';
 import { faultDescription, NO_FAULT, severityWords } from '../vocabulary/faults.js';
 import { NOT_KNOWN } from '../vocabulary/not-known.js';
 import { BOUND_SIGN, rounded, SECONDS } from './units.js';
 
-export { capitalize, number, severityWords, uncapitalize };
+export { capitalize, faultVariantWords, faultWords, number, severityWords, uncapitalize };
 
 export function commaList(...words: (string | number | false | null | undefined)[]): string {
   return words.filter(Boolean).join(', ');
 }
 
-/** Returns the label of a fault, or of several that are joined by `+`. A kind of fault without a description keeps its name. */
-export function faultWords(fault: string): string {
-  if (fault === NO_FAULT) return 'No fault';
-  // an imported run has the fault `unknown` if no mapping describes it (see `ingest --mapping`)
-  if (fault === 'unknown') return 'Fault not known';
-  const [first = '', ...others] = fault.split('+').map((kind) => faultDescription(kind)?.label ?? kind);
-  return [first, ...others.map(uncapitalize)].join(' and ');
-}
-
-/** A fault, with the details that change its name: whether it was lifted, and whether the node's address disappeared with its process. */
-type FaultVariant = Pick<Configuration, 'fault'> & Partial<Pick<Configuration, 'lifted' | 'node_address'>>;
 type FaultSeverity = Pick<Configuration, 'fault' | 'severity' | 'severity_unit'>;
 type FaultOnRole = FaultVariant &
   FaultSeverity & { target_role: string } & Partial<Pick<Configuration, 'inject_at_s'>>;
-
-/** Names the variant of a fault: `Crash`, `Crash and restart` if it was lifted, or `Host failure`. */
-export function faultVariantWords(variant: FaultVariant): string {
-  return `${faultOrRestartWords(variant)}${hostSuffix(variant)}`;
-}
-
-function faultOrRestartWords(variant: FaultVariant): string {
-  const { fault, lifted } = variant;
-  const label = (lifted && faultDescription(fault)?.liftedLabel) || faultWords(fault);
-  const hostLabel = faultDescription(fault)?.hostLabel;
-  return hostLabel && losesHost(variant) ? label.replace(faultWords(fault), hostLabel) : label;
-}
-
-/** With `node_address: 'goes'`, the address of a node disappears when its process ends. That imitates the loss of the whole host. */
-function losesHost({ fault, node_address }: FaultVariant): boolean {
-  return faultDescription(fault)?.endsProcess === true && node_address === 'goes';
-}
-
-function hostSuffix(variant: FaultVariant): string {
-  return losesHost(variant) && !faultDescription(variant.fault)?.hostLabel ? ' with host failure' : '';
-}
 
 export function onRole(role: string): string {
   const phrases: Readonly<Record<string, string>> = {
@@ -130,6 +105,12 @@ export function percent(share: number): string {
   if (share === 0) return '0 %';
   if (share < 0.01) return '< 1 %';
   return share > 0.99 ? '> 99 %' : `${(100 * share).toFixed(0)} %`;
+}
+
+/** Formats a value as a share of its baseline, which it may exceed: `45 %`, `771 %` or `× 130`. */
+export function shareWords(share: number): string {
+  if (share >= 9.995) return `× ${number(round(share, 2))}`;
+  return share > 0 && share < 0.005 ? '< 1 %' : `${Math.round(100 * share)} %`;
 }
 
 /** The footnote mark for a ratio whose runs could not be paired by block. `UNPAIRED_EXPLANATION` is the footnote. */

@@ -1,6 +1,7 @@
 import { createCatalog } from '../dataset/catalog.js';
 import { defineTables } from '../dataset/define-tables.js';
 import type { Duck } from '../dataset/duck.js';
+import { declareFaultLabels } from '../dataset/fault-labels.js';
 import { type Dataset, type Definitions, openTables } from '../dataset/open.js';
 import { declareRequests } from '../dataset/requests.js';
 import { restrictToDatabase } from '../results/core/one-database.js';
@@ -42,6 +43,7 @@ export async function defineDataset(
   await (format === 1 ? defineTables1 : defineTables)(duck, folder);
   const catalog = createCatalog(duck);
   declareRequests(catalog);
+  declareFaultLabels(catalog);
   declareDigests(catalog);
   declareStoredResults(catalog, folder, format);
   await defineOldNames(catalog);

@@ -5,6 +5,7 @@ import { QUERY_TABLES } from '../compat/tables.js';
 import type { Dataset, QueryParameters } from '../dataset/open.js';
 import { EXAMPLE, findDataset, listDatasets, REFERENCE } from '../dataset/places.js';
 import { type FigureName, figures } from '../figures/index.js';
+import { faultHint } from '../results/derived/fault-hint.js';
 import { leftOutWarning } from '../results/derived/left-out.js';
 import type { Rows } from './declarations.js';
 import { type Drawing, type DrawingOptions, drawFigure } from './drawing.js';
@@ -57,10 +58,12 @@ export async function openDataset(folder: string = defaultDataset()): Promise<Da
     const running = Promise.all([
       explainErrors(result, text, parameters),
       hasWarned ? undefined : leftOutWarning(dataset, text).catch(() => undefined), // the user's own query tells what is wrong
+      faultHint(dataset, text).catch(() => undefined),
     ]);
     runningQueries.add(running);
-    const [rows, warning] = await running.finally(() => runningQueries.delete(running));
+    const [rows, warning, hint] = await running.finally(() => runningQueries.delete(running));
     if (warning && !hasWarned) console.warn(`warning: ${warning}`);
+    if (hint) console.warn(`warning: ${hint}`);
     hasWarned ||= warning !== undefined;
     return rows;
   };

@@ -1,5 +1,5 @@
 import { appendFile } from 'node:fs/promises';
-import { LOSS_NAMES, type Loss } from '../../answers/failover/losses.js';
+import { LOSS_NAMES, LOSS_OPTIONS, type Loss, lossNamed } from '../../answers/failover/losses.js';
 import { unknownName } from '../../common/errors.js';
 import { say } from '../../common/say.js';
 import { DATABASES } from '../../vocabulary/databases.js';
@@ -38,7 +38,7 @@ export const failover: DefineCommand = (program) => {
       'requests per second, half of them writes unless a stack brings its load; default: 50',
       positiveInteger,
     )
-    .option('--faults <list>', `only some of the five: ${LOSS_NAMES.join(', ')}`, parseLosses)
+    .option('--faults <list>', `only some of the five: ${LOSS_OPTIONS.join(', ')}`, parseLosses)
     .option(...MAX_DISRUPTION)
     .option(...MAX_DOWNTIME)
     .option(...MAX_LOST)
@@ -87,7 +87,7 @@ export async function printAnswer({ text }: Answer): Promise<void> {
 
 function parseLosses(text: string): Loss[] {
   const names = commaList(text);
-  const unknown = names.length === 0 ? text : names.find((name) => !LOSS_NAMES.includes(name as Loss));
-  if (unknown !== undefined) throw unknownName('fault', unknown, LOSS_NAMES);
-  return LOSS_NAMES.filter((loss) => names.includes(loss));
+  const unknown = names.length === 0 ? text : names.find((name) => !lossNamed(name));
+  if (unknown !== undefined) throw unknownName('fault', unknown, LOSS_OPTIONS);
+  return LOSS_NAMES.filter((loss) => names.map(lossNamed).includes(loss));
 }

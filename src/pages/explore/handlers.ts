@@ -5,6 +5,7 @@ import { figures } from '../../figures/index.js';
 import { plot } from '../../notebook/plot.js';
 import type { PlotOptions } from '../../notebook/plot-options.js';
 import { cached } from '../../results/core/query.js';
+import { faultHint } from '../../results/derived/fault-hint.js';
 import { leftOutWarning } from '../../results/derived/left-out.js';
 import { reportSections } from '../report/content.js';
 import { type PageFigure, prepareFigure } from '../report/page-figure.js';
@@ -32,7 +33,7 @@ const HANDLERS: Record<string, Handler> = {
       names,
       rows: allRows ? rows : rows.slice(0, MAX_ROWS),
       total: rows.length,
-      warning: await leftOutWarning(data, sql),
+      warning: (await faultHint(data, sql)) ?? (await leftOutWarning(data, sql)),
     };
   },
   '/csv': async (data, { sql = '' }, signal) => {

@@ -5,6 +5,7 @@ import { packagePath } from '../../common/paths.js';
 import { withDataset } from '../../compat/open.js';
 import { type PageUpdate, pageFromData } from '../../pages/readme/dataset-page.js';
 import { fillMarkers, markdownTable } from '../../pages/readme/markdown.js';
+import { typedName } from '../../vocabulary/fault-labels.js';
 import { FAULT_KINDS, FAULTS } from '../../vocabulary/faults.js';
 import { displayName } from '../../vocabulary/severity-units.js';
 import { COMMITTED_DATASETS } from './committed-datasets.js';
@@ -38,7 +39,8 @@ async function sampleOfFailover(): Promise<string> {
 function faultKindsTable(): string {
   return markdownTable(
     FAULT_KINDS.map((kind) => ({
-      kind: `\`${kind}\``,
+      kind: `\`${typedName(FAULTS[kind].label)}\``,
+      'in the tables': typedName(FAULTS[kind].label) === kind ? '' : `\`${kind}\``,
       'severity in': FAULTS[kind].unit && displayName(FAULTS[kind].unit),
       'what happens': FAULTS[kind].about,
     })),

@@ -53,19 +53,19 @@ test('the time until pgbench is started again is downtime, although it has no ro
     'failover time',
     'lost writes',
   );
-  assert.match(table, /^killed +down for 6\.5 s +6\.5 s +2\.0 s +not measured$/m);
+  assert.match(table, /^crash +down for 6\.5 s +6\.5 s +2\.0 s +not measured$/m);
   assert.deepEqual(recovery, [{ back_s: 6, without_service_s: 6 }]);
 });
 
 test('so is the time until its first row, if the fault came while it was connecting', async (t) => {
   const { table } = await measured(t, { 'log.31': pgbenchLog(8.5, 20) });
   // only whole seconds tell when a silence began
-  assert.match(table, /^killed +down for (6\.[5-9]|7\.0) s +6\.5 s/m);
+  assert.match(table, /^crash +down for (6\.[5-9]|7\.0) s +6\.5 s/m);
 });
 
 test('a log that never goes on gives a lower bound', async (t) => {
   const { table, recovery } = await measured(t, { 'log.9': pgbenchLog(0, 2) });
-  assert.match(table, /^killed +not back: down for ≥ 18 s +≥ 18 s/m);
+  assert.match(table, /^crash +not back: down for ≥ 18 s +≥ 18 s/m);
   assert.deepEqual(recovery, [{ back_s: null, without_service_s: 18 }]);
 });
 
@@ -76,7 +76,7 @@ test('a table without due times is read as the stack describes it, and gives the
   const { table } = await measured(t, results, load);
   assert.match(
     table,
-    /^Mine, through its own load\n(.*\n)+the leader +disruption +longest without an answer .*\nkilled +down for 3\.0 s +3\.0 s/,
+    /^Mine, through its own load\n(.*\n)+the leader +disruption +longest without an answer .*\ncrash +down for 3\.0 s +3\.0 s/,
   );
 });
 

@@ -127,7 +127,7 @@ test('every output prints lost writes that a file of requests cannot show as not
   await withDataset(out, async (own) => {
     assert.match(await answersOfRuns(own), /Not measured: .*lost writes/);
     assert.match((await judgeLimits(own, { maxLost: 0 })).text, /cannot tell, because .*no keys/);
-    assert.match(await failoverTables(own), /lost writes\nkilled .* not measured$/m);
+    assert.match(await failoverTables(own), /lost writes\ncrash .* not measured$/m);
     assert.match(await markdownOf(own), /lost writes \|\n.*\n.*\| not measured \|$/);
     assert.equal(await shownInTableOfRuns(own, 'log', 'lost writes'), 'not measured');
   });

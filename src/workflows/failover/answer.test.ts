@@ -33,10 +33,10 @@ Its promise: reads may be stale; acknowledged writes stay.
 20 requests a second. One run for each fault.
 
 the leader              disruption      downtime  failover time  lost writes  verified
-killed                  down for 2.0 s  1.1 s     2.0 s          0 of 200     200
+crash                   down for 2.0 s  1.1 s     2.0 s          0 of 200     200
 host failure            down for 3.0 s  2.1 s     2.0 s          0 of 200     200
-cut off                 down for 4.0 s  3.1 s     2.0 s          0 of 200     200
-frozen                  down for 5.0 s  4.1 s     2.0 s          0 of 200     200
+network cut             down for 4.0 s  3.1 s     2.0 s          0 of 200     200
+freeze                  down for 5.0 s  4.1 s     2.0 s          0 of 200     200
 cut off from its peers  down for 6.0 s  5.1 s     2.0 s          10 of 200    190
 
 PROMISE BROKEN in cut-off-from-peers-valkey: lost write: 10 acknowledged writes are gone or changed
@@ -48,9 +48,9 @@ test('each system has a table of its own, and one without a leader has no failov
   const systems = { etcd: {}, galera: { label: 'Galera', hasLeader: false, slowness: 2 } };
   const [etcd, galera] = (await tableOf(context, fiveLosses(systems))).split(/^(?=Galera)/m);
   assert.match(etcd!, /^etcd.*, through its Go client$/m);
-  assert.deepEqual(cellsOf(etcd!, 'frozen'), ['down for 5.0 s', '4.1 s', '2.0 s', '0 of 200', '200']);
+  assert.deepEqual(cellsOf(etcd!, 'freeze'), ['down for 5.0 s', '4.1 s', '2.0 s', '0 of 200', '200']);
   assert.match(galera!, /^the first node /m);
-  assert.deepEqual(cellsOf(galera!, 'frozen'), [
+  assert.deepEqual(cellsOf(galera!, 'freeze'), [
     'down for 9.0 s',
     '8.1 s',
     'not measured',
@@ -65,7 +65,7 @@ test('trials give a mean and a range, without a run that ended too soon', async 
     first: killed({ trial: 1 }, LOSS),
     second: killed({ trial: 2 }, { failing: { fromS: 10, toS: 20 } }),
   });
-  const [disruption, downtime, , lost, , trials] = cellsOf(table, 'killed');
+  const [disruption, downtime, , lost, , trials] = cellsOf(table, 'crash');
   assert.deepEqual(
     [disruption, downtime, lost, trials],
     [
@@ -85,8 +85,8 @@ test('each disruption gets the error that the client saw most, also without a le
     late: killed({ scenario: 'cut-off' }),
   });
   assert.deepEqual(table.match(/^Most common.*/gm), [
-    'Most common error (killed), 100 times: "database is locked"',
-    'Most common error (frozen), 20 times: "database is locked"',
+    'Most common error (crash), 100 times: "database is locked"',
+    'Most common error (freeze), 20 times: "database is locked"',
   ]);
 });
 
@@ -102,14 +102,14 @@ test('what was not measured is never 0, and the notes say why', async (context) 
     }),
     late: killed({ scenario: 'host-gone' }, { stack: { nodes: ['db-a', 'db-b'], lagMs: 500 } }),
   });
-  assert.deepEqual(cellsOf(table, 'killed'), [
+  assert.deepEqual(cellsOf(table, 'crash'), [
     'down for 2.0 s',
     '1.1 s',
     '2.0 s',
     '200 unreadable',
     '0 of 200',
   ]);
-  for (const loss of ['frozen', 'cut off'])
+  for (const loss of ['freeze', 'network cut'])
     assert.deepEqual(cellsOf(table, loss), [...Array(4).fill('not measured'), '–']);
   assert.match(table, /^No verdict on unread: /m);
   assert.match(table, /^Not in the table: failed failed: no disk$/m);

@@ -1,0 +1,43 @@
+import assert from 'node:assert/strict';
+import { test } from 'vitest';
+import { afterFile } from '../../tools/testing/after-file.js';
+import { assertTells } from '../../tools/testing/facts.js';
+import { openDatasetOfLoads } from '../../tools/testing/open-client.js';
+import { faultHint } from './fault-hint.js';
+
+const hit = (scenario: string, fault: string, toS: number, node_address: 'stays' | 'goes' = 'stays') => ({
+  outage: { fromS: 5, toS },
+  run: { scenario, fault, node_address, target_role: 'leader' as const },
+});
+const data = await openDatasetOfLoads(afterFile, {
+  a: hit('killed', 'crash', 8),
+  b: hit('host-gone', 'crash', 11, 'goes'),
+  c: hit('frozen', 'pause', 14),
+});
+
+test('grouped by the label, a crash and a host failure keep their own lengths', async () => {
+  const rows = await data.query(`select fault_label, round(avg(disruption_s)) as s
+    from impact join fault_labels using (run_id) group by all order by s`);
+  assert.deepEqual(rows, [
+    { fault_label: 'Crash', s: 3 },
+    { fault_label: 'Host failure', s: 6 },
+    { fault_label: 'Freeze', s: 9 },
+  ]);
+});
+
+test.for([
+  ["from runs where fault = 'freeze'", ["'freeze'", "'Freeze'", "'pause'"]],
+  ["from runs r where r.fault in ('pause', 'host failure')", ["'host failure'", "'Host failure'", "'crash'"]],
+  ["from runs where fault='frozen'", ["'Freeze'"]],
+  ["from fault_labels where fault_label = 'pause'", ["'Freeze'"]],
+  ["from runs where fault = 'flood'", ["'flood'", "'crash', 'pause'"]],
+  ["from runs where fault = 'crash'", ['Crash and Host failure', 'fault_label']],
+  ['select fault, count(*) from runs group by fault', ['Crash and Host failure']],
+] as const)('%s', async ([sql, facts]) => {
+  assertTells((await faultHint(data, sql))!, ...facts);
+});
+
+test('a query that names one fault rightly gets no hint', async () => {
+  for (const where of ["fault = 'pause'", "fault = 'crash' and node_address = 'goes'", "fault <> 'none'"])
+    assert.equal(await faultHint(data, `from runs where ${where}`), undefined, where);
+});

@@ -1,0 +1,47 @@
+import { uncapitalize } from '../common/capitalize.js';
+import { FAULT_KINDS, FAULTS, type FaultKind, faultDescription, NO_FAULT } from './faults.js';
+
+/** Returns the label of a fault, or of several that are joined by `+`. A kind of fault without a description keeps its name. */
+export function faultWords(fault: string): string {
+  if (fault === NO_FAULT) return 'No fault';
+  // an imported run has the fault `unknown` if no mapping describes it (see `ingest --mapping`)
+  if (fault === 'unknown') return 'Fault not known';
+  const [first = '', ...others] = fault.split('+').map((kind) => faultDescription(kind)?.label ?? kind);
+  return [first, ...others.map(uncapitalize)].join(' and ');
+}
+
+/** A fault, with the details that change its name: whether it was lifted, and whether the node's address disappeared with its process. */
+export interface FaultVariant {
+  fault: string;
+  lifted?: boolean;
+  node_address?: string | null;
+}
+
+/** Names the variant of a fault: `Crash`, `Crash and restart` if it was lifted, or `Host failure`. */
+export function faultVariantWords(variant: FaultVariant): string {
+  return `${faultOrRestartWords(variant)}${hostSuffix(variant)}`;
+}
+
+export function faultOrRestartWords(variant: FaultVariant): string {
+  const { fault, lifted } = variant;
+  const label = (lifted && faultDescription(fault)?.liftedLabel) || faultWords(fault);
+  const hostLabel = faultDescription(fault)?.hostLabel;
+  return hostLabel && losesHost(variant) ? label.replace(faultWords(fault), hostLabel) : label;
+}
+
+/** With `node_address: 'goes'`, the address of a node disappears when its process ends. That imitates the loss of the whole host. */
+function losesHost({ fault, node_address }: FaultVariant): boolean {
+  return faultDescription(fault)?.endsProcess === true && node_address === 'goes';
+}
+
+export function hostSuffix(variant: FaultVariant): string {
+  return losesHost(variant) && !faultDescription(variant.fault)?.hostLabel ? ' with host failure' : '';
+}
+
+/** Returns a label as it is typed in options and scenarios: `host-failure` for `Host failure`. */
+export const typedName = (label: string): string => label.toLowerCase().replace(/\W+/g, '-');
+
+/** Returns the kind that has this label, in any spelling: `pause` for `freeze`. */
+export function kindLabelled(text: string): FaultKind | undefined {
+  return FAULT_KINDS.find((kind) => typedName(FAULTS[kind].label) === typedName(text.replaceAll('_', ' ')));
+}
