@@ -1,5 +1,5 @@
 import { LAST_UNTIL_BACK } from '../results/derived/estimates.js';
-import { type Impact, isNotBack, wasDownBefore } from '../results/derived/impacts.js';
+import { endsWithLift, type Impact, isNotBack, wasDownBefore } from '../results/derived/impacts.js';
 import { depthOf, disruptedRuns, NOT_BACK } from './disruption-words.js';
 import { type MeasureName, NOT_MEASURED, type RunValues } from './measures.js';
 import {
@@ -41,7 +41,7 @@ export function shortOutage(one: Impact): ShortOutage {
     length > 0 && length < runs.length && `${words} in ${length} of ${runs.length}`;
   const remarks = [
     depthRemark(told),
-    told.length > 0 && told.every((run) => run.until_lift) && 'until lifted',
+    endsWithLift(one) && 'until lifted',
     inSome(NOT_BACK, notBack),
     inSome(NOT_HEALTHY, runs.filter(wasDownBefore)),
   ];

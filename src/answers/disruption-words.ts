@@ -1,5 +1,5 @@
 import { meanOf } from '../results/core/interval.js';
-import { type Impact, isNotBack, wasDownBefore } from '../results/derived/impacts.js';
+import { endsWithLift, type Impact, isNotBack, wasDownBefore } from '../results/derived/impacts.js';
 import type { RunValues } from './measures.js';
 import {
   meanAndRangeText,
@@ -94,9 +94,9 @@ export const disruptedRuns = (runs: readonly RunValues[]): RunValues[] =>
   runs.filter((run) => run.recovered && run.disruption_s);
 
 /** Tells the trials that no mean includes: `not back in 3 of 10 trials`. Empty if there are none. */
-function unfinishedWords(runs: readonly RunValues[]): string {
+function unfinishedWords(runs: readonly RunValues[], isShort: boolean): string {
   const inTrials = (words: string, { length }: readonly RunValues[]) =>
-    length > 0 && `${words} in ${length} of ${runs.length} trials`;
+    length > 0 && `${words} in ${length} of ${runs.length}${isShort ? '' : ' trials'}`;
   return commaList(
     inTrials(NOT_BACK, runs.filter(isNotBack)),
     inTrials(DOWN_BEFORE, runs.filter(wasDownBefore)),
@@ -111,30 +111,31 @@ export function runOutageWords(run: RunValues): string | undefined {
 
 /**
  * The same over the trials of a configuration: `down for 5.3 s`, or `not back in 3 of 10 trials, otherwise down for 5.3 s`. The length is the
- * mean of the trials that came back: say so with `meanTrialsWords`.
+ * mean of the trials that came back: say so with `meanTrialsWords`. `isShort` is for the row of a plot.
  */
-export function meanDisruptionWords(one: Impact, { withRange = false } = {}): string | undefined {
+export function meanDisruptionWords(
+  one: Impact,
+  { withRange = false, isShort = false } = {},
+): string | undefined {
   const [first, second] = one.runs;
   if (!second) return first && runOutageWords(first);
   const mean = meanOutage(one);
-  const unfinished = unfinishedWords(one.runs);
+  const unfinished = unfinishedWords(one.runs, isShort);
   if (!mean) {
     const depth = depthWords(one.runs.filter(isNotBack));
     return `${unfinished}${depth === DOWN ? '' : `: ${depth}`}` || undefined;
   }
   const lengthWords = (textOf: (length: Reading) => string) =>
     withRange ? meanAndRangeText(mean, textOf) : textOf(mean);
-  const told =
+  const length =
     outageMeasureOf(one.runs) === 'disruption_s'
       ? depthAndLengthWords(disruptedRuns(one.runs), lengthWords(valueText))
       : lengthWords(phraseOf);
+  if (isShort) return commaList(length, endsWithLift(one) && 'until lifted', unfinished);
+  const told = commaList(length, endsWithLift(one) && UNTIL_LIFT);
   return unfinished ? `${unfinished}, otherwise ${told}` : told;
 }
 
 function depthAndLengthWords(disrupted: readonly RunValues[], length: string): string {
-  if (disrupted.length === 0) return NO_DISRUPTION;
-  return commaList(
-    `${depthWords(disrupted)} for ${length}`,
-    disrupted.every((run) => run.until_lift) && UNTIL_LIFT,
-  );
+  return disrupted.length === 0 ? NO_DISRUPTION : `${depthWords(disrupted)} for ${length}`;
 }

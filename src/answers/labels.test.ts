@@ -67,8 +67,8 @@ test('a label has the fault, its severity, and the settings that differ', () => 
 test('a label names the release of the clients, if it is not that of the nodes', () => {
   const client_settings = JSON.stringify({ release: 'sid' });
   assert.deepEqual(named([group({}), group({ client_settings })]), [
-    'Crash, client of trixie',
-    'Crash, client of sid',
+    'Crash, client of Debian trixie',
+    'Crash, client of Debian sid',
   ]);
 });
 
@@ -95,4 +95,16 @@ test('a label says “client’s too” only after the setting of the nodes', ()
   ];
   assert.deepEqual(named([onNodes, onBoth]), ['Crash', 'Crash, client’s TCP retries 5']);
   assert.equal(named([group({}), onNodes, onBoth])[2], 'Crash, TCP retries 5, client’s too');
+});
+
+test('a release is named by the versions that its runs recorded', () => {
+  const trixie = { debian_release: 'trixie', database_version: '1.18.1-1', go_dqlite_version: '2.0.0-1+b5' };
+  const sid = { debian_release: 'sid', database_version: '1.18.7-1', go_dqlite_version: '3.0.4-1+b1' };
+  assert.deepEqual(named([group(trixie), group(sid), group({ ...sid, debian_release: 'mine' })]), [
+    'Crash, dqlite 1.18.1',
+    'Crash, dqlite 1.18.7',
+    'Crash, mine',
+  ]);
+  const mixed = group({ ...trixie, client_settings: JSON.stringify({ release: 'sid' }) });
+  assert.equal(named([mixed, group(sid)])[0], 'Crash, go-dqlite 3.0.4 on dqlite 1.18.1');
 });

@@ -1,4 +1,5 @@
 import { groupBy } from '../common/group.js';
+import { meanOf } from '../results/core/interval.js';
 import type { Configuration } from '../results/derived/configurations.js';
 import { faultDurationS } from '../results/derived/trials.js';
 import {
@@ -7,11 +8,13 @@ import {
   distinctLabels,
   isStack,
   type OfDatabase,
+  upstreamVersion,
 } from '../vocabulary/databases.js';
 import { NO_FAULT } from '../vocabulary/faults.js';
 import { NOT_KNOWN } from '../vocabulary/not-known.js';
-import { RUN_WORKLOADS } from '../vocabulary/workloads.js';
-import { commaList, faultVariantWords, severityWords, uncapitalize } from './words.js';
+import { RELEASES } from '../vocabulary/releases.js';
+import { OWN_WORKLOAD, RUN_WORKLOADS } from '../vocabulary/workloads.js';
+import { capitalize, commaList, faultVariantWords, number, severityWords, uncapitalize } from './words.js';
 
 /** Formats the value of each setting that labels can name; other settings are left out. The nodes' settings have the prefix `nodes.`. */
 const SETTING_WORDS: Readonly<Record<string, (value: string) => string>> = {
@@ -33,11 +36,14 @@ const SETTING_WORDS: Readonly<Record<string, (value: string) => string>> = {
   campaign: (value) => `campaign ${value}`,
 };
 
+type Versions = Partial<Pick<Configuration, 'database_version' | 'go_dqlite_version'>>;
+
 type Settings = Pick<
   Configuration,
   'arrivals' | 'client_settings' | 'node_settings' | 'database' | 'debian_release' | 'workers' | 'campaign'
 > &
-  OfDatabase;
+  OfDatabase &
+  Versions;
 
 /**
  * Returns a function that names enough settings to tell the configurations apart, such as `closed loop, 5 nodes`.
@@ -53,8 +59,13 @@ export function settingLabels(all: readonly Settings[], ignored: readonly string
     if (!ignored.includes(name) && countDistinct([...names, name]) > countDistinct(names)) names.push(name);
   const clientReleaseOf = (one: Settings) => settingsOf(one)['release'] ?? one.debian_release;
   const hasMixedReleases = all.some((one) => clientReleaseOf(one) !== one.debian_release);
-  const releasesDiffer = haveSeveralReleases(all);
-  const databaseOf = databaseLabels(all);
+  const nodesOf = softwareLabels(all);
+  // a run only records the version of go-dqlite that its nodes have
+  const clientOf = (one: Settings) => {
+    const release = clientReleaseOf(one);
+    const version = all.find((other) => other.debian_release === release)?.go_dqlite_version;
+    return version ? `go-dqlite ${upstreamVersion(version)}` : `client of Debian ${release}`;
+  };
   return (one: Settings) => {
     const settings = settingsOf(one);
     const words = names
@@ -65,12 +76,8 @@ export function settingLabels(all: readonly Settings[], ignored: readonly string
       .map((name) => SETTING_WORDS[name]!(String(settings[name])))
       // shortens `TCP retries 5, client’s TCP retries 5` to `TCP retries 5, client’s too`
       .map((text, _, texts) => (texts.some((other) => text === `client’s ${other}`) ? 'client’s too' : text));
-    const nodes = [databaseOf(one), releasesDiffer && one.debian_release].filter(Boolean).join(' ');
-    // `client of sid on trixie` means that the client is from the release sid, and the nodes from trixie
-    const software =
-      hasMixedReleases && !isStack(one)
-        ? `client of ${clientReleaseOf(one)}${nodes && ` on ${nodes}`}`
-        : nodes;
+    const nodes = nodesOf(one);
+    const software = hasMixedReleases && !isStack(one) ? `${clientOf(one)}${nodes && ` on ${nodes}`}` : nodes;
     return nodesFirst ? commaList(software, ...words) : commaList(...words, software);
   };
 }
@@ -98,6 +105,56 @@ export function haveSeveralReleases(
   return [...groupBy(builtIn, databaseKey).values()].some(
     (same) => new Set(same.map(({ debian_release }) => debian_release)).size > 1,
   );
+}
+
+type Software = OfDatabase & Versions & Pick<Settings, 'debian_release'>;
+
+/** Returns a function that names what the nodes ran, as far as the runs differ in it: `etcd`, `dqlite 1.18.1`, or an empty string. */
+export function softwareLabels(all: readonly Software[]): (one: Software) => string {
+  const databaseOf = databaseLabels(all);
+  if (!haveSeveralReleases(all)) return databaseOf;
+  const hasTwin = (one: Software) =>
+    all.some(
+      (other) => other.debian_release !== one.debian_release && versionWords(other) === versionWords(one),
+    );
+  return (one) =>
+    (!hasTwin(one) && versionWords(one)) || [databaseOf(one), one.debian_release].filter(Boolean).join(' ');
+}
+
+/** Returns `dqlite 1.18.1` for a release of Debian. A user's build is known by its name, and has none. */
+export function versionWords(one: Software): string | undefined {
+  const isPackaged = RELEASES.some((release) => release === one.debian_release);
+  return isPackaged && one.database_version
+    ? `${databaseLabel(one)} ${upstreamVersion(one.database_version)}`
+    : undefined;
+}
+
+/** Names the system and the load of some runs in a sentence: `System: dqlite 1.18.1; load: 2022’s reads, 9 workers.` */
+export function systemAndLoadWords(all: readonly Configuration[]): string {
+  const named = all.filter(({ database }) => database !== null && database !== NOT_KNOWN);
+  const systemOf = (one: Configuration) => versionWords(one) ?? shortDatabaseLabels(all)(one);
+  const systems = [...new Set(named.map(systemOf))].join(' and ');
+  const [{ workload, arrivals }] = all as [Configuration];
+  const rangeOf = (values: readonly (number | null)[], unit: string) => {
+    const known = values.filter((value) => value !== null);
+    const ends = new Set([Math.min(...known), Math.max(...known)].map(number));
+    return known.length > 0 && `${[...ends].join(' to ')} ${unit}`.replace(/^1 workers/, '1 worker');
+  };
+  const rates = all.map(({ trials }) =>
+    trials[0]!.offered_per_s === null ? null : meanOf(trials.map((trial) => trial.offered_per_s ?? 0)),
+  );
+  const amount =
+    arrivals === 'open'
+      ? rangeOf(rates, 'requests a second')
+      : rangeOf(
+          all.map(({ workers }) => workers),
+          'workers',
+        );
+  const name =
+    workload !== OWN_WORKLOAD && workload !== NOT_KNOWN && uncapitalize(RUN_WORKLOADS[workload].label);
+  const load = commaList(name, amount);
+  const parts = [systems && `system: ${systems}`, load && `load: ${load}`].filter(Boolean);
+  return parts.length > 0 ? `${capitalize(parts.join('; '))}.` : '';
 }
 
 /** A longer label of a stack would leave no room for the plot. */
@@ -130,9 +187,14 @@ const TIE_BREAKERS = [
   // a mix is a name, or the share of each kind of request
   ({ client_settings }: Configuration) =>
     JSON.stringify(JSON.parse(client_settings ?? '{}').mix ?? 'usual mix').replace(/["{}]/g, ''),
+  ({ client_settings }: Configuration) => {
+    const { keys } = JSON.parse(client_settings ?? '{}');
+    return keys ? `${number(keys)} keys` : '';
+  },
   ({ node_settings }: Configuration) => `${JSON.parse(node_settings ?? '{}').voters ?? 3} voters`,
   ({ scenario }: Configuration) => scenario,
   ({ campaign }: Configuration) => `campaign ${campaign}`,
+  ({ driver_role }: Configuration) => `load from the ${driver_role}`,
 ];
 
 /** Returns a function that labels a configuration with its fault, its severity, and the settings in which it differs from the others. */

@@ -1,7 +1,11 @@
 import { adaptCommands } from '../common/adapt-commands.js';
+import { beyondPdflatex } from '../common/latex.js';
 import { figures } from '../figures/index.js';
+import type { FigureJob } from '../figures/output/figures.js';
+import { formerNamesOf, outdatedFigures } from '../figures/output/former-files.js';
 import type { FigureOutcome } from '../figures/output/pages.js';
 import { groupByReason } from '../figures/parts/figure.js';
+import { STAND_INS } from '../figures/parts/former-figures.js';
 
 export const NAME_WIDTH = Math.max(...figures.map((one) => one.name.length));
 
@@ -20,4 +24,25 @@ export function describeLeftOut(
   );
   const lines = [...reasons, ...loadErrors].map((line) => `  ${line}\n`);
   return lines.length > 0 ? `left out:\n${lines.join('')}` : '';
+}
+
+/** Tells what a user of the folder could not expect: files of other figures or of earlier data, and captions that pdflatex cannot set. */
+export function describeFolder(job: FigureJob, outcomes: readonly FigureOutcome[]): string {
+  const links = job.withFormerNames ? formerNamesOf(outcomes) : [];
+  const outdated = outdatedFigures(job, outcomes);
+  const captions = outcomes.flatMap(({ figure, captions }) =>
+    captions ? [figure.title, captions.long] : [],
+  );
+  const characters = beyondPdflatex(captions.join(' '));
+  return [
+    ...links.flatMap(([name, drawn]) =>
+      name in STAND_INS ? `note: ${name} would have no bar, so its files link to ${drawn.name}` : [],
+    ),
+    outdated.length > 0 &&
+      `warning: these figures in ${job.out} are of earlier data, and were not drawn again: ${outdated.join(', ')}. Draw or delete them`,
+    characters.length > 0 &&
+      `warning: pdflatex cannot set ${characters.join(' ')} in captions.tex: use LuaLaTeX or XeLaTeX with a font that has them`,
+  ]
+    .flatMap((line) => (line ? `${line}\n` : []))
+    .join('');
 }

@@ -5,6 +5,7 @@ import { UserError } from '../common/errors.js';
 import { SHORT_PROCESS_V8_FLAGS } from '../common/v8-flags.js';
 import type { Dataset } from '../dataset/open.js';
 import { figuresFolder } from '../dataset/places.js';
+import { sourceOf } from '../dataset/source.js';
 import { figures } from '../figures/index.js';
 import { checkFigures, chooseFigures, type FigureJob, renderFigures } from '../figures/output/figures.js';
 import type { FigureOutcome } from '../figures/output/pages.js';
@@ -14,7 +15,7 @@ import { readFonts } from '../figures/render/fonts.js';
 import { readPalette } from '../figures/render/palette.js';
 import type { Width } from '../figures/render/width.js';
 import { chooseData, isLog } from './data-or-log.js';
-import { describeLeftOut, describeOutcome, NAME_WIDTH } from './figure-outcomes.js';
+import { describeFolder, describeLeftOut, describeOutcome, NAME_WIDTH } from './figure-outcomes.js';
 import { reportBroken } from './figures-broken.js';
 import { readOwnFigures } from './own-figures.js';
 import { print, printAside } from './terminal.js';
@@ -28,6 +29,7 @@ export interface FiguresOptions {
   width?: Width | number;
   theme: 'light' | 'dark';
   font?: string[];
+  fontSize?: number;
   palette?: string;
   spec?: string;
   without2022?: boolean;
@@ -40,9 +42,11 @@ export interface FiguresOptions {
 export async function runFigures(files: readonly string[], options: FiguresOptions): Promise<void> {
   if (options.list) return listFigures();
   for (const flag of SHORT_PROCESS_V8_FLAGS) setFlagsFromString(flag);
-  const { width, theme, font, palette } = options;
+  const { width, theme, font, fontSize, palette } = options;
+  if (fontSize && width === 'slide')
+    throw new UserError('--font-size does not go with --width slide, whose letters are as large as fit');
   const fonts = font && (await readFonts(font));
-  const style = { width, theme, fonts, palette: palette ? readPalette(palette) : undefined };
+  const style = { width, theme, fonts, fontSize, palette: palette ? readPalette(palette) : undefined };
   if (options.spec) {
     const paths = await drawSpecFile(options.spec, options.out, style);
     print(`${paths.join('\n')}\n`);
@@ -71,6 +75,7 @@ export async function runFigures(files: readonly string[], options: FiguresOptio
     dataset: [basename(resolve(data)), database ?? []].flat().join('/'),
     hasAllFigures: files.length === 0 && !options.only && !options.run,
     withFormerNames: files.length === 0 && !options.only,
+    source: sourceOf(data, answers === undefined ? undefined : options.data),
     open: () => {
       dataset ??= openForDrawing(data, database);
       return dataset;
@@ -92,14 +97,14 @@ export async function runFigures(files: readonly string[], options: FiguresOptio
       throw new UserError(
         `these figures do not match the dataset:\n  ${differences.join('\n  ')}\nDraw the figures again without --check, look at the changes, and commit the figures.`,
       );
-    if (!options.check) await renderFigures(job);
+    const outcomes = options.check ? [] : await renderFigures(job);
     // a single file lacks the runs for most figures, and their reasons would bury the answer
     if (answers === undefined) print(describeLeftOut(leftOut, loadErrors));
     else if (leftOut.length > 0)
       print(
         `${describeLeftOut([], loadErrors)}${counted(leftOut.length, 'figure')} left out: ${join(out, 'index.html')} tells why\n`,
       );
-    if (!options.check) print(`figures are in ${job.out}\n`);
+    if (!options.check) print(`${describeFolder(job, outcomes)}figures are in ${job.out}\n`);
     else if (broken.length === 0) print('all figures match the dataset\n');
     const picture = drawn.flatMap((one) => one.files).find((file) => file.endsWith('.png'));
     if (answers !== undefined) print(`\n${answers}${picture ? `The picture: ${join(out, picture)}\n` : ''}`);

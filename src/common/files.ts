@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { mkdir, readdir, rename, rm, stat, writeFile } from 'node:fs/promises';
+import { copyFile, mkdir, readdir, rename, rm, stat, symlink, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { UserError } from './errors.js';
 
@@ -12,6 +12,17 @@ export async function writeFileWhole(path: string, content: string | Uint8Array)
   const temporary = temporaryBeside(path);
   try {
     await writeFile(temporary, content);
+    await rename(temporary, path);
+  } finally {
+    await rm(temporary, { force: true });
+  }
+}
+
+/** Makes `path` a link to the file `target` in the same folder, or a copy of it where the file system has no links. */
+export async function linkBeside(path: string, target: string): Promise<void> {
+  const temporary = temporaryBeside(path);
+  try {
+    await symlink(target, temporary).catch(() => copyFile(join(dirname(path), target), temporary));
     await rename(temporary, path);
   } finally {
     await rm(temporary, { force: true });

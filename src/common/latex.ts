@@ -20,6 +20,13 @@ const ESCAPES: Record<string, string> = {
   '\n': ' ',
 };
 
+/** Returns the characters of a text that pdflatex stops at, unless the document loads a package for them. */
+export function beyondPdflatex(text: string): string[] {
+  // these letters of Latin-1 and Latin Extended-A are not in the default encoding, OT1
+  const beyond = /[^\n -~\u00a1-\u017e‘“”—†‡•€]|[«»ÐðÞþĄąĐđĘęĦħĮįĸĿŀŉŊŋŦŧŲų]/gu;
+  return [...new Set(escapeLatex(text).match(beyond))];
+}
+
 /** Escapes a text for LaTeX, and keeps each number on one line with its unit. */
 export function escapeLatex(text: string): string {
   const escapeCharacter = (char: string) => ESCAPES[char] ?? char.replace(/[{}$&#_%]/, '\\$&');

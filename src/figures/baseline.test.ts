@@ -5,27 +5,28 @@ import { openSynthetic } from '../tools/testing/synthetic-dataset.js';
 import { layoutAt, textProblems } from '../tools/testing/text-boxes.js';
 import baseline from './baseline.js';
 import loadCurve from './load-curve.js';
+import { widthInPx } from './render/width.js';
 
 const data = await openSynthetic(afterFile, { operations: 60_000 });
 
 for (const width of ['column', 454, 'full'] as const)
-  test(`width ${width}: latency is drawn against throughput, and each point has its workers beside it`, async () => {
-    const answer = await baseline.query(data, { without2022: true });
-    const layout = await layoutAt(baseline.spec(answer), width);
+  test(`width ${width}: 2022 and today each have 16 points, some with their workers beside them`, async () => {
+    const layout = await layoutAt(baseline.spec(await baseline.query(data, {}), widthInPx(width)), width);
     assert.deepEqual(textProblems(layout), []);
-    assert.ok(layout.texts.some(({ text }) => text === 'Throughput (requests/s)'));
-    assert.equal(layout.points!.length, 16);
-    for (const [i, point] of layout.points!.entries()) {
-      const isNear = ({ left, top }: typeof point) => Math.hypot(left - point.left, top - point.top) < 20;
-      assert.ok(
-        layout.texts.some((one) => one.text === String(i + 1) && isNear(one)),
-        `${i + 1} workers`,
-      );
-    }
+    assert.equal(layout.points!.length, 32);
+    for (const first of [0, 16])
+      for (const workers of [1, 2, 4, 8, 16]) {
+        const point = layout.points![first + workers - 1]!;
+        const isNear = ({ left, top }: typeof point) => Math.hypot(left - point.left, top - point.top) < 26;
+        assert.ok(
+          layout.texts.some((one) => one.text === String(workers) && isNear(one)),
+          `${workers} workers`,
+        );
+      }
   });
 
 test('the load curve has the same throughput as the baseline, not a ratio', async () => {
-  const answer = await baseline.query(data, {});
+  const answer = await baseline.query(data, { without2022: true });
   const [, perS] = /"per_s":([\d.]+)/.exec(JSON.stringify(baseline.spec(answer)))!;
   assert.ok(JSON.stringify(loadCurve.spec(await loadCurve.query(data, {}))).includes(`"value":${perS}`));
 });

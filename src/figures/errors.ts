@@ -11,7 +11,7 @@ import {
   type OutcomeShare,
 } from '../results/derived/find-service-levels.js';
 import { NO_FAULT, severityRank } from '../vocabulary/faults.js';
-import { minRowHeight, PERCENT_LABEL, plotHeading, rowAxis, styleEncoding } from './parts/axis.js';
+import { minRowHeight, noteBelow, PERCENT_LABEL, plotHeading, rowAxis, styleEncoding } from './parts/axis.js';
 import { figure, MissingData, type Plot, type Queryable, type Spec } from './parts/figure.js';
 import { textsAtRight } from './parts/layers.js';
 import { wrapLabel } from './parts/wrap.js';
@@ -19,10 +19,10 @@ import { wrapLabel } from './parts/wrap.js';
 const OUTCOMES = Object.keys(OUTCOME_SHARES) as OutcomeShare[];
 /** In the light theme, worse outcomes are darker, so that they also differ in greyscale. */
 const COLOURS: Record<OutcomeShare, string> = {
-  within_100ms: '$ok',
-  within_1s: '$better',
+  within_100ms: '$heatlow',
+  within_1s: '$measured',
   late: '$unknown',
-  ok: '$ok', // occurs only in closed loops, so it can share its colour with `within_100ms`, which occurs only in open loops
+  ok: '$heatlow', // occurs only in closed loops, so it can share its colour with `within_100ms`, which occurs only in open loops
   unknown: '$second',
   fail: '$fail',
   dropped: '$ink',
@@ -43,13 +43,13 @@ export default figure<Estimates[]>({
   tables: (all) => estimatesCsv(all, ...OUTCOMES),
   caption: (all) => {
     const worst = all.reduce((a, b) => (successShare(b) < successShare(a) ? b : a));
-    const deadline = worst.arrivals === 'open' ? ' within 1 s' : '';
+    const deadline = worst.arrivals === 'open' ? ' or take over 1 s' : '';
     const baseline = all.find(
       ({ fault, kind, arrivals }) => fault === NO_FAULT && kind === worst.kind && arrivals === worst.arrivals,
     );
     const versus =
-      baseline && baseline !== worst ? `, compared with ${successPercent(baseline)} without a fault` : '';
-    return `${faultOnRole(worst)}: ${successPercent(worst)} of ${worst.kind}s succeed${deadline}${versus}.`;
+      baseline && baseline !== worst ? `, compared with ${failedPercent(baseline)} without a fault` : '';
+    return `${faultOnRole(worst)}: ${failedPercent(worst)} of ${worst.kind}s fail${deadline}${versus}.`;
   },
 });
 
@@ -89,7 +89,7 @@ function successShare({ estimates: { in_time, ok } }: Estimates): number {
   return (in_time ?? ok)?.value ?? 0;
 }
 
-const successPercent = (one: Estimates) => percent(successShare(one));
+const failedPercent = (one: Estimates) => percent(Number((1 - successShare(one)).toFixed(9)));
 
 function spec(all: readonly Estimates[]): Spec {
   const faultLabel = faultLabels(all);
@@ -119,7 +119,7 @@ function spec(all: readonly Estimates[]): Spec {
   const kinds = KINDS.filter((kind) => all.some((one) => one.kind === kind));
   const plot = (kind: Kind, i: number): Plot => {
     const ofKind = all.filter((one) => one.kind === kind);
-    const texts = ofKind.map((one) => ({ label: labelOf(one), text: successPercent(one) }));
+    const texts = ofKind.map((one) => ({ label: labelOf(one), text: failedPercent(one) }));
     const y = rowAxis(labels, i === 0);
     return {
       height: { step: Math.max(16, minRowHeight(labels)) },
@@ -145,7 +145,14 @@ function spec(all: readonly Estimates[]): Spec {
       ],
     };
   };
+  const failed = all.some(({ arrivals }) => arrivals === 'open') ? 'failed, or took over 1 s' : 'failed';
+  const failsAnyway = all.some((one) => one.fault === NO_FAULT && successShare(one) < MAX_SUCCESS_SHARE);
+  const notes = [
+    `Number: the share that ${failed}`,
+    ...(failsAnyway ? ['Requests of this load also fail without a fault: see the first row'] : []),
+  ];
   return {
+    title: noteBelow(notes),
     spacing: 30,
     hconcat: kinds.map(plot),
     resolve: { scale: { color: 'shared' } },

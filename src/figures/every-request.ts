@@ -1,6 +1,6 @@
 import { NO_DISRUPTION, runOutageWords, sicknessWords } from '../answers/disruption-words.js';
 import { someLostWords, trialsWords } from '../answers/impact-words.js';
-import { databaseLabels, haveSeveralReleases } from '../answers/labels.js';
+import { softwareLabels } from '../answers/labels.js';
 import { MEASURES } from '../answers/measures.js';
 import { commaList, durationWords, faultOnRole, roleAndFaultWords, round } from '../answers/words.js';
 import type { Row } from '../dataset/schema.js';
@@ -58,7 +58,7 @@ const MIN_SAME_LENGTH_SHARE = 0.98;
 
 export default figure<RunRequests[]>({
   name: 'every-request',
-  order: 5,
+  order: 10,
   title: 'Every request, by how long it took',
   question: 'How long do requests take while a node is slow or lost?',
   ofRun: true,
@@ -113,9 +113,7 @@ const noFaultWords = (run: Row<'runs'>) =>
 /** Returns a function that names the database and the release of a run, as far as the runs differ in them. */
 function systemLabels(all: readonly RunRequests[]): (run: Row<'runs'>) => string {
   const runs = all.flatMap(({ run, standsFor }) => (standsFor ? [run, standsFor.run] : [run]));
-  const databaseOf = databaseLabels(runs);
-  const releasesDiffer = haveSeveralReleases(runs);
-  return (run) => commaList(databaseOf(run), releasesDiffer && run.debian_release);
+  return softwareLabels(runs);
 }
 
 /** Returns `509 writes lost` and `down for 5.4 s`, as far as there is something to tell. */
@@ -132,10 +130,10 @@ function outcomeWords({ impact }: Outcome): string[] {
 /** Describes what a run cost its clients: its outcome, or else `answers within 65 ms`. */
 function costWords(one: RunRequests): string[] {
   const outcome = outcomeWords(one);
-  if (outcome.length > 0) return outcome;
+  const isSpared = one.run.fault !== NO_FAULT && one.impact?.disruption_s === 0;
+  if (outcome.length > 0) return isSpared && one.impact?.recovered ? [...outcome, NO_DISRUPTION] : outcome;
   if (one.points.every(hasFailed)) return [NO_SUCCESS];
   const slowest = Math.max(0, ...one.points.map(({ wait_ms }) => wait_ms ?? 0));
-  const isSpared = one.run.fault !== NO_FAULT && one.impact?.disruption_s === 0;
   return [
     ...(isSpared ? [NO_DISRUPTION] : []),
     `answers within ${durationWords(slowest)}${one.points.some(hasFailed) ? ', some fail' : ''}`,

@@ -27,5 +27,5 @@ test('one scenario with two targets gives the same figures as two scenarios', as
   const one = await plots(context, (scenario) => scenario.replace(/-(leader|follower)$/, ''));
   assert.deepEqual(one, two);
   const rows = JSON.stringify(one.slice(1));
-  for (const label of ['Host failure', 'Memory limit, 50 MB']) assert.match(rows, new RegExp(label));
+  for (const label of ['Host failure', 'Memory limit.{2}50 MB']) assert.match(rows, new RegExp(label));
 });

@@ -10,6 +10,7 @@ import latencyDistribution from './latency-distribution.js';
 import leaderOrFollower from './leader-or-follower.js';
 import loadCurve from './load-curve.js';
 import outageAnatomy from './outage-anatomy.js';
+import overview from './overview.js';
 import { added } from './parts/added.js';
 import type { Figure } from './parts/figure.js';
 import { type FormerName, withFormerNames } from './parts/former-figures.js';
@@ -29,6 +30,7 @@ const builtIn: (Figure | Figure[])[] = [
   leaderOrFollower,
   loadCurve,
   outageAnatomy,
+  overview,
   published,
   witness,
 ];
@@ -58,5 +60,6 @@ export type FigureName =
   | 'load-curve'
   | 'memory-levels'
   | 'outage-anatomy'
+  | 'overview'
   | 'published'
   | 'witness';

@@ -5,15 +5,11 @@ import { faultOnRole, faultVariantWords, isUnclear, percent, round } from '../an
 import { capitalize } from '../common/capitalize.js';
 import { groupBy } from '../common/group.js';
 import type { Estimate } from '../results/core/interval.js';
-import { keepOneDatabase, SETTING_COLUMNS } from '../results/core/setting.js';
+import { keepOneDatabase, mainSetting, SETTING_COLUMNS } from '../results/core/setting.js';
 import { isControl } from '../results/derived/baseline.js';
-import type { Configuration } from '../results/derived/configurations.js';
-import {
-  absoluteEstimates,
-  type Estimates,
-  estimatesCsv,
-  ratioEstimates,
-} from '../results/derived/estimates.js';
+import { type Configuration, configurationKey } from '../results/derived/configurations.js';
+import { faultEffects } from '../results/derived/effects.js';
+import { absoluteEstimates, type Estimates, estimatesCsv } from '../results/derived/estimates.js';
 import { KINDS, type Kind } from '../results/derived/find-service-levels.js';
 import { type Impact, leaderOutages, worstFirst } from '../results/derived/impacts.js';
 import { causesLeaderLoss } from '../results/derived/leader-losses.js';
@@ -46,6 +42,8 @@ interface FaultEffect extends Configuration, Pick<Estimates, 'kind' | 'rows'> {
   share: Estimate;
   /** What the fault cost, if it took the leader away. */
   loss?: Impact;
+  /** In how many trials the node did not reach its limit. */
+  belowLimit?: number;
 }
 
 export default figure<FaultEffect[]>({
@@ -63,17 +61,17 @@ export default figure<FaultEffect[]>({
     )!;
     const cost = worst.loss
       ? `: ${meanOutcomeWords(worst.loss)}${meanTrialsWords([worst.loss])}`
-      : ` leaves clients ${shareWords(worst)} of their ${worst.kind}s`;
+      : ` leaves clients ${servedWords(worst)} of their ${worst.kind}s`;
     const isNoise = onFollower.arrivals !== 'open' && isUnclear(onFollower.share);
     const followerCost = isNoise
       ? 'has no clear effect'
-      : `leaves clients ${shareWords(onFollower)} of their ${worst.kind}s`;
+      : `leaves clients ${servedWords(onFollower)} of their ${worst.kind}s`;
     return `${faultOnRole(worst)}${cost}. The same fault on a follower ${followerCost}.`;
   },
 });
 
 /** In a closed loop, the share is a ratio to the baseline, and can exceed 100 %. */
-function shareWords({ share: { value } }: FaultEffect): string {
+function servedWords({ share: { value } }: FaultEffect): string {
   return value > 1 ? `${(100 * value).toFixed(0)} %` : percent(value);
 }
 
@@ -86,15 +84,25 @@ function costliestFirst(a: FaultEffect, b: FaultEffect): number {
 /** Returns the costliest faults, each at the hardest severity that was measured both on the leader and on a follower. */
 async function query(data: Queryable): Promise<FaultEffect[]> {
   const absolute = await absoluteEstimates(data);
-  const withShare = withoutRareWrites(await ratioEstimates(data))
-    .filter((one) => !isControl(one) && one.target_role in MARKS)
-    .flatMap((one): FaultEffect[] => {
-      const { served: throughputRatio } = one.estimates;
-      if (one.arrivals !== 'open') return throughputRatio ? [{ ...one, share: throughputRatio }] : [];
-      const match = absolute.find(({ trials, kind }) => trials === one.trials && kind === one.kind);
-      return match?.estimates.in_time ? [{ ...match, share: match.estimates.in_time }] : [];
-    });
-  const outages = (await orEmpty(leaderOutages(data))).filter(causesLeaderLoss);
+  const effects = withoutRareWrites(await faultEffects(data)).filter(
+    (one) => !isControl(one) && one.target_role in MARKS,
+  );
+  // a closed loop's share depends on its baseline, so only the load of the five plots is drawn, whose baseline they show
+  const { workload } = await mainSetting(data);
+  const isShown = (one: Configuration) => one.arrivals === 'open' || one.workload === workload;
+  const withShare = effects.filter(isShown).flatMap((one): FaultEffect[] => {
+    if (one.arrivals !== 'open') {
+      const [mean, unharmed] = [one.measured.served, one.unharmed.served];
+      return mean && unharmed
+        ? [{ ...one, share: { ...mean, ...scaleEstimate(mean, 1 / unharmed.value) } }]
+        : [];
+    }
+    const match = absolute.find(
+      (other) => configurationKey(other) === configurationKey(one) && other.kind === one.kind,
+    );
+    return match?.estimates.in_time ? [{ ...match, share: match.estimates.in_time }] : [];
+  });
+  const outages = (await orEmpty(leaderOutages(data))).filter((one) => causesLeaderLoss(one) && isShown(one));
   const withOutage = outages.flatMap((one) =>
     KINDS.map((kind, i): FaultEffect => {
       const match = absolute.find((other) => other.trials === one.trials && other.kind === kind);
@@ -126,7 +134,9 @@ async function query(data: Queryable): Promise<FaultEffect[]> {
 
 function spec(all: readonly FaultEffect[]): Spec {
   const faultLabel = faultLabels(all);
-  const labelOf = (one: FaultEffect) => wrapLabel(faultLabel(one), 25);
+  const labelOf = (one: FaultEffect) =>
+    wrapLabel(faultLabel(one), 25) +
+    (all.some((other) => other.belowLimit && pairKey(other) === pairKey(one)) ? '*' : '');
   const labels = [...new Set(all.map(labelOf))];
   const dots = all.map((one) => ({
     label: labelOf(one),
@@ -170,6 +180,9 @@ function spec(all: readonly FaultEffect[]): Spec {
   const losses = all.flatMap(({ loss }) => loss ?? []);
   const notes = [
     ...(isOpen ? [] : ['100 %: as much as without the fault']),
+    ...(all.some(({ belowLimit }) => belowLimit)
+      ? ['* In some or all runs, a node stayed below this limit']
+      : []),
     ...(losses.length > 0 ? [`Times: with the fault on the leader, ${trialsWordsOf(losses)}`] : []),
   ];
   return {

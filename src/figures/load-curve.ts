@@ -3,7 +3,7 @@ import { meanOf } from '../results/core/interval.js';
 import { estimatesCsv } from '../results/derived/estimates.js';
 import { loadCurve } from '../results/derived/load-curve.js';
 import { figure, MissingData } from './parts/figure.js';
-import { type Curve, type CurvePoint, curvesOf, loadSpec } from './parts/load-plot.js';
+import { type Curve, type CurvePoint, curvesOf, isOf2022, loadSpec } from './parts/load-plot.js';
 
 /** The knee is the lowest load whose throughput is at least this share of the mean throughput at higher loads. */
 const KNEE_SHARE = 0.9;
@@ -18,8 +18,7 @@ export default figure({
     const curves = curvesOf(measurements, without2022)
       .map((one) => ({ ...one, points: one.points.filter(({ estimates }) => estimates.mean_ms) }))
       .filter(({ points }) => points.length > 1);
-    if (curves.every(({ name }) => name.endsWith('2022')))
-      throw new MissingData('fewer than two loads with a known latency');
+    if (curves.every(isOf2022)) throw new MissingData('fewer than two loads with a known latency');
     return { ...measurements, curves };
   },
   spec: ({ curves }) =>
@@ -32,7 +31,7 @@ export default figure({
     const msOf = (one: CurvePoint) => one.estimates.mean_ms!.value;
     const latencyGrowth = ({ points }: Curve) => msOf(points.at(-1)!) / msOf(points[0]!);
     const { name, points } = curves
-      .filter((one) => !one.name.endsWith('2022'))
+      .filter((one) => !isOf2022(one))
       .reduce((a, b) => (latencyGrowth(b) > latencyGrowth(a) ? b : a));
     const answeredPerS = points.map(({ throughput }) => throughput.value);
     // throughput is noisy, so each load is compared with the mean of all higher loads, not with the next load

@@ -7,7 +7,13 @@ import {
   someLostWords,
   trialsWordsOf,
 } from '../answers/impact-words.js';
-import { faultLabels, haveSeveralReleases, settingLabels, shortDatabaseLabels } from '../answers/labels.js';
+import {
+  faultLabels,
+  haveSeveralReleases,
+  settingLabels,
+  shortDatabaseLabels,
+  softwareLabels,
+} from '../answers/labels.js';
 import { MEASURES, NOT_MEASURED } from '../answers/measures.js';
 import { outageMeasureOf } from '../answers/readings.js';
 import { commaList, faultOnRole, faultVariantWords, round, uncapitalize } from '../answers/words.js';
@@ -56,6 +62,7 @@ export default figure<Row[]>({
       throw new MissingData('no loss of the leader after which clients were seen to wait');
     const releasesIn = () => new Set(kept.map(({ debian_release }) => debian_release)).size;
     const hadSeveralReleases = haveSeveralReleases(kept);
+    const softwareOf = softwareLabels(kept);
     const hasStacks = kept.some(isStack);
     // while there are too many rows, keeps only the database, the release and the campaign that the other figures show. A user's
     // stacks are all wanted, so with them only the mildest rows go
@@ -66,7 +73,7 @@ export default figure<Row[]>({
     }
     const milder = hasStacks ? kept.length - MAX_ROWS : 0;
     kept = kept.sort(worstFirst).slice(0, MAX_ROWS).reverse();
-    const onlyRelease = hadSeveralReleases && releasesIn() === 1 ? kept[0]!.debian_release : null;
+    const onlyRelease = hadSeveralReleases && releasesIn() === 1 ? softwareOf(kept[0]!) : null;
     const leaderless = (await trials(data)).filter((one) => one.leaderless);
     const notes = [
       ...(kept.some(({ recovered }) => recovered[0]!.newLeader === null)

@@ -32,7 +32,7 @@ const SYMBOL_2022 = { name: '2022', shape: 'diamond', fill: '$published', size: 
 
 export default figure({
   name: 'published',
-  order: 80,
+  order: 9,
   title: 'Effects of faults, in 2022 and here',
   question: 'Which effects that were published in 2022 are found again?',
   query: async (data) => {
@@ -120,6 +120,8 @@ function spec(rows: readonly Comparison[], notCompared: readonly string[]): Spec
     };
   };
   const notes = notCompared.map((fault) => `Not measured at 2022’s severity: ${fault}`);
+  if (rows.some(({ isBelowLimit }) => isBelowLimit))
+    notes.push('* In some or all runs, the node stayed below this limit');
   return {
     ...(notes.length > 0 && { title: noteBelow(notes) }),
     spacing: 12,
@@ -130,7 +132,8 @@ function spec(rows: readonly Comparison[], notCompared: readonly string[]): Spec
 
 function labelOf(row: Comparison): string {
   const label = roleAndFaultWords({ ...row, severity_unit: faultDescription(row.fault)?.unit ?? null });
-  return label.replace('CPU contention, ', ''); // “3 CPU hogs” says it all, and leaves more room for the marks
+  // “3 CPU hogs” says it all, and leaves more room for the marks
+  return `${label.replace('CPU contention, ', '')}${row.isBelowLimit ? '*' : ''}`;
 }
 
 /** Returns CSV rows with the published and the measured values, rounded to six significant digits. Missing values are null. */

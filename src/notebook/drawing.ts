@@ -1,6 +1,5 @@
 import { captionsOf, type Figure, type FigureOptions, type Spec } from '../figures/parts/figure.js';
-import { type RenderOptions, renderSpec } from '../figures/render/render.js';
-import { widthInPx } from '../figures/render/width.js';
+import { type RenderOptions, renderAtWidth } from '../figures/render/render.js';
 import { MissingData, type Queryable } from '../results/core/query.js';
 
 /** A rendered figure, or a note on the data that the dataset lacks for it. */
@@ -38,7 +37,7 @@ export async function drawFigure(data: Queryable, figure: Figure, options: Drawi
   try {
     const result = await figure.query(data, options);
     const { width = 'full' } = options;
-    const rendered = await renderSpec(figure.spec(result, widthInPx(width)), { ...options, width });
+    const rendered = await renderAtWidth((px) => figure.spec(result, px), { ...options, width });
     return { name, title, question, claim: question, caption: captionsOf(figure, result).long, ...rendered };
   } catch (error) {
     if (error instanceof MissingData) return { name, title, missing: error.message };

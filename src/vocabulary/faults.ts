@@ -303,6 +303,9 @@ export function usesCpu(faults: string): boolean {
   return faults.split('+').some((kind) => faultDescription(kind)?.usesCpu ?? false);
 }
 
+/** Whether a fault is a limit, which a node that needs less does not notice. */
+export const isLimit = (fault: string): boolean => faultDescription(fault)?.worse === 'less';
+
 /** Orders the severities of a fault: the hardest has the largest rank. */
 export function severityRank(fault: string, severity: number | null): number {
   return (severity ?? 0) * (faultDescription(fault)?.worse === 'less' ? -1 : 1);

@@ -1,18 +1,23 @@
 import { basename, resolve } from 'node:path';
 import { openDataset } from '../compat/open.js';
+import { sourceOf } from '../dataset/source.js';
 import { figures } from '../figures/index.js';
 import { chooseFigures, renderFigures } from '../figures/output/figures.js';
 import type { FigureOutcome } from '../figures/output/pages.js';
 
-/** Draws all figures of a dataset that was just measured, in the width of a column. */
-export async function drawDataset(folder: string, out: string): Promise<FigureOutcome[]> {
+/** Draws all figures of a dataset that was just measured. */
+export async function drawDataset(
+  folder: string,
+  out: string,
+  withFormerNames = true,
+): Promise<FigureOutcome[]> {
   // one thread is enough for the short queries, and leaves the other cores for drawing
   const data = await openDataset(folder, { threads: '1' });
   return renderFigures({
     chosen: chooseFigures(figures, []),
     hasAllFigures: true,
-    withFormerNames: true,
-    width: 'column',
+    withFormerNames,
+    source: sourceOf(folder),
     theme: 'light',
     dataset: basename(resolve(folder)),
     open: async () => data,

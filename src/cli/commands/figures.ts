@@ -1,4 +1,4 @@
-import { parseWidth } from '../../figures/render/width.js';
+import { parseFontSize, parseWidth } from '../../figures/render/width.js';
 import { addDataOptions } from '../data-or-log.js';
 import type { FiguresOptions } from '../figures.js';
 import { choice, commaList, type DefineCommand, parser } from '../options.js';
@@ -20,11 +20,16 @@ export const figures: DefineCommand = (program) => {
     )
     .option(
       '--width <width>',
-      'width of a figure: column (one column of a paper), full (both columns), slide, or a length such as 84mm or 252pt; default: column, but full for a comparison of five or more databases',
+      'width of a figure: column (one column of a paper), full (both columns), slide, or a length such as 84mm or 252pt; default: column, but full for overview, and for a comparison of five or more databases',
       parser(parseWidth, 'column, full, slide, or a length up to 48in, such as 84mm or 240pt'),
     )
     .addOption(choice('--theme <theme>', 'colours for paper or a dark screen', ['light', 'dark'], 'light'))
     .option('--font <files>', 'use your own .ttf or .otf font: my.ttf, or my.ttf,my-semibold.ttf', commaList)
+    .option(
+      '--font-size <pt>',
+      'size of the smallest letters in print, such as 9; the others grow with them. Default: 7.5 in the five plots and overview',
+      parser(parseFontSize, 'a size from 4 to 24 pt, such as 9'),
+    )
     .option(
       '--palette <file>',
       'use your own colours, from a JSON file such as {"measured": "#7fb3d9"}; the error for an unknown key lists the valid keys',
@@ -39,7 +44,7 @@ export const figures: DefineCommand = (program) => {
     .option('--list', 'list the figures and the question that each answers')
     .addHelpText(
       'after',
-      '\nExamples:\n  npm run figures -- --data data/reference --only baseline,leader-latency --width full\n  npm run figures -- --data results.csv --fault crash --inject-at 20 --lift-at 40\n  npm run figures -- ./my-figure.ts --watch',
+      '\nExamples:\n  npm run figures -- --only baseline,leader-latency --width full\n  npm run figures -- --data results.csv --fault crash --inject-at 20 --lift-at 40\n  npm run figures -- ./my-figure.ts --watch',
     )
     .action(async (files: string[], options: FiguresOptions) => {
       const { runFigures } = await import('../figures.js');

@@ -11,16 +11,18 @@ import {
 } from '../parts/figure.js';
 import { refuseUnknownFields } from '../render/fields.js';
 import type { Fonts } from '../render/fonts.js';
-import { type Rendered, type RenderOptions, renderSpec, TooNarrow } from '../render/render.js';
+import { type Rendered, type RenderOptions, renderAtWidth, TooNarrow } from '../render/render.js';
 import { svgSize } from '../render/svg.js';
 import { fixTextWidths } from '../render/text-widths.js';
 import { loadVega } from '../render/view.js';
-import { type Width, widthInPx } from '../render/width.js';
+import type { Width } from '../render/width.js';
 
 export interface FigureNotes {
   captions?: Captions;
   /** Why the figure was left out. */
   missing?: string;
+  /** Set if the figure is missing because the dataset has no runs for it. */
+  lacksData?: true;
   /** Set if the figure is missing because it threw an error. That is a bug in the figure, not a lack of data. */
   threw?: true;
   /** A warning about a figure that was drawn. */
@@ -64,9 +66,12 @@ async function drawFigure(figure: Figure, query: Promise<unknown>, options: Draw
     const fullTitle = [figure.title, databaseToName(answer)].filter(Boolean).join(': ');
     const title = options.width === 'slide' ? fullTitle : undefined;
     const width = options.width ?? (figure.isWide?.(answer) ? 'full' : 'column');
-    const spec = figure.spec(answer, widthInPx(width));
-    refuseUnknownFields(spec, figure.name);
-    const rendered = await renderSpec(spec, { ...options, width, title });
+    const specAt = (px: number) => {
+      const spec = figure.spec(answer, px);
+      refuseUnknownFields(spec, figure.name);
+      return spec;
+    };
+    const rendered = await renderAtWidth(specAt, { ...options, width, title });
     const stem = fileStem(figure, options);
     const files = {
       ...(options.skipPictures ? {} : await renderPictures(rendered, figure.title, options.fonts)),
@@ -79,8 +84,8 @@ async function drawFigure(figure: Figure, query: Promise<unknown>, options: Draw
       files: Object.fromEntries(Object.entries(files).map(([suffix, file]) => [`${stem}.${suffix}`, file])),
     };
   } catch (error) {
-    if (error instanceof MissingData || error instanceof TooNarrow)
-      return { missing: error.message, files: {} };
+    if (error instanceof MissingData) return { missing: error.message, lacksData: true, files: {} };
+    if (error instanceof TooNarrow) return { missing: error.message, files: {} };
     // a UserError from the query is about an option, such as an unknown name in --run, so it stops all figures
     if (error instanceof UserError && !isQueryDone) throw error;
     const missing = `could not be drawn: ${error instanceof Error ? error.message : error}`;

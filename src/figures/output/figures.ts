@@ -6,8 +6,9 @@ import { writeFileWhole } from '../../common/files.js';
 import { parseJson } from '../../common/parse-json.js';
 import { readText } from '../../common/read-text.js';
 import type { Figure, Queryable } from '../parts/figure.js';
-import { STAND_INS, successorsAmong } from '../parts/former-figures.js';
+import { STAND_INS } from '../parts/former-figures.js';
 import { drawFigures, fileStem } from './draw.js';
+import { linkFormerNames } from './former-files.js';
 import { type FigureOutcome, type PagesJob, pagesOf } from './pages.js';
 
 const SPEC_EXTENSION = '.vl.json';
@@ -17,7 +18,7 @@ type Files = Readonly<Record<string, string | Uint8Array>>;
 export interface FigureJob extends PagesJob {
   open(): Promise<Queryable>;
   chosen: readonly Figure[];
-  /** Whether the files of a renamed figure are also written under its former names, which papers may still include. */
+  /** Whether the former names of figures, which papers may still include, become links to today's files. */
   withFormerNames?: boolean;
   onOutcome?(outcome: FigureOutcome): void;
 }
@@ -58,11 +59,9 @@ export async function renderFigures(job: FigureJob, write = writeFileWhole): Pro
   const outcomes: FigureOutcome[] = [];
   const writeAll = (files: Files) =>
     Promise.all(Object.entries(files).map(([name, content]) => write(join(job.out, name), content)));
-  const written: (Figure & { files: Files })[] = [];
   for await (const { figure, drawn } of drawFigures(job.open, job.chosen, job)) {
     const { files, ...notes } = drawn;
     await writeAll(files);
-    if (notes.missing === undefined) written.push({ ...figure, files });
     const outcome = { figure, files: Object.keys(files), ...notes };
     outcomes.push(outcome);
     job.onOutcome?.(outcome);
@@ -71,10 +70,8 @@ export async function renderFigures(job: FigureJob, write = writeFileWhole): Pro
     const reasons = outcomes.map(({ figure, missing }) => `  ${figure.name}: ${missing}`);
     throw new UserError(`no figure could be rendered from this dataset:\n${reasons.join('\n')}`);
   }
-  const copies = (job.withFormerNames ? successorsAmong(written) : []).flatMap(([former, { name, files }]) =>
-    Object.entries(files).map(([file, content]) => [`${former}${file.slice(name.length)}`, content]),
-  );
-  await writeAll({ ...Object.fromEntries(copies), ...pagesOf(job, outcomes) });
+  if (job.withFormerNames) await linkFormerNames(job.out, outcomes);
+  await writeAll(pagesOf(job, outcomes));
   return outcomes;
 }
 

@@ -12,6 +12,16 @@ import { type DrawOptions, type FigureNotes, fileStem } from './draw.js';
 export interface Entry extends Pick<Figure, 'name' | 'order' | 'title' | 'question'>, Partial<Captions> {
   files: string[];
   missing?: string;
+  lacksData?: true;
+  /** Earlier releases did not keep it. */
+  source?: Source;
+}
+
+/** The dataset of a figure. */
+export interface Source {
+  name: string;
+  /** Changes with its content. */
+  checksum: string;
 }
 
 const CAPTIONS_FILE = 'captions.json';
@@ -20,6 +30,7 @@ export interface PagesJob extends DrawOptions {
   /** The name of the dataset's folder. With it, a LaTeX document can tell apart figures of the same name from several datasets. */
   dataset: string;
   out: string;
+  source?: Source;
   /** Whether all figures are drawn. If not, index.html and the files of captions keep their entries for the other figures. */
   hasAllFigures: boolean;
 }
@@ -32,26 +43,48 @@ export interface FigureOutcome extends FigureNotes {
 
 /** Returns the contents of index.html, captions.tex and captions.json. A figure that was drawn earlier stays listed if its files exist. */
 export function pagesOf(job: PagesJob, outcomes: readonly FigureOutcome[]): Record<string, string> {
-  const newEntries = outcomes.map(({ figure, files, captions, missing }): Entry => {
+  const newEntries = outcomes.map(({ figure, files, captions, missing, lacksData }): Entry => {
     const { order, title, question } = figure;
-    return { name: fileStem(figure, job), order, title, question, ...captions, files, missing };
+    const name = fileStem(figure, job);
+    return {
+      name,
+      order,
+      title,
+      question,
+      ...captions,
+      files,
+      missing,
+      lacksData,
+      source: job.source,
+    };
   });
-  const oldEntries: Entry[] = JSON.parse(readIfThere(join(job.out, CAPTIONS_FILE)) ?? '[]');
+  const oldEntries = readEntries(job.out);
   // a job that draws all built-in figures replaces all of their entries, including entries under former names
   const replaced = new Set([...newEntries, ...(job.hasAllFigures ? figures : [])].map(({ name }) => name));
   const exists = (file: string) => existsSync(join(job.out, file));
   const kept = oldEntries.filter(({ name, files }) => !replaced.has(name) && files.every(exists));
   const entries = [...kept, ...newEntries].sort((a, b) => a.order - b.order || (a.name < b.name ? -1 : 1));
   return {
-    'index.html': indexPage(entries),
+    'index.html': indexPage(entries, job),
     'captions.tex': captionsTex(entries, job.dataset),
     [CAPTIONS_FILE]: `${JSON.stringify(entries, null, 1)}\n`,
   };
 }
 
-function indexPage(entries: readonly Entry[]): string {
+export function readEntries(out: string): Entry[] {
+  return JSON.parse(readIfThere(join(out, CAPTIONS_FILE)) ?? '[]');
+}
+
+/** Whether a figure was drawn from other data than it would be now. */
+export function isOutdated(entry: Entry, { source }: PagesJob): boolean {
+  return source !== undefined && entry.source?.checksum !== source.checksum;
+}
+
+function indexPage(entries: readonly Entry[], job: PagesJob): string {
   const drawn = entries.filter(hasCaptions);
-  const sections = drawn.map(({ name, title, question, long, files }) => {
+  const sections = drawn.map((entry) => {
+    const { name, title, question, long, files, source } = entry;
+    const origin = [source && `Data: ${source.name}.`, isOutdated(entry, job) && 'Drawn from earlier data.'];
     const links = files.map((file) => html`<a href="${encodeURI(file)}">${file.slice(name.length + 1)}</a> `);
     return html`<section id="${name}">
 <h2>${title}</h2>
@@ -60,7 +93,7 @@ function indexPage(entries: readonly Entry[]): string {
 <img src="${encodeURI(`${name}.svg`)}" alt="${title}" loading="lazy">
 <figcaption>${long}</figcaption>
 </figure>
-<p>${links}</p>
+<p>${origin.filter(Boolean).join(' ')} ${links}</p>
 </section>
 `;
   });
@@ -76,8 +109,9 @@ ${sections}${leftOut.length > 0 ? html`<h2>Left out</h2>\n<ul>\n${leftOut}</ul>`
 /** Returns the file for `\input{captions}`. A paper then uses `\figcaption{name}`, or `\figcaption{dataset/name}` for several datasets. */
 export function captionsTex(entries: readonly Entry[], dataset: string): string {
   const drawn = entries.filter(hasCaptions);
+  const lacking = entries.flatMap(({ name, lacksData }) => (lacksData ? name : []));
   // papers may still use the former names of figures, so these names also get captions
-  const former = successorsAmong(drawn).map(([name, successor]) => ({ ...successor, name }));
+  const former = successorsAmong(drawn, lacking).map(([name, successor]) => ({ ...successor, name }));
   // replaces characters that can break LaTeX, such as % and #
   const folder = dataset.replace(/[^\w.-]/g, '-');
   const lines = [...drawn, ...former].map(({ name, title, short, long }) => {

@@ -6,7 +6,8 @@ import { counted } from '../../common/counted.js';
 import { noteBelow, plotHeading } from './axis.js';
 import type { Spec } from './figure.js';
 import { axisEndS } from './matrix-axis.js';
-import { type Block, fillLines, type Layout, labelLines, layOut, textPx, wrapPx } from './matrix-layout.js';
+import { type Block, type Layout, labelLines, layOut } from './matrix-layout.js';
+import { fillLines, textPx, wrapPx } from './wrap.js';
 
 /** The space between two rows of one family, and between two families. */
 const ROW_GAP_PX = 4;

@@ -61,7 +61,7 @@ export function captionsOf<A>({ short, caption }: Pick<Figure<A>, 'short' | 'cap
   const database = databaseToName(answer);
   const finish = (words: string) =>
     withNoBreakSpaces(
-      database
+      database && !words.includes(database)
         ? words.replace(/\)?\.?$/, (end) => `${end.startsWith(')') ? '; ' : ' ('}${database}).`)
         : words,
     );

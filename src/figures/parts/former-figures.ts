@@ -22,16 +22,23 @@ export const FORMER_NAMES = {
 
 export type FormerName = keyof typeof FORMER_NAMES;
 
-/** Figures that earlier releases also drew without any mark. Papers may include their files, so another figure fills these. */
+/** Figures that earlier releases also drew without any mark. Papers may include their files, so these link to another figure. */
 export const STAND_INS: Record<string, readonly string[]> = {
   'leader-latency': ['outage-anatomy'],
   'leader-throughput': ['outage-anatomy'],
 };
 
-/** Returns each former name with the figure that stands for it. Leaves out a name if none of its successors is in `drawn`, or if it is itself. */
-export function successorsAmong<T extends { name: string }>(drawn: readonly T[]): [string, T][] {
+/**
+ * Returns each former name with the figure that stands for it. Leaves out a name if none of its successors is in `drawn`, or if it is itself.
+ * @param lacking the figures for which the dataset has no runs. Only these get a stand-in
+ */
+export function successorsAmong<T extends { name: string }>(
+  drawn: readonly T[],
+  lacking: readonly string[],
+): [string, T][] {
+  const standIns = Object.entries(STAND_INS).filter(([name]) => lacking.includes(name));
   const named = (name: string) => drawn.filter((one) => one.name === name);
-  return Object.entries({ ...FORMER_NAMES, ...STAND_INS }).flatMap(([name, currentNames]): [string, T][] => {
+  return [...Object.entries(FORMER_NAMES), ...standIns].flatMap(([name, currentNames]): [string, T][] => {
     const [successor] = currentNames.flatMap(named);
     return successor && named(name).length === 0 ? [[name, successor]] : [];
   });

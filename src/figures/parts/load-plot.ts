@@ -29,6 +29,8 @@ export interface Curve {
   points: CurvePoint[];
 }
 
+export const isOf2022 = ({ name }: Curve): boolean => name === 'reads in 2022';
+
 /**
  * Returns the curves to draw: usually one of reads and one of writes. Runs that repeat the 2022 evaluation get two curves of reads instead:
  * the measured curve, and the curve that was published in 2022. `without2022` leaves out the published curve.

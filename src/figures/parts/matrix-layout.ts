@@ -1,6 +1,6 @@
 import { cellsOf, isCell, type Matrix, type MatrixRow } from '../../answers/matrix/matrix.js';
 import { systemText } from '../../answers/matrix/words.js';
-import { wrapLabel } from './wrap.js';
+import { textPx, wordsOf, wrapLabel, wrapPx } from './wrap.js';
 
 /** Sizes of fonts and of other parts, in px. The wide ones can still be read if a page's width is shrunk to that of a phone. */
 const NARROW = { mean: 9, name: 8.5, small: 7, lost: 7.5, note: 8, area: 13, gap: 6, maxLabel: 78 };
@@ -26,41 +26,6 @@ export interface Layout {
   labelPx: number;
   cellPx: number;
   widthPx: number;
-}
-
-/** Estimates the width of a text in the theme's font, because a spec is made before any font is loaded. */
-export function textPx(text: string, fontPx: number): number {
-  const emOf = (letter: string) => {
-    if (/[ .,:;'’ijlI]/.test(letter)) return 0.27;
-    if (/[frt1/()-]/.test(letter)) return 0.41;
-    if (/[mwMW@%…]/.test(letter) || letter > '\u2e7f') return 0.95;
-    return /[A-Z]/.test(letter) ? 0.69 : 0.61;
-  };
-  return fontPx * [...text].reduce((sum, letter) => sum + emOf(letter), 0);
-}
-
-/** Joins parts into lines of at most `maxPx`. A part that is wider has a line of its own. */
-export function fillLines(
-  parts: readonly string[],
-  fontPx: number,
-  maxPx: number,
-  separator = ' ',
-): string[] {
-  const lines: string[] = [];
-  for (const part of parts) {
-    const joined = `${lines.at(-1)}${separator}${part}`;
-    if (lines.length > 0 && textPx(joined, fontPx) <= maxPx) lines[lines.length - 1] = joined;
-    else lines.push(part);
-  }
-  return lines;
-}
-
-/** A number stays with its unit. */
-const wordsOf = (text: string) => text.split(/(?<!\d) |(?<=,) /);
-
-/** Breaks a text between words into lines of at most `maxPx`. */
-export function wrapPx(text: string, fontPx: number, maxPx: number): string[] {
-  return fillLines(wordsOf(text), fontPx, maxPx);
 }
 
 /** Returns the lines of a row's label. Of a client that is a long list of packages, only the first is named. */

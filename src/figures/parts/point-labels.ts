@@ -1,3 +1,5 @@
+import { FONT_PX } from './five-plots.js';
+
 /** A position in px, from the top left corner of a plot. */
 type Position = readonly [x: number, y: number];
 
@@ -10,9 +12,8 @@ export interface Scene {
   lines: readonly { from: Position; to: Position; cost: number }[];
 }
 
-export const LABEL_FONT_PX = 7.5;
-const DIGIT_HEIGHT_PX = 0.88 * LABEL_FONT_PX;
-const CHAR_WIDTH_PX = 0.65 * LABEL_FONT_PX;
+const DIGIT_HEIGHT_PX = 0.88 * FONT_PX;
+const CHAR_WIDTH_PX = 0.65 * FONT_PX;
 /** Half the side of the square around a point that stays free. */
 const POINT_RADIUS_PX = 2.5;
 /** The distances between a point and the edge of its label, and the directions, that are tried. */
@@ -41,7 +42,7 @@ function crosses({ centre: [x, y], half }: Box, { from, to }: Scene['lines'][num
 }
 
 /**
- * Returns the offset of each point's label, so that in all `scenes` no label covers a point or another label. Null if there is no room.
+ * Returns the offset of each point's label, so that in all `scenes` no label covers a point or another label. Null if there is no room, or no text.
  * Vega-Lite cannot place labels, and a spec does not know its width, so `scenes` has the same plot at several widths.
  */
 export function placeLabels(texts: readonly string[], scenes: readonly Scene[]): (Position | null)[] {
@@ -67,7 +68,7 @@ export function placeLabels(texts: readonly string[], scenes: readonly Scene[]):
     return scene.lines.reduce((sum, line) => sum + (crosses(box, line) ? line.cost : 0), own + doubt);
   };
   // going along a curve in order, labels of points that are close together alternate between its sides
-  for (const i of [...texts.keys()].reverse()) {
+  for (const i of [...texts.keys()].filter((one) => texts[one]).reverse()) {
     let lowest = Infinity;
     let best: Position | null = null;
     for (const gap of GAPS_PX)

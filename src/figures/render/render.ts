@@ -5,7 +5,7 @@ import { assumeUtc } from '../../common/instants.js';
 import { viewToPdf, viewToPng } from './canvas.js';
 import { type Fonts, glyphWarning } from './fonts.js';
 import type { Spec } from './spec.js';
-import { svgSize } from './svg.js';
+import { smallestFontPx, svgSize } from './svg.js';
 import { type Palette, resolveColours, type Theme, themeConfig } from './theme.js';
 import { compileView, viewWidth } from './view.js';
 import { PX_PER_UNIT, SLIDE, type Width, widthInPx } from './width.js';
@@ -22,6 +22,8 @@ export interface RenderOptions {
   title?: string;
   fonts?: Fonts;
   palette?: Palette;
+  /** The size of the smallest letters, in pt. All others keep their proportion to them. A slide ignores it. Default: as the spec has them. */
+  fontSize?: number;
 }
 
 export interface Rendered {
@@ -38,16 +40,39 @@ export interface Rendered {
 export class TooNarrow extends UserError {}
 
 /** Draws the spec of a figure. @throws TooNarrow if it needs more width */
-export async function renderSpec(spec: Spec, options: RenderOptions = {}): Promise<Rendered> {
-  const { width = 'column', theme = 'light', palette, fonts } = options;
+export function renderSpec(spec: Spec, options: RenderOptions = {}): Promise<Rendered> {
+  return renderAtWidth(() => spec, options);
+}
+
+/** Like `renderSpec`, for a spec that is laid out for a width in px. Larger letters leave it less of that width. */
+export async function renderAtWidth(specAt: (px: number) => Spec, options: RenderOptions): Promise<Rendered> {
+  const { width = 'column', fontSize } = options;
+  const px = widthInPx(width);
+  if (width === 'slide')
+    return fitSlide((wider, scale) => drawSpec(specAt(px), { width: wider, scale }, options));
+  let picture = await drawSpec(specAt(px), { width: px, scale: 1 }, options);
+  // a figure may choose smaller letters for the narrower width, which a second round makes up for
+  for (
+    let round = 0, smallestPx = 0;
+    fontSize && round < 2 && smallestPx !== smallestFontPx(picture.svg);
+    round++
+  ) {
+    smallestPx = smallestFontPx(picture.svg);
+    const scale = (fontSize * PX_PER_UNIT.bp) / smallestPx;
+    picture = await drawSpec(specAt(px / scale), { width: px / scale, scale }, options);
+  }
+  return picture;
+}
+
+function drawSpec(spec: Spec, size: Size, options: RenderOptions): Promise<Rendered> {
+  const { theme = 'light', palette, fonts } = options;
   const config = themeConfig(theme, palette, fonts);
   // figures use the field `title` of their spec for footnotes. If `options.title` needs that field, the footnotes become the subtitle
   const { text: subtitle } = Object(spec.title);
   const title = { text: options.title, subtitle, subtitleFontSize: 8, subtitleColor: '$muted' };
   const titled = options.title ? { ...spec, title } : spec;
   const themed = resolveColours(timesInUtc(titled as Spec), theme, palette);
-  const draw = (px: number, scale = 1) => fitLegends(themed, { width: px, scale }, config, fonts);
-  return width === 'slide' ? fitSlide(draw) : draw(widthInPx(width));
+  return fitLegends(themed, size, config, fonts);
 }
 
 /** Draws a user's spec with the sizes that it states. A single plot without a width gets `options.width`, or else the width of a page. */
@@ -115,6 +140,8 @@ async function fitWidth(spec: Spec, size: Size, config: Config, fonts?: Fonts): 
   let width = Math.round((size.width * 0.75) / plotsAcross);
   const sized = withWidth(spec, width) as Spec;
   const { view, widthSignals, fullConfig, warnings } = await compileView(sized, config, fonts);
+  // a plot that states its own width keeps it
+  const fitted = widthSignals.filter((name) => name === 'width' || view.signal(name) === width);
   for (let tries = 1; ; tries++) {
     await view.runAsync(); // finishes the last layout
     const totalWidth = viewWidth(view);
@@ -141,9 +168,9 @@ async function fitWidth(spec: Spec, size: Size, config: Config, fonts?: Fonts): 
     if (width < MIN_PLOT_WIDTH_PX && oldWidth > MIN_PLOT_WIDTH_PX) width = MIN_PLOT_WIDTH_PX;
     if (tries === 10 || width < MIN_PLOT_WIDTH_PX)
       throw new TooNarrow(
-        `it needs more width than ${Math.round(size.width)} px (${Math.round(size.width / PX_PER_UNIT.mm)} mm): give a larger width`,
+        `it needs more width than ${Math.round(size.width * size.scale)} px (${Math.round((size.width * size.scale) / PX_PER_UNIT.mm)} mm): give a larger width${size.scale > 1 ? ', or a smaller font size' : ''}`,
       );
-    for (const name of widthSignals) view.signal(name, width);
+    for (const name of fitted.length > 0 ? fitted : widthSignals) view.signal(name, width);
     await view.resize().runAsync();
     // corrects the guess: if the picture changed three times as much as each plot, it has three plots across
     if (width !== oldWidth)

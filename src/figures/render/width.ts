@@ -32,3 +32,9 @@ export function parseWidth(input: string): Width | number | undefined {
 export function widthInPx(width: Width | number): number {
   return typeof width === 'number' ? width : WIDTHS_PX[width];
 }
+
+/** Parses `9` or `9pt`. Undefined for other text, and for a size that no paper has. */
+export function parseFontSize(input: string): number | undefined {
+  const pt = Number(input.replace(/ *pt$/i, ''));
+  return pt >= 4 && pt <= 24 ? pt : undefined;
+}

@@ -52,7 +52,7 @@ export async function reportSections(data: Dataset, onBroken?: () => void): Prom
       return [];
     });
   const pageFigures: PageFigure[] = [];
-  for (const figure of figures.filter(({ drawnAs }) => !drawnAs))
+  for (const figure of figures.filter(({ drawnAs, name }) => !drawnAs && name !== 'overview'))
     pageFigures.push(...(await prepareOrLeaveOut(figure)));
   const isMain = ({ name }: PageFigure) => MAIN.includes(name);
   const tableSection = async (id: keyof typeof FINDINGS_TABLES): Promise<Section> => {

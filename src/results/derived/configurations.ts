@@ -117,7 +117,7 @@ export function hardest<T extends { fault: string; severity: number | null }>(
 }
 
 /** “Sitting” is an older word for session. */
-const sessionOf = (trial: Trial) => trial.sitting;
+export const sessionOf = (trial: Trial) => trial.sitting;
 
 /**
  * Keeps the trials of one session per campaign, because the machine may change between sessions. Picks the session with the most

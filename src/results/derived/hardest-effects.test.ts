@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import type { Estimates } from './estimates.js';
+import type { Effect } from './effects.js';
 import { hardestEffects } from './hardest-effects.js';
 
 /** A fault on a follower with this many trials. */
@@ -10,7 +10,7 @@ function effect(
   workers: number,
   trials: number,
   database = 'dqlite',
-): Estimates {
+): Effect {
   const one = {
     database,
     fault,
@@ -24,7 +24,7 @@ function effect(
     ...one,
     trials: Array(trials).fill({}),
     estimates: { served: { value: 1 } },
-  } as unknown as Estimates;
+  } as unknown as Effect;
 }
 
 test('if several settings have a fault, the one with the most trials counts, at its hardest severity', () => {
@@ -40,7 +40,7 @@ test('if several settings have a fault, the one with the most trials counts, at 
 
 test('databases are not mixed, and dqlite comes first', () => {
   const etcd = [effect('cpu-limit', 0.02, 9, 107, 'etcd'), effect('pause', null, 9, 107, 'etcd')];
-  const shown = (effects: readonly Estimates[]) =>
+  const shown = (effects: readonly Effect[]) =>
     hardestEffects(effects, [], 'follower', []).map(({ configuration: { database, fault } }) => [
       database,
       fault,

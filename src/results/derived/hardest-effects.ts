@@ -5,7 +5,8 @@ import { sumOf } from '../core/interval.js';
 import { keepOneDatabase, repeats2022, SETTING_COLUMNS } from '../core/setting.js';
 import { isControl } from './baseline.js';
 import type { Configuration } from './configurations.js';
-import { type Estimates, estimatesCsv, type Measure } from './estimates.js';
+import type { Effect } from './effects.js';
+import { estimatesCsv, type Measure } from './estimates.js';
 import type { LeaderOutage } from './impacts.js';
 import { causesLeaderLoss } from './leader-losses.js';
 import { matchesFaultAndRole, matchesPublished, type PublishedValue } from './published.js';
@@ -13,7 +14,7 @@ import { matchesFaultAndRole, matchesPublished, type PublishedValue } from './pu
 /** A fault at one severity on one role. If the fault took the leader away, `loss` has the outage, and `effects` is empty. */
 export interface FaultRow {
   configuration: Configuration;
-  effects: readonly Estimates[];
+  effects: readonly Effect[];
   loss: LeaderOutage | null;
   /** What the 2022 evaluation published for this fault, possibly at another severity. */
   published: PublishedValue | null;
@@ -27,20 +28,20 @@ export interface FaultRow {
  * workloads or other settings, the row uses the settings that have the most trials in the dataset.
  */
 export function hardestEffects(
-  effects: readonly Estimates[],
+  effects: readonly Effect[],
   losses: readonly LeaderOutage[],
   role: 'leader' | 'follower',
   published: readonly PublishedValue[],
 ): FaultRow[] {
-  const measurements = keepOneDatabase<Estimates | LeaderOutage>([
+  const measurements = keepOneDatabase<Effect | LeaderOutage>([
     ...effects,
     ...losses.filter(causesLeaderLoss),
   ]);
   // group by configuration. Its estimates for reads and for writes refer to the same `trials` array, so that array serves as the key
   const all = [...groupBy(measurements, ({ trials }) => trials).values()].map((same): FaultRow => {
-    const [configuration] = same as [Estimates | LeaderOutage];
+    const [configuration] = same as [Effect | LeaderOutage];
     const loss = 'recovered' in configuration ? configuration : null;
-    return { configuration, effects: loss ? [] : (same as Estimates[]), loss, published: null };
+    return { configuration, effects: loss ? [] : (same as Effect[]), loss, published: null };
   });
   const trialCounter = (keyOf: (row: FaultRow) => unknown) => {
     const groups = groupBy(all, keyOf);
@@ -80,8 +81,12 @@ export function hardestEffects(
 export function effectsCsv(rows: readonly FaultRow[], ...measures: Measure[]): Record<string, string> {
   const effects = rows.flatMap((row) => row.effects);
   const losses = rows.flatMap(({ loss }) => loss ?? []);
+  // faults share the rows of their baseline
+  const unique = [
+    ...new Map(effects.flatMap((one) => one.rows).map((row) => [JSON.stringify(row), row])).values(),
+  ];
   return estimatesCsv(
-    [...effects, ...losses],
+    [{ rows: unique }, ...losses],
     ...measures,
     'disruption_s',
     'downtime_s',

@@ -2,10 +2,12 @@ import { groupBy } from '../../common/group.js';
 import type { RowOf } from '../../dataset/schema.js';
 import { type Estimate, meanOf, sumOf } from '../core/interval.js';
 import { cached } from '../core/query.js';
+import { isAroundLift } from '../disruption/rules.js';
 import type { impact } from '../impact.js';
 import { type Configuration, confirmedConfigurations } from './configurations.js';
 import type { EstimateRow, ImpactMeasure } from './estimates.js';
 import { type LeaderLoss, leaderLosses } from './leader-losses.js';
+import { faultDurationS } from './trials.js';
 
 /** The row of a run in the table `impact`. */
 export type RunImpact = RowOf<typeof impact>;
@@ -71,6 +73,16 @@ export const isNotBack = (run: Partial<RunImpact>): boolean => run.recovered ===
 
 /** How long a run was disrupted. The oldest datasets only have the longest time without an answer. */
 export const outageS = (run: RunImpact): number => run.disruption_s ?? run.longest_gap_s ?? 0;
+
+/** Whether the outage of every trial that came back ended with the lift. It then only tells how long the fault was. */
+export function endsWithLift(one: Impact): boolean {
+  const faultS = faultDurationS(one);
+  const ended = one.runs.filter((run) => run.recovered && outageS(run) > 0);
+  return (
+    ended.length > 0 &&
+    ended.every((run) => run.until_lift ?? (faultS !== null && isAroundLift(outageS(run) - faultS)))
+  );
+}
 
 export const hasOutage = ({ runs }: Pick<Impact, 'runs'>): boolean =>
   runs.some((run) => run.disruption_s !== null || run.longest_gap_s !== null);

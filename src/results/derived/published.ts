@@ -5,8 +5,9 @@ import { faultDescription, NO_FAULT } from '../../vocabulary/faults.js';
 import { isClientWorkload } from '../../vocabulary/workloads.js';
 import type { Estimate, Ratio } from '../core/interval.js';
 import { MissingData, orEmpty, type Queryable } from '../core/query.js';
-import { repeats2022 } from '../core/setting.js';
+import { isComparable, mainSetting, repeats2022 } from '../core/setting.js';
 import { type Configuration, mainConfigurations, usualWorkerCount } from './configurations.js';
+import { faultEffects } from './effects.js';
 import { absoluteEstimates, type Estimates, ratioEstimates, ratioToItself } from './estimates.js';
 
 export type PublishedValue = ReturnType<typeof published>[number];
@@ -16,6 +17,8 @@ export interface Comparison extends PublishedValue {
   ours: Estimate | null;
   /** Our value, divided by the value of our own baseline. */
   oursRatio: Ratio | null;
+  /** Set if the fault is a limit that the node did not reach in all of our runs. */
+  isBelowLimit?: true;
   /** @deprecated Use `oursRatio`, which is equal. */
   steadyRatio: Ratio | null;
 }
@@ -74,6 +77,14 @@ export async function comparePublished(data: Queryable): Promise<Comparison[]> {
   const comparableRatios = (await ratioEstimates(data)).filter(
     ({ fault, baseline }) => fault !== NO_FAULT || baseline!.workers === 1,
   );
+  const setting = await mainSetting(data);
+  const limits = (await faultEffects(data)).filter(
+    (one) =>
+      one.belowLimit > 0 &&
+      one.kind === 'read' &&
+      isComparable(one, setting) &&
+      !all.some((other) => other.scenario !== one.scenario && hasSameFault(other, one)),
+  );
   return published().map((one) => {
     const workers = one.figure === LOAD_CURVE_FIGURE ? one.workers : usualWorkers;
     const match = all.find(
@@ -83,10 +94,18 @@ export async function comparePublished(data: Queryable): Promise<Comparison[]> {
     // the estimates of a configuration share its array `trials`, so that array identifies the configuration
     const findEstimate = (list: readonly Estimates[]) =>
       list.find(({ trials, kind }) => trials === match?.trials && kind === 'read')?.estimates[name] ?? null;
+    const limit = limits.find((other) => matchesPublished(other, one));
+    if (limit) {
+      const [ours, ratio] = [limit.measured[name] ?? null, limit.estimates[name] ?? null];
+      return { ...one, ours, oursRatio: ratio, steadyRatio: ratio, isBelowLimit: true };
+    }
     const ratio = match && isBaseline(one) ? ratioToItself(match) : findEstimate(comparableRatios);
     return { ...one, ours: findEstimate(measured), oursRatio: ratio, steadyRatio: ratio };
   });
 }
+
+const hasSameFault = (a: Configuration, b: Configuration) =>
+  a.fault === b.fault && a.target_role === b.target_role && a.severity === b.severity;
 
 export function comparePublishedOrNone(data: Queryable): Promise<Comparison[]> {
   return orEmpty(comparePublished(data));

@@ -2,8 +2,8 @@ import type { Row, Workers } from '../../dataset/schema.js';
 import { ANY_REQUEST } from '../../vocabulary/attempts.js';
 import { OWN_WORKLOAD } from '../../vocabulary/workloads.js';
 import { LEADERLESS } from '../core/leaders.js';
-import { cached } from '../core/query.js';
-import { SETTING_COLUMNS, USABLE } from '../core/setting.js';
+import { cached, type Queryable } from '../core/query.js';
+import { BELOW_LIMIT, SETTING_COLUMNS, USABLE } from '../core/setting.js';
 import { WINDOW } from '../service-levels.js';
 
 const COLUMNS = [
@@ -23,6 +23,8 @@ const COLUMNS = [
   'lift_at_s',
   'block',
   'dqlite_version',
+  'database_version',
+  'go_dqlite_version',
   'offered_per_s',
   'capacity_per_s',
   'driver_role',
@@ -79,12 +81,17 @@ export const BLOCKS_SQL = `(
 )`;
 
 /** All trials, in the order of run_id. */
-export const trials = cached((data) =>
-  data.query<Trial>(
+export const trials = cached((data) => queryTrials(data, USABLE));
+
+/** The runs that would be trials, had their node reached its limit. */
+export const runsBelowLimit = cached((data) => queryTrials(data, BELOW_LIMIT));
+
+function queryTrials(data: Queryable, condition: string): Promise<Trial[]> {
+  return data.query<Trial>(
     `WITH usable AS (
        SELECT ${COLUMNS.join(', ')}, coalesce(lift_at_s < duration_s, false) AS lifted, ${LEADERLESS} AS leaderless,
          ${WINDOW}, in_block, sitting
-       FROM runs JOIN ${BLOCKS_SQL} USING (run_id) WHERE ${USABLE}
+       FROM runs JOIN ${BLOCKS_SQL} USING (run_id) WHERE ${condition}
      ), succeeded AS (
        SELECT run_id, sum(n) FILTER (kind = 'read')::DOUBLE AS reads, sum(n) FILTER (kind = 'write')::DOUBLE AS writes,
          sum(wait_ns) FILTER (kind = 'read')::DOUBLE / 1e6 AS wait_ms,
@@ -100,8 +107,8 @@ export const trials = cached((data) =>
        if(has_no_kinds, 'NaN', coalesce(writes, 0) / duration_s) AS writes_per_s, steady_reads_per_s, steady_read_mean_ms
      FROM usable LEFT JOIN succeeded USING (run_id) LEFT JOIN whole_run USING (run_id, duration_s)
        LEFT JOIN (SELECT run_id, sum(n)::DOUBLE AS offered FROM errors GROUP BY run_id) USING (run_id) ORDER BY run_id`,
-  ),
-);
+  );
+}
 
 /** The length that two faults must share to be shown side by side. Stated times are too rough for that, so they are all alike. */
 export function comparableDurationS(one: Pick<Trial, 'source' | 'inject_at_s' | 'lift_at_s'>): number | null {

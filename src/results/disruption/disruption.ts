@@ -5,12 +5,9 @@ import { gapsOf } from '../core/gaps.js';
 import { sumOf } from '../core/interval.js';
 import { type Before, beforeFault } from './before.js';
 import { type Cell, cellsOf, type Load } from './load.js';
-import { BACK_FOR_S, IN_TIME_S, isTooLate, MAX_LATE_SHARE, tallyOf } from './rules.js';
+import { BACK_FOR_S, IN_TIME_S, isAroundLift, isTooLate, MAX_LATE_SHARE, tallyOf } from './rules.js';
 import { type Span, spansOf } from './spans.js';
 import { stretchesOf } from './stretches.js';
-
-/** A disruption that ends in this time around the lift of its fault has lasted until then. */
-const AROUND_LIFT_S = [-0.5, 2] as const;
 
 /** The columns of `impact` that tell for how long a run was disrupted, and how deeply. */
 export const DISRUPTION: Digest<{ workers: number | null }> = {
@@ -114,6 +111,5 @@ function isBack(load: Load, since: readonly Cell[], before: Before, spans: reado
 
 function lastsUntilLift({ faultS, liftS }: Load, backS: number, lengthS: number): boolean {
   if (faultS === null || liftS === null) return false;
-  const afterLiftS = faultS + backS - liftS;
-  return afterLiftS >= AROUND_LIFT_S[0] && afterLiftS <= AROUND_LIFT_S[1] && lengthS > (liftS - faultS) / 2;
+  return isAroundLift(faultS + backS - liftS) && lengthS > (liftS - faultS) / 2;
 }

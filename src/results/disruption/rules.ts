@@ -11,6 +11,9 @@ export const HEALTHY = { maxLateShare: 0.1, seconds: 3 } as const;
 /** Requests without a late one among them show that a disruption was over, unless that happens by chance more often than this. */
 export const MAX_CHANCE = 0.001;
 
+/** Whether a disruption that ended so long after the lift of its fault has lasted until then. */
+export const isAroundLift = (afterLiftS: number): boolean => afterLiftS >= -0.5 && afterLiftS <= 2;
+
 export interface Tally {
   readonly offered: number;
   readonly late: number;

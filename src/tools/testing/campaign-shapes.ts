@@ -67,9 +67,12 @@ export async function openCampaign(context: Cleanup, shape: Shape): Promise<Quer
   const data = await openRuns(context, shape);
   if (!shape.isOld || !shape.isLate) return data;
   const isKnown = ({ measure, fault }: Partial<EstimateRow>) => measure !== 'mean_ms' || fault === 'none';
+  const withoutMeans = '* REPLACE (if(from_s > 0, NULL, mean_ms) AS mean_ms) FROM service_levels';
   return {
-    query: async <R>(...query: Parameters<Queryable['query']>) =>
-      (await data.query<Partial<EstimateRow>>(...query)).filter(isKnown) as R[],
+    query: async <R>(...[sql, values]: Parameters<Queryable['query']>) =>
+      (
+        await data.query<Partial<EstimateRow>>(sql.replace('* FROM service_levels', withoutMeans), values)
+      ).filter(isKnown) as R[],
   };
 }
 

@@ -6,12 +6,12 @@ import { packagePath } from '../../common/paths.js';
 import { openDataset } from '../../compat/open.js';
 import { figuresFolder } from '../../dataset/places.js';
 import { figures as all } from '../../figures/index.js';
-import { checkFigures, chooseFigures } from '../../figures/output/figures.js';
 import { FORMER_NAMES } from '../../figures/parts/former-figures.js';
 import { renderSpec } from '../../figures/render/render.js';
 import { widthInPx } from '../../figures/render/width.js';
 import { DATASETS_WITH_FIGURES } from '../pages/committed-datasets.js';
 import { openClientDataset, queryFigure, queryFigureInAny } from '../testing/open-client.js';
+import { runCli } from '../testing/run-cli.js';
 import { openSynthetic } from '../testing/synthetic-dataset.js';
 import { assertFits, textLayoutOf, textProblems } from '../testing/text-boxes.js';
 
@@ -22,19 +22,10 @@ for (const name of DATASETS_WITH_FIGURES) {
     .filter((file) => file.endsWith('.vl.json') && !(file.replace('.vl.json', '') in FORMER_NAMES))
     .map((file) => join(folder, file));
 
-  test(`the figures in ${folder} are those of ${data} (mend with: npm run figures -- --data ${data})`, async (t) => {
-    const dataset = await openDataset(packagePath(data));
-    t.onTestFinished(() => dataset.close());
-    const out = packagePath(folder);
-    const differences = await checkFigures({
-      chosen: chooseFigures(figures, []),
-      hasAllFigures: true,
-      out,
-      theme: 'light',
-      dataset: name,
-      open: async () => dataset,
-    });
-    assert.deepEqual(differences, []);
+  const options = name === 'reference' ? [] : ['--data', data];
+  test(`the figures in ${folder} are those of the data (mend with: npm run figures -- ${options.join(' ')})`, async () => {
+    const { exitCode, all } = await runCli(['figures', ...options, '--check']);
+    assert.equal(exitCode, 0, all);
   });
 
   test(`in ${folder} numbers are written in one way: 10,000, neither 10000 nor 10k`, async () => {

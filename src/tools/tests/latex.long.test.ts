@@ -41,7 +41,8 @@ afterAll(() => rm(temporary, { recursive: true, force: true }));
 for (const paper of PAPERS) {
   test(`every figure fits a column of a page with its short caption (${paper})`, async () => {
     for (const folder of folders) {
-      const names = (await shown(folder)).map(({ name }) => name);
+      // the overview is for both columns
+      const names = (await shown(folder)).flatMap(({ name }) => (name === 'overview' ? [] : name));
       const floats = names.map(
         (name) => String.raw`\begin{figure}[p]\centering\includegraphics[width=\columnwidth]{${name}}
 \caption[\figtitle{${name}}]{\figcaption{${name}}}\end{figure}\clearpage`,

@@ -6,7 +6,7 @@ import { findDataset } from '../../dataset/places.js';
 import { renderFigures } from '../../figures/output/figures.js';
 import type { FigureOutcome } from '../../figures/output/pages.js';
 import { orEmpty } from '../../results/core/query.js';
-import { type Estimates, ratioEstimates } from '../../results/derived/estimates.js';
+import { type Effect, faultEffects } from '../../results/derived/effects.js';
 import { type LeaderOutage, leaderOutages } from '../../results/derived/impacts.js';
 import { measures } from '../../results/derived/measures.js';
 import { comparisonFigures, type FigureData } from './figures.js';
@@ -88,7 +88,7 @@ async function loadDataset(folder: string, otherFolder: string): Promise<LoadedS
 function readResults(folder: string) {
   return withDataset(folder, async (data) => ({
     runs: await measures(data),
-    effects: await ratioEstimates(data),
+    effects: await faultEffects(data),
     losses: await orEmpty(leaderOutages(data)),
   }));
 }
@@ -97,8 +97,7 @@ async function drawComparison(loadedSides: Pair<LoadedSide>, conditions: CommonC
   const sides = loadedSides.map(({ name, effects, losses }, i) => {
     const sidePoints = conditions.flatMap(({ points }) => points.filter(({ side }) => side === 'AB'[i]));
     const runs = new Set(sidePoints.map(({ run_id }) => run_id));
-    const isCompared = ({ trials }: Estimates | LeaderOutage) =>
-      trials.some(({ run_id }) => runs.has(run_id));
+    const isCompared = ({ trials }: Effect | LeaderOutage) => trials.some(({ run_id }) => runs.has(run_id));
     return { name, effects: effects.filter(isCompared), losses: losses.filter(isCompared) };
   });
   const chosen = comparisonFigures(sides);

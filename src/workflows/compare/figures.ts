@@ -1,15 +1,16 @@
 import { groupBy } from '../../common/group.js';
 import { figures } from '../../figures/index.js';
-import { type FaultPlot, hasBars } from '../../figures/parts/fault-plot.js';
+import { type FaultPlot, hasBars, latencyStatistic } from '../../figures/parts/fault-rows.js';
 import type { Figure } from '../../figures/parts/figure.js';
-import type { Estimates } from '../../results/derived/estimates.js';
+import type { Configuration } from '../../results/derived/configurations.js';
+import type { Effect } from '../../results/derived/effects.js';
 import { hardestEffects } from '../../results/derived/hardest-effects.js';
 import type { LeaderOutage } from '../../results/derived/impacts.js';
 import { releaseOf } from '../../vocabulary/databases.js';
 
 export interface FigureData {
   name: string;
-  effects: readonly Estimates[];
+  effects: readonly Effect[];
   losses: readonly LeaderOutage[];
 }
 
@@ -20,12 +21,13 @@ export function comparisonFigures(sides: readonly FigureData[]): Figure[] {
     // `figures` lists the figure `outage-anatomy` under the alias `recovery` as well. Use the alias, because users expect recovery.svg
     recovery: releases.flatMap(({ losses }) => losses),
   };
+  const latency = latencyStatistic(sides.flatMap(({ effects }) => effects));
   for (const role of ['leader', 'follower'] as const) {
     const all = releases.flatMap(({ effects, losses }) => hardestEffects(effects, losses, role, []));
     const byFault = groupBy(all, ({ configuration: { fault, lifted } }) => `${fault} ${lifted}`);
     const rows = [...byFault.values()].flat();
-    for (const measure of ['throughput', 'latency'] as const)
-      dataByFigure[`${role}-${measure}`] = { role, measure, rows };
+    dataByFigure[`${role}-throughput`] = { role, statistic: 'served', rows, published: [] };
+    dataByFigure[`${role}-latency`] = { role, statistic: latency, rows, published: [] };
   }
   return figures.flatMap((figure) => {
     const data = dataByFigure[figure.name];
@@ -38,9 +40,12 @@ export function comparisonFigures(sides: readonly FigureData[]): Figure[] {
 function asRelease({ name, effects, losses }: FigureData) {
   // if the side is a dataset with several releases, the label must also name the release
   const hasOneRelease = new Set([...effects, ...losses].map(releaseOf)).size === 1;
-  const relabel = <T extends Estimates | LeaderOutage>(one: T) => {
+  const relabel = <T extends Configuration>(one: T) => {
     const label = hasOneRelease ? name : `${name} ${releaseOf(one)}`;
     return { ...one, database: null, database_label: null, debian_release: label };
   };
-  return { effects: effects.map(relabel), losses: losses.map(relabel) };
+  return {
+    effects: effects.map((one) => ({ ...relabel(one), baseline: relabel(one.baseline) })),
+    losses: losses.map(relabel),
+  };
 }

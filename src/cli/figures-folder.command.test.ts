@@ -1,0 +1,66 @@
+import assert from 'node:assert/strict';
+import { existsSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type TestContext, test } from 'vitest';
+import { assertTells } from '../tools/testing/facts.js';
+import { temporaryFolder } from '../tools/testing/made-up-runs.js';
+import { runCli } from '../tools/testing/run-cli.js';
+
+const CRASH = ['--fault', 'crash', '--role', 'leader', '--inject-at', '10'];
+
+/** Returns a function that draws a file of 30 s, whose requests fail for some seconds from the tenth on. */
+function drawer(t: TestContext) {
+  const folder = temporaryFolder(t);
+  const [file, out] = [join(folder, 'results.csv'), join(folder, 'figures')];
+  const draw = async (outageS: number, ...options: string[]) => {
+    const rows = Array.from(
+      { length: 600 },
+      (_, i) => `${i / 20},2,${i >= 200 && i < 200 + 20 * outageS ? 'fail' : 'ok'}\n`,
+    );
+    writeFileSync(file, `due_s,latency_ms,outcome\n${rows.join('')}`);
+    const { exitCode, all } = await runCli(['figures', '--data', file, '--out', out, ...options]);
+    assert.equal(exitCode, 0, all);
+    return all;
+  };
+  return { out, draw };
+}
+
+test('a former name is a link, and one that stands in for a plot without bars is told', async (t) => {
+  const { out, draw } = drawer(t);
+  assertTells(await draw(5, ...CRASH), 'leader-latency', 'link', 'outage-anatomy');
+  assert.equal(readlinkSync(join(out, 'timeline-pause.pdf')), 'every-request.pdf');
+  assert.equal(readlinkSync(join(out, 'leader-latency.svg')), 'outage-anatomy.svg');
+  assertTells(readFileSync(join(out, 'index.html'), 'utf8'), 'Data:', 'results.csv');
+});
+
+test('figures of earlier data are named, also if only others are drawn', async (t) => {
+  const { out, draw } = drawer(t);
+  assert.doesNotMatch(await draw(5, ...CRASH), /earlier/);
+  assert.doesNotMatch(await draw(5, ...CRASH, '--only', 'every-request'), /earlier/);
+  assertTells(await draw(8, ...CRASH, '--only', 'every-request'), 'earlier data', 'outage-anatomy');
+  assert.match(readFileSync(join(out, 'index.html'), 'utf8'), /earlier data/);
+  assertTells(await draw(0), 'earlier data', 'outage-anatomy');
+  assert.ok(existsSync(join(out, 'outage-anatomy.pdf')));
+});
+
+test('letters of a caption that pdflatex cannot set are told', async (t) => {
+  const { draw } = drawer(t);
+  const named = (name: string) => draw(5, ...CRASH, '--only', 'every-request', '--database', name);
+  assertTells(await named('Кэш α'), 'pdflatex', 'К э ш α', 'LuaLaTeX');
+  assert.doesNotMatch(await named('Größe “é”'), /pdflatex/);
+});
+
+test.for([
+  [
+    ['--font-size', 'big'],
+    ['--font-size', '4 to 24'],
+  ],
+  [
+    ['--font-size', '9', '--width', 'slide'],
+    ['--font-size', 'slide'],
+  ],
+] as const)('%j is refused', async ([options, facts]) => {
+  const { exitCode, all } = await runCli(['figures', ...options]);
+  assert.notEqual(exitCode, 0);
+  assertTells(all, ...facts);
+});

@@ -1,0 +1,143 @@
+import { round } from '../../answers/words.js';
+import { logTicks } from './axis.js';
+import type { Layer, Plot } from './figure.js';
+import { FONT_PX, LINE_PX, panelTitle } from './five-plots.js';
+import { intervalLayers, layersWithRows } from './layers.js';
+import { labelLinesWithin, textPx } from './wrap.js';
+
+interface Mean {
+  value: number;
+  low: number | null;
+  high: number | null;
+}
+
+/** A bar with a text on it, or only a text. */
+export type Cell = { text: string } & (Mean | { value?: undefined });
+
+interface Panel {
+  title: string;
+  axisTitle: string;
+  colour: string;
+  /** One for each row. */
+  cells: readonly Cell[];
+}
+
+interface Layout {
+  /** The lines of each row's label. */
+  labels: readonly string[][];
+  /** The rows that begin a further group, which has a baseline of its own. A line stands above each. */
+  groupStarts: readonly number[];
+  labelPx: number | undefined;
+  /** About how wide a panel will be. */
+  panelPx: number;
+  mayBeLog: boolean;
+}
+
+/** If the largest value is more than this many times the smallest, the axis is logarithmic, and dots take the place of bars. */
+const MAX_LINEAR_RATIO = 20;
+/** To show intervals, an axis extends to at most this many times the largest value. Longer intervals end in an arrow. */
+const MAX_AXIS_STRETCH = 1.6;
+const BAR_PX = 14;
+const TEXT_GAP_PX = 3;
+
+/** Moves a text of several lines up, because Vega centres only its first line. */
+const centring = (text: string) => ({ expr: `${-LINE_PX / 2} * (length(split(${text}, '\\n')) - 1)` });
+
+/** Draws panels with the same rows, each with an axis of its own. The first has the labels. */
+export function barPanels(panels: readonly Panel[], layout: Layout): Plot[] {
+  const { labels, labelPx, panelPx } = layout;
+  const linesOf = (cell: Cell) =>
+    cell.value === undefined ? labelLinesWithin(cell.text, FONT_PX, panelPx) : [cell.text];
+  const lineCounts = labels.map((label, i) =>
+    Math.max(label.length, ...panels.map(({ cells }) => linesOf(cells[i]!).length)),
+  );
+  const step = Math.max(BAR_PX + 5, LINE_PX * Math.max(...lineCounts) + 4);
+  const names = labels.map((lines) => lines.join('\n'));
+  const axis = {
+    labelExpr: "split(datum.label, '\\n')",
+    labelOffset: centring('datum.label'),
+    labelLineHeight: LINE_PX,
+    ...(labelPx && { minExtent: labelPx + 4 }),
+  };
+  const separators = {
+    data: { values: layout.groupStarts.map((row) => ({ px: row * step })) },
+    mark: { type: 'rule', color: '$muted', strokeWidth: 0.5 },
+    encoding: { x: { value: 0 }, x2: { value: 'width' }, y: { value: { expr: 'datum.px' } } },
+  } as Layer;
+  return panels.map((panel, i) => {
+    const y = {
+      field: 'label',
+      type: 'nominal',
+      title: null,
+      scale: { domain: names },
+      axis: i === 0 ? axis : null,
+    };
+    const cells = panel.cells.map((cell, row) => ({
+      ...cell,
+      label: names[row]!,
+      text: linesOf(cell).join('\n'),
+    }));
+    return {
+      ...(panel.title && { title: panelTitle(panel.title) }),
+      height: { step },
+      layer: layersWithRows([...layersOf({ ...panel, cells }, y, layout), separators]),
+    } as Plot;
+  });
+}
+
+function layersOf({ cells, axisTitle, colour }: Panel, y: object, { panelPx, mayBeLog }: Layout): Layer[] {
+  const bars = cells.filter((cell): cell is Cell & Mean => cell.value !== undefined);
+  const text = { type: 'text', align: 'left', dx: TEXT_GAP_PX };
+  const remarks = [{ stroke: '$paper', strokeWidth: 3 }, {}].map((halo) => ({
+    data: { values: cells.filter(({ value }) => value === undefined) },
+    mark: { ...text, ...halo, lineBreak: '\n', lineHeight: LINE_PX, dy: centring('datum.text') },
+    encoding: { x: { value: 0 }, y, text: { field: 'text' } },
+  })) as Layer[];
+  if (bars.length === 0) return remarks;
+  const { domain, isLog, pxOf } = scaleOf(bars, panelPx, mayBeLog);
+  const ticks = isLog
+    ? { format: ',~g', values: logTicks(domain) }
+    : { format: ',~r', tickCount: panelPx < 130 ? 2 : 4 };
+  const x = {
+    type: 'quantitative',
+    title: isLog ? [axisTitle, 'logarithmic'] : axisTitle,
+    scale: { type: isLog ? 'log' : 'linear', domainMin: domain[0], domainMax: domain[1], nice: false },
+    axis: { ...ticks, labelOverlap: true, labelSeparation: 4 },
+  } as const;
+  // a text stands before the interval if it has room there, or else after it, or above it
+  const texts = bars.map(({ value, low, high, ...cell }) => {
+    const [from, to] = [Math.max(domain[0], low ?? value), Math.min(domain[1], high ?? value)];
+    const neededPx = textPx(cell.text, FONT_PX) + 2 * TEXT_GAP_PX + (isLog ? 4 : 0);
+    const isAfter = pxOf(from) < neededPx && panelPx - pxOf(to) >= neededPx - TEXT_GAP_PX;
+    const isAbove = pxOf(from) < neededPx && !isAfter;
+    const dx = TEXT_GAP_PX + (isLog && isAfter ? 4 : 0);
+    return { ...cell, at: isAfter ? to : domain[0], dx, dy: isAbove ? -8 : 0 };
+  });
+  return [
+    {
+      data: { values: bars },
+      mark: isLog
+        ? { type: 'point', filled: true, opacity: 1, size: 50, color: colour }
+        : { type: 'bar', height: BAR_PX, color: colour },
+      encoding: { x: { ...x, field: 'value' }, y },
+    },
+    ...intervalLayers(bars, 'x', x, y),
+    {
+      data: { values: texts },
+      mark: { ...text, dx: { expr: 'datum.dx' }, dy: { expr: 'datum.dy' } },
+      encoding: { x: { ...x, field: 'at' }, y, text: { field: 'text' } },
+    },
+    ...remarks,
+  ] as Layer[];
+}
+
+function scaleOf(bars: readonly Mean[], panelPx: number, mayBeLog: boolean) {
+  const values = bars.map(({ value }) => value);
+  const [min, max] = [Math.min(...values), Math.max(...values)];
+  const isLog = mayBeLog && min > 0 && max > MAX_LINEAR_RATIO * min;
+  const highest = Math.min(MAX_AXIS_STRETCH * max, Math.max(max, ...bars.map(({ high }) => high ?? 0)));
+  const domain = [isLog ? round(min / 2) : 0, round(highest * (isLog ? 1.5 : 1.03)) || 1] as const;
+  const pxOf = (value: number) =>
+    panelPx * (isLog ? Math.log(value / domain[0]) / Math.log(domain[1] / domain[0]) : value / domain[1]);
+  return { domain, isLog, pxOf };
+}
