@@ -28,6 +28,6 @@ test('for a stack, the list says what its file lacks', async (t) => {
   const path = writeStackFiles(t, { 'mine.ts': stackSource() });
   const { description } = await describeStack(path('mine.ts'));
   const text = await listFaults('process', undefined, [description]);
-  assert.match(text, /^pause: .*\n.*\n {4}available here for mine$/m);
+  assert.match(text, /^pause: .*\n.*freeze.*\n.*\n {4}available here for mine$/m);
   assert.match(text, /shutdown does not work with mine: .*handOver/);
 });

@@ -45,7 +45,12 @@ function spec({ baseline, faults }: Overview, widthPx = COLUMN_PX): Spec {
   const partPx = isPaired ? (widthPx + PADDING_PX - PAIR_GAP_PX) / 2 : widthPx;
   const labelPx = Math.max(...faults.map((one) => labelWidthPx(one, partPx)));
   // Vega lets all rows begin where the labels of the bars end
-  const curve = baselinePart(baseline.curves, baseline.latency, widthPx - labelPx + 24, isPaired);
+  const curve = baselinePart(
+    baseline.curves,
+    baseline.latency,
+    widthPx - labelPx + (isPaired ? 24 : 0),
+    true,
+  );
   const parts = faults.map((one) => faultPart(one, partPx, labelPx));
   const plots = parts.map((one) => partSpec(one, partPx));
   const pairs = [plots.slice(0, 2), plots.slice(2)].map(

@@ -10,6 +10,15 @@ const NODE_LOSSES: readonly { fault: FaultKind; withHost?: true }[] = [
   { fault: 'network-cut-peers' },
 ];
 
+/** The five ways in which `failover` loses the leader, by the names of their scenarios in `lost-leader/`. */
+export const LOST_LEADER = {
+  killed: { fault: 'crash', node_address: 'stays' },
+  'host-gone': { fault: 'crash', node_address: 'goes' },
+  'cut-off': { fault: 'network-cut', node_address: 'stays' },
+  frozen: { fault: 'pause', node_address: 'stays' },
+  'cut-off-from-peers': { fault: 'network-cut-peers', node_address: 'stays' },
+} as const;
+
 /** Returns the position of a fault among the usual ways to lose a node. Undefined if it is none of them. */
 export function lossPosition(one: { fault: string; node_address: string | null }): number | undefined {
   const ofFault = NODE_LOSSES.filter(({ fault }) => fault === one.fault);

@@ -1,19 +1,13 @@
 import { uncapitalize } from '../../common/capitalize.js';
 import { faultVariantWords, typedName } from '../../vocabulary/fault-labels.js';
+import { LOST_LEADER } from '../../vocabulary/node-losses.js';
 
-const labelOf = (fault: string, node_address = 'stays') =>
-  uncapitalize(faultVariantWords({ fault, node_address }));
+/** The labels of the five ways to lose the leader. */
+export const LOSSES = Object.fromEntries(
+  Object.entries(LOST_LEADER).map(([name, variant]) => [name, uncapitalize(faultVariantWords(variant))]),
+) as Record<Loss, string>;
 
-/** The five ways to lose the leader, by the names of their scenarios in `lost-leader/`, with their labels. */
-export const LOSSES = {
-  killed: labelOf('crash'),
-  'host-gone': labelOf('crash', 'goes'),
-  'cut-off': labelOf('network-cut'),
-  frozen: labelOf('pause'),
-  'cut-off-from-peers': labelOf('network-cut-peers'),
-} as const;
-
-export type Loss = keyof typeof LOSSES;
+export type Loss = keyof typeof LOST_LEADER;
 
 export const LOSS_NAMES = Object.keys(LOSSES) as Loss[];
 

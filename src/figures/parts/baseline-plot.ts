@@ -14,6 +14,8 @@ const HEIGHT_PX = 150;
 const AXIS_PX = 26;
 /** Labels of an axis may reach beyond its end. */
 const FIXED_MARGIN_PX = 8;
+/** Narrower panels have room for only one title of their y axes. */
+const MIN_TITLED_PX = 75;
 /** If the longest latency is more than this many times the shortest, the axis is logarithmic. */
 const MAX_LINEAR_RATIO = 8;
 /** If a curve has more points, only some get a label. */
@@ -35,7 +37,7 @@ export function baselinePart(
   const panels = groups.map((some, i) => ({
     ...(groups.length > 1 && { title: panelTitle(i === 0 ? PANEL_2022 : PANEL_TODAY) }),
     ...(isFixed && { width: panelPx - FIXED_MARGIN_PX }),
-    ...curvePanel(some, latency, panelPx),
+    ...curvePanel(some, latency, panelPx, i === 0 || panelPx >= MIN_TITLED_PX),
   }));
   return {
     heading: 'No fault: latency against throughput',
@@ -45,7 +47,7 @@ export function baselinePart(
 }
 
 /** The points of a curve are joined in the order of their loads, and labelled with them. */
-function curvePanel(curves: readonly Curve[], measure: Latency, panelPx: number): object {
+function curvePanel(curves: readonly Curve[], measure: Latency, panelPx: number, hasYTitle: boolean): object {
   const { loadOf } = loadScale(curves);
   const points = curves.flatMap(({ name: curve, points }) =>
     points.flatMap((one, i) => {
@@ -73,7 +75,7 @@ function curvePanel(curves: readonly Curve[], measure: Latency, panelPx: number)
   } as const;
   const y = {
     type: 'quantitative',
-    title: `${capitalize(LATENCY_LABELS[measure])} (ms${isLog ? ', logarithmic' : ''})`,
+    title: hasYTitle ? `${capitalize(LATENCY_LABELS[measure])} (ms${isLog ? ', logarithmic' : ''})` : null,
     scale: { type: isLog ? 'log' : 'linear', domainMin: bottom, domainMax: top, nice: false },
     axis: { format: ',~r', ...(isLog ? { values: logTicks([bottom, top]) } : { tickCount: 4 }) },
   } as const;

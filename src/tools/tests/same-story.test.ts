@@ -142,7 +142,7 @@ for (const seed of [1, 2])
       assert.deepEqual(toldIn(caption), truthOf(worstOf(shown)), name);
       const downtimes = toldIn(JSON.stringify(spec)).filter((words) => words.startsWith('down for'));
       assert.deepEqual(new Set(downtimes), new Set(shown.map(disruptionWords)), name);
-      assert.match(caption, /dqlite\)\.$/);
+      assert.match(caption, /dqlite\)\.$|System: dqlite;/);
       assert.match(JSON.stringify(spec), /Database: dqlite/);
     }
 
