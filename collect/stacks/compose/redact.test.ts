@@ -66,3 +66,31 @@ test('passwords are found in a command', () => {
   const command = 'server --requirepass one --masterauth "two" --password=three --port 1 --token $TOKEN';
   assert.deepEqual([...new Set(passwordsIn(command))].sort(), ['one', 'three', 'two']);
 });
+
+test('a password is removed from a header of basic authentication', () => {
+  // the example of RFC 7617
+  const header = 'Authorization: Basic QWxhZGRpbjpvcGVuIHNlc2FtZQ==';
+  assert.equal(redact({ PASSWORD: 'open sesame' }, header), 'Authorization: Basic QWxhZGRpbj[redacted]==');
+});
+
+test('each character of base64 with a bit of a password is removed, at each offset and in both alphabets', () => {
+  for (const password of ['x', 'ab', '?>~', 'root', 'p???>>>~~~wörd', 'long ö'.repeat(67)])
+    for (const before of ['', 'u:', 'us:', 'use:', '\0user\0', 'a long name '.repeat(4)])
+      for (const after of ['', '\n', '" and more'.repeat(5)])
+        for (const alphabet of ['base64', 'base64url'] as const) {
+          const encoded = Buffer.from(before + password + after).toString(alphabet);
+          const start = Math.floor((before.length * 8) / 6);
+          const end = Math.ceil((Buffer.byteLength(before + password) * 8) / 6);
+          for (const spell of [String, encodeURIComponent])
+            assert.equal(
+              redactor([password])(spell(`Basic ${encoded}`)).replace(/(\[redacted])+/, '$1'),
+              `${spell(`Basic ${encoded.slice(0, start)}`)}[redacted]${spell(encoded.slice(end))}`,
+            );
+        }
+});
+
+test('the base64 of a short password does not take letters from ordinary words', () => {
+  const log =
+    'LeAder eAch HEALTHY checkpoint: Connection refused, node WJ4 sha256:9f86d081884c7d659a2feaa0c55ad015';
+  assert.equal(redactor([...'abcdefghijklmnopqrstuvwxyz0123456789', 'ab'])(log), log);
+});

@@ -15,6 +15,12 @@ const INNER_SECRETS = [
 const MIN_CHARS_WITHIN_WORDS = 6;
 /** A longer value is removed in pieces, because a regular expression has a limited size. */
 const MAX_PIECE_CHARS = 400;
+const BASE64 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
+/** The base64 of fewer bytes occurs in ordinary words by chance, so it is only removed where the letters around it decode to text. */
+const MIN_BYTES_ANYWHERE = 4;
+const MAX_CONTEXT_CHARS = 32;
+
+type Span = [start: number, end: number];
 
 /**
  * Chooses the texts to remove from logs. Under a key such as PASSWORD, that is any value. Under other keys, values that hide nothing
@@ -49,13 +55,17 @@ export function passwordsIn(text: string): string[] {
   return passwords.flatMap((password) => [password, decodeUrl(password)]);
 }
 
-/** Returns a function that removes the values from a text, also where they are escaped as in a URL or in JSON. */
+/** Returns a function that removes the values from a text, also where they are escaped as in a URL or in JSON, or encoded in base64. */
 export function redactor(values: readonly string[]): (text: string) => string {
   const pieces = values.flatMap((value) => value.match(new RegExp(`.{1,${MAX_PIECE_CHARS}}`, 'gsu')) ?? []);
   const patterns = pieces.map(patternOf);
+  const finders = values.filter(Boolean).flatMap(base64Finders);
   return (text) => {
     // all values are looked for in the unchanged text, because two of them may overlap
-    const spans = patterns.flatMap((pattern) => [...spansOf(pattern, text)]);
+    const spans = [
+      ...patterns.flatMap((pattern) => [...spansOf(pattern, text)]),
+      ...finders.flatMap((find) => find(text)),
+    ];
     let [result, position] = ['', 0];
     for (const [start, end] of spans.sort((a, b) => a[0] - b[0])) {
       if (start >= position) result += text.slice(position, start) + MARK;
@@ -66,7 +76,7 @@ export function redactor(values: readonly string[]): (text: string) => string {
 }
 
 /** Unlike `matchAll`, this also finds matches that overlap. */
-function* spansOf(pattern: RegExp, text: string): Generator<[start: number, end: number]> {
+function* spansOf(pattern: RegExp, text: string): Generator<Span> {
   for (let match = pattern.exec(text); match; match = pattern.exec(text)) {
     yield [match.index, pattern.lastIndex];
     pattern.lastIndex = match.index + 1;
@@ -93,6 +103,70 @@ function spellingsOf(character: string): string {
     ...(character === ' ' ? ['\\+'] : character === '\t' ? ['\\\\t'] : []),
   ];
   return `(?:${spellings.join('|')})`;
+}
+
+/** Base64 encodes three bytes at a time, so a value has three forms, by the number of bytes that precede it in its first three. */
+function base64Finders(value: string): ((text: string) => Span[])[] {
+  const bytes = new TextEncoder().encode(value);
+  // the last piece overlaps the one before it, so that it is not short
+  const pieces = Array.from({ length: Math.ceil(bytes.length / MAX_PIECE_CHARS) }, (_, i) =>
+    bytes.subarray(0, (i + 1) * MAX_PIECE_CHARS).subarray(-MAX_PIECE_CHARS),
+  );
+  const word = bytes.length < MIN_BYTES_ANYWHERE ? patternOf(value) : undefined;
+  return pieces.flatMap((piece) =>
+    [0, 1, 2].map((offset) => {
+      const pattern = base64PatternOf(piece, offset);
+      return (text: string) =>
+        [...spansOf(pattern, text)].filter(
+          (span) => !word || textsAround(text, span, offset).some((one) => one.search(word) >= 0),
+        );
+    }),
+  );
+}
+
+/** A character at an edge also has bits of the neighbouring byte, so each character that has the known bits matches there. */
+function base64PatternOf(bytes: Uint8Array, offset: number): RegExp {
+  const bits = '.'.repeat(2 * offset) + [...bytes].map((byte) => byte.toString(2).padStart(8, '0')).join('');
+  const characters = bits.match(/.{1,6}/g)!.map((six) => {
+    if (/^[01]{6}$/.test(six)) return base64SpellingsOf(Number.parseInt(six, 2));
+    const known = new RegExp(`^${six}`);
+    const codes = [...new Array(64).keys()].filter((code) => known.test(code.toString(2).padStart(6, '0')));
+    // a log may have cut off the edge of a long value
+    return `(?:${codes.map(base64SpellingsOf).join('|')})${bytes.length >= MIN_CHARS_WITHIN_WORDS ? '?' : ''}`;
+  });
+  return new RegExp(characters.join(''), 'g');
+}
+
+/** In the alphabet for URLs, `-` and `_` stand for `+` and `/`. */
+function base64SpellingsOf(code: number): string {
+  return code < 62 ? BASE64[code]! : `(?:${spellingsOf(BASE64[code]!)}|${code === 62 ? '-' : '_'})`;
+}
+
+/** Decodes the base64 in which a span lies. It may begin with the word, or after a character such as `/` in it. */
+function textsAround(text: string, [start, end]: Span, offset: number): string[] {
+  const standard = (part: string) => part.replace(/%2B|\\+u002B|-/gi, '+').replace(/%2F|\\+\/|_/gi, '/');
+  const preceding = standard(text.slice(Math.max(0, start - MAX_CONTEXT_CHARS), start));
+  const following = standard(text.slice(start, end + MAX_CONTEXT_CHARS));
+  const before = preceding.split(/%\w\w|\\[nrt]|[^\w+/]/).at(-1)!;
+  const rest = /^[\w+/]*/.exec(following)![0];
+  const isCutBefore = before === preceding && start > MAX_CONTEXT_CHARS;
+  const isCutAfter = rest === following && end + MAX_CONTEXT_CHARS < text.length;
+  const texts: string[] = [];
+  for (let i = before.length - offset; i >= 0; i -= 4) {
+    if (!(i === 0 || '+/'.includes(before[i - 1]!) || (isCutBefore && i < 4))) continue;
+    const encoded = before.slice(i) + rest;
+    texts.push(decodeText(isCutAfter ? encoded.slice(0, encoded.length - (encoded.length % 4)) : encoded));
+  }
+  return texts;
+}
+
+/** Returns an empty text unless `encoded` is exactly the base64 of a text. Zero bytes count as text, because SASL puts them before a password. */
+function decodeText(encoded: string): string {
+  if (encoded.length % 4 === 1) return '';
+  const binary = atob(encoded);
+  if (!btoa(binary).startsWith(encoded)) return '';
+  const decoded = new TextDecoder().decode(Uint8Array.from(binary, (one) => one.charCodeAt(0)));
+  return /[\p{Cc}\uFFFD]/u.test(decoded.replace(/[\0\t\r\n]/g, '')) ? '' : decoded;
 }
 
 function decodeUrl(text: string): string {
