@@ -35,6 +35,16 @@ test('what was written is read again, whatever is missing and whatever stands in
   );
 });
 
+test('infinite numbers are read as toCSV and pandas write them', async () => {
+  toCSV(new DataFrame({ ratio: [9, Infinity, -Infinity] }), { filePath: file });
+  assert.deepEqual((await readCSV(file)).column('ratio').values, [9, Infinity, -Infinity]);
+  await writeFile(file, 'ratio,level\ninf,info\n-inf,inf\n');
+  assert.deepEqual((await readCSV(file)).values, [
+    [Infinity, 'info'],
+    [-Infinity, 'inf'],
+  ]);
+});
+
 test('a missing value is an empty field, of a frame, of what is made of it, and of a column', () => {
   const frame = new DataFrame({ fault: ['crash', null], waited_s: [Number.NaN, 2] });
   assert.equal(toCSV(frame), 'fault,waited_s\ncrash,\n,2\n');

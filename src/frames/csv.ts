@@ -11,6 +11,8 @@ import { type Danfo, isMissing, normalizeColumn } from './values.js';
 const MISSING_VALUE =
   /^(#N\/A|#N\/A N\/A|#NA|-1\.#IND|-1\.#QNAN|-?nan|-?NaN|1\.#IND|1\.#QNAN|<NA>|N\/A|NA|NULL|None|n\/a|null)?$/;
 const NUMBER = /^\s*[-+]?(\d+\.?\d*|\.\d+)(e[-+]?\d+)?\s*$/i;
+/** `toCSV` writes `Infinity`, and pandas writes `inf`. */
+const INFINITE = /^\s*[-+]?inf(inity)?\s*$/i;
 
 /** Papa Parse, the parser that danfojs uses for CSV. */
 export interface Papa {
@@ -70,11 +72,15 @@ function parseColumn(texts: readonly string[], isTyped = true): unknown[] {
   const present = texts.filter((text) => !MISSING_VALUE.test(text));
   const convertAll = (convert: (text: string) => unknown, missing: unknown) =>
     texts.map((text) => (MISSING_VALUE.test(text) ? missing : convert(text)));
-  if (isTyped && present.every(isExactNumber)) return convertAll(Number, Number.NaN);
+  if (isTyped && present.every((text) => isExactNumber(text) || INFINITE.test(text)))
+    return convertAll(parseNumber, Number.NaN);
   if (isTyped && present.every((text) => /^(true|false)$/i.test(text)))
     return convertAll((text) => /true/i.test(text), null);
   return convertAll((text) => text, null);
 }
+
+const parseNumber = (text: string): number =>
+  Number(INFINITE.test(text) ? text.replace(/inf\w*/i, 'Infinity') : text);
 
 /** Whether a text is a number. An integer counts only if a JavaScript number keeps all its digits. */
 function isExactNumber(text: string): boolean {
