@@ -18,6 +18,13 @@ const rows = [
   { node: 'raft2', role: 'follower', latency_ms: 5 },
 ];
 
+test('unnamed columns are drawn by the names that the frame has, and by those that are shown', async () => {
+  const log = new DataFrame([['raft1', 5]]);
+  const drawn = async (x: string, y: string) => svgOf(await plot(log, { mark: 'bar', x, y }));
+  assert.ok((await drawn('0', '1')).includes('0: raft1; 1: 5'));
+  assert.ok((await drawn('value', 'value 1')).includes('value: raft1; value 1: 5'));
+});
+
 test('counts values in ranges, and aggregates them', async () => {
   const histogram = svgOf(
     await plot(rows, { mark: 'bar', x: { field: 'latency_ms', bin: 4 }, y: { aggregate: 'count' } }),

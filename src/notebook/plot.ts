@@ -10,7 +10,7 @@ import { panelOf } from './panel.js';
 import { checkColumns, checkOptions } from './plot-checks.js';
 import { missingNotes } from './plot-notes.js';
 import { channelOptions, type PlotOptions } from './plot-options.js';
-import { type DataRow, type RowOfTable, type TableLike, tableColumns } from './rows.js';
+import { columnsByAnyName, type DataRow, type RowOfTable, type TableLike } from './rows.js';
 import { emptyPlot, throwVegaError } from './vega-lite.js';
 
 /** The gap in px below the title of each panel in a faceted plot. Our style puts the title of the y axis above a panel, into this gap. */
@@ -27,7 +27,7 @@ export async function plot<T extends TableLike>(
   table: T | Promise<T>,
   options: PlotOptions<RowOfTable<T>>,
 ): Promise<Drawing> {
-  const columns = tableColumns(await table);
+  const columns = columnsByAnyName(await table);
   const untyped = options as PlotOptions<DataRow>;
   checkOptions(untyped);
   const { title = '', width = 'full' } = options;

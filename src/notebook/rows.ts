@@ -58,6 +58,14 @@ export function tableColumns(table: unknown): Columns {
   return new Map([...names].map((name) => [name, rows.map((row) => bigintToNumber(row[name]))]));
 }
 
+/** Like {@link tableColumns}, but an unnamed column is also found by the name that `columns` has for it, such as `0`. */
+export function columnsByAnyName(table: unknown): Columns {
+  const shown = tableColumns(table);
+  if (!isFrame(table)) return shown;
+  const cells = [...shown.values()].slice(shown.size - table.columns.length);
+  return new Map([...shown, ...table.columns.map((name, i) => [name, cells[i]!] as const)]);
+}
+
 /** Returns the rows of a table. From a danfojs object, returns at most `maxRows` rows, with null in place of missing values. */
 export function tableRows(table: unknown, maxRows = Infinity): readonly Record<string, unknown>[] {
   if (isFrame(table)) {
