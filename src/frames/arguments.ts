@@ -1,6 +1,7 @@
 import type { Series } from 'danfojs-node';
 import { UserError } from '../common/errors.js';
-import { type FrameOrSeries, returnOrUpdate } from './cells.js';
+import type { FrameOrSeries } from './cells.js';
+import { changeInPlace } from './in-place.js';
 import { brief, checkOptions, type InPlace } from './options.js';
 
 /** Each row has the names of some methods, the number of their arguments before the options, and the names of these options. */
@@ -56,7 +57,7 @@ export const TEXT_SIGNATURES: Signatures = [
   ['concat replace slice substr substring join', 2, 'inplace'],
 ];
 
-type Method = (this: unknown, ...args: unknown[]) => FrameOrSeries;
+type Method = (this: unknown, ...args: unknown[]) => FrameOrSeries | undefined;
 
 /** Makes the methods of a prototype refuse unknown arguments. Also implements `inplace`, so the methods only need to return a new table. */
 export function checkArguments(prototype: object, signatures: Signatures): void {
@@ -77,7 +78,8 @@ export function checkArguments(prototype: object, signatures: Signatures): void 
         const target = Object.hasOwn(this as object, '$isSeries')
           ? this
           : (this as { series: Series }).series;
-        return returnOrUpdate(target as FrameOrSeries, result, true)!;
+        changeInPlace(target as FrameOrSeries, result!, name);
+        return undefined;
       };
     }
 }

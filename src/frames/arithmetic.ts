@@ -1,6 +1,7 @@
 import type { DataFrame } from 'danfojs-node';
 import { UserError } from '../common/errors.js';
 import { type Content, contentOf, type FrameOrSeries, fromContent, valuesOf } from './cells.js';
+import { keysDiffer } from './group-keys.js';
 import { isSeries, isTable, labelsDiffer, matchLabels, matchRows, valuesForRows } from './labels.js';
 import { ARITHMETIC, absolute, COMPARISONS, LOGIC, type Operator, rounded } from './operators.js';
 import { brief, checkInteger } from './options.js';
@@ -62,7 +63,10 @@ function operate(table: FrameOrSeries, operator: Operator, other: unknown, axis:
   const meetsRows = isTable(other) && (other.ndim === table.ndim || axis === 0);
   const rows = meetsRows && matchRows(table, other, method);
   if (!rows) return result;
-  if (new Set(rows).size < other.shape[0]!) throw labelsDiffer(method, 'has more rows');
+  if (new Set(rows).size < other.shape[0]!)
+    throw contentOf(table).keys && contentOf(other).keys
+      ? keysDiffer(method, 'has more groups')
+      : labelsDiffer(method, 'has more rows');
   // as in pandas, if the orders of the two differ, the result is in the order of the labels
   const sorted = selectRows(contentOf(result), sortedPositions(table['$index']));
   return fromContent(table.constructor as typeof DataFrame, sorted);

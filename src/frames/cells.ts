@@ -8,6 +8,17 @@ export type Label = string | number;
 /** Returns the values of a column. Computing them can wait until the first call, because most columns of a wide frame are never used. */
 export type LazyColumn = () => readonly unknown[];
 
+/** The group of each row in a result of `groupby`, `resample` or `pivot`. Its labels only number the groups, so they fit no other result. */
+export interface GroupKeys {
+  readonly names: readonly string[];
+  /** The values of each key, in the order of `names`. */
+  readonly cells: readonly LazyColumn[];
+  /** Tables that were derived from the same result share this, and their labels fit each other. */
+  readonly origin: symbol;
+  /** Whether `resetIndex` was called, which asks to match the rows by position. */
+  readonly isReset?: boolean;
+}
+
 /** The content of a DataFrame or Series. Its arrays are never changed, so several frames can share them. */
 export interface Content {
   readonly columns: readonly string[];
@@ -16,6 +27,7 @@ export interface Content {
   readonly rowCount: number;
   /** The labels of the rows. Default: 0, 1, 2 and so on. */
   readonly index?: readonly Label[] | undefined;
+  readonly keys?: GroupKeys | undefined;
 }
 
 /** The content for a new DataFrame or Series. `rowCount` defaults to the length of the first column. */
@@ -46,7 +58,7 @@ const DTYPES = Symbol('dtypes');
 interface Internals {
   readonly $isSeries: boolean;
   $columns: readonly string[];
-  [CONTENT]: Pick<Content, 'cells' | 'rowCount'>;
+  [CONTENT]: Pick<Content, 'cells' | 'rowCount' | 'keys'>;
   /** The values row by row, as danfojs expects them. They are built when they are first needed. */
   [ROWS]: readonly unknown[] | undefined;
   [LABELS]: readonly Label[] | undefined;
@@ -75,13 +87,11 @@ export function fromContent<T extends FrameOrSeries>(Class: new (data: never) =>
   return new Class({ [INIT]: init } as never);
 }
 
-/** Implements a method's option `inplace`. If it is set, `target` takes over the content of `result`. Otherwise `result` is returned. */
-export function returnOrUpdate<T extends FrameOrSeries>(target: FrameOrSeries, result: T, inplace: boolean) {
-  if (!inplace) return result;
-  const dtypes = (result as unknown as Internals)[DTYPES];
+/** Gives `target` the content of `result`, and the types of `typed`. */
+export function takeOver(target: FrameOrSeries, result: FrameOrSeries, typed: FrameOrSeries = result): void {
+  const dtypes = (typed as unknown as Internals)[DTYPES];
   (target as unknown as Internals).$setContent({ ...contentOf(result), dtypes });
   if (target.ndim === 2) (target as DataFrame)['$setInternalColumnDataProperty']();
-  return undefined;
 }
 
 /** Returns methods that store a frame's values by column, and build its rows only when asked. Unpatched, danfojs always stores both. */
@@ -119,13 +129,13 @@ export function storageMethods({ NDframe }: Danfo): ThisType<Internals> & object
     },
 
     $setContent(init: ContentInit) {
-      const { cells, columns = cells.map((_, i) => String(i)), index, dtypes = [], rowCount } = init;
+      const { cells, columns = cells.map((_, i) => String(i)), index, keys, dtypes = [], rowCount } = init;
       if (!this.$isSeries && columns.length !== cells.length)
         throw new UserError(`expected ${cells.length} column names, received ${columns.length}`);
       if (!this.$isSeries && new Set(columns).size < columns.length)
         throw new UserError(`two columns have the same name: ${columns.join(', ')}`);
       const lazyCells = cells.map((column) => (typeof column === 'function' ? column : () => column));
-      this[CONTENT] = { cells: lazyCells, rowCount: rowCount ?? lazyCells[0]?.().length ?? 0 };
+      this[CONTENT] = { cells: lazyCells, rowCount: rowCount ?? lazyCells[0]?.().length ?? 0, keys };
       this.$columns = columns.slice();
       this[ROWS] = undefined;
       this[DTYPES] = dtypes.slice();
@@ -136,16 +146,19 @@ export function storageMethods({ NDframe }: Danfo): ThisType<Internals> & object
       if (index && (index.length !== this[CONTENT].rowCount || !areUnique(index)))
         $setIndex.call(this, index);
       this[LABELS] = index?.slice();
+      this[CONTENT] = { ...this[CONTENT], keys: undefined };
     },
     $resetIndex() {
+      const { keys } = this[CONTENT];
       this[LABELS] = undefined;
+      this[CONTENT] = { ...this[CONTENT], keys: keys && { ...keys, isReset: true } };
     },
     $setValues(values: unknown[], checkLength = true) {
-      const { rowCount } = this[CONTENT];
+      const { rowCount, keys } = this[CONTENT];
       if (checkLength && values.length !== rowCount) $setValues.call(this, values);
       const cells = this.$isSeries ? [normalizeColumn(values)] : rowsToColumns(values, this.$columns);
       const columns = this.$isSeries || cells.length === this.$columns.length ? this.$columns : undefined;
-      this.$setContent({ cells, columns, index: values.length === rowCount ? this[LABELS] : undefined });
+      this.$setContent({ cells, columns, ...(values.length === rowCount && { index: this[LABELS], keys }) });
     },
 
     loadArrayIntoNdframe({ data, ...init }: ContentInit & { data: unknown[] }) {

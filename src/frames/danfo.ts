@@ -9,6 +9,7 @@ import {
   TEXT_SIGNATURES,
 } from './arguments.js';
 import { arithmeticMethods } from './arithmetic.js';
+import { interceptAssignments } from './assignment.js';
 import { fromContent, lazyColumn, storageMethods } from './cells.js';
 import { copyingGetters } from './copies.js';
 import { csvReader, type Papa, toCSV } from './csv.js';
@@ -65,6 +66,7 @@ function patchDanfo(danfo: Danfo, papa: Papa): Danfo {
   checkArguments(frameParent, FRAME_SIGNATURES);
   checkArguments(seriesParent, SERIES_SIGNATURES);
   checkArguments(Str.prototype, TEXT_SIGNATURES);
+  interceptAssignments(danfo);
   for (const { prototype } of [danfo.LabelEncoder, danfo.OneHotEncoder]) keepLabels(prototype);
   patch(Utils.prototype, {
     // the original method wrongly returns false if the first value is undefined, a bigint or a Date

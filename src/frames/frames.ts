@@ -1,7 +1,11 @@
 import type { DataFrame, Series } from 'danfojs-node';
 import { UserError, unknownName } from '../common/errors.js';
+import { assignColumn } from './assignment.js';
 import { type ContentInit, contentOf, fromContent } from './cells.js';
 import { asType, fillMissing } from './conversions.js';
+import { withKeysOf } from './group-keys.js';
+import { linkToFrame } from './in-place.js';
+import { checkInstantArithmetic } from './instant-arithmetic.js';
 import { valuesForRows } from './labels.js';
 import { checkChoice, checkInteger } from './options.js';
 import {
@@ -20,10 +24,14 @@ import { warnOnce } from './warnings.js';
 /** Returns patched methods of DataFrame. */
 export function frameMethods({ DataFrame, NDframe, Series }: Danfo): ThisType<DataFrame> & object {
   const frameOf = (init: ContentInit) => fromContent(DataFrame, init);
+  const { applyMap } = Object.getPrototypeOf(DataFrame.prototype);
+  const seriesAlong = (frame: DataFrame, axis: number, results: unknown[]): Series =>
+    axis === 1
+      ? withKeysOf(frame, new Series(results, { index: frame['$index'] }))
+      : new Series(results, { index: frame.columns });
   const statisticMethods = Object.entries(statistics).map(([name, statistic]) => {
-    const method = function (this: DataFrame, { axis = 1 } = {}) {
-      const { results, labels } = mapAlongAxis(this, axis, statistic);
-      return new Series(results, { index: labels });
+    const method = function (this: DataFrame, { axis = defaultAxis(name) } = {}) {
+      return seriesAlong(this, axis, mapAlongAxis(this, axis, statistic));
     };
     return [name, method];
   });
@@ -36,7 +44,7 @@ export function frameMethods({ DataFrame, NDframe, Series }: Danfo): ThisType<Da
           'default axis',
           `cum${name} goes along each row, but in pandas down each column\nAdd { axis: 0 } for columns, or { axis: 1 } for rows`,
         );
-      const { results } = mapAlongAxis(this, axis ?? 1, cumulative[`cum${name.toLowerCase()}`]!);
+      const results = mapAlongAxis(this, axis ?? 1, cumulative[`cum${name.toLowerCase()}`]!);
       const cells = axis === 0 ? results : this.columns.map((_, i) => results.map((row) => row[i]));
       return frameOf({ ...contentOf(this), cells });
     };
@@ -65,18 +73,15 @@ export function frameMethods({ DataFrame, NDframe, Series }: Danfo): ThisType<Da
     ...Object.fromEntries(
       ['Sum', 'Prod', 'Min', 'Max'].map((name) => [`cum${name}`, cumulativeMethod(name)]),
     ),
-    mode({ axis = 1, keep = 0 } = {}) {
+    mode({ axis = defaultAxis('mode'), keep = 0 } = {}) {
       checkInteger('mode: keep', keep);
-      const { results, labels } = mapAlongAxis(this, axis, modesOf);
-      return new Series(
-        results.map((modes) => modes[modes.length === 1 ? 0 : keep]),
-        { index: labels },
-      );
+      const results = mapAlongAxis(this, axis, modesOf).map((modes) => modes[modes.length === 1 ? 0 : keep]);
+      return seriesAlong(this, axis, results);
     },
-    nUnique(axis = 1) {
+    nUnique(axis = defaultAxis('nUnique', String)) {
       checkChoice('nUnique: the axis', axis, [0, 1]);
-      const { results, labels } = mapAlongAxis(this, axis, (values) => frequencies(values).length);
-      return new Series(results, { index: labels });
+      const counts = mapAlongAxis(this, axis, (values) => frequencies(values).length);
+      return seriesAlong(this, axis, counts);
     },
 
     describe() {
@@ -129,13 +134,24 @@ export function frameMethods({ DataFrame, NDframe, Series }: Danfo): ThisType<Da
     },
 
     // passes missing values to `callable`. The original method drops them, which shifts later values to the wrong positions
-    apply(callable: (values: unknown[]) => unknown, { axis = 1 } = {}) {
-      const { results, labels } = mapAlongAxis(this, axis, (values) => callable([...values]));
-      if (!Array.isArray(results[0])) return new Series(results, { index: labels });
+    apply(callable: (values: unknown[]) => unknown, { axis = defaultAxis('apply') } = {}) {
+      const results = mapAlongAxis(this, axis, (values) => callable([...values]));
+      checkInstantArithmetic('apply', arraysAlong(this, axis), results, (values) =>
+        callable(values as unknown[]),
+      );
+      if (!Array.isArray(results[0])) return seriesAlong(this, axis, results);
       // as in pandas, the row labels are dropped if the number of rows changes
       const index = axis === 1 || results[0].length === this.shape[0] ? { index: this['$index'] } : {};
       // the constructor reads an array as rows, and an object as columns
-      return new DataFrame(axis === 1 ? results : { ...results }, { ...index, columns: [...this.columns] });
+      const frame = new DataFrame(axis === 1 ? results : { ...results }, { ...index, columns: this.columns });
+      return index.index ? withKeysOf(this, frame) : frame;
+    },
+    applyMap(callable: (value: unknown) => unknown) {
+      const result: DataFrame = applyMap.call(this, callable);
+      const { cells } = contentOf(result);
+      for (const [i, column] of contentOf(this).cells.entries())
+        checkInstantArithmetic('applyMap', column(), cells[i]!(), (value) => callable(value));
+      return withKeysOf(this, result);
     },
 
     fillNa(filler: unknown, { columns }: { columns?: string[] } = {}) {
@@ -151,7 +167,7 @@ export function frameMethods({ DataFrame, NDframe, Series }: Danfo): ThisType<Da
       return result;
     },
     addColumn(name: string, data: Series | unknown[], { atIndex }: { atIndex?: number | string } = {}) {
-      const { columns, cells, index } = contentOf(this);
+      const { columns, cells, index, keys } = contentOf(this);
       if (columns.length === 0)
         return Array.isArray(data)
           ? new DataFrame({ [name]: data })
@@ -163,16 +179,17 @@ export function frameMethods({ DataFrame, NDframe, Series }: Danfo): ThisType<Da
       if (columns.includes(name)) return mapColumns(this, [name], column);
       const names = columns.toSpliced(position, 0, name);
       const newCells = cells.toSpliced(position, 0, column);
-      return frameOf({ columns: names, cells: newCells, index });
+      return frameOf({ columns: names, cells: newCells, index, keys });
     },
-    $setColumnData(name: string, values: Series | unknown[]) {
-      this.addColumn(name, values as Series, { inplace: true });
+    $setColumnData(name: string, value: unknown) {
+      assignColumn(this, name, value);
     },
 
     $getColumnData(name: string, asSeries = true) {
       const content = contentOf(this);
       const column = content.cells[columnIndex(this, name)]!;
-      return asSeries ? fromContent(Series, { ...content, columns: [name], cells: [column] }) : column();
+      if (!asSeries) return column();
+      return linkToFrame(fromContent(Series, { ...content, columns: [name], cells: [column] }), this);
     },
     // makes each column a property of the frame, unless its name would hide a getter that danfojs needs, such as `index` or `values`
     $setInternalColumnDataProperty() {
@@ -187,12 +204,20 @@ export function frameMethods({ DataFrame, NDframe, Series }: Danfo): ThisType<Da
   };
 }
 
-/** Calls `compute` with each row (axis 1) or each column (axis 0). Returns the results, and the labels of these rows or columns. */
-function mapAlongAxis<T>(frame: DataFrame, axis: number, compute: Statistic<T>) {
-  const [arrays, labels, noun] =
-    axis === 1
-      ? [frame['$data'], frame['$index'], 'row']
-      : [frame['$dataIncolumnFormat'], frame.columns, 'column'];
-  const results = (arrays as unknown[][]).map((values, i) => compute(values, `${noun} ${labels[i]}`));
-  return { results, labels: [...labels] };
+/** Returns the axis that danfojs takes if none is given, and warns that pandas takes the other. `spell` writes an axis as an argument. */
+function defaultAxis(method: string, spell = (axis: number): string => `{ axis: ${axis} }`): number {
+  warnOnce(
+    'result for each row',
+    `${method} of a frame gives a result for each row, but in pandas for each column\nPass ${spell(0)} for columns, or ${spell(1)} for rows`,
+  );
+  return 1;
+}
+
+const arraysAlong = (frame: DataFrame, axis: number): unknown[][] =>
+  frame[axis === 1 ? '$data' : '$dataIncolumnFormat'] as unknown[][];
+
+/** Calls `compute` with each row (axis 1) or each column (axis 0). */
+function mapAlongAxis<T>(frame: DataFrame, axis: number, compute: Statistic<T>): T[] {
+  const [labels, noun] = axis === 1 ? [frame['$index'], 'row'] : [frame.columns, 'column'];
+  return arraysAlong(frame, axis).map((values, i) => compute(values, `${noun} ${labels[i]}`));
 }

@@ -2,6 +2,7 @@ import type { DataFrame } from 'danfojs-node';
 import { UserError } from '../common/errors.js';
 import { dateToJson } from '../common/instants.js';
 import { contentOf, fromContent } from './cells.js';
+import { createKeys } from './group-keys.js';
 import { groupingBy } from './grouping.js';
 import type { GroupsOf } from './groups.js';
 import { type JoinType, joinFrames } from './joined.js';
@@ -70,7 +71,11 @@ export function groupMethods({ DataFrame }: Danfo, groupsOf: GroupsOf): ThisType
         return normalizeColumn(column);
       });
       const columns = [...by, ...right.keys[0]!.map((key) => String(dateToJson(key)))];
-      return fromContent(DataFrame, { columns, cells: [...down.keys, ...pivoted] });
+      return fromContent(DataFrame, {
+        columns,
+        cells: [...down.keys, ...pivoted],
+        keys: createKeys(by, down.keys),
+      });
     },
   };
 }

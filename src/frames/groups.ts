@@ -2,6 +2,7 @@ import type { DataFrame } from 'danfojs-node';
 import { UserError, unknownName } from '../common/errors.js';
 import { dateToJson } from '../common/instants.js';
 import { type ContentInit, contentOf, fromContent } from './cells.js';
+import { createKeys } from './group-keys.js';
 import { partOf, RESULT, spreadOverRows } from './group-results.js';
 import { type Grouping, groupingBy } from './grouping.js';
 import { stack } from './joined.js';
@@ -73,7 +74,13 @@ export function patchGroups({ DataFrame }: Danfo): GroupsOf {
     const names = groups.keyCol.map((name) => (groups.groupColNames ? name : `${name}_Group`));
     const isNew = (_: unknown, i: number) => !result.columns.includes(names[i]!);
     const columns = [...names.filter(isNew), ...result.columns];
-    return fromContent(DataFrame, { ...result, columns, cells: [...keys.filter(isNew), ...result.cells] });
+    const cells = [...keys.filter(isNew), ...result.cells];
+    return fromContent(DataFrame, {
+      ...result,
+      columns,
+      cells,
+      keys: result.index ? undefined : createKeys(groups.keyCol, keys),
+    });
   };
   /** As in pandas, `first` and `last` take the first or last value of each column that is not missing. */
   const presentAt = (groups: Groups, find: 'find' | 'findLast') => {
@@ -126,13 +133,13 @@ export function patchGroups({ DataFrame }: Danfo): GroupsOf {
       );
       const columns = [...keyCol, ...asked.map(({ column, name }) => `${column}_${name}`)];
       const cells = [...grouping.keys, ...results];
-      const { index, rowCount } = contentOf(data);
+      const { index, keys, rowCount } = contentOf(data);
       // a result with a value for each row keeps the labels of the rows, as in pandas, so that it can be added to the frame
-      if (!grouping.rows) return fromContent(DataFrame, { columns, cells, index });
+      if (!grouping.rows) return fromContent(DataFrame, { columns, cells, index, keys });
       if (!asked.some(({ name }) => Object.hasOwn(cumulative, name)))
-        return fromContent(DataFrame, { columns, cells });
+        return fromContent(DataFrame, { columns, cells, keys: createKeys(keyCol, grouping.keys) });
       const byRow = cells.map((values) => spreadOverRows(values, rowsIn(this), rowCount));
-      return fromContent(DataFrame, { columns, cells: byRow, index });
+      return fromContent(DataFrame, { columns, cells: byRow, index, keys });
     },
     operations(...names: string[]) {
       return this.agg(Object.fromEntries(valueColumns(this).map((column) => [column, names])));

@@ -6,12 +6,14 @@ import {
   contentOf,
   type FrameOrSeries,
   fromContent,
+  type GroupKeys,
   type Label,
   lazyColumn,
 } from './cells.js';
-import { isTable, labelKey } from './labels.js';
+import { areSameIds, createKeys, groupIds, keysDiffer, stackKeys } from './group-keys.js';
+import { isTable, labelKey, warnOfReset } from './labels.js';
 import { checkOptions } from './options.js';
-import { valuesAt } from './positions.js';
+import { selectRows, valuesAt } from './positions.js';
 import { type Danfo, isMissing, normalizeColumn, positionsById, rowIds } from './values.js';
 
 /** Which rows a join keeps if their keys are not in the other frame: none (`inner`), those of one frame, or all (`outer`). */
@@ -47,7 +49,10 @@ export function joinFrames(left: DataFrame, right: DataFrame, on: string[], how:
       leftRows.map((row, pair) => (row === NO_ROW ? rightKeys[i]![rightRows[pair]!] : values[row])),
     ),
   );
+  const isGroupedByKeys = (frame: DataFrame) =>
+    String(contentOf(frame).keys?.names.toSorted()) === String(on.toSorted());
   return {
+    keys: [left, right].every(isGroupedByKeys) ? createKeys(on, keys) : undefined,
     columns: uniqueNames([...on, ...nonKeys.map(({ name }) => name)], '_'),
     cells: [...keys, ...nonKeys.map(({ values }) => values)],
   };
@@ -111,9 +116,10 @@ const labelsOf = (table: FrameOrSeries): readonly Label[] => table['$index'];
 /** Rows keep their labels, as in pandas. Labels cannot repeat in danfojs, so the rows are numbered anew if they would. */
 function oneBelowAnother(tables: readonly FrameOrSeries[], areSeries: boolean): ContentInit {
   const contents = tables.map(contentOf);
-  const stacked = stack(
-    areSeries ? contents.map((one) => ({ ...one, columns: contents[0]!.columns })) : contents,
-  );
+  const stacked = {
+    ...stack(areSeries ? contents.map((one) => ({ ...one, columns: contents[0]!.columns })) : contents),
+    keys: stackKeys(contents),
+  };
   const seen = new Set<unknown>();
   const isNew = (label: Label) => seen.size < seen.add(labelKey(label)).size;
   const areNumbered = contents.every(({ index }) => !index);
@@ -142,6 +148,18 @@ export function stack(contents: readonly Content[]): ContentInit & { columns: st
 function sideBySide(tables: readonly FrameOrSeries[]): ContentInit {
   const contents = tables.map(contentOf);
   const columns = uniqueNames(contents.flatMap((one) => one.columns));
+  const [firstKeys, ...otherKeys] = contents.flatMap(({ keys }) => keys ?? []);
+  const foreignKeys = otherKeys.filter(({ origin }) => origin !== firstKeys!.origin);
+  if (foreignKeys.length > 0) {
+    const keys = stackKeys(contents);
+    if (keys && !keys.isReset) return { ...sideBySideByKeys(contents, keys), columns };
+    const isSame = (other: GroupKeys) => areSameIds(...(groupIds(firstKeys!, other) ?? [[0], []]));
+    if (!foreignKeys.every(isSame)) {
+      if (![firstKeys!, ...otherKeys].some(({ isReset }) => isReset))
+        throw keysDiffer('concat', 'dfList has tables with other keys, or with none');
+      warnOfReset('concat');
+    }
+  }
   const lists = tables.map(labelsOf);
   const first = lists[0]!;
   if (lists.every((labels) => labels.length === first.length && labels.every((one, i) => one === first[i])))
@@ -155,6 +173,27 @@ function sideBySide(tables: readonly FrameOrSeries[]): ContentInit {
     return content.cells.map((column) => normalizeColumn(valuesAt(column(), rows)));
   });
   return { columns, cells, index };
+}
+
+/** Matches results of groups by their keys. `stacked` has the keys of all their rows, one table below another. */
+function sideBySideByKeys(contents: readonly Content[], stacked: GroupKeys): ContentInit {
+  const ids = rowIds(stacked.cells.map((column) => column()));
+  let end = 0;
+  const idLists = contents.map(({ rowCount }) => {
+    end += rowCount;
+    return ids.slice(end - rowCount, end);
+  });
+  if (idLists.every((list) => areSameIds(list, idLists[0]!)))
+    return { ...contents[0]!, cells: contents.flatMap(({ cells }) => cells) };
+  const firstRows = positionsById(ids).map(([row]) => row!);
+  const cells = contents.flatMap((content, i) => {
+    const positions = new Map(idLists[i]!.map((id, row) => [id, row]));
+    if (positions.size < content.rowCount) throw keysDiffer('concat', 'has a group twice');
+    const rows = firstRows.map((_, id) => positions.get(id) ?? NO_ROW);
+    return content.cells.map((column) => normalizeColumn(valuesAt(column(), rows)));
+  });
+  const { keys } = selectRows({ columns: [], cells: [], rowCount: ids.length, keys: stacked }, firstRows);
+  return { cells, keys };
 }
 
 /** Makes names unique, as danfojs does. A second `part` becomes `part1`, or `part_1` with the separator `_`. */

@@ -1,6 +1,7 @@
 import type { Series } from 'danfojs-node';
 import { UserError } from '../common/errors.js';
 import { contentOf, type FrameOrSeries, fromContent, type Label, valuesOf } from './cells.js';
+import { areSameIds, groupIds, matchGroups } from './group-keys.js';
 import { warnOnce } from './warnings.js';
 
 export const isTable = (value: unknown): value is FrameOrSeries =>
@@ -12,10 +13,32 @@ export const isSeries = (value: unknown): value is Series => isTable(value) && v
 export const labelKey = (label: unknown) => (label instanceof Date ? label.toJSON() : label);
 
 /**
- * Returns, for each row of `table`, the position of the row of `other` that has its label. Returns undefined if the rows match by position.
+ * Returns, for each row of `table`, the position of the row of `other` that has its label or, between two results of groups, its keys.
+ * Returns undefined if the rows match by position.
  * @throws UserError if `other` lacks a label, or has one twice. `method` names the call in that error.
  */
 export function matchRows(table: FrameOrSeries, other: FrameOrSeries, method: string): number[] | undefined {
+  const [own, given] = [contentOf(table).keys, contentOf(other).keys];
+  if (!own || !given || own.origin === given.origin) return matchByLabels(table, other, method);
+  const ids = groupIds(own, given);
+  if (own.isReset || given.isReset) {
+    const rows = matchByLabels(table, other, method);
+    if (!ids || !areSameIds(ids[0], rows?.map((row) => ids[1][row]!) ?? ids[1])) warnOfReset(method);
+    return rows;
+  }
+  const givenIds = new Set(ids?.[1]);
+  const isUnrelated = !ids?.[0].some((id) => givenIds.has(id)) && goesByPosition(table, other);
+  return isUnrelated ? matchByLabels(table, other, method) : matchGroups(own, given, method);
+}
+
+export function warnOfReset(method: string): void {
+  warnOnce(
+    'reset groups',
+    `${method}: after resetIndex, rows are matched by position, and here they belong to different groups\nTo match by the keys, leave out resetIndex. If position is meant, pass .values`,
+  );
+}
+
+function matchByLabels(table: FrameOrSeries, other: FrameOrSeries, method: string): number[] | undefined {
   const [own, others] = [contentOf(table), contentOf(other)];
   if (own.index === others.index && own.rowCount === others.rowCount) return undefined;
   if (!goesByPosition(table, other)) return matchLabels(table['$index'], other['$index'], method);
@@ -76,6 +99,7 @@ export function valuesForRows(
 /** Gives the result of a function of danfojs the labels of its input back, because masks and columns are matched by them. */
 export function withLabelsOf<T>(input: unknown, result: T): T {
   if (!isTable(input) || !isTable(result)) return result;
-  const content = { ...contentOf(result), index: contentOf(input).index };
+  const { index, keys } = contentOf(input);
+  const content = { ...contentOf(result), index, keys };
   return fromContent(result.constructor as typeof Series, content) as T;
 }

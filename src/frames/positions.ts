@@ -1,6 +1,13 @@
 import type { Series } from 'danfojs-node';
 import { UserError, unknownName } from '../common/errors.js';
-import { type Content, type FrameOrSeries, type Label, lazyColumn, valuesOf } from './cells.js';
+import {
+  type Content,
+  type FrameOrSeries,
+  type Label,
+  type LazyColumn,
+  lazyColumn,
+  valuesOf,
+} from './cells.js';
 import { isSeries, labelKey, valuesForRows } from './labels.js';
 import { brief } from './options.js';
 import { isMissing } from './values.js';
@@ -40,12 +47,14 @@ function numbersAt(values: readonly number[], positions: readonly number[]): num
   return result;
 }
 
-export function selectRows({ columns, cells, index }: Content, positions: readonly number[]): Content {
+export function selectRows({ columns, cells, index, keys }: Content, positions: readonly number[]): Content {
+  const select = (column: LazyColumn) => lazyColumn(() => valuesAt(column(), positions));
   return {
     columns,
-    cells: cells.map((column) => lazyColumn(() => valuesAt(column(), positions))),
+    cells: cells.map(select),
     rowCount: positions.length,
     index: index ? valuesAt(index, positions) : positions,
+    keys: keys && { ...keys, cells: keys.cells.map(select) },
   };
 }
 

@@ -1,6 +1,7 @@
 import type { DataFrame } from 'danfojs-node';
 import { UserError } from '../common/errors.js';
 import { contentOf, fromContent, type Label, valuesOf } from './cells.js';
+import { withKeysOf } from './group-keys.js';
 import { isSeries, isTable, labelKey, labelsDiffer, matchLabels } from './labels.js';
 import { brief, checkInteger } from './options.js';
 import {
@@ -52,16 +53,19 @@ export function rowMethods({ DataFrame }: Danfo): ThisType<DataFrame> & object {
       return this.transpose();
     },
     resetIndex() {
-      return fromContent(DataFrame, { ...contentOf(this), index: undefined });
+      const result = fromContent(DataFrame, contentOf(this));
+      result['$resetIndex']();
+      return result;
     },
-    rename(mapper: Record<string, Label>, options?: object) {
+    rename(mapper: Record<string, Label>, options?: { axis?: number }) {
       if (
         Object(mapper) !== mapper ||
         typeof mapper === 'function' ||
         Object.values(mapper).some((name) => Object(name) === name)
       )
         throw new UserError(`rename: expected the form { old_name: 'new_name' }, received ${brief(mapper)}`);
-      return rename.call(this, mapper, options);
+      const renamed: DataFrame = rename.call(this, mapper, options);
+      return options?.axis === 0 ? renamed : withKeysOf(this, renamed);
     },
     // the original method takes the columns of another frame by position
     append(added: unknown, labels: Label | Label[]) {
@@ -81,7 +85,8 @@ export function rowMethods({ DataFrame }: Danfo): ThisType<DataFrame> & object {
         throw new UserError(
           `append: expected ${rows.length} labels as the second argument, received ${index.length}`,
         );
-      return new DataFrame(this['$data'].concat(rows), { columns, index: this.index.concat(index) });
+      const result = new DataFrame(this['$data'].concat(rows), { columns, index: this.index.concat(index) });
+      return withKeysOf(this, result, index);
     },
   };
 }

@@ -3,6 +3,8 @@ import { UserError } from '../common/errors.js';
 import { mapColumns } from './arithmetic.js';
 import { type ContentInit, contentOf, fromContent, type Label, valuesOf } from './cells.js';
 import { asType, fillMissing } from './conversions.js';
+import { withKeysOf } from './group-keys.js';
+import { checkInstantArithmetic } from './instant-arithmetic.js';
 import { isSeries, valuesForRows } from './labels.js';
 import { brief, checkChoice, checkInteger } from './options.js';
 import {
@@ -93,7 +95,20 @@ export function seriesMethods({ Series, Dt, Str }: Danfo): ThisType<Series> & ob
         if (typeof mapper === 'function') return mapper(value, i);
         return Object.hasOwn(mapper, String(value)) ? mapper[String(value)] : value;
       };
-      return mapColumns(this, (values) => normalizeColumn(values.map(convert)));
+      return mapValues(this, convert, 'map');
+    },
+    apply(callable: (value: unknown) => unknown) {
+      if (typeof callable !== 'function')
+        throw new UserError(`apply: expected a function, received ${brief(callable)}`);
+      return mapValues(this, (value) => callable(value), 'apply');
+    },
+    // the original method loses the keys of groups
+    dropNa() {
+      const values = valuesOf(this);
+      return rowsAt(
+        this,
+        [...values.keys()].filter((row) => !isMissing(values[row])),
+      );
     },
     append(added: unknown, labels: Label | Label[]) {
       const values = isSeries(added) ? valuesOf(added) : [added].flat();
@@ -102,10 +117,11 @@ export function seriesMethods({ Series, Dt, Str }: Danfo): ThisType<Series> & ob
         throw new UserError(
           `append: expected ${values.length} labels as the second argument, received ${index.length}`,
         );
-      return new Series(valuesOf(this).concat(values), {
+      const result = new Series(valuesOf(this).concat(values), {
         index: this.index.concat(index),
         columns: this.columns,
       });
+      return withKeysOf(this, result, index);
     },
     get dt() {
       return new Dt(this);
@@ -138,6 +154,13 @@ export function seriesMethods({ Series, Dt, Str }: Danfo): ThisType<Series> & ob
     },
   };
 }
+
+const mapValues = (series: Series, convert: (value: unknown, row: number) => unknown, method: string) =>
+  mapColumns(series, (values) => {
+    const results = values.map(convert);
+    checkInstantArithmetic(method, values, results, convert);
+    return normalizeColumn(results);
+  });
 
 const asMethod = (statistic: (typeof statistics)[string]) =>
   function (this: Series) {

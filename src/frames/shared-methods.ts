@@ -4,6 +4,7 @@ import { dateToJson } from '../common/instants.js';
 import { createRandom, shuffled } from '../common/random.js';
 import { contentOf, type FrameOrSeries, fromContent, lazyColumn } from './cells.js';
 import { toCSV } from './csv.js';
+import { withKeysOf } from './group-keys.js';
 import { withLabelsOf } from './labels.js';
 import { checkInteger } from './options.js';
 import { selectRows } from './positions.js';
@@ -56,7 +57,7 @@ export function correctedMethods({
         throw new UserError(
           'replace: expected one number, text or boolean to replace, and one to put in its place',
         );
-      return Reflect.apply(replace, this, [oldValue, newValue, options]);
+      return withKeysOf(this, Reflect.apply(replace, this, [oldValue, newValue, options]));
     },
     getDummies(options?: object) {
       return withLabelsOf(this, getDummies.call(this, options));

@@ -1,7 +1,7 @@
 import type { Series } from 'danfojs-node';
 import { UserError } from '../common/errors.js';
 import { convertInstants, toUnixMs } from '../common/instants.js';
-import { contentOf, fromContent, valuesOf } from './cells.js';
+import { type Content, contentOf, fromContent, valuesOf } from './cells.js';
 import { isSeries } from './labels.js';
 import { checkOptions } from './options.js';
 import { type Danfo, isDigits, normalizeColumn } from './values.js';
@@ -41,10 +41,10 @@ const PARTS: Readonly<Record<string, (date: Date) => unknown>> = {
 export function createDt({ Series }: Danfo): Danfo['Dt'] {
   function Dt(data: Series | readonly unknown[]) {
     const times = convertInstants(isSeries(data) ? valuesOf(data) : data, parseTime);
-    const index = isSeries(data) ? contentOf(data).index : undefined;
+    const { index, keys }: Partial<Content> = isSeries(data) ? contentOf(data) : {};
     const methodOf = (part: (date: Date) => unknown) => () => {
       const values = times.map((ms) => (Number.isNaN(ms) ? null : part(new Date(Math.floor(ms)))));
-      return fromContent(Series, { cells: [normalizeColumn(values)], index });
+      return fromContent(Series, { cells: [normalizeColumn(values)], index, keys });
     };
     return Object.fromEntries(Object.entries(PARTS).map(([name, part]) => [name, methodOf(part)]));
   }

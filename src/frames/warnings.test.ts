@@ -44,6 +44,47 @@ test('the cumulative statistics of a frame go along each row', () => {
   assertOneWarning('cumSum', 'pandas', '{ axis: 0 }');
 });
 
+test('a statistic of a frame without an axis is one of each row', () => {
+  assert.deepEqual(timeline().mean().values, [5, 10.5, 16, 22.5]);
+  assertOneWarning('mean', 'pandas', '{ axis: 0 }');
+  for (const name of 'count sum median min max std var mode nUnique apply'.split(' ')) {
+    warnings = [];
+    warnedOf.clear();
+    assert.equal(timeline()[name](...(name === 'apply' ? [() => 1] : [])).size, 4);
+    assertOneWarning(name, 'each row');
+  }
+});
+
+test('results of groups go by position after resetIndex', () => {
+  const sums = (frame: ReturnType<typeof waits>) => frame.groupby(['node']).sum()['wait_s_sum'].resetIndex();
+  assert.deepEqual(sums(waits()).sub(sums(waits())).values, [0, 0]);
+  assert.deepEqual(warnings, []);
+  assert.deepEqual(sums(waits()).sub(sums(waits().sortValues('wait_s'))).values, [12, -12]);
+  assertOneWarning('resetIndex', 'different groups');
+});
+
+test('a column that loses or reorders rows in place leaves its frame as it was', () => {
+  const frame = waits();
+  const column = frame['wait_s'];
+  column.sortValues({ inplace: true });
+  assert.deepEqual(
+    [column.values, frame['wait_s'].values],
+    [
+      [2, 3, 8, 9],
+      [8, 2, 9, 3],
+    ],
+  );
+  assertOneWarning('sortValues', 'not the frame');
+});
+
+test('a function that subtracts from Unix times in ns rounds them', () => {
+  const sent = new Series([1800000000000000001n, 1800000001000000001n]);
+  sent.map((ns: number) => ns / 1e6);
+  assert.deepEqual(warnings, []);
+  assert.deepEqual(sent.map((ns: number) => ns - 18e17).values, [0, 1e9]);
+  assertOneWarning('digits', '.sub(');
+});
+
 test('a Series of the same length goes by position, if its labels cannot be meant', () => {
   assert.deepEqual(waitsOf('leader').addColumn('n', new Series([6, 7]))['n'].values, [6, 7]);
   assert.deepEqual(waitsOf('leader').query(new Series([false, true]))['wait_s'].values, [9]);
@@ -64,6 +105,8 @@ test('calls that leave no doubt give no warning', () => {
   timeline()['rolling']('2s', { on: 'time_s' }).mean();
   timeline()['rolling'](2).mean();
   timeline().cumSum({ axis: 1 });
+  timeline().mean({ axis: 1 });
+  timeline()['ms'].fillNa(0, { inplace: true });
   waitsOf('leader').addColumn('again', waits()['wait_s']);
   assert.deepEqual(
     waits()

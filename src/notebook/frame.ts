@@ -6,7 +6,7 @@ import type { RollingOptions, Width } from '../frames/windows.js';
 
 /** A danfojs DataFrame whose column names TypeScript checks. Each column is also a property, such as `runs.fault`. */
 export type Frame<R extends object = Record<string, unknown>> = TypedFrame<R> & {
-  readonly [name in keyof R & string]: Series;
+  [name in keyof R & string]: Series;
 };
 
 type Groups = ReturnType<DataFrame['groupby']>;
