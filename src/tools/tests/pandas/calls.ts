@@ -279,4 +279,60 @@ const OF_GROUPS = [
   ),
 ];
 
-export const CALLS: readonly Call[] = [...STEPS, ...OF_SERIES, ...OF_FRAMES, ...OF_GROUPS];
+/** Each row makes a result of groups from the frame `X`. In pandas, the keys are its labels. */
+const RESULTS = [
+  ["X.groupby($keys).agg({ score: 'max' })", "statistic(X.groupby($keys), 'score', 'max').to_frame()"],
+  [
+    "X.pivot({ index: 'workers', columns: 'all', values: 'score', aggregate: 'max' })",
+    "statistic(X.groupby('workers'), 'score', 'max').to_frame() if len(X) else refuse()",
+  ],
+  [
+    "X.resample('11s', { on: 'when' }).agg({ score: 'max' })",
+    "statistic(X.set_index('when').sort_index().resample('11s'), 'score', 'max').to_frame()",
+  ],
+] as const;
+
+/** `a` and `b` are results of the same groups, which occur in another order, or of only some of them. */
+const BETWEEN_RESULTS = RESULTS.flatMap(([js, python]) => {
+  const ours = (frame: string) =>
+    js.replace('X', `${frame}.addColumn('all', ${frame}.index.map(() => 'score_max'))`);
+  const between = (withJs: string, withPython: string) =>
+    call(
+      // the pivot of no rows lacks the column, and only `column` refuses that
+      `((a, b) => (a.column('score_max'), b.column('score_max'), ${withJs}))(${ours('t')}, ${ours("f.sortValues('score')")})`,
+      `(lambda a, b: ${withPython})(${python.replaceAll('X', 't')}, ${python.replaceAll('X', 'f')})`,
+      { ...ANY_ORDER, refused: 0.6 },
+    );
+  const [a, b] = ['a.score_max', 'b.score_max'];
+  const columns = "loc({ columns: ['score_max'] })";
+  return [
+    between(`${a}.sub(${b})`, `${a} - ${b}`),
+    between(`${a}.sortValues().ge(${b})`, `${a}.ge(${b})`),
+    between(`a.${columns}.sub(b.sortValues('score_max').${columns})`, 'a - b'),
+    between(`a.query(${b}.gt(0)).score_max`, `${a}[(${b} > 0).reindex(a.index)]`),
+    between(`a.query(${a}.gt(0)).addColumn('b', ${b}).b`, `${b}.reindex(a.index[${a} > 0])`),
+  ];
+});
+
+/** Makes a change to `c`, a copy of the frame. */
+const change = (js: string, python: string): Call => call(`((c) => { ${js}; return c; })(t.copy())`, python);
+
+const CHANGES = [
+  change("c['z'] = t[$number].sortValues()", 't.assign(z=t[$number])'),
+  change("c['count'] = t[$number].values", 't.assign(count=t[$number].values)'),
+  change('c[$small] = $value', 't.assign(**{$small: $value})'),
+  change('c[$small].fillNa($value, { inplace: true })', 't.fillna({$small: $value})'),
+  change('c[$small].replace($value, 7, { inplace: true })', 't.replace({$small: {$value: 7}})'),
+  call('t.sent_ns.map((ns) => BigInt(ns) + 1000000000n)', "t.sent_ns + pd.Timedelta('1s')"),
+  call('t.sent_ns.map((ns) => ns + 1e9)', "t.sent_ns + pd.Timedelta('1s')", { refused: 1 }),
+  ...each('mean sum', (name) => call(`${NUMBERS}.${name}()`, `t[NUMBERS].${name}()`, { refused: 1 })),
+];
+
+export const CALLS: readonly Call[] = [
+  ...STEPS,
+  ...OF_SERIES,
+  ...OF_FRAMES,
+  ...OF_GROUPS,
+  ...BETWEEN_RESULTS,
+  ...CHANGES,
+];
