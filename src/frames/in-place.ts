@@ -2,8 +2,6 @@ import type { DataFrame, Series } from 'danfojs-node';
 import { contentOf, type FrameOrSeries, type Label, takeOver } from './cells.js';
 import { warnOnce } from './warnings.js';
 
-/** After these methods, a column no longer has the rows of its frame. */
-const CHANGING_ROWS = ['dropNa', 'dropDuplicates', 'sortValues', 'append', 'setIndex', 'resetIndex'];
 /** These methods also have `inplace` in pandas, and there they change the frame of a column. */
 const AS_IN_PANDAS = ['fillNa', 'replace'];
 
@@ -27,7 +25,7 @@ function isCurrent(column: FrameOrSeries, frame: DataFrame): boolean {
 /** Implements the option `inplace`: `target` takes over the content of `result`, and passes it on to the frame whose column it is. */
 export function changeInPlace(target: FrameOrSeries, result: FrameOrSeries, method: string): void {
   const frame = framesByColumn.get(target);
-  const reachesFrame = frame && !CHANGING_ROWS.includes(method) && isCurrent(target, frame);
+  const reachesFrame = frame && AS_IN_PANDAS.includes(method) && isCurrent(target, frame);
   const name = target.columns[0]!;
   takeOver(target, result);
   if (!frame) return;
@@ -35,16 +33,11 @@ export function changeInPlace(target: FrameOrSeries, result: FrameOrSeries, meth
     framesByColumn.delete(target);
     warnOnce(
       'column without its frame',
-      `${method} in place changes only this Series, and not the frame that ${name} came from\nTo change the frame, call a method of the frame. To change only the Series, take a .copy() first`,
+      `${method} in place changes only this Series, and not the frame that ${name} came from\nTo change the frame, write frame['${name}'] = …, or call a method of the frame. To change only the Series, take a .copy() first`,
     );
     return;
   }
   frame.addColumn(name, target as Series, { inplace: true });
   // the column shares its values with the frame again, so that the next change also reaches the frame
   takeOver(target, frame['$getColumnData'](name), result);
-  if (!AS_IN_PANDAS.includes(method))
-    warnOnce(
-      'column with its frame',
-      `${method} in place also changes the frame that ${name} came from\nIf that is meant, write frame['${name}'] = …. To change only the Series, take a .copy() first`,
-    );
 }

@@ -141,7 +141,7 @@ test('inplace changes the table itself, and no copy of it', () => {
       [3, 2],
     ],
   );
-  const nodes = copy['node'].copy();
+  const nodes = copy['node'];
   nodes.str.toUpperCase({ inplace: true });
   assert.deepEqual([nodes.iat(0), copy.at(0, 'node')], ['LEADER', 'leader']);
 });
