@@ -1,8 +1,8 @@
-import { mkdtempSync, rmSync, statSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { Command } from 'commander';
 import { UserError } from '../common/errors.js';
+import { scratchFolder } from '../common/files.js';
 import { refuseArchive } from '../dataset/archives.js';
 import { DEFAULT_DATA_HELP, dataOrExample } from './data-or-example.js';
 import { addLogOptions, logOptions } from './log-options.js';
@@ -55,8 +55,7 @@ export async function chooseData(options: DataOptions): Promise<ChosenData> {
   const { ingest } = await import('../ingest/ingest.js');
   const { withDataset } = await import('../compat/open.js');
   const { answersOfRuns } = await import('../answers/answers-of-runs.js');
-  const folder = mkdtempSync(join(tmpdir(), 'dqlite-reliability-'));
-  const remove = () => rmSync(folder, { recursive: true, force: true });
+  const { path: folder, [Symbol.dispose]: remove } = await scratchFolder();
   const paths = [options.data];
   const out = join(folder, basename(options.data).replace(/(?<=[^.])(\.[a-z]+)?(\.gz)?$/i, ''));
   const told = Object.fromEntries(

@@ -1,5 +1,7 @@
 import { randomBytes } from 'node:crypto';
+import { rmSync } from 'node:fs';
 import { copyFile, mkdir, readdir, rename, rm, stat, symlink, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { UserError } from './errors.js';
 
@@ -51,3 +53,19 @@ function isAbandoned(temporary: string): boolean {
     return (error as NodeJS.ErrnoException).code === 'ESRCH';
   }
 }
+
+/** Makes a folder in the system's temporary one, which only this user can enter. Also removes those that killed processes left behind. */
+export async function scratchFolder(): Promise<{ path: string } & Disposable> {
+  await removeAbandonedScratch();
+  const path = temporaryBeside(scratchBase());
+  await mkdir(path, { mode: 0o700 });
+  return { path, [Symbol.dispose]: () => rmSync(path, { recursive: true, force: true }) };
+}
+
+export async function removeAbandonedScratch(): Promise<void> {
+  // the folder of another user cannot be removed
+  for (const one of await temporariesBeside(scratchBase()).catch(() => []))
+    if (isAbandoned(one)) await rm(one, { recursive: true, force: true }).catch(() => {});
+}
+
+const scratchBase = (): string => join(tmpdir(), 'dqlite-reliability');
