@@ -84,7 +84,7 @@ function eventOf({ value, line }: Entry, position: number, path: string): Histor
   return {
     line,
     position,
-    index: typeof index === 'number' ? index : undefined,
+    index: Number.isSafeInteger(index) ? (index as number) : undefined,
     type,
     process: fields.get('process'),
     f: f === null ? undefined : (nameOf(f) ?? excerpt(f)),

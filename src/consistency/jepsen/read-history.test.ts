@@ -183,3 +183,16 @@ test('an exported history keeps its verdict', (context) => {
     }
   }
 });
+
+test('a history whose :time steps back is judged by the order of its events, if :index shows that order', (context) => {
+  const timed = (text: string) => {
+    let index = 0;
+    return text.replaceAll('{', () => `{:index ${index} :time ${index++ % 2 ? 1 : 9e9} `);
+  };
+  const fresh = op('write', '1') + reads('1');
+  assert.deepEqual(
+    [verdictOn(context, timed(fresh)), verdictOn(context, timed(STALE))],
+    [verdictOn(context, fresh), verdictOn(context, STALE)],
+  );
+  assert.notDeepEqual(verdictOn(context, fresh), verdictOn(context, STALE));
+});

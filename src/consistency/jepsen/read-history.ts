@@ -79,10 +79,14 @@ const MAX_STEP_BACK_NS = 1e9;
 
 /** Jepsen's checkers go by the order of the events. So each time is moved behind that of the event before it, if it is not there. */
 function risingTimes(events: readonly HistoryEvent[], path: string): number[] {
+  // rising numbers prove that the events are those of one test, in their order, whatever its clocks did
+  const isInOrder = events.every(
+    ({ index }, i) => index !== undefined && (i === 0 || index > events[i - 1]!.index!),
+  );
   let latest = -1;
   return events.map(({ time, line }) => {
     const ns = Number(time! - events[0]!.time!);
-    if (ns < latest - MAX_STEP_BACK_NS)
+    if (!isInOrder && ns < latest - MAX_STEP_BACK_NS)
       throw new UserError(
         `${path}, line ${line}: :time goes back by ${((latest - ns) / 1e9).toFixed(1)} s: expected the events of one test, in the order in which they happened`,
       );

@@ -22,6 +22,7 @@ test(':start begins a fault, but ends a :kill', () => {
   assert.deepEqual(faultsIn('start stop', '[:isolated {"n1" #{"n2"}}]'), ['partition 0-1']);
   assert.deepEqual(faultsIn('start kill kill start start'), ['crash 1-3']);
   assert.deepEqual(faultsIn('kill-db start-db'), ['crash 0-1']);
+  assert.deepEqual(faultsIn('crash restart crash start crash'), ['crash 0-1', 'crash 2-3', 'crash 4-']);
 });
 
 test('faults of several kinds overlap, and other actions are told', () => {

@@ -1,6 +1,6 @@
 import { ednText } from '../../consistency/jepsen/edn.js';
 import type { HistoryEvent } from '../../consistency/jepsen/events.js';
-import { NEMESIS_FAULTS } from '../../vocabulary/nemesis.js';
+import { KILLS, NEMESIS_FAULTS } from '../../vocabulary/nemesis.js';
 
 export interface NemesisFault {
   readonly kind: string;
@@ -52,17 +52,19 @@ function completedActions(events: readonly HistoryEvent[]): HistoryEvent[] {
 function meaningOf(f: string, names: ReadonlySet<string>): ['inject' | 'lift', string] | undefined {
   const [, verb, rest = ''] = /^([a-z]+)(-.+)?$/.exec(f.replace(/^(.+)-(start|stop)$/, '$2-$1')) ?? [];
   const object = rest.slice(1);
+  const killing = KILLS.map((one) => one + rest).find((one) => names.has(one));
+  if (KILLS.includes(verb!)) return ['inject', f];
   switch (verb) {
-    case 'kill':
     case 'pause':
     case 'partition':
       return ['inject', verb === 'partition' ? verb : f];
     case 'resume':
       return ['lift', `pause${rest}`];
     case 'restart':
-      return names.has(`kill${rest}`) ? ['lift', `kill${rest}`] : undefined;
+    case 'recover':
+      return killing ? ['lift', killing] : undefined;
     case 'start':
-      return names.has(`kill${rest}`) ? ['lift', `kill${rest}`] : ['inject', object];
+      return killing ? ['lift', killing] : ['inject', object];
     case 'stop':
       return ['lift', object];
     case 'heal':
