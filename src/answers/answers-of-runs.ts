@@ -1,10 +1,11 @@
 import { capitalize } from '../common/capitalize.js';
 import type { Row } from '../dataset/schema.js';
 import type { Queryable } from '../results/core/query.js';
+import { faultWindows } from '../results/derived/fault-windows.js';
 import { impactByRun, isNotBack, type RunImpact } from '../results/derived/impacts.js';
 import { allRuns } from '../results/runs/run.js';
 import { commonestErrorWords } from './causes.js';
-import { runOutageWords, sicknessWords } from './disruption-words.js';
+import { runDisruptionWords, runOutageWords, sicknessWords, windowWords } from './disruption-words.js';
 import { lostWritesWords } from './impact-words.js';
 import { COUNTS, MEASURE_NAMES, MEASURES, type MeasureName, NOT_MEASURED, TIMES } from './measures.js';
 import { costReading, labelledText, outageMeasureOf, phraseOf } from './readings.js';
@@ -13,12 +14,22 @@ import { commaList } from './words.js';
 /** Tells for each run how long its clients were without service, and what its requests cannot show. For the terminal. */
 export async function answersOfRuns(data: Queryable): Promise<string> {
   const impacts = await impactByRun(data);
+  const windows = await faultWindows(data);
   const answers: string[] = [];
   for (const run of await allRuns(data)) {
     const impact = impacts.get(run.run_id);
     if (!impact) continue;
     const since = run.inject_at_s === null ? '' : `, from the fault at ${run.inject_at_s} s on (as stated)`;
-    const sentences = sentencesOf(run, impact, await commonestErrorWords(data, [impact]));
+    const [whole, ...others] = sentencesOf(run, impact, await commonestErrorWords(data, [impact]));
+    const ofWindows = (windows.get(run.run_id) ?? []).map(
+      (one) =>
+        `${windowWords(one)}: ${commaList(runDisruptionWords(one) ?? NOT_MEASURED, sicknessWords(one))}`,
+    );
+    const sentences = [
+      ...ofWindows,
+      ...(whole ? [`${ofWindows.length > 0 ? 'in all: ' : ''}${whole}`] : []),
+      ...others,
+    ];
     answers.push(`${run.run_id}${since}:\n`, ...sentences.map((sentence) => `  ${capitalize(sentence)}.\n`));
   }
   return answers.join('');

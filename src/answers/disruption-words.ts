@@ -139,3 +139,8 @@ export function meanDisruptionWords(
 function depthAndLengthWords(disrupted: readonly RunValues[], length: string): string {
   return disrupted.length === 0 ? NO_DISRUPTION : `${depthWords(disrupted)} for ${length}`;
 }
+
+/** Names one of the stated faults of a run: `fault 2, at 40 s`. */
+export function windowWords({ fault_no, inject_at_s }: { fault_no: number; inject_at_s: number }): string {
+  return `fault ${fault_no}, at ${Number(inject_at_s.toFixed(3))} s`;
+}

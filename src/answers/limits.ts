@@ -1,6 +1,7 @@
 import type { Queryable } from '../results/core/query.js';
+import { type FaultWindow, faultWindows } from '../results/derived/fault-windows.js';
 import { type LimitedRun, limitedRuns } from '../results/derived/limits.js';
-import { runDisruptionWords } from './disruption-words.js';
+import { runDisruptionWords, windowWords } from './disruption-words.js';
 import { CANNOT_TELL, doubtOfWrites, doubtsOf } from './doubts.js';
 import { MEASURES, type MeasureName } from './measures.js';
 import { labelledText, type Reading, runReading } from './readings.js';
@@ -27,8 +28,9 @@ export interface LimitsVerdict {
 export async function judgeLimits(data: Queryable, limits: Limits, run?: string): Promise<LimitsVerdict> {
   if (Object.values(limits).every((limit) => limit === undefined))
     return { passed: true, problems: [], text: '' };
+  const windows = await faultWindows(data);
   const problems = (await limitedRuns(data, run)).flatMap((one) =>
-    [...problemsOf(one, limits)].map((problem) => `${one.run_id}: ${problem}`),
+    [...problemsOf(one, limits, windows.get(one.run_id))].map((problem) => `${one.run_id}: ${problem}`),
   );
   const passed = problems.length === 0;
   const text = passed
@@ -37,7 +39,11 @@ export async function judgeLimits(data: Queryable, limits: Limits, run?: string)
   return { passed, problems, text };
 }
 
-function* problemsOf(run: LimitedRun, limits: Limits): Generator<string> {
+function* problemsOf(
+  run: LimitedRun,
+  limits: Limits,
+  windows: readonly FaultWindow[] = [],
+): Generator<string> {
   if (run.status === 'failed') return yield cannotTell('the run failed');
   const { maxDisruptionS, maxDowntimeS, maxLost } = limits;
   const lost = runReading(run, 'lost_writes');
@@ -47,7 +53,14 @@ function* problemsOf(run: LimitedRun, limits: Limits): Generator<string> {
   const doubts = doubtsOf(run);
   if (maxDisruptionS !== undefined) {
     const told = runDisruptionWords(run, maxDisruptionS);
-    if (run.disruption_s! > maxDisruptionS) yield `${told}, expected at most ${maxDisruptionS} s`;
+    // each of several stated faults has the limit to itself, if service was back between them
+    if (
+      windows.length > 0 &&
+      windows.every(({ recovered, disruption_s }) => recovered && disruption_s != null)
+    )
+      for (const one of windows.filter(({ disruption_s }) => disruption_s! > maxDisruptionS))
+        yield `${windowWords(one)}: ${runDisruptionWords(one, maxDisruptionS)}, expected at most ${maxDisruptionS} s`;
+    else if (run.disruption_s! > maxDisruptionS) yield `${told}, expected at most ${maxDisruptionS} s`;
     else if (told === undefined) doubts.push(whyMissing('disruption_s', run));
   }
   if (maxDowntimeS !== undefined) {

@@ -1,6 +1,9 @@
 import { Command, type Option } from 'commander';
 import { choice, positiveInteger, seconds } from './options.js';
 
+/** An option that is given again states a further fault. */
+const addTime = (time: string, earlier?: string): string => (earlier ? `${earlier};${time}` : time);
+
 /** Returns the options that describe a log of requests and its fault. */
 export function logOptions(): readonly Option[] {
   return new Command()
@@ -10,7 +13,7 @@ export function logOptions(): readonly Option[] {
     )
     .option(
       '--columns <role=name,...>',
-      'which column of a log holds what, such as start=ts:ms,latency=dur:us. Roles: due, start, end, latency, outcome, error, kind, client, run. Units: s, ms, us, ns',
+      'which column of a log holds what, such as start=ts:ms,latency=dur:us. Roles: due, start, end, latency, outcome, error, kind, client, run. Units: s, ms, us, ns. Without a header, columns are 1, 2, …. The name none leaves a role without a column',
     )
     .option(
       '--values <meaning=value,...>',
@@ -18,17 +21,24 @@ export function logOptions(): readonly Option[] {
     )
     .option(
       '--one-run',
-      'the logs in a folder are together one run, such as those of a tool that was started again',
+      'a log is one run despite its pauses, and the logs in a folder are one together, such as those of a tool that was started again',
     )
+    .option(
+      '--split [pause]',
+      'a log has several runs: split it where its header repeats, and where no request is under way for this time; default: 60s',
+      seconds,
+    )
+    .option('--time-zone <name>', 'the zone of times that have none, such as Europe/Berlin')
     .option('--database <name>', 'the system under the load of a log')
     .option('--scenario <name>', 'a name for what was tried; several logs are then its trials')
     .option('--fault <name>', 'the fault during a log: one of this project’s, such as crash, or any text')
     .addOption(choice('--role <role>', 'the role of the node that the fault hit', ['leader', 'follower']))
     .option(
       '--inject-at <time>',
-      'when the fault came: seconds after the start of the load, a time of day such as 14:03:10Z, an ISO time, or Unix time in seconds',
+      'when the fault came: seconds after the start of the load, a time of day such as 14:03:10Z, an ISO time, or Unix time in seconds. For several faults, a list such as 10,40',
+      addTime,
     )
-    .option('--lift-at <time>', 'when the fault went; default: never')
+    .option('--lift-at <time>', 'when the fault went, or each of them; default: never', addTime)
     .option(
       '--duration <time>',
       'the planned duration of the load, such as 60s; default: until its last request',

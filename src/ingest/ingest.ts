@@ -1,6 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { UserError } from '../common/errors.js';
+import { removeAbandonedScratch } from '../common/files.js';
 import { groupBy } from '../common/group.js';
 import { ALL_TABLES } from '../compat/tables.js';
 import { isShipped, writeFormerResults } from '../compat/write-former-results.js';
@@ -59,6 +60,7 @@ export async function ingest(options: IngestOptions): Promise<IngestReport> {
     typeof one === 'string' ? parseContributor(one) : one,
   );
   const title = parseTitle(options.title);
+  await removeAbandonedScratch();
   const { runs, ignored, notes } = await discoverRuns(options);
   return createDataset(options.out, async (folder) => {
     using duck = await openDuck({ temp_directory: join(folder, 'spilled') });
@@ -150,7 +152,11 @@ function requireUseOfOptions(
 ): void {
   const imported = locations.filter(({ kind }) => kind !== 'capture');
   const uses = [
-    [['columns', 'values', 'oneRun'], locations.some(({ kind }) => kind === 'log'), 'logs of requests'],
+    [
+      ['columns', 'values', 'oneRun', 'split', 'timeZone'],
+      locations.some(({ kind }) => kind === 'log'),
+      'logs of requests',
+    ],
     [['database', 'duration', 'workers'], imported.length > 0, 'runs without a capture'],
     [
       ['scenario', 'fault', 'role', 'injectAt', 'liftAt'],

@@ -6,7 +6,7 @@ import { faultDescription } from '../vocabulary/faults.js';
 import { SEVERITY_UNITS } from '../vocabulary/severity-units.js';
 import { isClientWorkload, OWN_WORKLOAD, RUN_WORKLOAD_NAMES } from '../vocabulary/workloads.js';
 import { comparablePath, mappingPathsOf, type RunLocation } from './find-runs.js';
-import { statedTime } from './stated-time.js';
+import { statedTimes } from './stated-time.js';
 import { databaseName, faultSettings, type RunSettings } from './told-run.js';
 
 /** The settings of runs by folder or file, from the file of `ingest --mapping`. A key matches the end of a path: `b/c` matches `a/b/c`. */
@@ -51,7 +51,7 @@ export function readMapping(file: string): { mapping: Mapping; notes: string[] }
 function settingsIn(row: TableRow): RunSettings {
   const { fields } = row;
   const timeIn = (column: string) =>
-    fields[column] ? statedTime(fields[column], row.place(column)) : undefined;
+    fields[column] ? statedTimes(fields[column], row.place(column)) : undefined;
   const role = fields['target_role'] ? nameIn(row, 'target_role', ['none', 'leader', 'follower']) : undefined;
   const fault = faultSettings(fields['fault'], role, {
     inject: timeIn('inject_at_s'),

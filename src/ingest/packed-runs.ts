@@ -27,7 +27,7 @@ export function packedSettings({ files, runName: cell }: Log): RunSettings | und
   const number = (column: string) => (Number.isFinite(Number(text(column))) ? Number(text(column)) : null);
   const time = (column: string) => {
     const isDuringLoad = text('fault') && (number(column) ?? Number.NaN) < (number('duration_s') ?? 0);
-    return isDuringLoad ? { text: String(number(column)), place: row.place(column) } : undefined;
+    return isDuringLoad ? [{ text: String(number(column)), place: row.place(column) }] : undefined;
   };
   return {
     scenario: text('scenario') ?? runName,

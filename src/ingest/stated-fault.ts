@@ -2,35 +2,78 @@ import { UserError } from '../common/errors.js';
 import { type Duck, readFilesSql, runSql } from '../dataset/duck.js';
 import type { Row } from '../dataset/schema.js';
 import type { RunToIngest } from './run.js';
-import { type Clock, secondsOf } from './stated-time.js';
+import { type Clock, originOf, secondsOf } from './stated-time.js';
 
-/** Adds the start of the load, and the fault as the user stated it, to the events and the row of an imported run. */
-export function stateFault(run: RunToIngest, clock: Clock): void {
-  const { row, stated: { inject, lift } = {} } = run;
-  const add = (event: Row<'events'>['event'], time_s: number, detail: string | null) => {
-    const time_ns = clock.startNs + BigInt(Math.round(time_s * 1e9));
-    run.events.push({
-      run_id: row.run_id,
-      time_ns,
-      time_s,
-      event,
-      fault_no: detail ? 1 : null,
-      node: null,
-      detail,
-    });
-  };
-  add('workload_started', 0, null);
-  if (!inject) return;
-  row.inject_at_s = secondsOf(inject, run, clock, 0);
-  add('fault_injected', row.inject_at_s, `${row.fault}, as stated`);
-  if (!lift) return;
-  // a fault that ends with the load ends a little after the last request
-  row.lift_at_s = secondsOf(lift, run, clock, 1);
-  if (row.lift_at_s <= row.inject_at_s)
-    throw new UserError(
-      `${lift.place}: expected a time after the fault came, at ${inject.text}, received ${lift.text}`,
-    );
-  add('fault_lifted', row.lift_at_s, `${row.fault}, as stated`);
+interface ScheduledFault {
+  kind: string;
+  inject_at_s: number;
+  lift_at_s: number | null;
+}
+
+/** Adds the start of the load, and the faults as the user stated them, to the events and the row of an imported run. Returns notes. */
+export function stateFault(run: RunToIngest, clock: Clock): string[] {
+  const { row, stated: { inject = [], lift = [] } = {} } = run;
+  run.events.push(eventOf(row, clock.startNs, 'workload_started', 0));
+  if (inject.length === 0) return [];
+  const originS = originOf([...inject, ...lift], row.duration_s, clock);
+  const faults = inject.map((time, i) => ({
+    kind: row.fault,
+    inject_at_s: secondsOf(time, run, { ...clock, originS }, 0),
+    // a fault that ends with the load ends a little after the last request
+    lift_at_s: lift[i] ? secondsOf(lift[i], run, { ...clock, originS }, 1) : null,
+  }));
+  for (const [i, { inject_at_s, lift_at_s }] of faults.entries()) {
+    const last = faults[i - 1];
+    if (last && (inject_at_s <= last.inject_at_s || inject_at_s < (last.lift_at_s ?? 0)))
+      throw new UserError(
+        `${inject[i]!.place}: expected a time after the fault before it, at ${(lift[i - 1] ?? inject[i - 1]!).text}, received ${inject[i]!.text}`,
+      );
+    if (lift_at_s !== null && lift_at_s <= inject_at_s)
+      throw new UserError(
+        `${lift[i]!.place}: expected a time after the fault came, at ${inject[i]!.text}, received ${lift[i]!.text}`,
+      );
+  }
+  scheduleFaults(run, faults, clock.startNs);
+  const windows = faults.map(
+    (one) => `${one.inject_at_s} s${one.lift_at_s === null ? '' : ` until ${one.lift_at_s} s`}`,
+  );
+  const start =
+    clock.zeroNs === 0n || clock.isUnix
+      ? ''
+      : `, which is at ${Number(clock.zeroNs / 1000n) / 1e6} s on the file’s clock`;
+  const origin = originS === 0 ? '' : ': the stated times only fit that clock';
+  return [
+    `${faults.length > 1 ? `${faults.length} faults` : 'the fault'} came at ${windows.join(', and at ')}, counted from the start of the load${start}${origin}`,
+  ];
+}
+
+/** Makes these the faults of a run, as stated. */
+export function scheduleFaults(
+  { row, events }: RunToIngest,
+  faults: readonly ScheduledFault[],
+  startNs: bigint,
+): void {
+  for (const [i, { kind, inject_at_s, lift_at_s }] of faults.entries()) {
+    const about = { fault_no: i + 1, detail: `${kind}, as stated` };
+    events.push({ ...eventOf(row, startNs, 'fault_injected', inject_at_s), ...about });
+    if (lift_at_s !== null) events.push({ ...eventOf(row, startNs, 'fault_lifted', lift_at_s), ...about });
+  }
+  const lastLiftS = Math.max(...faults.map(({ lift_at_s }) => lift_at_s ?? Number.POSITIVE_INFINITY));
+  row.inject_at_s = faults[0]?.inject_at_s ?? null;
+  row.lift_at_s = Number.isFinite(lastLiftS) ? lastLiftS : null;
+  const { target_role: target, severity, severity_unit } = row;
+  const listed = faults.map(({ kind, ...times }) => ({ kind, target, severity, severity_unit, ...times }));
+  row.faults = faults.length > 1 ? JSON.stringify(listed) : null;
+}
+
+function eventOf(
+  { run_id }: Row<'runs'>,
+  startNs: bigint,
+  event: Row<'events'>['event'],
+  time_s: number,
+): Row<'events'> {
+  const time_ns = startNs + BigInt(Math.round(time_s * 1e9));
+  return { run_id, time_ns, time_s, event, fault_no: null, node: null, detail: null };
 }
 
 /** States the faults of runs of the 2022 benchmark, whose operations are in the file at `path`. */

@@ -1,4 +1,5 @@
 import { UserError } from '../common/errors.js';
+import { DAY_MS, offsetMs } from './time-zone.js';
 
 /** A time as the user gave it: seconds, a time of day, or an ISO or Unix time. `place` names the option or the cell. */
 export interface StatedTime {
@@ -6,9 +7,10 @@ export interface StatedTime {
   place: string;
 }
 
+/** A time for each fault. The last fault may lack its lift. */
 export interface StatedTimes {
-  inject?: StatedTime;
-  lift?: StatedTime;
+  inject?: readonly StatedTime[];
+  lift?: readonly StatedTime[];
 }
 
 /** The clock of a run's files. */
@@ -18,7 +20,10 @@ export interface Clock {
   /** When the load began, as its files have it. */
   zeroNs: bigint;
   isUnix: boolean;
-  /** The offset from UTC of the files' dates, or `none` if they have no zone. Undefined if the files have numbers. */
+  /**
+   * The zone of the files' dates: an offset such as `+01:00`, a name such as `Europe/Berlin`, `none` if they have no zone, or `day` if they
+   * are only times of day. Undefined if the files have numbers, and no zone was told.
+   */
   zone?: string;
 }
 
@@ -26,25 +31,61 @@ const SECONDS = /^(\d+(?:\.\d+)?) ?(ms|s|min)?$/;
 const UNIT_S: Readonly<Record<string, number>> = { ms: 0.001, s: 1, min: 60 };
 const CLOCK_TIME =
   /^(?:(\d{4}-\d\d-\d\d)[T ])?(\d\d?):(\d\d)(:\d\d(?:\.\d+)?)? ?(Z|UTC|[-+]\d\d(?::?\d\d)?)?$/i;
-const DAY_MS = 86_400_000;
+/** A larger number is Unix time. */
+const MIN_UNIX_S = 1e9;
 
-/** @throws UserError if the text has none of the forms of a time */
-export function statedTime(given: string | number, place: string): StatedTime {
-  const text = String(given).trim().replace(',', '.');
+/**
+ * Reads one time or a list. Semicolons always separate times. In an option so do commas, unless the text can only be one time with a
+ * decimal comma, such as 12,5. @throws UserError if a text has none of the forms of a time
+ */
+export function statedTimes(
+  given: string | number | readonly (string | number)[],
+  place: string,
+): StatedTime[] {
+  const text = [given].flat().join(';').trim();
+  const [, whole, rest] = /^([^,]+),(\d+(?: ?(?:ms|s|min))?)$/.exec(text) ?? [];
+  const isRising = /^[1-9]/.test(rest ?? '') && Number.parseInt(rest!, 10) > Number(whole);
+  const hasList =
+    place.startsWith('--') && !text.includes(';') && (!whole || whole.includes('.') || isRising);
+  return text.split(hasList ? ',' : ';').map((one) => statedTime(one, place));
+}
+
+function statedTime(given: string, place: string): StatedTime {
+  const text = given.trim().replace(',', '.');
   if (SECONDS.test(text) || CLOCK_TIME.test(text)) return { text, place };
   throw new UserError(
     `${place}: expected seconds after the start of the load such as 12.5, a time of day such as 14:03:10 or 14:03:10+01:00, an ISO time, or Unix time in seconds, received ${JSON.stringify(given)}`,
   );
 }
 
+const numberIn = ({ text }: StatedTime): number => {
+  const [, amount, unit = 's'] = SECONDS.exec(text) ?? [];
+  return Number(amount) * UNIT_S[unit]!;
+};
+
+/**
+ * Returns where the small numbers among the times count from, in seconds before the start of the load. They all count from that start,
+ * unless they only fit the clock of the files.
+ */
+export function originOf(times: readonly StatedTime[], durationS: number, { zeroNs, isUnix }: Clock): number {
+  const numbers = times.map(numberIn).filter((s) => s < MIN_UNIX_S);
+  const fitsFrom = (zeroS: number) => numbers.every((s) => s >= zeroS && s < zeroS + durationS + 1);
+  return !isUnix && !fitsFrom(0) && fitsFrom(zeroSOf(zeroNs)) ? zeroSOf(zeroNs) : 0;
+}
+
+const zeroSOf = (zeroNs: bigint): number => Number(zeroNs / 1000n) / 1e6;
+
 /** Returns a time in seconds after the start of the load. @throws UserError if it is before the load, or more than `graceS` after it */
 export function secondsOf(
   time: StatedTime,
   { row, folder }: { row: { duration_s: number }; folder: string },
-  clock: Clock,
+  clock: Clock & { originS: number },
   graceS: number,
 ): number {
-  const readings = SECONDS.test(time.text) ? numberReadings(time, clock) : clockReadings(time, clock);
+  const number = numberIn(time);
+  const readings = Number.isNaN(number)
+    ? clockReadings(time, clock)
+    : [number - (number < MIN_UNIX_S ? clock.originS : zeroSOf(clock.zeroNs))];
   const seconds = readings
     .map((s) => Math.round(s * 1e6) / 1e6)
     .find((s) => s >= 0 && s < row.duration_s + graceS);
@@ -66,18 +107,17 @@ export function secondsOf(
   );
 }
 
-/** A number is a time on the clock of the files, such as Unix time. If that is outside the load, it counts from the load's start. */
-function numberReadings({ text }: StatedTime, { zeroNs }: Clock): number[] {
-  const [, amount, unit = 's'] = SECONDS.exec(text)!;
-  const seconds = Number(amount) * UNIT_S[unit]!;
-  return [seconds - Number(zeroNs / 1000n) / 1e6, seconds];
-}
-
 /** A time without a zone is in the zone of the files' dates, or else in that of this machine. */
 function clockReadings({ text, place }: StatedTime, { zeroNs, isUnix, zone: fileZone }: Clock): number[] {
   const [, date, hours, minutes, seconds = ':00', toldZone] = CLOCK_TIME.exec(text)!;
+  const time = `${hours!.padStart(2, '0')}:${minutes}${seconds}`;
+  const zeroMs = zeroSOf(zeroNs) * 1000;
+  if (fileZone === 'day' && !date && !toldZone)
+    return [0, DAY_MS].map((dayMs) => (Date.parse(`1970-01-01T${time}Z`) + dayMs - zeroMs) / 1000);
   if (!isUnix)
-    throw new UserError(`${place}: the log has no time of day, so expected seconds, received ${text}`);
+    throw new UserError(
+      `${place}: the log has no ${fileZone === 'day' ? 'dates, so expected seconds or a time of day without a zone' : 'time of day, so expected seconds'}, received ${text}`,
+    );
   if (toldZone && fileZone === 'none')
     throw new UserError(
       `${place}: the times of the log have no zone, so expected a time on the same clock, without a zone, received ${text}`,
@@ -85,11 +125,15 @@ function clockReadings({ text, place }: StatedTime, { zeroNs, isUnix, zone: file
   const zone = (toldZone ?? fileZone ?? '')
     .replace(/^(none|utc|z)$/i, 'Z')
     .replace(/^([-+]\d\d):?(\d\d)?$/, (_, h, m = '00') => `${h}:${m}`);
-  const zeroMs = Number(zeroNs / 1000n) / 1000;
   const dates = date
     ? [date]
     : [-1, 0, 1].map((days) => new Date(zeroMs + days * DAY_MS).toISOString().slice(0, 10));
-  return dates.map(
-    (day) => (Date.parse(`${day}T${hours!.padStart(2, '0')}:${minutes}${seconds}${zone}`) - zeroMs) / 1000,
-  );
+  const instantsOf = (local: string): number[] => {
+    if (/^(Z?$|[-+])/.test(zone)) return [Date.parse(`${local}${zone}`)];
+    // around a change of summer time, a zone has two offsets
+    const localMs = Date.parse(`${local}Z`);
+    const candidates = [-DAY_MS, DAY_MS].map((ms) => localMs - offsetMs(zone, localMs + ms));
+    return candidates.filter((ms) => ms + offsetMs(zone, ms) === localMs);
+  };
+  return dates.flatMap((day) => instantsOf(`${day}T${time}`)).map((ms) => (ms - zeroMs) / 1000);
 }

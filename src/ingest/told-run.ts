@@ -3,7 +3,7 @@ import { findName, normalizeText } from '../common/read-table.js';
 import { NOT_KNOWN, type Row } from '../dataset/schema.js';
 import { DATABASES } from '../vocabulary/databases.js';
 import { FAULT_KINDS, NO_FAULT } from '../vocabulary/faults.js';
-import { type StatedTimes, statedTime } from './stated-time.js';
+import { type StatedTimes, statedTimes } from './stated-time.js';
 
 /** What a user tells about runs that have no capture. A row of the mapping takes its place, but for `database`, `duration` and `workers`. */
 export interface RunOptions {
@@ -15,10 +15,10 @@ export interface RunOptions {
   fault?: string;
   /** The role of the node that the fault hit. */
   role?: 'leader' | 'follower';
-  /** When the fault came: seconds after the start of the load, a time of day, an ISO time, or Unix time in seconds. */
-  injectAt?: number | string;
+  /** When the fault came: seconds after the start of the load, a time of day, an ISO time, or Unix time in seconds. A list for several faults. */
+  injectAt?: number | string | readonly (number | string)[];
   /** When the fault went, in the same forms. Default: never. */
-  liftAt?: number | string;
+  liftAt?: RunOptions['injectAt'];
   /** The planned duration of the load, in seconds. Default: until its last request. */
   duration?: number;
   /** The number of clients. Default: as many as the log names. */
@@ -36,8 +36,8 @@ export function settingsOfOptions(options: RunOptions): { shared: RunSettings; u
   if (workers !== undefined && !(workers > 0 && Number.isInteger(workers)))
     throw new UserError(`--workers: expected a whole number above 0, received ${workers}`);
   const stated = {
-    inject: injectAt === undefined ? undefined : statedTime(injectAt, '--inject-at'),
-    lift: liftAt === undefined ? undefined : statedTime(liftAt, '--lift-at'),
+    inject: injectAt === undefined ? undefined : statedTimes(injectAt, '--inject-at'),
+    lift: liftAt === undefined ? undefined : statedTimes(liftAt, '--lift-at'),
   };
   const isDescribed = [scenario, fault, role, injectAt, liftAt].some((value) => value !== undefined);
   return {
@@ -68,11 +68,16 @@ export function faultSettings(
   const fault = findName([NO_FAULT, ...FAULT_KINDS], text) ?? text;
   if (stated.lift && !stated.inject)
     throw new UserError(
-      `${stated.lift.place}: tells when the fault went, but not when it came: give both times`,
+      `${stated.lift[0]!.place}: tells when the fault went, but not when it came: give both times`,
+    );
+  const [injects, lifts] = [stated.inject?.length ?? 0, stated.lift?.length];
+  if (lifts !== undefined && (lifts > injects || lifts < injects - 1))
+    throw new UserError(
+      `${stated.lift![0]!.place}: expected as many times as there are faults, ${injects}, received ${lifts}. Only the last fault may lack its time`,
     );
   if (stated.inject && fault === NO_FAULT)
     throw new UserError(
-      `${stated.inject.place}: a run without a fault has no such time: name the fault, or leave the time out`,
+      `${stated.inject[0]!.place}: a run without a fault has no such time: name the fault, or leave the time out`,
     );
   return { fault, target_role: role ?? (fault === NO_FAULT ? 'none' : NOT_KNOWN), stated };
 }

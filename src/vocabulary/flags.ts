@@ -13,6 +13,7 @@ export const FLAGS = {
     'the clock was set back by up to a second during the run (after a larger step, the run gets the status “partial” instead)',
   load_behind: `the load fell behind its schedule: 1 in 100 requests was issued more than ${MAX_LOAD_LAG_MS} ms late, which counts as latency`,
   whole_seconds: 'the log of the load has times in whole seconds, so gaps may be wrong by a second',
+  no_latency: 'the log of the load has no latencies, so they are stored as 0',
   not_mapped:
     'the run was imported without a row in the --mapping file, so its fault and settings are unknown',
 } as const;

@@ -11,7 +11,7 @@ export const ingest: DefineCommand = (program) => {
     )
     .argument(
       '<paths...>',
-      'folders written by collect (such as data/campaign); logs with a row for each request (a table in CSV, JSON Lines or Parquet, or from pgbench, k6, vegeta, hey, YCSB, go-ycsb or JMeter), or folders of them; Jepsen histories; folders with output files of dqlite-benchmark. Subfolders are included',
+      'folders written by collect (such as data/campaign); logs with a row for each request (a table in CSV, JSON Lines or Parquet, or from a load tool that docs/measurements.md lists), or folders of them; Jepsen histories; folders with output files of dqlite-benchmark. Subfolders are included',
     )
     .requiredOption('--out <dir>', 'folder for the dataset. An existing dataset there is replaced');
   addLogOptions(command)

@@ -12,7 +12,7 @@ import { NO_FAULT } from '../../vocabulary/faults.js';
 import type { RequestFacts } from '../complete-run.js';
 import { addAttempts } from '../logs/write-attempts.js';
 import { type RunToIngest, sourceRowOf } from '../run.js';
-import { stateFault } from '../stated-fault.js';
+import { scheduleFaults, stateFault } from '../stated-fault.js';
 import { attemptsOf } from './attempts.js';
 import { faultsOf } from './nemesis.js';
 
@@ -105,36 +105,22 @@ function threadCount({ operations }: JepsenHistory): number {
 }
 
 /** Makes the faults of the nemesis those of the run. A name that the user gave for the fault stays. */
-function stateNemesis({ row, events }: RunToIngest, { nemesis, timeOf }: JepsenHistory): string[] {
+function stateNemesis(run: RunToIngest, { nemesis, timeOf }: JepsenHistory): string[] {
+  const { row } = run;
   const { faults, unknownActions } = faultsOf(nemesis);
   const schedule = faults
     .map(({ kind, injection, lift }) => ({
       kind,
-      target: NOT_KNOWN,
-      severity: null,
-      severity_unit: null,
       inject_at_s: Math.max(0, timeOf(injection) / 1e9),
       lift_at_s: lift ? timeOf(lift) / 1e9 : null,
     }))
     .filter(({ inject_at_s, lift_at_s }) => inject_at_s < row.duration_s && (lift_at_s ?? 1) > 0);
-  for (const [i, { kind, inject_at_s, lift_at_s }] of schedule.entries())
-    for (const [event, time_s] of [
-      ['fault_injected', inject_at_s],
-      ['fault_lifted', lift_at_s],
-    ] as const) {
-      if (time_s === null) continue;
-      const [time_ns, detail] = [BigInt(Math.round(time_s * 1e9)), `${kind}, as stated`];
-      events.push({ run_id: row.run_id, time_ns, time_s, event, fault_no: i + 1, node: null, detail });
-    }
   const kinds = [...new Set(schedule.map(({ kind }) => kind))].sort().join('+');
   if ((kinds || unknownActions.length > 0) && [NO_FAULT, NOT_KNOWN].includes(row.fault)) {
     row.fault = kinds || NOT_KNOWN;
     if (row.target_role === 'none') row.target_role = NOT_KNOWN;
   }
-  const lifts = schedule.map(({ lift_at_s }) => lift_at_s ?? Number.POSITIVE_INFINITY);
-  row.inject_at_s = schedule[0]?.inject_at_s ?? null;
-  row.lift_at_s = Number.isFinite(Math.max(...lifts)) ? Math.max(...lifts) : null;
-  row.faults = schedule.length > 1 ? JSON.stringify(schedule) : null;
+  scheduleFaults(run, schedule, 0n);
   const notes = kinds ? [`its nemesis made ${counted(schedule.length, 'fault')}: ${kinds}`] : [];
   if (unknownActions.length > 0)
     notes.push(

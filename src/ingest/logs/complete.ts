@@ -1,24 +1,20 @@
 import { counted } from '../../common/counted.js';
-import { UserError } from '../../common/errors.js';
 import type { Flag } from '../../vocabulary/flags.js';
 import type { RequestFacts } from '../complete-run.js';
 import type { RunToIngest } from '../run.js';
 import { stateFault } from '../stated-fault.js';
+import { type Fields, type Layout, type Role, TEXT_ROLES, TIME_ROLES } from './layout.js';
 import type { Totals } from './totals.js';
 
 /** Earlier times, before the year 2001, are on a clock that began with the tool or with its machine. */
-const MIN_UNIX_NS = 10n ** 18n;
+export const MIN_UNIX_NS = 10n ** 18n;
 
 /** Completes the row and the events of a run with what its requests show. */
-export function completeLogRun(run: RunToIngest, totals: Totals) {
+export function completeLogRun(run: RunToIngest, layout: Layout, totals: Totals) {
   const { row } = run;
   const { files, startNs: knownStartNs, runName } = run.log!;
   const { firstNs, lastDueNs, lastEndNs, requests, outcomes } = totals;
-  const { tool, fields, values, zone } = files[0]!.layout;
-  if (fields.outcome && !values.ok && !tool && !outcomes['ok'] && outcomes['unknown'] === requests)
-    throw new UserError(
-      `${files[0]!.path}, column ${fields.outcome.label}: no value means success. Name those that do, like this: --values ok=0`,
-    );
+  const { tool, fields, zone } = layout;
   const isUnix = firstNs >= MIN_UNIX_NS;
   const zeroNs = !isUnix && firstNs >= 0n && firstNs < 1_000_000_000n ? 0n : firstNs;
   const offsetNs = isUnix ? 0n : (knownStartNs ?? -zeroNs);
@@ -35,6 +31,10 @@ export function completeLogRun(run: RunToIngest, totals: Totals) {
     notes.push(
       `its times are whole seconds, so a gap may be wrong by 1 s, and a steady load seems to have gaps of 1 s${advice}`,
     );
+  }
+  if (!fields.latency && !fields.end) {
+    row.run_flags = [row.run_flags, 'no_latency' satisfies Flag].filter(Boolean).join(';');
+    notes.push('it has no latencies, so each request counts as answered at once');
   }
   const facts: RequestFacts = {
     firstStartNs: startNs,
@@ -65,14 +65,29 @@ export function completeLogRun(run: RunToIngest, totals: Totals) {
     row.offered_per_s ??=
       Number(((requests - 1) / (Number(lastDueNs - firstNs) / 1e9)).toPrecision(2)) || null;
   if (isUnix && zone !== 'none') row.started_at = new Date(Number(startNs / 1_000_000n)).toISOString();
-  stateFault(run, { startNs, zeroNs, isUnix, zone });
+  notes.push(...stateFault(run, { startNs, zeroNs, isUnix, zone }));
   const counts = Object.entries(outcomes).map(([name, n]) => `${n.toLocaleString('en-US')} ${name}`);
   notes.unshift(
     `${tool ?? 'a table'}, ${counted(requests, 'request')} in ${spanS} s, ${row.arrivals} loop: ${counts.join(', ')}`,
+    `read ${columnWords(fields)}`,
   );
   if (fields.kind && totals.withoutKind > 0)
     notes.push(
       `${counted(totals.withoutKind, 'request is', 'requests are')} neither read nor write. To tell, name values of the column ${fields.kind.label}: --values read=VALUE+VALUE,write=VALUE`,
     );
   return { facts, offsetNs, notes };
+}
+
+const ROLE_WORDS: Partial<Record<Role, string>> = { due: 'due time' };
+
+/** Such as `sent_s as the start (s), status as the outcome`. */
+function columnWords(fields: Fields): string {
+  const roles = [...TIME_ROLES, ...TEXT_ROLES].filter((role) => role !== 'run');
+  return roles
+    .flatMap((role) => {
+      const field = fields[role];
+      const unit = field && 'unit' in field && field.unit !== 'iso' ? ` (${field.unit})` : '';
+      return field ? `${field.label} as the ${ROLE_WORDS[role] ?? role}${unit}` : [];
+    })
+    .join(', ');
 }

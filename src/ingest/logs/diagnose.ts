@@ -39,11 +39,16 @@ export function unreadable({ path, layout }: PlainFile, cause: Error): UserError
   const [, line] = /(?:on Line:|in line) (\d+)/.exec(message) ?? [];
   const [, expected, found] = /Expected Number of Columns: (\d+) Found: (\d+)/.exec(message) ?? [];
   const place = line ? `${path}, line ${Number(line) + (layout.titleLines ?? 0)}` : path;
-  let why = message.split('\n')[0]!.replace(/ in file "[^"]*",?/, '');
+  let why = 'expected rows of the same form as its first ones. If the file is damaged, copy it again';
   if (expected)
     why = `expected ${expected} fields, received ${Number(found) > Number(expected) ? 'more' : found}`;
   else if (/unterminated quote/i.test(message)) why = 'a quote is not closed, or text follows it';
   else if (/Malformed JSON/.test(message)) why = 'expected one JSON object on each line';
+  else if (/maximum.line.size|maximum_object_size/i.test(message)) why = 'expected a line of at most 4 MB';
+  else if (/JSON transform error/.test(message))
+    why = 'expected an object with values like those of the first rows';
+  else if (/Out of Memory|No space left/i.test(message))
+    why = 'there is too little memory or disk space to read it';
   const [, original] = /^Original Line: (.*)$/m.exec(message) ?? [];
   return new UserError(`${place}: ${why}${original ? `: ${JSON.stringify(original.slice(0, 120))}` : ''}`, {
     cause,

@@ -1,8 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs';
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { basename, dirname, join, relative, sep } from 'node:path';
 import { UserError } from '../../common/errors.js';
+import { scratchFolder } from '../../common/files.js';
 import { groupBy } from '../../common/group.js';
 import { openDuck, runSql } from '../../dataset/duck.js';
 import { PACKAGE_FILE } from '../../dataset/files.js';
@@ -14,6 +13,8 @@ import { type LogOptions, parseLogOptions, type Told } from './options.js';
 import { plainFileOf } from './plain-file.js';
 import { type LogFile, recognise } from './recognise.js';
 import { sourceSql } from './source-sql.js';
+import { splitLog } from './split.js';
+import { surveyed } from './survey.js';
 
 export interface FoundLog {
   file: LogFile;
@@ -65,7 +66,10 @@ function firstThreadOf(path: string): string {
 }
 
 /** Divides logs into runs, and names the runs after their files. */
-export async function runsOfLogs(found: readonly FoundLog[], { oneRun }: LogOptions): Promise<LogLocation[]> {
+export async function runsOfLogs(
+  found: readonly FoundLog[],
+  { oneRun, split }: LogOptions,
+): Promise<LogLocation[]> {
   const distinct = [...new Map(found.map((one) => [one.file.path, one])).values()];
   const groups = groupBy(distinct, ({ file: { path, layout } }) => {
     if (oneRun && !layout.fields.run) return dirname(path);
@@ -88,37 +92,50 @@ export async function runsOfLogs(found: readonly FoundLog[], { oneRun }: LogOpti
   for (const [i, [folder, group]] of [...groups].entries()) {
     const files = group.map(({ file }) => file);
     const name = candidates[i]!.find((one) => counts.get(one)!.length === 1) ?? folder;
-    const runNames = files[0]!.layout.fields.run ? await runNamesIn(files[0]!) : [];
-    if (runNames.length === 0) locations.push({ kind: 'log', folder, name, log: { files } });
+    const hasRunColumn = files[0]!.layout.fields.run !== undefined;
+    const runNames = hasRunColumn ? await runNamesIn(files[0]!) : split ? await splitAll(files, split) : [];
+    if (runNames.length === 0)
+      locations.push({ kind: 'log', folder, name, log: { files, isOneRun: oneRun } });
     for (const runName of runNames)
       locations.push({
         kind: 'log',
         folder,
-        name: `${groups.size > 1 ? `${name}/` : ''}${trueRunName(files[0]!.path, runName)}`,
-        log: { files, runName },
+        name: `${groups.size > 1 || !hasRunColumn ? `${name}/` : ''}${trueRunName(files[0]!.path, runName)}`,
+        log: { files, runName, isOneRun: hasRunColumn },
       });
   }
   return locations;
 }
 
 async function runNamesIn(file: LogFile): Promise<string[]> {
-  const folder = await mkdtemp(join(tmpdir(), 'dqlite-log-'));
-  try {
-    const plain = await plainFileOf(file, join(folder, 'copy'));
-    const { source, fields } = file.layout;
-    using duck = await openDuck({ threads: '2' });
-    const rows = await runSql<{ name: string }>(
-      duck,
-      `SELECT DISTINCT (${fields.run!.sql})::VARCHAR AS name FROM ${sourceSql(source, [plain.plainPath])} ORDER BY 1`,
-    ).catch((cause: Error) => {
-      throw unreadable(plain, cause);
-    });
-    const names = rows.map(({ name }) => name).filter((name) => name?.trim() && name !== fields.run!.label);
-    if (names.length > 0) return names;
-    throw new UserError(`${file.path} has no request with a name in the column ${fields.run!.label}`);
-  } finally {
-    await rm(folder, { recursive: true });
-  }
+  using scratch = await scratchFolder();
+  const plain = await plainFileOf(file, join(scratch.path, 'copy'));
+  const { source, fields } = file.layout;
+  using duck = await openDuck({ threads: '2' });
+  const rows = await runSql<{ name: string }>(
+    duck,
+    `SELECT DISTINCT (${fields.run!.sql})::VARCHAR AS name FROM ${sourceSql(source, [plain.plainPath])} ORDER BY 1`,
+  ).catch((cause: Error) => {
+    throw unreadable(plain, cause);
+  });
+  const names = rows.map(({ name }) => name).filter((name) => name?.trim() && name !== fields.run!.label);
+  if (names.length > 0) return names;
+  throw new UserError(`${file.path} has no request with a name in the column ${fields.run!.label}`);
+}
+
+/** Returns the names of the runs in a file, and gives its layout the field that tells them apart. Empty if it has only one. */
+async function splitAll([file, second]: readonly LogFile[], split: true | number): Promise<string[]> {
+  if (second)
+    throw new UserError(
+      `--split: ${file!.path} and ${second.path} are the threads of one run, which cannot be split`,
+    );
+  using scratch = await scratchFolder();
+  using duck = await openDuck({ threads: '2', temp_directory: join(scratch.path, 'spilled') });
+  const plain = await surveyed(duck, file!, join(scratch.path, 'copy'));
+  const { names, field } = await splitLog(duck, plain, split, join(scratch.path, 'lenient'));
+  if (names.length < 2) return [];
+  file!.layout.fields.run = field;
+  return names;
 }
 
 /**
@@ -140,7 +157,7 @@ export async function logOfCapture(
   return {
     files: files.map((file) => ({
       ...file,
-      layout: { ...file.layout, fields: { ...file.layout.fields, run: undefined } },
+      layout: { ...file.layout, fields: { ...file.layout.fields, run: undefined }, isCaptured: true },
     })),
     startNs,
   };

@@ -19,6 +19,8 @@ export interface Field {
   label: string;
   /** Its value, from the columns of the source. */
   sql: string;
+  /** Whether the user has named its column, with the unit of a time. */
+  isTold?: boolean;
 }
 
 export interface TimeField extends Field {
@@ -26,6 +28,8 @@ export interface TimeField extends Field {
   unit: Unit | 'iso';
   /** Whether the numbers are so large, as in Unix time, that a double only holds their microseconds. */
   isLarge?: boolean;
+  /** Whether the dates of an `iso` field are left out, as in `09:00:00.007`. */
+  isTimeOfDay?: boolean;
 }
 
 export const TIME_ROLES = ['due', 'start', 'end', 'latency'] as const;
@@ -52,13 +56,33 @@ export interface Layout {
   lagNs?: string;
   /** The lines above the header, such as a title. */
   titleLines?: number;
+  /** Undefined while no number has shown which mark the file has for decimals. */
   hasDecimalComma?: boolean;
   hasNamedClients?: boolean;
-  /** The offset from UTC of the file's dates, such as `+01:00`, or `none` if they have no zone. */
+  /** The zone of the file's dates, as in `Clock`. */
   zone?: string;
-  /** An aggregate over all rows of the file that makes it unusable. */
-  refusedIf?: { sql: string; why: string };
+  /** What turns the dates of the file into times that go on evenly. */
+  shifts?: readonly Shift[];
+  /** Tells a whole last line from one that is cut off, where its number of fields does not. */
+  wholeLine?: RegExp;
+  /** Turns a text that DuckDB cannot read into rows of `source`, each on the line that it had. */
+  convert?(chunks: AsyncIterable<string>): AsyncIterable<string>;
+  /** Returns what only all rows of the file can tell, with further notes. @throws UserError if that makes the file unusable */
+  survey?(file: WholeFile): Promise<Partial<Layout>>;
+  /** Whether the file is part of a capture. Its run is known, and its load was tried before, so the reading is not doubted. */
+  isCaptured?: boolean;
   notes: string[];
+}
+
+/** From `fromMs` on, by the file's own clock, `byMs` is added to its dates. The first of a list holds from the beginning. */
+export interface Shift {
+  fromMs: number;
+  byMs: number;
+}
+
+export interface WholeFile {
+  /** Runs SQL in which `file` is the table of all rows. Each row of JSON Lines is one object, in the column `json`. */
+  query<R extends object>(sql: string): Promise<R[]>;
 }
 
 /** Why a file is no log of requests. It is an error if the user named the file, and no harm in a folder that has logs. */

@@ -94,11 +94,12 @@ test('an error outweighs a success, a stated reason is kept, and “unknown” s
   const { requests, column } = await readLog(
     context,
     `sent_s,latency_ms,outcome,reason,error
-0,1,ok,,bad checksum
+0,1,ok,,checksum error
 1,1,fail,not-leader,
 2,1,unknown,,connection refused
 3,,unknown,,
 `,
+    { columns: 'error=error' },
   );
   assert.deepEqual(requests, [
     'request unknown 0-1',
@@ -107,5 +108,5 @@ test('an error outweighs a success, a stated reason is kept, and “unknown” s
     'request unknown 3000',
   ]);
   assert.deepEqual(column('reason'), ['error', 'not-leader', 'lost', 'lost']);
-  assert.deepEqual(column('error'), ['bad checksum', 'fail', 'connection refused', 'unknown']);
+  assert.deepEqual(column('error'), ['checksum error', 'fail', 'connection refused', 'unknown']);
 });

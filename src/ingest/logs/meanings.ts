@@ -1,7 +1,21 @@
 import { literal } from '../../dataset/duck.js';
 import type { Values } from './layout.js';
 
-const SUCCESSES = ['ok', '200', 'true', 'success', 'succeeded', 'successful', 'yes', 'pass', 'passed'];
+export const SUCCESSES = [
+  'ok',
+  '200',
+  'true',
+  'success',
+  'succeeded',
+  'successful',
+  'yes',
+  'pass',
+  'passed',
+  'up',
+];
+/** What spreadsheets and databases write for the two truth values. */
+export const TRUE_WORDS = ['1', '1.0', 'true', 't', 'yes', 'y', 'wahr', 'vrai', 'verdadero', 'vero'];
+const FALSE_WORDS = ['0', '0.0', 'false', 'f', 'no', 'n', 'falsch', 'faux', 'falso'];
 const DROPPED = ['dropped', 'skipped'];
 /** Words and HTTP statuses that say that a request had no effect. `failed` and `error` do not say so. */
 const REFUSED =
@@ -9,23 +23,11 @@ const REFUSED =
 const UNCONNECTED =
   'connection refused|econnrefused|no such host|unknownhost|enotfound|connectexception|connect ?timed? ?out|dial[ :]';
 const LOST = 'time[d_ -]*out|deadline|reset|eof|broken pipe|^(unknown|indeterminate|info|0+|408|504)$';
-const OTHER_ERRORS = '^(false|no|ko|nok|[145]\\d\\d(\\D.*)?)$|fail|err|exception|unavailable';
-const NO_ERROR = [
-  '',
-  'none',
-  'null',
-  'nil',
-  '<nil>',
-  'na',
-  'n/a',
-  'nan',
-  '-',
-  'false',
-  'no',
-  '0',
-  '0.0',
-  'ok',
-];
+const OTHER_ERRORS = '^(false|no|ko|nok|down|[145]\\d\\d(\\D.*)?)$|fail|err|exception|unavailable';
+const NOTHING = ['', 'none', 'null', 'nil', '<nil>', 'na', 'n/a', 'nan', '-', 'undefined', '\\n', '[]', '{}'];
+const NO_ERROR = [...NOTHING, ...FALSE_WORDS, 'ok', 'success'];
+const FAILURES = [REFUSED, UNCONNECTED, LOST, OTHER_ERRORS].join('|');
+const GOOD_STATUS = '^(101|[23]\\d\\d)(\\.0| .*)?$';
 
 const READS = ['read', 'get', 'select', 'query', 'scan', 'range', 'head', 'r', 'batch_read'];
 const WRITES = [
@@ -55,18 +57,29 @@ export function isSuccessSql(text: string, { ok, fail }: Values): string {
   if (ok)
     return `CASE WHEN ${text} = ${literal(ok[0]!)} THEN true ELSE ${normalized(text)} IN ${list(ok)} END`;
   return `CASE ${fail ? `WHEN ${normalized(text)} IN ${list(fail)} THEN false` : ''} WHEN ${text} IN ('ok', '200', 'true') THEN true
-    ELSE ${normalized(text)} IN ${list(SUCCESSES)} OR regexp_matches(trim(${text}), '^(101|[23]\\d\\d)(\\.0| .*)?$') END`;
+    ELSE ${normalized(text)} IN ${list(SUCCESSES)} OR regexp_matches(trim(${text}), '${GOOD_STATUS}') END`;
 }
 
 /** SQL for whether an outcome that is no success is known to be none. If the user has named the successes, any other value is none. */
 export function isUnderstoodSql(text: string, { ok, fail = [] }: Values): string {
   if (ok) return `${text} IS NOT NULL`;
-  const pattern = [REFUSED, UNCONNECTED, LOST, OTHER_ERRORS].join('|');
-  return `(${normalized(text)} IN ${list([...DROPPED, ...fail])} OR regexp_matches(${normalized(text)}, ${literal(pattern)}))`;
+  return `(${normalized(text)} IN ${list([...DROPPED, ...fail])} OR regexp_matches(${normalized(text)}, ${literal(FAILURES)}))`;
 }
 
-export function errorTextSql(text: string): string {
-  return `CASE WHEN ${text} IS NULL OR ${text} = '' THEN NULL WHEN ${normalized(text)} NOT IN ${list(NO_ERROR)} THEN ${text} END`;
+export function isUsualSuccess(value: string): boolean {
+  return SUCCESSES.includes(value.trim().toLowerCase()) || new RegExp(GOOD_STATUS).test(value.trim());
+}
+
+/** Whether a value cannot mean success. A sentence is a message of an error, but 0 may be an exit status, unless the successes are named. */
+export function isKnownFailure(value: string, { ok, fail = [] }: Values, isInErrorColumn: boolean): boolean {
+  const text = value.trim().toLowerCase();
+  if ([...DROPPED, ...fail, ...(isInErrorColumn ? ['true', 't'] : [])].includes(text)) return true;
+  return (text !== '0' || ok !== undefined) && (new RegExp(FAILURES).test(text) || /\S+ \S+ \S/.test(text));
+}
+
+/** SQL for the error in a cell, or null if the cell says that there was none, also by one of the words in `more`. */
+export function errorTextSql(text: string, more: readonly string[] = []): string {
+  return `CASE WHEN ${text} IS NULL OR ${text} = '' THEN NULL WHEN ${normalized(text)} NOT IN ${list([...NO_ERROR, ...more])} THEN ${text} END`;
 }
 
 /** SQL for how a request that did not succeed ended: `dropped`, or its reason. An error may have taken effect, unless it says otherwise. */

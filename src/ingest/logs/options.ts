@@ -1,27 +1,36 @@
 import { UserError, unknownName } from '../../common/errors.js';
+import { isTimeZone } from '../time-zone.js';
 import { type Role, TEXT_ROLES, TIME_ROLES, UNIT_NS, type Unit, type Values } from './layout.js';
 
 /** What a user tells about the layout of logs. */
 export interface LogOptions {
   /**
    * Which column holds what, such as `start=ts:ms,latency=dur:us,outcome=status,kind=op`. The roles are due, start, end, latency, outcome,
-   * error, kind, client and run. The units are s, ms, us and ns.
+   * error, kind, client and run. The units are s, ms, us and ns. The columns of a table without a header are 1, 2 and so on, and `none` says
+   * that no column has a role.
    */
   columns?: string;
   /** What the values of the outcome and the kind mean, such as `ok=done+cached,fail=rejected,read=lookup,write=store`. */
   values?: string;
-  /** Whether the logs in a folder are together one run, such as those of a tool that was started again. Default: false. */
+  /** Whether a log is one run despite pauses or repeated rows, and the logs in a folder together too. Default: false. */
   oneRun?: boolean;
+  /** Makes several runs of a log: at each repeated header, and where no request is under way for so many seconds. True is 60 s. */
+  split?: boolean | number;
+  /** The zone of times that have none, such as `Europe/Berlin` or `UTC`. */
+  timeZone?: string;
 }
 
 export type ToldColumns = Partial<Record<Role | 'lag' | 'retries', { name: string; unit?: Unit }>>;
 
-export interface Told {
+export interface Told extends Pick<LogOptions, 'split' | 'timeZone'> {
   columns: ToldColumns;
   values: Values;
 }
 
-export function parseLogOptions({ columns = '', values = '' }: LogOptions): Told {
+export function parseLogOptions({ columns = '', values = '', oneRun, split, timeZone }: LogOptions): Told {
+  if (oneRun && split) throw new UserError('--one-run and --split contradict each other: give one of them');
+  if (timeZone !== undefined && !isTimeZone(timeZone))
+    throw new UserError(`--time-zone: expected a name such as Europe/Berlin or UTC, received "${timeZone}"`);
   const roles = [...TIME_ROLES, ...TEXT_ROLES, 'lag', 'retries'];
   const toldColumns = pairsIn('--columns', columns, roles, 'start=ts:ms').map(([role, text]) => {
     const isTime = (TIME_ROLES as readonly string[]).includes(role);
@@ -36,7 +45,12 @@ export function parseLogOptions({ columns = '', values = '' }: LogOptions): Told
   const toldValues = pairsIn('--values', values, ['ok', 'fail', 'read', 'write'], 'ok=done+cached').map(
     ([meaning, text]) => [meaning, text.split('+').map((value) => value.trim().toLowerCase())],
   );
-  return { columns: Object.fromEntries(toldColumns), values: Object.fromEntries(toldValues) };
+  return {
+    columns: Object.fromEntries(toldColumns),
+    values: Object.fromEntries(toldValues),
+    split,
+    timeZone,
+  };
 }
 
 function pairsIn(option: string, text: string, keys: readonly string[], example: string): [string, string][] {

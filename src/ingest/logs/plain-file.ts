@@ -15,6 +15,8 @@ export interface PlainFile extends LogFile {
   /** The lines that the copy lacks, without one that is cut off. */
   removedLines: number;
   cutLines: number;
+  /** Whether its header stands in it again. Known once its rows are read. */
+  repeatsHeader?: boolean;
   notes: string[];
 }
 
@@ -65,14 +67,15 @@ function isTotals(line: string, { source, tool }: Layout): boolean {
   return TOTALS.test(cellsIn(line, source.separator)[0]?.find(Boolean) ?? '');
 }
 
-/** A tool ends each line, but people's editors do not end the last one. */
-function isWhole(line: string, { source, tool, fields }: Layout): boolean {
+/** People's editors do not end the last line, and a tool that is killed may stop anywhere in it. */
+function isWhole(line: string, { source, fields, wholeLine }: Layout): boolean {
+  if (wholeLine) return wholeLine.test(line);
   if (source.format !== 'csv') return objectIn(line) !== undefined;
   const [cells = []] = cellsIn(line, source.separator);
-  const last = `c${source.width - 1}`;
-  const needsLast = [...TIME_ROLES, 'outcome' as const].some((role) => fields[role]?.sql === last);
+  const last = new RegExp(`\\bc${source.width - 1}\\b`);
+  const needsLast = [...TIME_ROLES, 'outcome' as const].some((role) => last.test(fields[role]?.sql ?? ''));
   const hasOpenQuote = line.split('"').length % 2 === 0;
-  return !tool && cells.length >= source.width && !hasOpenQuote && !(needsLast && cells.at(-1) === '');
+  return cells.length >= source.width && !hasOpenQuote && !(needsLast && cells.at(-1) === '');
 }
 
 function withPlainLines(text: string): string {
@@ -93,16 +96,18 @@ async function decode({ path, isGzip, encoding, layout }: LogFile, copyPath: str
     }
     if (linesToSkip === 0) yield withPlainLines(heldBack);
   }
+  const toRows = (chunks: AsyncIterable<Buffer>) =>
+    layout.convert?.(toPlainText(chunks)) ?? toPlainText(chunks);
   const input = createReadStream(path, { highWaterMark: 1 << 20 });
   try {
     if (isGzip)
       await pipeline(
         input,
         createGunzip({ chunkSize: 1 << 20, finishFlush: constants.Z_FINISH }),
-        toPlainText,
+        toRows,
         createWriteStream(copyPath),
       );
-    else await pipeline(input, toPlainText, createWriteStream(copyPath));
+    else await pipeline(input, toRows, createWriteStream(copyPath));
   } catch (cause) {
     if (!(cause as NodeJS.ErrnoException).code?.startsWith('Z_')) throw cause;
     throw new UserError(

@@ -6,11 +6,13 @@ import { type Duck, withSettings } from '../../dataset/duck.js';
 import type { Row } from '../../dataset/schema.js';
 import type { RequestFacts } from '../complete-run.js';
 import { changedFileError, MAX_SPAN_DAYS, type RunToIngest, sourceRowOf } from '../run.js';
-import { completeLogRun } from './complete.js';
+import { stretchesOf } from './activity.js';
 import { measureFile } from './count-lines.js';
 import { requireGoodRows } from './diagnose.js';
-import { type PlainFile, plainFileOf } from './plain-file.js';
+import { completeWithDoubts } from './doubts.js';
+import type { PlainFile } from './plain-file.js';
 import { type Part, stage } from './stage.js';
+import { surveyed } from './survey.js';
 import { type Totals, totalsOf } from './totals.js';
 import { addAttempts, type StagedRun, writeAttempts } from './write-attempts.js';
 
@@ -39,7 +41,7 @@ export async function readLogs(
     const files = new Map<string, PlainFile>();
     for (const file of runs.flatMap(({ log }) => log!.files))
       if (!files.has(file.path))
-        files.set(file.path, await plainFileOf(file, join(folder, String(files.size))));
+        files.set(file.path, await surveyed(duck, file, join(folder, String(files.size))));
     const parts = runs
       .flatMap((run, runNo) =>
         run.log!.files.map(({ path }) => ({ run, runNo, file: files.get(path)!, runName: run.log!.runName })),
@@ -51,6 +53,9 @@ export async function readLogs(
       duck,
       parts.map(({ runNo }) => runNo),
     );
+    const runNoSql =
+      runs.length === parts.length ? 'part' : `[${parts.map(({ runNo }) => runNo).join(', ')}][part + 1]`;
+    const stretches = await stretchesOf(duck, `SELECT ${runNoSql} AS run, due_ns, latency_ns FROM staged`);
     const stagedRuns: StagedRun[] = [];
     for (const [run, own] of groupBy(parts, (part) => part.run)) {
       const runId = run.row.run_id;
@@ -58,7 +63,14 @@ export async function readLogs(
       if (!total && run.log!.startNs === undefined)
         throw new UserError(`${own[0]!.file.path} has no request: expected a row for each request`);
       if (total) await requireSaneSpan(duck, own, total);
-      const completed = total && completeLogRun(run, total);
+      const { file, runNo, partNo } = own[0]!;
+      const log = {
+        requests: `FROM staged WHERE part BETWEEN ${partNo} AND ${own.at(-1)!.partNo}`,
+        file,
+        stretches: stretches.get(runNo) ?? [],
+        isOneRun: run.log!.isOneRun === true,
+      };
+      const completed = total && (await completeWithDoubts(duck, run, { ...log, totals: total }));
       if (completed) facts.set(runId, completed.facts);
       notes.push(...(completed?.notes ?? []).map((note) => ({ about: runId, note })));
       stagedRuns.push({

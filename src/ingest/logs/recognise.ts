@@ -1,8 +1,10 @@
+import { ISO_TIME } from './dates.js';
 import { type Head, objectIn, readHead } from './head.js';
+import { layoutOfJsonLines } from './json-lines.js';
 import type { Layout, Refusal } from './layout.js';
 import type { Told } from './options.js';
 import { layoutOfTable } from './table.js';
-import { csvTables, jsonTable, parquetTable } from './tables.js';
+import { csvTables, headerlessTable, parquetTable } from './tables.js';
 import { TOOLS } from './tools/index.js';
 import { refusalOf } from './tools/refused.js';
 
@@ -19,8 +21,12 @@ export async function recognise(path: string, told: Told): Promise<LogFile | Ref
   if ('refusal' in layout) return layout;
   const { isGzip, encoding, bytes } = head;
   const needsDecoding =
-    isGzip || encoding !== 'utf-8' || bytes[0] === 0xef || /\r[^\n]/.test(bytes.toString('latin1'));
-  return { path, isGzip, encoding, layout, needsDecoding };
+    layout.convert !== undefined ||
+    isGzip ||
+    encoding !== 'utf-8' ||
+    bytes[0] === 0xef ||
+    /\r[^\n]/.test(bytes.toString('latin1'));
+  return { path, isGzip, encoding, layout: { ...layout, zone: layout.zone ?? told.timeZone }, needsDecoding };
 }
 
 async function layoutOf(head: Head, told: Told): Promise<Layout | Refusal> {
@@ -32,17 +38,21 @@ async function layoutOf(head: Head, told: Told): Promise<Layout | Refusal> {
   }
   const firstLine = head.lines.find((line) => line.trim());
   if (firstLine === undefined) return { refusal: 'is empty: expected a row for each request' };
-  for (const tool of TOOLS) {
-    const layout = tool(head, told);
+  for (const read of TOOLS.flatMap(({ readers }) => readers)) {
+    const layout = read(head, told);
     if (!layout) continue;
-    const hasFixedColumns = 'tool' in layout && layout.tool !== 'JMeter';
+    const hasFixedColumns = 'tool' in layout && layout.tool && layout.tool !== 'JMeter';
     if (hasFixedColumns && Object.keys(told.columns).some((role) => role !== 'lag' && role !== 'retries'))
       layout.notes.push(`the columns of ${layout.tool} are known, so --columns is not used for it`);
     return layout;
   }
   const refusal = refusalOf(head);
   if (refusal) return refusal;
-  if (objectIn(firstLine)) return layoutOfTable(jsonTable(head, told), told);
+  if (objectIn(firstLine)) return layoutOfJsonLines(head, told);
+  const names = Object.values(told.columns).flatMap(({ name }) => (name === 'none' ? [] : name));
+  const headerless = headerlessTable(head);
+  if (headerless && names.length > 0 && names.every((name) => /^\d+$/.test(name)))
+    return layoutOfTable(headerless, told);
   let widest: (Refusal & { width: number }) | undefined;
   for (const table of csvTables(head)) {
     const layout = layoutOfTable(table, told);
@@ -50,10 +60,15 @@ async function layoutOf(head: Head, told: Told): Promise<Layout | Refusal> {
     const width = table.columns.filter(({ name }) => name).length;
     if (width > (widest?.width ?? 0)) widest = { ...layout, width };
   }
+  if (
+    headerless?.columns.some(({ examples: [first = ''] }) => /^[\d.,]+$/.test(first) || ISO_TIME.test(first))
+  )
+    return {
+      refusal: `has no header: its first line is ${JSON.stringify(firstLine.slice(0, 80))}. Name its columns by their numbers, like this: --columns start=1:s,latency=2:ms,outcome=3`,
+    };
   return (
     widest ?? {
-      refusal:
-        'is no log of requests: expected a table whose first line names its columns, such as sent_s,latency_ms, or the log of pgbench, k6, vegeta, hey, YCSB, go-ycsb or JMeter',
+      refusal: `is no log of requests: expected a table whose first line names its columns, such as sent_s,latency_ms, or the log of one of these: ${TOOLS.map(({ name }) => name).join(', ')}`,
     }
   );
 }

@@ -2,6 +2,7 @@ import { literal } from '../../dataset/duck.js';
 import { ATTEMPT_REASONS } from '../../vocabulary/attempts.js';
 import { type Field, type Layout, TIME_ROLES, type TimeField, UNIT_NS } from './layout.js';
 import { endingSql, errorTextSql, isSuccessSql, isUnderstoodSql, opSql } from './meanings.js';
+import { shellWord } from './shell-word.js';
 import { sourceSql } from './source-sql.js';
 
 /** How a request can end, as its outcome and its reason. */
@@ -42,23 +43,31 @@ export function rowsSql(layout: Layout, paths: readonly string[], way: 'strict' 
   if (isStrict && fields.client && !layout.hasNamedClients) types[fields.client.sql] = 'UINTEGER';
   const from = sourceSql(source, paths, types, layout.hasDecimalComma);
   const text = (field?: Field) => `(${field?.sql ?? 'NULL'})::VARCHAR`;
-  const [outcome, error] = [text(fields.outcome), errorTextSql(text(fields.error))];
+  const [outcome, error] = [
+    text(fields.outcome),
+    errorTextSql(text(fields.error), fields.outcome ? [] : values.ok),
+  ];
   const ns = times.map(
-    (field) => `${isStrict ? strictNs(field, layout) : lenientNs(field, layout)} AS ${field.role}_at`,
+    (field) =>
+      `${shifted(isStrict ? strictNs(field, layout) : lenientNs(field, layout), field, layout)} AS ${field.role}_at`,
   );
   const client = layout.hasNamedClients
     ? `if(${text(fields.client)} IS NULL, NULL, hash(${text(fields.client)}) >> 33)::INTEGER`
     : `${isStrict ? 'CAST' : 'TRY_CAST'}(${fields.client?.sql ?? 'NULL'} AS UINTEGER)::INTEGER`;
   const first = fields.due ? 'due_at' : fields.start && 'start_at';
   const usesLatency = fields.latency && !(fields.due && fields.end);
+  // a request without an answer may have -1 for its latency, or 0 for its end
+  const latency = usesLatency
+    ? 'if(latency_at < 0 AND row_ending > 1, NULL, latency_at)'
+    : fields.end && `if(end_at <= 0 AND end_at < ${first} AND row_ending > 1, NULL, end_at - ${first})`;
   const lag = fields.due && fields.start ? 'start_at - due_at' : (layout.lagNs ?? '0');
   const reasons = ENDINGS.map(([name, reason]) => literal(reason ?? name)).join(', ');
   const ending = `list_position([${reasons}], ${endingSql(outcome, 'error_text', values)})`;
   const toldReason = `CASE ${outcome} || ' ' || ${text(fields.reason)} ${ENDINGS.map((pair, i) => `WHEN '${pair.join(' ')}' THEN ${i + 1}`).join(' ')} END`;
   return `
-    SELECT *, ${usesLatency ? 'latency_at' : `end_at - ${first}`} AS row_latency_ns, ${first || 'end_at - coalesce(latency_at, 0)'} AS row_due_ns,
+    SELECT *, if(is_success AND error_text IS NULL, 1, ${fields.reason ? `coalesce(${toldReason}, ${ending})` : ending})::UTINYINT AS row_ending,
+      ${latency ?? '0::BIGINT'} AS row_latency_ns, ${first || 'end_at - coalesce(row_latency_ns, 0)'} AS row_due_ns,
       ${lag} AS row_lag_ns, (${fields.kind ? opSql(text(fields.kind), values) : 3})::UTINYINT AS row_op,
-      if(is_success AND error_text IS NULL, 1, ${fields.reason ? `coalesce(${toldReason}, ${ending})` : ending})::UTINYINT AS row_ending,
       if(row_ending <= 2, NULL, coalesce(error_text, ${outcome})) AS row_error
     FROM (
       SELECT *, ${ns.join(', ')}, ${client} AS row_client, ${error} AS error_text,
@@ -67,13 +76,16 @@ export function rowsSql(layout: Layout, paths: readonly string[], way: 'strict' 
       WHERE ${isRequest ?? 'true'} AND ${isStrict ? 'true' : isNoFillerSql(layout)})`;
 }
 
-export function checksOf({ fields, values, hasNamedClients }: Layout, way: 'strict' | 'lenient'): Check[] {
+export function checksOf(layout: Layout, way: 'strict' | 'lenient'): Check[] {
+  const { tool, fields, values, hasNamedClients, isCaptured } = layout;
   const checks: Check[] = [];
   const add = (field: Field | undefined, isBroken: string, expected: string) =>
     field && checks.push({ field, isBroken, expected });
   const isGiven = (field?: Field) => `lower(trim((${field?.sql})::VARCHAR)) NOT IN ${MISSING}`;
   const expectedIn = (field?: TimeField) =>
-    field?.unit === 'iso' ? 'a time such as 2027-01-15T09:00:00.123Z' : `a number of ${field?.unit}`;
+    field?.unit === 'iso'
+      ? `a time such as ${field.isTimeOfDay ? '09:00:00.123' : '2027-01-15T09:00:00.123Z'}`
+      : `a number of ${field?.unit}`;
   if (way === 'lenient') {
     for (const role of TIME_ROLES) {
       const isNumber = `isfinite(TRY_CAST((${fields[role]?.sql})::VARCHAR AS DOUBLE))`;
@@ -83,7 +95,13 @@ export function checksOf({ fields, values, hasNamedClients }: Layout, way: 'stri
           `${role}_at IS NULL AND ${isNumber} AND abs(TRY_CAST(${fields[role]?.sql} AS DOUBLE)) > 1e9`,
           `${expectedIn(fields[role])}, but this is too large for that unit`,
         );
-      add(fields[role], `${role}_at IS NULL AND ${isGiven(fields[role])}`, expectedIn(fields[role]));
+      const neverEnded = `row_ending > 1 AND regexp_matches((${fields[role]?.sql})::VARCHAR, '^ *[-+]?(inf(inity)?|∞|time ?out) *$', 'i')`;
+      const isExcused = role === 'latency' || role === 'end' ? neverEnded : 'false';
+      add(
+        fields[role],
+        `${role}_at IS NULL AND ${isGiven(fields[role])} AND NOT (${isExcused})`,
+        expectedIn(fields[role]),
+      );
     }
     if (!hasNamedClients)
       add(fields.client, `row_client IS NULL AND ${isGiven(fields.client)}`, 'a whole number from 0');
@@ -95,6 +113,18 @@ export function checksOf({ fields, values, hasNamedClients }: Layout, way: 'stri
     fields.outcome,
     `CASE WHEN is_success OR error_text IS NOT NULL THEN false ELSE ${isUnderstoodSql(`(${fields.outcome?.sql})::VARCHAR`, values)} IS NOT TRUE END`,
     'an outcome such as ok, fail, unknown, dropped, true, false or an HTTP status. Name the values that mean success like this: --values ok=VALUE+VALUE',
+  );
+  // an HTTP status may well come before an error, such as a time-out while the body is read
+  if (fields.outcome && fields.error && !fields.error.isTold && !tool && !isCaptured)
+    add(
+      fields.error,
+      `CASE WHEN error_text IS NULL THEN false ELSE is_success AND NOT regexp_matches((${fields.outcome.sql})::VARCHAR, '^ *\\d{3}') END`,
+      `no error, because the column ${fields.outcome.label} says that the request succeeded. If the error decides, add --columns ${shellWord(`error=${fields.error.label.split(' or ')[0]}`)}. If the outcome does, add --columns error=none`,
+    );
+  add(
+    time,
+    'row_due_ns NOT BETWEEN -4e18::BIGINT AND 4.2e18::BIGINT',
+    `${expectedIn(time)} before the year 2100 (is the unit right?)`,
   );
   add(
     latency,
@@ -114,9 +144,21 @@ export function checksOf({ fields, values, hasNamedClients }: Layout, way: 'stri
 
 const numberType = ({ unit }: TimeField) => (unit === 'ns' ? 'BIGINT' : 'DOUBLE');
 
+const withDate = (text: string, { isTimeOfDay }: TimeField) =>
+  isTimeOfDay ? `'1970-01-01 ' || ${text}` : text;
+
+function shifted(ns: string, { unit }: TimeField, { shifts: [first, ...later] = [] }: Layout): string {
+  if (unit !== 'iso' || !first) return ns;
+  const nsOf = (ms: number) => `(${ms}::BIGINT * 1000000)`;
+  const cases = later
+    .toReversed()
+    .map(({ fromMs, byMs }) => `WHEN ${ns} >= ${nsOf(fromMs)} THEN ${nsOf(byMs)}`);
+  return `${ns} + CASE ${cases.join(' ')} ELSE ${nsOf(first.byMs)} END`;
+}
+
 function strictNs(field: TimeField, { hasDecimalComma, source }: Layout): string {
   if (field.unit === 'iso')
-    return `epoch_ns((${field.sql})::${source.format === 'parquet' ? 'VARCHAR::' : ''}TIMESTAMP_NS)`;
+    return `epoch_ns((${withDate(field.sql, field)})::${source.format === 'parquet' ? 'VARCHAR::' : ''}TIMESTAMP_NS)`;
   // DuckDB would take the point in 1.000 for a decimal one
   if (hasDecimalComma && (field.unit === 'ns' || (source.format === 'csv' && source.separator === ',')))
     return `error('decimal comma')::BIGINT`;
@@ -125,7 +167,9 @@ function strictNs(field: TimeField, { hasDecimalComma, source }: Layout): string
 
 function lenientNs(field: TimeField, { hasDecimalComma }: Layout): string {
   const text = `trim((${field.sql})::VARCHAR)`;
-  if (field.unit === 'iso') return `TRY(epoch_ns(replace(${text}, ',', '.')::TIMESTAMP_NS))`;
+  // Go and Ruby write a blank before the offset, and Go the zone's name after it
+  const date = `regexp_replace(replace(${withDate(text, field)}, ',', '.'), ' ([-+]\\d\\d(:?\\d\\d)?)( [A-Z]+)?$', '\\1')`;
+  if (field.unit === 'iso') return `TRY(epoch_ns(${date}::TIMESTAMP_NS))`;
   const [thousands, decimal] = hasDecimalComma ? ['.', ','] : [',', '.'];
   const marks = `[${thousands} ''’\u00a0\u202f]`;
   const digits = `if(regexp_matches(${text}, '^[-+]?\\d{1,3}(${marks}\\d{3})+([${decimal}]\\d*)?$'), regexp_replace(${text}, '${marks}', '', 'g'), ${text})`;
@@ -141,9 +185,15 @@ function scaled(number: string, { unit, isLarge }: TimeField): string {
 }
 
 /** Leaves out rows of empty cells, and the header where it is repeated because files were joined. */
-function isNoFillerSql({ source, fields }: Layout): string {
+function isNoFillerSql(layout: Layout): string {
+  const { source } = layout;
   if (source.format !== 'csv' || !source.hasHeader) return 'true';
   const cells = Array.from({ length: source.width }, (_, i) => `c${i}`);
+  return `trim(concat(${cells.join(', ')})) <> '' AND NOT ${isHeaderSql(layout)}`;
+}
+
+export function isHeaderSql({ source, fields }: Layout): string {
+  if (source.format !== 'csv' || !source.hasHeader) return 'false';
   const { sql, label } = (fields.due ?? fields.start ?? fields.end)!;
-  return `trim(concat(${cells.join(', ')})) <> '' AND trim(${sql}) IS DISTINCT FROM ${literal(label)}`;
+  return `coalesce(starts_with(trim(${sql}, ' \ufeff'), ${literal(label)}), false)`;
 }

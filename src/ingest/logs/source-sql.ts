@@ -1,6 +1,14 @@
 import { escapeGlob, literal } from '../../dataset/duck.js';
 import type { Source } from './layout.js';
 
+const filesSql = (paths: readonly string[]) =>
+  `[${paths.map((path) => literal(escapeGlob(path))).join(', ')}], hive_partitioning = false`;
+
+/** Returns SQL that reads each line of JSON Lines as one value, `json`. */
+export function objectsSql(path: string): string {
+  return `read_ndjson_objects(${filesSql([path])}, compression = 'uncompressed')`;
+}
+
 /** Returns SQL that reads files as one table. `numberTypes` has the columns that are parsed as numbers at once, which is fastest. */
 export function sourceSql(
   source: Source,
@@ -8,7 +16,7 @@ export function sourceSql(
   numberTypes: Readonly<Record<string, string>> = {},
   hasDecimalComma = false,
 ): string {
-  const files = `[${paths.map((path) => literal(escapeGlob(path))).join(', ')}], hive_partitioning = false`;
+  const files = filesSql(paths);
   if (source.format === 'parquet') return `read_parquet(${files})`;
   const types =
     source.format === 'json'

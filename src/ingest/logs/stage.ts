@@ -1,9 +1,9 @@
-import { UserError } from '../../common/errors.js';
-import { type Duck, literal, runSql } from '../../dataset/duck.js';
+import { type Duck, literal } from '../../dataset/duck.js';
 import { requireGoodRows, unreadable } from './diagnose.js';
-import { type PlainFile, plainFileOf } from './plain-file.js';
+import { isPointInDoubt } from './formats.js';
+import type { PlainFile } from './plain-file.js';
 import { checksOf, rowsSql } from './rows-sql.js';
-import { sourceSql } from './source-sql.js';
+import { lenientCopyOf } from './survey.js';
 
 /** A file, or the rows of one of the runs in it. Its position in the list of all parts is `part` in the table `staged`. */
 export interface Part {
@@ -38,46 +38,27 @@ export async function stage(
          )})`,
     );
   };
-  for (const { file } of parts) await requireUsable(duck, file);
+  const tryStrict = async (files: readonly PlainFile[], partSql: string) =>
+    !isPointInDoubt(files[0]!.layout) &&
+    insert(files, partSql, 'strict').then(
+      () => true,
+      () => false,
+    );
   for (const { files, first } of batchesOf(parts)) {
     signal?.throwIfAborted();
     const partSql = (offset: number) => partSqlOf(parts, first + offset);
-    if (
-      await insert(files, partSql(0), 'strict').then(
-        () => true,
-        () => false,
-      )
-    )
-      continue;
+    if (await tryStrict(files, partSql(0))) continue;
     for (const [i, file] of files.entries()) {
-      if (
-        files.length > 1 &&
-        (await insert([file], partSql(i), 'strict').then(
-          () => true,
-          () => false,
-        ))
-      )
-        continue;
-      // the copy has one kind of line end, and no bytes that are not UTF-8
-      const copy = await plainFileOf(file, `${folder}/lenient`, true);
+      if (files.length > 1 && (await tryStrict([file], partSql(i)))) continue;
+      const { copy, headerRecords } = await lenientCopyOf(duck, file, `${folder}/lenient`);
+      file.layout = copy.layout;
+      file.repeatsHeader = headerRecords.length > 0;
       await insert([copy], partSql(i), 'lenient').catch(async (cause: Error) => {
         await requireGoodRows(duck, copy);
         throw unreadable(copy, cause);
       });
     }
   }
-}
-
-async function requireUsable(duck: Duck, file: PlainFile): Promise<void> {
-  const { refusedIf, source } = file.layout;
-  if (!refusedIf) return;
-  const rows = await runSql(
-    duck,
-    `SELECT 1 FROM ${sourceSql(source, [file.plainPath])} HAVING ${refusedIf.sql}`,
-  ).catch((cause: Error) => {
-    throw unreadable(file, cause);
-  });
-  if (rows.length > 0) throw new UserError(`${file.path} ${refusedIf.why}`);
 }
 
 function partSqlOf(parts: readonly Part[], first: number): string {

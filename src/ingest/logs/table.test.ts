@@ -231,7 +231,6 @@ const REFUSED: [string | Buffer, RegExp][] = [
   [gzipSync(TABLE).subarray(0, -4), /cannot be unpacked/],
   ['sent_s;latency_ms\n1;1.250\n', /1\.250 .*thousands/],
   ['due_s,latency_ms\n0,-1\n', /line 2, column latency_ms: .*0 or more/],
-  [`sent_s,latency_ms,client\n${'0,1,7\n'.repeat(300)}0,1,ann\n`, /line 302, column client: .*"ann"/],
   ['host,cpu\na,1\n', /no table of requests.*host, cpu/],
 ];
 

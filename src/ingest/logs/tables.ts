@@ -2,7 +2,6 @@ import { parse } from 'csv-parse/sync';
 import { openDuck, runSql } from '../../dataset/duck.js';
 import { type Head, objectIn } from './head.js';
 import { quoteName } from './layout.js';
-import type { Told } from './options.js';
 import { sourceSql } from './source-sql.js';
 import type { Table } from './table.js';
 
@@ -42,10 +41,39 @@ export function cellsIn(text: string, separator: string): string[][] {
   return rows.map((row) => row.map((cell) => cell.trim().replace(/^"(.*)"$/, '$1')));
 }
 
-export function jsonTable({ path, lines }: Head, told: Told): Table {
-  const rows = lines.slice(0, EXAMPLE_ROWS).map((line) => objectIn(line) ?? {});
-  // programs often write an error only where there is one, so the first rows may lack it
-  const keys = [...rows.flatMap(Object.keys), told.columns.error?.name ?? 'error'];
+/** Reads a text whose first line is a row. Without `names`, its columns are called 1, 2 and so on. */
+export function headerlessTable({ path, lines }: Head, names: readonly string[] = []): Table | undefined {
+  const filled = lines.filter((line) => line.trim()).slice(0, EXAMPLE_ROWS);
+  // a comma comes last but for blanks, because it may be a decimal one
+  const separator =
+    ['\t', ';', '|', ',', ' '].find((one) =>
+      filled.slice(0, 3).every((line) =>
+        line
+          .replace(/"[^"]*("|$)/g, '')
+          .trim()
+          .includes(one),
+      ),
+    ) ?? (filled[0]!.includes(',') ? ',' : undefined);
+  if (!separator) return undefined;
+  const rows = cellsIn(filled.join('\n'), separator);
+  const [first = []] = rows;
+  return {
+    path,
+    titleLines: 0,
+    source: { format: 'csv', separator, quote: '"', width: first.length, hasHeader: false },
+    columns: first.map((_, i) => ({
+      name: names[i] ?? String(i + 1),
+      sql: `c${i}`,
+      examples: examplesOf(rows.map((row) => row[i])),
+    })),
+  };
+}
+
+/** `more` are lines from further down in the file. */
+export function jsonTable({ path, lines }: Head, more: readonly string[] = []): Table {
+  const rows = [...lines.slice(0, EXAMPLE_ROWS), ...more].map((line) => objectIn(line) ?? {});
+  const keys = [...new Set(rows.flatMap(Object.keys))];
+  // DuckDB cannot have two columns whose names differ only in their case
   const names = keys.filter(
     (key, i) => key && keys.findIndex((one) => one.toLowerCase() === key.toLowerCase()) === i,
   );

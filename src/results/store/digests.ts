@@ -7,14 +7,16 @@ import { readRequestArrays } from '../../dataset/request-arrays.js';
 import { runId } from '../../dataset/schema.js';
 import type { Digest, RunRequests } from '../core/digest.js';
 import { LEADER_CHANGES_SQL } from '../core/leaders.js';
+import { EACH_FAULT } from '../disruption/each-fault.js';
 import { RESULT_TABLES } from './tables.js';
 
 const DIGESTS: readonly Digest<object>[] = [...new Set(RESULT_TABLES.flatMap(({ digests = [] }) => digests))];
 
 /** Declares the tables that the SQL of results reads in place of the requests. */
 export function declareDigests(catalog: Catalog): void {
-  const createAll = untilSuccess(() => createDigests(catalog));
+  const createAll = untilSuccess(() => createDigests(catalog, DIGESTS));
   for (const { name } of DIGESTS) catalog.declareHelper(name, createAll);
+  catalog.declareHelper(EACH_FAULT.name, () => createDigests(catalog, [EACH_FAULT]));
   catalog.declareHelper('digest_writes', createWriteCounts);
   catalog.declareHelper('digest_leaders', (earlier) =>
     earlier.query(`CREATE TABLE digest_leaders AS ${LEADER_CHANGES_SQL}`),
@@ -28,10 +30,10 @@ const RUN_FACTS_SQL = `
     (fault_ns - start_ns)::DOUBLE AS "faultNs", (lift_ns - start_ns)::DOUBLE AS "liftNs"
   FROM runs JOIN load_times USING (run_id)`;
 
-async function createDigests(catalog: Catalog): Promise<void> {
+async function createDigests(catalog: Catalog, digests: readonly Digest<object>[]): Promise<void> {
   const { duck } = catalog;
   const tables = [];
-  for (const digest of DIGESTS) {
+  for (const digest of digests) {
     const columns = [runId, ...digest.columns];
     await createTable(duck, { columns }, digest.name);
     const inputs = digest.inputs ? await catalog.query<{ run_id: string }>(digest.inputs) : [];

@@ -3,6 +3,7 @@ import { failoverTables } from '../../answers/failover/table.js';
 import { FINDINGS_TABLES } from '../../answers/tables/index.js';
 import { packagePath } from '../../common/paths.js';
 import { withDataset } from '../../compat/open.js';
+import { TOOLS } from '../../ingest/logs/tools/index.js';
 import { type PageUpdate, pageFromData } from '../../pages/readme/dataset-page.js';
 import { fillMarkers, markdownTable } from '../../pages/readme/markdown.js';
 import { typedName } from '../../vocabulary/fault-labels.js';
@@ -16,6 +17,7 @@ export async function pagesFromData(): Promise<PageUpdate[]> {
   const pages = [
     await fillTables('docs/scenarios.md', { kinds: faultKindsTable() }),
     await fillTables('docs/stacks.md', { sample: await sampleOfFailover() }),
+    await fillTables('docs/measurements.md', { tools: toolsTable() }),
     await fillTables('docs/dqlite.md', { waits: await waitsTable() }),
     await fillTables('docs/comparison.md', await comparisonTables()),
     await fillTables('docs/reference/tables.md', { explanations: explanations() }),
@@ -45,6 +47,11 @@ function faultKindsTable(): string {
       'what happens': FAULTS[kind].about,
     })),
   );
+}
+
+function toolsTable(): string {
+  const rows = TOOLS.map(({ name, runWith, mind }) => `| ${name} | ${runWith} | ${mind} |`);
+  return ['| tool | run it with | mind |', '| --- | --- | --- |', ...rows].join('\n');
 }
 
 function explanations(): string {

@@ -1,8 +1,8 @@
-import { csvSource, type Tool } from './tool.js';
+import { csvSource, type Reader, type Tool } from './tool.js';
 
 const HEADER = 'response-time,DNS+dialup,DNS,Request-write,Response-delay,Response-read,status-code,offset';
 
-export const hey: Tool = ({ lines: [header] }, { values }) => {
+const readCsv: Reader = ({ lines: [header] }, { values }) => {
   if (header !== HEADER) return undefined;
   return {
     tool: 'hey',
@@ -13,8 +13,16 @@ export const hey: Tool = ({ lines: [header] }, { values }) => {
       outcome: { label: 'status-code', sql: 'c6' },
     },
     values,
+    wholeLine: /^([^,]*,){7}\d+\.\d{4}$/,
     notes: [
       'hey writes no row for a request without an answer, nor after the first million, so failures may be missing',
     ],
   };
+};
+
+export const hey: Tool = {
+  name: 'hey',
+  runWith: '`-o csv`',
+  mind: 'A request without an answer has no row',
+  readers: [readCsv],
 };

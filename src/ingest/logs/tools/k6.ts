@@ -1,19 +1,17 @@
+import { zoneOf } from '../dates.js';
 import { objectIn } from '../head.js';
-import type { Layout, TimeField, Unit } from '../layout.js';
+import type { Layout, TimeField } from '../layout.js';
 import type { Told } from '../options.js';
-import { zoneOf } from '../table.js';
-import { csvSource, type Tool } from './tool.js';
+import { csvSource, type Reader, type Tool, unitOfUnixTime } from './tool.js';
 
 const TAGS = ['expected_response', 'status', 'error', 'method'] as const;
 
-/** K6_CSV_TIME_FORMAT chooses among these, and the file does not name the choice. All are Unix time, so the digits tell. */
-const UNIT_OF_DIGITS: Readonly<Record<number, Unit>> = { 10: 's', 13: 'ms', 16: 'us', 19: 'ns' };
-
-export const k6Csv: Tool = ({ lines: [header, first = ''] }, told) => {
+const readCsv: Reader = ({ lines: [header, first = ''] }, told) => {
   if (!header!.startsWith('metric_name,timestamp,metric_value')) return undefined;
   const names = header!.split(',');
   const time = first.split(',')[1] ?? '';
-  const unit = (/^\d+$/.test(time) && UNIT_OF_DIGITS[time.length]) || 'iso';
+  // K6_CSV_TIME_FORMAT chooses the unit, and the file does not name the choice
+  const unit = unitOfUnixTime(time) ?? 'iso';
   const tag = (name: string) => (names.includes(name) ? `c${names.indexOf(name)}` : 'NULL::VARCHAR');
   return {
     ...layoutOf('c0', { label: 'timestamp', sql: 'c1', unit, isLarge: true }, 'c2', tag, told),
@@ -22,7 +20,7 @@ export const k6Csv: Tool = ({ lines: [header, first = ''] }, told) => {
   };
 };
 
-export const k6Json: Tool = ({ lines }, told) => {
+const readJson: Reader = ({ lines }, told) => {
   const { type, metric, data } = objectIn(lines[0]!) ?? {};
   if ((type !== 'Metric' && type !== 'Point') || !metric || !data) return undefined;
   const tags = TAGS.map((name) => `${name} VARCHAR`).join(', ');
@@ -74,3 +72,10 @@ function layoutOf(
     notes: [],
   };
 }
+
+export const k6: Tool = {
+  name: 'k6',
+  runWith: '`--out json=FILE` or `--out csv=FILE`',
+  mind: 'The CSV has whole seconds, unless `K6_CSV_TIME_FORMAT=unix_micro`. Only HTTP requests are read, without their time to connect',
+  readers: [readCsv, readJson],
+};

@@ -1,4 +1,4 @@
-import type { Tool } from './tool.js';
+import type { Reader, Tool } from './tool.js';
 
 /** Client, transaction, latency in µs or a word, script, the end in s and µs; then the lag with --rate, and the retries with --max-tries. */
 const LINE = /^\d{1,6} \d+ (\d+|skipped|failed|serialization|deadlock) \d+ \d{9,10} \d{1,6}( -?\d+){0,2}$/;
@@ -6,7 +6,7 @@ const LINE = /^\d{1,6} \d+ (\d+|skipped|failed|serialization|deadlock) \d+ \d{9,
 /** Waking up for a transaction takes more µs than this, and few transactions are tried again so often. */
 const MIN_USUAL_LAG_US = 10;
 
-export const pgbench: Tool = ({ lines }, told) => {
+const readLog: Reader = ({ lines }, told) => {
   if (!LINE.test(lines[0]!)) return undefined;
   const rows = lines.map((line) => line.split(' '));
   const width = rows[0]!.length;
@@ -30,7 +30,7 @@ export const pgbench: Tool = ({ lines }, told) => {
     fields: {
       end: {
         label: 'time_epoch',
-        sql: 'TRY_CAST(c4 AS BIGINT) * 1000000 + TRY_CAST(c5 AS BIGINT)',
+        sql: 'TRY(c4::BIGINT * 1000000 + c5::BIGINT)',
         unit: 'us',
         isLarge: true,
       },
@@ -43,7 +43,7 @@ export const pgbench: Tool = ({ lines }, told) => {
       client: { label: 'client_id', sql: 'c0' },
       ...((told.values.read ?? told.values.write) && { kind: { label: 'script_no', sql: 'c3' } }),
     },
-    lagNs: hasLag ? 'TRY_CAST(c6 AS BIGINT) * 1000' : undefined,
+    lagNs: hasLag ? 'TRY(c6::BIGINT * 1000)' : undefined,
     values: { read: told.values.read, write: told.values.write },
     notes:
       width === 7 && !isTold && !hasLag
@@ -52,4 +52,11 @@ export const pgbench: Tool = ({ lines }, told) => {
           ]
         : [],
   };
+};
+
+export const pgbench: Tool = {
+  name: 'pgbench',
+  runWith: '`--log`; with `--rate` it is an open loop',
+  mind: 'The log just stops when the server dies: give `--duration`. The files of its threads are one run. `--values read=0,write=1` names its scripts',
+  readers: [readLog],
 };

@@ -16,7 +16,7 @@ const FILES: [string | Buffer, RegExp][] = [
   ['\x7f\x03\x01\x01\x06Result\x01\x00\x01\x0c\x01\x06Attack\x01\x0c\x00\x01\x03Seq', /gob.*vegeta encode/],
   ['[OVERALL], RunTime(ms), 10\n', /output of YCSB.*measurementtype=raw/],
   ['READ   - Takes(s): 9.9, Count: 40\n', /output of go-ycsb.*measurementtype=raw/],
-  ['<?xml version="1.0"?>\n<testResults version="1.2">\n', /JMeter in XML.*output_format=csv/],
+  [Buffer.from('\0\0\0\0\x063.13.5\0'), /binary log.*Gatling/],
   ['Summary:\n\nResponse time histogram:\n', /summary of hey.*-o csv/],
   ['Running 10s test\n  Thread Stats   Avg      Stdev\n', /wrk/],
   ['Timestamp,User Count,Type,Name\n', /Locust/],

@@ -35,10 +35,9 @@ const KNOWN: readonly (readonly [RegExp, string])[] = [
     `is the default output of go-ycsb, ${ONLY_TOTALS}. Run go-ycsb with -p measurementtype=raw -p measurement.output_file=FILE`,
   ],
   [
-    /<testResults\b/,
-    'is a result of JMeter in XML. Run JMeter with -Jjmeter.save.saveservice.output_format=csv',
+    /^Response time histogram:/m,
+    `is the summary of hey or oha, ${ONLY_TOTALS}. Run hey with -o csv, or oha with --output-format csv`,
   ],
-  [/^Response time histogram:/m, `is the summary of hey, ${ONLY_TOTALS}. Run hey with -o csv`],
   [
     /Detailed Percentile spectrum|^ +Thread Stats +Avg/m,
     `is the output of wrk or wrk2, ${ONLY_TOTALS}. ${OTHER_TOOL}, such as vegeta or k6`,

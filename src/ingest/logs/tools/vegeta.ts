@@ -1,10 +1,10 @@
+import { zoneOf } from '../dates.js';
 import { objectIn } from '../head.js';
-import { zoneOf } from '../table.js';
 import { cellsIn } from '../tables.js';
-import { csvSource, type Tool } from './tool.js';
+import { csvSource, type Reader, type Tool } from './tool.js';
 
 /** Start, status, latency, bytes out, bytes in, error, body, attack, number; newer versions add the method, the URL and the headers. */
-export const vegetaCsv: Tool = ({ lines: [first] }, { values }) => {
+const readCsv: Reader = ({ lines: [first] }, { values }) => {
   if (!/^\d{19},\d{1,3},\d+,\d+,\d+,/.test(first!)) return undefined;
   // the head may end within the body of the first answer
   const width = cellsIn(first!, ',')[0]?.length === 9 ? 9 : 12;
@@ -23,7 +23,7 @@ export const vegetaCsv: Tool = ({ lines: [first] }, { values }) => {
   };
 };
 
-export const vegetaJson: Tool = ({ lines: [first] }, { values }) => {
+const readJson: Reader = ({ lines: [first] }, { values }) => {
   const keys = Object.keys(objectIn(first!) ?? {});
   const hasKeys = ['seq', 'code', 'timestamp', 'latency', 'bytes_out'].every((key) => keys.includes(key));
   if (!hasKeys && !/^\{"attack":".*?","seq":/.test(first!)) return undefined;
@@ -50,4 +50,11 @@ export const vegetaJson: Tool = ({ lines: [first] }, { values }) => {
     zone: zoneOf(/"timestamp": ?"([^"]+)"/.exec(first!)?.[1]),
     notes: [],
   };
+};
+
+export const vegeta: Tool = {
+  name: 'vegeta',
+  runWith: '`vegeta encode --to csv` or `--to json`',
+  mind: 'Its binary output must be converted first',
+  readers: [readCsv, readJson],
 };

@@ -1,0 +1,55 @@
+import { UserError } from '../../common/errors.js';
+import { literal } from '../../dataset/duck.js';
+import { type Layout, TIME_ROLES, type WholeFile } from './layout.js';
+
+const MARKED = String.raw`^[-+]?[\d\s'’]*[.,][\d.,]+([eE][-+]?\d+)?$`;
+/** Such as 1,234, which may be thousands or decimals. */
+const UNCLEAR = String.raw`^[-+]?[1-9]\d{0,2}[.,]\d{3}$`;
+
+/** Whether numbers have a comma for decimals. Undefined if none of them shows that. */
+export function isDecimalComma(numbers: readonly string[]): boolean | undefined {
+  const clear = numbers.find((one) => new RegExp(MARKED).test(one) && !new RegExp(UNCLEAR).test(one));
+  return clear === undefined ? undefined : /^[^,]*,[^.,]*$|^[^,]*\.[^,]*\.[^,]*$/.test(clear);
+}
+
+/** Between semicolons, 1.234 may be thousands. Elsewhere a point is for decimals until a number with a comma comes. */
+export function isPointInDoubt({ tool, source, hasDecimalComma }: Layout): boolean {
+  return !tool && source.format === 'csv' && source.separator === ';' && hasDecimalComma === undefined;
+}
+
+/**
+ * Takes from all rows how a table writes numbers and clients, where its first rows have left that open.
+ * @throws UserError if all numbers with a mark may mean thousands or decimals
+ */
+export async function withFormats(layout: Layout, path: string, file: WholeFile): Promise<Layout> {
+  const { tool, source, fields } = layout;
+  const numbers = TIME_ROLES.flatMap((role) =>
+    fields[role] && fields[role].unit !== 'iso' ? fields[role].sql : [],
+  );
+  if (tool || source.format !== 'csv' || layout.hasDecimalComma !== undefined || numbers.length === 0)
+    return withNamedClients(layout, file);
+  const examples = await file.query<{ text: string }>(
+    `SELECT min(text) AS text FROM (SELECT trim(unnest([${numbers.join(', ')}])) AS text FROM file)
+     WHERE regexp_matches(text, ${literal(MARKED)}) GROUP BY regexp_matches(text, ${literal(UNCLEAR)}), contains(text, ',') ORDER BY 1`,
+  );
+  const texts = examples.map(({ text }) => text);
+  const hasDecimalComma = isDecimalComma(texts);
+  const unclear = texts.find((text) => text.includes(',') || isPointInDoubt(layout));
+  if (hasDecimalComma === undefined && unclear)
+    throw new UserError(
+      `${path}: ${unclear} may mean thousands or decimals: save the numbers without a mark for thousands, or with more or fewer than three decimals`,
+    );
+  return withNamedClients({ ...layout, hasDecimalComma: hasDecimalComma ?? false }, file);
+}
+
+async function withNamedClients(layout: Layout, file: WholeFile): Promise<Layout> {
+  const { tool, source, fields, hasNamedClients } = layout;
+  if (tool || hasNamedClients || !fields.client || source.format === 'parquet') return layout;
+  const { sql, label } = fields.client;
+  const client = source.format === 'json' ? `json ->> ${literal(`/${label}`)}` : sql;
+  const names = await file.query(
+    `SELECT 1 FROM (SELECT trim(${client}) AS client FROM file)
+     WHERE client <> ${literal(label)} AND NOT regexp_matches(lower(client), '^(\\d{1,9}(\\.0)?|na|n/a|nan|null|none|-|)$') LIMIT 1`,
+  );
+  return { ...layout, hasNamedClients: names.length > 0 };
+}

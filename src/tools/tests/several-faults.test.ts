@@ -1,0 +1,100 @@
+import assert from 'node:assert/strict';
+import { test } from 'vitest';
+import { answersOfRuns } from '../../answers/answers-of-runs.js';
+import { judgeLimits } from '../../answers/limits.js';
+import { withDataset } from '../../compat/open.js';
+import { statedTimes } from '../../ingest/stated-time.js';
+import { ingestLogs, readLog } from '../testing/logs.js';
+
+/** A minute at 20 requests a second, on a clock that begins at `zeroS`. Requests fail from 10 to 13 s, and from 40 to 45 s. */
+function logFrom(zeroS) {
+  const row = (s) => `${zeroS + s},2,${(s >= 10 && s < 13) || (s >= 40 && s < 45) ? 'fail' : 'ok'}\n`;
+  return `due_s,latency_ms,outcome\n${Array.from({ length: 1200 }, (_, i) => row(i / 20)).join('')}`;
+}
+
+test('each of several faults gets its own answer, and the limit to itself', async (context) => {
+  const folder = await ingestLogs(
+    context,
+    { 'a.csv': logFrom(0) },
+    { fault: 'crash', injectAt: '10,40', liftAt: '25,55' },
+  );
+  await withDataset(folder, async (data) => {
+    assert.match(
+      await answersOfRuns(data),
+      /Fault 1, at 10 s: down for 3\.0 s\.\n {2}Fault 2, at 40 s: down for 5\.0 s\.\n {2}In all: down for 8\.0 s/,
+    );
+    const events = await data.query(
+      `SELECT fault_no, time_s FROM events WHERE event IN ('fault_injected', 'fault_lifted') ORDER BY time_s`,
+    );
+    assert.deepEqual(events.map(Object.values), [
+      [1, 10],
+      [1, 25],
+      [2, 40],
+      [2, 55],
+    ]);
+    assert.equal((await judgeLimits(data, { maxDisruptionS: 6 })).passed, true);
+    assert.deepEqual((await judgeLimits(data, { maxDisruptionS: 4 })).problems, [
+      'a: fault 2, at 40 s: down for 5.0 s, expected at most 4 s',
+    ]);
+  });
+});
+
+test('an outage that goes on into the next fault is judged as a whole', async (context) => {
+  const folder = await ingestLogs(context, { 'a.csv': logFrom(0) }, { injectAt: [40, 43] });
+  assert.equal((await withDataset(folder, (data) => judgeLimits(data, { maxDisruptionS: 4 }))).passed, false);
+});
+
+test('a comma separates times, unless it can only be a decimal one', () => {
+  const read = (text, place = '--inject-at') =>
+    statedTimes(text, place)
+      .map((one) => one.text)
+      .join(' ');
+  assert.deepEqual(
+    [
+      '10,40',
+      '10, 40',
+      '1.5,40',
+      '10,20,30',
+      '12,5',
+      '10,05',
+      '14:03:10,5',
+      '14:03:10,14:04:10',
+      '1,5;2,5',
+    ].map((text) => read(text)),
+    ['10 40', '10 40', '1.5 40', '10 20 30', '12.5', '10.05', '14:03:10.5', '14:03:10 14:04:10', '1.5 2.5'],
+  );
+  assert.equal(read('10,40', 'mapping.csv, line 2'), '10.40');
+});
+
+test('all times count from the start of the load, unless they only fit the clock of the file, and a note tells which', async (context) => {
+  const timesOf = async (zeroS, injectAt, liftAt) => {
+    const { runs, notes } = await readLog(context, logFrom(zeroS), { injectAt, liftAt });
+    assert.match(
+      notes,
+      new RegExp(`counted from the start of the load, which is at ${zeroS} s on the file’s clock`),
+    );
+    return [runs[0].inject_at_s, runs[0].lift_at_s];
+  };
+  assert.deepEqual(await timesOf(5, 3, 15), [3, 15]);
+  assert.deepEqual(await timesOf(50, 55, 70), [5, 20]);
+});
+
+test('times that contradict each other are refused', async (context) => {
+  for (const [injectAt, liftAt, message] of [
+    ['40;10', undefined, /after the fault before it, at 40, received 10/],
+    ['10,20', '25,30', /after the fault before it, at 25, received 20/],
+    ['10', '20,30', /as many times as there are faults, 1, received 2/],
+  ])
+    await assert.rejects(readLog(context, logFrom(0), { injectAt, liftAt }), message);
+});
+
+test('a time of day is on the clock of the file, or in the zone that is told', async (context) => {
+  const injectedAt = async (first, second, injectAt, timeZone) =>
+    (await readLog(context, `sent,latency_ms\n${first},1\n${second},1\n`, { injectAt, timeZone })).runs[0]
+      .inject_at_s;
+  assert.equal(await injectedAt('23:59:58', '00:00:03', '00:00:01'), 3);
+  assert.equal(
+    await injectedAt('2027-03-28 01:59:58', '2027-03-28 03:00:03', '03:00:01', 'Europe/Berlin'),
+    3,
+  );
+});
