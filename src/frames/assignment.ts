@@ -51,27 +51,21 @@ function assign(target: object, name: string | symbol, value: unknown): boolean 
 /** Makes `frame[name] = value` add a column, whatever the name. It must be called after all other patches. */
 export function interceptAssignments({ DataFrame, NDframe }: Danfo): void {
   // JavaScript looks for a setter along the prototypes, so a proxy at their end sees each new name, and frames need not be proxies
-  const set: ProxyHandler<object>['set'] = (_, name, value, target) => assign(target, name, value);
-  Object.setPrototypeOf(NDframe.prototype, new Proxy({}, { set }));
-  // that search ends earlier at the name of a method or a getter, such as `count` or `size`
-  for (const prototype of [
-    DataFrame.prototype,
-    Object.getPrototypeOf(DataFrame.prototype),
-    NDframe.prototype,
-  ])
-    for (const [name, { value, get }] of Object.entries(Object.getOwnPropertyDescriptors(prototype))) {
-      if (name.startsWith('$') || name === 'constructor') continue;
-      Object.defineProperty(prototype, name, {
-        get: get ?? (() => value),
-        set(this: object, assigned: unknown) {
-          if (get)
-            throw new UserError(
-              `${name} cannot be assigned\n${ADVICE[name] ?? `For a column of this name, use .addColumn('${name}', …)`}`,
-            );
-          assign(this, name, assigned);
-        },
-      });
-    }
+  const atEnd: ProxyHandler<object>['set'] = (_, name, value, target) => assign(target, name, value);
+  Object.setPrototypeOf(NDframe.prototype, new Proxy({}, { set: atEnd }));
+  // that search ends earlier at a method or a getter, such as `count` or `size`, so those of frames move behind a second proxy
+  const prototype = Object.getPrototypeOf(DataFrame.prototype);
+  const { constructor: _, ...members } = Object.getOwnPropertyDescriptors(prototype);
+  const all = { ...Object.getOwnPropertyDescriptors(NDframe.prototype), ...members };
+  const set: ProxyHandler<object>['set'] = (behind, name, value, target) => {
+    if (typeof name !== 'string' || name.startsWith('$')) return Reflect.set(behind, name, value, target);
+    if (!all[name]?.get) return assign(target, name, value);
+    throw new UserError(
+      `${name} cannot be assigned\n${ADVICE[name] ?? `For a column of this name, use .addColumn('${name}', …)`}`,
+    );
+  };
+  for (const name of Object.keys(members)) delete prototype[name];
+  Object.setPrototypeOf(prototype, new Proxy(Object.create(NDframe.prototype, members), { set }));
 }
 
 const ADVICE: Readonly<Record<string, string>> = {
