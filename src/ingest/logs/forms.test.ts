@@ -6,34 +6,39 @@ import { test } from 'vitest';
 import { UserError } from '../../common/errors.js';
 import { withDataset } from '../../compat/open.js';
 import { ingestLogs, readLog } from '../../tools/testing/logs.js';
+import type { IngestOptions } from '../ingest.js';
 
 const [COUNT, STEP_MS, OUTAGE_REQUESTS] = [600, 50, 60];
 /** 10 s before summer time begins in Berlin, and 10 s before it ends. */
 const [SPRING_MS, AUTUMN_MS] = [Date.parse('2027-03-28T00:59:50Z'), Date.parse('2027-10-31T00:59:50Z')];
 
 /** The request at `oddAt` is the only one whose latency has decimals. */
-function loadOf(outageAt, oddAt) {
+function loadOf(outageAt: number, oddAt: number) {
   return Array.from({ length: COUNT }, (_, i) => {
     const isOk = i < outageAt || i >= outageAt + OUTAGE_REQUESTS;
     return { i, ms: i * STEP_MS, isOk, isOdd: i === oddAt, latency: i === oddAt ? 2.125 : 3 + (i % 4) };
   });
 }
 
-const lines = (header, rows, cells, separator = ',') =>
+type Row = ReturnType<typeof loadOf>[number];
+type Cells = (row: Row) => unknown[];
+type Form = Partial<IngestOptions> & { write(rows: Row[]): string; refused?: RegExp };
+
+const lines = (header: string, rows: Row[], cells: Cells, separator = ',') =>
   `${[header, ...rows.map((row) => cells(row).join(separator))].filter(Boolean).join('\n')}\n`;
-const csv = (more, cells) => (rows) =>
+const csv = (more: string, cells: Cells) => (rows: Row[]) =>
   lines(`due_ms,latency_ms,${more}`, rows, (row) => [row.ms, row.latency, ...cells(row)]);
-const words = (column, good, bad) => csv(column, ({ isOk }) => [isOk ? good : bad]);
-const json = (more) => (rows) =>
+const words = (column: string, good: string, bad: string) => csv(column, ({ isOk }) => [isOk ? good : bad]);
+const json = (more: (row: Row) => object) => (rows: Row[]) =>
   lines('', rows, (row) => [JSON.stringify({ due_ms: row.ms, latency_ms: row.latency, ...more(row) })]);
-const dated = (zeroMs, show) => (rows) =>
+const dated = (zeroMs: number, show: (ms: number) => string) => (rows: Row[]) =>
   lines('due,latency_ms,ok', rows, (row) => [show(zeroMs + row.ms), row.latency, row.isOk]);
-const iso = (ms) => new Date(ms).toISOString();
-const inBerlin = (ms) =>
+const iso = (ms: number) => new Date(ms).toISOString();
+const inBerlin = (ms: number) =>
   `${new Date(ms).toLocaleString('sv-SE', { timeZone: 'Europe/Berlin' })}${iso(ms).slice(19, 23)}`;
 const plain = words('outcome', 'ok', 'timeout');
-const later = (rows, ms) => rows.map((row) => ({ ...row, ms: row.ms + ms }));
-const german = (show) => (rows) =>
+const later = (rows: Row[], ms: number) => rows.map((row) => ({ ...row, ms: row.ms + ms }));
+const german = (show: (row: Row) => string) => (rows: Row[]) =>
   lines(
     'due_ms;latency_ms;ok',
     rows,
@@ -42,7 +47,7 @@ const german = (show) => (rows) =>
   );
 
 /** How each form is written, and what is told of it. A form with `refused` must be refused with these words, and every other must be read. */
-const FORMS = {
+const FORMS: Record<string, Form> = {
   plain: { write: plain },
   'no last line end': { write: (rows) => plain(rows).trimEnd() },
   backwards: { write: (rows) => plain(rows.toReversed()) },
@@ -103,7 +108,11 @@ const FORMS = {
   'one client with a name': { write: csv('ok,client', ({ isOk, isOdd }) => [isOk, isOdd ? 'ann' : 7]) },
   'failures without a latency': {
     write: (rows) =>
-      plain(rows.map((row) => (row.isOk ? row : { ...row, latency: ['-1', 'inf', 'NaN', ''][row.i % 4] }))),
+      plain(
+        rows.map((row) =>
+          row.isOk ? row : { ...row, latency: ['-1', 'inf', 'NaN', ''][row.i % 4] as never },
+        ),
+      ),
   },
   'no header': {
     write: (rows) => plain(rows).replace(/.*\n/, ''),
@@ -180,7 +189,7 @@ for (const [seed, [name, { write, refused, ...options }]] of Object.entries(FORM
         const [dueNs, latencies] = [column('dueNs'), column('latencyMs')];
         assert.deepEqual(
           requests.map((text, i) => [
-            Number(dueNs[i] - dueNs[0]) / 1e6,
+            Number(dueNs[i]! - dueNs[0]!) / 1e6,
             text.includes(' ok ') && latencies[i],
           ]),
           load.map(({ ms, isOk, latency }) => [ms, isOk && latency]),

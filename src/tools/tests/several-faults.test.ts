@@ -7,8 +7,8 @@ import { statedTimes } from '../../ingest/stated-time.js';
 import { ingestLogs, readLog } from '../testing/logs.js';
 
 /** A minute at 20 requests a second, on a clock that begins at `zeroS`. Requests fail from 10 to 13 s, and from 40 to 45 s. */
-function logFrom(zeroS) {
-  const row = (s) => `${zeroS + s},2,${(s >= 10 && s < 13) || (s >= 40 && s < 45) ? 'fail' : 'ok'}\n`;
+function logFrom(zeroS: number) {
+  const row = (s: number) => `${zeroS + s},2,${(s >= 10 && s < 13) || (s >= 40 && s < 45) ? 'fail' : 'ok'}\n`;
   return `due_s,latency_ms,outcome\n${Array.from({ length: 1200 }, (_, i) => row(i / 20)).join('')}`;
 }
 
@@ -45,7 +45,7 @@ test('an outage that goes on into the next fault is judged as a whole', async (c
 });
 
 test('a comma separates times, unless it can only be a decimal one', () => {
-  const read = (text, place = '--inject-at') =>
+  const read = (text: string, place = '--inject-at') =>
     statedTimes(text, place)
       .map((one) => one.text)
       .join(' ');
@@ -67,13 +67,13 @@ test('a comma separates times, unless it can only be a decimal one', () => {
 });
 
 test('all times count from the start of the load, unless they only fit the clock of the file, and a note tells which', async (context) => {
-  const timesOf = async (zeroS, injectAt, liftAt) => {
+  const timesOf = async (zeroS: number, injectAt: number, liftAt: number) => {
     const { runs, notes } = await readLog(context, logFrom(zeroS), { injectAt, liftAt });
     assert.match(
       notes,
       new RegExp(`counted from the start of the load, which is at ${zeroS} s on the file’s clock`),
     );
-    return [runs[0].inject_at_s, runs[0].lift_at_s];
+    return [runs[0]!.inject_at_s, runs[0]!.lift_at_s];
   };
   assert.deepEqual(await timesOf(5, 3, 15), [3, 15]);
   assert.deepEqual(await timesOf(50, 55, 70), [5, 20]);
@@ -84,13 +84,13 @@ test('times that contradict each other are refused', async (context) => {
     ['40;10', undefined, /after the fault before it, at 40, received 10/],
     ['10,20', '25,30', /after the fault before it, at 25, received 20/],
     ['10', '20,30', /as many times as there are faults, 1, received 2/],
-  ])
+  ] as const)
     await assert.rejects(readLog(context, logFrom(0), { injectAt, liftAt }), message);
 });
 
 test('a time of day is on the clock of the file, or in the zone that is told', async (context) => {
-  const injectedAt = async (first, second, injectAt, timeZone) =>
-    (await readLog(context, `sent,latency_ms\n${first},1\n${second},1\n`, { injectAt, timeZone })).runs[0]
+  const injectedAt = async (first: string, second: string, injectAt: string, timeZone?: string) =>
+    (await readLog(context, `sent,latency_ms\n${first},1\n${second},1\n`, { injectAt, timeZone })).runs[0]!
       .inject_at_s;
   assert.equal(await injectedAt('23:59:58', '00:00:03', '00:00:01'), 3);
   assert.equal(

@@ -3,8 +3,8 @@ import { test } from 'vitest';
 import { readLog } from '../../../tools/testing/logs.js';
 
 const T = 1_800_000_000_000;
-const text = (...lines) => `${lines.join('\n')}\n`;
-const tabs = (...lines) => text(...lines.map((line) => line.replaceAll('|', '\t')));
+const text = (...lines: string[]) => `${lines.join('\n')}\n`;
+const tabs = (...lines: string[]) => text(...lines.map((line) => line.replaceAll('|', '\t')));
 
 test('BenchBase heads Unix seconds with “microseconds”', async (context) => {
   const { requests, runs } = await readLog(
@@ -15,7 +15,7 @@ test('BenchBase heads Unix seconds with “microseconds”', async (context) => 
       '2,Balance,1800000030.100000,5000,3,1',
     ),
   );
-  assert.deepEqual([requests, runs[0].workers], [['request ok 0-2', 'request ok 30000-30005'], 2]);
+  assert.deepEqual([requests, runs[0]!.workers], [['request ok 0-2', 'request ok 30000-30005'], 2]);
 });
 
 test('oha, with a last line that is whole or cut off', async (context) => {
@@ -66,7 +66,7 @@ test('JMeter’s transactions and sub-results are no further requests, in CSV an
     `${T + 10},3,step-0,503,"A & ""B""",t 1-1,text,false`,
     `${T + 10},3,step,200,"${TRANSACTION}",t 1-1,,false`,
   ];
-  const sample = (ms, t, label, more = 's="true" rc="200" rm="OK"') =>
+  const sample = (ms: number, t: number, label: string, more = 's="true" rc="200" rm="OK"') =>
     `<httpSample t="${t}" ts="${T + ms}" lb="${label}" ${more} tn="t 1-1"`;
   const { requests, column, notes } = await readLog(context, {
     'a.jtl': text(
@@ -89,11 +89,11 @@ test('JMeter’s transactions and sub-results are no further requests, in CSV an
   assert.deepEqual(requests, Array(3).fill(['read ok 0-9', 'request fail 10-13']).flat());
   assert.deepEqual(column('error').filter(Boolean), Array(3).fill('503 A & "B"'));
   assert.match(notes, /left out 2 rows of sub-results, such as GET-0/);
-  await assert.rejects(readLog(context, text(rows[4])), /only the sums of transaction controllers/);
+  await assert.rejects(readLog(context, text(rows[4]!)), /only the sums of transaction controllers/);
 });
 
 test('YCSB’s names that begin with Raw mean the same', async (context) => {
-  const block = (name, us) => [
+  const block = (name: string, us: number) => [
     `${name} latency raw data: op, timestamp(ms), latency(us)`,
     `${name},${T + us / 1000},${us}`,
   ];
