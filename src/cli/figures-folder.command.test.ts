@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { existsSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, lstatSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'vitest';
 import { assertTells } from '../tools/testing/facts.js';
@@ -28,8 +28,9 @@ function drawer(t: TestContext) {
 test('a former name is a link, and one that stands in for a plot without bars is told', async (t) => {
   const { out, draw } = drawer(t);
   assertTells(await draw(5, ...CRASH), 'leader-latency', 'link', 'outage-anatomy');
-  assert.equal(readlinkSync(join(out, 'timeline-pause.pdf')), 'every-request.pdf');
-  assert.equal(readlinkSync(join(out, 'leader-latency.svg')), 'outage-anatomy.svg');
+  const fileOf = (name: string) => lstatSync(join(out, name)).ino;
+  assert.equal(fileOf('timeline-pause.pdf'), fileOf('every-request.pdf'));
+  assert.equal(fileOf('leader-latency.svg'), fileOf('outage-anatomy.svg'));
   assertTells(readFileSync(join(out, 'index.html'), 'utf8'), 'Data:', 'results.csv');
 });
 
@@ -37,7 +38,12 @@ test('figures of earlier data are named, also if only others are drawn', async (
   const { out, draw } = drawer(t);
   assert.doesNotMatch(await draw(5, ...CRASH), /earlier/);
   assert.doesNotMatch(await draw(5, ...CRASH, '--only', 'every-request'), /earlier/);
-  assertTells(await draw(8, ...CRASH, '--only', 'every-request'), 'earlier data', 'outage-anatomy');
+  assertTells(
+    await draw(8, ...CRASH, '--only', 'every-request'),
+    'earlier data',
+    'outage-anatomy',
+    'timeline-pause',
+  );
   assert.match(readFileSync(join(out, 'index.html'), 'utf8'), /earlier data/);
   assertTells(await draw(0), 'earlier data', 'outage-anatomy');
   assert.ok(existsSync(join(out, 'outage-anatomy.pdf')));

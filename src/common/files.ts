@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { rmSync } from 'node:fs';
-import { copyFile, mkdir, readdir, rename, rm, stat, symlink, writeFile } from 'node:fs/promises';
+import { copyFile, link, mkdir, readdir, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { UserError } from './errors.js';
@@ -20,11 +20,15 @@ export async function writeFileWhole(path: string, content: string | Uint8Array)
   }
 }
 
-/** Makes `path` a link to the file `target` in the same folder, or a copy of it where the file system has no links. */
+/**
+ * Makes `path` a hard link to the file `target` in the same folder, or a copy where the file system has no links. Programs that list or pack
+ * a folder's files would miss a symbolic link.
+ */
 export async function linkBeside(path: string, target: string): Promise<void> {
   const temporary = temporaryBeside(path);
   try {
-    await symlink(target, temporary).catch(() => copyFile(join(dirname(path), target), temporary));
+    const file = join(dirname(path), target);
+    await link(file, temporary).catch(() => copyFile(file, temporary));
     await rename(temporary, path);
   } finally {
     await rm(temporary, { force: true });

@@ -1,4 +1,4 @@
-import { lstatSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { linkBeside } from '../../common/files.js';
 import { figures } from '../index.js';
@@ -20,17 +20,20 @@ export async function linkFormerNames(out: string, outcomes: readonly FigureOutc
     await Promise.all(files.map((file) => linkBeside(join(out, former + file.slice(name.length)), file)));
 }
 
-/** Returns the names of the figures in the folder that are not of today's data. A link is as old as its target, and is not named. */
+/** Returns the names of the figures in the folder that are not of today's data. */
 export function outdatedFigures(job: PagesJob, outcomes: readonly FigureOutcome[]): string[] {
-  const hasPicture = (name: string) =>
-    lstatSync(join(job.out, `${name}.svg`), { throwIfNoEntry: false })?.isFile();
+  const hasPicture = (name: string) => existsSync(join(job.out, `${name}.svg`));
   const entries = readEntries(job.out);
   const leftOut = outcomes.flatMap(({ figure, files }) => (files.length === 0 ? fileStem(figure, job) : []));
-  // earlier releases wrote copies under former names
-  const linked = formerNamesOf(outcomes).map(([name]) => name);
-  const copies = figures.flatMap(({ name, drawnAs }) =>
-    drawnAs && job.hasAllFigures && !linked.includes(name) ? name : [],
-  );
   const others = entries.flatMap((entry) => (isOutdated(entry, job) ? entry.name : []));
-  return [...new Set([...leftOut, ...others, ...copies])].filter(hasPicture);
+  const linked = formerNamesOf(outcomes).map(([name]) => name);
+  // former names are only linked again when all figures are drawn
+  const isOld = (name: string) =>
+    job.hasAllFigures
+      ? !linked.includes(name)
+      : others.length > 0 && !outcomes.some(({ figure }) => figure.name === name);
+  const copies = figures.flatMap(({ name, drawnAs }) => (drawnAs && isOld(name) ? name : []));
+  return [...new Set([...leftOut.filter((name) => !linked.includes(name)), ...others, ...copies])].filter(
+    hasPicture,
+  );
 }
