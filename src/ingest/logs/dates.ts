@@ -1,5 +1,5 @@
 import { clockChangeOf, DAY_MS } from '../time-zone.js';
-import type { Layout, Shift } from './layout.js';
+import type { Layout, Shift, Unit } from './layout.js';
 
 export const ISO_TIME = /^\d{4}[-/]\d\d?[-/]\d\d?[T ]\d\d?:\d\d/;
 export const TIME_OF_DAY = /^\d\d?:\d\d:\d\d([.,]\d+)?$/;
@@ -52,4 +52,10 @@ function shiftsToUtc(zone: string, firstMs: number): Shift[] {
     { fromMs: firstMs - EARLIER_MS, ...before },
     { fromMs: atMs + beforeMs, ...after },
   ];
+}
+
+/** The unit of a Unix time, by the digits before its point. */
+export function unitOfUnixTime(time: string): Unit | undefined {
+  const units: Readonly<Record<number, Unit>> = { 10: 's', 13: 'ms', 16: 'us', 19: 'ns' };
+  return units[/^(\d+)(\.\d+)?$/.exec(time)?.[1]?.length ?? 0];
 }

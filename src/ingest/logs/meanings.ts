@@ -29,6 +29,9 @@ const NO_ERROR = [...NOTHING, ...FALSE_WORDS, 'ok', 'success'];
 const FAILURES = [REFUSED, UNCONNECTED, LOST, OTHER_ERRORS].join('|');
 const GOOD_STATUS = '^(101|[23]\\d\\d)(\\.0| .*)?$';
 
+/** What a probe prints of an answer. */
+export const PROBE_STATUS = /^(0|[0-5]\d\d(\.0)?|ok|up|down|fail(ed)?|error|success|true|false|timeout)$/i;
+
 const READS = ['read', 'get', 'select', 'query', 'scan', 'range', 'head', 'r', 'batch_read'];
 const WRITES = [
   'write',

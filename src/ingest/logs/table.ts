@@ -1,6 +1,6 @@
 import { UserError } from '../../common/errors.js';
 import { findColumn, findVagueTime, isSameName, plainName, unitIn } from './column-names.js';
-import { clockOf, ISO_TIME, TIME_OF_DAY } from './dates.js';
+import { clockOf, ISO_TIME, TIME_OF_DAY, unitOfUnixTime } from './dates.js';
 import { isDecimalComma } from './formats.js';
 import {
   type Field,
@@ -14,9 +14,10 @@ import {
   type TimeField,
   type TimeRole,
   UNIT_NS,
+  type Unit,
   type Values,
 } from './layout.js';
-import { errorTextSql, SUCCESSES, TRUE_WORDS } from './meanings.js';
+import { errorTextSql, PROBE_STATUS, SUCCESSES, TRUE_WORDS } from './meanings.js';
 import type { Told } from './options.js';
 import { shellWord } from './shell-word.js';
 
@@ -49,7 +50,9 @@ export function layoutOfTable(table: Table, told: Told): Layout | Refusal {
     return { refusal: `has no column ${chosen}, which --columns names. ${has}` };
   const instants = [chosen.due ?? chosen.start, chosen.end].filter(Boolean).length;
   const vagueTime = table.columns[findVagueTime(names)];
-  const isProbe = told.columns.latency?.name === NO_COLUMN && !chosen.latency;
+  const isProbe =
+    !chosen.latency &&
+    (told.columns.latency?.name === NO_COLUMN || hasOnlyStatuses(table, chosen, vagueTime));
   if (isProbe && instants === 0 && vagueTime) chosen.start = vagueTime;
   if (instants === 0 && chosen.latency && vagueTime) {
     const { name, examples } = vagueTime;
@@ -65,7 +68,12 @@ export function layoutOfTable(table: Table, told: Told): Layout | Refusal {
   if (table.columns.every(({ examples }) => examples.length === 0))
     return { refusal: 'has no request, only a header: expected a row for each request' };
   const fields: Fields = {};
-  for (const role of TIME_ROLES) if (chosen[role]) fields[role] = timeField(table, role, chosen[role], told);
+  for (const role of TIME_ROLES) {
+    const column = chosen[role];
+    // the time of a probe is what `date` prints, so its digits tell the unit
+    const evident = isProbe ? unitOfUnixTime(column?.examples[0] ?? '') : undefined;
+    if (column) fields[role] = timeField(table, role, column, told, evident);
+  }
   for (const role of TEXT_ROLES)
     if (chosen[role])
       fields[role] = { label: chosen[role].name, sql: chosen[role].sql, isTold: role in told.columns };
@@ -126,14 +134,28 @@ function chooseColumns({ columns }: Table, told: Told): Chosen | string {
   return chosen;
 }
 
+/** Whether a table has a time and a status, and no further numbers that may be latencies under an unknown name. */
+function hasOnlyStatuses({ columns }: Table, chosen: Chosen, vagueTime: Column | undefined): boolean {
+  const time = chosen.due ?? chosen.start ?? vagueTime;
+  const others = columns.filter((one) => one !== time && one !== chosen.outcome && one !== chosen.client);
+  const hasNumbers = others.some(({ examples }) => examples.some((value) => /^\d/.test(value)));
+  return !chosen.end && !hasNumbers && PROBE_STATUS.test(chosen.outcome?.examples[0] ?? '');
+}
+
 function firstErrorOf(columns: readonly Column[]): Field {
   const texts = columns.map(({ sql }) => errorTextSql(`(${sql})::VARCHAR`));
   return { label: columns.map(({ name }) => name).join(' or '), sql: `coalesce(${texts.join(', ')})` };
 }
 
-function timeField({ path }: Table, role: TimeRole, { name, sql, examples }: Column, told: Told): TimeField {
+function timeField(
+  { path }: Table,
+  role: TimeRole,
+  { name, sql, examples }: Column,
+  told: Told,
+  evident?: Unit,
+): TimeField {
   const isIso = role !== 'latency' && isDate(examples[0]);
-  const unit = isIso ? 'iso' : (told.columns[role]?.unit ?? unitIn(name));
+  const unit = isIso ? 'iso' : (told.columns[role]?.unit ?? unitIn(name) ?? evident);
   if (!unit) {
     const example = examples[0] === undefined ? '' : `, whose first value is ${examples[0]}`;
     const orDate =

@@ -1,8 +1,8 @@
-import { zoneOf } from '../dates.js';
+import { unitOfUnixTime, zoneOf } from '../dates.js';
 import { objectIn } from '../head.js';
 import type { Layout, TimeField } from '../layout.js';
 import type { Told } from '../options.js';
-import { csvSource, type Reader, type Tool, unitOfUnixTime } from './tool.js';
+import { csvSource, type Reader, type Tool } from './tool.js';
 
 const TAGS = ['expected_response', 'status', 'error', 'method'] as const;
 

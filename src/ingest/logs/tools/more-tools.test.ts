@@ -116,11 +116,14 @@ test('a loop around curl has only a time and a status', async (context) => {
     'd.log': text('23:59:59 - up', '00:00:00 - down'),
     'e.csv': text('timestamp,status', '2027-01-15T09:00:00+01:00,200', '2027-01-15T09:00:01+01:00,000'),
     'f.csv': text('time_s;ok', '0;true', '1;false'),
+    'g.csv': text('My probe', 'status, host, time', '200, a, 1800000000', '000, a, 1800000001'),
   });
-  assert.deepEqual(requests, Array(6).fill(['request ok 0-0', 'request unknown 1000-1000']).flat());
+  assert.deepEqual(requests, Array(7).fill(['request ok 0-0', 'request unknown 1000-1000']).flat());
   assert.deepEqual(new Set(runs.map(({ run_flags }) => run_flags)), new Set(['no_latency']));
   await assert.rejects(readLog(context, text('1800000000 200', 'curl: (7) Failed')), /line 2.*curl: \(7\)/);
-  const wide = await readLog(context, text('time_s,host,status', '0,a,200'), { columns: 'latency=none' });
+  const unnamed = text('time_s,took,status', '0,3,200');
+  await assert.rejects(readLog(context, unnamed), /latency=NAME.*latency=none/);
+  const wide = await readLog(context, unnamed, { columns: 'latency=none' });
   assert.deepEqual(wide.requests, ['request ok 0-0']);
 });
 

@@ -1,30 +1,24 @@
-import { findColumn, findVagueTime, unitIn } from '../column-names.js';
-import { clockOf, TIME_OF_DAY } from '../dates.js';
-import { type Reader, type Tool, unitOfUnixTime, WHOLE_LINES } from './tool.js';
+import { clockOf, TIME_OF_DAY, unitOfUnixTime } from '../dates.js';
+import { PROBE_STATUS } from '../meanings.js';
+import { type Reader, type Tool, WHOLE_LINES } from './tool.js';
 
-const TIME = String.raw`(?:\d{4}-\d\d-\d\d[T ])?\d\d?:\d\d:\d\d(?:[.,]\d+)?(?: ?(?:Z|UTC|[-+]\d\d:?\d\d))?|\d+(?:\.\d+)?`;
+const TIME = String.raw`(?:\d{4}[-/]\d\d[-/]\d\d[T ])?\d\d?:\d\d:\d\d(?:[.,]\d+)?(?: ?(?:Z|UTC|[-+]\d\d:?\d\d))?|\d+(?:\.\d+)?`;
 const BETWEEN = String.raw`["\]]?[ \t,;|:>=-]+"?(?:(?:HTTP|[Ss]tatus)[ :=]+)?`;
 /** A time, and then an HTTP status or a word. */
 const LINE = String.raw`^["\[]?(${TIME})${BETWEEN}(\d{3}|[A-Za-z][A-Za-z _-]*?)"?\s*$`;
-const STATUS = /^([0-5]\d\d|ok|up|down|fail(ed)?|error|success|true|false|timeout)$/i;
 
+/** Reads lines without a header. With one, the log is a plain table. */
 const readLog: Reader = ({ lines }, { columns, values, timeZone }) => {
   if (Object.keys(columns).length > 0) return undefined;
-  const names = lines[0]!.replaceAll('"', '').split(/[\t,;|]| (?!\()/);
-  const isTime = findVagueTime(names) === 0 || findColumn(names, 'start') === 0;
-  const titleLines = Number(names.length === 2 && isTime && findColumn(names, 'outcome') === 1);
-  const [, time, status = ''] = new RegExp(LINE).exec(lines[titleLines] ?? '') ?? [];
-  if (!time || !(STATUS.test(status) || values.ok)) return undefined;
-  const unit = time.includes(':')
-    ? 'iso'
-    : (unitOfUnixTime(time) ?? (titleLines ? unitIn(names[0]!) : undefined));
+  const [, time, status = ''] = new RegExp(LINE).exec(lines[0]!) ?? [];
+  if (!time || !(PROBE_STATUS.test(status) || values.ok)) return undefined;
+  const unit = time.includes(':') ? 'iso' : unitOfUnixTime(time);
   if (!unit) return undefined;
   const part = (group: number) => `nullif(regexp_extract(c0, '${LINE}', ${group}), '')`;
   return {
     tool: 'a probe',
     source: WHOLE_LINES,
-    titleLines,
-    isRequest: `trim(c0) <> ''`,
+    isRequest: `trim(c0, ' ,;\t') <> ''`,
     fields: {
       start: {
         label: 'time',

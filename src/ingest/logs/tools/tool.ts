@@ -1,5 +1,5 @@
 import type { Head } from '../head.js';
-import type { Layout, Refusal, Source, Unit } from '../layout.js';
+import type { Layout, Refusal, Source } from '../layout.js';
 import type { Told } from '../options.js';
 
 /** Returns the layout of a file, or undefined if the file is not from this tool. */
@@ -28,9 +28,3 @@ export const WHOLE_LINES: Source = {
   width: 1,
   hasHeader: false,
 };
-
-/** The unit of a Unix time, by the digits before its point. */
-export function unitOfUnixTime(time: string): Unit | undefined {
-  const units: Readonly<Record<number, Unit>> = { 10: 's', 13: 'ms', 16: 'us', 19: 'ns' };
-  return units[/^(\d+)(\.\d+)?$/.exec(time)?.[1]?.length ?? 0];
-}
