@@ -147,7 +147,7 @@ export async function logOfCapture(
   options: LogOptions,
   startNs: bigint,
 ): Promise<Log> {
-  const told = parseLogOptions(options);
+  const told = { ...parseLogOptions(options), isCaptured: true };
   const all = await Promise.all(paths.map(async (path) => ({ path, ...(await recognise(path, told)) })));
   const files = all.flatMap((one) => ('refusal' in one ? [] : [one]));
   const refused = all.flatMap((one) =>
@@ -157,7 +157,7 @@ export async function logOfCapture(
   return {
     files: files.map((file) => ({
       ...file,
-      layout: { ...file.layout, fields: { ...file.layout.fields, run: undefined }, isCaptured: true },
+      layout: { ...file.layout, fields: { ...file.layout.fields, run: undefined } },
     })),
     startNs,
   };

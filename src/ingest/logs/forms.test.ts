@@ -238,3 +238,10 @@ test('a request that waits, and a probe that seldom asks, make no pause', async 
   assert.doesNotMatch(notes, /under way/);
   assert.match(notes, /read sent_s as the start \(s\), latency_s as the latency \(s\)/);
 });
+
+test('a run without a failure may lack the key that is told for errors, but a typing error in it is found', async (context) => {
+  const write = json(({ isOk }) => (isOk ? {} : { oops: 'timeout' }));
+  const { requests } = await readLog(context, write(loadOf(COUNT, 0)), { columns: 'error=oops' });
+  assert.equal(requests.filter((text) => text.includes(' ok ')).length, COUNT);
+  await assert.rejects(readLog(context, write(loadOf(300, 0)), { columns: 'error=opps' }), /error=oops/);
+});

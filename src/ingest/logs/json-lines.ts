@@ -1,10 +1,10 @@
 import { UserError } from '../../common/errors.js';
-import { findColumn } from './column-names.js';
+import { findColumn, isSameName } from './column-names.js';
 import { type Head, objectIn } from './head.js';
 import type { Layout, Refusal } from './layout.js';
 import type { Told } from './options.js';
 import { shellWord } from './shell-word.js';
-import { layoutOfTable } from './table.js';
+import { layoutOfTable, NO_COLUMN } from './table.js';
 import { jsonTable } from './tables.js';
 
 /** Describes JSON Lines. Programs write some keys only for failures, which the first rows lack, so the survey takes the keys of all rows. */
@@ -22,11 +22,16 @@ export function layoutOfJsonLines(head: Head, told: Told): Layout | Refusal {
         `SELECT first(json)::VARCHAR AS line FROM file WHERE json_type(json) = 'OBJECT' GROUP BY json_keys(json) ORDER BY count(*) DESC, line`,
       );
       const lines = examples.map(({ line }) => line);
-      const layout = layoutOfTable(jsonTable(start, lines), told);
+      const table = jsonTable(start, lines);
+      // a run in which all requests succeeded lacks the key of errors
+      const isErrorAbsent =
+        error && error.name !== NO_COLUMN && !table.columns.some(({ name }) => isSameName(name, error.name));
+      const layout = layoutOfTable(table, isErrorAbsent ? { ...told, columns: { ...early, outcome } } : told);
       if ('refusal' in layout) throw new UserError(`${path} ${layout.refusal}`);
+      if (told.isCaptured) return layout;
       const rows = lines.map((line) => objectIn(line) ?? {});
       requireOneSpelling(path, rows);
-      if (!layout.fields.outcome && !layout.fields.error && !outcome && !error)
+      if (!layout.fields.outcome && !layout.fields.error && !outcome && (!error || isErrorAbsent))
         requireNoMarkOfFailure(path, rows, layout);
       return layout;
     },

@@ -25,6 +25,8 @@ export type ToldColumns = Partial<Record<Role | 'lag' | 'retries', { name: strin
 export interface Told extends Pick<LogOptions, 'split' | 'timeZone'> {
   columns: ToldColumns;
   values: Values;
+  /** As in `Layout`. */
+  isCaptured?: boolean;
 }
 
 export function parseLogOptions({ columns = '', values = '', oneRun, split, timeZone }: LogOptions): Told {

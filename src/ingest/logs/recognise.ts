@@ -3,7 +3,7 @@ import { type Head, objectIn, readHead } from './head.js';
 import { layoutOfJsonLines } from './json-lines.js';
 import type { Layout, Refusal } from './layout.js';
 import type { Told } from './options.js';
-import { layoutOfTable } from './table.js';
+import { layoutOfTable, NO_COLUMN } from './table.js';
 import { csvTables, headerlessTable, parquetTable } from './tables.js';
 import { TOOLS } from './tools/index.js';
 import { refusalOf } from './tools/refused.js';
@@ -26,7 +26,13 @@ export async function recognise(path: string, told: Told): Promise<LogFile | Ref
     encoding !== 'utf-8' ||
     bytes[0] === 0xef ||
     /\r[^\n]/.test(bytes.toString('latin1'));
-  return { path, isGzip, encoding, layout: { ...layout, zone: layout.zone ?? told.timeZone }, needsDecoding };
+  return {
+    path,
+    isGzip,
+    encoding,
+    layout: { ...layout, zone: layout.zone ?? told.timeZone, isCaptured: told.isCaptured },
+    needsDecoding,
+  };
 }
 
 async function layoutOf(head: Head, told: Told): Promise<Layout | Refusal> {
@@ -49,7 +55,7 @@ async function layoutOf(head: Head, told: Told): Promise<Layout | Refusal> {
   const refusal = refusalOf(head);
   if (refusal) return refusal;
   if (objectIn(firstLine)) return layoutOfJsonLines(head, told);
-  const names = Object.values(told.columns).flatMap(({ name }) => (name === 'none' ? [] : name));
+  const names = Object.values(told.columns).flatMap(({ name }) => (name === NO_COLUMN ? [] : name));
   const headerless = headerlessTable(head);
   if (headerless && names.length > 0 && names.every((name) => /^\d+$/.test(name)))
     return layoutOfTable(headerless, told);

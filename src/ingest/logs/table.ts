@@ -30,7 +30,7 @@ export interface Table {
 }
 
 /** What `--columns` takes for a role that no column has. */
-const NO_COLUMN = 'none';
+export const NO_COLUMN = 'none';
 
 const isDate = (value = ''): boolean => ISO_TIME.test(value) || TIME_OF_DAY.test(value);
 
@@ -76,7 +76,11 @@ export function layoutOfTable(table: Table, told: Told): Layout | Refusal {
   }
   for (const role of TEXT_ROLES)
     if (chosen[role])
-      fields[role] = { label: chosen[role].name, sql: chosen[role].sql, isTold: role in told.columns };
+      fields[role] = {
+        label: chosen[role].name,
+        sql: chosen[role].sql,
+        isTold: told.columns[role] !== undefined,
+      };
   const free = table.columns.filter((column) => column.name && !Object.values(chosen).includes(column));
   // a program may have several keys for errors, each in some rows
   const errors = told.columns.error ? [] : free.filter(({ name }) => findColumn([name], 'error') === 0);
