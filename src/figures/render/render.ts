@@ -135,7 +135,7 @@ interface Size {
 
 /** Draws a spec so that the whole picture, with axes and legends, has the requested width. */
 async function fitWidth(spec: Spec, size: Size, config: Config, fonts?: Fonts): Promise<Rendered> {
-  // a first guess, which counts the facets of a plot as one
+  // a first guess, which counts the facets of a plot as one unless it lists them
   let plotsAcross = countPlotsAcross(spec);
   let width = Math.round((size.width * 0.75) / plotsAcross);
   const sized = withWidth(spec, width) as Spec;
@@ -179,7 +179,12 @@ async function fitWidth(spec: Spec, size: Size, config: Config, fonts?: Fonts): 
 }
 
 function countPlotsAcross(spec: object): number {
-  const { hconcat, vconcat } = spec as { hconcat?: object[]; vconcat?: object[] };
+  const { hconcat, vconcat, facet } = spec as {
+    hconcat?: object[];
+    vconcat?: object[];
+    facet?: { column?: { sort?: unknown } };
+  };
+  if (Array.isArray(facet?.column?.sort)) return Math.max(1, facet.column.sort.length);
   if (hconcat) return hconcat.reduce((sum, child) => sum + countPlotsAcross(child), 0);
   return Math.max(1, ...(vconcat ?? []).map(countPlotsAcross));
 }
