@@ -32,16 +32,16 @@ export function candidateOf(run: Row<'runs'>): Candidate {
 }
 
 function faultsOf(run: Row<'runs'>): CandidateFault[] {
-  const { fault, target_role, severity, inject_at_s, lift_at_s } = run;
+  const { fault, target_role, target_node, severity, inject_at_s, lift_at_s } = run;
   if (fault === NO_FAULT) return [];
   // Recovers the scenario's target from the column `target_role`. The column usually holds the target itself, with two exceptions.
   // The target 'all' is stored as 'leader'. The target 'another' (a node that no earlier fault has hit) is stored as 'several'.
   const target = faultDescription(fault)?.hitsAll ? 'all' : target_role.replace('several', 'another');
-  const singleFault = [{ kind: fault, target, severity, inject_at_s, lift_at_s }];
+  const singleFault = [{ kind: fault, target, node: target_node, severity, inject_at_s, lift_at_s }];
   const storedFaults: typeof singleFault = run.faults ? JSON.parse(run.faults) : singleFault;
   return storedFaults.map((one) => ({
     kind: one.kind,
-    target: one.target,
+    target: one.target === 'node' ? one.node! : one.target,
     inject_at: one.inject_at_s ?? 0,
     ...(one.severity === null ? {} : { severity: one.severity }),
     ...(one.lift_at_s === null ? {} : { lift_at: one.lift_at_s }),

@@ -113,6 +113,9 @@ test('a fault is repeated on the nodes that it hit', () => {
   const target = (run: ReturnType<typeof stored>) => candidateOf(run).scenario.faults?.[0]?.target;
   assert.equal(target(stored('power-cut', 'leader')), 'all');
   assert.equal(target(stored('crash', 'several')), 'another');
+  assert.equal(target({ ...stored('pause', 'node'), target_node: 'raft2' }), 'raft2');
+  const faults = JSON.stringify([{ kind: 'crash', target: 'node', node: 'raft3' }]);
+  assert.equal(target({ ...stored('crash', 'several'), faults }), 'raft3');
 });
 
 test('a run with one fault is tried only once without it', async () => {
