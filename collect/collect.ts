@@ -51,7 +51,16 @@ export async function collect(options: CollectOptions): Promise<string> {
   const unlock = lockCampaign(name);
   const progress = createProgressReporter(output().stderr);
   const { hosts, network, tryResults } = options;
-  const runtimeOptions = { hosts, network, builds: campaign.builds, stacks, logFolder: logs, tryResults };
+  const cutsPower = campaign.runs.some(({ faults }) => faults.some(({ kind }) => kind === 'power-cut'));
+  const runtimeOptions = {
+    hosts,
+    network,
+    builds: campaign.builds,
+    stacks,
+    logFolder: logs,
+    tryResults,
+    cutsPower,
+  };
   const runtime = RUNTIME_KINDS[campaign.runtime].open(name, progress.note, runtimeOptions);
   try {
     const summary = await interruptible((signal) => {
@@ -62,14 +71,23 @@ export async function collect(options: CollectOptions): Promise<string> {
           : 'No run has begun yet: to start over, run your command again';
         progress.note(`stopping the cluster. ${advice}`);
       });
-      const { retries, repeatDisturbed, halfWidths } = options;
+      const { retries, repeatDisturbed, halfWidths, jobs } = options;
       const beforeFirstRun = async () => {
         if (hasBegun) return;
         await options.makeRoom?.();
         await writeCampaign(campaign, folder);
         hasBegun = true;
       };
-      const runOptions = { runtime, retries, repeatDisturbed, halfWidths, progress, signal, beforeFirstRun };
+      const runOptions = {
+        runtime,
+        retries,
+        repeatDisturbed,
+        halfWidths,
+        jobs,
+        progress,
+        signal,
+        beforeFirstRun,
+      };
       return runCampaign(campaign, folder, runOptions);
     });
     printSummary(summary);

@@ -1,6 +1,6 @@
 /** What a notebook or another program imports as `dqlite-reliability`. */
 
-export type { Connection, Stack } from '../collect/stacks/stack.js';
+export type { Connection, Operator, Stack } from '../collect/stacks/stack.js';
 export { severityWords, waitWords } from './answers/words.js';
 export { counted } from './common/counted.js';
 export { UserError } from './common/errors.js';

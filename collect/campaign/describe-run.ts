@@ -39,7 +39,7 @@ function describeHits(faults: readonly PlannedFault[], nodes: string | null): st
     const amount = severityWords({ fault: kind, severity, severity_unit: unit });
     const { label, done = `with ${uncapitalize(label)}${amount && ', %s'}` } = FAULTS[kind];
     const isOneNode = same.slice(1).every((one) => one.target === 'same');
-    const name = nodes && !nodes.includes(';') ? ` ${nodes}` : '';
+    const name = nodes && target !== 'all' && !nodes.includes(';') ? ` ${nodes}` : '';
     const who = isOneNode ? `${TARGET_WORDS[target] ?? target}${name}` : counted(same.length, 'node');
     return `${who} ${done.replace('%s', amount)}${isOneNode && same.length > 1 ? ` ${same.length} times` : ''}`;
   });

@@ -8,7 +8,7 @@ import type { CampaignRunOptions } from './run-campaign.js';
 
 export interface CollectOptions
   extends Variation,
-    Pick<CampaignRunOptions, 'halfWidths'>,
+    Pick<CampaignRunOptions, 'halfWidths' | 'jobs'>,
     Pick<RuntimeOptions, 'tryResults'> {
   scenarios: readonly string[];
   /** Adds the scenarios for all faults that this machine can inject. */

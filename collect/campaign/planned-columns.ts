@@ -1,3 +1,4 @@
+import { occasionOf } from '../../src/vocabulary/node-losses.js';
 import { OWN_WORKLOAD } from '../../src/vocabulary/workloads.js';
 import { partName } from '../planning/part.js';
 import type { PlannedRun } from '../planning/planned-run.js';
@@ -10,6 +11,9 @@ export function plannedColumns(planned: PlannedRun, { name, seed, runtime, part 
   const { run_id, scenario, workload, workers, trial, block, position, client } = planned;
   const { address: _, ...settings } = planned.nodeSettings ?? {};
   const { database, label, debian, promises, mayLoseWrites } = systemOf(planned);
+  const occasions = planned.faults.map(({ kind }) => occasionOf(kind));
+  const isLossAllowed =
+    typeof mayLoseWrites === 'boolean' ? mayLoseWrites : occasions.some((one) => mayLoseWrites.includes(one));
   return {
     run_id,
     campaign: name,
@@ -26,7 +30,7 @@ export function plannedColumns(planned: PlannedRun, { name, seed, runtime, part 
     node_settings: Object.keys(settings).length > 0 ? JSON.stringify(settings) : null,
     consistency_expected: client ? (planned.consistency ?? promises) : null,
     // a scenario that expects no consistency does not expect writes to last either
-    may_lose_writes: planned.consistency === 'none' ? null : mayLoseWrites,
+    may_lose_writes: planned.consistency === 'none' ? null : isLossAllowed,
     arrivals: client?.arrivals ?? null,
     client_settings: client ? JSON.stringify(client) : null,
     part: part ? partName(part) : null,

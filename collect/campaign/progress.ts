@@ -10,6 +10,8 @@ export type Progress = ReturnType<typeof createProgressReporter>;
 
 /** The typical time in which a stack starts, gets ready, recovers for its final reads, and is removed. */
 const STACK_OVERHEAD_S = 30;
+/** The typical time until a rolling restart is over. */
+const RESTART_S = 15;
 /** A log only gets the stages of runs that are expected to take so long. */
 const MIN_LONG_RUN_S = 20;
 
@@ -17,7 +19,9 @@ const MIN_LONG_RUN_S = 20;
 export function expectedDurationS(runs: readonly PlannedRun[]): number {
   const reusesNodes = (run: PlannedRun) => isClientWorkload(run.workload) && clusterUseOf(run) === 'shared';
   const overheadS = (run: PlannedRun) => (run.stack ? STACK_OVERHEAD_S : reusesNodes(run) ? 1 : 5);
-  return runs.reduce((sum, run) => sum + run.durationS + overheadS(run), 0);
+  const loadS = ({ durationS, afterFaultS }: PlannedRun) =>
+    afterFaultS ? RESTART_S + afterFaultS : durationS;
+  return runs.reduce((sum, run) => sum + loadS(run) + overheadS(run), 0);
 }
 
 /**
@@ -28,6 +32,8 @@ export function createProgressReporter(stream: Stream) {
   let runs: readonly PlannedRun[] = [];
   let finished = 0;
   let startedAt = 0;
+  /** The runs that have begun together, and are not done yet. */
+  let running = 0;
   /** Sums over the finished runs. `actualS / expectedS` corrects the estimate for the remaining runs. */
   const finishedTime = { expectedS: 0, actualS: 0 };
   let ticker: NodeJS.Timeout | undefined;
@@ -37,7 +43,8 @@ export function createProgressReporter(stream: Stream) {
     stream.write(stream.isTTY ? `\r\x1b[K${text}\n` : `${text}\n`);
   };
   const timeLeft = (elapsedMs: number) => {
-    const pace = finishedTime.expectedS > 0 ? finishedTime.actualS / finishedTime.expectedS : 1;
+    const pace =
+      finishedTime.expectedS > 0 ? finishedTime.actualS / finishedTime.expectedS : 1 / Math.max(running, 1);
     return `${formatDuration(Math.max(0, expectedDurationS(runs.slice(finished)) * pace - elapsedMs / 1000))} left`;
   };
   const counter = () => `[${finished + 1}/${runs.length}]`;
@@ -75,10 +82,12 @@ export function createProgressReporter(stream: Stream) {
     begin(allRuns: readonly PlannedRun[]) {
       runs = allRuns;
     },
-    start(run: PlannedRun, tryNumber: number) {
+    /** @param jobs how many runs begin side by side, with `run` as the first */
+    start(run: PlannedRun, tryNumber: number, jobs = 1) {
       end(); // if the run is being repeated, the ticker of its previous try is still going, because `done` was not called
-      startedAt = Date.now();
-      const label = `${counter()} ${run.run_id}${tryNumber > 1 ? `, try ${tryNumber}` : ''}`;
+      [startedAt, running] = [Date.now(), jobs];
+      const name = jobs > 1 ? `${jobs} runs side by side` : run.run_id;
+      const label = `${counter()} ${name}${tryNumber > 1 ? `, try ${tryNumber}` : ''}`;
       if (stream.isTTY) showStage = startTicker(label);
       else showStage = expectedDurationS([run]) >= MIN_LONG_RUN_S ? stageLogger(label) : () => {};
       showStage(STARTING);
@@ -87,10 +96,12 @@ export function createProgressReporter(stream: Stream) {
     done(run: PlannedRun, findings: Findings) {
       end();
       finishedTime.actualS += (Date.now() - startedAt) / 1000;
+      startedAt = Date.now(); // the other runs of a batch take no more time
       finishedTime.expectedS += expectedDurationS([run]);
       const line = `${counter()} ${describeRun(run, findings)}`;
       finished += 1;
-      note(stream.isTTY || finished === runs.length ? line : `${line} (${timeLeft(0)})`);
+      running -= 1;
+      note(stream.isTTY || finished === runs.length || running > 0 ? line : `${line} (${timeLeft(0)})`);
     },
     skip() {
       finished += 1;

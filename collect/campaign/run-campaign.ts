@@ -9,9 +9,11 @@ import { sealCapture } from '../capture/write.js';
 import { rethrowBugs } from '../environment-error.js';
 import { planForTry, readCapacity, whyUncertain } from '../load/calibration.js';
 import { type Load, requestRateOf } from '../load/config.js';
+import { shareOfCapacity } from '../load/settings.js';
 import { runtimeObstacles } from '../planning/capabilities.js';
 import type { PlannedRun } from '../planning/planned-run.js';
 import { canEndCampaign, type Until } from '../planning/until.js';
+import type { Findings } from '../run/findings.js';
 import { KeptClusters } from '../run/kept-clusters.js';
 import { makeRun, type RunOptions } from '../run/run.js';
 import { losesAddress, type Runtime, type RuntimeProvenance } from '../runtimes/parts/runtime.js';
@@ -19,13 +21,21 @@ import { type Campaign, campaignPaths, needsOf, RESUME_ADVICE } from './campaign
 import { hostFacts } from './host-facts.js';
 import { plannedColumns } from './planned-columns.js';
 import type { Progress } from './progress.js';
+import { machineJobs, sideBySide } from './side-by-side.js';
 
 const MIN_FREE_BYTES = 500e6;
+/** The share of other programs, which on a busy host include the runs beside it, from which a run has to be made alone. */
+const CROWDED_SHARE = 0.4;
 
 export interface CampaignRunOptions {
   runtime: Runtime;
   retries: number;
   repeatDisturbed?: boolean;
+  /**
+   * How many runs of a block may be made side by side. A run that is repeated runs alone. With `auto`, as many as the machine seems to hold;
+   * if it turns out too busy, those runs are repeated, and all later ones run alone. Default: 1.
+   */
+  jobs?: number | 'auto' | undefined;
   progress: Progress;
   signal: AbortSignal;
   run?: RunOptions;
@@ -74,6 +84,28 @@ export async function runCampaign(campaign: Campaign, folder: string, options: C
   let made = 0;
   progress.begin(campaign.runs);
   await using clusters = new KeptClusters(runtime);
+  const tmpFolderOf = ({ run_id }: PlannedRun) => `${join(captures, run_id)}.${process.pid}.tmp`;
+  /** The findings of runs that were made beside an earlier one, and wait for their turn to be stored. */
+  const madeAhead = new Map<PlannedRun, Findings>();
+  let jobs = options.jobs === 'auto' ? machineJobs() : (options.jobs ?? 1);
+  const makeAhead = async (from: number) => {
+    const batch = batchOf(campaign.runs.slice(from, from + jobs), captures, options);
+    if (batch.length < 2) return;
+    await clusters.end();
+    progress.start(batch[0]!, 1, batch.length);
+    const all = await sideBySide(
+      runtime,
+      batch.map((run) => (own, ofBatch) => {
+        const runOptions = {
+          ...options.run,
+          load: loadOf(run, null, campaign.seed),
+          onStage: progress.stage,
+        };
+        return makeRun(run, own, tmpFolderOf(run), signal, { ...runOptions, ...ofBatch });
+      }),
+    );
+    for (const [i, run] of batch.entries()) madeAhead.set(run, all[i]!);
+  };
   for (const [i, planned] of campaign.runs.entries()) {
     const finalFolder = join(captures, planned.run_id);
     const hasCapture = existsSync(finalFolder);
@@ -94,12 +126,15 @@ export async function runCampaign(campaign: Campaign, folder: string, options: C
     const lastTry = Math.max(0, ...earlier.map((name) => Number(name.split('-a').at(-1))));
     for (let tryNumber = lastTry + 1; ; tryNumber++) {
       await requireFreeSpace(folder);
-      progress.start(planned, tryNumber);
-      const tmpFolder = `${finalFolder}.${process.pid}.tmp`;
+      if (tryNumber === 1 && madeAhead.size === 0) await makeAhead(i);
+      const ahead = madeAhead.get(planned);
+      madeAhead.delete(planned);
+      if (!ahead) progress.start(planned, tryNumber);
+      const tmpFolder = tmpFolderOf(planned);
       const run = planForTry(planned, tryNumber);
       const load = loadOf(run, capacity, campaign.seed);
       const runOptions = { ...options.run, load, onStage: progress.stage };
-      const findings = await makeRun(run, clusters, tmpFolder, signal, runOptions);
+      const findings = ahead ?? (await makeRun(run, clusters, tmpFolder, signal, runOptions));
       const uncertainty = run.calibrates && !findings.failure ? whyUncertain(findings, tmpFolder) : undefined;
       const { evidence: _, ...findingColumns } = findings;
       const row: CapturedRun = {
@@ -115,7 +150,13 @@ export async function runCampaign(campaign: Campaign, folder: string, options: C
         repeated: false,
         source: 'measured',
       };
-      const retryReason = uncertainty ?? retryReasonOf(row, options.repeatDisturbed ?? false);
+      const isCrowded =
+        ahead && options.jobs === 'auto' && (ahead.failure || ahead.other_cpu_fraction! > CROWDED_SHARE);
+      if (isCrowded) jobs = 1;
+      const retryReason =
+        uncertainty ??
+        retryReasonOf(row, options.repeatDisturbed ?? false) ??
+        (isCrowded && 'the machine was too busy for runs side by side');
       const isEngineGone = findings.failure === 'engine_failed';
       if (retryReason && tryNumber <= retries) {
         const run_id = `${planned.run_id}-a${tryNumber}`;
@@ -145,6 +186,20 @@ export async function runCampaign(campaign: Campaign, folder: string, options: C
   }
   progress.end();
   return summarizeCampaign(capturedRuns, made);
+}
+
+/** Returns the first of these runs that can be made side by side. A rate in percent needs the result of an earlier run. */
+function batchOf(runs: readonly PlannedRun[], captures: string, { jobs, runtime }: CampaignRunOptions) {
+  const fits = ({ run_id, release, block, calibrates, client, stack }: PlannedRun) =>
+    block === runs[0]!.block &&
+    !calibrates &&
+    // a stack's own load may use all the CPU time that it gets
+    !(stack?.load && jobs === 'auto') &&
+    !(client && shareOfCapacity(client) !== null) &&
+    runtime.allowsJobs?.(release) &&
+    !existsSync(join(captures, run_id));
+  const end = runs.findIndex((one) => !fits(one));
+  return end < 0 ? runs : runs.slice(0, end);
 }
 
 function summarizeCampaign(runs: readonly CapturedRun[], made: number) {

@@ -22,11 +22,7 @@ for (const runtime of ['process', 'compose'] as const) {
 
   test(`${runtime}: a power cut ends all nodes, and loses what was not on their disks`, async () => {
     const result = await runFault(runtime, 'power-cut', 'all');
-    assertConfirmedAndEnded(result, 'unsynced_bytes', 'exit_code');
-    assert.deepEqual(
-      result.evidence.filter(({ metric }) => metric === 'exit_code').map(({ during }) => during),
-      [137, 137, 137],
-    );
+    assertConfirmedAndEnded(result, 'unsynced_bytes', 'synced_bytes');
   });
 
   test(`${runtime}: nothing is left of the file systems`, () => {

@@ -3,8 +3,8 @@ import { test } from 'vitest';
 import { FakeClock } from '../../src/tools/testing/fake-clock.js';
 import { ScriptedCluster } from '../../src/tools/testing/scripted-cluster.js';
 import { confirmsFault } from '../../src/vocabulary/evidence.js';
-import type { Membership } from '../databases/dqlite/membership.js';
 import diskThrottle from './disk-throttle.js';
+import type { FaultContext } from './parts/fault.js';
 
 test('a throttled disk is compared with what the node wrote under load, not with an idle node', async () => {
   const clock = new FakeClock();
@@ -18,8 +18,7 @@ test('a throttled disk is compared with what the node wrote under load, not with
   } as const;
   const cluster = new ScriptedCluster(clock, spec, {});
   const leader = cluster.node('raft1');
-  const membership = {} as Membership; // this fault does not use it
-  const fault = await diskThrottle.prepare({ cluster, membership, release: 'trixie', severity: 100_000 });
+  const fault = await diskThrottle.prepare({ cluster, severity: 100_000 } as unknown as FaultContext);
 
   leader.set('diskLimit', 0); // it is idle
   await pass(10);
@@ -40,8 +39,7 @@ test('if the first injection comes too early to measure a rate, the next one doe
   const spec = { release: 'trixie', workers: 1, durationS: 30, driver: 'client' };
   const cluster = new ScriptedCluster(clock, { ...spec, workload: 'registers' }, {});
   const leader = cluster.node('raft1');
-  const membership = {} as Membership;
-  const fault = await diskThrottle.prepare({ cluster, membership, release: 'trixie', severity: 100_000 });
+  const fault = await diskThrottle.prepare({ cluster, severity: 100_000 } as unknown as FaultContext);
 
   await fault.onWorkloadStart();
   await pass(0.5);

@@ -16,11 +16,12 @@ function scripted(nodeSettings = {}) {
 }
 
 test('a power cut repairs the file system of a node that was down, and leaves that node down', async () => {
-  const { cluster, prepare } = scripted();
+  const { cluster, prepare, wait } = scripted();
   const [leader, down] = [cluster.node('raft1'), cluster.node('raft3')];
   const fault = await prepare('power-cut');
   down.exit(137, false);
   await fault.inject(leader, leader);
+  await wait(1000);
   await fault.lift(leader);
   assert.equal(await down.volume.tryWrite(), undefined);
   assert.deepEqual(

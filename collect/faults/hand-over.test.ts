@@ -21,7 +21,13 @@ async function injected(fault: Fault) {
     handOver: () => new Promise<void>((succeed, fail) => Object.assign(handOver, { succeed, fail })),
   });
   const { membership } = runtime.surroundings;
-  const injection = await fault.prepare({ cluster, membership, release: 'mine', severity: 0 });
+  const injection = await fault.prepare({
+    cluster,
+    membership,
+    signs: {} as never,
+    release: 'mine',
+    severity: 0,
+  });
   const leader = cluster.node('raft1');
   await injection.inject(leader, leader);
   return { cluster, injection, leader, handOver };

@@ -1,4 +1,5 @@
 import type { FaultKind } from '../../src/vocabulary/faults.js';
+import allKilled from './all-killed.js';
 import close from './close.js';
 import cpuContention from './cpu-contention.js';
 import cpuContentionPinned from './cpu-contention-pinned.js';
@@ -31,6 +32,7 @@ import pause from './pause.js';
 import powerCut from './power-cut.js';
 import remove from './remove.js';
 import replace from './replace.js';
+import rollingRestart from './rolling-restart.js';
 import shutdown from './shutdown.js';
 import stop from './stop.js';
 import transfer from './transfer.js';
@@ -38,6 +40,7 @@ import upgrade from './upgrade.js';
 
 /** How each kind of fault is injected, measured and lifted. */
 export const MECHANICS: Readonly<Record<FaultKind, Fault>> = {
+  'all-killed': allKilled,
   close,
   'cpu-contention': cpuContention,
   'cpu-contention-pinned': cpuContentionPinned,
@@ -69,6 +72,7 @@ export const MECHANICS: Readonly<Record<FaultKind, Fault>> = {
   'power-cut': powerCut,
   remove,
   replace,
+  'rolling-restart': rollingRestart,
   shutdown,
   stop,
   transfer,

@@ -49,8 +49,7 @@ async function injected(
     state: async () => ({ running: true }),
     networkShell: (node: Node) => openNetworkShell(node.name, IMAGE, LABEL),
   } as unknown as Cluster;
-  const membership = {} as FaultContext['membership'];
-  const setting: FaultContext = { cluster, severity, membership, release: 'trixie' };
+  const setting = { cluster, severity } as unknown as FaultContext;
   const injection = await MECHANICS[kind].prepare(setting);
   try {
     const [leader, target] = nodes as [Node, Node];

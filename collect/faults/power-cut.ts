@@ -1,50 +1,80 @@
+import { readIfThere } from '../../src/common/read-if-there.js';
+import { confirmsFault } from '../../src/vocabulary/evidence.js';
+import { writeBackWords } from '../../src/vocabulary/restarts.js';
+import { rethrowBugs } from '../environment-error.js';
+import { TEST_BYTES, type TestBytes } from '../runtimes/parts/disks.js';
 import { type Node, runningNodes } from '../runtimes/parts/runtime.js';
 import type { Fault, Measurement } from './parts/fault.js';
 
-/** This many bytes are written without a sync just before the power cut. Their loss is evidence of the cut. */
-const UNSYNCED_BYTES = 65_536;
-
 /**
- * Simulates a power cut of all nodes at once: freezes the nodes, stops their file systems, and only then kills the nodes, so that nothing
- * reaches a disk at the last moment. Data in a disk's own cache survives.
+ * Cuts the power of all nodes at once: freezes them, stops their file systems, and only then kills them, so that nothing reaches a disk at
+ * the last moment. Data in a disk's own cache survives.
  */
 export default {
-  needs: ['volumes', 'freezer', 'signals'],
-  requires: ['data-folder'],
+  needs: ['power', 'freezer', 'signals'],
   needsClientWorkload: true,
   liftStartsNode: true,
+  liftWaitsForEvidence: true,
   async prepare({ cluster }) {
-    let nodes: readonly Node[] = [];
-    const onEachNode = <T>(action: (node: Node) => Promise<T>) => Promise.all(nodes.map(action));
+    const { disks, services = [], findSurvivor } = cluster.power;
+    // a cluster in use has had its tables on disk for long. Without this, the cut would take the whole set-up with it
+    await Promise.all(disks.map((one) => one.sync()));
+    const syncedAtMs = Date.now();
+    let hit: readonly Node[] = [];
+    let testBytes: Promise<TestBytes[]> = Promise.resolve([]);
+    let survivor: Promise<string | undefined> | undefined;
+    const onEach = <T>(action: (node: Node) => Promise<T>) => Promise.all(hit.map(action));
+    const killAndRemount = async () => {
+      await onEach(async (node) => {
+        await cluster.signal(node, 'SIGKILL');
+        // with cgroup v1, a frozen process does not die. With v2, it may have died since the question
+        if ((await cluster.state(node)).running) await cluster.freeze(node, false).catch(rethrowBugs);
+      });
+      return (await Promise.all(disks.map((one) => one.remount()))).flat();
+    };
     return {
       async inject() {
-        nodes = await runningNodes(cluster);
-        await onEachNode((node) => cluster.volume(node).writeUnsynced(UNSYNCED_BYTES));
-        await onEachNode((node) => cluster.freeze(node, true));
-        await cluster.cutPower();
-        await onEachNode((node) => cluster.signal(node, 'SIGKILL'));
-        await onEachNode(async (node) => {
-          // thaw the node, because with cgroup v1 a frozen process does not die
-          if ((await cluster.state(node)).running) await cluster.freeze(node, false);
+        hit = await runningNodes({
+          nodes: [...cluster.nodes, ...services],
+          state: (one) => cluster.state(one),
         });
-        // the power cut has also stopped the file systems of nodes that were not running, so repair all file systems
-        await Promise.all(cluster.nodes.map((node) => cluster.volume(node).repair()));
+        await Promise.all(disks.map((one) => one.writeUnsynced()));
+        await onEach((node) => cluster.freeze(node, true));
+        await Promise.all(disks.map((one) => one.cut()));
+        // the outage has begun, so the fault counts from now
+        testBytes = killAndRemount();
+        testBytes.catch(() => {}); // `measure` and `lift` throw the error
+        survivor = undefined;
       },
-      async measure() {
-        const measurements: Measurement[] = [];
-        for (const node of nodes) {
-          const { running, exitCode } = await cluster.state(node);
-          const during = await cluster.volume(node).unsyncedBytes();
-          // the measurements count as evidence only if all nodes have died
-          if (running || during === undefined) return [];
-          const common = { node: node.name, threshold: 0 };
-          measurements.push({ ...common, metric: 'unsynced_bytes', before: UNSYNCED_BYTES, during });
-          measurements.push({ ...common, metric: 'exit_code', before: null, during: exitCode ?? 0 });
-        }
-        return measurements;
+      describeInjection() {
+        const centiseconds = readIfThere('/proc/sys/vm/dirty_expire_centisecs');
+        return centiseconds ? writeBackWords(Number(centiseconds) / 100) : '';
       },
-      lift: () => onEachNode((node) => cluster.start(node)),
-      hasEnded: async () => (await onEachNode((node) => cluster.state(node))).every(({ running }) => running),
+      async measure({ name }) {
+        const kept = await testBytes;
+        survivor ??= findSurvivor?.(syncedAtMs);
+        const reason = await survivor;
+        if (reason) throw new Error(reason);
+        return evidenceOf(kept, name);
+      },
+      async lift() {
+        await testBytes;
+        await onEach((node) => cluster.start(node));
+        await cluster.restoreRestartPolicies?.();
+      },
+      hasEnded: async () => (await onEach((node) => cluster.state(node))).every(({ running }) => running),
     };
   },
 } satisfies Fault;
+
+/** Tells the worst file system. Any row that passes confirms a fault, so if one fails, the other is left out. */
+function evidenceOf(kept: readonly TestBytes[], node: string): Measurement[] {
+  if (kept.length === 0) throw new Error('no node has written a file, so there is no disk to cut');
+  const unsynced = Math.max(...kept.map((one) => one.unsynced));
+  const synced = Math.min(...kept.map((one) => one.synced));
+  const rows: Measurement[] = [
+    { metric: 'unsynced_bytes', node, before: TEST_BYTES, during: unsynced, threshold: 0 },
+    { metric: 'synced_bytes', node, before: TEST_BYTES, during: synced, threshold: TEST_BYTES },
+  ];
+  return rows.every(confirmsFault) ? rows : rows.filter((one) => !confirmsFault(one));
+}

@@ -13,9 +13,9 @@ RUN apt-get install -y --no-install-recommends gcc libc6-dev libnetfilter-queue-
 COPY image/nfq-delay.c /
 RUN gcc -O2 -Wall -Wextra -Werror -o /nfq-delay /nfq-delay.c -lnetfilter_queue
 
-# Tools for network faults.
+# Tools for faults of networks and disks.
 FROM debian AS network-tools
-RUN apt-get install -y --no-install-recommends iproute2 iptables iputils-ping libnetfilter-queue1 procps strace
+RUN apt-get install -y --no-install-recommends e2fsprogs iproute2 iptables iputils-ping libnetfilter-queue1 mount procps strace
 COPY --from=build-nfq-delay /nfq-delay /usr/bin/nfq-delay
 
 # Runs the TypeScript file of a user's stack.

@@ -8,7 +8,8 @@ export class Sampler {
   readonly samples: NodeUsage[] = [];
   private timer: NodeJS.Timeout | undefined;
   private readonly lastCpuNs = new Map<string, number>();
-  private usedNs = 0;
+  /** The CPU time until the last sample. */
+  usedNs = 0;
 
   constructor(private readonly cluster: Pick<Cluster, 'usage'>) {}
 

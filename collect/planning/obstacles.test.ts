@@ -61,10 +61,7 @@ test('a stack takes the faults that need only containers, and more if its file s
   const ofBuiltIns = ['close', 'crash-server', 'disk-slow', 'join', 'remove', 'replace', 'upgrade'];
   assert.deepEqual(missing({ data: '/data', canHandOver: true }), ofBuiltIns);
   assert.deepEqual(missing({ data: '/data' }), [...ofBuiltIns, 'shutdown', 'transfer'].sort());
-  assert.deepEqual(
-    missing({ canHandOver: true }),
-    [...ofBuiltIns, 'disk-full', 'disk-read-only', 'power-cut'].sort(),
-  );
+  assert.deepEqual(missing({ canHandOver: true }), [...ofBuiltIns, 'disk-full', 'disk-read-only'].sort());
   for (const name of SCENARIOS_LOST_LEADER) assert.equal(refused(loadScenario(name)), '');
 });
 
@@ -122,6 +119,12 @@ test('without a leader, a role is refused, unless the first node may be hit inst
   };
   assert.deepEqual(targetOf(leaderless), ['node', 'db1']);
   assert.deepEqual(targetOf({}), ['leader', undefined]);
+});
+
+test('after a fault on all nodes, a stack gets its time to recover from the lift on', () => {
+  const [cut] = plan(loadScenario('all-nodes/power-cut'));
+  assert.equal(cut!.durationS, cut!.faults[0]!.liftAtS! + STACK.recoversWithinS + 5);
+  assert.equal(plan(loadScenario('all-nodes/rolling-restart'))[0]!.afterFaultS, STACK.recoversWithinS + 5);
 });
 
 test('a scenario names a node, and the run lasts until the stack has recovered, and 5 s more', () => {

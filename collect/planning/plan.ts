@@ -2,7 +2,6 @@ import { UserError } from '../../src/common/errors.js';
 import { groupBy } from '../../src/common/group.js';
 import { createRandom, shuffled } from '../../src/common/random.js';
 import { firstRepeated } from '../../src/common/repeated.js';
-import { BACK_FOR_S } from '../../src/vocabulary/back.js';
 import { DEFAULT_RELEASE } from '../../src/vocabulary/releases.js';
 import { isTargetName } from '../../src/vocabulary/targets.js';
 import { OWN_WORKLOAD } from '../../src/vocabulary/workloads.js';
@@ -16,6 +15,7 @@ import { combinationsOf } from './combinations.js';
 import { describeFaults, isLeaderLoss, planFaults } from './plan-faults.js';
 import { type EarlierRun, isComparable, type NamedConfiguration, type PlannedRun } from './planned-run.js';
 import { checkRunCount } from './run-count.js';
+import { lengthOf } from './run-length.js';
 import { type System, systemOf } from './system.js';
 
 interface CampaignOptions {
@@ -110,7 +110,7 @@ function configurationsOf(scenario: Scenario, release: string, options: Campaign
   const { workload, driver: driverRole, consistency, per_block: perBlock, max_blocks: maxBlocks } = scenario;
   const stack = options.stacks?.find(({ database }) => database === release);
   const system = systemOf({ release, stack });
-  const { recoversWithinS, nodes, can } = system;
+  const { nodes, can } = system;
   // only the go-dqlite of sid has this setting. The user's own builds lack it, because they use the go-dqlite of the default release
   if (scenario.nodes?.busy_timeout_ms && can('dqlite-settings') && release !== 'sid')
     throw new UserError(
@@ -126,8 +126,6 @@ function configurationsOf(scenario: Scenario, release: string, options: Campaign
   const variants = combinationsOf(workerCounts, nodeVariants, faultPlans, clientVariantsOf(scenario, system));
   return variants.map(([workers, nodeVariant, faultPlan, clientVariant]): NamedConfiguration => {
     const { faults } = faultPlan;
-    const watchedS = recoversWithinS > 0 ? recoversWithinS + BACK_FOR_S : 0;
-    const recoveryTimesS = faults.filter(isLeaderLoss).map(({ injectAtS }) => injectAtS + watchedS);
     const parts = [faultPlan, nodeVariant, clientVariant].flatMap(({ nameParts }) => nameParts);
     const releaseParts = release === DEFAULT_RELEASE ? [] : [release];
     return {
@@ -140,7 +138,7 @@ function configurationsOf(scenario: Scenario, release: string, options: Campaign
       workload,
       workers,
       driverRole,
-      durationS: Math.max(faultPlan.durationS, ...recoveryTimesS),
+      ...lengthOf(faultPlan, system),
       client: clientVariant.client,
       ...(Object.keys(nodeVariant.nodes).length > 0 && { nodeSettings: nodeVariant.nodes }),
       ...(consistency && { consistency }),
@@ -200,7 +198,7 @@ export function describePlan(runs: readonly PlannedRun[]): string {
   const width = Math.max(...runs.map(({ run_id }) => run_id.length));
   const lines = runs.map((run) => {
     const load = run.driverRole === 'client' ? describeClient(run) : `benchmark on the ${run.driverRole}`;
-    return `${String(run.position).padStart(4)}  ${run.run_id.padEnd(width)}  ${run.durationS} s, ${load}, ${describeFaults(run.faults)}`;
+    return `${String(run.position).padStart(4)}  ${run.run_id.padEnd(width)}  ${run.afterFaultS ? 'at most ' : ''}${run.durationS} s, ${load}, ${describeFaults(run.faults)}`;
   });
   return lines.join('\n');
 }

@@ -16,6 +16,8 @@ export interface PlannedRun {
   workload: Scenario['workload'];
   workers: number;
   durationS: number;
+  /** If set, the workload ends so long after its fault has ended by itself, and `durationS` is only its limit. */
+  afterFaultS?: number;
   driverRole: Scenario['driver'];
   /** The client's settings; null or missing if the workload is run by the 2022 benchmark. */
   client?: ClientSettings | null;

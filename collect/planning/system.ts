@@ -46,7 +46,7 @@ export interface System {
   /** The names of the nodes that faults may hit. */
   readonly nodes: readonly string[];
   readonly promises: Model;
-  readonly mayLoseWrites: boolean;
+  readonly mayLoseWrites: StackDescription['mayLoseWrites'];
   /** A run continues for at least this long after a leader loss. */
   readonly recoversWithinS: number;
   /** Settings of the client that belong to the system. A scenario may override them. */

@@ -20,6 +20,7 @@ export const MAIN_NAMES = Object.values(MAIN_SCENARIOS).flat();
 /** A scenario is under the first heading whose pattern matches its name. */
 const HEADINGS: readonly (readonly [heading: string, pattern: RegExp])[] = [
   ['The leader is lost:', /^lost-leader\//],
+  ['All nodes are hit:', /^all-nodes\//],
   ['No fault:', /^(baseline|capacity)/],
   [
     'Settings of clients and nodes:',

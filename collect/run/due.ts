@@ -1,3 +1,4 @@
+import { MECHANICS } from '../faults/index.js';
 import { isActive, type RunPlan, type RunState } from './state.js';
 
 /** How long a run waits for its workload to start. */
@@ -34,9 +35,11 @@ export function dueAt(state: RunState): number {
 
 /** Returns the Unix time in ms of a fault's next injection or lift; null while one is in progress, or if none is left. */
 export function faultDueAt({ plan, faults, beganAt, pending }: RunState, fault: number): number | null {
-  const { injectAtS, liftAtS } = plan.faults[fault]!;
+  const { kind, injectAtS, liftAtS } = plan.faults[fault]!;
   const isInProgress = pending.some((one) => one.do !== 'measure' && 'fault' in one && one.fault === fault);
   if (isInProgress) return null;
   if (faults[fault]!.stage === 'planned') return beganAt! + injectAtS * 1000;
+  const { measurements, measureError } = faults[fault]!;
+  if (MECHANICS[kind].liftWaitsForEvidence && measurements.length === 0 && measureError === null) return null;
   return isActive(faults[fault]!) && liftAtS !== null ? beganAt! + liftAtS * 1000 : null;
 }

@@ -18,6 +18,7 @@ async function recovers({ leaderAtMs, repeatedAtMs }: { leaderAtMs: number; repe
   });
   const injection = await pause.prepare({
     cluster,
+    signs: {} as never,
     membership: surroundings.membership,
     release,
     severity: 0,
@@ -27,7 +28,7 @@ async function recovers({ leaderAtMs, repeatedAtMs }: { leaderAtMs: number; repe
     faults: [{ target: 'raft2' }, { target: clock.elapsedMs() >= repeatedAtMs ? 'raft2' : null }],
   });
   const context = {
-    plan: {},
+    plan: { faults: [{ target: 'leader' }] },
     cluster,
     injections: [injection, injection],
     surroundings,

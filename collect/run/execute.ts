@@ -6,12 +6,15 @@ import { pollUntil } from '../observe/clock.js';
 import type { Cluster, Node } from '../runtimes/parts/runtime.js';
 import { isMeasurable } from './fault-steps.js';
 import { type LoadContext, type LoadProgram, START_POLL_MS } from './loads/load.js';
+import { signsOf } from './signs.js';
 import type { Command, Observation, RunState } from './state.js';
 
 // the pauses between two queries to the cluster
 const FIRST_MEASURE_PAUSE_MS = 20;
 const MEASURE_PAUSE_MS = 200;
 const MAX_MEASURE_PAUSE_MS = 2000;
+/** Each question to the servers of a stack may leave a connection open. */
+const SERVERS_PAUSE_MS = 500;
 /** This limit applies twice: to the wait until a fault has ended, and to the wait until its node knows the leader. */
 const RECOVERY_TIMEOUT_MS = 20_000;
 
@@ -73,6 +76,11 @@ export async function execute(command: Command, context: CommandContext): Promis
       if (!running) await cluster.start(target);
       return doneResult(!running, { detail });
     }
+    case 'rescue':
+      // the run is kept if a rescue fails, because it still shows that the system did not come back
+      return cluster.rescue!().then(doneResult, (error) =>
+        doneResult(true, { detail: rethrowBugs(error).message }),
+      );
     case 'start_final_reads':
       await load.startFinalReads?.(context);
       return doneResult(true);
@@ -121,20 +129,24 @@ export async function crashReasonOf(cluster: Cluster, node: Node): Promise<strin
 }
 
 /**
- * Waits until a fault has ended and its node knows the leader. Returns false if a wait takes too long, or if the next repetition of the
- * fault begins first.
+ * Waits until a fault has ended and its node knows the leader, or after a fault on all nodes, until the servers answer. Returns false if a
+ * wait takes too long, or if the next repetition of the fault begins first.
  */
 async function awaitRecovery(fault: number, target: Node, context: CommandContext): Promise<boolean> {
   const { injections, surroundings, closing, state } = context;
   const { clock, clusterApi } = surroundings;
-  const pollOptions = { forMs: RECOVERY_TIMEOUT_MS, signal: closing, clock };
   const injection = injections[fault]!;
   const isInjectedAgain = () =>
     injections.some((one, i) => i > fault && one === injection && state().faults[i]!.target !== null);
   const hasEnded = () => injection.hasEnded(target).catch((error) => void rethrowBugs(error));
-  const waitFor = async (check: () => Promise<unknown>, everyMs: number) =>
-    Boolean(await pollUntil(() => isInjectedAgain() || check(), { everyMs, ...pollOptions })) &&
-    !isInjectedAgain();
+  const waitFor = async (check: () => Promise<unknown>, everyMs: number, forMs = RECOVERY_TIMEOUT_MS) =>
+    Boolean(
+      await pollUntil(() => isInjectedAgain() || check(), { everyMs, forMs, signal: closing, clock }),
+    ) && !isInjectedAgain();
+  if (context.plan.faults[fault]!.target === 'all') {
+    const forMs = Math.max(state().endAt! - clock.nowMs(), RECOVERY_TIMEOUT_MS);
+    return waitFor(signsOf(context).areServersBack, SERVERS_PAUSE_MS, forMs);
+  }
   if (!(await waitFor(hasEnded, 200))) return false;
   return context.plan.isLeaderless || waitFor(() => clusterApi.knowsLeader(target), 50);
 }

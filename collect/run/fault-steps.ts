@@ -1,6 +1,7 @@
 import { confirmsFault, describeEvidence } from '../../src/vocabulary/evidence.js';
 import type { Failure } from '../../src/vocabulary/failures.js';
 import { FAULTS } from '../../src/vocabulary/faults.js';
+import { SERVERS_BACK } from '../../src/vocabulary/restarts.js';
 import { faultDueAt, LEADER_TIMEOUT_MS, NEXT_LEADER_TIMEOUT_MS } from './due.js';
 import { type Command, isActive, nodesHit, type Observed, type RunEvent, type RunState } from './state.js';
 import { eventAt, fail, goTo, isPending, issue, type Transition, withEvents } from './transitions.js';
@@ -85,7 +86,13 @@ export function onMeasured(state: RunState, observation: Observed<'measured'>): 
   const events = [eventAt(at, 'fault_confirmed', target, description, fault)];
   if (evidence.metric === 'exit_code') events.push(eventAt(at, 'node_exited', target, description, fault));
   const confirmed = updateFault(after, fault, { stage: 'confirmed' });
-  return withEvents(issue(confirmed, { do: 'measure', fault }), events);
+  const { plan, beganAt, endAt } = state;
+  if (plan.afterFaultS === undefined) return withEvents(issue(confirmed, { do: 'measure', fault }), events);
+  const earlyEndAt = beganAt! + 1000 * Math.ceil((at - beganAt!) / 1000 + plan.afterFaultS);
+  return withEvents(
+    issue({ ...confirmed, endAt: Math.min(endAt!, earlyEndAt) }, { do: 'lift', fault }),
+    events,
+  );
 }
 
 type FaultCommand = Extract<Command, { fault: number }>;
@@ -107,13 +114,15 @@ export function commandEvents(state: RunState, observation: Observed<'done'>): R
     const crash = detail ? [eventAt(at, 'node_exited', command.node, detail)] : [];
     return [...crash, eventAt(at, 'node_started', command.node)];
   }
+  if (command.do === 'rescue') return [eventAt(at, 'rescued', null, detail)];
   if (!('fault' in command)) return [];
   const { fault } = command;
   const { target } = state.faults[fault]!;
   const { kind } = state.plan.faults[fault]!;
   if (command.do === 'inject')
     return [eventAt(at, 'fault_injected', target, detail ? `${kind} ${detail}` : kind, fault)];
-  const sign = state.plan.isLeaderless ? 'the fault has ended' : 'knows the leader';
+  const signOfNode = state.plan.isLeaderless ? 'the fault has ended' : 'knows the leader';
+  const sign = FAULTS[kind].hitsAll ? SERVERS_BACK : signOfNode;
   if (command.do === 'recover') return [eventAt(at, 'recovered', target, sign, fault)];
   const when = at < state.endAt! ? 'as planned' : 'end of the workload';
   return [eventAt(at, 'fault_lifted', target, when, fault)];

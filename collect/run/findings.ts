@@ -1,6 +1,6 @@
 import type { Row } from '../../src/dataset/schema.js';
 import { confirmsFault, EVIDENCE_METRICS } from '../../src/vocabulary/evidence.js';
-import { nodesHit, type RunState } from './state.js';
+import { endsEarly, nodesHit, type RunState } from './state.js';
 
 export type Findings = ReturnType<typeof findingsOf>;
 
@@ -23,6 +23,7 @@ export function findingsOf(
     driver_node: plan.driver,
     driver_role: usesPlannedRole ? plannedRole : observedRole,
     started_at: beganAt === null ? null : new Date(beganAt).toISOString(),
+    ...(endsEarly(state) && { duration_s: (state.endAt! - beganAt!) / 1000 }),
     status: failure ? 'failed' : 'complete',
     status_reason: failure?.reason ?? whyUnconfirmed(state),
     failure: failure?.kind ?? null,

@@ -21,7 +21,8 @@ export function clusterUseOf({ faults, release, stack, nodeSettings }: Configura
   // nodes of other databases may still be recovering when a run ends
   if (!systemOf({ release, stack }).can('reuse')) return 'exclusive';
   const needs = new Set(faults.flatMap(({ kind }) => MECHANICS[kind].needs));
-  if (needs.has('members') || needs.has('releases') || needs.has('volumes')) return 'exclusive';
+  if ((['members', 'releases', 'volumes', 'power'] as const).some((one) => needs.has(one)))
+    return 'exclusive';
   return needs.has('memory-limit') ? 'renewed' : 'shared';
 }
 

@@ -26,6 +26,7 @@ import { ownLoad } from './loads/own.js';
 import { readLogs, StartError, writeLogs } from './logs.js';
 import { measureOtherCpu } from './other-cpu.js';
 import { RunLoop, type RunLoopOptions } from './run-loop.js';
+import { signsOf } from './signs.js';
 import { initState, type RunEvent, type RunPlan } from './state.js';
 import { realSurroundings, type Surroundings } from './surroundings.js';
 import { eventAt } from './transitions.js';
@@ -34,6 +35,10 @@ export interface RunOptions {
   surroundings?: Surroundings;
   load?: Load | null;
   onStage?: RunLoopOptions['onStage'];
+  /** Called when the cluster is up. The load waits for it. */
+  whenUp?(): Promise<unknown>;
+  /** The samplers of the runs that are made side by side. This run adds its own. */
+  samplers?: Set<Sampler>;
 }
 
 /** Makes one run and writes its capture, even if the run fails. Throws only if `signal` is aborted, or on a bug. */
@@ -42,7 +47,7 @@ export async function makeRun(
   clusters: Pick<KeptClusters, 'up'>,
   folder: string,
   signal: AbortSignal,
-  { surroundings = realSurroundings, load = null, onStage }: RunOptions = {},
+  { surroundings = realSurroundings, load = null, onStage, whenUp, samplers }: RunOptions = {},
 ): Promise<Findings> {
   await mkdir(join(folder, CAPTURE.results), { recursive: true });
   await mkdir(join(folder, CAPTURE.logs), { recursive: true });
@@ -50,12 +55,15 @@ export async function makeRun(
   if (stack?.load)
     await writeFile(join(folder, CAPTURE.load), `${JSON.stringify(stack.load, ['columns', 'values'])}\n`);
   const plan = runPlanOf(planned, load);
-  const needsVolumes = faults.some(({ kind }) => MECHANICS[kind].needs.includes('volumes'));
+  const needs = new Set(faults.flatMap(({ kind }) => MECHANICS[kind].needs));
+  const cutsPower = needs.has('power');
+  // a node that is replaced gets its data folder emptied from this machine
+  const needsVolumes = needs.has('volumes') || (cutsPower && (needs.has('members') || needs.has('releases')));
   const volumeMB = settings.volume_MB ?? (needsVolumes ? DEFAULT_VOLUME_MB : null);
   let cluster: Cluster;
   try {
     cluster = await clusters.up(
-      { ...planned, driver: plan.driver, load, volumeMB, signal },
+      { ...planned, driver: plan.driver, load, volumeMB, cutsPower, signal },
       clusterUseOf(planned),
     );
   } catch (error) {
@@ -67,12 +75,14 @@ export async function makeRun(
   }
   const events: RunEvent[] = [];
   const sampler = new Sampler(cluster);
+  samplers?.add(sampler);
   let findings: Findings;
   let isReusable = false;
   try {
+    await whenUp?.();
     const outputFolder = join(folder, CAPTURE.results);
     const loopOptions = { plan, cluster, load: loadProgramOf(planned), surroundings, signal, outputFolder };
-    findings = await runExperiment(planned, { ...loopOptions, onStage }, sampler, events);
+    findings = await runExperiment(planned, { ...loopOptions, onStage }, sampler, events, samplers);
     await writeLogs(join(folder, CAPTURE.logs), await readLogs(cluster));
     const hasCrashed = events.some(({ event, fault_no }) => event === 'node_exited' && fault_no === null);
     isReusable = findings.status === 'complete' && clusterUseOf(planned) !== 'exclusive' && !hasCrashed;
@@ -88,7 +98,7 @@ export async function makeRun(
 }
 
 function runPlanOf(
-  { nodeSettings, stack, driverRole, durationS, faults }: PlannedRun,
+  { nodeSettings, stack, driverRole, durationS, afterFaultS, faults }: PlannedRun,
   load: Load | null,
 ): RunPlan {
   const nodes = stack?.nodes ?? nodeNames(nodeSettings);
@@ -97,6 +107,8 @@ function runPlanOf(
     roles: stack ? nodes.map(() => 'voter') : initialRolesOf(nodeSettings),
     driver: { leader: nodes[0]!, follower: nodes[1]!, client: CLIENT }[driverRole],
     durationS,
+    afterFaultS,
+    canRescue: stack?.canRescue,
     faults,
     hasFinalReads: load?.settings.final_reads ?? false,
     isLeaderless: stack?.hasLeader === false,
@@ -113,20 +125,27 @@ async function runExperiment(
   loopOptions: Omit<RunLoopOptions, 'injections' | 'record' | 'onPhaseChange'>,
   sampler: Sampler,
   events: RunEvent[],
+  samplers: ReadonlySet<Sampler> | undefined,
 ): Promise<Findings> {
   const { plan, cluster, signal, surroundings } = loopOptions;
   const { clock, membership } = surroundings;
   const injections: Injection[] = [];
   const clockOffsetMs = () => clock.nowMs() - clock.elapsedMs(); // wall clock minus monotonic clock: constant unless the clock is set
   const initialOffsetMs = clockOffsetMs();
-  const otherCpu = measureOtherCpu(surroundings, cluster, sampler, injections);
+  const otherCpu = measureOtherCpu(surroundings, cluster, sampler, injections, samplers);
   let stopLeaderWatch = () => {};
   try {
     const storeLeader = await arrangePatroni(planned, loopOptions);
     for (const [i, { kind, severity, target }] of plan.faults.entries()) {
       const previous = plan.faults[i - 1];
       const isRepetition = target === 'same' && previous?.kind === kind && previous.severity === severity;
-      const context = { cluster, membership, release: planned.release, severity: severity ?? 0 };
+      const context = {
+        cluster,
+        membership,
+        signs: signsOf(loopOptions),
+        release: planned.release,
+        severity: severity ?? 0,
+      };
       // a fault that is repeated on the same node is prepared only once
       injections.push(isRepetition ? injections[i - 1]! : await MECHANICS[kind].prepare(context));
     }

@@ -11,6 +11,7 @@ export function stageOf({ phase, plan, faults, remaining }: RunState): string {
     return faults.some(({ stage }) => stage !== 'planned') ? 'fault lifted' : 'ready, load begun';
   }
   const next = phase === 'ending' ? remaining[0]?.do : undefined;
+  if (next === 'rescue') return 'fault lifted, rescue if needed';
   if (next === 'start_final_reads' && faults.length > 0) return 'fault lifted, settling';
   if (next === 'await_driver' && plan.hasFinalReads) return 'final reads';
   return next === undefined || next === 'copy' || next === 'count' ? 'cleaning up' : 'load ended';

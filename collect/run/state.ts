@@ -21,6 +21,10 @@ export interface RunPlan {
   /** The name of the node or client that runs the workers. */
   readonly driver: string;
   readonly durationS: number;
+  /** If set, the only fault is lifted once it is confirmed, and the workload ends so long after that, if `durationS` allows. */
+  readonly afterFaultS?: number | undefined;
+  /** Whether the system can be rescued after a fault on all nodes. Default: false. */
+  readonly canRescue?: boolean | undefined;
   /** Whether the client waits after the workload until it is told to make its final reads. Default: false. */
   readonly hasFinalReads?: boolean;
   /** Whether the system has no leader, so that none is watched or waited for. Default: false. */
@@ -85,6 +89,8 @@ export type Command =
   | { readonly do: 'end_load' }
   /** Starts a node that a fault has hit, if it is not running, so that there is a quorum. */
   | { readonly do: 'restart'; readonly node: string }
+  /** Lets the stack do what an operator would. `hadEffect` is false if the system has come back by itself. */
+  | { readonly do: 'rescue' }
   /** Waits until the nodes agree on a leader, and tells the client to verify its writes. After a time-out, it is told so anyway. */
   | { readonly do: 'start_final_reads' }
   | { readonly do: 'await_driver' }
@@ -129,6 +135,11 @@ export function nodesHit({ plan, faults }: RunState): string[] {
     return plan.faults[i]!.target === 'all' ? plan.nodes : [target];
   });
   return [...new Set(nodes)];
+}
+
+/** Whether the workload ends before its planned time, because its fault is over. */
+export function endsEarly({ plan, beganAt, endAt }: RunState): boolean {
+  return beganAt !== null && endAt! < beganAt + plan.durationS * 1000;
 }
 
 export function isOver({ phase }: RunState): boolean {

@@ -1,9 +1,11 @@
 import { LEADER_DETECTION_MS, NO_LEADER, SILENT_LEADER } from '../../src/vocabulary/events.js';
 import type { Failure } from '../../src/vocabulary/failures.js';
+import { occasionOf } from '../../src/vocabulary/node-losses.js';
 import { driverExitTimeoutMs, dueAt, ENDING_TIMEOUT_MS, START_TIMEOUT_MS } from './due.js';
 import { commandEvents, onFaultDone, onFaultTime, onMeasured } from './fault-steps.js';
 import {
   type Command,
+  endsEarly,
   isActive,
   isOver,
   nodesHit,
@@ -120,7 +122,11 @@ function beginEnding(state: RunState, at: number): Transition {
     ...nodesHit(state)
       .filter((node) => node !== plan.driver)
       .map((node) => ({ do: 'restart', node }) as const),
-    ...(plan.hasFinalReads ? [{ do: 'start_final_reads' } as const] : []),
+    ...(plan.canRescue && plan.faults.some(({ kind }) => occasionOf(kind) !== 'lost-leader')
+      ? [{ do: 'rescue' } as const]
+      : []),
+    // a load that is ended early makes its final reads at once
+    ...(plan.hasFinalReads && !endsEarly(state) ? [{ do: 'start_final_reads' } as const] : []),
     { do: 'await_driver' },
     { do: 'copy' },
     { do: 'count' },

@@ -49,6 +49,7 @@ interface Setting {
   driverRole?: PlannedRun['driverRole'];
   signal?: AbortSignal;
   nodeSettings?: PlannedRun['nodeSettings'];
+  afterFaultS?: number;
 }
 
 interface Made {
@@ -74,6 +75,7 @@ async function run(t: TestContext, script: Script | Error, setting: Setting = {}
     workload: setting.driverRole === 'client' ? 'registers' : 'kvreadwrite',
     workers: 2,
     durationS: 10,
+    afterFaultS: setting.afterFaultS,
     driverRole: setting.driverRole ?? 'follower',
     faults,
     ...(faults.some(({ target }) => target === 'newcomer') && { nodeSettings: { count: 4, newcomers: 1 } }),
@@ -187,6 +189,54 @@ for (const kind of FAULT_KINDS) {
     assertNothingInForce(runtime);
   });
 }
+
+const onAll = (kind: FaultKind, liftAtS: number | null) =>
+  ({ fault: planned(kind, 'all', liftAtS), driverRole: 'client' }) as const;
+
+function secondsOf({ events }: Made, name: EventName): number {
+  const timeOf = (one: EventName) => BigInt(events.find(({ event }) => event === one)!.time_ns);
+  return Math.round(Number(timeOf(name) - timeOf('workload_started')) / 1e8) / 10;
+}
+
+test('a power cut counts from the cut, and its lift waits for the disks', async (t) => {
+  const made = await run(t, { remountMs: 3000 }, onAll('power-cut', 2.1));
+  assert.equal(made.findings.fault_confirmed, true);
+  assert.deepEqual([secondsOf(made, 'fault_injected'), secondsOf(made, 'fault_lifted')], [2, 5]);
+});
+
+test('a power cut that also takes synced bytes is not confirmed', async (t) => {
+  const { findings } = await run(t, { keepsSynced: false }, onAll('power-cut', 6));
+  assert.deepEqual([findings.fault_confirmed, findings.evidence[0]!.metric], [false, 'synced_bytes']);
+});
+
+test('servers that elect no leader are not back, although they run', async (t) => {
+  const { order } = await run(t, { elects: false }, onAll('all-killed', 3));
+  assert.deepEqual([order.includes('fault_lifted'), order.includes('recovered')], [true, false]);
+});
+
+test('a rolling restart takes the leader last, and the load ends a fixed time after it', async (t) => {
+  const made = await run(t, {}, { ...onAll('rolling-restart', null), afterFaultS: 3 });
+  assert.deepEqual(made.runtime.cluster.calls, [
+    'start client',
+    ...['raft2', 'raft3', 'raft1'].flatMap((node) => [`signal ${node} SIGUSR1`, `start ${node}`]),
+    'signal client SIGTERM',
+  ]);
+  const afterS = made.findings.duration_s! - secondsOf(made, 'fault_lifted');
+  assert.ok(afterS >= 3 && afterS <= 4, `${afterS} s`);
+});
+
+test('a rolling restart goes no further than a node that does not come back', async (t) => {
+  const { findings, runtime } = await run(
+    t,
+    { restarts: false },
+    { ...onAll('rolling-restart', null), afterFaultS: 3 },
+  );
+  assert.match(findings.status_reason!, /raft2 has not come back from its restart/);
+  assert.deepEqual(
+    runtime.cluster.calls.filter((call) => call.startsWith('signal')),
+    ['signal raft2 SIGUSR1'],
+  );
+});
 
 test('a repeated fault has one injection, and several records', async (t) => {
   const flap = (target: PlannedFault['target'], at: number) => ({

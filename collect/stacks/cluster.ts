@@ -8,6 +8,7 @@ import { CLIENT_NODE, type Cluster, type ClusterSpec } from '../runtimes/parts/r
 import { thisMachine } from '../runtimes/parts/this-machine.js';
 import { makeVolumes, removeVolumes } from '../runtimes/parts/volumes.js';
 import { logsOfCopy, startCopy } from './compose/copy.js';
+import type { DiskPlan } from './compose/disk-plan.js';
 import type { StackCompose } from './compose/read.js';
 import { removeCopy } from './compose/remove.js';
 import { type Driver, loadContainer } from './driver.js';
@@ -15,6 +16,7 @@ import { stackNodes } from './nodes.js';
 import { awaitHealth } from './own-load/health.js';
 import { ownLoadProcess } from './own-load/process.js';
 import { TRIAL_ORDER, tryOwnLoad } from './own-load/trial.js';
+import { planPower } from './power.js';
 import type { TryResults } from './stack.js';
 import { startWatcher } from './watcher.js';
 
@@ -29,15 +31,27 @@ export interface PreparedStack {
   readonly image: string;
   /** Whether the stack's own load ended without a signal in its trial. */
   readonly loadEndsByItself?: boolean;
+  /** Set if the campaign has a power cut. */
+  readonly diskPlan?: DiskPlan | undefined;
 }
 
-type StartSpec = Pick<ClusterSpec, 'load' | 'nodeSettings' | 'volumeMB' | 'signal'>;
+type StartSpec = Pick<ClusterSpec, 'load' | 'nodeSettings' | 'volumeMB' | 'cutsPower' | 'signal'>;
 
-/** Starts a copy of a stack, and waits until it is ready and its driver works. @throws StartError with the logs, if it does not */
-export const stackCluster = (stack: PreparedStack, spec: ClusterSpec): Promise<Cluster> =>
+export type ReadyCopy = Awaited<ReturnType<typeof startReadyCopy>>;
+
+/** Whether a run needs its copy to be started as that of the trial was. */
+export const fitsTrial = ({ load, nodeSettings, volumeMB, cutsPower }: StartSpec): boolean =>
+  !volumeMB && !cutsPower && !nodeSettings?.tcp_retries2 && !load?.settings.tcp_retries2;
+
+/**
+ * Starts a copy of a stack, and waits until it is ready and its driver works.
+ * @param tried the copy of the trial, to be used in place of a new one
+ * @throws StartError with the logs
+ */
+export const stackCluster = (stack: PreparedStack, spec: ClusterSpec, tried?: ReadyCopy): Promise<Cluster> =>
   removeIfItFails(stack, spec, async () => {
     const { compose, driver, engine, label, image } = stack;
-    const { copy, watcher, place, volumes } = await startReadyCopy(stack, spec);
+    const { copy, watcher, place, volumes } = tried ?? (await startReadyCopy(stack, spec));
     const machine = await thisMachine(engine, image, label);
     const losesAddress = spec.nodeSettings?.address === 'goes';
     const parts = { compose, copy, watcher, machine, image, label, volumes, losesAddress };
@@ -72,29 +86,35 @@ export const stackCluster = (stack: PreparedStack, spec: ClusterSpec): Promise<C
     };
   });
 
+export interface TrialOptions {
+  readonly signal: AbortSignal | undefined;
+  readonly tryResults?: TryResults | undefined;
+  readonly cutsPower?: boolean | undefined;
+}
+
 /**
- * Starts a copy of a stack, tries its driver or its own load, and removes the copy.
- * @returns the version that it tells, and whether it has a load of its own that ended by itself
+ * Starts a copy of a stack, and tries its driver or its own load.
+ * @returns the version that it tells, whether its own load ended by itself, and the copy, which the caller must use or remove. An own load
+ *   has used its copy up
  * @throws StartError with the logs
  */
-export async function tryStack(
-  stack: PreparedStack,
-  signal: AbortSignal | undefined,
-  tryResults?: TryResults,
-) {
+export async function tryStack(stack: PreparedStack, { signal, tryResults, cutsPower }: TrialOptions) {
   const { compose, engine } = stack;
   const found = await removeIfItFails(stack, { signal }, async () => {
-    const { copy, watcher } = await startReadyCopy(stack, { signal });
+    const ready = await startReadyCopy(stack, { signal });
+    const { copy, watcher } = ready;
     const version = await watcher.version();
     const loadEndsByItself =
       copy.loadId !== undefined && (await tryOwnLoad(compose, copy, { engine, signal, tryResults }));
-    return { version, loadEndsByItself };
+    const diskPlan = cutsPower ? await planPower(compose, copy, engine) : undefined;
+    return { version, loadEndsByItself, diskPlan, copy: copy.loadId === undefined ? ready : undefined };
   });
-  await remove(stack, {});
+  if (!found.copy) await remove(stack, {});
   return found;
 }
 
-async function startReadyCopy(stack: PreparedStack, { load, nodeSettings, volumeMB, signal }: StartSpec) {
+async function startReadyCopy(stack: PreparedStack, spec: StartSpec) {
+  const { load, nodeSettings, volumeMB, cutsPower, signal } = spec;
   const { compose, driver, engine, campaign, label, image } = stack;
   const { nodes, data } = compose.stack.description;
   const volumes = volumeMB ? await makeVolumes(campaign, nodes, volumeMB) : new Map<string, never>();
@@ -108,6 +128,7 @@ async function startReadyCopy(stack: PreparedStack, { load, nodeSettings, volume
     holderImage: image,
     order: load ?? TRIAL_ORDER,
     disks: new Map([...volumes].map(([node, { folder }]) => [node, { folder, target: data! }])),
+    diskPlan: cutsPower ? stack.diskPlan : undefined,
     nodeSysctls: sysctls(nodeSettings?.tcp_retries2),
     clientSysctls: sysctls(load?.settings.tcp_retries2),
   });

@@ -21,7 +21,7 @@ export async function describeStack(file: string, database = databaseNameOf(file
   const path = resolve(file);
   const { bundle } = await bundleSources(path);
   const fields = readFields(await evaluateStack(bundle, file, FIELD_NAMES), file);
-  const { name, data, setUp, load, leader, handOver, ...rest } = fields;
+  const { name, data, setUp, load, leader, handOver, isReady, rescue, ...rest } = fields;
   const { connect: _connect, connectToVerify: _verify, version: _version, ...plainFields } = rest;
   const description = {
     database,
@@ -30,6 +30,8 @@ export async function describeStack(file: string, database = databaseNameOf(file
     data: data ?? null,
     hasLeader: leader !== undefined,
     canHandOver: handOver !== undefined,
+    ...(isReady && { canTellReady: true as const }),
+    ...(rescue && { canRescue: true as const }),
     ...(load && { load: { ...load, hasSetUp: setUp !== undefined } }),
   };
   return { path, description };

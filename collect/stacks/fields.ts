@@ -2,6 +2,7 @@ import { z } from '../../src/common/bundled/zod.js';
 import { closestName, UserError } from '../../src/common/errors.js';
 import { firstRepeated } from '../../src/common/repeated.js';
 import { EXPECTED_MODEL, MODELS } from '../../src/vocabulary/models.js';
+import { OCCASIONS } from '../../src/vocabulary/node-losses.js';
 import { FUNCTION } from './evaluate.js';
 import type { Stack } from './stack.js';
 import { STAND_IN_TEXT } from './stand-ins.js';
@@ -42,7 +43,10 @@ const schema = z.object({
     .enum(MODELS)
     .default(EXPECTED_MODEL)
     .describe(`one of ${MODELS.join(', ')}`),
-  mayLoseWrites: z.boolean().default(false).describe('true or false'),
+  mayLoseWrites: z
+    .union([z.boolean(), z.array(z.enum(OCCASIONS))])
+    .default(false)
+    .describe(`true or false, or a list of some of ${OCCASIONS.join(', ')}`),
   recoversWithinS: seconds.default(30).describe('a number of seconds, such as 30'),
   readyWithinS: seconds.default(90).describe('a number of seconds, such as 90'),
   setUp: method.optional().describe('a function'),
@@ -62,6 +66,8 @@ const schema = z.object({
     ),
   leader: method.optional().describe('a function that asks one node who leads'),
   handOver: method.optional().describe('a function that makes the leader hand its role over'),
+  isReady: method.optional().describe('a function that asks one node whether it has caught up'),
+  rescue: method.optional().describe('a function that brings the system back'),
   version: method.optional().describe('a function that asks one node for its version'),
 } satisfies Record<keyof Stack, z.ZodType>);
 
@@ -102,6 +108,10 @@ export function readFields(exported: unknown, file: string): z.infer<typeof sche
     );
   if (fields['connect'] && fields['load'])
     problems.push('load: a stack has either connect or load: leave out one, or write a file for each');
+  if (fields['rescue'] && fields['load'])
+    problems.push(
+      'rescue: it only serves to count lost writes, which a load of its own cannot show: leave it out',
+    );
   if (data?.load && [...data.nodes, ...data.proxies].includes(data.load.service))
     problems.push(`load: ${data.load.service} is also a node or a proxy: give the load a service of its own`);
   if (data && problems.length === 0) return data;

@@ -3,10 +3,14 @@ import { onEachDevice } from '../faults/parts/network.js';
 import { containerNodes, ownLimitsOf } from '../runtimes/parts/container-nodes.js';
 import { Containers } from '../runtimes/parts/containers.js';
 import type { Machine } from '../runtimes/parts/machine.js';
-import { addressOf, type NetworkShell, type Node, type Nodes } from '../runtimes/parts/runtime.js';
+import { addressOf, CLIENT, type NetworkShell, type Node, type Nodes } from '../runtimes/parts/runtime.js';
 import type { Volume } from '../runtimes/parts/volume.js';
 import type { Copy } from './compose/copy.js';
 import type { StackCompose } from './compose/read.js';
+import { stackPower } from './power.js';
+import { rescue } from './rescue.js';
+import { restartPolicies } from './restart-policies.js';
+import { stackSigns } from './signs.js';
 import type { Watcher } from './watcher.js';
 
 interface StackNodesOptions {
@@ -24,7 +28,7 @@ interface StackNodesOptions {
 /** Takes over the nodes of a stack that is ready. `close` must be called before they are removed. */
 export async function stackNodes(options: StackNodesOptions) {
   const { compose, copy, watcher, machine, image, label, volumes } = options;
-  const { nodes: names, proxies, canHandOver } = compose.stack.description;
+  const { nodes: names, proxies, canHandOver, canRescue } = compose.stack.description;
   const containers = new Containers(
     [...copy.services, ['watcher', watcher] as const].map(([name, { id }]) => [name, { machine, id }]),
   );
@@ -44,22 +48,7 @@ export async function stackNodes(options: StackNodesOptions) {
     }),
   );
 
-  // a stack may need its restart policy to start. From now on, the policy would undo a crash
-  await Promise.all(nodes.map((node) => containers.post(node, 'update', { RestartPolicy: { Name: 'no' } })));
-  // the other services are sampled too, so that their CPU time is not taken for that of other programs
-  await Promise.all([...copy.services.keys(), 'watcher'].map((name) => containers.findProcess({ name })));
-  const isProxy = (name: string) => proxies.some((one) => name === one || name.replace(/-\d+$/, '') === one);
-  // a service that has ended has given up its address, and the stack's own load may get it
-  const peers = [...copy.services]
-    .filter(([name, { addresses }]) => addresses.length > 0 && !names.includes(name) && !isProxy(name))
-    .filter(([name]) => containers.of({ name }).pid)
-    .map(([name]) => serviceOf(name));
   const ownLimits = new Map<string, ReturnType<typeof ownLimitsOf>>();
-  for (const node of nodes) {
-    const { State, HostConfig } = await containers.inspect(node);
-    if (!State.Running) throw new Error(`the node ${node.name} has ended with exit code ${State.ExitCode}`);
-    ownLimits.set(node.name, ownLimitsOf(HostConfig));
-  }
   const controls = containerNodes(containers, {
     nodes,
     toolsImage: image,
@@ -68,14 +57,40 @@ export async function stackNodes(options: StackNodesOptions) {
     volumes,
     ownLimits,
   });
+  const others = [...copy.services.keys()].filter((name) => !names.includes(name)).map(serviceOf);
+  const power = await stackPower(controls.power, copy, containers, { nodes, others });
+  const policies = await restartPolicies(containers, [...nodes, ...(power.services ?? [])]);
+  await policies.switchOff();
+  // the other services are sampled too, so that their CPU time is not taken for that of other programs
+  await Promise.all([...copy.services.keys(), 'watcher'].map((name) => containers.findProcess({ name })));
+  const isProxy = (name: string) => proxies.some((one) => name === one || name.replace(/-\d+$/, '') === one);
+  // a service that has ended has given up its address, and the stack's own load may get it
+  const peers = [...copy.services]
+    .filter(([name, { addresses }]) => addresses.length > 0 && !names.includes(name) && !isProxy(name))
+    .filter(([name]) => containers.of({ name }).pid)
+    .map(([name]) => serviceOf(name));
+  for (const node of nodes) {
+    const { State, HostConfig } = await containers.inspect(node);
+    if (!State.Running) throw new Error(`the node ${node.name} has ended with exit code ${State.ExitCode}`);
+    ownLimits.set(node.name, ownLimitsOf(HostConfig));
+  }
+  const signs = await stackSigns(compose.stack.description, nodes, containers, watcher);
   // the holder keeps the network while its node is down
   const networkShell = ({ name }: Node) => machine.networkShell(copy.services.get(name)!.holderId!);
   const hosts = options.losesAddress ? await failingHosts(nodes, containers, networkShell) : undefined;
   const stackControls: Nodes = {
     ...controls,
     peers,
+    power,
+    signs,
+    restoreRestartPolicies: policies.restore,
+    ...(canRescue && {
+      rescue: () => rescue({ controls: stackControls, containers, watcher, signs, label }),
+    }),
     ...(canHandOver && { handOver: ({ name }) => watcher.handOver(name) }),
     async signal(node, signal) {
+      if (node.name === CLIENT) return controls.signal(node, signal);
+      await policies.switchOff();
       if (signal !== 'SIGTERM') return controls.signal(node, signal);
       // as `docker stop` does it: with the image's own signal, and with SIGKILL after the grace period. The fault counts from now
       containers.post(node, 'stop').catch(rethrowBugs);

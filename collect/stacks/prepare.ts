@@ -3,25 +3,23 @@ import { UserError } from '../../src/common/errors.js';
 import { DEFAULT_RELEASE } from '../../src/vocabulary/releases.js';
 import { buildImage, imageName } from '../image/build.js';
 import { StartError, writeLogs } from '../run/logs.js';
-import { type PreparedStack, tryStack } from './cluster.js';
+import { type PreparedStack, type TrialOptions, tryStack } from './cluster.js';
 import { prepareImages } from './compose/images.js';
 import { readCompose } from './compose/read.js';
 import { bundleDriver } from './driver.js';
-import type { StackFile, TryResults } from './stack.js';
+import type { StackFile } from './stack.js';
 
-interface PrepareOptions extends Pick<PreparedStack, 'engine' | 'campaign' | 'label'> {
+interface PrepareOptions extends Pick<PreparedStack, 'engine' | 'campaign' | 'label'>, TrialOptions {
   readonly say: (text: string) => void;
   readonly logFolder: string | undefined;
-  readonly signal: AbortSignal | undefined;
-  readonly tryResults?: TryResults | undefined;
 }
 
 /**
  * Builds what a stack needs, and starts it once on trial, so that a mistake shows before the first run of any system.
- * @returns the stack, and the columns that tell what its runs have measured
+ * @returns the stack, the copy of the trial if a run can use it, and the columns that tell what its runs have measured
  */
 export async function prepareStack(file: StackFile, options: PrepareOptions) {
-  const { say, logFolder, signal, tryResults, ...place } = options;
+  const { say, logFolder, signal, tryResults, cutsPower, ...place } = options;
   const { database, label, nodes, load } = file.description;
   const compose = await readCompose(file);
   const driver = await bundleDriver(file);
@@ -29,12 +27,14 @@ export async function prepareStack(file: StackFile, options: PrepareOptions) {
   await buildImage(place.engine, 'driver', DEFAULT_RELEASE, say);
   const stack: PreparedStack = { ...place, compose, driver, image: imageName('driver', DEFAULT_RELEASE) };
   say(`trying ${label} and its ${load ? 'load' : 'driver'} …`);
-  const { version, loadEndsByItself } = await tryStack(stack, signal, tryResults).catch(async (error) => {
-    if (!(error instanceof StartError) || !logFolder || error.logs.size === 0) throw error;
-    const folder = join(logFolder, database);
-    await writeLogs(folder, error.logs);
-    throw new UserError(`${error.message}\nThe logs of its containers are in ${folder}`);
-  });
+  const { version, copy, ...found } = await tryStack(stack, { signal, tryResults, cutsPower }).catch(
+    async (error) => {
+      if (!(error instanceof StartError) || !logFolder || error.logs.size === 0) throw error;
+      const folder = join(logFolder, database);
+      await writeLogs(folder, error.logs);
+      throw new UserError(`${error.message}\nThe logs of its containers are in ${folder}`);
+    },
+  );
   const ofNodes = images.filter(({ service }) => nodes.includes(service));
   const listed = (values: readonly string[]) => [...new Set(values)].join(';');
   const columns = {
@@ -44,5 +44,5 @@ export async function prepareStack(file: StackFile, options: PrepareOptions) {
     client_version: load ? null : driver.clientVersion,
     image_id: listed([...ofNodes, ...images].map(({ id }) => id)),
   };
-  return { stack: { ...stack, loadEndsByItself }, columns };
+  return { stack: { ...stack, ...found }, copy, columns };
 }

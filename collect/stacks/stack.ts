@@ -1,4 +1,5 @@
 import type { Model } from '../../src/vocabulary/models.js';
+import type { Occasion } from '../../src/vocabulary/node-losses.js';
 
 /** The default export of a stack's TypeScript file. Its functions run in a container on the stack's networks, where services have their names. */
 export interface Stack {
@@ -12,12 +13,15 @@ export interface Stack {
   readonly nodes: readonly string[];
   /** The services through which clients reach the nodes, such as HAProxy. A node that is cut off from its peers still reaches them. */
   readonly proxies?: readonly string[];
-  /** The folder in which a node keeps its data. Only disk-full, disk-read-only and power-cut need it. */
+  /** The folder in which a node keeps its data. Only disk-full and disk-read-only need it. */
   readonly data?: string;
   /** The consistency model that the system promises; `none` if reads may be stale. Default: strict serializability. */
   readonly promises?: Model;
-  /** Whether its documentation allows acknowledged writes to be lost. Default: false, so a run that loses one is invalid. */
-  readonly mayLoseWrites?: boolean;
+  /**
+   * Whether its documentation allows acknowledged writes to be lost, or on which occasions, such as `['power-cut']`. Default: false, so a run
+   * that loses one is invalid.
+   */
+  readonly mayLoseWrites?: boolean | readonly Occasion[];
   /** The longest time that the system needs to replace a lost node. After the loss, a run continues for at least this long and 5 s. Default: 30. */
   readonly recoversWithinS?: number;
   /** The longest time that the stack may need from its start until it is ready. Default: 90. */
@@ -34,8 +38,21 @@ export interface Stack {
   leader?(node: string): Promise<string | null | undefined>;
   /** Makes this node, the leader, hand its role to another. Only the faults shutdown and transfer need it. */
   handOver?(node: string): Promise<unknown>;
+  /** Asks this one node whether it has caught up, and throws or returns false until then. A rolling restart waits for it. Default: its health check. */
+  isReady?(node: string): Promise<unknown>;
+  /** Does what an operator would do if the system has not come back from a fault on all nodes. It is called after the load. */
+  rescue?(operator: Operator): Promise<unknown>;
   /** Asks this node for the version of its server, which each run records. Default: the runs record the names of the images. */
   version?(node: string): Promise<string | null | undefined>;
+}
+
+/** What `rescue` can do with a node. */
+export interface Operator {
+  /** Kills the node, if it runs. */
+  stop(node: string): Promise<unknown>;
+  start(node: string): Promise<unknown>;
+  /** Runs a command of `sh` in a new container with the node's image, volumes and network. Returns its output, or throws if it fails. */
+  shell(node: string, command: string): Promise<string>;
 }
 
 /** A service of the Compose file that starts when the stack is ready, with the variables LOAD_DURATION_S, LOAD_RATE and LOAD_WORKERS. */
@@ -71,11 +88,14 @@ export interface StackDescription {
   readonly proxies: readonly string[];
   readonly data: string | null;
   readonly promises: Model;
-  readonly mayLoseWrites: boolean;
+  readonly mayLoseWrites: boolean | readonly Occasion[];
   readonly recoversWithinS: number;
   readonly readyWithinS: number;
   readonly hasLeader: boolean;
   readonly canHandOver: boolean;
+  /** Set if it has `isReady`, and if it has `rescue`. */
+  readonly canTellReady?: true;
+  readonly canRescue?: true;
   /** Set if the stack brings its own load. Without `setUp`, that load waits for all health checks. */
   readonly load?: OwnLoad & { readonly hasSetUp: boolean };
 }

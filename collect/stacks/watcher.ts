@@ -4,13 +4,25 @@ import { createServer, type Socket } from 'node:net';
 import { UserError } from '../../src/common/errors.js';
 import type { Engine } from '../docker/api.js';
 import { containerLog, createContainer } from '../docker/containers.js';
-import { AGENT_FILES, exchange, type Message, type Question } from './agent/protocol.js';
+import {
+  AGENT_FILES,
+  type Answer,
+  exchange,
+  type Message,
+  type Order,
+  type Question,
+  type Status,
+} from './agent/protocol.js';
 import { LATE, within } from './agent/time.js';
 import { type Driver, type DriverPlace, prepareAgent } from './driver.js';
 import { leaderQuestions } from './leader-questions.js';
 
 const MAX_VERSION_MS = 10_000;
 const MAX_HAND_OVER_MS = 30_000;
+const MAX_CHECK_MS = 3000;
+const MAX_RESCUE_MS = 90_000;
+
+type Obey = (order: Order) => Promise<string>;
 
 /**
  * Calls a stack's functions in a container of its own, so that a busy load cannot delay them. It ends with this process. Its functions
@@ -22,6 +34,9 @@ export interface Watcher {
   /** Returns the node that `node` takes for the leader; undefined if it knows none. */
   leader(node: string, timeoutMs: number): Promise<string | undefined>;
   handOver(node: string): Promise<void>;
+  /** Returns undefined if the call succeeds within a few seconds. */
+  whyFails(call: 'setUp' | 'isReady' | 'probe', node?: string): Promise<string | undefined>;
+  rescue(obey: Obey): Promise<void>;
   /** Returns the version of the first node; undefined if the stack does not tell it. */
   version(): Promise<string | undefined>;
 }
@@ -95,7 +110,7 @@ export async function startWatcher(driver: Driver, place: WatcherPlace): Promise
     await handle.close();
   }
 
-  const { ask } = connection!;
+  const { ask, takeOrders } = connection!;
   const questions = new Map(
     description.nodes.map((node) => [node, leaderQuestions(node, () => ask('leader', node))]),
   );
@@ -109,6 +124,20 @@ export async function startWatcher(driver: Driver, place: WatcherPlace): Promise
           `handOver('${node}') did not return within ${MAX_HAND_OVER_MS / 1000} s`,
         );
     },
+    whyFails: (call, node = '') =>
+      within(MAX_CHECK_MS, ask(call, node)).then(
+        (answer) =>
+          answer === LATE
+            ? `${callWords(call, node)} did not return within ${MAX_CHECK_MS / 1000} s`
+            : undefined,
+        (error: Error) => error.message,
+      ),
+    async rescue(obey) {
+      takeOrders(obey);
+      const answer = await within(MAX_RESCUE_MS, ask('rescue', '')).finally(() => takeOrders(undefined));
+      if (answer === LATE)
+        throw errorWith('ETIMEDOUT', `rescue() did not return within ${MAX_RESCUE_MS / 1000} s`);
+    },
     async version() {
       const node = description.nodes[0]!;
       const answer = await within(MAX_VERSION_MS, ask('version', node));
@@ -118,11 +147,17 @@ export async function startWatcher(driver: Driver, place: WatcherPlace): Promise
   };
 }
 
-function talkOver(socket: Socket, onStatus: (message: Message) => void) {
-  const waiting = new Map<number, (answer: Message | undefined) => void>();
+function talkOver(socket: Socket, onStatus: (status: Status) => void) {
+  const waiting = new Map<number, (answer: Answer | undefined) => void>();
+  let obey: Obey | undefined;
   let lastId = 0;
-  const send = exchange<Message, Question>(socket.unref(), (message) => {
-    if ('id' in message) waiting.get(message.id)?.(message);
+  const send = exchange<Message, Question | Answer>(socket.unref(), (message) => {
+    if (message.kind === 'order')
+      obey?.(message).then(
+        (text) => send({ kind: 'answer', id: message.id, text }),
+        (error: Error) => send({ kind: 'error', id: message.id, text: error.message }),
+      );
+    else if ('id' in message) waiting.get(message.id)?.(message);
     else onStatus(message);
   });
   socket.on('close', () => {
@@ -130,17 +165,23 @@ function talkOver(socket: Socket, onStatus: (message: Message) => void) {
   });
   const ask = async (call: Question['call'], node: string) => {
     const id = ++lastId;
-    const answer = await new Promise<Message | undefined>((resolve) => {
+    const answer = await new Promise<Answer | undefined>((resolve) => {
       if (socket.destroyed) return resolve(undefined);
       waiting.set(id, resolve);
       send({ id, call, node });
     });
     waiting.delete(id);
-    if (!answer) throw errorWith('EPIPE', `${call}('${node}') cannot be called: the watcher has ended`);
-    if (answer.kind === 'error') throw errorWith('EDRIVER', `${call}('${node}') threw ${answer.text}`);
+    if (!answer) throw errorWith('EPIPE', `${callWords(call, node)} cannot be called: the watcher has ended`);
+    if (answer.kind === 'error') throw errorWith('EDRIVER', `${callWords(call, node)} threw ${answer.text}`);
     return answer.text;
   };
-  return { ask, close: () => socket.destroy() };
+  const takeOrders = (next: Obey | undefined) => {
+    obey = next;
+  };
+  return { ask, takeOrders, close: () => socket.destroy() };
 }
+
+const callWords = (call: Question['call'], node: string) =>
+  call === 'probe' ? 'a new connection' : `${call}(${node && `'${node}'`})`;
 
 const errorWith = (code: string, message: string) => Object.assign(new Error(message), { code });

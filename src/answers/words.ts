@@ -49,6 +49,7 @@ export function faultOnRole(target: FaultOnRole): string {
   const ofNode = description?.hitsAll ? 'of all nodes' : ofRole;
   const label = faultOrRestartWords(target);
   if (description?.label.endsWith('of a member')) return label.replace('of a member', ofNode);
+  if (label.startsWith('All ')) return label.replace('All', 'All nodes');
   if (label.startsWith('Cut off')) return label.replace('Cut off', `Network cut ${ofNode}`);
   // a label with a comma needs a second one: `Network cut, inbound, of the leader`
   if (description?.unavailable) return `${label.replace(/,.*/, '$&,')} ${ofNode}`;

@@ -23,6 +23,7 @@ const NEWER_RUN_COLUMNS = [
   'database_label',
   'client_version',
 ];
+const NEWER_METRICS = ['processes_ended', 'synced_bytes', 'nodes_restarted'];
 const DATABASES = ['', 'dqlite', 'cowsql', 'etcd', 'postgres', 'postgres-sync'];
 
 /** For columns that have got more values since, whether 0.2.0 knows a value. */
@@ -33,7 +34,7 @@ const IS_KNOWN: Readonly<Record<string, Record<string, (value: string) => boolea
     target_role: (value) => value !== 'node',
     workers: (value) => value !== '',
   },
-  [TABLES.evidence.file]: { metric: (value) => value !== 'processes_ended' },
+  [TABLES.evidence.file]: { metric: (value) => !NEWER_METRICS.includes(value) },
 };
 
 /** Changes what `copyForSharing` made, so that 0.2.0 accepts it. @throws UserError if 0.2.0 has no words for one of its runs */

@@ -9,6 +9,7 @@ export const EVENTS = [
   'leader_changed',
   'node_exited',
   'node_started',
+  'rescued',
   'count_taken',
   'clock_measured',
 ] as const;

@@ -49,6 +49,11 @@ const METRICS = {
     unit: 'bytes',
     confirms: 'at most',
   },
+  synced_bytes: {
+    about: 'synced test bytes that survived the power cut (a real cut keeps them)',
+    unit: 'bytes',
+  },
+  nodes_restarted: { about: 'nodes that were stopped and started, and have come back', unit: 'nodes' },
   write_rate: { about: 'bytes a second that the node wrote', unit: 'bytes_per_s', confirms: 'at most' },
 } as const satisfies Record<string, MetricDescription>;
 

@@ -21,6 +21,8 @@ interface FaultDescription {
   /** What it is called if the node's address goes with its process. */
   readonly hostLabel?: string;
   readonly hitsAll?: true;
+  /** Whether the fault is over once it is confirmed. Nobody knows beforehand how long that takes. */
+  readonly endsByItself?: true;
   /** Whether the tool that injects the fault uses CPU time itself, as strace does. This raises the run's `other_cpu_fraction`. */
   readonly usesCpu?: true;
   /** A severity at which the injecting tool runs, but has no effect. Runs with it are the baseline for the other severities. */
@@ -267,7 +269,24 @@ const FAULT_ENTRIES = {
       'all nodes are killed at once and lose what was not on their disks; they are started again at the lift',
     endsProcess: true,
     hitsAll: true,
-    evidence: ['unsynced_bytes', 'exit_code'],
+    evidence: ['unsynced_bytes', 'synced_bytes', 'exit_code'],
+  },
+  'all-killed': {
+    label: 'All killed',
+    done: 'killed',
+    about: 'all nodes are killed at once (SIGKILL), and started again at the lift',
+    endsProcess: true,
+    hitsAll: true,
+    evidence: ['processes_ended'],
+  },
+  'rolling-restart': {
+    label: 'Rolling restart',
+    done: 'restarted in turn',
+    about: 'each node is stopped and started, the leader last, and the next only when this one is back',
+    endsProcess: true,
+    hitsAll: true,
+    endsByItself: true,
+    evidence: ['nodes_restarted'],
   },
 } as const satisfies Record<string, FaultEntry>;
 

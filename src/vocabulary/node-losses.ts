@@ -19,6 +19,16 @@ export const LOST_LEADER = {
   'cut-off-from-peers': { fault: 'network-cut-peers', node_address: 'stays' },
 } as const;
 
+/** The faults of `failover` that hit all nodes. Their scenarios in `all-nodes/` have the same names. */
+export const ALL_NODES = ['power-cut', 'all-killed', 'rolling-restart'] as const;
+
+/** The occasions for which a system may allow lost writes. `lost-leader` stands for every fault that leaves some nodes running. */
+export const OCCASIONS = ['lost-leader', 'power-cut', 'all-killed'] as const;
+export type Occasion = (typeof OCCASIONS)[number];
+
+export const occasionOf = (fault: string): Occasion =>
+  OCCASIONS.find((one) => one === fault) ?? 'lost-leader';
+
 /** Returns the position of a fault among the usual ways to lose a node. Undefined if it is none of them. */
 export function lossPosition(one: { fault: string; node_address: string | null }): number | undefined {
   const ofFault = NODE_LOSSES.filter(({ fault }) => fault === one.fault);

@@ -1,13 +1,15 @@
 import type { EvidenceMetric } from '../../../src/vocabulary/evidence.js';
 import type { Membership } from '../../databases/dqlite/membership.js';
 import type { Ability } from '../../planning/system.js';
-import type { Capability, Node, Nodes } from '../../runtimes/parts/runtime.js';
+import type { Capability, Node, Nodes, Signs } from '../../runtimes/parts/runtime.js';
 
 /** How a kind of fault is injected, measured and lifted. Its description and its evidence are in `src/vocabulary/faults.ts`. */
 export interface Fault {
   readonly needs: readonly Capability[];
   /** Whether `lift` restarts a node whose process has exited. Default: false, so that such a node stays down and no lift is recorded. */
   readonly liftStartsNode?: boolean;
+  /** Whether a planned lift waits for the first measurement, because that takes long and cannot be made later. Default: false. */
+  readonly liftWaitsForEvidence?: boolean;
   /** Whether the workload must be one of the client's, because the 2022 benchmark's nodes do not support the fault. Default: false. */
   readonly needsClientWorkload?: boolean;
   /** What the system must be able to do. Default: nothing. */
@@ -18,6 +20,7 @@ export interface Fault {
 export interface FaultContext {
   readonly cluster: Nodes;
   readonly membership: Membership;
+  readonly signs: Signs;
   readonly release: string;
   /** The severity in the fault's unit; 0 if the fault has none. */
   readonly severity: number;

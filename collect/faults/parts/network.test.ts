@@ -43,7 +43,7 @@ async function prepare(kind: keyof typeof MECHANICS, address: 'stays' | 'goes') 
     nodeSettings: { address },
   };
   const options = { nodes, spec, containers, client: { machine }, label: 'a=b', imageOf: () => 'image' };
-  const cluster = await containerCluster(options as never);
+  const cluster = await containerCluster({ ...options, volumes: new Map() } as never);
   const fault = await MECHANICS[kind].prepare({ cluster, severity: 1 } as unknown as FaultContext);
   const node = cluster.nodes[0]!;
   const kill = () => running.delete(node.name);

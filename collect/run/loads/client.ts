@@ -1,5 +1,6 @@
 import { pollUntil } from '../../observe/clock.js';
 import { runningNodes } from '../../runtimes/parts/runtime.js';
+import { endsEarly } from '../state.js';
 import { type LoadContext, type LoadProgram, START_POLL_MS } from './load.js';
 
 const AGREEMENT_POLL_MS = 200;
@@ -7,11 +8,18 @@ const AGREEMENT_POLL_MS = 200;
 export const AGREEMENT_TIMEOUT_MS = 60_000;
 /** Without a leader, nothing shows that a node has caught up. The final reads wait this long for it. */
 export const CATCH_UP_MS = 10_000;
+/** A dataset takes a read for a final one if it is due after the duration, which it counts from the first request. */
+const END_MARGIN_MS = 500;
 
 /** The load of a stack, with the user's driver. The stack is ready before the run begins. */
 export const stackLoad: LoadProgram = {
   start: ({ cluster }) => cluster.start(cluster.driver.node),
   startedAtMs: ({ cluster, surroundings }) => surroundings.clusterApi.clientStartMs(cluster),
+  async end({ cluster, surroundings, state, closing }) {
+    if (!endsEarly(state())) return;
+    await surroundings.clock.sleep(END_MARGIN_MS, closing);
+    await cluster.signal(cluster.driver.node, 'SIGTERM');
+  },
   async startFinalReads(context) {
     const { plan, cluster, surroundings, closing } = context;
     if (!plan.isLeaderless) await awaitAgreement(context);

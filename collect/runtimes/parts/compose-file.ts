@@ -10,6 +10,8 @@ export interface ComposeOptions {
   readonly subnet: string;
   readonly campaign: string;
   readonly volumes: ReadonlyMap<string, Volume>;
+  /** The Docker volume of each node, in place of `volumes`. Default: none. */
+  readonly dockerVolumes?: ReadonlyMap<string, string>;
 }
 
 /** Names a node's holder: an idle service whose network the node joins, so that the node's IP address stays when the node dies. */
@@ -23,7 +25,16 @@ export function holdersOf(nodes: readonly Node[], spec: ClusterSpec): string[] {
 }
 
 /** Returns the Compose file of a cluster. dqlite has no authentication, so no port is published. */
-export function composeFile({ nodes, spec, image, subnet, campaign, volumes }: ComposeOptions): object {
+export function composeFile(options: ComposeOptions): object {
+  const {
+    nodes,
+    spec,
+    image,
+    subnet,
+    campaign,
+    volumes,
+    dockerVolumes = new Map<string, string>(),
+  } = options;
   const label = { 'dqlite-reliability.campaign': campaign };
   const networkOf = (address: object, retries: number | undefined) => ({
     networks: { cluster: address },
@@ -32,7 +43,7 @@ export function composeFile({ nodes, spec, image, subnet, campaign, volumes }: C
   const holder = { image, entrypoint: ['sleep', 'infinity'], labels: label };
   const services: Record<string, object> = {};
   for (const node of nodes) {
-    const volume = volumes.get(node.name);
+    const volume = volumes.get(node.name)?.folder ?? dockerVolumes.get(node.name);
     const holderName = !losesAddress(spec) && holderOf(node);
     // the address is fixed, because dqlite binds to an IP address and not to a host name
     const network = networkOf({ ipv4_address: node.address.host }, spec.nodeSettings?.tcp_retries2);
@@ -41,7 +52,7 @@ export function composeFile({ nodes, spec, image, subnet, campaign, volumes }: C
       init: true,
       command: nodeArguments(node, nodes, spec),
       labels: { ...label, 'dqlite-reliability.node': node.name },
-      ...(volume && { volumes: [`${volume.folder}:${NODE_DATA_FOLDER}`] }),
+      ...(volume && { volumes: [`${volume}:${NODE_DATA_FOLDER}`] }),
       ...(holderName ? { network_mode: `service:${holderName}` } : network),
     };
     if (holderName) services[holderName] = { ...holder, ...network };
@@ -53,6 +64,7 @@ export function composeFile({ nodes, spec, image, subnet, campaign, volumes }: C
   return {
     version: '2.4',
     services,
+    volumes: Object.fromEntries([...dockerVolumes.values()].map((name) => [name, { external: true }])),
     networks: { cluster: { labels: label, ipam: { config: [{ subnet: `${subnet}.0/24` }] } } },
   };
 }

@@ -14,7 +14,7 @@ test('a node whose old process never exits does not count as restarted', async (
   const node = { name: 'raft1', address: { host: '127.0.0.1', port: 9001, database: 'etcd' as const } };
   const containers = new Map([[node.name, { machine: { engine, groupOf: () => undefined }, id: 'id' }]]);
   const options = { nodes: [node], spec: { driver: node.name }, containers, imageOf: () => 'image' };
-  const cluster = await containerCluster(options as never);
+  const cluster = await containerCluster({ ...options, volumes: new Map() } as never);
   let elapsedMs = 0;
   vi.spyOn(systemClock, 'elapsedMs').mockImplementation(() => (elapsedMs += 10_000));
   await assert.rejects(cluster.start(node), /raft1 cannot be restarted.* 30 s/);
@@ -33,7 +33,7 @@ test('a node that a memory limit has killed starts again without the limit', asy
   const node = { name: 'raft1', address: { host: '127.0.0.1', port: 9001, database: 'etcd' as const } };
   const containers = new Map([[node.name, { machine, id: 'id' }]]);
   const options = { nodes: [node], spec: { driver: node.name }, containers, imageOf: () => 'image' };
-  const cluster = await containerCluster(options as never);
+  const cluster = await containerCluster({ ...options, volumes: new Map() } as never);
   State.OOMKilled = true;
   await cluster.start(node);
   assert.deepEqual(posts.slice(-2), [

@@ -4,6 +4,7 @@ import { voterCountOf } from '../../load/node-roles.js';
 import { CLIENT_OUTPUT, containerDriver } from './container-driver.js';
 import { containerNodes } from './container-nodes.js';
 import { type Container, Containers } from './containers.js';
+import type { Disks } from './disks.js';
 import type { Machine } from './machine.js';
 import { clientConfigJson } from './node-arguments.js';
 import { replaceContainer } from './replace-container.js';
@@ -22,6 +23,7 @@ interface ContainerClusterOptions {
   /** The name of the image that has iptables, tc and strace. */
   readonly toolsImage: string;
   readonly volumes: ReadonlyMap<string, Volume>;
+  readonly disks?: Disks | undefined;
   readonly label: string;
   /** Rejects when a host is lost. Undefined for a cluster on one machine. */
   readonly hostLoss?: Promise<never>;

@@ -4,9 +4,10 @@ import { diskLimitIn, diskOf, limitDiskIn } from '../../observe/disk.js';
 import { engineLimits } from './cgroup-limits.js';
 import { containerCpuHogs } from './container-cpu-hogs.js';
 import { type Containers, EXIT_TIMEOUT_MS } from './containers.js';
+import type { Disks } from './disks.js';
 import type { Machine } from './machine.js';
 import type { Node, Nodes } from './runtime.js';
-import { cutPower, type Volume } from './volume.js';
+import { hostDisks, type Volume } from './volume.js';
 
 interface ContainerNodesOptions {
   readonly nodes: readonly Node[];
@@ -15,6 +16,8 @@ interface ContainerNodesOptions {
   /** The name of an image with a shell, for CPU hogs. */
   readonly hogImage: string;
   readonly volumes: ReadonlyMap<string, Volume>;
+  /** The disks that the nodes have in place of `volumes`. Default: none. */
+  readonly disks?: Disks | undefined;
   readonly label: string;
   /** Whether each start of a node makes a new network namespace. Default: false. */
   readonly losesNetwork?: boolean;
@@ -106,7 +109,7 @@ export function containerNodes(containers: Containers, options: ContainerNodesOp
     },
     traceShell: (node) => openTraceShell(containers.of(node).id, options.toolsImage, label),
     volume: (node) => volumes.get(node.name)!,
-    cutPower: () => cutPower([...volumes.values()]),
+    power: { disks: [...hostDisks([...volumes.values()]), ...(options.disks ? [options.disks] : [])] },
     usage: () => containers.usage(),
     startCpuHogs: (count, cpu) =>
       containerCpuHogs(count, cpu, {

@@ -16,8 +16,16 @@ export interface Container {
 }
 
 export interface ContainerDetails {
-  State: { Running: boolean; Pid: number; ExitCode: number; OOMKilled: boolean };
-  Config: { Image: string; Cmd: string[]; Labels: Record<string, string> };
+  State: { Running: boolean; Pid: number; ExitCode: number; OOMKilled: boolean; Health?: { Status: string } };
+  Config: {
+    Image: string;
+    Cmd: string[];
+    Labels: Record<string, string>;
+    User: string;
+    Env: string[];
+    WorkingDir: string;
+  };
+  Mounts: { Type: string; Name?: string; Source: string; Destination: string; RW: boolean }[];
   HostConfig: Record<string, unknown>;
   NetworkSettings: { Networks: Record<string, { IPAMConfig: object; IPAddress: string }> };
 }

@@ -26,7 +26,7 @@ import {
   type NodeUsage,
 } from './runtime.js';
 import { startInTurn } from './start-in-turn.js';
-import { cutPower, type Volume } from './volume.js';
+import { hostDisks, type Volume } from './volume.js';
 import { removeVolumes } from './volumes.js';
 
 /** A shell script that appends its output to the file $0, enters the cgroups listed before `--`, and executes the command after `--`. */
@@ -98,7 +98,7 @@ export async function processCluster(options: ProcessClusterOptions): Promise<Cl
     await Promise.all([...processes.values()].map(({ exit }) => exit));
     if (hasGroups) removeGroups(campaign);
     await rm(folder, { recursive: true, force: true });
-    if (spec.volumeMB) await removeVolumes(campaign);
+    if (options.volumes.size > 0) await removeVolumes(campaign);
   };
 
   mkdirSync(folder, { mode: 0o700 });
@@ -178,7 +178,7 @@ export async function processCluster(options: ProcessClusterOptions): Promise<Cl
       return { ...shell, folder, pid: async () => processOf(node).pid };
     },
     volume: (node) => options.volumes.get(node.name)!,
-    cutPower: () => cutPower([...options.volumes.values()]),
+    power: { disks: hostDisks([...options.volumes.values()]) },
     async usage() {
       return [...processes].flatMap(([node, { pid, folders, exitCode }]): NodeUsage[] => {
         if (exitCode !== null) return [];

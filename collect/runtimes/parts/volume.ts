@@ -1,16 +1,16 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { mkdir, open, readFile, rm, statfs, truncate, writeFile } from 'node:fs/promises';
+import { mkdir, open, rm, statfs, truncate, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { execa } from 'execa';
 import { readIfThere } from '../../../src/common/read-if-there.js';
 import { requireSystemError } from '../../environment-error.js';
 import { pollUntil } from '../../observe/clock.js';
+import { type Disks, disksOver } from './disks.js';
 
 /** A file system that holds the data of one node and nothing else. */
 export type Volume = Omit<HostVolume, 'make' | 'unmount'>;
 
 const BALLAST_PREFIX = '.ballast';
-const UNSYNCED_FILE = '.unsynced';
 const BLOCK = Buffer.alloc(4096);
 
 /** A file system that is stored in a file on this host. */
@@ -76,19 +76,6 @@ export class HostVolume {
     await writeFile(`/sys/fs/ext4/${basename(device!)}/trigger_fs_error`, 'fault injected');
   }
 
-  async writeUnsynced(bytes: number): Promise<void> {
-    await writeFile(join(this.folder, UNSYNCED_FILE), Buffer.alloc(bytes, 1));
-  }
-
-  /** Returns how many bytes from {@link writeUnsynced} have survived; undefined if the file system cannot be read. */
-  async unsyncedBytes(): Promise<number | undefined> {
-    try {
-      return (await readFile(join(this.folder, UNSYNCED_FILE))).length;
-    } catch (error) {
-      return requireSystemError(error).code === 'ENOENT' ? 0 : undefined;
-    }
-  }
-
   /** Unmounts, repairs and mounts the file system. It must not be in use meanwhile. */
   async repair(): Promise<void> {
     await this.unmount();
@@ -116,14 +103,11 @@ export class HostVolume {
   }
 }
 
-/** Stops all writes to the disks at once. Data that is not on a disk is lost, including changes that the journal has not committed. */
-export async function cutPower(volumes: readonly Volume[]): Promise<void> {
-  // the script calls EXT4_IOC_SHUTDOWN with EXT4_GOING_FLAGS_NOLOGFLUSH. It opens all file systems first, so that they stop within a
-  // millisecond of each other
-  const script =
-    'my @f = map { open my $f, "<", $_ or die "$_: $!"; $f } @ARGV; my $how = pack "L", 2;' +
-    'for (@f) { defined ioctl $_, 0x8004587D, $how or die "shutdown: $!" }';
-  await execa('perl', ['-e', script, ...volumes.map(({ folder }) => folder)]);
+/** Returns these file systems as the disks of a power cut. */
+export function hostDisks(volumes: readonly Volume[]): Disks[] {
+  const run = async (script: string) =>
+    (await execa('sh', ['-ec', script, 'sh', ...volumes.map(({ folder }) => folder)])).stdout;
+  return volumes.length === 0 ? [] : [disksOver(run, () => Promise.all(volumes.map((one) => one.repair())))];
 }
 
 /** Lists the mount points at or below a folder, the innermost first. */

@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net';
 import { createInterface } from 'node:readline';
+import type { Operator } from '../stack.js';
 import type { LoadConfig } from './config.js';
 
 /** A folder of the host is mounted here in the container. It has the following files. */
@@ -21,17 +22,36 @@ export type Task = Role & {
   readonly secrets: readonly string[];
 };
 
-/** From the collector to the watcher. */
+/** From the collector to the watcher. `probe` writes and reads through a new connection; the others are functions of the stack. */
 export interface Question {
   readonly id: number;
-  readonly call: 'leader' | 'handOver' | 'version';
+  readonly call: 'leader' | 'handOver' | 'version' | 'setUp' | 'isReady' | 'rescue' | 'probe';
   readonly node: string;
 }
 
+/** From the watcher to the collector: what `rescue` wants done. */
+export interface Order {
+  readonly kind: 'order';
+  readonly id: number;
+  readonly action: keyof Operator;
+  readonly node: string;
+  readonly command?: string | undefined;
+}
+
+/** To a question, or to an order. */
+export interface Answer {
+  readonly kind: 'answer' | 'error';
+  readonly id: number;
+  readonly text?: string | undefined;
+}
+
+export interface Status {
+  readonly kind: 'waiting' | 'mistake' | 'ready';
+  readonly text?: string;
+}
+
 /** From the watcher to the collector. */
-export type Message =
-  | { readonly kind: 'waiting' | 'mistake' | 'ready'; readonly text?: string }
-  | { readonly kind: 'answer' | 'error'; readonly id: number; readonly text?: string };
+export type Message = Status | Answer | Order;
 
 /** Exchanges lines of JSON over a socket. Returns the function that sends one. Errors show as the socket's event `close`. */
 export function exchange<In, Out>(socket: Socket, receive: (message: In) => void): (message: Out) => void {

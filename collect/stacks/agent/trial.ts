@@ -48,3 +48,11 @@ export async function tryDriver(stack: Stack, round: number): Promise<void> {
     '101',
   ]);
 }
+
+/** Writes and reads a key of its own through a new connection, to see that the servers serve. */
+export async function probe(stack: Stack, number: number): Promise<void> {
+  if (stack.load) return;
+  const connection = await connect(stack);
+  await connection.write(`probe${number}`, '101');
+  await connection.read(`probe${number}`);
+}

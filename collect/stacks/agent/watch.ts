@@ -2,8 +2,9 @@ import { lookup } from 'node:dns/promises';
 import type { Socket } from 'node:net';
 import type { Stack } from '../stack.js';
 import { nodeFinder } from './node-names.js';
-import { exchange, type Message, type Question } from './protocol.js';
+import { type Answer, exchange, type Message, type Order, type Question } from './protocol.js';
 import { becomeReady } from './readiness.js';
+import { probe } from './trial.js';
 import { errorText, oneLine } from './values.js';
 
 const MAX_REASON_LENGTH = 1000;
@@ -20,14 +21,36 @@ export async function watch(
   const findNode = nodeFinder(addresses, async (host) =>
     (await lookup(host, { all: true })).map(({ address }) => address),
   );
-  const send = exchange<Question, Message>(collector, async ({ id, call, node }) => {
-    try {
+  const orders = new Map<number, (answer: Answer) => void>();
+  const order = (action: Order['action']) => (node: string, command?: string) =>
+    new Promise<string>((resolve, reject) => {
+      const id = orders.size;
+      orders.set(id, ({ kind, text = '' }) =>
+        kind === 'answer' ? resolve(text) : reject(new Error(`${action}('${node}'): ${text}`)),
+      );
+      // `nodes.map(stop)` passes a number too
+      send({ kind: 'order', id, action, node, command: action === 'shell' ? command : undefined });
+    });
+  const answerTo = async ({ id, call, node }: Question): Promise<string | undefined> => {
+    if (call === 'probe') await probe(stack, id);
+    else if (call === 'setUp') await stack.setUp?.();
+    else if (call === 'rescue')
+      await stack.rescue?.({ stop: order('stop'), start: order('start'), shell: order('shell') });
+    else {
       const answer = await stack[call]?.(node);
-      const version = call === 'version' && answer ? clean(String(answer)) : undefined;
-      send({ kind: 'answer', id, text: call === 'leader' ? await findNode(answer) : version });
-    } catch (error) {
-      send({ kind: 'error', id, text: clean(errorText(error)) });
+      if (call === 'isReady' && answer === false) throw new Error('false');
+      if (call === 'leader') return findNode(answer);
+      if (call === 'version' && answer) return clean(String(answer));
     }
+    return undefined;
+  };
+  const send = exchange<Question | Answer, Message>(collector, (message) => {
+    const { id } = message;
+    if (!('call' in message)) return orders.get(id)?.(message);
+    answerTo(message).then(
+      (text) => send({ kind: 'answer', id, text }),
+      (error) => send({ kind: 'error', id, text: clean(errorText(error)) }),
+    );
   });
   const tell = (kind: 'waiting' | 'mistake', reason: string) => {
     console.log(`${kind}: ${reason}`);

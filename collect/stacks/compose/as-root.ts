@@ -15,7 +15,7 @@ interface Job {
   readonly purpose: string;
   readonly script: string;
   readonly args?: readonly string[];
-  readonly mounts: readonly { Source: string; Target: string; ReadOnly?: boolean }[];
+  readonly mounts: readonly { Type?: 'volume'; Source: string; Target: string; ReadOnly?: boolean }[];
   readonly volumesFrom?: string;
 }
 

@@ -2,7 +2,10 @@ import { randomBytes } from 'node:crypto';
 import { UserError } from '../../../src/common/errors.js';
 import type { Engine } from '../../docker/api.js';
 import { containerLog, listContainers } from '../../docker/containers.js';
+import type { Disks } from '../../runtimes/parts/disks.js';
+import { makeLoopDisks } from '../../runtimes/parts/loop-disks.js';
 import { type LoadOrder, withOrder } from '../own-load/service.js';
+import type { DiskPlan } from './disk-plan.js';
 import { networkName, startClientHolder } from './holder.js';
 import { secretVariables } from './images.js';
 import { type Disk, isolate, mountAt } from './isolate.js';
@@ -11,7 +14,7 @@ import { planMounts } from './mounts.js';
 import { createNetwork } from './networks.js';
 import { requireIsolation, type StackCompose } from './read.js';
 import { lastLines, runCompose } from './run-compose.js';
-import { copyMounts, fillDisk, makeScratch } from './scratch.js';
+import { copyMounts, fillDisk, fillVolume, makeScratch } from './scratch.js';
 
 export interface CopyOptions {
   readonly engine: Engine;
@@ -22,6 +25,8 @@ export interface CopyOptions {
   readonly holderImage: string;
   /** For some nodes, an empty folder of this machine to mount in place of the data folder. */
   readonly disks?: ReadonlyMap<string, Disk>;
+  /** Set for a power cut. */
+  readonly diskPlan?: DiskPlan | undefined;
   readonly nodeSysctls?: Record<string, string>;
   readonly clientSysctls?: Record<string, string>;
   /** What to ask of the stack's own load, if it has one. */
@@ -45,6 +50,8 @@ export interface Copy {
   readonly loadId?: string;
   /** A container on all networks of the copy, whose network namespace the client joins. */
   readonly clientHolderId: string;
+  /** The volumes of `diskPlan`, with their names in Docker. */
+  readonly loopDisks?: { readonly disks: Disks; readonly names: readonly string[] } | undefined;
   /** A private folder that is removed with the copy. */
   readonly folder: string;
 }
@@ -92,7 +99,11 @@ export async function startCopy(compose: StackCompose, options: CopyOptions): Pr
   signal?.throwIfAborted();
 
   const { nodes, readyWithinS, load } = stack.description;
-  const file = isolate(config, {
+  const { diskPlan } = options;
+  const nameOf = (volume: string) => `${project}_${volume}`;
+  const names = [...(diskPlan?.volumes.keys() ?? [])].map(nameOf);
+  const loopDisks = diskPlan && { names, disks: await makeLoopDisks(place, names) };
+  const file = isolate(diskPlan?.config ?? config, {
     ...{
       project,
       folder: compose.folder,
@@ -106,6 +117,10 @@ export async function startCopy(compose: StackCompose, options: CopyOptions): Pr
     },
     nameServerIn: (network) => client.NetworkSettings.Networks[networkName(project, network)]!.IPAddress,
   });
+  for (const [volume, replaced] of diskPlan?.volumes ?? []) {
+    file.volumes[volume] = { external: true, name: nameOf(volume) };
+    if (replaced) await fillVolume(place, nameOf(volume), copyOf(replaced));
+  }
   if (load) file.services[load.service] = withOrder(file.services[load.service]!, options.order!);
   const run = { cwd: folder, file, env: secretVariables(compose), timeoutMs: readyWithinS * 1000, signal };
   const up = (...args: string[]) => runCompose(['-p', project, 'up', '--no-build', ...args], run);
@@ -129,7 +144,7 @@ export async function startCopy(compose: StackCompose, options: CopyOptions): Pr
   });
   const loadId = services.find(([name]) => name === load?.service)?.[1].id;
   const running = services.filter(([, { id }]) => id !== loadId);
-  return { services: new Map(running), ...(loadId && { loadId }), clientHolderId, folder };
+  return { services: new Map(running), ...(loadId && { loadId }), clientHolderId, folder, loopDisks };
 }
 
 /** Returns the log of each service, without secrets. */

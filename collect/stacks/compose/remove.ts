@@ -29,11 +29,7 @@ export async function removeCopy(engine: Engine, campaign: string, label: string
 
 /** Removes the copies of all campaigns whose process has ended, and returns the names of their parts. Tests narrow `names` to their own. */
 export async function removeAbandonedCopies(engine: Engine, names = /^[\w.-]+$/): Promise<string[]> {
-  const labelled = [
-    ...(await listContainers(engine, OWNER_LABEL)),
-    ...(await engine.call<Labelled[]>('GET', `/networks?filters=${labelFilter(OWNER_LABEL)}`)),
-    ...(await listVolumes(engine, OWNER_LABEL)),
-  ];
+  const labelled = await listLabelled(engine, OWNER_LABEL);
   const parts = [
     ...labelled.map(({ Labels }) => ({
       campaign: Labels[CAMPAIGN_LABEL] ?? '',
@@ -57,6 +53,22 @@ export async function removeAbandonedCopies(engine: Engine, names = /^[\w.-]+$/)
     }
   }
   return removed;
+}
+
+/** Returns the names under which the jobs of a campaign have left containers, networks or volumes. */
+export async function jobsOf(engine: Engine, campaign: string): Promise<string[]> {
+  const names = (await listLabelled(engine, CAMPAIGN_LABEL)).map(
+    ({ Labels }) => Labels?.[CAMPAIGN_LABEL] ?? '',
+  );
+  return [...new Set(names)].filter((name) => name.startsWith(`${campaign}_job`));
+}
+
+async function listLabelled(engine: Engine, label: string) {
+  return [
+    ...(await listContainers(engine, label)),
+    ...(await engine.call<Labelled[]>('GET', `/networks?filters=${labelFilter(label)}`)),
+    ...(await listVolumes(engine, label)),
+  ];
 }
 
 function tryLock(campaign: string): (() => void) | undefined {

@@ -117,3 +117,15 @@ export async function fillDisk(
   await runAsRoot(place, { ...job, args: [disk.target], mounts: [mount], volumesFrom: id });
   await place.engine.call('DELETE', `/containers/${id}?v=1`);
 }
+
+/** Gives a Docker volume the owner, mode and content of the copy of a mounted folder. */
+export function fillVolume(place: Place, volume: string, copy: string): Promise<void> {
+  return runAsRoot(place, {
+    purpose: 'copy a mounted folder to its disk',
+    script: 'cp -a /from/. /disk-to-fill',
+    mounts: [
+      { Type: 'volume', Source: volume, Target: '/disk-to-fill' },
+      { Source: copy, Target: '/from', ReadOnly: true },
+    ],
+  });
+}

@@ -1,15 +1,24 @@
 import { uncapitalize } from '../../common/capitalize.js';
 import { faultVariantWords, typedName } from '../../vocabulary/fault-labels.js';
-import { LOST_LEADER } from '../../vocabulary/node-losses.js';
+import { ALL_NODES, LOST_LEADER } from '../../vocabulary/node-losses.js';
 
-/** The labels of the five ways to lose the leader. */
+/** A fault of `failover`, by the name of its scenario. */
+export type Loss = keyof typeof LOST_LEADER | (typeof ALL_NODES)[number];
+
+const VARIANTS = [...Object.entries(LOST_LEADER), ...ALL_NODES.map((fault) => [fault, { fault }] as const)];
+
+/** The labels of the five ways to lose the leader, and of the faults on all nodes. */
 export const LOSSES = Object.fromEntries(
-  Object.entries(LOST_LEADER).map(([name, variant]) => [name, uncapitalize(faultVariantWords(variant))]),
+  VARIANTS.map(([name, variant]) => [name, uncapitalize(faultVariantWords(variant))]),
 ) as Record<Loss, string>;
 
-export type Loss = keyof typeof LOST_LEADER;
-
 export const LOSS_NAMES = Object.keys(LOSSES) as Loss[];
+
+/** The default of `failover`. */
+export const LEADER_LOSSES = Object.keys(LOST_LEADER) as Loss[];
+
+export const scenarioOf = (loss: Loss): string =>
+  `${loss in LOST_LEADER ? 'lost-leader' : 'all-nodes'}/${loss}`;
 
 /** The names for `--faults`. */
 export const LOSS_OPTIONS = LOSS_NAMES.map((loss) => typedName(LOSSES[loss]));

@@ -60,5 +60,5 @@ function whyLeftOut({ status, status_reason, repeated, fault_confirmed }: System
   if (repeated) return 'was repeated';
   return fault_confirmed
     ? 'may not be typical, because the fault was not confirmed in half of the trials or more'
-    : 'has no evidence that its fault took effect';
+    : `has no evidence that its fault took effect${status_reason ? `: ${firstLine(status_reason).replace(/^no evidence of \S+ /, '')}` : ''}`;
 }

@@ -25,7 +25,7 @@ export const failover: DefineCommand = (program) => {
   program
     .command('failover')
     .description(
-      'make a system lose its leader in five ways; print disruption, failover time and lost writes',
+      'make a system lose its leader, its power or its nodes in turn; print disruption, failover time and lost writes',
     )
     .argument(
       '<system...>',
@@ -38,7 +38,16 @@ export const failover: DefineCommand = (program) => {
       'requests per second, half of them writes unless a stack brings its load; default: 50',
       positiveInteger,
     )
-    .option('--faults <list>', `only some of the five: ${LOSS_OPTIONS.join(', ')}`, parseLosses)
+    .option(
+      '--faults <list>',
+      `all, or some of: ${LOSS_OPTIONS.join(', ')}; default: the first five`,
+      parseLosses,
+    )
+    .option(
+      '--jobs <n>',
+      'number of runs side by side; default: as many as the machine holds',
+      positiveInteger,
+    )
     .option(...MAX_DISRUPTION)
     .option(...MAX_DOWNTIME)
     .option(...MAX_LOST)
@@ -63,6 +72,7 @@ usable run.
 Examples:
   npm run failover -- mine/valkey.ts
   npm run failover -- mine/valkey.ts mine/valkey-detector.ts etcd --trials 3
+  npm run failover -- mine/valkey.ts --faults power-cut,rolling-restart
   npm run failover -- mine/valkey.ts --max-disruption 15s --max-lost 0`,
     )
     .action(async (systems: string[], given: Options) => {
@@ -85,7 +95,8 @@ export async function printAnswer({ text }: Answer): Promise<void> {
   if (summary) await appendFile(summary, `\n### Failover\n\n${text.replace(/^(?=.)/gm, '    ')}\n`);
 }
 
-function parseLosses(text: string): Loss[] {
+function parseLosses(text: string): Loss[] | 'all' {
+  if (text === 'all') return text;
   const names = commaList(text);
   const unknown = names.length === 0 ? text : names.find((name) => !lossNamed(name));
   if (unknown !== undefined) throw unknownName('fault', unknown, LOSS_OPTIONS);

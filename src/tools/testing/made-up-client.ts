@@ -3,6 +3,8 @@ import { TABLES } from '../../dataset/schema.js';
 import { type MadeUpCapture, START_NS, toNs } from './made-up-runs.js';
 
 export interface MadeUpLoad {
+  /** Further events. */
+  events?: readonly { atS: number; event: string; detail?: string }[];
   durationS?: number;
   perS?: number;
   arrivals?: 'open' | 'closed';
@@ -66,6 +68,7 @@ export function madeUpClient(load: MadeUpLoad = {}): MadeUpCapture {
     }
     if (run?.lift_at_s) addEvent(run.lift_at_s, 'fault_lifted', target, 'as planned');
   }
+  for (const { atS, event, detail } of load.events ?? []) addEvent(atS, event, target, detail);
   addEvent(durationS, 'workload_ended', 'client');
   return {
     run: {

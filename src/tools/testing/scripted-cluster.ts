@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { initialNodes, initialRolesOf, nodeNames, voterCountOf } from '../../../collect/load/node-roles.js';
 import type { PlannedRun } from '../../../collect/planning/planned-run.js';
+import { TEST_BYTES } from '../../../collect/runtimes/parts/disks.js';
 import {
   CLIENT,
   CLIENT_NODE,
@@ -12,6 +13,7 @@ import {
   type EndingSignal,
   type Node,
   type NodeUsage,
+  type Power,
 } from '../../../collect/runtimes/parts/runtime.js';
 import type { FakeClock } from './fake-clock.js';
 import { NET_COMMANDS, ScriptedNode } from './scripted-node.js';
@@ -23,6 +25,9 @@ type Action = (cluster: ScriptedCluster) => void;
 const DEFAULT_BEHAVIOUR = {
   /** Whether faults take effect. */
   effective: true,
+  /** How long the disks take to come back from a power cut, and whether they then have what was synced. */
+  remountMs: 100,
+  keepsSynced: true,
   /** Whether nodes can be started again. */
   restarts: true,
   /** Whether a started node joins the cluster, which makes it a voter, a standby or a spare. */
@@ -243,10 +248,26 @@ export class ScriptedCluster implements Cluster {
     return this.node(node.name).volume;
   }
 
-  async cutPower() {
-    this.recordCall('cutPower');
-    for (const { volume } of this.nodes) volume.cutPower();
-  }
+  readonly power: Power = {
+    disks: [
+      {
+        sync: async () => {},
+        writeUnsynced: async () => {},
+        cut: async () => {
+          this.recordCall('power');
+          for (const { volume } of this.nodes) await volume.cutPower();
+        },
+        remount: async () => {
+          await this.clock.sleep(this.script.remountMs);
+          for (const { volume } of this.nodes) await volume.repair();
+          return this.nodes.map(({ effective }) => ({
+            synced: this.script.keepsSynced ? TEST_BYTES : 0,
+            unsynced: effective ? 0 : TEST_BYTES,
+          }));
+        },
+      },
+    ],
+  };
 
   async usage(): Promise<readonly NodeUsage[]> {
     this.recordCall('usage');

@@ -3,7 +3,6 @@ import type { Volume } from '../../../collect/runtimes/parts/volume.js';
 /** A scripted disk. If `node.effective` is false, faults leave the disk unchanged. */
 export function scriptedVolume(node: { readonly effective: boolean }) {
   let state: 'fine' | 'ENOSPC' | 'EROFS' | 'EIO' = 'fine';
-  let unsynced = 0;
   const transitionTo = (next: typeof state) => async () => {
     if (next === 'fine' || node.effective) state = next;
   };
@@ -14,13 +13,7 @@ export function scriptedVolume(node: { readonly effective: boolean }) {
     free: transitionTo('fine'),
     tryWrite: async () => (state === 'fine' ? undefined : state),
     turnReadOnly: transitionTo('EROFS'),
-    writeUnsynced: async (bytes: number) => {
-      unsynced = bytes;
-    },
-    unsyncedBytes: async () => unsynced,
     repair: transitionTo('fine'),
-    cutPower: () => {
-      if (node.effective) [state, unsynced] = ['EIO', 0];
-    },
-  } satisfies Volume & { cutPower(): void };
+    cutPower: transitionTo('EIO'),
+  } satisfies Volume & { cutPower(): Promise<void> };
 }

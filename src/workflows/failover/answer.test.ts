@@ -5,6 +5,7 @@ import type { Limits } from '../../answers/limits.js';
 import type { MadeUpLoad } from '../../tools/testing/made-up-client.js';
 import { fiveLosses } from '../../tools/testing/made-up-stacks.js';
 import { openDatasetOfLoads } from '../../tools/testing/open-client.js';
+import { SERVERS_BACK } from '../../vocabulary/restarts.js';
 import { answerOf } from './answer.js';
 
 const VALKEY = fiveLosses({ valkey: { label: 'Valkey', losesWrites: true } });
@@ -115,6 +116,42 @@ test('what was not measured is never 0, and the notes say why', async (context) 
   assert.match(table, /^Not in the table: failed failed: no disk$/m);
   assert.match(table, /^Not in the table: unconfirmed\b.* 10 lost writes.* no evidence/m);
   assert.match(table, /^Flagged, 1 of 2 runs: the load fell behind/m);
+});
+
+test('a fault on all nodes tells who came back by itself: all, the servers alone, or nobody', async (context) => {
+  const cut = (load: MadeUpLoad, trial = 1) =>
+    killed({ scenario: 'power-cut', fault: 'power-cut', lift_at_s: 3, trial }, load);
+  const serversBack = { events: [{ atS: 3.8, event: 'recovered', detail: SERVERS_BACK }] };
+  const stuck = { failing: { fromS: 2, toS: 20 } };
+  const rescued = { ...stuck, events: [{ atS: 19.9, event: 'rescued' }] };
+  const cells = async (loads: Record<string, MadeUpLoad>) =>
+    cellsOf(await tableOf(context, loads), 'power cut').slice(2, 4);
+  assert.deepEqual(await cells({ a: cut(serversBack) }), ['after 0.8 s', '0 of 200']);
+  assert.equal(
+    (await cells({ a: cut({ ...serversBack, ...stuck }) }))[0],
+    'servers after 0.8 s, the client not',
+  );
+  assert.deepEqual(await cells({ a: cut({ ...stuck, verify: { unread: 200 } }) }), ['no', 'cannot tell']);
+  assert.equal(
+    (await cells({ a: cut(serversBack), b: cut(rescued, 2) }))[0],
+    'after 0.8 s (1 of 2 trials); needed a rescue (1 of 2 trials)',
+  );
+});
+
+test('a rescue that fails is told', async (context) => {
+  const events = [{ atS: 19.9, event: 'rescued', detail: 'rescue() threw no such file' }];
+  const table = await tableOf(context, {
+    a: killed({ scenario: 'all-killed', fault: 'all-killed' }, { events }),
+  });
+  assert.match(table, /^The rescue of a failed: rescue\(\) threw no such file$/m);
+});
+
+test('the promise names the faults in which writes may be lost', async (context) => {
+  const cut = killed({ scenario: 'power-cut', fault: 'power-cut', may_lose_writes: true }, LOSS);
+  assert.match(
+    await tableOf(context, { a: killed(), b: cut }),
+    /acknowledged writes stay, except in: power cut\.$/m,
+  );
 });
 
 async function gate(context: TestContext, loads: Record<string, MadeUpLoad>, limits: Limits) {

@@ -12,7 +12,8 @@ export interface Answer {
   readonly passed: boolean;
 }
 
-export async function answerOf(data: Queryable, limits: Limits): Promise<Answer> {
+/** @param lastLine ends the tables */
+export async function answerOf(data: Queryable, limits: Limits, lastLine = ''): Promise<Answer> {
   const systems = await runsBySystem(data);
   const isInvalid = systems.some(({ runs }) => runs.some(({ consistency }) => consistency === 'invalid'));
   const isMeasured = systems.every(({ impacts }) => impacts.length > 0);
@@ -21,7 +22,7 @@ export async function answerOf(data: Queryable, limits: Limits): Promise<Answer>
   const untold = unproven.filter((line) => !text.includes(line));
   const doubts = untold.length > 0 ? `\nNot shown:\n${untold.map((line) => `  ${line}\n`).join('')}` : '';
   return {
-    text: (await failoverTables(data)) + doubts + text,
+    text: (await failoverTables(data)) + lastLine + doubts + text,
     passed: passed && isMeasured && !isInvalid && unproven.length === 0,
   };
 }

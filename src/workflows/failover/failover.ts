@@ -1,5 +1,5 @@
 import type { ClientSettings } from '../../../collect/load/settings.js';
-import { LOSS_NAMES, type Loss } from '../../answers/failover/losses.js';
+import { LEADER_LOSSES, LOSS_NAMES, type Loss, scenarioOf } from '../../answers/failover/losses.js';
 import type { Limits } from '../../answers/limits.js';
 import { UserError } from '../../common/errors.js';
 import { writeFileWhole } from '../../common/files.js';
@@ -8,6 +8,7 @@ import { withDataset } from '../../compat/open.js';
 import type { FigureOutcome } from '../../figures/output/pages.js';
 import { writeReport } from '../../pages/report/write.js';
 import { setUpCampaign } from '../../setup/setup.js';
+import { ALL_NODES } from '../../vocabulary/node-losses.js';
 import { DEFAULT_RELEASE } from '../../vocabulary/releases.js';
 import { drawDataset } from '../draw.js';
 import { describePlan, measure, type Plan } from '../measure.js';
@@ -19,7 +20,9 @@ import { readSystems } from './systems.js';
 
 export interface FailoverOptions {
   out?: string;
-  faults?: readonly Loss[];
+  /** `all` stands for those that each system can do. Default: the five ways to lose the leader. */
+  faults?: readonly Loss[] | 'all';
+  jobs?: number;
   trials: number;
   rate?: ClientSettings['rate'];
   name: string;
@@ -35,7 +38,7 @@ export interface FailoverResult {
 }
 
 /**
- * Makes each system lose its leader in five ways, and tells what that cost.
+ * Makes each system lose its leader in five ways, or injects other faults, and tells what that cost.
  * @param args stacks' files and names of built-in databases
  * @param onAnswer gets the answer before the figures are drawn, so that a figure neither delays nor costs it
  */
@@ -60,7 +63,10 @@ export async function failover(
   const request = { systems: names, fingerprints, faults, trials, rate, name };
   using claim = await claimPlace(placeOf(folder), { request });
   await measure(plan, paths, claim);
-  const answer = await withDataset(paths.dataset, (data) => answerOf(data, options.limits));
+  const lastLine = options.faults
+    ? ''
+    : `\nNot tried: ${ALL_NODES.join(', ')}. Add --faults all for these too.\n`;
+  const answer = await withDataset(paths.dataset, (data) => answerOf(data, options.limits, lastLine));
   await writeFileWhole(paths.table, answer.text);
   await onAnswer(answer);
   try {
@@ -80,7 +86,8 @@ export async function planFailover(args: readonly string[], options: FailoverOpt
 }
 
 async function prepare(args: readonly string[], options: FailoverOptions) {
-  const { faults = LOSS_NAMES, trials, rate, name, network } = options;
+  const { trials, rate, name, network, jobs = 'auto' } = options;
+  const faults = options.faults === 'all' ? LOSS_NAMES : (options.faults ?? LEADER_LOSSES);
   const { names, releases, files, stacks } = await readSystems(args);
   const withOwnLoad = Object.values(stacks).find(({ description }) => description.load)?.description;
   if (withOwnLoad && options.limits.maxLost !== undefined)
@@ -88,7 +95,9 @@ async function prepare(args: readonly string[], options: FailoverOptions) {
       `--max-lost cannot be checked for ${withOwnLoad.label}, because its own load records no keys: leave out --max-lost, or give the stack connect() in place of load`,
     );
   const plan: Plan = {
-    scenarios: faults.map((loss) => `lost-leader/${loss}`),
+    scenarios: faults.map(scenarioOf),
+    skipUnsupported: options.faults === 'all',
+    jobs,
     releases,
     stack: files,
     hitFirstNode: true,

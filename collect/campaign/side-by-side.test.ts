@@ -1,0 +1,33 @@
+import assert from 'node:assert/strict';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { test } from 'vitest';
+import type { Cluster, ClusterSpec } from '../runtimes/parts/runtime.js';
+import { machineJobs, sideBySide } from './side-by-side.js';
+
+test('no load begins until each cluster is up, or has failed to start', async () => {
+  const told: string[] = [];
+  const up = async ({ job }: ClusterSpec) => {
+    await sleep(20 * job!);
+    told.push(`${job === 2 ? 'failed' : 'up'} ${job}`);
+    if (job === 2) throw new Error('not ready');
+    return {} as Cluster;
+  };
+  const results = await sideBySide(
+    { up },
+    [0, 1, 2].map((job) => async (clusters, { whenUp }) => {
+      const cluster = await clusters
+        .up({ workload: 'registers' } as ClusterSpec, 'exclusive')
+        .catch(() => null);
+      if (!cluster) return 'failed';
+      await whenUp();
+      told.push(`load ${job}`);
+      return 'complete';
+    }),
+  );
+  assert.deepEqual(told, ['up 0', 'up 1', 'failed 2', 'load 0', 'load 1']);
+  assert.deepEqual(results, ['complete', 'complete', 'failed']);
+});
+
+test('a machine holds as many runs as its cores and its memory allow, and at least one', () => {
+  assert.deepEqual([machineJobs(2, 16e9), machineJobs(16, 5e9), machineJobs(2, 1e9)], [5, 2, 1]);
+});

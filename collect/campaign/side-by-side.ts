@@ -1,0 +1,46 @@
+import { availableParallelism, freemem } from 'node:os';
+import { rethrowBugs } from '../environment-error.js';
+import type { Sampler } from '../observe/sampler.js';
+import { KeptClusters } from '../run/kept-clusters.js';
+import type { RunOptions } from '../run/run.js';
+import type { Runtime } from '../runtimes/parts/runtime.js';
+
+type Job<T> = (
+  clusters: KeptClusters,
+  options: Required<Pick<RunOptions, 'whenUp' | 'samplers'>>,
+) => Promise<T>;
+
+/** Under the light load of `failover`, five copies of Valkey's example keep two cores 60 % busy. */
+const JOBS_PER_CPU = 2.5;
+const BYTES_PER_JOB = 2e9;
+const MAX_JOBS = 8;
+
+/** Guesses how many copies of a system this machine holds. */
+export function machineJobs(cpus = availableParallelism(), freeBytes = freemem()): number {
+  return Math.max(1, Math.floor(Math.min(cpus * JOBS_PER_CPU, freeBytes / BYTES_PER_JOB, MAX_JOBS)));
+}
+
+/**
+ * Makes runs at the same time, each on a cluster of its own. `whenUp` resolves once all are up, or have failed to start, because a cluster
+ * that starts takes CPU time from the failover of another.
+ */
+export async function sideBySide<T>(runtime: Pick<Runtime, 'up'>, jobs: readonly Job<T>[]): Promise<T[]> {
+  const arrive: (() => void)[] = [];
+  const allUp = Promise.all(jobs.map(() => new Promise<void>((resolve) => arrive.push(resolve))));
+  const samplers = new Set<Sampler>();
+  const runs = jobs.map(async (run, job) => {
+    const clusters = new KeptClusters({ up: (spec) => runtime.up({ ...spec, job }) });
+    try {
+      const whenUp = () => {
+        arrive[job]!();
+        return allUp;
+      };
+      return await run(clusters, { whenUp, samplers });
+    } finally {
+      arrive[job]!();
+      await clusters.end().catch(rethrowBugs);
+    }
+  });
+  await Promise.allSettled(runs); // after an interrupt, each run must remove its cluster
+  return Promise.all(runs);
+}

@@ -1,0 +1,33 @@
+import { BACK_FOR_S } from '../../src/vocabulary/back.js';
+import { FAULTS } from '../../src/vocabulary/faults.js';
+import { isLeaderLoss } from './plan-faults.js';
+import type { PlannedRun } from './planned-run.js';
+import type { System } from './system.js';
+
+/** In a rolling restart, a node gets the time in which its system recovers, but at least so long, and Docker's time to stop. */
+const RESTART_S = { min: 30, stop: 10 };
+/** The load goes on for at least so long after a rolling restart. */
+const MIN_AFTER_RESTART_S = 15;
+
+/** Lengthens a run, so that its system has the time to recover, and to show that service is back. */
+export function lengthOf(
+  { durationS, faults }: Pick<PlannedRun, 'durationS' | 'faults'>,
+  { recoversWithinS, nodes, can }: System,
+): Pick<PlannedRun, 'durationS' | 'afterFaultS'> {
+  const watchedS = recoversWithinS > 0 ? recoversWithinS + BACK_FOR_S : 0;
+  const [first, ...others] = faults;
+  if (first && others.length === 0 && FAULTS[first.kind].endsByItself && first.liftAtS === null) {
+    const afterFaultS = Math.max(watchedS, MIN_AFTER_RESTART_S);
+    const restartS = nodes.length * (Math.max(recoversWithinS, RESTART_S.min) + RESTART_S.stop);
+    // a stack's own load may lose rows if it is stopped
+    return {
+      durationS: Math.max(durationS, first.injectAtS + restartS + afterFaultS),
+      ...(can('chosen-requests') && { afterFaultS }),
+    };
+  }
+  // while all nodes are down, none can recover
+  const beginsS = faults
+    .filter(isLeaderLoss)
+    .map(({ target, injectAtS, liftAtS }) => (target === 'all' ? (liftAtS ?? injectAtS) : injectAtS));
+  return { durationS: Math.max(durationS, ...beginsS.map((atS) => atS + watchedS)) };
+}

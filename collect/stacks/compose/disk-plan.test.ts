@@ -1,0 +1,46 @@
+import assert from 'node:assert/strict';
+import { test } from 'vitest';
+import { packagePath } from '../../../src/common/paths.js';
+import { parseConfig } from './config.js';
+import { planDisks } from './disk-plan.js';
+
+const LOAD = { service: 'bench', file: '/results/log', hasSetUp: false };
+
+function plan(services: object, folders: Record<string, string[]> = {}, load?: typeof LOAD) {
+  const config = parseConfig(JSON.stringify({ services, volumes: { data: {} } }));
+  const result = planDisks(
+    config,
+    { nodes: ['db'], ...(load && { load }) },
+    new Map(Object.entries(folders)),
+  );
+  const mountsOf = (name: string) =>
+    result.config.services[name]!.volumes!.map(({ type, source, target }) => `${type} ${source}:${target}`);
+  return { ...result, mountsOf };
+}
+
+test('each place that a service can write gets a disk, but a mounted file stays', () => {
+  const file = packagePath('package.json');
+  const { mountsOf, volumes, refusals } = plan(
+    {
+      db: {
+        volumes: ['data:/data', '/wal', '/home/me/files:/files', `${file}:/db.conf`, '/certs:/certs:ro'],
+      },
+      sentinel: { volumes: ['/home/me/files:/seen:ro'] },
+    },
+    { db: ['/data/', '/var/lib'], sentinel: ['/state'] },
+  );
+  assert.deepEqual(mountsOf('db'), [
+    ...['volume data:/data', 'volume disk1:/wal', 'volume disk2:/files', `bind ${file}:/db.conf`],
+    ...['bind /certs:/certs', 'volume disk3:/var/lib'],
+  ]);
+  assert.deepEqual(mountsOf('sentinel'), ['volume disk2:/seen', 'volume disk4:/state']);
+  assert.deepEqual([...volumes.keys()], ['data', 'disk1', 'disk2', 'disk3', 'disk4']);
+  assert.deepEqual([volumes.get('disk2'), refusals], ['/home/me/files', []]);
+});
+
+test('what cannot lose its power is refused with its path', () => {
+  const shared = plan({ db: { volumes: ['data:/data'] }, bench: { volumes: ['data:/db:ro'] } }, {}, LOAD);
+  assert.match(shared.refusals.join(), /db shares the volume at \/data with bench/);
+  const replicated = plan({ db: {}, sentinel: { scale: 3 } }, { sentinel: ['/state'] });
+  assert.match(replicated.refusals.join(), /sentinel writes to \/state, and its replicas/);
+});
