@@ -34,6 +34,10 @@ export default {
   },
   connect: () => connect('w=majority&readConcernLevel=majority'),
   leader: async (node) => (await admin(node).command({ hello: 1 })).primary,
+  async isReady(node) {
+    const { isWritablePrimary, secondary, primary } = await admin(node).command({ hello: 1 });
+    return Boolean((isWritablePrimary || secondary) && primary);
+  },
   handOver: (node) => admin(node).command({ replSetStepDown: 60 }),
   version: async (node) => (await admin(node).command({ buildInfo: 1 })).version,
 } satisfies Stack;

@@ -13,7 +13,9 @@ async function groupOf(
 }
 
 export async function connectKv(bucket: { allow_direct: boolean }, options = {}): Promise<Connection> {
-  const kv = await new Kvm(await connect({ servers: nodes, ...options })).open('registers', bucket);
+  // by default, the client gives a server up after ten attempts, and closes for good when none is left
+  const nats = await connect({ servers: nodes, maxReconnectAttempts: -1, ...options });
+  const kv = await new Kvm(nats).open('registers', bucket);
   return { read: async (key) => (await kv.get(key))?.string(), write: (key, value) => kv.put(key, value) };
 }
 
@@ -21,9 +23,10 @@ export default {
   name: 'NATS JetStream',
   nodes,
   data: '/data',
-  // A follower may answer a read, so the manual does not promise that you read your writes. A write is acknowledged by a majority
+  // A follower may answer a read, so the manual does not promise that you read your writes
   promises: 'none',
-  mayLoseWrites: false,
+  // A write is acknowledged by a majority, but only synced every two minutes. The manual says that it may be lost if their hosts fail together
+  mayLoseWrites: ['power-cut'],
   async setUp() {
     const nats = await connect({ servers: nodes });
     await new Kvm(nats).create('registers', { replicas: 3 }).finally(() => nats.close());
@@ -35,6 +38,7 @@ export default {
   connect: () => connectKv({ allow_direct: true }),
   connectToVerify: () => connectKv({ allow_direct: false }),
   leader: async (node) => (await groupOf(node))?.leader,
+  isReady: async (node) => (await fetch(`http://${node}:8222/healthz`)).ok,
   async handOver(node) {
     const nats = await connect({ servers: node });
     await nats.request('$JS.API.STREAM.LEADER.STEPDOWN.KV_registers').finally(() => nats.close());

@@ -1,6 +1,7 @@
 import type { Connection, Stack } from 'dqlite-reliability';
 import { Redis } from 'ioredis';
 
+const nodes = ['valkey1', 'valkey2', 'valkey3'];
 const sentinels = [1, 2, 3].map((n) => ({ host: `sentinel${n}`, port: 26379 }));
 const clients = new Map<string, Redis>();
 function direct(host: string, port = 6379): Redis {
@@ -13,9 +14,17 @@ export async function connect(options: { failoverDetector?: boolean } = {}): Pro
   return { read: (key) => redis.get(key), write: (key, value) => redis.set(key, value) };
 }
 
+async function isReady(node: string): Promise<void> {
+  const info = await direct(node).info('replication');
+  const isInSync = info.includes('role:master')
+    ? info.match(/state=online/g)?.length === 2
+    : info.includes('master_link_status:up');
+  if (!isInSync) throw new Error(`${node} does not replicate yet`);
+}
+
 export default {
   name: 'Valkey with Sentinel',
-  nodes: ['valkey1', 'valkey2', 'valkey3'],
+  nodes,
   data: '/data',
   // Replication is asynchronous: Sentinel's manual does not guarantee that acknowledged writes are retained
   promises: 'none',
@@ -25,10 +34,10 @@ export default {
       const info = await direct(host, port).info('sentinel');
       if (!info.includes('slaves=2,sentinels=3')) throw new Error(`${host} does not know all servers yet`);
     }
-    const online = (await direct('valkey1').info('replication')).match(/state=online/g);
-    if (online?.length !== 2) throw new Error('the replicas are not in sync yet');
+    for (const node of nodes) await isReady(node);
   },
   connect,
+  isReady,
   async leader(node) {
     const [role, primary] = await direct(node).role();
     return role === 'master' ? node : String(primary);

@@ -1,0 +1,4 @@
+services:
+  nats1: { volumes: ["./sync.conf:/nats.conf:ro"] }
+  nats2: { volumes: ["./sync.conf:/nats.conf:ro"] }
+  nats3: { volumes: ["./sync.conf:/nats.conf:ro"] }
