@@ -107,7 +107,7 @@ export async function startCopy(compose: StackCompose, options: CopyOptions): Pr
     ...{
       project,
       folder: compose.folder,
-      nodes,
+      nodes: [...nodes, ...(diskPlan?.held ?? [])],
       labels,
       imageIds,
       holderImage: image,

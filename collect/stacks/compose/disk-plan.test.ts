@@ -38,6 +38,14 @@ test('each place that a service can write gets a disk, but a mounted file stays'
   assert.deepEqual([volumes.get('disk2'), refusals], ['/home/me/files', []]);
 });
 
+test('a service that loses its power keeps its address', () => {
+  const networks = { default: {} };
+  assert.deepEqual(
+    plan({ db: { networks }, sentinel: { networks }, proxy: { networks } }, { sentinel: ['/state'] }).held,
+    ['sentinel'],
+  );
+});
+
 test('what cannot lose its power is refused with its path', () => {
   const shared = plan({ db: { volumes: ['data:/data'] }, bench: { volumes: ['data:/db:ro'] } }, {}, LOAD);
   assert.match(shared.refusals.join(), /db shares the volume at \/data with bench/);

@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs';
 import type { StackDescription } from '../stack.js';
-import { type Config, type Mount, withoutLastSlash } from './config.js';
+import { type Config, type Mount, type Service, withoutLastSlash } from './config.js';
 
 /** How all that a stack writes comes to stand on disks whose power can be cut. */
 export interface DiskPlan {
@@ -8,9 +8,12 @@ export interface DiskPlan {
   readonly config: Config;
   /** The names of the volumes, each with the mounted folder that it replaces, if any. */
   readonly volumes: ReadonlyMap<string, string | undefined>;
+  /** The services beside the nodes that lose their power, and need a holder to come back with the same address. */
+  readonly held: readonly string[];
   readonly refusals: readonly string[];
 }
 
+const hasReplicas = ({ deploy, scale }: Service) => (deploy?.replicas ?? scale ?? 1) > 1;
 const isFile = (path: string) => statSync(path, { throwIfNoEntry: false })?.isFile() ?? false;
 
 /**
@@ -56,7 +59,7 @@ export function planDisks(
             `${name} shares the volume at ${target} with ${load!.service}, which keeps its power. Give that service a volume of its own`,
           );
       } else if (source) volumes.set(source, undefined);
-      else if ((service.deploy?.replicas ?? service.scale ?? 1) > 1)
+      else if (hasReplicas(service))
         refusals.push(
           `${name} writes to ${target}, and its replicas cannot have a disk each. Make each replica a service`,
         );
@@ -70,5 +73,9 @@ export function planDisks(
       const { target, read_only = false } = mount;
       return source ? { type: 'volume', source, target, read_only, volume: { nocopy: true } } : mount;
     });
-  return { config, volumes, refusals };
+  const held = services.flatMap(([name, service]) => {
+    const hasDisk = service.volumes!.some(({ source }) => source && volumes.has(source));
+    return hasDisk && !nodes.includes(name) && service.networks && !hasReplicas(service) ? name : [];
+  });
+  return { config, volumes, held, refusals };
 }

@@ -9,7 +9,7 @@ may_form_cluster() {
 }
 is_cluster_running() {
   for peer in galera1 galera2 galera3; do
-    if timeout 2 mariadb-admin --host=$peer ping >/dev/null 2>&1; then return 0; fi
+    if timeout 2 mariadb-admin --skip-ssl --host=$peer ping >/dev/null 2>&1; then return 0; fi
   done
   return 1
 }
