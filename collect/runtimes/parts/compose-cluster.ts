@@ -1,0 +1,114 @@
+import { execa } from 'execa';
+import { UserError } from '../../../src/common/errors.js';
+import { parseRelease } from '../../../src/vocabulary/databases.js';
+import type { Engine } from '../../docker/api.js';
+import { findCompose } from '../../docker/compose-command.js';
+import { listContainers, removeLabelled } from '../../docker/containers.js';
+import { whyNoRoute } from '../../docker/route.js';
+import { freeSubnets, NO_FREE_SUBNET_ADVICE } from '../../docker/subnet.js';
+import { nodeNames } from '../../load/node-roles.js';
+import { CAMPAIGN_LABEL } from '../../stacks/compose/labels.js';
+import { removeCopy } from '../../stacks/compose/remove.js';
+import { CLIENT_HOLDER, type ComposeOptions, composeFile, holdersOf } from './compose-file.js';
+import { containerCluster } from './container-cluster.js';
+import type { Disks } from './disks.js';
+import { makeLoopDisks } from './loop-disks.js';
+import type { Cluster, ClusterSpec } from './runtime.js';
+import { thisMachine } from './this-machine.js';
+import { makeVolumes, removeVolumes } from './volumes.js';
+
+interface ComposePlace {
+  readonly engine: Engine;
+  readonly campaign: string;
+  readonly label: string;
+  /** The address range of the nodes. */
+  readonly network: string | undefined;
+  readonly toolsImage: string;
+  imageOf(release: string): string;
+}
+
+/** Starts a built-in database in containers of this machine. */
+export async function composeCluster(
+  spec: ClusterSpec,
+  { engine, campaign, label, network, toolsImage, imageOf }: ComposePlace,
+): Promise<Cluster> {
+  const hasLoopDisks = spec.cutsPower && !spec.volumeMB;
+  const down = async () => {
+    await (hasLoopDisks ? removeCopy(engine, campaign, label) : removeLabelled(engine, label));
+    if (spec.volumeMB) await removeVolumes(campaign);
+  };
+  const names = nodeNames(spec.nodeSettings);
+  const volumes = spec.volumeMB ? await makeVolumes(campaign, names, spec.volumeMB) : new Map();
+  const dockerVolumes = new Map(
+    hasLoopDisks ? names.map((name) => [name, `dqlite-reliability-${campaign}-${name}`]) : [],
+  );
+  const place = { engine, image: toolsImage, label, labels: { [CAMPAIGN_LABEL]: campaign } };
+  let disks: Disks | undefined;
+  const reset = async () => {
+    if (!hasLoopDisks) return void (await removeLabelled(engine, label));
+    await removeCopy(engine, campaign, label);
+    disks = await makeLoopDisks(place, [...dockerVolumes.values()]);
+  };
+  if (hasLoopDisks) await reset();
+  const options = { spec, image: imageOf(spec.release), campaign, volumes, dockerVolumes };
+  const { nodes, failure } = await createContainers(names, options, reset, network);
+  if (failure) {
+    await down();
+    throw new UserError(`the cluster could not be created: ${failure}`);
+  }
+  const machine = await thisMachine(engine, toolsImage, label);
+  const containerList = await listContainers(engine, label);
+  const containers = new Map(
+    containerList.map(({ Id: id, Labels }) => [Labels['dqlite-reliability.node'] ?? '', { machine, id }]),
+  );
+  return containerCluster({
+    nodes,
+    spec,
+    containers,
+    imageOf,
+    toolsImage,
+    volumes,
+    disks,
+    label,
+    down,
+    client: { machine, network: `container:${containers.get(CLIENT_HOLDER)?.id}` },
+  });
+}
+
+/** Creates the containers and their network. If Docker has given the addresses to another network, tries the next free ones. */
+async function createContainers(
+  names: readonly string[],
+  options: Omit<ComposeOptions, 'nodes' | 'subnet'>,
+  cleanUp: () => Promise<unknown>,
+  network: string | undefined,
+) {
+  const { spec, campaign } = options;
+  const { command } = await findCompose();
+  const subnets = freeSubnets(network);
+  for (;;) {
+    const subnet = subnets.shift()!;
+    const { database } = parseRelease(spec.release);
+    const nodes = names.map((name, i) => {
+      return { name, address: { host: `${subnet}.${11 + i}`, port: 9001, database } };
+    });
+    const input = JSON.stringify(composeFile({ ...options, nodes, subnet }));
+    const up = (...extraArgs: string[]) => {
+      const project = `dqlite-reliability-${campaign}`;
+      const args = [...command.slice(1), '-p', project, '-f', '-', 'up', '--no-build', ...extraArgs];
+      return execa(command[0]!, args, { input, reject: false, all: true });
+    };
+    const holders = holdersOf(nodes, spec);
+    // holders are idle containers whose networks the nodes and the client join. Compose 1 allows that only if the holders already run
+    const holdersResult = holders.length > 0 ? await up('-d', ...holders) : undefined;
+    const result = holdersResult?.failed ? holdersResult : await up('--no-start');
+    if (!result.failed) return { nodes, failure: await whyNoRoute(subnet) };
+    await cleanUp();
+    const hasOverlap = /overlap/i.test(result.all);
+    if (hasOverlap && subnets.length > 0) continue;
+    return { nodes, failure: `${lastLines(result.all)}${hasOverlap ? `: ${NO_FREE_SUBNET_ADVICE}` : ''}` };
+  }
+}
+
+export function lastLines(text: string): string {
+  return text.trim().split('\n').slice(-3).join('; ');
+}
