@@ -322,6 +322,15 @@ export function usesCpu(faults: string): boolean {
   return faults.split('+').some((kind) => faultDescription(kind)?.usesCpu ?? false);
 }
 
+/**
+ * Whether a fault itself makes work that counts as that of other programs: that of its tool, of the engine that ends a container, or of the
+ * kernel that schedules CPU hogs or swaps. To correct for that work would take away a part of the fault's effect.
+ */
+export function raisesOtherCpu(fault: string): boolean {
+  const loadsKernel = fault.startsWith('cpu-contention') || fault === 'memory-limit';
+  return loadsKernel || usesCpu(fault) || faultDescription(fault)?.endsProcess === true;
+}
+
 /** Whether a fault is a limit, which a node that needs less does not notice. */
 export const isLimit = (fault: string): boolean => faultDescription(fault)?.worse === 'less';
 

@@ -1,4 +1,4 @@
-import { faultDescription, NO_FAULT, usesCpu } from '../../vocabulary/faults.js';
+import { NO_FAULT, raisesOtherCpu } from '../../vocabulary/faults.js';
 import { type BlockModel, fitBlocks, type Observation } from '../core/block-model.js';
 import { meanEstimate, type Ratio } from '../core/interval.js';
 import type { Queryable } from '../core/query.js';
@@ -147,11 +147,7 @@ function modelFinder(all: readonly Configuration[], valueOfRun: Awaited<ReturnTy
         configuration: configurationKey(other),
         block: trial.in_block,
         value: valueOfRun(trial, kind, measure, one),
-        // the engine's work to end a container counts as that of other programs, but is part of the fault
-        otherCpu:
-          usesCpu(other.fault) || faultDescription(other.fault)?.endsProcess
-            ? null
-            : trial.other_cpu_fraction,
+        otherCpu: raisesOtherCpu(other.fault) ? null : trial.other_cpu_fraction,
       })),
     );
     const runs = measured.filter(({ value }) => value !== undefined);
