@@ -1,5 +1,6 @@
 import { adaptCommands } from '../common/adapt-commands.js';
 import { beyondPdflatex } from '../common/latex.js';
+import { CAMPAIGN_2022 } from '../dataset/places.js';
 import { figures } from '../figures/index.js';
 import type { FigureJob } from '../figures/output/figures.js';
 import { formerNamesOf, outdatedFigures } from '../figures/output/former-files.js';
@@ -9,10 +10,11 @@ import { STAND_INS } from '../figures/parts/former-figures.js';
 
 export const NAME_WIDTH = Math.max(...figures.map((one) => one.name.length));
 
-export function describeOutcome({ figure, files, note }: FigureOutcome): string {
+export function describeOutcome({ figure, files, note }: FigureOutcome, dataset?: string): string {
   const name = figure.name.padEnd(NAME_WIDTH);
   const extensions = files.map((file) => /(vl\.)?[^.]+$/.exec(file)![0]).join(', ');
-  return `${name}  ${extensions}${note ? ` (${adaptCommands(note)})` : ''}\n`;
+  const origin = dataset ? `${dataset.padEnd(CAMPAIGN_2022.length)}  ` : '';
+  return `${name}  ${origin}${extensions}${note ? ` (${adaptCommands(note)})` : ''}\n`;
 }
 
 export function describeLeftOut(

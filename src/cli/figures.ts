@@ -1,16 +1,17 @@
-import { basename, join, resolve } from 'node:path';
+import { basename, join, relative, resolve } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
 import { counted } from '../common/counted.js';
 import { UserError } from '../common/errors.js';
 import { SHORT_PROCESS_V8_FLAGS } from '../common/v8-flags.js';
 import type { Dataset } from '../dataset/open.js';
-import { figuresFolder } from '../dataset/places.js';
+import { CAMPAIGN_2022, figuresFolder, findDataset } from '../dataset/places.js';
 import { sourceOf } from '../dataset/source.js';
-import { figures } from '../figures/index.js';
+import { figures, isOfCampaign2022 } from '../figures/index.js';
 import { checkFigures, chooseFigures, type FigureJob, renderFigures } from '../figures/output/figures.js';
 import type { FigureOutcome } from '../figures/output/pages.js';
 import { drawSpecFile } from '../figures/output/spec-file.js';
 import { compileErrors } from '../figures/parts/added.js';
+import type { Figure } from '../figures/parts/figure.js';
 import { readFonts } from '../figures/render/fonts.js';
 import { readPalette } from '../figures/render/palette.js';
 import type { Width } from '../figures/render/width.js';
@@ -63,7 +64,11 @@ export async function runFigures(files: readonly string[], options: FiguresOptio
   }
   const out = options.out ?? join(figuresFolder(data), database ?? '');
   const { chosen, loadErrors } = await selectFigures(files, options);
-  let dataset: Promise<Dataset> | undefined;
+  const campaign2022 = options.data === undefined ? findDataset(CAMPAIGN_2022) : undefined;
+  const folderOf = ({ name }: Pick<Figure, 'name'>) =>
+    campaign2022 && isOfCampaign2022(name) && files.length === 0 ? relative('.', campaign2022) : data;
+  const folders = [...new Set(chosen.map(folderOf))];
+  const datasets = new Map<string, Promise<Dataset>>();
   const leftOut: FigureOutcome[] = [];
   const drawn: FigureOutcome[] = [];
   const broken: FigureOutcome[] = [];
@@ -75,22 +80,25 @@ export async function runFigures(files: readonly string[], options: FiguresOptio
     dataset: [basename(resolve(data)), database ?? []].flat().join('/'),
     hasAllFigures: files.length === 0 && !options.only && !options.run,
     withFormerNames: files.length === 0 && !options.only,
-    source: sourceOf(data, answers === undefined ? undefined : options.data),
-    open: () => {
-      dataset ??= openForDrawing(data, database);
-      return dataset;
+    sourceOf: (figure) => sourceOf(folderOf(figure), answers === undefined ? undefined : options.data),
+    open: (figure) => {
+      const folder = folderOf(figure);
+      if (!datasets.has(folder)) datasets.set(folder, openForDrawing(folder, database));
+      return datasets.get(folder)!;
     },
     onOutcome(outcome) {
       if (outcome.threw) broken.push(outcome);
       else if (outcome.missing !== undefined) leftOut.push(outcome);
       else {
         drawn.push(outcome);
-        print(describeOutcome(outcome));
+        print(describeOutcome(outcome, folders.length > 1 ? folderOf(outcome.figure) : undefined));
       }
     },
   };
   // check in the background whether the dataset was modified, and warn at the end
-  const warning = import('../sharing/verify/checksums.js').then((verify) => verify.changesWarning(data));
+  const warning = import('../sharing/verify/checksums.js').then(({ changesWarning }) =>
+    Promise.all(folders.map((folder) => changesWarning(folder))),
+  );
   try {
     const differences = options.check ? await checkFigures(job) : [];
     if (differences.length > 0)
@@ -110,8 +118,8 @@ export async function runFigures(files: readonly string[], options: FiguresOptio
     if (answers !== undefined) print(`\n${answers}${picture ? `The picture: ${join(out, picture)}\n` : ''}`);
     reportBroken(broken);
   } finally {
-    printAside(await warning);
-    await dataset?.then((one) => one.close());
+    printAside((await warning).join(''));
+    for (const dataset of datasets.values()) (await dataset).close();
   }
 }
 

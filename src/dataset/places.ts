@@ -10,6 +10,9 @@ export const EXAMPLE = packagePath('data/shipped/example');
 
 export const REFERENCE = 'data/reference';
 
+/** The campaign that repeats the plots of 2022. */
+export const CAMPAIGN_2022 = 'data/shipped/2022';
+
 export function figuresFolder(data: string): string {
   const path = resolve(data);
   return path === resolve(REFERENCE) ? 'figures' : join('figures', basename(path));

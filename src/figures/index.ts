@@ -40,6 +40,26 @@ export const figures: readonly Figure[] = withFormerNames(
   [...builtIn, ...added].flat().sort((a, b) => a.order - b.order),
 );
 
+/** Without a choice of dataset, these figures, and their former names, come from the campaign that repeats 2022. */
+const OF_2022: readonly FigureName[] = [
+  'overview',
+  'baseline',
+  'leader-throughput',
+  'leader-latency',
+  'follower-throughput',
+  'follower-latency',
+  'cpu-levels',
+  'memory-levels',
+  'published',
+  'load-curve',
+  'leader-or-follower',
+];
+
+export function isOfCampaign2022(name: string): boolean {
+  const drawnName = figures.find((one) => one.name === name)?.drawnAs ?? name;
+  return OF_2022.some((one) => one === drawnName);
+}
+
 /** The names of the built-in figures. */
 export type FigureName =
   | FormerName

@@ -17,7 +17,7 @@ export async function drawDataset(
     chosen: chooseFigures(figures, []),
     hasAllFigures: true,
     withFormerNames,
-    source: sourceOf(folder),
+    sourceOf: () => sourceOf(folder),
     theme: 'light',
     dataset: basename(resolve(folder)),
     open: async () => data,

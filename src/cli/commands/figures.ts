@@ -11,7 +11,7 @@ export const figures: DefineCommand = (program) => {
   addDataOptions(command)
     .option(
       '--out <dir>',
-      'output folder; default: figures/NAME for a dataset in a folder NAME, or for a file NAME.csv. The figures of data/reference go directly into figures/. With --database, a folder of that name in it',
+      'output folder; default: figures/NAME for a dataset in a folder NAME, or for a file NAME.csv. Without --data, and for data/reference: figures/. With --database, a folder of that name in it',
     )
     .option('--only <names>', 'draw only these figures (comma-separated names from --list)', commaList)
     .option(

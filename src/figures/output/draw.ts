@@ -39,17 +39,17 @@ export interface DrawOptions extends Omit<RenderOptions, 'title'>, FigureOptions
 
 /** Draws figures one after another, as SVG, PDF, PNG and spec. The queries of later figures run while earlier figures are drawn. */
 export async function* drawFigures(
-  open: () => Promise<Queryable>,
+  open: (figure: Figure) => Promise<Queryable>,
   figures: readonly Figure[],
   options: DrawOptions,
 ): AsyncGenerator<{ figure: Figure; drawn: Drawing }> {
   const vegaLoading = loadVega(options.fonts);
   vegaLoading.catch(() => {}); // avoids an unhandled rejection: `await vegaLoading` below throws the error
-  const data = await open();
+  const datasets = await Promise.all(figures.map(open));
   // the queries run one after another, so that the first figure can be drawn early
   let queue: Promise<unknown> = Promise.resolve();
-  const answers = figures.map((figure) => {
-    const answer = queue.then(() => figure.query(data, options));
+  const answers = figures.map((figure, i) => {
+    const answer = queue.then(() => figure.query(datasets[i]!, options));
     queue = answer.catch(() => {}); // `drawFigure` reports the error
     return answer;
   });

@@ -16,7 +16,7 @@ const SPEC_EXTENSION = '.vl.json';
 type Files = Readonly<Record<string, string | Uint8Array>>;
 
 export interface FigureJob extends PagesJob {
-  open(): Promise<Queryable>;
+  open(figure: Figure): Promise<Queryable>;
   chosen: readonly Figure[];
   /** Whether the former names of figures, which papers may still include, become links to today's files. */
   withFormerNames?: boolean;

@@ -30,7 +30,7 @@ export interface PagesJob extends DrawOptions {
   /** The name of the dataset's folder. With it, a LaTeX document can tell apart figures of the same name from several datasets. */
   dataset: string;
   out: string;
-  source?: Source;
+  sourceOf?(figure: Pick<Figure, 'name'>): Source;
   /** Whether all figures are drawn. If not, index.html and the files of captions keep their entries for the other figures. */
   hasAllFigures: boolean;
 }
@@ -55,7 +55,7 @@ export function pagesOf(job: PagesJob, outcomes: readonly FigureOutcome[]): Reco
       files,
       missing,
       lacksData,
-      source: job.source,
+      source: job.sourceOf?.(figure),
     };
   });
   const oldEntries = readEntries(job.out);
@@ -76,8 +76,8 @@ export function readEntries(out: string): Entry[] {
 }
 
 /** Whether a figure was drawn from other data than it would be now. */
-export function isOutdated(entry: Entry, { source }: PagesJob): boolean {
-  return source !== undefined && entry.source?.checksum !== source.checksum;
+export function isOutdated(entry: Entry, { sourceOf }: PagesJob): boolean {
+  return sourceOf !== undefined && entry.source?.checksum !== sourceOf(entry).checksum;
 }
 
 function indexPage(entries: readonly Entry[], job: PagesJob): string {

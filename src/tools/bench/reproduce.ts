@@ -13,7 +13,7 @@ const MAX_MINUTES = 10;
 
 /**
  * Measures how long `npm run reproduce` takes, and how rough its load curve is. Then prints the effect of each fault, as
- * measured three times: by the 2022 evaluation, by this reproduction, and in `data/reference`.
+ * measured three times: by the 2022 evaluation, by this reproduction, and in `data/shipped/2022`.
  */
 export async function run(folder: string): Promise<void> {
   const { s } = await measureCommand(ownCommand('reproduce', '--fresh'), { cwd: folder, stdio: 'inherit' });
@@ -25,7 +25,7 @@ export async function run(folder: string): Promise<void> {
   reportMetric('roughness of the curve', roughness(reads), '', MAX_ROUGHNESS);
 
   const [quick, reference] = await Promise.all(
-    [dataset, packagePath('data/reference')].map((data) => withDataset(data, comparePublished)),
+    [dataset, packagePath('data/shipped/2022')].map((data) => withDataset(data, comparePublished)),
   );
   const rows = quick!.map(({ figure, label, ratio, oursRatio }, i) => ({
     figure,

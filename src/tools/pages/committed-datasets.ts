@@ -1,4 +1,4 @@
-/** The datasets whose figures are committed to the repository. Each is a path relative to `data/`. */
+/** The datasets whose figures are committed, as paths relative to `data/`. The five plots of `shipped/2022` stand among those of `reference`. */
 export const DATASETS_WITH_FIGURES: readonly string[] = [
   'reference',
   'leader-lost',
@@ -22,4 +22,5 @@ export const COMMITTED_DATASETS: readonly string[] = [
   'verdicts-limits',
   'known-bugs',
   'shipped/example',
+  'shipped/2022',
 ];

@@ -20,9 +20,9 @@ export function passagesOf(page: string, heading?: string): string[] {
 
 /** A number or a range, with its unit: `4 to 10 s`, `1,382`. */
 const NUMBER = /(?<!\p{L})\d+(?:[.,]\d+)*(?: to \d+(?:[.,]\d+)*)?(?: (?:%|s|ms|MB|CPU|minutes)(?!\p{L}))?/gu;
-/** Numbers that are not results: code, links, issues such as #123, versions and years. */
+/** Numbers that are not results: pictures, code, links, issues such as #123, versions and years. */
 const IGNORED =
-  /`[^`]*`|\]\([^)]*\)|#\d+|(?:dqlite|LXD|MicroK8s|Juju|raft) \d[\d.]*|\d+\.\d+\.\d+|\b20\d\d\b/g;
+  /<img [^>]*>|`[^`]*`|\]\([^)]*\)|#\d+|(?:dqlite|LXD|MicroK8s|Juju|raft) \d[\d.]*|\d+\.\d+\.\d+|\b20\d\d\b/g;
 
 export function numbersIn(text: string): string[] {
   return text.replace(/\s+/g, ' ').replace(IGNORED, '').match(NUMBER) ?? [];

@@ -52,6 +52,7 @@ test('no text of a wide figure is cut or lies on another', async (t) => {
 // verdicts has so many kinds of faults at once that a column is too narrow, which is said where one asks for it
 for (const [name, widths] of [
   ['reference', ['column', ...WIDE]],
+  ['shipped/2022', ['column', ...WIDE]],
   ['verdicts', WIDE],
 ] as const) {
   const data = `data/${name}`;

@@ -1,0 +1,78 @@
+import assert from 'node:assert/strict';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, test } from 'vitest';
+import { packagePath } from '../../common/paths.js';
+import type { Entry } from '../../figures/output/pages.js';
+import { closeCommitted, openCommitted } from '../testing/committed-datasets.js';
+import { assertMarksAreMeans, barsIn, specOf, WHOLE_SET } from '../testing/five-plots.js';
+import { temporaryFolder } from '../testing/made-up-runs.js';
+import { runCli } from '../testing/run-cli.js';
+
+afterAll(closeCommitted);
+const data = await openCommitted('shipped/2022');
+
+test('every mark of the shipped plots is the mean of its runs', async () => {
+  assert.equal(await assertMarksAreMeans(data, WHOLE_SET), 16 + 3 + 3 + 4 + 4 + 4 + 4);
+});
+
+test('every bar of 2022 has one of today beside it', async () => {
+  for (const name of WHOLE_SET.slice(1)) {
+    const [then, today] = barsIn(await specOf(data, name));
+    const labelsOf = (panel: typeof then) => panel!.rows.flatMap(({ label, value }) => (value ? label : []));
+    assert.deepEqual(labelsOf(today), labelsOf(then));
+    assert.doesNotMatch(labelsOf(today).join(), /today/, 'the severity is another');
+  }
+});
+
+test('the throughput and latency of a run are those of its reads, once all workers read', async () => {
+  const rows = await data.query<Record<'rate' | 'ms', number>>(
+    `WITH reads AS (FROM requests WHERE kind = 'read' AND outcome = 'ok'),
+       starts AS (SELECT run_id, max(first_s) AS start_s FROM (SELECT run_id, min(sent_s) AS first_s FROM reads GROUP BY run_id, client) GROUP BY run_id),
+       counted AS (SELECT run_id, count(*) / (max(sent_s) - min(start_s)) AS per_s, avg(latency_ms) AS ms FROM reads JOIN starts USING (run_id) WHERE sent_s >= start_s GROUP BY run_id)
+     SELECT per_s / (served / seconds) AS rate, ms / mean_ms AS ms FROM counted JOIN service_levels USING (run_id) WHERE kind = 'read' AND from_s = 0`,
+  );
+  assert.ok(rows.length >= 2);
+  for (const { rate, ms } of rows)
+    assert.ok(Math.abs(rate - 1) < 0.01 && Math.abs(ms - 1) < 0.01, `${rate}, ${ms}`);
+});
+
+test('on a quiet machine, a ratio within blocks is close to that of the plain means', async () => {
+  const rows = await data.query<{ fault: string; off: number }>(
+    `SELECT fault, ratio.value * ratio.without / mean.value AS off
+     FROM (FROM estimates WHERE baseline IS NOT NULL) ratio
+       JOIN (SELECT first(run_id ORDER BY run_id) AS configuration, avg(served / seconds) AS value
+         FROM runs JOIN service_levels USING (run_id)
+         WHERE fault <> 'none' AND kind = 'read' AND from_s = inject_at_s GROUP BY scenario, severity) mean USING (configuration)
+     WHERE kind = 'read' AND measure = 'served'`,
+  );
+  assert.ok(rows.length >= 5);
+  for (const { fault, off } of rows) assert.ok(Math.abs(off - 1) < 0.05, `${fault}: ${off}`);
+});
+
+test('the campaign has whole blocks of one plan on one machine, in at most 5 MB', async () => {
+  const blocks = await data.query(
+    `SELECT DISTINCT count(*)::INTEGER AS runs, list(DISTINCT (seed, host_cpu_model, dqlite_version, workload))::VARCHAR AS setting
+     FROM runs WHERE status = 'complete' AND repeated IS NOT TRUE GROUP BY block`,
+  );
+  assert.deepEqual(
+    blocks.map(({ runs }) => runs),
+    [2 * 16 + 10],
+  );
+  const files = readdirSync(data.folder, { recursive: true, encoding: 'utf8' });
+  assert.ok(files.reduce((sum, file) => sum + statSync(join(data.folder, file)).size, 0) < 5e6);
+});
+
+test('without --data, the five plots lead, and each figure names its dataset', async (t) => {
+  const out = temporaryFolder(t);
+  const { stdout } = await runCli(['figures', '--only', 'evidence,baseline,overview', '--out', out]);
+  assert.match(
+    stdout,
+    /^overview +data\/shipped\/2022 .*\nbaseline +data\/shipped\/2022 .*\nevidence +data\/reference /,
+  );
+  const entries: Entry[] = JSON.parse(readFileSync(join(out, 'captions.json'), 'utf8'));
+  assert.deepEqual(
+    entries.map(({ source }) => packagePath(source!.name)),
+    [data.folder, data.folder, packagePath('data/reference')],
+  );
+});
