@@ -1,18 +1,20 @@
 import { execa } from 'execa';
 import { UserError } from '../../src/common/errors.js';
 
-let cachedCompose: ReturnType<typeof probeCompose> | undefined;
+/** What was found, by the PATH in which it was looked for. */
+const cachedCompose = new Map<string | undefined, ReturnType<typeof probeCompose>>();
 
 /** Finds the command for Compose, which is `docker compose` or `docker-compose`, and its version. */
 export function findCompose() {
-  cachedCompose ??= probeCompose();
-  return cachedCompose;
+  const path = process.env['PATH'];
+  if (!cachedCompose.has(path)) cachedCompose.set(path, probeCompose());
+  return cachedCompose.get(path)!;
 }
 
 /** A negative answer is not remembered, because Compose may be installed next. */
 export async function hasCompose(): Promise<boolean> {
   const found = await findCompose().catch(() => undefined);
-  if (!found) cachedCompose = undefined;
+  if (!found) cachedCompose.clear();
   return found !== undefined;
 }
 
