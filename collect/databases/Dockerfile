@@ -6,12 +6,12 @@ FROM debian:${DEBIAN_RELEASE}-slim AS debian
 LABEL dqlite-reliability.stage=true
 ARG DQLITE_RELIABILITY_CACHE_KEY
 # a mirror that lags behind may have expired package lists for sid
-RUN apt-get -o Acquire::Check-Valid-Until=false update
+RUN echo 'Acquire::Check-Valid-Until "false";' > /etc/apt/apt.conf.d/lagging-mirror
 
 FROM debian AS build
-RUN apt-get install -y --no-install-recommends golang-go gcc libc6-dev
+RUN apt-get update && apt-get install -y --no-install-recommends golang-go gcc libc6-dev
 ARG BUILD_PACKAGES
-RUN apt-get install -y --no-install-recommends ${BUILD_PACKAGES}
+RUN apt-get update && apt-get install -y --no-install-recommends ${BUILD_PACKAGES}
 # compiles the packages that the client imports, so that a change of the client does not compile them again
 ARG IMPORTS
 RUN program=/root/go/src/dependencies && mkdir -p $program && cd $program && echo "module dependencies" > go.mod \
@@ -24,6 +24,6 @@ RUN DATABASE=${DATABASE} sh /client/build.sh /dqlite-client
 
 FROM debian
 ARG RUN_PACKAGES
-RUN apt-get install -y --no-install-recommends ${RUN_PACKAGES} && rm -rf /var/lib/apt/lists/* /var/lib/postgresql/*/main
+RUN apt-get update && apt-get install -y --no-install-recommends ${RUN_PACKAGES} && rm -rf /var/lib/apt/lists/* /var/lib/postgresql/*/main
 COPY --from=build /dqlite-client /usr/bin/dqlite-client
 ENTRYPOINT ["dqlite-client"]

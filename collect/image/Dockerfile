@@ -2,6 +2,7 @@
 # client.
 #   docker build -f collect/image/Dockerfile --target kvreadwrite --build-arg DEBIAN_RELEASE=trixie collect
 # Docker's older builder builds all stages above the target, so the stages that are used most come first.
+# Each step that installs also updates: a cached list names versions that Debian has removed since.
 ARG DEBIAN_RELEASE=trixie
 
 FROM debian:${DEBIAN_RELEASE}-slim AS debian
@@ -9,14 +10,14 @@ FROM debian:${DEBIAN_RELEASE}-slim AS debian
 LABEL dqlite-reliability.stage=true
 ARG DQLITE_RELIABILITY_CACHE_KEY
 # a mirror that lags behind may have expired package lists for sid
-RUN apt-get -o Acquire::Check-Valid-Until=false update
+RUN echo 'Acquire::Check-Valid-Until "false";' > /etc/apt/apt.conf.d/lagging-mirror
 
 FROM debian AS kvreadwrite
-RUN apt-get install -y --no-install-recommends go-dqlite && rm -rf /var/lib/apt/lists/*
+RUN apt-get update && apt-get install -y --no-install-recommends go-dqlite && rm -rf /var/lib/apt/lists/*
 ENTRYPOINT ["dqlite-benchmark"]
 
 FROM debian AS go
-RUN apt-get install -y --no-install-recommends golang-go gcc libc6-dev libdqlite-dev libsqlite3-dev \
+RUN apt-get update && apt-get install -y --no-install-recommends golang-go gcc libc6-dev libdqlite-dev libsqlite3-dev \
       golang-github-canonical-go-dqlite-dev golang-github-pkg-errors-dev golang-github-spf13-cobra-dev
 
 # This project's client, which is also the program of the nodes that it talks to.

@@ -6,18 +6,18 @@ ARG DEBIAN_RELEASE=trixie
 FROM debian:${DEBIAN_RELEASE}-slim AS debian
 LABEL dqlite-reliability.stage=true
 ARG DQLITE_RELIABILITY_CACHE_KEY
-RUN apt-get -o Acquire::Check-Valid-Until=false update
+RUN echo 'Acquire::Check-Valid-Until "false";' > /etc/apt/apt.conf.d/lagging-mirror
 
 FROM debian AS build-nfq-delay
-RUN apt-get install -y --no-install-recommends gcc libc6-dev libnetfilter-queue-dev
+RUN apt-get update && apt-get install -y --no-install-recommends gcc libc6-dev libnetfilter-queue-dev
 COPY image/nfq-delay.c /
 RUN gcc -O2 -Wall -Wextra -Werror -o /nfq-delay /nfq-delay.c -lnetfilter_queue
 
 # Tools for faults of networks and disks.
 FROM debian AS network-tools
-RUN apt-get install -y --no-install-recommends e2fsprogs iproute2 iptables iputils-ping libnetfilter-queue1 mount procps strace
+RUN apt-get update && apt-get install -y --no-install-recommends e2fsprogs iproute2 iptables iputils-ping libnetfilter-queue1 mount procps strace
 COPY --from=build-nfq-delay /nfq-delay /usr/bin/nfq-delay
 
 # Runs the TypeScript file of a user's stack.
 FROM network-tools AS driver
-RUN apt-get install -y --no-install-recommends ca-certificates nodejs && rm -rf /var/lib/apt/lists/*
+RUN apt-get update && apt-get install -y --no-install-recommends ca-certificates nodejs && rm -rf /var/lib/apt/lists/*
