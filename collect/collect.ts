@@ -24,6 +24,7 @@ import { checkComposeFiles, findPlannedStacks, readStacks } from './campaign/sta
 import { missingPlots } from './planning/missing-plots.js';
 import { describePlan } from './planning/plan.js';
 import { RUNTIME_KINDS } from './runtimes/index.js';
+import { requireConsent } from './stacks/attached/consent.js';
 
 export { runnableScenarios } from './campaign/create-campaign.js';
 export type { CollectOptions };
@@ -42,6 +43,7 @@ export async function planOnly(options: CollectOptions): Promise<string> {
 /** Plans a campaign, or continues one, and runs it. Returns the folder of the captures. */
 export async function collect(options: CollectOptions): Promise<string> {
   const { campaign, stacks, isComposeChecked } = await openCampaign(options);
+  requireConsent(Object.values(stacks), options.hit);
   const folder = resolve(options.out);
   const { captures, plan, logs } = campaignPaths(folder);
   if (!options.resume && !options.makeRoom && existsSync(plan)) throw await existingCampaignError(folder);
@@ -50,7 +52,7 @@ export async function collect(options: CollectOptions): Promise<string> {
   const name = nameOnHost(campaign);
   const unlock = lockCampaign(name);
   const progress = createProgressReporter(output().stderr);
-  const { hosts, network, tryResults } = options;
+  const { hosts, network, tryResults, readKeys } = options;
   const cutsPower = campaign.runs.some(({ faults }) => faults.some(({ kind }) => kind === 'power-cut'));
   const runtimeOptions = {
     hosts,
@@ -59,6 +61,7 @@ export async function collect(options: CollectOptions): Promise<string> {
     stacks,
     logFolder: logs,
     tryResults,
+    readKeys,
     cutsPower,
   };
   const runtime = RUNTIME_KINDS[campaign.runtime].open(name, progress.note, runtimeOptions);
@@ -69,7 +72,8 @@ export async function collect(options: CollectOptions): Promise<string> {
         const advice = hasBegun
           ? RESUME_ADVICE
           : 'No run has begun yet: to start over, run your command again';
-        progress.note(`stopping the cluster. ${advice}`);
+        const work = campaign.runtime === 'attached' ? 'lifting an open fault' : 'stopping the cluster';
+        progress.note(`${work}. ${advice}`);
       });
       const { retries, repeatDisturbed, halfWidths, jobs } = options;
       const beforeFirstRun = async () => {

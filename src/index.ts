@@ -1,6 +1,14 @@
 /** What a notebook or another program imports as `dqlite-reliability`. */
 
-export type { Connection, Operator, Stack } from '../collect/stacks/stack.js';
+export type {
+  ClusterStack,
+  Connection,
+  Operator,
+  OwnFault,
+  Reader,
+  Stack,
+  Writer,
+} from '../collect/stacks/stack.js';
 export { severityWords, waitWords } from './answers/words.js';
 export { counted } from './common/counted.js';
 export { UserError } from './common/errors.js';

@@ -40,6 +40,16 @@ jobs:
         with:
           node-version: 20
       - run: sudo --preserve-env=PATH npm test -- --kind ${{ matrix.kind }}
+  # a cluster that its owner runs needs no Docker, no root and no /proc
+  macos:
+    runs-on: macos-latest
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 20
+      - run: npm test -- --kind attached
   reproduce:
     runs-on: ubuntu-latest
     timeout-minutes: 60

@@ -45,20 +45,24 @@ export const campaignPaths = (folder: string) => ({
 export const RESUME_ADVICE =
   'To continue the campaign, run your command again. With collect, add --resume; other commands continue by themselves';
 
+/** A run has failed on a cluster that cannot be started anew. The earlier runs are kept, and can be evaluated. */
+export class CampaignStopped extends UserError {}
+
 /** What has to be installed on the machine before the campaign. */
 export interface CampaignNeeds {
   runtime: Runtime['name'];
   releases: readonly string[];
   workloads: ReadonlySet<PlannedRun['workload']>;
+  hasStacks?: boolean;
 }
 
-export function needsOf({ runtime, runs }: Campaign): CampaignNeeds {
+export function needsOf({ runtime, runs, stacks }: Campaign): CampaignNeeds {
   const releases = runs.flatMap(({ release, client, faults }) => {
     const hasUpgrade = faults.some(({ kind }) => kind === 'upgrade');
     return [release, client?.release ?? release, (hasUpgrade && nextRelease(release)) || release];
   });
   const workloads = new Set(runs.map(({ workload }) => workload));
-  return { runtime, releases: [...new Set(releases)], workloads };
+  return { runtime, releases: [...new Set(releases)], workloads, hasStacks: stacks !== undefined };
 }
 
 /**

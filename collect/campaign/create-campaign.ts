@@ -12,6 +12,7 @@ import type { PlannedRun } from '../planning/planned-run.js';
 import { createUntil, requireComparison } from '../planning/until.js';
 import { everyFaultScenarios, variantsOf } from '../planning/variants.js';
 import { loadScenario, scenarioWarnings } from '../reading/read-scenario.js';
+import type { Scenario } from '../reading/scenario.js';
 import { RUNTIME_KINDS } from '../runtimes/index.js';
 import type { Runtime } from '../runtimes/parts/runtime.js';
 import { type Campaign, withDebianReleases } from './campaign.js';
@@ -38,6 +39,11 @@ export async function createCampaign(options: CollectOptions, stacks: Stacks): P
   const builds = await readOwnBuilds(options.builds, runtime);
   const releases = releasesOf(options, Object.keys(builds), Object.keys(stacks));
   const descriptions = Object.values(stacks).map(({ description }) => description);
+  const running = Object.values(stacks).find(({ description }) => description.cluster);
+  if (running && runtime !== 'attached')
+    throw new UserError(
+      `${running.path} is the stack of a cluster that you run, which only gets its own faults: use the command failover`,
+    );
   let names = options.scenarios;
   if (options.everyFault) {
     const workloads = new Set(options.workloads ?? (['registers'] as const));
@@ -53,17 +59,23 @@ export async function createCampaign(options: CollectOptions, stacks: Stacks): P
     names = [...new Set([...names, ...scenarios])];
   }
   const stackNodes = [...new Set(descriptions.flatMap(({ nodes }) => nodes))];
-  const scenarios = names.map((one) => loadScenario(one, options.client, stackNodes));
+  const scenarios = names.map((one) =>
+    running ? ownScenario(one) : loadScenario(one, options.client, stackNodes),
+  );
   for (const warning of scenarios.flatMap(scenarioWarnings)) say(`Note: ${warning}`);
   const hardest = options.hardest || options.everyFault;
   const hitFirstNode = options.hitFirstNode || options.everyFault;
-  for (const { label, nodes } of descriptions.filter(({ hasLeader }) => hitFirstNode && !hasLeader))
+  for (const { label, nodes } of descriptions.filter(
+    ({ hasLeader }) => hitFirstNode && !hasLeader && !running,
+  ))
     say(`Note: ${label} has no leader, so faults on the leader hit its first node, ${nodes[0]}`);
-  for (const { label, load } of descriptions)
+  for (const { label, load, onlyWrites } of descriptions) {
     if (load)
       say(
-        `Note: ${load.service} makes the load of ${label}, so lost writes and consistency are not measured`,
+        `Note: ${load.service} makes the load of ${label}. Lost writes and consistency are only measured if it records keys and values`,
       );
+    if (onlyWrites) say(`Note: ${label} has no reads, so all requests are writes, each of a new key`);
+  }
   const allRuns = planCampaign({
     ...options,
     durationS: options.withinS ?? options.durationS,
@@ -87,6 +99,12 @@ export async function createCampaign(options: CollectOptions, stacks: Stacks): P
     ...(until && { until }),
     ...(part ? takePart(runs, part, { name, seed, runtime }) : { runs }),
   };
+}
+
+/** A stack's own fault gets the load of the toolkit's five. */
+function ownScenario(name: string): Scenario {
+  const { faults, ...killed } = loadScenario('lost-leader/killed');
+  return { ...killed, name, faults: [{ ...faults[0]!, kind: 'own' }] };
 }
 
 /** Without --releases, a campaign has the default release only if it has no stack, or has a build to compare with that release. */

@@ -1,9 +1,9 @@
 import { uncapitalize } from '../../src/common/capitalize.js';
 import { counted } from '../../src/common/counted.js';
 import { groupBy } from '../../src/common/group.js';
-import { FAULTS, severityWords } from '../../src/vocabulary/faults.js';
+import { FAULTS, NO_EFFECT_SEEN, severityWords } from '../../src/vocabulary/faults.js';
 import { DEFAULT_RELEASE } from '../../src/vocabulary/releases.js';
-import type { PlannedFault, PlannedRun } from '../planning/planned-run.js';
+import { ownFaultOf, type PlannedFault, type PlannedRun } from '../planning/planned-run.js';
 import { systemOf } from '../planning/system.js';
 import type { Findings } from '../run/findings.js';
 
@@ -13,9 +13,11 @@ export function describeRun(run: PlannedRun, findings: Findings): string {
   if (status === 'failed') return `${run.run_id} FAILED: ${status_reason}`;
   if (run.faults.length === 0)
     return `${prefixOf(run)}${run.calibrates ? 'capacity measured' : 'no fault'}, ${describeLoad(run)}`;
+  const own = ownFaultOf(run);
+  if (own && fault_confirmed === null) return `${prefixOf(run)}${own.label}, ${NO_EFFECT_SEEN}`;
   const failsHost =
     run.nodeSettings?.address === 'goes' && run.faults.every(({ kind }) => FAULTS[kind].hostLabel);
-  const what = `${prefixOf(run)}${describeHits(run.faults, target_node)}${failsHost ? ' with its host' : ''}`;
+  const what = `${prefixOf(run)}${own ? own.label + (run.stack!.hasLeader ? ` (${target_node})` : '') : describeHits(run.faults, target_node)}${failsHost ? ' with its host' : ''}`;
   if (fault_confirmed) return `${what}, confirmed`;
   return `${what}, NOT CONFIRMED in ${run.run_id}: ${status_reason ?? 'no measurement shows that it took effect'}`;
 }

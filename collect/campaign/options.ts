@@ -9,7 +9,7 @@ import type { CampaignRunOptions } from './run-campaign.js';
 export interface CollectOptions
   extends Variation,
     Pick<CampaignRunOptions, 'halfWidths' | 'jobs'>,
-    Pick<RuntimeOptions, 'tryResults'> {
+    Pick<RuntimeOptions, 'tryResults' | 'readKeys'> {
   scenarios: readonly string[];
   /** Adds the scenarios for all faults that this machine can inject. */
   everyFault?: boolean;
@@ -19,6 +19,8 @@ export interface CollectOptions
   releases?: readonly string[];
   /** The TypeScript files of the user's stacks. They are measured beside `releases`. */
   stack?: readonly string[];
+  /** The names of the clusters that may be hit, for stacks whose owner runs them. Default: none. */
+  hit?: readonly string[] | undefined;
   /** Whether the target `leader` means the first node in a stack that has no leader. Default: false, so such a run is refused. */
   hitFirstNode?: boolean;
   /** Whether runs that their system does not support are left out. Default: false, so the campaign is refused. */

@@ -1,7 +1,7 @@
 import { occasionOf } from '../../src/vocabulary/node-losses.js';
 import { OWN_WORKLOAD } from '../../src/vocabulary/workloads.js';
 import { partName } from '../planning/part.js';
-import type { PlannedRun } from '../planning/planned-run.js';
+import { ownFaultOf, type PlannedRun } from '../planning/planned-run.js';
 import { systemOf } from '../planning/system.js';
 import type { Campaign } from './campaign.js';
 import { faultColumns } from './fault-columns.js';
@@ -11,7 +11,8 @@ export function plannedColumns(planned: PlannedRun, { name, seed, runtime, part 
   const { run_id, scenario, workload, workers, trial, block, position, client } = planned;
   const { address: _, ...settings } = planned.nodeSettings ?? {};
   const { database, label, debian, promises, mayLoseWrites } = systemOf(planned);
-  const occasions = planned.faults.map(({ kind }) => occasionOf(kind));
+  const own = ownFaultOf(planned);
+  const occasions = planned.faults.map(({ kind }) => occasionOf(own?.scenario ?? kind));
   const isLossAllowed =
     typeof mayLoseWrites === 'boolean' ? mayLoseWrites : occasions.some((one) => mayLoseWrites.includes(one));
   return {
@@ -26,6 +27,7 @@ export function plannedColumns(planned: PlannedRun, { name, seed, runtime, part 
     seed,
     runtime,
     ...faultColumns(planned.faults),
+    ...(own && { fault: own.label }),
     duration_s: planned.durationS,
     node_settings: Object.keys(settings).length > 0 ? JSON.stringify(settings) : null,
     consistency_expected: client ? (planned.consistency ?? promises) : null,
@@ -39,10 +41,9 @@ export function plannedColumns(planned: PlannedRun, { name, seed, runtime, part 
     database,
     database_label: label,
     debian_release: debian,
-    // a stack's own load has no history to judge, and only its files tell whether it kept a schedule
+    // only the files of a stack's own load tell whether it kept a schedule
     ...(planned.stack?.load && {
       workload: OWN_WORKLOAD as typeof OWN_WORKLOAD,
-      consistency_expected: null,
       arrivals: null,
       client_settings: null,
     }),

@@ -18,7 +18,8 @@ const MIN_LONG_RUN_S = 20;
 /** Estimates how long runs take in total. Besides its workload, a run needs 1 s if it can reuse nodes, or 5 s if it must start new ones. */
 export function expectedDurationS(runs: readonly PlannedRun[]): number {
   const reusesNodes = (run: PlannedRun) => isClientWorkload(run.workload) && clusterUseOf(run) === 'shared';
-  const overheadS = (run: PlannedRun) => (run.stack ? STACK_OVERHEAD_S : reusesNodes(run) ? 1 : 5);
+  const overheadS = (run: PlannedRun) =>
+    run.stack && !run.stack.cluster ? STACK_OVERHEAD_S : reusesNodes(run) ? 1 : 5;
   const loadS = ({ durationS, afterFaultS }: PlannedRun) =>
     afterFaultS ? RESTART_S + afterFaultS : durationS;
   return runs.reduce((sum, run) => sum + loadS(run) + overheadS(run), 0);

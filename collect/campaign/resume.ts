@@ -14,7 +14,10 @@ export function whyNotResumable(
   const plannedScenarios = new Set(campaign.runs.map(({ scenario }) => scenario));
   const stackNodes = campaign.runs.flatMap(({ stack }) => stack?.nodes ?? []);
   const newScenario = scenarios.find(
-    (name) => !plannedScenarios.has(loadScenario(name, undefined, stackNodes).name),
+    (name) =>
+      !plannedScenarios.has(
+        campaign.runtime === 'attached' ? name : loadScenario(name, undefined, stackNodes).name,
+      ),
   );
   if (newScenario !== undefined)
     return `the campaign in ${folder} was planned without the scenario ${newScenario}: start a new campaign with another --out, or with “npm run reproduce -- --fresh”`;

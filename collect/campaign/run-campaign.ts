@@ -17,7 +17,7 @@ import type { Findings } from '../run/findings.js';
 import { KeptClusters } from '../run/kept-clusters.js';
 import { makeRun, type RunOptions } from '../run/run.js';
 import { losesAddress, type Runtime, type RuntimeProvenance } from '../runtimes/parts/runtime.js';
-import { type Campaign, campaignPaths, needsOf, RESUME_ADVICE } from './campaign.js';
+import { type Campaign, CampaignStopped, campaignPaths, needsOf, RESUME_ADVICE } from './campaign.js';
 import { hostFacts } from './host-facts.js';
 import { plannedColumns } from './planned-columns.js';
 import type { Progress } from './progress.js';
@@ -158,9 +158,14 @@ export async function runCampaign(campaign: Campaign, folder: string, options: C
         retryReasonOf(row, options.repeatDisturbed ?? false) ??
         (isCrowded && 'the machine was too busy for runs side by side');
       const isEngineGone = findings.failure === 'engine_failed';
-      if (retryReason && tryNumber <= retries) {
+      const stops = findings.failure && runtime.stopsAtFailure;
+      if (stops || (retryReason && tryNumber <= retries)) {
         const run_id = `${planned.run_id}-a${tryNumber}`;
         await sealCapture(tmpFolder, join(captures, run_id), { ...row, run_id, repeated: true });
+        if (stops)
+          throw new CampaignStopped(
+            `Stopped at ${planned.run_id}, so that no further fault hits the cluster: ${findings.status_reason}\nIts logs are in ${join(captures, run_id, CAPTURE.logs)}. Look at the cluster, and then type the command again to continue`,
+          );
         progress.note(`trying ${planned.run_id} again: ${retryReason}`);
         if (isEngineGone) {
           // remove the leftovers of this try, which would block the next one

@@ -19,7 +19,7 @@ export async function readStacks(
   options: Pick<CollectOptions, 'stack' | 'runtime' | 'releases' | 'builds'>,
 ): Promise<Stacks> {
   const { stack: files = [], runtime = DEFAULT_RUNTIME, releases = [], builds = {} } = options;
-  if (files.length > 0 && runtime !== 'compose')
+  if (files.length > 0 && runtime !== 'compose' && runtime !== 'attached')
     throw new UserError(
       `--stack needs the runtime compose, because a stack runs in containers on this machine: leave out ${runtime === 'hosts' ? '--hosts and ' : ''}--runtime ${runtime}`,
     );
@@ -38,7 +38,7 @@ export async function readStacks(
 
 /** Refuses a Compose file that lacks a node, or cannot be isolated. Returns false if that cannot be checked yet, because Compose is missing. */
 export async function checkComposeFiles(stacks: Stacks): Promise<boolean> {
-  const files = Object.values(stacks);
+  const files = Object.values(stacks).filter(({ description }) => !description.cluster);
   if (files.length > 0 && !(await hasCompose())) return false;
   await Promise.all(files.map((stack) => readCompose(stack)));
   return true;

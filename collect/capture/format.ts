@@ -7,7 +7,8 @@ import { type Column, type Row, TABLES } from '../../src/dataset/schema.js';
  *     manifest.json   the run as a row of `runs`, and every file with its size and sha256
  *     results/        the output files of the driver, unchanged. The client writes client.json and attempts.csv.
  *                     The 2022 benchmark writes <worker>-<exec|query>-<unix seconds>
- *                     The files of a stack's own load keep their names, but are unpacked, and have no secrets
+ *                     The files of a stack's own load keep their names, but are unpacked, and have no secrets. If the toolkit has made
+ *                     the final reads for it, they are a table beside them
  *     load.json       only for a stack's own load: the `columns` and `values` of its field `load`
  *     events.csv      rows of `events` without run_id and time_s
  *     evidence.csv    rows of `evidence` without run_id
@@ -20,6 +21,8 @@ export const CAPTURE = {
   manifest: 'manifest.json',
   results: 'results',
   load: 'load.json',
+  /** In `results`. */
+  finalReads: 'final-reads.toolkit.csv',
   events: 'events.csv',
   evidence: 'evidence.csv',
   samples: 'samples.csv',

@@ -24,6 +24,7 @@ import networkJitter from './network-jitter.js';
 import networkLoss from './network-loss.js';
 import networkLossLink from './network-loss-link.js';
 import networkRate from './network-rate.js';
+import own from './own.js';
 import partitionChained from './partition-chained.js';
 import partitionConstrained from './partition-constrained.js';
 import partitionQuorumLoss from './partition-quorum-loss.js';
@@ -68,6 +69,7 @@ export const MECHANICS: Readonly<Record<FaultKind, Fault>> = {
   'partition-chained': partitionChained,
   'partition-constrained': partitionConstrained,
   'partition-quorum-loss': partitionQuorumLoss,
+  own,
   pause,
   'power-cut': powerCut,
   remove,

@@ -13,7 +13,13 @@ import { clusterUseOf } from '../run/kept-clusters.js';
 import type { StackDescription } from '../stacks/stack.js';
 import { combinationsOf } from './combinations.js';
 import { describeFaults, isLeaderLoss, planFaults } from './plan-faults.js';
-import { type EarlierRun, isComparable, type NamedConfiguration, type PlannedRun } from './planned-run.js';
+import {
+  type EarlierRun,
+  isComparable,
+  type NamedConfiguration,
+  ownFaultOf,
+  type PlannedRun,
+} from './planned-run.js';
 import { checkRunCount } from './run-count.js';
 import { lengthOf } from './run-length.js';
 import { type System, systemOf } from './system.js';
@@ -109,6 +115,7 @@ function rotateToNewNodes(block: readonly NamedConfiguration[]): NamedConfigurat
 function configurationsOf(scenario: Scenario, release: string, options: CampaignOptions) {
   const { workload, driver: driverRole, consistency, per_block: perBlock, max_blocks: maxBlocks } = scenario;
   const stack = options.stacks?.find(({ database }) => database === release);
+  if (stack?.cluster && !stack.cluster.faults.some((fault) => fault.scenario === scenario.name)) return [];
   const system = systemOf({ release, stack });
   const { nodes, can } = system;
   // only the go-dqlite of sid has this setting. The user's own builds lack it, because they use the go-dqlite of the default release
@@ -172,12 +179,14 @@ function clientVariantsOf(
   } = { ...clientDefaults, ...client };
   // the load of a stack neither retries nor queues, so the default policy does not apply. `obstaclesOf` refuses the other policies
   if (!can('go-client') && rest.policy === 'one-writer') rest.policy = 'bare';
-  // these two only serve to find lost writes, which a stack's own load cannot show
+  // a stack's own load chooses its keys, and its final reads
   if (!can('chosen-requests')) {
     delete rest.final_reads;
     delete rest.fresh_keys;
   }
-  const mixes = Array.isArray(mixOrMixes) ? mixOrMixes : [mixOrMixes];
+  // a queue only tells which keys it has, so each is written once
+  if (!can('reads')) rest.fresh_keys = true;
+  const mixes = can('reads') ? [mixOrMixes].flat() : [{ write: 1 }];
   const rates = [rateOrRates].flat();
   const deadlines = [deadline].flat();
   return combinationsOf(mixes, rates, deadlines).map(([mix, rate, operation_timeout_s]) => {
@@ -198,7 +207,11 @@ export function describePlan(runs: readonly PlannedRun[]): string {
   const width = Math.max(...runs.map(({ run_id }) => run_id.length));
   const lines = runs.map((run) => {
     const load = run.driverRole === 'client' ? describeClient(run) : `benchmark on the ${run.driverRole}`;
-    return `${String(run.position).padStart(4)}  ${run.run_id.padEnd(width)}  ${run.afterFaultS ? 'at most ' : ''}${run.durationS} s, ${load}, ${describeFaults(run.faults)}`;
+    const own = ownFaultOf(run);
+    const words = own
+      ? `${load}, “${own.label}” from ${run.faults[0]!.injectAtS} s until at least ${run.afterFaultS} s after inject has returned`
+      : `${run.afterFaultS ? 'at most ' : ''}${run.durationS} s, ${load}, ${describeFaults(run.faults)}`;
+    return `${String(run.position).padStart(4)}  ${run.run_id.padEnd(width)}  ${words}`;
   });
   return lines.join('\n');
 }

@@ -34,6 +34,10 @@ export interface PlannedRun {
   position: number;
 }
 
+/** Returns the fault of a run on a cluster that its owner runs. */
+export const ownFaultOf = ({ stack, scenario }: Pick<PlannedRun, 'stack' | 'scenario'>) =>
+  stack?.cluster?.faults.find((fault) => fault.scenario === scenario);
+
 export type EarlierRun = Pick<PlannedRun, 'run_id' | 'trial' | 'block'>;
 
 export interface PlannedFault {

@@ -9,13 +9,21 @@ const RESTART_S = { min: 30, stop: 10 };
 /** The load goes on for at least so long after a rolling restart. */
 const MIN_AFTER_RESTART_S = 15;
 
+/** How long the function `inject` of a stack may take. */
+export const MAX_INJECT_S = 600;
+
 /** Lengthens a run, so that its system has the time to recover, and to show that service is back. */
 export function lengthOf(
   { durationS, faults }: Pick<PlannedRun, 'durationS' | 'faults'>,
-  { recoversWithinS, nodes, can }: System,
+  { recoversWithinS, readyWithinS = 0, nodes, can }: System,
 ): Pick<PlannedRun, 'durationS' | 'afterFaultS'> {
   const watchedS = recoversWithinS > 0 ? recoversWithinS + BACK_FOR_S : 0;
   const [first, ...others] = faults;
+  if (first?.kind === 'own')
+    return {
+      durationS: Math.ceil(first.injectAtS + MAX_INJECT_S + watchedS + readyWithinS + BACK_FOR_S),
+      afterFaultS: watchedS,
+    };
   if (first && others.length === 0 && FAULTS[first.kind].endsByItself && first.liftAtS === null) {
     const afterFaultS = Math.max(watchedS, MIN_AFTER_RESTART_S);
     const restartS = nodes.length * (Math.max(recoversWithinS, RESTART_S.min) + RESTART_S.stop);

@@ -14,6 +14,7 @@ const OF_EVERY_DATABASE = [
   'three-nodes', // it has at least three nodes, so that a partition can cut some links and keep others
   'go-client', // the load comes from the Go client, and takes its settings
   'chosen-requests', // the load is the toolkit's, so a scenario chooses its requests, and its capacity can be measured
+  'reads', // the load can read what it writes; that of a queue cannot
   'all-operations', // the load can do more than read and write, such as append to lists
 ] as const;
 
@@ -49,6 +50,8 @@ export interface System {
   readonly mayLoseWrites: StackDescription['mayLoseWrites'];
   /** A run continues for at least this long after a leader loss. */
   readonly recoversWithinS: number;
+  /** Only for a stack: how long it may take to get ready. */
+  readonly readyWithinS?: number;
   /** Settings of the client that belong to the system. A scenario may override them. */
   readonly clientDefaults?: Pick<ClientSettings, 'probe_timeout_s'>;
   can(ability: Ability): boolean;
@@ -80,7 +83,7 @@ export function systemOf(run: OfSystem): System {
 }
 
 function stackSystem(stack: StackDescription): System {
-  const { database, label, nodes, promises, mayLoseWrites, recoversWithinS } = stack;
+  const { database, label, nodes, promises, mayLoseWrites, recoversWithinS, readyWithinS } = stack;
   const abilities: Partial<Record<Ability, boolean>> = {
     leader: stack.hasLeader,
     'hand-over': stack.canHandOver,
@@ -88,8 +91,19 @@ function stackSystem(stack: StackDescription): System {
     'three-nodes': nodes.length > 2,
     peers: nodes.length > 1,
     'chosen-requests': !stack.load,
+    reads: !stack.onlyWrites,
     'data-folder': stack.data !== null,
   };
   const can = (ability: Ability) => abilities[ability] ?? false;
-  return { database, label, debian: null, nodes, promises, mayLoseWrites, recoversWithinS, can };
+  return {
+    database,
+    label,
+    debian: null,
+    nodes,
+    promises,
+    mayLoseWrites,
+    recoversWithinS,
+    readyWithinS,
+    can,
+  };
 }

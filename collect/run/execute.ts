@@ -3,7 +3,7 @@ import { rethrowBugs } from '../environment-error.js';
 import { MECHANICS } from '../faults/index.js';
 import type { Injection } from '../faults/parts/fault.js';
 import { pollUntil } from '../observe/clock.js';
-import type { Cluster, Node } from '../runtimes/parts/runtime.js';
+import { type Cluster, type Node, nodeNamed } from '../runtimes/parts/runtime.js';
 import { isMeasurable } from './fault-steps.js';
 import { type LoadContext, type LoadProgram, START_POLL_MS } from './loads/load.js';
 import { signsOf } from './signs.js';
@@ -31,7 +31,7 @@ type Untimed<T = Observation> = T extends Observation ? Omit<T, 'at'> : never;
 export async function execute(command: Command, context: CommandContext): Promise<Untimed | undefined> {
   const { cluster, load, injections, surroundings, state } = context;
   const { clock } = surroundings;
-  const node = (name: string) => cluster.nodes.find((one) => one.name === name)!;
+  const node = (name: string) => cluster.nodes.find((one) => one.name === name) ?? nodeNamed(name);
   const targetOf = (fault: number) => node(state().faults[fault]!.target!);
   const leader = () => cluster.nodes.find(({ name }) => name === state().leader) ?? null;
   const doneResult = (hadEffect: boolean, extra: { value?: number; detail?: string } = {}) =>
@@ -42,6 +42,12 @@ export async function execute(command: Command, context: CommandContext): Promis
       await injection.inject(node(command.node), leader());
       return doneResult(true, { detail: injection.describeInjection?.() });
     }
+    case 'await_return':
+      await injections[command.fault]!.awaitReturn!();
+      return doneResult(true);
+    case 'await_service':
+      await injections[command.fault]!.awaitService!(context.closing);
+      return doneResult(true);
     case 'measure': {
       const { fault } = command;
       await clock.sleep(measurePauseMs(state(), fault, clock.nowMs()), context.closing);
@@ -90,6 +96,7 @@ export async function execute(command: Command, context: CommandContext): Promis
       await cluster.driver.copyOutput(context.outputFolder);
       return doneResult(true, { value: readdirSync(context.outputFolder).length });
     case 'count':
+      await load.verifyWrites?.(context, context.outputFolder);
       return doneResult(true, { value: await load.countWrites?.(context) });
   }
 }

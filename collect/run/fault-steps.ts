@@ -3,7 +3,15 @@ import type { Failure } from '../../src/vocabulary/failures.js';
 import { FAULTS } from '../../src/vocabulary/faults.js';
 import { SERVERS_BACK } from '../../src/vocabulary/restarts.js';
 import { faultDueAt, LEADER_TIMEOUT_MS, NEXT_LEADER_TIMEOUT_MS } from './due.js';
-import { type Command, isActive, nodesHit, type Observed, type RunEvent, type RunState } from './state.js';
+import {
+  type Command,
+  hasOwnFault,
+  isActive,
+  nodesHit,
+  type Observed,
+  type RunEvent,
+  type RunState,
+} from './state.js';
 import { eventAt, fail, goTo, isPending, issue, type Transition, withEvents } from './transitions.js';
 
 export function onFaultTime(state: RunState, fault: number, at: number): Transition {
@@ -87,7 +95,8 @@ export function onMeasured(state: RunState, observation: Observed<'measured'>): 
   if (evidence.metric === 'exit_code') events.push(eventAt(at, 'node_exited', target, description, fault));
   const confirmed = updateFault(after, fault, { stage: 'confirmed' });
   const { plan, beganAt, endAt } = state;
-  if (plan.afterFaultS === undefined) return withEvents(issue(confirmed, { do: 'measure', fault }), events);
+  if (plan.afterFaultS === undefined || hasOwnFault(plan))
+    return withEvents(issue(confirmed, { do: 'measure', fault }), events);
   const earlyEndAt = beganAt! + 1000 * Math.ceil((at - beganAt!) / 1000 + plan.afterFaultS);
   return withEvents(
     issue({ ...confirmed, endAt: Math.min(endAt!, earlyEndAt) }, { do: 'lift', fault }),
@@ -97,10 +106,24 @@ export function onMeasured(state: RunState, observation: Observed<'measured'>): 
 
 type FaultCommand = Extract<Command, { fault: number }>;
 
-export function onFaultDone(state: RunState, command: FaultCommand, hadEffect: boolean): Transition {
+export function onFaultDone(
+  state: RunState,
+  command: FaultCommand,
+  hadEffect: boolean,
+  at: number,
+): Transition {
   const { fault } = command;
-  if (command.do === 'inject')
-    return issue(updateFault(state, fault, { stage: 'injected' }), { do: 'measure', fault });
+  if (command.do === 'inject') {
+    const measuring = issue(updateFault(state, fault, { stage: 'injected' }), { do: 'measure', fault });
+    if (!hasOwnFault(state.plan)) return measuring;
+    const waiting = issue(measuring.state, { do: 'await_return', fault });
+    return { ...waiting, commands: [...measuring.commands, ...waiting.commands] };
+  }
+  if (command.do === 'await_return') return issue(state, { do: 'await_service', fault });
+  if (command.do === 'await_service') {
+    const { beganAt, endAt } = state;
+    return goTo({ ...state, endAt: Math.min(endAt!, beganAt! + 1000 * Math.ceil((at - beganAt!) / 1000)) });
+  }
   if (command.do === 'recover' && hadEffect) return goTo(updateFault(state, fault, { stage: 'recovered' }));
   const lifted = updateFault(state, fault, { stage: 'lifted' });
   // wait for the node to recover only after a lift that had an effect
@@ -121,6 +144,8 @@ export function commandEvents(state: RunState, observation: Observed<'done'>): R
   const { kind } = state.plan.faults[fault]!;
   if (command.do === 'inject')
     return [eventAt(at, 'fault_injected', target, detail ? `${kind} ${detail}` : kind, fault)];
+  if (command.do === 'await_return') return [eventAt(at, 'inject_returned', target, null, fault)];
+  if (command.do === 'await_service') return [];
   const signOfNode = state.plan.isLeaderless ? 'the fault has ended' : 'knows the leader';
   const sign = FAULTS[kind].hitsAll ? SERVERS_BACK : signOfNode;
   if (command.do === 'recover') return [eventAt(at, 'recovered', target, sign, fault)];

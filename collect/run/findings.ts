@@ -1,6 +1,6 @@
 import type { Row } from '../../src/dataset/schema.js';
 import { confirmsFault, EVIDENCE_METRICS } from '../../src/vocabulary/evidence.js';
-import { endsEarly, nodesHit, type RunState } from './state.js';
+import { endsEarly, hasOwnFault, nodesHit, type RunState } from './state.js';
 
 export type Findings = ReturnType<typeof findingsOf>;
 
@@ -27,12 +27,18 @@ export function findingsOf(
     status: failure ? 'failed' : 'complete',
     status_reason: failure?.reason ?? whyUnconfirmed(state),
     failure: failure?.kind ?? null,
-    fault_confirmed:
-      faults.length === 0 ? null : faults.every(({ measurements }) => measurements.some(confirmsFault)),
+    fault_confirmed: isConfirmed(state),
     rows_found: state.phase === 'complete' ? state.rowCount : null,
     other_cpu_fraction: otherCpuFraction,
   } satisfies Partial<Row<'runs'>>;
   return { ...columns, evidence };
+}
+
+/** A stack's own fault that has no `confirm`, and brings no new leader, is only as stated. */
+function isConfirmed({ plan, faults }: RunState): boolean | null {
+  if (faults.length === 0) return null;
+  if (faults.every(({ measurements }) => measurements.some(confirmsFault))) return true;
+  return hasOwnFault(plan) && faults[0]!.measureError === null ? null : false;
 }
 
 /** Returns the errors of the failed measurements that left faults without evidence; null if there are none. */
@@ -40,7 +46,7 @@ function whyUnconfirmed({ plan, faults }: RunState): string | null {
   const reasons = faults.flatMap(({ measurements, measureError: error }, i) =>
     error === null || measurements.some(confirmsFault)
       ? []
-      : `no evidence of ${plan.faults[i]!.kind}: ${error}`,
+      : `no evidence of ${hasOwnFault(plan) ? 'effect' : plan.faults[i]!.kind}: ${error}`,
   );
   return reasons.join('; ') || null;
 }

@@ -20,7 +20,7 @@ import { crashReasonOf } from './execute.js';
 import { type Findings, findingsOf } from './findings.js';
 import { clusterUseOf, type KeptClusters } from './kept-clusters.js';
 import { benchmarkLoad } from './loads/benchmark.js';
-import { clientLoad, stackLoad } from './loads/client.js';
+import { attachedLoad, clientLoad, stackLoad } from './loads/client.js';
 import type { LoadProgram } from './loads/load.js';
 import { ownLoad } from './loads/own.js';
 import { readLogs, StartError, writeLogs } from './logs.js';
@@ -116,6 +116,7 @@ function runPlanOf(
 }
 
 function loadProgramOf({ stack, driverRole }: PlannedRun): LoadProgram {
+  if (stack?.cluster) return attachedLoad;
   if (stack) return stack.load ? ownLoad : stackLoad;
   return driverRole === 'client' ? clientLoad : benchmarkLoad;
 }
@@ -168,8 +169,9 @@ async function runExperiment(
         }
       },
     });
-    stopLeaderWatch = surroundings.watchLeader(
-      plan.isLeaderless ? [] : cluster.nodes,
+    const watchLeader =
+      cluster.watchLeader ?? surroundings.watchLeader.bind(null, plan.isLeaderless ? [] : cluster.nodes);
+    stopLeaderWatch = watchLeader(
       (leader, isSilent) =>
         loop.observe({ type: 'leader', node: leader?.name ?? null, isSilent, at: clock.nowMs() }),
       onBug,

@@ -80,6 +80,9 @@ export type Observed<Type> = Extract<Observation, { type: Type }>;
 
 export type Command =
   | { readonly do: 'inject'; readonly fault: number; readonly node: string }
+  /** These two follow the injection of a stack's own fault. They wait for its function, and then for the end of the workload. */
+  | { readonly do: 'await_return'; readonly fault: number }
+  | { readonly do: 'await_service'; readonly fault: number }
   /** Measures the fault after a short pause. */
   | { readonly do: 'measure'; readonly fault: number }
   | { readonly do: 'lift'; readonly fault: number }
@@ -128,6 +131,8 @@ export function initState(plan: RunPlan, upAt: number): RunState {
 }
 
 export const isActive = ({ stage }: FaultState) => stage === 'injected' || stage === 'confirmed';
+
+export const hasOwnFault = ({ faults }: Pick<RunPlan, 'faults'>): boolean => faults[0]?.kind === 'own';
 
 export function nodesHit({ plan, faults }: RunState): string[] {
   const nodes = faults.flatMap(({ target }, i) => {

@@ -6,6 +6,7 @@ import { commandEvents, onFaultDone, onFaultTime, onMeasured } from './fault-ste
 import {
   type Command,
   endsEarly,
+  hasOwnFault,
   isActive,
   isOver,
   nodesHit,
@@ -103,7 +104,7 @@ function onDone(state: RunState, observation: Extract<Observation, { type: 'done
   const events = commandEvents(state, observation);
   if (state.phase === 'ending') return withEvents(finishCommand(state, command, at), events);
   // during the workload, every command is for a fault
-  return 'fault' in command ? withEvents(onFaultDone(state, command, hadEffect), events) : goTo(state);
+  return 'fault' in command ? withEvents(onFaultDone(state, command, hadEffect, at), events) : goTo(state);
 }
 
 /** Enters the phase after the workload. The run waits for injections and recoveries in progress, and lifts all faults. */
@@ -125,8 +126,10 @@ function beginEnding(state: RunState, at: number): Transition {
     ...(plan.canRescue && plan.faults.some(({ kind }) => occasionOf(kind) !== 'lost-leader')
       ? [{ do: 'rescue' } as const]
       : []),
-    // a load that is ended early makes its final reads at once
-    ...(plan.hasFinalReads && !endsEarly(state) ? [{ do: 'start_final_reads' } as const] : []),
+    // a load that is ended early makes its final reads at once, unless the fault lasted until then
+    ...(plan.hasFinalReads && (!endsEarly(state) || hasOwnFault(plan))
+      ? [{ do: 'start_final_reads' } as const]
+      : []),
     { do: 'await_driver' },
     { do: 'copy' },
     { do: 'count' },
@@ -168,7 +171,7 @@ function onEndingTime(state: RunState): Transition {
 }
 
 function failureKindOf(action: Command['do']): Failure {
-  if (action === 'inject') return 'inject_failed';
+  if (action === 'inject' || action === 'await_return') return 'inject_failed';
   if (action === 'lift' || action === 'restart') return 'lift_failed';
   if (action === 'count') return 'not_counted';
   return action === 'copy' ? 'no_results' : 'engine_failed';

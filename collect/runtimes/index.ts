@@ -1,4 +1,5 @@
 import type { RuntimeName } from '../../src/vocabulary/runtimes.js';
+import attached from './attached.js';
 import compose from './compose.js';
 import hosts from './hosts.js';
 import type { RuntimeKind } from './parts/runtime.js';
@@ -6,6 +7,7 @@ import processes from './process.js';
 
 /** What nodes can run in. */
 export const RUNTIME_KINDS: Readonly<Record<RuntimeName, RuntimeKind>> = {
+  attached,
   compose,
   hosts,
   process: processes,

@@ -17,10 +17,10 @@ const OPTIONS = {
   logLevel: 'silent',
 } as const satisfies BuildOptions;
 
-export async function bundleAgent(): Promise<string> {
+export async function bundleAgent(program: 'in-container' | 'on-this-machine'): Promise<string> {
   const { outputFiles } = await build({
     ...OPTIONS,
-    entryPoints: [join(import.meta.dirname, 'agent/main.js')],
+    entryPoints: [join(import.meta.dirname, `agent/${program}.js`)],
   });
   return outputFiles[0]!.text;
 }
@@ -44,8 +44,9 @@ export async function bundleStack(path: string): Promise<Bundle> {
       // chooses the files of a package as Node does
       conditions: [],
       mainFields: ['main'],
-      // the paths in the source map are relative to this file, which is not written
+      // the paths in the source map are relative to this file, which is not written. With the root, they hold wherever the bundle is put
       outfile: join(AGENT_FOLDER, AGENT_FILES.stack),
+      sourceRoot: `file://${AGENT_FOLDER}/`,
       sourcemap: 'inline',
       sourcesContent: false,
       banner: {

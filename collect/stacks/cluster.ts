@@ -16,8 +16,9 @@ import { stackNodes } from './nodes.js';
 import { awaitHealth } from './own-load/health.js';
 import { ownLoadProcess } from './own-load/process.js';
 import { TRIAL_ORDER, tryOwnLoad } from './own-load/trial.js';
+import { verifierOf } from './own-load/verify.js';
 import { planPower } from './power.js';
-import type { TryResults } from './stack.js';
+import type { ReadKeys, TryResults } from './stack.js';
 import { startWatcher } from './watcher.js';
 
 /** A stack whose images are built, and the place where its copies run. */
@@ -31,6 +32,7 @@ export interface PreparedStack {
   readonly image: string;
   /** Whether the stack's own load ended without a signal in its trial. */
   readonly loadEndsByItself?: boolean;
+  readonly readKeys?: ReadKeys | undefined;
   /** Set if the campaign has a power cut. */
   readonly diskPlan?: DiskPlan | undefined;
 }
@@ -73,6 +75,7 @@ export const stackCluster = (stack: PreparedStack, spec: ClusterSpec, tried?: Re
             compose,
             durationS: spec.durationS,
             endsByItself,
+            verify: verifierOf(compose, watcher, stack.readKeys),
             breakdown: watcherLoss,
           })
         : containerDriver(containers, CLIENT_NODE, watcherLoss),
@@ -105,7 +108,13 @@ export async function tryStack(stack: PreparedStack, { signal, tryResults, cutsP
     const { copy, watcher } = ready;
     const version = await watcher.version();
     const loadEndsByItself =
-      copy.loadId !== undefined && (await tryOwnLoad(compose, copy, { engine, signal, tryResults }));
+      copy.loadId !== undefined &&
+      (await tryOwnLoad(compose, copy, {
+        engine,
+        signal,
+        tryResults,
+        verify: verifierOf(compose, watcher, stack.readKeys),
+      }));
     const diskPlan = cutsPower ? await planPower(compose, copy, engine) : undefined;
     return { version, loadEndsByItself, diskPlan, copy: copy.loadId === undefined ? ready : undefined };
   });

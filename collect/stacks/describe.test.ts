@@ -102,7 +102,27 @@ test('a stack may name a load in place of connect', async (t) => {
   assert.deepEqual(load, { service: 'pgbench', file: '/results/log.*', hasSetUp: false });
 });
 
+const ofCluster = (fields: string) =>
+  `export default { cluster: 'staging', connect() {}, faults: { 'Pod deleted': { inject() {} } }, ${fields} };`;
+
+test('a stack may name a cluster that its owner runs, with faults of its own', async (t) => {
+  const { cluster, hasLeader } = await described(t, ofCluster('primary() {}'));
+  const faults = [{ scenario: 'pod-deleted', label: 'Pod deleted', hasLift: false, hasConfirm: false }];
+  assert.deepEqual(
+    [cluster, hasLeader],
+    [{ name: 'staging', hasPrimary: true, removesKeys: false, faults }, true],
+  );
+});
+
 const MISTAKES: [source: string, message: RegExp][] = [
+  // a Compose file must not lose its isolation by gaining a field
+  [stackSource('faults: { gone: { inject() {} } }'), /faults: only for a cluster that you run yourself/],
+  [stackSource('cluster: "staging"'), /faults: expected faults by their names/],
+  [ofCluster('compose: "a.yml"'), /compose: only for a Compose file/],
+  [ofCluster('faults: { gone: { injekt() {} } }'), /faults: expected .* Only inject is required/],
+  [ofCluster('faults: { none: { inject() {} } }'), /the name "none" is reserved/],
+  [ofCluster('leader() {}'), /leader: it asks each node/],
+  [stackSource('survivors() {}, promises: "none"'), /promises: a stack with survivors only writes/],
   [stackSource('setup() {}'), /unknown field setup \(did you mean setUp\?\)/],
   ['export const stack = {};', /expected an object as its default export, but the file has none/],
   ['export default () => ({});', /default export, but received a function/],

@@ -6,9 +6,9 @@ import { firstRepeated } from '../../src/common/repeated.js';
 import { DATABASES, RELEASE_NAMES } from '../../src/vocabulary/databases.js';
 import { composeFilesIn } from './compose/variables.js';
 import { evaluateStack } from './evaluate.js';
-import { FIELD_NAMES, readFields } from './fields.js';
+import { FIELD_NAMES, readFields, scenarioOfFault } from './fields.js';
 import { bundleSources } from './sources.js';
-import type { StackFile } from './stack.js';
+import type { StackDescription, StackFile } from './stack.js';
 
 const SOURCE_FILE = /\.[cm]?[jt]s$/;
 
@@ -21,18 +21,47 @@ export async function describeStack(file: string, database = databaseNameOf(file
   const path = resolve(file);
   const { bundle } = await bundleSources(path);
   const fields = readFields(await evaluateStack(bundle, file, FIELD_NAMES), file);
-  const { name, data, setUp, load, leader, handOver, isReady, rescue, ...rest } = fields;
-  const { connect: _connect, connectToVerify: _verify, version: _version, ...plainFields } = rest;
-  const description = {
+  const { compose, profiles, proxies, mayLoseWrites, recoversWithinS, readyWithinS, load, cluster } = fields;
+  const description: StackDescription = {
     database,
-    label: name ?? database,
-    ...plainFields,
-    data: data ?? null,
-    hasLeader: leader !== undefined,
-    canHandOver: handOver !== undefined,
-    ...(isReady && { canTellReady: true as const }),
-    ...(rescue && { canRescue: true as const }),
-    ...(load && { load: { ...load, hasSetUp: setUp !== undefined } }),
+    label: fields.name ?? database,
+    compose,
+    profiles,
+    nodes: fields.nodes ?? [cluster!],
+    proxies,
+    // a queue may show its messages bit by bit, which would count as stale reads
+    promises: fields.survivors ? 'none' : fields.promises,
+    mayLoseWrites,
+    recoversWithinS,
+    readyWithinS,
+    data: fields.data ?? null,
+    hasLeader: Boolean(fields.leader ?? fields.primary),
+    canHandOver: fields.handOver !== undefined,
+    ...(fields.isReady && { canTellReady: true }),
+    ...(fields.rescue && { canRescue: true }),
+    ...(load && {
+      load: {
+        ...load,
+        hasSetUp: fields.setUp !== undefined,
+        ...(fields.connectToVerify && { canVerify: true }),
+      },
+    }),
+    ...(fields.survivors && { onlyWrites: true }),
+    ...(cluster && {
+      cluster: {
+        name: cluster,
+        hasPrimary: fields.primary !== undefined,
+        removesKeys: fields.removeKeys !== undefined,
+        faults: Object.entries(fields.faults!).map(([label, { lift, confirm }]) => {
+          return {
+            scenario: scenarioOfFault(label),
+            label,
+            hasLift: Boolean(lift),
+            hasConfirm: Boolean(confirm),
+          };
+        }),
+      },
+    }),
   };
   return { path, description };
 }

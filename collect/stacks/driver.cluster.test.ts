@@ -10,7 +10,8 @@ import { containerLog, copyOut, createContainer, removeLabelled } from '../docke
 import { buildImage } from '../image/build.js';
 import { pollUntil } from '../observe/clock.js';
 import { bundleDriver, loadContainer } from './driver.js';
-import { DriverError, startWatcher, type WatcherPlace } from './watcher.js';
+import { startWatcher, type WatcherPlace } from './watcher.js';
+import { DriverError } from './watcher-calls.js';
 
 const engine = localEngine();
 const label = `dqlite-reliability.test=driver-${process.pid}`;

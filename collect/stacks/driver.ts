@@ -2,11 +2,11 @@ import { mkdtempSync, realpathSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { readIfThere } from '../../src/common/read-if-there.js';
 import type { LoadConfig } from './agent/config.js';
-import { AGENT_FILES, AGENT_FOLDER, type Role, type Task } from './agent/protocol.js';
+import { AGENT_FILES, AGENT_FOLDER, type LocalTask, type Role, type Task } from './agent/protocol.js';
 import { ancestorsOf, bundleAgent, bundleStack, statOf } from './bundle.js';
 import type { StackFile } from './stack.js';
 
-/** A stack's file, ready to run in a container. */
+/** A stack's file, ready to run. */
 export interface Driver {
   readonly stack: StackFile;
   /** The packages that the file imports, such as `ioredis 6.2.0`; null if it imports none. */
@@ -33,7 +33,8 @@ export interface DriverPlace {
 /** Runs none of the user's code. @throws UserError if the file has a syntax error, or imports something that is missing */
 export async function bundleDriver(stack: StackFile): Promise<Driver> {
   const path = realpathSync(stack.path);
-  const [{ code, sources, imports }, agent] = await Promise.all([bundleStack(path), bundleAgent()]);
+  const program = stack.description.cluster ? 'on-this-machine' : 'in-container';
+  const [{ code, sources, imports }, agent] = await Promise.all([bundleStack(path), bundleAgent(program)]);
   const packageFolders = [path, ...imports]
     .flatMap(ancestorsOf)
     .map((folder) => join(folder, 'node_modules'))
@@ -56,14 +57,24 @@ export function loadContainer(driver: Driver, place: DriverPlace, config: object
   return prepareAgent(driver, place, { role: 'load', config: config as LoadConfig }).settings;
 }
 
-/** Writes the files of an agent into a new folder. Returns the folder, and the settings of a container that runs the agent. */
-export function prepareAgent({ stack, code, paths }: Driver, place: DriverPlace, role: Role) {
-  const folder = mkdtempSync(join(place.folder, `${role.role}-`));
-  // variables stand in the file, so that one such as PATH or NODE_OPTIONS cannot keep Node from starting
-  const task: Task = { ...role, variables: place.variables, secrets: place.secrets };
+/** Writes the files of an agent into a new folder in `parent`, and returns that. */
+export function writeAgent({ code }: Driver, parent: string, task: Task | LocalTask): string {
+  const folder = mkdtempSync(join(parent, `${task.role}-`));
   writeFileSync(join(folder, AGENT_FILES.task), JSON.stringify(task));
   writeFileSync(join(folder, AGENT_FILES.agent), code.agent);
   writeFileSync(join(folder, AGENT_FILES.stack), code.stack);
+  return folder;
+}
+
+/** Returns the folder of a new agent, and the settings of a container that runs it. */
+export function prepareAgent(driver: Driver, place: DriverPlace, role: Role) {
+  const { stack, paths } = driver;
+  // variables stand in the file, so that one such as PATH or NODE_OPTIONS cannot keep Node from starting
+  const folder = writeAgent(driver, place.folder, {
+    ...role,
+    variables: place.variables,
+    secrets: place.secrets,
+  });
   const workingFolder = dirname(realpathSync(stack.path));
   const files = filesNamedIn(Object.values(place.variables).join('\n'), workingFolder);
   const mount = (Source: string, Target = Source) => ({ Type: 'bind', Source, Target, ReadOnly: true });
@@ -76,6 +87,8 @@ export function prepareAgent({ stack, code, paths }: Driver, place: DriverPlace,
     HostConfig: {
       NetworkMode: `container:${place.holderId}`,
       Init: true,
+      // SELinux would hide the user's packages, whose labels must not be changed
+      SecurityOpt: ['label=disable'],
       Mounts: [mount(folder, AGENT_FOLDER), ...outermost([...paths, ...files]).map((path) => mount(path))],
     },
   };

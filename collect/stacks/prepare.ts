@@ -4,14 +4,18 @@ import { DEFAULT_RELEASE } from '../../src/vocabulary/releases.js';
 import { buildImage, imageName } from '../image/build.js';
 import { StartError, writeLogs } from '../run/logs.js';
 import { type PreparedStack, type TrialOptions, tryStack } from './cluster.js';
+import type { Builds } from './compose/build.js';
 import { prepareImages } from './compose/images.js';
 import { readCompose } from './compose/read.js';
 import { bundleDriver } from './driver.js';
 import type { StackFile } from './stack.js';
 
-interface PrepareOptions extends Pick<PreparedStack, 'engine' | 'campaign' | 'label'>, TrialOptions {
+interface PrepareOptions
+  extends Pick<PreparedStack, 'engine' | 'campaign' | 'label' | 'readKeys'>,
+    TrialOptions {
   readonly say: (text: string) => void;
   readonly logFolder: string | undefined;
+  readonly builds: Builds;
 }
 
 /**
@@ -19,11 +23,11 @@ interface PrepareOptions extends Pick<PreparedStack, 'engine' | 'campaign' | 'la
  * @returns the stack, the copy of the trial if a run can use it, and the columns that tell what its runs have measured
  */
 export async function prepareStack(file: StackFile, options: PrepareOptions) {
-  const { say, logFolder, signal, tryResults, cutsPower, ...place } = options;
+  const { say, logFolder, signal, tryResults, cutsPower, builds, ...place } = options;
   const { database, label, nodes, load } = file.description;
   const compose = await readCompose(file);
   const driver = await bundleDriver(file);
-  const images = await prepareImages(compose, place.engine, say);
+  const images = await prepareImages(compose, place.engine, say, builds);
   await buildImage(place.engine, 'driver', DEFAULT_RELEASE, say);
   const stack: PreparedStack = { ...place, compose, driver, image: imageName('driver', DEFAULT_RELEASE) };
   say(`trying ${label} and its ${load ? 'load' : 'driver'} …`);

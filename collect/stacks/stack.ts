@@ -1,20 +1,10 @@
 import type { Model } from '../../src/vocabulary/models.js';
 import type { Occasion } from '../../src/vocabulary/node-losses.js';
 
-/** The default export of a stack's TypeScript file. Its functions run in a container on the stack's networks, where services have their names. */
-export interface Stack {
+/** What all stacks have. For `Connected`, a queue has `Writer`, and a load of its own `Reader`. */
+interface StackBase<Connected> {
   /** The name of the system in tables and figures, such as `Valkey with Sentinel`. Default: the name of the file. */
   readonly name?: string;
-  /** The Compose file, relative to this file. Later files of a list override earlier ones. Default: what Compose finds beside this file. */
-  readonly compose?: string | readonly string[];
-  /** The profiles of the Compose file to start. Default: those that the nodes have. */
-  readonly profiles?: readonly string[];
-  /** The services that faults may hit. Other services, such as sentinels, run beside them. */
-  readonly nodes: readonly string[];
-  /** The services through which clients reach the nodes, such as HAProxy. A node that is cut off from its peers still reaches them. */
-  readonly proxies?: readonly string[];
-  /** The folder in which a node keeps its data. Only disk-full and disk-read-only need it. */
-  readonly data?: string;
   /** The consistency model that the system promises; `none` if reads may be stale. Default: strict serializability. */
   readonly promises?: Model;
   /**
@@ -29,22 +19,69 @@ export interface Stack {
   /** Creates tables, and throws while the cluster could not survive the loss of a node. It is called again until it succeeds. */
   setUp?(): Promise<unknown>;
   /** Connects as the application does. It is called for the load, and again for the reads that verify the writes. */
-  connect?(): Promise<Connection>;
+  connect?(): Promise<Connected>;
   /** Connects for the reads that verify the writes. Needed if a replica that lags behind can answer a read. Default: `connect`. */
-  connectToVerify?(): Promise<Connection>;
-  /** A service that makes the load, such as pgbench. A stack has either this or `connect`. */
-  readonly load?: OwnLoad;
+  connectToVerify?(): Promise<Connected>;
+  /**
+   * For a queue, whose connection only writes: lists the keys of the writes that it has. It may take them out of the queue, because the keys
+   * of all calls count together.
+   */
+  survivors?(): Promise<Iterable<string>> | AsyncIterable<string>;
   /** Asks this one node who leads. Returns a host name or an IP address, with or without a port. Left out for a system without a leader. */
   leader?(node: string): Promise<string | null | undefined>;
+  /** Asks this node for the version of its server, which each run records. Default: the runs record the names of the images. */
+  version?(node: string): Promise<string | null | undefined>;
+}
+
+/** The default export of a stack's TypeScript file. Its functions run in a container on the stack's networks, where services have their names. */
+export interface Stack<Connected = Connection> extends StackBase<Connected> {
+  /** The Compose file, relative to this file. Later files of a list override earlier ones. Default: what Compose finds beside this file. */
+  readonly compose?: string | readonly string[];
+  /** The profiles of the Compose file to start. Default: those that the nodes have. */
+  readonly profiles?: readonly string[];
+  /** The services that faults may hit. Other services, such as sentinels, run beside them. */
+  readonly nodes: readonly string[];
+  /** The services through which clients reach the nodes, such as HAProxy. A node that is cut off from its peers still reaches them. */
+  readonly proxies?: readonly string[];
+  /** The folder in which a node keeps its data. Only disk-full and disk-read-only need it. */
+  readonly data?: string;
+  /** A service that makes the load, such as pgbench. A stack has either this or `connect`. */
+  readonly load?: OwnLoad;
   /** Makes this node, the leader, hand its role to another. Only the faults shutdown and transfer need it. */
   handOver?(node: string): Promise<unknown>;
   /** Asks this one node whether it has caught up, and throws or returns false until then. A rolling restart waits for it. Default: its health check. */
   isReady?(node: string): Promise<unknown>;
   /** Does what an operator would do if the system has not come back from a fault on all nodes. It is called after the load. */
   rescue?(operator: Operator): Promise<unknown>;
-  /** Asks this node for the version of its server, which each run records. Default: the runs record the names of the images. */
-  version?(node: string): Promise<string | null | undefined>;
 }
+
+/** The stack of a cluster that its owner runs. Its functions run on this machine, with the user's rights and environment. */
+export interface ClusterStack<Connected = Connection> extends StackBase<Connected> {
+  /** The name of the cluster. Nothing is called unless `--hit` has this name. */
+  readonly cluster: string;
+  /** The faults, by their names. */
+  readonly faults: Readonly<Record<string, OwnFault>>;
+  connect(): Promise<Connected>;
+  /** Returns the name of the node that leads now, as from a label; nothing while there is none. Or give `nodes` and `leader`. */
+  primary?(): Promise<string | null | undefined>;
+  /** The nodes that `leader` asks. */
+  readonly nodes?: readonly string[];
+  /** Removes all keys that begin with this prefix. Default: the keys of each run stay. */
+  removeKeys?(prefix: string): Promise<unknown>;
+}
+
+/** `node` is the one that led when the fault began. Without a leader, it is the first of `nodes`, or else the name of the cluster. */
+export interface OwnFault {
+  /** The fault counts from the call. */
+  inject(node: string): Promise<unknown>;
+  /** Ends the fault after the load, also after an interrupt. It may be called twice, and after an `inject` that failed. */
+  lift?(node: string): Promise<unknown>;
+  /** Returns true once the fault has taken effect. It is asked from the call of `inject` on. A new leader confirms a fault too. */
+  confirm?(node: string): Promise<boolean>;
+}
+
+/** A stack of either kind, as its agent calls it. */
+export type AnyStack = Stack & Partial<Pick<ClusterStack, 'faults' | 'primary' | 'removeKeys'>>;
 
 /** What `rescue` can do with a node. */
 export interface Operator {
@@ -69,12 +106,21 @@ export interface OwnLoad {
 /** Reads the files in a folder as `ingest` will. @throws UserError if they cannot be read, or no request succeeded */
 export type TryResults = (folder: string, load: OwnLoad) => Promise<void>;
 
+/** Returns the keys of the acknowledged writes in the files of a folder; none if they have no keys. */
+export type ReadKeys = (folder: string, load: OwnLoad) => Promise<string[]>;
+
 /** One call is one request. A request that throws, or misses its deadline, may have happened. */
 export interface Connection {
   /** Returns the value of the key; null or undefined if it has none. */
   read(key: string): Promise<string | null | undefined>;
   write(key: string, value: string): Promise<unknown>;
 }
+
+/** The connection to a queue. */
+export type Writer = Pick<Connection, 'write'>;
+
+/** The connection that verifies the writes of a stack's own load. */
+export type Reader = Pick<Connection, 'read'>;
 
 /** What a plan knows of a stack: the plain fields of its file, with their defaults. It has no path, so it is the same on all machines. */
 export interface StackDescription {
@@ -97,7 +143,19 @@ export interface StackDescription {
   readonly canTellReady?: true;
   readonly canRescue?: true;
   /** Set if the stack brings its own load. Without `setUp`, that load waits for all health checks. */
-  readonly load?: OwnLoad & { readonly hasSetUp: boolean };
+  readonly load?: OwnLoad & { readonly hasSetUp: boolean; readonly canVerify?: true };
+  /** Set if it has `survivors`. */
+  readonly onlyWrites?: true;
+  /** Set if its owner runs the cluster. */
+  readonly cluster?: ClusterDescription;
+}
+
+export interface ClusterDescription {
+  readonly name: string;
+  readonly hasPrimary: boolean;
+  readonly removesKeys: boolean;
+  /** `scenario` is the label as it is typed. */
+  readonly faults: readonly { scenario: string; label: string; hasLift: boolean; hasConfirm: boolean }[];
 }
 
 /** A stack on this machine. */

@@ -1,6 +1,7 @@
 import { counted } from '../common/counted.js';
+import { isOwnLoad } from '../results/core/setting.js';
 import type { LimitedRun } from '../results/derived/limits.js';
-import { NO_FAULT } from '../vocabulary/faults.js';
+import { NO_EFFECT_SEEN, NO_FAULT } from '../vocabulary/faults.js';
 import { NOT_HEALTHY } from './disruption-words.js';
 import { MEASURES } from './measures.js';
 
@@ -19,7 +20,9 @@ export const EVIDENCE = {
     (healthy_before === false ? NOT_HEALTHY : 'no second before the fault shows that service was healthy'),
   'fault took effect': ({ fault, fault_confirmed, source }) =>
     // the fault of an imported run is as its owner states it
-    fault !== NO_FAULT && !(fault_confirmed ?? source === 'imported') && 'its fault was not confirmed',
+    fault !== NO_FAULT &&
+    !(fault_confirmed ?? source === 'imported') &&
+    `its fault was not confirmed${fault_confirmed === null && source === 'measured' ? ` (${NO_EFFECT_SEEN}): give the fault confirm(), or the stack primary()` : ''}`,
   'back at the end': ({ recovered, disruption_s, healthy_before }) =>
     recovered !== true &&
     (disruption_s !== null || healthy_before !== false) &&
@@ -41,7 +44,7 @@ export function doubtOfWrites(run: LimitedRun): string | undefined {
   if (lost === null) return MEASURES.lost_writes.missing(run).why;
   const unchecked = unverified! - (run.unreadable_writes ?? 0);
   if (unchecked > 0)
-    return `no read could verify ${counted(unchecked, 'acknowledged write')}: a scenario needs fresh_keys and final_reads for that`;
+    return `no read could verify ${counted(unchecked, 'acknowledged write')}: ${isOwnLoad(run) ? 'the load must write each key once, and read all at its end' : 'a scenario needs fresh_keys and final_reads for that'}`;
   if (lost + verified! + unverified! === 0) return 'no write was acknowledged';
   if (lost > 0 && run.abandoned_writes! > 0)
     return `${counted(run.abandoned_writes!, 'write')} may have been acknowledged after the deadline, and lost too: measure again`;

@@ -1,4 +1,4 @@
-import { linkSync, mkdirSync, readFileSync, rmSync, unlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, linkSync, mkdirSync, readFileSync, rmSync, unlinkSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 
 /** Takes a lock, and returns a function that releases it. The lock is a file that names its holder, and is stale once that process ends. */
@@ -54,9 +54,10 @@ export function isAlive(holder: string): boolean {
   return holder !== '' && holder === processIdentity(Number.parseInt(holder, 10));
 }
 
-/** Identifies a process by PID, start time and boot id, because PIDs are reused. Returns undefined if it has ended, or without /proc. */
+/** Identifies a process by PID, start time and boot id, because PIDs are reused. Without /proc, as on macOS, the PID must do. Returns undefined if it has ended. */
 export function processIdentity(pid: number): string | undefined {
   try {
+    if (!existsSync('/proc/self')) return process.kill(pid, 0) && String(pid);
     const boot = readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim();
     const [state = '', ...fields] = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ').at(-1)!.split(' ');
     return /[ZX]/.test(state) ? undefined : `${pid} ${fields[18]} ${boot}`;

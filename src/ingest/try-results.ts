@@ -5,12 +5,22 @@ import { openDuck, readFilesSql, runSql } from '../dataset/duck.js';
 import { TABLES } from '../dataset/schema.js';
 import { ingest } from './ingest.js';
 import type { LogOptions } from './logs/index.js';
+import { writtenKeys } from './logs/written-keys.js';
 
-/** Reads what a stack's own load has written on trial. @throws UserError if it cannot be read, or if no request succeeded */
-export async function tryResults(folder: string, { columns, values }: LogOptions): Promise<void> {
+/**
+ * Reads what a stack's own load has written on trial.
+ * @param mustShowWrites whether a limit on lost writes is to be checked
+ * @throws UserError if it cannot be read, or if no request succeeded
+ */
+export async function tryResults(
+  folder: string,
+  load: LogOptions & { canVerify?: true },
+  mustShowWrites = false,
+): Promise<void> {
+  const { columns, values, canVerify } = load;
   using scratch = await scratchFolder();
   const out = join(scratch.path, 'dataset');
-  await ingest({ paths: [folder], out, oneRun: true, columns, values }).catch((cause) => {
+  const { runs } = await ingest({ paths: [folder], out, oneRun: true, columns, values }).catch((cause) => {
     if (!(cause instanceof UserError) || !/--(columns|values)/.test(cause.message)) throw cause;
     const advice = 'In a stack, --columns and --values are the fields columns and values of load';
     throw new UserError(`${cause.message}\n${advice}`, { cause });
@@ -24,4 +34,13 @@ export async function tryResults(folder: string, { columns, values }: LogOptions
     throw new UserError(
       `no request succeeded, although there was no fault${first?.error ? ` (${first.error})` : ''}: check the addresses and the login of the load`,
     );
+  if (
+    !mustShowWrites ||
+    runs[0]!.consistency !== null ||
+    (canVerify && (await writtenKeys(folder, load)).length > 0)
+  )
+    return;
+  throw new UserError(
+    '--max-lost needs the columns kind, key and value, and either a column that marks the final reads, or connectToVerify in the stack: add them, or leave out --max-lost',
+  );
 }

@@ -1,3 +1,4 @@
+import { UserError } from '../common/errors.js';
 import { firstAvailable, queryDocker } from './command.js';
 import { type Host, which } from './host.js';
 import type { Requirement } from './satisfy.js';
@@ -67,6 +68,8 @@ const ISOLATED_ENGINES = {
   'Docker Desktop': 'is Docker Desktop, which runs in a virtual machine',
 };
 
+const OTHER_ENGINE = "use the system's engine: export DOCKER_HOST=unix:///var/run/docker.sock";
+
 /** Required because campaigns connect to the nodes at the IP addresses of their containers. */
 export const reachableContainers: Requirement = {
   name: 'Containers that can be reached',
@@ -74,10 +77,24 @@ export const reachableContainers: Requirement = {
   packages: async () => [],
   fixOrExplain: async (host) =>
     `this Docker engine ${await whyUnreachable(host)}, so campaigns cannot reach the containers
-choose --runtime process for campaigns, or use the system's engine: export DOCKER_HOST=unix:///var/run/docker.sock`,
+choose --runtime process for campaigns, or ${OTHER_ENGINE}`,
 };
 
-async function whyUnreachable(host: Host): Promise<string | undefined> {
+/** The containers of a stack must also be able to enter private folders of the user. @throws UserError that names the engine */
+export async function requireEngineForStacks(host: Host): Promise<void> {
+  const why = await whyUnreachable(host, { ...ISOLATED_ENGINES, 'name=userns': 'has userns-remap' });
+  if (!why) return;
+  throw new UserError(
+    `this Docker engine ${why}, so it cannot run an isolated copy of your Compose file
+Start the system yourself, and give the stack its faults as functions: see “A cluster of your own” in docs/stacks.md. That needs no Docker
+On Linux, you can also ${OTHER_ENGINE}`,
+  );
+}
+
+async function whyUnreachable(
+  host: Host,
+  engines: Readonly<Record<string, string>> = ISOLATED_ENGINES,
+): Promise<string | undefined> {
   const format = '{{.SecurityOptions}} {{.OperatingSystem}}';
   const { stdout, failed } = await queryDocker(host, 'info', '--format', format);
   if (failed) {
@@ -85,5 +102,6 @@ async function whyUnreachable(host: Host): Promise<string | undefined> {
     const podman = await queryDocker(host, 'info', '--format', '{{.Host.Security.Rootless}}');
     return podman.stdout?.trim() === 'true' ? 'is Podman without root' : undefined;
   }
-  return Object.entries(ISOLATED_ENGINES).find(([word]) => stdout?.includes(word))?.[1];
+  const known = Object.entries(engines).find(([word]) => stdout?.includes(word))?.[1];
+  return known ?? (host.platform === 'linux' ? undefined : 'runs in a virtual machine');
 }

@@ -2,8 +2,9 @@ import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { UserError } from '../common/errors.js';
 import { fakeHost } from '../tools/testing/fake-host.js';
+import { assertUserError } from '../tools/testing/rejects.js';
 import { baseImage } from './base-image.js';
-import { compose, dockerEngine, reachableContainers } from './docker.js';
+import { compose, dockerEngine, reachableContainers, requireEngineForStacks } from './docker.js';
 import type { Host } from './host.js';
 import { jupyter, programs } from './programs.js';
 import { satisfy } from './satisfy.js';
@@ -41,6 +42,18 @@ test('an engine with unreachable containers is refused, with the alternatives', 
   assert.match(await complaint(podman, [reachableContainers]), /is Podman without root/);
   const system = engine('[name=seccomp,profile=builtin] Debian GNU/Linux 13 (trixie)');
   assert.equal((await satisfy([reachableContainers], system, silent)).length, 1);
+});
+
+test('an engine that cannot run a stack is named, with the way that needs none', async (t) => {
+  const engine = (info: string, host = {}) =>
+    fakeHost(t, { docker: `[ "$1" = info ] && echo '${info}'` }, host);
+  const refused = (host: Host, why: string) =>
+    assertUserError(requireEngineForStacks(host), new RegExp(`${why}.*\\n.*A cluster of your own`));
+  await refused(engine('[name=rootless] Debian'), 'is rootless');
+  await refused(engine('[name=seccomp] Docker Desktop'), 'is Docker Desktop');
+  await refused(engine('[name=seccomp name=userns] Debian'), 'userns-remap');
+  await refused(engine('[name=seccomp] OrbStack', { platform: 'darwin' }), 'virtual machine');
+  await requireEngineForStacks(engine('[name=seccomp name=cgroupns] Debian'));
 });
 
 test('on Debian without root, the error names the packages', async (t) => {

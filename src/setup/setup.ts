@@ -5,7 +5,7 @@ import { RUNTIMES, type RuntimeName } from '../vocabulary/runtimes.js';
 import { WORKLOADS, type WorkloadName } from '../vocabulary/workloads.js';
 import { baseImage } from './base-image.js';
 import { chromium } from './chromium.js';
-import { compose, dockerEngine, reachableContainers } from './docker.js';
+import { compose, dockerEngine, reachableContainers, requireEngineForStacks } from './docker.js';
 import { thisHost } from './host.js';
 import { pandas } from './pandas.js';
 import { benchmarkSource, dqlite, jupyter, latex, multiMachineTools, ssh } from './programs.js';
@@ -33,9 +33,13 @@ export async function setUpCampaign(needs: {
   runtime: RuntimeName;
   releases: readonly string[];
   workloads: ReadonlySet<WorkloadName>;
+  hasStacks?: boolean;
 }): Promise<void> {
+  const { purpose } = RUNTIMES[needs.runtime];
+  if (!purpose) return;
+  if (needs.hasStacks) await requireEngineForStacks(thisHost());
   const needsBuild = [...needs.workloads].some((name) => WORKLOADS[name].needsBuild);
-  const all = PURPOSES[RUNTIMES[needs.runtime].purpose]!(needs.releases);
+  const all = PURPOSES[purpose]!(needs.releases);
   const requirements = all.filter((one) => needsBuild || one !== benchmarkSource);
   await satisfy(requirements, thisHost(), say);
 }

@@ -3,6 +3,7 @@ export const EVENTS = [
   'workload_ended',
   'fault_planned',
   'fault_injected',
+  'inject_returned',
   'fault_confirmed',
   'fault_lifted',
   'recovered',

@@ -27,6 +27,7 @@ const METRICS = {
     confirms: 'at most',
   },
   leadership_moved: { about: 'whether the leader has changed', unit: 'flag' },
+  confirmed_by_stack: { about: 'whether the fault’s function confirm() has returned true', unit: 'flag' },
   votes: { about: 'whether the node is a voter', unit: 'flag', confirms: 'at most' },
   votes_gained: {
     about: 'whether the new node is a voter (it becomes one once it has the whole log)',

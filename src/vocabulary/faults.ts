@@ -288,14 +288,23 @@ const FAULT_ENTRIES = {
     endsByItself: true,
     evidence: ['nodes_restarted'],
   },
+  own: {
+    label: 'Own fault',
+    about:
+      'the functions that the stack of a running cluster has for it; its runs have the name that the stack gives it',
+    evidence: ['confirmed_by_stack', 'leadership_moved'],
+  },
 } as const satisfies Record<string, FaultEntry>;
 
 export type FaultKind = keyof typeof FAULT_ENTRIES;
 
-export const FAULT_KINDS = Object.keys(FAULT_ENTRIES) as FaultKind[];
+const ALL_KINDS = Object.keys(FAULT_ENTRIES) as FaultKind[];
+
+/** The kinds that scenarios and datasets name. */
+export const FAULT_KINDS: FaultKind[] = ALL_KINDS.filter((kind) => kind !== 'own');
 
 export const FAULTS = Object.fromEntries(
-  FAULT_KINDS.map((kind): [string, FaultDescription] => [
+  ALL_KINDS.map((kind): [string, FaultDescription] => [
     kind,
     { unit: null, unavailable: 'endsProcess' in FAULT_ENTRIES[kind], ...FAULT_ENTRIES[kind] },
   ]),
@@ -305,6 +314,9 @@ export const FAULTS = Object.fromEntries(
 export const UNAVAILABILITY_FAULTS: readonly FaultKind[] = FAULT_KINDS.filter(
   (kind) => FAULTS[kind].unavailable,
 );
+
+/** Said of a stack's own fault that nothing confirms. */
+export const NO_EFFECT_SEEN = 'as stated, no effect seen';
 
 /** The value of the column `fault` in runs without a fault. */
 export const NO_FAULT = 'none';

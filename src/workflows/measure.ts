@@ -3,6 +3,7 @@ import { campaignPaths } from '../../collect/campaign/campaign.js';
 import { type CollectOptions, collect, planOnly } from '../../collect/collect.js';
 import { requireReplaceable } from '../dataset/create.js';
 import { type IngestReport, ingest } from '../ingest/ingest.js';
+import { writtenKeys } from '../ingest/logs/written-keys.js';
 import { tryResults } from '../ingest/try-results.js';
 import { setUpCampaign } from '../setup/setup.js';
 import { type Claim, claimPlace } from './place.js';
@@ -18,7 +19,7 @@ export interface Folders {
   readonly dataset: string;
 }
 
-const COMMON = { retries: 2, repeatDisturbed: false, setUp: setUpCampaign, tryResults };
+const COMMON = { retries: 2, repeatDisturbed: false, setUp: setUpCampaign, readKeys: writtenKeys };
 
 export function hasBegun({ campaign }: Folders): boolean {
   return existsSync(campaignPaths(campaign).plan);
@@ -28,6 +29,7 @@ export function hasBegun({ campaign }: Folders): boolean {
 export async function measure(plan: Plan, folders: Folders, claim: Claim): Promise<IngestReport> {
   const resume = claim.isContinued && hasBegun(folders);
   const captures = await collect({
+    tryResults,
     ...plan,
     ...COMMON,
     out: folders.campaign,

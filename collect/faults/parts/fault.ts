@@ -44,6 +44,10 @@ export interface Injection {
   inject(target: Node, leader: Node | null): Promise<void>;
   /** Returns the words that follow the fault's name in its event, such as `by netem` or `of raft1-raft2`. Default: none. */
   describeInjection?(): string;
+  /** Only for a stack's own fault, whose `inject` does not wait. Resolves when the user's function has returned. */
+  awaitReturn?(): Promise<void>;
+  /** Called after `awaitReturn`. The workload ends when this resolves. */
+  awaitService?(signal: AbortSignal): Promise<void>;
   /** Polled until the lift. The final call can overlap with `lift`. Returns an empty list if there is nothing to measure. */
   measure(target: Node): Promise<readonly Measurement[]>;
   lift(target: Node): Promise<unknown>;

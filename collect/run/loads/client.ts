@@ -4,6 +4,8 @@ import { endsEarly } from '../state.js';
 import { type LoadContext, type LoadProgram, START_POLL_MS } from './load.js';
 
 const AGREEMENT_POLL_MS = 200;
+/** Each question to the servers may leave a connection open. */
+const SERVERS_POLL_MS = 1000;
 /** How long the final reads wait for the nodes to agree on a leader. Patroni can take more than 30 s to choose one. */
 export const AGREEMENT_TIMEOUT_MS = 60_000;
 /** Without a leader, nothing shows that a node has caught up. The final reads wait this long for it. */
@@ -21,13 +23,28 @@ export const stackLoad: LoadProgram = {
     await cluster.signal(cluster.driver.node, 'SIGTERM');
   },
   async startFinalReads(context) {
-    const { plan, cluster, surroundings, closing } = context;
-    if (!plan.isLeaderless) await awaitAgreement(context);
-    else if (plan.faults.length > 0) await surroundings.clock.sleep(CATCH_UP_MS, closing);
-    const { node } = cluster.driver;
-    if ((await cluster.state(node)).running) await cluster.signal(node, 'SIGUSR1');
+    await awaitSettling(context);
+    const { node } = context.cluster.driver;
+    if ((await context.cluster.state(node)).running) await context.cluster.signal(node, 'SIGUSR1');
   },
 };
+
+/** The load on a cluster that its owner runs. Only its stack can tell when that has recovered. */
+export const attachedLoad: LoadProgram = {
+  ...stackLoad,
+  async startFinalReads({ cluster, surroundings: { clock }, closing: signal }) {
+    const options = { everyMs: SERVERS_POLL_MS, forMs: AGREEMENT_TIMEOUT_MS, signal, clock };
+    await pollUntil(cluster.signs!.areServersBack, options);
+    await cluster.signal(cluster.driver.node, 'SIGUSR1');
+  },
+};
+
+/** Waits until the final reads can begin. */
+export async function awaitSettling(context: LoadContext): Promise<void> {
+  const { plan, surroundings, closing } = context;
+  if (!plan.isLeaderless) await awaitAgreement(context);
+  else if (plan.faults.length > 0) await surroundings.clock.sleep(CATCH_UP_MS, closing);
+}
 
 /** The Go client of a built-in database. It is told and heard like a stack's load, but must first wait for the members. */
 export const clientLoad: LoadProgram = {

@@ -21,6 +21,8 @@ export interface LoadProgram {
   end?(context: LoadContext): Promise<unknown>;
   /** Called when the faults are lifted and the nodes run again, if the plan has final reads. */
   startFinalReads?(context: LoadContext): Promise<void>;
+  /** Makes the final reads for a load that cannot. Called after its files were copied to `folder`. */
+  verifyWrites?(context: LoadContext, folder: string): Promise<void>;
   /** Counts the writes that the database holds, for a load that records no keys. Called after the driver has ended. */
   countWrites?(context: LoadContext): Promise<number>;
 }

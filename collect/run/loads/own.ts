@@ -1,4 +1,5 @@
 import { rethrowBugs } from '../../environment-error.js';
+import { awaitSettling } from './client.js';
 import type { LoadProgram } from './load.js';
 
 /** A service of a stack, such as pgbench. It knows nothing of the run but its variables. */
@@ -15,5 +16,12 @@ export const ownLoad: LoadProgram = {
       .sleep(patienceMs, closing)
       .then(stop, () => {}) // the run is over
       .catch(rethrowBugs);
+  },
+
+  async verifyWrites(context, folder) {
+    const { verify } = context.cluster.driver.own!;
+    if (!verify) return;
+    await awaitSettling(context);
+    await verify(folder);
   },
 };

@@ -43,6 +43,8 @@ export function placeOf(error: unknown): string {
   const frames = String((error as Error | undefined)?.stack).matchAll(
     /^ +at (?:.*? \(|async )?(?:file:\/\/)?(\/.*:\d+):\d+\)?$/gm,
   );
-  const place = [...frames].map(([, one]) => one!).find((one) => !/\/node_modules\/|^\/agent\//.test(one));
+  const place = [...frames]
+    .map(([, one]) => one!)
+    .find((one) => !/\/node_modules\/|^\/agent\/|\/agent\.mjs:/.test(one));
   return place ? `, at ${place}` : '';
 }

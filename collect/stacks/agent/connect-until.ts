@@ -1,17 +1,20 @@
-import type { Connection, Stack } from '../stack.js';
+import type { Connection } from '../stack.js';
 import { LATE, sleep, within } from './time.js';
-import { connect, errorText } from './values.js';
+import { errorText } from './values.js';
 
 /** After this time, `connect` is called again without waiting for the last call. */
 const MAX_CONNECT_MS = 10_000;
 const PAUSE_MS = 250;
 
 /** Calls `connect` until it succeeds. @param deadline a time of `performance.now` @throws the last reason, at the deadline */
-export async function connectUntil(stack: Stack, deadline: number): Promise<Connection> {
+export async function connectUntil(
+  connect: () => Promise<Connection>,
+  deadline: number,
+): Promise<Connection> {
   let reason = 'it did not return';
   const calls: Promise<Connection>[] = [];
   while (performance.now() < deadline) {
-    const call = connect(stack);
+    const call = connect();
     calls.push(call);
     try {
       // an earlier call that is merely slow may still succeed

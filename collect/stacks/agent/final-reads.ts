@@ -1,36 +1,41 @@
-import type { Connection, Stack } from '../stack.js';
+import type { AnyStack, Connection } from '../stack.js';
 import type { LoadConfig } from './config.js';
 import { connectUntil } from './connect-until.js';
 import type { Reply } from './recorder.js';
 import type { Sender } from './sender.js';
+import { survivorReader } from './survivors.js';
 import { LATE, sleep, within } from './time.js';
+import { connectToVerify } from './values.js';
 import type { WrittenKeys } from './written-keys.js';
 
 /** The time-out of a final read, so that a node that hangs leaves time to ask another. A connection is replaced after so long without a success. */
 export const FINAL_STEP_MS = 3000;
 const PAUSE_AFTER_ERROR_MS = 100;
+const PAUSE_AFTER_FAILED_LIST_MS = 2000;
 const CATCH_UP_MS = 5000;
 /** The pauses before missing values are read again, as shares of the time for catching up. */
 const CATCH_UP_SHARES = [0.05, 0.15, 0.3, 0.5];
+
+type Answer = Extract<Reply, { found: unknown }>;
+type Settings = Pick<LoadConfig, 'final_timeout_ms' | 'drain_ms' | 'final_catch_up_ms' | 'connections'>;
 
 /**
  * Makes the reads that find lost writes, and repeats each as a new operation until it succeeds or the time is up. It connects anew, because
  * the connection of the load may lead to a deposed leader, which still shows the writes that it lost.
  */
 export async function makeFinalReads(
-  stack: Stack,
-  config: LoadConfig,
-  sender: Sender,
-  written: WrittenKeys,
+  stack: AnyStack,
+  config: Settings,
+  sender: Pick<Sender, 'send'>,
+  written: Pick<WrittenKeys, 'takeUnread' | 'isMissing' | 'lastSent'>,
 ): Promise<void> {
-  const verifier = stack.connectToVerify ? { ...stack, connect: () => stack.connectToVerify!() } : stack;
   let deadline = performance.now() + (config.final_timeout_ms || config.drain_ms);
   const timeLeft = () => deadline - performance.now();
   let connection: Promise<Connection | Error> | undefined;
   let workedAt = 0;
   const reconnect = async () => {
     workedAt = Infinity;
-    const made = await connectUntil(verifier, deadline).catch((error: Error) => error);
+    const made = await connectUntil(() => connectToVerify(stack), deadline).catch((error: Error) => error);
     workedAt = performance.now();
     return made;
   };
@@ -38,7 +43,7 @@ export async function makeFinalReads(
     new Promise<Reply>((end) => sender.send(through, { key }, performance.now(), end));
 
   /** Reads all keys, and returns those that lack their value. */
-  const readAll = async (keys: readonly number[]) => {
+  const readEach = async (keys: readonly number[]) => {
     const queue = [...keys];
     const missing: number[] = [];
     let next = 0;
@@ -67,6 +72,24 @@ export async function makeFinalReads(
     if (last instanceof Error) await read(refusing(last), queue[next - 1]!);
     return missing;
   };
+
+  const listConnection = survivorReader(stack, written);
+  /** Does the same for a queue, with one list for all keys. */
+  const readList = async (keys: readonly number[]): Promise<number[]> => {
+    const through = listConnection();
+    const replies = await within(timeLeft(), Promise.all(keys.map((key) => read(through, key))));
+    if (replies === LATE) {
+      deadline = 0;
+      return [];
+    }
+    const failed = keys.filter((_, i) => replies[i]!.error !== undefined);
+    if (failed.length === 0)
+      return keys.filter((key, i) => written.isMissing(key, (replies[i] as Answer).found));
+    if (timeLeft() <= PAUSE_AFTER_FAILED_LIST_MS) return [];
+    await sleep(PAUSE_AFTER_FAILED_LIST_MS);
+    return readList(failed);
+  };
+  const readAll = stack.survivors ? readList : readEach;
 
   /** A replica may still be catching up. A write only counts as lost if the last read of its key lacks it. */
   const verify = async (keys: readonly number[]) => {

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Stack } from '../stack.js';
+import type { AnyStack } from '../stack.js';
 import type { LoadConfig } from './config.js';
 import { connectUntil } from './connect-until.js';
 import { FINAL_STEP_MS, makeFinalReads } from './final-reads.js';
@@ -10,6 +10,7 @@ import { runClosedLoop, runOpenLoop, sleepUntil } from './loops.js';
 import { Recorder } from './recorder.js';
 import { Sender } from './sender.js';
 import { readAnchor, sleep, toNs, within } from './time.js';
+import { connect } from './values.js';
 import { warmUp } from './warm-up.js';
 
 const FLUSH_INTERVAL_MS = 40;
@@ -26,22 +27,24 @@ export interface LoadSurroundings {
   readonly settled: Promise<unknown>;
   /** Is told that the load has started, and that it has ended. */
   readonly announce: (event: object) => void;
+  /** Is told, many times a second, for how long all requests have succeeded in time. */
+  readonly onServed?: (ms: number) => void;
   readonly redact: (text: string) => string;
 }
 
 /** The load of collect/client/ for registers, with the same configuration and files. It leaves all retries to the user's client. */
 export async function runLoad(
-  stack: Stack,
+  stack: AnyStack,
   config: LoadConfig,
   surroundings: LoadSurroundings,
 ): Promise<void> {
-  const { folder, stop, settled, announce, redact } = surroundings;
+  const { folder, stop, settled, announce, onServed, redact } = surroundings;
   const { arrivals } = config;
   const generator = new Generator(config);
   const stopped = stop.aborted ? Promise.resolve() : once(stop, 'abort').then(() => {});
   const connectDeadline = performance.now() + (config.setup?.timeout_ms ?? CONNECT_TIMEOUT_MS);
-  const connection = await Promise.race([stopped, connectUntil(stack, connectDeadline)]);
-  if (connection) await warmUp(connection, config, stop);
+  const connection = await Promise.race([stopped, connectUntil(() => connect(stack), connectDeadline)]);
+  if (connection) await warmUp(connection, config, stop, !stack.survivors);
   if (!connection || stop.aborted) throw new Error('stopped by a signal before the load began');
 
   mkdirSync(folder, { recursive: true });
@@ -60,6 +63,7 @@ export async function runLoad(
   const flusher = setInterval(() => {
     (finalSender ?? sender).endOverdue();
     recorder.flush();
+    onServed?.(sender.servedMs);
   }, FLUSH_INTERVAL_MS);
 
   let firstDue: number | undefined;
@@ -84,8 +88,11 @@ export async function runLoad(
   if (config.final_reads) {
     // a dataset counts the duration from the first operation, and recognizes final reads by being due after it
     await sleepUntil((firstDue ?? start) + config.duration_ms, stop);
-    await within(config.final_wait_ms ?? 0, Promise.race([settled, stopped]));
-    finalSender = new Sender(recorder, { timeoutMs: FINAL_STEP_MS, firstClient: sender.unusedClient });
+    await within(config.final_wait_ms ?? 0, settled);
+    finalSender = new Sender(recorder, {
+      timeoutMs: stack.survivors ? 0 : FINAL_STEP_MS,
+      firstClient: sender.unusedClient,
+    });
     await makeFinalReads(stack, config, finalSender, generator.written);
     finalSender.close();
   }

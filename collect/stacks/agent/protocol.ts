@@ -22,10 +22,45 @@ export type Task = Role & {
   readonly secrets: readonly string[];
 };
 
-/** From the collector to the watcher. `probe` writes and reads through a new connection; the others are functions of the stack. */
+/** An agent on this machine has its socket to the collector as this descriptor. */
+export const COLLECTOR_FD = 3;
+
+/** The task of an agent on this machine. `clean-up` only finishes what an earlier command has left in the journal. */
+export type LocalTask = ((Role & { readonly keyPrefix: string }) | { readonly role: 'clean-up' }) & {
+  /** The paths of the stack's file, of its cluster's journal, and of the folder with the agents. */
+  readonly file: string;
+  readonly journal: string;
+  readonly folder: string;
+  /** The id of the collector's process. */
+  readonly collector: number;
+  /** The label of the run's fault. */
+  readonly fault?: string | undefined;
+  /** Texts that are no secrets, even if a variable has them. */
+  readonly publicNames: readonly string[];
+};
+
+/** From the load on this machine to the collector. */
+export type LoadNews = { readonly event: object } | { readonly servedMs: number };
+
+/**
+ * From the collector to the watcher. `probe` writes and reads through a new connection. `finalReads` has a JSON list of keys for its node. The
+ * others are functions of the stack, or of the run's fault.
+ */
 export interface Question {
   readonly id: number;
-  readonly call: 'leader' | 'handOver' | 'version' | 'setUp' | 'isReady' | 'rescue' | 'probe';
+  readonly call:
+    | 'leader'
+    | 'handOver'
+    | 'version'
+    | 'setUp'
+    | 'isReady'
+    | 'rescue'
+    | 'probe'
+    | 'finalReads'
+    | 'primary'
+    | 'inject'
+    | 'lift'
+    | 'confirm';
   readonly node: string;
 }
 

@@ -3,6 +3,7 @@ import { afterEach, beforeEach, test, vi } from 'vitest';
 import { assertTells } from '../../../src/tools/testing/facts.js';
 import { memoryStack, never } from '../../../src/tools/testing/memory-stack.js';
 import type { Stack } from '../stack.js';
+import { Leaders } from './leaders.js';
 import { nodeFinder } from './node-names.js';
 import { becomeReady } from './readiness.js';
 import { sleep } from './time.js';
@@ -21,7 +22,9 @@ async function stateAfter(seconds: number, stack: object): Promise<string> {
   const set = (text: string) => {
     state = text;
   };
-  becomeReady(stack as Stack, findNode, (reason) => set(`waiting: ${reason}`)).then(
+  becomeReady(stack as Stack, new Leaders(stack as Stack, findNode), (reason) =>
+    set(`waiting: ${reason}`),
+  ).then(
     () => set('ready'),
     (error) => set(`mistake: ${error.message}`),
   );
@@ -57,10 +60,10 @@ test('all nodes must name the same node', async () => {
   });
   assert.equal(await stateAfter(1, naming('db1', '10.0.0.1:6379')), 'ready');
   assertTells(
-    await stateAfter(80, naming('db1', null)),
+    await stateAfter(80, naming('db2', null)),
     'waiting:',
     'leader(node)',
-    "'db1' from db1",
+    "'db2' from db1",
     'null from db2',
   );
   assert.match(await stateAfter(80, naming('db1', 'db2')), /^waiting/);

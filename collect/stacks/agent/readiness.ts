@@ -1,6 +1,6 @@
-import type { Stack } from '../stack.js';
+import type { AnyStack } from '../stack.js';
 import { call, LONG_PATIENCE_MS, NotReady } from './calls.js';
-import type { NodeFinder } from './node-names.js';
+import type { Leaders } from './leaders.js';
 import { sleep } from './time.js';
 import { tryDriver } from './trial.js';
 import { Mistake, show } from './values.js';
@@ -14,8 +14,8 @@ const MAX_TRIAL_PAUSE_MS = 4000;
  * @throws Mistake for what cannot get better
  */
 export async function becomeReady(
-  stack: Stack,
-  findNode: NodeFinder,
+  stack: AnyStack,
+  leaders: Leaders,
   onWaiting: (reason: string) => void,
 ): Promise<void> {
   const repeat = async (step: (round: number) => Promise<unknown>, maxPauseMs = PAUSE_MS) => {
@@ -51,26 +51,22 @@ export async function becomeReady(
   }
   if (stack.leader) {
     onWaiting('leader(node) has not returned');
-    await repeat(() => expectOneLeader(stack, findNode));
+    await repeat(() => leaders.expectOne());
+  }
+  if (stack.primary) {
+    onWaiting('primary() has not returned');
+    await repeat(() => expectPrimary(stack));
   }
   if (stack.load) return;
   onWaiting('the trial of connect, read and write has not ended');
   await repeat((round) => tryDriver(stack, round), MAX_TRIAL_PAUSE_MS);
 }
 
-async function expectOneLeader(stack: Stack, findNode: NodeFinder): Promise<void> {
-  const { nodes } = stack;
-  const answers: unknown[] = [];
-  // one after another, so that the same problem always gives the same reason
-  for (const node of nodes) answers.push(await call(`leader('${node}')`, async () => stack.leader!(node)));
-  const leaders = await Promise.all(answers.map(findNode));
-  const stranger = answers.findIndex((answer, i) => (answer ?? '') !== '' && !leaders[i]);
-  if (stranger >= 0)
-    throw new NotReady(
-      `leader('${nodes[stranger]}'): expected the name or address of one of the nodes ${nodes.join(', ')}, received ${show(answers[stranger])}`,
-      LONG_PATIENCE_MS,
-    );
-  if (leaders[0] && new Set(leaders).size === 1) return;
-  const received = nodes.map((node, i) => `${show(answers[i])} from ${node}`).join(', ');
-  throw new NotReady(`leader(node): expected all nodes to name the same leader, received ${received}`);
+async function expectPrimary(stack: AnyStack): Promise<void> {
+  const answer: unknown = await call('primary()', async () => stack.primary!());
+  if (typeof answer === 'string' && /^\s*[^\s;]+\s*$/.test(answer)) return;
+  throw new NotReady(
+    `primary(): expected the name of one node, received ${show(answer, 0)}`,
+    (answer ?? '') === '' ? Infinity : LONG_PATIENCE_MS,
+  );
 }

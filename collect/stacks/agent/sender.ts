@@ -2,6 +2,7 @@ import { ABANDONED } from '../../../src/vocabulary/abandoned.js';
 import type { Connection } from '../stack.js';
 import type { Operation } from './generate.js';
 import type { Attempt, Recorder, Reply } from './recorder.js';
+import { IN_TIME_MS } from './time.js';
 import { errorText, keyText, parseValue, textOfRead } from './values.js';
 
 const TIMED_OUT = { error: ABANDONED };
@@ -29,6 +30,8 @@ export class Sender {
   private readonly lateWrites = new Set<Request>();
   private readonly freeClients: number[] = [];
   private clientCount = 0;
+  /** When a request last failed, or was late. */
+  private troubleAt = performance.now();
 
   constructor(
     private readonly recorder: Recorder,
@@ -42,6 +45,13 @@ export class Sender {
 
   get isIdle(): boolean {
     return this.waiting.size + this.lateWrites.size === 0;
+  }
+
+  /** For how long all requests have succeeded in time. */
+  get servedMs(): number {
+    const now = performance.now();
+    const [oldest] = this.waiting;
+    return oldest && now - oldest.due > IN_TIME_MS ? 0 : now - this.troubleAt;
   }
 
   /** The lowest client number that no request has had. */
@@ -70,6 +80,8 @@ export class Sender {
       reply = { done: performance.now(), error: errorText(error) };
     }
     this.freeClients.push(client);
+    if (this.waiting.has(request) && (reply.error !== undefined || reply.done - due > IN_TIME_MS))
+      this.troubleAt = reply.done!;
     if (this.isOverdue(request, reply.done!)) this.stopWaiting(request, TIMED_OUT);
     if (this.waiting.delete(request)) {
       this.recorder.record(request, reply);
@@ -110,6 +122,7 @@ export class Sender {
 
   private stopWaiting(request: Request, reply: Reply): void {
     if (!this.waiting.delete(request)) return;
+    this.troubleAt = performance.now();
     if (request.operation.write) this.lateWrites.add(request);
     else this.recorder.record(request, reply);
     request.onEnd(reply);

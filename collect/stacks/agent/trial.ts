@@ -1,5 +1,6 @@
-import type { Stack } from '../stack.js';
+import type { AnyStack, Writer } from '../stack.js';
 import { call } from './calls.js';
+import { survivorsOf } from './survivors.js';
 import { sleep } from './time.js';
 import { connect, Mistake, show, textOfRead } from './values.js';
 
@@ -10,8 +11,9 @@ const MAX_STALE_MS = 10_000;
  * Tries `connect`, `read` and `write`. A mistake in them would otherwise be reported as a database that loses writes.
  * @param round makes the keys new, because a write of an earlier trial may still take effect. They differ from the keys of the load
  */
-export async function tryDriver(stack: Stack, round: number): Promise<void> {
+export async function tryDriver(stack: AnyStack, round: number): Promise<void> {
   const connection = await call('connect()', () => connect(stack));
+  if (stack.survivors) return tryQueue(stack, connection, round);
   const read = (name: string, key: string) => call(name, async () => textOfRead(await connection.read(key)));
   const expectNothing = async (key: string, advice: string) => {
     const found = await read('read(key) of a new key, which should give null,', key);
@@ -49,10 +51,27 @@ export async function tryDriver(stack: Stack, round: number): Promise<void> {
   ]);
 }
 
+async function tryQueue(stack: AnyStack, connection: Writer, round: number): Promise<void> {
+  const missing = new Set([`trial${round}a`, `trial${round}b`]);
+  for (const key of missing) await call('write(key, value)', async () => connection.write(key, '101'));
+  const deadline = performance.now() + MAX_STALE_MS;
+  const listed = new Set<string>();
+  while (missing.size > 0) {
+    await call('survivors()', async () => {
+      for await (const key of survivorsOf(stack)) if (!missing.delete(key)) listed.add(key);
+    });
+    if (missing.size > 0 && performance.now() > deadline)
+      throw new Mistake(
+        `survivors(): expected the key '${[...missing][0]}' after its write, received ${show([...listed])} for ${MAX_STALE_MS / 1000} s. Each message must tell its key`,
+      );
+    await sleep(50);
+  }
+}
+
 /** Writes and reads a key of its own through a new connection, to see that the servers serve. */
-export async function probe(stack: Stack, number: number): Promise<void> {
+export async function probe(stack: AnyStack, number: number): Promise<void> {
   if (stack.load) return;
   const connection = await connect(stack);
   await connection.write(`probe${number}`, '101');
-  await connection.read(`probe${number}`);
+  if (!stack.survivors) await connection.read(`probe${number}`);
 }

@@ -1,11 +1,12 @@
 import { inspect } from 'node:util';
 import { createRandom } from '../../../src/common/random.js';
-import type { Connection, Stack } from '../stack.js';
+import type { AnyStack, Connection } from '../stack.js';
 
 // The load numbers its keys and values. A database gets the key 17 as `k17`, and the value 42 as `42`. With `value_bytes`, an underscore
 // and random letters follow the value.
 
 export const keyText = (key: number) => `k${key}`;
+export const keyNumber = (text: string) => Number(text.slice(1));
 
 /** Returns a function that makes the text of a value, with up to `maxPadding` additional bytes. */
 export function valueTexts(maxPadding: number): (value: number, padding: number) => string {
@@ -38,11 +39,26 @@ export function textOfRead(answer: unknown): string | null {
   );
 }
 
-export async function connect(stack: Stack): Promise<Connection> {
-  const connection = await stack.connect!();
-  if (typeof connection?.read === 'function' && typeof connection.write === 'function') return connection;
+export const connect = async (stack: AnyStack): Promise<Connection> =>
+  expectFunctions('connect()', await stack.connect!(), stack.survivors ? ['write'] : ['read', 'write']);
+
+export const connectToVerify = async (stack: AnyStack): Promise<Connection> =>
+  stack.connectToVerify
+    ? expectFunctions('connectToVerify()', await stack.connectToVerify(), ['read'])
+    : connect(stack);
+
+function expectFunctions(
+  call: string,
+  connection: Connection,
+  names: readonly (keyof Connection)[],
+): Connection {
+  if (names.every((name) => typeof connection?.[name] === 'function')) return connection;
+  const ofQueue =
+    names.length > 1 && typeof connection?.write === 'function'
+      ? '. A queue needs no read, but survivors()'
+      : '';
   throw new Mistake(
-    `connect(): expected an object with the functions read and write, received ${show(connection, 0)}`,
+    `${call}: expected an object with the function${names.length > 1 ? 's' : ''} ${names.join(' and ')}, received ${show(connection, 0)}${ofQueue}`,
   );
 }
 

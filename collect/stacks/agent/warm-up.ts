@@ -1,12 +1,10 @@
 import { groupBy } from '../../../src/common/group.js';
 import type { Connection } from '../stack.js';
 import type { LoadConfig } from './config.js';
-import { LATE, sleep, within } from './time.js';
+import { IN_TIME_MS, LATE, sleep, within } from './time.js';
 import { errorText, textOfRead } from './values.js';
 
 const DEFAULTS = { healthy_ms: 1000, timeout_ms: 20_000 };
-/** The results count a request as late after this time. */
-const IN_TIME_MS = 1000;
 const PAUSE_MS = 50;
 
 /**
@@ -14,7 +12,12 @@ const PAUSE_MS = 50;
  * and the keys differ from those of the load. A stop ends it early.
  * @throws the most common error, if no such second comes
  */
-export async function warmUp(connection: Connection, config: LoadConfig, stop: AbortSignal): Promise<void> {
+export async function warmUp(
+  connection: Connection,
+  config: LoadConfig,
+  stop: AbortSignal,
+  canRead = true,
+): Promise<void> {
   const { healthy_ms, timeout_ms } = config.warm_up ?? DEFAULTS;
   const errors: string[] = [];
   let requests = 0;
@@ -35,7 +38,7 @@ export async function warmUp(connection: Connection, config: LoadConfig, stop: A
     // a write that hangs may lock its key
     const key = `warmup${errorsBefore}`;
     await send(async () => connection.write(key, String(requests)));
-    await send(async () => textOfRead(await connection.read(key)));
+    if (canRead) await send(async () => textOfRead(await connection.read(key)));
     hasServed = errors.length === errorsBefore;
     if (!hasServed && performance.now() > deadline) throw neverHealthy(errors, requests, timeout_ms);
     await sleep(PAUSE_MS);

@@ -1,7 +1,9 @@
 import { lookup } from 'node:dns/promises';
 import type { Socket } from 'node:net';
-import type { Stack } from '../stack.js';
+import type { AnyStack } from '../stack.js';
+import { Leaders } from './leaders.js';
 import { nodeFinder } from './node-names.js';
+import { readOwnKeys } from './own-load-reads.js';
 import { type Answer, exchange, type Message, type Order, type Question } from './protocol.js';
 import { becomeReady } from './readiness.js';
 import { probe } from './trial.js';
@@ -9,14 +11,19 @@ import { errorText, oneLine } from './values.js';
 
 const MAX_REASON_LENGTH = 1000;
 
+/** Further calls that a watcher answers. Each gets the node of the question. */
+export type Calls = Partial<Record<Question['call'], (node: string) => Promise<unknown>>>;
+
 /** Tells the collector when the stack is ready, and then answers its questions. */
 export async function watch(
-  loadStack: () => Promise<Stack>,
+  loadStack: () => Promise<AnyStack>,
   addresses: Readonly<Record<string, readonly string[]>>,
   collector: Socket,
   redact: (text: string) => string,
+  ownCalls: Calls = {},
 ): Promise<void> {
-  let stack: Stack;
+  let stack: AnyStack;
+  let leaders: Leaders;
   const clean = (text: string) => oneLine(redact(text), MAX_REASON_LENGTH);
   const findNode = nodeFinder(addresses, async (host) =>
     (await lookup(host, { all: true })).map(({ address }) => address),
@@ -32,17 +39,17 @@ export async function watch(
       send({ kind: 'order', id, action, node, command: action === 'shell' ? command : undefined });
     });
   const answerTo = async ({ id, call, node }: Question): Promise<string | undefined> => {
+    if (ownCalls[call]) return (await ownCalls[call](node)) as string | undefined;
+    if (call === 'leader') return leaders.ask(node);
+    if (call === 'finalReads') return JSON.stringify(await readOwnKeys(stack, JSON.parse(node)));
     if (call === 'probe') await probe(stack, id);
-    else if (call === 'setUp') await stack.setUp?.();
-    else if (call === 'rescue')
+    if (call === 'setUp') await stack.setUp?.();
+    if (call === 'handOver') await stack.handOver?.(node);
+    if (call === 'rescue')
       await stack.rescue?.({ stop: order('stop'), start: order('start'), shell: order('shell') });
-    else {
-      const answer = await stack[call]?.(node);
-      if (call === 'isReady' && answer === false) throw new Error('false');
-      if (call === 'leader') return findNode(answer);
-      if (call === 'version' && answer) return clean(String(answer));
-    }
-    return undefined;
+    if (call === 'isReady' && (await stack.isReady?.(node)) === false) throw new Error('false');
+    const version = call === 'version' && (await stack.version?.(node));
+    return version ? clean(String(version)) : undefined;
   };
   const send = exchange<Question | Answer, Message>(collector, (message) => {
     const { id } = message;
@@ -59,7 +66,8 @@ export async function watch(
   try {
     tell('waiting', 'the file has not finished loading');
     stack = await loadStack();
-    await becomeReady(stack, findNode, (reason) => tell('waiting', reason));
+    leaders = new Leaders(stack, findNode);
+    await becomeReady(stack, leaders, (reason) => tell('waiting', reason));
     console.log('ready');
     send({ kind: 'ready' });
   } catch (error) {

@@ -22,6 +22,10 @@ export class WrittenKeys {
     return keys;
   }
 
+  lastSent(key: number): number {
+    return this.values.get(key)!.sent;
+  }
+
   /** Whether a read lacks the acknowledged value: it found none, an older one, or one that was never sent to this key. */
   isMissing(key: number, found: Found): boolean {
     const { acknowledged, sent } = this.values.get(key)!;

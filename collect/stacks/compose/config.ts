@@ -18,6 +18,7 @@ const Mount = z.preprocess(
     source: z.string().optional(),
     target: z.string().transform(withoutLastSlash),
     read_only: z.boolean().optional(),
+    bind: z.looseObject({ selinux: z.string().optional() }).optional(),
   }),
 );
 
@@ -41,6 +42,8 @@ const Service = z.looseObject({
     .looseObject({
       context: z.string().default('.'),
       args: Mapping.optional(),
+      dockerfile_inline: z.string().optional(),
+      additional_contexts: Mapping.optional(),
       secrets: References.optional(),
     })
     .optional(),
@@ -128,9 +131,15 @@ export function parseConfig(printed: string): Config {
 
 /** Writes a file for Compose, which would otherwise take each `$` for the start of a variable. */
 export function printConfig(config: object): string {
-  return JSON.stringify(config, (_, value) =>
-    typeof value === 'string' ? value.split('$').join('$$') : value,
-  );
+  return JSON.stringify(config, (_, value) => {
+    const printed = value?.bind?.selinux ? labelledMount(value) : value;
+    return typeof printed === 'string' ? printed.split('$').join('$$') : printed;
+  });
+}
+
+/** Compose 1 only takes the option for SELinux in this form. */
+function labelledMount({ source, target, read_only, bind }: Mount): string {
+  return `${source}:${target}:${read_only ? 'ro' : 'rw'},${bind!.selinux}`;
 }
 
 export function mapValues<A, B>(all: Record<string, A>, change: (value: A, key: string) => B) {
@@ -160,5 +169,13 @@ function parseMount(mount: string): object {
   if (target === undefined) return { type: 'volume', target: source };
   const has = (option: string) => options.split(',').includes(option);
   const type = source.startsWith('/') ? 'bind' : 'volume';
-  return { type, source, target, read_only: has('ro'), ...(has('nocopy') && { volume: { nocopy: true } }) };
+  const selinux = type === 'bind' && ['z', 'Z'].find(has);
+  return {
+    type,
+    source,
+    target,
+    read_only: has('ro'),
+    ...(has('nocopy') && { volume: { nocopy: true } }),
+    ...(selinux && { bind: { selinux } }),
+  };
 }

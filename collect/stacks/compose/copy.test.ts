@@ -18,6 +18,7 @@ test('a mount that has got real data since the Compose file was read is refused 
     ...{ stack, folder, config, variables: {}, secrets: [], literalImages: [] },
     redact: (text) => text,
     imageIds: new Map([['db', 'sha256:1']]),
+    wholeConfig: async () => config,
   };
   assert.deepEqual(planMounts(config, stack.description).refusals, []);
 

@@ -1,13 +1,10 @@
-import { createHash } from 'node:crypto';
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { basename, dirname, isAbsolute, join, relative } from 'node:path';
 import { execa } from 'execa';
 import { UserError } from '../../../src/common/errors.js';
 import type { Engine } from '../../docker/api.js';
-import { filterKeys, mapValues, type Service } from './config.js';
+import { type Builds, builderOf, contextOf, imageBuilder } from './build.js';
+import type { Service } from './config.js';
 import type { StackCompose } from './read.js';
-import { lastLines, runCompose } from './run-compose.js';
+import { lastLines } from './run-compose.js';
 
 export interface ServiceImage {
   readonly service: string;
@@ -23,21 +20,15 @@ export async function prepareImages(
   compose: StackCompose,
   engine: Engine,
   say: Say,
+  builds: Builds = { campaign: 'latest', done: new Set() },
 ): Promise<ServiceImage[]> {
   const services = Object.entries(compose.config.services);
-  const builders = services.filter(([, service]) => service.build);
-  const built = new Set<string>();
-  for (const [name, service] of builders) {
-    if (built.has(tagOf(service))) continue;
-    say(`building the image of ${name}`);
-    await build(compose, name, service);
-    built.add(tagOf(service));
-  }
+  const whole = services.some(([, { build }]) => build) ? await compose.wholeConfig() : compose.config;
+  const build = imageBuilder(compose, whole, builds, say);
   const images: ServiceImage[] = [];
   for (const [name, service] of services) {
-    const sharesImage = ([, other]: [string, Service]) => withTag(other.image) === withTag(service.image);
-    const builder = service.build ? service : builders.find(sharesImage)?.[1];
-    const reference = builder ? tagOf(builder) : service.image!;
+    const builder = service.build ? name : builderOf(compose.config, service.image);
+    const reference = builder ? await build(builder) : service.image!;
     if (!builder && !(await idOf(engine, reference))) await pull(compose, name, service, say);
     const id = await idOf(engine, reference);
     if (!id) throw new UserError(`the image ${reference} of ${name} has just been removed: try again`);
@@ -47,49 +38,6 @@ export async function prepareImages(
     images.push({ service: name, name: isLiteral ? source : compose.redact(source), id });
   }
   return images;
-}
-
-const withTag = (image = '') => (/:[^/]*$/.test(image) ? image : `${image}:latest`);
-
-/** Services with the same `build` share a tag. */
-function tagOf({ build, platform }: Service): string {
-  const digest = createHash('sha256')
-    .update(JSON.stringify([build, platform]))
-    .digest('hex');
-  return `dqlite-reliability/stack-${digest.slice(0, 12)}`;
-}
-
-/** Names the source of a build without the folders of this machine, and without the user and password that a URL may have. */
-function contextOf({ stack }: StackCompose, service: Service): string {
-  const { context } = service.build!;
-  return isAbsolute(context) ? relative(dirname(stack.path), context) || '.' : basename(context);
-}
-
-async function build(compose: StackCompose, name: string, service: Service): Promise<void> {
-  // `tags` would move tags of the user, and `cache_to` would write to the user's cache or registry
-  const settings = filterKeys(service.build!, (key) => !['tags', 'cache_to'].includes(key));
-  const used = service.build!.secrets?.map(({ source }) => source) ?? [];
-  const secrets = filterKeys(compose.config.secrets, (secret) => used.includes(secret));
-  const file = {
-    services: { [name]: { image: tagOf(service), build: settings, platform: service.platform } },
-    secrets: mapValues(secrets, ({ file, environment }) => ({ file, environment })),
-  };
-  // the folder is empty, because the user's `.env` could send Compose to another engine
-  const cwd = await mkdtemp(join(tmpdir(), 'dqlite-reliability-build-'));
-  const options = { cwd, file, env: secretVariables(compose) };
-  const { failed, all } = await runCompose(['-p', 'dqlite-reliability-stack', 'build'], options).finally(() =>
-    rm(cwd, { recursive: true, force: true }),
-  );
-  if (!failed) return;
-  throw new UserError(
-    `the image of ${name} could not be built from ${contextOf(compose, service)}:\n${compose.redact(lastLines(all, 15))}`,
-  );
-}
-
-/** Returns the variables from which secrets and configs take their content. Compose reads them only when it needs them. */
-export function secretVariables({ config, variables }: StackCompose): Record<string, string> {
-  const sources = [...Object.values(config.secrets), ...Object.values(config.configs)];
-  return filterKeys(variables, (name) => sources.some(({ environment }) => environment === name));
 }
 
 async function pull(

@@ -22,6 +22,12 @@ function copyOf(file: string, options: Partial<IsolateOptions> = {}) {
   });
 }
 
+test('a mount keeps its label for SELinux, in the form that every Compose takes', () => {
+  const mounts = '["/conf:/a:ro,z", { type: bind, source: /data, target: /b, bind: { selinux: Z } }]';
+  const { db } = copyOf(`services: { db: { volumes: ${mounts} } }`).services;
+  assert.deepEqual(JSON.parse(printConfig(db!)).volumes, ['/scratch/conf:/a:ro,z', '/scratch/data:/b:rw,Z']);
+});
+
 test('a service loses what would publish it, or make another program pick it up', () => {
   const { app } = copyOf(`
     services:
@@ -65,7 +71,13 @@ test('networks and volumes lose their names, and mounts, secrets and configs are
     configs: { text: { content: hello } }`);
   assert.deepEqual(services['db']!.volumes, [
     { type: 'volume', source: 'data', target: '/data', read_only: false },
-    { type: 'bind', source: '/scratch/mine/a.conf', target: '/a.conf', read_only: true },
+    {
+      type: 'bind',
+      source: '/scratch/mine/a.conf',
+      target: '/a.conf',
+      read_only: true,
+      bind: { selinux: 'z' },
+    },
     { type: 'volume', target: '/cache' },
   ]);
   assert.deepEqual(networks, { default: { external: true, name: 'copy_default' } });

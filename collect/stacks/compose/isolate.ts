@@ -88,13 +88,14 @@ function isolateService(config: Config, name: string, options: IsolateOptions): 
 }
 
 function isolateMount(config: Config, mount: Mount, { disks, copyOf }: IsolateOptions): Mount {
-  const { type, source, target, read_only = false } = mount;
+  const { type, source, target, read_only = false, bind } = mount;
+  const use = { target, read_only, ...(bind?.selinux && { bind: { selinux: bind.selinux } }) };
   // a service that shares the data folder of a node, as to prepare it, gets the node's disk too
   const [, disk] =
     [...disks].find(([node, one]) => source && mountAt(config, node, one)?.source === source) ?? [];
-  if (disk) return { type: 'bind', source: disk.folder, target, read_only };
+  if (disk) return { type: 'bind', source: disk.folder, ...use };
   // a read-only mount is copied too, because the user may change the file while the campaign runs
-  return type === 'bind' ? { type, source: copyOf(source!), target, read_only } : mount;
+  return type === 'bind' ? { type, source: copyOf(source!), ...use } : mount;
 }
 
 /** Returns the mount that a disk replaces. */

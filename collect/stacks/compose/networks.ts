@@ -1,6 +1,6 @@
-import { readFileSync } from 'node:fs';
 import { isIPv4 } from 'node:net';
 import { UserError } from '../../../src/common/errors.js';
+import { readIfThere } from '../../../src/common/read-if-there.js';
 import type { Engine } from '../../docker/api.js';
 import { parseRoutes } from '../../docker/subnet.js';
 import type { Config, Network } from './config.js';
@@ -22,7 +22,7 @@ function poolsOf({ ipam }: Network) {
 /** Refuses a fixed subnet to which this machine has a route. Docker gives no subnet twice, and the machine would answer on its address. */
 export function subnetRefusals(
   { networks }: Config,
-  routes = readFileSync('/proc/net/route', 'utf8'),
+  routes = readIfThere('/proc/net/route') ?? '',
 ): string[] {
   const overlaps = ({ first, size }: { first: number; size: number }) =>
     parseRoutes(routes).some(({ address, mask }) => {

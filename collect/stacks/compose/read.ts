@@ -1,10 +1,12 @@
 import { dirname, resolve } from 'node:path';
 import { UserError } from '../../../src/common/errors.js';
+import { findCompose } from '../../docker/compose-command.js';
 import { loadRefusals } from '../own-load/service.js';
 import type { StackFile } from '../stack.js';
 import { type Config, filterKeys, parseConfig } from './config.js';
 import { planMounts } from './mounts.js';
 import { subnetRefusals } from './networks.js';
+import { adviceOn } from './override.js';
 import { redactor, secretValues } from './redact.js';
 import { refusalsOf } from './refusals.js';
 import { lastLines, runCompose } from './run-compose.js';
@@ -28,6 +30,8 @@ export interface StackCompose {
   readonly literalImages: readonly string[];
   /** The image of each service, which `prepareImages` enters. */
   readonly imageIds: Map<string, string>;
+  /** Also has the services that are not to run, such as one that only builds a base image. */
+  wholeConfig(): Promise<Config>;
 }
 
 /** These describe this machine, and would mislead the driver in its container. */
@@ -58,14 +62,16 @@ export async function readCompose(stack: StackFile): Promise<StackCompose> {
     throw new UserError(`Compose cannot read the Compose file of ${path}:\n${cause}`);
   }
   const config = selectServices(parseConfig(printed.stdout), description);
-  requireIsolation(stack, [
+  const refusals = [
     ...refusalsOf(config, description.nodes),
     ...(description.load ? loadRefusals(config, description.load.service) : []),
     ...subnetRefusals(config),
     ...planMounts(config, description).refusals,
-  ]);
+  ];
   const variables = { ...passedVariables(config), ...values };
   const secrets = secretsOf(config, variables, defaults);
+  const { version: composeVersion } = await findCompose();
+  requireIsolation(stack, refusals, adviceOn(refusals, config, { stack, files, composeVersion }));
   return {
     stack,
     folder,
@@ -75,16 +81,26 @@ export async function readCompose(stack: StackFile): Promise<StackCompose> {
     redact: redactor(secrets),
     literalImages,
     imageIds: new Map(),
+    async wholeConfig() {
+      const whole = await print(['*']);
+      return parseConfig((whole.failed ? printed : whole).stdout);
+    },
   };
 }
 
-export function requireIsolation({ path }: StackFile, refusals: readonly string[]): void {
+export function requireIsolation(
+  { path }: StackFile,
+  refusals: readonly string[],
+  advice: readonly string[] = [],
+): void {
   if (refusals.length === 0) return;
   throw new UserError(
     [
       `${path}: faults are injected into an isolated copy of the stack, and these settings of its Compose file cannot be isolated:`,
       ...refusals.map((refusal) => `  ${refusal}`),
-      'Change them in a second Compose file, and name that file in `compose`. A service that the test does not need can also get a profile',
-    ].join('\n'),
+      ...advice,
+    ]
+      .join('\n')
+      .trimEnd(),
   );
 }

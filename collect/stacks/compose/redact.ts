@@ -1,6 +1,6 @@
 // This file imports nothing, because the load also uses it, inside its container.
 
-const MARK = '[redacted]';
+export const MARK = '[redacted]';
 const SECRET_KEY =
   /pass|pwd|(^|_)pw($|_)|secret|token|(^|[_.-]|api)key($|[_.-])|auth|credential|cookie|salt|private/i;
 const SWITCH_KEY = /allow|enable|disable|random|require|skip|auth$|(^|_)(use|no)_/i;

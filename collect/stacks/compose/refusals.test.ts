@@ -58,7 +58,8 @@ test('what stays within the stack is not refused', () => {
     services:
       db: { privileged: false, cap_add: [IPC_LOCK], ipc: shareable, ports: ["1:1"], x-note: 1 }
       sidecar: { network_mode: "service:db", pid: "service:db", volumes_from: ["service:db:ro"] }
-      sentinel: { deploy: { replicas: 3 } }`;
+      sentinel: { deploy: { replicas: 3 } }
+    networks: { a: { driver_opts: { com.docker.network.driver.mtu: 1400 } } }`;
   assert.deepEqual(refused(file), []);
 });
 

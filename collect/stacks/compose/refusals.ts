@@ -96,7 +96,7 @@ function* linkRefusals({ services }: Config): Generator<string> {
       const [target = '', alias = target] = link.split(':');
       const meaning = meanings.get(alias) ?? target;
       if (meaning !== target)
-        yield `services.${name}.links: ${alias} means ${target} here, and ${meaning} elsewhere`;
+        yield `services.${name}.links: ${alias} means ${target} here, and ${meaning} elsewhere. Give each a name of its own`;
       meanings.set(alias, meaning);
     }
 }
@@ -104,10 +104,12 @@ function* linkRefusals({ services }: Config): Generator<string> {
 function* resourceRefusals(config: Config): Generator<string> {
   for (const kind of ['networks', 'volumes', 'secrets', 'configs'] as const)
     for (const [name, { external, driver, driver_opts = {} }] of Object.entries(config[kind])) {
-      if (external) yield `${kind}.${name}.external: belongs to something outside of the stack`;
+      const advice = kind === 'secrets' || kind === 'configs' ? '. Give it a file instead' : '';
+      if (external) yield `${kind}.${name}.external: belongs to something outside of the stack${advice}`;
       if (driver && driver !== (kind === 'networks' ? 'bridge' : 'local'))
         yield `${kind}.${name}.driver: ${driver} reaches outside of the stack`;
-      if (Object.keys(driver_opts).length > 0)
+      // the networks of the copy do not get these options
+      if (kind !== 'networks' && Object.keys(driver_opts).length > 0)
         yield `${kind}.${name}.driver_opts: may reach outside of the stack`;
     }
   for (const [name, { ipam }] of Object.entries(config.networks))

@@ -5,6 +5,7 @@ import { CLIENT_NODE, type DriverProcess } from '../../runtimes/parts/runtime.js
 import type { StackCompose } from '../compose/read.js';
 import { copyFiles } from './files.js';
 import { resultsRedactor } from './redact-results.js';
+import type { Verify } from './verify.js';
 
 /** The exit code after SIGKILL, which leaves a program no time to write what it has buffered. */
 export const KILLED = 137;
@@ -19,13 +20,14 @@ interface Options {
   readonly durationS: number;
   /** Whether it did so in the trial. */
   readonly endsByItself: boolean;
+  readonly verify?: Verify | undefined;
   /** Rejects when the run cannot go on. */
   readonly breakdown?: Promise<never>;
 }
 
 /** Returns the driver for a stack's own load, whose container has the name of the client, and is not started yet. */
 export function ownLoadProcess(containers: Containers, options: Options): Required<DriverProcess> {
-  const { compose, durationS, endsByItself, breakdown } = options;
+  const { compose, durationS, endsByItself, verify, breakdown } = options;
   const { machine, id } = containers.of(CLIENT_NODE);
   let beganAt: number | undefined;
   const ownExit = containers.exitOf(CLIENT_NODE, 'next-exit').then((code) => {
@@ -48,6 +50,7 @@ export function ownLoadProcess(containers: Containers, options: Options): Requir
       },
       patienceMs: endsByItself ? MAX_OWN_END_MS : DRAIN_MS,
       stop: () => containers.post(CLIENT_NODE, 'stop'),
+      verify,
     },
   };
 }

@@ -2,7 +2,7 @@ import { redactor } from '../compose/redact.js';
 
 /** The formats of load tools are made of these words. A variable may have one as its value, as in `PROTOCOL=http`. */
 const FORMAT_WORD =
-  /^(read|write|insert|update|get|put|post|delete|ok|fail|failed|unknown|dropped|skipped|true|false|http|time|type|data|value|tags|metric|point|status|method|error|name|label|success|client|kind|outcome|sent|due|latency|duration)$/i;
+  /^(read|write|insert|update|get|put|post|delete|ok|fail|failed|unknown|dropped|skipped|true|false|http|time|type|data|value|tags|metric|point|status|method|error|name|label|success|client|kind|outcome|sent|due|latency|duration|key|final)$/i;
 const NUMBER = /^[\d.:+-]+$/;
 /** A line of pgbench, or a field of CSV or JSON that is a number or a time. */
 const MEASUREMENT =

@@ -12,6 +12,7 @@ import { copyFiles, listFiles } from './files.js';
 import { KILLED } from './process.js';
 import { resultsRedactor } from './redact-results.js';
 import type { LoadOrder } from './service.js';
+import { type Verify, whyNotVerified } from './verify.js';
 
 export const TRIAL_ORDER: LoadOrder = { durationS: 3, ratePerS: 20, workers: 2 };
 /** The time that a load gets beyond its duration, to start and to end. */
@@ -21,11 +22,12 @@ interface Options {
   readonly engine: Engine;
   readonly signal: AbortSignal | undefined;
   readonly tryResults: TryResults | undefined;
+  readonly verify: Verify | undefined;
 }
 
 /** Runs a stack's own load for a moment, on a copy that is ready. Returns whether it ended by itself. */
 export async function tryOwnLoad(compose: StackCompose, copy: Copy, options: Options): Promise<boolean> {
-  const { engine, signal, tryResults } = options;
+  const { engine, signal, tryResults, verify } = options;
   const { path, description } = compose.stack;
   const load = description.load!;
   const id = copy.loadId!;
@@ -74,5 +76,8 @@ export async function tryOwnLoad(compose: StackCompose, copy: Copy, options: Opt
     if (!(error instanceof UserError)) throw error;
     throw await mistake(`wrote a file that cannot be used: ${error.message.replaceAll(`${folder}/`, '')}`);
   });
+  // a mistake in `read` would otherwise be reported as a database that loses writes
+  const problem = verify && whyNotVerified(await verify(folder));
+  if (problem) throw await mistake(problem);
   return endsByItself ?? false;
 }

@@ -1,17 +1,23 @@
 import type { Queryable } from '../../results/core/query.js';
-import type { Impact } from '../../results/derived/impacts.js';
+import { isNotBack } from '../../results/derived/impacts.js';
+import type { SystemRuns } from '../../results/derived/system-runs.js';
 import { commonestErrorWords } from '../causes.js';
-import { LOSS_NAMES, LOSSES } from './losses.js';
+import { faultRowsOf } from './rows.js';
 
-/** Returns a line for each loss that disrupted the clients, with the error that they saw most. */
-export async function clientErrors(data: Queryable, impacts: readonly Impact[]): Promise<string[]> {
+const REFUSED_BY_LOOPBACK = /refused.*(127\.0\.0\.1|::1|localhost)/i;
+
+/** Returns a line for each fault that disrupted the clients, with the error that they saw most. */
+export async function clientErrors(data: Queryable, { runs, impacts }: SystemRuns): Promise<string[]> {
   const lines: string[] = [];
-  for (const loss of LOSS_NAMES) {
-    const error = await commonestErrorWords(
-      data,
-      impacts.find(({ scenario }) => scenario === loss)?.runs ?? [],
-    );
-    if (error) lines.push(`Most common error (${LOSSES[loss]}), ${error}`);
+  for (const [name, label] of faultRowsOf(runs)) {
+    const impact = impacts.find(({ scenario }) => scenario === name);
+    const error = await commonestErrorWords(data, impact?.runs ?? []);
+    if (!error) continue;
+    lines.push(`Most common error (${label}), ${error}`);
+    if (impact!.runtime === 'attached' && impact!.runs.some(isNotBack) && REFUSED_BY_LOOPBACK.test(error))
+      lines.push(
+        'This machine refused the connections to the end. If that port is a tunnel, as of kubectl port-forward, the tunnel may have ended, and not the service.',
+      );
   }
   return lines;
 }

@@ -36,7 +36,7 @@ export function notesOn({ runs, impacts }: SystemRuns): string[] {
     ...withVerdict('unknown', shown).map(
       (run) => `No verdict on ${run.run_id}: ${firstLine(run.consistency_reason)}`,
     ),
-    ...leftOut.map((run) => `Not in the table: ${run.run_id}${lossWords(run)} ${whyLeftOut(run)}`),
+    ...leftOut.map((run) => `Not in the table: ${run.run_id}${lossWords(run)} ${whyLeftOut(run, runs)}`),
     ...Object.entries(FLAGS).flatMap(([flag, meaning]) => {
       const { length } = shown.filter((run) => hasFlag(run, flag as Flag));
       return length === 0
@@ -53,9 +53,14 @@ function lossWords(run: SystemRun): string {
   return lost?.value ? `, with ${labelledText(lost)},` : '';
 }
 
-function whyLeftOut({ status, status_reason, repeated, fault_confirmed }: SystemRun): string {
+function whyLeftOut(
+  { status, status_reason, repeated, fault_confirmed, run_id }: SystemRun,
+  all: readonly SystemRun[],
+): string {
+  // a campaign that has stopped has not repeated it yet
+  const hasRerun = repeated && all.some((one) => one.run_id === run_id.replace(/-a\d+$/, ''));
   if (status === 'failed')
-    return `failed${repeated ? ', and was repeated' : ''}: ${firstLine(status_reason)}`;
+    return `failed${hasRerun ? ', and was repeated' : ''}: ${firstLine(status_reason)}`;
   if (status === 'partial') return `is incomplete: ${firstLine(status_reason)}`;
   if (repeated) return 'was repeated';
   return fault_confirmed

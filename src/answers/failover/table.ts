@@ -1,9 +1,11 @@
 import { counted } from '../../common/counted.js';
 import { textTable } from '../../common/table.js';
 import type { Queryable } from '../../results/core/query.js';
+import { isStated } from '../../results/core/setting.js';
 import type { Impact } from '../../results/derived/impacts.js';
 import { type Return, returnsByRun } from '../../results/derived/returns.js';
 import { runsBySystem, type SystemRun, type SystemRuns } from '../../results/derived/system-runs.js';
+import { NO_EFFECT_SEEN } from '../../vocabulary/faults.js';
 import { EXPECTED_MODEL } from '../../vocabulary/models.js';
 import { ALL_NODES } from '../../vocabulary/node-losses.js';
 import { OWN_WORKLOAD } from '../../vocabulary/workloads.js';
@@ -15,9 +17,10 @@ import { type Circumstances, headingOf, MEASURES, type MeasureName, NOT_MEASURED
 import { meanAndRangeText, meanReading } from '../readings.js';
 import { countText } from '../units.js';
 import { clientErrors } from './client-errors.js';
-import { LEADER_LOSSES, LOSS_NAMES, LOSSES, type Loss } from './losses.js';
+import { LEADER_LOSSES } from './losses.js';
 import { notesOn } from './notes.js';
 import { backByItselfText, restartNotes } from './returns.js';
+import { faultRowsOf } from './rows.js';
 import { clientWords, systemWords } from './system-words.js';
 
 /** Returns the tables of each system: what each loss of the leader cost its clients, and each fault on all nodes. */
@@ -25,7 +28,7 @@ export async function failoverTables(data: Queryable): Promise<string> {
   const tables: string[] = [];
   const returns = await returnsByRun(data);
   for (const system of await runsBySystem(data))
-    tables.push(systemTables(system, returns, await clientErrors(data, system.impacts)));
+    tables.push(systemTables(system, returns, await clientErrors(data, system)));
   return tables.join('\n');
 }
 
@@ -46,34 +49,38 @@ function systemTables(
     leaderless: !hasLeader,
   } as const;
   const isOwnLoad = run.workload === OWN_WORKLOAD;
+  const hasKeys = !isOwnLoad || runs.some(({ lost_writes }) => lost_writes !== null);
+  const isAttached = run.runtime === 'attached';
+  const labels = faultRowsOf(runs);
   const hasTrials = runs.some(({ trial }) => trial > 1);
   const timeCells = (impact: Impact | undefined, name: MeasureName) => ({
     [headingOf(name)]: timeText(impact, name, circumstances),
   });
   const tableOf = (
     hit: string,
-    losses: readonly Loss[],
-    ownCells: (loss: Loss, impact?: Impact) => Cells,
+    losses: readonly string[],
+    ownCells: (loss: string, impact?: Impact) => Cells,
   ) => {
     const rows = losses
-      .filter((loss) => runs.some(({ scenario }) => scenario === loss))
+      .filter((loss) => labels.has(loss))
       .map((loss): Cells => {
         const impact = impacts.find(({ scenario }) => scenario === loss);
         return {
-          [hit]: LOSSES[loss],
+          [hit]: labels.get(loss) + statedWords(impact),
           [headingOf('disruption_s')]:
             (impact && meanDisruptionWords(impact, { withRange: true })) ?? NOT_MEASURED,
           // only a stack's own load can be a closed loop
           ...timeCells(impact, run.arrivals === 'closed' ? 'longest_gap_s' : 'downtime_s'),
           ...ownCells(loss, impact),
-          [headingOf('lost_writes')]: lostCell(impact, !LEADER_LOSSES.includes(loss)),
-          ...(!isOwnLoad && { verified: verifiedCell(impact) }),
+          [headingOf('lost_writes')]: lostCell(impact, losses === ALL_NODES),
+          ...(hasKeys && { verified: verifiedCell(impact) }),
           ...(hasTrials && { trials: impact?.trials.length ?? 0 }),
         };
       });
     return rows.length === 0 ? [] : ['', textTable(Object.keys(rows[0]!), rows).trimEnd()];
   };
-  const backCell = (loss: Loss, impact?: Impact) => {
+  const failoverCell = (_: string, impact?: Impact) => timeCells(impact, 'failover_s');
+  const backCell = (loss: string, impact?: Impact) => {
     if (loss === 'rolling-restart') return '–';
     return impact ? backByItselfText(impact, returns) : NOT_MEASURED;
   };
@@ -82,14 +89,18 @@ function systemTables(
   const load = isOwnLoad && rate ? `It was asked for ${rate}` : rate;
   const lines = [
     `${systemWords(run)}, through ${clientWords(run)}`,
-    isOwnLoad
-      ? 'This load records no keys, so the system’s promises are not checked.'
-      : promiseWords(run, runs),
+    hasKeys
+      ? promiseWords(run, runs)
+      : 'This load records no keys, so the system’s promises are not checked.',
     `${load}${hasTrials ? 'Times are the mean of the trials that came back, with their range. Writes are of all trials.' : 'One run for each fault.'}`,
-    ...tableOf(hasLeader ? 'the leader' : 'the first node', LEADER_LOSSES, (_, impact) =>
-      timeCells(impact, 'failover_s'),
-    ),
-    ...tableOf('all nodes', ALL_NODES, (loss, impact) => ({ 'back by itself': backCell(loss, impact) })),
+    ...(isAttached
+      ? tableOf('fault', [...labels.keys()], failoverCell)
+      : [
+          ...tableOf(hasLeader ? 'the leader' : 'the first node', LEADER_LOSSES, failoverCell),
+          ...tableOf('all nodes', ALL_NODES, (loss, impact) => ({
+            'back by itself': backCell(loss, impact),
+          })),
+        ]),
   ];
   const failover = MEASURES.failover_s;
   const noFailover = hasLeader
@@ -99,15 +110,24 @@ function systemTables(
   return `${[...lines, ...(notes.length > 0 ? ['', ...notes] : [])].join('\n')}\n`;
 }
 
-function promiseWords({ consistency_expected }: SystemRun, runs: readonly SystemRun[]): string {
+/** Tells in how many trials of a stack's own fault nothing confirmed it. */
+function statedWords(impact: Impact | undefined): string {
+  const { length } = impact?.trials.filter(isStated) ?? [];
+  if (length === 0) return '';
+  return ` (${NO_EFFECT_SEEN}${length < impact!.trials.length ? ` in ${length} of ${impact!.trials.length} trials` : ''})`;
+}
+
+function promiseWords(
+  { consistency_expected, client_settings }: SystemRun,
+  runs: readonly SystemRun[],
+): string {
   const model = consistency_expected ?? EXPECTED_MODEL;
-  const reads = model === 'none' ? 'reads may be stale' : model;
+  const { mix } = JSON.parse(client_settings ?? '{}');
+  const reads = mix?.write && !mix.read ? '' : `${model === 'none' ? 'reads may be stale' : model}; `;
   const allowing = runs.filter(({ may_lose_writes }) => may_lose_writes);
-  const labels = LOSS_NAMES.flatMap((loss) =>
-    allowing.some(({ scenario }) => scenario === loss) ? LOSSES[loss] : [],
-  );
+  const labels = [...faultRowsOf(allowing).values()];
   const exceptions = labels.length > 0 ? `, except in: ${labels.join(', ')}` : '';
-  return `Its promise: ${reads}; acknowledged writes ${allowing.length === runs.length ? 'may be lost' : `stay${exceptions}`}.`;
+  return `Its promise: ${reads}acknowledged writes ${allowing.length === runs.length ? 'may be lost' : `stay${exceptions}`}.`;
 }
 
 function timeText(impact: Impact | undefined, name: MeasureName, run: Circumstances): string {

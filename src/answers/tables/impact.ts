@@ -22,7 +22,7 @@ export const impactTable: FindingsTable = {
     const all = (await impacts(data)).filter(isWorthTelling);
     const labelOf = faultLabels(all);
     return all.map((one) => ({
-      fault: `${labelOf(one)}${isStated(one) ? ', as stated' : ''}`,
+      fault: `${labelOf(one)}${one.trials.some(isStated) ? ', as stated' : ''}`,
       'on the': one.target_role,
       trials: one.trials.length,
       [headingOf('disruption_s')]: meanDisruptionWords(one, { withRange: true }) ?? null,

@@ -3,12 +3,12 @@ import type { CollectOptions } from '../../../collect/collect.js';
 import { rateSchema } from '../../../collect/load/settings.js';
 import { parsePart } from '../../../collect/planning/part.js';
 import { confidenceLevelOf, type Until } from '../../../collect/planning/until.js';
-import type { TryResults } from '../../../collect/stacks/stack.js';
+import type { ReadKeys, TryResults } from '../../../collect/stacks/stack.js';
 import { UserError, unknownName } from '../../common/errors.js';
 import { output } from '../../common/output.js';
 import { DATABASES } from '../../vocabulary/databases.js';
 import { DEFAULT_RELEASE, RELEASES } from '../../vocabulary/releases.js';
-import { DEFAULT_RUNTIME, RUNTIME_NAMES } from '../../vocabulary/runtimes.js';
+import { DEFAULT_RUNTIME, STARTING_RUNTIMES } from '../../vocabulary/runtimes.js';
 import { isClientWorkload, WORKLOAD_NAMES, type WorkloadName } from '../../vocabulary/workloads.js';
 import {
   BUILD,
@@ -66,7 +66,7 @@ export const collect: DefineCommand = (program) => {
       choice(
         '--runtime <name>',
         `start nodes in containers (compose), in containers on several hosts (hosts), or as processes without Docker (process); default: ${DEFAULT_RUNTIME}`,
-        RUNTIME_NAMES,
+        STARTING_RUNTIMES,
       ),
     )
     .option(
@@ -203,6 +203,8 @@ Examples:
           (await import('../interval-widths.js')).halfWidthsOf(captures, confidenceLevelOf(until)),
         tryResults: async (...args: Parameters<TryResults>) =>
           (await import('../../ingest/try-results.js')).tryResults(...args),
+        readKeys: async (...args: Parameters<ReadKeys>) =>
+          (await import('../../ingest/logs/written-keys.js')).writtenKeys(...args),
         builds: options.build,
         setUp: setUpCampaign,
       };

@@ -1,6 +1,5 @@
 import { appendFile } from 'node:fs/promises';
-import { LOSS_NAMES, LOSS_OPTIONS, type Loss, lossNamed } from '../../answers/failover/losses.js';
-import { unknownName } from '../../common/errors.js';
+import { LOSS_OPTIONS } from '../../answers/failover/losses.js';
 import { say } from '../../common/say.js';
 import { DATABASES } from '../../vocabulary/databases.js';
 import type { Answer } from '../../workflows/failover/answer.js';
@@ -29,10 +28,19 @@ export const failover: DefineCommand = (program) => {
     )
     .argument(
       '<system...>',
-      `the TypeScript file beside your Compose file, or a built-in database: ${Object.keys(DATABASES).join(', ')}`,
+      `the TypeScript file of a stack, or a built-in database: ${Object.keys(DATABASES).join(', ')}`,
     )
     .option('--out <dir>', 'folder for the dataset, the figures and the report; default: failover/SYSTEM')
-    .option('--trials <n>', 'number of runs for each system and fault', positiveInteger, 1)
+    .option(
+      '--trials <n>',
+      'number of runs for each system and fault; default: 1, and 3 with --hit',
+      positiveInteger,
+    )
+    .option(
+      '--hit <cluster>',
+      'the name of your own cluster, as its stack has it; without this, nothing is called',
+      commaList,
+    )
     .option(
       '--rate <n>',
       'requests per second, half of them writes unless a stack brings its load; default: 50',
@@ -40,8 +48,8 @@ export const failover: DefineCommand = (program) => {
     )
     .option(
       '--faults <list>',
-      `all, or some of: ${LOSS_OPTIONS.join(', ')}; default: the first five`,
-      parseLosses,
+      `all, or some of: ${LOSS_OPTIONS.join(', ')}; default: the first five. A cluster of your own has the faults of its stack`,
+      (text) => (text === 'all' ? text : commaList(text)),
     )
     .option(
       '--jobs <n>',
@@ -61,7 +69,8 @@ export const failover: DefineCommand = (program) => {
     .addHelpText(
       'after',
       `
-The faults hit an isolated copy of your Compose file. docs/stacks.md tells how to write the TypeScript file, and how to read the table.
+The faults hit an isolated copy of your Compose file, or with --hit a cluster that you run. docs/stacks.md tells how to write the
+TypeScript file, and how to read the table.
 
 If you stop the command, type it again to continue. After it has finished, or if files or options have changed, it measures anew, and moves
 the earlier results to earlier/ in its folder.
@@ -73,7 +82,8 @@ Examples:
   npm run failover -- mine/valkey.ts
   npm run failover -- mine/valkey.ts mine/valkey-detector.ts etcd --trials 3
   npm run failover -- mine/valkey.ts --faults power-cut,rolling-restart
-  npm run failover -- mine/valkey.ts --max-disruption 15s --max-lost 0`,
+  npm run failover -- mine/valkey.ts --max-disruption 15s --max-lost 0
+  npm run failover -- mine/kubernetes.ts --hit staging`,
     )
     .action(async (systems: string[], given: Options) => {
       const { failover, planFailover } = await import('../../workflows/failover/failover.js');
@@ -93,12 +103,4 @@ export async function printAnswer({ text }: Answer): Promise<void> {
   const { GITHUB_STEP_SUMMARY: summary } = process.env;
   // in Markdown, indented lines are code, whatever a name or an error in them contains
   if (summary) await appendFile(summary, `\n### Failover\n\n${text.replace(/^(?=.)/gm, '    ')}\n`);
-}
-
-function parseLosses(text: string): Loss[] | 'all' {
-  if (text === 'all') return text;
-  const names = commaList(text);
-  const unknown = names.length === 0 ? text : names.find((name) => !lossNamed(name));
-  if (unknown !== undefined) throw unknownName('fault', unknown, LOSS_OPTIONS);
-  return LOSS_NAMES.filter((loss) => names.map(lossNamed).includes(loss));
 }

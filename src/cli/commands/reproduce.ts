@@ -1,5 +1,5 @@
 import { say } from '../../common/say.js';
-import { RUNTIME_NAMES } from '../../vocabulary/runtimes.js';
+import { STARTING_RUNTIMES } from '../../vocabulary/runtimes.js';
 import type { ReproduceOptions } from '../../workflows/reproduce/reproduce.js';
 import { reportBroken } from '../figures-broken.js';
 import { choice, type DefineCommand, NETWORK } from '../options.js';
@@ -22,7 +22,7 @@ export const reproduce: DefineCommand = (program) => {
       choice(
         '--runtime <name>',
         'start nodes in containers (compose), or as processes without Docker (process); default: compose if possible, else process',
-        RUNTIME_NAMES.filter((name) => name !== 'hosts'),
+        STARTING_RUNTIMES.filter((name) => name !== 'hosts'),
       ),
     )
     .option(...NETWORK)

@@ -25,6 +25,9 @@ const NAMES: Record<Role, readonly string[]> = {
   kind: ['kind', 'op', 'operation', 'method', 'type'],
   client: ['client', 'client_id', 'worker', 'worker_id', 'thread', 'thread_id'],
   run: ['run_id'],
+  key: ['key'],
+  value: ['value'],
+  final: ['final', 'is_final', 'final_read'],
 };
 
 const UNIT_WORDS: Record<Unit, RegExp> = {

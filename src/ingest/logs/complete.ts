@@ -19,11 +19,12 @@ export function completeLogRun(run: RunToIngest, layout: Layout, totals: Totals)
   const zeroNs = !isUnix && firstNs >= 0n && firstNs < 1_000_000_000n ? 0n : firstNs;
   const offsetNs = isUnix ? 0n : (knownStartNs ?? -zeroNs);
   const startNs = knownStartNs ?? zeroNs + offsetNs;
-  const hasDueTimes = files.every(({ layout }) => layout.fields.due || layout.lagNs);
+  const hasDueTimes = files.every(({ layout }) => layout.fields.due || layout.lagNs || layout.isOfToolkit);
   // a package's requests.csv repeats the time of sending as the due time of a closed loop
   const isClosed = !hasDueTimes || (runName !== undefined && fields.start && !totals.hasLag);
   row.arrivals ??= isClosed ? 'closed' : 'open';
   row.client_version ??= tool;
+  if (!fields.key) row.consistency_expected = null;
   const notes: string[] = [];
   if (totals.hasWholeSeconds && requests > 2 * (Number(lastDueNs - firstNs) / 1e9 + 1)) {
     row.run_flags = [row.run_flags, 'whole_seconds' satisfies Flag].filter(Boolean).join(';');
@@ -78,7 +79,7 @@ export function completeLogRun(run: RunToIngest, layout: Layout, totals: Totals)
   return { facts, offsetNs, notes };
 }
 
-const ROLE_WORDS: Partial<Record<Role, string>> = { due: 'due time' };
+const ROLE_WORDS: Partial<Record<Role, string>> = { due: 'due time', final: 'mark of final reads' };
 
 /** Such as `sent_s as the start (s), status as the outcome`. */
 function columnWords(fields: Fields): string {

@@ -1,5 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, relative, sep } from 'node:path';
+import { CAPTURE } from '../../../collect/capture/format.js';
 import { UserError } from '../../common/errors.js';
 import { scratchFolder } from '../../common/files.js';
 import { groupBy } from '../../common/group.js';
@@ -138,6 +139,8 @@ async function splitAll([file, second]: readonly LogFile[], split: true | number
   return names;
 }
 
+const isOfToolkit = (path: string) => basename(path) === CAPTURE.finalReads;
+
 /**
  * Describes the logs of a load that ran from `startNs`, for the field `log` of a run. Empty files, and files that are no logs, are left
  * out. @throws UserError if there are files with content, but none is a log
@@ -146,9 +149,15 @@ export async function logOfCapture(
   paths: readonly string[],
   options: LogOptions,
   startNs: bigint,
+  isVerified = paths.some(isOfToolkit),
 ): Promise<Log> {
-  const told = { ...parseLogOptions(options), isCaptured: true };
-  const all = await Promise.all(paths.map(async (path) => ({ path, ...(await recognise(path, told)) })));
+  const told = { ...parseLogOptions(options), isCaptured: true, isVerified };
+  const toldOf = (path: string) => (isOfToolkit(path) ? { ...parseLogOptions({}), isCaptured: true } : told);
+  // the first file of a run tells its layout
+  const ordered = paths.toSorted((a, b) => Number(isOfToolkit(a)) - Number(isOfToolkit(b)));
+  const all = await Promise.all(
+    ordered.map(async (path) => ({ path, ...(await recognise(path, toldOf(path))) })),
+  );
   const files = all.flatMap((one) => ('refusal' in one ? [] : [one]));
   const refused = all.flatMap((one) =>
     'refusal' in one && !one.refusal.startsWith('is empty') ? [one] : [],
@@ -157,7 +166,11 @@ export async function logOfCapture(
   return {
     files: files.map((file) => ({
       ...file,
-      layout: { ...file.layout, fields: { ...file.layout.fields, run: undefined } },
+      layout: {
+        ...file.layout,
+        isOfToolkit: isOfToolkit(file.path),
+        fields: { ...file.layout.fields, run: undefined },
+      },
     })),
     startNs,
   };

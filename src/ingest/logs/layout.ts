@@ -33,7 +33,9 @@ export interface TimeField extends Field {
 }
 
 export const TIME_ROLES = ['due', 'start', 'end', 'latency'] as const;
-export const TEXT_ROLES = ['outcome', 'error', 'reason', 'kind', 'client', 'run'] as const;
+/** With these, the writes of a table can be checked. `final` marks the reads after the load. */
+export const KEY_ROLES = ['key', 'value', 'final'] as const;
+export const TEXT_ROLES = ['outcome', 'error', 'reason', 'kind', 'client', 'run', ...KEY_ROLES] as const;
 export type TimeRole = (typeof TIME_ROLES)[number];
 export type Role = TimeRole | (typeof TEXT_ROLES)[number];
 
@@ -71,6 +73,8 @@ export interface Layout {
   survey?(file: WholeFile): Promise<Partial<Layout>>;
   /** Whether the file is part of a capture. Its run is known, and its load was tried before, so the reading is not doubted. */
   isCaptured?: boolean;
+  /** Whether the toolkit wrote the file, with the final reads for a stack's own load. */
+  isOfToolkit?: boolean;
   notes: string[];
 }
 

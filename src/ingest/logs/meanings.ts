@@ -15,7 +15,7 @@ export const SUCCESSES = [
 ];
 /** What spreadsheets and databases write for the two truth values. */
 export const TRUE_WORDS = ['1', '1.0', 'true', 't', 'yes', 'y', 'wahr', 'vrai', 'verdadero', 'vero'];
-const FALSE_WORDS = ['0', '0.0', 'false', 'f', 'no', 'n', 'falsch', 'faux', 'falso'];
+export const FALSE_WORDS = ['0', '0.0', 'false', 'f', 'no', 'n', 'falsch', 'faux', 'falso'];
 const DROPPED = ['dropped', 'skipped'];
 /** Words and HTTP statuses that say that a request had no effect. `failed` and `error` do not say so. */
 const REFUSED =

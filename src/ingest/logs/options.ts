@@ -6,7 +6,7 @@ import { type Role, TEXT_ROLES, TIME_ROLES, UNIT_NS, type Unit, type Values } fr
 export interface LogOptions {
   /**
    * Which column holds what, such as `start=ts:ms,latency=dur:us,outcome=status,kind=op`. The roles are due, start, end, latency, outcome,
-   * error, kind, client and run. The units are s, ms, us and ns. The columns of a table without a header are 1, 2 and so on, and `none` says
+   * error, kind, client, run, key, value and final. The units are s, ms, us and ns. The columns of a table without a header are 1, 2 and so on, and `none` says
    * that no column has a role.
    */
   columns?: string;
@@ -27,6 +27,8 @@ export interface Told extends Pick<LogOptions, 'split' | 'timeZone'> {
   values: Values;
   /** As in `Layout`. */
   isCaptured?: boolean;
+  /** Whether the final reads are made elsewhere, so that the keys of a table count without a column `final`. */
+  isVerified?: boolean;
 }
 
 export function parseLogOptions({ columns = '', values = '', oneRun, split, timeZone }: LogOptions): Told {

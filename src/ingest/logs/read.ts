@@ -10,6 +10,7 @@ import { stretchesOf } from './activity.js';
 import { measureFile } from './count-lines.js';
 import { requireGoodRows } from './diagnose.js';
 import { completeWithDoubts } from './doubts.js';
+import { restoreFinalReads, setFinalReadsAside } from './final-reads.js';
 import type { PlainFile } from './plain-file.js';
 import { type Part, stage } from './stage.js';
 import { surveyed } from './survey.js';
@@ -49,6 +50,8 @@ export async function readLogs(
       .map((part, partNo) => ({ ...part, partNo }));
     const tasks = [measureFiles([...files.values()]), stage(duck, parts, folder, signal)] as const;
     const [measures] = await Promise.all(tasks).finally(() => Promise.allSettled(tasks));
+    const hasKeys = parts.some(({ file }) => file.layout.fields.key);
+    const finalReads = hasKeys ? await setFinalReadsAside(duck) : [];
     const totals = await totalsOf(
       duck,
       parts.map(({ runNo }) => runNo),
@@ -73,10 +76,18 @@ export async function readLogs(
       const completed = total && (await completeWithDoubts(duck, run, { ...log, totals: total }));
       if (completed) facts.set(runId, completed.facts);
       notes.push(...(completed?.notes ?? []).map((note) => ({ about: runId, note })));
+      const reads = finalReads.filter(({ part }) => completed && own.some((one) => one.partNo === part));
+      for (const { part, count } of reads) totals.ofPart.set(part, (totals.ofPart.get(part) ?? 0) + count);
+      if (completed)
+        await restoreFinalReads(duck, run, reads, {
+          ...total,
+          offsetNs: completed.offsetNs,
+          startNs: completed.facts.firstStartNs!,
+        });
       stagedRuns.push({
         runId,
         parts: own.map(({ partNo }) => partNo),
-        requests: total?.requests ?? 0,
+        requests: own.reduce((sum, one) => sum + (totals.ofPart.get(one.partNo) ?? 0), 0),
         offsetNs: completed?.offsetNs ?? 0n,
         hasNamedClients: own.some(({ file }) => file.layout.hasNamedClients),
       });
@@ -111,8 +122,8 @@ export async function readLogs(
       notes.push(...file.notes.map((note) => ({ about: file.path, note })));
     }
     signal?.throwIfAborted();
-    await writeAttempts(duck, stagedRuns, join(folder, 'attempts.parquet'));
-    await duck.connection.run('DROP TABLE staged');
+    await writeAttempts(duck, stagedRuns, join(folder, 'attempts.parquet'), hasKeys);
+    await duck.connection.run('DROP TABLE staged; DROP TABLE IF EXISTS final_reads');
   });
   await addAttempts(duck, path, join(folder, 'attempts.parquet'));
   await rm(folder, { recursive: true });

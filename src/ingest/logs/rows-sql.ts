@@ -1,7 +1,15 @@
 import { literal } from '../../dataset/duck.js';
 import { ATTEMPT_REASONS } from '../../vocabulary/attempts.js';
 import { type Field, type Layout, TIME_ROLES, type TimeField, UNIT_NS } from './layout.js';
-import { endingSql, errorTextSql, isSuccessSql, isUnderstoodSql, opSql } from './meanings.js';
+import {
+  endingSql,
+  errorTextSql,
+  FALSE_WORDS,
+  isSuccessSql,
+  isUnderstoodSql,
+  opSql,
+  TRUE_WORDS,
+} from './meanings.js';
 import { shellWord } from './shell-word.js';
 import { sourceSql } from './source-sql.js';
 
@@ -68,7 +76,8 @@ export function rowsSql(layout: Layout, paths: readonly string[], way: 'strict' 
     SELECT *, if(is_success AND error_text IS NULL, 1, ${fields.reason ? `coalesce(${toldReason}, ${ending})` : ending})::UTINYINT AS row_ending,
       ${latency ?? '0::BIGINT'} AS row_latency_ns, ${first || 'end_at - coalesce(row_latency_ns, 0)'} AS row_due_ns,
       ${lag} AS row_lag_ns, (${fields.kind ? opSql(text(fields.kind), values) : 3})::UTINYINT AS row_op,
-      if(row_ending <= 2, NULL, coalesce(error_text, ${outcome})) AS row_error
+      if(row_ending <= 2, NULL, coalesce(error_text, ${outcome})) AS row_error,
+      ${plainSql(text(fields.key))} AS row_key, ${plainSql(text(fields.value))} AS row_value, ${isAmongSql(text(fields.final), TRUE_WORDS)} AS row_final
     FROM (
       SELECT *, ${ns.join(', ')}, ${client} AS row_client, ${error} AS error_text,
         ${fields.outcome ? `coalesce(${isSuccessSql(outcome, values)}, false)` : 'true'} AS is_success
@@ -139,8 +148,29 @@ export function checksOf(layout: Layout, way: 'strict' | 'lenient'): Check[] {
   add(latency, `row_latency_ns > ${MAX_LATENCY_NS}`, 'a latency of less than a day (is the unit right?)');
   if (fields.due) add(fields.start, 'row_lag_ns < -1e9', 'a start that is not before the request was due');
   add(fields.run, `(${fields.run?.sql}) IS NULL`, 'the name of a run');
+  add(
+    fields.key && fields.kind,
+    'row_op = 3 AND row_ending <> 2',
+    'read or write, because the table has keys. Name other words like this: --values read=VALUE,write=VALUE',
+  );
+  add(fields.key, 'row_key IS NULL AND row_ending <> 2', 'the key of the request');
+  add(fields.value, 'row_value IS NULL AND row_op = 2 AND row_ending <> 2', 'the value that was written');
+  const isNoMark = isAmongSql(`(${fields.final?.sql})::VARCHAR`, FALSE_WORDS);
+  add(
+    fields.final,
+    `NOT row_final AND ${isGiven(fields.final)} AND NOT ${isNoMark}`,
+    'true for a final read, and otherwise false or nothing',
+  );
+  add(fields.final, 'row_final AND row_op <> 1', 'no mark, because only a read can be final');
   return checks;
 }
+
+/** A key or a value; null for none. pandas and spreadsheets make 17.0 of 17. */
+const plainSql = (text: string) =>
+  `if(lower(trim(${text})) IN ${MISSING}, NULL, regexp_replace(trim(${text}), '^(\\d+)[.,]0+$', '\\1'))`;
+
+const isAmongSql = (text: string, words: readonly string[]) =>
+  `coalesce(lower(trim(${text})) IN (${words.map(literal).join(', ')}), false)`;
 
 const numberType = ({ unit }: TimeField) => (unit === 'ns' ? 'BIGINT' : 'DOUBLE');
 

@@ -19,19 +19,21 @@ export async function stage(
   folder: string,
   signal?: AbortSignal,
 ): Promise<void> {
-  const hasLag = parts.some(
-    ({ file: { layout } }) => layout.lagNs || (layout.fields.due && layout.fields.start),
-  );
+  const hasKeys = parts.some(({ file }) => file.layout.fields.key);
+  // the column is only stored if rows have it, or are to be moved
+  const hasLag =
+    hasKeys ||
+    parts.some(({ file: { layout } }) => layout.lagNs || (layout.fields.due && layout.fields.start));
   await duck.connection.run(
     `CREATE TABLE staged (part INTEGER, due_ns BIGINT, latency_ns BIGINT, client INTEGER, op UTINYINT, ending UTINYINT, error VARCHAR,
-       lag_ns BIGINT ${hasLag ? '' : 'AS (0)'})`,
+       lag_ns BIGINT ${hasLag ? '' : 'AS (0)'} ${hasKeys ? ', key VARCHAR, value VARCHAR, final BOOLEAN' : ''})`,
   );
   const insert = async (files: readonly PlainFile[], partSql: string, way: 'strict' | 'lenient') => {
     const { layout } = files[0]!;
     const isBroken = checksOf(layout, way).map((check) => `WHEN ${check.isBroken} THEN error('bad row')`);
     await duck.connection.run(
       `INSERT INTO staged SELECT CASE ${isBroken.join(' ')} ELSE ${partSql} END, row_due_ns, row_latency_ns, row_client, row_op, row_ending,
-         row_error ${hasLag ? ', row_lag_ns' : ''} FROM (${rowsSql(
+         row_error ${hasLag ? ', row_lag_ns' : ''} ${hasKeys ? ', row_key, row_value, row_final' : ''} FROM (${rowsSql(
            layout,
            files.map(({ plainPath }) => plainPath),
            way,

@@ -5,6 +5,7 @@ import { isDecimalComma } from './formats.js';
 import {
   type Field,
   type Fields,
+  KEY_ROLES,
   type Layout,
   type Refusal,
   type Role,
@@ -67,6 +68,7 @@ export function layoutOfTable(table: Table, told: Told): Layout | Refusal {
     };
   if (table.columns.every(({ examples }) => examples.length === 0))
     return { refusal: 'has no request, only a header: expected a row for each request' };
+  const keyNotes = chooseKeys(table, chosen, told);
   const fields: Fields = {};
   for (const role of TIME_ROLES) {
     const column = chosen[role];
@@ -90,6 +92,7 @@ export function layoutOfTable(table: Table, told: Told): Layout | Refusal {
     unused.length > 0 && !chosen.run
       ? [`columns that are not used: ${unused.map(({ name }) => name).join(', ')}`]
       : [];
+  notes.push(...keyNotes);
   if (!chosen.outcome && !chosen.error)
     notes.push(
       'no column tells the outcome, so each request counts as a success (see --columns outcome=NAME)',
@@ -136,6 +139,26 @@ function chooseColumns({ columns }: Table, told: Told): Chosen | string {
   if (chosen.outcome && /^(is_|has_)?(fail|err)/.test(plainName(chosen.outcome.name)) && !told.values.ok)
     return { ...chosen, outcome: undefined, error: chosen.outcome };
   return chosen;
+}
+
+/**
+ * Drops the columns for keys unless they are meant for a check, because `value` may as well be a size or a price. Returns notes.
+ * @throws UserError if --columns names some of them, and others are missing
+ */
+function chooseKeys({ path }: Table, chosen: Chosen, told: Told): string[] {
+  const isTold = KEY_ROLES.some((role) => chosen[role] && told.columns[role]);
+  const missing = (['kind', 'key', 'value'] as const).filter((role) => !chosen[role]);
+  if (isTold && missing.length > 0)
+    throw new UserError(
+      `${path}: to check its writes, expected columns for kind, key and value. Add --columns ${missing.map((role) => `${role}=NAME`).join(',')}`,
+    );
+  if (missing.length === 0 && (chosen.final || isTold || told.isVerified)) return [];
+  for (const role of KEY_ROLES) delete chosen[role];
+  return missing.length > 0
+    ? []
+    : [
+        'its keys and values are not checked, because no column marks the final reads (see --columns final=NAME)',
+      ];
 }
 
 /** Whether a table has a time and a status, and no further numbers that may be latencies under an unknown name. */

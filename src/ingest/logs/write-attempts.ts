@@ -26,7 +26,12 @@ export interface StagedRun {
 }
 
 /** Writes the table `staged` as attempts. `runs` are in the order of their names and of their parts. */
-export async function writeAttempts(duck: Duck, runs: readonly StagedRun[], path: string): Promise<void> {
+export async function writeAttempts(
+  duck: Duck,
+  runs: readonly StagedRun[],
+  path: string,
+  hasKeys = false,
+): Promise<void> {
   const firstRows = [0];
   for (const { requests } of runs) firstRows.push(firstRows.at(-1)! + requests);
   /** SQL that looks a value up by the part of a row. A join would reorder the rows. */
@@ -42,13 +47,15 @@ export async function writeAttempts(duck: Duck, runs: readonly StagedRun[], path
          FROM staged WHERE client IS NOT NULL AND ${ofRun((run) => run.hasNamedClients)} GROUP BY run, name
        ) WHERE ${runNo} = run AND client = name`,
     );
+  if (hasKeys) await numberKeys(duck, runNo);
   const disorder = await runSql(
     duck,
     `SELECT 1 FROM (SELECT run, due_ns, lag(run) OVER () AS last_run, lag(due_ns) OVER () AS last_ns FROM (SELECT ${runNo} AS run, due_ns FROM staged))
      WHERE run < last_run OR (run = last_run AND due_ns < last_ns) LIMIT 1`,
   );
   const ordered =
-    disorder.length === 0
+    // final reads were moved, which leaves gaps among the ids of rows
+    disorder.length === 0 && !hasKeys
       ? 'SELECT *, rowid AS position FROM staged'
       : `SELECT *, row_number() OVER () - 1 AS position FROM (FROM staged ORDER BY ${runNo}::INTEGER, due_ns, rowid)`;
   const pick = (values: readonly (string | null)[], index: string) =>
@@ -60,6 +67,11 @@ export async function writeAttempts(duck: Duck, runs: readonly StagedRun[], path
     attempt: 'ending <> 2',
     client: 'if(ending = 2, NULL, client)',
     op: pick(OPS, 'op'),
+    ...(hasKeys && {
+      key: 'key',
+      argument: `if(op = 2 AND key IS NOT NULL, ${VALUE_JSON}, NULL)`,
+      result: `if(op = 1 AND ending = 1 AND key IS NOT NULL, ${VALUE_JSON}, NULL)`,
+    }),
     intended_ns: due,
     sent_ns: `if(ending = 2, NULL, ${due} + coalesce(lag_ns, 0))`,
     done_ns: `if(ending = 2, NULL, ${due} + latency_ns)`,
@@ -79,6 +91,19 @@ export async function writeAttempts(duck: Duck, runs: readonly StagedRun[], path
   );
   await duck.connection.run(
     `COPY (SELECT ${columns.join(', ')} FROM (${ordered})) TO ${literal(path)} (${FAST_PARQUET})`,
+  );
+}
+
+const VALUE_JSON = `CASE WHEN value IS NULL THEN 'null' WHEN regexp_full_match(value, '0|[1-9]\\d{0,14}') THEN value ELSE to_json(value)::VARCHAR END`;
+
+/** The column `key` of a dataset holds integers. So the keys of a run are numbered in the order of their first use, unless all are such. */
+async function numberKeys(duck: Duck, runNo: string): Promise<void> {
+  await duck.connection.run(
+    `UPDATE staged SET key = number FROM (
+       SELECT ${runNo} AS run, key AS name, row_number() OVER (PARTITION BY run ORDER BY min(due_ns), name) - 1 AS number
+       FROM staged WHERE key IS NOT NULL GROUP BY run, name
+       QUALIFY NOT bool_and(regexp_full_match(name, '0|[1-9]\\d{0,8}')) OVER (PARTITION BY run)
+     ) WHERE ${runNo} = run AND key = name`,
   );
 }
 

@@ -5,15 +5,14 @@ import { DEFAULT_RUNTIME } from '../../vocabulary/runtimes.js';
 import { CALIBRATION_SCENARIO, OWN_WORKLOAD, WORKLOADS_OF_2022 } from '../../vocabulary/workloads.js';
 import { cached, MissingData, type Queryable } from './query.js';
 
-/** SQL for whether the fault of a run was confirmed. Runs without a fault count as confirmed, and so do imported runs without evidence. */
-export const CONFIRMED = `(fault = '${NO_FAULT}' OR fault_confirmed OR (source = 'imported' AND fault_confirmed IS NULL))`;
+/** SQL for whether the fault of a run was confirmed. Runs without a fault count as confirmed, and so do those whose fault is only stated. */
+export const CONFIRMED = `(fault = '${NO_FAULT}' OR fault_confirmed OR ((source = 'imported' OR runtime = 'attached') AND fault_confirmed IS NULL))`;
 
-/** Whether the fault of a run is only known from what its owner told. Nobody measured that it took effect, or watched who led. */
-export function isStated({
-  source,
-  fault,
-  inject_at_s,
-}: Pick<Row<'runs'>, 'source' | 'fault' | 'inject_at_s'>): boolean {
+type Stated = Pick<Row<'runs'>, 'source' | 'fault' | 'inject_at_s' | 'runtime' | 'fault_confirmed'>;
+
+/** Whether the fault of a run is only known from what its owner told. Nothing showed that it took effect. */
+export function isStated({ source, fault, inject_at_s, runtime, fault_confirmed }: Stated): boolean {
+  if (runtime === 'attached') return fault_confirmed === null;
   return source === 'imported' && fault !== NO_FAULT && (fault !== NOT_KNOWN || inject_at_s !== null);
 }
 

@@ -29,6 +29,7 @@ const COLUMNS = [
   'capacity_per_s',
   'driver_role',
   'faults',
+  'fault_confirmed',
 ] as const;
 
 /** A run that figures may use. Its throughput and latency cover the whole run, not only the time of the fault. */

@@ -16,6 +16,7 @@ export const TEST_KINDS = {
   browser: { needs: 'chromium' },
   kernel: { needs: 'jupyter' },
   pandas: { needs: 'pandas' },
+  attached: { alone: true },
   process: { needs: 'process', alone: true },
   cluster: { needs: 'collect', alone: true },
   shipped: { extra: true },

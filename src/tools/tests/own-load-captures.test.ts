@@ -6,11 +6,10 @@ import { failoverTables } from '../../answers/failover/table.js';
 import { withDataset } from '../../compat/open.js';
 import { ingest } from '../../ingest/ingest.js';
 import { tryResults } from '../../ingest/try-results.js';
-import { planFailover } from '../../workflows/failover/failover.js';
 import { assertTells } from '../testing/facts.js';
+import { writeFiles } from '../testing/logs.js';
 import { madeUpClient } from '../testing/made-up-client.js';
 import { START_NS, temporaryFolder, writeCapture, writeOutputFiles } from '../testing/made-up-runs.js';
-import { writeStackFiles } from '../testing/made-up-stack.js';
 import { fiveLosses } from '../testing/made-up-stacks.js';
 
 const START_S = Number(START_NS / 1_000_000_000n);
@@ -94,10 +93,11 @@ test('the trial of a load refuses a file that cannot be read, and one without a 
   );
 });
 
-test('a limit on lost writes is refused before anything runs', async (t) => {
-  const path = writeStackFiles(t, {
-    'mine.ts': `export default { nodes: ['a'], load: { service: 'k6', file: '/out' } };`,
-  });
-  const options = { trials: 1, name: 'test', limits: { maxLost: 0 } };
-  await assert.rejects(planFailover([path('mine.ts')], options), /--max-lost cannot be checked for mine/);
+test('a limit on lost writes is refused after the trial of a load, unless its writes can be verified', async (t) => {
+  const trial = (text: string, load = {}) => tryResults(writeFiles(t, { 'log.csv': text }), load, true);
+  const writes = 'sent_s,latency_ms,kind,key,value\n0,1,write,a,1\n';
+  await assert.rejects(trial(writes), /--max-lost needs .* final reads, or connectToVerify/);
+  await assert.rejects(trial('sent_s,latency_ms\n0,1\n', { canVerify: true }), /--max-lost needs/);
+  await trial(writes, { canVerify: true });
+  await trial('sent_s,latency_ms,kind,key,value,final\n0,1,write,a,1,\n1,1,read,a,1,true\n');
 });

@@ -12,8 +12,16 @@ export interface Answer {
   readonly passed: boolean;
 }
 
-/** @param lastLine ends the tables */
-export async function answerOf(data: Queryable, limits: Limits, lastLine = ''): Promise<Answer> {
+/**
+ * @param lastLine ends the tables
+ * @param stop why the campaign has stopped before its last run
+ */
+export async function answerOf(
+  data: Queryable,
+  limits: Limits,
+  lastLine = '',
+  stop?: string,
+): Promise<Answer> {
   const systems = await runsBySystem(data);
   const isInvalid = systems.some(({ runs }) => runs.some(({ consistency }) => consistency === 'invalid'));
   const isMeasured = systems.every(({ impacts }) => impacts.length > 0);
@@ -22,15 +30,20 @@ export async function answerOf(data: Queryable, limits: Limits, lastLine = ''): 
   const untold = unproven.filter((line) => !text.includes(line));
   const doubts = untold.length > 0 ? `\nNot shown:\n${untold.map((line) => `  ${line}\n`).join('')}` : '';
   return {
-    text: (await failoverTables(data)) + lastLine + doubts + text,
-    passed: passed && isMeasured && !isInvalid && unproven.length === 0,
+    text:
+      (await failoverTables(data)) +
+      lastLine +
+      doubts +
+      (stop && passed ? '' : text) +
+      (stop ? `\n${stop}\n` : ''),
+    passed: !stop && passed && isMeasured && !isInvalid && unproven.length === 0,
   };
 }
 
 /** Even without limits, a run must have been healthy before its fault, and show the writes that its system promises to keep. */
 function unprovenWords(run: SystemRun): string[] {
   if (run.status === 'failed' || run.repeated) return [];
-  const mustKeep = !run.may_lose_writes && !isOwnLoad(run);
+  const mustKeep = !run.may_lose_writes && !(isOwnLoad(run) && run.lost_writes === null);
   const ofWrites = mustKeep ? [EVIDENCE['writes read back'](run), doubtOfWrites(run)] : [];
   return [EVIDENCE['healthy before'](run), ...ofWrites].flatMap((why) =>
     why ? `${run.run_id}: ${CANNOT_TELL}, because ${why}` : [],

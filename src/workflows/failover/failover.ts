@@ -1,11 +1,15 @@
+import { CampaignStopped, campaignPaths } from '../../../collect/campaign/campaign.js';
 import type { ClientSettings } from '../../../collect/load/settings.js';
-import { LEADER_LOSSES, LOSS_NAMES, type Loss, scenarioOf } from '../../answers/failover/losses.js';
+import { requireConsent } from '../../../collect/stacks/attached/consent.js';
+import { scenarioOf } from '../../answers/failover/losses.js';
 import type { Limits } from '../../answers/limits.js';
 import { UserError } from '../../common/errors.js';
 import { writeFileWhole } from '../../common/files.js';
 import { say } from '../../common/say.js';
 import { withDataset } from '../../compat/open.js';
 import type { FigureOutcome } from '../../figures/output/pages.js';
+import { ingest } from '../../ingest/ingest.js';
+import { tryResults } from '../../ingest/try-results.js';
 import { writeReport } from '../../pages/report/write.js';
 import { setUpCampaign } from '../../setup/setup.js';
 import { ALL_NODES } from '../../vocabulary/node-losses.js';
@@ -14,6 +18,7 @@ import { drawDataset } from '../draw.js';
 import { describePlan, measure, type Plan } from '../measure.js';
 import { claimPlace } from '../place.js';
 import { type Answer, answerOf } from './answer.js';
+import { chosenLosses, chosenOwnFaults, type FaultChoice, intentWords } from './faults.js';
 import { setupFingerprintOf } from './fingerprint.js';
 import { defaultFolder, placeOf, type ResultPaths, resultPaths } from './folder.js';
 import { readSystems } from './systems.js';
@@ -21,9 +26,12 @@ import { readSystems } from './systems.js';
 export interface FailoverOptions {
   out?: string;
   /** `all` stands for those that each system can do. Default: the five ways to lose the leader. */
-  faults?: readonly Loss[] | 'all';
+  faults?: FaultChoice;
   jobs?: number;
-  trials: number;
+  /** Default: 1, and 3 for a cluster that its owner runs, where much depends on which node a connection has reached. */
+  trials?: number;
+  /** The names of the clusters that may be hit. */
+  hit?: readonly string[];
   rate?: ClientSettings['rate'];
   name: string;
   network?: string;
@@ -47,26 +55,36 @@ export async function failover(
   options: FailoverOptions,
   onAnswer: (answer: Answer) => Promise<void>,
 ): Promise<FailoverResult> {
-  const { plan, folder, names, stacks, faults } = await prepare(args, options);
+  const { plan, folder, names, stacks, faults, intent } = await prepare(args, options);
   const paths = resultPaths(folder);
+  if (intent) say(intent);
+  requireConsent(Object.values(stacks), options.hit);
   // Compose reads the stacks' files, so it must be installed first
-  if (Object.keys(stacks).length > 0)
+  if (Object.keys(stacks).length > 0 && !intent)
     await setUpCampaign({
       runtime: 'compose',
       releases: [DEFAULT_RELEASE],
       workloads: new Set(['registers']),
+      hasStacks: true,
     });
   const fingerprints: Record<string, string> = {};
   for (const system of Object.keys(stacks).sort())
     fingerprints[system] = await setupFingerprintOf(stacks[system]!);
-  const { trials, rate, name } = options;
+  const { trials, rate, name } = plan;
   const request = { systems: names, fingerprints, faults, trials, rate, name };
   using claim = await claimPlace(placeOf(folder), { request });
-  await measure(plan, paths, claim);
-  const lastLine = options.faults
-    ? ''
-    : `\nNot tried: ${ALL_NODES.join(', ')}. Add --faults all for these too.\n`;
-  const answer = await withDataset(paths.dataset, (data) => answerOf(data, options.limits, lastLine));
+  let stop: CampaignStopped | undefined;
+  await measure(plan, paths, claim).catch((error) => {
+    if (!(error instanceof CampaignStopped)) throw error;
+    // the run that has left the cluster in this state is the one to look at
+    stop = error;
+    return ingest({ paths: [campaignPaths(paths.campaign).captures], out: paths.dataset });
+  });
+  const lastLine =
+    options.faults || intent ? '' : `\nNot tried: ${ALL_NODES.join(', ')}. Add --faults all for these too.\n`;
+  const answer = await withDataset(paths.dataset, (data) =>
+    answerOf(data, options.limits, lastLine, stop?.message),
+  );
   await writeFileWhole(paths.table, answer.text);
   await onAnswer(answer);
   try {
@@ -75,32 +93,40 @@ export async function failover(
     const { isWhole } = await writeReport(paths.dataset, paths.report);
     return { answer, paths, figures, isReportWhole: isWhole };
   } finally {
-    await claim.finish();
+    if (!stop) await claim.finish();
   }
 }
 
 /** Returns the runs that `failover` would make, as text. */
 export async function planFailover(args: readonly string[], options: FailoverOptions): Promise<string> {
-  const { plan, folder } = await prepare(args, options);
-  return describePlan(plan, resultPaths(folder));
+  const { plan, folder, stacks, intent } = await prepare(args, options);
+  if (options.hit) requireConsent(Object.values(stacks), options.hit);
+  return `${intent && `${intent}\n\n`}${await describePlan(plan, resultPaths(folder))}`;
 }
 
 async function prepare(args: readonly string[], options: FailoverOptions) {
-  const { trials, rate, name, network, jobs = 'auto' } = options;
-  const faults = options.faults === 'all' ? LOSS_NAMES : (options.faults ?? LEADER_LOSSES);
+  const { rate, name, network, hit, limits, jobs = 'auto' } = options;
   const { names, releases, files, stacks } = await readSystems(args);
-  const withOwnLoad = Object.values(stacks).find(({ description }) => description.load)?.description;
-  if (withOwnLoad && options.limits.maxLost !== undefined)
+  const running = Object.values(stacks).flatMap(({ description }) =>
+    description.cluster ? description : [],
+  );
+  const isAttached = running.length > 0;
+  if (isAttached && running.length < names.length)
     throw new UserError(
-      `--max-lost cannot be checked for ${withOwnLoad.label}, because its own load records no keys: leave out --max-lost, or give the stack connect() in place of load`,
+      `${running[0]!.label} is a cluster that you run, and has other faults than the rest: give it a command of its own`,
     );
+  const losses = isAttached ? [] : chosenLosses(options.faults);
+  const faults = isAttached ? chosenOwnFaults(options.faults, running) : losses;
+  const { trials = isAttached ? 3 : 1 } = options;
   const plan: Plan = {
-    scenarios: faults.map(scenarioOf),
+    scenarios: isAttached ? faults : losses.map(scenarioOf),
+    ...(isAttached && { runtime: 'attached', hit }),
     skipUnsupported: options.faults === 'all',
     jobs,
     releases,
     stack: files,
     hitFirstNode: true,
+    tryResults: (folder, load) => tryResults(folder, load, limits.maxLost !== undefined),
     durationS: 1, // the scenarios and the systems say how long a run must be
     seed: 2022,
     trials,
@@ -108,5 +134,6 @@ async function prepare(args: readonly string[], options: FailoverOptions) {
     name,
     network,
   };
-  return { plan, folder: options.out ?? defaultFolder(names), names, stacks, faults };
+  const intent = running.map((stack) => intentWords(stack, faults, trials)).join('\n');
+  return { plan, folder: options.out ?? defaultFolder(names), names, stacks, faults, intent };
 }

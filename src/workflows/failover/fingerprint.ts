@@ -12,8 +12,9 @@ import type { StackFile } from '../../../collect/stacks/stack.js';
  * variables, mounted files and Dockerfiles.
  */
 export async function setupFingerprintOf(stack: StackFile): Promise<string> {
-  const { config } = await readCompose(stack);
   const { clientVersion } = await bundleDriver(stack);
+  if (stack.description.cluster) return `${await fingerprintOf(stack)} ${clientVersion}`;
+  const { config } = await readCompose(stack);
   const dockerfiles = Object.values(config.services).flatMap(({ build }) =>
     build ? resolve(build.context, String(build['dockerfile'] ?? 'Dockerfile')) : [],
   );

@@ -8,7 +8,7 @@ import { withDataset } from '../../compat/open.js';
 import type { FigureOutcome } from '../../figures/output/pages.js';
 import { describeIngest } from '../../ingest/report.js';
 import { setUpSwap } from '../../setup/setup.js';
-import { DEFAULT_RUNTIME, type RuntimeName } from '../../vocabulary/runtimes.js';
+import { DEFAULT_RUNTIME, type StartingRuntime } from '../../vocabulary/runtimes.js';
 import { drawDataset } from '../draw.js';
 import { hasBegun, measureOnce } from '../measure.js';
 import { addSwapIfNeeded, setUpRuntime } from './set-up.js';
@@ -27,7 +27,7 @@ export interface ReproduceOptions {
   /** Whether to replace the load of 2022 with reads and writes that are sent on a fixed schedule (open loop). */
   today?: boolean;
   fresh?: boolean;
-  runtime?: RuntimeName;
+  runtime?: StartingRuntime;
   network?: string;
 }
 

@@ -3,22 +3,22 @@ import { UserError } from '../../common/errors.js';
 import { Interrupted } from '../../common/interrupt.js';
 import { indent } from '../../common/say.js';
 import { setUp, setUpSwap } from '../../setup/setup.js';
-import { DEFAULT_RUNTIME, RUNTIMES, type RuntimeName } from '../../vocabulary/runtimes.js';
+import { DEFAULT_RUNTIME, RUNTIMES, type StartingRuntime } from '../../vocabulary/runtimes.js';
 
 /** How the campaign can run on this machine. */
 interface Setup {
-  runtime: RuntimeName;
+  runtime: StartingRuntime;
   scenarios: string[];
   /** A message for the user about what differs from the default, and why. Empty if nothing does. */
   notice: string;
 }
 
 /** The runtimes to try, in this order, if the user names none. */
-const PREFERRED_RUNTIMES: readonly RuntimeName[] = [DEFAULT_RUNTIME, 'process'];
+const PREFERRED_RUNTIMES: readonly StartingRuntime[] = [DEFAULT_RUNTIME, 'process'];
 
 /** Sets up the runtime that the user wants, or else the first one that works here. */
-export async function setUpRuntime(names: readonly string[], requested?: RuntimeName): Promise<Setup> {
-  const failures: { runtime: RuntimeName; error: UserError }[] = [];
+export async function setUpRuntime(names: readonly string[], requested?: StartingRuntime): Promise<Setup> {
+  const failures: { runtime: StartingRuntime; error: UserError }[] = [];
   for (const runtime of requested ? [requested] : PREFERRED_RUNTIMES) {
     try {
       await setUp(RUNTIMES[runtime].purpose);
@@ -35,7 +35,7 @@ export async function setUpRuntime(names: readonly string[], requested?: Runtime
 }
 
 /** Keeps the scenarios that the runtime can run. `failure` says why the default runtime could not be used. */
-async function selectScenarios(names: readonly string[], runtime: RuntimeName, failure?: UserError) {
+async function selectScenarios(names: readonly string[], runtime: StartingRuntime, failure?: UserError) {
   const { scenarios, refused } = await runnableScenarios(names, runtime);
   const leftOut = refused.length > 0 ? `Scenarios left out:\n${indent(refused.join('\n'))}\n` : '';
   if (runtime === DEFAULT_RUNTIME) return { runtime, scenarios, notice: leftOut.trimEnd() };
