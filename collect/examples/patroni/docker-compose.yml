@@ -1,4 +1,4 @@
-# Three PostgreSQL servers under Patroni, which keeps its state in etcd, and pgbench as their load
+# Three PostgreSQL servers under Patroni, which keeps its state in etcd, and two loads for them
 x-postgres: &postgres
   build: .
   restart: unless-stopped
@@ -48,6 +48,10 @@ services:
     volumes: ["./config:/config:ro"]
     depends_on:
       tables: { condition: service_completed_successfully }
+  python:
+    <<: *client
+    command: [python3, /config/load.py]
+    volumes: ["./config:/config:ro"]
 
 volumes:
   etcd:
