@@ -214,6 +214,15 @@ test('two runs are zoomed together by a drag, and the address brings the view ba
   assert.deepEqual(troubles, []);
 });
 
+test('in a menu, arrows only browse, and Enter adds one run', async () => {
+  const { page } = await made.open({}, '#run=crash-etcd-t1');
+  await page.getByLabel('Compare with').focus();
+  for (const key of ['ArrowDown', 'ArrowDown', 'ArrowDown']) await page.keyboard.press(key);
+  assert.equal(new URL(page.url()).hash, '#run=crash-etcd-t1');
+  await page.keyboard.press('Enter');
+  await page.waitForURL(/#run=crash-etcd-t1&run=[\w-]+$/);
+});
+
 test('on a phone, all cells are in sight, and buttons zoom', async () => {
   const { page } = await made.open({ viewport: { width: 400, height: 800 }, hasTouch: true });
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 400);

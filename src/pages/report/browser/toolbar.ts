@@ -39,17 +39,34 @@ function groupMenu(
   groups: readonly RunGroup[],
   viewOf: (group: RunGroup) => View,
 ): HTMLElement {
-  const onchange = () => {
+  const choose = () => {
+    if (menu.value === '') return;
     const chosen = groups[Number(menu.value)]!;
     menu.value = '';
     location.assign(addressOf(viewOf(chosen)));
+  };
+  // on a closed menu, each arrow or letter changes the value. That only browses, and Enter chooses
+  let isBrowsing = false;
+  const onkeydown = (event: KeyboardEvent) => {
+    isBrowsing = event.key !== 'Enter';
+    if (isBrowsing || menu.value === '') return;
+    event.preventDefault();
+    choose();
+  };
+  const onkeyup = () => {
+    isBrowsing = false;
+  };
+  const onchange = () => isBrowsing || choose();
+  const onblur = () => {
+    isBrowsing = false;
+    menu.value = '';
   };
   const shelves = [...groupBy(groups, ({ shelf }) => shelf)].map(([label, same]) =>
     element('optgroup', { label }, ...same.map((one) => new Option(one.label, String(groups.indexOf(one))))),
   );
   const menu = element(
     'select',
-    { id, ariaLabel: name, onchange },
+    { id, ariaLabel: name, onchange, onkeydown, onkeyup, onblur },
     element('option', { value: '', hidden: true }, name),
     ...shelves,
   );
