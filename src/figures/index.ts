@@ -1,3 +1,4 @@
+import atAGlance from './at-a-glance.js';
 import baseline from './baseline.js';
 import closedLoop from './closed-loop.js';
 import dangerZone from './danger-zone.js';
@@ -18,6 +19,7 @@ import published from './published.js';
 import witness from './witness.js';
 
 const builtIn: (Figure | Figure[])[] = [
+  atAGlance,
   baseline,
   closedLoop,
   dangerZone,
@@ -63,6 +65,7 @@ export function isOfCampaign2022(name: string): boolean {
 /** The names of the built-in figures. */
 export type FigureName =
   | FormerName
+  | 'at-a-glance'
   | 'baseline'
   | 'closed-loop'
   | 'cpu-levels'

@@ -30,7 +30,7 @@ export async function queryFigure(figure: Figure, data: Queryable): Promise<unkn
   return answer;
 }
 
-/** Returns the data of a figure from the first dataset that has any: `benchmark`, `client`, or data/shipped/databases. */
+/** Returns the data of a figure from the first dataset that has any: `benchmark`, `client`, or a shipped comparison. */
 export async function queryFigureInAny(
   figure: Figure,
   benchmark: Queryable,
@@ -39,6 +39,7 @@ export async function queryFigureInAny(
   return (
     (await queryFigure(figure, benchmark)) ??
     (await queryFigure(figure, client)) ??
-    withDataset(packagePath('data/shipped/databases'), (data) => figure.query(data, {}))
+    (await withDataset(packagePath('data/shipped/databases'), (data) => queryFigure(figure, data))) ??
+    withDataset(packagePath('data/shipped/failover'), (data) => figure.query(data, {}))
   );
 }

@@ -1,0 +1,142 @@
+import { capitalize } from '../../common/capitalize.js';
+import { MissingData, type Queryable } from '../../results/core/query.js';
+import { isStated } from '../../results/core/setting.js';
+import { hasOutage, type Impact, isNotBack } from '../../results/derived/impacts.js';
+import { runsBySystem, type SystemRun, type SystemRuns } from '../../results/derived/system-runs.js';
+import { NO_EFFECT_SEEN } from '../../vocabulary/faults.js';
+import { FLAGS, type Flag, hasFlag } from '../../vocabulary/flags.js';
+import { shortOutage } from '../cell-words.js';
+import { depthOf, disruptedRuns, NOT_BACK } from '../disruption-words.js';
+import { CANNOT_TELL } from '../doubts.js';
+import { totalWrites } from '../impact-words.js';
+import { shortDatabaseLabels } from '../labels.js';
+import { NOT_MEASURED } from '../measures.js';
+import { meanOutage, sumReading } from '../readings.js';
+import { BOUND_SIGN } from '../units.js';
+import { LOSSES } from './losses.js';
+import { faultRowsOf } from './rows.js';
+
+/** What may stand beside the number of a cell. */
+export const MARKS = {
+  '*': 'only some requests failed',
+  '+': `${NOT_BACK} in some trials`,
+  '?': NO_EFFECT_SEEN,
+  '†': 'flagged runs',
+} as const;
+
+/** One fault on one system. */
+export interface GlanceCell {
+  system: string;
+  fault: string;
+  /** `5.3 s` or `not back`. */
+  text: string;
+  /** The mean disruption of the trials that came back. Null if none did. */
+  seconds: number | null;
+  marks: string;
+  /** The flags that any of its trials has. */
+  flags: Flag[];
+  trials: number;
+  /** The share of the acknowledged writes that were lost. */
+  lostShare: number;
+  /** `97 %`, `none`, `cannot tell` or `not measured`. */
+  lost: string;
+}
+
+/** The first answer for each system, under the faults of `failover`. */
+export interface Glance {
+  /** The system that is back soonest after the first fault comes first. */
+  systems: string[];
+  faults: string[];
+  cells: GlanceCell[];
+  /** The systems that were left out, because they only vary the settings of another. */
+  variants: string[];
+}
+
+export const NONE_LOST = 'none';
+/** With more systems than this, only those with their usual settings have a row. */
+const MAX_WITH_VARIANTS = 8;
+
+/** @throws MissingData unless the dataset has faults of `failover`, each with one configuration for a system */
+export async function glanceOf(data: Queryable): Promise<Glance> {
+  const all = (await runsBySystem(data)).filter(({ runs }) => faultRowsOf(runs).size > 0);
+  const labelOf = shortDatabaseLabels(all.map(({ runs }) => runs[0]!));
+  const label = ({ runs }: SystemRuns) => labelOf(runs[0]!);
+  const nameOf = ({ runs }: SystemRuns) => runs[0]!.database;
+  const variants = all.filter(
+    (one) =>
+      all.length > MAX_WITH_VARIANTS && all.some((usual) => nameOf(one)?.startsWith(`${nameOf(usual)}-`)),
+  );
+  const cells = all.filter((one) => !variants.includes(one)).flatMap((one) => cellsOf(one, label(one)));
+  if (cells.length === 0) throw new MissingData('no run of a fault that `failover` makes');
+  return arranged(cells, variants.map(label));
+}
+
+/** Puts cells in rows and columns, and marks those with a flag that not all of them have. */
+function arranged(all: readonly GlanceCell[], variants: string[]): Glance {
+  const common = commonFlags(all);
+  const cells = all.map((one) => {
+    const isFlagged = one.flags.some((flag) => !common.includes(flag));
+    return { ...one, marks: `${one.marks}${isFlagged ? '†' : ''}` };
+  });
+  const usual = Object.values(LOSSES).map(capitalize);
+  const faults = [...new Set(cells.map(({ fault }) => fault))].sort(
+    (a, b) => usual.indexOf(a) - usual.indexOf(b),
+  );
+  const firstS = (system: string) =>
+    cells.find((one) => one.system === system && one.fault === faults[0])?.seconds ?? Number.MAX_VALUE;
+  const systems = [...new Set(cells.map(({ system }) => system))].sort((a, b) => firstS(a) - firstS(b));
+  return { systems, faults, cells, variants };
+}
+
+export const commonFlags = (cells: readonly GlanceCell[]): Flag[] =>
+  (Object.keys(FLAGS) as Flag[]).filter((flag) => cells.every(({ flags }) => flags.includes(flag)));
+
+/** Tells the lost writes of a system under its worst fault. It only has `none` if every fault shows that. */
+export function lostOf({ cells }: Glance, system: string): Pick<GlanceCell, 'lost' | 'lostShare'> {
+  const own = cells.filter((one) => one.system === system);
+  const [worst] = own.toSorted(
+    (a, b) => b.lostShare - a.lostShare || Number(a.lost === NONE_LOST) - Number(b.lost === NONE_LOST),
+  );
+  return worst!;
+}
+
+function cellsOf({ runs, impacts }: SystemRuns, system: string): GlanceCell[] {
+  return [...faultRowsOf(runs)].flatMap(([scenario, fault]) => {
+    const [one, other] = impacts.filter((each) => each.scenario === scenario && hasOutage(each));
+    if (other) throw new MissingData('a fault of `failover` was measured with several loads or settings');
+    if (!one) return [];
+    const own = runs.filter(({ run_id }) => one.trials.some((trial) => trial.run_id === run_id));
+    return { system, fault: capitalize(fault), ...outageOf(one, own), ...writesOf(one) };
+  });
+}
+
+function outageOf(one: Impact, runs: readonly SystemRun[]) {
+  const mean = meanOutage(one);
+  const told = mean ? disruptedRuns(one.runs) : one.runs.filter(isNotBack);
+  const { of, share } = depthOf(told);
+  const marks = [
+    told.length > 0 && (share || of !== 'requests') && '*',
+    mean && one.runs.some(isNotBack) && '+',
+    one.trials.some(isStated) && '?',
+  ];
+  return {
+    text: shortOutage(one).mean,
+    seconds: mean?.value ?? null,
+    marks: marks.filter(Boolean).join(''),
+    flags: (Object.keys(FLAGS) as Flag[]).filter((flag) => runs.some((run) => hasFlag(run, flag))),
+    trials: one.trials.length,
+  };
+}
+
+function writesOf({ runs }: Impact): Pick<GlanceCell, 'lost' | 'lostShare'> {
+  const { lost, verified, acknowledged } = totalWrites(runs);
+  if (lost === 0) {
+    if (acknowledged === 0) return { lost: NOT_MEASURED, lostShare: 0 };
+    return { lost: verified === acknowledged ? NONE_LOST : CANNOT_TELL, lostShare: 0 };
+  }
+  const percent = (100 * lost) / acknowledged;
+  // a bound is rounded down, and a small share must not become 0
+  const { isBound } = sumReading(runs, 'lost_writes');
+  const text = percent < 1 ? percent.toPrecision(1) : (isBound ? Math.floor : Math.round)(percent);
+  return { lost: `${isBound ? `${BOUND_SIGN} ` : ''}${text} %`, lostShare: lost / acknowledged };
+}

@@ -1,0 +1,62 @@
+import assert from 'node:assert/strict';
+import { type TestContext, test } from 'vitest';
+import { glanceOf, lostOf } from '../answers/failover/glance.js';
+import type { MadeUpLoad } from '../tools/testing/made-up-client.js';
+import { fiveLosses } from '../tools/testing/made-up-stacks.js';
+import { openDatasetOfLoads } from '../tools/testing/open-client.js';
+import { layoutAt, textProblems } from '../tools/testing/text-boxes.js';
+import atAGlance from './at-a-glance.js';
+
+/** After the five faults, a system is down for 1 to 5 times its slowness, and 1 s more. The runs end 18 s after the fault. */
+const THREE = fiveLosses({
+  postgres: { slowness: 2, losesWrites: true },
+  valkey: { label: 'Valkey with Sentinel', slowness: 4.5 },
+  etcd: { slowness: 1 },
+});
+
+const glance = async (t: TestContext, loads: Record<string, MadeUpLoad> = THREE) =>
+  glanceOf(await openDatasetOfLoads(t, loads));
+
+test('the system that is back soonest after a crash comes first, and “not back” is no number', async (t) => {
+  const { systems, faults, cells } = await glance(t);
+  const rowOf = (system: string) => cells.filter((one) => one.system === system).map(({ text }) => text);
+  assert.deepEqual(faults, ['Crash', 'Host failure', 'Network cut', 'Freeze', 'Cut off from its peers']);
+  assert.deepEqual(systems, ['etcd', 'PostgreSQL', 'Valkey with Sentinel']);
+  assert.deepEqual(rowOf('etcd'), ['2.0 s', '3.0 s', '4.0 s', '5.0 s', '6.0 s']);
+  assert.deepEqual(rowOf('Valkey with Sentinel').slice(-2), ['not back', 'not back']);
+});
+
+test('lost writes are a share of those in the worst fault, and “none” needs every write to be read back', async (t) => {
+  const { verify: _, ...unread } = THREE['frozen-valkey']!;
+  const shown = await glance(t, { ...THREE, 'frozen-valkey': unread });
+  // the writes of 20 s are acknowledged, if late, and those of 1 s are lost
+  assert.deepEqual(
+    shown.systems.map((system) => lostOf(shown, system).lost),
+    ['none', '5 %', 'cannot tell'],
+  );
+});
+
+test('a cell is marked if only its runs are flagged', async (t) => {
+  const late = fiveLosses({ valkey: { label: 'Valkey with Sentinel', slowness: 4.5, lagMs: 300 } });
+  const { cells } = await glance(t, { ...THREE, 'killed-valkey': late['killed-valkey']! });
+  assert.deepEqual(
+    cells.filter(({ marks }) => marks.includes('†')).map(({ system, fault }) => [system, fault]),
+    [['Valkey with Sentinel', 'Crash']],
+  );
+});
+
+test('among many systems, one that only changes the settings of another has no row', async (t) => {
+  const names = [...'abcdefgh', 'a-tuned'];
+  const loads = Object.entries(fiveLosses(Object.fromEntries(names.map((name) => [name, { label: name }]))));
+  const { systems, variants } = await glance(
+    t,
+    Object.fromEntries(loads.filter(([id]) => id.startsWith('killed'))),
+  );
+  assert.deepEqual([systems.toSorted(), variants], [[...'abcdefgh'], ['a-tuned']]);
+});
+
+test('no texts overlap, in a column or on a page', async (t) => {
+  const shown = await glance(t);
+  for (const widthPx of [320, 672])
+    assert.deepEqual(textProblems(await layoutAt(atAGlance.spec(shown, widthPx), widthPx)), []);
+});

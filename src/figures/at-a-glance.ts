@@ -1,0 +1,61 @@
+import {
+  commonFlags,
+  type Glance,
+  type GlanceCell,
+  glanceOf,
+  NONE_LOST,
+} from '../answers/failover/glance.js';
+import { trialsWords } from '../answers/impact-words.js';
+import { capitalize, uncapitalize } from '../common/capitalize.js';
+import { FLAGS } from '../vocabulary/flags.js';
+import { COLUMN_PX, figure } from './parts/figure.js';
+import { glanceSpec } from './parts/glance-grid.js';
+
+const MAX_FAULTS_IN_COLUMN = 5;
+
+export default figure<Glance>({
+  name: 'at-a-glance',
+  order: 53,
+  title: 'Each system at a glance',
+  question: 'Which system is back soonest after a fault, and which loses writes?',
+  query: glanceOf,
+  isWide: ({ faults }) => faults.length > MAX_FAULTS_IN_COLUMN,
+  spec: (glance, widthPx = COLUMN_PX) =>
+    glanceSpec(glance, 'How long do requests fail after a fault?', aboutText(glance), widthPx),
+  short: (glance) => `${soonestSentence(glance)} ${lossSentence(glance)}`,
+  caption: (glance) => {
+    const { cells, variants } = glance;
+    const flags = commonFlags(cells).map((flag) => FLAGS[flag].split(';')[0]);
+    return [
+      soonestSentence(glance),
+      lossSentence(glance),
+      ...(flags.length > 0 ? [`Each cell has runs that are flagged: ${flags.join('; ')}.`] : []),
+      ...(variants.length > 0
+        ? [`Not drawn, because they only change settings: ${variants.join('; ')}.`]
+        : []),
+    ].join(' ');
+  },
+});
+
+function aboutText({ cells }: Glance): string {
+  const counts = cells.map(({ trials }) => trials);
+  const [least, most] = [Math.min(...counts), Math.max(...counts)];
+  return `${capitalize(least === most ? trialsWords(most) : `mean of ${least} to ${most} trials`)}.`;
+}
+
+function soonestSentence({ systems, faults: [fault], cells }: Glance): string {
+  const ofFault = systems.flatMap((system) =>
+    cells.filter((one) => one.system === system && one.fault === fault),
+  );
+  const words = (one: GlanceCell) => `${one.text}${systems.length > 1 ? ` with ${one.system}` : ''}`;
+  const told = [...new Set([ofFault[0]!, ofFault.at(-1)!])];
+  return `The disruption after “${uncapitalize(fault!)}”: ${told.map(words).join(', and ')}.`;
+}
+
+function lossSentence({ systems, cells }: Glance): string {
+  const losing = systems.filter((system) => cells.some((one) => one.system === system && one.lostShare > 0));
+  if (losing.length > 0) return `Acknowledged writes were lost by ${losing.join('; ')}.`;
+  return cells.every(({ lost }) => lost === NONE_LOST)
+    ? 'No acknowledged write was lost in these faults.'
+    : 'Not all acknowledged writes could be verified.';
+}
