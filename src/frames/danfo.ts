@@ -45,7 +45,7 @@ export function frameFromColumns(
   return fromContent(danfojs().DataFrame, { columns, cells: converted, rowCount: cells[0]?.length ?? 0 });
 }
 
-/** Patches danfojs so that it follows the rule in docs/notebooks.md. */
+/** Patches danfojs so that it follows the rule in docs/reference/frames.md. */
 function patchDanfo(danfo: Danfo, papa: Papa): Danfo {
   const { DataFrame, Series, NDframe, Utils, Str } = danfo;
   const Dt = createDt(danfo);

@@ -1,4 +1,4 @@
-// Each call gives the answer of pandas, or is refused. The differences that remain on purpose are listed in docs/notebooks.md.
+// Each call gives the answer of pandas, or is refused. The differences that remain on purpose are listed in docs/reference/frames.md.
 import assert from 'node:assert/strict';
 import { execa } from 'execa';
 import { beforeAll, test, vi } from 'vitest';
