@@ -55,6 +55,16 @@ test('among many systems, one that only changes the settings of another has no r
   assert.deepEqual([systems.toSorted(), variants], [[...'abcdefgh'], ['a-tuned']]);
 });
 
+test('two releases of a database have a row each', async (t) => {
+  const load = fiveLosses({ dqlite: {} })['killed-dqlite']!;
+  const of = (debian_release: string, database_version: string) => ({
+    ...load,
+    run: { ...load.run, debian_release, database_version },
+  });
+  const { systems } = await glance(t, { old: of('bookworm', '1.11.1'), new: of('trixie', '1.18.1') });
+  assert.deepEqual(systems.toSorted(), ['dqlite 1.11.1', 'dqlite 1.18.1']);
+});
+
 test('no texts overlap, in a column or on a page', async (t) => {
   const shown = await glance(t);
   for (const widthPx of [320, 672])

@@ -15,6 +15,7 @@ import { meanOutage, sumReading } from '../readings.js';
 import { BOUND_SIGN } from '../units.js';
 import { LOSSES } from './losses.js';
 import { faultRowsOf } from './rows.js';
+import { systemWords } from './system-words.js';
 
 /** What may stand beside the number of a cell. */
 export const MARKS = {
@@ -60,7 +61,11 @@ const MAX_WITH_VARIANTS = 8;
 export async function glanceOf(data: Queryable): Promise<Glance> {
   const all = (await runsBySystem(data)).filter(({ runs }) => faultRowsOf(runs).size > 0);
   const labelOf = shortDatabaseLabels(all.map(({ runs }) => runs[0]!));
-  const label = ({ runs }: SystemRuns) => labelOf(runs[0]!);
+  // releases of one database only differ in their versions
+  const label = ({ runs: [run] }: SystemRuns) =>
+    all.filter(({ runs }) => labelOf(runs[0]!) === labelOf(run!)).length > 1
+      ? systemWords(run!)
+      : labelOf(run!);
   const nameOf = ({ runs }: SystemRuns) => runs[0]!.database;
   const variants = all.filter(
     (one) =>
