@@ -15,8 +15,14 @@ const rolledOut = () => kubectl('rollout', 'status', 'statefulset/etcd', '--time
 const signal = (name: string) => (pod: string) =>
   kubectl('exec', pod, '--', 'sh', '-c', `read pid < /data/pid; kill -${name} $pid`);
 
-// Behind a Service, the client knows one address. Its circuit breaker would turn an election of 2 s into 12 s of downtime
-const client = () => new Etcd3({ hosts: `${host}:30379`, faultHandling: { host: () => noop, global: noop } });
+const client = () =>
+  new Etcd3({
+    hosts: `${host}:30379`,
+    // Behind a Service, the client knows one address. Its circuit breaker would turn an election of 2 s into 12 s of downtime
+    faultHandling: { host: () => noop, global: noop },
+    // A Service leaves open connections where they are. Without pings, the client stays with a frozen pod. etcd allows one in 5 s
+    grpcOptions: { 'grpc.keepalive_time_ms': 6000, 'grpc.keepalive_timeout_ms': 2000 },
+  });
 
 async function ask(pod: string, path: string) {
   const answer = await fetch(`http://${host}:3038${pod.at(-1)}/v3/${path}`, { method: 'POST', body: '{}' });
