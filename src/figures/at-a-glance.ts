@@ -47,7 +47,7 @@ function soonestSentence({ systems, faults: [fault], cells }: Glance): string {
   const ofFault = systems.flatMap((system) =>
     cells.filter((one) => one.system === system && one.fault === fault),
   );
-  const words = (one: GlanceCell) => `${one.text}${systems.length > 1 ? ` with ${one.system}` : ''}`;
+  const words = (one: GlanceCell) => `${one.text} with ${one.system}`;
   const told = [...new Set([ofFault[0]!, ofFault.at(-1)!])];
   return `The disruption after “${uncapitalize(fault!)}”: ${told.map(words).join(', and ')}.`;
 }
