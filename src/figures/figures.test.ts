@@ -45,8 +45,9 @@ for (const figure of figures) {
   });
 }
 
-// `published` compares dqlite with the dqlite of 2022
-for (const figure of figures.filter(({ name, drawnAs }) => !drawnAs && name !== 'published')) {
+// `published` compares dqlite with the dqlite of 2022. The query of `at-a-glance` gives each row its system's name, as its own tests show
+const NAMED_OTHERWISE = ['published', 'at-a-glance'];
+for (const figure of figures.filter(({ name, drawnAs }) => !drawnAs && !NAMED_OTHERWISE.includes(name))) {
   test(`${figure.name}: picture and caption name the database, unless it is dqlite`, async () => {
     const answer = JSON.stringify(await queryFigureInAny(figure, benchmark, client));
     const of = (database: string) =>
