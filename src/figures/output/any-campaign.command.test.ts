@@ -51,6 +51,7 @@ const REASONS: [RegExp, (shape: Shape, word: string) => boolean][] = [
   [/^too few samples of run/, ({ load }) => load !== 'benchmark'],
   // no shape has any of these
   [/^no fault that was measured with two databases|^no fault in both an open and a closed loop/, () => true],
+  [/^no run of a fault that `failover` makes/, () => true],
   [/^no fault with five severities|^no run with the verdict “invalid”/, () => true],
 ];
 
