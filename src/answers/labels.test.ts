@@ -82,6 +82,11 @@ test('a label can also have the role of the node', () => {
   assert.deepEqual(all.map(faultLabels(all, true)), ['Network delay, leader, 10 ms', 'Crash, follower']);
 });
 
+test('a fault on all nodes has no role, although its run says “leader”', () => {
+  const all = [group({ fault: 'power-cut' }), group({ fault: 'rolling-restart' })];
+  assert.deepEqual(all.map(faultLabels(all, true)), ['Power cut', 'Rolling restart']);
+});
+
 test('a severity without an effect is labelled as the control', () => {
   const slow = (severity: number) => group({ fault: 'disk-slow', severity, severity_unit: 'ms' });
   assert.deepEqual(named([slow(0.001), slow(20)]), ['Slow disk, control', 'Slow disk, 20 ms']);

@@ -10,7 +10,7 @@ import {
   type OfDatabase,
   upstreamVersion,
 } from '../vocabulary/databases.js';
-import { NO_FAULT } from '../vocabulary/faults.js';
+import { faultDescription, NO_FAULT } from '../vocabulary/faults.js';
 import { NOT_KNOWN } from '../vocabulary/not-known.js';
 import { RELEASES } from '../vocabulary/releases.js';
 import { OWN_WORKLOAD, RUN_WORKLOADS } from '../vocabulary/workloads.js';
@@ -201,7 +201,9 @@ const TIE_BREAKERS = [
 export function faultLabels(all: readonly Configuration[], withRole = false) {
   const settings = settingLabels(all, ['workers', 'campaign']);
   const shortLabel = (one: Configuration) => {
-    const role = withRole && one.fault !== NO_FAULT && one.target_role !== NOT_KNOWN && one.target_role;
+    // a fault on all nodes is stored as one on the leader
+    const hitsOne = one.fault !== NO_FAULT && !faultDescription(one.fault)?.hitsAll;
+    const role = withRole && hitsOne && one.target_role !== NOT_KNOWN && one.target_role;
     return commaList(faultVariantWords(one), role, severityWords(one), settings(one));
   };
   const keyOf = (one: Configuration) => `${one.target_role}\n${shortLabel(one)}`;
