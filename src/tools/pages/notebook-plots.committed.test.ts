@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
+import { fixTextWidths } from '../../figures/render/text-widths.js';
 import { openDataset, plot } from '../../index.js';
 
 // The pictures of docs/notebooks.md are what its cells draw. To write them anew: npx vitest run notebook-plots -u
@@ -31,6 +32,6 @@ test('each cell of the guide draws the picture below it', async () => {
   for (const [i, [, , picture]] of CELLS.entries()) {
     const drawing = await drawings[i]!;
     assert.ok('svg' in drawing);
-    await expect(drawing.svg).toMatchFileSnapshot(packagePath('docs', picture!));
+    await expect(await fixTextWidths(drawing.svg)).toMatchFileSnapshot(packagePath('docs', picture!));
   }
 });
