@@ -36,6 +36,20 @@ test('lost writes are a share of those in the worst fault, and “none” needs 
   );
 });
 
+test('a cell has the mean of the trials that came back, unless most did not', async (t) => {
+  const trials = (name: string, endsS: number[]) =>
+    endsS.map((toS, i) => {
+      const load = THREE[name]!;
+      return [`${name}-t${i}`, { ...load, outage: { fromS: 2, toS }, run: { ...load.run, trial: i + 1 } }];
+    });
+  const loads = [...trials('killed-etcd', [4, 6, 30]), ...trials('frozen-etcd', [4, 30, 30])];
+  const { cells } = await glance(t, Object.fromEntries(loads));
+  assert.deepEqual(
+    cells.map(({ text, marks }) => text + marks),
+    ['3.0 s+', 'not back'],
+  );
+});
+
 test('a cell is marked if only its runs are flagged', async (t) => {
   const late = fiveLosses({ valkey: { label: 'Valkey with Sentinel', slowness: 4.5, lagMs: 300 } });
   const { cells } = await glance(t, { ...THREE, 'killed-valkey': late['killed-valkey']! });

@@ -20,7 +20,7 @@ import { systemWords } from './system-words.js';
 /** What may stand beside the number of a cell. */
 export const MARKS = {
   '*': 'only some requests failed',
-  '+': `${NOT_BACK} in some trials`,
+  '+': `${NOT_BACK} in some trials, which are left out`,
   '?': NO_EFFECT_SEEN,
   '†': 'flagged runs',
 } as const;
@@ -31,7 +31,7 @@ export interface GlanceCell {
   fault: string;
   /** `5.3 s` or `not back`. */
   text: string;
-  /** The mean disruption of the trials that came back. Null if none did. */
+  /** The mean disruption of the trials that came back. Null if most did not. */
   seconds: number | null;
   marks: string;
   /** The flags that any of its trials has. */
@@ -116,16 +116,18 @@ function cellsOf({ runs, impacts }: SystemRuns, system: string): GlanceCell[] {
 }
 
 function outageOf(one: Impact, runs: readonly SystemRun[]) {
-  const mean = meanOutage(one);
-  const told = mean ? disruptedRuns(one.runs) : one.runs.filter(isNotBack);
+  const notBack = one.runs.filter(isNotBack);
+  const isMostlyNotBack = 2 * notBack.length > one.runs.length;
+  const mean = isMostlyNotBack ? undefined : meanOutage(one);
+  const told = mean ? disruptedRuns(one.runs) : notBack;
   const { of, share } = depthOf(told);
   const marks = [
     told.length > 0 && (share || of !== 'requests') && '*',
-    mean && one.runs.some(isNotBack) && '+',
+    mean && notBack.length > 0 && '+',
     one.trials.some(isStated) && '?',
   ];
   return {
-    text: shortOutage(one).mean,
+    text: isMostlyNotBack ? NOT_BACK : shortOutage(one).mean,
     seconds: mean?.value ?? null,
     marks: marks.filter(Boolean).join(''),
     flags: (Object.keys(FLAGS) as Flag[]).filter((flag) => runs.some((run) => hasFlag(run, flag))),

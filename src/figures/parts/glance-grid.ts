@@ -129,9 +129,11 @@ function notesOf({ cells }: Glance, about: string): string[] {
   return [
     about,
     ...marks.map(([mark, meaning]) => `${mark} ${meaning}`),
-    ...(cells.some(({ text }) => text === NOT_BACK) ? [`${NOT_BACK}: until the run ended`] : []),
+    ...(cells.some(({ text }) => text === NOT_BACK)
+      ? [`${NOT_BACK}: still failing at the end of most trials`]
+      : []),
     ...(cells.some(({ lostShare }) => lostShare > 0)
-      ? [`${LOST} acknowledged writes were lost; last column: their share in the worst of these faults`]
+      ? [`${LOST} acknowledged writes were lost`, 'last column: their share in the worst of these faults']
       : []),
   ];
 }
