@@ -6,9 +6,12 @@ const nodes = ['galera1', 'galera2', 'galera3'];
 const login = { user: 'app', password: 'app', database: 'app' };
 
 export async function connect(options: { connectTimeout?: number } = {}): Promise<Connection> {
-  // by default, mysql2 drops a node for good after five errors, and so never returns from an outage of all nodes
-  const cluster = mysql.createPoolCluster({ restoreNodeTimeout: 1000 });
-  for (const host of nodes) cluster.add(host, { host, ...login, ...options });
+  const cluster = mysql.createPoolCluster();
+  const add = (host: string) => cluster.add(host, { host, ...login, ...options });
+  nodes.forEach(add);
+  // mysql2 drops a node for good after five errors, and so would never return from an outage of all nodes. Added again, the node comes
+  // last. With restoreNodeTimeout it would stay first, and requests would wait for it again and again while it is silent
+  cluster.on('remove', (host) => setTimeout(add, 1000, host));
   const pool = cluster.of('*', 'ORDER');
   return {
     async read(key) {
