@@ -52,6 +52,13 @@ test('the load in Python loses as many writes as psql misses', async (t) => {
   );
 });
 
+test.for(['host-failure', 'power-cut'])('the client of Galera comes back after a %s', async (fault, t) => {
+  const { impact } = await failover(t, 'galera', fault, {
+    'mine.ts': "export { default } from './galera.js';",
+  });
+  assert.deepEqual([impact.recovered, impact.lost_writes], [true, 0]);
+});
+
 /** Logs the queue's own count, and how many of its messages were sent on trial. */
 const COUNTED = `
 import { Connection } from 'rabbitmq-client';
