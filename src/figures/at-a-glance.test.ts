@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'vitest';
 import { glanceOf, lostOf } from '../answers/failover/glance.js';
+import { glanceNotes } from '../answers/failover/glance-notes.js';
 import type { MadeUpLoad } from '../tools/testing/made-up-client.js';
 import { fiveLosses } from '../tools/testing/made-up-stacks.js';
 import { openDatasetOfLoads } from '../tools/testing/open-client.js';
@@ -57,6 +58,14 @@ test('a cell is marked if only its runs are flagged', async (t) => {
     cells.filter(({ marks }) => marks.includes('†')).map(({ system, fault }) => [system, fault]),
     [['Valkey with Sentinel', 'Crash']],
   );
+});
+
+test('the notes say what was hit, and why a cell is flagged', async (t) => {
+  const loads = fiveLosses({ etcd: {}, galera: { label: 'Galera', hasLeader: false, lagMs: 300 } });
+  assert.deepEqual(glanceNotes(await glance(t, loads)).slice(1), [
+    'Faults hit the leader (Galera: one node).',
+    '† in some trials, the load fell behind its schedule',
+  ]);
 });
 
 test('among many systems, one that only changes the settings of another has no row', async (t) => {

@@ -5,9 +5,8 @@ import {
   glanceOf,
   NONE_LOST,
 } from '../answers/failover/glance.js';
-import { trialsWords } from '../answers/impact-words.js';
-import { capitalize, uncapitalize } from '../common/capitalize.js';
-import { FLAGS } from '../vocabulary/flags.js';
+import { flagWords, glanceNotes } from '../answers/failover/glance-notes.js';
+import { uncapitalize } from '../common/capitalize.js';
 import { COLUMN_PX, figure } from './parts/figure.js';
 import { glanceSpec } from './parts/glance-grid.js';
 
@@ -21,11 +20,11 @@ export default figure<Glance>({
   query: glanceOf,
   isWide: ({ faults }) => faults.length > MAX_FAULTS_IN_COLUMN,
   spec: (glance, widthPx = COLUMN_PX) =>
-    glanceSpec(glance, 'How long do requests fail after a fault?', aboutText(glance), widthPx),
+    glanceSpec(glance, 'How long do requests fail after a fault?', glanceNotes(glance), widthPx),
   short: (glance) => `${soonestSentence(glance)} ${lossSentence(glance)}`,
   caption: (glance) => {
     const { cells, variants } = glance;
-    const flags = commonFlags(cells).map((flag) => FLAGS[flag].split(';')[0]);
+    const flags = commonFlags(cells).map(flagWords);
     return [
       soonestSentence(glance),
       lossSentence(glance),
@@ -36,12 +35,6 @@ export default figure<Glance>({
     ].join(' ');
   },
 });
-
-function aboutText({ cells }: Glance): string {
-  const counts = cells.map(({ trials }) => trials);
-  const [least, most] = [Math.min(...counts), Math.max(...counts)];
-  return `${capitalize(least === most ? trialsWords(most) : `mean of ${least} to ${most} trials`)}.`;
-}
 
 function soonestSentence({ systems, faults: [fault], cells }: Glance): string {
   const ofFault = systems.flatMap((system) =>

@@ -32,13 +32,15 @@ export default figure<Overview>({
   },
   isWide: () => true,
   spec,
-  caption: ({ baseline, faults: [leader, , follower] }) => {
-    const setting = systemAndLoadWords(rowsOf(leader!).flatMap((row) => row.configuration ?? []));
-    return [peakWords(baseline), worstBarWords(leader!), worstBarWords(follower!), setting].join(' ').trim();
-  },
-  short: ({ faults: [leader] }) =>
-    `${worstBarWords(leader!)} ${systemAndLoadWords(rowsOf(leader!).flatMap((row) => row.configuration ?? []))}`.trim(),
+  caption: ({ baseline, faults: [leader, , follower] }) =>
+    [peakWords(baseline), worstBarWords(leader!), worstBarWords(follower!), settingWords(leader!)]
+      .join(' ')
+      .trim(),
+  short: ({ faults: [leader] }) => `${worstBarWords(leader!)} ${settingWords(leader!)}`.trim(),
 });
+
+const settingWords = (plot: FaultPlot) =>
+  systemAndLoadWords(rowsOf(plot).flatMap((row) => row.configuration ?? []));
 
 function spec({ baseline, faults }: Overview, widthPx = COLUMN_PX): Spec {
   const isPaired = widthPx >= MIN_PAIR_PX;
@@ -61,6 +63,10 @@ function spec({ baseline, faults }: Overview, widthPx = COLUMN_PX): Spec {
     ...faults.flatMap(trialCounts),
   ];
   const is2022Drawn = baseline.curves.some(isOf2022) || faults.some((one) => has2022(rowsOf(one)));
-  const notes = [runsNote(trials, is2022Drawn), ...[curve, ...parts].flatMap((one) => one.notes)];
+  const notes = [
+    settingWords(faults[0]!),
+    runsNote(trials, is2022Drawn),
+    ...[curve, ...parts].flatMap((one) => one.notes),
+  ].filter(Boolean);
   return setSpec([partSpec(curve, widthPx), ...(isPaired ? pairs : plots)], notes, widthPx);
 }

@@ -3,7 +3,7 @@ import { MissingData, type Queryable } from '../../results/core/query.js';
 import { isStated } from '../../results/core/setting.js';
 import { hasOutage, type Impact, isNotBack } from '../../results/derived/impacts.js';
 import { runsBySystem, type SystemRun, type SystemRuns } from '../../results/derived/system-runs.js';
-import { NO_EFFECT_SEEN } from '../../vocabulary/faults.js';
+import { faultDescription, NO_EFFECT_SEEN } from '../../vocabulary/faults.js';
 import { FLAGS, type Flag, hasFlag } from '../../vocabulary/flags.js';
 import { shortOutage } from '../cell-words.js';
 import { depthOf, disruptedRuns, NOT_BACK } from '../disruption-words.js';
@@ -22,13 +22,17 @@ export const MARKS = {
   '*': 'only some requests failed',
   '+': `${NOT_BACK} in some trials, which are left out`,
   '?': NO_EFFECT_SEEN,
-  '†': 'flagged runs',
 } as const;
+
+/** Stands beside a number if its runs have a flag that not all cells have. */
+export const FLAGGED = '†';
 
 /** One fault on one system. */
 export interface GlanceCell {
   system: string;
   fault: string;
+  /** The role of the node that the fault hit, or `all`. */
+  target: string;
   /** `5.3 s` or `not back`. */
   text: string;
   /** The mean disruption of the trials that came back. Null if most did not. */
@@ -81,7 +85,7 @@ function arranged(all: readonly GlanceCell[], variants: string[]): Glance {
   const common = commonFlags(all);
   const cells = all.map((one) => {
     const isFlagged = one.flags.some((flag) => !common.includes(flag));
-    return { ...one, marks: `${one.marks}${isFlagged ? '†' : ''}` };
+    return { ...one, marks: `${one.marks}${isFlagged ? FLAGGED : ''}` };
   });
   const usual = Object.values(LOSSES).map(capitalize);
   const faults = [...new Set(cells.map(({ fault }) => fault))].sort(
@@ -111,7 +115,8 @@ function cellsOf({ runs, impacts }: SystemRuns, system: string): GlanceCell[] {
     if (other) throw new MissingData('a fault of `failover` was measured with several loads or settings');
     if (!one) return [];
     const own = runs.filter(({ run_id }) => one.trials.some((trial) => trial.run_id === run_id));
-    return { system, fault: capitalize(fault), ...outageOf(one, own), ...writesOf(one) };
+    const target = faultDescription(one.fault)?.hitsAll ? 'all' : one.target_role;
+    return { system, fault: capitalize(fault), target, ...outageOf(one, own), ...writesOf(one) };
   });
 }
 

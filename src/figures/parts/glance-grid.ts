@@ -1,5 +1,4 @@
-import { NOT_BACK } from '../../answers/disruption-words.js';
-import { type Glance, type GlanceCell, lostOf, MARKS } from '../../answers/failover/glance.js';
+import { type Glance, type GlanceCell, lostOf } from '../../answers/failover/glance.js';
 import { NOT_MEASURED } from '../../answers/measures.js';
 import { round } from '../../answers/words.js';
 import { noteBelow, plotHeading } from './axis.js';
@@ -13,7 +12,6 @@ const MAX_SCALE = 1.5;
 const PADDING_PX = 8;
 /** A cell is at its darkest from this disruption on. Only “not back” is darker. */
 const DARKEST_S = 60;
-const LOST = '✗';
 
 const shadeOf = ({ seconds }: GlanceCell) =>
   seconds === null
@@ -21,7 +19,12 @@ const shadeOf = ({ seconds }: GlanceCell) =>
     : round(0.05 + 0.55 * Math.min(1, Math.log1p(seconds) / Math.log1p(DARKEST_S)) ** 2, 2);
 
 /** Draws a row for each system: a coloured cell for each fault, and then its lost writes. All places are px from the top left. */
-export function glanceSpec(glance: Glance, heading: string, about: string, pictureWidthPx: number): Spec {
+export function glanceSpec(
+  glance: Glance,
+  heading: string,
+  notes: readonly string[],
+  pictureWidthPx: number,
+): Spec {
   const { systems, faults, cells } = glance;
   const width = pictureWidthPx - PADDING_PX;
   const scale = Math.min(MAX_SCALE, width / (SIZES.label + (faults.length + 1) * SIZES.cell));
@@ -60,8 +63,7 @@ export function glanceSpec(glance: Glance, heading: string, about: string, pictu
       const one = cells.find((each) => each.system === system && each.fault === fault);
       if (!one) return remark(row, column, NOT_MEASURED);
       const words = `${one.text}${one.marks}`;
-      if (one.lostShare > 0)
-        return cellMarks(row, column, [words, `${LOST} lost`], 'lossy', { isLossy: true });
+      if (one.lostShare > 0) return cellMarks(row, column, [words, 'data lost'], 'lossy', { isLossy: true });
       return cellMarks(row, column, wrapped(words), one.seconds === null ? 'onDark' : 'number', {
         shade: shadeOf(one),
       });
@@ -102,7 +104,7 @@ export function glanceSpec(glance: Glance, heading: string, about: string, pictu
     mark: { type: 'text', baseline: 'middle', fontSize, lineHeight, ...mark },
     encoding: { ...at, text: { field: 'text' } },
   });
-  const notes = notesOf(glance, about).flatMap((note) => wrapPx(note, px('note'), width));
+  const noteParts = notes.flatMap((note) => wrapPx(note, px('note'), width));
   const grid = {
     title: { ...plotHeading(''), text: wrapPx(heading, px('heading'), width), fontSize: px('heading') },
     data: { values: [...headingTexts, ...values] },
@@ -119,21 +121,7 @@ export function glanceSpec(glance: Glance, heading: string, about: string, pictu
     ],
   };
   return {
-    title: { ...noteBelow(fillLines(notes, px('note'), width, '   ')), fontSize: px('note') },
+    title: { ...noteBelow(fillLines(noteParts, px('note'), width, '   ')), fontSize: px('note') },
     vconcat: [grid],
   } as Spec;
-}
-
-function notesOf({ cells }: Glance, about: string): string[] {
-  const marks = Object.entries(MARKS).filter(([mark]) => cells.some((one) => one.marks.includes(mark)));
-  return [
-    about,
-    ...marks.map(([mark, meaning]) => `${mark} ${meaning}`),
-    ...(cells.some(({ text }) => text === NOT_BACK)
-      ? [`${NOT_BACK}: still failing at the end of most trials`]
-      : []),
-    ...(cells.some(({ lostShare }) => lostShare > 0)
-      ? [`${LOST} acknowledged writes were lost`, 'last column: their share in the worst of these faults']
-      : []),
-  ];
 }

@@ -1,0 +1,39 @@
+import { capitalize, uncapitalize } from '../../common/capitalize.js';
+import { FLAGS, type Flag } from '../../vocabulary/flags.js';
+import { NOT_BACK } from '../disruption-words.js';
+import { trialsWords } from '../impact-words.js';
+import { commonFlags, FLAGGED, type Glance, type GlanceCell, MARKS } from './glance.js';
+
+/** Returns what a reader must know beside the cells: their trials, what was hit, and the meaning of each mark that is used. */
+export function glanceNotes({ cells }: Glance): string[] {
+  const marks = Object.entries(MARKS).filter(([mark]) => cells.some((one) => one.marks.includes(mark)));
+  const common = commonFlags(cells);
+  const flags = [...new Set(cells.flatMap((one) => one.flags))].filter((flag) => !common.includes(flag));
+  return [
+    trialsNote(cells),
+    targetNote(cells),
+    ...marks.map(([mark, meaning]) => `${mark} ${meaning}`),
+    flags.length > 0 && `${FLAGGED} in some trials, ${flags.map(flagWords).join(', or ')}`,
+    cells.some(({ text }) => text === NOT_BACK) && `${NOT_BACK}: still failing at the end of most trials`,
+    cells.some(({ lostShare }) => lostShare > 0) &&
+      'writes lost: share of the acknowledged ones, in the worst of these faults',
+  ].flatMap((note) => note || []);
+}
+
+export const flagWords = (flag: Flag): string => FLAGS[flag].split(/[;:]/)[0]!;
+
+function trialsNote(cells: readonly GlanceCell[]): string {
+  const counts = cells.map(({ trials }) => trials);
+  const [least, most] = [Math.min(...counts), Math.max(...counts)];
+  return `${capitalize(least === most ? trialsWords(most) : `mean of ${least} to ${most} trials`)}.`;
+}
+
+function targetNote(cells: readonly GlanceCell[]): string | false {
+  const hitting = (target: string) => cells.filter((one) => one.target === target);
+  if (hitting('leader').length === 0) return false;
+  const exceptions = new Set([
+    ...hitting('node').map(({ system }) => `${system}: one node`),
+    ...hitting('all').map(({ fault }) => `${uncapitalize(fault)}: all nodes`),
+  ]);
+  return `Faults hit the leader${exceptions.size > 0 ? ` (${[...exceptions].join('; ')})` : ''}.`;
+}
