@@ -233,6 +233,14 @@ test('on a phone, all cells are in sight, and buttons zoom', async () => {
   await shows(page, ['pause-postgres-t1'], 'from 0 to 6 s');
 });
 
+test('on a phone, “not back” stays within a cell as narrow as one of six', async () => {
+  const { page } = await made.open({ viewport: { width: 400, height: 800 } });
+  await page.locator('.matrix table').evaluate((table) => table.setAttribute('style', '--columns: 6'));
+  const cell = page.getByRole('link', { name: /^PostgreSQL, Freeze/ });
+  const [outer, inner] = [(await cell.boundingBox())!, (await cell.getByText('not back').boundingBox())!];
+  assert.ok(inner.x + inner.width <= outer.x + outer.width);
+});
+
 test('a link with an unknown run or a wrong zoom says so, and shows what it can', async () => {
   const { page } = await made.open({}, '#run=crash-etcd-t2&run=%3Cb%3Egone&from=9&to=x');
   await shows(page, ['crash-etcd-t2']);

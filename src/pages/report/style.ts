@@ -42,7 +42,7 @@ h1 { font-size: clamp(1.45rem, 4vw, 2.1rem); letter-spacing: -.01em; }
   .matrix tbody th { grid-column: 1 / -1; padding: .4rem .2rem 0; border: 0; }
   .matrix th small { display: inline; }
   .matrix a, .matrix td.missing { padding: .25rem .2rem .35rem; }
-  .matrix a b { font-size: min(.88rem, 23vw / var(--across)); }
+  .matrix a b { font-size: min(.88rem, 23vw / var(--across)); white-space: normal; }
   .matrix a small { display: block; }
   .matrix a small, .matrix em, .matrix td.missing, .matrix strong { font-size: min(.66rem, 17vw / var(--across)); }
   }
