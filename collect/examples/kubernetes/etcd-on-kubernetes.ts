@@ -20,8 +20,10 @@ const client = () =>
     hosts: `${host}:30379`,
     // Behind a Service, the client knows one address. Its circuit breaker would turn an election of 2 s into 12 s of downtime
     faultHandling: { host: () => noop, global: noop },
-    // A Service leaves open connections where they are. Without pings, the client stays with a frozen pod. etcd allows one in 5 s
-    grpcOptions: { 'grpc.keepalive_time_ms': 6000, 'grpc.keepalive_timeout_ms': 2000 },
+    // A Service leaves open connections where they are, and may send a new one to a frozen pod too. After a missed deadline, the client
+    // makes a new channel. That only gets a new connection if channels do not share theirs
+    defaultCallOptions: () => ({ deadline: Date.now() + 2000 }),
+    grpcOptions: { 'grpc.use_local_subchannel_pool': 1 },
   });
 
 async function ask(pod: string, path: string) {
