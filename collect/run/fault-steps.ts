@@ -104,6 +104,25 @@ export function onMeasured(state: RunState, observation: Observed<'measured'>): 
   );
 }
 
+/** While all nodes are down, each second that the runtime takes would count as the system's. */
+const MAX_LATE_START_S = 10;
+
+/**
+ * Tells why a run is void if the nodes of a fault on all of them were started much too late. Docker 20.10 holds back the end of a killed
+ * container while its health check hangs, which is 30 s by default.
+ */
+export function lateStartOf(
+  { plan, beganAt }: RunState,
+  { command, at }: Observed<'done'>,
+): string | undefined {
+  if (command.do !== 'lift') return undefined;
+  const { kind, liftAtS } = plan.faults[command.fault]!;
+  if (!FAULTS[kind].hitsAll || liftAtS === null || liftAtS >= plan.durationS) return undefined;
+  const lateS = (at - beganAt!) / 1000 - liftAtS;
+  if (lateS <= MAX_LATE_START_S) return undefined;
+  return `the nodes were started ${Math.round(lateS)} s later than planned, which would count as their disruption: if this repeats, use a quieter machine, or give their health checks a short timeout`;
+}
+
 type FaultCommand = Extract<Command, { fault: number }>;
 
 export function onFaultDone(

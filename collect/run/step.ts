@@ -2,7 +2,7 @@ import { LEADER_DETECTION_MS, NO_LEADER, SILENT_LEADER } from '../../src/vocabul
 import type { Failure } from '../../src/vocabulary/failures.js';
 import { occasionOf } from '../../src/vocabulary/node-losses.js';
 import { driverExitTimeoutMs, dueAt, ENDING_TIMEOUT_MS, START_TIMEOUT_MS } from './due.js';
-import { commandEvents, onFaultDone, onFaultTime, onMeasured } from './fault-steps.js';
+import { commandEvents, lateStartOf, onFaultDone, onFaultTime, onMeasured } from './fault-steps.js';
 import {
   type Command,
   endsEarly,
@@ -102,6 +102,8 @@ function onDone(state: RunState, observation: Extract<Observation, { type: 'done
   const hasNoFiles = command.do === 'copy' && value === 0;
   if (hasNoFiles) return fail(state, 'no_results', 'the driver wrote no output files');
   const events = commandEvents(state, observation);
+  const lateStart = lateStartOf(state, observation);
+  if (lateStart) return withEvents(fail(state, 'lift_failed', lateStart), events);
   if (state.phase === 'ending') return withEvents(finishCommand(state, command, at), events);
   // during the workload, every command is for a fault
   return 'fault' in command ? withEvents(onFaultDone(state, command, hadEffect, at), events) : goTo(state);

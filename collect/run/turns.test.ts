@@ -204,6 +204,13 @@ test('a power cut counts from the cut, and its lift waits for the disks', async 
   assert.deepEqual([secondsOf(made, 'fault_injected'), secondsOf(made, 'fault_lifted')], [2, 5]);
 });
 
+test('a power cut that the runtime makes much longer than planned fails its run', async (t) => {
+  const { findings, runtime } = await run(t, { remountMs: 30_000 }, onAll('power-cut', 3));
+  assert.equal(findings.failure, 'lift_failed');
+  assert.match(findings.status_reason!, /the nodes were started 29 s later than planned/);
+  assertNothingInForce(runtime);
+});
+
 test('a power cut that also takes synced bytes is not confirmed', async (t) => {
   const { findings } = await run(t, { keepsSynced: false }, onAll('power-cut', 6));
   assert.deepEqual([findings.fault_confirmed, findings.evidence[0]!.metric], [false, 'synced_bytes']);
