@@ -137,7 +137,7 @@ export const collect: DefineCommand = (program) => {
     .optionsGroup('Rarely needed:')
     .option(
       '--name <name>',
-      'name of the campaign. Campaigns that run on the same machine at the same time need different names',
+      'name of the campaign. Campaigns that run on the same machine at the same time need different names, but the parts of one campaign share it',
       'campaign',
     )
     .option('--seed <n>', 'random seed for the order of the runs and their requests', positiveInteger, 2022)
