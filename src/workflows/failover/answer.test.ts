@@ -91,6 +91,11 @@ test('each disruption gets the error that the client saw most, also without a le
   ]);
 });
 
+test('the most common error is told as a part of all errors', async (context) => {
+  const table = await tableOf(context, { a: killed({}, { failing: { fromS: 10, toS: 15 }, unknown: 7 }) });
+  assert.match(table, /^Most common error \(crash\), 100 of 107 times: "database is locked"$/m);
+});
+
 test('what was not measured is never 0, and the notes say why', async (context) => {
   const table = await tableOf(context, {
     unread: killed({}, { verify: { unread: 200 } }),

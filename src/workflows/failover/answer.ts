@@ -4,6 +4,7 @@ import { judgeLimits, type Limits } from '../../answers/limits.js';
 import type { Queryable } from '../../results/core/query.js';
 import { isOwnLoad } from '../../results/core/setting.js';
 import { runsBySystem, type SystemRun } from '../../results/derived/system-runs.js';
+import { adviceOn } from './advice.js';
 
 export interface Answer {
   /** A table for each system, and what the limits say. */
@@ -26,23 +27,28 @@ export async function answerOf(
   stop?: string,
 ): Promise<Answer> {
   const systems = await runsBySystem(data);
-  const isInvalid = systems.some(({ runs }) => runs.some(({ consistency }) => consistency === 'invalid'));
+  const runs = systems.flatMap((one) => one.runs);
+  const isInvalid = runs.some(({ consistency }) => consistency === 'invalid');
   const isMeasured = systems.every(({ impacts }) => impacts.length > 0);
-  const unproven = systems.flatMap(({ runs }) => runs.flatMap(unprovenWords));
+  const unproven = runs.flatMap(unprovenWords);
   const { passed, text } = await judgeLimits(data, limits);
   const untold = unproven.filter((line) => !text.includes(line));
-  const doubts = untold.length > 0 ? `\nNot shown:\n${untold.map((line) => `  ${line}\n`).join('')}` : '';
+  const advice = await adviceOn(data, runs);
   return {
     text:
       (await failoverTables(data)) +
       LEGEND +
+      section('What to try', advice) +
       lastLine +
-      doubts +
+      section('Not shown', untold) +
       (stop && passed ? '' : text) +
       (stop ? `\n${stop}\n` : ''),
     passed: !stop && passed && isMeasured && !isInvalid && unproven.length === 0,
   };
 }
+
+const section = (heading: string, lines: readonly string[]): string =>
+  lines.length > 0 ? `\n${heading}:\n${lines.map((line) => `  ${line}\n`).join('')}` : '';
 
 /** Even without limits, a run must have been healthy before its fault, and show the writes that its system promises to keep. */
 function unprovenWords(run: SystemRun): string[] {
