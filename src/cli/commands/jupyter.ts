@@ -12,7 +12,7 @@ export const jupyter: DefineCommand = (program) => {
     .addHelpText('after', '\nExample:\n  npm run jupyter -- --data data/reference')
     .action(async (options: { data?: string; port?: string; browser: boolean }) => {
       const { execa } = await import('execa');
-      const { installLocalKernel } = await import('../../notebook/kernel-spec.js');
+      const { installLocalKernel, KERNEL } = await import('../../notebook/kernel-spec.js');
       const { ensureNotebooksFolder } = await import('../../notebook/run.js');
       const { thisHost, which } = await import('../../setup/host.js');
       const { setUp } = await import('../../setup/setup.js');
@@ -22,6 +22,7 @@ export const jupyter: DefineCommand = (program) => {
       const program = which(thisHost(), 'jupyter-lab') ? 'jupyter-lab' : 'jupyter-notebook';
       const args = [
         `--notebook-dir=${ensureNotebooksFolder()}`,
+        `--MultiKernelManager.default_kernel_name=${KERNEL}`,
         ...(options.browser ? [] : ['--no-browser']),
         ...(options.port ? [`--port=${options.port}`] : []),
         ...(process.getuid?.() === 0 ? ['--allow-root'] : []),
