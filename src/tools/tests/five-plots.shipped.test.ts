@@ -76,3 +76,16 @@ test('without --data, the five plots lead, and each figure names its dataset', a
     [data.folder, data.folder, packagePath('data/reference')],
   );
 });
+
+test('without options, the command ends with the way to the five plots, and advises no campaign', async (t) => {
+  const out = temporaryFolder(t);
+  const { stdout } = await runCli(['figures', '--out', out]);
+  const paths = stdout
+    .trimEnd()
+    .split('\n')
+    .at(-1)!
+    .match(/\/\S+\w/g)!;
+  assert.deepEqual(paths, [join(out, 'overview.pdf'), join(out, 'index.html')]);
+  assert.ok(paths.every((path) => statSync(path).size > 0));
+  assert.doesNotMatch(stdout, /add .*scenario/);
+});
