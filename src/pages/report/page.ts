@@ -1,3 +1,4 @@
+import type { Cell } from '../../answers/matrix/columns.js';
 import { cellsOf, downtimeMatrix } from '../../answers/matrix/matrix.js';
 import { Html, html, htmlPage } from '../../common/html.js';
 import { readDataPackage } from '../../dataset/datapackage.js';
@@ -9,6 +10,7 @@ import { losesLeaderOrPeer } from '../../results/derived/leader-losses.js';
 import { exampleRuns } from '../../results/runs/examples.js';
 import { allRuns } from '../../results/runs/run.js';
 import { databaseKey } from '../../vocabulary/databases.js';
+import { faultDescription } from '../../vocabulary/faults.js';
 import { matrixTable } from './matrix.js';
 import { type RunGroup, runGroups } from './run-groups.js';
 import { PAGE_STYLE } from './style.js';
@@ -31,7 +33,12 @@ export interface PageParts {
   scripts: Html;
 }
 
-const QUESTION = 'How long is your database down when its leader dies?';
+/** Returns what a comparison of these cells answers. */
+function questionOf(cells: readonly Cell[]): string | undefined {
+  if (cells.some(({ fault }) => faultDescription(fault)?.hitsAll))
+    return 'How long is your database down after a fault, and does it lose writes?';
+  return cells.some(losesLeaderOrPeer) ? 'How long is your database down when its leader dies?' : undefined;
+}
 
 /** Returns the page of a dataset. It opens with the answer: the matrix for several databases, and every request for one. */
 export async function renderPage(data: Dataset, parts: PageParts): Promise<string> {
@@ -45,7 +52,7 @@ export async function renderPage(data: Dataset, parts: PageParts): Promise<strin
   const opening = (examples.length > 0 ? examples : runs.slice(0, 1)).map(({ run_id }) => run_id);
   const index: PageIndex = { groups: await runGroups(data, cells), opening };
   const { title: datasetTitle } = await readDataPackage(data.folder);
-  const title = opensWithMatrix && cells.some(losesLeaderOrPeer) ? QUESTION : reportTitle(runs, data.folder);
+  const title = (opensWithMatrix && questionOf(cells)) || reportTitle(runs, data.folder);
   const matrix = comparison ? matrixTable(comparison) : html``;
   const summary = html`<p class="note">${await summaryOfDataset(data)}</p>`;
   const viewer = (heading: Html) =>

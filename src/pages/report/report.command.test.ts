@@ -2,6 +2,8 @@ import assert from 'node:assert/strict';
 import { test, vi } from 'vitest';
 import everyRequest from '../../figures/every-request.js';
 import { afterFile } from '../../tools/testing/after-file.js';
+import type { MadeUpLoad } from '../../tools/testing/made-up-client.js';
+import { fiveLosses } from '../../tools/testing/made-up-stacks.js';
 import { openClientDataset, openDatasetOfLoads } from '../../tools/testing/open-client.js';
 import { reportSections } from './content.js';
 import { renderReport } from './report.js';
@@ -25,6 +27,22 @@ test('a figure that cannot be drawn is named and left out, and the page keeps th
   const said = stderr.mock.calls.map(([text]) => text).join('');
   assert.match(said, /^error: every-request .*out of memory$/m);
   assert.equal(onBroken.mock.calls.length, 1);
+});
+
+test('the heading of a comparison only asks about the leader if no fault hits all nodes', async (t) => {
+  const all = fiveLosses({ etcd: {}, postgres: {} });
+  const pageOf = async (run: MadeUpLoad['run']) => {
+    const loads = ['killed-etcd', 'killed-postgres'].map((id) => [
+      id,
+      { ...all[id], run: { ...all[id]!.run, ...run } },
+    ]);
+    return renderReport(await openDatasetOfLoads(t, Object.fromEntries(loads)), vi.fn());
+  };
+  assert.match(await pageOf({}), /<h1>.* when its leader dies/);
+  assert.match(
+    await pageOf({ scenario: 'power-cut', fault: 'power-cut', lift_at_s: 3.5 }),
+    /<h1>.* after a fault, and does it lose writes/,
+  );
 });
 
 test('the table of all runs has throughput and verdicts', () => {
