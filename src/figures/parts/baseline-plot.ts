@@ -1,7 +1,15 @@
 import { capitalize, LATENCY_LABELS, number, round, uncapitalize } from '../../answers/words.js';
 import { logTicks } from './axis.js';
 import type { Plot } from './figure.js';
-import { PADDING_PX, PANEL_2022, PANEL_GAP_PX, PANEL_TODAY, type Part, panelTitle } from './five-plots.js';
+import {
+  OWN_SCALES_NOTE,
+  PADDING_PX,
+  PANEL_2022,
+  PANEL_GAP_PX,
+  PANEL_TODAY,
+  type Part,
+  panelTitle,
+} from './five-plots.js';
 import { intervalLayers, layersWithRows } from './layers.js';
 import { axisEnd, type Curve, curveStyles, isOf2022, loadScale } from './load-plot.js';
 import { placeLabels, type Scene } from './point-labels.js';
@@ -42,7 +50,10 @@ export function baselinePart(
   return {
     heading: 'No fault: latency against throughput',
     panels: panels as Plot[],
-    notes: [`Numbers at the points: ${uncapitalize(loadScale(curves).title)}`],
+    notes: [
+      ...(of2022.length > 0 ? [OWN_SCALES_NOTE] : []),
+      `Numbers at the points: ${uncapitalize(loadScale(curves).title)}`,
+    ],
   };
 }
 

@@ -21,6 +21,7 @@ import { type Bar, type FaultPlot, type Row, rowsOf } from './fault-rows.js';
 import { COLUMN_PX, type Spec } from './figure.js';
 import {
   FONT_PX,
+  OWN_SCALES_NOTE,
   PADDING_PX,
   PANEL_2022,
   PANEL_GAP_PX,
@@ -107,7 +108,7 @@ export function faultPart(plot: FaultPlot, widthPx: number, labelPx?: number): P
   return {
     heading: `${levelsOf ? faultWords(levelsOf) : 'Faults'} ${onRole(role)}: ${measureWords(plot)}${ofKind}`,
     panels: barPanels(panels, layout),
-    notes: notesOf(rows, kinds),
+    notes: [...(has2022(rows) ? [OWN_SCALES_NOTE] : []), ...notesOf(rows, kinds)],
   };
 }
 

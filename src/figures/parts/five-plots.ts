@@ -47,6 +47,8 @@ export function setSpec(rows: readonly Plot[], notes: readonly string[], widthPx
   } as Spec;
 }
 
+export const OWN_SCALES_NOTE = `${PANEL_2022} had another machine, so each panel has its own scale`;
+
 /** Tells what the marks are of: `Mean of 12 runs; lines: 95 % intervals`. */
 export function runsNote(trials: readonly number[], has2022: boolean): string {
   const [least, most] = [Math.min(...trials), Math.max(...trials)];
