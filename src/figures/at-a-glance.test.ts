@@ -60,10 +60,14 @@ test('a cell is marked if only its runs are flagged', async (t) => {
   );
 });
 
-test('the notes say what was hit, and why a cell is flagged', async (t) => {
+test('the notes say what was hit and how, and why a cell is flagged', async (t) => {
   const loads = fiveLosses({ etcd: {}, galera: { label: 'Galera', hasLeader: false, lagMs: 300 } });
   assert.deepEqual(glanceNotes(await glance(t, loads)).slice(1), [
     'Faults hit the leader (Galera: one node).',
+    'Crash: the process is killed.',
+    'Host failure: killed, and its address falls silent.',
+    'Freeze: paused, with open connections.',
+    'Cut off from its peers: clients still reach it.',
     '† in some trials, the load fell behind its schedule',
   ]);
 });
@@ -73,8 +77,17 @@ test('the notes say how much of a power cut’s time is the fault’s own', asyn
   const cut = { ...load, run: { ...load.run, scenario: 'power-cut', fault: 'power-cut', lift_at_s: 3.5 } };
   assert.deepEqual(glanceNotes(await glance(t, { load, cut })).slice(1), [
     'Faults hit the leader.',
+    'Crash: the process is killed.',
     'Power cut: all nodes; the time includes the 1.5 s that they are off.',
   ]);
+});
+
+test('the notes say for how long a system was not back', async (t) => {
+  assert.ok(
+    glanceNotes(await glance(t)).includes(
+      'not back: still failing when most trials ended, 18 s after the fault',
+    ),
+  );
 });
 
 test('among many systems, one that only changes the settings of another has no row', async (t) => {
@@ -100,6 +113,13 @@ test('two releases of a database have a row each', async (t) => {
 test('the cell of the fault that lost writes has their share', async (t) => {
   const { texts } = await layoutAt(atAGlance.spec(await glance(t), 400), 400);
   assert.equal(texts.filter(({ text }) => text.includes('lost 5 %')).length, 1);
+});
+
+test('a cell that is too narrow for the share still says that it lost data', async (t) => {
+  const shown = await glance(t);
+  const cells = shown.cells.map((one) => (one.lostShare > 0 ? { ...one, lost: '≥ 0.007 %' } : one));
+  const { texts } = await layoutAt(atAGlance.spec({ ...shown, cells }, 320), 320);
+  assert.equal(texts.filter(({ text }) => text.includes('lost data')).length, 1);
 });
 
 test('no texts overlap, in a column or on a page', async (t) => {

@@ -12,10 +12,11 @@ export function glanceNotes({ cells }: Glance): string[] {
   return [
     trialsNote(cells),
     targetNote(cells),
+    ...new Set(cells.flatMap(({ fault, meaning }) => (meaning ? `${fault}: ${meaning}.` : []))),
     ...new Set(cells.filter(({ target }) => target === 'all').map(allNodesNote)),
     ...marks.map(([mark, meaning]) => `${mark} ${meaning}`),
     flags.length > 0 && `${FLAGGED} in some trials, ${flags.map(flagWords).join(', or ')}`,
-    cells.some(({ text }) => text === NOT_BACK) && `${NOT_BACK}: still failing at the end of most trials`,
+    notBackNote(cells),
     cells.some(({ lostShare }) => lostShare > 0) &&
       'lost: share of the acknowledged writes; the last column has the worst of these faults',
   ].flatMap((note) => note || []);
@@ -27,6 +28,13 @@ function trialsNote(cells: readonly GlanceCell[]): string {
   const counts = cells.map(({ trials }) => trials);
   const [least, most] = [Math.min(...counts), Math.max(...counts)];
   return `${capitalize(least === most ? trialsWords(most) : `mean of ${least} to ${most} trials`)}.`;
+}
+
+function notBackNote(cells: readonly GlanceCell[]): string | false {
+  const waitedS = cells.flatMap((one) => (one.text === NOT_BACK ? one.waitedS : []));
+  if (waitedS.length === 0) return false;
+  const range = new Set([Math.min(...waitedS), Math.max(...waitedS)].map(Math.round));
+  return `${NOT_BACK}: still failing when most trials ended, ${[...range].join(' to ')} s after the fault`;
 }
 
 function allNodesNote({ fault, allDownS }: GlanceCell): string {

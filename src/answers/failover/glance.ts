@@ -14,7 +14,7 @@ import { shortDatabaseLabels } from '../labels.js';
 import { NOT_MEASURED } from '../measures.js';
 import { meanOutage, sumReading } from '../readings.js';
 import { BOUND_SIGN } from '../units.js';
-import { LOSSES } from './losses.js';
+import { LOSSES, type Loss, MEANINGS } from './losses.js';
 import { faultRowsOf } from './rows.js';
 import { systemWords } from './system-words.js';
 
@@ -32,6 +32,8 @@ export const FLAGGED = '†';
 export interface GlanceCell {
   system: string;
   fault: string;
+  /** What the fault does, if its name does not tell. */
+  meaning: string | undefined;
   /** The role of the node that the fault hit, or `all`. */
   target: string;
   /** For how long the fault itself kept all nodes down, which is a part of the disruption. */
@@ -40,6 +42,8 @@ export interface GlanceCell {
   text: string;
   /** The mean disruption of the trials that came back. Null if most did not. */
   seconds: number | null;
+  /** For how long each trial that was not back went on after its fault. */
+  waitedS: number[];
   marks: string;
   /** The flags that any of its trials has. */
   flags: Flag[];
@@ -120,7 +124,10 @@ function cellsOf({ runs, impacts }: SystemRuns, system: string): GlanceCell[] {
     const own = runs.filter(({ run_id }) => one.trials.some((trial) => trial.run_id === run_id));
     const target = faultDescription(one.fault)?.hitsAll ? 'all' : one.target_role;
     const allDownS = target === 'all' ? faultDurationS(one) : null;
-    return { system, fault: capitalize(fault), target, allDownS, ...outageOf(one, own), ...writesOf(one) };
+    // the owner of a cluster names its faults, and may mean something else by them
+    const meaning = one.runtime === 'attached' ? undefined : MEANINGS[scenario as Loss];
+    const what = { system, fault: capitalize(fault), meaning, target, allDownS };
+    return { ...what, ...outageOf(one, own), ...writesOf(one) };
   });
 }
 
@@ -138,6 +145,7 @@ function outageOf(one: Impact, runs: readonly SystemRun[]) {
   return {
     text: isMostlyNotBack ? NOT_BACK : shortOutage(one).mean,
     seconds: mean?.value ?? null,
+    waitedS: runs.filter(isNotBack).map((run) => run.duration_s! - (run.inject_at_s ?? 0)),
     marks: marks.filter(Boolean).join(''),
     flags: (Object.keys(FLAGS) as Flag[]).filter((flag) => runs.some((run) => hasFlag(run, flag))),
     trials: one.trials.length,

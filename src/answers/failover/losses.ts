@@ -12,6 +12,14 @@ export const LOSSES = Object.fromEntries(
   VARIANTS.map(([name, variant]) => [name, uncapitalize(faultVariantWords(variant))]),
 ) as Record<Loss, string>;
 
+/** What sets a fault apart from the one that it is easily taken for. */
+export const MEANINGS: Partial<Record<Loss, string>> = {
+  killed: 'the process is killed',
+  'host-gone': 'killed, and its address falls silent',
+  frozen: 'paused, with open connections',
+  'cut-off-from-peers': 'clients still reach it',
+};
+
 export const LOSS_NAMES = Object.keys(LOSSES) as Loss[];
 
 /** The default of `failover`. */

@@ -124,7 +124,7 @@ export function glanceSpec(
     ],
   };
   return {
-    title: { ...noteBelow(fillLines(noteParts, px('note'), width, '   ')), fontSize: px('note') },
+    title: { ...noteBelow(fillLines(noteParts, px('note'), width, '  ·  ')), fontSize: px('note') },
     vconcat: [grid],
   } as Spec;
 }
