@@ -74,7 +74,7 @@ testNumbersOnPage('README.md', [...FIRST_SCREEN, ...FINDINGS], {
     );
     return [`${await rangeOf('shipped/restarts', 'inject_at_s', 'impact', "fault = 'power-cut'")} s`];
   },
-  'docs/dqlite.md': async () => [
+  '**Without a deadline**': async () => [
     (await recoveryRange('silent-loss', 'downtime_s / 60', LONG)).replace(' s', ' minutes'),
   ],
   '**dqlite kept': async () => {
