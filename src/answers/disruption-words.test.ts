@@ -7,7 +7,7 @@ import { openDatasetOfLoads } from '../tools/testing/open-client.js';
 import { answersOfConfigurations } from './answers-of-configurations.js';
 import { answersOfRuns } from './answers-of-runs.js';
 import { outageCell, timeCell } from './cell-words.js';
-import { meanDisruptionWords, runOutageWords } from './disruption-words.js';
+import { depthWords, meanDisruptionWords, runOutageWords } from './disruption-words.js';
 import { failoverTables } from './failover/table.js';
 import { meanTrialsWords } from './impact-words.js';
 
@@ -59,6 +59,12 @@ test('if no trial was back, no time is told, but the depth is', () => {
   const one = of('never');
   assert.equal(meanDisruptionWords(one), 'not back in 2 of 2 trials: a third of the requests failed');
   assert.deepEqual([timeCell(one, 'downtime_s'), meanTrialsWords([one])], ['not back', '']);
+});
+
+test('over trials, a long disruption counts for more of the depth than a short one', () => {
+  const trial = (disruption_s: number, share: number) => ({ disruption_s, requests_hit: share });
+  // 0.1 + 0.1 + 1 of 10.2 s
+  assert.equal(depthWords([trial(0.1, 1), trial(0.1, 1), trial(10, 0.1)]), 'a tenth of the requests failed');
 });
 
 test('a run of the oldest datasets has its longest gap', () => {

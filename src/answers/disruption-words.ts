@@ -1,4 +1,4 @@
-import { meanOf } from '../results/core/interval.js';
+import { sumOf } from '../results/core/interval.js';
 import { endsWithLift, type Impact, isNotBack, wasDownBefore } from '../results/derived/impacts.js';
 import type { RunValues } from './measures.js';
 import {
@@ -48,10 +48,12 @@ export interface Depth {
   readonly share?: string;
 }
 
+/** Each run counts by the length of its disruption, so that a single failed request does not make a long and shallow one look deep. */
 export function depthOf(runs: readonly RunValues[]): Depth {
   const [reads, writes, all = 1] = (['reads_hit', 'writes_hit', 'requests_hit'] as const).map((name) => {
-    const shares = runs.flatMap((run) => run[name] ?? []);
-    return shares.length > 0 ? meanOf(shares) : undefined;
+    const told = runs.filter((run) => run[name] != null && run.disruption_s);
+    const totalS = sumOf(told.map((run) => run.disruption_s!));
+    return totalS > 0 ? sumOf(told.map((run) => run[name]! * run.disruption_s!)) / totalS : undefined;
   });
   if (reads !== undefined && writes !== undefined) {
     const [most, least] = [Math.max(reads, writes), Math.min(reads, writes)];

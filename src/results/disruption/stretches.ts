@@ -1,7 +1,7 @@
 import { groupBy } from '../../common/group.js';
 import type { Before } from './before.js';
 import type { Cell, Load } from './load.js';
-import { isTooLate, MAX_CHANCE, shareOf, tallyOf, usualLate } from './rules.js';
+import { isTooLate, MAX_CHANCE, MAX_LATE_SHARE, shareOf, tallyOf, usualLate } from './rules.js';
 import { type Wait, waitsOf } from './waits.js';
 
 /** Bad seconds that belong together. */
@@ -33,8 +33,12 @@ export function stretchesOf(load: Load, since: readonly Cell[], before: Before):
 
   // where few requests are sent and only some fail, seconds pass without a failure by chance
   const hit = tallyOf([...bySecond([...tooLate]).keys()].flatMap((second) => cells.get(second)!));
-  const provesEnd = (first: number, last: number) =>
-    hit.late === 0 || (1 - shareOf(hit)) ** tallyOf(within(cells, first, last)).offered <= MAX_CHANCE;
+  const provesEnd = (first: number, last: number) => {
+    const { offered } = tallyOf(within(cells, first, last));
+    // stray errors stay apart if a span from one to the next would be too shallow to be a disruption
+    const isStray = hit.late < MIN_LATE_FOR_DEPTH && offered * MAX_LATE_SHARE >= 1;
+    return hit.late === 0 || isStray || (1 - shareOf(hit)) ** offered <= MAX_CHANCE;
+  };
   const ranges: [first: number, last: number][] = [];
   for (const second of [...new Set([...bad.keys(), ...waits.keys()])].sort((a, b) => a - b)) {
     const open = ranges.at(-1);

@@ -68,6 +68,8 @@ const LOADS: Record<string, [file: string, lengthS: number, reads: number, write
 const folder = writeFiles(afterFile, {
   ...Object.fromEntries(Object.entries(LOADS).map(([name, [file]]) => [`${name}.csv`, file])),
   'probe.csv': openLoop(0.5, (s) => (during(s, 10, 20) ? FAIL : OK)),
+  'slow-probe.csv': openLoop(0.25, (s) => (during(s, 12, 24) ? FAIL : OK)),
+  'strays.csv': openLoop(20, (s) => (s === 12.5 || s === 17 ? FAIL : OK)),
   'calm-probe.csv': openLoop(0.5, () => OK),
   'just-back.csv': openLoop(50, (s) => (during(s, 10, 37) ? FAIL : OK)),
   'back.csv': openLoop(50, (s) => (during(s, 10, 35) ? FAIL : OK)),
@@ -103,6 +105,11 @@ test('a probe every two seconds shows its outage, and its pauses are none', () =
     [impacts.get('calm-probe')!.disruption_s, impacts.get('calm-probe')!.recovered],
     [0, true],
   );
+});
+
+test('two stray errors are no disruption from one to the other, but three failed probes in a row are', () => {
+  assertNear(impacts.get('strays')!.disruption_s, 2 * 0.1, 0.05);
+  assertNear(impacts.get('slow-probe')!.disruption_s, 12, 0.5);
 });
 
 test('a request that the fault catches under way excuses no later errors', () => {
