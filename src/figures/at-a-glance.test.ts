@@ -66,6 +66,7 @@ test('the notes say what was hit and how, and why a cell is flagged', async (t) 
     'Faults hit the leader (Galera: one node).',
     'Crash: the process is killed.',
     'Host failure: killed, and its address falls silent.',
+    'Network cut: all its packets are dropped.',
     'Freeze: paused, with open connections.',
     'Cut off from its peers: clients still reach it.',
     '† in some trials, the load fell behind its schedule',

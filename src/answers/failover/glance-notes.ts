@@ -18,7 +18,7 @@ export function glanceNotes({ cells }: Glance): string[] {
     flags.length > 0 && `${FLAGGED} in some trials, ${flags.map(flagWords).join(', or ')}`,
     notBackNote(cells),
     cells.some(({ lostShare }) => lostShare > 0) &&
-      'lost: share of the acknowledged writes; the last column has the worst of these faults',
+      'lost: share of all acknowledged writes of the runs; the last column has the worst fault',
   ].flatMap((note) => note || []);
 }
 

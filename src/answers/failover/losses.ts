@@ -12,10 +12,11 @@ export const LOSSES = Object.fromEntries(
   VARIANTS.map(([name, variant]) => [name, uncapitalize(faultVariantWords(variant))]),
 ) as Record<Loss, string>;
 
-/** What sets a fault apart from the one that it is easily taken for. */
+/** What each loss of the leader does to it. */
 export const MEANINGS: Partial<Record<Loss, string>> = {
   killed: 'the process is killed',
   'host-gone': 'killed, and its address falls silent',
+  'cut-off': 'all its packets are dropped',
   frozen: 'paused, with open connections',
   'cut-off-from-peers': 'clients still reach it',
 };
