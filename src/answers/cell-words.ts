@@ -1,5 +1,6 @@
 import { LAST_UNTIL_BACK } from '../results/derived/estimates.js';
 import { endsWithLift, type Impact, isNotBack, wasDownBefore } from '../results/derived/impacts.js';
+import { FLAGS, type Flag } from '../vocabulary/flags.js';
 import { depthOf, disruptedRuns, NOT_BACK } from './disruption-words.js';
 import { type MeasureName, NOT_MEASURED, type RunValues } from './measures.js';
 import {
@@ -79,3 +80,8 @@ export function timeCell(
   if (!bound || !LAST_UNTIL_BACK.includes(name)) return undefined;
   return one.runs.length === 1 ? textOf(bound) : NOT_BACK;
 }
+
+/** Stands beside the number of a cell whose runs have a flag. */
+export const FLAGGED = '†';
+
+export const flagWords = (flag: Flag): string => FLAGS[flag].split(/[;:]/)[0]!;

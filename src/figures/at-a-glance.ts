@@ -1,3 +1,4 @@
+import { flagWords } from '../answers/cell-words.js';
 import {
   commonFlags,
   type Glance,
@@ -5,7 +6,7 @@ import {
   glanceOf,
   NONE_LOST,
 } from '../answers/failover/glance.js';
-import { flagWords, glanceNotes } from '../answers/failover/glance-notes.js';
+import { glanceNotes } from '../answers/failover/glance-notes.js';
 import { uncapitalize } from '../common/capitalize.js';
 import { COLUMN_PX, figure } from './parts/figure.js';
 import { glanceSpec } from './parts/glance-grid.js';

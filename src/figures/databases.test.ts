@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'vitest';
 import { cellsOf, downtimeMatrix, isCell, type Matrix, type MatrixRow } from '../answers/matrix/matrix.js';
-import { matrixHeading } from '../answers/matrix/words.js';
+import { matrixHeading, matrixNotes } from '../answers/matrix/words.js';
 import { manySystems } from '../tools/testing/made-up-stacks.js';
 import { openDatasetOfLoads } from '../tools/testing/open-client.js';
 import { layoutAt, textProblems } from '../tools/testing/text-boxes.js';
@@ -39,6 +39,20 @@ test('the handover and the five faults stand in a fixed order, though each syste
     columns.map(({ heading }) => heading),
     ['Shutdown after handover', 'Crash', 'Host failure', 'Network cut', 'Freeze', 'Cut off from its peers'],
   );
+});
+
+test('a cell is marked if the load fell behind in one of its trials', async (context) => {
+  const late = { ...SYSTEMS['killed-galera-t2'], stack: { nodes: ['db-a', 'db-b'], lagMs: 300 } };
+  const matrix = await downtimeMatrix(
+    await openDatasetOfLoads(context, { ...SYSTEMS, 'killed-galera-t2': late }),
+  );
+  const marked = cellsOf(matrix).filter(({ words }) => words.mean.endsWith('†'));
+  assert.deepEqual(
+    marked.map(({ system, heading }) => [system, heading]),
+    [['MariaDB Galera', 'Crash']],
+  );
+  assert.match(matrixNotes(matrix).join('\n'), /^†: .*load fell behind/m);
+  assert.doesNotMatch(matrixNotes(await matrixOf(context)).join(), /†/);
 });
 
 test('a row names its client, and a variant follows its default however fast it is', async (context) => {

@@ -1,8 +1,8 @@
 import { capitalize } from '../../common/capitalize.js';
-import { FLAGS, type Flag } from '../../vocabulary/flags.js';
+import { FLAGGED, flagWords } from '../cell-words.js';
 import { NOT_BACK } from '../disruption-words.js';
 import { trialsWords } from '../impact-words.js';
-import { commonFlags, FLAGGED, type Glance, type GlanceCell, MARKS } from './glance.js';
+import { commonFlags, type Glance, type GlanceCell, MARKS } from './glance.js';
 
 /** Returns what a reader must know beside the cells: their trials, what was hit, and the meaning of each mark that is used. */
 export function glanceNotes({ cells }: Glance): string[] {
@@ -21,8 +21,6 @@ export function glanceNotes({ cells }: Glance): string[] {
       'lost: share of all acknowledged writes of the runs; the last column has the worst fault',
   ].flatMap((note) => note || []);
 }
-
-export const flagWords = (flag: Flag): string => FLAGS[flag].split(/[;:]/)[0]!;
 
 function trialsNote(cells: readonly GlanceCell[]): string {
   const counts = cells.map(({ trials }) => trials);

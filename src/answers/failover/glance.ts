@@ -6,7 +6,7 @@ import { runsBySystem, type SystemRun, type SystemRuns } from '../../results/der
 import { faultDurationS } from '../../results/derived/trials.js';
 import { faultDescription, NO_EFFECT_SEEN } from '../../vocabulary/faults.js';
 import { FLAGS, type Flag, hasFlag } from '../../vocabulary/flags.js';
-import { shortOutage } from '../cell-words.js';
+import { FLAGGED, shortOutage } from '../cell-words.js';
 import { depthOf, disruptedRuns, NOT_BACK } from '../disruption-words.js';
 import { CANNOT_TELL } from '../doubts.js';
 import { totalWrites } from '../impact-words.js';
@@ -24,9 +24,6 @@ export const MARKS = {
   '+': `${NOT_BACK} in some trials, which are left out`,
   '?': NO_EFFECT_SEEN,
 } as const;
-
-/** Stands beside a number if its runs have a flag that not all cells have. */
-export const FLAGGED = '†';
 
 /** One fault on one system. */
 export interface GlanceCell {

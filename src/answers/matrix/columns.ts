@@ -12,10 +12,12 @@ import {
 } from '../../results/derived/impacts.js';
 import { losesLeaderOrPeer } from '../../results/derived/leader-losses.js';
 import { comparableDurationS } from '../../results/derived/trials.js';
+import { allRuns } from '../../results/runs/run.js';
 import { databaseKey, databaseLabel, isStack } from '../../vocabulary/databases.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
+import { hasFlag } from '../../vocabulary/flags.js';
 import { isSpecialCaseOf, lossPosition } from '../../vocabulary/node-losses.js';
-import { type ShortOutage, shortOutage } from '../cell-words.js';
+import { FLAGGED, type ShortOutage, shortOutage } from '../cell-words.js';
 import { lostInTrialsText } from '../impact-words.js';
 import { faultLabels, settingLabels, shortDatabaseLabels } from '../labels.js';
 import { faultVariantWords } from '../words.js';
@@ -28,6 +30,8 @@ export interface Cell extends Impact {
   /** The settings that the column stands for, if any. */
   setting: string;
   curve: Step[];
+  /** Whether the load fell behind its schedule in a trial, which can add to a time. */
+  isFlagged: boolean;
   /** `lost` is such as `509 lost in 2 of 10`, and empty if there is nothing to tell. */
   words: ShortOutage & { lost: string };
 }
@@ -38,7 +42,7 @@ const MIN_OUTAGE_S = 1;
 const SOFTWARE = ['database', 'database_label', 'debian_release'] as const;
 const SETTINGS = ['client_settings', 'node_settings'] as const;
 type Field = (typeof SOFTWARE | typeof SETTINGS)[number];
-type Place = Omit<Cell, 'curve' | 'words'>;
+type Place = Omit<Cell, 'curve' | 'isFlagged' | 'words'>;
 
 /**
  * Returns a column for each fault: the usual ones in their fixed order, and then the others, the worst first. To draw them, take
@@ -64,8 +68,12 @@ export async function comparedColumns(data: Queryable): Promise<Cell[][]> {
 }
 
 async function cellOf(data: Queryable, one: Place): Promise<Cell> {
-  const words = { ...shortOutage(one), lost: lostInTrialsText(one.runs) };
-  return { ...one, words, curve: await downtimeCurve(data, one) };
+  const ids = new Set(one.trials.map(({ run_id }) => run_id));
+  const isFlagged = (await allRuns(data)).some((run) => ids.has(run.run_id) && hasFlag(run, 'load_behind'));
+  const outage = shortOutage(one);
+  const mean = `${outage.mean}${isFlagged ? FLAGGED : ''}`;
+  const words = { ...outage, mean, lost: lostInTrialsText(one.runs) };
+  return { ...one, isFlagged, words, curve: await downtimeCurve(data, one) };
 }
 
 /** The labels of the variants of a system begin with the same word: `MongoDB, w=1` and `MongoDB, majority`. */

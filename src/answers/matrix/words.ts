@@ -2,6 +2,7 @@ import { capitalize } from '../../common/capitalize.js';
 import { isNotBack, lostWrites, worstFirst } from '../../results/derived/impacts.js';
 import { faultDescription } from '../../vocabulary/faults.js';
 import { isHandover, lossPosition } from '../../vocabulary/node-losses.js';
+import { FLAGGED, flagWords } from '../cell-words.js';
 import { NOT_BACK } from '../disruption-words.js';
 import { meanOutcomeWords, meanTrialsWords, trialsWordsOf } from '../impact-words.js';
 import { MEASURES } from '../measures.js';
@@ -62,6 +63,7 @@ export function matrixNotes(matrix: Pick<Matrix, 'rows'>): string[] {
     lost && `${BOUND_SIGN}: a run ${lost.measure.bound?.why}`,
     cells.some(({ words }) => words.lost.endsWith('unreadable')) &&
       'unreadable: acknowledged writes that could not be read again',
+    cells.some(({ isFlagged }) => isFlagged) && `${FLAGGED}: in some trials, ${flagWords('load_behind')}`,
     cells.some(({ leaderless }) => leaderless) &&
       `${NO_LEADER_MARK}: has no leader, so the fault hit one of its nodes`,
   ].filter((line) => typeof line === 'string');

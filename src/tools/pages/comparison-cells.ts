@@ -1,25 +1,22 @@
 import { arrangeGlance, type Glance, glanceOf } from '../../answers/failover/glance.js';
+import type { Cell } from '../../answers/matrix/columns.js';
 import { cellsOf, downtimeMatrix, isCell, type Matrix } from '../../answers/matrix/matrix.js';
 import { packagePath } from '../../common/paths.js';
 import { withDataset } from '../../compat/open.js';
 import type { Queryable } from '../../results/core/query.js';
-import { type Impact, impacts, type RunImpact } from '../../results/derived/impacts.js';
+import type { Impact } from '../../results/derived/impacts.js';
 import { type Return, returnsByRun } from '../../results/derived/returns.js';
-import { runsBySystem } from '../../results/derived/system-runs.js';
 import { FAULTS, faultDescription } from '../../vocabulary/faults.js';
-import { hasFlag } from '../../vocabulary/flags.js';
 
 /** The cells of `data/shipped/failover` and `data/shipped/restarts`. Where both have a cell, that of `restarts` counts. */
 export interface Comparison {
   /** The faults on the leader. */
   matrix: Matrix;
-  onAllNodes: Impact[];
+  onAllNodes: Cell[];
   returns: ReadonlyMap<string, Return>;
   /** The README's picture. */
   glance: Glance;
   datasetOf(cell: Impact): 'failover' | 'restarts';
-  /** Whether the load fell behind its schedule in a trial. */
-  isFlagged(cell: Impact): boolean;
 }
 
 /** `glanceOf` knows a variant by its name, which does not tell that MongoDB's default is `majority`. */
@@ -28,15 +25,15 @@ const UNUSUAL_SETTING = 'MongoDB, w=1';
 export async function readComparison(): Promise<Comparison> {
   const failover = await withDataset(packagePath('data/shipped/failover'), answersOf);
   const restarts = await withDataset(packagePath('data/shipped/restarts'), answersOf);
-  const ofRestarts = new Set(restarts.impacts.flatMap(({ runs }) => runs));
-  const behind = new Set([...failover.behind, ...restarts.behind]);
+  const ofRestarts = new Set(cellsOf(restarts.matrix).flatMap(({ runs }) => runs));
   return {
     matrix: joinMatrices(failover.matrix, restarts.matrix),
-    onAllNodes: restarts.impacts.filter(({ fault }) => faultDescription(fault)?.hitsAll),
+    onAllNodes: cellsOf(restarts.matrix)
+      .filter(({ fault }) => faultDescription(fault)?.hitsAll)
+      .sort((a, b) => a.system.localeCompare(b.system, 'en')),
     returns: restarts.returns,
     glance: joinGlances(failover.glance, restarts.glance),
     datasetOf: ({ runs }) => (ofRestarts.has(runs[0]!) ? 'restarts' : 'failover'),
-    isFlagged: ({ runs }) => runs.some((run) => behind.has(run)),
   };
 }
 
@@ -44,17 +41,8 @@ async function answersOf(data: Queryable) {
   return {
     matrix: await downtimeMatrix(data),
     glance: await glanceOf(data),
-    impacts: await impacts(data),
     returns: await returnsByRun(data),
-    behind: await runsBehind(data),
   };
-}
-
-/** Returns rows, because the two datasets have runs of the same name. */
-async function runsBehind(data: Queryable): Promise<RunImpact[]> {
-  const all = (await runsBySystem(data)).flatMap(({ runs }) => runs);
-  const ids = new Set(all.filter((run) => hasFlag(run, 'load_behind')).map(({ run_id }) => run_id));
-  return (await impacts(data)).flatMap(({ runs }) => runs.filter(({ run_id }) => ids.has(run_id)));
 }
 
 function joinMatrices(base: Matrix, preferred: Matrix): Matrix {

@@ -1,8 +1,8 @@
 import { loadScenario } from '../../../collect/reading/read-scenario.js';
-import { outageCell, timeCell } from '../../answers/cell-words.js';
-import { FLAGGED } from '../../answers/failover/glance.js';
+import { FLAGGED, outageCell, timeCell } from '../../answers/cell-words.js';
 import { backByItselfText } from '../../answers/failover/returns.js';
 import { lostOfAllText, totalWrites } from '../../answers/impact-words.js';
+import type { Cell } from '../../answers/matrix/columns.js';
 import { cellsOf, isCell } from '../../answers/matrix/matrix.js';
 import { headingOf } from '../../answers/measures.js';
 import { packagePath } from '../../common/paths.js';
@@ -40,10 +40,10 @@ function timeText(one: Impact | undefined, time: Time): string {
 }
 
 /** Has the rows and columns of the figure `databases`, but no row that would be empty. */
-function timesTable({ matrix, isFlagged, datasetOf }: Comparison, textOf: (one: Impact) => string): string {
+function timesTable({ matrix, datasetOf }: Comparison, textOf: (one: Impact) => string): string {
   const { rows, columns } = matrix;
-  const markedText = (one: Impact) =>
-    withMarks(textOf(one), isFlagged(one) && FLAGGED, datasetOf(one) === 'restarts' && OF_RESTARTS);
+  const markedText = (one: Cell) =>
+    withMarks(textOf(one), one.isFlagged && FLAGGED, datasetOf(one) === 'restarts' && OF_RESTARTS);
   return markdownTable(
     rows.flatMap(({ system, specialFault, cells }) => {
       const texts = cells.map((one) => (isCell(one) ? markedText(one) : ''));
@@ -58,10 +58,10 @@ function withMarks(text: string, ...marks: (string | false)[]): string {
   return text && [text, ...marks].filter(Boolean).join(' ');
 }
 
-function restartsTable({ onAllNodes, returns, isFlagged }: Comparison): string {
+function restartsTable({ onAllNodes, returns }: Comparison): string {
   const cuts = onAllNodes.filter(({ fault }) => fault === 'power-cut');
-  const disruption = (one: Impact) => ({
-    [faultWords(one.fault)]: withMarks(outageCell(one), isFlagged(one) && FLAGGED),
+  const disruption = (one: Cell) => ({
+    [faultWords(one.fault)]: withMarks(outageCell(one), one.isFlagged && FLAGGED),
   });
   const rows = cuts.map((cut) => ({
     system: databaseLabel(cut),
