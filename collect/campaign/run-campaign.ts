@@ -20,11 +20,9 @@ import { type Campaign, CampaignStopped, campaignPaths, needsOf, RESUME_ADVICE }
 import { hostFacts } from './host-facts.js';
 import { plannedColumns } from './planned-columns.js';
 import type { Progress } from './progress.js';
-import { machineJobs, mustRunAlone, sideBySide } from './side-by-side.js';
+import { crowdedOf, machineJobs, mustRunAlone, sideBySide } from './side-by-side.js';
 
 const MIN_FREE_BYTES = 500e6;
-/** The share of other programs, which on a busy host include the runs beside it, from which a run has to be made alone. */
-const CROWDED_SHARE = 0.4;
 
 export interface CampaignRunOptions {
   runtime: Runtime;
@@ -86,6 +84,7 @@ export async function runCampaign(campaign: Campaign, folder: string, options: C
   const tmpFolderOf = ({ run_id }: PlannedRun) => `${join(captures, run_id)}.${process.pid}.tmp`;
   /** The findings of runs that were made beside an earlier one, and wait for their turn to be stored. */
   const madeAhead = new Map<PlannedRun, Findings>();
+  let crowded: Findings[] = [];
   let jobs = options.jobs === 'auto' ? machineJobs() : (options.jobs ?? 1);
   const makeAhead = async (from: number) => {
     const batch = batchOf(campaign.runs.slice(from, from + jobs), captures, options);
@@ -104,6 +103,7 @@ export async function runCampaign(campaign: Campaign, folder: string, options: C
       }),
     );
     for (const [i, run] of batch.entries()) madeAhead.set(run, all[i]!);
+    if (options.jobs === 'auto') crowded = crowdedOf(all);
   };
   for (const [i, planned] of campaign.runs.entries()) {
     const finalFolder = join(captures, planned.run_id);
@@ -149,8 +149,7 @@ export async function runCampaign(campaign: Campaign, folder: string, options: C
         repeated: false,
         source: 'measured',
       };
-      const isCrowded =
-        ahead && options.jobs === 'auto' && (ahead.failure || ahead.other_cpu_fraction! > CROWDED_SHARE);
+      const isCrowded = ahead && crowded.includes(ahead);
       if (isCrowded) jobs = 1;
       const retryReason =
         uncertainty ??

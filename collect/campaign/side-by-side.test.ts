@@ -4,7 +4,7 @@ import { test } from 'vitest';
 import { planCampaign } from '../planning/plan.js';
 import { loadScenario } from '../reading/read-scenario.js';
 import type { Cluster, ClusterSpec } from '../runtimes/parts/runtime.js';
-import { machineJobs, mustRunAlone, sideBySide } from './side-by-side.js';
+import { crowdedOf, machineJobs, mustRunAlone, sideBySide } from './side-by-side.js';
 
 test('no load begins until each cluster is up, or has failed to start', async () => {
   const told: string[] = [];
@@ -32,6 +32,16 @@ test('no load begins until each cluster is up, or has failed to start', async ()
 
 test('a machine holds as many runs as its cores and its memory allow, and at least one', () => {
   assert.deepEqual([machineJobs(2, 16e9), machineJobs(16, 5e9), machineJobs(2, 1e9)], [5, 2, 1]);
+});
+
+test('if the machine was too busy for one run, all beside it are made again; a failure only costs its own run', () => {
+  const calm = { failure: null, other_cpu_fraction: 0.08 };
+  const [busy, failed] = [
+    { ...calm, other_cpu_fraction: 0.58 },
+    { failure: 'engine_failed', other_cpu_fraction: null } as const,
+  ];
+  assert.deepEqual(crowdedOf([calm, busy]), [calm, busy]);
+  assert.deepEqual(crowdedOf([calm, failed]), [failed]);
 });
 
 test('a power cut has no run beside it, whose sync would save its writes', () => {

@@ -3,6 +3,7 @@ import { rethrowBugs } from '../environment-error.js';
 import { shareOfCapacity } from '../load/settings.js';
 import type { Sampler } from '../observe/sampler.js';
 import type { PlannedRun } from '../planning/planned-run.js';
+import type { Findings } from '../run/findings.js';
 import { KeptClusters } from '../run/kept-clusters.js';
 import type { RunOptions } from '../run/run.js';
 import type { Runtime } from '../runtimes/parts/runtime.js';
@@ -16,6 +17,8 @@ type Job<T> = (
 const JOBS_PER_CPU = 2.5;
 const BYTES_PER_JOB = 2e9;
 const MAX_JOBS = 8;
+/** The share of other programs, which on a busy host include the runs beside it, from which the machine was too busy. */
+const CROWDED_SHARE = 0.4;
 
 /** Guesses how many copies of a system this machine holds. */
 export function machineJobs(cpus = availableParallelism(), freeBytes = freemem()): number {
@@ -35,6 +38,17 @@ export function mustRunAlone(
       // a sync in any container reaches all disks of the host, and saves what the cut would lose
       faults.some(({ kind }) => kind === 'power-cut'),
   );
+}
+
+/**
+ * Returns the runs of a batch that must be made again alone. If the machine was too busy for one, it was for all: their faults came at the
+ * same time, and a long run only looks calm because it went on after the others had ended.
+ */
+export function crowdedOf<T extends Pick<Findings, 'failure' | 'other_cpu_fraction'>>(
+  batch: readonly T[],
+): T[] {
+  const wasBusy = batch.some(({ other_cpu_fraction }) => (other_cpu_fraction ?? 0) > CROWDED_SHARE);
+  return batch.filter(({ failure }) => wasBusy || failure);
 }
 
 /**
