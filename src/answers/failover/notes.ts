@@ -11,7 +11,8 @@ import { labelledText, runReading, sumReading } from '../readings.js';
 export function notesOn({ runs, impacts }: SystemRuns): string[] {
   const inTable = new Set(impacts.flatMap(({ trials }) => trials.map(({ run_id }) => run_id)));
   const shown = runs.filter(({ run_id }) => inTable.has(run_id));
-  const leftOut = runs.filter((run) => !shown.includes(run));
+  const replaced = runs.filter((run) => run.repeated && run.status === 'complete' && !run.lost_writes);
+  const leftOut = runs.filter((run) => !shown.includes(run) && !replaced.includes(run));
   const lost = sumReading(
     impacts.flatMap((one) => one.runs),
     'lost_writes',
@@ -37,6 +38,9 @@ export function notesOn({ runs, impacts }: SystemRuns): string[] {
       (run) => `No verdict on ${run.run_id}: ${firstLine(run.consistency_reason)}`,
     ),
     ...leftOut.map((run) => `Not in the table: ${run.run_id}${lossWords(run)} ${whyLeftOut(run, runs)}`),
+    ...(replaced.length > 0
+      ? [`Made again: ${counted(replaced.length, 'run')}. The table has the new ones.`]
+      : []),
     ...Object.entries(FLAGS).flatMap(([flag, meaning]) => {
       const { length } = shown.filter((run) => hasFlag(run, flag as Flag));
       return length === 0

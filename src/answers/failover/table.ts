@@ -5,6 +5,7 @@ import { isStated } from '../../results/core/setting.js';
 import type { Impact } from '../../results/derived/impacts.js';
 import { type Return, returnsByRun } from '../../results/derived/returns.js';
 import { runsBySystem, type SystemRun, type SystemRuns } from '../../results/derived/system-runs.js';
+import { isStack } from '../../vocabulary/databases.js';
 import { NO_EFFECT_SEEN } from '../../vocabulary/faults.js';
 import { EXPECTED_MODEL } from '../../vocabulary/models.js';
 import { ALL_NODES } from '../../vocabulary/node-losses.js';
@@ -123,7 +124,10 @@ function promiseWords(
 ): string {
   const model = consistency_expected ?? EXPECTED_MODEL;
   const { mix } = JSON.parse(client_settings ?? '{}');
-  const reads = mix?.write && !mix.read ? '' : `${model === 'none' ? 'reads may be stale' : model}; `;
+  const origin =
+    isStack(runs[0]!) && model === EXPECTED_MODEL ? ' (the default; a stack’s “promises” changes it)' : '';
+  const reads =
+    mix?.write && !mix.read ? '' : `${model === 'none' ? 'reads may be stale' : model}${origin}; `;
   const allowing = runs.filter(({ may_lose_writes }) => may_lose_writes);
   const labels = [...faultRowsOf(allowing).values()];
   const exceptions = labels.length > 0 ? `, except in: ${labels.join(', ')}` : '';

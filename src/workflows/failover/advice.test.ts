@@ -22,7 +22,16 @@ async function advised(t: TestContext, ...loads: MadeUpLoad[]) {
   return [...((await answerOf(data, {})).text.match(SETTINGS) ?? [])];
 }
 
-test('a run that came back needs no advice', async (t) => {
+test('a single trial points to more', async (t) => {
+  const first = RUNS['killed-valkey']!;
+  const second = { ...first, run: { ...first.run, trial: 2 } };
+  const textOf = async (loads: Record<string, MadeUpLoad>) =>
+    (await answerOf(await openDatasetOfLoads(t, loads), {})).text;
+  assert.match(await textOf({ first }), /--trials/);
+  assert.doesNotMatch(await textOf({ first, second }), /--trials/);
+});
+
+test('a run that came back points to no setting', async (t) => {
   assert.deepEqual(await advised(t, RUNS['killed-valkey']!), []);
 });
 

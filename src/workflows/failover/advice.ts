@@ -16,6 +16,8 @@ export async function adviceOn(data: Queryable, all: readonly SystemRun[]): Prom
       `To wait longer for a system that is ${NOT_BACK}, raise recoversWithinS in its stack.`,
     runs.some((run) => isStack(run) && run.consistency === 'invalid') &&
       "If the system’s documentation allows stale reads or lost writes, say so in its stack: promises: 'none', or mayLoseWrites: true. By default, neither is allowed.",
+    runs.every(({ trial }) => trial === 1) &&
+      'One run is one sample, and the next can differ much. Before you quote a time, measure with --trials 5.',
     (await hasRunsSideBySide(data)) &&
       'Runs were made side by side, which can lengthen the times of a system that needs much CPU time. --jobs 1 makes them one by one.',
   ].flatMap((line) => line || []);

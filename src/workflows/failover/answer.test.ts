@@ -151,6 +151,24 @@ test('a rescue that fails is told', async (context) => {
   assert.match(table, /^The rescue of a failed: rescue\(\) threw no such file$/m);
 });
 
+test('a stack that names no model is told that its promise is the default', async (context) => {
+  const table = await tableOf(context, { a: killed({ consistency_expected: null }) });
+  assert.match(table, /^Its promise: strict serializability \(the default.*promises/m);
+});
+
+test('runs that were made again are only counted, unless they lost writes', async (context) => {
+  const repeated = { repeated: true, may_lose_writes: true };
+  const table = await tableOf(context, {
+    a: killed(),
+    'a-a1': killed(repeated),
+    'a-a2': killed(repeated, LOSS),
+  });
+  assert.match(table, /^Made again: 1 run\./m);
+  assert.deepEqual(table.match(/^Not in the table.*/gm), [
+    'Not in the table: a-a2, with 10 lost writes, was repeated',
+  ]);
+});
+
 test('the promise names the faults in which writes may be lost', async (context) => {
   const cut = killed({ scenario: 'power-cut', fault: 'power-cut', may_lose_writes: true }, LOSS);
   assert.match(
@@ -175,6 +193,12 @@ test('a loss that the system allows passes, unless it exceeds a limit', async (c
 test('a broken promise fails without limits, and so does a system without a usable run', async (context) => {
   assert.equal((await gate(context, VALKEY, {})).passed, false);
   assert.equal((await gate(context, { missed: killed({ fault_confirmed: false }) }, {})).passed, false);
+});
+
+test('an answer that fails without limits ends with the reason', async (context) => {
+  const { passed, text } = await gate(context, { sick: killed({}, { failing: { fromS: 0, toS: 2 } }) }, {});
+  assert.equal(passed, false);
+  assert.match(text, /\nNot passed.*\n {2}sick: .*before the fault.*\n$/);
 });
 
 test('the answer explains disruption and downtime below the table', async (context) => {

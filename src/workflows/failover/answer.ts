@@ -14,7 +14,8 @@ export interface Answer {
 }
 
 const LEGEND =
-  '\nDisruption: for how long requests failed, or took over a second. Downtime: each second counts by the share that did.\n';
+  '\nDisruption: for how long requests failed, or took over a second. Downtime: each second counts by the share that did.\n' +
+  'Failover time: until another node led. Verified: acknowledged writes that were read back.\n';
 
 /**
  * @param lastLine ends the tables
@@ -40,7 +41,7 @@ export async function answerOf(
       LEGEND +
       section('What to try', advice) +
       lastLine +
-      section('Not shown', untold) +
+      section('Not passed, because these runs lack evidence', untold) +
       (stop && passed ? '' : text) +
       (stop ? `\n${stop}\n` : ''),
     passed: !stop && passed && isMeasured && !isInvalid && unproven.length === 0,
