@@ -6,18 +6,21 @@ import { packagePath } from '../../common/paths.js';
 import { KERNEL } from '../../notebook/kernel-spec.js';
 import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
 
-test('a new notebook gets the project’s kernel, and not Python', async (context) => {
+test('a new notebook gets the project’s kernel, and Ctrl-C stops Jupyter with its kernels', async (context) => {
   const cwd = temporaryFolder(context);
   const [port] = await freePorts('127.0.0.1', 1);
   const args = [packagePath('dist/src/cli/main.js'), 'jupyter', '--no-browser', `--port=${port}`];
   const env = { JUPYTER_TOKEN: 'test', JUPYTER_RUNTIME_DIR: cwd };
-  // in a group of its own, so that the signal reaches Jupyter too
-  const server = execa(process.execPath, args, { cwd, env, detached: true, reject: false });
-  context.onTestFinished(async () => {
-    process.kill(-server.pid!, 'SIGTERM');
-    await server;
-  });
-  const ask = () => fetch(`http://127.0.0.1:${port}/api/kernelspecs?token=test`);
-  const answer = await vi.waitFor(ask, { timeout: 120_000, interval: 200 });
-  assert.equal(((await answer.json()) as { default: string }).default, KERNEL);
+  const command = execa(process.execPath, args, { cwd, env, detached: true, reject: false });
+  context.onTestFinished(() => void command.kill());
+  const start = () => fetch(`http://127.0.0.1:${port}/api/kernels?token=test`, { method: 'POST' });
+  const answer = await vi.waitFor(start, { timeout: 120_000, interval: 200 });
+  const kernel = (await answer.json()) as { id: string; name: string };
+  assert.equal(kernel.name, KERNEL);
+
+  // as a terminal does, to the whole group
+  process.kill(-command.pid!, 'SIGINT');
+  const { stderr } = await command;
+  assert.doesNotMatch(stderr, /Traceback/);
+  assert.match(stderr, new RegExp(`Kernel shutdown: ${kernel.id}`));
 });

@@ -2,6 +2,8 @@ import type { DefineCommand } from '../options.js';
 import { Exit, printAside } from '../terminal.js';
 import { notebookDataset } from './notebooks.js';
 
+const STOP_WITHIN_MS = 30_000;
+
 export const jupyter: DefineCommand = (program) => {
   program
     .command('jupyter')
@@ -12,6 +14,7 @@ export const jupyter: DefineCommand = (program) => {
     .addHelpText('after', '\nExample:\n  npm run jupyter -- --data data/reference')
     .action(async (options: { data?: string; port?: string; browser: boolean }) => {
       const { execa } = await import('execa');
+      const { interruptible } = await import('../../common/interrupt.js');
       const { installLocalKernel, KERNEL } = await import('../../notebook/kernel-spec.js');
       const { ensureNotebooksFolder } = await import('../../notebook/run.js');
       const { thisHost, which } = await import('../../setup/host.js');
@@ -30,11 +33,17 @@ export const jupyter: DefineCommand = (program) => {
       printAside(
         `the notebooks use ${dataset ?? 'their default datasets; choose another with --data'}. Ctrl-C stops Jupyter.\n`,
       );
-      const { exitCode = 1 } = await execa(program, args, {
-        env: { ...environment, DATASET: dataset },
-        stdio: 'inherit',
-        reject: false,
-      });
+      // in a session of its own, Jupyter gets a single signal. A second one would end it before it has stopped its kernels
+      const { exitCode = 1 } = await interruptible((cancelSignal) =>
+        execa(program, args, {
+          env: { ...environment, DATASET: dataset },
+          stdio: ['ignore', 'inherit', 'inherit'],
+          detached: true,
+          cancelSignal,
+          forceKillAfterDelay: STOP_WITHIN_MS,
+          reject: false,
+        }),
+      );
       throw new Exit(exitCode);
     });
 };
