@@ -106,16 +106,17 @@ export async function runFigures(files: readonly string[], options: FiguresOptio
         `these figures do not match the dataset:\n  ${differences.join('\n  ')}\nDraw the figures again without --check, look at the changes, and commit the figures.`,
       );
     const outcomes = options.check ? [] : await renderFigures(job);
-    // a single file lacks the runs for most figures, and their reasons would bury the answer. Nobody is meant to add runs to the shipped data
-    const isBrief = answers !== undefined || (campaign2022 && job.hasAllFigures && !options.check);
-    if (!isBrief) print(describeLeftOut(leftOut, loadErrors));
+    // which runs the shipped data lacks is of no use to a first reader
+    const isFirstLook = campaign2022 && job.hasAllFigures && !options.check;
+    // a single file lacks the runs for most figures, and their reasons would bury the answer
+    if (answers === undefined) print(describeLeftOut(isFirstLook ? [] : leftOut, loadErrors));
     else if (leftOut.length > 0)
       print(
         `${describeLeftOut([], loadErrors)}${counted(leftOut.length, 'figure')} left out: ${join(out, 'index.html')} tells why\n`,
       );
     if (!options.check) print(`${describeFolder(job, outcomes)}figures are in ${job.out}\n`);
     else if (broken.length === 0) print('all figures match the dataset\n');
-    if (isBrief && answers === undefined)
+    if (isFirstLook)
       print(
         `The five plots, in one picture: ${join(out, 'overview.pdf')}. All figures: ${join(out, 'index.html')}\n`,
       );
