@@ -10,7 +10,7 @@ import { figures, isOfCampaign2022 } from '../figures/index.js';
 import { checkFigures, chooseFigures, type FigureJob, renderFigures } from '../figures/output/figures.js';
 import type { FigureOutcome } from '../figures/output/pages.js';
 import { drawSpecFile } from '../figures/output/spec-file.js';
-import { compileErrors } from '../figures/parts/added.js';
+import { added, compileErrors } from '../figures/parts/added.js';
 import type { Figure } from '../figures/parts/figure.js';
 import { readFonts } from '../figures/render/fonts.js';
 import { readPalette } from '../figures/render/palette.js';
@@ -106,8 +106,8 @@ export async function runFigures(files: readonly string[], options: FiguresOptio
         `these figures do not match the dataset:\n  ${differences.join('\n  ')}\nDraw the figures again without --check, look at the changes, and commit the figures.`,
       );
     const outcomes = options.check ? [] : await renderFigures(job);
-    // which runs the shipped data lacks is of no use to a first reader
-    const isFirstLook = campaign2022 && job.hasAllFigures && !options.check;
+    // which runs the shipped data lacks is of no use to a reader who has added no figure
+    const isFirstLook = campaign2022 && job.hasAllFigures && added.length === 0 && !options.check;
     // a single file lacks the runs for most figures, and their reasons would bury the answer
     if (answers === undefined) print(describeLeftOut(isFirstLook ? [] : leftOut, loadErrors));
     else if (leftOut.length > 0)
