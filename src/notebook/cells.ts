@@ -31,7 +31,11 @@ export function failCellsOnUncaughtErrors(): void {
 }
 
 /** Extends tslab's executor. It shows a cell's last value, waits for its outputs, shortens errors, and completes names inside strings. */
-export function createCellExecutor(folder: string, converters: ConverterSet): Executor {
+export function createCellExecutor(
+  folder: string,
+  converters: ConverterSet,
+  onFailure = (message: string): void => console.error(message),
+): Executor {
   const { node } = converters;
   /** The JavaScript that the current cell was compiled to. */
   let script = '';
@@ -132,7 +136,8 @@ export function createCellExecutor(folder: string, converters: ConverterSet): Ex
         ok = false;
       }
       failCell = undefined;
-      if (errors.length > 0) console.error(shortDiagnostics(errors));
+      if (!ok) onFailure(shortDiagnostics(errors));
+      else if (errors.length > 0) console.error(shortDiagnostics(errors));
       return ok;
     },
     interrupt: stop,

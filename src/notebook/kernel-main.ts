@@ -4,6 +4,7 @@ import tslabExecutor from 'tslab/dist/executor.js';
 import { JupyterHandlerImpl } from 'tslab/dist/jupyter.js';
 import { startKernel } from 'tslab/dist/main.js';
 import { createCellExecutor, failCellsOnUncaughtErrors } from './cells.js';
+import { correctMessaging } from './messaging.js';
 
 /** tslab skips any cell that arrives within this time after an error. We delay the error reply as long, so that the next cell runs. */
 const SKIP_AFTER_ERROR_MS = 200;
@@ -14,7 +15,7 @@ const BATCH_MS = 50;
 const { prototype } = JupyterHandlerImpl;
 const { handleExecute } = prototype;
 
-/** Batches printed text, because tslab loses output once a thousand messages are queued. */
+/** Batches printed text, because Jupyter's server drops output above a thousand messages a second. */
 prototype.handleExecute = async function (request, send, display) {
   let [stream, text, startMs] = ['', '', 0];
   const flush = () => {
@@ -39,6 +40,11 @@ prototype.handleExecute = async function (request, send, display) {
   return reply;
 };
 
-tslabExecutor.createExecutor = createCellExecutor;
+let lastFailure = '';
+tslabExecutor.createExecutor = (folder, converters) =>
+  createCellExecutor(folder, converters, (message) => {
+    lastFailure = message;
+  });
+correctMessaging(() => lastFailure);
 startKernel({ configPath: process.argv[2], enableFindLocal: false });
 failCellsOnUncaughtErrors();

@@ -66,11 +66,11 @@ test('the installed kernel runs in any folder, shows last expressions, and short
   assert.match(JSON.stringify(unawaited!.outputs), /<th[^>]*>one/);
   for (const reply of [misspelt!, lastLine!, assigned!]) {
     assert.equal(reply.status, 'error');
-    assert.equal(printedText(reply), 'no such column: scenari (did you mean scenario?)\n');
+    assert.deepEqual(reply.traceback, ['no such column: scenari (did you mean scenario?)']);
   }
   assert.equal(callback!.status, 'error');
-  assert.match(printedText(callback!), /^Error: in a callback\nat: [^\n]*\n$/);
-  assert.match(printedText(wrong!), /^unknown figure: baselin \(did you mean baseline\?\)\n[^\n]*\n$/);
+  assert.match(callback!.traceback!.join('\n'), /^Error: in a callback\nat: [^\n]*$/);
+  assert.match(wrong!.traceback!.join('\n'), /^unknown figure: baselin \(did you mean baseline\?\)\n[^\n]*$/);
   await execa({ env: { JUPYTER_DATA_DIR } })`node ${main} kernel uninstall`;
   assert.equal(existsSync(join(JUPYTER_DATA_DIR, 'kernels', KERNEL)), false);
 });

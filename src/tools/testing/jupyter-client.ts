@@ -14,7 +14,7 @@ for source in job['cells']:
     heard = []
     reply = client.execute_interactive(source, timeout=300, output_hook=heard.append)
     outputs = [{'output_type': m['header']['msg_type'], **m['content']} for m in heard if m['header']['msg_type'] != 'status']
-    answers.append({'status': reply['content']['status'], 'outputs': outputs})
+    answers.append({**reply['content'], 'outputs': outputs})
 client.stop_channels()
 manager.shutdown_kernel(now=True)
 with open(job['answers'], 'w') as file: json.dump(answers, file)
@@ -22,6 +22,7 @@ with open(job['answers'], 'w') as file: json.dump(answers, file)
 
 export interface CellReply {
   readonly status: string;
+  readonly traceback?: string[];
   readonly outputs: Output[];
 }
 
