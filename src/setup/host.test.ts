@@ -1,7 +1,10 @@
 import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { test } from 'vitest';
 import { fakeHost } from '../tools/testing/fake-host.js';
-import { isDebian, which } from './host.js';
+import { temporaryFolder } from '../tools/testing/made-up-runs.js';
+import { isDebian, thisHost, which } from './host.js';
 
 test('Debian, Ubuntu and systems based on them have apt', () => {
   assert.ok(isDebian('NAME="Debian GNU/Linux"\nID=debian\n'));
@@ -17,4 +20,13 @@ test('a command is found on the PATH, but not a folder of that name', (t) => {
   assert.equal(which({ ...host, path: `:/nowhere:${host.path}` }, 'docker'), `${host.path}/docker`);
   assert.equal(which({ ...host, path: host.folder }, 'bin'), undefined);
   assert.equal(which(host, 'dockerd'), undefined);
+});
+
+test('on Windows, a command has an extension', (t) => {
+  const path = temporaryFolder(t);
+  for (const file of ['jupyter-lab.exe', 'conda', 'conda.bat'])
+    writeFileSync(join(path, file), '', { mode: 0o755 });
+  const host = { ...thisHost(), path, platform: 'win32' as const };
+  assert.equal(which(host, 'jupyter-lab'), join(path, 'jupyter-lab.exe'));
+  assert.equal(which(host, 'conda'), join(path, 'conda.bat'));
 });

@@ -77,16 +77,3 @@ export const latex = programs(
   },
   'install TeX Live',
 );
-
-const USE_PIP = 'python3 -m pip install jupyterlab (https://jupyter.org/install)';
-const lab = programs('Jupyter', { python3: 'python3', 'jupyter-lab': 'jupyterlab' }, USE_PIP);
-const notebook = programs('Jupyter', { python3: 'python3', 'jupyter-notebook': 'jupyter-notebook' }, USE_PIP);
-const labOrNotebook = (host: Host) => (which(host, 'jupyter-lab') ? lab : notebook);
-
-/** JupyterLab if it is installed. Otherwise the classic notebook, because every Debian release has a package of the notebook. */
-export const jupyter: Requirement = {
-  name: 'Jupyter',
-  check: (host) => labOrNotebook(host).check(host),
-  packages: (host) => labOrNotebook(host).packages(host),
-  fixOrExplain: (host, say) => labOrNotebook(host).fixOrExplain(host, say),
-};

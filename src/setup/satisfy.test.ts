@@ -6,7 +6,8 @@ import { assertUserError } from '../tools/testing/rejects.js';
 import { baseImage } from './base-image.js';
 import { compose, dockerEngine, reachableContainers, requireEngineForStacks } from './docker.js';
 import type { Host } from './host.js';
-import { jupyter, programs } from './programs.js';
+import { jupyter } from './jupyter.js';
+import { programs, ssh } from './programs.js';
 import { satisfy } from './satisfy.js';
 
 const silent = () => {};
@@ -29,7 +30,7 @@ test('without apt, one error names everything missing and how to get it', async 
   assert.match(message, /Docker engine\n {2}not installed: https:\/\/docs\.docker\.com/);
   assert.match(message, /Compose\n {2}not found: https:\/\/docs\.docker\.com/);
   assert.match(message, /Base image debian:trixie-slim\n {2}needs the Docker engine/);
-  assert.match(message, /Jupyter\n {2}not found: python3, jupyter-notebook\n {2}python3 -m pip install/);
+  assert.match(message, /Jupyter\n {2}not found.*: uv, python3, micromamba, mamba, conda\n {2}install uv/);
 });
 
 test('an engine with unreachable containers is refused, with the alternatives', async (t) => {
@@ -57,19 +58,10 @@ test('an engine that cannot run a stack is named, with the way that needs none',
 });
 
 test('on Debian without root, the error names the packages', async (t) => {
-  const message = await complaint(fakeHost(t, {}, { isDebian: true }));
+  const message = await complaint(fakeHost(t, {}, { isDebian: true }), [...all, ssh]);
   assert.match(message, /sudo apt-get install docker\.io\n/);
-  assert.match(message, /sudo apt-get install python3 jupyter-notebook/);
-});
-
-test('either Jupyter Lab or the classic notebook is enough', async (t) => {
-  const client = { python3: '' };
-  assert.equal((await satisfy([jupyter], fakeHost(t, { ...client, 'jupyter-lab': '' }), silent)).length, 1);
-  assert.equal(
-    (await satisfy([jupyter], fakeHost(t, { ...client, 'jupyter-notebook': '' }), silent)).length,
-    1,
-  );
-  assert.match(await complaint(fakeHost(t, client), [jupyter]), /not found: jupyter-notebook\n.*jupyterlab/);
+  assert.match(message, /sudo apt-get install openssh-client/);
+  assert.doesNotMatch(message, /sudo.*jupyter/);
 });
 
 test('on Debian as root, one call of apt installs everything', async (t) => {

@@ -7,8 +7,9 @@ import { baseImage } from './base-image.js';
 import { chromium } from './chromium.js';
 import { compose, dockerEngine, reachableContainers, requireEngineForStacks } from './docker.js';
 import { thisHost } from './host.js';
+import { jupyter } from './jupyter.js';
 import { pandas } from './pandas.js';
-import { benchmarkSource, dqlite, jupyter, latex, multiMachineTools, ssh } from './programs.js';
+import { benchmarkSource, dqlite, latex, multiMachineTools, ssh } from './programs.js';
 import { type Requirement, satisfy } from './satisfy.js';
 import { addSwap, removeSwap } from './swap.js';
 

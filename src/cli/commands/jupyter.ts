@@ -17,12 +17,13 @@ export const jupyter: DefineCommand = (program) => {
       const { interruptible } = await import('../../common/interrupt.js');
       const { installLocalKernel, KERNEL } = await import('../../notebook/kernel-spec.js');
       const { ensureNotebooksFolder } = await import('../../notebook/run.js');
-      const { thisHost, which } = await import('../../setup/host.js');
+      const { thisHost } = await import('../../setup/host.js');
+      const { jupyterCommand } = await import('../../setup/jupyter.js');
       const { setUp } = await import('../../setup/setup.js');
       const dataset = await notebookDataset(options.data);
       await setUp('jupyter');
       const environment = await installLocalKernel();
-      const program = which(thisHost(), 'jupyter-lab') ? 'jupyter-lab' : 'jupyter-notebook';
+      const { program, path } = jupyterCommand(thisHost());
       const args = [
         `--notebook-dir=${ensureNotebooksFolder()}`,
         `--MultiKernelManager.default_kernel_name=${KERNEL}`,
@@ -36,10 +37,10 @@ export const jupyter: DefineCommand = (program) => {
       // in a session of its own, Jupyter gets a single signal. A second one would end it before it has stopped its kernels
       const { exitCode = 1 } = await interruptible((cancelSignal) =>
         execa(program, args, {
-          env: { ...environment, DATASET: dataset },
+          env: { ...environment, DATASET: dataset, PATH: path },
           stdio: ['ignore', 'inherit', 'inherit'],
-          detached: true,
-          cancelSignal,
+          // Windows would open a second console, and has no signal that lets a process clean up. There, Jupyter gets Ctrl-C itself
+          ...(process.platform !== 'win32' && { detached: true, cancelSignal }),
           forceKillAfterDelay: STOP_WITHIN_MS,
           reject: false,
         }),

@@ -20,6 +20,7 @@ export function fakeHost(t: TestContext, commands: Record<string, string>, host:
   return {
     ...({ path: bin, platform: 'linux', isRoot: false, isDebian: false, hasSystemd: false, ...host } as Host),
     folder,
+    cacheFolder: join(folder, 'cache'),
     calls: (): string[] => readFileSync(join(folder, 'calls'), 'utf8').trim().split('\n'),
   };
 }

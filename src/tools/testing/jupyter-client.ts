@@ -3,6 +3,8 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import type { Output } from '../../notebook/ipynb.js';
 import { KERNEL } from '../../notebook/kernel-spec.js';
+import { thisHost, which } from '../../setup/host.js';
+import { jupyterCommand } from '../../setup/jupyter.js';
 
 const CLIENT_SCRIPT = `
 import json, sys
@@ -49,10 +51,9 @@ export function printedText({ outputs }: CellReply): string {
 
 /** Returns the Python that Jupyter uses, which is not always the first on the PATH. */
 export async function findJupyterPython(): Promise<string> {
-  const { stdout: launcher } = await execa('sh', [
-    '-c',
-    'command -v jupyter-lab || command -v jupyter-notebook',
-  ]);
+  const { program, path } = jupyterCommand(thisHost());
+  const launcher = which({ ...thisHost(), path }, program);
+  if (!launcher) throw new Error('Jupyter was not found. To install it: npm run setup -- --for jupyter');
   const [, python] = /^#!\s*(\S*python\S*)/.exec(await readFile(launcher, 'utf8')) ?? [];
   return python ?? 'python3';
 }
