@@ -60,7 +60,7 @@ test('if all fail, the error has each cause, and nothing is left', async (t) => 
 
 test('a signal stops the installation, and nothing is left', async (t) => {
   const host = fakeHost(t, { uv: `mkdir -p ${OWN}; exec sleep 20`, conda: INSTALLS });
-  const stopped = assertUserError(setUp(host), /stopped by SIGHUP/);
+  const stopped = assert.rejects(setUp(host), /stopped by SIGHUP/);
   await vi.waitUntil(() => existsSync(own(host)), 10_000);
   process.emit('SIGHUP', 'SIGHUP');
   await stopped;
