@@ -5,19 +5,23 @@ import { published } from '../results/derived/published.js';
 import { afterFile } from '../tools/testing/after-file.js';
 import { openCampaign } from '../tools/testing/campaign-shapes.js';
 import { assertTells } from '../tools/testing/facts.js';
-import { assertMarksAreMeans, barsIn, FAULT_PLOTS, specOf, WHOLE_SET } from '../tools/testing/five-plots.js';
+import {
+  assertMarksAreMeans,
+  barsIn,
+  captionOf,
+  FAULT_PLOTS,
+  specOf,
+  WHOLE_SET,
+} from '../tools/testing/five-plots.js';
 import { openDatasetOfLoads } from '../tools/testing/open-client.js';
 import { openSynthetic, type Plan } from '../tools/testing/synthetic-dataset.js';
 import { layoutAt, textProblems } from '../tools/testing/text-boxes.js';
 import { figures } from './index.js';
-import { captionsOf } from './parts/figure.js';
 import { renderAtWidth, renderSpec } from './render/render.js';
 import { smallestFontPx, svgSize } from './render/svg.js';
 
 const data = await openSynthetic(afterFile, { operations: 60_000 });
 const named = (name: string) => figures.find((one) => one.name === name)!;
-const captionOf = async (of: Queryable, name: string) =>
-  captionsOf(named(name), await named(name).query(of, {})).short.replace(/\s/g, ' ');
 const textsOf = async (of: Queryable, name: string) =>
   (await layoutAt(await specOf(of, name))).texts.map(({ text }) => text).join('\n');
 

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { figures } from '../../figures/index.js';
-import type { FigureOptions, Queryable } from '../../figures/parts/figure.js';
+import { captionsOf, type FigureOptions, type Queryable } from '../../figures/parts/figure.js';
 import { severityWords } from '../../vocabulary/faults.js';
+import { panelsIn } from './drawn-marks.js';
 
 export interface DrawnPanel {
   title: string | undefined;
@@ -25,14 +26,14 @@ export async function specOf(data: Queryable, name: string, options: FigureOptio
   return figure.spec(await figure.query(data, options), name === 'overview' ? 672 : 320);
 }
 
-function panelsIn(spec: object): PanelSpec[] {
-  const { vconcat, hconcat } = spec as Record<string, object[] | undefined>;
-  return (vconcat ?? hconcat)?.flatMap(panelsIn) ?? [spec as PanelSpec];
+export async function captionOf(data: Queryable, name: string): Promise<string> {
+  const figure = figures.find((one) => one.name === name)!;
+  return captionsOf(figure, await figure.query(data, {})).short.replace(/\s/g, ' ');
 }
 
 /** Reads the bars from a spec, as a reader of the picture would. */
 export function barsIn(spec: object): DrawnPanel[] {
-  return panelsIn(spec).flatMap(({ title, layer }) => {
+  return panelsIn<PanelSpec>(spec).flatMap(({ title, layer }) => {
     const labels = layer[0]!.encoding.y.scale?.domain;
     if (!labels) return [];
     const values = layer.flatMap(({ data }) => data.values);
@@ -72,7 +73,7 @@ export async function assertMarksAreMeans(
   for (const name of names) {
     const spec = await specOf(data, name);
     if (name === 'baseline') {
-      for (const { load, per_s, ms } of panelsIn(spec).at(-1)!.layer.at(-2)!.data.values) {
+      for (const { load, per_s, ms } of panelsIn<PanelSpec>(spec).at(-1)!.layer.at(-2)!.data.values) {
         const truth = all.find((one) => one.fault === 'none' && one.kind === 'read' && one.workers === load)!;
         assertNear(per_s, truth.per_s, `${load} workers`);
         assertNear(ms, truth.mean_ms, `${load} workers`);

@@ -1,0 +1,189 @@
+// The campaigns here are so regular that each drawn number can be worked out by hand.
+import assert from 'node:assert/strict';
+import { type TestContext, test } from 'vitest';
+import { axisOf, marksIn, notesIn, panelsIn } from '../tools/testing/drawn-marks.js';
+import { assertTells } from '../tools/testing/facts.js';
+import { barsIn, captionOf, specOf } from '../tools/testing/five-plots.js';
+import type { MadeUpLoad } from '../tools/testing/made-up-client.js';
+import { openDatasetOfLoads } from '../tools/testing/open-client.js';
+
+type Run = NonNullable<MadeUpLoad['run']>;
+
+const NO_FAULT: Run = { scenario: 'baseline' };
+const on = (target_role: 'leader' | 'follower', fault: string, more: Run = {}): Run => ({
+  scenario: `${fault}-${target_role}`,
+  fault,
+  target_role,
+  inject_at_s: 0,
+  fault_confirmed: true,
+  ...more,
+});
+
+/** A run with so many reads a second, and as many writes, which take five times as long as a read. */
+const reads = (perS: number, ms = 1): MadeUpLoad => ({ perS: 2 * perS, writeMs: 5 * ms });
+
+/** Opens a campaign of closed loops. Each configuration is followed by its trials, one for each block. */
+function openTrials(t: TestContext, ...configurations: [Run, ...MadeUpLoad[]][]) {
+  const runs = configurations.flatMap(([run, ...trials], n) =>
+    trials.map((load, i) => [
+      `block-${i + 1}-run-${n}`,
+      { arrivals: 'closed', durationS: 4, ...load, run: { trial: i + 1, block: i + 1, ...run, ...load.run } },
+    ]),
+  );
+  return openDatasetOfLoads(t, Object.fromEntries(runs));
+}
+
+/** Three trials that lie d apart have the interval ± 2.484 d: Student's t for two degrees of freedom is 4.303, divided by √3. */
+const openThreeTrials = (t: TestContext) =>
+  openTrials(
+    t,
+    [NO_FAULT, reads(90, 1.9), reads(100, 2), reads(110, 2.1)],
+    [{ ...NO_FAULT, workers: 2 }, reads(38, 0.9), reads(40, 1), reads(42, 1.1)],
+    [on('leader', 'Backup'), reads(46, 2.3), reads(50, 2.5), reads(54, 2.7)],
+    [on('leader', 'Scan'), reads(72, 2.9), reads(80, 3.1), reads(88, 3.3)],
+    [on('follower', 'Backup'), reads(80, 40), reads(100, 100), reads(120, 160)],
+    [on('follower', 'Scan'), reads(45, 2), reads(50, 2)],
+  );
+
+function assertWithin(value: number, least: number, most: number): void {
+  assert.ok(least < value && value < most, `${value} is not between ${least} and ${most}`);
+}
+
+test('a bar begins at 0 and ends at the mean, and a line on it spans the 95 % interval', async (t) => {
+  const spec = await specOf(await openThreeTrials(t), 'leader-throughput');
+  const [panel] = panelsIn(spec);
+  assert.deepEqual(marksIn(panel, 'bar', 'y', 'x'), [
+    ['No fault', 100],
+    ['Backup', 50],
+    ['Scan', 80],
+  ]);
+  assert.deepEqual(marksIn(panel, 'rule', 'y', 'x', 'x2'), [
+    ['No fault', 75.16, 124.8],
+    ['Backup', 40.06, 59.94],
+    ['Scan', 60.13, 99.87],
+  ]);
+  assert.deepEqual(marksIn(panel, 'text', 'y', 'text'), [
+    ['No fault', '100 %'],
+    ['Backup', '50 %'],
+    ['Scan', '80 %'],
+  ]);
+  const { to, ...axis } = axisOf(panel, 'x');
+  assert.deepEqual(axis, { title: 'Reads/s', type: 'linear', from: 0 });
+  assertWithin(to, 124.9, 140);
+  assert.equal(notesIn(spec), 'Each: mean of 3 runs, with 95 % interval');
+});
+
+test('reads and writes each have their own latency', async (t) => {
+  const panels = panelsIn(await specOf(await openThreeTrials(t), 'leader-latency'));
+  assert.deepEqual(
+    panels.map((one) => marksIn(one, 'bar', 'x').flat()),
+    [
+      [2, 2.5, 3.1],
+      [10, 12.5, 15.5],
+    ],
+  );
+});
+
+test('latencies that lie far apart are dots on a logarithmic axis, and a long interval ends in arrows', async (t) => {
+  const spec = await specOf(await openThreeTrials(t), 'follower-latency');
+  const [panel] = panelsIn(spec);
+  const { type, title, from, to } = axisOf(panel, 'x');
+  assert.deepEqual([type, title], ['log', '99th percentile (ms), logarithmic']);
+  assertWithin(from, 0, 2);
+  assertWithin(to, 160, 249);
+  assert.deepEqual(marksIn(panel, 'point', 'x').flat(), [2, 2, 100, from, to]);
+  assertTells(notesIn(spec), '2 to 3 runs');
+});
+
+test('the caption tells the lowest throughput and the longest latency', async (t) => {
+  const data = await openThreeTrials(t);
+  assertTells(await captionOf(data, 'leader-throughput'), 'Backup', 'throughput of reads', '50 %');
+  assertTells(await captionOf(data, 'leader-latency'), 'Scan', 'slowest', '1.55 times');
+  // one clear effect is enough, although the backup has none
+  assertTells(await captionOf(data, 'follower-throughput'), 'Scan', '48 %');
+});
+
+test('the baseline has a point for each load, with both intervals and its number of workers', async (t) => {
+  const panels = panelsIn(await specOf(await openThreeTrials(t), 'baseline'));
+  assert.equal(panels.length, 1);
+  const [panel] = panels;
+  const points = [
+    [40, 1, 2],
+    [100, 2, 8],
+    [40, 5, 2],
+    [100, 10, 8],
+  ];
+  assert.deepEqual(marksIn(panel, 'line', 'x', 'y', 'order'), points);
+  assert.deepEqual(
+    marksIn(panel, 'text', 'x', 'y', 'text').map((label) => label.map(Number)),
+    points,
+  );
+  assert.deepEqual(marksIn(panel, 'rule', 'x', 'x2', 'y')[1], [75.16, 124.8, 2]);
+  assert.deepEqual(marksIn(panel, 'rule', 'x', 'y', 'y2')[3], [100, 8.758, 11.24]);
+  const [x, y] = [axisOf(panel, 'x'), axisOf(panel, 'y')];
+  assert.deepEqual(
+    [x.title, x.from, y.title, y.type],
+    ['Requests/s', 0, '99th percentile (ms, logarithmic)', 'log'],
+  );
+  assertWithin(y.from, 0, 1);
+});
+
+test('a baseline with similar latencies has a linear axis from 0', async (t) => {
+  const data = await openTrials(t, [NO_FAULT, reads(100, 3)], [{ ...NO_FAULT, workers: 2 }, reads(40, 2)]);
+  const { to, ...axis } = axisOf(panelsIn(await specOf(data, 'baseline'))[0], 'y');
+  assert.deepEqual(axis, { title: '99th percentile (ms)', type: 'linear', from: 0 });
+  assertWithin(to, 15, 18);
+});
+
+test('each fault is a share of the baseline with its own load, and stands below that', async (t) => {
+  const data = await openTrials(
+    t,
+    [NO_FAULT, reads(1000)],
+    [{ ...NO_FAULT, workers: 2 }, reads(40)],
+    [on('leader', 'Backup'), reads(20)],
+    [on('leader', 'Scan', { workers: 2 }), reads(30)],
+  );
+  const spec = await specOf(data, 'leader-throughput');
+  assert.deepEqual(marksIn(panelsIn(spec)[0], 'bar', 'x').flat(), [1000, 20, 40, 30]);
+  assert.deepEqual(
+    barsIn(spec)[0]?.rows.map(({ text }) => text),
+    ['100 %', '2 %', '100 %', '75 %'],
+  );
+});
+
+test('open and closed loops do not share an axis: the loop with more trials is drawn', async (t) => {
+  const open = (perS: number, ms = 1): MadeUpLoad => ({ ...reads(perS, ms), arrivals: 'open' });
+  const failing = { ...open(50), failing: { fromS: 1, toS: 2 } };
+  const data = await openTrials(
+    t,
+    [NO_FAULT, reads(100)],
+    [on('leader', 'Backup'), reads(10)],
+    [NO_FAULT, open(50), open(50)],
+    [on('leader', 'Scan'), failing, failing],
+  );
+  const [panel] = panelsIn(await specOf(data, 'leader-throughput'));
+  assert.deepEqual(marksIn(panel, 'bar', 'x').flat(), [50, 37.5]);
+  assert.equal(axisOf(panel, 'x').title, 'Reads/s within 1 s');
+  assertTells(await captionOf(data, 'leader-latency'), 'Scan', 'over 1 %', 'failed');
+});
+
+test('each loss of the leader has a row of text, and the caption tells the worst after the bars', async (t) => {
+  const down = (forS: number): MadeUpLoad => ({
+    ...reads(30),
+    durationS: 14,
+    outage: { fromS: 4, toS: 4 + forS },
+  });
+  const data = await openTrials(
+    t,
+    [NO_FAULT, reads(100), reads(100)],
+    [on('leader', 'Backup'), reads(80), reads(110)],
+    [on('leader', 'crash', { inject_at_s: 4 }), down(2), down(4)],
+    [on('leader', 'pause', { inject_at_s: 4 }), down(2), down(10)],
+  );
+  const spec = await specOf(data, 'leader-throughput');
+  const [, , crash, pause, ...others] = barsIn(spec)[0]?.rows ?? [];
+  assert.deepEqual([crash?.text, crash?.value, others], ['down for 3.0 s', undefined, []]);
+  assertTells(pause?.text, 'not back', '1 of 2');
+  assertTells(notesIn(spec), 'reads and writes together', '2 trials', 'not back', '5 s');
+  assertTells(await captionOf(data, 'leader-throughput'), '95 %', 'Freeze', 'not back in 1 of 2');
+});
