@@ -4,6 +4,7 @@ import { answersOfRuns } from '../../answers/answers-of-runs.js';
 import { judgeLimits } from '../../answers/limits.js';
 import { withDataset } from '../../compat/open.js';
 import { statedTimes } from '../../ingest/stated-time.js';
+import { assertEachTells } from '../testing/facts.js';
 import { ingestLogs, readLog } from '../testing/logs.js';
 
 /** A minute at 20 requests a second, on a clock that begins at `zeroS`. Requests fail from 10 to 13 s, and from 40 to 45 s. */
@@ -42,6 +43,20 @@ test('each of several faults gets its own answer, and the limit to itself', asyn
 test('an outage that goes on into the next fault is judged as a whole', async (context) => {
   const folder = await ingestLogs(context, { 'a.csv': logFrom(0) }, { injectAt: [40, 43] });
   assert.equal((await withDataset(folder, (data) => judgeLimits(data, { maxDisruptionS: 4 }))).passed, false);
+});
+
+test('an outage is judged as a whole although service was back after an earlier fault', async (context) => {
+  // no fault has more than 3 s of the 5 s from 40 to 45 s in its own time
+  const folder = await ingestLogs(context, { 'a.csv': logFrom(0) }, { injectAt: [10, 40, 43] });
+  const { problems } = await withDataset(folder, (data) => judgeLimits(data, { maxDisruptionS: 4 }));
+  assertEachTells(problems, ['8.0 s', 'at most 4 s']);
+});
+
+test('each fault is held against its own lift', async (context) => {
+  const stated = { fault: 'pause', injectAt: '10,40', liftAt: '25,45' };
+  const text = await withDataset(await ingestLogs(context, { 'a.csv': logFrom(0) }, stated), answersOfRuns);
+  assert.doesNotMatch(text, /Fault 1.*lifted/);
+  assert.match(text, /Fault 2.*lifted/);
 });
 
 test('a comma separates times, unless it can only be a decimal one', () => {

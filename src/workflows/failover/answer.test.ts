@@ -204,3 +204,17 @@ test('an answer that fails without limits ends with the reason', async (context)
 test('the answer explains disruption and downtime below the table', async (context) => {
   assert.match((await gate(context, VALKEY, {})).text, /^crash .*^Disruption: .*Downtime: /ms);
 });
+
+test('a campaign that has stopped does not pass, although all its runs do', async (context) => {
+  const data = await openDatasetOfLoads(context, { a: killed() });
+  const stop = 'Stopped at trial 2';
+  const whole = await answerOf(data, { maxLost: 0 });
+  const stopped = await answerOf(data, { maxLost: 0 }, '', stop);
+  assert.deepEqual([whole.passed, stopped.passed], [true, false]);
+  assert.match(whole.text, /within the limits/);
+  assert.doesNotMatch(stopped.text, /within the limits/);
+  assert.match(
+    (await answerOf(data, { maxDowntimeS: 1 }, '', stop)).text,
+    /at most 1 s\n+Stopped at trial 2\n$/,
+  );
+});
