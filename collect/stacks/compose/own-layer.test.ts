@@ -22,3 +22,14 @@ test('mount points, deleted files, and what is never data do not count', () => {
   const noise = 'C /run, A /run/db.sock, C /var, C /var/log, A /var/log/db.log, C /tmp, A /tmp/db.pid';
   assert.deepEqual(foldersOf(`${noise}, C /etc, A /etc/db.conf, D /etc/motd`, ['/etc/db.conf']), {});
 });
+
+test('a mount holds what is below it, but not a folder whose name begins with its own', () => {
+  assert.deepEqual(foldersOf('A /data, A /data/wal, A /data2, A /data2/wal', ['/data']), {
+    '/data2': ['/data2/wal'],
+  });
+});
+
+test('a path counts as data although a part of it looks like one that never is', () => {
+  const paths = ['/db/run/1', '/db/1.pid.wal', '/db/docker-init.wal'];
+  assert.deepEqual(foldersOf(paths.map((path) => `A ${path}`).join(', ')), { '/db': paths });
+});
