@@ -108,3 +108,8 @@ export const NETWORK = [
     'a range with at least 256 addresses, such as 198.19.0.0/16',
   ),
 ] as const;
+
+export const LICENSE_OPTION = [
+  '--license <licence>',
+  'set the licence of the data: a name such as CC-BY-4.0 or CC0-1.0, a web address, your own terms in quotes, or none. New data has none',
+] as const;

@@ -11,19 +11,14 @@ import { restoreIfHidden } from './backup.js';
 import type { Contributor } from './contributors.js';
 import { PACKAGE_FILE } from './files.js';
 import { FORMAT, requireKnownFormat } from './format.js';
+import { type Licensing, licencesSchema } from './licence.js';
 import type { Column, SqlType, TableDef } from './schema.js';
 import { titleInFolder, UNNAMED_CAMPAIGNS } from './title.js';
 
 /** The names of SQL types in datapackage.json. Types that are not listed here are called `integer`. */
 const TYPES: Partial<Record<SqlType, string>> = { VARCHAR: 'string', DOUBLE: 'number', BOOLEAN: 'boolean' };
 
-const LICENCE = {
-  name: 'CC-BY-4.0',
-  path: 'https://creativecommons.org/licenses/by/4.0/',
-  title: 'Creative Commons Attribution 4.0',
-};
-
-export interface DatasetMetadata {
+export interface DatasetMetadata extends Partial<Licensing> {
   name: string;
   title: string;
   description: string;
@@ -49,6 +44,8 @@ const packageSchema = z.looseObject({
   description: z.string().default(''),
   created: z.string(),
   contributors: z.array(z.looseObject({ title: z.string(), path: z.string().optional() })).default([]),
+  licenses: licencesSchema,
+  licensedParts: z.array(z.looseObject({ title: z.string(), licenses: licencesSchema })).optional(),
   version: z.string().default(FIRST_VERSION),
   keywords: z.array(z.string()).default(KEYWORDS),
   id: z.string().optional(),
@@ -108,11 +105,21 @@ function withFolderName(folder: string, dataPackage: DataPackage): DataPackage {
   return { ...dataPackage, name: name || dataPackage.name, title };
 }
 
+/** These are left out if they are empty, because the standard refuses empty lists. */
+const OPTIONAL_LISTS = ['contributors', 'licenses', 'licensedParts'];
+
+export function dataPackageText(content: object): string {
+  const entries = Object.entries(content).filter(
+    ([key, value]) => !(OPTIONAL_LISTS.includes(key) && value?.length === 0),
+  );
+  return `${JSON.stringify(Object.fromEntries(entries), null, 2)}\n`;
+}
+
 export async function updateDataPackage(folder: string, changes: Partial<DatasetMetadata>): Promise<void> {
   await readDataPackage(folder); // throws if the folder has no valid dataset
   const path = join(folder, PACKAGE_FILE);
   const content = parseLenientJson(readText(path)) as object;
-  await writeFileWhole(path, `${JSON.stringify({ ...content, ...changes }, null, 2)}\n`);
+  await writeFileWhole(path, dataPackageText({ ...content, ...changes }));
 }
 
 export async function writeDataPackage(
@@ -128,10 +135,9 @@ export async function writeDataPackage(
     keywords: KEYWORDS,
     ...metadata,
     format: FORMAT,
-    licenses: [LICENCE],
     resources,
   };
-  await writeFileWhole(join(folder, PACKAGE_FILE), `${JSON.stringify(content, null, 2)}\n`);
+  await writeFileWhole(join(folder, PACKAGE_FILE), dataPackageText(content));
 }
 
 export async function resourceOf(folder: string, table: TableDef): Promise<object> {

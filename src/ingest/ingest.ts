@@ -12,6 +12,8 @@ import { toCsv } from '../dataset/csv.js';
 import { writeDataPackage } from '../dataset/datapackage.js';
 import { describeRuns } from '../dataset/describe-runs.js';
 import { openDuck } from '../dataset/duck.js';
+import { parseLicences } from '../dataset/licence.js';
+import { removeLicenceFromReadme } from '../dataset/licence-in-readme.js';
 import { NOT_KNOWN, type Row, TABLES, type TableName } from '../dataset/schema.js';
 import { parseTitle } from '../dataset/title.js';
 import { writeRows } from '../dataset/write-table.js';
@@ -19,6 +21,7 @@ import { storeResults } from '../results/store/store.js';
 import { readCapture } from './capture.js';
 import { findRuns, mappingPathsOf, type RunLocation } from './find-runs.js';
 import { describeImportedRun, numberTrials } from './imported.js';
+import { keptLicence } from './kept-licence.js';
 import type { LogOptions } from './logs/index.js';
 import { findSettings, type Mapping, readMapping } from './mapping.js';
 import { checkParts } from './parts.js';
@@ -41,6 +44,8 @@ export interface IngestOptions extends LogOptions, RunOptions {
   title?: string;
   /** The people who made the dataset. Each is a `Contributor`, or a text: "Name" or "Name <ORCID iD or https address>". */
   contributors?: readonly (Contributor | string)[];
+  /** The licence of the data: a name such as CC-BY-4.0, a web address, your own terms, or `none`. Default: none, unless the same data has one at `out`. */
+  license?: string;
   /** Aborts the ingest. An existing dataset at `out` stays unchanged. */
   signal?: AbortSignal;
 }
@@ -60,6 +65,7 @@ export async function ingest(options: IngestOptions): Promise<IngestReport> {
     typeof one === 'string' ? parseContributor(one) : one,
   );
   const title = parseTitle(options.title);
+  const licenses = options.license === undefined ? undefined : parseLicences(options.license);
   await removeAbandonedScratch();
   const { runs, ignored, notes } = await discoverRuns(options);
   return createDataset(options.out, async (folder) => {
@@ -91,8 +97,15 @@ export async function ingest(options: IngestOptions): Promise<IngestReport> {
     await write('runs', rows);
     if (!isShipped(options.out)) await writeFormerResults(duck, folder);
     options.signal?.throwIfAborted();
-    await writeDataPackage(folder, describeRuns(rows, { title, contributors }), ALL_TABLES);
+    const { kept, note } = licenses ? {} : await keptLicence(options.out, sources);
+    if (note) notes.push({ about: options.out, note });
+    await writeDataPackage(
+      folder,
+      { ...describeRuns(rows, { title, contributors }), licenses, ...kept },
+      ALL_TABLES,
+    );
     await copyUserFiles(options.out, folder);
+    if (!kept) await removeLicenceFromReadme(folder);
     notes.push(...duplicateRunNotes(sources));
     return { runs: rows, sources, ignored, notes };
   });

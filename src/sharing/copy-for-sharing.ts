@@ -9,7 +9,13 @@ import { FORMER_RESULTS } from '../compat/former-results.js';
 import { defineDataset } from '../compat/open.js';
 import { hasRows } from '../dataset/catalog.js';
 import { toCsv } from '../dataset/csv.js';
-import { type DataPackage, parseDataPackage, readDataPackage, resourceOf } from '../dataset/datapackage.js';
+import {
+  type DataPackage,
+  dataPackageText,
+  parseDataPackage,
+  readDataPackage,
+  resourceOf,
+} from '../dataset/datapackage.js';
 import { type Duck, openDuck, readFilesSql, runSql } from '../dataset/duck.js';
 import { PACKAGE_FILE } from '../dataset/files.js';
 import { PACKED_REQUESTS, PACKED_REQUESTS_SQL } from '../dataset/requests.js';
@@ -54,8 +60,8 @@ export async function copyForSharing(folder: string, out: string): Promise<DataP
   }
   const resources: Resource[] = [];
   for (const resource of newResources) resources.push(await withEscapedFormulas(out, resource as Resource));
-  const text = JSON.stringify({ ...content, name, title, resources }, null, 2);
-  await writeFile(join(out, PACKAGE_FILE), `${text}\n`);
+  const text = dataPackageText({ ...content, name, title, resources });
+  await writeFile(join(out, PACKAGE_FILE), text);
   return parseDataPackage(text, PACKAGE_FILE);
 }
 

@@ -1,6 +1,8 @@
 import { UserError } from '../common/errors.js';
 import { parseContributor } from '../dataset/contributors.js';
 import { updateDataPackage } from '../dataset/datapackage.js';
+import { licenceWords, parseLicences } from '../dataset/licence.js';
+import { removeLicenceFromReadme } from '../dataset/licence-in-readme.js';
 import { parseTitle } from '../dataset/title.js';
 
 /** The changes to the description of a dataset. Omitted fields stay unchanged. `by` lists the authors. */
@@ -9,6 +11,7 @@ export interface DescribeOptions {
   readonly by?: readonly string[];
   readonly dataVersion?: string;
   readonly doi?: string;
+  readonly license?: string;
 }
 
 /** Changes the description of a dataset, and returns the changes as text. @throws UserError for an invalid author, version or DOI */
@@ -21,9 +24,18 @@ export async function changeDescription(folder: string, options: DescribeOptions
     throw new UserError(`--doi ${doi}: expected a DOI, such as 10.5281/zenodo.1234567`);
   const id = doi === undefined ? undefined : `https://doi.org/${doi}`;
   const contributors = by?.map(parseContributor);
-  const changes = Object.entries({ title, contributors, version, id }).filter(([, one]) => one !== undefined);
+  const licenses = options.license === undefined ? undefined : parseLicences(options.license);
+  const changes = Object.entries({ title, contributors, version, id, licenses }).filter(
+    ([, one]) => one !== undefined,
+  );
   if (changes.length === 0)
-    throw new UserError('nothing to change: expected --title, --by, --data-version or --doi');
+    throw new UserError('nothing to change: expected --title, --by, --license, --data-version or --doi');
   await updateDataPackage(folder, Object.fromEntries(changes));
-  return `${folder}: ${changes.map(([name, value]) => `${name} is ${JSON.stringify(value)}`).join('\n')}\n`;
+  if (licenses) await removeLicenceFromReadme(folder);
+  const lines = changes.map(([name, value]) =>
+    licenses && name === 'licenses'
+      ? `licence is ${licenceWords({ licenses })}`
+      : `${name} is ${JSON.stringify(value)}`,
+  );
+  return `${folder}: ${lines.join('\n')}\n`;
 }

@@ -1,6 +1,7 @@
 import { textTable } from '../common/table.js';
 import { withDataset } from '../compat/open.js';
 import { readDataPackage } from '../dataset/datapackage.js';
+import { licenceWords } from '../dataset/licence.js';
 import { OWN_WORKLOAD } from '../vocabulary/workloads.js';
 
 const OWN_RUNS = `select run_id from runs where workload = '${OWN_WORKLOAD}'`;
@@ -57,7 +58,7 @@ export async function datasetInfo(folder: string): Promise<string> {
       .filter((rows) => rows.length > 0)
       .map((rows) => textTable(Object.keys(rows[0]!), rows));
     return `${description.title}
-by ${description.contributors.map(({ title }) => title).join(', ') || 'authors who are not named'}, CC-BY-4.0
+by ${description.contributors.map(({ title }) => title).join(', ') || 'authors who are not named'}, ${description.licenses.length > 0 ? '' : 'licence: '}${licenceWords(description)}
 campaigns ${overview?.['campaigns']}; ${overview?.['first'] ?? '?'} to ${overview?.['last'] ?? '?'}
 ${overview?.['installed']}, in ${overview?.['runtime'] === 'unknown' ? 'an unknown runtime' : overview?.['runtime']}, kernel ${overview?.['kernel'] ?? 'unknown'}
 ${recorded.join(', ')}; ${(bytes / 1e6).toFixed(1)} MB${leftOutLines.join('')}

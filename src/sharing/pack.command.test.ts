@@ -24,7 +24,7 @@ const { folder: whole, data } = await madeUpDataset(afterFile);
 writeFileSync(join(whole, 'a.tar.4194305-720d8e90.tmp'), 'half');
 writeFileSync(join(whole, 'my-a.tar.4194305-720d8e90.tmp'), 'of another');
 await changeDescription(data, { doi: '10.5281/zenodo.1234567' });
-const { doiUrl } = await pack(data, join(whole, 'a.tar'), page);
+await pack(data, join(whole, 'a.tar'), page);
 const packed = readFileSync(join(whole, 'a.tar'));
 
 /** A folder with the package of a dataset: `a.tar`. */
@@ -78,7 +78,7 @@ test('the name of a package tells its format', async (context) => {
 });
 
 test('a package has the DOI of its dataset', () => {
-  assert.match(doiUrl!, /10\.5281\/zenodo\.1234567$/);
+  assert.ok(packed.includes('doi: "10.5281/zenodo.1234567"'));
 });
 
 test('pack removes the temporary files of a killed process', () => {

@@ -11,12 +11,9 @@ import { writeWithLock } from '../common/write-with-lock.js';
 import { ARCHIVE_EXTENSION } from '../dataset/archives.js';
 import { PACKAGE_FILE } from '../dataset/files.js';
 import { copyForSharing } from './copy-for-sharing.js';
-import { documentsOf } from './documents/documents.js';
+import { documentsOf, type Writer } from './documents/documents.js';
 import { convertForRelease02 } from './for-release-0-2.js';
 import { requireValid } from './verify/verify.js';
-
-/** Makes a document about the dataset in a folder. */
-type Writer = (folder: string) => Promise<string>;
 
 /**
  * Packs a dataset into a tar file. The same dataset gives the same bytes.
@@ -65,7 +62,6 @@ export async function pack(
     return {
       files: tables.length + documents.size,
       bytes: statSync(target).size,
-      doiUrl: dataPackage.id,
       pageFile,
     };
   });

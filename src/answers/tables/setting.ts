@@ -20,7 +20,7 @@ const lengthS = (run: Row<'runs'>): number =>
 export const settingTable: FindingsTable = {
   title: 'What was measured, and on what',
   about:
-    'The tables of the dataset are CSV and Parquet files in its folder. `datapackage.json` describes their columns. Some requests may be left out to save space. The tables in `results/` were computed from all requests. Data: CC-BY-4.0.',
+    'The tables of the dataset are CSV and Parquet files in its folder. `datapackage.json` describes their columns. Some requests may be left out to save space. The tables in `results/` were computed from all requests.',
   rows: async (data) => {
     const runs = (await allRuns(data)).filter(({ repeated: wasReplaced }) => !wasReplaced);
     const distinct = (value: (run: Row<'runs'>) => string | number | null) =>

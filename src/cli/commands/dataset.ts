@@ -1,11 +1,17 @@
-import { basename, resolve } from 'node:path';
 import type { Command } from 'commander';
 import { counted } from '../../common/counted.js';
-import { say } from '../../common/say.js';
 import { ARCHIVE_EXTENSION } from '../../dataset/archives.js';
 import type { DescribeOptions } from '../../sharing/describe.js';
 import type { SubsetOptions } from '../../sharing/rewrite/subset.js';
-import { choice, commaList, commandsHeading, type DefineCommand, wholeNumber } from '../options.js';
+import {
+  choice,
+  commaList,
+  commandsHeading,
+  type DefineCommand,
+  LICENSE_OPTION,
+  wholeNumber,
+} from '../options.js';
+import type { PackOptions } from '../pack.js';
 import { print, printAside } from '../terminal.js';
 
 const FORCE_OPTION = [
@@ -36,14 +42,15 @@ export const dataset: DefineCommand = (program) => {
     'describe',
     'describe data/my-dataset --title "A paused leader" --by "Ada Lovelace <0000-0002-1825-0097>" --data-version 1.1.0',
   )
-    .description('set the title, authors, version and DOI of a dataset')
+    .description('set the title, authors, licence, version and DOI of a dataset')
     .option('--title <title>', 'title of the dataset')
     .option('--by <people...>', 'authors, each as "Name" or "Name <ORCID iD>"')
+    .option(...LICENSE_OPTION)
     .option('--data-version <version>', 'version of the data, such as 1.1.0')
     .option('--doi <doi>', 'DOI of the published dataset, such as 10.5281/zenodo.1234567')
     .action(async (dir: string, options: DescribeOptions) => {
-      const { changeDescription } = await import('../../sharing/describe.js');
-      print(await changeDescription(dir, options));
+      const { runDescribe } = await import('../pack.js');
+      await runDescribe(dir, options);
     });
 
   commandOnDataset('pack', 'pack data/reference reference.tar')
@@ -51,33 +58,11 @@ export const dataset: DefineCommand = (program) => {
     .argument('[file]', '.tar or .tar.gz file to write; default: <name of the dataset’s folder>.tar')
     .option('--title <title>', 'first set the title of the dataset, as describe does')
     .option('--by <people...>', 'first set its authors, each as "Name" or "Name <ORCID iD>"')
+    .option(...LICENSE_OPTION)
     .addOption(choice('--for <release>', 'make a package that this release can unpack', ['0.2.0']))
-    .action(async (dir: string, file: string | undefined, options: DescribeOptions & { for?: '0.2.0' }) => {
-      const { title, by } = options;
-      const { changeDescription } = await import('../../sharing/describe.js');
-      const { readDataPackage } = await import('../../dataset/datapackage.js');
-      if (title !== undefined || by) print(await changeDescription(dir, { title, by }));
-      const { pack } = await import('../../sharing/pack.js');
-      const { packedPage } = await import('../../pages/readme/dataset-page.js');
-      const { pageForPackage } = await import('../../pages/report/write.js');
-      const target = file ?? `${basename(resolve(dir))}.tar`;
-      const { files, bytes, doiUrl, pageFile } = await pack(
-        dir,
-        target,
-        packedPage,
-        pageForPackage,
-        options.for,
-      );
-      print(`${target}: ${files} files, ${bytes} bytes\n`);
-      if (pageFile) print(`${pageFile}: the page of the dataset, to send with it\n`);
-      if (doiUrl === undefined)
-        say(
-          `note: the dataset has no DOI. You only need one if you publish the dataset. To add it, run this command, and then pack again under a new name: npm run dataset -- describe ${dir} --doi DOI`,
-        );
-      if ((await readDataPackage(dir)).contributors.length === 0)
-        say(
-          'note: the dataset names no author, so its citation says “anonymous”. To name one, pack again under a new name with --by "Your Name"',
-        );
+    .action(async (dir: string, file: string | undefined, options: PackOptions) => {
+      const { runPack } = await import('../pack.js');
+      await runPack(dir, file, options);
     });
 
   command('unpack', 'unpack reference.tar --out data/theirs')
@@ -109,10 +94,14 @@ export const dataset: DefineCommand = (program) => {
       '--by <people...>',
       'authors, each as "Name" or "Name <ORCID iD>"; default: those of all the datasets',
     )
+    .option(
+      LICENSE_OPTION[0],
+      'licence, as for describe; default: the one that all the datasets have, or else none',
+    )
     .option(...FORCE_OPTION)
-    .action(async (dirs: string[], { out, campaign, force, title, by }: MergeOptions) => {
+    .action(async (dirs: string[], { out, campaign, force, ...description }: MergeOptions) => {
       const { incomparableRuns, merge } = await import('../../sharing/rewrite/merge.js');
-      print(`${out}: ${counted(await merge(dirs, out, campaign, force, { title, by }), 'run')}\n`);
+      print(`${out}: ${counted(await merge(dirs, out, campaign, force, description), 'run')}\n`);
       const runs = await incomparableRuns(out);
       if (runs.length > 0)
         printAside(
@@ -197,5 +186,5 @@ export const dataset: DefineCommand = (program) => {
 
 type MergeOptions = { out: string; campaign?: string; force?: boolean } & Pick<
   DescribeOptions,
-  'title' | 'by'
+  'title' | 'by' | 'license'
 >;

@@ -1,6 +1,6 @@
 import type { IngestOptions } from '../../ingest/ingest.js';
 import { addLogOptions } from '../log-options.js';
-import { type DefineCommand, seconds } from '../options.js';
+import { type DefineCommand, LICENSE_OPTION, seconds } from '../options.js';
 import { print } from '../terminal.js';
 
 export const ingest: DefineCommand = (program) => {
@@ -23,6 +23,7 @@ export const ingest: DefineCommand = (program) => {
     )
     .option('--title <title>', 'title to cite the dataset by; default: one with the names of the systems')
     .option('--by <people...>', 'authors, each as "Name" or "Name <ORCID iD>"')
+    .option(...LICENSE_OPTION)
     .addHelpText(
       'after',
       '\nExamples:\n  npm run ingest -- data/mine/captures --out data/my-dataset\n  npm run ingest -- requests.csv --fault crash --inject-at 20 --lift-at 40 --out data/my-test\n',

@@ -10,6 +10,7 @@ import { packagePath } from '../../common/paths.js';
 import { readText } from '../../common/read-text.js';
 import { withDataset } from '../../compat/open.js';
 import { README_FILE, readDataPackage } from '../../dataset/datapackage.js';
+import { LICENCE_LINE } from '../../dataset/licence-in-readme.js';
 import type { Dataset } from '../../dataset/open.js';
 import { figuresFolder } from '../../dataset/places.js';
 import { figures } from '../../figures/index.js';
@@ -18,6 +19,7 @@ import { sumOf } from '../../results/core/interval.js';
 import { orEmpty } from '../../results/core/query.js';
 import { impactByRun } from '../../results/derived/impacts.js';
 import { withCitation } from './citation.js';
+import { withLicence } from './licence-line.js';
 import {
   emptyMarkers,
   escapeMarkdown,
@@ -41,18 +43,20 @@ export async function pageFromData(folder: string): Promise<PageUpdate> {
 }
 
 export async function datasetPage(data: Dataset, before = ''): Promise<string> {
-  const { title } = await readDataPackage(data.folder);
+  const dataPackage = await readDataPackage(data.folder);
   const hasLegend = before.includes(LEGEND_MARKER);
-  return fillMarkers(withMarkers(before), async (name) => {
+  const page = await fillMarkers(withMarkers(before), async (name) => {
     if (name === 'legend') return `[How to read these tables](${relative(data.folder, LEGEND_PAGE)})`;
     if (name === 'verdicts') return verdictsLine(data);
-    if (name === 'title') return `# ${escapeMarkdown(title)}`;
+    if (name === 'title') return `# ${escapeMarkdown(dataPackage.title)}`;
     if (name.startsWith(FIGURE_MARKER_PREFIX))
       return figureSection(name.slice(FIGURE_MARKER_PREFIX.length), data);
     return name in FINDINGS_TABLES
       ? tableSection(FINDINGS_TABLES[name as keyof typeof FINDINGS_TABLES], data, hasLegend)
       : undefined;
   });
+  const statesLicence = LICENCE_LINE.test(page) || (!hasLegend && dataPackage.licenses.length > 0);
+  return statesLicence ? withLicence(page, dataPackage) : page;
 }
 
 /**
@@ -66,7 +70,8 @@ export async function packedPage(folder: string): Promise<string> {
   const page = await withDataset(folder, (data) => datasetPage(data, before));
   const isPicture = (name: string) => name.startsWith(FIGURE_MARKER_PREFIX);
   const withoutPictures = await fillMarkers(page, async (name) => (isPicture(name) ? '' : undefined));
-  return withCitation(withoutOuterLinks(withoutPictures), await readDataPackage(folder));
+  const dataPackage = await readDataPackage(folder);
+  return withCitation(withLicence(withoutOuterLinks(withoutPictures), dataPackage), dataPackage);
 }
 
 function readPage(folder: string): string {

@@ -2,6 +2,7 @@ import type { Cell } from '../../answers/matrix/columns.js';
 import { cellsOf, downtimeMatrix } from '../../answers/matrix/matrix.js';
 import { Html, html, htmlPage } from '../../common/html.js';
 import { readDataPackage } from '../../dataset/datapackage.js';
+import { licenceWords } from '../../dataset/licence.js';
 import type { Dataset } from '../../dataset/open.js';
 import everyRequest from '../../figures/every-request.js';
 import { captionsOf } from '../../figures/parts/figure.js';
@@ -51,7 +52,7 @@ export async function renderPage(data: Dataset, parts: PageParts): Promise<strin
   );
   const opening = (examples.length > 0 ? examples : runs.slice(0, 1)).map(({ run_id }) => run_id);
   const index: PageIndex = { groups: await runGroups(data, cells), opening };
-  const { title: datasetTitle } = await readDataPackage(data.folder);
+  const dataPackage = await readDataPackage(data.folder);
   const title = (opensWithMatrix && questionOf(cells)) || reportTitle(runs, data.folder);
   const matrix = comparison ? matrixTable(comparison) : html``;
   const summary = html`<p class="note">${await summaryOfDataset(data)}</p>`;
@@ -73,7 +74,7 @@ ${parts.more ?? ''}
 <nav id="contents" aria-label="Contents"></nav>
 <div id="sections"></div>
 </main>
-<footer>Dataset: ${datasetTitle}. Made by dqlite-reliability. ${parts.footer}</footer>
+<footer>Dataset: ${dataPackage.title}. Licence: ${licenceWords(dataPackage)}. Made by dqlite-reliability. ${parts.footer}</footer>
 <script type="application/json" id="index">${json}</script>
 ${parts.scripts}`;
   return htmlPage(title, parts.head ?? html``, body, PAGE_STYLE);

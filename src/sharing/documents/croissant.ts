@@ -1,5 +1,6 @@
 import { PACKED_TABLES } from '../../compat/tables.js';
 import type { DataPackage } from '../../dataset/datapackage.js';
+import { licenceAddress, licenceLabel } from '../../dataset/licence.js';
 import type { Column, SqlType, TableDef } from '../../dataset/schema.js';
 import { personOf } from './ro-crate.js';
 
@@ -12,6 +13,7 @@ export function croissant(dataPackage: DataPackage): string {
     const columns = table?.columns.filter(({ name }) => !fieldNames || fieldNames.includes(name));
     return table && columns ? [{ ...resource, table: { ...table, columns } }] : [];
   });
+  const licences = dataPackage.licenses.map((one) => licenceAddress(one) ?? licenceLabel(one));
   const content = {
     '@context': CONTEXT,
     '@type': 'sc:Dataset',
@@ -21,7 +23,7 @@ export function croissant(dataPackage: DataPackage): string {
     description: dataPackage.description,
     version: dataPackage.version,
     datePublished: dataPackage.created.slice(0, 10),
-    license: 'https://creativecommons.org/licenses/by/4.0/',
+    license: licences.length > 1 ? licences : licences[0],
     keywords: dataPackage.keywords,
     creator: dataPackage.contributors.map(personOf),
     ...(dataPackage.id ? { url: dataPackage.id } : {}),

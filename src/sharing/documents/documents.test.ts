@@ -13,14 +13,17 @@ const require = createRequire(import.meta.url);
 /** The context of RO-Crate 1.2, from the library. */
 const CRATE_CONTEXT = require('ro-crate/lib/context.json');
 
-test('the RO-Crate passes a validator, and lists every file', async (context) => {
-  const { crate, names } = await sample(context);
-  const complaints = await validate(crate(), [...names(), 'ro-crate-metadata.json', 'SHA256SUMS']);
-  assert.deepEqual(
-    complaints.map(({ entity, message }) => `${entity}: ${message}`),
-    ['SHA256SUMS: Path in crate directory does not have a corresponding Data Entity in the crate'],
-  );
-});
+test.for(['CC-BY-4.0', 'For internal use only', 'none'])(
+  'the RO-Crate passes a validator, and lists every file: %s',
+  async (license, context) => {
+    const { crate, names } = await sample(context, license);
+    const complaints = await validate(crate(), [...names(), 'ro-crate-metadata.json', 'SHA256SUMS']);
+    assert.deepEqual(
+      complaints.map(({ entity, message }) => `${entity}: ${message}`),
+      ['SHA256SUMS: Path in crate directory does not have a corresponding Data Entity in the crate'],
+    );
+  },
+);
 
 test('the validator finds errors in a crate', async (context) => {
   const { crate, names } = await sample(context);
@@ -106,11 +109,12 @@ interface Croissant {
 
 type Crate = { '@graph': Record<string, unknown>[] };
 
-async function sample(context: TestContext) {
+async function sample(context: TestContext, license = 'CC-BY-4.0') {
   const { data } = await madeUpDataset(context);
   await changeDescription(data, {
     title: 'Runs: a "test"',
     by: ['Ada Lovelace <0000-0002-1825-0097>', 'Grace Hopper'],
+    license,
     dataVersion: '1.2.0',
     doi: '10.5281/zenodo.1234567',
   });

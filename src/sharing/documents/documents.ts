@@ -5,8 +5,10 @@ import { stringify } from 'yaml';
 import type { Contributor } from '../../dataset/contributors.js';
 import type { DataPackage } from '../../dataset/datapackage.js';
 import { PACKAGE_FILE } from '../../dataset/files.js';
+import { knownLicence, licenceAddress } from '../../dataset/licence.js';
 import { packedDictionary } from '../dictionary.js';
 import { croissant } from './croissant.js';
+import { licenceFile } from './licence-file.js';
 import { roCrate } from './ro-crate.js';
 
 /** The files that a packed dataset has besides its tables, for people and for data repositories such as Zenodo. */
@@ -25,6 +27,9 @@ export const PAGE_FILE = 'index.html';
 
 export type DocumentName = (typeof DOCUMENTS)[number] | typeof PAGE_FILE;
 
+/** Makes a document about the dataset in a folder. */
+export type Writer = (folder: string) => Promise<string>;
+
 const DICTIONARY: DocumentName = 'DICTIONARY.md';
 const HOW_TO_OPEN = `[${DICTIONARY}](${DICTIONARY}) explains how to open the files, and what each column means.`;
 
@@ -39,7 +44,7 @@ export function documentsOf(folder: string, dataPackage: DataPackage, readme: st
   const documents = new Map<DocumentName, string>([
     ['README.md', `${[readme.trimEnd(), ...hints].join('\n\n')}\n`],
     ['DICTIONARY.md', packedDictionary(dataPackage.resources)],
-    ['LICENSE', LICENSE],
+    ['LICENSE', licenceFile(dataPackage)],
     ['CITATION.cff', citation(dataPackage)],
     ['croissant.json', croissant(dataPackage)],
   ]);
@@ -54,20 +59,14 @@ export function documentsOf(folder: string, dataPackage: DataPackage, readme: st
   return documents;
 }
 
-const LICENSE = `The data in this folder is licensed under the Creative Commons Attribution 4.0 International License (CC BY 4.0).
-
-You may copy, share and change the data for any purpose, also commercially, if you name the authors (see CITATION.cff),
-link to the licence, and say what you changed.
-
-SPDX-License-Identifier: CC-BY-4.0
-The licence in full: https://creativecommons.org/licenses/by/4.0/legalcode
-`;
-
 /** The Citation File Format, version 1.2.0: https://citation-file-format.github.io */
-function citation({ contributors, title, version, created, id, keywords }: DataPackage): string {
+function citation({ contributors, title, version, created, id, keywords, licenses }: DataPackage): string {
   // the format requires an author; an unknown author is called `anonymous`
   const people: readonly Contributor[] = contributors.length > 0 ? contributors : [{ title: 'anonymous' }];
   const doi = /^https:\/\/doi\.org\/(10\..+)$/.exec(id ?? '')?.[1];
+  // `license` only takes identifiers of SPDX
+  const identifiers = licenses.flatMap((one) => knownLicence(one)?.name ?? []);
+  const others = licenses.filter((one) => !knownLicence(one));
   const content = {
     'cff-version': '1.2.0',
     message: 'If you use this data, please cite it as below.',
@@ -75,7 +74,8 @@ function citation({ contributors, title, version, created, id, keywords }: DataP
     title,
     version,
     'date-released': created.slice(0, 10),
-    license: 'CC-BY-4.0',
+    license: identifiers.length > 1 ? identifiers : identifiers[0],
+    'license-url': others.map(licenceAddress).find(Boolean),
     ...(doi ? { doi } : { url: id }),
     authors: people.map(({ title: name, path }) => {
       return { name, [path?.startsWith('https://orcid.org/') ? 'orcid' : 'website']: path };

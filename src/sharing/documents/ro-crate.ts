@@ -2,8 +2,8 @@ import { PACKED_TABLES } from '../../compat/tables.js';
 import type { Contributor } from '../../dataset/contributors.js';
 import type { DataPackage } from '../../dataset/datapackage.js';
 import { PACKAGE_FILE } from '../../dataset/files.js';
-
-const LICENCE = 'https://creativecommons.org/licenses/by/4.0/';
+import { licenceAddress, licenceLabel } from '../../dataset/licence.js';
+import { NO_LICENCE } from './licence-file.js';
 
 /** Describes a dataset to data repositories, in RO-Crate 1.2: https://www.researchobject.org/ro-crate/ */
 export function roCrate(dataPackage: DataPackage, documents: readonly string[]): string {
@@ -16,6 +16,14 @@ export function roCrate(dataPackage: DataPackage, documents: readonly string[]):
     ...[PACKAGE_FILE, ...documents].map((name) => fileEntity(name, DESCRIPTIONS[name] ?? `The file ${name}`)),
   ];
   const people = dataPackage.contributors.map((one, i) => ({ '@id': `#author-${i + 1}`, ...personOf(one) }));
+  const licences = dataPackage.licenses.map((one, i) => ({
+    '@id': licenceAddress(one) ?? `#licence-${i + 1}`,
+    '@type': 'CreativeWork',
+    name: one.title ?? licenceLabel(one),
+    description: `The terms of use of the data: ${licenceLabel(one)}`,
+  }));
+  // the format requires `license`, which may be a text
+  const terms = licences.length > 0 ? licences.map(reference) : [NO_LICENCE];
   const graph = [
     {
       '@id': 'ro-crate-metadata.json',
@@ -31,17 +39,12 @@ export function roCrate(dataPackage: DataPackage, documents: readonly string[]):
       version: dataPackage.version,
       datePublished: dataPackage.created.slice(0, 10),
       keywords: dataPackage.keywords.join(', '),
-      license: { '@id': LICENCE },
+      license: terms.length > 1 ? terms : terms[0],
       author: people.map(reference),
       identifier: dataPackage.id,
       hasPart: files.map(reference),
     },
-    {
-      '@id': LICENCE,
-      '@type': 'CreativeWork',
-      name: 'Creative Commons Attribution 4.0 International',
-      description: 'CC BY 4.0: share and adapt for any purpose, with attribution',
-    },
+    ...licences,
     ...people,
     ...files,
   ];

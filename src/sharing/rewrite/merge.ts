@@ -1,7 +1,16 @@
+import { say } from '../../common/say.js';
 import { withDataset } from '../../compat/open.js';
 import { type Contributor, parseContributor } from '../../dataset/contributors.js';
 import type { DataPackage } from '../../dataset/datapackage.js';
 import { describeRuns } from '../../dataset/describe-runs.js';
+import {
+  haveSameLicences,
+  isFormerDefault,
+  type Licence,
+  type Licensing,
+  licenceWords,
+  parseLicences,
+} from '../../dataset/licence.js';
 import { parseTitle } from '../../dataset/title.js';
 import { runsMissingWindows } from '../../results/service-levels.js';
 import type { DescribeOptions } from '../describe.js';
@@ -13,18 +22,44 @@ export function merge(
   out: string,
   campaign?: string,
   replace = false,
-  description: Pick<DescribeOptions, 'title' | 'by'> = {},
+  description: Pick<DescribeOptions, 'title' | 'by' | 'license'> = {},
 ) {
   const [title, authors] = [parseTitle(description.title), description.by?.map(parseContributor)];
+  const chosen = description.license === undefined ? undefined : parseLicences(description.license);
   return rewrite(folders, out, {
     campaign,
     replace,
-    describe: (sources, runs) =>
-      describeRuns(runs, {
+    describe: (sources, runs) => ({
+      ...describeRuns(runs, {
         title: title ?? sharedTitle(sources),
         contributors: authors ?? distinctPeople(sources),
       }),
+      ...mergedLicensing(sources, chosen),
+    }),
   });
+}
+
+/** A part with another licence than the whole is recorded, because its receivers are still bound by that. */
+function mergedLicensing(sources: readonly Source[], chosen: readonly Licence[] | undefined): Licensing {
+  const whole = { licenses: chosen ?? sharedLicences(sources) };
+  const parts = sources
+    .flatMap(({ title, licenses, licensedParts = [] }) => [{ title, licenses }, ...licensedParts])
+    // a licence that nobody chose is not passed on as a grant
+    .filter(({ licenses }) => licenses.length > 0 && !licenses.some(isFormerDefault))
+    .filter((part) => !haveSameLicences(part, whole));
+  const distinct = new Map(parts.map((part) => [JSON.stringify(part), part]));
+  return { ...whole, licensedParts: [...distinct.values()] };
+}
+
+function sharedLicences(sources: readonly Source[]): readonly Licence[] {
+  // if nobody chose the licence of one part, `pack` must still warn of it
+  const model = sources.find(({ licenses }) => licenses.some(isFormerDefault)) ?? sources[0];
+  if (model && sources.every((one) => haveSameLicences(one, model))) return model.licenses;
+  const all = sources.map(({ licenses }) => licenceWords({ licenses })).join('; ');
+  say(
+    `note: the licences of the datasets differ (${all}), so the merged dataset has none. If you may give it one, add --license`,
+  );
+  return [];
 }
 
 /** The title of only some of the datasets may be untrue of the others. */

@@ -1,5 +1,6 @@
 import { unknownName } from '../../common/errors.js';
 import { describeRuns } from '../../dataset/describe-runs.js';
+import { licensingOf } from '../../dataset/licence.js';
 import { rewrite, type Source } from './rewrite.js';
 
 /** A run is copied if it matches each of the lists `run`, `scenario` and `status` that is given. */
@@ -28,11 +29,13 @@ export function subset(folder: string, out: string, options: SubsetOptions): Pro
         (one) => allows(run, one.run_id) && allows(scenario, one.scenario) && allows(status, one.status),
       );
     },
-    describe: ([source], chosen) =>
-      describeRuns(chosen, {
+    describe: ([source], chosen) => ({
+      ...describeRuns(chosen, {
         title: titleOfSubset(source!, chosen.length),
         contributors: source!.contributors,
       }),
+      ...licensingOf(source!),
+    }),
     keepsRequests: ({ run_id, trial }) => trial <= operationsOfTrials && allows(operationsOfRuns, run_id),
   });
 }

@@ -2,10 +2,11 @@ import { resolve } from 'node:path';
 import { judgeRuns } from '../../consistency/judge-runs.js';
 import { copyUserFiles } from '../../dataset/create.js';
 import { describeRuns } from '../../dataset/describe-runs.js';
+import { licensingOf } from '../../dataset/licence.js';
 import { isGarbledTitle } from '../../dataset/title.js';
 import { rewrite } from './rewrite.js';
 
-/** Computes results and verdicts again. Keeps the title, authors, version, README.md and the user's files. Returns the number of runs. */
+/** Computes results and verdicts again. Keeps the title, authors, licence, version, README.md and the user's files. Returns the number of runs. */
 export async function upgrade(folder: string, out = folder, overwritesOut = false): Promise<number> {
   return rewrite([folder], out, {
     updateVerdicts: judgeRuns,
@@ -14,7 +15,13 @@ export async function upgrade(folder: string, out = folder, overwritesOut = fals
       const { contributors, version, keywords, id } = oldPackage!;
       // even a derived title stays, because it may have been cited
       const title = isGarbledTitle(oldPackage!.title) ? undefined : oldPackage!.title;
-      return { ...describeRuns(runs, { title, contributors }), version, keywords, id };
+      return {
+        ...describeRuns(runs, { title, contributors }),
+        ...licensingOf(oldPackage!),
+        version,
+        keywords,
+        id,
+      };
     },
     copyOtherFiles: (newFolder) => copyUserFiles(folder, newFolder),
   });

@@ -1,0 +1,50 @@
+import { basename, resolve } from 'node:path';
+import { say } from '../common/say.js';
+import { type DataPackage, readDataPackage } from '../dataset/datapackage.js';
+import { isFormerDefault, licenceWords } from '../dataset/licence.js';
+import { packedPage } from '../pages/readme/dataset-page.js';
+import { pageForPackage } from '../pages/report/write.js';
+import { changeDescription, type DescribeOptions } from '../sharing/describe.js';
+import { refreshDocuments } from '../sharing/documents/refresh.js';
+import { pack } from '../sharing/pack.js';
+import { print } from './terminal.js';
+
+export interface PackOptions extends Pick<DescribeOptions, 'title' | 'by' | 'license'> {
+  for?: '0.2.0';
+}
+
+export async function runDescribe(folder: string, options: DescribeOptions): Promise<void> {
+  print(await changeDescription(folder, options));
+  if (options.license !== undefined) await refreshDocuments(folder, packedPage, pageForPackage);
+}
+
+export async function runPack(dir: string, file: string | undefined, options: PackOptions): Promise<void> {
+  const { for: release, ...changes } = options;
+  if (Object.keys(changes).length > 0) await runDescribe(dir, changes);
+  const target = file ?? `${basename(resolve(dir))}.tar`;
+  const { files, bytes, pageFile } = await pack(dir, target, packedPage, pageForPackage, release);
+  const dataPackage = await readDataPackage(dir);
+  print(`${target}: ${files} files, ${bytes} bytes\n`);
+  if (pageFile) print(`${pageFile}: the page of the dataset, to send with it\n`);
+  print(`licence: ${licenceWords(dataPackage)}\n`);
+  sayWhatToDescribe(dir, dataPackage);
+}
+
+function sayWhatToDescribe(dir: string, { licenses, id, contributors }: DataPackage): void {
+  if (licenses.length === 0)
+    say(
+      'note: without a licence, a receiver may not share or publish the data. To allow that, pack again under a new name with a licence, such as --license CC-BY-4.0',
+    );
+  if (licenses.some(isFormerDefault))
+    say(
+      'warning: releases up to 0.4.0 put every dataset under CC-BY-4.0 without asking. It lets anyone share the data, also commercially. If the data is yours, pack again under a new name with --license none or another licence, or confirm it with --license CC-BY-4.0',
+    );
+  if (id === undefined)
+    say(
+      `note: the dataset has no DOI. You only need one if you publish the dataset. To add it, run this command, and then pack again under a new name: npm run dataset -- describe ${dir} --doi DOI`,
+    );
+  if (contributors.length === 0)
+    say(
+      'note: the dataset names no author, so its citation says “anonymous”. To name one, pack again under a new name with --by "Your Name"',
+    );
+}

@@ -1,0 +1,23 @@
+import { hash } from 'node:crypto';
+import { join } from 'node:path';
+import { writeFileWhole } from '../../common/files.js';
+import { readIfThere } from '../../common/read-if-there.js';
+import { say } from '../../common/say.js';
+import { README_FILE, readDataPackage } from '../../dataset/datapackage.js';
+import { documentsOf, PAGE_FILE, type Writer } from './documents.js';
+
+/** Writes the documents of an unpacked dataset again, but for those that were edited. Does nothing in any other dataset. */
+export async function refreshDocuments(folder: string, makeReadme: Writer, makePage: Writer): Promise<void> {
+  const sums = readIfThere(join(folder, 'SHA256SUMS'));
+  if (!sums?.includes('  ro-crate-metadata.json\n')) return;
+  const page = sums.includes(`  ${PAGE_FILE}\n`) ? await makePage(folder) : undefined;
+  const documents = documentsOf(folder, await readDataPackage(folder), await makeReadme(folder), page);
+  for (const [name, text] of documents) {
+    const path = join(folder, name);
+    const old = readIfThere(path);
+    const isAsPacked = old === undefined || sums.includes(hash('sha256', old));
+    // the new README has the user's text too
+    if (isAsPacked || name === README_FILE || name === 'SHA256SUMS') await writeFileWhole(path, text);
+    else say(`note: ${path} was edited, so it stays as it is: check the licence in it`);
+  }
+}
