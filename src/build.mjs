@@ -5,6 +5,7 @@ import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync 
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { copyDanfoTypes, DANFO_BUNDLE } from './frames/danfojs/build.mjs';
+import { pathsBelow } from './portable.mjs';
 
 export const root = dirname(dirname(fileURLToPath(import.meta.url)));
 
@@ -97,7 +98,8 @@ export function installPackages() {
   // Cancel those that would keep the packages from being installed here.
   const overrides = ['--no-global', '--no-dry-run', '--include=dev'];
   const quietFlags = ['--no-audit', '--no-fund', '--loglevel=error'];
-  const { status } = spawnSync('npm', ['ci', ...overrides, ...quietFlags], {
+  const { status } = spawnSync(['npm', 'ci', ...overrides, ...quietFlags].join(' '), {
+    shell: true, // on Windows, npm is a batch file
     cwd: root,
     stdio: ['ignore', 2, 2],
   });
@@ -143,6 +145,7 @@ function sourcesStamp() {
     ...typescriptFiles('src'),
     ...typescriptFiles('collect').filter((file) => !file.startsWith('collect/examples/')),
     'src/build.mjs',
+    'src/portable.mjs',
     'src/frames/danfojs/build.mjs',
     ...Object.values(DANFO_BUNDLE.alias),
     'tsconfig.json',
@@ -204,7 +207,7 @@ function removeStaleOutputs(stamp) {
   const sources = new Set(stamp.split('\n').map((line) => line.replace(/(\.ts)? [\d.]*$/, '')));
   const dist = join(root, 'dist');
   if (!existsSync(dist)) return;
-  for (const file of readdirSync(dist, { recursive: true, encoding: 'utf8' })) {
+  for (const file of pathsBelow(dist)) {
     const source = file.replace(/\.(js|js\.map|d\.ts)$/, '');
     if (source !== file && !sources.has(source)) rmSync(join(dist, file));
   }
@@ -215,8 +218,8 @@ function removeStaleOutputs(stamp) {
  * @param {string} folder
  */
 function typescriptFiles(folder) {
-  return readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
+  return pathsBelow(join(root, folder))
     .filter((file) => /(^|\/)[^/.][^/]*\.ts$/.test(file) && !file.endsWith('.test.ts'))
-    .map((file) => join(folder, file))
+    .map((file) => `${folder}/${file}`)
     .sort();
 }

@@ -2,6 +2,7 @@ import { readdir, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { checksum } from '../../src/common/checksum.js';
 import { csv } from '../../src/common/csv.js';
+import { relativeWithSlashes } from '../../src/common/paths.js';
 import { TABLES } from '../../src/dataset/schema.js';
 import { CAPTURE, CAPTURE_FORMAT, type CapturedRun, type Manifest } from './format.js';
 
@@ -26,6 +27,8 @@ async function checksums(folder: string): Promise<Manifest['files']> {
   const entries = await readdir(folder, { recursive: true, withFileTypes: true });
   const paths = entries.filter((entry) => entry.isFile()).map((entry) => join(entry.parentPath, entry.name));
   return Promise.all(
-    paths.sort().map(async (path) => ({ path: path.slice(folder.length + 1), ...(await checksum(path)) })),
+    paths
+      .sort()
+      .map(async (path) => ({ path: relativeWithSlashes(folder, path), ...(await checksum(path)) })),
   );
 }

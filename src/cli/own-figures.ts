@@ -3,7 +3,7 @@ import { relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type BuildFailure, build, type Plugin } from 'esbuild';
 import { UserError } from '../common/errors.js';
-import { packagePath } from '../common/paths.js';
+import { isInside, packagePath } from '../common/paths.js';
 import { readText } from '../common/read-text.js';
 import { indent } from '../common/say.js';
 import type { Figure } from '../figures/parts/figure.js';
@@ -56,8 +56,9 @@ const importPlugin: Plugin = {
     onResolve({ filter: /^dqlite-reliability$/ }, () => ({ path, external: true }));
     // imports of the project's sources stay external, so that a figure shares the loaded modules instead of getting copies
     onResolve({ filter: /^\./ }, ({ path, resolveDir, kind }) => {
-      const pathInSrc = relative(packagePath('src'), resolve(resolveDir, path));
-      if (kind === 'entry-point' || pathInSrc.startsWith('..')) return undefined;
+      const file = resolve(resolveDir, path);
+      if (kind === 'entry-point' || !isInside(packagePath('src'), file)) return undefined;
+      const pathInSrc = relative(packagePath('src'), file);
       return { path: pathToFileURL(packagePath('dist/src', pathInSrc)).href, external: true };
     });
     // read the files here, because esbuild would take UTF-16 for UTF-8

@@ -3,7 +3,11 @@ import { dirname } from 'node:path';
 
 const REASONS: Record<string, string> = {
   EACCES: 'permission denied',
-  EPERM: 'permission denied',
+  EPERM:
+    process.platform === 'win32'
+      ? 'permission denied, or another program has a file open'
+      : 'permission denied',
+  EBUSY: 'another program is using it',
   EROFS: 'its file system is read-only',
   EEXIST: 'it is a file, not a folder',
   ENOSPC: 'no space is left on the disk',
@@ -29,7 +33,7 @@ const NON_FILE_SYSCALLS = /^(spawn|connect|bind|listen|kill|watch)/;
 /** Matches the name of one of this project's temporary files or locks, which are always opened to write. */
 const TEMPORARY_OR_LOCK = /\.(\d+-[0-9a-f]{8}\.tmp|lock(\.\d+)?)$/;
 /** Matches a path inside one of this project's temporary folders, such as `data.4711-0a1b2c3d.tmp/runs.csv`. */
-const IN_TEMPORARY_FOLDER = /(\.\d+-[0-9a-f]{8}\.tmp)\/.*/;
+const IN_TEMPORARY_FOLDER = /(\.\d+-[0-9a-f]{8}\.tmp)[\\/].*/;
 
 /** Returns a readable message if the system refused to read or write a file or folder. Returns undefined for any other error. */
 export function fileErrorMessage(error: unknown): string | undefined {

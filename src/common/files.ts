@@ -1,23 +1,30 @@
 import { randomBytes } from 'node:crypto';
-import { rmSync } from 'node:fs';
-import { copyFile, link, mkdir, readdir, rename, rm, stat, writeFile } from 'node:fs/promises';
+import { mkdirSync, rmSync } from 'node:fs';
+import { copyFile, link, mkdir, readdir, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { UserError } from './errors.js';
+import { move } from './move.js';
 
 /** Writes a file completely or not at all. Also removes temporary files that killed processes left behind for the same path. */
 export async function writeFileWhole(path: string, content: string | Uint8Array): Promise<void> {
-  await mkdir(dirname(path), { recursive: true });
+  makeParent(path);
   if ((await stat(path).catch(() => undefined))?.isDirectory())
     throw new UserError(`${path} is a folder: expected the name of a file`);
   for (const file of await temporariesBeside(path)) if (isAbandoned(file)) await rm(file, { force: true });
   const temporary = temporaryBeside(path);
   try {
     await writeFile(temporary, content);
-    await rename(temporary, path);
+    await move(temporary, path);
   } finally {
     await rm(temporary, { force: true });
   }
+}
+
+/** Makes the folder of `path`, unless that is a root such as `E:\`, which Windows refuses to make even though it exists. */
+export function makeParent(path: string): void {
+  const parent = dirname(path);
+  if (parent !== dirname(parent)) mkdirSync(parent, { recursive: true });
 }
 
 /**
@@ -29,7 +36,7 @@ export async function linkBeside(path: string, target: string): Promise<void> {
   try {
     const file = join(dirname(path), target);
     await link(file, temporary).catch(() => copyFile(file, temporary));
-    await rename(temporary, path);
+    await move(temporary, path);
   } finally {
     await rm(temporary, { force: true });
   }

@@ -1,9 +1,9 @@
-import { existsSync, linkSync, mkdirSync, readFileSync, rmSync, unlinkSync, writeFileSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { existsSync, linkSync, readFileSync, rmSync, unlinkSync, writeFileSync } from 'node:fs';
+import { makeParent } from './files.js';
 
 /** Takes a lock, and returns a function that releases it. The lock is a file that names its holder, and is stale once that process ends. */
 export function takeLock(path: string, busyError: (holder: number) => Error): () => void {
-  mkdirSync(dirname(path), { recursive: true });
+  makeParent(path);
   while (!tryCreate(path)) {
     const holder = holderOf(path);
     if (holder !== undefined && isAlive(holder)) throw busyError(Number.parseInt(holder, 10));

@@ -1,4 +1,4 @@
-import { mkdir, rm } from 'node:fs/promises';
+import { rm } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { UserError } from './errors.js';
 import { temporariesBeside, temporaryBeside } from './files.js';
@@ -6,7 +6,6 @@ import { takeLock } from './lock.js';
 
 /** Lets only one process at a time write `path`. `write` gets a temporary path, and must itself move the result to `path`. */
 export async function writeWithLock<T>(path: string, write: (temporary: string) => Promise<T>): Promise<T> {
-  await mkdir(dirname(path), { recursive: true });
   const unlock = lockForWriting(path);
   const temporary = temporaryBeside(path);
   try {

@@ -1,4 +1,12 @@
-import { existsSync, lstatSync, readdirSync, readlinkSync, realpathSync, renameSync } from 'node:fs';
+import {
+  existsSync,
+  lstatSync,
+  readdirSync,
+  readlinkSync,
+  realpathSync,
+  renameSync,
+  rmdirSync,
+} from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { UserError } from '../common/errors.js';
 import { say } from '../common/say.js';
@@ -62,6 +70,7 @@ export function restoreIfHidden(folder: string): void {
 export function restoreBackup(path: string): void {
   const [backup] = backupsOf(path);
   if (!backup || (existsSync(path) && readdirSync(path).length > 0)) return;
+  if (existsSync(path)) rmdirSync(path); // Windows does not rename onto an empty folder
   renameSync(backup, path);
   say(`note: a command did not finish replacing ${path}, so the dataset is back as it was before`);
 }

@@ -1,8 +1,10 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { cp, mkdir, readdir, rename, rm } from 'node:fs/promises';
-import { join, relative } from 'node:path';
+import { cp, mkdir, readdir, rm } from 'node:fs/promises';
+import { join, toNamespacedPath } from 'node:path';
 import { UserError } from '../common/errors.js';
 import { temporaryBeside } from '../common/files.js';
+import { move } from '../common/move.js';
+import { relativeWithSlashes } from '../common/paths.js';
 import { writeWithLock } from '../common/write-with-lock.js';
 import { backupOf, backupsOf, realFolder, restoreBackup } from './backup.js';
 import { README_FILE, readDataPackage } from './datapackage.js';
@@ -16,8 +18,8 @@ export async function createDataset<T>(target: string, fill: (folder: string) =>
     await requireReplaceable(path);
     await mkdir(folder);
     const result = await fill(folder);
-    if (existsSync(path)) await rename(path, backupOf(path));
-    await rename(folder, path).finally(() => restoreOrRemoveBackup(path));
+    if (existsSync(path)) await move(path, backupOf(path));
+    await move(folder, path).finally(() => restoreOrRemoveBackup(path));
     return result;
   });
 }
@@ -37,7 +39,8 @@ export async function copyUserFiles(target: string, folder: string): Promise<voi
     recursive: true,
     force: false,
     verbatimSymlinks: true,
-    filter: (path) => !generated.has(relative(target, path)),
+    // on Windows, some versions of Node give the filter a path that begins with \\?\
+    filter: (path) => !generated.has(relativeWithSlashes(toNamespacedPath(target), toNamespacedPath(path))),
   });
 }
 
@@ -57,7 +60,7 @@ async function restoreOrRemoveBackup(path: string): Promise<void> {
   for (const backup of backupsOf(path)) {
     // a kill during the removal must not leave half a dataset under the name of a backup
     const discarded = temporaryBeside(path);
-    await rename(backup, discarded);
+    await move(backup, discarded);
     await rm(discarded, { recursive: true, force: true });
   }
 }

@@ -1,5 +1,5 @@
 import { existsSync, readdirSync } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
+import { basename, dirname, join, posix, resolve } from 'node:path';
 import { packagePath, packageRoot } from '../common/paths.js';
 import { refuseArchive } from './archives.js';
 import { restoreIfHidden } from './backup.js';
@@ -46,7 +46,9 @@ export function listDatasets(): string[] {
       try {
         names = readdirSync(folder);
       } catch {} // `folder` is missing, is a file, or is not readable
-      return names.filter((name) => isDataset(join(folder, name))).map((name) => join('data', child, name));
+      return names
+        .filter((name) => isDataset(join(folder, name)))
+        .map((name) => posix.join('data', child, name));
     }),
   );
   return [...new Set(datasets)];

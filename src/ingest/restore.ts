@@ -1,8 +1,10 @@
 import { hash } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { mkdir, rename, writeFile } from 'node:fs/promises';
+import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { UserError } from '../common/errors.js';
+import { move } from '../common/move.js';
+import { isInside } from '../common/paths.js';
 import { writeWithLock } from '../common/write-with-lock.js';
 import type { Dataset } from '../dataset/open.js';
 import type { Row } from '../dataset/schema.js';
@@ -53,7 +55,7 @@ export async function restoreBenchmarkFiles(
     for (const source of sources) {
       const name = `${source.run_id}/${source.file}`;
       const path = resolve(folder, name);
-      if (!path.startsWith(`${folder}/`))
+      if (!isInside(folder, path))
         throw new UserError(
           `sources: ${name} is not a path inside the new folder: copy the dataset again from where it was made`,
         );
@@ -65,7 +67,7 @@ export async function restoreBenchmarkFiles(
       await mkdir(dirname(path), { recursive: true });
       await writeFile(path, text);
     }
-    await rename(folder, target);
+    await move(folder, target);
   });
   return { written: sources.length - skipped.length, skipped };
 }

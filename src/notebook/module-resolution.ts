@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { delimiter, dirname, join, resolve, sep } from 'node:path';
-import { packagePath } from '../common/paths.js';
+import nodePath, { delimiter, resolve } from 'node:path';
+import { isInside, packagePath, relativeWithSlashes } from '../common/paths.js';
 import { danfojs } from '../frames/danfo.js';
 
 const require = createRequire(import.meta.url);
@@ -35,22 +35,35 @@ export function patchTypeResolution(): void {
   const { sys } = createRequire(require.resolve('tslab/dist/converter'))('@tslab/typescript-for-tslab') as {
     sys: PathFunctions & { getDirectories(path: string): string[] };
   };
-  const notebookModules = resolve('node_modules') + sep;
+  const notebookModules = resolve('node_modules');
   const { fileExists, directoryExists, getDirectories } = sys;
   const exists = (path: string) => fileExists(path) === true || directoryExists(path) === true;
-  const redirect = (path: string) => {
-    if (!path.startsWith(notebookModules)) return path;
-    const subpath = path.slice(notebookModules.length);
-    const [name = '', ...rest] = subpath.split(sep);
-    if (OWN_MODULES.has(name)) return join(OWN_MODULES.get(name)!.types, ...rest);
-    return [notebookModules, ...moduleFolders].map((one) => join(one, subpath)).find(exists) ?? path;
-  };
+  const redirect = (path: string) => typesPath(path, notebookModules, exists);
   for (const name of PATH_FUNCTIONS) {
     const original = sys[name];
     sys[name] = (path, ...rest) => original(redirect(path), ...rest);
   }
   // at its start, the compiler lists node_modules/@types and loads all that it finds. An empty list for our module folders prevents this
-  sys.getDirectories = (path) => (moduleFolders.includes(dirname(path)) ? [] : getDirectories(path));
+  sys.getDirectories = (path) => (moduleFolders.includes(resolve(path, '..')) ? [] : getDirectories(path));
+}
+
+/** Returns where a file that the compiler asks for really is. The compiler's paths have slashes, also on Windows. */
+export function typesPath(
+  requested: string,
+  notebookModules: string,
+  exists: (path: string) => boolean,
+  system = nodePath,
+): string {
+  // tslab puts its own folder before any path on another drive than the notebook's
+  const path = requested.replace(/^.*\/tslab\/(?=[a-z]:(\/|$))/i, '');
+  if (!isInside(notebookModules, path, system)) return path;
+  const subpath = relativeWithSlashes(notebookModules, path, system);
+  const [name = '', ...rest] = subpath.split('/');
+  const own = OWN_MODULES.get(name);
+  const found = own
+    ? system.join(own.types, ...rest)
+    : [notebookModules, ...moduleFolders].map((one) => system.join(one, subpath)).find(exists);
+  return found?.replaceAll(system.sep, '/') ?? path;
 }
 
 /** Imports the types of Node. Loading these 2 MB takes about a second, so this line is added only when a cell needs them. */

@@ -1,5 +1,4 @@
 import { createReadStream, createWriteStream, existsSync, statSync } from 'node:fs';
-import { rename } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
@@ -7,6 +6,7 @@ import { createGzip } from 'node:zlib';
 import tar from 'tar-stream';
 import { UserError } from '../common/errors.js';
 import { writeFileWhole } from '../common/files.js';
+import { move } from '../common/move.js';
 import { writeWithLock } from '../common/write-with-lock.js';
 import { ARCHIVE_EXTENSION } from '../dataset/archives.js';
 import { PACKAGE_FILE } from '../dataset/files.js';
@@ -58,7 +58,7 @@ export async function pack(
     })();
     await Promise.all([writing, adding]);
     if (pageFile && page) await writeFileWhole(pageFile, page);
-    await rename(join(temporary, 'package'), target);
+    await move(join(temporary, 'package'), target);
     return {
       files: tables.length + documents.size,
       bytes: statSync(target).size,

@@ -1,6 +1,7 @@
 // What the build changes in danfojs: its imports, its reads of two getters, and its types. See .github/CONTRIBUTING.md.
-import { cpSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { cpSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { importPath, pathsBelow } from '../../portable.mjs';
 
 /**
  * The getters `values` and `index` of a frame return copies (src/frames/copies.ts), and danfojs reads them once for each row in many
@@ -105,8 +106,8 @@ export function copyDanfoTypes(root) {
     JSON.stringify({ name, version, type: 'commonjs', types: `${types}.d.ts` }),
   );
   /** @type {(file: string, target: string) => string} */
-  const pathTo = (file, target) => `'./${relative(dirname(file), join(to, target))}'`;
-  for (const path of readdirSync(dist, { recursive: true, encoding: 'utf8' }).filter(isTypes)) {
+  const pathTo = (file, target) => `'${importPath(file, join(to, target))}'`;
+  for (const path of pathsBelow(dist).filter(isTypes)) {
     const file = join(dist, path);
     const text = readFileSync(file, 'utf8');
     const patched = file.startsWith(to)

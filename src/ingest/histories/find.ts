@@ -27,7 +27,7 @@ export function runsOfHistories(found: readonly FoundHistory[]) {
   const candidates = distinct.map(({ path, root }) => {
     const name = relative(root, path);
     const short = (one: string) => one.replace(/(\.\w+)?(\.gz)?$/, '').replace(/(?<=.)[/\\]history$/, '');
-    const names = [short(name), short(join(basename(root), name)), name, path.slice(1)];
+    const names = [short(name), short(join(basename(root), name)), name, path.replace(/^\//, '')];
     return [...new Set(names.map((one) => one.split(sep).join('/').normalize()))];
   });
   const counts = groupBy(candidates.flat(), (name) => name);

@@ -81,7 +81,7 @@ export async function runsOfLogs(
     const short = (one: string) =>
       one.replace(/(\.(csv|tsv|txt|log|jsonl?|ndjson|jtl|parquet))?(\.gz)?$/i, '') || one;
     const withFolder = join(basename(first!.root), name);
-    return [short(name), short(withFolder), name, withFolder, path.slice(1)].map((one) =>
+    return [short(name), short(withFolder), name, withFolder, path.replace(/^\//, '')].map((one) =>
       one.split(sep).join('/').normalize(),
     );
   });

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
-import { rename, rm } from 'node:fs/promises';
+import { rm } from 'node:fs/promises';
+import { move } from '../../common/move.js';
 import {
   type Duck,
   literal,
@@ -109,11 +110,11 @@ async function numberKeys(duck: Duck, runNo: string): Promise<void> {
 
 /** Moves the attempts in the Parquet file `more` into the one at `path`, which may not exist yet. */
 export async function addAttempts(duck: Duck, path: string, more: string): Promise<void> {
-  if (!existsSync(path)) return rename(more, path);
+  if (!existsSync(path)) return move(more, path);
   const all = `FROM ${readFilesSql([path, more])} ORDER BY ${TABLES.attempts.sortedBy.join(', ')}`;
   await withSettings(duck, { threads: '2', memory_limit: '400MB' }, () =>
     duck.connection.run(`COPY (${all}) TO ${literal(`${path}.all`)} (${FAST_PARQUET})`),
   );
-  await rename(`${path}.all`, path);
+  await move(`${path}.all`, path);
   await rm(more);
 }

@@ -40,6 +40,10 @@ export async function explore({
 
 /** Starts the browser detached, so that it outlives the explorer. A failure is ignored, because the URL is also printed. */
 function openBrowser(url: string): void {
-  const program = process.platform === 'darwin' ? 'open' : 'xdg-open';
-  execa(program, [url], { detached: true, stdio: 'ignore', reject: false }).unref();
+  const openers: Record<string, string[]> = {
+    darwin: ['open'],
+    win32: ['rundll32', 'url.dll,FileProtocolHandler'],
+  };
+  const [program = 'xdg-open', ...args] = openers[process.platform] ?? [];
+  execa(program, [...args, url], { detached: true, stdio: 'ignore', reject: false }).unref();
 }

@@ -1,12 +1,12 @@
 import { existsSync } from 'node:fs';
-import { join, relative, resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { someLostWords } from '../../answers/impact-words.js';
 import { FINDINGS_TABLES } from '../../answers/tables/index.js';
 import type { FindingsTable } from '../../answers/tables/table.js';
 import { adaptCommands } from '../../common/adapt-commands.js';
 import { writeFileWhole } from '../../common/files.js';
 import { escapeHtml } from '../../common/html.js';
-import { packagePath } from '../../common/paths.js';
+import { packagePath, relativeWithSlashes } from '../../common/paths.js';
 import { readText } from '../../common/read-text.js';
 import { withDataset } from '../../compat/open.js';
 import { README_FILE, readDataPackage } from '../../dataset/datapackage.js';
@@ -46,7 +46,8 @@ export async function datasetPage(data: Dataset, before = ''): Promise<string> {
   const dataPackage = await readDataPackage(data.folder);
   const hasLegend = before.includes(LEGEND_MARKER);
   const page = await fillMarkers(withMarkers(before), async (name) => {
-    if (name === 'legend') return `[How to read these tables](${relative(data.folder, LEGEND_PAGE)})`;
+    if (name === 'legend')
+      return `[How to read these tables](${relativeWithSlashes(data.folder, LEGEND_PAGE)})`;
     if (name === 'verdicts') return verdictsLine(data);
     if (name === 'title') return `# ${escapeMarkdown(dataPackage.title)}`;
     if (name.startsWith(FIGURE_MARKER_PREFIX))
@@ -140,6 +141,6 @@ async function figureSection(name: string, data: Dataset): Promise<string | unde
   const file = join(figuresFolder(data.folder), `${name}.png`);
   if (!existsSync(file)) return '';
   const { short } = captionsOf(figure, await figure.query(data, {}));
-  const image = `<img src="${relative(data.folder, file)}" width="480" alt="${escapeHtml(figure.title)}">`;
+  const image = `<img src="${relativeWithSlashes(data.folder, file)}" width="480" alt="${escapeHtml(figure.title)}">`;
   return `${image}\n\n${escapeMarkdown(short)}`;
 }
