@@ -1,8 +1,10 @@
 import { Command, type Option } from 'commander';
+import { GIVEN_AGAIN } from '../ingest/stated-time.js';
 import { choice, positiveInteger, seconds } from './options.js';
 
 /** An option that is given again states a further fault. */
-const addTime = (time: string, earlier?: string): string => (earlier ? `${earlier};${time}` : time);
+const addTime = (time: string, earlier?: string): string =>
+  earlier ? `${earlier}${GIVEN_AGAIN}${time}` : time;
 
 /** Returns the options that describe a log of requests and its fault. */
 export function logOptions(): readonly Option[] {

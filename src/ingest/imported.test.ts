@@ -219,9 +219,9 @@ test('a capture that collect has not finished is no run', async (context) => {
 test('a duration of more than a week is refused, because it has the wrong unit', async (context) => {
   const folder = temporaryFolder(context);
   writeOutputFiles(join(folder, 'mine'), oneWorker());
-  await discoverRuns({ paths: [folder], duration: 7 * 86_400 });
+  await discoverRuns({ paths: [folder], duration: 14 * 86_400 });
   await assertUserError(
     discoverRuns({ paths: [folder], duration: 3_600_000 }),
-    /at most 7 days, received 3600000 s.* 42 days/,
+    /at most 31 days, received 3600000 s.* 42 days/,
   );
 });

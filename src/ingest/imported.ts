@@ -9,10 +9,13 @@ import type { RunLocation } from './find-runs.js';
 import type { Log } from './logs/log.js';
 import { findSettings, type Mapping } from './mapping.js';
 import { packedSettings } from './packed-runs.js';
-import { EMPTY_COLUMNS, MAX_SPAN_DAYS, type RunToIngest, workersWithoutFiles } from './run.js';
+import { EMPTY_COLUMNS, type RunToIngest, workersWithoutFiles } from './run.js';
 import type { RunSettings } from './told-run.js';
 
 type BenchmarkRun = Extract<RunLocation, { kind: 'benchmark' }>;
+
+/** A chosen limit. Results have a row for each second, and an hour that is given in ms would be 42 days. */
+const MAX_PLANNED_DAYS = 31;
 
 /** Describes a run that has no capture: output files of the 2022 benchmark, a log or a history. The user supplies settings that these files lack. */
 export function describeImportedRun(
@@ -54,9 +57,9 @@ export function describeImportedRun(
     ...columns,
     ...(isOwnLoad && { workload: OWN_WORKLOAD }),
   };
-  if (row.duration_s > MAX_SPAN_DAYS * 86_400)
+  if (row.duration_s > MAX_PLANNED_DAYS * 86_400)
     throw new UserError(
-      `${folder}: expected a duration of at most ${MAX_SPAN_DAYS} days, received ${row.duration_s} s, which are ${Math.ceil(row.duration_s / 86_400)} days: give the duration in seconds`,
+      `${folder}: expected a duration of at most ${MAX_PLANNED_DAYS} days, received ${row.duration_s} s, which are ${Math.ceil(row.duration_s / 86_400)} days: give the duration in seconds`,
     );
   const sharesFolder = !isOwnLoad && name.endsWith(`/${location.writtenAtS}`);
   return {

@@ -6,6 +6,7 @@ import { readLog, writeFiles } from '../tools/testing/logs.js';
 import { TWO_WORKERS, writeOutputFiles } from '../tools/testing/made-up-runs.js';
 import { assertUserError } from '../tools/testing/rejects.js';
 import { ingest } from './ingest.js';
+import { GIVEN_AGAIN } from './stated-time.js';
 
 const OVER_MIDNIGHT = 'sent,latency_ms\n2027-01-15T23:59:50+01:00,1\n2027-01-16T00:00:20+01:00,1\n';
 
@@ -93,3 +94,35 @@ test('the mapping states the fault of the 2022 benchmark’s files, and a table 
   );
   await assertUserError(ingest({ ...options, injectAt: 5 }), /--inject-at is for runs that neither/);
 });
+
+/** Ten requests a second for 40 s, which fail for 3 s from each of `outagesS` on. */
+function withMark(mark: string, ...outagesS: number[]): string {
+  const rows = Array.from({ length: 400 }, (_, i) => i / 10).map(
+    (s) => `${s};4.5;${outagesS.some((from) => s >= from && s < from + 3) ? 'fail' : 'ok'}\n`,
+  );
+  return `due_s;latency_ms;outcome\n${rows.join('').replaceAll('.', mark)}`;
+}
+
+const READINGS: [string, string, object, RegExp][] = [
+  [
+    'a list that leaves the load',
+    withMark('.', 11),
+    { liftAt: '20,75' },
+    /10.25 s until 20.75 s.*\n.*do not fit/,
+  ],
+  ['decimal commas and one outage', withMark(',', 11), {}, /fault came at 10.25 s.*\n.*decimal commas/],
+  ['decimal commas and two outages', withMark(',', 10, 25), {}, /2 faults.*\n.*as a list/],
+  ['decimal points', withMark('.', 10), {}, /2 faults.*\n.*write only 10.25/],
+  ['a lift with a decimal comma', withMark('.', 11), { liftAt: '20,5' }, /10.25 s until 20.5 s/],
+  ['one fault for two lifts', withMark('.', 11), { injectAt: 10, liftAt: '20,25' }, /10 s until 20.25 s/],
+  [
+    'an option that overrides itself',
+    withMark('.', 11),
+    { injectAt: `20${GIVEN_AGAIN}10` },
+    /fault came at 10 s/,
+  ],
+];
+for (const [name, log, options, note] of READINGS)
+  test(`the log decides between one time and a list: ${name}`, async (context) => {
+    assert.match((await readLog(context, log, { injectAt: '10,25', ...options })).notes, note);
+  });

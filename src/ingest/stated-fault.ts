@@ -2,7 +2,7 @@ import { UserError } from '../common/errors.js';
 import { type Duck, readFilesSql, runSql } from '../dataset/duck.js';
 import type { Row } from '../dataset/schema.js';
 import type { RunToIngest } from './run.js';
-import { type Clock, originOf, secondsOf } from './stated-time.js';
+import { type Clock, originOf, type StatedTimes, secondsOf } from './stated-time.js';
 
 interface ScheduledFault {
   kind: string;
@@ -10,11 +10,67 @@ interface ScheduledFault {
   lift_at_s: number | null;
 }
 
+/** What a log with decimal commas tells about times such as 10,25. */
+export interface CommaEvidence {
+  /** The seconds, counted from its first request, in which service got worse. */
+  dropsS: readonly number[];
+}
+
+/** A drop of service belongs to a fault if it comes within this time of it. */
+const NEAR_S = 5;
+
 /** Adds the start of the load, and the faults as the user stated them, to the events and the row of an imported run. Returns notes. */
-export function stateFault(run: RunToIngest, clock: Clock): string[] {
-  const { row, stated: { inject = [], lift = [] } = {} } = run;
+export function stateFault(run: RunToIngest, clock: Clock, commas?: CommaEvidence): string[] {
+  const { row, stated } = run;
   run.events.push(eventOf(row, clock.startNs, 'workload_started', 0));
-  if (inject.length === 0) return [];
+  if (!stated?.inject?.length) return [];
+  const { times, why } = chooseReading(run, stated, clock, commas);
+  const { faults, note } = faultsAt(run, times, clock);
+  scheduleFaults(run, faults, clock.startNs);
+  return why ? [note, why] : [note];
+}
+
+/** Decides whether options such as --inject-at 10,25 state one fault or several. */
+function chooseReading(
+  run: RunToIngest,
+  list: StatedTimes,
+  clock: Clock,
+  commas?: CommaEvidence,
+): { times: StatedTimes; why?: string } {
+  const fitting = (times: StatedTimes): ScheduledFault[] | undefined => {
+    try {
+      return faultsAt(run, times, clock).faults;
+    } catch (error) {
+      if (error instanceof UserError) return undefined;
+      throw error;
+    }
+  };
+  const one = list.asOneFault;
+  if (!one || !fitting(one)) return { times: list };
+  const [oneText, listText] = [one, list].map(({ inject = [] }) => inject.map(({ text }) => text).join(';'));
+  const asOne = `--inject-at is read as the one time ${oneText}, because`;
+  const [first, second] = fitting(list) ?? [];
+  if (!first || !second)
+    return { times: one, why: `${asOne} several faults at these times do not fit the log` };
+  const laterDropsS = commas?.dropsS.filter((s) => s >= first.inject_at_s + 2);
+  if (one.hasComma && laterDropsS?.every((s) => Math.abs(s - second.inject_at_s) > NEAR_S))
+    return {
+      times: one,
+      why: `${asOne} the log has decimal commas, and shows no second fault. For a list, write '${listText}'`,
+    };
+  return {
+    times: list,
+    why: `--inject-at is read as a list, which fits the log. For one fault, write only ${oneText}`,
+  };
+}
+
+/** @throws UserError if the times are outside the load, or out of order */
+function faultsAt(
+  run: RunToIngest,
+  { inject = [], lift = [] }: StatedTimes,
+  clock: Clock,
+): { faults: ScheduledFault[]; note: string } {
+  const { row } = run;
   const originS = originOf([...inject, ...lift], row.duration_s, clock);
   const faults = inject.map((time, i) => ({
     kind: row.fault,
@@ -33,7 +89,6 @@ export function stateFault(run: RunToIngest, clock: Clock): string[] {
         `${lift[i]!.place}: expected a time after the fault came, at ${inject[i]!.text}, received ${lift[i]!.text}`,
       );
   }
-  scheduleFaults(run, faults, clock.startNs);
   const windows = faults.map(
     (one) => `${one.inject_at_s} s${one.lift_at_s === null ? '' : ` until ${one.lift_at_s} s`}`,
   );
@@ -42,9 +97,10 @@ export function stateFault(run: RunToIngest, clock: Clock): string[] {
       ? ''
       : `, which is at ${Number(clock.zeroNs / 1000n) / 1e6} s on the file’s clock`;
   const origin = originS === 0 ? '' : ': the stated times only fit that clock';
-  return [
-    `${faults.length > 1 ? `${faults.length} faults` : 'the fault'} came at ${windows.join(', and at ')}, counted from the start of the load${start}${origin}`,
-  ];
+  return {
+    faults,
+    note: `${faults.length > 1 ? `${faults.length} faults` : 'the fault'} came at ${windows.join(', and at ')}, counted from the start of the load${start}${origin}`,
+  };
 }
 
 /** Makes these the faults of a run, as stated. */

@@ -11,6 +11,8 @@ export interface StatedTime {
 export interface StatedTimes {
   inject?: readonly StatedTime[];
   lift?: readonly StatedTime[];
+  /** The same options as the times of one fault, if they can also be read so: 10,25 may be 10.25. The log decides. */
+  asOneFault?: StatedTimes & { hasComma: boolean };
 }
 
 /** The clock of a run's files. */
@@ -42,7 +44,7 @@ export function statedTimes(
   given: string | number | readonly (string | number)[],
   place: string,
 ): StatedTime[] {
-  const text = [given].flat().join(';').trim();
+  const text = [given].flat().join(';').trim().replaceAll(GIVEN_AGAIN, ';');
   const [, whole, rest] = /^([^,]+),(\d+(?: ?(?:ms|s|min))?)$/.exec(text) ?? [];
   const isRising = /^[1-9]/.test(rest ?? '') && Number.parseInt(rest!, 10) > Number(whole);
   const hasList =
@@ -50,9 +52,22 @@ export function statedTimes(
   return text.split(hasList ? ',' : ';').map((one) => statedTime(one, place));
 }
 
+/** Stands between the values of an option that was given several times. */
+export const GIVEN_AGAIN = '\n';
+
+/** Reads an option as one time: a comma is a decimal one, and of several values the last counts. Undefined if it can only be a list. */
+export function asOneTime(given: unknown, place: string): StatedTime[] | undefined {
+  if (Array.isArray(given)) return undefined;
+  const text = withPoint(String(given).split(GIVEN_AGAIN).at(-1) ?? '');
+  return isTime(text) ? [{ text, place }] : undefined;
+}
+
+const withPoint = (text: string): string => text.trim().replace(',', '.');
+const isTime = (text: string): boolean => SECONDS.test(text) || CLOCK_TIME.test(text);
+
 function statedTime(given: string, place: string): StatedTime {
-  const text = given.trim().replace(',', '.');
-  if (SECONDS.test(text) || CLOCK_TIME.test(text)) return { text, place };
+  const text = withPoint(given);
+  if (isTime(text)) return { text, place };
   throw new UserError(
     `${place}: expected seconds after the start of the load such as 12.5, a time of day such as 14:03:10 or 14:03:10+01:00, an ISO time, or Unix time in seconds, received ${JSON.stringify(given)}`,
   );

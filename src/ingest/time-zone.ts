@@ -28,3 +28,10 @@ export function clockChangeOf(zone: string, aroundMs: number) {
   }
   return { atMs: late * 60_000, beforeMs, afterMs };
 }
+
+/** Whether any zone changes its clocks within a day of an instant. */
+export function isNearClockChange(atMs: number): boolean {
+  return Intl.supportedValuesOf('timeZone').some(
+    (zone) => offsetMs(zone, atMs - DAY_MS) !== offsetMs(zone, atMs + DAY_MS),
+  );
+}

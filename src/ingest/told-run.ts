@@ -3,7 +3,7 @@ import { findName, normalizeText } from '../common/read-table.js';
 import { NOT_KNOWN, type Row } from '../dataset/schema.js';
 import { DATABASES } from '../vocabulary/databases.js';
 import { FAULT_KINDS, NO_FAULT } from '../vocabulary/faults.js';
-import { type StatedTimes, statedTimes } from './stated-time.js';
+import { asOneTime, type StatedTimes, statedTimes } from './stated-time.js';
 
 /** What a user tells about runs that have no capture. A row of the mapping takes its place, but for `database`, `duration` and `workers`. */
 export interface RunOptions {
@@ -35,10 +35,7 @@ export function settingsOfOptions(options: RunOptions): { shared: RunSettings; u
     throw new UserError(`--duration: expected seconds above 0, received ${duration}`);
   if (workers !== undefined && !(workers > 0 && Number.isInteger(workers)))
     throw new UserError(`--workers: expected a whole number above 0, received ${workers}`);
-  const stated = {
-    inject: injectAt === undefined ? undefined : statedTimes(injectAt, '--inject-at'),
-    lift: liftAt === undefined ? undefined : statedTimes(liftAt, '--lift-at'),
-  };
+  const stated = timesOfOptions(options);
   const isDescribed = [scenario, fault, role, injectAt, liftAt].some((value) => value !== undefined);
   return {
     shared: {
@@ -52,6 +49,21 @@ export function settingsOfOptions(options: RunOptions): { shared: RunSettings; u
     },
   };
 }
+
+function timesOfOptions({ injectAt, liftAt }: RunOptions): StatedTimes {
+  const inject = injectAt === undefined ? undefined : statedTimes(injectAt, '--inject-at');
+  const lift = liftAt === undefined ? undefined : statedTimes(liftAt, '--lift-at');
+  const one = { inject: asOneTime(injectAt, '--inject-at'), lift: asOneTime(liftAt, '--lift-at') };
+  if (!inject || !one.inject || (lift && !one.lift)) return { inject, lift };
+  const hasDecimalLift = lift?.length === 1 && String(liftAt).includes(',');
+  const hasComma = String(injectAt).includes(',');
+  if (inject.length === 1 || !hasLiftForEach({ inject, lift }) || (hasComma && hasDecimalLift)) return one;
+  return { inject, lift, asOneFault: { ...one, hasComma } };
+}
+
+/** The last fault may lack its lift, and so may all. */
+const hasLiftForEach = ({ inject = [], lift }: StatedTimes): boolean =>
+  !lift || lift.length === inject.length || lift.length === inject.length - 1;
 
 export function databaseName(text: string): string {
   return findName(Object.keys(DATABASES), text) ?? normalizeText(text);
@@ -71,7 +83,7 @@ export function faultSettings(
       `${stated.lift[0]!.place}: tells when the fault went, but not when it came: give both times`,
     );
   const [injects, lifts] = [stated.inject?.length ?? 0, stated.lift?.length];
-  if (lifts !== undefined && (lifts > injects || lifts < injects - 1))
+  if (!hasLiftForEach(stated))
     throw new UserError(
       `${stated.lift![0]!.place}: expected as many times as there are faults, ${injects}, received ${lifts}. Only the last fault may lack its time`,
     );

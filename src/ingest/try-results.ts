@@ -20,11 +20,13 @@ export async function tryResults(
   const { columns, values, canVerify } = load;
   using scratch = await scratchFolder();
   const out = join(scratch.path, 'dataset');
-  const { runs } = await ingest({ paths: [folder], out, oneRun: true, columns, values }).catch((cause) => {
-    if (!(cause instanceof UserError) || !/--(columns|values)/.test(cause.message)) throw cause;
-    const advice = 'In a stack, --columns and --values are the fields columns and values of load';
-    throw new UserError(`${cause.message}\n${advice}`, { cause });
-  });
+  const { runs, notes } = await ingest({ paths: [folder], out, oneRun: true, columns, values }).catch(
+    (cause) => {
+      if (!(cause instanceof UserError) || !/--(columns|values)/.test(cause.message)) throw cause;
+      const advice = 'In a stack, --columns and --values are the fields columns and values of load';
+      throw new UserError(`${cause.message}\n${advice}`, { cause });
+    },
+  );
   using duck = await openDuck();
   const [first] = await runSql<{ outcome: string; error: string | null }>(
     duck,
@@ -40,7 +42,8 @@ export async function tryResults(
     (canVerify && (await writtenKeys(folder, load)).length > 0)
   )
     return;
+  const causes = notes.flatMap(({ note }) => (note.includes('are not checked:') ? `\n${note}` : []));
   throw new UserError(
-    '--max-lost needs the columns kind, key and value, and either a column that marks the final reads, or connectToVerify in the stack: add them, or leave out --max-lost',
+    `--max-lost needs the columns kind, key and value, and either a column that marks the final reads, or connectToVerify in the stack: add them, or leave out --max-lost${causes.join('')}`,
   );
 }

@@ -1,5 +1,8 @@
 import type { Role, Unit } from './layout.js';
 
+/** These may also count the errors before a success, or name the fault of a run. */
+const VAGUE_ERRORS = ['error_msg', 'err_msg', 'errors', 'failure', 'is_failed', 'is_error', 'has_error'];
+
 /** The names that need no option, without their unit. Of two columns for one role, the one that is first here is taken. */
 const NAMES: Record<Role, readonly string[]> = {
   due: ['due', 'intended', 'scheduled'],
@@ -7,20 +10,7 @@ const NAMES: Record<Role, readonly string[]> = {
   end: ['end', 'done', 'ended', 'finish', 'finished', 'completed'],
   latency: ['latency', 'response_time', 'duration', 'elapsed', 'rtt'],
   outcome: ['outcome', 'success', 'ok', 'succeeded', 'status', 'status_code', 'http_status', 'code'],
-  error: [
-    'error',
-    'err',
-    'error_message',
-    'error_msg',
-    'err_msg',
-    'errors',
-    'exception',
-    'failure',
-    'failed',
-    'is_failed',
-    'is_error',
-    'has_error',
-  ],
+  error: ['error', 'err', 'error_message', 'exception', 'failed', ...VAGUE_ERRORS],
   reason: ['reason'],
   kind: ['kind', 'op', 'operation', 'method', 'type'],
   client: ['client', 'client_id', 'worker', 'worker_id', 'thread', 'thread_id'],
@@ -76,3 +66,8 @@ export function findVagueTime(headings: readonly string[]): number {
     .map(stemOf)
     .findIndex((stem) => /^(t|ts|time|time_?stamp|date_?time|unix|epoch|at)$/.test(stem));
 }
+
+export const isVagueError = (heading: string): boolean => VAGUE_ERRORS.includes(stemOf(heading));
+
+/** Whether a heading asks for yes or no, as `failed` does. */
+export const isFlag = (heading: string): boolean => /^(failed$|is_|has_)/.test(plainName(heading));

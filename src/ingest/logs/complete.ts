@@ -2,7 +2,7 @@ import { counted } from '../../common/counted.js';
 import type { Flag } from '../../vocabulary/flags.js';
 import type { RequestFacts } from '../complete-run.js';
 import type { RunToIngest } from '../run.js';
-import { stateFault } from '../stated-fault.js';
+import { type CommaEvidence, stateFault } from '../stated-fault.js';
 import { type Fields, type Layout, type Role, TEXT_ROLES, TIME_ROLES } from './layout.js';
 import type { Totals } from './totals.js';
 
@@ -10,7 +10,7 @@ import type { Totals } from './totals.js';
 export const MIN_UNIX_NS = 10n ** 18n;
 
 /** Completes the row and the events of a run with what its requests show. */
-export function completeLogRun(run: RunToIngest, layout: Layout, totals: Totals) {
+export function completeLogRun(run: RunToIngest, layout: Layout, totals: Totals, commas?: CommaEvidence) {
   const { row } = run;
   const { files, startNs: knownStartNs, runName } = run.log!;
   const { firstNs, lastDueNs, lastEndNs, requests, outcomes } = totals;
@@ -66,7 +66,7 @@ export function completeLogRun(run: RunToIngest, layout: Layout, totals: Totals)
     row.offered_per_s ??=
       Number(((requests - 1) / (Number(lastDueNs - firstNs) / 1e9)).toPrecision(2)) || null;
   if (isUnix && zone !== 'none') row.started_at = new Date(Number(startNs / 1_000_000n)).toISOString();
-  notes.push(...stateFault(run, { startNs, zeroNs, isUnix, zone }));
+  notes.push(...stateFault(run, { startNs, zeroNs, isUnix, zone }, commas));
   const counts = Object.entries(outcomes).map(([name, n]) => `${n.toLocaleString('en-US')} ${name}`);
   notes.unshift(
     `${tool ?? 'a table'}, ${counted(requests, 'request')} in ${spanS} s, ${row.arrivals} loop: ${counts.join(', ')}`,

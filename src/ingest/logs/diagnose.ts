@@ -12,6 +12,17 @@ export async function requireGoodRows(
   file: PlainFile,
   checks: readonly Check[] = checksOf(file.layout, 'lenient'),
 ): Promise<void> {
+  const problem = await firstBadRow(duck, file, checks);
+  if (problem) throw new UserError(`${file.path}, ${problem}`);
+}
+
+/** Describes the first row that fails one of the checks, with its line and column. */
+export async function firstBadRow(
+  duck: Duck,
+  file: PlainFile,
+  checks: readonly Check[],
+): Promise<string | undefined> {
+  if (checks.length === 0) return undefined;
   const cases = (then: (field: Field, i: number) => string) =>
     `CASE ${checks.map(({ isBroken, field }, i) => `WHEN ${isBroken} THEN ${then(field, i)}`).join(' ')} END`;
   const [bad] = await runSql<{ record: bigint; check_no: number; cell: string | null }>(
@@ -21,16 +32,14 @@ export async function requireGoodRows(
   ).catch((cause: Error) => {
     throw unreadable(file, cause);
   });
-  if (!bad) return;
+  if (!bad) return undefined;
   const { field, expected } = checks[bad.check_no]!;
   const [what, ...advice] = expected.split('. ');
   const received = bad.cell === null ? 'nothing' : JSON.stringify(bad.cell.slice(0, 80));
-  throw new UserError(
-    [
-      `${file.path}, ${await placeOf(file, Number(bad.record))}, column ${field.label}: expected ${what}, received ${received}`,
-      ...advice,
-    ].join('. '),
-  );
+  return [
+    `${await placeOf(file, Number(bad.record))}, column ${field.label}: expected ${what}, received ${received}`,
+    ...advice,
+  ].join('. ');
 }
 
 /** Puts an error of DuckDB's readers into the user's terms. */

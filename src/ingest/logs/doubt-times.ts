@@ -1,24 +1,27 @@
 import { UserError } from '../../common/errors.js';
 import { type Duck, runSql } from '../../dataset/duck.js';
+import { isNearClockChange } from '../time-zone.js';
 import { PAUSE_S, type Silence, type Stretch, silencesOf } from './activity.js';
 import { UNIT_NS, type Unit } from './layout.js';
 import type { PlainFile } from './plain-file.js';
 import { shellWord } from './shell-word.js';
 import type { Totals } from './totals.js';
 
-/** A shorter silence is not worth a note. A stated fault explains one that begins within this time of it. */
+/** A shorter silence is not worth a note. */
 const NOTABLE_S = 5;
+/** A chosen limit. A longer silence without a fault, which is also most of its log, is the time between two runs. */
+const BETWEEN_RUNS_S = 30 * 60;
 const HOUR_S = 3600;
 /** Unix time in seconds, from 2014 to 2036. */
 const UNIX_S = { from: 1.4e9, to: 2.1e9 };
 
 const SEVERAL_RUNS = 'If the file has several runs, add --split. If it is one run, add --one-run';
 
-/** @throws UserError if the times of a table cannot be in the unit that their heading names */
-export function requirePossibleUnit({ path, layout: { tool, fields } }: PlainFile, totals: Totals): void {
+/** Returns a note if the times of a table seem not to be in the unit that their heading names. @throws UserError if they cannot be */
+export function doubtUnit({ path, layout: { tool, fields } }: PlainFile, totals: Totals): string[] {
   const role = fields.due ? 'due' : fields.start ? 'start' : 'end';
   const { label, unit, isTold } = fields[role]!;
-  if (tool || isTold || unit === 'iso' || unit === 's') return;
+  if (tool || isTold || unit === 'iso' || unit === 's') return [];
   const { requests, firstNs, lastDueNs } = totals;
   const [first, spanS] = [Number(firstNs) / UNIT_NS[unit], Number(lastDueNs - firstNs) / 1e9];
   const larger = (Object.keys(UNIT_NS) as Unit[]).filter((one) => UNIT_NS[one] > UNIT_NS[unit]);
@@ -26,11 +29,12 @@ export function requirePossibleUnit({ path, layout: { tool, fields } }: PlainFil
     (one) => (first * UNIT_NS[one]) / 1e9 >= UNIX_S.from && (first * UNIT_NS[one]) / 1e9 < UNIX_S.to,
   );
   const isSqueezed = unixUnit ? spanS < 10 || requests / spanS > 1e5 : requests >= 100 && spanS < 0.5;
-  if (!isSqueezed || spanS === 0) return;
+  if (!isSqueezed || spanS === 0) return [];
   const option = (one: string) => `--columns ${shellWord(`${role}=${label}:${one}`)}`;
-  throw new UserError(
-    `${path}, column ${label}: in the unit ${unit}, all ${requests.toLocaleString('en-US')} requests began within ${Number(spanS.toPrecision(2))} s${unixUnit ? `, and ${Math.round(first)} looks like Unix time in ${unixUnit}` : ''}. Add ${option(unixUnit ?? larger.at(-1)!)}, or ${option(unit)} if the unit is right`,
-  );
+  const doubt = `column ${label}: in the unit ${unit}, all ${requests.toLocaleString('en-US')} requests began within ${Number(spanS.toPrecision(2))} s${unixUnit ? `, and ${Math.round(first)} looks like Unix time in ${unixUnit}` : ''}. Add ${option(unixUnit ?? larger.at(-1)!)}, or ${option(unit)} if the unit is right`;
+  // a clock that began with its machine may look like Unix time, and a load may be short, but hardly both
+  if (unixUnit && spanS < 0.5) throw new UserError(`${path}, ${doubt}`);
+  return [doubt];
 }
 
 export interface StagedLog {
@@ -43,7 +47,7 @@ export interface StagedLog {
   isOneRun: boolean;
 }
 
-/** @throws UserError if dates without a zone jump by an hour, at the end of an hour */
+/** @throws UserError if dates without a zone jump by an hour, at the end of an hour, on a day on which clocks change */
 export async function requireSteadyClock(
   duck: Duck,
   { requests, file: { path, layout }, stretches }: StagedLog,
@@ -61,7 +65,7 @@ export async function requireSteadyClock(
   );
   // rows in no order step back by any time, and often
   const jump = (back.length <= 2 ? back.find(({ toNs }) => isAtFullHour(toNs)) : undefined) ?? forward;
-  if (!jump) return;
+  if (!jump || !isNearClockChange(Number(jump.fromNs / 1_000_000n))) return;
   const show = (ns: bigint) => new Date(Number(ns / 1_000_000n)).toISOString().slice(0, 19).replace('T', ' ');
   throw new UserError(
     isLocal
@@ -70,60 +74,78 @@ export async function requireSteadyClock(
   );
 }
 
-/** @throws UserError if each row of a run is there several times */
-export async function requireSingleRows(
+/** Returns a note if each row of a run is there several times, as those of a batch are. @throws UserError if the whole file repeats */
+export async function doubtCopies(
   duck: Duck,
   { requests, file, totals, stretches, isOneRun }: StagedLog,
-): Promise<void> {
+): Promise<string[]> {
   const divisor = (a: number, b: number): number => (b === 0 ? a : divisor(b, a % b));
   const copies = stretches.reduce((all, one) => divisor(divisor(one.checksum, one.requests), all), 0);
   // with whole seconds, or few rows, different requests may well look the same
-  if (copies < 2 || isOneRun || totals.hasWholeSeconds || totals.requests < 10 * copies) return;
-  const [{ least } = { least: 1 }] = await runSql<{ least: number }>(
+  if (copies < 2 || isOneRun || totals.hasWholeSeconds || totals.requests < 10 * copies) return [];
+  const [found] = await runSql<{ least: number; apart: number }>(
     duck,
-    `SELECT min(n)::INTEGER AS least FROM (SELECT count(*) AS n FROM (${requests}) GROUP BY due_ns, latency_ns, client, op, ending)`,
+    `SELECT min(n)::INTEGER AS least, min(apart)::DOUBLE AS apart FROM (
+       SELECT count(*) AS n, max(place) - min(place) AS apart FROM (${numbered(requests)}) GROUP BY due_ns, latency_ns, client, op, ending)`,
   );
-  if (least > 1)
+  if (!found || found.least < 2) return [];
+  const doubt = `has each row ${found.least} times`;
+  if (found.apart < totals.requests / 2)
+    return [`it ${doubt}. All count as requests: remove them if they are copies`];
+  throw new UserError(
+    `${file.path} ${doubt}, as if it was appended to itself. Remove the copies, or add --one-run if they are different requests`,
+  );
+}
+
+const numbered = (requests: string): string => `SELECT *, row_number() OVER () AS place FROM (${requests})`;
+
+/** From the first stated fault to the end of the last, in seconds of the run. */
+export interface FaultSpan {
+  fromS: number;
+  toS: number;
+}
+
+/** Returns a note on the longest time without a request. @throws UserError if such a time lies between two runs */
+export function doubtSilences({ file, totals, stretches, isOneRun }: StagedLog, fault?: FaultSpan): string[] {
+  const silences = silencesOf(stretches, NOTABLE_S).sort((a, b) => b.lengthS - a.lengthS);
+  const secondOf = (ns: bigint) => Number(ns - totals.firstNs) / 1e9;
+  const tell = ({ fromNs, lengthS }: Silence) =>
+    `no request is under way for ${lengthS.toFixed(0)} s, from ${secondOf(fromNs).toFixed(0)} s on`;
+  const isByFault = ({ fromNs, toNs }: Silence) =>
+    fault && fault.fromS <= secondOf(toNs) && secondOf(fromNs) <= fault.toS + NOTABLE_S + 1;
+  const endsAtHeader = ({ toNs }: Silence) =>
+    file.rowsAboveHeaders?.includes(
+      stretches.reduce((sum, one) => sum + (one.firstNs < toNs ? one.requests : 0), 0),
+    );
+  const activeS = silences.reduce((rest, { lengthS }) => rest - lengthS, secondOf(totals.lastDueNs));
+  const pause = silences.find(
+    (one) => !isByFault(one) && (endsAtHeader(one) || one.lengthS >= Math.max(BETWEEN_RUNS_S, activeS)),
+  );
+  if (pause && !isOneRun)
     throw new UserError(
-      `${file.path} has each row ${least} times, as if it was appended to itself. Remove the copies, or add --one-run if they are different requests`,
+      `${file.path}: ${tell(pause)}${endsAtHeader(pause) ? ', and its header repeats' : ''}. That would count as an outage. ${SEVERAL_RUNS}${file.layout.zone === 'none' ? '. If summer time began or ended, add --time-zone' : ''}`,
+    );
+  return silences
+    .slice(0, 1)
+    .map(
+      (one) =>
+        `${tell(one)}. That counts as an outage: if the tool was not running, add --split ${Math.floor(one.lengthS)}s`,
     );
 }
 
-/** Returns notes on times without a request. @throws UserError if the file seems to have several runs */
-export async function doubtSilences(
+/** Returns a note if times begin again below a header, as in the joined logs of several clients. @throws UserError if one client's do */
+export async function doubtRestarts(
   duck: Duck,
-  log: StagedLog,
-  faultsNs: readonly bigint[],
-  isUnix: boolean,
+  { requests, file, totals, isOneRun }: StagedLog,
 ): Promise<string[]> {
-  const { file, totals, isOneRun } = log;
-  const silences = silencesOf(log.stretches, NOTABLE_S).sort((a, b) => b.lengthS - a.lengthS);
-  const tell = ({ fromNs, lengthS }: Silence) =>
-    `no request is under way for ${lengthS.toFixed(0)} s, from ${(Number(fromNs - totals.firstNs) / 1e9).toFixed(0)} s on`;
-  const isByFault = ({ fromNs }: Silence) =>
-    faultsNs.some((ns) => Math.abs(Number(ns - fromNs)) <= NOTABLE_S * 1e9);
-  // a probe writes nothing while it waits, and curl gives up after 5 minutes
-  const minS = file.repeatsHeader
-    ? NOTABLE_S
-    : file.layout.fields.latency || file.layout.fields.end
-      ? PAUSE_S
-      : 6 * PAUSE_S;
-  const pause = silences.find((one) => one.lengthS >= minS && !isByFault(one));
-  if (pause && !isOneRun)
-    throw new UserError(
-      `${file.path}: ${tell(pause)}${file.repeatsHeader ? ', and its header repeats' : ''}. That would count as an outage. ${SEVERAL_RUNS}${file.layout.zone === 'none' ? '. If summer time began or ended, add --time-zone' : ''}`,
-    );
-  if (file.repeatsHeader && !isOneRun && !isUnix && !file.layout.fields.run) {
-    const restarts = await runSql(
-      duck,
-      `SELECT 1 FROM (SELECT lag(due_ns) OVER () - due_ns AS back_ns FROM (${log.requests})) WHERE back_ns > ${(totals.lastDueNs - totals.firstNs) / 2n} LIMIT 1`,
-    );
-    if (restarts.length > 0)
-      throw new UserError(`${file.path}: its header repeats, and its times begin again. ${SEVERAL_RUNS}`);
-  }
-  return silences[0]
-    ? [
-        `${tell(silences[0])}. That counts as an outage: if the tool was not running, add --split ${Math.floor(silences[0].lengthS)}s`,
-      ]
-    : [];
+  if (!file.rowsAboveHeaders?.length || isOneRun || file.layout.fields.run) return [];
+  const [restart] = await runSql<{ client: number | null }>(
+    duck,
+    `SELECT client FROM (${numbered(requests)})
+     QUALIFY lag(due_ns) OVER (PARTITION BY client ORDER BY place) - due_ns > ${(totals.lastDueNs - totals.firstNs) / 2n} LIMIT 1`,
+  );
+  if (!restart) return [];
+  const doubt = 'its header repeats, and its times begin again';
+  if (restart.client !== null) throw new UserError(`${file.path}: ${doubt}. ${SEVERAL_RUNS}`);
+  return [`${doubt}. Its parts count as clients of one run: if they are several runs, add --split`];
 }

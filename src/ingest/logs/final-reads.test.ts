@@ -86,8 +86,11 @@ const MISTAKES = {
     /final reads after all other requests.* 8\.0 s/,
 };
 for (const [rows, message] of Object.entries(MISTAKES))
-  test(`a mistake is named: ${message.source}`, (t) =>
-    assertUserError(readLog(t, `${HEADER}${rows}\n`), message));
+  test(`a mistake is named, and refused if the keys were asked for: ${message.source}`, async (t) => {
+    const text = `${HEADER}${rows}\n`;
+    await assertUserError(readLog(t, text, { columns: 'key=key' }), message);
+    assert.match((await readLog(t, text)).notes, new RegExp(`not checked: .*${message.source}`));
+  });
 
 test('the keys that the toolkit reads back are those of the acknowledged writes', async (t) => {
   const rows =

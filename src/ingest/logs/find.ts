@@ -91,7 +91,7 @@ export async function runsOfLogs(
   );
   const locations: LogLocation[] = [];
   for (const [i, [folder, group]] of [...groups].entries()) {
-    const files = group.map(({ file }) => file);
+    const files = withoutProbes(group.map(({ file }) => file));
     const name = candidates[i]!.find((one) => counts.get(one)!.length === 1) ?? folder;
     const hasRunColumn = files[0]!.layout.fields.run !== undefined;
     const runNames = hasRunColumn ? await runNamesIn(files[0]!) : split ? await splitAll(files, split) : [];
@@ -106,6 +106,15 @@ export async function runsOfLogs(
       });
   }
   return locations;
+}
+
+/** A probe that ran beside a load is no part of it, and would add latencies of 0. */
+function withoutProbes(files: LogFile[]): LogFile[] {
+  const probes = files.filter(({ layout: { fields } }) => !fields.latency && !fields.end);
+  const load = files.find((file) => !probes.includes(file) && !isOfToolkit(file.path));
+  if (!load) return files;
+  load.layout.notes.push(...probes.map(({ path }) => `left out ${basename(path)}, which has no latencies`));
+  return files.filter((file) => !probes.includes(file));
 }
 
 async function runNamesIn(file: LogFile): Promise<string[]> {
@@ -158,7 +167,7 @@ export async function logOfCapture(
   const all = await Promise.all(
     ordered.map(async (path) => ({ path, ...(await recognise(path, toldOf(path))) })),
   );
-  const files = all.flatMap((one) => ('refusal' in one ? [] : [one]));
+  const files = withoutProbes(all.flatMap((one) => ('refusal' in one ? [] : [one])));
   const refused = all.flatMap((one) =>
     'refusal' in one && !one.refusal.startsWith('is empty') ? [one] : [],
   );

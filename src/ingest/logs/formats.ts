@@ -1,6 +1,7 @@
 import { UserError } from '../../common/errors.js';
 import { literal } from '../../dataset/duck.js';
 import { type Layout, TIME_ROLES, type WholeFile } from './layout.js';
+import { EXAMPLE_ROWS } from './tables.js';
 
 const MARKED = String.raw`^[-+]?[\d\s'’]*[.,][\d.,]+([eE][-+]?\d+)?$`;
 /** Such as 1,234, which may be thousands or decimals. */
@@ -28,18 +29,27 @@ export async function withFormats(layout: Layout, path: string, file: WholeFile)
   );
   if (tool || source.format !== 'csv' || layout.hasDecimalComma !== undefined || numbers.length === 0)
     return withNamedClients(layout, file);
-  const examples = await file.query<{ text: string }>(
-    `SELECT min(text) AS text FROM (SELECT trim(unnest([${numbers.join(', ')}])) AS text FROM file)
+  const examples = await file.query<{ text: string; isLate: boolean }>(
+    `SELECT min(text) AS text, min(record) > ${EXAMPLE_ROWS} AS "isLate"
+     FROM (SELECT record, trim(unnest([${numbers.join(', ')}])) AS text FROM (SELECT *, row_number() OVER () AS record FROM file))
      WHERE regexp_matches(text, ${literal(MARKED)}) GROUP BY regexp_matches(text, ${literal(UNCLEAR)}), contains(text, ',') ORDER BY 1`,
   );
   const texts = examples.map(({ text }) => text);
   const hasDecimalComma = isDecimalComma(texts);
   const unclear = texts.find((text) => text.includes(',') || isPointInDoubt(layout));
-  if (hasDecimalComma === undefined && unclear)
+  if (hasDecimalComma !== undefined || !unclear)
+    return withNamedClients({ ...layout, hasDecimalComma: hasDecimalComma ?? false }, file);
+  // a file that begins with whole numbers is read as English, unless both its separator and its mark speak against that
+  const hasComma = texts.some((text) => text.includes(','));
+  if (
+    examples.some(({ text, isLate }) => text === unclear && !isLate) ||
+    (hasComma && source.separator === ';')
+  )
     throw new UserError(
       `${path}: ${unclear} may mean thousands or decimals: save the numbers without a mark for thousands, or with more or fewer than three decimals`,
     );
-  return withNamedClients({ ...layout, hasDecimalComma: hasDecimalComma ?? false }, file);
+  const note = `${unclear} may mean thousands or decimals, and is read as ${hasComma ? 'thousands' : 'decimals'}`;
+  return withNamedClients({ ...layout, hasDecimalComma: false, notes: [...layout.notes, note] }, file);
 }
 
 async function withNamedClients(layout: Layout, file: WholeFile): Promise<Layout> {

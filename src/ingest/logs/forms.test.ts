@@ -70,14 +70,8 @@ const FORMS: Record<string, Form> = {
     values: 'ok=doen',
     refused: /"done" \(540 times\).*--values ok=done/,
   },
-  'successes replaced': {
-    write: words('status', '200', '404'),
-    values: 'ok=404',
-    refused: /"200" \(540 times\).*add \+200/,
-  },
   'outcome against error': {
     write: csv('outcome,error', ({ isOk }) => ['ok', isOk ? '' : 'timeout']),
-    refused: /line \d+, column error: .*column outcome.*"timeout".*--columns error=error/,
   },
   'err only in failures': { write: json(({ isOk }) => (isOk ? {} : { err: 'timeout' })) },
   'Error only in failures': { write: json(({ isOk }) => (isOk ? {} : { Error: 'timeout' })) },
@@ -150,10 +144,6 @@ const FORMS: Record<string, Form> = {
   'summer time begins, told': { write: dated(SPRING_MS, inBerlin), timeZone: 'Europe/Berlin' },
   'summer time ends, told': { write: dated(AUTUMN_MS, inBerlin), timeZone: 'Europe/Berlin' },
   'a rotated log with its headers': { write: (rows) => plain(rows.slice(0, 250)) + plain(rows.slice(250)) },
-  'each row twice': {
-    write: (rows) => plain(rows.flatMap((row) => [row, row])),
-    refused: /each row 2 times/,
-  },
   'appended to itself twice': { write: (rows) => plain(rows).repeat(3), refused: /each row 3 times/ },
   'a second run an hour later': {
     write: (rows) => plain([...rows, ...later(rows, 3_600_000)]),
@@ -164,7 +154,7 @@ const FORMS: Record<string, Form> = {
     refused: /header repeats.*--split/,
   },
   'a second run on a new clock': {
-    write: (rows) => plain(rows) + plain(later(rows, 7)),
+    write: (rows) => [rows, later(rows, 7)].map(csv('client', () => [1])).join(''),
     refused: /times begin again.*--split/,
   },
 };
@@ -219,15 +209,15 @@ test('--split gives each run of a file the true outage', async (context) => {
   );
 });
 
-test('a pause is an outage if a stated fault begins it, or if the user says that the file is one run', async (context) => {
+test('a long pause is an outage if a stated fault lasts into it, or if the user says that the file is one run', async (context) => {
   const load = loadOf(COUNT, 0);
-  const paused = plain([...load, ...later(load, 100_000)]);
-  for (const options of [{ injectAt: 30 }, { oneRun: true }])
+  const paused = plain([...load, ...later(load, 3_600_000)]);
+  for (const options of [{ injectAt: 30 }, { injectAt: 15 }, { fault: 'crash' }, { oneRun: true }])
     assert.match(
       (await readLog(context, paused, options)).notes,
-      /no request is under way for 70 s, from 30 s on/,
+      /no request is under way for 3570 s, from 30 s on/,
     );
-  await assert.rejects(readLog(context, paused, { injectAt: 15 }), /--split/);
+  await assert.rejects(readLog(context, paused, { injectAt: 15, liftAt: 20 }), /--split/);
 });
 
 test('a request that waits, and a probe that seldom asks, make no pause', async (context) => {

@@ -2,8 +2,11 @@ import { UserError } from '../../common/errors.js';
 import { findColumn, isSameName } from './column-names.js';
 import { type Head, objectIn } from './head.js';
 import type { Layout, Refusal } from './layout.js';
+import { TIME_ROLES } from './layout.js';
+import { isKnownFailure } from './meanings.js';
 import type { Told } from './options.js';
 import { shellWord } from './shell-word.js';
+import type { Table } from './table.js';
 import { layoutOfTable, NO_COLUMN } from './table.js';
 import { jsonTable } from './tables.js';
 
@@ -22,7 +25,7 @@ export function layoutOfJsonLines(head: Head, told: Told): Layout | Refusal {
         `SELECT first(json)::VARCHAR AS line FROM file WHERE json_type(json) = 'OBJECT' GROUP BY json_keys(json) ORDER BY count(*) DESC, line`,
       );
       const lines = examples.map(({ line }) => line);
-      const table = jsonTable(start, lines);
+      const table = withoutLateExtras(jsonTable(start, lines), jsonTable(start), told);
       // a run in which all requests succeeded lacks the key of errors
       const isErrorAbsent =
         error && error.name !== NO_COLUMN && !table.columns.some(({ name }) => isSameName(name, error.name));
@@ -30,34 +33,61 @@ export function layoutOfJsonLines(head: Head, told: Told): Layout | Refusal {
       if ('refusal' in layout) throw new UserError(`${path} ${layout.refusal}`);
       if (told.isCaptured) return layout;
       const rows = lines.map((line) => objectIn(line) ?? {});
-      requireOneSpelling(path, rows);
-      if (!layout.fields.outcome && !layout.fields.error && !outcome && (!error || isErrorAbsent))
-        requireNoMarkOfFailure(path, rows, layout);
-      return layout;
+      requireOneSpelling(path, rows, layout);
+      if (layout.fields.outcome || layout.fields.error || outcome || (error && !isErrorAbsent)) return layout;
+      return { ...layout, notes: [...layout.notes, ...doubtRareKeys(path, rows, layout)] };
     },
   };
 }
 
 type Rows = readonly Record<string, unknown>[];
 
-function requireOneSpelling(path: string, rows: Rows): void {
-  const keys = [...new Set(rows.flatMap(Object.keys))].filter((key) =>
-    (['outcome', 'error'] as const).some((role) => findColumn([key], role) === 0),
-  );
-  const twins = keys.filter((key) =>
-    keys.some((one) => one !== key && one.toLowerCase() === key.toLowerCase()),
-  );
-  if (twins.length > 0)
-    throw new UserError(`${path} has the keys ${twins.join(' and ')}: expected one spelling in all rows`);
+/** Each row needs its times and its outcome. So a key that the first rows lack is neither, unless it is the only sign of failures. */
+function withoutLateExtras(table: Table, first: Table, told: Told): Table {
+  const known = [...first.columns, ...Object.values(told.columns)];
+  const hasRole = ({ columns }: Table, role: 'outcome' | 'error') =>
+    findColumn(
+      columns.map(({ name }) => name),
+      role,
+    ) >= 0;
+  const showsFailures = told.columns.error || hasRole(table, 'error') || hasRole(first, 'outcome');
+  const columns = table.columns.filter(({ name, examples }) => {
+    if (known.some((one) => isSameName(one.name, name))) return true;
+    if (findColumn([name], 'outcome') === 0)
+      return !showsFailures && examples.some((value) => isKnownFailure(value, told.values, false));
+    return TIME_ROLES.every((role) => findColumn([name], role) < 0);
+  });
+  return { ...table, columns };
 }
 
-/** `rows` has one for each set of keys, the commonest first. */
-function requireNoMarkOfFailure(path: string, rows: Rows, { fields }: Layout): void {
-  const isUsed = (key: string) => Object.values(fields).some(({ label }) => label === key);
-  const [key, value] =
-    rows.flatMap(Object.entries).find(([one, its]) => its && !isUsed(one) && !(one in rows[0]!)) ?? [];
-  if (key === undefined) return;
-  throw new UserError(
-    `${path}: no key tells the outcome, but only some rows have the key ${key}, such as ${JSON.stringify(value).slice(0, 60)}. If it marks failures, add --columns ${shellWord(`error=${key}`)}. If all requests succeeded, add --columns error=none`,
+/** @throws UserError if a row has its outcome or its error only under another spelling of the key, where it would not be read */
+function requireOneSpelling(path: string, rows: Rows, { fields }: Layout): void {
+  for (const used of [fields.outcome, fields.error].flatMap((one) => one?.label.split(' or ') ?? [])) {
+    const twin = rows
+      .flatMap((row) => (used in row ? [] : Object.keys(row)))
+      .find((key) => key.toLowerCase() === used.toLowerCase());
+    if (twin)
+      throw new UserError(`${path} has the keys ${used} and ${twin}: expected one spelling in all rows`);
+  }
+}
+
+const FAILURE_TEXT = /(^| )(timeout|timed out|refused|unavailable|failed|error|exception)($|[ :])/i;
+
+/**
+ * Returns a note on a key that only some rows have. `rows` has one for each set of keys, the commonest first.
+ * @throws UserError if its value tells of a failure
+ */
+function doubtRareKeys(path: string, [commonest = {}, ...others]: Rows, { fields }: Layout): string[] {
+  const isUsed = (key: string) => Object.values(fields).some((field) => field?.label === key);
+  const rare = others
+    .flatMap(Object.entries)
+    .filter(([key, value]) => value && !isUsed(key) && !(key in commonest));
+  const failure = rare.find(
+    ([key, value]) => typeof value === 'string' && FAILURE_TEXT.test(value) && !/retr|warn|note/i.test(key),
   );
+  const [key, value] = failure ?? rare[0] ?? [];
+  if (key === undefined) return [];
+  const doubt = `no key tells the outcome, but only some rows have the key ${key}, such as ${JSON.stringify(value).slice(0, 60)}. If it marks failures, add --columns ${shellWord(`error=${key}`)}`;
+  if (failure) throw new UserError(`${path}: ${doubt}. If all requests succeeded, add --columns error=none`);
+  return [doubt];
 }

@@ -69,6 +69,11 @@ export function isUnderstoodSql(text: string, { ok, fail = [] }: Values): string
   return `(${normalized(text)} IN ${list([...DROPPED, ...fail])} OR regexp_matches(${normalized(text)}, ${literal(FAILURES)}))`;
 }
 
+/** An HTTP status may well come before an error, such as a time-out while the body is read. */
+export const isStatusSql = (cell: string): string => `regexp_matches((${cell})::VARCHAR, '^ *\\d{3}')`;
+
+export const isNoError = (value: string): boolean => NO_ERROR.includes(value.trim().toLowerCase());
+
 export function isUsualSuccess(value: string): boolean {
   return SUCCESSES.includes(value.trim().toLowerCase()) || new RegExp(GOOD_STATUS).test(value.trim());
 }
@@ -76,7 +81,8 @@ export function isUsualSuccess(value: string): boolean {
 /** Whether a value cannot mean success. A sentence is a message of an error, but 0 may be an exit status, unless the successes are named. */
 export function isKnownFailure(value: string, { ok, fail = [] }: Values, isInErrorColumn: boolean): boolean {
   const text = value.trim().toLowerCase();
-  if ([...DROPPED, ...fail, ...(isInErrorColumn ? ['true', 't'] : [])].includes(text)) return true;
+  if ([...DROPPED, ...fail, ...(isInErrorColumn ? TRUE_WORDS : ok ? FALSE_WORDS : [])].includes(text))
+    return true;
   return (text !== '0' || ok !== undefined) && (new RegExp(FAILURES).test(text) || /\S+ \S+ \S/.test(text));
 }
 

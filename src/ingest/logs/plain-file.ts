@@ -15,8 +15,8 @@ export interface PlainFile extends LogFile {
   /** The lines that the copy lacks, without one that is cut off. */
   removedLines: number;
   cutLines: number;
-  /** Whether its header stands in it again. Known once its rows are read. */
-  repeatsHeader?: boolean;
+  /** For each header that stands in it again, the number of requests above it. Known once its rows are read. */
+  rowsAboveHeaders?: number[];
   notes: string[];
 }
 

@@ -10,7 +10,7 @@ import { stretchesOf } from './activity.js';
 import { measureFile } from './count-lines.js';
 import { requireGoodRows } from './diagnose.js';
 import { completeWithDoubts } from './doubts.js';
-import { restoreFinalReads, setFinalReadsAside } from './final-reads.js';
+import { restoreFinalReads, setFinalReadsAside, withoutUnfitKeys } from './final-reads.js';
 import type { PlainFile } from './plain-file.js';
 import { type Part, stage } from './stage.js';
 import { surveyed } from './survey.js';
@@ -41,8 +41,10 @@ export async function readLogs(
   await withSettings(duck, SETTINGS, async () => {
     const files = new Map<string, PlainFile>();
     for (const file of runs.flatMap(({ log }) => log!.files))
-      if (!files.has(file.path))
-        files.set(file.path, await surveyed(duck, file, join(folder, String(files.size))));
+      if (!files.has(file.path)) {
+        const plain = await surveyed(duck, file, join(folder, String(files.size)));
+        files.set(file.path, await withoutUnfitKeys(duck, plain, join(folder, 'lenient')));
+      }
     const parts = runs
       .flatMap((run, runNo) =>
         run.log!.files.map(({ path }) => ({ run, runNo, file: files.get(path)!, runName: run.log!.runName })),

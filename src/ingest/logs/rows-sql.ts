@@ -5,12 +5,12 @@ import {
   endingSql,
   errorTextSql,
   FALSE_WORDS,
+  isStatusSql,
   isSuccessSql,
   isUnderstoodSql,
   opSql,
   TRUE_WORDS,
 } from './meanings.js';
-import { shellWord } from './shell-word.js';
 import { sourceSql } from './source-sql.js';
 
 /** How a request can end, as its outcome and its reason. */
@@ -86,11 +86,10 @@ export function rowsSql(layout: Layout, paths: readonly string[], way: 'strict' 
 }
 
 export function checksOf(layout: Layout, way: 'strict' | 'lenient'): Check[] {
-  const { tool, fields, values, hasNamedClients, isCaptured } = layout;
+  const { fields, values, hasNamedClients } = layout;
   const checks: Check[] = [];
   const add = (field: Field | undefined, isBroken: string, expected: string) =>
     field && checks.push({ field, isBroken, expected });
-  const isGiven = (field?: Field) => `lower(trim((${field?.sql})::VARCHAR)) NOT IN ${MISSING}`;
   const expectedIn = (field?: TimeField) =>
     field?.unit === 'iso'
       ? `a time such as ${field.isTimeOfDay ? '09:00:00.123' : '2027-01-15T09:00:00.123Z'}`
@@ -123,13 +122,6 @@ export function checksOf(layout: Layout, way: 'strict' | 'lenient'): Check[] {
     `CASE WHEN is_success OR error_text IS NOT NULL THEN false ELSE ${isUnderstoodSql(`(${fields.outcome?.sql})::VARCHAR`, values)} IS NOT TRUE END`,
     'an outcome such as ok, fail, unknown, dropped, true, false or an HTTP status. Name the values that mean success like this: --values ok=VALUE+VALUE',
   );
-  // an HTTP status may well come before an error, such as a time-out while the body is read
-  if (fields.outcome && fields.error && !fields.error.isTold && !tool && !isCaptured)
-    add(
-      fields.error,
-      `CASE WHEN error_text IS NULL THEN false ELSE is_success AND NOT regexp_matches((${fields.outcome.sql})::VARCHAR, '^ *\\d{3}') END`,
-      `no error, because the column ${fields.outcome.label} says that the request succeeded. If the error decides, add --columns ${shellWord(`error=${fields.error.label.split(' or ')[0]}`)}. If the outcome does, add --columns error=none`,
-    );
   add(
     time,
     'row_due_ns NOT BETWEEN -4e18::BIGINT AND 4.2e18::BIGINT',
@@ -148,22 +140,45 @@ export function checksOf(layout: Layout, way: 'strict' | 'lenient'): Check[] {
   add(latency, `row_latency_ns > ${MAX_LATENCY_NS}`, 'a latency of less than a day (is the unit right?)');
   if (fields.due) add(fields.start, 'row_lag_ns < -1e9', 'a start that is not before the request was due');
   add(fields.run, `(${fields.run?.sql}) IS NULL`, 'the name of a run');
-  add(
-    fields.key && fields.kind,
-    'row_op = 3 AND row_ending <> 2',
-    'read or write, because the table has keys. Name other words like this: --values read=VALUE,write=VALUE',
-  );
-  add(fields.key, 'row_key IS NULL AND row_ending <> 2', 'the key of the request');
-  add(fields.value, 'row_value IS NULL AND row_op = 2 AND row_ending <> 2', 'the value that was written');
-  const isNoMark = isAmongSql(`(${fields.final?.sql})::VARCHAR`, FALSE_WORDS);
-  add(
-    fields.final,
-    `NOT row_final AND ${isGiven(fields.final)} AND NOT ${isNoMark}`,
-    'true for a final read, and otherwise false or nothing',
-  );
-  add(fields.final, 'row_final AND row_op <> 1', 'no mark, because only a read can be final');
-  return checks;
+  // a doubt ends the strict way, because only the lenient one can tell its line
+  return [...checks, ...keyChecksOf(layout), ...(way === 'strict' ? doubtsOf(layout) : [])];
 }
+
+/** What a row may break at the cost of a note. */
+export function doubtsOf({ tool, fields: { outcome, error }, isCaptured }: Layout): Check[] {
+  if (!outcome || !error || error.isTold || tool || isCaptured) return [];
+  return [
+    {
+      field: error,
+      isBroken: `CASE WHEN error_text IS NULL THEN false ELSE is_success AND NOT ${isStatusSql(outcome.sql)} END`,
+      expected: `no error, because the column ${outcome.label} says that the request succeeded. Such requests count as failed. If the outcome decides, add --columns error=none`,
+    },
+  ];
+}
+
+/** What the rows of a table must meet for its writes to be checked. */
+export function keyChecksOf({ fields: { kind, key, value, final } }: Layout): Check[] {
+  if (!key) return [];
+  const isNoMark = isAmongSql(`(${final?.sql})::VARCHAR`, FALSE_WORDS);
+  const rules: [Field | undefined, string, string][] = [
+    [
+      kind,
+      'row_op = 3 AND row_ending <> 2',
+      'read or write, because the table has keys. Name other words like this: --values read=VALUE,write=VALUE',
+    ],
+    [key, 'row_key IS NULL AND row_ending <> 2', 'the key of the request'],
+    [value, 'row_value IS NULL AND row_op = 2 AND row_ending <> 2', 'the value that was written'],
+    [
+      final,
+      `NOT row_final AND ${isGiven(final)} AND NOT ${isNoMark}`,
+      'true for a final read, and otherwise false or nothing',
+    ],
+    [final, 'row_final AND row_op <> 1', 'no mark, because only a read can be final'],
+  ];
+  return rules.flatMap(([field, isBroken, expected]) => (field ? { field, isBroken, expected } : []));
+}
+
+const isGiven = (field?: Field): string => `lower(trim((${field?.sql})::VARCHAR)) NOT IN ${MISSING}`;
 
 /** A key or a value; null for none. pandas and spreadsheets make 17.0 of 17. */
 const plainSql = (text: string) =>

@@ -1,8 +1,8 @@
 import { type Duck, literal } from '../../dataset/duck.js';
-import { requireGoodRows, unreadable } from './diagnose.js';
+import { firstBadRow, requireGoodRows, unreadable } from './diagnose.js';
 import { isPointInDoubt } from './formats.js';
 import type { PlainFile } from './plain-file.js';
-import { checksOf, rowsSql } from './rows-sql.js';
+import { checksOf, doubtsOf, rowsSql } from './rows-sql.js';
 import { lenientCopyOf } from './survey.js';
 
 /** A file, or the rows of one of the runs in it. Its position in the list of all parts is `part` in the table `staged`. */
@@ -53,8 +53,11 @@ export async function stage(
     for (const [i, file] of files.entries()) {
       if (files.length > 1 && (await tryStrict([file], partSql(i)))) continue;
       const { copy, headerRecords } = await lenientCopyOf(duck, file, `${folder}/lenient`);
+      file.notes = [...file.notes, ...copy.layout.notes.slice(file.layout.notes.length)];
       file.layout = copy.layout;
-      file.repeatsHeader = headerRecords.length > 0;
+      file.rowsAboveHeaders = headerRecords.map((record, above) => Number(record) - above - 1);
+      const doubt = await firstBadRow(duck, copy, doubtsOf(copy.layout));
+      if (doubt) file.notes.push(doubt);
       await insert([copy], partSql(i), 'lenient').catch(async (cause: Error) => {
         await requireGoodRows(duck, copy);
         throw unreadable(copy, cause);

@@ -1,9 +1,9 @@
 import { UserError } from '../../common/errors.js';
 import { findColumn, findVagueTime, isSameName, plainName, unitIn } from './column-names.js';
 import { clockOf, ISO_TIME, TIME_OF_DAY, unitOfUnixTime } from './dates.js';
+import { errorColumnsAmong, errorFieldOf } from './error-columns.js';
 import { isDecimalComma } from './formats.js';
 import {
-  type Field,
   type Fields,
   KEY_ROLES,
   type Layout,
@@ -18,7 +18,7 @@ import {
   type Unit,
   type Values,
 } from './layout.js';
-import { errorTextSql, PROBE_STATUS, SUCCESSES, TRUE_WORDS } from './meanings.js';
+import { PROBE_STATUS, SUCCESSES, TRUE_WORDS } from './meanings.js';
 import type { Told } from './options.js';
 import { shellWord } from './shell-word.js';
 
@@ -68,32 +68,48 @@ export function layoutOfTable(table: Table, told: Told): Layout | Refusal {
     };
   if (table.columns.every(({ examples }) => examples.length === 0))
     return { refusal: 'has no request, only a header: expected a row for each request' };
-  const keyNotes = chooseKeys(table, chosen, told);
+  const roleNotes = chooseKeys(table, chosen, told);
   const fields: Fields = {};
   for (const role of TIME_ROLES) {
     const column = chosen[role];
     // the time of a probe is what `date` prints, so its digits tell the unit
     const evident = isProbe ? unitOfUnixTime(column?.examples[0] ?? '') : undefined;
-    if (column) fields[role] = timeField(table, role, column, told, evident);
+    try {
+      if (column) fields[role] = timeField(table, role, column, told, evident);
+    } catch (error) {
+      // a list of events beside the logs of a folder looks like a probe
+      if (!isProbe || !(error instanceof UserError)) throw error;
+      return { refusal: `may be the log of a probe, but${error.message.slice(table.path.length + 1)}` };
+    }
   }
   for (const role of TEXT_ROLES)
     if (chosen[role])
       fields[role] = {
         label: chosen[role].name,
         sql: chosen[role].sql,
-        isTold: told.columns[role] !== undefined,
+        isTold: told.columns[role] !== undefined || (role === 'key' && told.isVerified),
       };
   const free = table.columns.filter((column) => column.name && !Object.values(chosen).includes(column));
-  // a program may have several keys for errors, each in some rows
-  const errors = told.columns.error ? [] : free.filter(({ name }) => findColumn([name], 'error') === 0);
-  if (chosen.error && errors.length > 0) fields.error = firstErrorOf([chosen.error, ...errors]);
-  const unused = free.filter((column) => !errors.includes(column));
+  const values = { ...valuesOf(chosen.outcome), ...told.values };
+  let unused = free;
+  // a column that was told as the outcome may have become the error
+  const isErrorTold =
+    told.columns.error ||
+    (told.columns.outcome && !chosen.outcome && told.columns.outcome.name !== NO_COLUMN);
+  if (chosen.error && !isErrorTold) {
+    const exampleRows = Math.max(...table.columns.map(({ examples }) => examples.length));
+    const errors = errorColumnsAmong([chosen.error, ...free], exampleRows);
+    const { field, notes } = errorFieldOf(errors, fields.outcome, values);
+    fields.error = field;
+    roleNotes.push(...notes);
+    unused = [chosen.error, ...free].filter((column) => !errors.includes(column));
+  }
   const notes =
     unused.length > 0 && !chosen.run
       ? [`columns that are not used: ${unused.map(({ name }) => name).join(', ')}`]
       : [];
-  notes.push(...keyNotes);
-  if (!chosen.outcome && !chosen.error)
+  notes.push(...roleNotes);
+  if (!fields.outcome && !fields.error)
     notes.push(
       'no column tells the outcome, so each request counts as a success (see --columns outcome=NAME)',
     );
@@ -103,7 +119,7 @@ export function layoutOfTable(table: Table, told: Told): Layout | Refusal {
     source: table.source,
     titleLines: table.titleLines,
     fields,
-    values: { ...valuesOf(chosen.outcome), ...told.values },
+    values,
     hasDecimalComma: table.source.format === 'csv' ? isDecimalComma(times) : false,
     hasNamedClients: chosen.client?.examples.some((value) => !/^\d{1,9}(\.0)?$/.test(value)),
     ...clockOf(times.find(isDate), told.timeZone),
@@ -167,11 +183,6 @@ function hasOnlyStatuses({ columns }: Table, chosen: Chosen, vagueTime: Column |
   const others = columns.filter((one) => one !== time && one !== chosen.outcome && one !== chosen.client);
   const hasNumbers = others.some(({ examples }) => examples.some((value) => /^\d/.test(value)));
   return !chosen.end && !hasNumbers && PROBE_STATUS.test(chosen.outcome?.examples[0] ?? '');
-}
-
-function firstErrorOf(columns: readonly Column[]): Field {
-  const texts = columns.map(({ sql }) => errorTextSql(`(${sql})::VARCHAR`));
-  return { label: columns.map(({ name }) => name).join(' or '), sql: `coalesce(${texts.join(', ')})` };
 }
 
 function timeField(

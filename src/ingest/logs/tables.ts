@@ -5,7 +5,7 @@ import { quoteName } from './layout.js';
 import { sourceSql } from './source-sql.js';
 import type { Table } from './table.js';
 
-const EXAMPLE_ROWS = 200;
+export const EXAMPLE_ROWS = 200;
 const MAX_TITLE_LINES = 20;
 const SEPARATORS = [',', ';', '\t', '|', ' '];
 

@@ -68,31 +68,40 @@ function layoutOf(table: Table, told: Told): Layout | Refusal {
           ],
   };
   const isTransaction = `starts_with(coalesce(${message}, ''), '${TRANSACTION}')`;
+  const [time, elapsed] = ['timeStamp', 'elapsed'].map(
+    (name) => `TRY_CAST(${sqlOf(name) ?? 'NULL'} AS DOUBLE)`,
+  );
+  const isWithinLast = `coalesce(${time} < lag(${time} + greatest(${elapsed}, 1)) OVER (), true)`;
   return {
     ...layout,
-    survey: (file) => withoutRepeats(table.path, file, `coalesce(${label}, '')`, isTransaction),
+    survey: (file) => withoutRepeats(table.path, file, `coalesce(${label}, '')`, isTransaction, isWithinLast),
   };
 }
 
 /**
  * Leaves out the rows that repeat others. A transaction controller adds a row that sums up its requests. A request with redirects or
- * resources has its parts as rows too, whose labels are its own with -0, -1 and so on.
+ * resources has its parts as rows too, whose labels are its own with -0, -1 and so on. Unlike samplers with such names, they follow
+ * its row, and begin before its end.
  */
 async function withoutRepeats(
   path: string,
   file: WholeFile,
   label: string,
   isTransaction: string,
+  isWithinLast: string,
 ): Promise<Partial<Layout>> {
-  const labels = await file.query<{ label: string | null; n: number }>(
-    `SELECT if(${isTransaction}, NULL, ${label}) AS label, count(*)::DOUBLE AS n FROM file GROUP BY 1`,
+  const labels = await file.query<{ label: string | null; n: number; isFirstPart: boolean }>(
+    `SELECT label, count(*)::DOUBLE AS n, avg(follows::INTEGER) > 0.5 AS "isFirstPart" FROM (
+       SELECT if(${isTransaction}, NULL, ${label}) AS label, ${label} = lag(${label}) OVER () || '-0' AND ${isWithinLast} AS follows FROM file
+     ) GROUP BY 1`,
   );
   const names = new Set(labels.map((one) => one.label));
   if (names.has(null) && names.size === 1)
     throw new UserError(
       `${path} has only the sums of transaction controllers, and no single requests. Switch off “Generate parent sample”, or run JMeter with -Jjmeter.save.saveservice.subresults=true`,
     );
-  const parents = new Set([...names].filter((name) => name !== null && names.has(`${name}-0`)));
+  const firstParts = new Set(labels.flatMap((one) => (one.isFirstPart ? one.label : [])));
+  const parents = new Set([...names].filter((name) => name !== null && firstParts.has(`${name}-0`)));
   const parts = labels.filter(
     (one) => parents.has(/^(.*)-\d+$/s.exec(one.label ?? '')?.[1] ?? null) && one.label !== null,
   );
