@@ -14,9 +14,9 @@ test('a Series, an array or a single value becomes a column, also under the name
 
 test('what cannot become a column is refused', () => {
   const refusals: [object, RegExp][] = [
-    [{ z: [1] }, /expected 3 values/],
-    [{ z: undefined }, /cannot be set to undefined/],
-    [{ z: waits() }, /cannot be set to a frame/],
+    [{ ms: [1] }, /expected 3 values/],
+    [{ ms: undefined }, /cannot be set to undefined/],
+    [{ ms: waits() }, /cannot be set to a frame/],
     [{ size: [1, 2, 3] }, /addColumn\('size'/],
     [{ columns: ['s'] }, /rename/],
   ];
@@ -40,4 +40,9 @@ test('a column that was taken earlier does not undo a later change of its frame'
   frame['ms'] = 7;
   column.fillNa(0, { inplace: true });
   assert.deepEqual(frame['ms'].values, [7, 7, 7]);
+});
+
+test('under a new name, what cannot become a column is a property', () => {
+  const frame = Object.assign(waits(), { tags: ['crash'], baseline: waits(), remark: undefined });
+  assert.deepEqual([frame.columns, frame.tags, frame.baseline.shape], [['ms'], ['crash'], [3, 1]]);
 });

@@ -23,6 +23,11 @@ export function assignColumn(frame: DataFrame, name: string, value: unknown): vo
   frame.addColumn(name, values as Series, { inplace: true });
 }
 
+function fitsColumn(frame: DataFrame, value: unknown): boolean {
+  if (isList(value)) return value.length === frame.shape[0] || frame.columns.length === 0;
+  return value !== undefined && (isScalar(value) || isSeries(value));
+}
+
 /** Handles an assignment to a name that `target` does not have itself. The private members of danfojs begin with `$`. */
 function assign(target: object, name: string | symbol, value: unknown): boolean {
   if (typeof name === 'string' && !name.startsWith('$') && typeof value !== 'function' && isTable(target)) {
@@ -31,13 +36,13 @@ function assign(target: object, name: string | symbol, value: unknown): boolean 
         throw new UserError(
           `the value ${name} of a Series cannot be set\nMake a new Series with .map((value, row) => …)`,
         );
-    } else if (isScalar(value) || isList(value) || isTable(value)) {
+    } else if (fitsColumn(target as DataFrame, value)) {
       assignColumn(target as DataFrame, name, value);
       return true;
     } else
       warnOnce(
-        'property',
-        `${name} becomes a property of the frame, and no column\nFor a column, assign a Series, an array or a single value`,
+        `property ${name}`,
+        `${name} becomes a property of the frame, and no column\nFor a column, assign a Series, an array of ${target.shape[0]} values or a single value`,
       );
   }
   return Reflect.defineProperty(target, name, {

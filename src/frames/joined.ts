@@ -10,11 +10,12 @@ import {
   type Label,
   lazyColumn,
 } from './cells.js';
-import { areSameIds, createKeys, groupIds, keysDiffer, stackKeys } from './group-keys.js';
-import { isTable, labelKey, warnOfReset } from './labels.js';
+import { areSameIds, createKeys, groupIds, keysDiffer, partsGroups, stackKeys } from './group-keys.js';
+import { isTable, labelKey, warnOfOtherGroups, warnOfReset } from './labels.js';
 import { checkOptions } from './options.js';
 import { selectRows, valuesAt } from './positions.js';
 import { type Danfo, isMissing, normalizeColumn, positionsById, rowIds } from './values.js';
+import { warnOnce } from './warnings.js';
 
 /** Which rows a join keeps if their keys are not in the other frame: none (`inner`), those of one frame, or all (`outer`). */
 export type JoinType = (typeof JOIN_TYPES)[number];
@@ -155,9 +156,10 @@ function sideBySide(tables: readonly FrameOrSeries[]): ContentInit {
     if (keys && !keys.isReset) return { ...sideBySideByKeys(contents, keys), columns };
     const isSame = (other: GroupKeys) => areSameIds(...(groupIds(firstKeys!, other) ?? [[0], []]));
     if (!foreignKeys.every(isSame)) {
-      if (![firstKeys!, ...otherKeys].some(({ isReset }) => isReset))
+      if ([firstKeys!, ...otherKeys].some(({ isReset }) => isReset)) warnOfReset('concat');
+      else if (foreignKeys.some((other) => partsGroups(firstKeys!, other)))
         throw keysDiffer('concat', 'dfList has tables with other keys, or with none');
-      warnOfReset('concat');
+      else warnOfOtherGroups('concat');
     }
   }
   const lists = tables.map(labelsOf);
@@ -186,6 +188,11 @@ function sideBySideByKeys(contents: readonly Content[], stacked: GroupKeys): Con
   if (idLists.every((list) => areSameIds(list, idLists[0]!)))
     return { ...contents[0]!, cells: contents.flatMap(({ cells }) => cells) };
   const firstRows = positionsById(ids).map(([row]) => row!);
+  if (firstRows.length === ids.length)
+    warnOnce(
+      'no shared group',
+      'concat: the results share no group, so each group gets a row of its own\nTo put them side by side, call .resetIndex() on each',
+    );
   const cells = contents.flatMap((content, i) => {
     const positions = new Map(idLists[i]!.map((id, row) => [id, row]));
     if (positions.size < content.rowCount) throw keysDiffer('concat', 'has a group twice');

@@ -1,7 +1,7 @@
 import type { Series } from 'danfojs-node';
 import { UserError } from '../common/errors.js';
 import { contentOf, type FrameOrSeries, fromContent, type Label, valuesOf } from './cells.js';
-import { areSameIds, groupIds, matchGroups } from './group-keys.js';
+import { areSameIds, groupIds, matchGroups, partsGroups } from './group-keys.js';
 import { warnOnce } from './warnings.js';
 
 export const isTable = (value: unknown): value is FrameOrSeries =>
@@ -28,7 +28,20 @@ export function matchRows(table: FrameOrSeries, other: FrameOrSeries, method: st
   }
   const givenIds = new Set(ids?.[1]);
   const isUnrelated = !ids?.[0].some((id) => givenIds.has(id)) && goesByPosition(table, other);
-  return isUnrelated ? matchByLabels(table, other, method) : matchGroups(own, given, method);
+  if (isUnrelated) return matchByLabels(table, other, method);
+  const hasAllGroups = ids?.[0].every((id) => givenIds.has(id));
+  if (hasAllGroups || table.shape[0] !== other.shape[0]) return matchGroups(own, given, method);
+  const rows = matchByLabels(table, other, method);
+  if (partsGroups(own, given, rows)) return matchGroups(own, given, method);
+  warnOfOtherGroups(method);
+  return rows;
+}
+
+export function warnOfOtherGroups(method: string): void {
+  warnOnce(
+    'other groups',
+    `${method}: the results have different groups, so the first group meets the first, and so on. pandas matches only by the keys\nIf that is meant, pass .values`,
+  );
 }
 
 export function warnOfReset(method: string): void {
