@@ -6,6 +6,8 @@ export function faultWords(fault: string): string {
   if (fault === NO_FAULT) return 'No fault';
   // an imported run has the fault `unknown` if no mapping describes it (see `ingest --mapping`)
   if (fault === 'unknown') return 'Fault not known';
+  // in a user's own name, such as `3+3` or `C++ upgrade`, the sign joins no faults
+  if (!fault.split('+').every((kind) => faultDescription(kind) || /^[a-z][\w-]+$/.test(kind))) return fault;
   const [first = '', ...others] = fault.split('+').map((kind) => faultDescription(kind)?.label ?? kind);
   return [first, ...others.map(uncapitalize)].join(' and ');
 }
