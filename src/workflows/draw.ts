@@ -4,23 +4,32 @@ import { sourceOf } from '../dataset/source.js';
 import { figures } from '../figures/index.js';
 import { chooseFigures, renderFigures } from '../figures/output/figures.js';
 import type { FigureOutcome } from '../figures/output/pages.js';
+import { misleadingNames } from '../figures/parts/former-figures.js';
+import { orEmpty } from '../results/core/query.js';
+import { exampleRuns } from '../results/runs/examples.js';
 
 /** Draws all figures of a dataset that was just measured. */
 export async function drawDataset(
   folder: string,
   out: string,
-  withFormerNames = true,
+  formerNames: 'all' | 'true of their picture' = 'all',
 ): Promise<FigureOutcome[]> {
   // one thread is enough for the short queries, and leaves the other cores for drawing
   const data = await openDataset(folder, { threads: '1' });
-  return renderFigures({
-    chosen: chooseFigures(figures, []),
-    hasAllFigures: true,
-    withFormerNames,
-    sourceOf: () => sourceOf(folder),
-    theme: 'light',
-    dataset: basename(resolve(folder)),
-    open: async () => data,
-    out,
-  }).finally(() => data.close());
+  try {
+    const shown = await orEmpty(exampleRuns(data).then(({ runs }) => runs.map(({ fault }) => fault)));
+    return await renderFigures({
+      chosen: chooseFigures(figures, []),
+      hasAllFigures: true,
+      withFormerNames: true,
+      exceptNames: formerNames === 'all' ? [] : misleadingNames(shown),
+      sourceOf: () => sourceOf(folder),
+      theme: 'light',
+      dataset: basename(resolve(folder)),
+      open: async () => data,
+      out,
+    });
+  } finally {
+    data.close();
+  }
 }

@@ -20,6 +20,8 @@ export interface FigureJob extends PagesJob {
   chosen: readonly Figure[];
   /** Whether the former names of figures, which papers may still include, become links to today's files. */
   withFormerNames?: boolean;
+  /** Former names that get no link. */
+  exceptNames?: readonly string[];
   onOutcome?(outcome: FigureOutcome): void;
 }
 
@@ -70,7 +72,7 @@ export async function renderFigures(job: FigureJob, write = writeFileWhole): Pro
     const reasons = outcomes.map(({ figure, missing }) => `  ${figure.name}: ${missing}`);
     throw new UserError(`no figure could be rendered from this dataset:\n${reasons.join('\n')}`);
   }
-  if (job.withFormerNames) await linkFormerNames(job.out, outcomes);
+  if (job.withFormerNames) await linkFormerNames(job.out, outcomes, job.exceptNames);
   await writeAll(pagesOf(job, outcomes));
   return outcomes;
 }

@@ -15,9 +15,14 @@ export function formerNamesOf(outcomes: readonly FigureOutcome[]) {
   );
 }
 
-export async function linkFormerNames(out: string, outcomes: readonly FigureOutcome[]): Promise<void> {
+export async function linkFormerNames(
+  out: string,
+  outcomes: readonly FigureOutcome[],
+  except: readonly string[] = [],
+): Promise<void> {
   for (const [former, { name, files }] of formerNamesOf(outcomes))
-    await Promise.all(files.map((file) => linkBeside(join(out, former + file.slice(name.length)), file)));
+    if (!except.includes(former))
+      await Promise.all(files.map((file) => linkBeside(join(out, former + file.slice(name.length)), file)));
 }
 
 /** Returns the names of the figures in the folder that are not of today's data. */

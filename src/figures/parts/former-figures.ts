@@ -28,6 +28,16 @@ export const STAND_INS: Record<string, readonly string[]> = {
   'leader-throughput': ['outage-anatomy'],
 };
 
+/** Returns the names that promise what their picture lacks, if `every-request` shows these faults. */
+export function misleadingNames(faults: readonly string[]): string[] {
+  const lacks = (kind: string) => !faults.some((fault) => fault.includes(kind));
+  return [
+    ...Object.keys(STAND_INS),
+    ...(lacks('network-cut') ? ['timeline-cut'] : []),
+    ...(lacks('pause') ? ['timeline-pause'] : []),
+  ];
+}
+
 /**
  * Returns each former name with the figure that stands for it. Leaves out a name if none of its successors is in `drawn`, or if it is itself.
  * @param lacking the figures for which the dataset has no runs. Only these get a stand-in

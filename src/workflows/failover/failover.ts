@@ -89,7 +89,7 @@ export async function failover(
   await onAnswer(answer);
   try {
     say('\ndrawing the figures and the report');
-    const figures = await drawDataset(paths.dataset, paths.figures, false);
+    const figures = await drawDataset(paths.dataset, paths.figures, 'true of their picture');
     const { isWhole } = await writeReport(paths.dataset, paths.report);
     return { answer, paths, figures, isReportWhole: isWhole };
   } finally {
