@@ -97,8 +97,8 @@ test('all times count from the start of the load, unless they only fit the clock
 test('times that contradict each other are refused', async (context) => {
   for (const [injectAt, liftAt, message] of [
     ['40;10', undefined, /after the fault before it, at 40, received 10/],
-    ['10,20', '25,30', /after the fault before it, at 25, received 20/],
-    ['10', '20,30', /as many times as there are faults, 1, received 2/],
+    ['10;20', '25;30', /after the fault before it, at 25, received 20/],
+    ['10', '20;30', /as many times as there are faults, 1, received 2/],
   ] as const)
     await assert.rejects(readLog(context, logFrom(0), { injectAt, liftAt }), message);
 });
