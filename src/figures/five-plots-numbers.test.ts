@@ -6,6 +6,7 @@ import { assertTells } from '../tools/testing/facts.js';
 import { barsIn, captionOf, specOf } from '../tools/testing/five-plots.js';
 import type { MadeUpLoad } from '../tools/testing/made-up-client.js';
 import { openDatasetOfLoads } from '../tools/testing/open-client.js';
+import { MissingData } from './parts/figure.js';
 
 type Run = NonNullable<MadeUpLoad['run']>;
 
@@ -153,13 +154,13 @@ test('each fault is a share of the baseline with its own load, and stands below 
 
 test('open and closed loops do not share an axis: the loop with more trials is drawn', async (t) => {
   const open = (perS: number, ms = 1): MadeUpLoad => ({ ...reads(perS, ms), arrivals: 'open' });
-  const failing = { ...open(50), failing: { fromS: 1, toS: 2 } };
+  const refused = { ...open(50), failing: { fromS: 1, toS: 2 } };
   const data = await openTrials(
     t,
     [NO_FAULT, reads(100)],
     [on('leader', 'Backup'), reads(10)],
     [NO_FAULT, open(50), open(50)],
-    [on('leader', 'Scan'), failing, failing],
+    [on('leader', 'Scan'), refused, refused],
   );
   const [panel] = panelsIn(await specOf(data, 'leader-throughput'));
   assert.deepEqual(marksIn(panel, 'bar', 'x').flat(), [50, 37.5]);
@@ -186,4 +187,136 @@ test('each loss of the leader has a row of text, and the caption tells the worst
   assertTells(pause?.text, 'not back', '1 of 2');
   assertTells(notesIn(spec), 'reads and writes together', '2 trials', 'not back', '5 s');
   assertTells(await captionOf(data, 'leader-throughput'), '95 %', 'Freeze', 'not back in 1 of 2');
+});
+
+const textsIn = (spec: object, panel = 0) => barsIn(spec)[panel]?.rows.map(({ text }) => text);
+
+test('a loss of the leader in another loop does not displace the bars, and the caption counts its trials', async (t) => {
+  const down: MadeUpLoad = { ...reads(30), durationS: 12, outage: { fromS: 4, toS: 6 } };
+  const open: MadeUpLoad = { ...down, arrivals: 'open' };
+  const data = await openTrials(
+    t,
+    [NO_FAULT, reads(100)],
+    [on('leader', 'Backup'), reads(50)],
+    [on('leader', 'crash', { inject_at_s: 4 }), down, down],
+    [on('leader', 'pause', { inject_at_s: 4 }), open, open, open],
+  );
+  assert.deepEqual(textsIn(await specOf(data, 'leader-throughput')), ['100 %', '50 %', 'down for 2.0 s']);
+  assertTells(await captionOf(data, 'leader-throughput'), '50 %', '2.0 s', '2 trials');
+});
+
+test('a share is marked if its own blocks contradict it, or have no run without a fault', async (t) => {
+  const inBlock = (block: number, perS: number) => ({ ...reads(perS), run: { block } });
+  const data = await openTrials(
+    t,
+    [NO_FAULT, reads(150), reads(150), reads(50), reads(50)],
+    [on('leader', 'Backup'), reads(150), reads(150)],
+    [on('leader', 'Scan'), inBlock(5, 30), inBlock(6, 30)],
+  );
+  const spec = await specOf(data, 'leader-throughput');
+  assert.deepEqual(textsIn(spec), ['100 %', '30 %†', '150 %‡']);
+  assertTells(notesIn(spec), '‡', 'Backup, reads: 100 %', '†');
+});
+
+test('blocks that scatter widely contradict no share', async (t) => {
+  const data = await openTrials(
+    t,
+    [NO_FAULT, reads(150), reads(150), reads(50), reads(50)],
+    [on('leader', 'Backup'), reads(100), reads(200)],
+  );
+  assert.deepEqual(textsIn(await specOf(data, 'leader-throughput')), ['100 %', '150 %']);
+});
+
+const failing = (only?: 'write'): MadeUpLoad => ({ ...reads(50), failing: { fromS: 1, toS: 2, only } });
+
+test('a latency is no share of a baseline whose requests failed, and without any share there is no plot', async (t) => {
+  const specWith = async (baseline: MadeUpLoad) =>
+    specOf(
+      await openTrials(t, [NO_FAULT, baseline], [on('leader', 'Backup'), reads(50, 2)]),
+      'leader-latency',
+    );
+  const spec = await specWith(failing('write'));
+  assert.deepEqual(
+    [textsIn(spec, 0), textsIn(spec, 1)],
+    [
+      ['100 %', '200 %'],
+      ['over 1 % failed', ''],
+    ],
+  );
+  await assert.rejects(specWith(failing()), MissingData);
+});
+
+test('the caption of latency tells the fault under which requests failed, and not a milder one', async (t) => {
+  const data = await openTrials(
+    t,
+    [NO_FAULT, reads(50), reads(50)],
+    [on('leader', 'Backup'), reads(50, 0.9), reads(50, 1.2)],
+    [on('leader', 'Scan'), failing('write'), failing('write')],
+    [on('follower', 'Backup'), reads(50, 0.9), reads(50, 1.2)],
+  );
+  assertTells(await captionOf(data, 'follower-latency'), 'No fault', 'effect on latency');
+  assertTells(await captionOf(data, 'follower-throughput'), 'No fault', 'effect on throughput');
+  assertTells(await captionOf(data, 'leader-latency'), 'Scan', 'over 1 %', 'writes failed');
+});
+
+const AS_IN_2022: Run = { workload: 'reads', workers: 9 };
+const memoryLimit = (severity: number) =>
+  on('leader', 'memory-limit', { ...AS_IN_2022, severity, severity_unit: 'MB' });
+
+/** Repeats a part of 2022, and has more trials of a fault under another workload. */
+const openPartOf2022 = (t: TestContext) =>
+  openTrials(
+    t,
+    ...[1, 2, 3, 4, 5, 6, 7, 8, 9].map((workers): [Run, MadeUpLoad] => [
+      { ...NO_FAULT, ...AS_IN_2022, workers },
+      reads(10 + 10 * workers),
+    ]),
+    [memoryLimit(200), reads(90)],
+    [memoryLimit(50), reads(60, 2)],
+    [memoryLimit(10), reads(20)],
+    [on('leader', 'Scan', { ...AS_IN_2022, workers: 4 }), reads(40)],
+    [NO_FAULT, reads(100), reads(100)],
+    [on('leader', 'Backup'), reads(50), reads(50)],
+  );
+
+test('the levels of 2022 and of today are in one order, each with the values that it has', async (t) => {
+  const [then, today] = panelsIn(await specOf(await openPartOf2022(t), 'memory-levels'));
+  assert.deepEqual(marksIn(then, 'bar', 'y', 'x'), [
+    ['No fault', 9382],
+    ['100 MB', 9339],
+    ['50 MB', 8297],
+    ['30 MB', 6366],
+  ]);
+  assert.deepEqual(textsIn(today ?? {}), ['100 %', '90 %', 'not measured', '60 %', 'not measured', '20 %']);
+});
+
+test('the workload of 2022 is preferred, and each published value is drawn once beside two baselines', async (t) => {
+  const data = await openPartOf2022(t);
+  const [then, today] = panelsIn(await specOf(data, 'leader-throughput'));
+  assert.deepEqual(marksIn(then, 'bar', 'x').flat(), [9382, 8297, 1096]);
+  assert.deepEqual(marksIn(today, 'bar', 'x').flat(), [100, 60, 50, 40]);
+  const labels = marksIn(today, 'bar', 'y').flat();
+  assert.equal(new Set(labels).size, 4, 'bars with one label would cover each other');
+  assertTells(await captionOf(data, 'leader-latency'), ': reads take 2 times');
+});
+
+test('the curves of 2022 and of today each stand under their name, with a label at the last load', async (t) => {
+  const panels = panelsIn(await specOf(await openPartOf2022(t), 'baseline'));
+  assert.deepEqual(
+    panels.map((one) => [one.title?.text === '2022', marksIn(one, 'line', 'x', 'y')[0]]),
+    [
+      [true, [2570, 0.3702]],
+      [false, [20, 1]],
+    ],
+  );
+  assert.deepEqual(marksIn(panels[1], 'text', 'text').flat(), ['1', '2', '4', '8', '9']);
+});
+
+test('2022 does not stand beside an open loop, whose throughput is only its rate', async (t) => {
+  const open: MadeUpLoad = { ...reads(50), arrivals: 'open' };
+  const data = await openTrials(t, [{ ...NO_FAULT, ...AS_IN_2022 }, open], [memoryLimit(50), open]);
+  assert.deepEqual(
+    barsIn(await specOf(data, 'leader-throughput')).map(({ title }) => title),
+    ['Reads', 'Writes'],
+  );
 });

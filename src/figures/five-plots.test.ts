@@ -229,8 +229,8 @@ test('the caption tells lost writes first, and failed requests in place of a per
     'Crash',
     '50 writes lost',
     '4.0 s',
-    'CPU limit',
-    '2 times',
+    'Packet loss',
+    'over 1 %',
   );
   const { rows } = barsIn(await specOf(own, 'leader-latency'))[0]!;
   assert.equal(rows.find(({ label }) => label === 'Packet loss')!.text, 'over 1 % failed');

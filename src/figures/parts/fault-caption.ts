@@ -19,16 +19,15 @@ export function faultCaption(plot: FaultPlot): string {
   return [...findings, setting].filter(Boolean).join(' ');
 }
 
-/** If no fault has a share of its baseline, describes the failed requests. */
+/** A fault under which requests failed has no percentile, and so no bar. It is worse than any that has one. */
 export function worstBarWords(plot: FaultPlot): string {
   const { role, statistic } = plot;
   const rows = rowsOf(plot);
   const all = rows.flatMap((row: Row) => (row.isBaseline ? [] : row.bars));
+  const failed = all.find(({ effect, mean }) => mean === null && effect.unharmed[statistic]);
+  if (failed) return `${faultOnRole(failed.effect)}: over 1 % of the ${failed.effect.kind}s failed.`;
   const bars = all.flatMap((one) => (one.share === undefined ? [] : { ...one, share: one.share }));
-  if (bars.length === 0) {
-    const failed = all.find(({ mean }) => mean === null);
-    return `${faultOnRole((failed ?? all[0]!).effect)}: ${failed ? 'over 1 % of the requests failed' : NOT_MEASURED}.`;
-  }
+  if (bars.length === 0) return `${faultOnRole(all[0]!.effect)}: ${NOT_MEASURED}.`;
   const isNoise = ({ effect: { estimates } }: (typeof bars)[number]) =>
     estimates[statistic] && isUnclear(estimates[statistic]);
   if (bars.every(isNoise) && bars.length === all.length && !rows.some(({ loss }) => loss))
