@@ -13,7 +13,8 @@ type Condition = (run: LimitedRun) => string | false;
 /** What a run must show to pass any limit. It does not pass because nothing was found. */
 export const EVIDENCE = {
   complete: ({ status, status_reason }) =>
-    status === 'partial' && `the run is incomplete: ${status_reason?.split('\n')[0]}`,
+    status === 'partial' &&
+    `the run is incomplete${status_reason ? `: ${status_reason.split('\n')[0]}` : ''}`,
   'healthy before': ({ fault, healthy_before }) =>
     fault !== NO_FAULT &&
     healthy_before !== true &&

@@ -54,7 +54,8 @@ test('a downtime just above its limit is not printed as the limit', async () => 
 });
 
 test('without limits, all runs pass and nothing is told', async () => {
-  assert.deepEqual(await judgeLimits(data, {}), { passed: true, problems: [], text: '' });
+  for (const limits of [{}, { maxLost: undefined }])
+    assert.deepEqual(await judgeLimits(data, limits), { passed: true, problems: [], text: '' });
 });
 
 /** Asserts that the run passes, or that it fails for one reason, which matches `why`. */
@@ -84,6 +85,7 @@ test('a closed loop is judged by the longest gap of its reads, or of its writes'
 
 test('a repeated run only counts if it lost writes, and a calibration does not count', async () => {
   await assertJudged('lossy-repeated', { maxLost: 0 }, /10 lost writes/);
+  await assertJudged('lossy-repeated', { maxLost: 10, maxDowntimeS: 1 }, 'passes');
   await assertJudged('slow-repeated', { maxDowntimeS: 1 }, 'passes');
   await assertJudged('calibration', { maxDowntimeS: 1 }, 'passes');
 });
@@ -101,12 +103,13 @@ test('of all runs, each one that exceeds a limit is named', async () => {
   );
 });
 
+const calmWith = (measures: Partial<LimitedRun>): Queryable => ({
+  ...data,
+  query: async <R extends object>(...query: Parameters<Queryable['query']>) =>
+    (await data.query<R>(...query)).map((row) => ({ ...row, ...measures })),
+});
+
 test('what was not measured keeps no limit, and neither do writes that were not all read back', async () => {
-  const calmWith = (measures: Partial<LimitedRun>): Queryable => ({
-    ...data,
-    query: async <R extends object>(...query: Parameters<Queryable['query']>) =>
-      (await data.query<R>(...query)).map((row) => ({ ...row, ...measures })),
-  });
   const limits = { maxDowntimeS: 60, maxLost: 0 };
   const cannotTell = (why: RegExp, measures: Partial<LimitedRun>, of: Limits = limits) =>
     assertJudged('calm', of, new RegExp(`cannot tell.*${why.source}`), calmWith(measures));
@@ -120,3 +123,34 @@ test('what was not measured keeps no limit, and neither do writes that were not 
   // a load that overwrites its keys, or has none, can still keep a limit of time
   await assertJudged('calm', { maxDisruptionS: 1 }, 'passes', calmWith({ unverified_writes: 999 }));
 });
+
+const NO_LOSS = { maxLost: 0 };
+const NO_TIMES = { disruption_s: null, downtime_s: null, longest_gap_s: null, longest_down_s: null };
+const PAUSED = { fault: 'pause', fault_confirmed: true, healthy_before: true };
+
+test.for<[string, Partial<LimitedRun>, Limits]>([
+  ['its disruption is just the limit', { disruption_s: 3 }, { maxDisruptionS: 3 }],
+  ['it only lacks what has no limit', NO_TIMES, NO_LOSS],
+  ['its imported fault has no evidence', { ...PAUSED, fault_confirmed: null, source: 'imported' }, NO_LOSS],
+  ['it gave writes up, but lost none', { abandoned_writes: 5 }, NO_LOSS],
+  ['it lost half of its writes, which is allowed', { lost_writes: 5, verified_writes: 5 }, { maxLost: 5 }],
+])('a run passes if %s', ([, measures, limits]) =>
+  assertJudged('calm', limits, 'passes', calmWith(measures)),
+);
+
+test.for<[RegExp, Partial<LimitedRun>]>([
+  [/incomplete: killed$/, { status: 'partial', status_reason: 'killed\nby a signal' }],
+  [/incomplete$/, { status: 'partial', status_reason: null }],
+  [/not confirmed.*confirm\(\)/, { ...PAUSED, fault_confirmed: null }],
+  [/not confirmed$/, { ...PAUSED, fault_confirmed: false }],
+  [/no second before/, { ...PAUSED, healthy_before: null }],
+  [/failed even before/, { ...PAUSED, healthy_before: false, recovered: null, disruption_s: null }],
+  [/back/, { ...PAUSED, recovered: null, disruption_s: null }],
+  [/back/, { healthy_before: false, recovered: false }],
+  [
+    / 3 acknowledged writes are unreadable/,
+    { verified_writes: 3, unverified_writes: 3, unreadable_writes: 3 },
+  ],
+])('a run that lost no write still fails for the one reason %s', ([why, measures]) =>
+  assertJudged('calm', NO_LOSS, why, calmWith(measures)),
+);

@@ -4,6 +4,7 @@ import { answersOfRuns } from '../../answers/answers-of-runs.js';
 import { judgeLimits } from '../../answers/limits.js';
 import { withDataset } from '../../compat/open.js';
 import { statedTimes } from '../../ingest/stated-time.js';
+import { faultWindows } from '../../results/derived/fault-windows.js';
 import { assertEachTells } from '../testing/facts.js';
 import { ingestLogs, readLog } from '../testing/logs.js';
 
@@ -34,6 +35,12 @@ test('each of several faults gets its own answer, and the limit to itself', asyn
       [2, 55],
     ]);
     assert.equal((await judgeLimits(data, { maxDisruptionS: 6 })).passed, true);
+    const longestS = (await faultWindows(data)).get('a')?.[1]?.disruption_s ?? 0;
+    assert.equal(
+      (await judgeLimits(data, { maxDisruptionS: longestS })).passed,
+      true,
+      'it may reach the limit',
+    );
     assert.deepEqual((await judgeLimits(data, { maxDisruptionS: 4 })).problems, [
       'a: fault 2, at 40 s: down for 5.0 s, expected at most 4 s',
     ]);
@@ -50,6 +57,12 @@ test('an outage is judged as a whole although service was back after an earlier 
   const folder = await ingestLogs(context, { 'a.csv': logFrom(0) }, { injectAt: [10, 40, 43] });
   const { problems } = await withDataset(folder, (data) => judgeLimits(data, { maxDisruptionS: 4 }));
   assertEachTells(problems, ['8.0 s', 'at most 4 s']);
+});
+
+test('two outages count together if service was not yet back for long at the second fault', async (context) => {
+  const folder = await ingestLogs(context, { 'a.csv': logFrom(0) }, { injectAt: [10, 18] });
+  const { problems } = await withDataset(folder, (data) => judgeLimits(data, { maxDisruptionS: 6 }));
+  assertEachTells(problems, ['8.0 s', 'at most 6 s']);
 });
 
 test('each fault is held against its own lift', async (context) => {

@@ -2,6 +2,9 @@ import assert from 'node:assert/strict';
 import { type TestContext, test } from 'vitest';
 import { failoverTables } from '../../answers/failover/table.js';
 import type { Limits } from '../../answers/limits.js';
+import { withDataset } from '../../compat/open.js';
+import type { Queryable } from '../../results/core/query.js';
+import { ingestLogs } from '../../tools/testing/logs.js';
 import type { MadeUpLoad } from '../../tools/testing/made-up-client.js';
 import { fiveLosses } from '../../tools/testing/made-up-stacks.js';
 import { openDatasetOfLoads } from '../../tools/testing/open-client.js';
@@ -217,4 +220,45 @@ test('a campaign that has stopped does not pass, although all its runs do', asyn
     (await answerOf(data, { maxDowntimeS: 1 }, '', stop)).text,
     /at most 1 s\n+Stopped at trial 2\n$/,
   );
+});
+
+test('one system without a usable run fails the answer for all', async (context) => {
+  const etcd = fiveLosses({ etcd: {} })['killed-etcd'] ?? assert.fail();
+  const { passed, text } = await gate(context, { etcd, missed: killed({ fault_confirmed: false }) }, {});
+  assert.equal(passed, false);
+  assert.doesNotMatch(text, /Not passed/);
+});
+
+const UNREAD = { verify: { unread: 7 } };
+
+test('writes that a system promises to keep must be read back, even without limits', async (context) => {
+  const data = await openDatasetOfLoads(context, { unread: killed({}, UNREAD) });
+  for (const limits of [{}, { maxLost: 0 }]) {
+    const { passed, text } = await answerOf(data, limits);
+    assert.deepEqual([passed, text.match(/\w+(?=: cannot tell)/g)], [false, ['unread']]);
+  }
+  const asOwnLoad: Queryable = {
+    query: async <R extends object>(...query: Parameters<Queryable['query']>) =>
+      (await data.query<R>(...query)).map((row) => ('workload' in row ? { ...row, workload: 'own' } : row)),
+  };
+  assert.match((await answerOf(asOwnLoad, {})).text, /unread: cannot tell/);
+});
+
+test('without limits, that is not asked of a run that may lose writes, has failed, or was made again', async (context) => {
+  const loads = {
+    allowed: killed({ may_lose_writes: true }, UNREAD),
+    failed: killed({ status: 'failed', failure: 'engine_failed', status_reason: 'no disk' }, UNREAD),
+    repeated: killed({ repeated: true }, UNREAD),
+  };
+  assert.equal((await gate(context, loads, {})).passed, true);
+});
+
+test('nor is it asked of an own load without keys', async (context) => {
+  const rows = Array.from({ length: 400 }, (_, i) => `${i / 20},2,ok\n`);
+  const folder = await ingestLogs(
+    context,
+    { 'a.csv': `due_s,latency_ms,outcome\n${rows.join('')}` },
+    { fault: 'crash', injectAt: '10' },
+  );
+  assert.equal((await withDataset(folder, (data) => answerOf(data, {}))).passed, true);
 });
