@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { test } from 'vitest';
+import { assertTells } from '../../src/tools/testing/facts.js';
 import { confirmsFault } from '../../src/vocabulary/evidence.js';
 import { type Disks, disksOver, TEST_BYTES, type TestBytes } from '../runtimes/parts/disks.js';
 import { type Nodes, nodeNamed, type Power } from '../runtimes/parts/runtime.js';
@@ -94,4 +96,22 @@ test('the test bytes of each file system are counted after it was mounted anew',
     CLEAN_CUT,
     { synced: 512, unsynced: 4096 },
   ]);
+});
+
+test.skipIf(process.platform !== 'linux')(
+  'a cut tells after how many seconds the kernel writes data back',
+  async () => {
+    const centiseconds = Number(readFileSync('/proc/sys/vm/dirty_expire_centisecs', 'utf8'));
+    const { fault } = await cutPower([CLEAN_CUT]);
+    assertTells(fault.describeInjection?.(), `${centiseconds / 100} s`);
+  },
+);
+
+test('a script that fails on the disks fails its step of the cut', async () => {
+  const disks = disksOver(
+    () => Promise.reject(new Error('no space left')),
+    async () => {},
+  );
+  for (const step of [disks.sync, disks.writeUnsynced, disks.cut])
+    await assert.rejects(step, /no space left/);
 });

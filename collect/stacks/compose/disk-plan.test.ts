@@ -52,3 +52,28 @@ test('what cannot lose its power is refused with its path', () => {
   const replicated = plan({ db: {}, sentinel: { scale: 3 } }, { sentinel: ['/state'] });
   assert.match(replicated.refusals.join(), /sentinel writes to \/state, and its replicas/);
 });
+
+test('the load keeps its power, and so does a service that only shares its volume', () => {
+  const { volumes, held, refusals } = plan(
+    {
+      db: { volumes: ['data:/data'] },
+      bench: { volumes: ['results:/results', '/scratch'] },
+      viewer: { volumes: ['results:/results'], networks: { default: {} } },
+    },
+    {},
+    LOAD,
+  );
+  assert.deepEqual([[...volumes.keys()], held, refusals], [['data'], [], []]);
+});
+
+test('a folder in memory gets no disk', () => {
+  assert.deepEqual(plan({ db: { tmpfs: ['/data:size=1g'] } }, { db: ['/data'] }).mountsOf('db'), []);
+});
+
+test('a mounted folder becomes a writable volume with a free name, and without the files of the image', () => {
+  const services = { db: { volumes: ['/home/me/files:/files'] } };
+  const original = parseConfig(JSON.stringify({ services, volumes: { disk0: {} } }));
+  assert.deepEqual(planDisks(original, { nodes: ['db'] }, new Map()).config.services['db']?.volumes, [
+    { type: 'volume', source: 'disk1', target: '/files', read_only: false, volume: { nocopy: true } },
+  ]);
+});
