@@ -13,7 +13,7 @@ import { benchmarkSource, dqlite, latex, multiMachineTools, ssh } from './progra
 import { type Requirement, satisfy } from './satisfy.js';
 import { addSwap, removeSwap } from './swap.js';
 
-/** The values of `setup --for`. `test` is for `npm test`, and `long` for `npm run test:long`. */
+/** The values of `setup --for`. `test` is for `npm run test:all`, and `long` for `npm run test:long`. */
 const PURPOSES: Record<string, (releases: readonly string[]) => Requirement[]> = {
   collect: (releases) => [dockerEngine, reachableContainers, compose, ...releases.map(baseImage)],
   hosts: (releases) => [dockerEngine, ssh, ...releases.map(baseImage)],

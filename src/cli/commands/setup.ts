@@ -27,7 +27,7 @@ Purposes:
   jupyter   notebooks
   chromium  the tests that use a browser
   pandas    the tests that compare frames with pandas
-  test      npm test
+  test      npm run test:all
   long      npm run test:long
 
 Examples:
