@@ -70,3 +70,14 @@ test.for([
   assert.notEqual(exitCode, 0);
   assertTells(all, ...facts);
 });
+
+test('captions of the five plots are filed under their dataset, and keep their former names', async (t) => {
+  const out = temporaryFolder(t);
+  for (const name of ['baseline', 'errors']) await runCli(['figures', '--only', name, '--out', out]);
+  assertTells(
+    readFileSync(join(out, 'captions.tex'), 'utf8'),
+    '\\dqfigadd{2022}{baseline}',
+    '\\dqfigalias{reference/baseline}{2022/baseline}',
+    '\\dqfigadd{reference}{errors}',
+  );
+});

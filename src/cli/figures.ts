@@ -1,10 +1,12 @@
+import { existsSync } from 'node:fs';
 import { basename, join, relative, resolve } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
 import { counted } from '../common/counted.js';
 import { UserError } from '../common/errors.js';
+import { isCheckout, packagePath } from '../common/paths.js';
 import { SHORT_PROCESS_V8_FLAGS } from '../common/v8-flags.js';
 import type { Dataset } from '../dataset/open.js';
-import { CAMPAIGN_2022, figuresFolder, findDataset } from '../dataset/places.js';
+import { CAMPAIGN_2022, EXAMPLE, figuresFolder, findDataset, REFERENCE } from '../dataset/places.js';
 import { sourceOf } from '../dataset/source.js';
 import { figures, isOfCampaign2022 } from '../figures/index.js';
 import { checkFigures, chooseFigures, type FigureJob, renderFigures } from '../figures/output/figures.js';
@@ -15,7 +17,7 @@ import type { Figure } from '../figures/parts/figure.js';
 import { readFonts } from '../figures/render/fonts.js';
 import { readPalette } from '../figures/render/palette.js';
 import type { Width } from '../figures/render/width.js';
-import { chooseData, isLog } from './data-or-log.js';
+import { type ChosenData, chooseData, isLog } from './data-or-log.js';
 import { describeFolder, describeLeftOut, describeOutcome, NAME_WIDTH } from './figure-outcomes.js';
 import { reportBroken } from './figures-broken.js';
 import { readOwnFigures } from './own-figures.js';
@@ -55,18 +57,75 @@ export async function runFigures(files: readonly string[], options: FiguresOptio
   }
   if (options.watch && isLog(options.data))
     throw new UserError(`--watch needs a dataset. Make one: npm run ingest -- ${options.data} --out DATASET`);
-  using source = await chooseData(options);
-  const { data, database, answers } = source;
+  // an installed package has no reference dataset
+  const isBareInPackage =
+    options.data === undefined &&
+    !options.out &&
+    !options.run &&
+    files.length === 0 &&
+    !findDataset(REFERENCE);
+  using source = await chooseData(isBareInPackage ? { ...options, data: EXAMPLE } : options);
+  const { data, database } = source;
   if (options.watch) {
     (await openForDrawing(data, database)).close(); // fail now if the dataset cannot be opened
     const { watchFigures } = await import('./watch.js');
     return watchFigures(data, files);
   }
   const out = options.out ?? join(figuresFolder(data), database ?? '');
-  const { chosen, loadErrors } = await selectFigures(files, options);
-  const campaign2022 = options.data === undefined ? findDataset(CAMPAIGN_2022) : undefined;
+  const campaign2022 = options.data === undefined && files.length === 0 ? campaignBeside(data) : undefined;
+  const drawing: Drawing = {
+    ...source,
+    ...(await selectFigures(files, options)),
+    style,
+    out,
+    campaign2022,
+    hasOwnFiles: files.length > 0,
+  };
+  await (isBareInPackage ? drawInPackage : draw)(drawing, options);
+}
+
+/** The figures of one folder. */
+interface Drawing extends Pick<ChosenData, 'data' | 'database' | 'answers'> {
+  out: string;
+  chosen: readonly Figure[];
+  loadErrors: readonly string[];
+  /** What was read from the files that the options name. */
+  style: { fonts: FigureJob['fonts']; palette: FigureJob['palette'] };
+  /** The dataset of the five plots and their relatives. Default: `data`. */
+  campaign2022: string | undefined;
+  hasOwnFiles: boolean;
+  /** Whether to print only notes and warnings. */
+  isBrief?: boolean;
+}
+
+/** Returns the dataset of the five plots. That of an installed package does not displace a data/reference of the user. */
+function campaignBeside(data: string): string | undefined {
+  const found = findDataset(CAMPAIGN_2022);
+  const isOfPackage = !isCheckout && found === packagePath(CAMPAIGN_2022);
+  if (!found || (isOfPackage && data !== EXAMPLE)) return undefined;
+  return relative('.', found) || '.';
+}
+
+/** Draws the five plots where a clone has them, and then the example into its own folder, where papers may include its figures. */
+async function drawInPackage(example: Drawing, options: FiguresOptions): Promise<void> {
+  const { campaign2022, database = '' } = example;
+  const out = join(figuresFolder(REFERENCE), database);
+  const chosen = example.chosen.filter(({ name }) => isOfCampaign2022(name));
+  // a project that only keeps the figures of the example still passes --check
+  const isWanted = chosen.some(({ name }) => !options.check || existsSync(join(out, `${name}.vl.json`)));
+  if (campaign2022 && isWanted) await draw({ ...example, data: campaign2022, out, chosen }, options);
+  printAside(
+    `note: ${example.out} is drawn from a small example of short runs. To use your own dataset, add --data DIR.\n`,
+  );
+  await draw({ ...example, campaign2022: undefined, isBrief: !options.only }, options);
+}
+
+async function draw(drawing: Drawing, options: FiguresOptions): Promise<void> {
+  const { data, database, answers, out, chosen, loadErrors, style, campaign2022, hasOwnFiles, isBrief } =
+    drawing;
   const folderOf = ({ name }: Pick<Figure, 'name'>) =>
-    campaign2022 && isOfCampaign2022(name) && files.length === 0 ? relative('.', campaign2022) : data;
+    campaign2022 && isOfCampaign2022(name) ? campaign2022 : data;
+  const nameOf = (folder: string) => [basename(resolve(folder)), database ?? []].flat().join('/');
   const folders = [...new Set(chosen.map(folderOf))];
   const datasets = new Map<string, Promise<Dataset>>();
   const leftOut: FigureOutcome[] = [];
@@ -77,9 +136,10 @@ export async function runFigures(files: readonly string[], options: FiguresOptio
     ...style,
     out,
     chosen,
-    dataset: [basename(resolve(data)), database ?? []].flat().join('/'),
-    hasAllFigures: files.length === 0 && !options.only && !options.run,
-    withFormerNames: files.length === 0 && !options.only,
+    dataset: nameOf(data),
+    otherDatasetOf: (figure) => (folderOf(figure) === data ? undefined : nameOf(folderOf(figure))),
+    hasAllFigures: !hasOwnFiles && !options.only && !options.run,
+    withFormerNames: !hasOwnFiles && !options.only,
     sourceOf: (figure) => sourceOf(folderOf(figure), answers === undefined ? undefined : options.data),
     open: (figure) => {
       const folder = folderOf(figure);
@@ -91,7 +151,8 @@ export async function runFigures(files: readonly string[], options: FiguresOptio
       else if (outcome.missing !== undefined) leftOut.push(outcome);
       else {
         drawn.push(outcome);
-        print(describeOutcome(outcome, folders.length > 1 ? folderOf(outcome.figure) : undefined));
+        if (!isBrief)
+          print(describeOutcome(outcome, folders.length > 1 ? folderOf(outcome.figure) : undefined));
       }
     },
   };
@@ -109,12 +170,12 @@ export async function runFigures(files: readonly string[], options: FiguresOptio
     // which runs the shipped data lacks is of no use to a reader who has added no figure
     const isFirstLook = campaign2022 && job.hasAllFigures && added.length === 0 && !options.check;
     // a single file lacks the runs for most figures, and their reasons would bury the answer
-    if (answers === undefined) print(describeLeftOut(isFirstLook ? [] : leftOut, loadErrors));
+    if (answers === undefined) print(describeLeftOut(isFirstLook || isBrief ? [] : leftOut, loadErrors));
     else if (leftOut.length > 0)
       print(
         `${describeLeftOut([], loadErrors)}${counted(leftOut.length, 'figure')} left out: ${join(out, 'index.html')} tells why\n`,
       );
-    if (!options.check) print(`${describeFolder(job, outcomes)}figures are in ${job.out}\n`);
+    if (!options.check) print(`${describeFolder(job, outcomes)}${isBrief ? '' : `figures are in ${out}\n`}`);
     else if (broken.length === 0) print('all figures match the dataset\n');
     if (isFirstLook)
       print(

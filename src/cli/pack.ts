@@ -1,7 +1,10 @@
-import { basename, resolve } from 'node:path';
+import { cp } from 'node:fs/promises';
+import { basename, join, resolve } from 'node:path';
+import { scratchFolder } from '../common/files.js';
 import { say } from '../common/say.js';
 import { type DataPackage, readDataPackage } from '../dataset/datapackage.js';
 import { isFormerDefault, licenceWords } from '../dataset/licence.js';
+import { datasetToRead } from '../dataset/places.js';
 import { packedPage } from '../pages/readme/dataset-page.js';
 import { pageForPackage } from '../pages/report/write.js';
 import { changeDescription, type DescribeOptions } from '../sharing/describe.js';
@@ -20,10 +23,17 @@ export async function runDescribe(folder: string, options: DescribeOptions): Pro
 
 export async function runPack(dir: string, file: string | undefined, options: PackOptions): Promise<void> {
   const { for: release, ...changes } = options;
-  if (Object.keys(changes).length > 0) await runDescribe(dir, changes);
-  const target = file ?? `${basename(resolve(dir))}.tar`;
-  const { files, bytes, pageFile } = await pack(dir, target, packedPage, pageForPackage, release);
-  const dataPackage = await readDataPackage(dir);
+  const name = basename(resolve(dir));
+  const hasChanges = Object.keys(changes).length > 0;
+  const found = datasetToRead(dir);
+  // the toolkit's own files are not changed, so a copy gets the new description
+  using scratch = hasChanges && found !== dir ? await scratchFolder() : undefined;
+  const folder = scratch ? join(scratch.path, name) : found;
+  if (scratch) await cp(found, folder, { recursive: true }).then(() => changeDescription(folder, changes));
+  else if (hasChanges) await runDescribe(folder, changes);
+  const target = file ?? `${name}.tar`;
+  const { files, bytes, pageFile } = await pack(folder, target, packedPage, pageForPackage, release);
+  const dataPackage = await readDataPackage(folder);
   print(`${target}: ${files} files, ${bytes} bytes\n`);
   if (pageFile) print(`${pageFile}: the page of the dataset, to send with it\n`);
   print(`licence: ${licenceWords(dataPackage)}\n`);

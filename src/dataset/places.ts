@@ -1,6 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs';
-import { basename, dirname, join, posix, resolve } from 'node:path';
-import { packagePath, packageRoot } from '../common/paths.js';
+import { basename, dirname, join, normalize, posix, relative, resolve, sep } from 'node:path';
+import { UserError } from '../common/errors.js';
+import { isCheckout, packagePath, packageRoot } from '../common/paths.js';
 import { refuseArchive } from './archives.js';
 import { restoreIfHidden } from './backup.js';
 import { PACKAGE_FILE } from './files.js';
@@ -28,6 +29,39 @@ export function findDataset(folder: string): string | undefined {
   const path = candidatePaths(folder).find(isDataset);
   if (!path) refuseArchive(folder);
   return path;
+}
+
+/**
+ * Returns the folder that a command reads: `folder`, or if there is none, the shipped dataset of that name. Unlike a notebook, a command does
+ * not look into the folders above, so that a gate never judges other runs than it was given.
+ */
+export function datasetToRead(folder: string): string {
+  if (isDataset(folder) || existsSync(folder) || !isShippedName(folder)) return folder;
+  refuseLeftOutOfPackage(folder);
+  return relative('.', packagePath(folder)) || '.';
+}
+
+/** Returns `folder`, for a command that changes it. @throws UserError if it only exists among this program's own files */
+export function datasetToChange(folder: string): string {
+  if (datasetToRead(folder) === folder) return folder;
+  throw new UserError(
+    `${folder} comes with the toolkit, whose files are not changed. Make a copy here first: npm run dataset -- upgrade ${folder} --out ${folder}`,
+  );
+}
+
+/** @throws UserError if `folder` names a shipped dataset whose tables are not in the npm package */
+export function refuseLeftOutOfPackage(folder: string): void {
+  const name = relative('.', folder);
+  if (isCheckout || !isShippedName(name) || isDataset(packagePath(name))) return;
+  throw new UserError(
+    `${name} is left out of the installed package, to save space. Copy that folder from a clone of the toolkit's repository to ${resolve(folder)}\nThere are: ${listDatasets().join(', ')}`,
+  );
+}
+
+/** The npm package has the page of every shipped dataset, even without its tables. */
+function isShippedName(folder: string): boolean {
+  const [first, second] = normalize(folder).split(sep);
+  return first === 'data' && Boolean(second) && existsSync(packagePath(folder, 'README.md'));
 }
 
 /** Resolves a path such as `data` against the current folder, each of its ancestors, and this program's folder, in this order. */

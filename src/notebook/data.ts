@@ -3,7 +3,7 @@ import { closestName, UserError, unknownName } from '../common/errors.js';
 import { openDataset as open, withDataset } from '../compat/open.js';
 import { QUERY_TABLES } from '../compat/tables.js';
 import type { Dataset, QueryParameters } from '../dataset/open.js';
-import { EXAMPLE, findDataset, listDatasets, REFERENCE } from '../dataset/places.js';
+import { EXAMPLE, findDataset, listDatasets, REFERENCE, refuseLeftOutOfPackage } from '../dataset/places.js';
 import { type FigureName, figures } from '../figures/index.js';
 import { faultHint } from '../results/derived/fault-hint.js';
 import { leftOutWarning } from '../results/derived/left-out.js';
@@ -100,6 +100,7 @@ export async function openDataset(folder: string = defaultDataset()): Promise<Da
 export function resolveDataset(folder: string): string {
   const path = findDataset(folder);
   if (path) return path;
+  refuseLeftOutOfPackage(folder);
   throw new UserError(
     `no dataset in ${resolve(folder)}, nor in ${folder} relative to any parent folder\nExpected: a folder that "npm run ingest" made\nThere are: ${listDatasets().join(', ')}`,
   );

@@ -112,7 +112,7 @@ test('pack tells how to add a DOI and an author to a dataset', async (context) =
   const { folder, data } = await madeUpDataset(context);
   const args = ['dataset', 'pack', data, join(folder, 'a.tar')];
   const { stderr } = await runCli(args);
-  assert.match(stderr, /^note: .* no DOI\. .* describe \S+ --doi /);
+  assert.match(stderr, /^note: .* no DOI\. .* describe \S+ --doi /m);
   assert.match(stderr, /^note: the dataset names no author.* --by /m);
 });
 

@@ -2,6 +2,7 @@ import type { Command } from 'commander';
 import { adaptCommands } from '../../common/adapt-commands.js';
 import { UserError } from '../../common/errors.js';
 import type { CheckedRun } from '../../consistency/check-dataset.js';
+import { datasetToRead } from '../../dataset/places.js';
 import { findModel, MODELS } from '../../vocabulary/models.js';
 import type { HistoryOptions } from '../check-histories.js';
 import {
@@ -91,7 +92,7 @@ Examples:
     )
     .action(async (paths: string[], given: Partial<CheckOptions> & HistoryOptions, command: Command) => {
       if (given.data === undefined) return checkFiles(paths, given, command);
-      const options = given as CheckOptions;
+      const options = { ...given, data: datasetToRead(given.data) } as CheckOptions;
       const [dir, extra] = paths;
       if (given.expect !== undefined || given.out !== undefined)
         program.error(

@@ -6,6 +6,7 @@ import { confidenceLevelOf, type Until } from '../../../collect/planning/until.j
 import type { ReadKeys, TryResults } from '../../../collect/stacks/stack.js';
 import { UserError, unknownName } from '../../common/errors.js';
 import { output } from '../../common/output.js';
+import { datasetToRead } from '../../dataset/places.js';
 import { DATABASES } from '../../vocabulary/databases.js';
 import { DEFAULT_RELEASE, RELEASES } from '../../vocabulary/releases.js';
 import { DEFAULT_RUNTIME, STARTING_RUNTIMES } from '../../vocabulary/runtimes.js';
@@ -194,6 +195,7 @@ Examples:
         ...options,
         ...(hasScenarios ? { scenarios } : defaults),
         releases: chosenReleases(options, runtime),
+        after: options.after?.map(datasetToRead),
         withinS: options.within,
         durationS: options.duration,
         faultWorkers: options.workers,

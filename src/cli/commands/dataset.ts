@@ -1,6 +1,7 @@
 import type { Command } from 'commander';
 import { counted } from '../../common/counted.js';
 import { ARCHIVE_EXTENSION } from '../../dataset/archives.js';
+import { datasetToChange, datasetToRead } from '../../dataset/places.js';
 import type { DescribeOptions } from '../../sharing/describe.js';
 import type { SubsetOptions } from '../../sharing/rewrite/subset.js';
 import {
@@ -34,8 +35,9 @@ export const dataset: DefineCommand = (program) => {
     .action(async (dir: string) => {
       const { datasetInfo } = await import('../../sharing/info.js');
       const { printChangesWarning } = await import('../../sharing/verify/checksums.js');
-      await printChangesWarning(dir);
-      print(await datasetInfo(dir));
+      const folder = datasetToRead(dir);
+      await printChangesWarning(folder);
+      print(await datasetInfo(folder));
     });
 
   commandOnDataset(
@@ -50,7 +52,7 @@ export const dataset: DefineCommand = (program) => {
     .option('--doi <doi>', 'DOI of the published dataset, such as 10.5281/zenodo.1234567')
     .action(async (dir: string, options: DescribeOptions) => {
       const { runDescribe } = await import('../pack.js');
-      await runDescribe(dir, options);
+      await runDescribe(datasetToChange(dir), options);
     });
 
   commandOnDataset('pack', 'pack data/reference reference.tar')
@@ -101,7 +103,9 @@ export const dataset: DefineCommand = (program) => {
     .option(...FORCE_OPTION)
     .action(async (dirs: string[], { out, campaign, force, ...description }: MergeOptions) => {
       const { incomparableRuns, merge } = await import('../../sharing/rewrite/merge.js');
-      print(`${out}: ${counted(await merge(dirs, out, campaign, force, description), 'run')}\n`);
+      print(
+        `${out}: ${counted(await merge(dirs.map(datasetToRead), out, campaign, force, description), 'run')}\n`,
+      );
       const runs = await incomparableRuns(out);
       if (runs.length > 0)
         printAside(
@@ -128,7 +132,7 @@ export const dataset: DefineCommand = (program) => {
     .option(...FORCE_OPTION)
     .action(async (dir: string, { out, ...options }: SubsetOptions & { out: string }) => {
       const { subset } = await import('../../sharing/rewrite/subset.js');
-      print(`${out}: ${counted(await subset(dir, out, options), 'run')}\n`);
+      print(`${out}: ${counted(await subset(datasetToRead(dir), out, options), 'run')}\n`);
     });
 
   commandOnDataset('upgrade', 'upgrade data/theirs')
@@ -137,7 +141,8 @@ export const dataset: DefineCommand = (program) => {
     .option(...FORCE_OPTION)
     .action(async (dir: string, { out, force }: { out?: string; force?: boolean }) => {
       const { upgrade } = await import('../../sharing/rewrite/upgrade.js');
-      print(`${out ?? dir}: ${counted(await upgrade(dir, out, force), 'run')}\n`);
+      const folder = out === undefined ? datasetToChange(dir) : datasetToRead(dir);
+      print(`${out ?? dir}: ${counted(await upgrade(folder, out, force), 'run')}\n`);
     });
 
   group.commandsGroup(commandsHeading('Rarely needed:'));
@@ -145,7 +150,7 @@ export const dataset: DefineCommand = (program) => {
     .description('check that a dataset is complete and unchanged')
     .action(async (dir: string) => {
       const { requireValid } = await import('../../sharing/verify/verify.js');
-      await requireValid(dir);
+      await requireValid(datasetToRead(dir));
       print(`${dir} is sound: complete and unchanged\n`);
     });
 
@@ -155,7 +160,7 @@ export const dataset: DefineCommand = (program) => {
       const { pageFromData, writePage } = await import('../../pages/readme/dataset-page.js');
       const { printChangesWarning } = await import('../../sharing/verify/checksums.js');
       await printChangesWarning(dir);
-      const page = await pageFromData(dir);
+      const page = await pageFromData(datasetToChange(dir));
       await writePage(page);
       print(`${page.path}\n`);
     });
@@ -166,7 +171,9 @@ export const dataset: DefineCommand = (program) => {
     .action(async (dir: string, { out }: { out: string }) => {
       const { withDataset } = await import('../../compat/open.js');
       const { restoreBenchmarkFiles } = await import('../../ingest/restore.js');
-      const { written, skipped } = await withDataset(dir, (data) => restoreBenchmarkFiles(data, out));
+      const { written, skipped } = await withDataset(datasetToRead(dir), (data) =>
+        restoreBenchmarkFiles(data, out),
+      );
       print(`${out}: ${written} files, all with their original SHA-256\n`);
       for (const name of skipped)
         printAside(

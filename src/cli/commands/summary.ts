@@ -1,3 +1,4 @@
+import { datasetToRead } from '../../dataset/places.js';
 import type { SummaryRow } from '../../results/derived/summary.js';
 import { choice, type DefineCommand } from '../options.js';
 import { print, printAside } from '../terminal.js';
@@ -28,7 +29,7 @@ Example:
   npm run summary -- --data data/reference --format csv
 `,
     )
-    .action(async ({ data, format }: { data: string; format: 'table' | 'csv' | 'json' }) => {
+    .action(async ({ data: dir, format }: { data: string; format: 'table' | 'csv' | 'json' }) => {
       const { withDataset } = await import('../../compat/open.js');
       const { printChangesWarning } = await import('../../sharing/verify/checksums.js');
       const { runsWithoutOperations, SUMMARY_SQL, summary } = await import(
@@ -37,6 +38,7 @@ Example:
       const { spreadsheetCsv } = await import('../../common/csv.js');
       const { textTable } = await import('../../common/table.js');
       const { answersOfConfigurations } = await import('../../answers/answers-of-configurations.js');
+      const data = datasetToRead(dir);
       await printChangesWarning(data);
       const [rows, columns, emptyRuns, answers] = await withDataset(data, (dataset) =>
         Promise.all([

@@ -15,6 +15,8 @@ export interface Entry extends Pick<Figure, 'name' | 'order' | 'title' | 'questi
   lacksData?: true;
   /** Earlier releases did not keep it. */
   source?: Source;
+  /** The name of its dataset's folder, if that is not the one of the other figures. */
+  dataset?: string;
 }
 
 /** The dataset of a figure. */
@@ -29,6 +31,8 @@ const CAPTIONS_FILE = 'captions.json';
 export interface PagesJob extends DrawOptions {
   /** The name of the dataset's folder. With it, a LaTeX document can tell apart figures of the same name from several datasets. */
   dataset: string;
+  /** The same for a figure that is drawn from another dataset. */
+  otherDatasetOf?(figure: Pick<Figure, 'name'>): string | undefined;
   out: string;
   sourceOf?(figure: Pick<Figure, 'name'>): Source;
   /** Whether all figures are drawn. If not, index.html and the files of captions keep their entries for the other figures. */
@@ -56,6 +60,7 @@ export function pagesOf(job: PagesJob, outcomes: readonly FigureOutcome[]): Reco
       missing,
       lacksData,
       source: job.sourceOf?.(figure),
+      dataset: job.otherDatasetOf?.(figure),
     };
   });
   const oldEntries = readEntries(job.out);
@@ -113,17 +118,20 @@ export function captionsTex(entries: readonly Entry[], dataset: string): string 
   // papers may still use the former names of figures, so these names also get captions
   const former = successorsAmong(drawn, lacking).map(([name, successor]) => ({ ...successor, name }));
   // replaces characters that can break LaTeX, such as % and #
-  const folder = dataset.replace(/[^\w.-]/g, '-');
-  const lines = [...drawn, ...former].map(({ name, title, short, long }) => {
+  const folderOf = (entry?: Entry) => (entry?.dataset ?? dataset).replace(/[^\w.-]/g, '-');
+  const lines = [...drawn, ...former].map((entry) => {
+    const { name, title, short, long } = entry;
     const texts = [title, short, long].map((text) => `{${escapeLatex(text)}}`);
-    return `\\dqfigadd{${folder}}{${name}}%\n${texts.join('%\n')}`;
+    const line = `\\dqfigadd{${folderOf(entry)}}{${name}}%\n${texts.join('%\n')}`;
+    // earlier releases filed all figures of a folder under one dataset, and papers use those names
+    return entry.dataset ? `${line}\n\\dqfigalias{${folderOf()}/${name}}{${folderOf(entry)}/${name}}` : line;
   });
   const example = drawn[0]?.name ?? 'name';
   return `% This file was written together with the figures.
 % Write \\input{captions}, and then \\caption[\\figtitle{${example}}]{\\figcaption{${example}}};
 % \\figcaptionlong{${example}} is the long caption.
 % If you input the captions of several datasets, \\figcaption{${example}} takes the first figure of that name.
-% \\figcaption{${folder}/${example}} takes the figure of this dataset.
+% \\figcaption{${folderOf(drawn[0])}/${example}} takes the figure of this dataset.
 \\DeclareRobustCommand{\\figtitle}[1]{\\dqfigtext{#1}{title}}
 \\DeclareRobustCommand{\\figcaption}[1]{\\dqfigtext{#1}{short}}
 \\DeclareRobustCommand{\\figcaptionlong}[1]{\\dqfigtext{#1}{long}}
@@ -140,6 +148,10 @@ export function captionsTex(entries: readonly Entry[], dataset: string): string 
   \\expandafter\\def\\csname dqfig@#1@title\\endcsname{#2}%
   \\expandafter\\def\\csname dqfig@#1@short\\endcsname{#3}%
   \\expandafter\\def\\csname dqfig@#1@long\\endcsname{#4}}
+\\def\\dqfigalias#1#2{%
+  \\ifcsname dqfig@#1@title\\endcsname\\else
+    \\dqfigset{#1}{\\dqfigtext{#2}{title}}{\\dqfigtext{#2}{short}}{\\dqfigtext{#2}{long}}%
+  \\fi}
 \\def\\dqfiglist#1{\\edef\\dqfignames{\\ifx\\dqfignames\\empty\\else\\dqfignames, \\fi#1}}
 ${lines.join('\n')}
 `;

@@ -15,7 +15,7 @@ export const DATASETS_WITH_FIGURES: readonly string[] = [
   'shipped/failover',
 ];
 
-/** All datasets in the repository. The npm package contains only `shipped/example`; the others in `shipped/` are left out despite their path. */
+/** All datasets in the repository. The npm package contains only `shipped/2022` and `shipped/example`; the others in `shipped/` are left out despite their path. */
 export const COMMITTED_DATASETS: readonly string[] = [
   ...DATASETS_WITH_FIGURES,
   'verdicts',

@@ -1,15 +1,18 @@
 import assert from 'node:assert/strict';
-import { mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises';
+import { existsSync, readFileSync } from 'node:fs';
+import { cp, mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
+import { assertTells } from '../testing/facts.js';
 import {
   assertCompiles,
   assertExplores,
   assertShowsExample,
   type Installation,
+  runInstalled,
 } from '../testing/installed.js';
 import { brokenLinks } from '../testing/links.js';
 
@@ -80,3 +83,73 @@ test('its explorer has all that the page loads', () => assertExplores(installed)
 
 test('a strict program in TypeScript that imports it compiles, with the types of all packages, and runs', () =>
   assertCompiles(installed));
+
+const read = (path: string) => readFileSync(join(installed.folder, path), 'utf8');
+const README = readFileSync(packagePath('README.md'), 'utf8');
+
+async function run(line: string, status = 0, folder = installed.folder): Promise<string> {
+  const { exitCode, all } = await runInstalled({ ...installed, folder }, ...line.split(' '));
+  assert.equal(exitCode, status, all);
+  return all;
+}
+
+test('a bare `figures` draws the README’s picture first, and still draws the example', async () => {
+  assertTells(
+    await run('figures'),
+    'The five plots',
+    join('figures', 'overview.pdf'),
+    join('figures', 'example'),
+  );
+  assert.equal(
+    read('figures/overview.vl.json'),
+    readFileSync(packagePath('figures/overview.vl.json'), 'utf8'),
+  );
+  assert.ok(existsSync(join(installed.folder, 'figures/overview.png')));
+  assert.notEqual(read('figures/example/overview.vl.json'), read('figures/overview.vl.json'));
+  assertTells(read('figures/example/captions.tex'), '{example}{baseline}');
+});
+
+test('the five plots are of the user’s data/reference, if there is one', async () => {
+  const folder = join(installed.folder, 'own');
+  await cp(packagePath('data/shipped/example'), join(folder, 'data/reference'), { recursive: true });
+  await run('figures --only baseline', 0, folder);
+  assert.equal(JSON.parse(read('own/figures/captions.json'))[0].source.name, join('data', 'reference'));
+});
+
+test('the README’s `pack` works, and no command changes a shipped dataset', async () => {
+  const [, args] = /^npm run dataset -- (pack \S+ \S+)/m.exec(README) ?? [];
+  assertTells(await run(`dataset ${args} --title Borrowed`), 'licence: CC-BY-4.0');
+  assert.ok((await readFile(join(installed.folder, '2022.tar'))).includes('title: "Borrowed"'));
+  for (const command of ['describe --title Borrowed', 'upgrade', 'page'])
+    assertTells(await run(`dataset ${command} data/shipped/2022`, 1), 'copy', '--out');
+  assert.doesNotMatch(read('node_modules/dqlite-reliability/data/shipped/2022/datapackage.json'), /Borrowed/);
+});
+
+test('the README’s cell runs', async () => {
+  const [, cell = ''] = /```ts\n(import \{ openDataset.*?)```/s.exec(README) ?? [];
+  await writeFile(
+    join(installed.folder, 'cell.mjs'),
+    cell.replace(/^plot\(.*/m, 'console.log((await $&).svg)'),
+  );
+  const { stdout, stderr } = await execa(process.execPath, ['cell.mjs'], { cwd: installed.folder });
+  assert.match(stdout, /<svg/);
+  assert.equal(stderr, '');
+});
+
+test.for(['summary --data', 'check --data', 'dataset info', 'dataset verify'])(
+  '%s finds a shipped dataset by its name',
+  async (command) => {
+    await run(`${command} data/shipped/example`);
+  },
+);
+
+test.for([
+  'report --data',
+  'notebooks --data',
+  'compare data/shipped/2022',
+  'dataset merge --out x',
+  'dataset subset --out x',
+  'dataset restore --out x',
+])('%s tells how to get a dataset that the package lacks', async (command) => {
+  assertTells(await run(`${command} data/shipped/restarts`, 1), 'restarts', 'package', 'clone');
+});

@@ -2,7 +2,7 @@ import { basename, join, relative, resolve } from 'node:path';
 import { UserError } from '../../common/errors.js';
 import { writeFileWhole } from '../../common/files.js';
 import { withDataset } from '../../compat/open.js';
-import { findDataset } from '../../dataset/places.js';
+import { datasetToRead, findDataset, refuseLeftOutOfPackage } from '../../dataset/places.js';
 import { renderFigures } from '../../figures/output/figures.js';
 import type { FigureOutcome } from '../../figures/output/pages.js';
 import { orEmpty } from '../../results/core/query.js';
@@ -59,9 +59,11 @@ export async function compare(args: Pair<string>, { data, margin }: CompareOptio
 /** Reads the results of A and B: two datasets, or two releases or builds. Without `data`, releases and builds are measured now. */
 async function loadSides([a, b]: Pair<string>, data: string | undefined): Promise<Pair<LoadedSide>> {
   if (resolve(a) === resolve(b)) throw new UserError(`expected A and B to differ, received ${a} twice`);
-  if (data) return loadReleases(data, [a, b]);
+  if (data) return loadReleases(datasetToRead(data), [a, b]);
   const [first, second] = [findDataset(a), findDataset(b)];
   if (first && second) return [await loadDataset(first, second), await loadDataset(second, first)];
+  if (!first) refuseLeftOutOfPackage(a);
+  if (!second) refuseLeftOutOfPackage(b);
   if (first || second)
     throw new UserError(
       `${first ? a : b} is a dataset, but ${first ? b : a} is not: expected two datasets, or two releases or builds`,
