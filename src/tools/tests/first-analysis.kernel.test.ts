@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict';
 import { execa } from 'execa';
 import { test } from 'vitest';
-import { EXAMPLE } from '../dataset/places.js';
-import { findJupyterPython, printedText, runCellsInJupyter } from '../tools/testing/jupyter-client.js';
-import { temporaryFolder } from '../tools/testing/made-up-runs.js';
-import { installLocalKernel } from './kernel-spec.js';
+import { EXAMPLE } from '../../dataset/places.js';
+import { pythonWithPandas } from '../../setup/pandas.js';
+import { printedText, runCellsInJupyter } from '../testing/jupyter-client.js';
+import { temporaryFolder } from '../testing/made-up-runs.js';
+import { installLocalKernel } from '../../notebook/kernel-spec.js';
 
 const CELLS = `
 import { baselineOf, configurations, openDataset, plot, ratioToBaseline } from 'dqlite-reliability';
@@ -68,16 +69,13 @@ test('a first analysis in an empty folder takes no more lines than in pandas, an
   const shown = answers.flatMap(({ outputs }) => outputs);
   assert.equal(shown.filter((one) => 'data' in one && 'image/png' in one.data).length, 3);
 
-  const python = await findJupyterPython();
-  if ((await execa(python, ['-c', 'import pandas, scipy'], { reject: false })).failed)
-    return console.log('without pandas and scipy, its numbers are not compared');
-  const { stdout } = await execa(python, ['-'], {
+  const { stdout } = await execa(await pythonWithPandas(), ['-'], {
     cwd,
     input: [
       `folder = ${JSON.stringify(EXAMPLE)}`,
       ...linesOf(PANDAS).filter((line) => !/altair|alt\.|parquet|^one |to_csv/.test(line)),
       "exported = pd.read_csv('waits.csv').groupby('fault').longest_wait_s.mean()",
-      'print([ratio, low, high], exported.equals(means))',
+      'print([float(ratio), float(low), float(high)], exported.equals(means))',
     ].join('\n'),
   });
   const [, numbers, isEqual] = /(.*) (\w+)$/.exec(stdout)!;
