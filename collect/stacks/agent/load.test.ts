@@ -211,7 +211,7 @@ test('a stop ends the load early, with complete files', async (t) => {
     write: async (key, value) => store.set(key, value).size === 5 && stop.abort(),
   }));
   const config = loadConfig({ durationS: 3600, settings: VERIFY });
-  const { report } = await load(t, stack, config, { stop: stop.signal, settled: never() });
+  const { report } = await load(t, stack, config, { stop: stop.signal });
   assert.deepEqual(report.totals, { offered: 10, ok: 10, fail: 0, unknown: 0, dropped: 0 });
 });
 

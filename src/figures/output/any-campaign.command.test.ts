@@ -70,7 +70,8 @@ const WITHOUT_MEANS: Shape = {
 /** For a longer search: `SHAPES=100 npm test -- any-campaign`. */
 for (const shape of [WITHOUT_MEANS, ...campaignShapes(Number(process.env['SHAPES'] ?? 9), 2022)])
   test(`each figure is drawn, or left out for a true reason: ${JSON.stringify(shape)}`, async (context) => {
-    const open = () => openCampaign(context, shape);
+    const data = await openCampaign(context, shape);
+    const open = async () => data;
     const problems: string[] = [];
     for await (const { figure, drawn } of drawFigures(open, chooseFigures(figures, []), {
       skipPictures: true,
