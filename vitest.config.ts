@@ -1,20 +1,28 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
 import { SHORT_PROCESS_V8_FLAGS } from './src/common/v8-flags.js';
-import { describeKind, KINDS, type Kind } from './src/tools/testing/kinds.js';
+import { describeKind, KINDS, type Kind, UNIT_KINDS } from './src/tools/testing/kinds.js';
 
 const MINUTE_MS = 60_000;
 const SET_UP = 'src/tools/testing/set-up.ts';
 const FRAME_FOLDERS = 'src/{frames,notebook}/**';
+/** The collector does not run on Windows. */
+const UNIT_FOLDERS = process.platform === 'win32' ? 'src' : '{src,collect}';
 
 /** The name of a file tells its kind, as in `x.cluster.test.ts`. A file without a known kind has unit tests, so that none is left out. */
 function filesOf(kind: Kind) {
   const withKind = `**/*.{${KINDS}}.test.ts`;
-  if (kind === 'unit') return { include: ['{src,collect}/**/*.test.ts'], exclude: [withKind, FRAME_FOLDERS] };
+  if (kind === 'unit')
+    return { include: [`${UNIT_FOLDERS}/**/*.test.ts`], exclude: [withKind, FRAME_FOLDERS] };
   const named = `{src,collect}/**/*.${kind}.test.ts`;
   if (kind !== 'frames') return { include: [named] };
   const otherKinds = `**/*.{${KINDS.filter((other) => other !== kind)}}.test.ts`;
   return { include: [named, `${FRAME_FOLDERS}/*.test.ts`], exclude: [otherKinds] };
+}
+
+function timeoutMs(kind: Kind): number {
+  if (UNIT_KINDS.includes(kind)) return MINUTE_MS / 2;
+  return (kind === 'long' ? 180 : 10) * MINUTE_MS;
 }
 
 export default defineConfig({
@@ -35,8 +43,8 @@ export default defineConfig({
         // by default, vitest leaves one core idle. Kinds that run alone come after the others, one after another
         maxWorkers: describeKind(name).alone ? 1 : availableParallelism(),
         sequence: { groupOrder: describeKind(name).alone ? 1 + KINDS.indexOf(name) : 0 },
-        testTimeout: (name === 'long' ? 180 : 10) * MINUTE_MS,
-        hookTimeout: (name === 'long' ? 180 : 10) * MINUTE_MS,
+        testTimeout: timeoutMs(name),
+        hookTimeout: timeoutMs(name),
         restoreMocks: true,
         unstubEnvs: true,
         unstubGlobals: true,

@@ -19,7 +19,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        kind: [unit, frames, command, kernel]
+        kind: [unit, frames, smoke, linux, command, kernel]
         node: [20, 22, 24, 26]
     steps:
       - uses: actions/checkout@v7
@@ -33,13 +33,28 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        kind: [committed, browser, pandas, process, cluster, shipped, database]
+        kind: [committed, browser, pandas, attached, process, cluster, shipped, database]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
           node-version: 20
       - run: sudo --preserve-env=PATH npm test -- --kind ${{ matrix.kind }}
+  # the commands of the README, without root
+  laptop:
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, macos-latest, windows-latest]
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 20
+      - run: npm run figures
+      - run: npm test
   # a cluster that its owner runs needs no Docker, no root and no /proc
   macos:
     runs-on: macos-latest

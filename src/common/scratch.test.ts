@@ -7,7 +7,7 @@ import { test } from 'vitest';
 import { scratchFolder } from './files.js';
 
 test('the next command removes the folder of one that was killed, and not that of one that still runs', async () => {
-  const ended = execa('true');
+  const ended = execa(process.execPath, ['--version']);
   await ended;
   const left = join(tmpdir(), `dqlite-reliability.${ended.pid}-0a1b2c3d.tmp`);
   mkdirSync(left);

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { openSynthetic } from '../../tools/testing/synthetic-dataset.js';
+import { openSynthetic, type Plan } from '../../tools/testing/synthetic-dataset.js';
 import { claims, judgeClaims } from './claims.js';
 
 /** A part that claims a ratio of at most 1. */
@@ -51,10 +51,13 @@ test('a claim that was tested counts, however large its p-value is', () => {
   assert.deepEqual(judgeClaims([[fair], [untested]]), ['holds', 'not tested']);
 });
 
+const isOfFollowerOrBaseline = ({ scenario, workers }: Plan) =>
+  scenario.endsWith('follower') || (scenario === 'baseline' && workers === 9);
+
 test('if the severity of 2022 was not confirmed, a harder one takes its place, and is named', async (context) => {
   const data = await openSynthetic(context, {
-    operations: 60_000,
-    keep: ({ scenario, workers }) => !scenario.startsWith('baseline') || workers === 9,
+    operations: 20_000,
+    keep: isOfFollowerOrBaseline,
     change: (plan) => {
       if (plan.scenario === 'slow-cpu-follower') return { ...plan, fault_confirmed: false };
       if (plan.scenario !== 'memory-follower') return plan;
@@ -75,8 +78,8 @@ test('if the severity of 2022 was not confirmed, a harder one takes its place, a
 
 test('if two scenarios have the same fault, the one with more confirmed runs counts', async (context) => {
   const data = await openSynthetic(context, {
-    operations: 60_000,
-    keep: ({ scenario, workers }) => scenario !== 'baseline' || workers === 9,
+    operations: 20_000,
+    keep: isOfFollowerOrBaseline,
     change: (plan) => {
       if (plan.scenario === 'crash-follower' && plan.trial === 1) return { ...plan, fault_confirmed: false };
       if (plan.scenario !== 'memory-follower') return plan;
@@ -97,8 +100,8 @@ test('if two scenarios have the same fault, the one with more confirmed runs cou
 
 test('a severity is not tested if only half of its runs were confirmed', async (context) => {
   const data = await openSynthetic(context, {
-    operations: 60_000,
-    keep: ({ scenario, workers, trial }) => (scenario !== 'baseline' || workers === 9) && trial < 3,
+    operations: 20_000,
+    keep: (plan) => isOfFollowerOrBaseline(plan) && plan.trial < 3,
     change: (plan) =>
       plan.scenario === 'crash-follower' && plan.trial === 1 ? { ...plan, fault_confirmed: false } : plan,
   });
@@ -123,7 +126,7 @@ test('a severity that stands for two of 2022 is not compared with itself', async
 
 test('the cost of a harder severity does not refute that a milder one costs nothing', async (context) => {
   const data = await openSynthetic(context, {
-    operations: 60_000,
+    operations: 20_000,
     keep: ({ scenario, severity, fault, workers }) =>
       (scenario === 'memory-leader' && severity === 30) || (fault === 'none' && workers === 9),
     change: (plan) => (plan.fault === 'memory-limit' ? { ...plan, severity: 24 } : plan),
@@ -135,7 +138,7 @@ test('the cost of a harder severity does not refute that a milder one costs noth
 
 test('the cost of 8 CPU hogs, in place of 1, 2 and 3, does not show that each further one costs reads', async (context) => {
   const data = await openSynthetic(context, {
-    operations: 60_000,
+    operations: 20_000,
     keep: ({ fault, severity, workers }) =>
       (fault === 'cpu-contention' && severity === 3) || (fault === 'none' && workers === 9),
     change: (plan) => (plan.fault === 'cpu-contention' ? { ...plan, severity: 8 } : plan),

@@ -1,20 +1,30 @@
 import { Option } from 'commander';
 import { choice, type DefineCommand, positiveInteger } from '../../cli/options.js';
-import { KINDS } from '../testing/kinds.js';
-import type { TestOptions } from '../testing/run.js';
+import { KINDS, type TestOptions } from '../testing/kinds.js';
 
 export const test: DefineCommand = (program) => {
   program
     .command('test')
-    .description('check types, lint, and run the tests')
+    .description('check types, lint, and run the tests that need only Node')
     .argument('[parts...]', 'run only the tests whose path contains one of these, such as src/ingest')
-    .option('--unit', 'run only the unit tests (no Docker, browser or Jupyter needed)')
+    .option('--unit', 'run only the unit tests')
     .addOption(
       new Option(
-        '--long',
-        'run all tests: also those of other databases and of the shipped datasets, and the long ones',
-      ).conflicts('unit'),
+        '--all',
+        'run all tests but the long ones; as root, install Docker and what else they need',
+      ).conflicts(['unit', 'long', 'kind', 'lint', 'stress']),
     )
+    .addOption(
+      new Option('--rest', 'run what --all runs, and npm test does not').conflicts([
+        'unit',
+        'all',
+        'long',
+        'kind',
+        'lint',
+        'stress',
+      ]),
+    )
+    .addOption(new Option('--long', 'run all tests, also the long ones').conflicts('unit'))
     .addOption(choice('--kind <name>', 'run only the tests of this kind', KINDS).conflicts(['unit', 'long']))
     .addOption(new Option('--lint', 'check types and lint, but run no tests').conflicts(['unit', 'long']))
     .addOption(
@@ -27,7 +37,7 @@ export const test: DefineCommand = (program) => {
     )
     .addHelpText(
       'after',
-      '\nExamples:\n  npm test\n  npm test -- src/ingest\n  npm run test:unit\n  npm run test:stress -- 20',
+      '\nExamples:\n  npm test\n  npm test -- src/ingest\n  npm run test:all\n  npm run test:stress -- 20',
     )
     .action(async (parts: string[], options: TestOptions & { lint?: true; stress?: number }) => {
       const runner = await import('../testing/run.js');

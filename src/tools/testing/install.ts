@@ -8,10 +8,10 @@ export async function installFor(kind: Kind): Promise<void> {
   if (!needs) return;
   const { setUp } = await import('../../setup/setup.js');
   try {
-    await setUp(needs);
+    for (const purpose of needs) await setUp(purpose);
   } catch (cause) {
     if (!(cause instanceof UserError) || cause instanceof Interrupted) throw cause;
-    throw new UserError(`${cause.message}\n\nTo run only the tests that need no set-up: npm run test:unit`, {
+    throw new UserError(`${cause.message}\n\nTo run only the tests that need no set-up: npm test`, {
       cause,
     });
   }

@@ -1,33 +1,71 @@
 interface TestKind {
-  /** The purpose of `setUp` that installs what the tests need. */
-  readonly needs?: string;
+  readonly about: string;
+  /** The purposes of `setUp` that install what the tests need. */
+  readonly needs?: readonly string[];
   /** Whether its files run one at a time. A machine is too slow for two clusters at once, and long tests measure times. */
   readonly alone?: true;
-  /** Whether `npm test` leaves it out. */
+  /** Whether `npm test -- PATH` leaves it out. */
   readonly extra?: true;
 }
 
 /** The kinds of tests (see .github/CONTRIBUTING.md). Each is a project of vitest. */
 export const TEST_KINDS = {
-  unit: {},
-  frames: {}, // unit tests that load the bundle of danfojs
-  command: {},
-  committed: {},
-  browser: { needs: 'chromium' },
-  kernel: { needs: 'jupyter' },
-  pandas: { needs: 'pandas' },
-  attached: { alone: true },
-  process: { needs: 'process', alone: true },
-  cluster: { needs: 'collect', alone: true },
-  shipped: { extra: true },
-  database: { needs: 'collect', alone: true, extra: true },
-  long: { needs: 'long', alone: true, extra: true },
+  unit: { about: 'unit tests' },
+  frames: { about: 'unit tests that load danfojs' },
+  smoke: { about: 'from a capture to figures, a notebook and a package' },
+  linux: { about: 'code that calls Linux, its shell and its programs' },
+  command: { about: 'whole commands' },
+  committed: { about: 'committed pages and notebooks' },
+  browser: { about: 'pages in Chromium', needs: ['chromium'] },
+  kernel: { about: 'the kernel in Jupyter', needs: ['jupyter', 'pandas'] },
+  pandas: { about: 'the same numbers as pandas', needs: ['pandas'] },
+  attached: { about: 'failover on made-up clusters', alone: true },
+  process: { about: 'dqlite as processes, built with Go', needs: ['process'], alone: true },
+  cluster: { about: 'dqlite in Docker', needs: ['collect'], alone: true },
+  shipped: { about: 'the datasets in data/, and their figures', extra: true },
+  database: { about: 'other databases in Docker', needs: ['collect'], alone: true, extra: true },
+  long: { about: 'tests that take hours', needs: ['long'], alone: true, extra: true },
 } as const satisfies Record<string, TestKind>;
 
 export type Kind = keyof typeof TEST_KINDS;
 
 export const KINDS = Object.keys(TEST_KINDS) as Kind[];
 
+export const UNIT_KINDS: readonly Kind[] = ['unit', 'frames'];
+
+/** What `npm test` runs. These need only Node. */
+const DEFAULT_KINDS: readonly Kind[] = [...UNIT_KINDS, 'smoke'];
+
+export interface TestOptions {
+  readonly unit?: boolean;
+  readonly all?: boolean;
+  readonly rest?: boolean;
+  readonly long?: boolean;
+  readonly kind?: Kind;
+}
+
 export function describeKind(kind: Kind): TestKind {
   return TEST_KINDS[kind];
+}
+
+export function chooseKinds(options: TestOptions, hasPaths = false): readonly Kind[] {
+  if (options.kind) return [options.kind];
+  if (options.unit) return UNIT_KINDS;
+  if (options.long) return KINDS;
+  const all = KINDS.filter((kind) => kind !== 'long');
+  if (options.all) return all;
+  if (options.rest) return all.filter((kind) => !DEFAULT_KINDS.includes(kind));
+  return hasPaths ? KINDS.filter((kind) => !describeKind(kind).extra) : DEFAULT_KINDS;
+}
+
+/** Tells which kinds a run has left out, and how to run them. */
+export function notRunText(ran: readonly Kind[]): string {
+  const others = KINDS.filter((kind) => !ran.includes(kind));
+  if (others.length === 0) return '';
+  return [
+    'These kinds of tests were not run:',
+    ...others.map((kind) => `  ${kind.padEnd(10)} ${describeKind(kind).about}`),
+    `To run one kind: npm test -- --kind ${others[0]}`,
+    'To run all but long: npm run test:all (on Linux; as root, it installs what they need)\n',
+  ].join('\n');
 }

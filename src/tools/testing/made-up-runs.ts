@@ -1,5 +1,13 @@
 import { createHash } from 'node:crypto';
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { CAPTURE_FORMAT, type CapturedRun, type Manifest } from '../../../collect/capture/format.js';
@@ -13,8 +21,8 @@ export interface Cleanup {
 
 /** Makes a folder that is removed at the end of the test. */
 export function temporaryFolder(context: Cleanup): string {
-  const folder = mkdtempSync(join(tmpdir(), 'dqlite-reliability-'));
-  context.onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = realpathSync.native(mkdtempSync(join(tmpdir(), 'dqlite-reliability-'))); // macOS has a link in this path
+  context.onTestFinished(() => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }));
   return folder;
 }
 

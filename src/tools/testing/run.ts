@@ -4,26 +4,22 @@ import { Exit, print } from '../../cli/terminal.js';
 import { interruptible } from '../../common/interrupt.js';
 import { packagePath, packageRoot } from '../../common/paths.js';
 import { installFor } from './install.js';
-import { describeKind, KINDS, type Kind } from './kinds.js';
-
-export interface TestOptions {
-  readonly unit?: boolean;
-  readonly long?: boolean;
-  readonly kind?: Kind;
-}
+import { chooseKinds, describeKind, type Kind, notRunText, type TestOptions } from './kinds.js';
 
 /** `filters` are substrings of file paths. Without filters or a kind, types and lint come first. */
 export async function test(options: TestOptions, filters: readonly string[]): Promise<void> {
-  const kinds = kindsOf(options);
+  const kinds = chooseKinds(options, filters.length > 0);
   // the log of a single kind names each test
   if (options.kind) return requireAll(await vitest(kinds, ['--reporter=verbose', ...filters]));
   if (filters.length > 0) return requireAll(await vitest(kinds, filters));
-  if (!options.unit) print('This takes a while. Quick tests: npm run test:unit\n');
-  const isTidy = await typesAndLint();
-  const waiting = kinds.filter((kind) => describeKind(kind).alone && !describeKind(kind).extra);
-  const last = kinds.filter((kind) => describeKind(kind).alone && describeKind(kind).extra);
+  const isTidy = options.rest || (await typesAndLint());
+  const waiting = kinds.filter((kind) => describeKind(kind).alone && kind !== 'long');
   const computing = kinds.filter((kind) => !describeKind(kind).alone);
-  requireAll(isTidy, await sideBySide(waiting, computing), last.length === 0 || (await vitest(last, [])));
+  const passed = [await sideBySide(waiting, computing)];
+  if (kinds.includes('long')) passed.push(await vitest(['long'], []));
+  if (!isTidy) print('Types or lint failed: see the first lines, or npm run lint\n');
+  if (!options.rest) print(notRunText(kinds));
+  requireAll(isTidy, ...passed);
 }
 
 /** Tests of clusters mostly wait. The others use the cores meanwhile, with the lowest priority, so that they delay no node. */
@@ -42,11 +38,6 @@ async function sideBySide(waiting: readonly Kind[], computing: readonly Kind[]):
 
 function requireAll(...passed: readonly boolean[]): void {
   if (!passed.every(Boolean)) throw new Exit(1);
-}
-
-function kindsOf({ kind, unit, long }: TestOptions): Kind[] {
-  if (kind) return [kind];
-  return unit ? ['unit', 'frames'] : KINDS.filter((one) => long || !describeKind(one).extra);
 }
 
 /** Finds tests that depend on timing. Runs the tests with clusters several times while a core is busy. */

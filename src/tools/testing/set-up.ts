@@ -13,8 +13,10 @@ export default async function setUpTests(project: TestProject) {
   if (kind === 'unit') return undefined;
   await execa(process.execPath, [packagePath('src/bootstrap.mjs'), 'build'], { stdio: 'inherit' });
   await installFor(kind);
-  const { needs } = describeKind(kind);
-  if (needs === 'collect' || needs === 'long') await (await import('./first-builds.js')).buildImages();
-  if (needs === 'process' || needs === 'long') await (await import('./first-builds.js')).buildPrograms();
+  const { needs = [] } = describeKind(kind);
+  if (needs.includes('collect') || needs.includes('long'))
+    await (await import('./first-builds.js')).buildImages();
+  if (needs.includes('process') || needs.includes('long'))
+    await (await import('./first-builds.js')).buildPrograms();
   return undefined;
 }

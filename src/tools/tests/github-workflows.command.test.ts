@@ -53,7 +53,7 @@ test('each npm script that a workflow runs exists', () => {
 
 test('each kind of test but the long ones has a job', () => {
   assert.deepEqual(
-    namedInCommands(/\bnpm test -- --kind (\S+)/g).sort(),
+    [...new Set(namedInCommands(/\bnpm test -- --kind (\S+)/g))].sort(),
     KINDS.filter((kind) => kind !== 'long').sort(),
   );
 });

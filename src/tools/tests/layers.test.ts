@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join } from 'node:path/posix';
 import ts from 'typescript';
 import { test } from 'vitest';
 import { packagePath, packageRoot } from '../../common/paths.js';
@@ -239,7 +239,7 @@ test('processes are run with execa, and the package does not import itself by na
 /** The examples are a user's code, which imports the package by its name. */
 function sourcesIn(folder: string): string[] {
   return readdirSync(packagePath(folder), { recursive: true, encoding: 'utf8' })
-    .map((file) => `${folder}/${file}`)
+    .map((file) => `${folder}/${file.replaceAll('\\', '/')}`)
     .filter((file) => file.endsWith('.ts') && !file.startsWith('collect/examples/'));
 }
 

@@ -1,0 +1,26 @@
+import assert from 'node:assert/strict';
+import { test } from 'vitest';
+import { chooseKinds, describeKind, KINDS, notRunText } from './kinds.js';
+
+test('npm test installs nothing', () => {
+  assert.deepEqual(
+    chooseKinds({}).flatMap((kind) => describeKind(kind).needs ?? []),
+    [],
+  );
+});
+
+test('npm test and the rest run each kind of test:all once, which is all but long', () => {
+  assert.deepEqual([...chooseKinds({}), ...chooseKinds({ rest: true })], chooseKinds({ all: true }));
+  assert.deepEqual([...chooseKinds({ all: true }), 'long'], KINDS);
+});
+
+test('a path also finds tests that need a cluster', () => {
+  assert.ok(chooseKinds({}, true).includes('cluster'));
+});
+
+test('the last lines name each kind that was not run, and how to run it', () => {
+  const text = notRunText(chooseKinds({}));
+  assert.deepEqual(text.match(/(?<=^ {2})\w+/gm), [...chooseKinds({ rest: true }), 'long']);
+  assert.match(text, /npm run test:all/);
+  assert.equal(notRunText(KINDS), '');
+});
