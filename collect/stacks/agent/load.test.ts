@@ -8,6 +8,7 @@ import type { Stack } from '../stack.js';
 import type { LoadConfig } from './config.js';
 import { Generator, schedule } from './generate.js';
 import type { LoadSurroundings } from './load.js';
+import { withKeyPrefix } from './prefix.js';
 import { sleep } from './time.js';
 
 type Row = Record<
@@ -155,6 +156,20 @@ test('the load begins after a healthy time, whose requests are not recorded', as
   const { report } = await load(t, stack, config);
   assert.ok(calls > 3 && report.started_ns / 1e6 >= failedAt + 300);
   assert.deepEqual(report.totals, { offered: 100, ok: 100, fail: 0, unknown: 0, dropped: 0 });
+});
+
+test('steady errors keep the load from a cluster that the user runs, but not from a copy', async (t) => {
+  let calls = 0;
+  const stack = memoryStack((store) => ({
+    write: async (key, value) =>
+      ++calls % 3 === 0 ? Promise.reject(new Error('conflict')) : store.set(key, value),
+  }));
+  const config = { ...loadConfig(), warm_up: { healthy_ms: 60_000, timeout_ms: 200 } };
+  assert.equal((await load(t, stack, config)).report.totals.offered, 100);
+  await assert.rejects(
+    load(t, withKeyPrefix(Object.assign(stack, { cluster: 'staging' }), 'run-'), config),
+    /no fault was injected/,
+  );
 });
 
 test.for([

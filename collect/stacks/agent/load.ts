@@ -44,7 +44,11 @@ export async function runLoad(
   const stopped = stop.aborted ? Promise.resolve() : once(stop, 'abort').then(() => {});
   const connectDeadline = performance.now() + (config.setup?.timeout_ms ?? CONNECT_TIMEOUT_MS);
   const connection = await Promise.race([stopped, connectUntil(() => connect(stack), connectDeadline)]);
-  if (connection) await warmUp(connection, config, stop, !stack.survivors);
+  if (connection)
+    await warmUp(connection, config, stop, {
+      canRead: !stack.survivors,
+      mayHaveErrors: !Reflect.get(stack, 'cluster'),
+    });
   if (!connection || stop.aborted) throw new Error('stopped by a signal before the load began');
 
   mkdirSync(folder, { recursive: true });

@@ -6,17 +6,19 @@ import { errorText, textOfRead } from './values.js';
 
 const DEFAULTS = { healthy_ms: 1000, timeout_ms: 20_000 };
 const PAUSE_MS = 50;
+const TOO_LATE = `not answered within ${IN_TIME_MS / 1000} s`;
 
 /**
  * Writes and reads until all has succeeded in time for a second, so that no fault hits a system that is not serving. Nothing is recorded,
  * and the keys differ from those of the load. A stop ends it early.
+ * @param mayHaveErrors whether it is enough, once the time is up, that most requests have succeeded and none was late
  * @throws the most common error, if no such second comes
  */
 export async function warmUp(
   connection: Connection,
   config: LoadConfig,
   stop: AbortSignal,
-  canRead = true,
+  { canRead, mayHaveErrors }: { canRead: boolean; mayHaveErrors: boolean },
 ): Promise<void> {
   const { healthy_ms, timeout_ms } = config.warm_up ?? DEFAULTS;
   const errors: string[] = [];
@@ -27,7 +29,7 @@ export async function warmUp(
     requests++;
     try {
       if ((await within(IN_TIME_MS, request())) !== LATE) return;
-      errors.push(`not answered within ${IN_TIME_MS / 1000} s`);
+      errors.push(TOO_LATE);
     } catch (error) {
       errors.push(errorText(error));
     }
@@ -40,7 +42,11 @@ export async function warmUp(
     await send(async () => connection.write(key, String(requests)));
     if (canRead) await send(async () => textOfRead(await connection.read(key)));
     hasServed = errors.length === errorsBefore;
-    if (!hasServed && performance.now() > deadline) throw neverHealthy(errors, requests, timeout_ms);
+    if (!hasServed && performance.now() > deadline) {
+      // the results tell of steady errors. Late answers may come from a busy machine, so such a run is not measured
+      if (mayHaveErrors && errors.length < requests / 2 && !errors.includes(TOO_LATE)) return;
+      throw neverHealthy(errors, requests, timeout_ms);
+    }
     await sleep(PAUSE_MS);
     if (!hasServed) healthySince = performance.now();
   }
