@@ -5,7 +5,8 @@ import { defineTable } from '../dataset/views.js';
 import { isCurrentSql, type Result, rowsSql } from '../results/core/result.js';
 import { ESTIMATES, ESTIMATES_VERSION } from '../results/derived/estimates.js';
 import { RESULTS } from '../results/index.js';
-import { createEstimates } from '../results/store/estimates.js';
+import { PERFORMANCE } from '../results/performance/table.js';
+import { createEstimates, createPerformance } from '../results/store/derived-tables.js';
 import { RESULT_TABLES } from '../results/store/tables.js';
 import { declareFormerResults, FORMER_RESULTS } from './former-results.js';
 import { completedImpactSql, declareDisruptionOfSeconds } from './impact-1.js';
@@ -53,6 +54,7 @@ export function declareStoredResults(catalog: Catalog, folder: string, format: n
     catalog.declareView(result.name, () => sourceOf(result));
   }
   declareFormerResults(catalog, async (result) => !hasNewTables && isStored(result) && lacksRequests());
+  catalog.declare(PERFORMANCE.name, createPerformance);
   declareEstimates(catalog, folder);
 }
 

@@ -87,7 +87,7 @@ export const trials = cached((data) => queryTrials(data, USABLE));
 /** The runs that would be trials, had their node reached its limit. */
 export const runsBelowLimit = cached((data) => queryTrials(data, BELOW_LIMIT));
 
-function queryTrials(data: Queryable, condition: string): Promise<Trial[]> {
+export function queryTrials(data: Queryable, condition: string): Promise<Trial[]> {
   return data.query<Trial>(
     `WITH usable AS (
        SELECT ${COLUMNS.join(', ')}, coalesce(lift_at_s < duration_s, false) AS lifted, ${LEADERLESS} AS leaderless,

@@ -10,8 +10,8 @@ import { LOAD_TIMES_SQL, REQUESTS_SQL } from '../../dataset/requests.js';
 import { writeTable } from '../../dataset/write-table.js';
 import { rowsSql } from '../core/result.js';
 import { ESTIMATES } from '../derived/estimates.js';
+import { createEstimates } from './derived-tables.js';
 import { declareDigests } from './digests.js';
-import { createEstimates } from './estimates.js';
 import { RESULT_TABLES } from './tables.js';
 
 /**

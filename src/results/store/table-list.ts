@@ -2,6 +2,7 @@ import type { Catalog } from '../../dataset/catalog.js';
 import { literal, runSql } from '../../dataset/duck.js';
 import { FAULT_LABELS } from '../../dataset/fault-labels.js';
 import { REQUESTS } from '../../dataset/requests.js';
+import { PERFORMANCE } from '../performance/table.js';
 import { CURRENT_TABLES } from './tables.js';
 
 const SHOW_TABLES = /^\s*show\s+tables\s*;?\s*$/i;
@@ -11,7 +12,9 @@ const SHOW_TABLES = /^\s*show\s+tables\s*;?\s*$/i;
  * or former names, and can still be queried. DuckDB itself lists all that has been created so far.
  */
 export async function hideInternalTables(catalog: Catalog): Promise<(sql: string) => string> {
-  const documented = [REQUESTS, FAULT_LABELS, ...CURRENT_TABLES].map(({ name }) => literal(name));
+  const documented = [PERFORMANCE, REQUESTS, FAULT_LABELS, ...CURRENT_TABLES].map(({ name }) =>
+    literal(name),
+  );
   const created = await runSql<{ name: string }>(catalog.duck, 'SHOW TABLES');
   const ours = [...created.map(({ name }) => name), ...catalog.names()].map(literal);
   const list = `FROM (SHOW TABLES) WHERE name NOT IN (${ours.join(', ')}) UNION SELECT unnest([${documented.join(', ')}]) ORDER BY name`;

@@ -1,0 +1,89 @@
+// The columns of `performance` that tell its settings apart.
+
+import { counted } from '../../common/counted.js';
+import { groupBy } from '../../common/group.js';
+import { faultVariantWords } from '../../vocabulary/fault-labels.js';
+import { faultDescription, NO_FAULT, severityWords } from '../../vocabulary/faults.js';
+import { NOT_KNOWN } from '../../vocabulary/not-known.js';
+import type { Setting } from './settings.js';
+import type { PerformanceRow } from './table.js';
+
+type Names = Pick<PerformanceRow, 'setting' | 'database' | 'release' | 'rate' | 'variant' | 'fault_label'>;
+type Facts = Record<string, unknown>;
+type Naming = (one: Setting) => string;
+
+const join = (...words: (string | false | null)[]) => words.filter(Boolean).join(', ');
+
+/** A name has those of these words in which the settings differ. */
+const LOAD_WORDS: readonly Naming[] = [
+  ({ database }) => database ?? '',
+  ({ debian_release }) => debian_release ?? '',
+  ({ workload }) => workload,
+  ({ workers }) => (workers === null ? '' : counted(workers, 'worker')),
+  (one) => (rateOf(one) === null ? '' : `rate ${rateOf(one)}`),
+];
+
+/** Returns a function that names a setting, differently from all others. */
+export function settingNames(all: readonly Setting[]): (one: Setting) => Names {
+  const loadWords = LOAD_WORDS.filter((words) => new Set(all.map(words)).size > 1);
+  const plainName: Naming = (one) => join(faultName(one), ...loadWords.map((words) => words(one)));
+  const setUp = tellApart(all, plainName, setUpFacts);
+  const ties = groupBy(all, (one) => join(plainName(one), setUp(one)));
+  return (one) => {
+    const tied = ties.get(join(plainName(one), setUp(one))) ?? [];
+    const variant = join(setUp(one), tellApart(tied, plainName, scheduleFacts)(one));
+    return {
+      setting: join(plainName(one), variant),
+      database: one.database ?? 'dqlite',
+      release: one.debian_release,
+      rate: rateOf(one),
+      variant: variant || null,
+      fault_label: faultVariantWords(one),
+    };
+  };
+}
+
+function faultName(one: Setting): string {
+  const description = faultDescription(one.fault);
+  // a fault on all nodes is stored as one on the leader
+  const hasRole = one.fault !== NO_FAULT && one.target_role !== NOT_KNOWN && !description?.hitsAll;
+  const isBareNumber = one.severity !== null && one.severity_unit === null;
+  const severity = isBareNumber ? String(one.severity) : severityWords(one);
+  return join(faultVariantWords(one), hasRole && one.target_role, severity);
+}
+
+function rateOf({ arrivals, client_settings }: Setting): string | null {
+  const { rate } = JSON.parse(client_settings ?? '{}');
+  return arrivals === 'open' && rate != null ? String(rate) : null;
+}
+
+/** What a fault usually shares with its baseline. */
+function setUpFacts(one: Setting): Facts {
+  const { database_label, arrivals, runtime, node_address, campaign } = one;
+  const client = JSON.parse(one.client_settings ?? '{}');
+  const nodes = Object.entries(JSON.parse(one.node_settings ?? '{}'));
+  const ofNodes = Object.fromEntries(nodes.map(([name, value]) => [`nodes.${name}`, value]));
+  const [, seed] = one.session.split('\n');
+  return { database_label, arrivals, ...client, ...ofNodes, runtime, node_address, campaign, seed };
+}
+
+function scheduleFacts({ inject_at_s, lift_at_s, driver_role, scenario, trials }: Setting): Facts {
+  return { scenario, inject_at_s, lift_at_s, driver_role, first_run: trials[0]?.run_id };
+}
+
+/** Returns a function that lists facts as `name=value`. A fact is listed if it tells more settings apart than the name and earlier facts. */
+function tellApart(all: readonly Setting[], nameOf: Naming, factsOf: (one: Setting) => Facts): Naming {
+  const described = all.map((one) => ({ name: nameOf(one), facts: factsOf(one) }));
+  const list = (facts: Facts, keys: readonly string[]) =>
+    join(...keys.map((key) => facts[key] != null && `${key}=${valueText(facts[key])}`));
+  const countDistinct = (keys: readonly string[]) =>
+    new Set(described.map(({ name, facts }) => join(name, list(facts, keys)))).size;
+  const needed: string[] = [];
+  for (const key of new Set(described.flatMap(({ facts }) => Object.keys(facts))))
+    if (countDistinct([...needed, key]) > countDistinct(needed)) needed.push(key);
+  return (one) => list(factsOf(one), needed);
+}
+
+function valueText(value: unknown): string {
+  return typeof value === 'object' ? JSON.stringify(value).replaceAll('"', '') : String(value);
+}

@@ -1,0 +1,48 @@
+// The column `note` of `performance`.
+
+import { hasFlag } from '../../vocabulary/flags.js';
+import { causesLeaderLoss } from '../derived/leader-losses.js';
+import type { Trial } from '../derived/trials.js';
+import type { Measured } from './measured.js';
+import { isBelowLimit } from './settings.js';
+
+export const NOTES = {
+  belowLimit: 'the node never reached this limit',
+  idle: 'no writes, so the follower had nothing to replicate',
+  outage: 'includes the outage, so it depends on the length of the run',
+  late: 'over 5 % of the successes took more than 1 s',
+  disturbed: 'disturbed by other programs',
+  behind: 'the load fell behind its schedule',
+  otherSession: 'the baseline is of another session',
+} as const;
+
+const MAX_LATE = 0.05;
+
+/** Whether the leader was lost under load. The answer is then for how long requests failed, and no bar. */
+export function hasOutage(
+  one: Pick<Trial, 'fault' | 'target_role' | 'inject_at_s' | 'lifted' | 'source'>,
+): boolean {
+  const isBeforeLoad = one.source === 'imported' && (one.inject_at_s ?? 0) <= 0 && !one.lifted;
+  return causesLeaderLoss(one) && !isBeforeLoad;
+}
+
+export function notesOfRun(run: Trial, row: Measured): string[] {
+  return [
+    isBelowLimit(run) && NOTES.belowLimit,
+    run.target_role === 'follower' && onlyReads(run) && NOTES.idle,
+    hasOutage(run) && NOTES.outage,
+    !hasOutage(run) && (row.late ?? 0) > MAX_LATE && NOTES.late,
+    hasFlag(row, 'other_cpu') && NOTES.disturbed,
+    hasFlag(row, 'load_behind') && NOTES.behind,
+  ].filter((note) => note !== false);
+}
+
+function onlyReads({ workload, reads_per_s, writes_per_s }: Trial): boolean {
+  return workload === 'write100-then-read' || (reads_per_s > 0 && writes_per_s === 0);
+}
+
+/** `share` is the throughput in the last quarter of the time, over that in its first half. */
+export function trendNote(share: number): string {
+  if (share > 2) return 'throughput more than doubles during the run';
+  return `throughput ${share < 1 ? 'falls' : 'rises'} by ${Math.round(100 * Math.abs(share - 1))} % during the run`;
+}

@@ -1,0 +1,30 @@
+import type { Queryable } from '../core/query.js';
+import { measuredByRun } from './measured.js';
+import { settingNames } from './names.js';
+import { hasOutage, NOTES, notesOfRun, trendNote } from './notes.js';
+import { baselineAmong, settings } from './settings.js';
+import { NOTE_SEPARATOR, type PerformanceRow } from './table.js';
+import { trendFinder } from './trend.js';
+
+/** Computes the table `performance`. The rows of a setting stand together, and those without a fault come first. */
+export async function makePerformance(data: Queryable): Promise<PerformanceRow[]> {
+  const measured = await measuredByRun(data);
+  const trendOf = await trendFinder(data);
+  const all = (await settings(data)).filter(({ trials }) =>
+    trials.some(({ run_id }) => measured.has(run_id)),
+  );
+  const namesOf = settingNames(all);
+  return all.flatMap((setting) => {
+    const baseline = baselineAmong(setting, all);
+    const names = { ...namesOf(setting), baseline: baseline ? namesOf(baseline).setting : null };
+    return setting.trials.flatMap((run) =>
+      (measured.get(run.run_id) ?? []).map((row): PerformanceRow => {
+        const notes = notesOfRun(run, row);
+        const trend = hasOutage(run) ? undefined : trendOf(setting.trials, row.kind);
+        if (trend !== undefined) notes.push(trendNote(trend));
+        if (baseline && baseline.session !== setting.session) notes.push(NOTES.otherSession);
+        return { ...run, ...row, ...names, note: notes.join(NOTE_SEPARATOR) || null };
+      }),
+    );
+  });
+}

@@ -1,0 +1,68 @@
+import { amount, double, integer, type RowOf, runId, type TableDef, varchar } from '../../dataset/schema.js';
+import { kind } from '../core/result.js';
+
+const FAILURES_LAST = 'Requests that did not succeed count as the slowest; null if it falls on one of them';
+
+/** It is computed when a query names it, so datasets of every release have it. Only a package has it as a file. */
+export const PERFORMANCE = {
+  name: 'performance',
+  file: 'performance.csv',
+  row: 'a trial of a setting, for its reads or its writes. The mean over the rows of a setting and kind is a bar',
+  key: ['run_id', 'kind'],
+  sortedBy: ['run_id', 'kind'],
+  columns: [
+    runId,
+    integer('trial', 'As in runs'),
+    integer('block?', 'As in runs'),
+    varchar(
+      'setting',
+      'The fault, and all else in which the dataset’s runs differ, in one name. Its rows differ only by chance',
+    ),
+    varchar(
+      'baseline?',
+      'The setting that a fault is compared with. A share is the mean of a setting, divided by the mean of its baseline',
+    ),
+    varchar('database', 'As in runs'),
+    varchar('release?', 'As debian_release in runs'),
+    varchar('workload', 'As in runs'),
+    integer('workers?', 'As in runs'),
+    varchar(
+      'rate?',
+      'The planned rate of an open loop: requests per second, or a share of the capacity, such as 60%',
+    ),
+    varchar(
+      'variant?',
+      'What else tells settings apart, such as keys=1000, or the seed of a session; null if nothing is needed',
+    ),
+    kind,
+    varchar('fault', 'As in runs; none for a baseline'),
+    varchar('fault_label', 'As in fault_labels; No fault for a baseline'),
+    varchar('target_role', 'As in runs'),
+    double('severity?', 'As in runs'),
+    varchar('severity_unit?', 'As in runs'),
+    amount(
+      'seconds?',
+      's',
+      'The time that counts: while the fault lasted, and without the phase that fills the store',
+    ),
+    amount('throughput_per_s?', '1/s', 'Requests that succeeded, however late'),
+    amount('failed_per_s?', '1/s', 'Requests that failed, were never sent, or got no answer'),
+    amount('mean_ms?', 'ms', 'Mean latency of the requests that succeeded, from when they were due'),
+    amount('p50_ms?', 'ms', `Median latency. ${FAILURES_LAST}`),
+    amount('p99_ms?', 'ms', `99th percentile of latency. ${FAILURES_LAST}`),
+    varchar(
+      'note?',
+      'What a reader must know, separated by semicolons: a limit that was never reached, a trend, a disturbed run',
+    ),
+  ],
+} as const satisfies TableDef;
+
+export type PerformanceRow = RowOf<typeof PERFORMANCE>;
+
+export const LATENCY_STATISTICS = ['mean_ms', 'p50_ms', 'p99_ms'] as const;
+export const STATISTICS = ['throughput_per_s', 'failed_per_s', ...LATENCY_STATISTICS] as const;
+
+export type LatencyStatistic = (typeof LATENCY_STATISTICS)[number];
+export type Statistic = (typeof STATISTICS)[number];
+
+export const NOTE_SEPARATOR = '; ';
