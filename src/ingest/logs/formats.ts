@@ -1,7 +1,7 @@
 import { UserError } from '../../common/errors.js';
 import { literal } from '../../dataset/duck.js';
+import { EXAMPLE_ROWS } from './head.js';
 import { type Layout, TIME_ROLES, type WholeFile } from './layout.js';
-import { EXAMPLE_ROWS } from './tables.js';
 
 const MARKED = String.raw`^[-+]?[\d\s'’]*[.,][\d.,]+([eE][-+]?\d+)?$`;
 /** Such as 1,234, which may be thousands or decimals. */

@@ -56,3 +56,6 @@ export function objectIn(line: string): Record<string, unknown> | undefined {
     return undefined;
   }
 }
+
+/** So many of the first rows tell how a table is read. */
+export const EXAMPLE_ROWS = 200;

@@ -1,12 +1,10 @@
 import { parse } from 'csv-parse/sync';
 import { openDuck, runSql } from '../../dataset/duck.js';
-import { type Head, objectIn } from './head.js';
+import { EXAMPLE_ROWS, type Head, objectIn } from './head.js';
 import { quoteName } from './layout.js';
 import { sourceSql } from './source-sql.js';
 import type { Table } from './table.js';
 
-export const EXAMPLE_ROWS = 200;
-const MAX_TITLE_LINES = 20;
 const SEPARATORS = [',', ';', '\t', '|', ' '];
 
 /** Yields the ways to read a text as a table: with each of its first lines as the header, and each separator in that line. */
