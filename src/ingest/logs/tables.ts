@@ -5,6 +5,7 @@ import { quoteName } from './layout.js';
 import { sourceSql } from './source-sql.js';
 import type { Table } from './table.js';
 
+const MAX_TITLE_LINES = 20;
 const SEPARATORS = [',', ';', '\t', '|', ' '];
 
 /** Yields the ways to read a text as a table: with each of its first lines as the header, and each separator in that line. */
