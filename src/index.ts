@@ -36,8 +36,11 @@ export {
   hardest,
   inOneSession as inOneSitting, // existing notebooks know the function by this older name
 } from './results/derived/configurations.js';
-export { type Comparison, comparePublishedOrNone as comparePublished } from './results/derived/published.js';
 export { type SummaryRow, summary } from './results/derived/summary.js';
 export { type Trial, trials } from './results/derived/trials.js';
 export { runWrites } from './results/derived/writes.js';
+export {
+  type Comparison,
+  comparePublishedOrNone as comparePublished,
+} from './results/performance/beside-2022.js';
 export { OPS, OUTCOMES } from './vocabulary/outcomes.js';

@@ -5,7 +5,7 @@ import { textTable } from '../../common/table.js';
 import { withDataset } from '../../compat/open.js';
 import { meanOf, type Ratio } from '../../results/core/interval.js';
 import { loadCurve } from '../../results/derived/load-curve.js';
-import { comparePublished } from '../../results/derived/published.js';
+import { comparePublished } from '../../results/performance/beside-2022.js';
 import { measureCommand, ownCommand, reportMetric } from './measure-commands.js';
 
 const MAX_ROUGHNESS = 0.1;

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { openSynthetic } from '../../tools/testing/synthetic-dataset.js';
-import { comparePublished, published } from './published.js';
+import { published } from '../derived/published.js';
+import { comparePublished } from './beside-2022.js';
 
 test('published values are relative to the value without a fault in their own figure', () => {
   const rows = published();
@@ -17,7 +18,8 @@ test('published values are relative to the value without a fault in their own fi
 test('our value is relative to our own baseline', async (context) => {
   const data = await openSynthetic(context, {
     operations: 60_000,
-    keep: (plan) => plan.scenario !== 'memory-follower',
+    keep: ({ scenario, workers }) =>
+      scenario === 'slow-cpu-leader' || (scenario === 'baseline' && workers === 9),
   });
   const rows = await comparePublished(data);
   const find = (figure: string, label: string) =>

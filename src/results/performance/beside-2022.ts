@@ -1,0 +1,76 @@
+import { groupBy } from '../../common/group.js';
+import { NO_FAULT } from '../../vocabulary/faults.js';
+import { isClientWorkload } from '../../vocabulary/workloads.js';
+import type { Estimate, Ratio } from '../core/interval.js';
+import { MissingData, orEmpty, type Queryable } from '../core/query.js';
+import { repeats2022 } from '../core/setting.js';
+import { loadCurveKey } from '../derived/baseline.js';
+import { ratioToItself } from '../derived/estimates.js';
+import {
+  isBaseline,
+  LOAD_CURVE_FIGURE,
+  matchesPublished,
+  type PublishedValue,
+  published,
+} from '../derived/published.js';
+import { type Mean, performanceMeans, shareOf } from './means.js';
+import { isBelowLimit } from './settings.js';
+
+/** A published value, and our own. `ours` is null if the dataset has no such value. */
+export interface Comparison extends PublishedValue {
+  ours: Estimate | null;
+  /** Our value, divided by the value of our own baseline. */
+  oursRatio: Ratio | null;
+  /** Set if the fault is a limit that the node did not reach in all of our runs. */
+  isBelowLimit?: true;
+  /** @deprecated Use `oursRatio`, which is equal. */
+  steadyRatio: Ratio | null;
+}
+
+/** What the table `performance` calls each published measure. */
+export const STATISTIC_NAMES = { reads_per_s: 'throughput_per_s', read_mean_ms: 'mean_ms' } as const;
+
+/** Puts the means and shares of `performance` beside the published values. Only dqlite under a load like that of 2022 is compared. */
+export async function comparePublished(data: Queryable): Promise<Comparison[]> {
+  const all = (await performanceMeans(data)).filter((one) => one.kind === 'read' && isLike2022(one));
+  if (all.length === 0)
+    throw new MissingData(
+      'no run like those of 2022: add the scenario 2022/baseline or reproduce/load to the campaign',
+    );
+  const values = published();
+  const ofFaults = all.filter((one) => one.baseline && values.some((value) => matchesPublished(one, value)));
+  // a fault may have been measured in several settings: those that share their baseline with most others come first
+  const faults = largestFirst(groupBy(ofFaults, ({ baseline }) => baseline)).flat();
+  const healthy = all.filter(({ fault }) => fault === NO_FAULT);
+  const [curve = []] = largestFirst(groupBy(healthy, (one) => `${loadCurveKey(one)}\n${one.variant}`));
+  const pointAt = (workers: number) => curve.find((one) => one.workers === workers);
+  const meanFor = (value: PublishedValue): Mean | undefined => {
+    if (value.figure === LOAD_CURVE_FIGURE) return pointAt(value.workers);
+    if (value.fault === NO_FAULT) return faults[0]?.baseline ?? pointAt(value.workers);
+    return [...faults, ...all].find((one) => matchesPublished(one, value));
+  };
+  return values.map((value) => {
+    const mean = meanFor(value);
+    const statistic = STATISTIC_NAMES[value.measure];
+    const baseline = value.fault === NO_FAULT ? pointAt(1) : mean?.baseline;
+    const share = mean && baseline ? shareOf(mean, baseline, statistic) : null;
+    const ratio: Ratio | null =
+      mean && isBaseline(value) ? ratioToItself(mean) : share && { ...share, method: 'mean' };
+    const limit = mean?.trials.some(isBelowLimit) && ({ isBelowLimit: true } as const);
+    return { ...value, ours: mean?.means[statistic] ?? null, oursRatio: ratio, steadyRatio: ratio, ...limit };
+  });
+}
+
+function isLike2022(one: Mean): boolean {
+  return repeats2022(one) || (one.database === 'dqlite' && !isClientWorkload(one.workload));
+}
+
+/** The workloads of 2022 come before all others. */
+function largestFirst(groups: ReadonlyMap<unknown, Mean[]>): Mean[][] {
+  const isSameLoad = (group: readonly Mean[]) => Number(group.some(repeats2022));
+  return [...groups.values()].sort((a, b) => isSameLoad(b) - isSameLoad(a) || b.length - a.length);
+}
+
+export function comparePublishedOrNone(data: Queryable): Promise<Comparison[]> {
+  return orEmpty(comparePublished(data));
+}
