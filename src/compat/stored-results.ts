@@ -2,14 +2,21 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Catalog, hasRows, untilSuccess } from '../dataset/catalog.js';
 import { defineTable } from '../dataset/views.js';
+import { COPIES_SQL } from '../results/core/copies.js';
 import { isCurrentSql, type Result, rowsSql } from '../results/core/result.js';
 import { ESTIMATES, ESTIMATES_VERSION } from '../results/derived/estimates.js';
 import { RESULTS } from '../results/index.js';
 import { PERFORMANCE } from '../results/performance/table.js';
+import { withSilentSeconds } from '../results/seconds.js';
 import { createEstimates, createPerformance } from '../results/store/derived-tables.js';
 import { RESULT_TABLES } from '../results/store/tables.js';
 import { declareFormerResults, FORMER_RESULTS } from './former-results.js';
-import { completedImpactSql, declareDisruptionOfSeconds } from './impact-1.js';
+import {
+  completedImpactSql,
+  correctedImpactSql,
+  declareDisruptionOfSeconds,
+  IMPACT_WITH_LOCKS,
+} from './impact-1.js';
 import { defineResultsOfFormat1 } from './results-1.js';
 import { storedSql, TRANSLATED_VERSION, translatedSql } from './translated.js';
 
@@ -44,6 +51,7 @@ export function declareStoredResults(catalog: Catalog, folder: string, format: n
     if (isStored(result) && mayMixVersions && !(hasNewTables && isCurrent))
       return `${computed} UNION ALL BY NAME ${stored} WHERE run_id NOT IN (SELECT run_id FROM requests)`;
     if (result === RESULTS.impact && !isCurrent) return completedImpactSql(computed);
+    if (result === RESULTS.impact && (await hasRows(catalog, IMPACT_WITH_LOCKS))) return correctedImpactSql();
     if (isCurrent || (isStored(result) && from === 'requests' && (await lacksRequests()))) return stored;
     if (from === 'samples' || !(await lacksRequests())) return computed;
     // in format 1, `translated` only has the runs whose requests were left out of the dataset, so the other runs are computed
@@ -51,7 +59,10 @@ export function declareStoredResults(catalog: Catalog, folder: string, format: n
   };
   for (const result of RESULT_TABLES) {
     if (result === RESULTS.impact) declareDisruptionOfSeconds(catalog);
-    catalog.declareView(result.name, () => sourceOf(result));
+    catalog.declareView(result.name, async () => {
+      const sql = await sourceOf(result);
+      return result === RESULTS.seconds ? withSilentSeconds(sql) : sql;
+    });
   }
   declareFormerResults(catalog, async (result) => !hasNewTables && isStored(result) && lacksRequests());
   catalog.declare(PERFORMANCE.name, createPerformance);
@@ -62,7 +73,10 @@ function declareEstimates(catalog: Catalog, folder: string): void {
   catalog.declare('stored_estimates', ({ duck }) => defineTable(duck, folder, ESTIMATES, 'stored_estimates'));
   catalog.declare(ESTIMATES.name, async (earlier) => {
     const currentRows = `stored_estimates WHERE definition = ${ESTIMATES_VERSION}`;
-    if (await hasRows(earlier, currentRows))
+    // up to release 0.4.0, estimates counted locks as failures, and copies as trials
+    const mayBeWrong =
+      (await hasRows(earlier, IMPACT_WITH_LOCKS)) || (await hasRows(earlier, `(${COPIES_SQL})`));
+    if (!mayBeWrong && (await hasRows(earlier, currentRows)))
       await earlier.query(`CREATE VIEW estimates AS FROM ${currentRows}`);
     else await createEstimates(earlier);
   });

@@ -213,6 +213,9 @@ function duplicateRunNotes(sources: readonly Row<'sources'>[]): IngestReport['no
     runFiles.map(({ file, sha256 }) => `${file} ${sha256}`).join('\n'),
   );
   return [...byContent.values()].flatMap(([first, ...others]) =>
-    others.map(([other]) => ({ about: other, note: `has the same content as ${first![0]}; both are kept` })),
+    others.map(([other]) => ({
+      about: other,
+      note: `has the same content as ${first![0]}; both are kept, but a copy is no second trial`,
+    })),
   );
 }

@@ -4,10 +4,14 @@ import { LATE_SECONDS_SQL } from './core/late-seconds.js';
 import { amount, count, result } from './core/result.js';
 import { DISRUPTION } from './disruption/disruption.js';
 
+/** SQL for the runs in which the writers of the 2022 benchmark met each other's locks. Version 2 took that for a disruption. */
+export const MET_LOCKS = `run_id IN (SELECT run_id FROM errors WHERE reason = 'busy' AND error_class <> 'none')`;
+
 /** How long clients were without service, and what they lost. Where requests are not stored, it does with the other results. */
 export const impact = result({
   name: 'impact',
-  version: 2,
+  version: 3,
+  minVersion: 2,
   row: 'a run that did not fail. Times count from its first fault, or from its start, and end with its load; what cannot be known is null',
   key: [],
   worksWithoutRequests: true,
@@ -86,6 +90,7 @@ export const impact = result({
     -- the rounding makes the sum the same in whichever order it is taken
     SELECT run_id, if(arrivals = 'open', round(downtime_s, 6), NULL) AS downtime_s, coalesce(longest_gap_s, longest_ns / 1e9) AS longest_gap_s,
       failover_s, failed, in_doubt, lost_writes, unverified_writes, verified_writes, unreadable_writes, abandoned_writes,
+      if(${MET_LOCKS}, 3, 2) AS definition,
       -- the oldest datasets have no \`seconds\`, and only tell whether the outage ended
       disruption.* EXCLUDE (run_id) REPLACE (coalesce(disruption.recovered, recovery.recovered) AS recovered)
     FROM runs LEFT JOIN late USING (run_id) LEFT JOIN recovery USING (run_id) LEFT JOIN digest_disruption disruption USING (run_id)

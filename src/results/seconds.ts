@@ -26,10 +26,14 @@ export const SECONDS: Digest = {
   rowsOf: ({ kinds }) => kinds.flatMap(countSeconds),
 };
 
+/** A log of years with few requests would get too many rows of zeros. */
+const MAX_FILLED_S = 31 * 24 * 3600;
+
 export const seconds = result({
   name: 'seconds',
-  version: 1,
-  row: 'a second of a run, for reads or for writes',
+  version: 2,
+  minVersion: 1,
+  row: 'a second of a run, for reads or for writes. A second without a request has a row of zeros',
   key: ['second', 'kind'],
   large: true,
   columns: [
@@ -46,8 +50,25 @@ export const seconds = result({
     count('served?', 'Successes that ended in this second, however late'),
   ],
   digests: [SECONDS],
-  perRun: 'FROM digest_seconds WHERE second >= 0',
+  perRun: withSilentSeconds('SELECT *, 1 AS definition FROM digest_seconds WHERE second >= 0'),
 });
+
+/** Adds the rows of zeros that version 1 lacks. A partial run gets none, because its silence may be a missing file. */
+export function withSilentSeconds(rows: string): string {
+  const { second: _second, kind: _kind, served: _served, ...counts } = emptySecond(0, '');
+  const zeros = Object.keys(counts).map((name) => `0 AS ${name}`);
+  return `
+    WITH counted AS (${rows}), silent AS (
+      FROM (
+        SELECT run_id, kind, unnest(range(floor(duration_s)::BIGINT))::INTEGER AS second, ${zeros.join(', ')}, served, definition
+        -- the oldest results have no \`served\`
+        FROM (SELECT run_id, kind, 0 * max(served) AS served, max(definition) AS definition FROM counted GROUP BY ALL)
+          JOIN runs USING (run_id) WHERE status = 'complete' AND duration_s <= ${MAX_FILLED_S}
+      ) ANTI JOIN counted USING (run_id, kind, second)
+    )
+    SELECT * REPLACE (if(definition = 1 AND run_id IN (SELECT run_id FROM silent), 2, definition) AS definition)
+    FROM (FROM counted UNION ALL BY NAME FROM silent) ORDER BY run_id, second, kind`;
+}
 
 function countSeconds({ kind, length, outcome, attempts, due, done }: RequestArrays): object[] {
   const rows = new NumberedRows((second) => emptySecond(second, kind));

@@ -54,6 +54,9 @@ export type WorkloadName = keyof typeof WORKLOADS;
 
 export const WORKLOAD_NAMES = Object.keys(WORKLOADS) as WorkloadName[];
 
+/** The workload whose writes only fill the store, before it reads. */
+export const FILLING_WORKLOAD = 'write100-then-read';
+
 /** The workload of a load tool's file, of a history, and of a stack that brings its load. */
 export const OWN_WORKLOAD = 'own';
 

@@ -1,6 +1,7 @@
 import type { Row, Workers } from '../../dataset/schema.js';
 import { ANY_REQUEST } from '../../vocabulary/attempts.js';
 import { OWN_WORKLOAD } from '../../vocabulary/workloads.js';
+import { COPIES_SQL } from '../core/copies.js';
 import { LEADERLESS } from '../core/leaders.js';
 import { cached, type Queryable } from '../core/query.js';
 import { BELOW_LIMIT, SETTING_COLUMNS, USABLE } from '../core/setting.js';
@@ -32,7 +33,7 @@ const COLUMNS = [
   'fault_confirmed',
 ] as const;
 
-/** A run that figures may use. Its throughput and latency cover the whole run, not only the time of the fault. */
+/** A run that figures may use. Its throughput and latency are of the whole run. Those that figures show are in the table `performance`. */
 export interface Trial extends Pick<Row<'runs'>, (typeof COLUMNS)[number]> {
   /** A number, or null if the file of an own load does not tell. */
   workers: Workers;
@@ -47,10 +48,10 @@ export interface Trial extends Pick<Row<'runs'>, (typeof COLUMNS)[number]> {
   in_block: string;
   /** The name of the run's session. “Sitting” is an older word for session, which users' notebooks rely on. */
   sitting: string;
-  /** Successful reads, and writes, divided by the planned duration. NaN if the run does not tell reads from writes. */
+  /** Successful reads, and writes, of the whole run, divided by its planned duration. NaN if the run does not tell reads from writes. */
   reads_per_s: number;
   writes_per_s: number;
-  /** Mean latency of successful reads; null if there were none, or if it was not recorded. */
+  /** Mean latency of the whole run's successful reads; null if there were none, or if it was not recorded. */
   read_mean_ms: number | null;
   /** Like `reads_per_s`, but in a closed loop without the time before all workers read. Null if a worker never read, or if not recorded. */
   steady_reads_per_s: number | null;
@@ -92,7 +93,7 @@ export function queryTrials(data: Queryable, condition: string): Promise<Trial[]
     `WITH usable AS (
        SELECT ${COLUMNS.join(', ')}, coalesce(lift_at_s < duration_s, false) AS lifted, ${LEADERLESS} AS leaderless,
          ${WINDOW}, in_block, sitting
-       FROM runs JOIN ${BLOCKS_SQL} USING (run_id) WHERE ${condition}
+       FROM runs JOIN ${BLOCKS_SQL} USING (run_id) WHERE ${condition} AND run_id NOT IN (${COPIES_SQL})
      ), succeeded AS (
        SELECT run_id, sum(n) FILTER (kind = 'read')::DOUBLE AS reads, sum(n) FILTER (kind = 'write')::DOUBLE AS writes,
          sum(wait_ns) FILTER (kind = 'read')::DOUBLE / 1e6 AS wait_ms,

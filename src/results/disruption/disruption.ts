@@ -1,5 +1,5 @@
 import { groupBy } from '../../common/group.js';
-import { OWN_WORKLOAD } from '../../vocabulary/workloads.js';
+import { FILLING_WORKLOAD, OWN_WORKLOAD } from '../../vocabulary/workloads.js';
 import { type Digest, digestColumns } from '../core/digest.js';
 import { gapsOf } from '../core/gaps.js';
 import { sumOf } from '../core/interval.js';
@@ -34,6 +34,7 @@ export const DISRUPTION: Digest<{ workers: number | null }> = {
       liftS: toS(run.liftNs),
       isOpen: run.arrivals === 'open',
       isOwn: run.workload === OWN_WORKLOAD,
+      fillsStore: run.workload === FILLING_WORKLOAD,
       workers: input?.workers ?? null,
       cells,
       requests: run.kinds,
@@ -54,7 +55,9 @@ export function disruptionOf(load: Load): object {
   const hits = cellsByKind.flatMap(([kind, cells]) => {
     const weight = tallyOf(cells).offered;
     return spans.flatMap((span) => {
-      const share = span.hit(kind);
+      const isFilled =
+        load.fillsStore && kind === 'write' && cells.every(({ second }) => second + 1 < span.fromS);
+      const share = isFilled ? undefined : span.hit(kind);
       return share === undefined
         ? []
         : { kind, share, lengthS: lengthOf(span), weight: weight * lengthOf(span) };

@@ -27,6 +27,8 @@ export interface Load {
   readonly isOpen: boolean;
   /** Whether a tool made it, whose file has no rows for a time in which the tool had stopped. */
   readonly isOwn: boolean;
+  /** Whether it only writes to fill the store. A later silence then hits no write. */
+  readonly fillsStore?: boolean;
   readonly workers: number | null;
   /** By second. A second in which requests were only answered has a cell too. */
   readonly cells: readonly Cell[];
@@ -50,8 +52,11 @@ export function cellsOf(requests: readonly RequestArrays[], durationS: number): 
         continue;
       }
       const [dueS, doneS] = [due[i]! / 1e9, done[i]! / 1e9];
+      const { reason, error_class } = causes[cause[i]!]!;
+      // The writers of the 2022 benchmark meet each other's locks, and try again at once. Only its requests have an error class
+      if (reason === 'busy' && error_class !== null) continue;
       // the end of the load came before this request could be late
-      if (causes[cause[i]!]!.reason === 'run_ended' && dueS > durationS - IN_TIME_S) continue;
+      if (reason === 'run_ended' && dueS > durationS - IN_TIME_S) continue;
       cell.offered++;
       cell.late++;
       cell.firstS = Math.min(cell.firstS ?? dueS, dueS);

@@ -1,6 +1,7 @@
 // The column `note` of `performance`.
 
 import { hasFlag } from '../../vocabulary/flags.js';
+import { FILLING_WORKLOAD } from '../../vocabulary/workloads.js';
 import { causesLeaderLoss } from '../derived/leader-losses.js';
 import type { Trial } from '../derived/trials.js';
 import type { Measured } from './measured.js';
@@ -38,7 +39,7 @@ export function notesOfRun(run: Trial, row: Measured): string[] {
 }
 
 function onlyReads({ workload, reads_per_s, writes_per_s }: Trial): boolean {
-  return workload === 'write100-then-read' || (reads_per_s > 0 && writes_per_s === 0);
+  return workload === FILLING_WORKLOAD || (reads_per_s > 0 && writes_per_s === 0);
 }
 
 /** `share` is the throughput in the last quarter of the time, over that in its first half. */

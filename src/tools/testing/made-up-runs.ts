@@ -9,7 +9,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { CAPTURE_FORMAT, type CapturedRun, type Manifest } from '../../../collect/capture/format.js';
 import { toCsv } from '../../../collect/capture/write.js';
 import { formatOutputFile, type OutputFile } from './output-file.js';
@@ -76,7 +76,7 @@ export function writeCapture(folder: string, capture: MadeUpCapture = {}): void 
   writeOutputFiles(folder, files);
   const manifest: Manifest = {
     format: CAPTURE_FORMAT,
-    run: { ...DEFAULT_RUN, run_id: folder.split('/').at(-1)!, ...capture.run },
+    run: { ...DEFAULT_RUN, run_id: basename(folder), ...capture.run },
     files: Object.entries(files).map(([path, text]) => ({
       path,
       bytes: Buffer.byteLength(text),

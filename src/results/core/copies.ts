@@ -1,0 +1,16 @@
+import { NO_FAULT } from '../../vocabulary/faults.js';
+
+/**
+ * SQL for the imported runs that are a copy of another trial: they have the same files, byte for byte. Runs that were split from one
+ * file differ in their start or their requests.
+ */
+export const COPIES_SQL = `
+  SELECT run_id FROM runs
+    JOIN (SELECT run_id, list(sha256 ORDER BY sha256) AS files FROM sources GROUP BY run_id) USING (run_id)
+    JOIN (SELECT run_id, [sum(n), sum(wait_ns)] AS sums FROM errors GROUP BY run_id) USING (run_id)
+  WHERE source = 'imported'
+  QUALIFY row_number() OVER (
+    PARTITION BY files, sums, started_at, campaign, database, workers, fault, target_role, severity,
+      if(fault = '${NO_FAULT}' AND arrivals IS DISTINCT FROM 'open' AND workers IS NOT NULL, '', scenario)
+    ORDER BY run_id
+  ) > 1`;
