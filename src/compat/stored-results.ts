@@ -22,7 +22,7 @@ import { storedSql, TRANSLATED_VERSION, translatedSql } from './translated.js';
 
 /** The full name finds all runs, even if a temporary table hides those of other databases. */
 const RUNS_WITHOUT_REQUESTS = `memory.main.runs WHERE status <> 'failed'
-  AND run_id NOT IN (SELECT run_id FROM operations UNION SELECT run_id FROM attempts)`;
+  AND run_id NOT IN (SELECT run_id FROM operations UNION SELECT run_id FROM attempts UNION SELECT run_id FROM run_totals)`;
 
 /** Declares the results of a dataset. Their rows are stored, or computed from requests, or converted from the tables of older datasets. */
 export function declareStoredResults(catalog: Catalog, folder: string, format: number): void {

@@ -9,8 +9,15 @@ import { type FoundHistory, historiesAmong, isHistory, runsOfHistories } from '.
 import { type FoundLog, logsAmong, logsOfFile, runsOfLogs } from './logs/find.js';
 import type { Log } from './logs/log.js';
 import { type LogOptions, parseLogOptions } from './logs/options.js';
+import {
+  notesOfFiles,
+  runsOfTotals,
+  type TotalsFile,
+  type TotalsLocation,
+  totalsAmong,
+} from './totals/find.js';
 
-/** A run on the disk: a capture, output files of the 2022 benchmark that belong to no capture, a log, or a Jepsen history. */
+/** A run on the disk: a capture, output files of the 2022 benchmark that belong to no capture, a log, a Jepsen history, or totals. */
 export type RunLocation = {
   /** For a log or a history, its file. */
   folder: string;
@@ -24,6 +31,7 @@ export type RunLocation = {
   | { kind: 'benchmark'; files: BenchmarkFile[]; writtenAtS: number }
   | { kind: 'log'; log: Log }
   | { kind: 'history' }
+  | TotalsLocation
 );
 
 /**
@@ -32,8 +40,9 @@ export type RunLocation = {
  */
 export function mappingPathsOf(location: RunLocation): string[] {
   const folder = comparablePath(location.folder);
-  if (location.kind === 'log' || location.kind === 'history') {
-    const { files = [], runName }: Partial<Log> = location.kind === 'log' ? location.log : {};
+  if (location.kind === 'log' || location.kind === 'history' || location.kind === 'totals') {
+    const { files = [], runName }: Partial<Log> =
+      location.kind === 'log' ? location.log : location.kind === 'totals' ? location.run : {};
     const parents = folder.split('/').map((_, i, parts) => parts.slice(0, parts.length - i).join('/'));
     const withoutEnding = folder.replace(/\.[^./]+(\.gz)?$/, '');
     const own = [...files.map(({ path }) => comparablePath(path)), folder, withoutEnding];
@@ -47,12 +56,13 @@ export function comparablePath(path: string): string {
   return posix.normalize(normalizeText(path).replaceAll('\\', '/'));
 }
 
-/** Logs are only looked for in a folder that has no other runs, so that a stray table beside captures does not become a run. */
+/** Logs are only looked for in a folder that has no other runs, so that a stray table beside captures does not become a run. Totals come last. */
 export async function findRuns(paths: readonly string[], options: LogOptions = {}) {
   const told = parseLogOptions(options);
   const locations: RunLocation[] = [];
   const logs: FoundLog[] = [];
   const histories: FoundHistory[] = [];
+  const totals: TotalsFile[] = [];
   const otherFiles: string[] = [];
   const notes: { about: string; note: string }[] = [];
   for (const path of paths) {
@@ -60,9 +70,17 @@ export async function findRuns(paths: readonly string[], options: LogOptions = {
     const stats = statSync(root, { throwIfNoEntry: false });
     if (!stats?.isDirectory() && !stats?.isFile())
       throw new UserError(`no such folder or file: ${path}: expected ${EXPECTED}`);
+    if (stats.isFile() && isHistory(root)) {
+      histories.push({ path: root, root: dirname(root) });
+      continue;
+    }
     if (stats.isFile()) {
-      if (isHistory(root)) histories.push({ path: root, root: dirname(root) });
-      else logs.push(...(await logsOfFile(root, told)));
+      const found = await logsOfFile(root, told);
+      if ('refusal' in found) {
+        const [file] = totalsAmong([root], dirname(root), told);
+        if (!file) throw new UserError(`${root} ${found.refusal}`);
+        totals.push(file);
+      } else logs.push(...found);
       continue;
     }
     const [runCount, others] = [locations.length, [] as string[]];
@@ -75,6 +93,13 @@ export async function findRuns(paths: readonly string[], options: LogOptions = {
     if (foundHistories.length > 0) continue;
     const { found, refused } = await logsAmong(files, root, told);
     if (found.length === 0) {
+      const foundTotals = totalsAmong(
+        refused.map((one) => one.path),
+        root,
+        told,
+      );
+      totals.push(...foundTotals);
+      if (foundTotals.length > 0) continue;
       const reasons = refused
         .sort((a, b) => Number(b.isOfTool ?? false) - Number(a.isOfTool ?? false))
         .slice(0, 3);
@@ -90,12 +115,19 @@ export async function findRuns(paths: readonly string[], options: LogOptions = {
     ))
       notes.push({ about: one.path, note: `left out: it ${one.refusal.split('\n')[0]}` });
   }
-  locations.push(...(await runsOfLogs(logs, options)), ...runsOfHistories(histories));
-  const logPaths = new Set([...logs.map(({ file }) => file), ...histories].map(({ path }) => path));
+  locations.push(
+    ...(await runsOfLogs(logs, options)),
+    ...runsOfHistories(histories),
+    ...runsOfTotals(totals),
+  );
+  notes.push(...notesOfFiles(totals));
+  const logPaths = new Set(
+    [...logs.map(({ file }) => file), ...histories, ...totals].map(({ path }) => path),
+  );
   return { locations, ignored: otherFiles.filter((path) => !logPaths.has(path)), notes };
 }
 
-const EXPECTED = `captures (folders with a ${CAPTURE.manifest}), logs with a row for each request, Jepsen histories, or output files of the 2022 benchmark (named like 0-exec-1651335699)`;
+const EXPECTED = `captures (folders with a ${CAPTURE.manifest}), logs with a row for each request, tables with a row for each run, summaries of load tools, Jepsen histories, or output files of the 2022 benchmark (named like 0-exec-1651335699)`;
 
 export function listBenchmarkFiles(folder: string): BenchmarkFile[] {
   const entries = readdirSync(folder, { withFileTypes: true }).filter(isFile);

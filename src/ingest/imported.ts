@@ -9,7 +9,7 @@ import type { RunLocation } from './find-runs.js';
 import type { Log } from './logs/log.js';
 import { findSettings, type Mapping } from './mapping.js';
 import { packedSettings } from './packed-runs.js';
-import { EMPTY_COLUMNS, type RunToIngest, workersWithoutFiles } from './run.js';
+import { IMPORTED_COLUMNS, type RunToIngest, workersWithoutFiles } from './run.js';
 import type { RunSettings } from './told-run.js';
 
 type BenchmarkRun = Extract<RunLocation, { kind: 'benchmark' }>;
@@ -19,7 +19,7 @@ const MAX_PLANNED_DAYS = 31;
 
 /** Describes a run that has no capture: output files of the 2022 benchmark, a log or a history. The user supplies settings that these files lack. */
 export function describeImportedRun(
-  location: Exclude<RunLocation, { kind: 'capture' }>,
+  location: Exclude<RunLocation, { kind: 'capture' | 'totals' }>,
   mapping: Mapping,
   told: { shared: RunSettings; unmapped: RunSettings },
 ): RunToIngest {
@@ -28,7 +28,7 @@ export function describeImportedRun(
     findSettings(location, mapping) ??
     (told.unmapped.fault ? told.unmapped : undefined) ??
     (location.kind === 'log' ? packedSettings(location.log) : undefined);
-  const { stated, ...columns } = { ...told.shared, ...settings };
+  const { stated, facts, ...columns } = { ...told.shared, ...settings };
   const isOwnLoad = location.kind !== 'benchmark';
   const log = location.kind === 'log' ? location.log : undefined;
   // a log that stands alone is taken to have no fault; beside mapped ones, it must not become their baseline by accident
@@ -36,9 +36,8 @@ export function describeImportedRun(
     !settings && (!isOwnLoad || (log !== undefined && (mapping.size > 0 || log.runName !== undefined)));
   const files = isOwnLoad ? [] : location.files;
   const row: Row<'runs'> = {
-    ...EMPTY_COLUMNS,
+    ...IMPORTED_COLUMNS,
     run_id: name,
-    campaign: 'imported',
     // leaves out the folder `results`, because dqlite-benchmark uses this name for every run
     scenario: name.replace(/\/results(?=\/\d+$|$)/, ''),
     fault: isUnknown ? NOT_KNOWN : NO_FAULT,
@@ -46,13 +45,9 @@ export function describeImportedRun(
     workers: isOwnLoad ? null : Math.max(...files.map(({ worker }) => worker)) + 1,
     workload: NOT_KNOWN,
     duration_s: Number.NaN, // filled in later, from the requests
-    trial: 1,
     driver_node: isOwnLoad ? 'client' : NOT_KNOWN,
     driver_role: isOwnLoad ? 'client' : NOT_KNOWN,
-    status: 'complete',
     database: isOwnLoad ? NOT_KNOWN : null,
-    runtime: NOT_KNOWN,
-    source: 'imported',
     run_flags: isUnknown ? ('not_mapped' satisfies Flag) : null,
     ...columns,
     ...(isOwnLoad && { workload: OWN_WORKLOAD }),
@@ -84,7 +79,16 @@ export function describeImportedRun(
 export function numberTrials(runs: readonly RunToIngest[]): void {
   const rows = runs.map(({ row }) => row).filter(({ source }) => source === 'imported');
   const keyOf = (row: Row<'runs'>) =>
-    [row.scenario, row.database, row.fault, row.target_role, row.severity, row.workers].join('\n');
+    [
+      row.scenario,
+      row.database,
+      row.fault,
+      row.target_role,
+      row.severity,
+      row.workers,
+      row.client_settings,
+      row.debian_release,
+    ].join('\n');
   for (const trials of groupBy(rows, keyOf).values())
     for (const [i, row] of trials.sort((a, b) => naturalOrder(a.run_id, b.run_id)).entries())
       row.trial = i + 1;

@@ -23,12 +23,15 @@ import { findRuns, mappingPathsOf, type RunLocation } from './find-runs.js';
 import { describeImportedRun, numberTrials } from './imported.js';
 import { keptLicence } from './kept-licence.js';
 import type { LogOptions } from './logs/index.js';
+import { parseLogOptions } from './logs/options.js';
 import { findSettings, type Mapping, readMapping } from './mapping.js';
 import { checkParts } from './parts.js';
 import { readRequests } from './read-requests.js';
 import type { RunToIngest } from './run.js';
 import { thinSamples } from './thin-samples.js';
 import { type RunOptions, settingsOfOptions } from './told-run.js';
+import { describeTotalsRun, totalsRows, totalsSources } from './totals/describe.js';
+import { tellApart } from './totals/tell-apart.js';
 
 export interface IngestOptions extends LogOptions, RunOptions {
   /** Folders with runs, logs of requests, and Jepsen histories. */
@@ -75,6 +78,8 @@ export async function ingest(options: IngestOptions): Promise<IngestReport> {
     numberTrials(runs);
     // reading the requests may have revealed more problems, such as a truncated file, so the runs are marked again
     markIncomplete(runs, options.partial);
+    notes.push(...duplicateRunNotes(sources));
+    sources.push(...(await totalsSources(runs)));
     const rows = runs.map(({ row }) => row);
     const events = runs.flatMap((run) => run.events);
     const evidence = runs.flatMap((run) => run.evidence);
@@ -82,6 +87,8 @@ export async function ingest(options: IngestOptions): Promise<IngestReport> {
       writeFile(join(folder, TABLES[name].file), toCsv(name, rowsOfTable));
     await write('runs', rows);
     await write('sources', sources);
+    const totals = totalsRows(runs);
+    if (totals.length > 0) await write('run_totals', totals);
     await write('events', events);
     await write('evidence', evidence);
     const { sampleEvery } = options;
@@ -106,7 +113,6 @@ export async function ingest(options: IngestOptions): Promise<IngestReport> {
     );
     await copyUserFiles(options.out, folder);
     if (!kept) await removeLicenceFromReadme(folder);
-    notes.push(...duplicateRunNotes(sources));
     return { runs: rows, sources, ignored, notes };
   });
 }
@@ -126,10 +132,16 @@ export async function discoverRuns(options: Omit<IngestOptions, 'out'>) {
   }
   const runs: RunToIngest[] = [];
   for (const run of locations) {
-    runs.push(
-      run.kind === 'capture' ? await readCapture(run.folder) : describeImportedRun(run, mapping, told),
-    );
+    if (run.kind === 'capture') runs.push(await readCapture(run.folder));
+    else if (run.kind === 'totals') runs.push(describeTotalsRun(run, mapping, told));
+    else runs.push(describeImportedRun(run, mapping, told));
   }
+  const ignoredFacts = parseLogOptions(options).totalsColumns?.['ignore']?.name.split('+') ?? [];
+  const differences = tellApart(
+    runs.filter(({ totals }) => totals?.length),
+    ignoredFacts,
+  );
+  notes.push(...differences.map((note) => ({ about: 'totals', note })));
   for (const [folder, folderRuns] of groupBy(
     locations.filter(({ kind }) => kind === 'benchmark'),
     (run) => run.folder,
@@ -166,10 +178,11 @@ function requireUseOfOptions(
   const imported = locations.filter(({ kind }) => kind !== 'capture');
   const uses = [
     [
-      ['columns', 'values', 'oneRun', 'split', 'timeZone'],
-      locations.some(({ kind }) => kind === 'log'),
+      ['columns', 'values'],
+      locations.some(({ kind }) => kind === 'log' || kind === 'totals'),
       'logs of requests',
     ],
+    [['oneRun', 'split', 'timeZone'], locations.some(({ kind }) => kind === 'log'), 'logs of requests'],
     [['database', 'duration', 'workers'], imported.length > 0, 'runs without a capture'],
     [
       ['scenario', 'fault', 'role', 'injectAt', 'liftAt'],

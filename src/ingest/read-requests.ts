@@ -18,7 +18,13 @@ export function readRequests(duck: Duck, runs: readonly RunToIngest[], folder: s
     const logs = await readLogs(duck, runs, attemptsFile, signal);
     const histories = await readHistories(duck, runs, attemptsFile, signal);
     const facts = new Map([...attempts.facts, ...logs.facts, ...histories.facts]);
-    const benchmarkSources = await readOperations(duck, runs, operationsFile, facts, signal);
+    const benchmarkSources = await readOperations(
+      duck,
+      runs.filter(({ totals }) => !totals),
+      operationsFile,
+      facts,
+      signal,
+    );
     await stateBenchmarkFaults(duck, runs, operationsFile);
     return {
       sources: [...attempts.sources, ...logs.sources, ...histories.sources, ...benchmarkSources],

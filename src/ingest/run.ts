@@ -1,10 +1,12 @@
 import { join } from 'node:path';
 import { CAPTURE } from '../../collect/capture/format.js';
 import { UserError } from '../common/errors.js';
-import { type OptionalColumn, type Row, TABLES } from '../dataset/schema.js';
+import { NOT_KNOWN, type OptionalColumn, type Row, TABLES } from '../dataset/schema.js';
 import type { BenchmarkFile } from './find-runs.js';
 import type { Log } from './logs/log.js';
 import type { StatedTimes } from './stated-time.js';
+import type { RunSettings } from './told-run.js';
+import type { Total } from './totals/run.js';
 
 /** A run while it is being ingested. Its row is filled in as its files are read. */
 export interface RunToIngest {
@@ -16,6 +18,9 @@ export interface RunToIngest {
   log?: Log;
   /** The path of a Jepsen history, if it has the run's requests. */
   history?: string;
+  /** Only for a run without single requests: its totals, and all that its file and the user tell about it. */
+  totals?: Total[];
+  told?: RunSettings;
   /** When the fault came and went, if the user told. */
   stated?: StatedTimes;
   /** The folder with `client.json` and `attempts.csv`. Null if the run lacks one of these files. */
@@ -37,6 +42,16 @@ export const MAX_SPAN_DAYS = 7;
 export const EMPTY_COLUMNS = Object.fromEntries(
   TABLES.runs.columns.filter((column) => 'optional' in column).map(({ name }) => [name, null]),
 ) as Pick<Row<'runs'>, OptionalColumn<'runs'>>;
+
+/** What all runs without a capture begin with. */
+export const IMPORTED_COLUMNS = {
+  ...EMPTY_COLUMNS,
+  campaign: 'imported',
+  trial: 1,
+  status: 'complete',
+  runtime: NOT_KNOWN,
+  source: 'imported',
+} as const;
 
 /** Returns the row of the table `sources` for a file. The operations of a failed run are not used, so their lines count as refused. */
 export function sourceRowOf(

@@ -2,6 +2,7 @@ import { UserError } from '../common/errors.js';
 import { findName, normalizeText } from '../common/read-table.js';
 import { NOT_KNOWN, type Row } from '../dataset/schema.js';
 import { DATABASES } from '../vocabulary/databases.js';
+import { kindLabelled } from '../vocabulary/fault-labels.js';
 import { FAULT_KINDS, NO_FAULT } from '../vocabulary/faults.js';
 import { asOneTime, type StatedTimes, statedTimes } from './stated-time.js';
 
@@ -26,7 +27,15 @@ export interface RunOptions {
 }
 
 /** Columns of the table `runs`, and the times of the fault, which become columns once the start of the load is known. */
-export type RunSettings = Partial<Row<'runs'>> & { stated?: StatedTimes };
+export type RunSettings = Partial<Row<'runs'>> & {
+  stated?: StatedTimes;
+  /** For totals: further columns, and options of the load tool. They may tell settings apart. */
+  facts?: Readonly<Record<string, string>>;
+  /** Whether all facts are known to be settings, and none a result. */
+  hasOnlySettings?: boolean;
+  /** For totals: what tells the fault from others of its kind, such as the level `high`. */
+  faultDetails?: string;
+};
 
 /** Returns what holds for all runs without a capture, and what holds for those of them that no mapping describes. */
 export function settingsOfOptions(options: RunOptions): { shared: RunSettings; unmapped: RunSettings } {
@@ -77,7 +86,7 @@ export function faultSettings(
 ): RunSettings & { fault: string } {
   const text =
     normalizeText(name ?? '') || (stated.inject || (role && role !== 'none') ? NOT_KNOWN : NO_FAULT);
-  const fault = findName([NO_FAULT, ...FAULT_KINDS], text) ?? text;
+  const fault = findName([NO_FAULT, ...FAULT_KINDS], text) ?? kindLabelled(text) ?? text;
   if (stated.lift && !stated.inject)
     throw new UserError(
       `${stated.lift[0]!.place}: tells when the fault went, but not when it came: give both times`,

@@ -7,6 +7,7 @@ import { groupBy } from '../../common/group.js';
 import { openDuck, runSql } from '../../dataset/duck.js';
 import { PACKAGE_FILE } from '../../dataset/files.js';
 import { trueRunName } from '../packed-runs.js';
+import { runNamesOf } from '../run-names.js';
 import { unreadable } from './diagnose.js';
 import type { Refusal } from './layout.js';
 import type { Log } from './log.js';
@@ -31,10 +32,10 @@ export interface LogLocation {
   log: Log;
 }
 
-/** Recognises a file that the user named, and the files of its other threads. @throws UserError if it is no log */
-export async function logsOfFile(path: string, told: Told): Promise<FoundLog[]> {
+/** Recognises a file that the user named, and the files of its other threads. */
+export async function logsOfFile(path: string, told: Told): Promise<FoundLog[] | Refusal> {
   const file = await recognise(path, told);
-  if ('refusal' in file) throw new UserError(`${path} ${file.refusal}`);
+  if ('refusal' in file) return file;
   const root = dirname(path);
   if (file.layout.tool !== 'pgbench') return [{ file, root }];
   const threads = readdirSync(root)
@@ -76,23 +77,11 @@ export async function runsOfLogs(
     if (oneRun && !layout.fields.run) return dirname(path);
     return layout.tool === 'pgbench' ? firstThreadOf(path) : path;
   });
-  const candidates = [...groups].map(([path, [first]]) => {
-    const name = relative(first!.root, path) || basename(path);
-    const short = (one: string) =>
-      one.replace(/(\.(csv|tsv|txt|log|jsonl?|ndjson|jtl|parquet))?(\.gz)?$/i, '') || one;
-    const withFolder = join(basename(first!.root), name);
-    return [short(name), short(withFolder), name, withFolder, path.replace(/^\//, '')].map((one) =>
-      one.split(sep).join('/').normalize(),
-    );
-  });
-  const counts = groupBy(
-    candidates.flatMap((names) => [...new Set(names)]),
-    (name) => name,
-  );
+  const names = runNamesOf([...groups].map(([path, [first]]) => ({ path, root: first!.root })));
   const locations: LogLocation[] = [];
   for (const [i, [folder, group]] of [...groups].entries()) {
     const files = withoutProbes(group.map(({ file }) => file));
-    const name = candidates[i]!.find((one) => counts.get(one)!.length === 1) ?? folder;
+    const name = names[i] ?? folder;
     const hasRunColumn = files[0]!.layout.fields.run !== undefined;
     const runNames = hasRunColumn ? await runNamesIn(files[0]!) : split ? await splitAll(files, split) : [];
     if (runNames.length === 0)

@@ -1,5 +1,6 @@
 import { UserError, unknownName } from '../../common/errors.js';
 import { isTimeZone } from '../time-zone.js';
+import { measureIn, TOTALS_ROLES } from '../totals/headings.js';
 import { type Role, TEXT_ROLES, TIME_ROLES, UNIT_NS, type Unit, type Values } from './layout.js';
 
 /** What a user tells about the layout of logs. */
@@ -7,7 +8,7 @@ export interface LogOptions {
   /**
    * Which column holds what, such as `start=ts:ms,latency=dur:us,outcome=status,kind=op`. The roles are due, start, end, latency, outcome,
    * error, kind, client, run, key, value and final. The units are s, ms, us and ns. The columns of a table without a header are 1, 2 and so on, and `none` says
-   * that no column has a role.
+   * that no column has a role. A table of totals has roles such as throughput, mean, p50, p99, workers and fault.
    */
   columns?: string;
   /** What the values of the outcome and the kind mean, such as `ok=done+cached,fail=rejected,read=lookup,write=store`. */
@@ -24,6 +25,8 @@ export type ToldColumns = Partial<Record<Role | 'lag' | 'retries', { name: strin
 
 export interface Told extends Pick<LogOptions, 'split' | 'timeZone'> {
   columns: ToldColumns;
+  /** The columns whose roles only a table of totals has. */
+  totalsColumns?: Record<string, { name: string; unit?: Unit }>;
   values: Values;
   /** As in `Layout`. */
   isCaptured?: boolean;
@@ -36,21 +39,25 @@ export function parseLogOptions({ columns = '', values = '', oneRun, split, time
   if (timeZone !== undefined && !isTimeZone(timeZone))
     throw new UserError(`--time-zone: expected a name such as Europe/Berlin or UTC, received "${timeZone}"`);
   const roles = [...TIME_ROLES, ...TEXT_ROLES, 'lag', 'retries'];
-  const toldColumns = pairsIn('--columns', columns, roles, 'start=ts:ms').map(([role, text]) => {
-    const isTime = (TIME_ROLES as readonly string[]).includes(role);
-    const [, name = text, unit] = (isTime && /^(.+):\s*([^:]*)$/.exec(text)) || [];
-    const plainUnit = unit?.toLowerCase().replace(/[µμ]/, 'u');
-    if (plainUnit !== undefined && !Object.hasOwn(UNIT_NS, plainUnit))
-      throw new UserError(
-        `--columns: ${role}=${text}: expected the unit s, ms, us or ns, received "${unit}"`,
-      );
-    return [role, { name: name.trim(), unit: plainUnit }];
-  });
+  const toldColumns = pairsIn('--columns', columns, [...roles, ...TOTALS_ROLES], 'start=ts:ms').map(
+    ([role, text]) => {
+      const isTime = (TIME_ROLES as readonly string[]).includes(role) || measureIn(role) !== undefined;
+      const [, name = text, unit] = (isTime && /^(.+):\s*([^:]*)$/.exec(text)) || [];
+      const plainUnit = unit?.toLowerCase().replace(/[µμ]/, 'u');
+      if (plainUnit !== undefined && !Object.hasOwn(UNIT_NS, plainUnit))
+        throw new UserError(
+          `--columns: ${role}=${text}: expected the unit s, ms, us or ns, received "${unit}"`,
+        );
+      return [role, { name: name.trim(), unit: plainUnit as Unit | undefined }] as const;
+    },
+  );
+  const ofTotals = toldColumns.filter(([role]) => !roles.includes(role));
   const toldValues = pairsIn('--values', values, ['ok', 'fail', 'read', 'write'], 'ok=done+cached').map(
     ([meaning, text]) => [meaning, text.split('+').map((value) => value.trim().toLowerCase())],
   );
   return {
-    columns: Object.fromEntries(toldColumns),
+    columns: Object.fromEntries(toldColumns.filter(([role]) => roles.includes(role))),
+    ...(ofTotals.length > 0 && { totalsColumns: Object.fromEntries(ofTotals) }),
     values: Object.fromEntries(toldValues),
     split,
     timeZone,

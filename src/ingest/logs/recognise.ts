@@ -1,3 +1,4 @@
+import { totalsTableIn } from '../totals/grid.js';
 import { ISO_TIME } from './dates.js';
 import { type Head, objectIn, readHead } from './head.js';
 import { layoutOfJsonLines } from './json-lines.js';
@@ -55,6 +56,7 @@ async function layoutOf(head: Head, told: Told): Promise<Layout | Refusal> {
   const refusal = refusalOf(head);
   if (refusal) return refusal;
   if (objectIn(firstLine)) return layoutOfJsonLines(head, told);
+  if (totalsTableIn(head, told)) return { refusal: 'has only totals, and no single requests' };
   const names = Object.values(told.columns).flatMap(({ name }) => (name === NO_COLUMN ? [] : name));
   const headerless = headerlessTable(head);
   if (headerless && names.length > 0 && names.every((name) => /^\d+$/.test(name)))

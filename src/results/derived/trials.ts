@@ -4,7 +4,7 @@ import { OWN_WORKLOAD } from '../../vocabulary/workloads.js';
 import { COPIES_SQL } from '../core/copies.js';
 import { LEADERLESS } from '../core/leaders.js';
 import { cached, type Queryable } from '../core/query.js';
-import { BELOW_LIMIT, SETTING_COLUMNS, USABLE } from '../core/setting.js';
+import { BELOW_LIMIT, ONLY_TOTALS, SETTING_COLUMNS, USABLE } from '../core/setting.js';
 import { WINDOW } from '../service-levels.js';
 
 const COLUMNS = [
@@ -105,8 +105,8 @@ export function queryTrials(data: Queryable, condition: string): Promise<Trial[]
      )
      -- the file of an own load does not tell its rate, so its requests are counted
      SELECT usable.* REPLACE (coalesce(offered_per_s, if(workload = '${OWN_WORKLOAD}' AND arrivals = 'open', offered / duration_s, NULL)) AS offered_per_s),
-       if(has_no_kinds, 'NaN', coalesce(reads, 0) / duration_s) AS reads_per_s, wait_ms / reads AS read_mean_ms,
-       if(has_no_kinds, 'NaN', coalesce(writes, 0) / duration_s) AS writes_per_s, steady_reads_per_s, steady_read_mean_ms
+       if(has_no_kinds OR ${ONLY_TOTALS}, 'NaN', coalesce(reads, 0) / duration_s) AS reads_per_s, wait_ms / reads AS read_mean_ms,
+       if(has_no_kinds OR ${ONLY_TOTALS}, 'NaN', coalesce(writes, 0) / duration_s) AS writes_per_s, steady_reads_per_s, steady_read_mean_ms
      FROM usable LEFT JOIN succeeded USING (run_id) LEFT JOIN whole_run USING (run_id, duration_s)
        LEFT JOIN (SELECT run_id, sum(n)::DOUBLE AS offered FROM errors GROUP BY run_id) USING (run_id) ORDER BY run_id`,
   );

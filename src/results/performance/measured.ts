@@ -5,7 +5,7 @@ import { cached } from '../core/query.js';
 import { WINDOW } from '../service-levels.js';
 import type { PerformanceRow, Statistic } from './table.js';
 
-export interface Measured extends Pick<PerformanceRow, 'run_id' | 'kind' | 'seconds' | Statistic> {
+export interface Measured extends Pick<PerformanceRow, 'run_id' | 'kind' | 'seconds' | 'note' | Statistic> {
   /** The share of the successes that took over 1 s; null if that is not known. */
   late: number | null;
   run_flags: string | null;
@@ -28,6 +28,8 @@ const FROM_REQUESTS = `
 
 /** What each run achieved while its fault lasted, or throughout if it has none. */
 export const measuredByRun = cached(async (data) => {
-  const rows = await data.query<Measured>(`FROM (${FROM_REQUESTS}\n) ORDER BY run_id, kind`);
+  const rows = await data.query<Measured>(
+    `FROM (${FROM_REQUESTS}\n UNION ALL BY NAME FROM run_totals) ORDER BY run_id, kind`,
+  );
   return groupBy(rows, ({ run_id }) => run_id);
 });

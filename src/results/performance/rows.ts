@@ -23,7 +23,13 @@ export async function makePerformance(data: Queryable): Promise<PerformanceRow[]
         const trend = hasOutage(run) ? undefined : trendOf(setting.trials, row.kind);
         if (trend !== undefined) notes.push(trendNote(trend));
         if (baseline && baseline.session !== setting.session) notes.push(NOTES.otherSession);
-        return { ...run, ...row, ...names, note: notes.join(NOTE_SEPARATOR) || null };
+        return {
+          ...run,
+          ...row,
+          ...names,
+          note:
+            [...new Set([...(row.note?.split(NOTE_SEPARATOR) ?? []), ...notes])].join(NOTE_SEPARATOR) || null,
+        };
       }),
     );
   });

@@ -81,6 +81,9 @@ export async function rewrite(folders: readonly string[], out: string, options: 
       await writeRuns();
       for (const name of ['events', 'evidence', 'sources'] as const)
         await writeFile(join(folder, TABLES[name].file), toCsv(name, await copyRows(name, chosen)));
+      const totals = await copyRows('run_totals', chosen);
+      if (totals.length > 0)
+        await writeFile(join(folder, TABLES.run_totals.file), toCsv('run_totals', totals));
       const copiedResults = await Promise.all(datasets.map((one) => runsWithCopiedResults(chosen, one)));
       await storeResults(duck, folder, copiedResults);
       if (updateVerdicts) await updateVerdicts(duck, runs).then(writeRuns);

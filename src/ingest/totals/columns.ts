@@ -1,0 +1,99 @@
+// Gives each column of a table of totals its role.
+
+import { UserError } from '../../common/errors.js';
+import { isSameName, unitIn } from '../logs/column-names.js';
+import type { Told } from '../logs/options.js';
+import { NO_COLUMN } from '../logs/table.js';
+import { meansNoFault, roleNamed } from './fault-words.js';
+import type { Grid } from './grid.js';
+import {
+  type Description,
+  descriptionIn,
+  isOtherResult,
+  isPlainLatency,
+  type Measure,
+  measureIn,
+} from './headings.js';
+import { kindNamed } from './run.js';
+
+export interface MeasureColumn extends Measure {
+  heading: string;
+}
+
+export interface Columns {
+  measures: MeasureColumn[];
+  /** The heading of each role. */
+  described: Partial<Record<Description, string>>;
+  /** The columns that may tell settings apart. */
+  others: string[];
+  unused: string[];
+}
+
+/** @throws UserError if `--columns` names a column that the table lacks */
+export function columnsOf(grid: Grid, told: Told): Columns {
+  const measures: MeasureColumn[] = [];
+  const described: Columns['described'] = {};
+  const free = new Set(grid.headings);
+  const take = (name: string): string => {
+    const heading =
+      grid.headings.find((one) => one === name) ?? grid.headings.find((one) => isSameName(one, name));
+    if (heading === undefined && name !== NO_COLUMN)
+      throw new UserError(
+        `--columns: ${grid.path} has no column ${name}: expected one of ${grid.headings.join(', ')}`,
+      );
+    free.delete(heading ?? name);
+    return heading ?? name;
+  };
+  for (const [word, { name, unit }] of Object.entries({ ...told.columns, ...told.totalsColumns })) {
+    const measure = measureIn(word.replace(/failed$/, 'failed_per_s'));
+    const role = word === 'scenario' ? 'fault' : descriptionIn(word)?.role;
+    if (measure) {
+      const heading = take(name);
+      const own = measureIn(heading);
+      const knownUnit = unit ?? own?.unit ?? unitIn(heading) ?? measure.unit;
+      measures.push({ ...measure, heading, unit: knownUnit, factor: own?.factor });
+    } else if (role) described[role] = take(name);
+    else for (const one of name.split('+')) take(one);
+  }
+  const rankOf = (heading: string) =>
+    descriptionIn(heading)?.rank ?? Number(isPlainLatency(heading) || /^(\w+_)?ops$/i.test(heading));
+  for (const heading of [...free].sort((a, b) => rankOf(a) - rankOf(b))) {
+    const measure = measureIn(heading);
+    const role = descriptionIn(heading)?.role;
+    // `setting` and `baseline` only have our meaning together
+    if (role === 'setting' && !grid.headings.some((one) => isSameName(one, 'baseline'))) continue;
+    if (role) described[role] ??= take(heading);
+    else if (measure && !measures.some(({ name, kind }) => name === measure.name && kind === measure.kind))
+      measures.push({ ...measure, heading: take(heading) });
+  }
+  const takeByValues = (role: Description, fits: (values: string[], heading: string) => boolean): void => {
+    const heading = [...free].find((one) =>
+      fits(
+        grid.rows.map(({ fields }) => fields[one] ?? ''),
+        one,
+      ),
+    );
+    if (heading !== undefined) described[role] ??= take(heading);
+  };
+  takeByValues('kind', (values) => values.every(kindNamed));
+  takeByValues(
+    'target_role',
+    (values) => values.some(roleNamed) && values.every((one) => roleNamed(one) || meansNoFault(one)),
+  );
+  takeByValues('fault', namesFaults);
+  const isUnused = (heading: string) => !grid.hasHeader || isOtherResult(heading);
+  return {
+    measures: measures.filter(({ heading }) => grid.headings.includes(heading)),
+    described,
+    others: [...free].filter((one) => !isUnused(one)),
+    unused: [...free].filter(isUnused),
+  };
+}
+
+/** A column such as `compression` may also have the value `none`, so its heading counts too. */
+function namesFaults(values: readonly string[], heading: string): boolean {
+  const isOfExperiments = /scenario|experiment|condition|case|test|label|name|setting/i.test(heading);
+  return values.some(
+    (one) => one !== '' && meansNoFault(one) && (isOfExperiments || /base|health|fault/i.test(one)),
+  );
+}

@@ -1,0 +1,123 @@
+// What the heading of a column in a table of totals means.
+
+import { ANY_REQUEST } from '../../vocabulary/attempts.js';
+import { plainName, unitIn } from '../logs/column-names.js';
+import type { Unit } from '../logs/layout.js';
+import { type Kind, kindNamed } from './run.js';
+
+/** The columns that describe a run, with their other usual names. Of two columns for one role, the one named first here is taken. */
+const DESCRIPTIONS = {
+  run_id: 'run_name id run',
+  trial: 'repetition rep repeat replicate iteration iter round attempt trial_no trial_id run_no run_number',
+  block: '',
+  database: 'db system sut engine store dbms datastore protocol',
+  release: '',
+  workload: '',
+  workers: 'clients concurrency threads connections conns users vus terminals client thread worker',
+  rate: 'offered_per_s offered_load offered_rate target_rate target_rps target_qps target_tps target_throughput',
+  kind: 'op operation op_type request_type',
+  fault: 'fault_type fault_kind fault_name failure failure_type failure_mode nemesis injection chaos',
+  fault_label: '',
+  target_role: 'role node_role',
+  severity: 'level intensity fault_level',
+  severity_unit: '',
+  variant: '',
+  setting: '',
+  baseline: '',
+  note: 'notes comment comments remark remarks',
+} as const;
+
+export type Description = keyof typeof DESCRIPTIONS;
+
+export const LATENCIES = ['mean', 'p50', 'p99'] as const;
+/** `failed` is a rate. `count` and `errors` are numbers of requests. */
+const MEASURES = ['throughput', 'failed', 'count', 'errors', 'seconds', ...LATENCIES] as const;
+
+export interface Measure {
+  name: (typeof MEASURES)[number];
+  kind: Kind;
+  unit?: Unit;
+  /** 1000 for a heading such as kops. */
+  factor?: number;
+}
+
+/** The words of `--columns` for a table of totals. */
+export const TOTALS_ROLES: readonly string[] = [
+  ...[...MEASURES, 'throughput_per_s', 'failed_per_s', ...LATENCIES.map((name) => `${name}_ms`)].flatMap(
+    (name) => [name, `read_${name}`, `write_${name}`],
+  ),
+  ...Object.keys(DESCRIPTIONS),
+  ...['role', 'scenario', 'duration', 'ignore'],
+];
+
+/** Returns the role of a heading, and how far down its name is among the names of that role. */
+export function descriptionIn(heading: string): { role: Description; rank: number } | undefined {
+  const name = plainName(heading).replace(/^(n|nr|num|number|total|concurrent)_(of_)?|_?count$|_num$/g, '');
+  for (const role of Object.keys(DESCRIPTIONS) as Description[]) {
+    const rank = [role, ...DESCRIPTIONS[role].split(' ')].indexOf(name);
+    if (name && rank >= 0) return { role, rank };
+  }
+  return undefined;
+}
+
+const REQUESTS = '(ops?|operations?|reqs?|requests?|txn?s?|transactions?|queries|msgs?|commits)';
+const PER_SECOND = '(per_)?(s|sec|second)';
+const ERRORS = '(errors?|errs?|failed|fails?|failures)';
+const LATENCY = /(^|_)(latency|latencies|lat|response_time|resp_time|response|rtt|rt)(?=_|$)/;
+const whole = (pattern: string): RegExp => new RegExp(`^(${pattern})$`);
+
+const FAILED = whole(`${ERRORS}_(${REQUESTS}_)?${PER_SECOND}`);
+const RATE_UNIT = `k?_?(${REQUESTS}_${PER_SECOND}|[tqr]ps|ops|iops)|(1_)?${PER_SECOND}`;
+const THROUGHPUT = whole(`(throughput|goodput|tput|thr|thpt|thrpt|thruput)(_(${RATE_UNIT}))?|${RATE_UNIT}`);
+const COUNT = whole(`count|successes|(${REQUESTS}_)?(ok|succeeded)|(ok|successful)_${REQUESTS}`);
+const ERROR_COUNT = whole(`((${REQUESTS}|n|num)_)?${ERRORS}(_(count|${REQUESTS}))?`);
+
+export function measureIn(heading: string): Measure | undefined {
+  const all = plainName(heading.replace(/(\d) ?%/, '$1th').replace('%', ' percent')).split('_');
+  const kinds = all.flatMap((word) => kindNamed(word) ?? []);
+  const kind = kinds.find((one) => one !== ANY_REQUEST) ?? ANY_REQUEST;
+  const words = all.filter((word) => !kindNamed(word) && word !== 'in');
+  const unit = words.map((word) => unitIn(`a_${word}`)).find(Boolean);
+  const stem = words.filter((word) => !unitIn(`a_${word}`)).join('_');
+  const name = words.join('_');
+  if (/^(seconds|secs|total_s(ecs?|econds)?)$/.test(all.join('_'))) return { name: 'seconds', kind, unit };
+  if (/^(duration|run_?time|elapsed(_time)?)$/.test(stem)) return { name: 'seconds', kind, unit };
+  if (FAILED.test(name)) return { name: 'failed', kind };
+  if (ERROR_COUNT.test(name)) return { name: 'errors', kind };
+  // `ops` alone is a rate, as in go-ycsb, but `total_ops` is a number of requests
+  if (COUNT.test(name) || (name === 'ops' && all.includes('total'))) return { name: 'count', kind };
+  const rate = name.replace(/(^|_)(avg|average|mean|achieved|actual|measured)(?=_|$)/, '').replace(/^_/, '');
+  const isOnlyUnit = /^(s|sec|second)$/.test(rate) && (kinds.length === 0 || rate !== name);
+  if (THROUGHPUT.test(rate) && !isOnlyUnit)
+    return { name: 'throughput', kind, factor: /(^|_)k/.test(rate) ? 1000 : 1 };
+  const statistic = stem
+    .replace(LATENCY, '')
+    .replace(/_?(percentile|pct|time)/, '')
+    .replace(/^_/, '');
+  if (/^(mean|avg|average)(lat(ency)?)?$/.test(statistic) || (statistic === '' && LATENCY.test(stem)))
+    return { name: 'mean', kind, unit };
+  if (/^(median|med|[pq]?_?50(th|p)?(_0+)?)$/.test(statistic) && name !== '50')
+    return { name: 'p50', kind, unit };
+  if (/^[pq]?_?99(th|p)?(_0+)?$/.test(statistic) && name !== '99') return { name: 'p99', kind, unit };
+  return undefined;
+}
+
+/** Whether a heading says “latency”, but not which statistic. A log of requests has such a column too. */
+export function isPlainLatency(heading: string): boolean {
+  return measureIn(heading)?.name === 'mean' && !/mean|avg|average/i.test(heading);
+}
+
+const RESULT_WORD = whole(
+  `p\\d+|\\d+th|percentile|std|stdd?ev|sd|stderr|ci\\d*|variance|mean|avg|average|median|slowest|fastest|throughput|${ERRORS}|usage|util|utilization|used|timestamp|date|datetime|started|finished`,
+);
+
+/** Whether a column that is not used has, by its name, a further result or the time of a run. It then tells no settings apart. */
+export function isOtherResult(heading: string): boolean {
+  const name = plainName(heading.replace(/(\d) ?%/, '$1th'));
+  const isExtreme = /(^|_)(min|max)(_|$)/.test(name) && measureIn(name.replace(/min|max/, 'mean'));
+  return (
+    Boolean(isExtreme || measureIn(heading)) ||
+    /^(unnamed_\d+|index|time|start|end|(start|end)_time|success_rate)?$/.test(name) ||
+    name.split('_').some((word) => RESULT_WORD.test(word))
+  );
+}

@@ -1,0 +1,92 @@
+// What a row of a table of totals tells about its run.
+
+import { findName, positiveIn } from '../../common/read-table.js';
+import { TARGET_ROLES } from '../../dataset/schema.js';
+import { faultWords } from '../../vocabulary/fault-labels.js';
+import { faultDescription, NO_FAULT } from '../../vocabulary/faults.js';
+import { SEVERITY_UNITS } from '../../vocabulary/severity-units.js';
+import { RUN_WORKLOAD_NAMES } from '../../vocabulary/workloads.js';
+import { unitIn } from '../logs/column-names.js';
+import { databaseName, faultSettings, type RunSettings } from '../told-run.js';
+import type { Columns } from './columns.js';
+import { meansNoFault, roleNamed, splitRole } from './fault-words.js';
+import type { GridRow } from './grid.js';
+import type { Description } from './headings.js';
+import type { NumberReader } from './numbers.js';
+
+export function textOf({ fields }: GridRow, { described }: Columns, role: Description): string {
+  const heading = described[role];
+  return heading === undefined ? '' : (fields[heading] ?? '');
+}
+
+export function settingsIn(row: GridRow, columns: Columns, read: NumberReader): RunSettings {
+  const { described, others } = columns;
+  const text = (role: Description) => textOf(row, columns, role);
+  const whole = (role: Description) => positiveIn(row, described[role] ?? role, true);
+  // a user's workload `reads` is not the one of this project
+  const workload = described.fault_label && RUN_WORKLOAD_NAMES.find((name) => name === text('workload'));
+  const rate = /^\d[\d.,]*$/.test(text('rate')) ? read(row, described.rate ?? 'rate') : null;
+  return {
+    ...((described.fault ?? described.fault_label) !== undefined && faultIn(row, columns, read)),
+    ...(text('database') && { database: databaseName(text('database')) }),
+    ...(text('release') && { debian_release: text('release') }),
+    ...(text('workers') && { workers: whole('workers') }),
+    ...(/^[1-9]\d*$/.test(text('block')) && { block: whole('block') }),
+    ...(workload && { workload }),
+    ...(/^\d/.test(text('rate')) && rate !== 0 && { arrivals: 'open', offered_per_s: rate }),
+    facts: {
+      ...Object.fromEntries(others.map((heading) => [heading, row.fields[heading] ?? ''])),
+      ...(!described.fault && { role: text('target_role'), severity: text('severity') }),
+      ...(!workload && { workload: text('workload') }),
+      ...factsInVariant(text('variant')),
+      rate: String(rate ?? text('rate')),
+    },
+  };
+}
+
+/** Reads `keys=1000, seed=4`, as the table `performance` has it. Any other text is one fact. */
+export function factsInVariant(text: string): Record<string, string> {
+  const pairs = text.split(/, (?=[\w.]+=)/).map((pair) => /^([\w.]+)=(.*)$/.exec(pair)?.slice(1));
+  return Object.fromEntries(pairs.map((pair) => pair ?? ['variant', text]));
+}
+
+function faultIn(row: GridRow, columns: Columns, read: NumberReader): RunSettings {
+  const text = (role: Description) => textOf(row, columns, role);
+  const given = text('fault') || text('fault_label');
+  if (meansNoFault(given)) return { fault: NO_FAULT, target_role: 'none' };
+  const toldRole = roleNamed(text('target_role')) ?? findName(TARGET_ROLES, text('target_role'));
+  const { name, role } = toldRole ? { name: given, role: toldRole } : splitRole(given);
+  const { fault, target_role } = faultSettings(name, role, {});
+  const severity = severityIn(row, columns, fault, read);
+  const label = text('fault_label');
+  const details = [!toldRole && text('target_role'), severity.severity === undefined && text('severity')];
+  return {
+    // only its label tells a crash from a crash and restart
+    fault: label && label !== faultWords(fault) && faultDescription(fault)?.endsProcess ? label : fault,
+    target_role,
+    ...severity,
+    faultDetails: details.filter(Boolean).join(', '),
+  };
+}
+
+const UNIT_NAMES: Readonly<Record<string, string>> = {
+  '%': 'percent',
+  cpu: 'cpus',
+  core: 'cpus',
+  cores: 'cpus',
+  mib: 'MB',
+  hogs: 'burners',
+};
+
+/** Reads `50` or `50 ms`. A word such as `high` is no severity. */
+function severityIn(row: GridRow, columns: Columns, fault: string, read: NumberReader): RunSettings {
+  const { severity: heading = '' } = columns.described;
+  const [, amount, suffix] = /^([\d.,]+(?:e[-+]?\d+)?) ?(\D*)$/i.exec(textOf(row, columns, 'severity')) ?? [];
+  if (amount === undefined) return {};
+  const word = suffix || textOf(row, columns, 'severity_unit') || unitIn(heading) || '';
+  const unit = findName(Object.keys(SEVERITY_UNITS), word) ?? UNIT_NAMES[word.toLowerCase()] ?? word;
+  return {
+    severity: read(row, heading, amount),
+    severity_unit: unit || faultDescription(fault)?.unit || null,
+  };
+}

@@ -1,0 +1,71 @@
+// Keeps runs that differ in a further column, or in an option of their load tool, from becoming trials of one setting.
+
+import { groupBy } from '../../common/group.js';
+import { NOT_KNOWN } from '../../dataset/schema.js';
+import { NO_FAULT } from '../../vocabulary/faults.js';
+import type { RunToIngest } from '../run.js';
+import { meansNoFault } from './fault-words.js';
+
+type Use = 'setting' | 'fault' | 'result';
+
+const NOTES: Record<Use, (names: string) => string> = {
+  setting: (names) =>
+    `runs that differ in ${names} are different settings. If they are trials of one, add --columns ignore=NAME+NAME`,
+  fault: (names) =>
+    `faults that differ in ${names} are different settings. If a column tells how hard they are, add --columns severity=NAME`,
+  result: (names) =>
+    `not used, because nearly every run has its own value: ${names}. If a column is a setting, add --columns variant=NAME`,
+};
+
+const factOf = (run: RunToIngest, name: string): string => run.told?.facts?.[name] ?? '';
+const isHealthy = ({ row }: RunToIngest): boolean => row.fault === NO_FAULT;
+
+/**
+ * Puts the facts in which runs differ into `client_settings`, which a fault shares with its baseline. Those that only describe a fault go
+ * into `scenario`. Returns notes.
+ */
+export function tellApart(runs: readonly RunToIngest[], ignored: readonly string[]): string[] {
+  const names = [...new Set(runs.flatMap(({ told }) => Object.keys(told?.facts ?? {})))];
+  const differing = names.filter(
+    (name) => !ignored.includes(name) && new Set(runs.map((run) => factOf(run, name))).size > 1,
+  );
+  const byUse = groupBy(differing, (name) => useOf(name, runs));
+  for (const run of runs) {
+    const { row, told } = run;
+    const factsOf = (some: readonly string[] = []) =>
+      some.map((name) => [name, factOf(run, name)] as const).filter(([, value]) => value !== '');
+    const settings = factsOf([...(byUse.get('setting') ?? []), 'rate']).map(([name, text]) => [
+      name,
+      String(Number(text)) === text ? Number(text) : text,
+    ]);
+    if (settings.length > 0) row.client_settings = JSON.stringify(Object.fromEntries(settings));
+    const usualName = [row.fault, row.target_role].filter((one) => one !== NOT_KNOWN).join('-');
+    const details = isHealthy(run)
+      ? []
+      : [told?.faultDetails, ...factsOf(byUse.get('fault')).map((pair) => pair.join(' '))];
+    const name = told?.scenario ?? (isHealthy(run) ? 'baseline' : usualName || row.run_id);
+    row.scenario = [name, ...details].filter(Boolean).join(', ');
+  }
+  return [...byUse].map(([use, own]) => NOTES[use](own.join(', ')));
+}
+
+function useOf(name: string, runs: readonly RunToIngest[]): Use {
+  if (/^(rate|workload|variant|op)$/.test(name) || runs.every(({ told }) => told?.hasOnlySettings))
+    return 'setting';
+  const valuesOf = (some: readonly RunToIngest[]) => new Set(some.map((run) => factOf(run, name)));
+  const values = [...valuesOf(runs)];
+  const alike = groupBy(runs, ({ row }) =>
+    [row.database, row.fault, row.target_role, row.severity, row.workers].join('\n'),
+  );
+  const splitsTrials = [...alike.values()].some((same) => valuesOf(same).size > 1);
+  // people choose round numbers
+  const measured = values.filter(
+    (one) => /^\d+[.,]\d*[1-9]0*$/.test(one) && one.replace(/^[0.,]+|\D|0+$/g, '').length >= 3,
+  );
+  const isOwnOfEach = values.length > Math.max(2, 0.8 * runs.length);
+  if (isOwnOfEach && (!splitsTrials || measured.length > values.length / 2)) return 'result';
+  const [ofBaseline, ...others] = valuesOf(runs.filter(isHealthy));
+  if (ofBaseline === undefined || others.length > 0) return 'setting';
+  const isShared = runs.some((run) => !isHealthy(run) && factOf(run, name) === ofBaseline);
+  return meansNoFault(ofBaseline) || !isShared ? 'fault' : 'setting';
+}
