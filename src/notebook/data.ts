@@ -8,7 +8,13 @@ import { type FigureName, figures } from '../figures/index.js';
 import { faultHint } from '../results/derived/fault-hint.js';
 import { leftOutWarning } from '../results/derived/left-out.js';
 import type { Rows } from './declarations.js';
-import { type Drawing, type DrawingOptions, drawFigure } from './drawing.js';
+import {
+  type Drawing,
+  type DrawingOptions,
+  drawFigure,
+  type PendingDrawing,
+  pendingDrawing,
+} from './drawing.js';
 import type { Frame } from './frame.js';
 
 /** `sql` and `query` refuse queries with more rows than this. A million rows take about a gigabyte. */
@@ -34,7 +40,7 @@ export interface Data extends Omit<Dataset, 'frame'> {
   ): Promise<Frame<R>>;
 
   /** Draws a figure from this dataset. `show` displays it. @throws UserError if there is no such figure */
-  figure(name: FigureName | (string & {}), options?: DrawingOptions): Promise<Drawing>;
+  figure(name: FigureName | (string & {}), options?: DrawingOptions): PendingDrawing;
 }
 
 /** Returns the dataset to use if the user names none: the environment variable DATASET, else `fallback` if it exists, else the example. */
@@ -78,22 +84,22 @@ export async function openDataset(folder: string = defaultDataset()): Promise<Da
       dataset.close();
     },
     frame: ((text, parameters) => answer(dataset.frame(text, parameters), text, parameters)) as Data['frame'],
-    figure: async (name, options = {}) => {
-      const figure = figures.find((one) => one.name === name);
-      const names = figures.map((one) => one.name);
-      if (!figure) throw unknownName('figure', name, names);
-      if (options.run && !figure.ofRun) {
-        const runFigures = figures.filter((one) => one.ofRun).map((one) => one.name);
-        throw new UserError(
-          `the figure ${name} does not draw single runs: leave out the option "run"\nFigures with this option: ${runFigures.join(', ')}\n"npm run explore" shows any run over time`,
-        );
-      }
-      const draw = (data: Dataset) => drawFigure(data, figure, options);
-      return options.database === undefined
-        ? draw(dataset)
-        : withDataset(dataset.folder, draw, options.database);
-    },
+    figure: (name, options = {}) => pendingDrawing(drawByName(dataset, name, options)),
   };
+}
+
+async function drawByName(dataset: Dataset, name: string, options: DrawingOptions): Promise<Drawing> {
+  const figure = figures.find((one) => one.name === name);
+  const names = figures.map((one) => one.name);
+  if (!figure) throw unknownName('figure', name, names);
+  if (options.run && !figure.ofRun) {
+    const runFigures = figures.filter((one) => one.ofRun).map((one) => one.name);
+    throw new UserError(
+      `the figure ${name} does not draw single runs: leave out the option "run"\nFigures with this option: ${runFigures.join(', ')}\n"npm run explore" shows any run over time`,
+    );
+  }
+  const draw = (data: Dataset) => drawFigure(data, figure, options);
+  return options.database === undefined ? draw(dataset) : withDataset(dataset.folder, draw, options.database);
 }
 
 /** Finds a dataset in the current folder or in one above it. @throws UserError if there is none */

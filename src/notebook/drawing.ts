@@ -1,11 +1,32 @@
+import { UserError } from '../common/errors.js';
 import { captionsOf, type Figure, type FigureOptions, type Spec } from '../figures/parts/figure.js';
-import { type RenderOptions, renderAtWidth } from '../figures/render/render.js';
+import { type Rendered, type RenderOptions, renderAtWidth } from '../figures/render/render.js';
 import { MissingData, type Queryable } from '../results/core/query.js';
+import { type Layout, saveDrawing } from './save.js';
+import { readStyle, type Style } from './style.js';
 
 /** A rendered figure, or a note on the data that the dataset lacks for it. */
-export type Drawing = RenderedDrawing | MissingDrawing;
+export type Drawing = RenderedDrawing | (MissingDrawing & Savable & Unchecked);
 
-export interface RenderedDrawing {
+/** Lets `drawing.svg` compile without a check. Declaring `svg` itself would break the check `'svg' in drawing`. */
+export interface Unchecked {
+  readonly [member: string]: never;
+}
+
+export interface Savable {
+  /**
+   * Writes a .pdf, .svg, .png or .vl.json file, laid out again for a paper. It is one column wide, unless the drawing or `style` has a width.
+   *
+   * @throws UserError if there is nothing to draw, or if the file cannot be written. An existing file then stays as it was
+   * @example await drawing.save('latency.pdf', { width: '84mm', fontSize: 9 })
+   */
+  save(path: string, style?: Style): Promise<void>;
+}
+
+/** A drawing that can be saved without awaiting it first. */
+export interface PendingDrawing extends Promise<Drawing>, Savable {}
+
+export interface RenderedDrawing extends Savable {
   readonly name: string;
   readonly title: string;
   readonly question?: string;
@@ -16,6 +37,8 @@ export interface RenderedDrawing {
   readonly svg: string;
   /** Renders a PNG with `pixelRatio` image pixels per px of the SVG. */
   png(pixelRatio?: number): Promise<Uint8Array>;
+  /** Renders a PDF of the size of the SVG, with embedded fonts. */
+  pdf(title?: string): Promise<Uint8Array>;
   /** The Vega-Lite spec with its data. */
   readonly spec: Spec;
 }
@@ -27,7 +50,7 @@ export interface MissingDrawing {
   readonly missing: string;
 }
 
-export interface DrawingOptions extends RenderOptions, FigureOptions {
+export interface DrawingOptions extends Style, Pick<RenderOptions, 'title' | 'fonts'>, FigureOptions {
   /** Draws only the runs of this database, such as `etcd`. Default: all; a figure that can show only one names it. */
   database?: string;
 }
@@ -36,11 +59,45 @@ export async function drawFigure(data: Queryable, figure: Figure, options: Drawi
   const { name, title, question } = figure;
   try {
     const result = await figure.query(data, options);
-    const { width = 'full' } = options;
-    const rendered = await renderAtWidth((px) => figure.spec(result, px), { ...options, width });
-    return { name, title, question, claim: question, caption: captionsOf(figure, result).long, ...rendered };
+    const layout: Layout = {
+      options: { title: options.title, fonts: options.fonts, ...(await readStyle(options)) },
+      render: ({ width = figure.isWide?.(result) ? 'full' : 'column', ...style }) =>
+        renderAtWidth((px) => figure.spec(result, px), { ...style, width }),
+    };
+    const rendered = await layout.render({ width: 'full', ...layout.options });
+    const caption = captionsOf(figure, result).long;
+    return renderedDrawing({ name, title, question, claim: question, caption }, rendered, layout);
   } catch (error) {
-    if (error instanceof MissingData) return { name, title, missing: error.message };
+    if (error instanceof MissingData) return missingDrawing({ name, title, missing: error.message });
     throw error;
   }
+}
+
+type Texts = Pick<RenderedDrawing, 'name' | 'title' | 'question' | 'claim' | 'caption'>;
+
+export function renderedDrawing(texts: Texts, rendered: Rendered, layout: Layout): RenderedDrawing {
+  return {
+    ...texts,
+    ...rendered,
+    pdf: (title = texts.title) => rendered.pdf(title),
+    save: (path, style = {}) => saveDrawing(layout, texts.title, path, style),
+  };
+}
+
+export function missingDrawing(drawing: MissingDrawing): Drawing {
+  const refuse = async (action: string): Promise<never> => {
+    throw new UserError(
+      `cannot ${action}\n${drawing.title}: nothing to draw, since this dataset has ${drawing.missing}`,
+    );
+  };
+  // not enumerable, so that the drawing stays plain data
+  return Object.defineProperties(drawing, {
+    save: { value: (path: string) => refuse(`save ${path}`) },
+    pdf: { value: () => refuse('make a PDF') },
+  }) as Drawing;
+}
+
+export function pendingDrawing(drawing: Promise<Drawing>): PendingDrawing {
+  const save: Savable['save'] = async (path, style) => (await drawing).save(path, style);
+  return Object.assign(drawing, { save });
 }

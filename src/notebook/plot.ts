@@ -1,9 +1,8 @@
 import { UserError } from '../common/errors.js';
 import { noteBelow } from '../figures/parts/axis.js';
 import type { Spec } from '../figures/parts/figure.js';
-import { renderSpec } from '../figures/render/render.js';
 import { isMissing } from '../frames/values.js';
-import type { Drawing } from './drawing.js';
+import { type Drawing, type PendingDrawing, pendingDrawing } from './drawing.js';
 import { drawnRows } from './drawn-rows.js';
 import { distinctValues, numberOf, vegaName } from './encoding.js';
 import { panelOf } from './panel.js';
@@ -11,7 +10,7 @@ import { checkColumns, checkOptions } from './plot-checks.js';
 import { missingNotes } from './plot-notes.js';
 import { channelOptions, type PlotOptions } from './plot-options.js';
 import { columnsByAnyName, type DataRow, type RowOfTable, type TableLike } from './rows.js';
-import { emptyPlot, throwVegaError } from './vega-lite.js';
+import { drawPlotSpec, emptyPlot } from './vega-lite.js';
 
 /** The gap in px below the title of each panel in a faceted plot. Our style puts the title of the y axis above a panel, into this gap. */
 const FACET_LABEL_PADDING_PX = 18;
@@ -23,14 +22,21 @@ const FACET_LABEL_PADDING_PX = 18;
  * @throws UserError if a column or an option does not exist, or if `table` is not a table
  * @example plot(runs, { mark: 'bar', x: { aggregate: 'count' }, y: 'scenario' })
  */
-export async function plot<T extends TableLike>(
+export function plot<T extends TableLike>(
+  table: T | Promise<T>,
+  options: PlotOptions<RowOfTable<T>>,
+): PendingDrawing {
+  return pendingDrawing(drawPlot(table, options));
+}
+
+async function drawPlot<T extends TableLike>(
   table: T | Promise<T>,
   options: PlotOptions<RowOfTable<T>>,
 ): Promise<Drawing> {
   const columns = columnsByAnyName(await table);
   const untyped = options as PlotOptions<DataRow>;
   checkOptions(untyped);
-  const { title = '', width = 'full' } = options;
+  const { title = '', width } = options;
   if ([...columns.values()].every(({ length }) => length === 0)) return emptyPlot(title);
   checkColumns(untyped, columns);
   for (const name of ['x', 'y', 'color'] as const) {
@@ -56,8 +62,7 @@ export async function plot<T extends TableLike>(
     ...(allNotes.length > 0 ? { title: noteBelow(allNotes) } : {}),
     data: { values: vegaRows },
   } as unknown as Spec;
-  const rendered = await renderSpec(spec, { width, title }).catch(throwVegaError);
-  return { name: 'plot', title, caption: rendered.note, ...rendered };
+  return drawPlotSpec(spec, { width, title });
 }
 
 function withFacets(panel: object, { facet, columns = 3 }: PlotOptions<DataRow>, values: DataRow[]): object {

@@ -7,7 +7,7 @@ import { svgSize } from '../figures/render/svg.js';
 import { widthInPx } from '../figures/render/width.js';
 import { isMissing } from '../frames/values.js';
 import { currentDisplay, type Display, type MimeBundle } from './display.js';
-import type { Drawing } from './drawing.js';
+import type { MissingDrawing, RenderedDrawing } from './drawing.js';
 import { isFrame, type TableLike, tableColumns, tableRows } from './rows.js';
 
 /** The newest version of Vega-Lite that JupyterLab and VS Code can draw. */
@@ -47,6 +47,8 @@ export function show(content: Showable | Promise<Showable>): Promise<void> {
   pendingOutputs.push(promise);
   return promise;
 }
+
+type Drawing = Omit<RenderedDrawing, 'save' | 'pdf'> | MissingDrawing;
 
 export type Showable = Drawing | TableLike;
 

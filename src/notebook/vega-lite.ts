@@ -1,8 +1,14 @@
 import { UserError } from '../common/errors.js';
 import type { Spec } from '../figures/parts/figure.js';
 import { refuseUnknownFields } from '../figures/render/fields.js';
-import { type RenderOptions, renderRaw } from '../figures/render/render.js';
-import type { Drawing } from './drawing.js';
+import { type RenderOptions, renderRaw, renderResized, renderSpec } from '../figures/render/render.js';
+import {
+  type Drawing,
+  missingDrawing,
+  type PendingDrawing,
+  pendingDrawing,
+  renderedDrawing,
+} from './drawing.js';
 import { bigintToNumber, type TableLike, tableRows, toVegaRow } from './rows.js';
 
 /**
@@ -13,10 +19,18 @@ import { bigintToNumber, type TableLike, tableRows, toVegaRow } from './rows.js'
  * @throws UserError if the rows lack a field, or if Vega-Lite cannot draw the spec
  * @example vegaLite({ mark: 'bar', encoding: { x: { field: 'op', type: 'nominal' }, y: { aggregate: 'count' } } }, rows)
  */
-export async function vegaLite(
+export function vegaLite(
   spec: object,
   table?: TableLike | Promise<TableLike>,
   options: Pick<RenderOptions, 'width' | 'theme'> = {},
+): PendingDrawing {
+  return pendingDrawing(drawOwnSpec(spec, table, options));
+}
+
+async function drawOwnSpec(
+  spec: object,
+  table: TableLike | Promise<TableLike> | undefined,
+  options: RenderOptions,
 ): Promise<Drawing> {
   const { title: specTitle } = spec as { title?: string | { text?: string } };
   const title = typeof specTitle === 'string' ? specTitle : (specTitle?.text ?? '');
@@ -29,15 +43,25 @@ export async function vegaLite(
     throw new UserError('the size "container" needs a web page\nExpected: a number of px, or no size');
   const fullSpec = { ...JSON.parse(text), ...(values ? { data: { values } } : {}) } as Spec;
   refuseUnknownFields(fullSpec, 'this spec');
-  return { name: 'plot', title, ...(await renderRaw(fullSpec, options).catch(throwVegaError)) };
+  const rendered = await renderRaw(fullSpec, options).catch(throwVegaError);
+  const render = (style: RenderOptions) => renderResized(fullSpec, style);
+  return renderedDrawing({ name: 'plot', title }, rendered, { options, render });
+}
+
+/** Draws the spec that `plot` made. */
+export async function drawPlotSpec(spec: Spec, options: RenderOptions): Promise<Drawing> {
+  const { title = '', width = 'full' } = options;
+  const render = (style: RenderOptions) => renderSpec(spec, style);
+  const rendered = await render({ ...options, width }).catch(throwVegaError);
+  return renderedDrawing({ name: 'plot', title, caption: rendered.note }, rendered, { options, render });
 }
 
 /** `show` displays this as “This plot: left out, since this dataset has no rows for it.” */
 export function emptyPlot(title: string, missing = 'no rows for it'): Drawing {
-  return { name: 'plot', title: title || 'This plot', missing };
+  return missingDrawing({ name: 'plot', title: title || 'This plot', missing });
 }
 
-export function throwVegaError(cause: Error): never {
+function throwVegaError(cause: Error): never {
   if (cause instanceof UserError) throw cause;
   throw new UserError(`Vega-Lite cannot draw this: ${cause.message}`, { cause });
 }

@@ -4,7 +4,7 @@ import { UserError } from '../../common/errors.js';
 import { assumeUtc } from '../../common/instants.js';
 import { viewToPdf, viewToPng } from './canvas.js';
 import { type Fonts, glyphWarning } from './fonts.js';
-import type { Spec } from './spec.js';
+import { mapPlots, type Spec } from './spec.js';
 import { smallestFontPx, svgSize } from './svg.js';
 import { type Palette, resolveColours, type Theme, themeConfig } from './theme.js';
 import { compileView, viewWidth } from './view.js';
@@ -76,15 +76,40 @@ function drawSpec(spec: Spec, size: Size, options: RenderOptions): Promise<Rende
 }
 
 /** Draws a user's spec with the sizes that it states. A single plot without a width gets `options.width`, or else the width of a page. */
-export async function renderRaw(spec: Spec, options: Pick<RenderOptions, 'width' | 'theme'> = {}) {
+export async function renderRaw(spec: Spec, options: RenderOptions = {}): Promise<Rendered> {
   const isSinglePlot = 'mark' in spec || 'layer' in spec;
-  const { width = 'full', theme = 'light' } = options;
+  const { width = 'full', theme = 'light', palette, fonts } = options;
   if (isSinglePlot && !('width' in spec)) return renderSpec(spec, { ...options, width });
-  const themed = resolveColours(timesInUtc(spec), theme);
-  const { view, fullConfig } = await compileView(themed, themeConfig(theme));
-  const svg = await svgOf(view, 1);
-  const png = (dotsPerPx?: number) => viewToPng(view, svgSize(svg), 1, dotsPerPx);
-  return { svg, png, spec: { ...themed, config: fullConfig } as Spec };
+  const themed = resolveColours(timesInUtc(spec), theme, palette);
+  const { view, fullConfig, warnings } = await compileView(themed, themeConfig(theme, palette, fonts), fonts);
+  return { ...(await picturesOf(view, 1, warnings, fonts)), spec: { ...themed, config: fullConfig } as Spec };
+}
+
+/** Draws a user's spec for a paper. The widths that it states only hold if `options` has neither a width nor a font size. */
+export function renderResized(spec: Spec, options: RenderOptions): Promise<Rendered> {
+  let statesWidth = false;
+  const flexible = mapPlots(spec, function withoutWidth(plot): object {
+    const { width, layer, ...rest } = plot as { width?: unknown; layer?: object[] };
+    statesWidth ||= width !== undefined;
+    return layer ? { ...rest, layer: layer.map(withoutWidth) } : rest;
+  });
+  const keepsSize = statesWidth && !options.width && !options.fontSize;
+  return keepsSize ? renderRaw(spec, options) : renderSpec(flexible as Spec, options);
+}
+
+async function picturesOf(
+  view: View,
+  scale: number,
+  warnings: readonly (string | undefined)[],
+  fonts?: Fonts,
+): Promise<Omit<Rendered, 'spec'>> {
+  const svg = await svgOf(view, scale);
+  return {
+    svg,
+    pdf: (title) => viewToPdf(view, title, svgSize(svg), scale),
+    png: (dotsPerPx) => viewToPng(view, svgSize(svg), scale, dotsPerPx),
+    note: [...warnings, await glyphWarning(svg, fonts)].filter(Boolean).join('; ') || undefined,
+  };
 }
 
 /** Draws a figure for a slide. If the picture is too tall, it is drawn wider and then scaled down, in up to four tries. */
@@ -153,12 +178,8 @@ async function fitWidth(spec: Spec, size: Size, config: Config, fonts?: Fonts): 
         const { right = 0, ...padding } = view.padding() as { right?: number };
         await view.padding({ ...padding, right: right - excess }).runAsync();
       }
-      const svg = await svgOf(view, size.scale);
       return {
-        svg,
-        pdf: (title) => viewToPdf(view, title, svgSize(svg), size.scale),
-        png: (dotsPerPx) => viewToPng(view, svgSize(svg), size.scale, dotsPerPx),
-        note: [...warnings, await glyphWarning(svg, fonts)].filter(Boolean).join('; ') || undefined,
+        ...(await picturesOf(view, size.scale, warnings, fonts)),
         spec: { $schema: SCHEMA, ...withWidth(spec, width), config: fullConfig } as Spec,
       };
     }
@@ -190,11 +211,7 @@ function countPlotsAcross(spec: object): number {
 }
 
 function withWidth(spec: object, width: number): object {
-  for (const [key, children] of Object.entries(spec))
-    if (['hconcat', 'vconcat', 'concat'].includes(key))
-      return { ...spec, [key]: children.map((child: object) => withWidth(child, width)) };
-  if ('spec' in spec) return { ...spec, spec: withWidth(spec.spec as object, width) };
-  return 'width' in spec ? spec : { ...spec, width };
+  return mapPlots(spec, (plot) => ('width' in plot ? plot : { ...plot, width }));
 }
 
 /** The fields of a date in a spec, such as `{ "year": 2026, "month": 5 }`. */

@@ -1,0 +1,89 @@
+import assert from 'node:assert/strict';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, test } from 'vitest';
+import { EXAMPLE } from '../dataset/places.js';
+import { smallestFontPx, svgSize } from '../figures/render/svg.js';
+import { openDataset } from './data.js';
+import type { Savable } from './drawing.js';
+import { plot } from './plot.js';
+import type { Style } from './style.js';
+import { vegaLite } from './vega-lite.js';
+
+let folder: string;
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'save-'));
+});
+afterEach(() => rmSync(folder, { recursive: true }));
+
+const rows = [
+  { node: 'raft1', ms: 2 },
+  { node: 'raft2', ms: 5 },
+];
+const bars = (values = rows) => plot(values, { mark: 'bar', x: 'ms', y: 'node' });
+const points = { mark: 'point', encoding: { x: { field: 'ms', type: 'quantitative' } } };
+
+async function saved(drawing: Savable, name: string, style?: Style): Promise<string> {
+  await drawing.save(join(folder, name), style);
+  return readFileSync(join(folder, name), 'latin1');
+}
+
+const savedWidth = async (drawing: Savable, style?: Style) =>
+  svgSize(await saved(drawing, 'x.svg', style))[0];
+
+test('saves the format that the extension names, 3.33 inches wide', async () => {
+  const drawing = await bars();
+  assert.match(await saved(drawing, 'new/x.PDF'), /^%PDF.*MediaBox \[0 0 240 .*FontFile2/s);
+  assert.equal(await savedWidth(drawing), 320);
+  assert.equal(Buffer.from(await saved(drawing, 'x.png'), 'latin1').readUInt32BE(16), 1000);
+  assert.deepEqual(JSON.parse(await saved(drawing, 'x.vl.json')).data.values, rows);
+});
+
+test('lays a plot out again with the width and letters of a paper', async () => {
+  const svg = await saved(bars(), 'x.svg', { width: '4in', fontSize: 9, palette: { strong: '#123456' } });
+  const scale = 384 / Number(/viewBox="0 0 ([\d.]+)/.exec(svg)?.[1]);
+  assert.equal(Math.round(svgSize(svg)[0]), 384);
+  assert.equal((smallestFontPx(svg) * scale * 0.75).toFixed(1), '9.0');
+  assert.match(svg, /#123456/);
+});
+
+test('a drawing keeps its own width, unless save is given one', async () => {
+  assert.equal(await savedWidth(plot(rows, { mark: 'bar', x: 'ms', y: 'node', width: 'full' })), 672);
+  const sized = await vegaLite({ ...points, width: 500 }, rows);
+  assert.equal(await savedWidth(sized), svgSize(sized.svg)[0]);
+  assert.equal(await savedWidth(sized, { width: '3in' }), 288);
+  assert.equal(await savedWidth(vegaLite({ hconcat: [points, points] }, rows)), 320);
+});
+
+test('a plot that does not fit into a column gets the full width', async () => {
+  assert.equal(await savedWidth(bars([{ node: 'W'.repeat(40), ms: 1 }])), 672);
+});
+
+test('saves a figure, even after its dataset was closed', async () => {
+  const data = await openDataset(EXAMPLE);
+  const drawing = await data.figure('latency-distribution').finally(data.close);
+  assert.equal(await savedWidth(drawing), 320);
+});
+
+test('a failure says why, and leaves the old file', async () => {
+  const path = join(folder, 'x.pdf');
+  writeFileSync(path, 'old');
+  await assert.rejects(bars([]).save(path), /x\.pdf.*no rows/s);
+  await assert.rejects(bars().save(path, { width: '5mm' }), /x\.pdf.*more width/);
+  await assert.rejects(bars().save(path, { width: 'wide' }), /wide.*84mm/s);
+  await assert.rejects(bars().save(path, { fontSize: 90 }), /90.*4 to 24/s);
+  await assert.rejects(bars().save(path, { font: 'absent.ttf' }), /absent\.ttf/);
+  await assert.rejects(bars().save(path, { fontsize: 9 } as Style), /did you mean fontSize/);
+  await assert.rejects(bars().save(join(folder, 'x.eps')), /x\.eps.*\.pdf, \.svg/s);
+  assert.deepEqual(readdirSync(folder), ['x.pdf']);
+  assert.equal(readFileSync(path, 'utf8'), 'old');
+});
+
+test('either member tells a drawing from one without data', async () => {
+  const drawings = [await bars(), await bars([])];
+  const bySvg: string[] = drawings.map((one) => ('svg' in one ? one.svg.slice(0, 4) : one.missing));
+  const byMissing: string[] = drawings.map((one) => ('missing' in one ? one.missing : one.svg.slice(0, 4)));
+  assert.deepEqual(bySvg, ['<svg', 'no rows for it']);
+  assert.deepEqual(byMissing, bySvg);
+});

@@ -1,0 +1,64 @@
+import { basename, extname } from 'node:path';
+import { UserError, unknownName } from '../common/errors.js';
+import { fileErrorMessage } from '../common/file-errors.js';
+import { writeFileWhole } from '../common/files.js';
+import { type Rendered, type RenderOptions, TooNarrow } from '../figures/render/render.js';
+import { fixTextWidths } from '../figures/render/text-widths.js';
+import { COLOUR_NAMES } from '../figures/render/theme.js';
+import { parseFontSize, parseWidth } from '../figures/render/width.js';
+import { invalidOption, readStyle, type Style } from './style.js';
+
+/** What it takes to draw a drawing again. */
+export interface Layout {
+  /** The options with which the user made the drawing. */
+  options: RenderOptions;
+  /** Without a width, it takes that of a column, unless the drawing has a better one. */
+  render(options: RenderOptions): Promise<Rendered>;
+}
+
+type Format = (picture: Rendered, title: string, options: RenderOptions) => Promise<string | Uint8Array>;
+
+const FORMATS: Record<string, Format> = {
+  '.pdf': ({ pdf }, title) => pdf(title),
+  '.svg': ({ svg }, _, { fonts }) => fixTextWidths(svg, fonts),
+  '.png': ({ png }) => png(),
+  '.json': async ({ spec }) => `${JSON.stringify(spec, null, 1)}\n`,
+};
+
+const OPTION_NAMES: readonly string[] = ['width', 'theme', 'font', 'fontSize', 'palette'];
+
+export async function saveDrawing(layout: Layout, title: string, path: string, style: Style): Promise<void> {
+  const format = FORMATS[extname(path).toLowerCase()];
+  if (!format)
+    throw new UserError(`cannot save ${path}\nExpected: a name that ends in .pdf, .svg, .png or .vl.json`);
+  checkStyle(style);
+  const options = { ...layout.options, ...(await readStyle(style)) };
+  try {
+    const picture = await layout.render(options).catch(async (error: unknown) => {
+      if (!(error instanceof TooNarrow) || options.width !== undefined) throw error;
+      const wide = await layout.render({ ...options, width: 'full' });
+      console.warn(`warning: ${path} does not fit into a column, so it has the full width of a page`);
+      return wide;
+    });
+    await writeFileWhole(path, await format(picture, title || basename(path, extname(path)), options));
+    if (picture.note) console.warn(`warning: ${path}: ${picture.note}`);
+  } catch (cause) {
+    const reason = fileErrorMessage(cause) ?? (cause as Error).message;
+    throw new UserError(`cannot save ${path}: ${reason}`, { cause });
+  }
+}
+
+function checkStyle(style: Style): void {
+  for (const name of Object.keys(style))
+    if (!OPTION_NAMES.includes(name)) throw unknownName('option of save', name, OPTION_NAMES);
+  const { width, theme = 'light', fontSize, palette = {} } = style;
+  if (typeof width === 'number' && !parseWidth(`${width}px`))
+    throw invalidOption('width', width, "a number of px up to 48in, or a length such as '84mm'");
+  if (theme !== 'light' && theme !== 'dark') throw invalidOption('theme', theme, 'light or dark');
+  if (fontSize !== undefined && parseFontSize(String(fontSize)) !== fontSize)
+    throw invalidOption('fontSize', fontSize, 'a number of pt from 4 to 24, such as 9');
+  if (fontSize && width === 'slide')
+    throw new UserError("fontSize does not go with the width 'slide', whose letters are as large as fit");
+  for (const name of typeof palette === 'string' ? [] : Object.keys(palette))
+    if (!COLOUR_NAMES.includes(name)) throw unknownName('colour', name, COLOUR_NAMES);
+}
