@@ -5,18 +5,30 @@ import { join } from 'node:path';
 import { type TestContext, test, vi } from 'vitest';
 import { assertEachTells, assertTells } from '../../../src/tools/testing/facts.js';
 import { ownCluster, until } from '../../../src/tools/testing/own-cluster.js';
+import { clientConfig, type Load } from '../../load/config.js';
 import { clientSchema } from '../../load/settings.js';
 import { CLIENT, CLIENT_NODE, nodeNamed } from '../../runtimes/parts/runtime.js';
+import type { LoadConfig } from '../agent/config.js';
 import { describeStack } from '../describe.js';
 import { bundleDriver } from '../driver.js';
 import { attach } from './cluster.js';
 import { type Journal, journalPath, writeJournal } from './journal.js';
 import { removeLeftovers } from './leftovers.js';
+import { localLoad } from './load.js';
+import { openSession } from './session.js';
 
 const FAULTS = `faults: {
   stuck: { inject: async () => {}, lift: async () => { throw new Error('forbidden'); } },
   stopped: { inject: async () => stop(), lift: async () => start() },
 }`;
+const LOAD: Load = {
+  workload: 'registers',
+  workers: 1,
+  durationS: 60,
+  settings: clientSchema.parse({ mix: { write: 1 } }),
+  ratePerS: 100,
+  seed: 1,
+};
 const NODE = nodeNamed('a');
 const openFault = (label: string) => ({ label, node: 'a', at: '2026-01-01T00:00:00Z' });
 
@@ -30,10 +42,9 @@ async function staging(t: TestContext, fields = 'removeKeys') {
   return {
     ...store,
     said,
+    open: () => openSession(driver, { signal: undefined, say }),
     async attachFor(scenario: string) {
-      const run = { workload: 'registers', workers: 1, durationS: 60 } as const;
-      const load = { ...run, settings: clientSchema.parse({ mix: { write: 1 } }), ratePerS: 100, seed: 1 };
-      return attach(driver, { ...run, release: 'db', driver: CLIENT, scenario, load }, say);
+      return attach(driver, { ...LOAD, release: 'db', driver: CLIENT, scenario, load: LOAD }, say);
     },
     cleanUpAfter(left: Partial<Journal>) {
       writeJournal(journalPath('staging'), { file, prefixes: [], ...left });
@@ -81,6 +92,41 @@ test('the load tells its start, ends at a signal, and leaves its requests', asyn
     await cluster.down();
   }
   assertEachTells(said, ['stay in staging', 'removeKeys']);
+});
+
+test('the load tells for how long it has been served', async (t) => {
+  const session = await (await staging(t)).open();
+  const load = localLoad(session, clientConfig(LOAD, []) as LoadConfig);
+  t.onTestFinished(() => load.kill().then(session.close));
+  load.signal('SIGTERM');
+  assert.deepEqual([load.servedMs(), load.log()], [0, '']);
+  const startMs = performance.now();
+  load.start();
+  await until(() => load.servedMs() > 100);
+  assert.ok(load.servedMs() < performance.now() - startMs);
+});
+
+test('the nodes count as running, also without a leader, but can be neither measured nor controlled', async (t) => {
+  const cluster = await (await staging(t, `primary: async () => isDown() ? '' : 'a'`)).attachFor('stopped');
+  t.onTestFinished(() => cluster.down());
+  const told: unknown[] = [];
+  const stopWatching = cluster.watchLeader?.(
+    (leader) => told.push(leader),
+    (bug) => told.push(bug),
+  );
+  t.onTestFinished(() => stopWatching?.());
+  await until(() => told.length === 1);
+  await cluster.ownFault.inject(NODE, NODE);
+  await until(() => told.length === 2);
+  assert.deepEqual(told, [NODE, null]);
+  assert.deepEqual(await cluster.state(NODE), { running: true, exitCode: null, killedForMemory: false });
+  assert.deepEqual(
+    [cluster.nodes, await cluster.usage(), await cluster.hostCpu?.()],
+    [[], [], { usedNs: 0, totalNs: 0 }],
+  );
+  await assert.rejects(cluster.start(NODE), /cannot be controlled/);
+  await assert.rejects(cluster.signal(NODE, 'SIGKILL'), /cannot be controlled/);
+  assertTells((await cluster.otherLogs?.())?.get('watcher'), 'keys of this run', 'ready');
 });
 
 test('the end of a run kills its load, and tells of a fault that cannot be lifted', async (t) => {

@@ -1,0 +1,19 @@
+import assert from 'node:assert/strict';
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { test, vi } from 'vitest';
+import { temporaryFolder } from '../../../src/tools/testing/made-up-runs.js';
+import { journalPath, readJournal, writeJournal } from './journal.js';
+
+test('a journal stays in the folder of state until nothing is left to undo', (t) => {
+  const state = temporaryFolder(t);
+  vi.stubEnv('XDG_STATE_HOME', state);
+  const folder = join(state, 'dqlite-reliability');
+  const path = journalPath('east/1');
+  assert.equal(path, join(folder, 'east%2F1.json'));
+  const journal = { file: 'db.ts', prefixes: ['old_'] };
+  writeJournal(path, journal);
+  assert.deepEqual(readJournal(path), journal);
+  writeJournal(path, { ...journal, prefixes: [] });
+  assert.deepEqual([readJournal(path), readdirSync(folder)], [undefined, []]);
+});
