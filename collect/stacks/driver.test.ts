@@ -5,6 +5,7 @@ import { execa } from 'execa';
 import { test } from 'vitest';
 import { temporaryFolder } from '../../src/tools/testing/made-up-runs.js';
 import { stackFile } from '../../src/tools/testing/memory-stack.js';
+import { bundleAgent } from './bundle.js';
 import { bundleDriver, type Driver, loadContainer } from './driver.js';
 
 /** Runs the bundle far from the user's files, and returns what it prints. */
@@ -91,3 +92,12 @@ test('a missing package and a syntax error are told with their line', async (t) 
     message: /stack\.ts:3: Expected identifier/,
   });
 });
+
+test.for(['in-container', 'on-this-machine'] as const)(
+  'outside of this package, the agent %s gets as far as reading its task',
+  async (program, t) => {
+    const file = join(temporaryFolder(t), 'agent.mjs');
+    writeFileSync(file, await bundleAgent(program));
+    assert.match((await execa(process.execPath, [file], { reject: false })).stderr, /ENOENT.*task\.json/);
+  },
+);

@@ -1,9 +1,10 @@
 import { randomBytes } from 'node:crypto';
-import { mkdirSync, rmSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { copyFile, link, mkdir, readdir, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { UserError } from './errors.js';
+import { makeParent } from './make-parent.js';
 import { move } from './move.js';
 
 /** Writes a file completely or not at all. Also removes temporary files that killed processes left behind for the same path. */
@@ -19,12 +20,6 @@ export async function writeFileWhole(path: string, content: string | Uint8Array)
   } finally {
     await rm(temporary, { force: true });
   }
-}
-
-/** Makes the folder of `path`, unless that is a root such as `E:\`, which Windows refuses to make even though it exists. */
-export function makeParent(path: string): void {
-  const parent = dirname(path);
-  if (parent !== dirname(parent)) mkdirSync(parent, { recursive: true });
 }
 
 /**

@@ -1,5 +1,5 @@
 import { existsSync, linkSync, readFileSync, rmSync, unlinkSync, writeFileSync } from 'node:fs';
-import { makeParent } from './files.js';
+import { makeParent } from './make-parent.js';
 
 /** Takes a lock, and returns a function that releases it. The lock is a file that names its holder, and is stale once that process ends. */
 export function takeLock(path: string, busyError: (holder: number) => Error): () => void {

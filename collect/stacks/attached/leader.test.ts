@@ -52,6 +52,10 @@ test('without primary(), the leader is the one that the nodes name', async (t) =
   assert.deepEqual(told, ['b']);
 });
 
+test('the watch of a cluster without a leader can be ended like any other', () => {
+  assert.doesNotThrow(leadershipWith({}).watch(assert.ifError, assert.ifError));
+});
+
 test('a cluster is settled if it has one leader, or needs none', async () => {
   const areSettled = (...watchers: Partial<WatcherCalls>[]) =>
     Promise.all(watchers.map((one) => leadershipWith(one).isSettled()));
