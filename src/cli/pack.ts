@@ -5,15 +5,15 @@ import { say } from '../common/say.js';
 import { type DataPackage, readDataPackage } from '../dataset/datapackage.js';
 import { isFormerDefault, licenceWords } from '../dataset/licence.js';
 import { datasetToRead } from '../dataset/places.js';
-import { packedPage } from '../pages/readme/dataset-page.js';
+import { packedPage } from '../pages/readme/packed-page.js';
 import { pageForPackage } from '../pages/report/write.js';
 import { changeDescription, type DescribeOptions } from '../sharing/describe.js';
 import { refreshDocuments } from '../sharing/documents/refresh.js';
-import { pack } from '../sharing/pack.js';
+import { type EarlierRelease, pack } from '../sharing/pack.js';
 import { print } from './terminal.js';
 
 export interface PackOptions extends Pick<DescribeOptions, 'title' | 'by' | 'license'> {
-  for?: '0.2.0';
+  for?: EarlierRelease;
 }
 
 export async function runDescribe(folder: string, options: DescribeOptions): Promise<void> {

@@ -9,4 +9,4 @@ import { FORMER_RESULTS } from './former-results.js';
 export const ALL_TABLES: readonly TableDef[] = [...CURRENT_TABLES, ...Object.values(FORMER_RESULTS)];
 /** The tables that SQL can query. The first three have no file in a dataset. */
 export const QUERY_TABLES: readonly TableDef[] = [PERFORMANCE, REQUESTS, FAULT_LABELS, ...ALL_TABLES];
-export const PACKED_TABLES: readonly TableDef[] = [PACKED_REQUESTS, ...ALL_TABLES];
+export const PACKED_TABLES: readonly TableDef[] = [PERFORMANCE, PACKED_REQUESTS, FAULT_LABELS, ...ALL_TABLES];

@@ -29,11 +29,11 @@ export async function copyUserFiles(target: string, folder: string): Promise<voi
   const old = await readDataPackage(target).catch(() => undefined);
   if (!old) return;
   const generated = new Set<string>([PACKAGE_FILE, 'SHA256SUMS', ...old.resources.map(({ path }) => path)]);
-  // a packed dataset also has generated documents, listed in SHA256SUMS. They describe the old data, so all but README.md are left behind
+  // a packed dataset also has generated documents, listed in SHA256SUMS. They describe the old data, so only README.md and its files are kept
   const checksumsPath = join(target, 'SHA256SUMS');
   const checksums = existsSync(checksumsPath) ? readFileSync(checksumsPath, 'utf8') : '';
   for (const [, name] of checksums.matchAll(/^[0-9a-f]{64} {2}(.+)$/gm)) generated.add(name!);
-  generated.delete(README_FILE);
+  for (const name of [README_FILE, ...(old.attachments ?? [])]) generated.delete(name);
   // the trailing slash makes `cp` follow `target` if it is a symbolic link
   await cp(`${target}/`, folder, {
     recursive: true,

@@ -9,7 +9,7 @@ import { readText } from '../common/read-text.js';
 import { refuseArchive } from './archives.js';
 import { restoreIfHidden } from './backup.js';
 import type { Contributor } from './contributors.js';
-import { PACKAGE_FILE } from './files.js';
+import { ATTACHMENT_NAME, PACKAGE_FILE } from './files.js';
 import { FORMAT, requireKnownFormat } from './format.js';
 import { type Licensing, licencesSchema } from './licence.js';
 import type { Column, SqlType, TableDef } from './schema.js';
@@ -51,6 +51,10 @@ const packageSchema = z.looseObject({
   id: z.string().optional(),
   /** The version of the file format. Datasets of format 1 do not have this field. */
   format: z.int().default(1),
+  /** In a package, the paths of the pictures and other files that its README names. */
+  attachments: z
+    .array(z.string().regex(ATTACHMENT_NAME, 'expected a path in the folder, such as campaign.yml'))
+    .optional(),
   resources: z.array(
     z.looseObject({
       name: z.string(),
@@ -115,7 +119,10 @@ export function dataPackageText(content: object): string {
   return `${JSON.stringify(Object.fromEntries(entries), null, 2)}\n`;
 }
 
-export async function updateDataPackage(folder: string, changes: Partial<DatasetMetadata>): Promise<void> {
+export async function updateDataPackage(
+  folder: string,
+  changes: Partial<DatasetMetadata> & Pick<DataPackage, 'attachments'>,
+): Promise<void> {
   await readDataPackage(folder); // throws if the folder has no valid dataset
   const path = join(folder, PACKAGE_FILE);
   const content = parseLenientJson(readText(path)) as object;

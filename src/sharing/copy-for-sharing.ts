@@ -17,15 +17,20 @@ import {
   resourceOf,
 } from '../dataset/datapackage.js';
 import { type Duck, openDuck, readFilesSql, runSql } from '../dataset/duck.js';
+import { FAULT_LABELS } from '../dataset/fault-labels.js';
 import { PACKAGE_FILE } from '../dataset/files.js';
 import { PACKED_REQUESTS, PACKED_REQUESTS_SQL } from '../dataset/requests.js';
 import { type Row, TABLES, type TableDef } from '../dataset/schema.js';
 import { writeTable } from '../dataset/write-table.js';
+import { PERFORMANCE } from '../results/performance/table.js';
 
 /** The limit of Excel, without the header row. */
 const MAX_SPREADSHEET_ROWS = 1_048_575;
 
-/** Copies a dataset for other tools and spreadsheets. Adds a table of all requests, and the tables in `FORMER_RESULTS`. */
+/** Each package gets these anew, so that they agree with its page, also if the dataset came from an earlier package. */
+const COMPUTED_TABLES: readonly TableDef[] = [PERFORMANCE, FAULT_LABELS];
+
+/** Copies a dataset for other tools and spreadsheets. Adds a table of all requests, `COMPUTED_TABLES` and `FORMER_RESULTS`. */
 export async function copyForSharing(folder: string, out: string): Promise<DataPackage> {
   const { name, title, format } = await readDataPackage(folder);
   const content = parseLenientJson(readText(join(folder, PACKAGE_FILE))) as Pick<DataPackage, 'resources'>;
@@ -35,7 +40,7 @@ export async function copyForSharing(folder: string, out: string): Promise<DataP
   const { catalog } = await defineDataset(duck, folder, format);
   for (const resource of content.resources) {
     const [from, to] = [resolve(folder, resource.path), join(out, resource.path)];
-    if (await isEmpty(duck, from)) continue;
+    if (COMPUTED_TABLES.some(({ name }) => name === resource.name) || (await isEmpty(duck, from))) continue;
     const needsSeconds = resource.path === TABLES.events.file && format > 1 && !hasSeconds(from);
     if (needsSeconds)
       await writeFile(to, forSpreadsheets(toCsv('events', await runSql<Row<'events'>>(duck, 'FROM events'))));
@@ -56,6 +61,13 @@ export async function copyForSharing(folder: string, out: string): Promise<DataP
   for (const table of Object.values(FORMER_RESULTS)) {
     if (isStored(table) || !(await hasRows(catalog, table.name))) continue;
     await writeTable(duck, table, out, table.name);
+    newResources.push(await resourceOf(out, table));
+  }
+  for (const table of COMPUTED_TABLES) {
+    if (!(await hasRows(catalog, table.name))) continue;
+    await writeTable(duck, table, out, table.name);
+    const path = join(out, table.file);
+    await writeFile(path, forSpreadsheets(readFileSync(path, 'utf8')));
     newResources.push(await resourceOf(out, table));
   }
   const resources: Resource[] = [];

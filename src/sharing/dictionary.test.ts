@@ -40,14 +40,13 @@ test('the example for DuckDB works with each kind of dataset', async (context) =
     const [, sql = ''] = /```sql\n(.*?)```/s.exec(packedDictionary(resources)) ?? [];
     const duck = await openDuck();
     context.onTestFinished(() => duck.close());
-    const rows = await runSql<{ p99_ms: number }>(duck, sql.replace(/'(\w+\.csv)'/g, `'${data}/$1'`));
-    assert.ok(rows.length > 0 && rows.every((row) => row.p99_ms > 0), name);
+    const rows = await runSql<{ mean_ms: number }>(duck, sql.replace(/'(\w+\.csv)'/g, `'${data}/$1'`));
+    assert.ok(rows.length > 0 && rows.every((row) => row.mean_ms > 0), name);
   }
 });
 
-test('requests that no sheet holds are opened as Parquet', () => {
+test('requests that no sheet holds are described as Parquet', () => {
   const text = packedDictionary([{ name: 'requests', path: 'requests.parquet' }]);
-  assert.match(text, /pd\.read_parquet\("requests\.parquet"\)/);
   assert.match(text, /`requests\.parquet`: a row is/);
   assert.doesNotMatch(text, /requests\.csv/);
 });

@@ -3,10 +3,11 @@ import { packagePath } from '../common/paths.js';
 import { PACKED_TABLES } from '../compat/tables.js';
 import { REQUESTS } from '../dataset/requests.js';
 import type { Column, TableDef } from '../dataset/schema.js';
+import { PERFORMANCE } from '../results/performance/table.js';
 import { CURRENT_TABLES } from '../results/store/tables.js';
 
 /** Returns the data dictionary, data/README.md, with current descriptions of the tables. */
-export function dictionary(tables: readonly TableDef[] = CURRENT_TABLES): string {
+export function dictionary(tables: readonly TableDef[] = [PERFORMANCE, ...CURRENT_TABLES]): string {
   const sections: Record<string, string> = { tables: tableIndex(tables), columns: tableSections(tables) };
   const page = readFileSync(packagePath('data/README.md'), 'utf8');
   return page.replace(
@@ -25,13 +26,12 @@ export function packedDictionary(files: readonly { name: string; path: string }[
 
 \`datapackage.json\` (Data Package v2) has the same descriptions for programs, with the length and SHA-256 of each file.
 
-${howToOpen(tables.find(({ name }) => name === REQUESTS.name)?.file ?? REQUESTS.file)}
+${HOW_TO_OPEN}
+${tables.some(({ name }) => name === PERFORMANCE.name) ? RECIPES : ''}
 ${page.slice(page.indexOf('<!-- tables -->'))}`;
 }
 
-function howToOpen(requestsFile: string): string {
-  const reader = requestsFile.endsWith('.csv') ? 'read_csv' : 'read_parquet';
-  return `## Opening it
+const HOW_TO_OPEN = `## Opening it
 
 Spreadsheets open the \`.csv\` files. In Excel, use “Data, From Text/CSV”. \`runs.csv\` has a row for each run, and \`run_id\` names the run in
 all other files. \`due_s\` and \`time_s\` are seconds from the start of a run's load.
@@ -39,30 +39,34 @@ all other files. \`due_s\` and \`time_s\` are seconds from the start of a run's 
 A spreadsheet would run a text that begins with \`=\`, \`+\`, \`-\`, \`@\`, a tab or a carriage return as a formula. In the \`.csv\` files, such a
 text has an apostrophe before it, and one more if it began with apostrophes. \`datapackage.json\` marks these files with \`formulasEscaped\`.
 dqlite-reliability removes the apostrophe when it reads them. Parquet files have the true text.
+`;
 
-The 99th percentile of latency, in pandas:
-
-\`\`\`python
+export const PANDAS_RECIPE = `\`\`\`python
 import pandas as pd
-requests = pd.${reader}("${requestsFile}").merge(pd.read_csv("runs.csv"), on="run_id")
-requests[requests.outcome == "ok"].groupby(["scenario", "kind"]).latency_ms.quantile(0.99)
-\`\`\`
+performance = pd.read_csv("performance.csv")
+print(performance.groupby(["setting", "kind"])[["throughput_per_s", "mean_ms", "p99_ms"]].mean().to_string())
+\`\`\``;
+
+const RECIPES = `The mean over the rows of a setting in \`performance.csv\` is its bar in the plots. Divided by the mean of the setting that the column
+\`baseline\` names, it is its share. Do not take these from the table \`requests\`: it may have only some runs, and has them from start to end.
+
+In pandas:
+
+${PANDAS_RECIPE}
 
 In R:
 
 \`\`\`r
-${reader === 'read_parquet' ? 'library(arrow); ' : ''}library(readr); library(dplyr)
-requests <- ${reader}("${requestsFile}") |> inner_join(read_csv("runs.csv"), by = "run_id")
-requests |> filter(outcome == "ok") |> group_by(scenario, kind) |> summarise(p99_ms = quantile(latency_ms, 0.99))
+library(readr); library(dplyr)
+read_csv("performance.csv") |> group_by(setting, kind) |> summarise(across(c(throughput_per_s, mean_ms, p99_ms), mean))
 \`\`\`
 
 In DuckDB:
 
 \`\`\`sql
-select scenario, kind, quantile_cont(latency_ms, 0.99) as p99_ms from '${requestsFile}' join 'runs.csv' using (run_id) where outcome = 'ok' group by all;
+select setting, kind, avg(columns(['throughput_per_s', 'mean_ms', 'p99_ms'])::double) from 'performance.csv' group by all order by all;
 \`\`\`
 `;
-}
 
 function tableIndex(tables: readonly TableDef[]): string {
   const rows = tables.map(({ name, file, row }) => `| [${name}](#${name}) | \`${file}\` | ${row} |`);
@@ -77,9 +81,9 @@ A view of \`operations\` and \`attempts\`, with the same columns for all request
 
 ${columnTable(REQUESTS.columns)}
 `;
-  return [...(tables.some(({ name }) => name === REQUESTS.name) ? [] : [view]), ...tables.map(tableSection)]
-    .join('\n')
-    .trim();
+  const sections = tables.map(tableSection);
+  if (!tables.some(({ name }) => name === REQUESTS.name)) sections.splice(1, 0, view);
+  return sections.join('\n').trim();
 }
 
 function tableSection(table: TableDef): string {

@@ -8,6 +8,7 @@ import fc from 'fast-check';
 import tar from 'tar-stream';
 import { type TestContext, test } from 'vitest';
 import { UserError } from '../common/errors.js';
+import { DOCUMENTS } from '../dataset/files.js';
 import { afterFile } from '../tools/testing/after-file.js';
 import { contentsByFileName, madeUpDataset } from '../tools/testing/made-up-dataset.js';
 import { temporaryFolder } from '../tools/testing/made-up-runs.js';
@@ -15,7 +16,6 @@ import { assertUserError } from '../tools/testing/rejects.js';
 import { runCli } from '../tools/testing/run-cli.js';
 import { zipOf } from '../tools/testing/zip.js';
 import { changeDescription } from './describe.js';
-import { DOCUMENTS } from './documents/documents.js';
 import { pack } from './pack.js';
 import { unpack } from './unpack.js';
 

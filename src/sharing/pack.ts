@@ -9,27 +9,30 @@ import { writeFileWhole } from '../common/files.js';
 import { move } from '../common/move.js';
 import { writeWithLock } from '../common/write-with-lock.js';
 import { ARCHIVE_EXTENSION } from '../dataset/archives.js';
-import { PACKAGE_FILE } from '../dataset/files.js';
+import { type Attachments, PACKAGE_FILE } from '../dataset/files.js';
 import { copyForSharing } from './copy-for-sharing.js';
+import { attach } from './documents/attach.js';
 import { documentsOf, type Writer } from './documents/documents.js';
 import { convertForRelease02 } from './for-release-0-2.js';
 import { requireValid } from './verify/verify.js';
 
+export type EarlierRelease = '0.2.0' | '0.4.0';
+
 /**
  * Packs a dataset into a tar file. The same dataset gives the same bytes.
- * @param release an earlier release that must be able to unpack it. That one refuses a page in the package, so the page is put beside it
+ * @param release an earlier release that must be able to unpack it. These refuse attachments. 0.2.0 also refuses the page, which is put beside the package
  */
 export async function pack(
   folder: string,
   file: string,
   makeReadme: Writer,
   makePage?: Writer,
-  release?: '0.2.0',
+  release?: EarlierRelease,
 ) {
   const isCompressed = /\.(tar\.gz|tgz)$/i.test(file);
   if (!isCompressed && /\.(zip|gz|xz|bz2|zst|7z|rar)$/i.test(file))
     throw new UserError(`${file}: expected a name that ends in .tar or .tar.gz`);
-  const pageFile = release && makePage && `${file.replace(ARCHIVE_EXTENSION, '')}.html`;
+  const pageFile = release === '0.2.0' && makePage && `${file.replace(ARCHIVE_EXTENSION, '')}.html`;
   for (const path of [file, pageFile])
     if (path && existsSync(path)) throw new UserError(`${path} exists already: choose another name`);
   await requireValid(folder);
@@ -37,9 +40,16 @@ export async function pack(
   return writeWithLock(target, async (temporary) => {
     const copy = join(temporary, 'copy');
     const copied = await copyForSharing(folder, copy);
-    const dataPackage = release ? await convertForRelease02(copy, copied) : copied;
-    const tables = [PACKAGE_FILE, ...dataPackage.resources.map(({ path }) => path)];
-    const [readme, page] = [await makeReadme(folder), await makePage?.(folder)];
+    const converted = release === '0.2.0' ? await convertForRelease02(copy, copied) : copied;
+    const attachments: Attachments = new Map();
+    const readme = await makeReadme(folder, release ? undefined : attachments);
+    const page = await makePage?.(folder);
+    const dataPackage = await attach(copy, converted, attachments);
+    const files = [
+      PACKAGE_FILE,
+      ...dataPackage.resources.map(({ path }) => path),
+      ...(dataPackage.attachments ?? []),
+    ];
     const documents = documentsOf(copy, dataPackage, readme, pageFile ? undefined : page);
     const rootFolder = /^[a-z0-9][a-z0-9._-]*$/.test(dataPackage.name) ? dataPackage.name : 'dataset';
     // people may repack the files as .zip, which has no dates before 1980
@@ -49,7 +59,7 @@ export async function pack(
     const compressor = isCompressed ? createGzip() : new PassThrough();
     const writing = pipeline(archive, compressor, createWriteStream(join(temporary, 'package')));
     const adding = (async () => {
-      for (const name of tables) {
+      for (const name of files) {
         const entry = archive.entry(header(name, statSync(join(copy, name)).size));
         await pipeline(createReadStream(join(copy, name)), entry);
       }
@@ -60,7 +70,7 @@ export async function pack(
     if (pageFile && page) await writeFileWhole(pageFile, page);
     await move(join(temporary, 'package'), target);
     return {
-      files: tables.length + documents.size,
+      files: files.length + documents.size,
       bytes: statSync(target).size,
       pageFile,
     };

@@ -9,9 +9,8 @@ import { ARCHIVE_EXTENSION } from '../dataset/archives.js';
 import { restoreIfHidden } from '../dataset/backup.js';
 import { createDataset } from '../dataset/create.js';
 import { type DataPackage, parseDataPackage, README_FILE } from '../dataset/datapackage.js';
-import { PACKAGE_FILE } from '../dataset/files.js';
+import { DOCUMENTS, PACKAGE_FILE, PAGE_FILE } from '../dataset/files.js';
 import { type ArchiveEntry, entriesOf } from './archive-entries.js';
-import { DOCUMENTS, PAGE_FILE } from './documents/documents.js';
 import { describeProblems } from './verify/problem.js';
 import { verify } from './verify/verify.js';
 
@@ -39,7 +38,7 @@ export async function unpack(file: string, target: string, maxBytes = MAX_TOTAL_
       await mkdir(dirname(join(folder, name)), { recursive: true });
       await writeFile(join(folder, name), entry.content());
     }
-    await checkDocuments(file, folder);
+    await checkDocuments(file, folder, description);
     const problems = await verify(folder);
     if (problems.length > 0) throw new UserError(`${file}: ${describeProblems(problems)}`);
     return description;
@@ -59,7 +58,8 @@ function checkedName(file: string, entry: ArchiveEntry, root: string, descriptio
   const { path, type, size } = entry;
   const name = path.slice(root.length);
   const isOutside = !path.startsWith(root) || isAbsolute(path) || path.split('/').includes('..');
-  if (isOutside || !VALID_NAME.test(name))
+  const isAttached = description.attachments?.includes(name);
+  if (isOutside || !(isAttached || VALID_NAME.test(name)))
     throw new UserError(
       `${placeOf(file, entry)}: expected all files in one folder, with names such as runs.csv`,
     );
@@ -70,7 +70,7 @@ function checkedName(file: string, entry: ArchiveEntry, root: string, descriptio
   if (resource && size > resource.bytes)
     throw refusal(`${name}: has ${size} bytes, but ${PACKAGE_FILE} says ${resource.bytes}`);
   // the page grows with the dataset, so only the limit of the whole archive holds for it
-  if (resource || name === PAGE_FILE) return name;
+  if (resource || isAttached || name === PAGE_FILE) return name;
   if (![PACKAGE_FILE, ...DOCUMENTS].includes(name))
     throw refusal(`${PACKAGE_FILE} does not list the file "${name}"`);
   requireSmall(file, entry);
@@ -119,14 +119,19 @@ function requireSmall(file: string, entry: ArchiveEntry): void {
 }
 
 /** Checks the README and the other `DOCUMENTS` that `pack` adds to a dataset. Very old archives have none, and a folder that was never packed has at most a README. */
-async function checkDocuments(file: string, folder: string): Promise<void> {
-  const present = [...DOCUMENTS, PAGE_FILE].filter((name) => existsSync(join(folder, name)));
+async function checkDocuments(
+  file: string,
+  folder: string,
+  { attachments = [] }: DataPackage,
+): Promise<void> {
+  const expected = [...DOCUMENTS, ...attachments];
+  const present = [...expected, PAGE_FILE].filter((name) => existsSync(join(folder, name)));
   if (present.every((name) => name === README_FILE)) return;
   const sums = present.includes('SHA256SUMS')
     ? (await readFile(join(folder, 'SHA256SUMS'), 'utf8')).split('\n')
     : [];
   const hadPage = sums.some((line) => line.endsWith(`  ${PAGE_FILE}`));
-  const missing = [...DOCUMENTS, ...(hadPage ? [PAGE_FILE] : [])].find((name) => !present.includes(name));
+  const missing = [...expected, ...(hadPage ? [PAGE_FILE] : [])].find((name) => !present.includes(name));
   if (missing) throw new UserError(`${file} is incomplete: ${missing} is missing. Get the original archive`);
   for (const name of present) {
     const { sha256 } = await checksum(join(folder, name));

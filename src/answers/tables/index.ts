@@ -1,68 +1,25 @@
 import { groupBy } from '../../common/group.js';
 import { naturalOrder } from '../../common/natural-order.js';
-import { sumOf } from '../../results/core/interval.js';
+import { type Estimate, sumOf } from '../../results/core/interval.js';
 import { MissingData } from '../../results/core/query.js';
-import { repeats2022 } from '../../results/core/setting.js';
-import { claims } from '../../results/derived/claims.js';
-import { configurationKey } from '../../results/derived/configurations.js';
-import { type Estimates, ratioEstimates } from '../../results/derived/estimates.js';
-import { KINDS } from '../../results/derived/find-service-levels.js';
 import { knownBugs } from '../../results/derived/known-bugs.js';
 import { sweeps } from '../../results/derived/sweep.js';
 import { countVerdicts, hasHistory, type RunCategory } from '../../results/derived/verdict-counts.js';
 import { runWrites } from '../../results/derived/writes.js';
 import { allRuns } from '../../results/runs/run.js';
-import { NO_FAULT, severityRank } from '../../vocabulary/faults.js';
-import { databaseLabels, faultLabels, settingLabels } from '../labels.js';
-import {
-  commaList,
-  faultVariantWords,
-  faultWords,
-  severityWords,
-  UNPAIRED_EXPLANATION,
-  UNPAIRED_MARK,
-} from '../words.js';
+import { databaseLabels, settingLabels } from '../labels.js';
+import { commaList, faultVariantWords, faultWords, percent, severityWords } from '../words.js';
+import { claimsTable } from './claims.js';
 import { impactTable } from './impact.js';
+import { meansTable, shareAndInterval, sharesTable } from './performance.js';
 import { settingTable } from './setting.js';
-import type { Cell, FindingsTable } from './table.js';
-
-const RATIO_NOTE = `Each ratio is estimated from all trials, and its 95 % interval is in brackets. “${UNPAIRED_MARK}” is ${UNPAIRED_EXPLANATION}.`;
+import type { FindingsTable } from './table.js';
 
 /** The tables of dataset pages and reports, by name. */
 export const FINDINGS_TABLES = {
   setting: settingTable,
-  faults: {
-    title: 'What each fault costs while it lasts',
-    about: `Each value is a ratio: throughput or latency during the fault, divided by that in the same seconds of runs without a fault. “served” is the throughput, and “latency” is the 99th percentile. For example, 0.50 is half as much as without a fault. For open loops, throughput only counts the requests that succeeded within 1 s of being due. A latency cell says “failed” instead of a number if more than 1 in 100 requests never succeeded. In a row labelled “control”, the tool that injects the fault ran, but was set to have no effect. If a fault has such a row, each severity of the fault is compared with the control, not with runs without a fault. For faults that take the leader away, a separate table gives the disruption. ${RATIO_NOTE}`,
-    rows: async (data) => {
-      const all = (await ratioEstimates(data)).filter(({ fault }) => fault !== NO_FAULT);
-      const labelOf = faultLabels(all);
-      const kinds = KINDS.filter((kind) => all.some((one) => one.kind === kind));
-      const sorted = all.toSorted(
-        (a, b) =>
-          (b.target_role ?? '').localeCompare(a.target_role ?? '', 'en') ||
-          naturalOrder(faultWords(a.fault), faultWords(b.fault)) ||
-          severityRank(a.fault, a.severity) - severityRank(b.fault, b.severity) ||
-          naturalOrder(labelOf(a), labelOf(b)),
-      );
-      return [...groupBy(sorted, configurationKey).values()].map((same) => {
-        return {
-          fault: labelOf(same[0]!),
-          'on the': same[0]!.target_role,
-          trials: same[0]!.trials.length,
-          ...Object.fromEntries(
-            kinds.flatMap((kind) => {
-              const ofKind = same.find((one) => one.kind === kind);
-              return [
-                [`${kind}s served`, ratioCell(ofKind, 'served')],
-                [`${kind}s: latency`, ratioCell(ofKind, 'p99_ms')],
-              ];
-            }),
-          ),
-        };
-      });
-    },
-  },
+  faults: sharesTable,
+  performance: meansTable,
   recovery: impactTable, // pages have this name in their markers
   severities: {
     title: 'How hard a fault must be to hurt',
@@ -85,12 +42,12 @@ export const FINDINGS_TABLES = {
           'on the': one.target_role,
           'for, s': one.for_s,
           trials,
-          'reads late': read?.during ?? null,
-          'writes late': write?.during ?? null,
-          'requests late': request?.during ?? null,
-          'reads late after the lift': read?.after ?? null,
-          'writes late after the lift': write?.after ?? null,
-          'requests late after the lift': request?.after ?? null,
+          'reads late': lateCell(read?.during),
+          'writes late': lateCell(write?.during),
+          'requests late': lateCell(request?.during),
+          'reads late after the lift': lateCell(read?.after),
+          'writes late after the lift': lateCell(write?.after),
+          'requests late after the lift': lateCell(request?.after),
         })),
       );
     },
@@ -162,29 +119,9 @@ export const FINDINGS_TABLES = {
         });
     },
   },
-  claims: {
-    title: 'The claims of 2022',
-    about: `We test each claim by one or more ratios, such as the throughput with a fault divided by the throughput without it. For each ratio, we chose a limit (“holds if”). A claim holds if the data show that all of its ratios meet their limits. It does not hold if the data show that one ratio misses its limit. Because many claims are tested at once, the tests are stricter than the printed intervals. A claim can therefore be undecided although its intervals meet the limits. The column “here” has our ratio. If we used another severity than the 2022 evaluation, the column “ratio” names it. ${RATIO_NOTE}`,
-    rows: async (data) => {
-      const judged = await claims(data);
-      const runs = await allRuns(data);
-      if (judged.every(({ verdict }) => verdict === 'not tested') || !runs.some(repeats2022)) return [];
-      return judged.flatMap(({ claim, parts, verdict }) =>
-        parts.map((part, i) => ({
-          claim: i === 0 ? claim : '',
-          // if we measured another severity than the 2022 evaluation did, ours is named too
-          ratio: [part.words, ...part.substitutes.map(severityWords)].join('; here '),
-          'in 2022': part.published.toFixed(2),
-          'holds if': `${part.direction} ${part.bound.toFixed(2)}`,
-          here: part.ours,
-          verdict: i === 0 ? verdict : '',
-        })),
-      );
-    },
-  },
+  claims: claimsTable,
 } as const satisfies Record<string, FindingsTable>;
 
-function ratioCell(one: Estimates | undefined, measure: 'served' | 'p99_ms'): Cell {
-  const ratio = one?.estimates[measure];
-  return ratio === null ? 'failed' : (ratio ?? null);
+function lateCell(share?: Estimate | null): string | null {
+  return share ? shareAndInterval(share, percent) : null;
 }

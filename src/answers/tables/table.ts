@@ -12,10 +12,10 @@ export interface FindingsTable {
 }
 
 export type FindingsRow = Readonly<Record<string, Cell>>;
-export type Cell = string | number | null | Estimate | Ratio;
+export type Cell = string | number | null;
 
 /** Returns a cell as text, such as `0.97 (0.95 to 1.00)` for an estimate with its interval. */
-export function cellText(cell: Cell): string {
+export function cellText(cell: Cell | Estimate | Ratio): string {
   if (cell === null) return '–';
   if (typeof cell === 'string') return cell;
   if (typeof cell === 'number') return cell.toLocaleString('en-US');

@@ -6,9 +6,27 @@ import { FINDINGS_TABLES } from './index.js';
 
 test('the severities of a fault stand from the mildest to the hardest', async () => {
   const rows = await withDataset(packagePath('data/reference'), FINDINGS_TABLES.faults.rows);
-  const faults = rows.filter((row) => row['on the'] === 'follower').map(({ fault }) => String(fault));
+  const faults = rows
+    .filter((row) => row['on the'] === 'follower' && row['of'] === 'reads')
+    .map(({ fault }) => String(fault));
   assert.deepEqual(
-    faults.filter((fault) => fault.startsWith('CPU limit')),
-    ['CPU limit, 0.1 CPU', 'CPU limit, 0.05 CPU', 'CPU limit, 0.02 CPU'],
+    [...new Set(faults.flatMap((fault) => /^CPU limit, \S+ CPU/.exec(fault) ?? []))],
+    ['CPU limit, 0.25 CPU', 'CPU limit, 0.1 CPU', 'CPU limit, 0.05 CPU', 'CPU limit, 0.02 CPU'],
   );
 });
+
+test.for(['reference', 'shipped/2022'])(
+  'a claim of data/%s shows the same share as its fault',
+  async (name) => {
+    const [faults, claims] = await withDataset(packagePath('data', name), (data) =>
+      Promise.all([FINDINGS_TABLES.faults.rows(data), FINDINGS_TABLES.claims.rows(data)]),
+    );
+    const hogs = faults.find(
+      (row) => row['on the'] === 'leader' && String(row['fault']).includes('3 CPU hogs'),
+    );
+    assert.deepEqual(
+      claims.filter(({ share }) => share === '3 CPU hogs').map(({ here }) => here),
+      [hogs?.['throughput'], hogs?.['mean latency']],
+    );
+  },
+);

@@ -61,7 +61,7 @@ export const dataset: DefineCommand = (program) => {
     .option('--title <title>', 'first set the title of the dataset, as describe does')
     .option('--by <people...>', 'first set its authors, each as "Name" or "Name <ORCID iD>"')
     .option(...LICENSE_OPTION)
-    .addOption(choice('--for <release>', 'make a package that this release can unpack', ['0.2.0']))
+    .addOption(choice('--for <release>', 'make a package that this release can unpack', ['0.2.0', '0.4.0']))
     .action(async (dir: string, file: string | undefined, options: PackOptions) => {
       const { runPack } = await import('../pack.js');
       await runPack(dir, file, options);

@@ -6,27 +6,26 @@ import { print, printAside } from '../terminal.js';
 export const summary: DefineCommand = (program) => {
   program
     .command('summary')
-    .description(
-      'print the disruption and lost writes of each configuration, and the throughput and latency of each run',
-    )
+    .description('print the disruption, lost writes, throughput and latency of each setting')
     .requiredOption('--data <dir>', 'folder of the dataset')
     .addOption(choice('--format <format>', 'output format', ['table', 'csv', 'json'], 'table'))
     .addHelpText(
       'after',
       `
-The first table has the answers: the mean of the trials that came back, with their range. CSV and JSON have only the second.
+The first table has the disruption: the mean of the trials that came back, with their range. The second has the means of the table
+“performance”, as the figures do: while the fault lasted, and without the phase that fills the store.
 
-Columns of the second table:
+CSV and JSON have other numbers: a row for the reads, or the writes, of each whole run, from its start to its end. Their columns:
   op                “query” for reads, “exec” for writes, “request” if that is not known
   n_indeterminate   requests whose outcome is unknown, for example after a timeout
   n_censored        requests still in flight at the end of the run
   n_dropped         requests that were never sent
-  throughput_per_s  successful requests per second, over the planned length of the load
+  throughput_per_s  successful requests per second, over the planned length of the whole run
   mean_ms, max_ms   latency of successful requests, measured from when they should have been sent
   p50_ms … p999_ms  percentiles of the latency, from 50 to 99.9 % (nearest rank)
 
 Example:
-  npm run summary -- --data data/reference --format csv
+  npm run summary -- --data data/shipped/2022
 `,
     )
     .action(async ({ data: dir, format }: { data: string; format: 'table' | 'csv' | 'json' }) => {
@@ -36,23 +35,23 @@ Example:
         '../../results/derived/summary.js'
       );
       const { spreadsheetCsv } = await import('../../common/csv.js');
-      const { textTable } = await import('../../common/table.js');
+      const { performanceText } = await import('../../answers/tables/performance-text.js');
       const { answersOfConfigurations } = await import('../../answers/answers-of-configurations.js');
       const data = datasetToRead(dir);
       await printChangesWarning(data);
-      const [rows, columns, emptyRuns, answers] = await withDataset(data, (dataset) =>
-        Promise.all([
-          summary(dataset),
-          dataset.columns(SUMMARY_SQL),
-          runsWithoutOperations(dataset),
-          format === 'table' ? answersOfConfigurations(dataset) : '',
-        ]),
+      if (format === 'table') {
+        const tables = await withDataset(data, (dataset) =>
+          Promise.all([answersOfConfigurations(dataset), performanceText(dataset)]),
+        );
+        return print(tables.filter(Boolean).join('\n'));
+      }
+      const [rows, columns, emptyRuns] = await withDataset(data, (dataset) =>
+        Promise.all([summary(dataset), dataset.columns(SUMMARY_SQL), runsWithoutOperations(dataset)]),
       );
       for (const { run_id, status_reason } of emptyRuns)
         printAside(`note: ${run_id} has no requests: ${status_reason ?? 'none were recorded'}\n`);
       const names = Object.keys(columns) as (keyof SummaryRow)[];
-      if (answers) print(`${answers}\n`);
       if (format === 'json') print(`${JSON.stringify(rows, null, 2)}\n`);
-      else print((format === 'csv' ? spreadsheetCsv : textTable)(names, rows));
+      else print(spreadsheetCsv(names, rows));
     });
 };

@@ -24,7 +24,7 @@ export function explorerPage(data: ExplorerData, warning = ''): Promise<string> 
 <div class="figures" id="overview"></div>
 </section>
 <section id="own"><h2>Your own query</h2>
-<p>Write SQL for DuckDB. The table <code>ops</code> has the operations in the charts, and <code>marks</code> has the events of runs. You can also use every table of the dataset, such as <code>runs</code> and <code>impact</code>.</p>
+<p>Write SQL for DuckDB. The table <code>ops</code> has the operations in the charts, and <code>marks</code> has the events of runs. You can also use every table of the dataset, such as <code>performance</code>, <code>runs</code> and <code>impact</code>.</p>
 <textarea id="sql" rows="6" spellcheck="false" aria-label="SQL"></textarea>
 <p class="tools"><button type="button" id="ask">Run (Ctrl+Enter)</button><button type="button" id="stop" disabled>Stop</button>
 <label>Draw <select id="mark">${chartTypes}</select></label>

@@ -12,22 +12,15 @@ import { withDataset } from '../../compat/open.js';
 import { README_FILE, readDataPackage } from '../../dataset/datapackage.js';
 import { LICENCE_LINE } from '../../dataset/licence-in-readme.js';
 import type { Dataset } from '../../dataset/open.js';
-import { figuresFolder } from '../../dataset/places.js';
+import { CAMPAIGN_2022, figuresFolder, REFERENCE } from '../../dataset/places.js';
 import { figures } from '../../figures/index.js';
-import { captionsOf } from '../../figures/parts/figure.js';
+import { captionsOf, type Figure } from '../../figures/parts/figure.js';
 import { sumOf } from '../../results/core/interval.js';
 import { orEmpty } from '../../results/core/query.js';
 import { impactByRun } from '../../results/derived/impacts.js';
-import { withCitation } from './citation.js';
+import { isAboutSpeed } from '../subject.js';
 import { withLicence } from './licence-line.js';
-import {
-  emptyMarkers,
-  escapeMarkdown,
-  fillMarkers,
-  hasMarkers,
-  markdownTable,
-  withoutOuterLinks,
-} from './markdown.js';
+import { emptyMarkers, escapeMarkdown, fillMarkers, hasMarkers, markdownTable } from './markdown.js';
 
 export interface PageUpdate {
   path: string;
@@ -45,7 +38,7 @@ export async function pageFromData(folder: string): Promise<PageUpdate> {
 export async function datasetPage(data: Dataset, before = ''): Promise<string> {
   const dataPackage = await readDataPackage(data.folder);
   const hasLegend = before.includes(LEGEND_MARKER);
-  const page = await fillMarkers(withMarkers(before), async (name) => {
+  const page = await fillMarkers(await withMarkers(before, data), async (name) => {
     if (name === 'legend')
       return `[How to read these tables](${relativeWithSlashes(data.folder, LEGEND_PAGE)})`;
     if (name === 'verdicts') return verdictsLine(data);
@@ -60,22 +53,7 @@ export async function datasetPage(data: Dataset, before = ''): Promise<string> {
   return statesLicence ? withLicence(page, dataPackage) : page;
 }
 
-/**
- * Returns the page for the package of a dataset, which has no manual beside it. A page with a legend gets the explanations, and the tables that
- * it left to the manual. No picture or link leaves the folder.
- */
-export async function packedPage(folder: string): Promise<string> {
-  const own = readPage(folder);
-  const missing = Object.keys(FINDINGS_TABLES).filter((name) => !own.includes(`<!-- ${name} -->`));
-  const before = own.replace(LEGEND_SECTION, missing.map(emptyMarkers).join('\n\n'));
-  const page = await withDataset(folder, (data) => datasetPage(data, before));
-  const isPicture = (name: string) => name.startsWith(FIGURE_MARKER_PREFIX);
-  const withoutPictures = await fillMarkers(page, async (name) => (isPicture(name) ? '' : undefined));
-  const dataPackage = await readDataPackage(folder);
-  return withCitation(withLicence(withoutOuterLinks(withoutPictures), dataPackage), dataPackage);
-}
-
-function readPage(folder: string): string {
+export function readPage(folder: string): string {
   const path = resolve(folder, README_FILE);
   return existsSync(path) ? readText(path) : '';
 }
@@ -85,11 +63,11 @@ export async function writePage({ path, before, after }: PageUpdate): Promise<vo
 }
 
 /** A page shows the figure NAME at the marker `<!-- figure-NAME -->`. */
-const FIGURE_MARKER_PREFIX = 'figure-';
+export const FIGURE_MARKER_PREFIX = 'figure-';
 
 /** A page with this marker links to the manual's explanations of its tables, and does not repeat them. */
 const LEGEND_MARKER = '<!-- legend -->';
-const LEGEND_SECTION = /<!-- legend -->[\s\S]*?<!-- \/legend -->/;
+export const LEGEND_SECTION = /<!-- legend -->[\s\S]*?<!-- \/legend -->/;
 const LEGEND_PAGE = packagePath('docs/reference/tables.md');
 
 const HINT = adaptCommands(
@@ -100,10 +78,11 @@ const HINT = adaptCommands(
 const NOTES_OF_VERSION_0_1 = /^<!-- Made from the data by [\s\S]*<!-- notes: .*-->([\s\S]*)<!-- \/notes -->/;
 
 /** Returns the page with markers for all tables. A page that already has any markers is left as it is. */
-function withMarkers(page: string): string {
+async function withMarkers(page: string, data: Dataset): Promise<string> {
   if (hasMarkers(page)) return page;
   const notes = NOTES_OF_VERSION_0_1.exec(page)?.[1];
-  const tables = Object.keys(FINDINGS_TABLES).map(emptyMarkers);
+  const first = (await isAboutSpeed(data)) ? ['faults', 'performance'] : ['recovery'];
+  const tables = [...new Set([...first, ...Object.keys(FINDINGS_TABLES)])].map(emptyMarkers);
   const isHandWritten = page !== '' && notes === undefined;
   const parts = isHandWritten
     ? [page.trim(), HINT, ...tables]
@@ -138,9 +117,14 @@ async function verdictsLine(data: Dataset): Promise<string> {
 async function figureSection(name: string, data: Dataset): Promise<string | undefined> {
   const figure = figures.find((one) => one.name === name);
   if (!figure) return undefined;
-  const file = join(figuresFolder(data.folder), `${name}.png`);
+  // `npm run figures` draws the five plots beside the figures of the reference
+  const drawnWith = resolve(data.folder) === resolve(CAMPAIGN_2022) ? REFERENCE : data.folder;
+  const file = join(figuresFolder(drawnWith), `${name}.png`);
   if (!existsSync(file)) return '';
-  const { short } = captionsOf(figure, await figure.query(data, {}));
-  const image = `<img src="${relativeWithSlashes(data.folder, file)}" width="480" alt="${escapeHtml(figure.title)}">`;
-  return `${image}\n\n${escapeMarkdown(short)}`;
+  return pictureWithCaption(figure, await figure.query(data, {}), relativeWithSlashes(data.folder, file));
+}
+
+export function pictureWithCaption(figure: Figure, answer: unknown, path: string): string {
+  const image = `<img src="${path}" width="${figure.isWide?.(answer) ? 672 : 480}" alt="${escapeHtml(figure.title)}">`;
+  return `${image}\n\n${escapeMarkdown(captionsOf(figure, answer).short)}`;
 }

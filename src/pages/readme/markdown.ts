@@ -1,3 +1,4 @@
+import { posix } from 'node:path';
 import { cellText, type FindingsRow, filledColumns } from '../../answers/tables/table.js';
 
 /** Matches code between backticks, or a sign that has a meaning in Markdown. */
@@ -20,12 +21,26 @@ export function markdownTable(rows: readonly FindingsRow[]): string {
   ].join('\n');
 }
 
-/** Matches code, or a link or picture whose path leaves the page's folder. */
-const CODE_OR_OUTER_LINK = /(`+)[\s\S]*?\1|(?<!\\)!?\[([^[\]]*)\]\(\.\.\/[^)]*\)/g;
+/** Matches code, a link or picture of Markdown, or a picture of HTML. */
+const CODE_OR_LINK =
+  /(`+)[\s\S]*?\1|(?<!\\)!?\[([^[\]]*)\]\(([^)]*)\)|(?<!\\)<img\s[^>]*?\bsrc=["']([^"']*)["'][^>]*>/g;
 
-/** Replaces each link that leaves the page's folder by its text. */
-export function withoutOuterLinks(page: string): string {
-  return page.replace(CODE_OR_OUTER_LINK, (match, isCode, text: string) => (isCode ? match : text));
+/** Returns the file that a link leads to. Undefined for a web address, and for a place in the page itself. */
+function pathOf(target = ''): string | undefined {
+  const path = target.replace(/\s+["'].*/, '').replace(/^<|>$|#.*/g, '');
+  return path === '' || /^(\w+:|\/\/)/.test(path) ? undefined : posix.normalize(path);
+}
+
+export function linkedPaths(page: string): string[] {
+  return [...page.matchAll(CODE_OR_LINK)].flatMap(([, , , link, picture]) => pathOf(link ?? picture) ?? []);
+}
+
+/** Replaces each link to a file that is not there by its text. */
+export function withoutDeadLinks(page: string, isThere: (path: string) => boolean): string {
+  return page.replace(CODE_OR_LINK, (match, _code, text?: string, link?: string, picture?: string) => {
+    const path = pathOf(link ?? picture);
+    return path === undefined || isThere(path) ? match : (text ?? '');
+  });
 }
 
 /** Generated text in a page stands between two markers: `<!-- name -->` and `<!-- /name -->`. */

@@ -10,8 +10,16 @@ import {
 } from '../../answers/measures.js';
 import { bareText, costReading } from '../../answers/readings.js';
 import { FINDINGS_TABLES } from '../../answers/tables/index.js';
-import { cellText, type FindingsRow } from '../../answers/tables/table.js';
-import { commaList, evidenceWords, faultWords, severityWords } from '../../answers/words.js';
+import { failedWords } from '../../answers/tables/performance.js';
+import type { FindingsRow } from '../../answers/tables/table.js';
+import {
+  commaList,
+  evidenceWords,
+  faultWords,
+  LATENCY_LABELS,
+  number,
+  severityWords,
+} from '../../answers/words.js';
 import { adaptCommands } from '../../common/adapt-commands.js';
 import { groupBy } from '../../common/group.js';
 import { naturalOrder } from '../../common/natural-order.js';
@@ -22,11 +30,13 @@ import type { Figure } from '../../figures/parts/figure.js';
 import { orEmpty } from '../../results/core/query.js';
 import { isOwnLoad, isStated } from '../../results/core/setting.js';
 import { evidenceByRun } from '../../results/derived/evidence.js';
+import { KINDS } from '../../results/derived/find-service-levels.js';
 import { impactByRun } from '../../results/derived/impacts.js';
-import { summary } from '../../results/derived/summary.js';
+import { performanceMeans } from '../../results/performance/means.js';
+import type { PerformanceRow } from '../../results/performance/table.js';
 import { allRuns, leaderlessRuns } from '../../results/runs/run.js';
-import { ANY_REQUEST } from '../../vocabulary/attempts.js';
 import { releaseLabels } from '../../vocabulary/databases.js';
+import { FIVE_PLOTS } from '../subject.js';
 import { type PageFigure, prepareFigure } from './page-figure.js';
 import { ShownNumber, type Tabular, toTabular } from './tabular.js';
 
@@ -39,9 +49,7 @@ export interface Section {
   readonly table?: Tabular;
 }
 
-/** The names of the figures in the section “Throughput and latency”. */
-const MAIN = ['baseline', 'leader-throughput', 'leader-latency', 'follower-throughput', 'follower-latency'];
-const DETAIL_TABLES = ['faults', 'severities', 'writes', 'claims'] as const;
+const DETAIL_TABLES = ['performance', 'severities', 'writes', 'claims'] as const;
 
 /** Returns the sections of a report, without those for which the dataset has no data. Calls `onBroken` if a figure throws. */
 export async function reportSections(data: Dataset, onBroken?: () => void): Promise<Section[]> {
@@ -54,15 +62,20 @@ export async function reportSections(data: Dataset, onBroken?: () => void): Prom
   const pageFigures: PageFigure[] = [];
   for (const figure of figures.filter(({ drawnAs, name }) => !drawnAs && name !== 'overview'))
     pageFigures.push(...(await prepareOrLeaveOut(figure)));
-  const isMain = ({ name }: PageFigure) => MAIN.includes(name);
+  const isMain = ({ name }: PageFigure) => FIVE_PLOTS.includes(name);
   const tableSection = async (id: keyof typeof FINDINGS_TABLES): Promise<Section> => {
     const { title, about, rows } = FINDINGS_TABLES[id];
-    const textRows = (await orEmpty<FindingsRow>(rows(data))).map(withTextCells);
-    return { id, title, about: adaptCommands(about), table: toTabular(textRows) };
+    return {
+      id,
+      title,
+      about: adaptCommands(about),
+      table: toTabular(await orEmpty<FindingsRow>(rows(data))),
+    };
   };
   const sections: Section[] = [
     await tableSection('recovery'),
     { id: 'figures', title: 'Throughput and latency', figures: pageFigures.filter(isMain) },
+    await tableSection('faults'),
     await tableSection('consistency'),
     {
       id: 'more',
@@ -77,15 +90,7 @@ export async function reportSections(data: Dataset, onBroken?: () => void): Prom
 }
 
 const RUNS_NOTE =
-  'All runs of the dataset. Figures leave out incomplete runs, and runs with a fault but no evidence that it took effect. The fault of an imported run is taken as stated.';
-
-function withTextCells(row: FindingsRow): object {
-  const cells = Object.entries(row).map(([name, cell]) => [
-    name,
-    typeof cell === 'object' && cell !== null ? cellText(cell) : cell,
-  ]);
-  return Object.fromEntries(cells);
-}
+  'All runs of the dataset. Rates and latencies are those of the table `performance`: while the fault lasted, and without the phase that fills the store. A run that is in no mean has none, such as an incomplete one. The fault of an imported run is taken as stated.';
 
 /** Returns the table “Every run”. */
 export async function runTable(data: Dataset): Promise<Tabular> {
@@ -95,7 +100,10 @@ export async function runTable(data: Dataset): Promise<Tabular> {
 async function runTableRows(data: Dataset): Promise<object[]> {
   const evidence = await evidenceByRun(data);
   const impacts = await impactByRun(data);
-  const summaries = groupBy(await summary(data), ({ run_id }) => run_id);
+  const performance = groupBy(
+    (await performanceMeans(data)).flatMap(({ rows }) => rows),
+    ({ run_id }) => run_id,
+  );
   const joinOrNull = (...parts: Parameters<typeof commaList>) => commaList(...parts) || null;
   const runs = await allRuns(data);
   const releaseOf = releaseLabels(runs);
@@ -104,7 +112,6 @@ async function runTableRows(data: Dataset): Promise<object[]> {
     .toSorted((a, b) => naturalOrder(a.run_id, b.run_id))
     .map((run) => {
       const impact = impacts.get(run.run_id);
-      const runSummaries = summaries.get(run.run_id);
       const circumstances = { ...run, leaderless: leaderless.has(run.run_id) };
       const cellOf = (name: MeasureName) => {
         if (name === 'lost_writes' && impact?.lost_writes === 0 && impact.unreadable_writes)
@@ -114,9 +121,6 @@ async function runTableRows(data: Dataset): Promise<object[]> {
       };
       const cells = (names: readonly MeasureName[]) =>
         Object.fromEntries(names.map((name) => [headingWithUnit(name), cellOf(name)]));
-      const [reads, writes, others] = ['query', 'exec', ANY_REQUEST].map((op) =>
-        runSummaries?.find((row) => row.op === op),
-      );
       return {
         run: run.run_id,
         scenario: run.scenario,
@@ -129,12 +133,7 @@ async function runTableRows(data: Dataset): Promise<object[]> {
         ...cells(TIMES),
         'service back': impact?.recovered == null ? null : impact.recovered ? 'yes' : 'no',
         ...cells(COUNTS),
-        'reads a second': reads?.throughput_per_s,
-        'reads: 99th percentile, ms': reads?.p99_ms,
-        'writes a second': writes?.throughput_per_s,
-        'writes: 99th percentile, ms': writes?.p99_ms,
-        'requests a second': others?.throughput_per_s,
-        'requests: 99th percentile, ms': others?.p99_ms,
+        ...performanceCells(performance.get(run.run_id) ?? []),
         status: joinOrNull(run.status, run.status_reason, run.repeated && 'repeated'),
         'fault took effect':
           run.fault_confirmed === null
@@ -155,4 +154,21 @@ async function runTableRows(data: Dataset): Promise<object[]> {
         'expected consistency': run.consistency_expected,
       };
     });
+}
+
+function performanceCells(rows: readonly PerformanceRow[]): object {
+  const shown = (value?: number | null) => (value == null ? null : new ShownNumber(value, number(value)));
+  const cells = KINDS.flatMap((kind) => {
+    const row = rows.find((one) => one.kind === kind);
+    return [
+      [`${kind}s a second`, shown(row?.throughput_per_s)],
+      [`${kind}s: ${LATENCY_LABELS.mean_ms}, ms`, shown(row?.mean_ms)],
+      [
+        `${kind}s: ${LATENCY_LABELS.p99_ms}, ms`,
+        row && (failedWords({ rows: [row] }, 'p99_ms') ?? shown(row.p99_ms)),
+      ],
+      [`${kind}s: note`, row?.note],
+    ];
+  });
+  return Object.fromEntries(cells);
 }

@@ -1,5 +1,5 @@
 import { captionsOf, type Figure, type Queryable, type Spec } from '../../figures/parts/figure.js';
-import { renderSpec, TooNarrow } from '../../figures/render/render.js';
+import { type Rendered, renderSpec, TooNarrow } from '../../figures/render/render.js';
 import { widthInPx } from '../../figures/render/width.js';
 import { orEmpty } from '../../results/core/query.js';
 import { findRunRows, type Tabular, toTabular } from './tabular.js';
@@ -18,18 +18,22 @@ export interface PageFigure extends Pick<Figure, 'name' | 'title' | 'question'> 
 export async function prepareFigure(data: Queryable, figure: Figure, run?: string): Promise<PageFigure[]> {
   const { name, title, question } = figure;
   const prepare = async (queryResult: unknown) => {
-    const draw = async (isWide: boolean) => {
-      const width = isWide ? 'full' : 'column';
-      const { spec } = await renderSpec(figure.spec(queryResult, widthInPx(width)), { width });
-      return { spec, isWide };
-    };
-    const drawn = await draw(figure.isWide?.(queryResult) ?? false).catch((error) => {
-      if (error instanceof TooNarrow) return draw(true);
-      throw error;
-    });
+    const { spec, isWide } = await drawForPage(figure, queryResult);
     const texts = { name, title, question, caption: captionsOf(figure, queryResult).long };
     const runs = findRunRows(queryResult);
-    return [{ ...texts, ...drawn, ...(runs.length > 1 && { rows: toTabular(runs) }) }];
+    return [{ ...texts, spec, isWide, ...(runs.length > 1 && { rows: toTabular(runs) }) }];
   };
   return orEmpty(figure.query(data, run ? { run } : {}).then(prepare));
+}
+
+/** Draws a figure at the width of a column, or of a page if it needs that. */
+export function drawForPage(figure: Figure, queryResult: unknown): Promise<Rendered & { isWide: boolean }> {
+  const draw = async (isWide: boolean) => {
+    const width = isWide ? 'full' : 'column';
+    return { ...(await renderSpec(figure.spec(queryResult, widthInPx(width)), { width })), isWide };
+  };
+  return draw(figure.isWide?.(queryResult) ?? false).catch((error) => {
+    if (error instanceof TooNarrow) return draw(true);
+    throw error;
+  });
 }

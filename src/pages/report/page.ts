@@ -12,6 +12,7 @@ import { exampleRuns } from '../../results/runs/examples.js';
 import { allRuns } from '../../results/runs/run.js';
 import { databaseKey } from '../../vocabulary/databases.js';
 import { faultDescription } from '../../vocabulary/faults.js';
+import { isAboutSpeed } from '../subject.js';
 import { matrixTable } from './matrix.js';
 import { type RunGroup, runGroups } from './run-groups.js';
 import { PAGE_STYLE } from './style.js';
@@ -41,12 +42,13 @@ function questionOf(cells: readonly Cell[]): string | undefined {
   return cells.some(losesLeaderOrPeer) ? 'How long is your database down when its leader dies?' : undefined;
 }
 
-/** Returns the page of a dataset. It opens with the answer: the matrix for several databases, and every request for one. */
+/** Returns the page of a dataset. A study of speed opens with the five plots. Another opens with the matrix of its databases, or with every request. */
 export async function renderPage(data: Dataset, parts: PageParts): Promise<string> {
   const runs = await allRuns(data);
   const [comparison] = await orEmpty(Promise.all([downtimeMatrix(data)]));
   const cells = comparison ? cellsOf(comparison) : [];
-  const opensWithMatrix = new Set(cells.map(databaseKey)).size > 1;
+  const opensWithPlots = await isAboutSpeed(data);
+  const opensWithMatrix = !opensWithPlots && new Set(cells.map(databaseKey)).size > 1;
   const examples = await orEmpty(
     exampleRuns(data).then((all) => (opensWithMatrix ? [all.main] : all.runs.toReversed())),
   );
@@ -60,7 +62,7 @@ export async function renderPage(data: Dataset, parts: PageParts): Promise<strin
     html`<section id="viewer" tabindex="-1" aria-label="Single runs">${heading}<noscript><p>Single runs, figures and tables need JavaScript.</p></noscript><div id="view"></div></section>`;
   const answer = opensWithMatrix
     ? html`<section id="systems">${matrix}${summary}</section>\n${viewer(html`<h2>Every request</h2>`)}`
-    : html`${viewer(html`<p id="found">${await headline(data)}</p>`)}\n${comparison ? html`<section id="systems"><h2>The cost of each fault</h2>${matrix}</section>` : ''}`;
+    : html`${viewer(opensWithPlots ? html`<h2>Single runs</h2>` : html`<p id="found">${await headline(data)}</p>`)}\n${comparison ? html`<section id="systems"><h2>The cost of each fault</h2>${matrix}</section>` : ''}`;
   // escaped, so that no text in the data can end the script element
   const json = new Html(JSON.stringify(index).replaceAll('<', '\\u003c'));
   const body = html`<header>
@@ -69,7 +71,7 @@ ${opensWithMatrix ? '' : summary}
 ${parts.warning ? html`<p role="alert">${parts.warning.trim()}</p>\n` : ''}<p id="page-error" role="alert"></p>
 </header>
 <main>
-${answer}
+${opensWithPlots ? html`<div id="opening"></div>` : ''}${answer}
 ${parts.more ?? ''}
 <nav id="contents" aria-label="Contents"></nav>
 <div id="sections"></div>

@@ -29,9 +29,9 @@ test('every figure is drawn when it comes into sight, without an error, and no r
   assert.deepEqual(troubles, []);
 });
 
-test('the page of one database begins with single runs, and its first figures are the five plots of throughput and latency', async () => {
-  assert.equal(await page.locator('main > section').first().getAttribute('id'), 'viewer');
-  assert.match((await page.locator('#found').textContent())!, /down for .* in one run/);
+test('the page of a study of speed begins with the five plots, above its single runs', async () => {
+  const ids = await page.$$eval('main section', (all) => all.map(({ id }) => id));
+  assert.deepEqual(ids.slice(0, 3), ['figures', 'faults', 'viewer']);
   assert.equal(await page.locator('.timeline svg').count(), 3);
   const titles = await page.locator('article h3').allTextContents();
   assert.deepEqual(titles.slice(0, 5), [

@@ -13,7 +13,7 @@ const sections = await reportSections(await openClientDataset(afterFile));
 
 test('a report has no empty sections', () => {
   const ids = sections.map(({ id }) => id);
-  assert.deepEqual(ids.slice(0, 4), ['recovery', 'figures', 'consistency', 'more']);
+  assert.deepEqual(ids.slice(0, 5), ['recovery', 'figures', 'faults', 'consistency', 'more']);
   assert.ok(!ids.includes('claims'), 'there is no run of the 2022 benchmark');
   for (const { id, figures, table } of sections) assert.ok((figures ?? table!.rows).length > 0, id);
 });
@@ -76,10 +76,12 @@ test('the table of all runs tells what happened in each, with reads and writes a
     'failover time, s': 2,
     'service back': 'yes',
     'lost writes': 10,
-    'reads a second': 10,
+    // the fault lasts from 3.01 s to the end
+    'reads a second': 169 / (20 - 3.01),
     'reads: 99th percentile, ms': 4,
-    'writes a second': 9,
-    'writes: 99th percentile, ms': 20,
+    'writes a second': 150 / (20 - 3.01),
+    'writes: mean latency, ms': 20,
+    'writes: 99th percentile, ms': 'failed',
     'acknowledged writes': 180,
     'fault took effect': 'yes',
     status: 'complete',

@@ -9,7 +9,10 @@ h1 { font-size: clamp(1.45rem, 4vw, 2.1rem); letter-spacing: -.01em; }
 #sections .figures { grid-template-columns: repeat(auto-fill, minmax(min(100%, 23rem), 1fr)); grid-auto-flow: dense; }
 #sections #figures article:first-child { grid-column: auto; }
 #sections article.wide { grid-column: 1 / -1; max-width: 56rem; }
-#sections .drawing:empty { min-height: 14rem; }
+#opening .figures { grid-template-columns: repeat(auto-fill, minmax(min(100%, 23rem), 1fr)); }
+#opening #figures article:first-child { grid-column: auto; grid-row: span 2; }
+#opening #figures article.wide { grid-column: 1 / -1; max-width: 56rem; }
+:is(#opening, #sections) .drawing:empty { min-height: 14rem; }
 /* Vega places a selection beside the pointer if its chart is scaled */
 #overview svg { width: auto; max-width: 100%; }
 #runs td:first-child { min-width: 14rem; }

@@ -71,7 +71,7 @@ export async function claims(data: Queryable) {
   const claimResults = CLAIMS.map(({ claim, parts }) => ({
     claim,
     parts: parts.map((part) => {
-      const { words, direction, bound, selectors } = part;
+      const { words, measure, direction, bound, selectors } = part;
       const row = rows.find((one) => one.claim === `${claim} ${words}`);
       const configurations = (row && measuredParts.find((one) => one.part === part)?.configurations) ?? [];
       const substitutes = configurations.filter(
@@ -88,7 +88,7 @@ export async function claims(data: Queryable) {
         ours !== null && faultSign * weights[configurations.lastIndexOf(one)]! * (ours.value - bound) > 0;
       const storedPValue = row?.chance ?? null;
       const pValue = storedPValue !== null && substitutes.some(isBiased) ? 1 : storedPValue;
-      return { words, direction, bound, published: publishedRatio(part), ours, pValue, substitutes };
+      return { words, measure, direction, bound, published: publishedRatio(part), ours, pValue, substitutes };
     }),
   }));
   const claimVerdicts = judgeClaims(claimResults.map(({ parts }) => parts));

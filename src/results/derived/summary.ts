@@ -3,7 +3,10 @@ import type { Op } from '../../vocabulary/outcomes.js';
 import type { Queryable } from '../core/query.js';
 import { SUMMARY_SHARES } from '../latencies.js';
 
-/** The reads, or the writes, of a run. Latencies are those of successful requests, from when they were due; null if there were none. */
+/**
+ * The reads, or the writes, of a whole run, with the time before its fault and the phase that fills the store. Figures show the table
+ * `performance` instead. Latencies are those of successful requests, from when they were due; null if there were none.
+ */
 export interface SummaryRow {
   run_id: string;
   scenario: string;
@@ -16,7 +19,7 @@ export interface SummaryRow {
   n_censored: number;
   /** Requests that were never sent. */
   n_dropped: number;
-  /** Successful requests, divided by the planned length of the workload. */
+  /** Successful requests, divided by the planned length of the whole run. */
   throughput_per_s: number;
   /** Mean latency; also null if it was not recorded. */
   mean_ms: number | null;
@@ -46,7 +49,7 @@ export const SUMMARY_SQL = `
   FROM totals LEFT JOIN percentile_lists USING (run_id, kind) JOIN runs USING (run_id)
   ORDER BY run_id, op`;
 
-/** Summarises the reads and the writes of each run, in the order of run_id. Failed runs are left out. */
+/** Summarises the reads and the writes of each whole run, in the order of run_id. Failed runs are left out. */
 export function summary(dataset: Queryable): Promise<SummaryRow[]> {
   return dataset.query<SummaryRow>(SUMMARY_SQL);
 }

@@ -68,7 +68,7 @@ export function shareOf(one: Mean, baseline: Mean, statistic: Statistic): Estima
 }
 
 /** Counts the trials whose percentile falls on requests that did not succeed. The mean of the other trials is then too low. */
-export function countUnbounded({ rows }: Mean, statistic: Statistic): number {
+export function countUnbounded({ rows }: Pick<Mean, 'rows'>, statistic: Statistic): number {
   const maxFailed = { p50_ms: 0.5, p99_ms: 0.01 }[statistic as string];
   if (maxFailed === undefined) return 0;
   const isKnownElsewhere = rows.some((row) => row[statistic] !== null);

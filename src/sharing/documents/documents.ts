@@ -4,41 +4,32 @@ import { join } from 'node:path';
 import { stringify } from 'yaml';
 import type { Contributor } from '../../dataset/contributors.js';
 import type { DataPackage } from '../../dataset/datapackage.js';
-import { PACKAGE_FILE } from '../../dataset/files.js';
+import { type Attachments, type DOCUMENTS, PACKAGE_FILE, PAGE_FILE } from '../../dataset/files.js';
 import { knownLicence, licenceAddress } from '../../dataset/licence.js';
-import { packedDictionary } from '../dictionary.js';
+import { PERFORMANCE } from '../../results/performance/table.js';
+import { PANDAS_RECIPE, packedDictionary } from '../dictionary.js';
 import { croissant } from './croissant.js';
 import { licenceFile } from './licence-file.js';
 import { roCrate } from './ro-crate.js';
 
-/** The files that a packed dataset has besides its tables, for people and for data repositories such as Zenodo. */
-export const DOCUMENTS = [
-  'README.md',
-  'DICTIONARY.md',
-  'LICENSE',
-  'CITATION.cff',
-  'croissant.json',
-  'ro-crate-metadata.json',
-  'SHA256SUMS',
-] as const;
-
-/** The page of the dataset, which opens with a double click. Older packages lack it. */
-export const PAGE_FILE = 'index.html';
-
 export type DocumentName = (typeof DOCUMENTS)[number] | typeof PAGE_FILE;
 
-/** Makes a document about the dataset in a folder. */
-export type Writer = (folder: string) => Promise<string>;
+/** Makes a document about the dataset in a folder. It adds the files that the document needs to `attachments`. */
+export type Writer = (folder: string, attachments?: Attachments) => Promise<string>;
 
 const DICTIONARY: DocumentName = 'DICTIONARY.md';
 const HOW_TO_OPEN = `[${DICTIONARY}](${DICTIONARY}) explains how to open the files, and what each column means.`;
+
+const HOW_TO_PLOT = `[${PERFORMANCE.file}](${PERFORMANCE.file}) has the throughput and latency of each trial. The mean of a setting is its bar:`;
 
 const HOW_TO_LOOK = `Open [${PAGE_FILE}](${PAGE_FILE}) in a browser to see the results, and each run. It works offline.`;
 
 /** Returns the text of each of `DOCUMENTS`, and of the page. The same dataset gives the same bytes. */
 export function documentsOf(folder: string, dataPackage: DataPackage, readme: string, page?: string) {
+  const hasPerformance = dataPackage.resources.some(({ name }) => name === PERFORMANCE.name);
   const hints = [
     page && !readme.includes(HOW_TO_LOOK) && HOW_TO_LOOK,
+    hasPerformance && !readme.includes(HOW_TO_PLOT) && `${HOW_TO_PLOT}\n\n${PANDAS_RECIPE}`,
     !readme.includes(DICTIONARY) && HOW_TO_OPEN,
   ].filter(Boolean);
   const documents = new Map<DocumentName, string>([
@@ -49,9 +40,10 @@ export function documentsOf(folder: string, dataPackage: DataPackage, readme: st
     ['croissant.json', croissant(dataPackage)],
   ]);
   if (page) documents.set(PAGE_FILE, page);
-  documents.set('ro-crate-metadata.json', roCrate(dataPackage, [...documents.keys()]));
+  const { attachments = [] } = dataPackage;
+  documents.set('ro-crate-metadata.json', roCrate(dataPackage, [...documents.keys(), ...attachments]));
   const sums = [
-    [PACKAGE_FILE, hash('sha256', readFileSync(join(folder, PACKAGE_FILE)))],
+    ...[PACKAGE_FILE, ...attachments].map((name) => [name, hash('sha256', readFileSync(join(folder, name)))]),
     ...dataPackage.resources.map((resource) => [resource.path, resource.hash.replace('sha256:', '')]),
     ...[...documents].map(([name, text]) => [name, hash('sha256', text)]),
   ];

@@ -4,14 +4,19 @@ import { writeFileWhole } from '../../common/files.js';
 import { readIfThere } from '../../common/read-if-there.js';
 import { say } from '../../common/say.js';
 import { README_FILE, readDataPackage } from '../../dataset/datapackage.js';
-import { documentsOf, PAGE_FILE, type Writer } from './documents.js';
+import { type Attachments, PAGE_FILE } from '../../dataset/files.js';
+import { attach } from './attach.js';
+import { documentsOf, type Writer } from './documents.js';
 
 /** Writes the documents of an unpacked dataset again, but for those that were edited. Does nothing in any other dataset. */
 export async function refreshDocuments(folder: string, makeReadme: Writer, makePage: Writer): Promise<void> {
   const sums = readIfThere(join(folder, 'SHA256SUMS'));
   if (!sums?.includes('  ro-crate-metadata.json\n')) return;
   const page = sums.includes(`  ${PAGE_FILE}\n`) ? await makePage(folder) : undefined;
-  const documents = documentsOf(folder, await readDataPackage(folder), await makeReadme(folder), page);
+  const attachments: Attachments = new Map();
+  const readme = await makeReadme(folder, attachments);
+  const dataPackage = await attach(folder, await readDataPackage(folder), attachments);
+  const documents = documentsOf(folder, dataPackage, readme, page);
   for (const [name, text] of documents) {
     const path = join(folder, name);
     const old = readIfThere(path);

@@ -67,6 +67,11 @@ const MEDIA_TYPES: Record<string, string> = {
   json: 'application/json',
   md: 'text/markdown',
   html: 'text/html',
+  png: 'image/png',
+  jpg: 'image/jpeg',
+  svg: 'image/svg+xml',
+  pdf: 'application/pdf',
+  yml: 'application/yaml',
 };
 
 function fileEntity(path: string, description: string) {

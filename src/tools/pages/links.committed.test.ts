@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
-import { packedPage } from '../../pages/readme/dataset-page.js';
+import { packedPage } from '../../pages/readme/packed-page.js';
 import { pack } from '../../sharing/pack.js';
 import { brokenLinks } from '../testing/links.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
@@ -25,12 +25,16 @@ test.runIf(existsSync(packagePath('.git')))('all links of the repository’s pag
   );
 });
 
-test('all links in the package of a dataset resolve, although its page has a picture and links to other pages', async (context) => {
+test.for([
+  ['leader-lost', ['figure-outage-anatomy.png', 'campaign.yml']],
+  ['shipped/2022', ['figure-overview.png', 'campaign.yml', 'scenarios/baseline.yml']],
+] as const)('all links and pictures in the package of data/%s resolve', async ([name, named], context) => {
   const folder = temporaryFolder(context);
-  await pack(packagePath('data/leader-lost'), join(folder, 'a.tar'), packedPage);
+  await pack(packagePath('data', name), join(folder, 'a.tar'), packedPage);
   await execa('tar', ['-xf', 'a.tar', '--strip-components=1'], { cwd: folder });
   const files = readdirSync(folder, { recursive: true, encoding: 'utf8' });
-  assert.ok(files.includes('README.md') && files.includes('DICTIONARY.md'));
+  for (const file of ['README.md', 'performance.csv', 'fault_labels.csv', ...named])
+    assert.ok(files.includes(file), file);
   assert.deepEqual(brokenLinks(folder, files), []);
 });
 

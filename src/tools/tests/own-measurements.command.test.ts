@@ -111,7 +111,7 @@ test('the sample of the manual is what a file with failed writes gives, and summ
   assert.ok(readFileSync(packagePath('docs/measurements.md'), 'utf8').includes(answers), answers);
   const summaryAs = async (format: string) =>
     (await cli(folder, 'summary', '--data', out, '--format', format)).stdout;
-  assert.match(await summaryAs('table'), /^configuration .*\n.* writes down for 10 s .*\n\nrun_id /);
+  assert.match(await summaryAs('table'), /^configuration .*\n.* writes down for 10 s .*\n\nsetting /);
   assert.match(await summaryAs('csv'), /^\W?run_id,/);
 });
 

@@ -1,80 +1,81 @@
 import { meanDisruptionWords } from '../../answers/disruption-words.js';
 import { meanTrialsWords } from '../../answers/impact-words.js';
 import { NOT_MEASURED } from '../../answers/measures.js';
-import { number, roleAndFaultWords, severityWords } from '../../answers/words.js';
+import { byRoleAndFault, hasShares, shareAndInterval } from '../../answers/tables/performance.js';
+import { footnotes } from '../../answers/tables/performance-text.js';
+import {
+  commaList,
+  isUnclear,
+  number,
+  roleAndFaultWords,
+  severityWords,
+  shareWords,
+} from '../../answers/words.js';
 import { counted } from '../../common/counted.js';
 import { textTable } from '../../common/table.js';
 import type { Dataset } from '../../dataset/open.js';
-import type { Ratio } from '../../results/core/interval.js';
-import { orEmpty } from '../../results/core/query.js';
+import type { Estimate } from '../../results/core/interval.js';
 import { repeats2022 } from '../../results/core/setting.js';
 import type { Configuration } from '../../results/derived/configurations.js';
-import { ratioEstimates } from '../../results/derived/estimates.js';
 import { impacts } from '../../results/derived/impacts.js';
-import { causesLeaderLoss } from '../../results/derived/leader-losses.js';
-import { loadCurve } from '../../results/derived/load-curve.js';
 import { matchesFaultAndRole, matchesPublished, published } from '../../results/derived/published.js';
+import { type Mean, performanceMeans } from '../../results/performance/means.js';
+import { hasOutage } from '../../results/performance/notes.js';
 import { faultDescription, NO_FAULT, severityRank } from '../../vocabulary/faults.js';
 
-/** Returns a line for each fault, with 2022's ratio if the load was that of 2022, and a line about the load curve. */
+/** Returns a line for each fault, with 2022's share if the load was that of 2022, and a line about the load curve. */
 export async function summarise(data: Dataset): Promise<string> {
-  const ratios = (await ratioEstimates(data)).flatMap((one) => {
-    const ratio = one.kind === 'read' && one.fault !== NO_FAULT && one.estimates.answered;
-    return ratio ? [{ ...one, here: ratioWords(ratio) }] : [];
+  const reads = (await performanceMeans(data)).filter(({ kind }) => kind === 'read');
+  const shares = reads.filter(hasShares).map((one) => {
+    const share = one.shares.throughput_per_s;
+    return { ...one, here: share ? effectWords(share) : NOT_MEASURED };
   });
-  const losses = (await impacts(data)).filter(causesLeaderLoss).map((one) => ({
+  const losses = (await impacts(data)).filter(hasOutage).map((one) => ({
     ...one,
+    notes: [],
     here: `${meanDisruptionWords(one) ?? NOT_MEASURED}${meanTrialsWords([one])}`,
   }));
-  const all = [...ratios, ...losses];
+  const all = [...shares, ...losses];
   const has2022 = all.some(repeats2022);
-  const rows = all
-    .filter((one) => !has2022 || repeats2022(one))
-    .sort(byRoleAndFault)
-    .map((one) => ({
-      fault: roleAndFaultWords(one),
-      'in 2022': publishedRatioWords(one),
-      here: one.here,
-      trials: one.trials.length,
-    }));
+  const told = all.filter((one) => !has2022 || repeats2022(one)).sort(byRoleAndFault);
+  const { marksOf, lines } = footnotes(told);
+  const rows = told.map((one) => ({
+    fault: roleAndFaultWords(one),
+    'in 2022': publishedShareWords(one),
+    here: `${one.here} ${marksOf(one)}`.trim(),
+    trials: one.trials.length,
+  }));
   const columns = ['fault', ...(has2022 ? (['in 2022'] as const) : []), 'here', 'trials'] as const;
-  const heading = 'Read throughput under each fault, as a ratio to that without a fault (95 % interval):\n';
-  return `${rows.length > 0 ? heading + textTable(columns, rows) : ''}${await describeLoadCurve(data)}`;
+  const heading = 'Read throughput under each fault, as a share of that without a fault (95 % interval):\n';
+  return `${rows.length > 0 ? heading + textTable(columns, rows) : ''}${lines}${describePeak(reads)}`;
 }
 
-function byRoleAndFault(a: Configuration, b: Configuration): number {
-  return (
-    b.target_role.localeCompare(a.target_role, 'en') ||
-    a.fault.localeCompare(b.fault, 'en') ||
-    severityRank(a.fault, a.severity) - severityRank(b.fault, b.severity)
-  );
+export function effectWords(share: Omit<Estimate, 'trials'>): string {
+  if (share.low === null) return `${shareWords(share.value)} (too few trials for an interval)`;
+  return commaList(shareAndInterval(share), isUnclear(share) && 'no clear effect');
 }
 
-export function ratioWords({ value, low, high }: Pick<Ratio, 'value' | 'low' | 'high'>): string {
-  if (low === null || high === null) return `${value.toFixed(2)} (too few trials for an interval)`;
-  const words = `${value.toFixed(2)} (${low.toFixed(2)} to ${high.toFixed(2)})`;
-  return low <= 1 && 1 <= high ? `${words}, no clear effect` : words;
-}
-
-/** If 2022 had the fault only at other severities, returns the ratio of its hardest, and names that severity. */
-function publishedRatioWords(one: Configuration): string {
+/** If 2022 had the fault only at other severities, returns the share of its hardest, and names that severity. */
+function publishedShareWords(one: Configuration): string {
   const values = published()
     .filter((value) => value.measure === 'reads_per_s' && matchesFaultAndRole(one, value))
     .sort((a, b) => severityRank(b.fault, b.severity) - severityRank(a.fault, a.severity));
   const same = values.find((value) => matchesPublished(one, value));
-  if (same) return same.ratio.toFixed(2);
+  if (same) return shareWords(same.ratio);
   const [hardest] = values;
   if (!hardest) return 'not measured';
   const severity = severityWords({ ...hardest, severity_unit: faultDescription(one.fault)!.unit });
-  return `${hardest.ratio.toFixed(2)} at ${severity}`;
+  return `${shareWords(hardest.ratio)} at ${severity}`;
 }
 
-async function describeLoadCurve(data: Dataset): Promise<string> {
-  const [peak] = (await orEmpty(loadCurve(data).then(({ points }) => points)))
-    .filter(({ kind }) => kind === 'read')
-    .sort((a, b) => b.throughput.value - a.throughput.value);
+function describePeak(reads: readonly Mean[]): string {
+  const [peak] = reads
+    .flatMap(({ fault, workers, means: { throughput_per_s: rate } }) =>
+      fault === NO_FAULT && rate ? { ...rate, workers } : [],
+    )
+    .sort((a, b) => b.value - a.value);
   if (!peak) return '';
-  const { value, low, high } = peak.throughput;
-  const interval = low === null || high === null ? '' : ` (${number(low)} to ${number(high)})`;
+  const { value, low, high } = peak;
+  const interval = low === null || high === null ? '' : ` (${number(Math.max(0, low))} to ${number(high)})`;
   return `Without a fault: up to ${number(value)} reads a second${interval}, with ${counted(peak.workers!, 'worker')}.\n`;
 }

@@ -5,9 +5,9 @@ import { dataTable } from '../../report/browser/table.js';
 import type { Tabular } from '../../report/tabular.js';
 import { post } from './requests.js';
 
-const INITIAL_QUERY = `SELECT scenario, op, count(*) AS operations, quantile_cont(latency_ms, 0.99) AS p99_ms
-FROM ops WHERE outcome = 'ok'
-GROUP BY ALL ORDER BY p99_ms DESC LIMIT 20`;
+const INITIAL_QUERY = `SELECT setting, kind, avg(throughput_per_s) AS throughput_per_s, avg(p99_ms) AS p99_ms
+FROM performance
+GROUP BY ALL ORDER BY ALL`;
 
 /** Sets up the SQL form. Its buttons run and stop the query, draw its rows, and save the spec. */
 export function setUpQueryForm(): void {

@@ -1,5 +1,5 @@
 /** The script of the page. Text from the data becomes text nodes and attributes, never HTML. */
-import { addressOf } from '../address.js';
+import { addressOf, viewAt } from '../address.js';
 import type { Section } from '../content.js';
 import { byId, element } from './dom.js';
 import { figureArticle } from './figure.js';
@@ -17,6 +17,9 @@ export async function showPage(source: Source): Promise<void> {
   addEventListener('unhandledrejection', ({ reason }) => showError(reason));
   await startViewer(JSON.parse(byId('index').textContent!), source);
   byId('sections').append(...(await source.sections()).map(sectionElement));
+  const opening = document.getElementById('opening');
+  opening?.append(...document.querySelectorAll('#figures, #faults'));
+  if (opening && viewAt(location.hash)) byId('viewer').scrollIntoView();
   const headings = document.querySelectorAll('#sections h2');
   const linkTo = ({ parentElement, textContent }: Element) =>
     element('a', { href: `#${parentElement!.id}`, textContent });

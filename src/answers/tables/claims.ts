@@ -1,0 +1,67 @@
+import { slopeWeights } from '../../results/core/block-fit.js';
+import { sumOf } from '../../results/core/interval.js';
+import { repeats2022 } from '../../results/core/setting.js';
+import { claims, measuredClaimParts } from '../../results/derived/claims.js';
+import type { Configuration } from '../../results/derived/configurations.js';
+import { type Mean, performanceMeans, shareOf } from '../../results/performance/means.js';
+import type { Statistic } from '../../results/performance/table.js';
+import { allRuns } from '../../results/runs/run.js';
+import { NO_FAULT } from '../../vocabulary/faults.js';
+import { LATENCY_LABELS, severityWords, shareWords } from '../words.js';
+import { shareAndInterval } from './performance.js';
+import type { FindingsTable } from './table.js';
+
+const STATISTIC_OF = { reads_per_s: 'throughput_per_s', read_mean_ms: 'mean_ms' } as const;
+
+export const claimsTable: FindingsTable = {
+  title: 'The claims of 2022',
+  about:
+    'Each claim is tested by one or more shares, such as the throughput of reads with a fault, divided by that without it. For each share, we chose a limit (“holds if”). “in 2022” is what was published. “here” is from the table `performance`, with its 95 % interval. A claim holds if the data show that all of its shares meet their limits, and does not hold if they show that one misses its limit. The verdict comes from a test within blocks, which allows for testing many claims at once. So a claim can be undecided although its intervals meet the limits. It is “not tested” if runs are missing, or if the node never reached its limit. If we used another severity than the 2022 evaluation, the column “share” names it.',
+  rows: async (data) => {
+    const judged = await claims(data);
+    const runs = await allRuns(data);
+    if (judged.every(({ verdict }) => verdict === 'not tested') || !runs.some(repeats2022)) return [];
+    const reads = (await performanceMeans(data)).filter(({ kind }) => kind === 'read');
+    const measuredParts = await measuredClaimParts(data);
+    return judged.flatMap(({ claim, parts, verdict }) =>
+      parts.map((part, i) => {
+        const measured = measuredParts.find((one) => one.claim === `${claim} ${part.words}`);
+        const statistic = STATISTIC_OF[part.measure];
+        return {
+          claim: i === 0 ? claim : '',
+          share: [part.words, ...part.substitutes.map(severityWords)].join('; here '),
+          of: statistic === 'mean_ms' ? LATENCY_LABELS.mean_ms : 'throughput',
+          'in 2022': shareWords(part.published),
+          'holds if': `${part.direction} ${shareWords(part.bound)}`,
+          here: shareCell(comparedMeans(measured?.configurations ?? [], reads), statistic),
+          verdict: i === 0 ? verdict : '',
+        };
+      }),
+    );
+  },
+};
+
+/** Finds the setting of each configuration. A fault is compared with its own baseline, as in the plots. */
+function comparedMeans(configurations: readonly Configuration[], all: readonly Mean[]): Mean[] {
+  const candidates = configurations.map(({ trials }) =>
+    all
+      .filter(({ rows }) => rows.some((row) => trials.some(({ run_id }) => run_id === row.run_id)))
+      .sort((a, b) => b.rows.length - a.rows.length),
+  );
+  const means = candidates.flatMap(([largest]) => largest ?? []);
+  if (means.length < configurations.length) return [];
+  return means.map((one) => (one.fault === NO_FAULT && means.at(-1)?.baseline) || one);
+}
+
+/** Two settings give the share of the second. More give the average share of each in the one before. */
+function shareCell(compared: readonly Mean[], statistic: Statistic): string | null {
+  const [first, second, third] = compared;
+  if (!first || !second) return null;
+  if (!third) {
+    const share = shareOf(second, first, statistic);
+    return share && shareAndInterval(share);
+  }
+  const logs = compared.map(({ means }) => Math.log(means[statistic]?.value ?? 0));
+  const slope = sumOf(slopeWeights([...logs.keys()]).map((weight, i) => weight * logs[i]!));
+  return Number.isFinite(slope) ? shareWords(Math.exp(slope)) : null;
+}

@@ -1,0 +1,87 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { FINDINGS_TABLES } from '../../answers/tables/index.js';
+import { say } from '../../common/say.js';
+import { openDataset } from '../../compat/open.js';
+import { readDataPackage } from '../../dataset/datapackage.js';
+import { FAULT_LABELS } from '../../dataset/fault-labels.js';
+import { type Attachments, DOCUMENTS, PACKAGE_FILE, PAGE_FILE } from '../../dataset/files.js';
+import type { Dataset } from '../../dataset/open.js';
+import { figures } from '../../figures/index.js';
+import { orEmpty } from '../../results/core/query.js';
+import { PERFORMANCE } from '../../results/performance/table.js';
+import { drawForPage } from '../report/page-figure.js';
+import { FIVE_PLOTS, isAboutSpeed } from '../subject.js';
+import { namedFiles } from './attachments.js';
+import { withCitation } from './citation.js';
+import {
+  datasetPage,
+  FIGURE_MARKER_PREFIX,
+  LEGEND_SECTION,
+  pictureWithCaption,
+  readPage,
+} from './dataset-page.js';
+import { withLicence } from './licence-line.js';
+import { emptyMarkers, fillMarkers, withoutDeadLinks } from './markdown.js';
+
+const DOTS_PER_PX = 2;
+
+/**
+ * Returns the README for the package of a dataset, which has no manual beside it. A page with a legend gets the explanations, and the tables
+ * that it left to the manual. Every link and picture leads to a file of the package.
+ * @param attachments gets the pictures, and the files that the page names. Without it, the page does without them
+ */
+export async function packedPage(folder: string, attachments?: Attachments): Promise<string> {
+  const own = readPage(folder);
+  const missing = Object.keys(FINDINGS_TABLES).filter((name) => !own.includes(`<!-- ${name} -->`));
+  const before = own.replace(LEGEND_SECTION, missing.map(emptyMarkers).join('\n\n'));
+  const data = await openDataset(folder, { threads: '1' }); // so that the same dataset gives the same bytes
+  const page = await datasetPage(data, before)
+    .then((text) => withPictures(text, data, attachments))
+    .finally(() => data.close());
+  const dataPackage = await readDataPackage(folder);
+  const tables = [PERFORMANCE.file, FAULT_LABELS.file, ...dataPackage.resources.map(({ path }) => path)];
+  const isPacked = (name: string) =>
+    [PACKAGE_FILE, PAGE_FILE, ...DOCUMENTS, ...tables, ...(attachments?.keys() ?? [])].includes(name);
+  for (const name of namedFiles(folder, page))
+    if (!isPacked(name)) attachments?.set(name, readFileSync(join(folder, name)));
+  return withCitation(withLicence(withoutDeadLinks(page, isPacked), dataPackage), dataPackage);
+}
+
+const OPENING = 'opening';
+const TITLE = /^# .*\n(<!-- \/title -->\n)?/m;
+
+/** Draws the figures that a page has markers for. A page without any gets those of its subject, below its title. */
+async function withPictures(page: string, data: Dataset, attachments?: Attachments): Promise<string> {
+  const hasPictures = [FIGURE_MARKER_PREFIX, OPENING].some((name) => page.includes(`<!-- ${name}`));
+  const marked = hasPictures
+    ? page
+    : page.replace(TITLE.test(page) ? TITLE : /\n(?=\n)/, `$&\n${emptyMarkers(OPENING)}\n`);
+  const draw = async (...names: string[]) => {
+    const sections: string[] = [];
+    if (attachments) for (const name of names) sections.push(await pictureSection(name, data, attachments));
+    return sections.filter(Boolean).join('\n\n');
+  };
+  return fillMarkers(marked, async (name) => {
+    if (name.startsWith(FIGURE_MARKER_PREFIX)) return draw(name.slice(FIGURE_MARKER_PREFIX.length));
+    if (name !== OPENING) return undefined;
+    if (await isAboutSpeed(data)) return (await draw('overview')) || draw(...FIVE_PLOTS);
+    return (await draw('databases')) || draw('every-request');
+  });
+}
+
+/** Empty if the dataset lacks the runs. A figure that is broken does not keep the data from being sent. */
+async function pictureSection(name: string, data: Dataset, attachments: Attachments): Promise<string> {
+  const figure = figures.find((one) => one.name === name);
+  if (!figure) return '';
+  try {
+    const [answer] = await orEmpty(Promise.all([figure.query(data, {})]));
+    if (answer === undefined) return '';
+    const file = `${FIGURE_MARKER_PREFIX}${name}.png`;
+    attachments.set(file, await (await drawForPage(figure, answer)).png(DOTS_PER_PX));
+    return pictureWithCaption(figure, answer, file);
+  } catch (error) {
+    say(`error: ${name} could not be drawn: ${(error as Error).message}`);
+    return '';
+  }
+}

@@ -1,0 +1,97 @@
+import assert from 'node:assert/strict';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { test } from 'vitest';
+import { packedPage } from '../../pages/readme/packed-page.js';
+import { pack } from '../../sharing/pack.js';
+import { unpack } from '../../sharing/unpack.js';
+import { afterFile } from '../testing/after-file.js';
+import { brokenLinks } from '../testing/links.js';
+import { temporaryFolder } from '../testing/made-up-runs.js';
+import { fiveLosses } from '../testing/made-up-stacks.js';
+import { openDatasetOfLoads } from '../testing/open-client.js';
+import { assertUserError } from '../testing/rejects.js';
+import { runCli } from '../testing/run-cli.js';
+import { SLOW_DISK } from '../testing/slow-disk.js';
+
+const folder = temporaryFolder(afterFile);
+const at = (name: string) => join(folder, name);
+const read = (name: string) => readFileSync(at(name), 'utf8');
+const filesIn = (name: string) => readdirSync(at(name), { recursive: true, encoding: 'utf8' });
+
+cpSync((await openDatasetOfLoads(afterFile, SLOW_DISK)).folder, at('mine'), { recursive: true });
+mkdirSync(at('mine/scenarios'));
+for (const [name, text] of Object.entries({
+  'mine/README.md':
+    '# A slow disk\n\n`collect data/mine/plan.yml`, [notes](notes.txt), [gone](gone.txt), [linked](linked.txt) <img src="../a.png">\n',
+  'mine/plan.yml': 'scenarios: [scenarios/slow.yml]\n',
+  'mine/scenarios/slow.yml': 'name: slow\n',
+  'mine/notes.txt': 'Made on a Monday.\n',
+  'mine/private.yml': 'not: named\n',
+  'outside.txt': 'Not of the dataset.\n',
+}))
+  writeFileSync(at(name), text);
+symlinkSync(at('outside.txt'), at('mine/linked.txt'));
+await pack(at('mine'), at('a.tar'), packedPage);
+await unpack(at('a.tar'), at('theirs'));
+
+test('a package has the files that its README names, no others, and no dead link', () => {
+  const files = filesIn('theirs');
+  assert.deepEqual(files.filter((name) => /\.(yml|txt)$/.test(name)).sort(), [
+    'notes.txt',
+    'plan.yml',
+    'scenarios/slow.yml',
+  ]);
+  assert.deepEqual(brokenLinks(at('theirs'), files), []);
+});
+
+test('a study of speed opens with its plots and shares, and one of failover with its outages', async (context) => {
+  const openingOf = (page: string) => `${/<img src="(.*?)"/.exec(page)?.[1]} ${/^## .*/m.exec(page)}`;
+  assert.match(
+    openingOf(read('theirs/README.md')),
+    /(overview|baseline|leader-throughput)\.png ## What each fault costs/,
+  );
+  const failover = await openDatasetOfLoads(context, fiveLosses({ postgres: {} }));
+  assert.match(openingOf(await packedPage(failover.folder, new Map())), /every-request\.png ## Downtime/);
+});
+
+test('an unpacked package gives the same package again', async () => {
+  await pack(at('theirs'), at('again.tar'), packedPage);
+  assert.ok(readFileSync(at('again.tar')).equals(readFileSync(at('a.tar'))));
+});
+
+test('a file that the README names is under the checksums', async () => {
+  cpSync(at('theirs'), at('changed'), { recursive: true });
+  writeFileSync(at('changed/plan.yml'), 'scenarios: []\n');
+  await execa('tar', ['-cf', 'changed.tar', 'changed'], { cwd: folder });
+  await assertUserError(unpack(at('changed.tar'), at('refused')), /plan\.yml was changed/);
+});
+
+test('what is made from a package has no stale performance.csv, and its own package has a new one', async () => {
+  await runCli(['dataset', 'upgrade', at('theirs'), '--out', at('upgraded')]);
+  await runCli(['dataset', 'subset', at('theirs'), '--run', 'calm-1', '--out', at('calm')]);
+  for (const name of ['upgraded', 'calm']) assert.ok(!filesIn(name).includes('performance.csv'), name);
+  assert.ok(existsSync(at('upgraded/scenarios/slow.yml')));
+  await pack(at('calm'), at('calm.tar'), async () => '');
+  await unpack(at('calm.tar'), at('calm-sent'));
+  assert.deepEqual(read('calm-sent/performance.csv').match(/^\w+-\d/gm), ['calm-1', 'calm-1']);
+});
+
+test('a package for 0.4.0, which refuses pictures and plans, has none, and no links to them', async () => {
+  await pack(at('theirs'), at('old.tar'), packedPage, undefined, '0.4.0');
+  await unpack(at('old.tar'), at('old'));
+  assert.deepEqual(
+    filesIn('old').filter((name) => /\.(png|yml|txt)$/.test(name)),
+    [],
+  );
+  assert.deepEqual(brokenLinks(at('old'), filesIn('old')), []);
+});
