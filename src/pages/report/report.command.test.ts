@@ -77,9 +77,9 @@ test('the table of all runs tells what happened in each, with reads and writes a
     'service back': 'yes',
     'lost writes': 10,
     // the fault lasts from 3.01 s to the end
-    'reads a second': 169 / (20 - 3.01),
+    'reads a second': 169 / 16.99,
     'reads: 99th percentile, ms': 4,
-    'writes a second': 150 / (20 - 3.01),
+    'writes a second': 150 / 16.99,
     'writes: mean latency, ms': 20,
     'writes: 99th percentile, ms': 'failed',
     'acknowledged writes': 180,
