@@ -14,7 +14,7 @@ import { faultDescription, NO_FAULT } from '../vocabulary/faults.js';
 import { NOT_KNOWN } from '../vocabulary/not-known.js';
 import { RELEASES } from '../vocabulary/releases.js';
 import { OWN_WORKLOAD, RUN_WORKLOADS } from '../vocabulary/workloads.js';
-import { capitalize, commaList, faultVariantWords, number, severityWords, uncapitalize } from './words.js';
+import { capitalize, commaList, faultVariantWords, levelWords, number, uncapitalize } from './words.js';
 
 /** Formats the value of each setting that labels can name; other settings are left out. The nodes' settings have the prefix `nodes.`. */
 const SETTING_WORDS: Readonly<Record<string, (value: string) => string>> = {
@@ -129,6 +129,14 @@ export function versionWords(one: Software): string | undefined {
     : undefined;
 }
 
+/** Returns a function that names a system with its release: `dqlite 1.18.1`. Empty if there is only one, which has no name. */
+export function systemLabels(all: readonly Software[]): (one: Software) => string {
+  if (haveSeveralReleases(all)) return softwareLabels(all);
+  if (all.every(({ database, database_label }) => database === NOT_KNOWN && !database_label)) return () => '';
+  const databaseOf = shortDatabaseLabels(all);
+  return (one) => versionWords(one) ?? databaseOf(one);
+}
+
 /** Names the system and the load of some runs in a sentence: `System: dqlite 1.18.1; load: 2022’s reads, 9 workers.` */
 export function systemAndLoadWords(all: readonly Configuration[]): string {
   const named = all.filter(({ database }) => database !== null && database !== NOT_KNOWN);
@@ -204,7 +212,7 @@ export function faultLabels(all: readonly Configuration[], withRole = false) {
     // a fault on all nodes is stored as one on the leader
     const hitsOne = one.fault !== NO_FAULT && !faultDescription(one.fault)?.hitsAll;
     const role = withRole && hitsOne && one.target_role !== NOT_KNOWN && one.target_role;
-    return commaList(faultVariantWords(one), role, severityWords(one), settings(one));
+    return commaList(faultVariantWords(one), role, levelWords(one), settings(one));
   };
   const keyOf = (one: Configuration) => `${one.target_role}\n${shortLabel(one)}`;
   const byLabel = groupBy(all, keyOf);

@@ -1,7 +1,6 @@
 import { capitalize, uncapitalize } from '../common/capitalize.js';
 import { number } from '../common/quantities.js';
 import type { Estimate, Ratio } from '../results/core/interval.js';
-import { repeats2022 } from '../results/core/setting.js';
 import type { Waits } from '../results/core/waits.js';
 import type { Configuration } from '../results/derived/configurations.js';
 import type { Evidence } from '../results/derived/evidence.js';
@@ -28,6 +27,12 @@ type FaultSeverity = Pick<Configuration, 'fault' | 'severity' | 'severity_unit'>
 type FaultOnRole = FaultVariant &
   FaultSeverity & { target_role: string } & Partial<Pick<Configuration, 'inject_at_s'>>;
 
+/** Like `severityWords`, but also tells a level to which its user gave no unit. */
+export function levelWords(one: FaultSeverity): string {
+  const isBareNumber = one.severity != null && one.severity_unit === null && !faultDescription(one.fault);
+  return isBareNumber ? String(one.severity) : severityWords(one);
+}
+
 export function onRole(role: string): string {
   const phrases: Readonly<Record<string, string>> = {
     leader: 'on the leader',
@@ -43,7 +48,7 @@ export function faultOnRole(target: FaultOnRole): string {
   if (target.fault === NO_FAULT) return 'Without a fault';
   if (target.fault === NOT_KNOWN) return unnamedFaultWords(target);
   if (target.target_role === NOT_KNOWN)
-    return capitalize(commaList(faultVariantWords(target), severityWords(target)));
+    return capitalize(commaList(faultVariantWords(target), levelWords(target)));
   const description = faultDescription(target.fault);
   const ofRole = `${onRole(target.target_role).replace('on', 'of')}${hostSuffix(target)}`;
   const ofNode = description?.hitsAll ? 'of all nodes' : ofRole;
@@ -53,7 +58,7 @@ export function faultOnRole(target: FaultOnRole): string {
   if (label.startsWith('Cut off')) return label.replace('Cut off', `Network cut ${ofNode}`);
   // a label with a comma needs a second one: `Network cut, inbound, of the leader`
   if (description?.unavailable) return `${label.replace(/,.*/, '$&,')} ${ofNode}`;
-  const severity = severityWords(target);
+  const severity = levelWords(target);
   return `${capitalize(faultVariantWords(target))}${severity && `, ${severity},`} ${onRole(target.target_role)}`;
 }
 
@@ -74,12 +79,11 @@ export function roleAndFaultWords(target: FaultOnRole): string {
   return `${capitalize(target.target_role)}: ${commaList(fault, severityWords(target))}`;
 }
 
-export const LATENCY_LABELS = { mean_ms: 'mean latency', p99_ms: '99th percentile' } as const;
-
-/** Picks the 99th percentile, which says more than the mean. Runs that repeat the 2022 evaluation get the mean, to match its numbers. */
-export function latencyMeasureFor(runs: Pick<Configuration, 'workload' | 'database'>) {
-  return repeats2022(runs) ? 'mean_ms' : 'p99_ms';
-}
+export const LATENCY_LABELS = {
+  mean_ms: 'mean latency',
+  p50_ms: 'median latency',
+  p99_ms: '99th percentile',
+} as const;
 
 /** Returns a load in words: `1 worker` or `60 % of the capacity`. */
 export function loadWords(load: string): string {

@@ -8,7 +8,7 @@ import { SHORT_PROCESS_V8_FLAGS } from '../common/v8-flags.js';
 import type { Dataset } from '../dataset/open.js';
 import { CAMPAIGN_2022, EXAMPLE, figuresFolder, findDataset, REFERENCE } from '../dataset/places.js';
 import { sourceOf } from '../dataset/source.js';
-import { figures, isOfCampaign2022 } from '../figures/index.js';
+import { figures, figuresOf, isOfCampaign2022 } from '../figures/index.js';
 import { checkFigures, chooseFigures, type FigureJob, renderFigures } from '../figures/output/figures.js';
 import type { FigureOutcome } from '../figures/output/pages.js';
 import { drawSpecFile } from '../figures/output/spec-file.js';
@@ -73,9 +73,11 @@ export async function runFigures(files: readonly string[], options: FiguresOptio
   }
   const out = options.out ?? join(figuresFolder(data), database ?? '');
   const campaign2022 = options.data === undefined && files.length === 0 ? campaignBeside(data) : undefined;
+  await using datasets = datasetsFor(database);
   const drawing: Drawing = {
     ...source,
-    ...(await selectFigures(files, options)),
+    ...(await selectFigures(files, options, () => datasets.open(campaign2022 ?? data))),
+    open: datasets.open,
     style,
     out,
     campaign2022,
@@ -87,6 +89,7 @@ export async function runFigures(files: readonly string[], options: FiguresOptio
 /** The figures of one folder. */
 interface Drawing extends Pick<ChosenData, 'data' | 'database' | 'answers'> {
   out: string;
+  open(folder: string): Promise<Dataset>;
   chosen: readonly Figure[];
   loadErrors: readonly string[];
   /** What was read from the files that the options name. */
@@ -127,7 +130,6 @@ async function draw(drawing: Drawing, options: FiguresOptions): Promise<void> {
     campaign2022 && isOfCampaign2022(name) ? campaign2022 : data;
   const nameOf = (folder: string) => [basename(resolve(folder)), database ?? []].flat().join('/');
   const folders = [...new Set(chosen.map(folderOf))];
-  const datasets = new Map<string, Promise<Dataset>>();
   const leftOut: FigureOutcome[] = [];
   const drawn: FigureOutcome[] = [];
   const broken: FigureOutcome[] = [];
@@ -141,11 +143,7 @@ async function draw(drawing: Drawing, options: FiguresOptions): Promise<void> {
     hasAllFigures: !hasOwnFiles && !options.only && !options.run,
     withFormerNames: !hasOwnFiles && !options.only,
     sourceOf: (figure) => sourceOf(folderOf(figure), answers === undefined ? undefined : options.data),
-    open: (figure) => {
-      const folder = folderOf(figure);
-      if (!datasets.has(folder)) datasets.set(folder, openForDrawing(folder, database));
-      return datasets.get(folder)!;
-    },
+    open: (figure) => drawing.open(folderOf(figure)),
     onOutcome(outcome) {
       if (outcome.threw) broken.push(outcome);
       else if (outcome.missing !== undefined) leftOut.push(outcome);
@@ -186,15 +184,21 @@ async function draw(drawing: Drawing, options: FiguresOptions): Promise<void> {
     reportBroken(broken);
   } finally {
     printAside((await warning).join(''));
-    for (const dataset of datasets.values()) (await dataset).close();
   }
 }
 
-async function selectFigures(files: readonly string[], { only = [], run }: FiguresOptions) {
+async function selectFigures(
+  files: readonly string[],
+  { only = [], run }: FiguresOptions,
+  open: () => Promise<Dataset>,
+) {
   const { userFigures, errors } = await readOwnFigures(files);
   const loadErrors = [...compileErrors, ...errors];
+  const isListed = (name: string) => [...figures, ...userFigures].some((one) => one.name === name);
+  const needsData = only.length > 0 ? !only.every(isListed) : !run && userFigures.length === 0;
+  const ours = needsData ? await figuresOf(await open()) : figures;
   // a figure of the user replaces the built-in figure of the same name
-  const builtIn = figures.filter((one) => !userFigures.some(({ name }) => name === one.name));
+  const builtIn = ours.filter((one) => !userFigures.some(({ name }) => name === one.name));
   const available = [...builtIn, ...userFigures];
   const unknown = only.find((name) => !available.some((one) => one.name === name));
   if (unknown && loadErrors.length > 0)
@@ -210,6 +214,21 @@ async function selectFigures(files: readonly string[], { only = [], run }: Figur
     );
   }
   return { chosen, loadErrors };
+}
+
+/** Opens each dataset once, when it is first needed. */
+function datasetsFor(database: string | undefined) {
+  const opened = new Map<string, Promise<Dataset>>();
+  return {
+    open(folder: string): Promise<Dataset> {
+      const dataset = opened.get(folder) ?? openForDrawing(folder, database);
+      opened.set(folder, dataset);
+      return dataset;
+    },
+    async [Symbol.asyncDispose]() {
+      await Promise.allSettled([...opened.values()].map(async (dataset) => (await dataset).close()));
+    },
+  };
 }
 
 async function openForDrawing(folder: string, database?: string): Promise<Dataset> {

@@ -10,11 +10,11 @@ import { widthInPx } from './render/width.js';
 const data = await openSynthetic(afterFile, { operations: 60_000 });
 
 for (const width of ['column', 454, 'full'] as const)
-  test(`width ${width}: 2022 and today each have 16 points, some with their workers beside them`, async () => {
+  test(`width ${width}: the published, recomputed and measured points are drawn, some with their workers beside them`, async () => {
     const layout = await layoutAt(baseline.spec(await baseline.query(data, {}), widthInPx(width)), width);
     assert.deepEqual(textProblems(layout), []);
-    assert.equal(layout.points!.length, 32);
-    for (const first of [0, 16])
+    assert.equal(layout.points!.length, 16 + 15 + 16);
+    for (const first of [0, 31])
       for (const workers of [1, 2, 4, 8, 16]) {
         const point = layout.points![first + workers - 1]!;
         const isNear = ({ left, top }: typeof point) => Math.hypot(left - point.left, top - point.top) < 26;

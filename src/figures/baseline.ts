@@ -1,48 +1,66 @@
-import { systemAndLoadWords } from '../answers/labels.js';
-import { latencyMeasureFor, loadWords, number } from '../answers/words.js';
-import { estimatesCsv } from '../results/derived/estimates.js';
-import { type LoadCurve, loadCurve } from '../results/derived/load-curve.js';
-import { baselinePart, type Latency } from './parts/baseline-plot.js';
+import { systemAndLoadWords, systemLabels } from '../answers/labels.js';
+import { commaList, loadWords, number } from '../answers/words.js';
+import { type LoadCurve, type LoadPoint, loadCurves } from '../results/performance/load-curve.js';
+import { baselinePart } from './parts/baseline-plot.js';
 import { COLUMN_PX, type FigureOptions, figure, MissingData, type Queryable } from './parts/figure.js';
-import { partSpec, runsNote, setSpec } from './parts/five-plots.js';
-import { type Curve, curvesOf, isOf2022 } from './parts/load-plot.js';
+import { machineSentence, sentences, singleSpec } from './parts/five-plots.js';
+import { type LoadPlot, loadCsv, loadPlot, pointsOf, RECOMPUTED_SENTENCE } from './parts/load-plot.js';
+import { noteSentences } from './parts/marks.js';
+import { drawnMean, THROUGHPUT } from './parts/statistic.js';
 
-export interface Baseline extends LoadCurve {
-  curves: Curve[];
-  latency: Latency;
-}
-
-export default figure<Baseline>({
+export default figure<LoadPlot>({
   name: 'baseline',
   order: 2,
   title: 'Throughput and latency without a fault',
   question: 'How many requests are answered at each load without a fault, and how long do they take?',
   query: queryBaseline,
-  spec: ({ curves, points, latency }, widthPx = COLUMN_PX) => {
-    const part = baselinePart(curves, latency, widthPx);
-    const trials = points.map(({ throughput }) => throughput.trials);
-    const notes = [runsNote(trials, curves.some(isOf2022)), ...part.notes];
-    return setSpec([partSpec(part, widthPx)], notes, widthPx);
-  },
-  tables: ({ points }) => estimatesCsv(points, 'answered', 'mean_ms', 'p99_ms'),
-  caption: (answer) => `${peakWords(answer)} ${systemAndLoadWords(answer.points)}`.trim(),
+  namesDatabase: true,
+  isWide: ({ systems, has2022 }) => systems.length + Number(has2022) > 2,
+  spec: (plot, widthPx = COLUMN_PX) => singleSpec(baselinePart(plot, widthPx), widthPx),
+  tables: loadCsv,
+  short: findings,
+  caption: (plot) => sentences(findings(plot), ...baselineDetails(plot)),
 });
 
-export async function queryBaseline(data: Queryable, { without2022 }: FigureOptions): Promise<Baseline> {
-  const measurements = await loadCurve(data);
-  const curves = curvesOf(measurements, without2022);
-  const measured = curves.flatMap((one) => (isOf2022(one) ? [] : one.points));
-  const count = (measure: Latency) => measured.filter(({ estimates }) => estimates[measure]).length;
-  // a load at which over 1 % of the requests fail has no 99th percentile, but a mean
-  const latency = count('mean_ms') > count('p99_ms') ? 'mean_ms' : latencyMeasureFor(measurements.points[0]!);
-  if (count(latency) === 0) throw new MissingData('no load with a known latency');
-  return { ...measurements, curves, latency };
+export async function queryBaseline(data: Queryable, { without2022 }: FigureOptions): Promise<LoadPlot> {
+  const plot = loadPlot(await loadCurves(data), without2022);
+  const hasBoth = (one: LoadPoint) => drawnMean(one, THROUGHPUT) && drawnMean(one, plot.latency);
+  const systems = plot.systems.filter(({ points }) => points.some(hasBoth));
+  if (systems.length === 0)
+    throw new MissingData('no load with both a throughput and a latency (load-curve shows either)');
+  return { ...plot, systems };
 }
 
-export function peakWords({ points, served_all, capacity_unsure: capacityDoubt }: Baseline): string {
-  const best = points.reduce((a, b) => (b.throughput.value > a.throughput.value ? b : a));
-  const peak = `${number(best.throughput.value)} ${best.kind}s a second`;
-  if (served_all) return `The cluster kept up with every load, up to ${peak}, so its capacity is higher.`;
-  const caveat = best.load.endsWith('%') && capacityDoubt ? ` (${capacityDoubt})` : '';
-  return `Throughput peaks at ${peak}, with ${loadWords(best.load)}${caveat}.`;
+function findings(plot: LoadPlot): string {
+  return sentences(peakWords(plot), systemAndLoadWords(pointsOf(plot)));
+}
+
+const perS = ({ means }: LoadPoint) => means.throughput_per_s?.value ?? 0;
+const peakOf = ({ points }: LoadCurve) => points.reduce((a, b) => (perS(b) > perS(a) ? b : a));
+
+/** Empty if the plot has only one system. */
+export function systemOf(point: LoadPoint, plot: LoadPlot): string {
+  return plot.systems.length > 1 ? systemLabels(pointsOf(plot))(point) : '';
+}
+
+/** Tells the highest throughput of all systems. */
+export function peakWords(plot: LoadPlot): string {
+  const curve = plot.systems.reduce((a, b) => (perS(peakOf(b)) > perS(peakOf(a)) ? b : a));
+  const best = peakOf(curve);
+  const system = systemOf(best, plot);
+  const peak = `${number(perS(best))} ${best.kind}s a second`;
+  if (curve.served_all)
+    return `${system || 'The cluster'} kept up with every load, up to ${peak}, so its capacity is higher.`;
+  const caveat = best.load.endsWith('%') && curve.capacity_unsure ? ` (${curve.capacity_unsure})` : '';
+  return `Throughput peaks at ${peak}, with ${loadWords(best.load)}${system && ` on ${system}`}${caveat}.`;
+}
+
+/** The sentences for which the picture has no room. */
+export function baselineDetails(plot: LoadPlot): string[] {
+  const points = pointsOf(plot);
+  const marks = points.map((one) => ({
+    notes: one.notes,
+    label: commaList(systemOf(one, plot), `${one.kind}s`, loadWords(one.load)),
+  }));
+  return [...noteSentences(marks), ...(plot.has2022 ? [RECOMPUTED_SENTENCE, machineSentence(points)] : [])];
 }

@@ -6,7 +6,6 @@ import { assertTells } from '../tools/testing/facts.js';
 import { barsIn, captionOf, specOf } from '../tools/testing/five-plots.js';
 import type { MadeUpLoad } from '../tools/testing/made-up-client.js';
 import { openDatasetOfLoads } from '../tools/testing/open-client.js';
-import { MissingData } from './parts/figure.js';
 
 type Run = NonNullable<MadeUpLoad['run']>;
 
@@ -71,7 +70,7 @@ test('a bar begins at 0 and ends at the mean, and a line on it spans the 95 % in
   const { to, ...axis } = axisOf(panel, 'x');
   assert.deepEqual(axis, { title: 'Reads/s', type: 'linear', from: 0 });
   assertWithin(to, 124.9, 140);
-  assert.equal(notesIn(spec), 'Each: mean of 3 runs, with 95 % interval');
+  assert.equal(notesIn(spec), 'Mean of 3 runs, with 95 % interval');
 });
 
 test('reads and writes each have their own latency', async (t) => {
@@ -99,7 +98,7 @@ test('latencies that lie far apart are dots on a logarithmic axis, and a long in
 test('the caption tells the lowest throughput and the longest latency', async (t) => {
   const data = await openThreeTrials(t);
   assertTells(await captionOf(data, 'leader-throughput'), 'Backup', 'throughput of reads', '50 %');
-  assertTells(await captionOf(data, 'leader-latency'), 'Scan', 'slowest', '1.55 times');
+  assertTells(await captionOf(data, 'leader-latency'), 'Scan', '99th-percentile latency', '1.55 times');
   // one clear effect is enough, although the backup has none
   assertTells(await captionOf(data, 'follower-throughput'), 'Scan', '48 %');
 });
@@ -164,7 +163,8 @@ test('open and closed loops do not share an axis: the loop with more trials is d
   );
   const [panel] = panelsIn(await specOf(data, 'leader-throughput'));
   assert.deepEqual(marksIn(panel, 'bar', 'x').flat(), [50, 37.5]);
-  assert.equal(axisOf(panel, 'x').title, 'Reads/s within 1 s');
+  assert.equal(axisOf(panel, 'x').title, 'Reads/s');
+  assertTells(notesIn(await specOf(data, 'leader-throughput')), 'Not drawn: Backup');
   assertTells(await captionOf(data, 'leader-latency'), 'Scan', 'over 1 %', 'failed');
 });
 
@@ -185,7 +185,13 @@ test('each loss of the leader has a row of text, and the caption tells the worst
   const [, , crash, pause, ...others] = barsIn(spec)[0]?.rows ?? [];
   assert.deepEqual([crash?.text, crash?.value, others], ['down for 3.0 s', undefined, []]);
   assertTells(pause?.text, 'not back', '1 of 2');
-  assertTells(notesIn(spec), 'reads and writes together', '2 trials', 'not back', '5 s');
+  assertTells(
+    await captionOf(data, 'leader-throughput', 'long'),
+    'all requests',
+    '2 trials',
+    'not back',
+    '5 s',
+  );
   assertTells(await captionOf(data, 'leader-throughput'), '95 %', 'Freeze', 'not back in 1 of 2');
 });
 
@@ -205,31 +211,9 @@ test('a loss of the leader in another loop does not displace the bars, and the c
   assertTells(await captionOf(data, 'leader-throughput'), '50 %', '2.0 s', '2 trials');
 });
 
-test('a share is marked if its own blocks contradict it, or have no run without a fault', async (t) => {
-  const inBlock = (block: number, perS: number) => ({ ...reads(perS), run: { block } });
-  const data = await openTrials(
-    t,
-    [NO_FAULT, reads(150), reads(150), reads(50), reads(50)],
-    [on('leader', 'Backup'), reads(150), reads(150)],
-    [on('leader', 'Scan'), inBlock(5, 30), inBlock(6, 30)],
-  );
-  const spec = await specOf(data, 'leader-throughput');
-  assert.deepEqual(textsIn(spec), ['100 %', '30 %†', '150 %‡']);
-  assertTells(notesIn(spec), '‡', 'Backup, reads: 100 %', '†');
-});
-
-test('blocks that scatter widely contradict no share', async (t) => {
-  const data = await openTrials(
-    t,
-    [NO_FAULT, reads(150), reads(150), reads(50), reads(50)],
-    [on('leader', 'Backup'), reads(100), reads(200)],
-  );
-  assert.deepEqual(textsIn(await specOf(data, 'leader-throughput')), ['100 %', '150 %']);
-});
-
 const failing = (only?: 'write'): MadeUpLoad => ({ ...reads(50), failing: { fromS: 1, toS: 2, only } });
 
-test('a latency is no share of a baseline whose requests failed, and without any share there is no plot', async (t) => {
+test('a latency is no share of a baseline whose requests failed, and without any share the mean is drawn', async (t) => {
   const specWith = async (baseline: MadeUpLoad) =>
     specOf(
       await openTrials(t, [NO_FAULT, baseline], [on('leader', 'Backup'), reads(50, 2)]),
@@ -240,10 +224,10 @@ test('a latency is no share of a baseline whose requests failed, and without any
     [textsIn(spec, 0), textsIn(spec, 1)],
     [
       ['100 %', '200 %'],
-      ['over 1 % failed', ''],
+      ['over 1 % failed', 'no baseline'],
     ],
   );
-  await assert.rejects(specWith(failing()), MissingData);
+  assert.equal(barsIn(await specWith(failing()))[0]?.axisTitle, 'Mean latency (ms)');
 });
 
 test('the caption of latency tells the fault under which requests failed, and not a milder one', async (t) => {
@@ -254,7 +238,7 @@ test('the caption of latency tells the fault under which requests failed, and no
     [on('leader', 'Scan'), failing('write'), failing('write')],
     [on('follower', 'Backup'), reads(50, 0.9), reads(50, 1.2)],
   );
-  assertTells(await captionOf(data, 'follower-latency'), 'No fault', 'effect on latency');
+  assertTells(await captionOf(data, 'follower-latency'), 'No fault', 'effect on 99th-percentile latency');
   assertTells(await captionOf(data, 'follower-throughput'), 'No fault', 'effect on throughput');
   assertTells(await captionOf(data, 'leader-latency'), 'Scan', 'over 1 %', 'writes failed');
 });
@@ -293,11 +277,11 @@ test('the levels of 2022 and of today are in one order, each with the values tha
 test('the workload of 2022 is preferred, and each published value is drawn once beside two baselines', async (t) => {
   const data = await openPartOf2022(t);
   const [then, today] = panelsIn(await specOf(data, 'leader-throughput'));
-  assert.deepEqual(marksIn(then, 'bar', 'x').flat(), [9382, 8297, 1096]);
+  assert.deepEqual(marksIn(then, 'bar', 'x').flat(), [9382, 1096, 8297]);
   assert.deepEqual(marksIn(today, 'bar', 'x').flat(), [100, 60, 50, 40]);
   const labels = marksIn(today, 'bar', 'y').flat();
   assert.equal(new Set(labels).size, 4, 'bars with one label would cover each other');
-  assertTells(await captionOf(data, 'leader-latency'), ': reads take 2 times');
+  assertTells(await captionOf(data, 'leader-latency'), 'mean latency of reads is 2 times');
 });
 
 test('the curves of 2022 and of today each stand under their name, with a label at the last load', async (t) => {
@@ -317,6 +301,6 @@ test('2022 does not stand beside an open loop, whose throughput is only its rate
   const data = await openTrials(t, [{ ...NO_FAULT, ...AS_IN_2022 }, open], [memoryLimit(50), open]);
   assert.deepEqual(
     barsIn(await specOf(data, 'leader-throughput')).map(({ title }) => title),
-    ['Reads', 'Writes'],
+    ['dqlite, reads', 'dqlite, writes'],
   );
 });

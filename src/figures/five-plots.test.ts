@@ -40,10 +40,13 @@ test.for(['open', 'closed'] as const)(
     });
     assert.equal(await assertMarksAreMeans(own, WHOLE_SET.slice(1)), 6 * 2 * 3);
     assert.deepEqual(
-      barsIn(await specOf(own, 'leader-latency')).map(({ title, axisTitle }) => [title, axisTitle]),
+      barsIn(await specOf(own, 'leader-latency')).map(({ title, axisTitle }) => [
+        title?.split(' ').at(-1),
+        axisTitle,
+      ]),
       [
-        ['Reads', '99th percentile (ms)'],
-        ['Writes', '99th percentile (ms)'],
+        ['reads', '99th percentile (ms)'],
+        ['writes', '99th percentile (ms)'],
       ],
     );
   },
@@ -52,7 +55,10 @@ test.for(['open', 'closed'] as const)(
 test('2022 stands beside today, with the values that it published, in the same rows', async () => {
   for (const name of [...FAULT_PLOTS, 'cpu-levels', 'memory-levels']) {
     const [then, today] = barsIn(await specOf(data, name));
-    assert.deepEqual([then!.title, today!.title, then!.axisTitle], ['2022', 'Today', today!.axisTitle]);
+    assert.deepEqual(
+      [then!.title, today!.title, then!.axisTitle],
+      ['2022', 'dqlite 1.18.1', today!.axisTitle],
+    );
     assert.deepEqual(
       then!.rows.map(({ label }) => label),
       today!.rows.map(({ label }) => label),
@@ -123,40 +129,12 @@ test('a limit counts with all of its runs, and the figure says where it was not 
   assert.equal(await assertMarksAreMeans(own, ['follower-throughput']), 3);
   const [, today] = barsIn(await specOf(own, 'follower-throughput'));
   assert.deepEqual(
-    today!.rows.map(({ text }) => text.endsWith('*')),
+    today!.rows.map(({ text }) => text.includes('*')),
     [false, true, true, false],
   );
-  assertTells(await textsOf(own, 'follower-throughput'), 'never reached', '50 MB', '1 of 3');
+  assertTells(await textsOf(own, 'follower-throughput'), 'limit not reached', 'idle');
+  assertTells(await captionOf(own, 'follower-throughput', 'long'), 'never reached', '50 MB', '2 of 3');
   assertTells(await textsOf(own, 'published'), 'Follower: CPU limit, 0.25 CPU*');
-});
-
-test('if the machine was slower in the blocks of a fault, the figure says so', async (t) => {
-  // the fault costs nothing, but is only in the three slow blocks of six
-  const plans = [1, 2, 3, 4, 5, 6].flatMap((block): Plan[] => {
-    const run = {
-      workers: 9,
-      duration_s: 10,
-      trial: block,
-      block,
-      outage_s: null,
-      reads_per_s: block > 3 ? 4000 : 8000,
-    };
-    const fault = {
-      fault: 'cpu-limit',
-      severity: 0.25,
-      severity_unit: 'cpus',
-      inject_at_s: 0,
-      fault_confirmed: true,
-    };
-    const onFollower = { ...fault, target_role: 'follower', target_node: 'raft3' } as const;
-    return [
-      { ...run, run_id: `none-${block}`, scenario: 'baseline', fault: 'none' },
-      ...(block > 3 ? [{ ...run, ...onFollower, run_id: `slow-${block}`, scenario: 'slow' }] : []),
-    ];
-  });
-  const own = await openSynthetic(t, { plans, operations: 20_000 });
-  assertTells(await textsOf(own, 'follower-throughput'), '67 %‡', 'drifted', '100 %');
-  assert.doesNotMatch(await textsOf(data, 'follower-throughput'), /drifted/);
 });
 
 test('another severity than in 2022 is named in the label', async (t) => {
@@ -164,7 +142,7 @@ test('another severity than in 2022 is named in the label', async (t) => {
     fault === 'none' ? {} : { severity: 6 },
   );
   const [then] = barsIn(await specOf(own, 'follower-throughput'));
-  assertTells(then!.rows[1]!.label, 'Memory limit', '50 MB', 'today 6 MB');
+  assertTells(then!.rows[2]!.label, 'Memory limit', '6 MB', '2022: 50 MB');
 });
 
 test('a row without a mean latency says so, and both plots keep the mean', async () => {
@@ -173,8 +151,8 @@ test('a row without a mean latency says so, and both plots keep the mean', async
     query: async <R extends object>(sql: string) =>
       data.query<R>(
         sql.replace(
-          '* FROM service_levels',
-          '* REPLACE (if(from_s > 0, NULL, mean_ms) AS mean_ms) FROM service_levels',
+          'FROM performance',
+          `SELECT * REPLACE (if(fault = 'crash', NULL, mean_ms) AS mean_ms) FROM performance`,
         ),
       ),
   };

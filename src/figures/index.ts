@@ -6,14 +6,14 @@ import databases from './databases.js';
 import errors from './errors.js';
 import everyRequest from './every-request.js';
 import evidence from './evidence.js';
-import faults from './faults.js';
+import faults, { furtherFigures } from './faults.js';
 import latencyDistribution from './latency-distribution.js';
 import leaderOrFollower from './leader-or-follower.js';
 import loadCurve from './load-curve.js';
 import outageAnatomy from './outage-anatomy.js';
 import overview from './overview.js';
 import { added } from './parts/added.js';
-import type { Figure } from './parts/figure.js';
+import type { Figure, Queryable } from './parts/figure.js';
 import { type FormerName, withFormerNames } from './parts/former-figures.js';
 import published from './published.js';
 import witness from './witness.js';
@@ -42,6 +42,16 @@ export const figures: readonly Figure[] = withFormerNames(
   [...builtIn, ...added].flat().sort((a, b) => a.order - b.order),
 );
 
+/** `figures`, and those that are named after what a dataset has, such as `packet-loss-follower-levels`. */
+export async function figuresOf(data: Queryable): Promise<Figure[]> {
+  const further = (await furtherFigures(data)).filter(
+    ({ name }) => !figures.some((one) => one.name === name),
+  );
+  return [...figures, ...further].sort(
+    (a, b) => Number(!!a.drawnAs) - Number(!!b.drawnAs) || a.order - b.order,
+  );
+}
+
 /** Without a choice of dataset, these figures, and their former names, come from the campaign that repeats 2022. */
 const OF_2022: readonly FigureName[] = [
   'overview',
@@ -58,7 +68,9 @@ const OF_2022: readonly FigureName[] = [
 ];
 
 export function isOfCampaign2022(name: string): boolean {
-  const drawnName = figures.find((one) => one.name === name)?.drawnAs ?? name;
+  const figure = figures.find((one) => one.name === name);
+  if (!figure) return name.endsWith('-levels');
+  const drawnName = figure.drawnAs ?? name;
   return OF_2022.some((one) => one === drawnName);
 }
 

@@ -4,31 +4,23 @@ import { openSynthetic } from '../tools/testing/synthetic-dataset.js';
 import { layoutAt, textProblems } from '../tools/testing/text-boxes.js';
 import leaderOrFollower from './leader-or-follower.js';
 
-const writes = (node_address: string, target_role: string, value: number) => ({
-  fault: 'crash',
-  severity: null,
-  kind: 'write',
-  node_address,
-  target_role,
-  share: { value },
-});
+/** The caption for a crash that leaves half of the writes if it hits the leader. */
+function captionWith(onFollower: object): string {
+  const writes = (target_role: string, share: object) => ({
+    fault: 'crash',
+    severity: null,
+    kind: 'write',
+    target_role,
+    shares: { throughput_per_s: share },
+  });
+  const fault = writes('leader', { value: 0.5 });
+  return leaderOrFollower.short!({
+    pairs: [{ fault, leader: [fault], follower: [writes('follower', onFollower)] }],
+  });
+}
 
 test('the caption has the same share as the mark, even above 100 %', () => {
-  const caption = leaderOrFollower.caption([
-    writes('stays', 'leader', 0.5),
-    writes('stays', 'follower', 1.42),
-  ]);
-  assert.match(caption, /follower leaves clients 142.%/);
-});
-
-test('the caption compares the same variant of a fault on the leader and on a follower', () => {
-  const caption = leaderOrFollower.caption([
-    writes('stays', 'leader', 0.5),
-    writes('stays', 'follower', 0.1),
-    writes('goes', 'leader', 0.2),
-    writes('goes', 'follower', 0.9),
-  ]);
-  assert.match(caption, /Host failure.* on a follower leaves clients 90.%/);
+  assert.match(captionWith({ value: 1.42 }), /follower leaves clients 142.%/);
 });
 
 test('the length of an outage does not cover the mark of the follower', async (context) => {
@@ -44,6 +36,5 @@ test('the length of an outage does not cover the mark of the follower', async (c
 });
 
 test('a ratio whose interval includes 1 is no clear effect', () => {
-  const unclear = { ...writes('stays', 'follower', 0.89), share: { value: 0.89, low: 0.6, high: 1.2 } };
-  assert.match(leaderOrFollower.caption([writes('stays', 'leader', 0.5), unclear]), /has no clear effect/);
+  assert.match(captionWith({ value: 0.89, low: 0.6, high: 1.2 }), /has no clear effect/);
 });

@@ -1,28 +1,27 @@
 import { meanDisruptionWords } from '../answers/disruption-words.js';
 import { meanOutcomeWords, meanTrialsWords, trialsWordsOf } from '../answers/impact-words.js';
-import { faultLabels } from '../answers/labels.js';
-import { faultOnRole, faultVariantWords, isUnclear, percent, round } from '../answers/words.js';
+import { faultLabels, softwareLabels } from '../answers/labels.js';
+import { faultOnRole, faultVariantWords, isUnclear, round, shareWords } from '../answers/words.js';
 import { capitalize } from '../common/capitalize.js';
 import { groupBy } from '../common/group.js';
-import type { Estimate } from '../results/core/interval.js';
-import { keepOneDatabase, mainSetting, SETTING_COLUMNS } from '../results/core/setting.js';
-import { isControl } from '../results/derived/baseline.js';
-import { type Configuration, configurationKey } from '../results/derived/configurations.js';
-import { faultEffects } from '../results/derived/effects.js';
-import { absoluteEstimates, type Estimates, estimatesCsv } from '../results/derived/estimates.js';
+import { SETTING_COLUMNS } from '../results/core/setting.js';
+import type { Configuration } from '../results/derived/configurations.js';
 import { KINDS, type Kind } from '../results/derived/find-service-levels.js';
-import { type Impact, leaderOutages, worstFirst } from '../results/derived/impacts.js';
-import { causesLeaderLoss } from '../results/derived/leader-losses.js';
+import { type LeaderOutage, worstFirst } from '../results/derived/impacts.js';
+import { bySystem } from '../results/derived/systems.js';
 import { comparableDurationS } from '../results/derived/trials.js';
-import { severityRank } from '../vocabulary/faults.js';
+import { levelRanks } from '../results/performance/levels.js';
+import type { Mean } from '../results/performance/means.js';
 import { minRowHeight, noteBelow, plotHeading, rowAxis } from './parts/axis.js';
-import { figure, MissingData, orEmpty, type Plot, type Queryable, type Spec } from './parts/figure.js';
-import { withoutRareWrites } from './parts/kinds.js';
+import { best, faultsOf, isLike2022 } from './parts/fault-choice.js';
+import { COLUMN_PX, figure, MissingData, type Plot, type Queryable, type Spec } from './parts/figure.js';
+import { PADDING_PX, sentences } from './parts/five-plots.js';
 import { dumbbells, layersWithRows } from './parts/layers.js';
+import { noteSentences, signsNote, signsOf } from './parts/marks.js';
+import { meansCsv } from './parts/means-csv.js';
 import { scaleEstimate } from './parts/scale-estimate.js';
-import { wrapLabel } from './parts/wrap.js';
+import { wrapLabel, wrapPx } from './parts/wrap.js';
 
-const MAX_ROWS = 8;
 /** To show intervals, the axis extends to at most this many times the largest value. Longer intervals end in an arrow. */
 const MAX_AXIS_STRETCH = 1.5;
 /** The marks differ in size, because marks with equal values cover each other. */
@@ -30,122 +29,120 @@ const MARKS = {
   leader: { name: 'fault on the leader', shape: 'circle', fill: '$published', size: 90 },
   follower: { name: 'on a follower', shape: 'diamond', fill: '$measured', size: 42 },
 };
-const ZERO = { value: 0, low: null, high: null, trials: 0 };
 /** A fault on the leader is paired with a fault on a follower that lasts as long, and has the same values in these columns. */
 const PAIR_COLUMNS = [...SETTING_COLUMNS, 'workers', 'fault', 'severity'] as const;
-const pairKey = (one: FaultEffect) =>
+const pairKey = (one: Configuration) =>
   [comparableDurationS(one), ...PAIR_COLUMNS.map((name) => one[name])].join('\n');
 
-/** How well the reads, or the writes, were served during a fault on the leader or on a follower. */
-interface FaultEffect extends Configuration, Pick<Estimates, 'kind' | 'rows'> {
-  /** In an open loop, the share of requests that succeeded within 1 s. In a closed loop, the throughput relative to the baseline. */
-  share: Estimate;
-  /** What the fault cost, if it took the leader away. */
-  loss?: Impact;
-  /** In how many trials the node did not reach its limit. */
-  belowLimit?: number;
+/** The same fault on both roles, with a mean for each kind of request. If the leader was lost under load, it has an outage instead. */
+interface Pair {
+  fault: Configuration;
+  leader: Mean[];
+  outage: LeaderOutage | undefined;
+  follower: Mean[];
 }
 
-export default figure<FaultEffect[]>({
+interface Pairs {
+  /** The costliest comes first. */
+  pairs: [Pair, ...Pair[]];
+  /** The names of the other faults. */
+  leftOut: string[];
+}
+
+export default figure<Pairs>({
   name: 'leader-or-follower',
   order: 15,
   title: 'The same fault on the leader and on a follower',
   question: 'Does it matter whether a fault is on the leader or on a follower?',
   query,
   spec,
-  tables: (all) => estimatesCsv(all, 'served', 'in_time', 'disruption_s', 'downtime_s', 'longest_gap_s'),
-  caption: (all) => {
-    const worst = all.filter(({ target_role }) => target_role === 'leader').sort(costliestFirst)[0]!;
-    const onFollower = all.find(
-      (one) => one.target_role === 'follower' && pairKey(one) === pairKey(worst) && one.kind === worst.kind,
-    )!;
-    const cost = worst.loss
-      ? `: ${meanOutcomeWords(worst.loss)}${meanTrialsWords([worst.loss])}`
-      : ` leaves clients ${servedWords(worst)} of their ${worst.kind}s`;
-    const isNoise = onFollower.arrivals !== 'open' && isUnclear(onFollower.share);
-    const followerCost = isNoise
-      ? 'has no clear effect'
-      : `leaves clients ${servedWords(onFollower)} of their ${worst.kind}s`;
-    return `${faultOnRole(worst)}${cost}. The same fault on a follower ${followerCost}.`;
+  tables: ({ pairs }) => meansCsv(pairs.flatMap(meansOf), ['served'], outagesOf(pairs)),
+  short: finding,
+  caption: (answer) => {
+    const means = answer.pairs.flatMap(meansOf);
+    const labelOf = faultLabels(means, true);
+    return sentences(
+      finding(answer),
+      ...noteSentences(means.map((one) => ({ notes: one.notes, label: `${labelOf(one)}, ${one.kind}s` }))),
+      answer.leftOut.length > 0 &&
+        `Not drawn, as they lack a share on both roles under this load: ${answer.leftOut.join('; ')}.`,
+    );
   },
 });
 
-/** In a closed loop, the share is a ratio to the baseline, and can exceed 100 %. */
-function servedWords({ share: { value } }: FaultEffect): string {
-  return value > 1 ? `${(100 * value).toFixed(0)} %` : percent(value);
+const meansOf = ({ leader, follower }: Pair) => [...leader, ...follower];
+const outagesOf = (pairs: readonly Pair[]) => pairs.flatMap(({ outage }) => outage ?? []);
+/** The query only keeps means that have it. */
+const shareOf = ({ shares }: Mean) => shares.throughput_per_s!;
+const lowest = (all: readonly Mean[]) => all.reduce((a, b) => (shareOf(b).value < shareOf(a).value ? b : a));
+
+function finding({ pairs }: Pairs): string {
+  const [{ fault, leader, outage, follower }] = pairs;
+  const leaves = (one: Mean) => `leaves clients ${shareWords(shareOf(one).value)} of their ${one.kind}s`;
+  const worst = lowest(outage ? follower : leader);
+  const onFollower = follower.find(({ kind }) => kind === worst.kind) ?? lowest(follower);
+  const cost = outage ? `: ${meanOutcomeWords(outage)}${meanTrialsWords([outage])}` : ` ${leaves(worst)}`;
+  const followerCost = isUnclear(shareOf(onFollower)) ? 'has no clear effect' : leaves(onFollower);
+  const system = softwareLabels(pairs.map((pair) => pair.fault))(fault);
+  return `${faultOnRole(fault)}${system && ` (${system})`}${cost}. The same fault on a follower ${followerCost}.`;
 }
 
 /** A leader loss ranks as worse than any other fault. */
-function costliestFirst(a: FaultEffect, b: FaultEffect): number {
-  if (a.loss && b.loss) return worstFirst(a.loss, b.loss);
-  return Number(!a.loss) - Number(!b.loss) || a.share.value - b.share.value;
+function costliestFirst(a: Pair, b: Pair): number {
+  if (a.outage && b.outage) return worstFirst(a.outage, b.outage);
+  return (
+    Number(!a.outage) - Number(!b.outage) || shareOf(lowest(a.leader)).value - shareOf(lowest(b.leader)).value
+  );
 }
 
-/** Returns the costliest faults, each at the hardest severity that was measured both on the leader and on a follower. */
-async function query(data: Queryable): Promise<FaultEffect[]> {
-  const absolute = await absoluteEstimates(data);
-  const effects = withoutRareWrites(await faultEffects(data)).filter(
-    (one) => !isControl(one) && one.target_role in MARKS,
-  );
-  // a closed loop's share depends on its baseline, so only the load of the five plots is drawn, whose baseline they show
-  const { workload } = await mainSetting(data);
-  const isShown = (one: Configuration) => one.arrivals === 'open' || one.workload === workload;
-  const withShare = effects.filter(isShown).flatMap((one): FaultEffect[] => {
-    if (one.arrivals !== 'open') {
-      const [mean, unharmed] = [one.measured.served, one.unharmed.served];
-      return mean && unharmed
-        ? [{ ...one, share: { ...mean, ...scaleEstimate(mean, 1 / unharmed.value) } }]
-        : [];
-    }
-    const match = absolute.find(
-      (other) => configurationKey(other) === configurationKey(one) && other.kind === one.kind,
-    );
-    return match?.estimates.in_time ? [{ ...match, share: match.estimates.in_time }] : [];
+/** Returns each fault of each system, at the hardest level that was measured both on the leader and on a follower. */
+async function query(data: Queryable): Promise<Pairs> {
+  const { means, outages } = await faultsOf(data);
+  const compared = means.filter(({ shares }) => shares.throughput_per_s);
+  const all = [...groupBy(compared, pairKey)].flatMap(([key, same]): Pair | [] => {
+    const [leader, follower] = [mostTried(same, 'leader'), mostTried(same, 'follower')];
+    const outage = leader.length > 0 ? undefined : outages.find((one) => pairKey(one) === key);
+    const fault = outage ?? leader[0];
+    return fault && follower.length > 0 ? { fault, leader, outage, follower } : [];
   });
-  const outages = (await orEmpty(leaderOutages(data))).filter((one) => causesLeaderLoss(one) && isShown(one));
-  const withOutage = outages.flatMap((one) =>
-    KINDS.map((kind, i): FaultEffect => {
-      const match = absolute.find((other) => other.trials === one.trials && other.kind === kind);
-      const rows = [...(match?.rows ?? []), ...(i === 0 ? one.rows : [])].filter(
-        ({ measure }) => measure !== 'served',
-      );
-      // the throughput of a closed loop would only tell how long the fault lasted, so its mark shows the time of the outage
-      return { ...one, kind, rows, share: match?.estimates.in_time ?? ZERO, loss: one };
-    }),
-  );
-  const pairs = [...groupBy(keepOneDatabase([...withOutage, ...withShare]), pairKey).values()]
-    // reads, or writes, are kept only if they were measured for both roles
-    .map((all) => all.filter((a) => all.some((b) => b.kind === a.kind && b.target_role !== a.target_role)))
-    .filter((pair) => pair.length > 0);
-  if (pairs.length === 0)
+  const ofLoad = best(all, [({ fault }) => isLike2022(fault)]);
+  const hardest = [...groupBy(ofLoad, ({ fault }) => faultVariantWords(fault)).values()].flatMap((same) => {
+    const rankOf = levelRanks(same.flatMap(meansOf));
+    const chosen = bySystem(same.map(({ fault }) => fault)).map(
+      (system) => best(system, [rankOf, ({ workers }) => workers ?? 0])[0],
+    );
+    return same.filter(({ fault }) => chosen.includes(fault));
+  });
+  const [first, ...others] = hardest.sort(costliestFirst);
+  if (!first)
     throw new MissingData(
       'no fault that was injected on the leader and on a follower, or no run without a fault to compare with',
     );
-  const rankOf = ([one]: readonly FaultEffect[]) => severityRank(one!.fault, one!.severity);
-  const hardest = [...groupBy(pairs, ([one]) => faultVariantWords(one!)).values()].map((group) =>
-    group.reduce((a, b) => (rankOf(b) > rankOf(a) ? b : a)),
-  );
-  const costliest = (group: readonly FaultEffect[]) => group.toSorted(costliestFirst)[0]!;
-  return hardest
-    .sort((a, b) => costliestFirst(costliest(a), costliest(b)))
-    .slice(0, MAX_ROWS)
-    .flat();
+  const drawn = hardest.map(({ fault }) => faultVariantWords(fault));
+  const names = new Set([...means, ...outages].map(faultVariantWords));
+  return { pairs: [first, ...others], leftOut: [...names].filter((name) => !drawn.includes(name)) };
 }
 
-function spec(all: readonly FaultEffect[]): Spec {
-  const faultLabel = faultLabels(all);
-  const labelOf = (one: FaultEffect) =>
-    wrapLabel(faultLabel(one), 25) +
-    (all.some((other) => other.belowLimit && pairKey(other) === pairKey(one)) ? '*' : '');
-  const labels = [...new Set(all.map(labelOf))];
-  const dots = all.map((one) => ({
-    label: labelOf(one),
-    kind: one.kind,
-    mark: MARKS[one.target_role as keyof typeof MARKS].name,
-    ...scaleEstimate(one.share, 100),
-    text: (one.loss && meanDisruptionWords(one.loss)) ?? '',
-  }));
-  const isOpen = all.every(({ arrivals }) => arrivals === 'open');
+/** The means of the setting on a role that has the most trials. */
+function mostTried(all: readonly Mean[], role: keyof typeof MARKS): Mean[] {
+  const onRole = all.filter(({ target_role }) => target_role === role);
+  const [chosen] = best(onRole, [({ trials }) => trials.length]);
+  return onRole.filter(({ setting }) => setting === chosen?.setting);
+}
+
+function spec({ pairs, leftOut }: Pairs, widthPx = COLUMN_PX): Spec {
+  const faultLabel = faultLabels(pairs.map(({ fault }) => fault));
+  const labelOf = (pair: Pair) => wrapLabel(faultLabel(pair.fault), 25) + signsOf(meansOf(pair));
+  const labels = pairs.map(labelOf);
+  const dots = pairs.flatMap((pair) =>
+    meansOf(pair).map((one) => ({
+      label: labelOf(pair),
+      kind: one.kind,
+      mark: MARKS[one.target_role as keyof typeof MARKS].name,
+      ...scaleEstimate(shareOf(one), 100),
+      text: (pair.outage && meanDisruptionWords(pair.outage)) ?? '',
+    })),
+  );
   const kinds = KINDS.filter((kind) => dots.some((dot) => dot.kind === kind));
   const largest = Math.max(100, ...dots.map(({ value }) => value));
   const intervalEnd = Math.max(largest, ...dots.map(({ high }) => high ?? 0));
@@ -165,7 +162,7 @@ function spec(all: readonly FaultEffect[]): Spec {
     } as const;
     return {
       height: { step: rowHeight },
-      title: plotHeading(isOpen ? `${capitalize(kind)}s within 1 s` : `${capitalize(kind)} throughput`),
+      title: plotHeading(`${capitalize(kind)} throughput`),
       layer: layersWithRows([
         ...dumbbells(ownDots, Object.values(MARKS), x, y),
         // the text stands above the row, where it covers neither the follower's mark nor its interval
@@ -177,16 +174,14 @@ function spec(all: readonly FaultEffect[]): Spec {
       ]),
     };
   };
-  const losses = all.flatMap(({ loss }) => loss ?? []);
+  const losses = outagesOf(pairs);
   const notes = [
-    ...(isOpen ? [] : ['100 %: as much as without the fault']),
-    ...(all.some(({ belowLimit }) => belowLimit)
-      ? ['* In some or all runs, a node stayed below this limit']
-      : []),
+    `100 %: as much as without the fault${leftOut.length > 0 ? '. Other faults: see the long caption' : ''}`,
+    signsNote(pairs.flatMap(meansOf)),
     ...(losses.length > 0 ? [`Times: with the fault on the leader, ${trialsWordsOf(losses)}`] : []),
   ];
   return {
-    ...(notes.length > 0 && { title: noteBelow(notes) }),
+    title: noteBelow(notes.filter(Boolean).flatMap((note) => wrapPx(note, 8, widthPx - PADDING_PX))),
     spacing: 16,
     hconcat: kinds.map(plot),
     resolve: { legend: { shape: 'shared', fill: 'shared' } },

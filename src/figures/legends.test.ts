@@ -5,10 +5,13 @@ import { packagePath } from '../common/paths.js';
 import { textLayoutOf } from '../tools/testing/text-boxes.js';
 
 for (const [figure, named] of [
-  ['figures/baseline', ['2022', 'Today', 'Reads/s', 'Mean latency (ms)']],
-  ['figures/leader-throughput', ['No fault', '2022', 'Today', 'Reads/s']],
-  ['figures/faults/leader-throughput', ['No fault', 'Reads/s within 1 s', 'Writes/s within 1 s']],
-  ['figures/leader-latency', ['No fault', '2022', 'Today', 'Mean latency (ms)']],
+  ['figures/baseline', ['2022', 'published', 'recomputed', 'dqlite 1.18.1', 'Reads/s', 'Mean latency (ms)']],
+  ['figures/leader-throughput', ['No fault', '2022', 'published', 'recomputed', 'dqlite 1.18.1', 'Reads/s']],
+  ['figures/faults/leader-throughput', ['No fault', 'Reads/s', 'Writes/s']],
+  [
+    'figures/leader-latency',
+    ['No fault', '2022', 'published', 'recomputed', 'dqlite 1.18.1', 'Mean latency (ms)'],
+  ],
   ['figures/published', ['measured', '95 % interval', '2022']],
   ['figures/faults/every-request', ['reads', 'writes', 'failed', 'while the fault lasts']],
   ['figures/load-curve', ['reads', 'reads in 2022', '95 % interval']],

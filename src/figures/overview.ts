@@ -1,16 +1,15 @@
-import { systemAndLoadWords } from '../answers/labels.js';
-import { type Baseline, peakWords, queryBaseline } from './baseline.js';
+import { baselineDetails, peakWords, queryBaseline } from './baseline.js';
 import { queryFaults, ROLE_FIGURES } from './faults.js';
 import { baselinePart } from './parts/baseline-plot.js';
-import { worstBarWords } from './parts/fault-caption.js';
-import { faultPart, has2022, labelWidthPx, trialCounts } from './parts/fault-plot.js';
-import { type FaultPlot, rowsOf } from './parts/fault-rows.js';
+import { faultDetails, settingWords, worstBarWords } from './parts/fault-caption.js';
+import type { FaultPlot } from './parts/fault-choice.js';
+import { faultPart, isWidePlot, labelWidthPx } from './parts/fault-plot.js';
 import { COLUMN_PX, figure, type Plot, type Spec } from './parts/figure.js';
-import { PADDING_PX, partSpec, runsNote, setSpec } from './parts/five-plots.js';
-import { isOf2022 } from './parts/load-plot.js';
+import { PADDING_PX, partSpec, sentences, setSpec } from './parts/five-plots.js';
+import type { LoadPlot } from './parts/load-plot.js';
 
 interface Overview {
-  baseline: Baseline;
+  baseline: LoadPlot;
   /** The leader's throughput and latency, and then a follower's. */
   faults: FaultPlot[];
 }
@@ -30,43 +29,32 @@ export default figure<Overview>({
     for (const one of ROLE_FIGURES) faults.push(await queryFaults(data, one, options));
     return { baseline, faults };
   },
+  namesDatabase: true,
   isWide: () => true,
   spec,
   caption: ({ baseline, faults: [leader, , follower] }) =>
-    [peakWords(baseline), worstBarWords(leader!), worstBarWords(follower!), settingWords(leader!)]
-      .join(' ')
-      .trim(),
+    sentences(
+      peakWords(baseline),
+      worstBarWords(leader!),
+      worstBarWords(follower!),
+      settingWords(leader!),
+      ...baselineDetails(baseline),
+      ...faultDetails(leader!),
+      ...faultDetails(follower!),
+    ),
   short: ({ faults: [leader] }) => `${worstBarWords(leader!)} ${settingWords(leader!)}`.trim(),
 });
 
-const settingWords = (plot: FaultPlot) =>
-  systemAndLoadWords(rowsOf(plot).flatMap((row) => row.configuration ?? []));
-
 function spec({ baseline, faults }: Overview, widthPx = COLUMN_PX): Spec {
-  const isPaired = widthPx >= MIN_PAIR_PX;
+  const isPaired = widthPx >= MIN_PAIR_PX && !faults.some(isWidePlot);
   const partPx = isPaired ? (widthPx + PADDING_PX - PAIR_GAP_PX) / 2 : widthPx;
   const labelPx = Math.max(...faults.map((one) => labelWidthPx(one, partPx)));
   // Vega lets all rows begin where the labels of the bars end
-  const curve = baselinePart(
-    baseline.curves,
-    baseline.latency,
-    widthPx - labelPx + (isPaired ? 24 : 0),
-    true,
-  );
+  const curve = baselinePart(baseline, widthPx - labelPx + (isPaired ? 24 : 0), true);
   const parts = faults.map((one) => faultPart(one, partPx, labelPx));
   const plots = parts.map((one) => partSpec(one, partPx));
   const pairs = [plots.slice(0, 2), plots.slice(2)].map(
     (hconcat) => ({ spacing: PAIR_GAP_PX, hconcat }) as Plot,
   );
-  const trials = [
-    ...baseline.points.map(({ throughput }) => throughput.trials),
-    ...faults.flatMap(trialCounts),
-  ];
-  const is2022Drawn = baseline.curves.some(isOf2022) || faults.some((one) => has2022(rowsOf(one)));
-  const notes = [
-    settingWords(faults[0]!),
-    runsNote(trials, is2022Drawn),
-    ...[curve, ...parts].flatMap((one) => one.notes),
-  ].filter(Boolean);
-  return setSpec([partSpec(curve, widthPx), ...(isPaired ? pairs : plots)], notes, widthPx);
+  return setSpec([partSpec(curve, widthPx), ...(isPaired ? pairs : plots)], [curve, ...parts], widthPx);
 }

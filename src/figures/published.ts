@@ -1,34 +1,27 @@
-import {
-  faultWords,
-  onRole,
-  roleAndFaultWords,
-  round,
-  UNPAIRED_EXPLANATION,
-  UNPAIRED_MARK,
-  uncapitalize,
-  unpairedMark,
-} from '../answers/words.js';
+import { faultWords, onRole, roleAndFaultWords, round, uncapitalize } from '../answers/words.js';
 import { spreadsheetCsv } from '../common/csv.js';
 import { groupBy } from '../common/group.js';
 import { escapeLatex } from '../common/latex.js';
 import type { Ratio } from '../results/core/interval.js';
 import { repeats2022 } from '../results/core/setting.js';
-import { ratioEstimates } from '../results/derived/estimates.js';
 import { matchesFaultAndRole } from '../results/derived/published.js';
-import { type Comparison, comparePublished } from '../results/performance/beside-2022.js';
+import { type Comparison, comparePublished, STATISTIC_NAMES } from '../results/performance/beside-2022.js';
+import { performanceMeans } from '../results/performance/means.js';
 import { faultDescription } from '../vocabulary/faults.js';
 import { logTicks, noteBelow, plotHeading } from './parts/axis.js';
-import { figure, MissingData, type Plot, type Spec } from './parts/figure.js';
+import { COLUMN_PX, figure, MissingData, type Plot, type Spec } from './parts/figure.js';
+import { PADDING_PX, sentences, systemTitles } from './parts/five-plots.js';
 import { dumbbells, layersWithRows } from './parts/layers.js';
+import { noteSentences, signsNote, signsOf } from './parts/marks.js';
 import { scaleEstimate } from './parts/scale-estimate.js';
+import { wrapPx } from './parts/wrap.js';
 
-const PAIRED_SYMBOL = { name: 'measured', shape: 'circle', fill: '$measured', size: 60 };
-/** For runs that could not be paired by block. Their ratio is the mean of all runs with the fault, divided by the mean of all without. */
-const UNPAIRED_SYMBOL = {
-  ...PAIRED_SYMBOL,
-  name: `measured, ratio of averages ${UNPAIRED_MARK}`,
-  shape: 'triangle-up',
-};
+interface Row extends Comparison {
+  system: string;
+  notes: string[];
+}
+
+const OUR_SYMBOL = { shape: 'circle', fill: '$measured', size: 60 };
 const SYMBOL_2022 = { name: '2022', shape: 'diamond', fill: '$published', size: 24 };
 
 export default figure({
@@ -43,10 +36,14 @@ export default figure({
       fault !== 'none' && oursRatio !== null && oursRatio.value > 0 && Number.isFinite(oursRatio.value);
     // the 2022 evaluation shows some faults in several figures, so duplicates are dropped
     const rowsByFault = groupBy(all.filter(isDrawable), (row) => `${labelOf(row)}\n${row.measure}`);
-    const rows = [...rowsByFault.values()].map(([first]) => first!);
+    const means = await performanceMeans(data);
+    const rows = [...rowsByFault.values()].flatMap(([row]): Row | [] => {
+      const mean = row && means.find((one) => one.means[STATISTIC_NAMES[row.measure]] === row.ours);
+      return mean ? { ...row, system: systemTitles([mean], true)(mean), notes: mean.notes } : [];
+    });
     if (rows.length === 0)
       throw new MissingData('no fault of 2022 that can be compared with a run without a fault');
-    const measured = (await ratioEstimates(data)).filter(repeats2022);
+    const measured = means.filter((one) => one.baseline && repeats2022(one));
     const atOtherSeverity = all.filter(
       (one) =>
         one.fault !== 'none' &&
@@ -58,32 +55,34 @@ export default figure({
     );
     return { all, rows, notCompared: [...new Set(notCompared)] };
   },
-  spec: ({ rows, notCompared }) => spec(rows, notCompared),
+  spec: ({ rows, notCompared }, widthPx = COLUMN_PX) => spec(rows, notCompared, widthPx),
   tables: ({ all }) => {
     const rows = publishedRows(all);
     return { csv: spreadsheetCsv(Object.keys(rows[0]!), rows), tex: publishedTex(all) };
   },
-  caption: ({ rows }) => {
-    const agreements = rows.flatMap(({ ratio, oursRatio: ours }) =>
-      ours?.low == null ? [] : ours.low <= ratio && ratio <= ours.high!,
-    );
-    const count = ` Our 95 % interval contains the value from 2022 in ${agreements.filter(Boolean).length} of ${agreements.length} cases.`;
-    return `The effects of faults, in 2022 and here, are relative to runs without a fault.${agreements.length > 0 ? count : ''}`;
-  },
+  short: ({ rows }) => finding(rows),
+  caption: ({ rows }) =>
+    sentences(finding(rows), ...noteSentences(rows.map((row) => ({ ...row, label: labelOf(row) })))),
 });
 
-function spec(rows: readonly Comparison[], notCompared: readonly string[]): Spec {
-  const dotsOf = (row: Comparison) => {
-    const label = labelOf(row);
-    const { name: mark } = unpairedMark(row.oursRatio) ? UNPAIRED_SYMBOL : PAIRED_SYMBOL;
+function finding(rows: readonly Row[]): string {
+  const agreements = rows.flatMap(({ ratio, oursRatio: ours }) =>
+    ours?.low == null ? [] : ours.low <= ratio && ratio <= ours.high!,
+  );
+  const count = ` Our 95 % interval contains the value from 2022 in ${agreements.filter(Boolean).length} of ${agreements.length} cases.`;
+  return `The effects of faults, in 2022 and here, are relative to runs without a fault.${agreements.length > 0 ? count : ''}`;
+}
+
+function spec(rows: readonly Row[], notCompared: readonly string[], widthPx: number): Spec {
+  const dotsOf = (row: Row) => {
+    const label = labelOf(row) + signsOf([row]);
     return [
-      { label, mark, ...scaleEstimate(row.oursRatio!) },
+      { label, mark: row.system, ...scaleEstimate(row.oursRatio!) },
       { label, mark: SYMBOL_2022.name, value: round(row.ratio), low: null, high: null },
     ];
   };
-  const dots = rows.flatMap(dotsOf);
-  const usedNames = new Set(dots.map(({ mark }) => mark));
-  const marks = [PAIRED_SYMBOL, UNPAIRED_SYMBOL, SYMBOL_2022].filter(({ name }) => usedNames.has(name));
+  const systems = [...new Set(rows.map(({ system }) => system))];
+  const marks = [...systems.map((name) => ({ name, ...OUR_SYMBOL })), SYMBOL_2022];
   const plot = (measure: Comparison['measure'], title: string): Plot | [] => {
     const sign = measure === 'reads_per_s' ? 1 : -1;
     const ofMeasure = rows
@@ -121,8 +120,7 @@ function spec(rows: readonly Comparison[], notCompared: readonly string[]): Spec
     };
   };
   const notes = notCompared.map((fault) => `Not measured at 2022’s severity: ${fault}`);
-  if (rows.some(({ isBelowLimit }) => isBelowLimit))
-    notes.push('* In some or all runs, the node stayed below this limit');
+  notes.push(...wrapPx(signsNote(rows), 8, widthPx - PADDING_PX).filter(Boolean));
   return {
     ...(notes.length > 0 && { title: noteBelow(notes) }),
     spacing: 12,
@@ -134,7 +132,7 @@ function spec(rows: readonly Comparison[], notCompared: readonly string[]): Spec
 function labelOf(row: Comparison): string {
   const label = roleAndFaultWords({ ...row, severity_unit: faultDescription(row.fault)?.unit ?? null });
   // “3 CPU hogs” says it all, and leaves more room for the marks
-  return `${label.replace('CPU contention, ', '')}${row.isBelowLimit ? '*' : ''}`;
+  return label.replace('CPU contention, ', '');
 }
 
 /** Returns CSV rows with the published and the measured values, rounded to six significant digits. Missing values are null. */
@@ -175,7 +173,6 @@ function publishedTex(rows: readonly Comparison[]): string {
     return `${rule}${cells.map(escapeLatex).join(' & ')} \\\\`;
   });
   return `% Needs booktabs. Ratios of 2022 are relative to the baseline of 2022, and ratios measured here to the baseline measured here. Brackets have 95 % intervals over trials.
-% ${UNPAIRED_MARK}: ${UNPAIRED_EXPLANATION}.
 {\\scriptsize\\setlength{\\tabcolsep}{4pt}%
 \\begin{tabular}{lllrrrl}
 \\toprule
@@ -189,9 +186,9 @@ ${lines.join('\n')}
 `;
 }
 
-function ratioWords({ value, low, high, method }: Ratio): string {
+function ratioWords({ value, low, high }: Ratio): string {
   const interval = low === null || high === null ? '' : ` [${low.toFixed(2)}, ${high.toFixed(2)}]`;
-  return `${value.toFixed(2)}${unpairedMark({ method })}${interval}`;
+  return `${value.toFixed(2)}${interval}`;
 }
 
 function formatValue(value: number): string {

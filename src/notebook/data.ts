@@ -4,7 +4,7 @@ import { openDataset as open, withDataset } from '../compat/open.js';
 import { QUERY_TABLES } from '../compat/tables.js';
 import type { Dataset, QueryParameters } from '../dataset/open.js';
 import { EXAMPLE, findDataset, listDatasets, REFERENCE, refuseLeftOutOfPackage } from '../dataset/places.js';
-import { type FigureName, figures } from '../figures/index.js';
+import { type FigureName, figures, figuresOf } from '../figures/index.js';
 import { faultHint } from '../results/derived/fault-hint.js';
 import { leftOutWarning } from '../results/derived/left-out.js';
 import type { Rows } from './declarations.js';
@@ -89,8 +89,9 @@ export async function openDataset(folder: string = defaultDataset()): Promise<Da
 }
 
 async function drawByName(dataset: Dataset, name: string, options: DrawingOptions): Promise<Drawing> {
-  const figure = figures.find((one) => one.name === name);
-  const names = figures.map((one) => one.name);
+  const all = figures.some((one) => one.name === name) ? figures : await figuresOf(dataset);
+  const figure = all.find((one) => one.name === name);
+  const names = all.map((one) => one.name);
   if (!figure) throw unknownName('figure', name, names);
   if (options.run && !figure.ofRun) {
     const runFigures = figures.filter((one) => one.ofRun).map((one) => one.name);

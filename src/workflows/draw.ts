@@ -1,7 +1,7 @@
 import { basename, resolve } from 'node:path';
 import { openDataset } from '../compat/open.js';
 import { sourceOf } from '../dataset/source.js';
-import { figures } from '../figures/index.js';
+import { figuresOf } from '../figures/index.js';
 import { chooseFigures, renderFigures } from '../figures/output/figures.js';
 import type { FigureOutcome } from '../figures/output/pages.js';
 import { misleadingNames } from '../figures/parts/former-figures.js';
@@ -19,7 +19,7 @@ export async function drawDataset(
   try {
     const shown = await orEmpty(exampleRuns(data).then(({ runs }) => runs.map(({ fault }) => fault)));
     return await renderFigures({
-      chosen: chooseFigures(figures, []),
+      chosen: chooseFigures(await figuresOf(data), []),
       hasAllFigures: true,
       withFormerNames: true,
       exceptNames: formerNames === 'all' ? [] : misleadingNames(shown),

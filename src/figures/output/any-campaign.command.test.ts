@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { campaignShapes, openCampaign, type Role, type Shape } from '../../tools/testing/campaign-shapes.js';
-import { figures } from '../index.js';
+import { figuresOf } from '../index.js';
 import { drawFigures } from './draw.js';
 import { chooseFigures } from './figures.js';
 
@@ -73,7 +73,7 @@ for (const shape of [WITHOUT_MEANS, ...campaignShapes(Number(process.env['SHAPES
     const data = await openCampaign(context, shape);
     const open = async () => data;
     const problems: string[] = [];
-    for await (const { figure, drawn } of drawFigures(open, chooseFigures(figures, []), {
+    for await (const { figure, drawn } of drawFigures(open, chooseFigures(await figuresOf(data), []), {
       skipPictures: true,
     })) {
       const { missing, note, captions } = drawn;

@@ -14,10 +14,12 @@ interface Mean {
 /** A bar with a text on it, or only a text. */
 export type Cell = { text: string } & (Mean | { value?: undefined });
 
-interface Panel {
+export interface Panel {
   title: string;
   axisTitle: string;
   colour: string;
+  /** Panels with the same name here have the same axis. */
+  scale: string;
   /** One for each row. */
   cells: readonly Cell[];
 }
@@ -43,8 +45,10 @@ const TEXT_GAP_PX = 3;
 /** Moves a text of several lines up, because Vega centres only its first line. */
 const centring = (text: string) => ({ expr: `${-LINE_PX / 2} * (length(split(${text}, '\\n')) - 1)` });
 
-/** Draws panels with the same rows, each with an axis of its own. The first has the labels. */
-export function barPanels(panels: readonly Panel[], layout: Layout): Plot[] {
+const hasBar = (cell: Cell): cell is Cell & Mean => cell.value !== undefined;
+
+/** Draws a line of panels with the same rows. The first has the labels. `all` are the panels of the whole plot. */
+export function barPanels(panels: readonly Panel[], layout: Layout, all: readonly Panel[]): Plot[] {
   const { labels, labelPx, panelPx } = layout;
   const linesOf = (cell: Cell) =>
     cell.value === undefined ? labelLinesWithin(cell.text, FONT_PX, panelPx) : [cell.text];
@@ -52,7 +56,10 @@ export function barPanels(panels: readonly Panel[], layout: Layout): Plot[] {
     Math.max(label.length, ...panels.map(({ cells }) => linesOf(cells[i]!).length)),
   );
   const step = Math.max(BAR_PX + 5, LINE_PX * Math.max(...lineCounts) + 4);
-  const names = labels.map((lines) => lines.join('\n'));
+  // rows below different baselines may have the same label, and would cover each other
+  const names = labels
+    .map((lines) => lines.join('\n'))
+    .map((name, i, others) => name + ' '.repeat(others.slice(0, i).filter((one) => one === name).length));
   const axis = {
     labelExpr: "split(datum.label, '\\n')",
     labelOffset: centring('datum.label'),
@@ -77,16 +84,22 @@ export function barPanels(panels: readonly Panel[], layout: Layout): Plot[] {
       label: names[row]!,
       text: linesOf(cell).join('\n'),
     }));
+    const onAxis = all.flatMap((one) => (one.scale === panel.scale ? one.cells.filter(hasBar) : []));
     return {
-      ...(panel.title && { title: panelTitle(panel.title) }),
+      ...(panel.title && { title: panelTitle(panel.title, panelPx) }),
       height: { step },
-      layer: layersWithRows([...layersOf({ ...panel, cells }, y, layout), separators]),
+      layer: layersWithRows([...layersOf({ ...panel, cells }, onAxis, y, layout), separators]),
     } as Plot;
   });
 }
 
-function layersOf({ cells, axisTitle, colour }: Panel, y: object, { panelPx, mayBeLog }: Layout): Layer[] {
-  const bars = cells.filter((cell): cell is Cell & Mean => cell.value !== undefined);
+function layersOf(
+  { cells, axisTitle, colour }: Panel,
+  onAxis: readonly Mean[],
+  y: object,
+  { panelPx, mayBeLog }: Layout,
+): Layer[] {
+  const bars = cells.filter(hasBar);
   const text = { type: 'text', align: 'left', dx: TEXT_GAP_PX };
   const remarks = [{ stroke: '$paper', strokeWidth: 3 }, {}].map((halo) => ({
     data: { values: cells.filter(({ value }) => value === undefined) },
@@ -94,7 +107,7 @@ function layersOf({ cells, axisTitle, colour }: Panel, y: object, { panelPx, may
     encoding: { x: { value: 0 }, y, text: { field: 'text' } },
   })) as Layer[];
   if (bars.length === 0) return remarks;
-  const { domain, isLog, pxOf } = scaleOf(bars, panelPx, mayBeLog);
+  const { domain, isLog, pxOf } = scaleOf(onAxis, panelPx, mayBeLog);
   const ticks = isLog
     ? { format: ',~g', values: logTicks(domain) }
     : { format: ',~r', tickCount: panelPx < 130 ? 2 : 4 };

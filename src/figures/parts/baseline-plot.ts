@@ -1,21 +1,30 @@
-import { capitalize, LATENCY_LABELS, number, round, uncapitalize } from '../../answers/words.js';
+import { capitalize, number, round, uncapitalize } from '../../answers/words.js';
 import { logTicks } from './axis.js';
 import type { Plot } from './figure.js';
 import {
-  OWN_SCALES_NOTE,
+  inLines,
   PADDING_PX,
   PANEL_2022,
   PANEL_GAP_PX,
-  PANEL_TODAY,
   type Part,
   panelTitle,
+  systemTitles,
 } from './five-plots.js';
 import { intervalLayers, layersWithRows } from './layers.js';
-import { axisEnd, type Curve, curveStyles, isOf2022, loadScale } from './load-plot.js';
+import {
+  axisEnd,
+  type Curve,
+  curveStyles,
+  curves2022,
+  curvesOf,
+  isOf2022,
+  type LoadPlot,
+  loadScale,
+  pointsOf,
+} from './load-plot.js';
 import { placeLabels, type Scene } from './point-labels.js';
 import { scaleEstimate } from './scale-estimate.js';
-
-export type Latency = keyof typeof LATENCY_LABELS;
+import { axisTitle, type Statistic } from './statistic.js';
 
 const HEIGHT_PX = 150;
 /** About the room that the labels of a y axis take. */
@@ -28,65 +37,92 @@ const MIN_TITLED_PX = 75;
 const MAX_LINEAR_RATIO = 8;
 /** If a curve has more points, only some get a label. */
 const MAX_LABELS = 8;
+/** Panels that would get less room go on in another line. */
+const MIN_PANEL_PX = 150;
+/** The title of the panel has the year. */
+const LEGEND_2022 = {
+  title: null,
+  symbolType: 'stroke',
+  symbolSize: 150,
+  labelExpr: "replace(datum.label, '2022, ', '')",
+  orient: 'top-left',
+  direction: 'vertical',
+  columns: 1,
+  offset: 2,
+};
+/** The room above the curves of 2022 for their legend, as a factor. */
+const LEGEND_STRETCH = 1.25;
 
 /**
- * Draws latency against throughput, in 2022 and today.
+ * Draws latency against throughput, in a panel for 2022 and for each system.
  * @param isFixed whether the panels state their width, because they share the picture with narrower ones
  */
-export function baselinePart(
-  curves: readonly Curve[],
-  latency: Latency,
-  widthPx: number,
-  isFixed = false,
-): Part {
-  const [of2022, today] = [curves.filter(isOf2022), curves.filter((one) => !isOf2022(one))];
-  const groups = of2022.length > 0 ? [of2022, today] : [today];
-  const panelPx = Math.floor((widthPx - PADDING_PX + PANEL_GAP_PX) / groups.length - PANEL_GAP_PX - AXIS_PX);
-  const panels = groups.map((some, i) => ({
-    ...(groups.length > 1 && { title: panelTitle(i === 0 ? PANEL_2022 : PANEL_TODAY) }),
+export function baselinePart(plot: LoadPlot, widthPx: number, isFixed = false): Part {
+  const { systems, latency, has2022 } = plot;
+  const titleOf = systemTitles(pointsOf(plot), has2022);
+  const measured = systems.map((one) => ({ title: titleOf(one.points[0]!), curves: curvesOf(one, latency) }));
+  const panels = has2022 ? [{ title: PANEL_2022, curves: curves2022() }, ...measured] : measured;
+  const lines = inLines(panels, widthPx / MIN_PANEL_PX);
+  const across = Math.max(...lines.map(({ length }) => length));
+  const panelPx = Math.floor((widthPx - PADDING_PX + PANEL_GAP_PX) / across - PANEL_GAP_PX - AXIS_PX);
+  const panelOf = ({ title, curves }: (typeof panels)[number], i: number) => ({
+    ...(title && { title: panelTitle(title, panelPx) }),
     ...(isFixed && { width: panelPx - FIXED_MARGIN_PX }),
-    ...curvePanel(some, latency, panelPx, i === 0 || panelPx >= MIN_TITLED_PX),
-  }));
+    ...curvePanel(curves, latency, panelPx, i === 0 || panelPx >= MIN_TITLED_PX),
+  });
+  const loads = new Set(measured.map(({ curves }) => uncapitalize(loadScale(curves).title)));
   return {
-    heading: 'No fault: latency against throughput',
-    panels: panels as Plot[],
-    notes: [
-      ...(of2022.length > 0 ? [OWN_SCALES_NOTE] : []),
-      `Numbers at the points: ${uncapitalize(loadScale(curves).title)}`,
-    ],
+    heading: `No fault: latency against throughput, by ${[...loads].join(' or ')}`,
+    lines: lines.map((line) => line.map(panelOf) as Plot[]),
+    marks: pointsOf(plot),
+    has2022,
+    leftOut: [],
   };
 }
 
 /** The points of a curve are joined in the order of their loads, and labelled with them. */
-function curvePanel(curves: readonly Curve[], measure: Latency, panelPx: number, hasYTitle: boolean): object {
+function curvePanel(
+  curves: readonly Curve[],
+  measure: Statistic,
+  panelPx: number,
+  hasYTitle: boolean,
+): object {
   const { loadOf } = loadScale(curves);
+  const is2022 = curves.some(isOf2022);
   const points = curves.flatMap(({ name: curve, points }) =>
     points.flatMap((one, i) => {
-      const latency = one.estimates[measure];
-      if (!latency) return [];
-      const isLabelled =
-        points.length <= MAX_LABELS || i === points.length - 1 || Number.isInteger(Math.log2(i + 1));
+      const { throughput, latency, signs } = one;
+      if (!throughput || !latency) return [];
+      // at low loads, the two curves of 2022 lie on each other
+      const isStep = curve !== '2022, recomputed' && Number.isInteger(Math.log2(i + 1));
+      const isLabelled = points.length <= MAX_LABELS || i === points.length - 1 || isStep;
       const load = round(loadOf(one));
-      const estimates = { throughput: scaleEstimate(one.throughput), latency: scaleEstimate(latency) };
-      return { curve, load, text: isLabelled ? number(load) : '', ...estimates };
+      const estimates = { throughput: scaleEstimate(throughput), latency: scaleEstimate(latency) };
+      return { curve, load, text: `${isLabelled ? number(load) : ''}${signs}`, ...estimates };
     }),
   );
   const latencies = points.map(({ latency }) => latency.value);
-  const isLog = Math.max(...latencies) > MAX_LINEAR_RATIO * Math.min(...latencies);
+  const isLog =
+    Math.min(...latencies) > 0 && Math.max(...latencies) > MAX_LINEAR_RATIO * Math.min(...latencies);
   const [bottom, top] = [
     isLog ? round(Math.min(...latencies) / 1.3) : 0,
-    round((isLog ? 1.1 : 1) * axisEnd(points.map((one) => one.latency))),
+    round((is2022 ? LEGEND_STRETCH : isLog ? 1.1 : 1) * axisEnd(points.map((one) => one.latency))),
   ];
   const right = axisEnd(points.map((one) => one.throughput));
   const x = {
     type: 'quantitative',
-    title: `${curves.length === 1 ? capitalize(curves[0]!.name.split(' ')[0]!) : 'Requests'}/s`,
+    title: `${is2022 ? 'Reads' : curves.length === 1 ? capitalize(curves[0]!.name) : 'Requests'}/s`,
     scale: { domainMin: 0, domainMax: right, nice: false },
     axis: { tickCount: panelPx < 150 ? 2 : 4, format: ',~r', labelOverlap: true },
   } as const;
   const y = {
     type: 'quantitative',
-    title: hasYTitle ? `${capitalize(LATENCY_LABELS[measure])} (ms${isLog ? ', logarithmic' : ''})` : null,
+    title: hasYTitle
+      ? axisTitle(measure, 'request').replace(
+          ')',
+          isLog ? (panelPx < 180 ? ', log)' : ', logarithmic)') : ')',
+        )
+      : null,
     scale: { type: isLog ? 'log' : 'linear', domainMin: bottom, domainMax: top, nice: false },
     axis: { format: ',~r', ...(isLog ? { values: logTicks([bottom, top]) } : { tickCount: 4 }) },
   } as const;
@@ -119,8 +155,8 @@ function curvePanel(curves: readonly Curve[], measure: Latency, panelPx: number,
     points.map((one, i) => ({ ...rows[i]!, ...one[estimate] }));
   const styles =
     curves.length > 1
-      ? curveStyles(curves, false)
-      : { color: { value: isOf2022(curves[0]!) ? '$muted' : '$strong' } };
+      ? curveStyles(curves, false, is2022 ? LEGEND_2022 : undefined)
+      : { color: { value: '$strong' } };
   return {
     height: HEIGHT_PX,
     layer: layersWithRows([

@@ -1,41 +1,92 @@
-import { meanOutcomeWords, meanTrialsWords, someLostWords } from '../../answers/impact-words.js';
-import { systemAndLoadWords } from '../../answers/labels.js';
-import { NOT_MEASURED } from '../../answers/measures.js';
-import { faultOnRole, isUnclear, number, onRole, round, shareWords } from '../../answers/words.js';
-import { worstFirst } from '../../results/derived/impacts.js';
-import { type FaultPlot, type Row, rowsOf } from './fault-rows.js';
-
-export const measureWords = ({ statistic }: Pick<FaultPlot, 'statistic'>): string =>
-  statistic === 'served' ? 'throughput' : 'latency';
+import { NOT_BACK } from '../../answers/disruption-words.js';
+import {
+  meanOutcomeWords,
+  meanTrialsWords,
+  someLostWords,
+  trialsWordsOf,
+} from '../../answers/impact-words.js';
+import { systemAndLoadWords, systemLabels } from '../../answers/labels.js';
+import { commaList, faultOnRole, isUnclear, number, onRole, round, shareWords } from '../../answers/words.js';
+import { counted } from '../../common/counted.js';
+import type { Configuration } from '../../results/derived/configurations.js';
+import { isNotBack, worstFirst } from '../../results/derived/impacts.js';
+import { bySystem } from '../../results/derived/systems.js';
+import { BACK_FOR_S } from '../../vocabulary/back.js';
+import { best, type FaultPlot } from './fault-choice.js';
+import { barsOf, rowsOf } from './fault-rows.js';
+import { machineSentence, sentences } from './five-plots.js';
+import { noteSentences } from './marks.js';
+import { drawnMean, drawnShare, failedWords, isUnbounded, statisticWords, THROUGHPUT } from './statistic.js';
 
 /** Describes the worst bar and the worst leader loss, and names the system and the load. Lost writes come first. */
-export function faultCaption(plot: FaultPlot): string {
-  const rows = rowsOf(plot);
-  const [loss] = rows.flatMap((row) => row.loss ?? []).sort(worstFirst);
-  const outage = loss && `${faultOnRole(loss)}: ${meanOutcomeWords(loss)}${meanTrialsWords([loss])}.`;
+export function faultFindings(plot: FaultPlot): string {
+  const [loss] = plot.outages.toSorted(worstFirst);
+  const outage = loss && `${subject(loss, plot)}: ${meanOutcomeWords(loss)}${meanTrialsWords([loss])}.`;
   const findings = [worstBarWords(plot), outage];
   if (loss && someLostWords(loss.runs)) findings.reverse();
-  const setting = systemAndLoadWords(rows.flatMap((row) => row.configuration ?? []));
-  return [...findings, setting].filter(Boolean).join(' ');
+  return sentences(...findings, settingWords(plot));
+}
+
+export const settingWords = (plot: FaultPlot): string =>
+  systemAndLoadWords([...barsOf(plot), ...plot.outages]);
+
+/** Empty if the plot has only one system. */
+function systemOf(one: Configuration, { means }: FaultPlot): string {
+  return bySystem(means).length > 1 ? systemLabels(means)(one) : '';
+}
+
+function subject(one: Configuration, plot: FaultPlot): string {
+  const system = systemOf(one, plot);
+  return `${faultOnRole(one)}${system && ` (${system})`}`;
 }
 
 /** A fault under which requests failed has no percentile, and so no bar. It is worse than any that has one. */
 export function worstBarWords(plot: FaultPlot): string {
-  const { role, statistic } = plot;
-  const rows = rowsOf(plot);
-  const all = rows.flatMap((row: Row) => (row.isBaseline ? [] : row.bars));
-  const failed = all.find(({ effect, mean }) => mean === null && effect.unharmed[statistic]);
-  if (failed) return `${faultOnRole(failed.effect)}: over 1 % of the ${failed.effect.kind}s failed.`;
-  const bars = all.flatMap((one) => (one.share === undefined ? [] : { ...one, share: one.share }));
-  if (bars.length === 0) return `${faultOnRole(all[0]!.effect)}: ${NOT_MEASURED}.`;
-  const isNoise = ({ effect: { estimates } }: (typeof bars)[number]) =>
-    estimates[statistic] && isUnclear(estimates[statistic]);
-  if (bars.every(isNoise) && bars.length === all.length && !rows.some(({ loss }) => loss))
-    return `No fault ${onRole(role)} has a clear effect on ${measureWords(plot)}.`;
-  const sign = statistic === 'served' ? 1 : -1;
-  const { effect, share } = bars.reduce((a, b) => (sign * b.share < sign * a.share ? b : a));
-  if (statistic === 'served')
-    return `${faultOnRole(effect)}: the throughput of ${effect.kind}s is ${shareWords(share)} of its value without the fault.`;
-  const factor = share < 2 ? share.toFixed(2) : number(round(share, 2));
-  return `${faultOnRole(effect)}: ${statistic === 'p99_ms' ? 'the slowest ' : ''}${effect.kind}s take ${factor} times as long as without the fault.`;
+  const { role, statistic, means, outages, leftOut, levelsOf } = plot;
+  const name = statisticWords(statistic);
+  const failed = means.find(
+    (one) => isUnbounded(one, statistic) && one.baseline && drawnMean(one.baseline, statistic),
+  );
+  if (failed)
+    return `${subject(failed, plot)}: ${failedWords(statistic)} of the ${failed.kind}s failed, so they have no ${name}.`;
+  const bars = means.flatMap((mean) => {
+    const share = drawnShare(mean, statistic);
+    return share ? { mean, share } : [];
+  });
+  const [worst] = best(bars, [({ share }) => (statistic === THROUGHPUT ? -share.value : share.value)]);
+  if (!worst) return `The ${name} with each fault ${onRole(role)} has no baseline to be compared with.`;
+  if (bars.length === means.length && outages.length === 0 && bars.every(({ share }) => isUnclear(share))) {
+    const none = levelsOf
+      ? 'No level of this fault'
+      : leftOut.length > 0
+        ? 'None of these faults'
+        : 'No fault';
+    return `${none} ${onRole(role)} has a clear effect on ${name}.`;
+  }
+  const { value } = worst.share;
+  const factor = value < 2 ? value.toFixed(2) : number(round(value, 2));
+  const amount = statistic === THROUGHPUT ? `${shareWords(value)} of` : `${factor} times`;
+  return `${subject(worst.mean, plot)}: the ${name} of ${worst.mean.kind}s is ${amount} its value without the fault.`;
+}
+
+/** The sentences for which the picture has no room. */
+export function faultDetails(plot: FaultPlot): string[] {
+  const { outages, leftOut, otherSettings, published, means, role } = plot;
+  const hasKinds = new Set(means.map(({ kind }) => kind)).size > 1;
+  const marks = rowsOf(plot).flatMap((row) =>
+    row.means.map((one) => ({
+      notes: one.notes,
+      label: commaList(row.label, !row.isBaseline && role, systemOf(one, plot), hasKinds && `${one.kind}s`),
+    })),
+  );
+  return [
+    ...noteSentences(marks),
+    outages.length > 0 && `A loss of the leader is timed over all requests (${trialsWordsOf(outages)}).`,
+    outages.some(({ runs }) => runs.some(isNotBack)) &&
+      `“${NOT_BACK}” means that the run ended before service had been back for ${BACK_FOR_S} s.`,
+    ...leftOut.map(({ reason, faults }) => `Not drawn, as they are ${reason}: ${faults.join('; ')}.`),
+    otherSettings > 0 &&
+      `The table performance has ${counted(otherSettings, 'more setting')} of these faults ${onRole(role)}.`,
+    published.length > 0 && machineSentence(means),
+  ].filter((one) => one !== false);
 }

@@ -1,55 +1,40 @@
-import { meanDisruptionWords, NOT_BACK } from '../../answers/disruption-words.js';
-import { someLostWords, trialsWordsOf } from '../../answers/impact-words.js';
+import { meanDisruptionWords } from '../../answers/disruption-words.js';
+import { someLostWords } from '../../answers/impact-words.js';
 import { NOT_MEASURED } from '../../answers/measures.js';
-import {
-  faultWords,
-  LATENCY_LABELS,
-  onRole,
-  round,
-  shareWords,
-  UNPAIRED_MARK,
-  unpairedMark,
-} from '../../answers/words.js';
-import { capitalize } from '../../common/capitalize.js';
+import { capitalize, commaList, faultWords, onRole, round, shareWords } from '../../answers/words.js';
+import { counted } from '../../common/counted.js';
 import { KINDS, type Kind } from '../../results/derived/find-service-levels.js';
-import { isNotBack } from '../../results/derived/impacts.js';
-import { ANY_REQUEST } from '../../vocabulary/attempts.js';
-import { BACK_FOR_S } from '../../vocabulary/back.js';
-import { barPanels, type Cell } from './bar-panels.js';
-import { measureWords } from './fault-caption.js';
-import { type Bar, type FaultPlot, type Row, rowsOf } from './fault-rows.js';
-import { COLUMN_PX, type Spec } from './figure.js';
+import { bySystem, systemKey } from '../../results/derived/systems.js';
+import type { Mean } from '../../results/performance/means.js';
+import { barPanels, type Cell, type Panel } from './bar-panels.js';
+import type { FaultPlot } from './fault-choice.js';
+import { barsOf, type Row, rowsOf } from './fault-rows.js';
 import {
   FONT_PX,
-  OWN_SCALES_NOTE,
+  inLines,
   PADDING_PX,
   PANEL_2022,
   PANEL_GAP_PX,
-  PANEL_TODAY,
   type Part,
-  partSpec,
-  runsNote,
-  setSpec,
+  systemTitles,
 } from './five-plots.js';
+import { signsOf } from './marks.js';
+import { scaleEstimate } from './scale-estimate.js';
+import {
+  axisTitle,
+  drawnMean,
+  drawnShare,
+  failedWords,
+  isUnbounded,
+  type Statistic,
+  THROUGHPUT,
+} from './statistic.js';
 import { labelLinesWithin, textPx } from './wrap.js';
 
 /** Labels are wrapped so that they take at most this share of the width. */
 const MAX_LABEL_SHARE = 0.32;
-const BELOW_LIMIT_MARK = '*';
-const DRIFT_MARK = '‡';
-
-export function faultSpec(plot: FaultPlot, widthPx = COLUMN_PX): Spec {
-  const part = faultPart(plot, widthPx);
-  const note = runsNote(trialCounts(plot), has2022(rowsOf(plot)));
-  return setSpec([partSpec(part, widthPx)], [note, ...part.notes], widthPx);
-}
-
-/** The numbers of runs behind the bars. */
-export function trialCounts(plot: FaultPlot): number[] {
-  return rowsOf(plot).flatMap(({ bars }) => bars.flatMap(({ mean }) => mean?.trials ?? []));
-}
-
-export const has2022 = (rows: readonly Row[]): boolean => rows.some(({ published }) => published);
+/** The panels of systems that would get less room go on in another line. */
+const MIN_PANEL_PX = 85;
 
 /** Returns the lines of each row's label. Where the rows are severities of one fault, the heading names it. */
 function labelsOf(plot: FaultPlot, widthPx: number): string[][] {
@@ -60,56 +45,78 @@ function labelsOf(plot: FaultPlot, widthPx: number): string[][] {
 }
 
 export function labelWidthPx(plot: FaultPlot, widthPx: number): number {
-  return Math.ceil(
-    Math.max(
-      ...labelsOf(plot, widthPx)
-        .flat()
-        .map((line) => textPx(line, FONT_PX)),
-    ),
-  );
+  const lines = labelsOf(plot, widthPx).flat();
+  return Math.ceil(Math.max(...lines.map((line) => textPx(line, FONT_PX))));
+}
+
+/** Whether more systems stand side by side than a column has room for. */
+export function isWidePlot({ means, published }: FaultPlot): boolean {
+  return bySystem(means).length + Number(published.length > 0) > 2;
 }
 
 /**
- * Draws a bar for the baseline and for each fault. 2022 and today, or else reads and writes, stand side by side.
+ * Draws a bar for the baseline and for each fault. Reads and writes stand side by side. If systems do, each kind has a line of panels.
  * @param labelPx the room for labels, which plots below each other share
  */
 export function faultPart(plot: FaultPlot, widthPx: number, labelPx?: number): Part {
-  const { statistic, role, levelsOf } = plot;
+  const { statistic, role, levelsOf, means, published, leftOut } = plot;
   const rows = rowsOf(plot);
-  const kinds = KINDS.filter((kind) =>
-    rows.some(({ bars }) => bars.some(({ effect }) => effect.kind === kind)),
-  );
-  const axisTitle = (kind: Kind) => {
-    if (statistic !== 'served') return `${capitalize(LATENCY_LABELS[statistic])} (ms)`;
-    return `${capitalize(kind)}s/s${rows[0]!.configuration!.arrivals === 'open' ? ' within 1 s' : ''}`;
-  };
-  const today = kinds.map((kind) => ({
-    title: kinds.length > 1 ? `${capitalize(kind)}s` : has2022(rows) ? PANEL_TODAY : '',
-    axisTitle: axisTitle(kind),
-    colour: '$measured',
-    cells: rows.map((row) => cellOf(row, kind)),
-  }));
-  const of2022 = {
-    title: PANEL_2022,
-    axisTitle: axisTitle('read'),
-    colour: '$ended',
-    cells: rows.map(cell2022),
-  };
-  const panels = has2022(rows) ? [of2022, ...today] : today;
+  const kinds = KINDS.filter((kind) => means.some((one) => one.kind === kind));
+  const byKind = kinds.map((kind) => panelsOf(plot, rows, kind, kinds.length > 1));
+  if (published.length > 0)
+    byKind[0]?.unshift({
+      title: PANEL_2022,
+      axisTitle: axisTitle(statistic, 'read'),
+      colour: '$ended',
+      scale: PANEL_2022,
+      cells: rows.map(cell2022),
+    });
   const roomPx = widthPx - PADDING_PX - (labelPx ?? labelWidthPx(plot, widthPx));
+  const lines =
+    bySystem(means).length > 1
+      ? byKind.flatMap((panels) => inLines(panels, roomPx / MIN_PANEL_PX))
+      : [byKind.flat()];
   const layout = {
     labels: labelsOf(plot, widthPx),
-    groupStarts: rows.flatMap(({ isBaseline }, i) => (isBaseline && i > 0 ? i : [])),
+    groupStarts: rows.flatMap(({ startsGroup }, i) => (startsGroup ? i : [])),
     labelPx,
-    panelPx: roomPx / panels.length - PANEL_GAP_PX + 4,
-    mayBeLog: statistic !== 'served',
+    panelPx: roomPx / Math.max(...lines.map(({ length }) => length)) - PANEL_GAP_PX + 4,
+    mayBeLog: statistic !== THROUGHPUT,
   };
-  const ofKind = kinds.length === 1 && statistic !== 'served' ? ` of ${kinds[0]}s` : '';
+  const measure =
+    statistic === THROUGHPUT ? 'throughput' : `latency${kinds.length === 1 ? ` of ${kinds[0]}s` : ''}`;
   return {
-    heading: `${levelsOf ? faultWords(levelsOf) : 'Faults'} ${onRole(role)}: ${measureWords(plot)}${ofKind}`,
-    panels: barPanels(panels, layout),
-    notes: [...(has2022(rows) ? [OWN_SCALES_NOTE] : []), ...notesOf(rows, kinds)],
+    heading: `${levelsOf ? capitalize(faultWords(levelsOf)) : 'Faults'} ${onRole(role)}: ${measure}`,
+    lines: lines.map((panels) => barPanels(panels, layout, lines.flat())),
+    marks: barsOf(plot).filter((one) => drawnMean(one, statistic)),
+    has2022: published.length > 0,
+    leftOut: leftOut.flatMap(({ faults }) => faults),
   };
+}
+
+/** A panel for each system. Its title has the number of workers if the systems differ in it. */
+function panelsOf(
+  { means, statistic, published }: FaultPlot,
+  rows: readonly Row[],
+  kind: Kind,
+  namesKind: boolean,
+): Panel[] {
+  const titleOf = systemTitles(means, published.length > 0);
+  const hasOneLoad = (all: readonly Mean[]) => new Set(all.map(({ workers }) => workers)).size === 1;
+  return bySystem(means.filter((one) => one.kind === kind)).map((system) => {
+    const [first] = system;
+    const load =
+      hasOneLoad(system) && !hasOneLoad(means) && first.workers && counted(first.workers, 'worker');
+    const name = commaList(titleOf(first), load);
+    const kindWords = name ? `${kind}s` : `${capitalize(kind)}s`;
+    return {
+      title: commaList(name, namesKind && kindWords),
+      axisTitle: axisTitle(statistic, kind),
+      colour: '$measured',
+      scale: kind,
+      cells: rows.map((row) => cellOf(row, systemKey(first), kind, statistic)),
+    };
+  });
 }
 
 function cell2022({ published, isBaseline }: Row): Cell {
@@ -117,56 +124,17 @@ function cell2022({ published, isBaseline }: Row): Cell {
   return { text: shareWords(published.ratio), value: round(published.value), low: null, high: null };
 }
 
-function cellOf({ bars, loss, isBaseline }: Row, kind: Kind): Cell {
-  if (loss)
+function cellOf({ means, outages, isBaseline }: Row, system: string, kind: Kind, statistic: Statistic): Cell {
+  const outage = outages?.find((one) => systemKey(one) === system);
+  if (outage)
     return {
-      text: [someLostWords(loss.runs, false), meanDisruptionWords(loss, { isShort: true })]
-        .filter(Boolean)
-        .join(', '),
+      text: commaList(someLostWords(outage.runs, false), meanDisruptionWords(outage, { isShort: true })),
     };
-  const bar = bars.find(({ effect }) => effect.kind === kind);
-  if (!bar?.mean) return { text: bar?.mean === null ? 'over 1 % failed' : NOT_MEASURED };
-  const { value, low, high } = bar.mean;
-  const marks = isBaseline ? [] : [bar.effect.belowLimit > 0 && BELOW_LIMIT_MARK, driftMark(bar)];
-  const text = bar.share === undefined ? '' : [shareWords(bar.share), ...marks].filter(Boolean).join('');
-  return { text, value: round(value), low: round(low), high: round(high) };
-}
-
-function driftMark({ effect, inBlocks }: Bar): string {
-  if (inBlocks !== undefined) return DRIFT_MARK;
-  // the files of a user have no blocks, and nobody expects any
-  return effect.source === 'measured' ? unpairedMark(effect.estimates.served ?? null) : '';
-}
-
-function notesOf(rows: readonly Row[], kinds: readonly Kind[]): string[] {
-  const faults = rows.filter(({ isBaseline }) => !isBaseline);
-  const bars = faults.flatMap(({ label, bars }) => bars.map((bar) => ({ ...bar, label })));
-  const losses = rows.flatMap(({ loss }) => loss ?? []);
-  const together = kinds.includes(ANY_REQUEST)
-    ? 'all requests, '
-    : kinds.length > 1
-      ? 'reads and writes together, '
-      : '';
-  const limited = bars.filter(({ effect, mean }) => mean && effect.belowLimit > 0);
-  const reached = limited.filter(({ effect }) => effect.belowLimit < effect.trials.length);
-  const exceptions = reached.map(
-    ({ label, effect: { trials, belowLimit } }) =>
-      `${label}: reached in ${trials.length - belowLimit} of ${trials.length} runs`,
-  );
-  return [
-    ...(losses.length > 0 ? [`Loss of the leader: ${together}${trialsWordsOf(losses)}`] : []),
-    ...(losses.some(({ runs }) => runs.some(isNotBack))
-      ? [`${NOT_BACK}: the run ended before service had been back for ${BACK_FOR_S} s`]
-      : []),
-    ...(limited.length > reached.length ? [`${BELOW_LIMIT_MARK} The node never reached this limit`] : []),
-    ...exceptions.map((text) => `${BELOW_LIMIT_MARK} ${text}`),
-    ...bars.flatMap(({ label, effect, inBlocks }) =>
-      inBlocks === undefined
-        ? []
-        : `${DRIFT_MARK} The machine’s speed drifted. ${label}${kinds.length > 1 ? `, ${effect.kind}s` : ''}: ${shareWords(inBlocks)} of the runs without a fault at the same time`,
-    ),
-    ...(bars.some((bar) => bar.share !== undefined && driftMark(bar) === UNPAIRED_MARK)
-      ? [`${UNPAIRED_MARK} Too few runs without a fault at the same time to rule out drift`]
-      : []),
-  ];
+  const bar = means.find((one) => systemKey(one) === system && one.kind === kind);
+  if (bar && isUnbounded(bar, statistic)) return { text: `${failedWords(statistic)} failed` };
+  const mean = bar?.means[statistic];
+  if (!mean) return { text: NOT_MEASURED };
+  const share = isBaseline ? 1 : drawnShare(bar, statistic)?.value;
+  const text = share === undefined ? 'no baseline' : shareWords(share);
+  return { text: `${text}${signsOf([bar])}`, ...scaleEstimate(mean) };
 }

@@ -1,155 +1,105 @@
+// The order and the labels of the rows in a plot of faults.
+
 import { faultLabels } from '../../answers/labels.js';
-import {
-  commaList,
-  faultVariantWords,
-  type LATENCY_LABELS,
-  latencyMeasureFor,
-  severityWords,
-} from '../../answers/words.js';
+import { commaList, faultVariantWords, severityWords } from '../../answers/words.js';
 import { groupBy } from '../../common/group.js';
-import type { Ratio } from '../../results/core/interval.js';
-import { keepOneDatabase, repeats2022 } from '../../results/core/setting.js';
-import { type Configuration, configurationKey } from '../../results/derived/configurations.js';
-import type { Effect } from '../../results/derived/effects.js';
-import type { FaultRow } from '../../results/derived/hardest-effects.js';
+import type { Configuration } from '../../results/derived/configurations.js';
 import type { LeaderOutage } from '../../results/derived/impacts.js';
-import { matchesPublished, type PublishedValue } from '../../results/derived/published.js';
-import { faultDescription, NO_FAULT, severityRank } from '../../vocabulary/faults.js';
-import { withoutRareWrites } from './kinds.js';
-
-export type Statistic = 'served' | keyof typeof LATENCY_LABELS;
-
-export interface FaultPlot {
-  role: 'leader' | 'follower';
-  statistic: Statistic;
-  rows: FaultRow[];
-  /** What 2022 published in the figure of this name. */
-  published: PublishedValue[];
-  /** Set if the rows are severities of this fault. */
-  levelsOf?: string;
-}
-
-/** The reads, or the writes, in a row. */
-export interface Bar {
-  effect: Effect;
-  /** Null if over 1 % of the requests failed, so that there is no 99th percentile. */
-  mean: Ratio | null | undefined;
-  /** The mean, divided by that of the baseline. */
-  share: number | undefined;
-  /** The ratio within blocks, if `share` is so far from it that it misleads. */
-  inBlocks?: number;
-}
+import {
+  matchesFaultAndRole,
+  matchesPublished,
+  type PublishedValue,
+} from '../../results/derived/published.js';
+import { bySystem } from '../../results/derived/systems.js';
+import { levelDirection, mildness } from '../../results/performance/levels.js';
+import type { Mean } from '../../results/performance/means.js';
+import { faultDescription, NO_FAULT } from '../../vocabulary/faults.js';
+import { type FaultPlot, isLike2022 } from './fault-choice.js';
 
 export interface Row {
   label: string;
-  isBaseline: boolean;
-  /** Undefined if only 2022 has the row. */
-  configuration?: Configuration;
-  bars: Bar[];
-  loss: LeaderOutage | null;
-  published: PublishedValue | null;
+  isBaseline?: boolean;
+  /** Whether the rows above it have another baseline. */
+  startsGroup?: boolean;
+  /** At most one for each system and kind of request. */
+  means: Mean[];
+  outages?: LeaderOutage[];
+  published?: PublishedValue | undefined;
 }
 
-const MAX_FAULTS = 9;
-/** A share misleads if it is further than this from the ratio within blocks, and outside of that ratio's interval. */
-const MAX_DRIFT = 0.1;
-
-/** Picks one statistic for all plots of a dataset's latency. The oldest datasets lack the mean of a part of a run. */
-export function latencyStatistic(effects: readonly Effect[]): Exclude<Statistic, 'served'> {
-  const hasMean = (one: Effect) => latencyMeasureFor(one) === 'mean_ms' && one.measured.mean_ms;
-  return keepOneDatabase(effects).some(hasMean) ? 'mean_ms' : 'p99_ms';
-}
-
-/** Whether the plot would have a bar of a fault. Rows of leader losses are only text. */
-export function hasBars(plot: FaultPlot): boolean {
-  const bars = plot.rows.length > 0 ? rowsOf(plot).flatMap((row) => (row.isBaseline ? [] : row.bars)) : [];
-  return bars.some(({ effect, mean }) => mean !== undefined && effect.unharmed[plot.statistic]);
-}
-
-/** Returns the rows from top to bottom. Each baseline stands above its faults; then come the faults that only 2022 has, and leader losses. */
+/** Returns the rows from top to bottom. Each baseline stands above its faults; then come the faults without one, and the outages. */
 export function rowsOf(plot: FaultPlot): Row[] {
-  const { statistic, levelsOf } = plot;
-  const faults = ofOneLoad(plot.rows);
-  const groups = groupBy(
-    faults.filter(({ loss }) => !loss),
-    ({ effects }) => configurationKey(effects[0]!.baseline),
-  );
-  const baselines = [...groups.values()].map(([first]) => first!.effects[0]!.baseline);
-  const labelOf = faultLabels([...faults.map(({ configuration }) => configuration), ...baselines]);
-  const published = has2022(plot, faults) ? plot.published : [];
-  const rowOf = ({ configuration, effects, loss, published: value }: FaultRow): Row => {
-    const of2022 = value && published.length > 0 ? value : null;
-    const isOther = of2022 && !matchesPublished(configuration, of2022);
-    return {
-      label: isOther
-        ? `${faultVariantWords(configuration)}, ${severity2022(of2022)}; today ${severityWords(configuration)}`
-        : labelOf(configuration),
-      isBaseline: false,
-      configuration,
-      bars: withoutRareWrites(effects).map((effect) => barOf(effect, statistic)),
-      loss,
-      published: of2022,
-    };
-  };
-  const only2022 = published
-    .filter((one) => one.fault !== NO_FAULT && !faults.some((row) => isSame(row.published, one)))
-    .map((one): Row => {
-      const label = commaList(faultVariantWords({ ...one, node_address: 'goes' }), severity2022(one));
-      return { label, isBaseline: false, bars: [], loss: null, published: one };
-    });
-  const rank = ({ configuration, published }: Row) =>
-    levelsOf ? severityRank(levelsOf, (configuration ?? published!).severity) : 0;
-  const measured = [...groups.values()].flatMap((group, i): Row[] => {
-    const bars = withoutRareWrites(group[0]!.effects).map((effect) => {
-      const mean = effect.unharmed[statistic];
-      return { effect, mean, share: mean ? 1 : undefined };
-    });
-    const configuration = baselines[i]!;
-    const of2022 = (i === 0 && published.find(({ fault }) => fault === NO_FAULT)) || null;
-    const below = [...group.map(rowOf), ...(i === groups.size - 1 ? only2022 : [])];
-    return [
-      { label: labelOf(configuration), isBaseline: true, configuration, bars, loss: null, published: of2022 },
-      ...below.sort((a, b) => rank(a) - rank(b)),
-    ];
+  const labelOf = rowLabels(plot);
+  const inOrder = rowOrder(plot);
+  const groups = [...groupBy(plot.means, ({ baseline }) => baseline && labelOf(baseline))]
+    .map(([label, means]) => ({
+      label,
+      baselines: [...new Set(means.flatMap(({ baseline }) => baseline ?? []))],
+      rows: [...groupBy(means, labelOf)].map(([label, same]) => faultRow(label, same, plot)).sort(inOrder),
+    }))
+    .sort((a, b) => Number(!a.label) - Number(!b.label) || inOrder(a.rows[0]!, b.rows[0]!));
+  const matched = groups.flatMap(({ rows }) => rows.map(({ published }) => published));
+  const only2022 = plot.published
+    .filter((one) => one.fault !== NO_FAULT && !matched.includes(one))
+    .map(row2022);
+  const bars = groups.flatMap(({ label, baselines, rows }, i): Row[] => {
+    const published = i === 0 ? plot.published.find(({ fault }) => fault === NO_FAULT) : undefined;
+    const head = label === null ? [] : [{ label, isBaseline: true, means: baselines, published }];
+    const faults = i === 0 ? [...rows, ...only2022].sort(inOrder) : rows;
+    return [...head, ...faults].map((row, place) => ({ ...row, startsGroup: i > 0 && place === 0 }));
   });
-  return [...measured, ...faults.filter(({ loss }) => loss).map(rowOf)];
+  const outages = [...groupBy(plot.outages, labelOf)].map(([label, outages]) => ({
+    label,
+    means: [],
+    outages,
+  }));
+  return [...bars, ...outages];
 }
 
-const isSame = (a: PublishedValue | null, b: PublishedValue) =>
-  a?.fault === b.fault && a.severity === b.severity;
+/** The means of all bars, with those of the baselines. */
+export function barsOf({ means }: FaultPlot): Mean[] {
+  return [...new Set([...means, ...means.flatMap(({ baseline }) => baseline ?? [])])];
+}
+
+/** Levels go from mild to hard. Faults have the order of 2022, and then the worst comes first. */
+function rowOrder({ levelsOf, means, published }: FaultPlot): (a: Row, b: Row) => number {
+  if (levelsOf) {
+    const direction = levelDirection(means);
+    const severity = (row: Row) => (row.means[0] ?? row.published)?.severity ?? 0;
+    return (a, b) => direction * (severity(a) - severity(b));
+  }
+  const place = (row: Row) => (row.published ? published.indexOf(row.published) : published.length);
+  const worst = (row: Row) =>
+    Math.min(...row.means.map((one) => one.shares.throughput_per_s?.value ?? mildness(one)));
+  return (a, b) => place(a) - place(b) || worst(a) - worst(b);
+}
+
+/** A label tells a setting from the others of its system, so that the systems share their rows. */
+function rowLabels(plot: FaultPlot): (one: Configuration) => string {
+  const labels = new Map<Configuration, string>();
+  for (const system of bySystem<Mean | LeaderOutage>([...barsOf(plot), ...plot.outages]))
+    for (const [label, tied] of groupBy(system, faultLabels(system))) {
+      // only their names in the table tell the settings of two sessions apart
+      const partsOf = (one: Mean | LeaderOutage) => ('setting' in one ? one.setting.split(', ') : []);
+      const isShared = (part: string) => tied.every((one) => partsOf(one).includes(part));
+      for (const one of tied)
+        labels.set(one, commaList(label, ...partsOf(one).filter((part) => !isShared(part))));
+    }
+  return (one) => labels.get(one) ?? '';
+}
+
+function faultRow(label: string, means: Mean[], { published, levelsOf }: FaultPlot): Row {
+  const find = (matches: typeof matchesPublished) =>
+    published.find((value) => means.some((one) => isLike2022(one) && matches(one, value)));
+  const [exact, near] = [find(matchesPublished), find(matchesFaultAndRole)];
+  if (exact || levelsOf || !near) return { label, means, published: exact };
+  return { label: `${label} (2022: ${severity2022(near)})`, means, published: near };
+}
+
+function row2022(published: PublishedValue): Row {
+  const label = commaList(faultVariantWords({ ...published, node_address: 'goes' }), severity2022(published));
+  return { label, means: [], published };
+}
 
 const severity2022 = (one: PublishedValue) =>
-  severityWords({ ...one, severity_unit: faultDescription(one.fault)!.unit });
-
-/** 2022 published the throughput and the mean latency of a closed loop's reads. */
-function has2022({ statistic, published }: FaultPlot, faults: readonly FaultRow[]): boolean {
-  const isComparable = ({ configuration, published: value, loss }: FaultRow) =>
-    value && !loss && repeats2022(configuration) && configuration.arrivals !== 'open';
-  return published.length > 0 && statistic !== 'p99_ms' && faults.some(isComparable);
-}
-
-function barOf(effect: Effect, statistic: Statistic): Bar {
-  const [mean, unharmed, ratio] = [effect.measured, effect.unharmed, effect.estimates].map(
-    (values) => values[statistic],
-  );
-  if (!mean || !unharmed?.value) return { effect, mean, share: undefined };
-  const share = mean.value / unharmed.value;
-  const misleads =
-    ratio?.method === 'within blocks' &&
-    Math.abs(share / ratio.value - 1) > MAX_DRIFT &&
-    !(ratio.low! <= share && share <= ratio.high!);
-  return { effect, mean, share, ...(misleads && { inBlocks: ratio.value }) };
-}
-
-/** Picks rows that have the same kind of load. Prefers the faults of 2022, then those with the most trials. */
-function ofOneLoad(rows: readonly FaultRow[]): FaultRow[] {
-  const ranked = rows.toSorted(
-    (a, b) =>
-      Number(b.published !== null) - Number(a.published !== null) ||
-      b.configuration.trials.length - a.configuration.trials.length,
-  );
-  const loadOf = ({ configuration: { workload, arrivals } }: FaultRow) => `${workload} ${arrivals}`;
-  const first = ranked.find(({ loss }) => !loss) ?? ranked[0]!;
-  const kept = new Set(ranked.filter((row) => loadOf(row) === loadOf(first)).slice(0, MAX_FAULTS));
-  return rows.filter((row) => kept.has(row));
-}
+  severityWords({ ...one, severity_unit: faultDescription(one.fault)?.unit ?? null });

@@ -40,6 +40,8 @@ export interface Figure<A = unknown> {
   drawnAs?: string;
   /** Whether it shows a single run, which `FigureOptions.run` can name. Default: false. */
   ofRun?: boolean;
+  /** Whether its picture names the database. If not, a note below it does. Default: false. */
+  namesDatabase?: boolean;
   /** Queries the dataset. The other methods receive the result as `answer`. @throws MissingData if the dataset lacks the needed runs */
   query(data: Queryable, options: FigureOptions): Promise<A>;
   /** Whether it gets the width of a page instead of a column, if no width is chosen. Default: false. */
@@ -81,7 +83,11 @@ export function figure<A>(definition: Figure<A>): Figure {
       if (answer instanceof Object) databasesOfDataset.set(answer, await databasesOf(data));
       return answer;
     },
-    spec: (answer: A, widthPx) => withDatabaseNote(definition.spec(answer, widthPx), databaseToName(answer)),
+    spec: (answer: A, widthPx) =>
+      withDatabaseNote(
+        definition.spec(answer, widthPx),
+        definition.namesDatabase ? undefined : databaseToName(answer),
+      ),
   };
 }
 

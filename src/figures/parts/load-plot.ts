@@ -1,26 +1,33 @@
 import { round } from '../../answers/words.js';
 import { type Estimate, meanEstimate } from '../../results/core/interval.js';
-import { repeats2022 } from '../../results/core/setting.js';
 import { KINDS } from '../../results/derived/find-service-levels.js';
-import type { LoadCurve, LoadPoint } from '../../results/derived/load-curve.js';
-import { publishedCurve } from '../../results/derived/published.js';
+import { publishedCurve, recomputedCurve } from '../../results/derived/published.js';
+import type { LoadCurve, LoadPoint } from '../../results/performance/load-curve.js';
+import { shareOf } from '../../results/performance/means.js';
+import { LATENCY_STATISTICS } from '../../results/performance/table.js';
 import { styleEncoding } from './axis.js';
-import type { Plot, Spec } from './figure.js';
+import { isLike2022 } from './fault-choice.js';
+import type { Plot } from './figure.js';
 import { isNearlyAllReads } from './kinds.js';
 import { INTERVAL_MARK, intervalLayers, layersWithRows, withInterval } from './layers.js';
+import { signsOf } from './marks.js';
+import { meansCsv } from './means-csv.js';
 import { scaleEstimate } from './scale-estimate.js';
+import { drawnMean, type Statistic, statisticsFor, THROUGHPUT } from './statistic.js';
 
 const CURVE_STYLES = {
   reads: { colour: '$strong', dash: [] },
   writes: { colour: '$second', dash: [] },
   requests: { colour: '$third', dash: [] },
-  'reads in 2022': { colour: '$published', dash: [4, 2] },
+  '2022, published': { colour: '$muted', dash: [] },
+  '2022, recomputed': { colour: '$published', dash: [4, 2] },
 };
 
 /** Throughput and latency at one load. */
 export interface CurvePoint extends Pick<LoadPoint, 'load' | 'offered'> {
-  throughput: Estimate;
-  estimates: Partial<Record<'mean_ms' | 'p99_ms', Estimate | null>>;
+  throughput: Estimate | null;
+  latency: Estimate | null;
+  signs: string;
 }
 
 /** The points of one kind of request, from the lowest load to the highest. */
@@ -29,41 +36,86 @@ export interface Curve {
   points: CurvePoint[];
 }
 
-export const isOf2022 = ({ name }: Curve): boolean => name === 'reads in 2022';
+export const isOf2022 = ({ name }: Curve): boolean => name.startsWith('2022');
 
-/**
- * Returns the curves to draw: usually one of reads and one of writes. Runs that repeat the 2022 evaluation get two curves of reads instead:
- * the measured curve, and the curve that was published in 2022. `without2022` leaves out the published curve.
- */
-export function curvesOf({ points }: LoadCurve, without2022 = false): Curve[] {
-  const curveOf = (kind: LoadPoint['kind']): Curve => ({
-    name: `${kind}s`,
-    points: points.filter((one) => one.kind === kind),
+/** The load curves of all systems, as they are drawn. */
+export interface LoadPlot {
+  systems: LoadCurve[];
+  latency: Statistic;
+  has2022: boolean;
+}
+
+/** Takes the latency that most loads have: one at which over 1 % of the requests fail has no 99th percentile, but a mean. */
+export function loadPlot(all: readonly LoadCurve[], without2022 = false, preferred?: Statistic): LoadPlot {
+  const systems = all.map((curve) => {
+    const onlyReads = curve.points.every((one) => isLike2022(one) || isNearlyAllReads(one));
+    return { ...curve, points: curve.points.filter(({ kind }) => !onlyReads || kind !== 'write') };
   });
-  if (!points.every((one) => repeats2022(one) && one.arrivals !== 'open')) {
-    const kinds = points.every(isNearlyAllReads) ? KINDS.filter((kind) => kind !== 'write') : KINDS;
-    return kinds.map(curveOf).filter((one) => one.points.length > 0);
-  }
-  const points2022 = publishedCurve().map(
-    ({ workers, reads_per_s, read_mean_ms }): CurvePoint => ({
-      load: String(workers),
-      offered: workers,
-      throughput: meanEstimate([reads_per_s]),
-      estimates: { mean_ms: meanEstimate([read_mean_ms]) },
+  const points = pointsOf({ systems });
+  const count = (statistic: Statistic) => points.filter((one) => drawnMean(one, statistic)).length;
+  const statistics = [preferred ?? [], statisticsFor('latency', points)].flat();
+  const latency = statistics.reduce((a, b) => (count(b) > count(a) ? b : a));
+  return { systems, latency, has2022: !without2022 && latency === 'mean_ms' && points.some(isLike2022) };
+}
+
+export const pointsOf = ({ systems }: Pick<LoadPlot, 'systems'>): LoadPoint[] =>
+  systems.flatMap(({ points }) => points);
+
+/** Returns a curve for each kind of request. */
+export function curvesOf({ points }: LoadCurve, latency: Statistic): Curve[] {
+  const pointOf = (one: LoadPoint): CurvePoint => ({
+    load: one.load,
+    offered: one.offered,
+    throughput: drawnMean(one, THROUGHPUT),
+    latency: drawnMean(one, latency),
+    signs: signsOf([one]),
+  });
+  return KINDS.map(
+    (kind): Curve => ({ name: `${kind}s`, points: points.filter((one) => one.kind === kind).map(pointOf) }),
+  ).filter((curve) => curve.points.length > 0);
+}
+
+export const RECOMPUTED_SENTENCE =
+  'The published curve of 2022 counts the time in which the store was filled; the one recomputed from its raw files does not.';
+
+export function curves2022(): Curve[] {
+  const pointOf = ({ workers, reads_per_s, read_mean_ms }: ReturnType<typeof publishedCurve>[number]) => ({
+    load: String(workers),
+    offered: workers,
+    throughput: meanEstimate([reads_per_s]),
+    latency: meanEstimate([read_mean_ms]),
+    signs: '',
+  });
+  return [
+    { name: '2022, published', points: publishedCurve().map(pointOf) },
+    { name: '2022, recomputed', points: recomputedCurve().map(pointOf) },
+  ];
+}
+
+/** The numbers of the points, also as shares of the lowest load. */
+export function loadCsv({ systems }: LoadPlot): Record<string, string> {
+  const means = systems.flatMap(({ points }) =>
+    points.map((one) => {
+      const baseline = points.find(({ kind }) => kind === one.kind);
+      if (!baseline || baseline === one) return one;
+      const shares = { ...one.shares };
+      for (const name of [THROUGHPUT, ...LATENCY_STATISTICS] as const)
+        shares[name] = shareOf(one, baseline, name);
+      return { ...one, baseline, shares };
     }),
   );
-  return [curveOf('read'), ...(without2022 ? [] : [{ name: 'reads in 2022', points: points2022 } as const])];
+  return meansCsv(means, ['answered', ...LATENCY_STATISTICS]);
 }
 
 /** Returns the encodings that tell curves apart. Their legend also explains the intervals. */
-export function curveStyles(curves: readonly Curve[], hasIntervals: boolean) {
+export function curveStyles(curves: readonly Curve[], hasIntervals: boolean, legend?: object) {
   const styles = [
     ...curves.map((one) => ({ name: one.name, ...CURVE_STYLES[one.name] })),
     ...(hasIntervals ? [{ name: INTERVAL_MARK.name, colour: '$line', dash: [] }] : []),
   ];
   return {
-    color: styleEncoding('curve', styles, 'colour'),
-    strokeDash: styleEncoding('curve', styles, 'dash'),
+    color: styleEncoding('curve', styles, 'colour', legend),
+    strokeDash: styleEncoding('curve', styles, 'dash', legend),
   };
 }
 
@@ -92,7 +144,7 @@ export function axisEnd(estimates: readonly Pick<Estimate, 'value' | 'high'>[]):
 export function loadSpec(
   curves: readonly Curve[],
   panels: readonly [title: string, estimateOf: (one: CurvePoint) => Estimate | null | undefined][],
-): Spec {
+): Plot {
   const { title: loadTitle, loadOf } = loadScale(curves);
   const x = {
     field: 'load',
@@ -105,7 +157,9 @@ export function loadSpec(
     const rows = curves.flatMap(({ name: curve, points }) =>
       points.flatMap((one) => {
         const estimate = estimateOf(one);
-        return estimate ? { curve, load: loadOf(one), ...scaleEstimate(estimate) } : [];
+        return estimate
+          ? { curve, load: loadOf(one), ...(one.signs && { signs: one.signs }), ...scaleEstimate(estimate) }
+          : [];
       }),
     );
     const y = {
@@ -123,12 +177,19 @@ export function loadSpec(
           mark: { type: 'line', strokeWidth: 1.6, point: { size: 14 } },
           encoding: { x, y: { ...y, field: 'value' }, ...curveStyles(curves, withInterval(rows).length > 0) },
         },
+        {
+          data: { values: rows.filter(({ signs }) => signs) },
+          mark: { type: 'text', fontSize: 8, dy: -8 },
+          encoding: { x, y: { ...y, field: 'value' }, text: { field: 'signs' } },
+        },
       ]),
     };
   };
   return {
     spacing: 16,
-    hconcat: panels.map(plot),
+    hconcat: panels
+      .filter(([, estimateOf]) => curves.some(({ points }) => points.some(estimateOf)))
+      .map(plot),
     resolve: { scale: { color: 'shared', strokeDash: 'shared' } },
   };
 }

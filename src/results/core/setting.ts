@@ -1,6 +1,6 @@
 import { NOT_KNOWN, type Row } from '../../dataset/schema.js';
 import { DATABASES, databaseKey } from '../../vocabulary/databases.js';
-import { FAULT_KINDS, isLimit, NO_FAULT } from '../../vocabulary/faults.js';
+import { NO_FAULT } from '../../vocabulary/faults.js';
 import { DEFAULT_RUNTIME } from '../../vocabulary/runtimes.js';
 import { CALIBRATION_SCENARIO, OWN_WORKLOAD, WORKLOADS_OF_2022 } from '../../vocabulary/workloads.js';
 import { cached, MissingData, type Queryable } from './query.js';
@@ -35,10 +35,6 @@ const OF_MAIN_RUNTIME = `runtime = (SELECT runtime FROM runs WHERE ${COUNTS_AS_T
 
 /** SQL for whether figures use a run. They show only one runtime, preferably the default one. */
 export const USABLE = `${COUNTS_AS_TRIAL} AND ${OF_MAIN_RUNTIME}`;
-
-/** SQL for the runs whose fault is a limit that was set, but that the node did not reach. */
-export const BELOW_LIMIT = `status = 'complete' AND ${NOT_REPLACED} AND NOT fault_confirmed AND ${OF_MAIN_RUNTIME}
-  AND fault IN (${FAULT_KINDS.filter(isLimit).map((kind) => `'${kind}'`)})`;
 
 /** Two runs can be compared if these columns are equal. */
 export const SETTING_COLUMNS = [

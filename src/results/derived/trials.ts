@@ -4,7 +4,7 @@ import { OWN_WORKLOAD } from '../../vocabulary/workloads.js';
 import { COPIES_SQL } from '../core/copies.js';
 import { LEADERLESS } from '../core/leaders.js';
 import { cached, type Queryable } from '../core/query.js';
-import { BELOW_LIMIT, ONLY_TOTALS, SETTING_COLUMNS, USABLE } from '../core/setting.js';
+import { ONLY_TOTALS, SETTING_COLUMNS, USABLE } from '../core/setting.js';
 import { WINDOW } from '../service-levels.js';
 
 const COLUMNS = [
@@ -84,9 +84,6 @@ export const BLOCKS_SQL = `(
 
 /** All trials, in the order of run_id. */
 export const trials = cached((data) => queryTrials(data, USABLE));
-
-/** The runs that would be trials, had their node reached its limit. */
-export const runsBelowLimit = cached((data) => queryTrials(data, BELOW_LIMIT));
 
 export function queryTrials(data: Queryable, condition: string): Promise<Trial[]> {
   return data.query<Trial>(

@@ -4,8 +4,8 @@ import { packagePath } from '../../common/paths.js';
 import { textTable } from '../../common/table.js';
 import { withDataset } from '../../compat/open.js';
 import { meanOf, type Ratio } from '../../results/core/interval.js';
-import { loadCurve } from '../../results/derived/load-curve.js';
 import { comparePublished } from '../../results/performance/beside-2022.js';
+import { loadCurves } from '../../results/performance/load-curve.js';
 import { measureCommand, ownCommand, reportMetric } from './measure-commands.js';
 
 const MAX_ROUGHNESS = 0.1;
@@ -20,8 +20,10 @@ export async function run(folder: string): Promise<void> {
   reportMetric('total time', s / 60, 'min', MAX_MINUTES);
   const names = ['quick', 'quick-process']; // without Docker, the dataset is called `quick-process`
   const dataset = names.map((name) => join(folder, 'data', name)).find((one) => existsSync(one))!;
-  const { points } = await withDataset(dataset, loadCurve);
-  const reads = points.filter(({ kind }) => kind === 'read').map(({ throughput }) => throughput.value);
+  const [{ points }] = await withDataset(dataset, loadCurves);
+  const reads = points
+    .filter(({ kind }) => kind === 'read')
+    .flatMap(({ means }) => means.throughput_per_s?.value ?? []);
   reportMetric('roughness of the curve', roughness(reads), '', MAX_ROUGHNESS);
 
   const [quick, reference] = await Promise.all(

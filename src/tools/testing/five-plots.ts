@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { figures } from '../../figures/index.js';
+import { figuresOf } from '../../figures/index.js';
 import { captionsOf, type FigureOptions, type Queryable } from '../../figures/parts/figure.js';
 import { severityWords } from '../../vocabulary/faults.js';
 import { panelsIn } from './drawn-marks.js';
@@ -12,7 +12,7 @@ export interface DrawnPanel {
 }
 
 interface PanelSpec {
-  title?: { text: string };
+  title?: { text: string | string[] };
   layer: {
     data: { values: (DrawnPanel['rows'][number] & { per_s: number; ms: number; load: number })[] };
     encoding: { x?: { title?: string | string[] }; y: { scale?: { domain: string[] } } };
@@ -22,13 +22,17 @@ interface PanelSpec {
 const plain = (label: string) => label.replaceAll(',', '').replace(/\s/g, ' ');
 
 export async function specOf(data: Queryable, name: string, options: FigureOptions = {}) {
-  const figure = figures.find((one) => one.name === name)!;
+  const figure = (await figuresOf(data)).find((one) => one.name === name)!;
   return figure.spec(await figure.query(data, options), name === 'overview' ? 672 : 320);
 }
 
-export async function captionOf(data: Queryable, name: string): Promise<string> {
-  const figure = figures.find((one) => one.name === name)!;
-  return captionsOf(figure, await figure.query(data, {})).short.replace(/\s/g, ' ');
+export async function captionOf(
+  data: Queryable,
+  name: string,
+  length: 'short' | 'long' = 'short',
+): Promise<string> {
+  const figure = (await figuresOf(data)).find((one) => one.name === name)!;
+  return captionsOf(figure, await figure.query(data, {}))[length].replace(/\s/g, ' ');
 }
 
 /** Reads the bars from a spec, as a reader of the picture would. */
@@ -41,13 +45,17 @@ export function barsIn(spec: object): DrawnPanel[] {
       const row = values.find((one) => one.label === label)!;
       return { ...row, label: plain(label), text: row.text.replace(/\s/g, ' ') };
     });
-    return { title: title?.text, axisTitle: [layer[0]!.encoding.x?.title].flat()[0], rows };
+    return {
+      title: title && [title.text].flat().join(' '),
+      axisTitle: [layer[0]!.encoding.x?.title].flat()[0],
+      rows,
+    };
   });
 }
 
 const MEANS_SQL = `
   SELECT fault, fault_label, target_role, severity, severity_unit, workers, kind,
-    avg(if(arrivals = 'open', within_1s, served) / seconds) AS per_s, avg(mean_ms) AS mean_ms, avg(p99_due_ms) AS p99_ms
+    avg(served / seconds) AS per_s, avg(mean_ms) AS mean_ms, avg(p99_due_ms) AS p99_ms
   FROM runs JOIN fault_labels USING (run_id) JOIN service_levels USING (run_id)
   WHERE status = 'complete' AND repeated IS NOT TRUE AND from_s = coalesce(inject_at_s, 0) AND to_s = coalesce(lift_at_s, duration_s)
   GROUP BY ALL`;
@@ -60,7 +68,7 @@ const assertNear = (drawn: number, expected: number, what: string) =>
   assert.ok(Math.abs(drawn / expected - 1) < 1e-5, `${what}: drawn at ${drawn}, measured ${expected}`);
 
 /**
- * Asserts that each of today's marks in the set is the plain mean of its runs, and has its share of “No fault” on it. The campaign must
+ * Asserts that each measured mark in the set is the plain mean of its runs, and has its share of “No fault” on it. The campaign must
  * have one load, whose faults have `workers` workers. Returns the number of marks.
  */
 export async function assertMarksAreMeans(
@@ -84,7 +92,7 @@ export async function assertMarksAreMeans(
     for (const { title, axisTitle = '', rows } of barsIn(spec).filter((one) => one.title !== '2022')) {
       const column = /\/s/.test(axisTitle) ? 'per_s' : /99/.test(axisTitle) ? 'p99_ms' : 'mean_ms';
       const roles = ['none', name.startsWith('follower') ? 'follower' : 'leader'];
-      const kind = title === 'Writes' ? 'write' : 'read';
+      const kind = title?.endsWith('writes') ? 'write' : 'read';
       const candidates = all.filter(
         (one) => one.kind === kind && one.workers === workers && roles.includes(one.target_role),
       );
@@ -96,7 +104,9 @@ export async function assertMarksAreMeans(
       for (const { label, value, text } of rows.filter((row) => row.value !== undefined)) {
         assertNear(value!, truthOf(label), `${name}, ${label}`);
         const share = truthOf(label) / truthOf('No fault');
-        const told = text.startsWith('×') ? Number(text.slice(2)) : Number.parseInt(text, 10) / 100;
+        const told = text.startsWith('×')
+          ? Number.parseFloat(text.slice(2))
+          : Number.parseInt(text, 10) / 100;
         assert.ok(
           Math.abs(told - share) <= (share < 10 ? 0.00501 : 0.05 * share),
           `${name}, ${label}: ${text}, not ${share}`,

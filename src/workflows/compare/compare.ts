@@ -5,9 +5,10 @@ import { withDataset } from '../../compat/open.js';
 import { datasetToRead, findDataset, refuseLeftOutOfPackage } from '../../dataset/places.js';
 import { renderFigures } from '../../figures/output/figures.js';
 import type { FigureOutcome } from '../../figures/output/pages.js';
+import { faultsOf } from '../../figures/parts/fault-choice.js';
 import { orEmpty } from '../../results/core/query.js';
-import { type Effect, faultEffects } from '../../results/derived/effects.js';
-import { type LeaderOutage, leaderOutages } from '../../results/derived/impacts.js';
+import type { Configuration } from '../../results/derived/configurations.js';
+import { leaderOutages } from '../../results/derived/impacts.js';
 import { measures } from '../../results/derived/measures.js';
 import { comparisonFigures, type FigureData } from './figures.js';
 import { comparisonCsv, comparisonNotes, comparisonTable } from './format.js';
@@ -90,17 +91,17 @@ async function loadDataset(folder: string, otherFolder: string): Promise<LoadedS
 function readResults(folder: string) {
   return withDataset(folder, async (data) => ({
     runs: await measures(data),
-    effects: await faultEffects(data),
+    means: (await faultsOf(data)).means,
     losses: await orEmpty(leaderOutages(data)),
   }));
 }
 
 async function drawComparison(loadedSides: Pair<LoadedSide>, conditions: CommonCondition[], out: string) {
-  const sides = loadedSides.map(({ name, effects, losses }, i) => {
+  const sides = loadedSides.map(({ name, means, losses }, i) => {
     const sidePoints = conditions.flatMap(({ points }) => points.filter(({ side }) => side === 'AB'[i]));
     const runs = new Set(sidePoints.map(({ run_id }) => run_id));
-    const isCompared = ({ trials }: Effect | LeaderOutage) => trials.some(({ run_id }) => runs.has(run_id));
-    return { name, effects: effects.filter(isCompared), losses: losses.filter(isCompared) };
+    const isCompared = ({ trials }: Configuration) => trials.some(({ run_id }) => runs.has(run_id));
+    return { name, means: means.filter(isCompared), losses: losses.filter(isCompared) };
   });
   const chosen = comparisonFigures(sides);
   if (chosen.length === 0) return [];

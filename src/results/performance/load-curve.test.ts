@@ -6,24 +6,22 @@ import { madeUpClient } from '../../tools/testing/made-up-client.js';
 import { ingestInto } from '../../tools/testing/made-up-dataset.js';
 import { temporaryFolder, writeCapture } from '../../tools/testing/made-up-runs.js';
 import { openClientDataset } from '../../tools/testing/open-client.js';
-import { type LoadCurve, loadCurve } from './load-curve.js';
+import { type LoadCurve, loadCurves } from './load-curve.js';
 
 const loadsOf = ({ points }: LoadCurve) =>
   points.filter(({ kind }) => kind === 'read').map(({ load }) => load);
 
 test('loads are shares of the capacity if the cluster reached it', async (t) => {
-  const curve = await loadCurve(await openClientDataset(t));
+  const [curve] = await loadCurves(await openClientDataset(t));
   assert.deepEqual([curve.served_all, curve.capacity_unsure], [false, null]);
   assert.ok(loadsOf(curve).every((load) => load.endsWith('%')));
   // each load asks for a multiple of the lowest, and the cluster serves up to 60 % of the capacity in full
   const reads = curve.points.filter(({ kind }) => kind === 'read').slice(0, 3);
   assert.deepEqual(
-    reads.map(({ relative }) => relative.answered!.value.toFixed(2)),
+    reads.map(({ means }) =>
+      (means.throughput_per_s!.value / reads[0]!.means.throughput_per_s!.value).toFixed(2),
+    ),
     ['1.00', '2.00', '3.00'],
-  );
-  assert.ok(
-    reads[2]!.rows.some(({ baseline }) => baseline !== null),
-    'as rows of the table estimates',
   );
 });
 
@@ -44,7 +42,7 @@ test('loads are rates if the cluster served more than the calibrated capacity', 
   await ingestInto(folder, join(folder, 'data'));
   const data = await openDataset(join(folder, 'data'));
   t.onTestFinished(() => data.close());
-  const curve = await loadCurve(data);
+  const [curve] = await loadCurves(data);
   assert.equal(curve.served_all, true);
   assert.deepEqual(loadsOf(curve), ['30/s', '60/s']);
   assert.equal(curve.capacity_unsure, doubt);

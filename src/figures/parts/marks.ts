@@ -1,0 +1,64 @@
+// The notes of the table `performance`: a sign at the mark, a few words below the picture, and the whole note in the caption.
+
+import { capitalize } from '../../common/capitalize.js';
+import { groupBy } from '../../common/group.js';
+import type { Mean } from '../../results/performance/means.js';
+import { NOTES } from '../../results/performance/notes.js';
+
+type Noted = Pick<Mean, 'notes'>;
+
+/** A note has the first sign whose `start` it begins with. */
+const SIGNS = [
+  { start: NOTES.belowLimit, sign: '*', words: 'limit not reached' },
+  { start: 'throughput ', sign: '†', words: 'trend within the runs' },
+  { start: NOTES.disturbed, sign: '‡', words: 'disturbed' },
+  { start: NOTES.late, sign: '§', words: 'over 5 % later than 1 s' },
+  { start: NOTES.idle, sign: '°', words: 'idle follower' },
+];
+const OTHER = { sign: '#', words: 'see the long caption' };
+
+const signOf = (note: string) => SIGNS.find(({ start }) => note.startsWith(start)) ?? OTHER;
+const SOME_TRIALS = / in \d+ of \d+ trials$/;
+
+function usedSigns(all: readonly Noted[]) {
+  const bySign = groupBy(
+    all.flatMap(({ notes }) => notes),
+    signOf,
+  );
+  return [...SIGNS, OTHER].flatMap((one) => {
+    const notes = bySign.get(one);
+    return notes ? { ...one, notes } : [];
+  });
+}
+
+export function signsOf(all: readonly Noted[]): string {
+  return usedSigns(all)
+    .map(({ sign }) => sign)
+    .join('');
+}
+
+/** Explains the signs in one note. Empty if there is none. */
+export function signsNote(all: readonly Noted[]): string {
+  const explanations = usedSigns(all).map(({ sign, words, notes }) => {
+    const isOfSome = sign !== OTHER.sign && notes.some((note) => SOME_TRIALS.test(note));
+    return `${sign}\u00a0${words}${isOfSome ? ' in some runs' : ''}`;
+  });
+  return explanations.join('; ');
+}
+
+/** A note of more marks is told without their names. */
+const MAX_NAMED = 3;
+
+/** Returns a sentence for each note, with the marks that have it. */
+export function noteSentences(all: readonly (Noted & { label: string })[]): string[] {
+  const each = all.flatMap(({ label, notes }) =>
+    notes.map((note) => ({
+      text: note.replace(SOME_TRIALS, ''),
+      where: `${label}${SOME_TRIALS.exec(note)?.[0].replace(' ', ', ') ?? ''}`,
+    })),
+  );
+  return [...groupBy(each, ({ text }) => text)].map(([text, same]) => {
+    const places = [...new Set(same.map(({ where }) => where))];
+    return `${capitalize(text)} (${places.length > MAX_NAMED ? `marked ${signOf(text).sign}` : places.join('; ')}).`;
+  });
+}
