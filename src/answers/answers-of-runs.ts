@@ -32,6 +32,10 @@ export async function answersOfRuns(data: Queryable): Promise<string> {
     ];
     answers.push(`${run.run_id}${since}:\n`, ...sentences.map((sentence) => `  ${capitalize(sentence)}.\n`));
   }
+  if ((await data.query('FROM run_totals LIMIT 1')).length > 0)
+    answers.push(
+      `${capitalize(NOT_MEASURED)}, because only totals are known: disruption, failover time, lost writes, consistency.\n`,
+    );
   return answers.join('');
 }
 

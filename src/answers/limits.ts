@@ -45,6 +45,7 @@ function* problemsOf(
   windows: readonly FaultWindow[] = [],
 ): Generator<string> {
   if (run.status === 'failed') return yield cannotTell('the run failed');
+  if (run.only_totals) return yield cannotTell('only its totals are known');
   const { maxDisruptionS, maxDowntimeS, maxLost } = limits;
   const lost = runReading(run, 'lost_writes');
   const losesTooMany = lost && maxLost !== undefined && lost.value > maxLost;

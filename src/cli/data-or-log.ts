@@ -1,9 +1,10 @@
-import { statSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { readdirSync, statSync } from 'node:fs';
+import { basename, join, resolve } from 'node:path';
 import type { Command } from 'commander';
 import { UserError } from '../common/errors.js';
 import { scratchFolder } from '../common/files.js';
 import { refuseArchive } from '../dataset/archives.js';
+import { isDataset } from '../dataset/places.js';
 import { DEFAULT_DATA_HELP, dataOrExample } from './data-or-example.js';
 import { addLogOptions, logOptions } from './log-options.js';
 import { DATABASE_OPTION } from './options.js';
@@ -14,10 +15,10 @@ export function addDataOptions(command: Command): Command {
   command
     .option(
       '--data <dir>',
-      `folder of the dataset, or a file with a row for each request, as ingest takes it; ${DEFAULT_DATA_HELP}`,
+      `folder of the dataset, or what ingest takes: a file with a row for each request or each run, or a folder of results; ${DEFAULT_DATA_HELP}`,
     )
     .option(DATABASE_OPTION[0], `${DATABASE_OPTION[1]}. For a file: the name of the system`);
-  return addLogOptions(command, 'If --data is a file:');
+  return addLogOptions(command, 'If --data is no dataset:');
 }
 
 export interface DataOptions {
@@ -34,10 +35,13 @@ export interface ChosenData extends Disposable {
   answers?: string;
 }
 
-/** Whether `--data` names a file of requests. @throws UserError if it names an archive */
+/** Whether `--data` names what has to be ingested: a file, or a folder with files that is no dataset. @throws UserError if it names an archive */
 export function isLog(data: string | undefined): data is string {
   if (data !== undefined) refuseArchive(data);
-  return data !== undefined && statSync(data, { throwIfNoEntry: false })?.isFile() === true;
+  if (data === undefined) return false;
+  const stats = statSync(data, { throwIfNoEntry: false });
+  if (!stats?.isDirectory()) return stats?.isFile() === true;
+  return !isDataset(data) && readdirSync(data).length > 0;
 }
 
 /** Returns the dataset that `--data` names. Of a log, it makes one that lasts until it is disposed of, and has the name of the file. */
@@ -57,13 +61,15 @@ export async function chooseData(options: DataOptions): Promise<ChosenData> {
   const { answersOfRuns } = await import('../answers/answers-of-runs.js');
   const { path: folder, [Symbol.dispose]: remove } = await scratchFolder();
   const paths = [options.data];
-  const out = join(folder, basename(options.data).replace(/(?<=[^.])(\.[a-z]+)?(\.gz)?$/i, ''));
+  const out = join(folder, basename(resolve(options.data)).replace(/(?<=[^.])(\.[a-z]+)?(\.gz)?$/i, ''));
   const told = Object.fromEntries(
     given.map((one) => [one.attributeName(), Reflect.get(options, one.attributeName())]),
   );
   try {
-    const { notes } = await interruptible((signal) => ingest({ ...told, paths, out, signal }));
+    const { notes, runs } = await interruptible((signal) => ingest({ ...told, paths, out, signal }));
     for (const { about, note } of notes) printAside(`note: ${about}: ${note}\n`);
+    for (const { run_id, status_reason } of runs.filter(({ status }) => status === 'failed'))
+      printAside(`note: ${run_id}: failed: ${status_reason}\n`);
     return {
       data: out,
       database: undefined,

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { capitalize } from '../common/capitalize.js';
+import { counted } from '../common/counted.js';
 import { naturalOrder } from '../common/natural-order.js';
 import { packagePath } from '../common/paths.js';
 import { databaseDescription, databaseLabel, isBuiltIn, isStack } from '../vocabulary/databases.js';
@@ -34,6 +35,19 @@ export function describeRuns(
       campaigns: campaigns.map((campaign) => provenanceOf(runs.filter((run) => run.campaign === campaign))),
     },
   };
+}
+
+/** Returns the description of a dataset in which some runs have only totals. Empty for any other dataset. */
+export function descriptionWithTotals(
+  runs: readonly Row<'runs'>[],
+  totals: readonly Row<'run_totals'>[],
+): Partial<DatasetMetadata> {
+  if (totals.length === 0) return {};
+  const ids = new Set(totals.map(({ run_id }) => run_id));
+  const others = runs.filter(({ run_id, status }) => !ids.has(run_id) && status !== 'failed');
+  const cluster = describeCluster(runs.filter(({ run_id }) => ids.has(run_id)));
+  const ofTotals = `The totals of ${counted(ids.size, 'run')} on ${cluster}, without their single requests.`;
+  return { description: others.length > 0 ? `${describeRuns(others).description} ${ofTotals}` : ofTotals };
 }
 
 function speaksDqlite(run: Row<'runs'>): boolean {

@@ -14,7 +14,9 @@ import {
   runsOfTotals,
   type TotalsFile,
   type TotalsLocation,
+  totalsAdvice,
   totalsAmong,
+  withoutLoadPhases,
 } from './totals/find.js';
 
 /** A run on the disk: a capture, output files of the 2022 benchmark that belong to no capture, a log, a Jepsen history, or totals. */
@@ -78,7 +80,7 @@ export async function findRuns(paths: readonly string[], options: LogOptions = {
       const found = await logsOfFile(root, told);
       if ('refusal' in found) {
         const [file] = totalsAmong([root], dirname(root), told);
-        if (!file) throw new UserError(`${root} ${found.refusal}`);
+        if (!file) throw new UserError(`${root} ${found.refusal}${totalsAdvice(root, found)}`);
         totals.push(file);
       } else logs.push(...found);
       continue;
@@ -99,12 +101,14 @@ export async function findRuns(paths: readonly string[], options: LogOptions = {
         told,
       );
       totals.push(...foundTotals);
+      const empty = refused.filter(({ refusal }) => refusal.startsWith('is empty'));
+      notes.push(...empty.map((one) => ({ about: one.path, note: 'left out: it is empty' })));
       if (foundTotals.length > 0) continue;
       const reasons = refused
         .sort((a, b) => Number(b.isOfTool ?? false) - Number(a.isOfTool ?? false))
         .slice(0, 3);
       throw new UserError(
-        `${path} contains no run: expected ${EXPECTED}${ignoredFileHints(others)}${reasons.map((one) => `\n${one.path} ${one.refusal}`).join('')}`,
+        `${path} contains no run: expected ${EXPECTED}${ignoredFileHints(others)}${reasons.map((one) => `\n${one.path} ${one.refusal}${totalsAdvice(one.path, one)}`).join('')}`,
       );
     }
     logs.push(...found);
@@ -115,12 +119,13 @@ export async function findRuns(paths: readonly string[], options: LogOptions = {
     ))
       notes.push({ about: one.path, note: `left out: it ${one.refusal.split('\n')[0]}` });
   }
+  const measured = withoutLoadPhases(totals);
   locations.push(
     ...(await runsOfLogs(logs, options)),
     ...runsOfHistories(histories),
-    ...runsOfTotals(totals),
+    ...runsOfTotals(measured),
   );
-  notes.push(...notesOfFiles(totals));
+  notes.push(...notesOfFiles(measured));
   const logPaths = new Set(
     [...logs.map(({ file }) => file), ...histories, ...totals].map(({ path }) => path),
   );

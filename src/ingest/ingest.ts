@@ -10,7 +10,7 @@ import { type Contributor, parseContributor } from '../dataset/contributors.js';
 import { copyUserFiles, createDataset } from '../dataset/create.js';
 import { toCsv } from '../dataset/csv.js';
 import { writeDataPackage } from '../dataset/datapackage.js';
-import { describeRuns } from '../dataset/describe-runs.js';
+import { describeRuns, descriptionWithTotals } from '../dataset/describe-runs.js';
 import { openDuck } from '../dataset/duck.js';
 import { parseLicences } from '../dataset/licence.js';
 import { removeLicenceFromReadme } from '../dataset/licence-in-readme.js';
@@ -24,17 +24,16 @@ import { describeImportedRun, numberTrials } from './imported.js';
 import { keptLicence } from './kept-licence.js';
 import type { LogOptions } from './logs/index.js';
 import { parseLogOptions } from './logs/options.js';
-import { findSettings, type Mapping, readMapping } from './mapping.js';
+import { findSettings, type Mapping, pathSuffixes, readMapping } from './mapping.js';
 import { checkParts } from './parts.js';
 import { readRequests } from './read-requests.js';
 import type { RunToIngest } from './run.js';
 import { thinSamples } from './thin-samples.js';
 import { type RunOptions, settingsOfOptions } from './told-run.js';
-import { describeTotalsRun, totalsRows, totalsSources } from './totals/describe.js';
-import { tellApart } from './totals/tell-apart.js';
+import { describeTotals, totalsRows, totalsSources } from './totals/describe.js';
 
 export interface IngestOptions extends LogOptions, RunOptions {
-  /** Folders with runs, logs of requests, and Jepsen histories. */
+  /** Folders with runs, logs of requests, tables with a row for each run, summaries of load tools, and Jepsen histories. */
   paths: readonly string[];
   out: string;
   /** The path of a CSV file with the settings of runs that have no capture, such as their fault. It has a row for each folder or file. */
@@ -56,6 +55,8 @@ export interface IngestOptions extends LogOptions, RunOptions {
 export interface IngestReport {
   runs: Row<'runs'>[];
   sources: Row<'sources'>[];
+  /** The runs of which only totals are known, if there are any. */
+  onlyTotals?: string[];
   /** Files that belong to no run. */
   ignored: string[];
   /** Remarks, each with the run, campaign, folder or file that it is about. */
@@ -108,12 +109,18 @@ export async function ingest(options: IngestOptions): Promise<IngestReport> {
     if (note) notes.push({ about: options.out, note });
     await writeDataPackage(
       folder,
-      { ...describeRuns(rows, { title, contributors }), licenses, ...kept },
+      {
+        ...describeRuns(rows, { title, contributors }),
+        ...descriptionWithTotals(rows, totals),
+        licenses,
+        ...kept,
+      },
       ALL_TABLES,
     );
     await copyUserFiles(options.out, folder);
     if (!kept) await removeLicenceFromReadme(folder);
-    return { runs: rows, sources, ignored, notes };
+    const onlyTotals = runs.flatMap((run) => (run.totals ? run.row.run_id : []));
+    return { runs: rows, sources, ignored, notes, ...(onlyTotals.length > 0 && { onlyTotals }) };
   });
 }
 
@@ -121,27 +128,26 @@ export async function ingest(options: IngestOptions): Promise<IngestReport> {
 export async function discoverRuns(options: Omit<IngestOptions, 'out'>) {
   const told = settingsOfOptions(options);
   const { locations, ignored, notes } = await findRuns(options.paths, options);
+  const ofTotals = locations.filter((one) => one.kind === 'totals');
   const { mapping = new Map() as Mapping, notes: warnings = [] } = options.mapping
-    ? readMapping(options.mapping)
+    ? readMapping(options.mapping, ofTotals.length > 0)
     : {};
   notes.push(...warnings.map((note) => ({ about: options.mapping!, note })));
   requireUseOfOptions(options, locations, mapping);
+  const named = new Set(mapping.size > 0 ? locations.flatMap(mappingPathsOf).flatMap(pathSuffixes) : []);
   for (const folder of mapping.keys()) {
-    if (!locations.some((run) => mappingPathsOf(run).some((path) => `/${path}`.endsWith(`/${folder}`))))
+    if (!named.has(folder))
       notes.push({ about: options.mapping!, note: `no folder matches the row for ${folder}` });
   }
   const runs: RunToIngest[] = [];
   for (const run of locations) {
     if (run.kind === 'capture') runs.push(await readCapture(run.folder));
-    else if (run.kind === 'totals') runs.push(describeTotalsRun(run, mapping, told));
-    else runs.push(describeImportedRun(run, mapping, told));
+    else if (run.kind !== 'totals') runs.push(describeImportedRun(run, mapping, told));
   }
   const ignoredFacts = parseLogOptions(options).totalsColumns?.['ignore']?.name.split('+') ?? [];
-  const differences = tellApart(
-    runs.filter(({ totals }) => totals?.length),
-    ignoredFacts,
-  );
-  notes.push(...differences.map((note) => ({ about: 'totals', note })));
+  const totals = describeTotals(ofTotals, mapping, told, ignoredFacts);
+  runs.push(...totals.runs);
+  notes.push(...totals.notes.map((note) => ({ about: 'totals', note })));
   for (const [folder, folderRuns] of groupBy(
     locations.filter(({ kind }) => kind === 'benchmark'),
     (run) => run.folder,
@@ -176,6 +182,11 @@ function requireUseOfOptions(
   mapping: Mapping,
 ): void {
   const imported = locations.filter(({ kind }) => kind !== 'capture');
+  const [ofTotals] = Object.keys(parseLogOptions(options).totalsColumns ?? {});
+  if (ofTotals && !locations.some(({ kind }) => kind === 'totals'))
+    throw new UserError(
+      `--columns: ${ofTotals} is for a table with a row for each run, but there is none: leave it out`,
+    );
   const uses = [
     [
       ['columns', 'values'],

@@ -8,6 +8,7 @@ import { isClientWorkload, OWN_WORKLOAD, RUN_WORKLOAD_NAMES } from '../vocabular
 import { comparablePath, mappingPathsOf, type RunLocation } from './find-runs.js';
 import { statedTimes } from './stated-time.js';
 import { databaseName, faultSettings, type RunSettings } from './told-run.js';
+import { descriptionIn, isOtherResult } from './totals/headings.js';
 
 /** The settings of runs by folder or file, from the file of `ingest --mapping`. A key matches the end of a path: `b/c` matches `a/b/c`. */
 export type Mapping = ReadonlyMap<string, RunSettings>;
@@ -26,26 +27,44 @@ const OPTIONAL_COLUMNS = [
   'workload',
 ];
 
+const KNOWN_COLUMNS = [...REQUIRED_COLUMNS, ...OPTIONAL_COLUMNS];
+
 const UNITS_OF_2022 = Object.values(FAULTS_OF_2022).map(({ severity_unit }) => severity_unit);
 const UNITS = [...new Set([...Object.keys(SEVERITY_UNITS), ...UNITS_OF_2022])];
 const WORKLOADS = RUN_WORKLOAD_NAMES.filter((name) => !isClientWorkload(name) && name !== OWN_WORKLOAD);
 
-export function readMapping(file: string): { mapping: Mapping; notes: string[] } {
+/** @param hasTotals whether further columns are used. They tell the settings of totals apart */
+export function readMapping(file: string, hasTotals = false): { mapping: Mapping; notes: string[] } {
   const mapping = new Map<string, RunSettings>();
   const rows = readTable(file, REQUIRED_COLUMNS);
   for (const row of rows) {
     const folder = comparablePath(textIn(row, 'folder')).replace(/^\/+|\/+$/g, '');
     if (mapping.has(folder))
       throw new UserError(`${row.place('folder')}: ${folder} has two rows: expected one`);
-    mapping.set(folder, settingsIn(row));
+    mapping.set(folder, hasTotals ? settingsOfTotalsIn(row) : settingsIn(row));
   }
-  const known = [...REQUIRED_COLUMNS, ...OPTIONAL_COLUMNS];
-  const unused = Object.keys(rows[0]?.fields ?? {}).filter((name) => !known.includes(name));
+  const unused = Object.keys(rows[0]?.fields ?? {}).filter(
+    (name) => !KNOWN_COLUMNS.includes(name) && !(hasTotals && isFact(name)),
+  );
   const notes = unused.map((name) => {
     const suggestion = closestName(name, OPTIONAL_COLUMNS);
     return `the column ${name} is not used${suggestion ? ` (did you mean ${suggestion}?)` : ''}`;
   });
   return { mapping, notes };
+}
+
+function isFact(column: string): boolean {
+  const isOfOneRun =
+    /^(run_id|trial|block|note)$/.test(descriptionIn(column)?.role ?? '') || isOtherResult(column);
+  return column === 'workload' || !(KNOWN_COLUMNS.includes(column) || isOfOneRun);
+}
+
+function settingsOfTotalsIn(row: TableRow): RunSettings {
+  const facts = Object.entries(row.fields).filter(([name, value]) => value && isFact(name));
+  return {
+    ...settingsIn({ ...row, fields: { ...row.fields, workload: '' } }),
+    facts: Object.fromEntries(facts),
+  };
 }
 
 function settingsIn(row: TableRow): RunSettings {
@@ -88,7 +107,7 @@ function severityUnitIn(row: TableRow, fault: string): string | null {
 }
 
 /** For `a/b/c`, returns `a/b/c`, `b/c` and `c`. */
-function pathSuffixes(path: string): string[] {
+export function pathSuffixes(path: string): string[] {
   const parts = path.split('/').filter(Boolean);
   return parts.map((_, i) => parts.slice(i).join('/'));
 }

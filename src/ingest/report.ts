@@ -2,7 +2,10 @@ import { counted } from '../common/counted.js';
 import { hasFlag, MAX_LOAD_LAG_MS } from '../vocabulary/flags.js';
 import type { IngestReport } from './ingest.js';
 
-export function describeIngest({ runs, sources, ignored, notes }: IngestReport, out: string): string {
+export function describeIngest(
+  { runs, sources, ignored, notes, onlyTotals = [] }: IngestReport,
+  out: string,
+): string {
   const sum = (column: 'lines' | 'lines_kept' | 'lines_layout' | 'lines_cut' | 'lines_refused'): number =>
     sources.reduce((total, source) => total + source[column], 0);
   const count = (status: string): number => runs.filter((run) => run.status === status).length;
@@ -23,10 +26,18 @@ export function describeIngest({ runs, sources, ignored, notes }: IngestReport, 
   for (const run of runs) {
     if (run.status !== 'complete') lines.push(`note: ${run.run_id}: ${run.status}: ${run.status_reason}`);
   }
+  const totalsCount = onlyTotals.length;
   lines.push(
     `${counted(runs.length, 'run')}: ${format(count('complete'))} complete, ${format(count('partial'))} partial, ${format(count('failed'))} failed`,
-    `${format(sum('lines'))} lines read from ${counted(sources.length, 'file')} = ${format(sum('lines_kept'))} operations or attempts kept + ${format(sum('lines_layout'))} lines of layout (headers, comments, blank lines, other metrics) + ${counted(sum('lines_cut'), 'incomplete last line')} + ${format(sum('lines_refused'))} lines left out because their run failed`,
-    `dataset written to ${out}`,
   );
+  if (totalsCount > 0)
+    lines.push(
+      `only the totals of ${counted(totalsCount, 'run')} are known, so disruption and lost writes are not measured`,
+    );
+  if (totalsCount < runs.length)
+    lines.push(
+      `${format(sum('lines'))} lines read from ${counted(sources.length - totalsCount, 'file')} = ${format(sum('lines_kept'))} operations or attempts kept + ${format(sum('lines_layout'))} lines of layout (headers, comments, blank lines, other metrics) + ${counted(sum('lines_cut'), 'incomplete last line')} + ${format(sum('lines_refused'))} lines left out because their run failed`,
+    );
+  lines.push(`dataset written to ${out}`);
   return `${lines.join('\n')}\n`;
 }

@@ -31,8 +31,8 @@ export type RunSettings = Partial<Row<'runs'>> & {
   stated?: StatedTimes;
   /** For totals: further columns, and options of the load tool. They may tell settings apart. */
   facts?: Readonly<Record<string, string>>;
-  /** Whether all facts are known to be settings, and none a result. */
-  hasOnlySettings?: boolean;
+  /** The facts that are settings for certain. Another may be a result, or describe the fault. */
+  knownSettings?: readonly string[];
   /** For totals: what tells the fault from others of its kind, such as the level `high`. */
   faultDetails?: string;
 };

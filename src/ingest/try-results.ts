@@ -3,6 +3,7 @@ import { UserError } from '../common/errors.js';
 import { scratchFolder } from '../common/files.js';
 import { openDuck, readFilesSql, runSql } from '../dataset/duck.js';
 import { TABLES } from '../dataset/schema.js';
+import { findRuns } from './find-runs.js';
 import { ingest } from './ingest.js';
 import type { LogOptions } from './logs/index.js';
 import { writtenKeys } from './logs/written-keys.js';
@@ -18,6 +19,14 @@ export async function tryResults(
   mustShowWrites = false,
 ): Promise<void> {
   const { columns, values, canVerify } = load;
+  const { locations } = await findRuns([folder], { columns, values, oneRun: true }).catch(() => ({
+    locations: [],
+  }));
+  const totals = locations.find(({ kind }) => kind === 'totals');
+  if (totals)
+    throw new UserError(
+      `${totals.folder} has only totals, which show no outage: let the load write a row for each request`,
+    );
   using scratch = await scratchFolder();
   const out = join(scratch.path, 'dataset');
   const { runs, notes } = await ingest({ paths: [folder], out, oneRun: true, columns, values }).catch(

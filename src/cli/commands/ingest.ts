@@ -7,11 +7,11 @@ export const ingest: DefineCommand = (program) => {
   const command = program
     .command('ingest')
     .description(
-      'make a dataset from runs that were recorded with collect, or from the logs of your own load',
+      'make a dataset from runs that were recorded with collect, or from the logs or totals of your own load',
     )
     .argument(
       '<paths...>',
-      'folders written by collect (such as data/campaign); logs with a row for each request (a table in CSV, JSON Lines or Parquet, or from a load tool that docs/measurements.md lists), or folders of them; Jepsen histories; folders with output files of dqlite-benchmark. Subfolders are included',
+      'folders written by collect (such as data/campaign); logs with a row for each request (a table in CSV, JSON Lines or Parquet, or from a load tool that docs/measurements.md lists), or folders of them; tables with a row for each run; summaries of YCSB, go-ycsb, memtier, pgbench, sysbench and etcd’s benchmark; Jepsen histories; folders with output files of dqlite-benchmark. Subfolders are included',
     )
     .requiredOption('--out <dir>', 'folder for the dataset. An existing dataset there is replaced');
   addLogOptions(command)

@@ -1,4 +1,4 @@
-import { totalsTableIn } from '../totals/grid.js';
+import { hasTotals, totalsTableIn } from '../totals/grid.js';
 import { ISO_TIME } from './dates.js';
 import { type Head, objectIn, readHead } from './head.js';
 import { layoutOfJsonLines } from './json-lines.js';
@@ -36,9 +36,12 @@ export async function recognise(path: string, told: Told): Promise<LogFile | Ref
   };
 }
 
+const ONLY_TOTALS: Refusal = { refusal: 'has only totals, and no single requests' };
+
 async function layoutOf(head: Head, told: Told): Promise<Layout | Refusal> {
   if (head.bytes.toString('latin1', 0, 4) === 'PAR1') {
     const table = await parquetTable(head.path).catch(() => undefined);
+    if (table && hasTotals(table, told)) return ONLY_TOTALS;
     return table
       ? layoutOfTable(table, told)
       : { refusal: 'is a Parquet file that is cut off, damaged or compressed as a whole', isOfTool: true };
@@ -55,8 +58,8 @@ async function layoutOf(head: Head, told: Told): Promise<Layout | Refusal> {
   }
   const refusal = refusalOf(head);
   if (refusal) return refusal;
+  if (totalsTableIn(head, told)) return ONLY_TOTALS;
   if (objectIn(firstLine)) return layoutOfJsonLines(head, told);
-  if (totalsTableIn(head, told)) return { refusal: 'has only totals, and no single requests' };
   const names = Object.values(told.columns).flatMap(({ name }) => (name === NO_COLUMN ? [] : name));
   const headerless = headerlessTable(head);
   if (headerless && names.length > 0 && names.every((name) => /^\d+$/.test(name)))

@@ -4,7 +4,7 @@ import { UserError } from '../../common/errors.js';
 import { isSameName, unitIn } from '../logs/column-names.js';
 import type { Told } from '../logs/options.js';
 import { NO_COLUMN } from '../logs/table.js';
-import { meansNoFault, roleNamed } from './fault-words.js';
+import { meansNoFault, roleNamed, withoutTrial } from './fault-words.js';
 import type { Grid } from './grid.js';
 import {
   type Description,
@@ -66,13 +66,9 @@ export function columnsOf(grid: Grid, told: Told): Columns {
     else if (measure && !measures.some(({ name, kind }) => name === measure.name && kind === measure.kind))
       measures.push({ ...measure, heading: take(heading) });
   }
+  const valuesIn = (heading: string) => grid.rows.map(({ fields }) => fields[heading] ?? '');
   const takeByValues = (role: Description, fits: (values: string[], heading: string) => boolean): void => {
-    const heading = [...free].find((one) =>
-      fits(
-        grid.rows.map(({ fields }) => fields[one] ?? ''),
-        one,
-      ),
-    );
+    const heading = [...free].find((one) => fits(valuesIn(one), one));
     if (heading !== undefined) described[role] ??= take(heading);
   };
   takeByValues('kind', (values) => values.every(kindNamed));
@@ -80,8 +76,12 @@ export function columnsOf(grid: Grid, told: Told): Columns {
     'target_role',
     (values) => values.some(roleNamed) && values.every((one) => roleNamed(one) || meansNoFault(one)),
   );
+  // if nothing else describes the runs, their names may
+  const { run_id: names } = described;
+  if (names && !described.fault && !described.workers && valuesIn(names).some((one) => /\p{L}{3}/u.test(one)))
+    free.add(names);
   takeByValues('fault', namesFaults);
-  const isUnused = (heading: string) => !grid.hasHeader || isOtherResult(heading);
+  const isUnused = (heading: string) => isOtherResult(heading) || variesOverTrials(heading, grid, described);
   return {
     measures: measures.filter(({ heading }) => grid.headings.includes(heading)),
     described,
@@ -90,10 +90,24 @@ export function columnsOf(grid: Grid, told: Told): Columns {
   };
 }
 
+/** Where each setting numbers its own trials, what changes from one to the next is no setting. */
+function variesOverTrials(
+  heading: string,
+  { rows }: Grid,
+  { trial, run_id, note, block, ...settings }: Columns['described'],
+): boolean {
+  if (!trial) return false;
+  const countDistinct = (...headings: string[]) =>
+    new Set(rows.map(({ fields }) => headings.map((one) => fields[one]).join('\n'))).size;
+  const known = Object.values(settings);
+  const numbersTrials = countDistinct(trial) < rows.length && countDistinct(...known, trial) === rows.length;
+  return numbersTrials && countDistinct(...known, heading) > countDistinct(...known);
+}
+
 /** A column such as `compression` may also have the value `none`, so its heading counts too. */
 function namesFaults(values: readonly string[], heading: string): boolean {
   const isOfExperiments = /scenario|experiment|condition|case|test|label|name|setting/i.test(heading);
-  return values.some(
-    (one) => one !== '' && meansNoFault(one) && (isOfExperiments || /base|health|fault/i.test(one)),
-  );
+  return values
+    .map(withoutTrial)
+    .some((one) => one !== '' && meansNoFault(one) && (isOfExperiments || /base|health|fault/i.test(one)));
 }

@@ -2,34 +2,83 @@
 
 import { basename } from 'node:path';
 import { checksum } from '../../common/checksum.js';
+import { counted } from '../../common/counted.js';
+import { UserError } from '../../common/errors.js';
 import { groupBy } from '../../common/group.js';
 import { NOT_KNOWN, type Row } from '../../dataset/schema.js';
-import { NO_FAULT } from '../../vocabulary/faults.js';
-import type { Flag } from '../../vocabulary/flags.js';
+import { faultDescription, NO_FAULT } from '../../vocabulary/faults.js';
 import { OWN_WORKLOAD } from '../../vocabulary/workloads.js';
 import { findSettings, type Mapping } from '../mapping.js';
 import { IMPORTED_COLUMNS, type RunToIngest } from '../run.js';
 import type { RunSettings } from '../told-run.js';
+import { draftMapping } from './draft-mapping.js';
 import { meansNoFault } from './fault-words.js';
 import type { TotalsLocation } from './find.js';
+import { tellApart } from './tell-apart.js';
+
+interface Options {
+  shared: RunSettings;
+  unmapped: RunSettings;
+}
+
+/**
+ * @param ignored the columns, and options of load tools, that tell no settings apart
+ * @throws UserError if nothing tells which file is which run. A mapping to fill in is then written
+ */
+export function describeTotals(
+  locations: readonly TotalsLocation[],
+  mapping: Mapping,
+  options: Options,
+  ignored: readonly string[],
+): { runs: RunToIngest[]; notes: string[] } {
+  const untold = new Set(
+    locations.filter(
+      (one) => !one.run.settings.fault && !options.unmapped.fault && !findSettings(one, mapping),
+    ),
+  );
+  const [first] = untold;
+  const notes: string[] = [];
+  if (first && mapping.size > 0) {
+    if (untold.size === locations.length)
+      throw new UserError(
+        `no row of the mapping names one of these files: expected a path such as ${basename(first.folder)} in its column folder`,
+      );
+    notes.push(
+      `left out ${counted(untold.size, 'run')} that the mapping does not name, such as ${first.name}`,
+    );
+  } else if (first) {
+    if (locations.some(({ folder }) => folder !== first.folder)) throw draftMapping([...untold]);
+    notes.push('no fault is stated (see --fault, or --columns fault=NAME), so no run has one');
+  }
+  const runs = locations
+    .filter((one) => mapping.size === 0 || !untold.has(one))
+    .map((one) => describeRun(one, mapping, options));
+  notes.push(
+    ...tellApart(
+      runs.filter(({ row }) => row.status !== 'failed'),
+      ignored,
+    ),
+  );
+  if (runs.some(({ row }) => row.target_role === NOT_KNOWN && !faultDescription(row.fault)?.hitsAll))
+    notes.push(
+      'it is not known whether some faults hit the leader or a follower: add a column target_role, or --role',
+    );
+  return { runs, notes };
+}
 
 /** A mapping counts before the run's file, and the file before the options. */
-export function describeTotalsRun(
-  location: TotalsLocation,
-  mapping: Mapping,
-  options: { shared: RunSettings; unmapped: RunSettings },
-): RunToIngest {
-  const { settings: own, totals, tool, problem } = location.run;
+function describeRun(location: TotalsLocation, mapping: Mapping, options: Options): RunToIngest {
+  const { settings: own, totals, tool } = location.run;
   const mapped = findSettings(location, mapping);
   const told = { ...options.shared, ...(!mapped && options.unmapped), ...own, ...mapped };
   // one row of a mapping cannot tell the faults of all rows of a table
   if (own.fault) Object.assign(told, own, { scenario: undefined });
-  if (told.fault && meansNoFault(told.fault)) Object.assign(told, { fault: NO_FAULT, target_role: 'none' });
+  if (told.fault && meansNoFault(told.fault))
+    Object.assign(told, { fault: NO_FAULT, target_role: 'none', severity: null, severity_unit: null });
   if (own.fault && told.target_role === NOT_KNOWN)
     told.target_role = options.unmapped.target_role ?? NOT_KNOWN;
   told.facts = { ...own.facts, ...mapped?.facts };
-  const { stated, facts, faultDetails, hasOnlySettings, ...columns } = told;
-  const isUnknown = !told.fault && mapping.size > 0;
+  const { stated, facts, faultDetails, knownSettings, ...columns } = told;
   const isPartOfRun = stated?.lift || stated?.inject?.some(({ text }) => !/^[0.]+\D*$/.test(text));
   const note = isPartOfRun ? 'of the whole run, although the fault lasted only for a part of it' : null;
   return {
@@ -37,9 +86,8 @@ export function describeTotalsRun(
     row: {
       ...IMPORTED_COLUMNS,
       run_id: location.name,
-      fault: isUnknown ? NOT_KNOWN : NO_FAULT,
-      target_role: isUnknown ? NOT_KNOWN : 'none',
-      run_flags: isUnknown ? ('not_mapped' satisfies Flag) : null,
+      fault: NO_FAULT,
+      target_role: 'none',
       workload: OWN_WORKLOAD,
       duration_s: Math.max(0, ...totals.map(({ seconds }) => seconds ?? 0)),
       driver_node: 'client',
@@ -47,8 +95,8 @@ export function describeTotalsRun(
       database: NOT_KNOWN,
       client_version: tool ?? null,
       ...columns,
-      scenario: location.name,
-      ...(problem && { status: 'failed', status_reason: problem }),
+      scenario: told.scenario ?? location.name,
+      ...(totals.length === 0 && { status: 'failed', status_reason: `the output of ${tool} has no totals` }),
     },
     told,
     totals: totals.map((one) => ({
@@ -63,7 +111,7 @@ export function describeTotalsRun(
     evidence: [],
     samples: [],
     problems: [],
-    notes: isUnknown ? ['no mapping describes this run (see --mapping), so its fault is unknown'] : [],
+    notes: [],
   };
 }
 

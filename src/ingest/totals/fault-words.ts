@@ -23,3 +23,12 @@ export function splitRole(text: string): { name: string; role?: Role } {
   const name = text.replace(withFillers, '').replace(/^[\s_,:-]+/, '');
   return { name: name || text, role: roleNamed(word) };
 }
+
+/** `trail` is a common slip. */
+const TRIAL = /(^|[-_./ ])(trial|trail|run|rep|iter|round)[-_ ]?\d+(?=$|[-_./ ])/gi;
+
+/** For `crash_trial2`, returns `crash`. */
+export function withoutTrial(name: string): string {
+  const rest = name.replace(TRIAL, '');
+  return rest === name ? name : rest.replace(/^[-_./ ]+/, '') || name.replace(/\d+/g, '');
+}

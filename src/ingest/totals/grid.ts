@@ -7,10 +7,10 @@ import { normalizeText, type TableRow } from '../../common/read-table.js';
 import { readText } from '../../common/read-text.js';
 import { trueText } from '../../dataset/csv-file.js';
 import { findColumn, findVagueTime, isSameName } from '../logs/column-names.js';
-import type { Head } from '../logs/head.js';
+import { type Head, objectIn } from '../logs/head.js';
 import type { Told } from '../logs/options.js';
 import type { Table } from '../logs/table.js';
-import { csvTables, headerlessTable } from '../logs/tables.js';
+import { csvTables, headerlessTable, jsonTable } from '../logs/tables.js';
 import { descriptionIn, isPlainLatency, LATENCIES, measureIn } from './headings.js';
 
 export interface GridRow extends TableRow {
@@ -19,7 +19,6 @@ export interface GridRow extends TableRow {
 
 export interface Grid {
   path: string;
-  hasHeader: boolean;
   headings: string[];
   /** Their fields are named by the headings. A missing value is empty. */
   rows: GridRow[];
@@ -33,13 +32,14 @@ export function totalsTableIn(head: Head, told: Told): Table | undefined {
   const toldNames = Object.entries(told.totalsColumns ?? {}).flatMap(([role, { name }]) =>
     isResult(role) ? name : [],
   );
-  if (!head.lines.some((line) => line.trim()) || /^\s*[[{]/.test(head.lines[0] ?? '')) return undefined;
+  if (!head.lines.some((line) => line.trim())) return undefined;
+  const isJson = /^\s*(\[\s*)?\{/.test(head.lines.slice(0, 3).join(''));
   if (toldNames.length > 0 && toldNames.every((name) => /^\d+$/.test(name))) return headerlessTable(head);
   const isTold = ({ columns }: Table) =>
     columns.some(({ name }) => toldNames.some((one) => isSameName(one, name)));
   let widest: Table | undefined;
   const widthOf = (table?: Table) => table?.columns.filter(({ name }) => name).length ?? 0;
-  for (const table of csvTables(head)) {
+  for (const table of isJson ? [jsonTable({ ...head, lines: asJsonLines(head.lines) })] : csvTables(head)) {
     // a title may have the word throughput too, but it is narrower than the header
     if (
       widthOf(table) > widthOf(widest) &&
@@ -51,7 +51,7 @@ export function totalsTableIn(head: Head, told: Told): Table | undefined {
 }
 
 /** A log of requests may have a column such as `qps` too. So a table with times needs more signs of totals than one without. */
-function hasTotals({ columns }: Table, told: Told): boolean {
+export function hasTotals({ columns }: Table, told: Told): boolean {
   const headings = columns.map(({ name }) => name);
   const results = columns.filter(
     ({ name, examples }) => isResult(name) && examples.some((one) => /\d/.test(one)),
@@ -87,9 +87,11 @@ export function readGrid({ path, source, titleLines, columns }: Table): Grid {
   const headings = names.filter(Boolean);
   const twice = headings.find((name, i) => headings.indexOf(name) !== i);
   if (twice) throw new UserError(`${path} has two columns named ${twice}: rename or remove one`);
-  const skipped = titleLines + Number(hasHeader);
+  const skipped = source.format === 'json' ? 0 : titleLines + Number(hasHeader);
   const text = readText(path).split('\n').slice(skipped).join('\n');
-  const rows = recordsIn(text, separator, path).flatMap(({ record, info }): GridRow[] => {
+  const records =
+    source.format === 'json' ? jsonRecordsIn(text, columns, path) : recordsIn(text, separator, path);
+  const rows = records.flatMap(({ record, info }): GridRow[] => {
     const line = skipped + info.lines;
     const cells = record.map(normalizeText).map((cell) => (MISSING.test(cell) ? '' : cell));
     const isComment = cells[0]?.startsWith('#') && cells.length !== names.length;
@@ -103,14 +105,34 @@ export function readGrid({ path, source, titleLines, columns }: Table): Grid {
     const fields = Object.fromEntries(names.map((name, i) => [name, trueCell(cells[i])]));
     return [{ line, fields, separator, place: (column) => `${path}, line ${line}, column ${column}` }];
   });
-  return { path, hasHeader, headings, rows };
+  return { path, headings, rows };
 }
 
-function recordsIn(
-  text: string,
-  delimiter: string,
-  path: string,
-): { record: string[]; info: { lines: number } }[] {
+interface LineOfCells {
+  record: string[];
+  info: { lines: number };
+}
+
+/** Gives each object of a JSON list a line. Other lines stay as they are. */
+function asJsonLines(lines: string[]): string[] {
+  try {
+    return [JSON.parse(lines.join('\n'))].flat().map((one) => JSON.stringify(one));
+  } catch {
+    return lines;
+  }
+}
+
+function jsonRecordsIn(text: string, columns: Table['columns'], path: string): LineOfCells[] {
+  return asJsonLines(text.split('\n')).map((line, i) => {
+    const object = line.trim() ? objectIn(line) : {};
+    if (!object) throw new UserError(`${path}, line ${i + 1}: expected an object of JSON`);
+    const textOf = (value: unknown) =>
+      value && typeof value === 'object' ? JSON.stringify(value) : String(value ?? '');
+    return { record: columns.map(({ name }) => textOf(object[name])), info: { lines: i + 1 } };
+  });
+}
+
+function recordsIn(text: string, delimiter: string, path: string): LineOfCells[] {
   try {
     const options = { delimiter, info: true, relax_column_count: true, relax_quotes: true };
     return parse(text, { ...options, trim: delimiter.trim() !== '' }) as never;

@@ -9,7 +9,7 @@ import { RUN_WORKLOAD_NAMES } from '../../vocabulary/workloads.js';
 import { unitIn } from '../logs/column-names.js';
 import { databaseName, faultSettings, type RunSettings } from '../told-run.js';
 import type { Columns } from './columns.js';
-import { meansNoFault, roleNamed, splitRole } from './fault-words.js';
+import { meansNoFault, roleNamed, splitRole, withoutTrial } from './fault-words.js';
 import type { GridRow } from './grid.js';
 import type { Description } from './headings.js';
 import type { NumberReader } from './numbers.js';
@@ -35,7 +35,12 @@ export function settingsIn(row: GridRow, columns: Columns, read: NumberReader): 
     ...(workload && { workload }),
     ...(/^\d/.test(text('rate')) && rate !== 0 && { arrivals: 'open', offered_per_s: rate }),
     facts: {
-      ...Object.fromEntries(others.map((heading) => [heading, row.fields[heading] ?? ''])),
+      ...Object.fromEntries(
+        others.map((heading) => [
+          /^\d+$/.test(heading) ? `column_${heading}` : heading,
+          withoutTrial(row.fields[heading] ?? ''),
+        ]),
+      ),
       ...(!described.fault && { role: text('target_role'), severity: text('severity') }),
       ...(!workload && { workload: text('workload') }),
       ...factsInVariant(text('variant')),
@@ -45,14 +50,14 @@ export function settingsIn(row: GridRow, columns: Columns, read: NumberReader): 
 }
 
 /** Reads `keys=1000, seed=4`, as the table `performance` has it. Any other text is one fact. */
-export function factsInVariant(text: string): Record<string, string> {
+function factsInVariant(text: string): Record<string, string> {
   const pairs = text.split(/, (?=[\w.]+=)/).map((pair) => /^([\w.]+)=(.*)$/.exec(pair)?.slice(1));
   return Object.fromEntries(pairs.map((pair) => pair ?? ['variant', text]));
 }
 
 function faultIn(row: GridRow, columns: Columns, read: NumberReader): RunSettings {
   const text = (role: Description) => textOf(row, columns, role);
-  const given = text('fault') || text('fault_label');
+  const given = withoutTrial(text('fault')) || text('fault_label');
   if (meansNoFault(given)) return { fault: NO_FAULT, target_role: 'none' };
   const toldRole = roleNamed(text('target_role')) ?? findName(TARGET_ROLES, text('target_role'));
   const { name, role } = toldRole ? { name: given, role: toldRole } : splitRole(given);

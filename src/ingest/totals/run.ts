@@ -12,11 +12,12 @@ export interface TotalsRun {
   runName?: string;
   /** The load tool whose summary it is. */
   tool?: string;
+  /** Empty if the tool ended before its summary. */
   totals: Total[];
   /** What its file tells. `fault` is missing if the file does not tell that. */
   settings: RunSettings;
-  /** Why its numbers are not those of a whole run. */
-  problem?: string;
+  /** Whether it only filled the store. */
+  isLoadPhase?: boolean;
 }
 
 export const NOT_MEASURED: Total = {

@@ -68,7 +68,7 @@ function followBaselines(rows: readonly ReadRow[], columns: Columns): void {
   if (!columns.described.setting) return;
   const bySetting = new Map(rows.map((one) => [textOf(one.row, columns, 'setting'), one]));
   for (const { row, settings } of rows) {
-    settings.hasOnlySettings = true;
+    settings.knownSettings = Object.keys(settings.facts ?? {});
     const baseline = bySetting.get(textOf(row, columns, 'baseline'));
     const variant = textOf(row, columns, 'variant');
     if (baseline && variant !== textOf(baseline.row, columns, 'variant'))

@@ -1,8 +1,10 @@
 // Keeps runs that differ in a further column, or in an option of their load tool, from becoming trials of one setting.
 
+import { counted } from '../../common/counted.js';
 import { groupBy } from '../../common/group.js';
 import { NOT_KNOWN } from '../../dataset/schema.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
+import { isSameName } from '../logs/column-names.js';
 import type { RunToIngest } from '../run.js';
 import { meansNoFault } from './fault-words.js';
 
@@ -27,7 +29,8 @@ const isHealthy = ({ row }: RunToIngest): boolean => row.fault === NO_FAULT;
 export function tellApart(runs: readonly RunToIngest[], ignored: readonly string[]): string[] {
   const names = [...new Set(runs.flatMap(({ told }) => Object.keys(told?.facts ?? {})))];
   const differing = names.filter(
-    (name) => !ignored.includes(name) && new Set(runs.map((run) => factOf(run, name))).size > 1,
+    (name) =>
+      !ignored.some((one) => isSameName(one, name)) && new Set(runs.map((run) => factOf(run, name))).size > 1,
   );
   const byUse = groupBy(differing, (name) => useOf(name, runs));
   for (const run of runs) {
@@ -46,11 +49,46 @@ export function tellApart(runs: readonly RunToIngest[], ignored: readonly string
     const name = told?.scenario ?? (isHealthy(run) ? 'baseline' : usualName || row.run_id);
     row.scenario = [name, ...details].filter(Boolean).join(', ');
   }
-  return [...byUse].map(([use, own]) => NOTES[use](own.join(', ')));
+  return [
+    ...[...byUse].map(([use, own]) => NOTES[use](own.join(', '))),
+    ...joinedBaselineNotes(runs),
+    ...missingBaselineNotes(runs),
+  ];
+}
+
+const loadOf = (row: RunToIngest['row']): string =>
+  [row.database, row.workers, row.client_settings].join('\n');
+
+function missingBaselineNotes(runs: readonly RunToIngest[]): string[] {
+  const loads = new Set(runs.filter(isHealthy).map(({ row }) => loadOf(row)));
+  const alone = runs.filter(({ row }) => !loads.has(loadOf(row)));
+  if (!alone[0]) return [];
+  return [
+    `no baseline for ${counted(alone.length, 'run')}, such as ${alone[0].row.run_id}: no run without a fault has the same system, workers and settings`,
+  ];
+}
+
+/** Without a fault, a scenario does not tell settings apart. */
+function joinedBaselineNotes(runs: readonly RunToIngest[]): string[] {
+  const rows = runs
+    .filter(isHealthy)
+    .map(({ row }) => row)
+    .filter(({ workers, arrivals }) => workers !== null && arrivals !== 'open');
+  const groups = groupBy(rows, loadOf);
+  const notes = [...groups.values()].flatMap((same) => {
+    const names = [...new Set(same.map(({ scenario }) => scenario))];
+    return names.length > 1
+      ? `${names.join(', ')} have no fault and as many workers, so they are trials of one setting. If not, tell them apart in a column variant`
+      : [];
+  });
+  return [...new Set(notes)];
 }
 
 function useOf(name: string, runs: readonly RunToIngest[]): Use {
-  if (/^(rate|workload|variant|op)$/.test(name) || runs.every(({ told }) => told?.hasOnlySettings))
+  if (
+    /^(rate|workload|variant|op)$/.test(name) ||
+    runs.some(({ told }) => told?.knownSettings?.includes(name))
+  )
     return 'setting';
   const valuesOf = (some: readonly RunToIngest[]) => new Set(some.map((run) => factOf(run, name)));
   const values = [...valuesOf(runs)];

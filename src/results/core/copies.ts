@@ -7,10 +7,14 @@ import { NO_FAULT } from '../../vocabulary/faults.js';
 export const COPIES_SQL = `
   SELECT run_id FROM runs
     JOIN (SELECT run_id, list(sha256 ORDER BY sha256) AS files FROM sources GROUP BY run_id) USING (run_id)
-    JOIN (SELECT run_id, [sum(n), sum(wait_ns)] AS sums FROM errors GROUP BY run_id) USING (run_id)
+    JOIN (
+      SELECT run_id, [sum(n), sum(wait_ns)] AS sums FROM errors GROUP BY run_id
+      UNION ALL -- equal rows of a table can be trials, so only the summaries of load tools count
+      SELECT run_id, [max(throughput_per_s), max(mean_ms)] FROM run_totals JOIN runs USING (run_id) WHERE client_version IS NOT NULL GROUP BY run_id
+    ) USING (run_id)
   WHERE source = 'imported'
   QUALIFY row_number() OVER (
-    PARTITION BY files, sums, started_at, campaign, database, workers, fault, target_role, severity,
+    PARTITION BY files, sums, started_at, campaign, database, client_settings, workers, fault, target_role, severity,
       if(fault = '${NO_FAULT}' AND arrivals IS DISTINCT FROM 'open' AND workers IS NOT NULL, '', scenario)
     ORDER BY run_id
   ) > 1`;

@@ -14,6 +14,7 @@ import {
   readDataPackage,
   writeDataPackage,
 } from '../../dataset/datapackage.js';
+import { descriptionWithTotals } from '../../dataset/describe-runs.js';
 import { type Duck, literal, openDuck, SAME_BYTES, withSettings } from '../../dataset/duck.js';
 import type { Dataset } from '../../dataset/open.js';
 import { isDataset } from '../../dataset/places.js';
@@ -88,7 +89,7 @@ export async function rewrite(folders: readonly string[], out: string, options: 
       await storeResults(duck, folder, copiedResults);
       if (updateVerdicts) await updateVerdicts(duck, runs).then(writeRuns);
       if (!isShipped(out)) await writeFormerResults(duck, folder);
-      const description = describe(sources, runs);
+      const description = { ...describe(sources, runs), ...descriptionWithTotals(runs, totals) };
       const leftOutCount = chosen.filter(({ isTrimmed }) => isTrimmed).length;
       if (leftOutCount > 0)
         description.description += ` To save space, the operations of ${leftOutCount} of the ${runs.length} runs are not stored, only their results in results/.`;

@@ -1,6 +1,8 @@
 import { unknownName } from '../../common/errors.js';
 import { describeRuns } from '../../dataset/describe-runs.js';
 import { licensingOf } from '../../dataset/licence.js';
+import type { Row } from '../../dataset/schema.js';
+import { faultWords, typedName } from '../../vocabulary/fault-labels.js';
 import { rewrite, type Source } from './rewrite.js';
 
 /** A run is copied if it matches each of the lists `run`, `scenario` and `status` that is given. */
@@ -23,10 +25,10 @@ export function subset(folder: string, out: string, options: SubsetOptions): Pro
     choose: (all) => {
       const ids = all.map(({ run_id }) => run_id);
       refuseUnknown('run', [...(run ?? []), ...(operationsOfRuns ?? [])], ids);
-      refuseUnknown('scenario', scenario ?? [], [...new Set(all.map((one) => one.scenario))]);
+      const scenarios = scenario?.flatMap((name) => scenariosNamed(name, all));
       refuseUnknown('status', status ?? [], ['complete', 'partial', 'failed']);
       return all.filter(
-        (one) => allows(run, one.run_id) && allows(scenario, one.scenario) && allows(status, one.status),
+        (one) => allows(run, one.run_id) && allows(scenarios, one.scenario) && allows(status, one.status),
       );
     },
     describe: ([source], chosen) => ({
@@ -38,6 +40,18 @@ export function subset(folder: string, out: string, options: SubsetOptions): Pro
     }),
     keepsRequests: ({ run_id, trial }) => trial <= operationsOfTrials && allows(operationsOfRuns, run_id),
   });
+}
+
+/** The fault in the name of a scenario may have either of its names: `freeze-leader` finds `pause-leader`, and the other way round. */
+function scenariosNamed(name: string, runs: readonly Row<'runs'>[]): string[] {
+  const known = [...new Set(runs.map(({ scenario }) => scenario))];
+  if (known.includes(name)) return [name];
+  const found = runs.filter(({ scenario, fault }) => {
+    const label = typedName(faultWords(fault));
+    return [scenario.replace(fault, label), scenario.replace(label, fault)].includes(name);
+  });
+  if (found.length === 0) throw unknownName('scenario', name, known);
+  return found.map(({ scenario }) => scenario);
 }
 
 /** A part must not be cited as the whole. Undefined if the title is to be derived from the runs, which may be of fewer systems now. */

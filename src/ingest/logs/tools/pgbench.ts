@@ -1,3 +1,4 @@
+import { groupBy } from '../../../common/group.js';
 import type { Reader, Tool } from './tool.js';
 
 /** Client, transaction, latency in µs or a word, script, the end in s and µs; then the lag with --rate, and the retries with --max-tries. */
@@ -6,9 +7,30 @@ const LINE = /^\d{1,6} \d+ (\d+|skipped|failed|serialization|deadlock) \d+ \d{9,
 /** Waking up for a transaction takes more µs than this, and few transactions are tried again so often. */
 const MIN_USUAL_LAG_US = 10;
 
+/** A few gaps may be lines that were lost. */
+const MIN_GAPS = 10;
+
+/** Each client numbers its transactions. A log that another program wrote may number those of all clients together. */
+function isSample(rows: readonly string[][]): boolean {
+  const gapsIn = (some: readonly string[][]) => {
+    const numbers = new Set(some.map((row) => Number(row[1])));
+    return [...numbers].filter((number) => !numbers.has(number + 1)).length - 1;
+  };
+  const isNumberedTogether =
+    new Set(rows.map((row) => row[1])).size === rows.length && gapsIn(rows) < MIN_GAPS;
+  const clients = [...groupBy(rows, ([client]) => client).values()];
+  return !isNumberedTogether && clients.reduce((sum, own) => sum + gapsIn(own), 0) >= MIN_GAPS;
+}
+
 const readLog: Reader = ({ lines }, told) => {
   if (!LINE.test(lines[0]!)) return undefined;
   const rows = lines.map((line) => line.split(' '));
+  if (isSample(rows))
+    return {
+      refusal:
+        'has only a sample of the transactions of pgbench, as the gaps in their numbers show, so its rates would be too low. Give what pgbench printed, which has the totals, or run it without --sampling-rate',
+      isOfTool: true,
+    };
   const width = rows[0]!.length;
   const sent = rows.filter((row) => /^\d/.test(row[2] ?? ''));
   const looksLikeLag =

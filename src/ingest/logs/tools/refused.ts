@@ -34,6 +34,7 @@ const KNOWN: readonly (readonly [RegExp, string])[] = [
     /^\w+ +- Takes\(s\): /m,
     `is the default output of go-ycsb, ${ONLY_TOTALS}. Run go-ycsb with -p measurementtype=raw -p measurement.output_file=FILE`,
   ],
+  [/^\s+Total:\s+[\d.]+ secs\.$/m, `is the summary of etcd’s benchmark, ${ONLY_TOTALS}. ${OTHER_TOOL}`],
   [
     /^Response time histogram:/m,
     `is the summary of hey or oha, ${ONLY_TOTALS}. Run hey with -o csv, or oha with --output-format csv`,

@@ -1,0 +1,49 @@
+import { scale } from '../numbers.js';
+import { kindNamed, NOT_MEASURED, type Total } from '../run.js';
+import { numberAt, type Summary, type SummaryTool } from './summary.js';
+
+export const etcd: SummaryTool = {
+  name: 'etcd’s benchmark',
+  // the summary of hey is alike, but has no full stops
+  sign: /^\s+Total:\s+[\d.]+ secs\.$/m,
+  read(text) {
+    const runs: Summary[] = [];
+    const parts = text.split(/^ *Summary: *$/m);
+    for (const [i, part] of parts.slice(1).entries()) {
+      const before = parts[i] ?? '';
+      // only txn-mixed and range tell what they sent, unless the command was saved too
+      const [, ofMixed, ofCommand] =
+        /^Total (Read|Write) Ops|\bbench(?:mark\b.*?| with \w+) (put|range)\b/m.exec(before) ?? [];
+      const totals = totalsIn(part, ofMixed ?? ofCommand ?? '');
+      const last = runs.at(-1);
+      if (ofMixed === 'Write' && last?.totals.every(({ kind }) => kind === 'read'))
+        last.totals.push(...totals);
+      else runs.push({ totals, workers: numberAt(before, /--clients[= ](\d+)/) });
+    }
+    return runs;
+  },
+};
+
+/** Its rate and its latencies are those of the successes. */
+function totalsIn(text: string, operation: string): Total[] {
+  const seconds = numberAt(text, /Total:\s+([\d.]+) secs/);
+  const rate = numberAt(text, /Requests\/sec:\s+([\d.e+]+)/);
+  if (!seconds || rate === null) return [];
+  const latency = (label: string) => {
+    const [, amount, unit] = new RegExp(`\\s${label}\\s+([\\d.e+-]+) (secs|ms)`).exec(text) ?? [];
+    return scale(Number(amount), unit === 'ms' ? 1 : 1000) || null;
+  };
+  const errors = [...text.matchAll(/^ +\[(\d+)\]\s/gm)].reduce((sum, [, count]) => sum + Number(count), 0);
+  return [
+    {
+      ...NOT_MEASURED,
+      kind: kindNamed(operation) ?? NOT_MEASURED.kind,
+      seconds,
+      throughput_per_s: rate,
+      failed_per_s: /(Latency|Error) distribution:/.test(text) ? errors / seconds : null,
+      mean_ms: latency('Average:'),
+      p50_ms: latency('50% in'),
+      p99_ms: latency('99% in'),
+    },
+  ];
+}

@@ -1,0 +1,46 @@
+import { readFileSync, statSync } from 'node:fs';
+import { stripVTControlCharacters } from 'node:util';
+import { readText } from '../../../common/read-text.js';
+import type { Head } from '../../logs/head.js';
+import type { TotalsRun } from '../run.js';
+import { etcd } from './etcd.js';
+import { goYcsb } from './go-ycsb.js';
+import { memtier } from './memtier.js';
+import { pgbench } from './pgbench.js';
+import type { SummaryTool } from './summary.js';
+import { sysbench } from './sysbench.js';
+import { ycsb } from './ycsb.js';
+
+const TOOLS: readonly SummaryTool[] = [ycsb, goYcsb, memtier, pgbench, sysbench, etcd];
+
+/** A summary may follow any amount of warnings, so the whole file is read. A larger one might not fit into a string. */
+const MAX_BYTES = 200e6;
+
+/** Returns the runs in the output of a load tool; none if the file is no such output. */
+export function readSummaries({ path, isGzip, encoding, bytes }: Head): TotalsRun[] {
+  const isBinary = encoding === 'utf-8' && bytes.subarray(0, 1024).includes(0);
+  if (isBinary || statSync(path).size > MAX_BYTES) return [];
+  // warnings may quote bytes that are no text
+  const decoded = isGzip ? readText(path) : new TextDecoder(encoding).decode(readFileSync(path));
+  const text = stripVTControlCharacters(decoded)
+    .replace(/\r*\n|\r/g, '\n')
+    .split('\n')
+    .map((line) => line.trimEnd())
+    .join('\n');
+  const tool = TOOLS.find(({ sign }) => sign.test(text));
+  if (!tool) return [];
+  return tool.read(text).map(({ totals, workers, options = {}, isLoadPhase }) => {
+    const facts = Object.fromEntries(Object.entries(options).map(([name, value]) => [name, value ?? '']));
+    return {
+      tool: tool.name,
+      totals,
+      isLoadPhase,
+      settings: {
+        ...(workers && { workers }),
+        ...(facts['rate'] && { arrivals: 'open', offered_per_s: Number(facts['rate']) }),
+        facts,
+        knownSettings: Object.keys(facts),
+      },
+    };
+  });
+}

@@ -1,0 +1,87 @@
+import { scale } from '../numbers.js';
+import { kindNamed, NOT_MEASURED, type Total } from '../run.js';
+import { numberAt, numberOf, partsFrom, type Summary, type SummaryTool } from './summary.js';
+
+type Fields = Record<string, unknown>;
+
+/** With --run-count, memtier also prints its best and its worst run. These are no trials. */
+const SECTION = /^(ALL STATS|AGGREGATED AVERAGE RESULTS)/gm;
+const TABLE = /^Type +Ops\/sec/gm;
+
+export const memtier: SummaryTool = {
+  name: 'memtier_benchmark',
+  sign: /^Type +Ops\/sec|^\d+ +Connections per thread|"(ALL STATS|BEST RUN RESULTS)"\s*:|^\[RUN #\d/m,
+  read: (text) =>
+    text.trimStart().startsWith('{')
+      ? [readJson(text)]
+      : partsFrom(text, /^\d+ +Threads$/gm).flatMap(readText),
+};
+
+function readText(text: string): Summary[] {
+  if (text.includes('BEST RUN RESULTS') && !text.match(SECTION)) return [{ totals: [] }];
+  const workers = scale(numberAt(text, /^(\d+) +Threads/m), numberAt(text, /^(\d+) +Connections per/m) ?? 0);
+  const seconds = numberAt(text, /^(\d+) +Seconds/m);
+  return partsFrom(text, SECTION).map((section) => {
+    const [header = '', ...lines] = (partsFrom(section, TABLE)[0] ?? '').split('\n');
+    const headings = header.match(/(?:(?:Avg\.|p[\d.]+) )?\S+/g) ?? [];
+    const rows = lines.slice(0, lines.findIndex((line) => line.startsWith('Totals')) + 1).map((line) => {
+      const cells = line.trim().split(/ +/);
+      const fields: Fields = Object.fromEntries(headings.map((heading, i) => [heading, cells[i]]));
+      const command = cells[0]?.replace(/s$/, '').toUpperCase();
+      for (const percent of [50, 99])
+        fields[`p${percent} Latency`] ??= percentileIn(lines, `${command} `, percent);
+      return fields;
+    });
+    return { totals: totalsOf(rows, seconds), workers };
+  });
+}
+
+/** Older versions print no percentiles, but a cumulative distribution with lines such as `GET 4.200 51.30`. */
+function percentileIn(lines: readonly string[], prefix: string, percent: number): string | undefined {
+  const steps = lines.filter((line) => line.startsWith(prefix)).map((line) => line.split(/ +/));
+  return steps.find(([, , reached]) => Number(reached) >= percent)?.[1];
+}
+
+function readJson(text: string): Summary {
+  let file: Record<string, Record<string, Fields>>;
+  try {
+    file = JSON.parse(text.replace(/:\s*-?(nan|inf)\b/g, ': null'));
+  } catch {
+    return { totals: [] };
+  }
+  const [, section = {}] = Object.entries(file).find(([name]) => name.match(SECTION)) ?? [];
+  const configuration: Fields = file['configuration'] ?? {};
+  const rows = Object.entries(section).map(([Type, fields]) => {
+    const percentiles = fields?.['Percentile Latencies'] as Fields | undefined;
+    return {
+      ...fields,
+      Type,
+      'p50 Latency': percentiles?.['p50.00'],
+      'p99 Latency': percentiles?.['p99.00'],
+    };
+  });
+  return {
+    totals: totalsOf(rows, scale(numberOf(section['Runtime']?.['Total duration']), 0.001) || null),
+    workers: scale(numberOf(configuration['threads']), numberOf(configuration['clients']) ?? 0),
+    options: Object.fromEntries(
+      ['ratio', 'data_size', 'pipeline'].map((name) => [name, configuration[name]?.toString()]),
+    ),
+  };
+}
+
+/** With other commands than GET and SET, only the sum is kept. memtier counts an error as an answer, so failures are not measured. */
+function totalsOf(rows: readonly Fields[], seconds: number | null): Total[] {
+  const used = rows.filter(
+    (row) => numberOf(row['Ops/sec']) && !/^(Totals|Waits)$/.test(String(row['Type'])),
+  );
+  const hasKinds = used.length > 0 && used.every((row) => /^[GS]ets$/.test(String(row['Type'])));
+  return (hasKinds ? used : rows.filter((row) => row['Type'] === 'Totals')).map((row) => ({
+    ...NOT_MEASURED,
+    kind: kindNamed(String(row['Type'])) ?? NOT_MEASURED.kind,
+    seconds,
+    throughput_per_s: numberOf(row['Ops/sec']),
+    mean_ms: numberOf(row['Avg. Latency'] ?? row['Average Latency'] ?? row['Latency']) || null,
+    p50_ms: numberOf(row['p50 Latency']) || null,
+    p99_ms: numberOf(row['p99 Latency']) || null,
+  }));
+}

@@ -1,0 +1,39 @@
+import { NOT_MEASURED } from '../run.js';
+import { numberAt, partsFrom, type Summary, type SummaryTool } from './summary.js';
+
+export const sysbench: SummaryTool = {
+  name: 'sysbench',
+  sign: /^Running the test with following options:|^SQL statistics:|^\[ \d+s \] thds: /m,
+  read: (text) =>
+    partsFrom(text, /^Number of threads: /gm).flatMap((part) =>
+      partsFrom(part, /^SQL statistics:/gm).map((run) => readRun(run, part)),
+    ),
+};
+
+/** A request is a transaction, because the latencies are those of transactions. */
+function readRun(text: string, options: string): Summary {
+  const seconds = numberAt(text, /^ +(?:total time|time elapsed): +([\d.]+)s/m);
+  const events = numberAt(text, /^ +total number of events: +(\d+)\n/m);
+  if (!seconds || events === null) return { totals: [] };
+  const percentile = (percent: number) =>
+    numberAt(text, new RegExp(` ${percent}(?:\\.0+)?(?:th)? percentile: +([\\d.]+)`)) || null;
+  const [reads, writes] = [numberAt(text, /^ +read: +(\d+)/m), numberAt(text, /^ +write: +(\d+)/m)];
+  const total = { ...NOT_MEASURED };
+  if (reads && writes === 0) total.kind = 'read';
+  if (writes && reads === 0) total.kind = 'write';
+  return {
+    totals: [
+      {
+        ...total,
+        seconds,
+        throughput_per_s: numberAt(text, /^ +transactions: +\d+ +\(([\d.]+) per/m) ?? events / seconds,
+        failed_per_s: numberAt(text, /^ +(?:ignored errors|deadlocks): +\d+ +\(([\d.]+) per/m),
+        mean_ms: numberAt(text, /^ +avg: +([\d.]+)/m) || null,
+        p50_ms: percentile(50),
+        p99_ms: percentile(99),
+      },
+    ],
+    workers: numberAt(options, /^Number of threads: (\d+)/m),
+    options: { rate: /^Target transaction rate: (\d+)/m.exec(options)?.[1] },
+  };
+}
