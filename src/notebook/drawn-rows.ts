@@ -11,22 +11,36 @@ import { type Columns, type DataRow, toVegaRow } from './rows.js';
 /** Maps names of Vega-Lite aggregates to the names that `groupOperation` knows. Names that are equal are left out. */
 const OPERATION_NAMES: Readonly<Record<string, string>> = { q1: 'p25', q3: 'p75', stdev: 'std' };
 
-export type DrawnRows = Awaited<ReturnType<typeof drawnRows>>;
+export interface DrawnRows {
+  values: DataRow[];
+  /** For each of `values`, the numbers of the table's rows that it stands for. */
+  groups: readonly (readonly number[])[];
+  x: PlotChannel;
+  y: PlotChannel;
+  color?: PlotChannel | undefined;
+}
 
 /** Bins and aggregates the columns, and returns only the values that the plot shows. Other values would bloat the notebook file. */
-export async function drawnRows(columns: Columns, options: PlotOptions<DataRow>) {
+export async function drawnRows(columns: Columns, options: PlotOptions<DataRow>): Promise<DrawnRows> {
   const [first = []] = columns.values();
   /** The columns by which rows are grouped. */
   const keys = new Map(facetsOf(options).map((field) => [field, columns.get(field)!]));
   const aggregates = new Map<string, (rows: readonly number[]) => unknown>();
   const binsByField = new Map<string, Bins>();
 
-  const prepare = async (channel: Channel<DataRow>): Promise<PlotChannel> => {
-    const { field, aggregate, bin, title, scale, zero } = channelOptions(channel);
+  const prepare = async (channel?: Channel<DataRow>): Promise<PlotChannel> => {
+    const { field, aggregate, bin, title, scale, zero, domain, reference } = channelOptions(channel);
     // the default title, such as `mean of latency_ms`, is also the name of an aggregate's column
     const prefix = aggregate ? `${aggregate} of ` : '';
     const defaultTitle = field === undefined ? 'Number of rows' : `${prefix}${field.replace(/\s+/g, ' ')}`;
-    const settings = { title: title === undefined ? defaultTitle : title, scale, zero, aggregate };
+    const settings = {
+      title: title === undefined ? defaultTitle : title,
+      scale,
+      zero,
+      aggregate,
+      domain,
+      reference,
+    };
     const rawColumn = columns.get(field ?? '') ?? first;
     const column = scale === 'time' && field ? convertInstants(rawColumn, toUnixMs) : rawColumn;
     if (aggregate || field === undefined) {
@@ -53,8 +67,9 @@ export async function drawnRows(columns: Columns, options: PlotOptions<DataRow>)
   };
   const [x, y] = [await prepare(options.x), await prepare(options.y)];
   const color = options.color ? await prepare(options.color) : undefined;
-  const { order } = options;
-  if (order !== undefined && columns.has(order) && !keys.has(order)) keys.set(order, columns.get(order)!);
+  for (const field of [options.order, options.labels])
+    if (typeof field === 'string' && columns.has(field) && !keys.has(field))
+      keys.set(field, columns.get(field)!);
 
   const equalRows = () => (keys.size > 0 ? groupEqualRows([...keys.values()]) : [[...first.keys()]]);
   const groups = aggregates.size > 0 ? equalRows() : first.map((_, row) => [row]);
@@ -72,5 +87,5 @@ export async function drawnRows(columns: Columns, options: PlotOptions<DataRow>)
     }
     return toVegaRow(row);
   });
-  return { values, x, y, color };
+  return { values, groups, x, y, color };
 }

@@ -6,10 +6,36 @@ import type { Channel } from './plot-options.js';
 import type { DataRow } from './rows.js';
 
 /** A plot's x, y or colour, after binning and aggregating. The column `field` holds values, aggregates, or the midpoints of bins. */
-export interface PlotChannel extends Pick<Exclude<Channel<DataRow>, string>, 'scale' | 'zero' | 'aggregate'> {
+export interface PlotChannel
+  extends Pick<Exclude<Channel<DataRow>, string>, 'scale' | 'zero' | 'aggregate' | 'domain' | 'reference'> {
   readonly field: string;
   readonly title: string | null;
   readonly bins?: Bins;
+  /** The order of names, if it is not that of the rows. */
+  readonly names?: readonly unknown[];
+  /** Whether 1 is shown as 100 %. */
+  readonly isShare?: boolean;
+}
+
+/** Returns the names of the columns that hold the interval of an aggregate, and the list of its single values. */
+export const spreadFields = (field: string) => ({
+  low: `${field} (low)`,
+  high: `${field} (high)`,
+  singles: `${field} (each)`,
+});
+
+/** Returns the numbers that are drawn for a row: its value, its interval, and its single values. */
+export function drawnNumbers({ field }: PlotChannel, row: DataRow): number[] {
+  const fields = [field, ...Object.values(spreadFields(field))];
+  return fields
+    .flatMap((name) => row[name] ?? [])
+    .map(numberOf)
+    .filter(Number.isFinite);
+}
+
+/** Returns all numbers for which an axis needs room. */
+export function numbersOn(channel: PlotChannel, rows: readonly DataRow[]): number[] {
+  return rows.flatMap((row) => drawnNumbers(channel, row)).concat(channel.reference ?? []);
 }
 
 /** Returns what Vega-Lite calls the type of a channel: names, numbers or times. */
@@ -30,7 +56,7 @@ export function numberOf(value: unknown): number {
 }
 
 export function encodeChannel(channel: PlotChannel, rows: readonly DataRow[]): Record<string, unknown> {
-  const { field, title, scale, zero, bins } = channel;
+  const { field, title, scale, zero, bins, names } = channel;
   const type = typeOf(channel, rows);
   const base = { field: vegaName(field), title, type };
   const bin = bins?.vegaLiteOption;
@@ -42,10 +68,12 @@ export function encodeChannel(channel: PlotChannel, rows: readonly DataRow[]): R
       axis: { format: bin ? BIN_TIME_FORMAT : TIME_FORMATS },
     };
   if (bin) return { ...base, bin, axis: bins.areIntegers ? { format: ',d' } : undefined };
-  if (type === 'nominal') return { ...base, sort: null };
+  if (type === 'nominal') return { ...base, sort: null, ...(names && { scale: { domain: names } }) };
   if (scale !== 'log') return { ...base, scale: { zero: zero ?? true } };
-  const fields = bins ? Object.values(edgeFields(field)) : [field];
-  const powers = powersOfTen(fields.flatMap((name) => rows.map((row) => numberOf(row[name]))));
+  const edges = bins
+    ? Object.values(edgeFields(field)).flatMap((name) => rows.map((row) => numberOf(row[name])))
+    : [];
+  const powers = powersOfTen([...edges, ...numbersOn(channel, rows)]);
   return { ...base, ...logAxis(powers[0]!, powers.at(-1)!) };
 }
 
@@ -78,7 +106,7 @@ export function encodePosition(name: 'x' | 'y', channel: PlotChannel, mark: stri
       axis: { labelAngle: 0, format: ',~r' },
     });
   if (mark === 'boxplot' && encoded['type'] === 'nominal')
-    Object.assign(encoded, namesInOrder(field, values));
+    Object.assign(encoded, namesInOrder(channel, values));
   // hides labels that would overlap
   if (name === 'x' && /nominal|ordinal/.test(String(encoded['type'])))
     encoded['axis'] = { ...Object(encoded['axis']), labelOverlap: 'greedy' };
@@ -101,7 +129,7 @@ export function encodeLength(channel: PlotChannel, values: DataRow[], isStacked:
   const encoded = { ...encodeChannel(channel, values), stack: isStacked ? 'zero' : null };
   if (channel.scale !== 'log')
     return channel.zero === false ? { ...encoded, scale: { zero: false, padding: MIN_BAR_PX } } : encoded;
-  const numbers = values.map((row) => numberOf(row[channel.field]));
+  const numbers = numbersOn(channel, values).filter((value) => value > 0);
   const powers = powersOfTen(numbers.flatMap((value) => [value / MIN_LOG_BAR, value]));
   return { ...encoded, ...logAxis(powers[0]!, powers.at(-1)!) };
 }
@@ -124,18 +152,21 @@ export function encodeColour(color: PlotChannel, mark: string, values: DataRow[]
     return { color: { ...base, axis: undefined, scale: type ? { type } : {} } };
   }
   const categories = distinctValues(color.field, values);
-  if (mark === 'boxplot') return { color: { ...base, ...namesInOrder(color.field, values) } };
+  if (mark === 'boxplot') return { color: { ...base, ...namesInOrder(color, values) } };
   const second = SECOND_CHANNEL[mark];
   if (!second || categories.length <= SERIES_COLOURS.length) return { color: base };
   const { channel, range, legend = {} } = second;
   const styles = categories.map((_, i) => range[Math.floor(i / SERIES_COLOURS.length) % range.length]);
-  return { color: { ...base, legend }, [channel]: { ...base, scale: { range: styles }, legend } };
+  return {
+    color: { ...base, legend },
+    [channel]: { ...base, scale: { domain: color.names, range: styles }, legend },
+  };
 }
 
 /** Keeps the order of the rows in a box plot, where Vega-Lite would begin with the names that have outliers. */
-const namesInOrder = (field: string, values: DataRow[]) => ({
+const namesInOrder = ({ field, names }: PlotChannel, values: DataRow[]) => ({
   sort: undefined,
-  scale: { domain: distinctValues(field, values) },
+  scale: { domain: names ?? distinctValues(field, values) },
 });
 
 export function distinctValues(field: string, values: readonly DataRow[]): unknown[] {

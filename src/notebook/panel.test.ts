@@ -114,7 +114,7 @@ test('refuses what would be hidden or ignored', async () => {
     assert.rejects(svgOf(table, { ...bars, ...options }), message);
   await fails({ mark: 'rect', y: 'workers', color: 'ms' }, /one would hide the other/);
   await fails({ colour: 'role' }, /unknown option: colour \(did you mean color\?\)/);
-  await fails({ y: { field: 'ms', domain: [0, 5] } }, /unknown option: y\.domain/);
+  await fails({ y: { field: 'ms', limits: [0, 5] } }, /unknown option: y\.limits/);
   await fails({ facet: { col: 'role' } }, /unknown option: facet\.col/);
   await fails({ y: { field: 'ms', scale: 'sqrt' } }, /unknown scale: sqrt/);
   await fails({ y: { ...mean, bin: true } }, /both "bin" and "aggregate"/);

@@ -9,6 +9,9 @@ import {
   typeOf,
   vegaName,
 } from './encoding.js';
+import { withAxis } from './plot-axes.js';
+import { withGaps } from './plot-gaps.js';
+import { withLayers } from './plot-layers.js';
 import { countCovered, coveredNote, equalIn } from './plot-notes.js';
 import { facetsOf, type PlotOptions } from './plot-options.js';
 import type { DataRow } from './rows.js';
@@ -21,31 +24,40 @@ const ROW_NUMBER = '(row)';
 /** The outline of a bar keeps it visible if it is very short or very narrow. */
 const OUTLINE_PX = 0.6;
 
+/** The title of the y axis leaves this room for the label of the highest bar. */
+const LABEL_ROOM_PX = 16;
+
 export function panelOf(
   options: Options,
   rows: DrawnRows,
 ): { panel: object; values: DataRow[]; notes: string[] } {
-  const { mark, height } = options;
+  const { height, palette } = options;
+  const mark = options.mark === 'ecdf' ? 'line' : options.mark;
   const { x, y, color } = rows;
   const valueAxis = valueAxisOf(rows);
   const placeAxis = valueAxis === 'x' ? 'y' : 'x';
   const isStacked = isStackedOn(options, valueAxis && rows[valueAxis]);
   const grows = valueAxis !== undefined && ['bar', 'area', 'rule'].includes(mark);
-  const standsInGroups = valueAxis !== undefined && ['bar', 'boxplot', 'rule'].includes(mark);
+  const hasErrorBarsAtNames =
+    options.interval && mark === 'point' && typeOf(rows[placeAxis], rows.values) === 'nominal';
+  const standsInGroups =
+    valueAxis !== undefined && (['bar', 'boxplot', 'rule'].includes(mark) || hasErrorBarsAtNames);
   const arranged: Arrangement = standsInGroups
     ? sideBySide(options, rows, placeAxis, isStacked)
     : inOrder(options, rows);
   const colours: { color?: object } = color ? encodeColour(color, mark, rows.values) : {};
+  if (palette && colours.color)
+    colours.color = { ...colours.color, scale: { ...Object(colours.color).scale, range: palette } };
   const isOriented = valueAxis !== undefined && !['point', 'tick', 'rect'].includes(mark);
-  const panel = {
+  const main = {
     mark: {
       type: mark,
       // with numbers on both axes, Vega-Lite cannot infer the direction
       ...(isOriented ? { orient: valueAxis === 'x' ? 'horizontal' : 'vertical' } : {}),
       ...styleOf(options, rows, isStacked),
+      ...(palette && !color ? { color: palette[0] } : {}),
       ...arranged.mark,
     },
-    height: arranged.height ?? height,
     encoding: {
       ...encodePosition('x', x, mark, rows.values),
       ...encodePosition('y', y, mark, rows.values),
@@ -56,11 +68,25 @@ export function panelOf(
     },
   };
   const notes = isStacked ? [] : overlapNotes(options, rows, valueAxis && rows[placeAxis]);
-  return { panel, values: arranged.values, notes: arranged.note ? [arranged.note] : notes };
+  const encoding = withAxis('x', rows, withAxis('y', rows, main.encoding));
+  if (options.labels && valueAxis === 'y')
+    encoding['y'] = {
+      ...encoding['y'],
+      axis: { ...Object(encoding['y']?.['axis']), titleY: -LABEL_ROOM_PX },
+    };
+  const layered = withLayers({ ...main, encoding }, options, { ...rows, values: arranged.values }, valueAxis);
+  return {
+    panel: { ...layered.spec, height: arranged.height ?? height },
+    values:
+      valueAxis && !isStacked
+        ? withGaps(options, { ...rows, values: layered.values }, placeAxis)
+        : layered.values,
+    notes: [...(arranged.note ? [arranged.note] : notes), ...layered.notes],
+  };
 }
 
 /** Returns the axis that measures the marks; the other one places them. Undefined if both have names or bins, as in a heat map. */
-function valueAxisOf({ values, x, y }: DrawnRows): 'x' | 'y' | undefined {
+export function valueAxisOf({ values, x, y }: DrawnRows): 'x' | 'y' | undefined {
   const rank = (channel: PlotChannel) => {
     const type = typeOf(channel, values);
     if (channel.bins || type === 'nominal') return 0;
@@ -72,7 +98,14 @@ function valueAxisOf({ values, x, y }: DrawnRows): 'x' | 'y' | undefined {
 }
 
 /** @throws UserError if the user asks for stacks on an axis on which their lengths have no meaning */
-function isStackedOn({ mark, stack }: Options, length: PlotChannel | undefined): boolean {
+function isStackedOn(
+  { mark, stack, interval, points, labels }: Options,
+  length: PlotChannel | undefined,
+): boolean {
+  if (interval || points || labels) {
+    if (stack) throw new UserError('a stack has no "interval", "points" or "labels": leave out "stack"');
+    return false;
+  }
   const beginsAtZero = length !== undefined && length.scale !== 'log' && length.zero !== false;
   if (stack && !beginsAtZero)
     throw new UserError(
@@ -86,8 +119,18 @@ function styleOf(options: Options, { values, color }: DrawnRows, isStacked: bool
   switch (options.mark) {
     case 'line':
       return { point: true };
+    case 'ecdf':
+      return { interpolate: 'step-after' };
+    case 'point':
+      return options.interval || options.points ? { filled: true, opacity: 1 } : {};
     case 'bar':
-      return { strokeWidth: OUTLINE_PX, binSpacing: 1 + OUTLINE_PX, ...(color ? {} : { stroke: '$strong' }) };
+      return {
+        strokeWidth: OUTLINE_PX,
+        binSpacing: 1 + OUTLINE_PX,
+        ...(color ? {} : { stroke: options.palette?.[0] ?? '$strong' }),
+        // dots and error bars must be seen on the bar
+        ...(options.interval || options.points ? { fillOpacity: 0.5 } : {}),
+      };
     case 'rule':
       return { strokeWidth: 2, strokeCap: 'square' }; // the cap shows a rule of length 0
     case 'boxplot':
@@ -123,6 +166,7 @@ function overlapNotes(
   place: PlotChannel | undefined,
 ): string[] {
   const { mark, order } = options;
+  if (mark === 'ecdf') return [];
   const facets = facetsOf(options);
   const notes: string[] = [];
   if (place && ['bar', 'rule', 'line', 'area'].includes(mark) && order === undefined) {

@@ -2,7 +2,15 @@
 import { inspect } from 'node:util';
 import { UserError, unknownName } from '../common/errors.js';
 import { parseWidth } from '../figures/render/width.js';
-import { AGGREGATES, channelOptions, facetsOf, MARKS, type PlotOptions, SCALES } from './plot-options.js';
+import {
+  AGGREGATES,
+  channelOptions,
+  facetsOf,
+  MARKS,
+  type PlotOptions,
+  SCALES,
+  SORTS,
+} from './plot-options.js';
 import type { Columns, DataRow } from './rows.js';
 
 /** The names that an option may have, or a test of its value. */
@@ -12,6 +20,9 @@ const isText = (value: unknown) => typeof value === 'string';
 const isObject = (value: unknown) => typeof value === 'object' && value !== null && !Array.isArray(value);
 const isPositive = (value: unknown) => Number.isFinite(value) && (value as number) > 0;
 const isCount = (value: unknown) => Number.isInteger(value) && isPositive(value);
+const isName = (value: unknown) => ['string', 'number', 'boolean'].includes(typeof value);
+const isListOf = (value: unknown, accepts: (one: unknown) => boolean): value is unknown[] =>
+  Array.isArray(value) && value.length > 0 && value.every(accepts);
 
 const COLUMN: Rule = { expected: 'the name of a column', accepts: isText };
 const BOOLEAN: Rule = { expected: 'true or false', accepts: (value) => typeof value === 'boolean' };
@@ -26,6 +37,22 @@ const PLOT_RULES: Record<keyof PlotOptions<DataRow>, Rule> = {
   x: CHANNEL,
   y: CHANNEL,
   color: CHANNEL,
+  palette: {
+    expected: "a list of colours, such as ['gray', '#0b5c94']",
+    accepts: (value) => isListOf(value, isText),
+  },
+  interval: {
+    expected: "true, 'bars' or 'band'",
+    accepts: (value) => typeof value === 'boolean' || value === 'bars' || value === 'band',
+  },
+  points: BOOLEAN,
+  baseline: { expected: "the name of a bar, colour or panel, such as 'No fault'", accepts: isName },
+  labels: {
+    expected: 'true, or the name of a column',
+    accepts: (value) => typeof value === 'boolean' || isText(value),
+  },
+  shade: { expected: '{ from: …, to: …, label: … }', accepts: (value) => Object(value).from !== undefined },
+  connect: BOOLEAN,
   stack: BOOLEAN,
   order: { ...COLUMN, expected: "the name of a column, or 'rows'" },
   facet: { ...CHANNEL, expected: 'the name of a column, or { row: …, column: … }' },
@@ -48,6 +75,36 @@ const CHANNEL_RULES: Record<keyof ReturnType<typeof channelOptions>, Rule> = {
     accepts: (value) => typeof value === 'boolean' || isCount(value),
   },
   aggregate: AGGREGATES,
+  domain: {
+    expected: 'two numbers, the smaller first, such as [0, 100]',
+    accepts: (value) =>
+      isListOf(value, Number.isFinite) && value.length === 2 && Number(value[0]) < Number(value[1]),
+  },
+  reference: { expected: 'a number', accepts: Number.isFinite },
+  sort: {
+    expected: `a list of names, or one of ${SORTS.join(', ')}`,
+    accepts: (value) => isListOf(value, isName) || SORTS.some((one) => one === value),
+  },
+  rename: {
+    expected: "{ old: 'new', … }",
+    accepts: (value) => isObject(value) && Object.values(Object(value)).every(isText),
+  },
+};
+
+const SHADE_END: Rule = {
+  expected: 'a number, or the name of a column',
+  accepts: (value) => Number.isFinite(value) || isText(value),
+};
+
+const MARKS_OF_MEANS = ['bar', 'point', 'line', 'area', 'tick', 'rule'];
+
+/** The options that only some marks have. */
+const MARKS_WITH = {
+  interval: MARKS_OF_MEANS,
+  baseline: MARKS_OF_MEANS,
+  points: [...MARKS_OF_MEANS, 'boxplot'],
+  labels: [...MARKS_OF_MEANS, 'rect'],
+  connect: ['line', 'area'],
 };
 
 /** @throws UserError for an unknown option or value, and for an option that would have no effect */
@@ -56,18 +113,27 @@ export function checkOptions(options: PlotOptions<DataRow>): void {
   const { mark, x, y, color, facet, stack, order }: PlotOptions<DataRow> = Object(options);
   if (mark === undefined) throw new UserError(`mark is missing\nThere are: ${MARKS.join(', ')}`);
   for (const [name, channel] of Object.entries({ x, y, color })) {
-    if (channel === undefined && name !== 'color')
+    if (channel === undefined && (name === 'x' || (name === 'y' && mark !== 'ecdf')))
       throw new UserError(`${name} is missing\nExpected: ${CHANNEL.expected}`);
     if (typeof channel !== 'object') continue;
     checkRules(channel, CHANNEL_RULES, `${name}.`);
     if (channel.bin && channel.aggregate)
       throw new UserError(`${name} has both "bin" and "aggregate": bin one axis, and aggregate the other`);
+    const { scale, domain = [], reference = 1 } = channel;
+    if (scale === 'log' && Math.min(...domain, reference) <= 0)
+      throw new UserError(`${name} is logarithmic, so its "domain" and "reference" must be above 0`);
   }
+  for (const [name, marks] of Object.entries(MARKS_WITH)) {
+    const value = options[name as keyof typeof MARKS_WITH] ?? false;
+    if (value !== false && !marks.includes(mark))
+      throw new UserError(`the mark ${mark} has no "${name}"\nMarks with this option: ${marks.join(', ')}`);
+  }
+  if (options.shade) checkRules(options.shade, { from: SHADE_END, to: SHADE_END, label: TITLE }, 'shade.');
   if (typeof facet === 'object') checkRules(facet, { row: COLUMN, column: COLUMN }, 'facet.');
   if (stack && mark !== 'bar' && mark !== 'area')
     throw new UserError(`only bars and areas can be stacked: leave out "stack", or use mark: 'area'`);
   if (order !== undefined && mark !== 'line')
-    throw new UserError('only a line has an "order": to order the names on an axis, sort the rows');
+    throw new UserError('only a line has an "order": to order the names on an axis, give it "sort"');
 }
 
 function checkRules(options: object, rules: Record<string, Rule>, prefix: string): void {
@@ -89,18 +155,19 @@ function checkRules(options: object, rules: Record<string, Rule>, prefix: string
 
 /** @throws UserError if the options name a column that the table lacks */
 export function checkColumns(options: PlotOptions<DataRow>, columns: Columns): void {
-  const { x, y, color, order } = options;
+  const { x, y, color, order, mark, labels, shade } = options;
   const names = [...columns.keys()];
   const checkName = (name: string) => {
     if (!columns.has(name)) throw unknownName('column', name, names);
   };
   for (const [name, channel] of Object.entries({ x, y, color })) {
-    if (channel === undefined) continue;
+    if (channel === undefined || (name === 'y' && mark === 'ecdf')) continue;
     const { field, aggregate } = channelOptions(channel);
     if (field !== undefined) checkName(field);
     else if (aggregate !== 'count')
       throw new UserError(`${name} has no column\nThere are: ${names.join(', ')}`);
   }
-  for (const field of facetsOf(options)) checkName(field);
+  for (const field of [...facetsOf(options), labels, shade?.from, shade?.to])
+    if (typeof field === 'string') checkName(field);
   if (order !== undefined && order !== 'rows') checkName(order);
 }

@@ -11,6 +11,7 @@ const outOf = (part: number, all: number) => `${part.toLocaleString('en')} of ${
 export function missingNotes(columns: Columns, options: PlotOptions<DataRow>, rows: DrawnRows): string[] {
   const notes = (['x', 'y', 'color'] as const).flatMap((name) => {
     const channel = rows[name];
+    if (name === 'y' && options.mark === 'ecdf') return [];
     if (!channel || typeOf(channel, rows.values) === 'nominal') return [];
     const { field = '' } = channelOptions(options[name]!);
     const column = channel.aggregate ? rows.values.map((row) => row[channel.field]) : columns.get(field)!;
@@ -21,6 +22,15 @@ export function missingNotes(columns: Columns, options: PlotOptions<DataRow>, ro
     return count === 0 ? [] : `Not drawn: ${outOf(count, column.length)} ${lack}.`;
   });
   return [...new Set(notes)];
+}
+
+export function cutOffNotes({ values, x, y }: DrawnRows, { mark }: PlotOptions<DataRow>): string[] {
+  const count = values.filter((row) => isCutOff(x, row) || isCutOff(y, row)).length;
+  return count === 0 || mark === 'ecdf' ? [] : [`Beyond the axes: ${outOf(count, values.length)} values.`];
+}
+
+export function isCutOff({ field, domain }: PlotChannel, row: DataRow): boolean {
+  return domain !== undefined && (numberOf(row[field]) < domain[0] || numberOf(row[field]) > domain[1]);
 }
 
 /** Groups the rows that are equal in these fields. */

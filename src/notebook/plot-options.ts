@@ -1,9 +1,13 @@
 import type { Width } from '../figures/render/width.js';
 import type { DataRow } from './rows.js';
 
-export const MARKS = ['line', 'bar', 'point', 'area', 'tick', 'boxplot', 'rule', 'rect'] as const;
+export const MARKS = ['line', 'bar', 'point', 'area', 'tick', 'boxplot', 'rule', 'rect', 'ecdf'] as const;
 export const SCALES = ['linear', 'log', 'time', 'nominal'] as const;
 export const AGGREGATES = ['count', 'sum', 'mean', 'median', 'min', 'max', 'q1', 'q3', 'stdev'] as const;
+export const SORTS = ['ascending', 'descending', 'x', '-x', 'y', '-y'] as const;
+
+/** A value that names a bar, a colour or a panel. */
+export type Name = string | number | boolean;
 
 /** What x, y or the colour shows: the name of a column, or a column with options. */
 export type Channel<R> =
@@ -23,13 +27,44 @@ export type Channel<R> =
       readonly bin?: boolean | number;
       /** Combines all rows that are equal in the other channels into one value. */
       readonly aggregate?: (typeof AGGREGATES)[number];
+      /** The two ends of an axis of numbers. Marks beyond them are cut off. */
+      readonly domain?: readonly [number, number];
+      /** Draws a dashed line at this value of an axis of numbers. */
+      readonly reference?: number;
+      /** The order of names: a list of those that come first, the alphabet, or the values on an axis; `-x` begins with the largest. */
+      readonly sort?: readonly Name[] | (typeof SORTS)[number];
+      /** Shows other names, such as `{ none: 'Healthy' }`. */
+      readonly rename?: Readonly<Record<string, string>>;
     };
 
 export interface PlotOptions<R> {
+  /** `ecdf` is the cumulative distribution of `x`. */
   readonly mark: (typeof MARKS)[number];
   readonly x: Channel<R>;
-  readonly y: Channel<R>;
+  /** Only `ecdf` needs none. */
+  readonly y?: Channel<R>;
   readonly color?: Channel<R>;
+  /** The colours of the names in `color`, in their order, as CSS writes them. */
+  readonly palette?: readonly string[];
+  /** Draws means with their 95 % intervals (Student's t). `true` is a band for a line along an axis, and otherwise error bars. */
+  readonly interval?: boolean | 'bars' | 'band';
+  /** Draws each row as a dot over its mean, or over another aggregate. */
+  readonly points?: boolean;
+  /**
+   * Divides each mean by that of this bar, colour or panel, such as `No fault`, where the others are equal. Intervals are taken within
+   * blocks if the table has the column `block`.
+   */
+  readonly baseline?: Name;
+  /** Writes its value at each bar or point, or that of a column. */
+  readonly labels?: boolean | (keyof R & string);
+  /** Shades a range of x, such as the time of a fault. Its ends are numbers or columns. Without `to`, it lasts to the end. */
+  readonly shade?: {
+    readonly from: number | (keyof R & string);
+    readonly to?: number | (keyof R & string);
+    readonly label?: string;
+  };
+  /** Joins a line across missing rows. Default: where its points are evenly spaced, it breaks at a missing one. */
+  readonly connect?: boolean;
   /**
    * Whether bars or areas at the same place are put on top of each other. If not, bars stand side by side, and areas are translucent.
    * Default: only counts and sums are stacked, because latencies and percentiles do not add up.
@@ -50,7 +85,7 @@ export interface PlotOptions<R> {
   readonly height?: number;
 }
 
-export function channelOptions(channel: Channel<DataRow>): Exclude<Channel<DataRow>, string> {
+export function channelOptions(channel: Channel<DataRow> = {}): Exclude<Channel<DataRow>, string> {
   return typeof channel === 'string' ? { field: channel } : channel;
 }
 

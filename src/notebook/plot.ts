@@ -7,8 +7,12 @@ import { drawnRows } from './drawn-rows.js';
 import { distinctValues, numberOf, vegaName } from './encoding.js';
 import { panelOf } from './panel.js';
 import { checkColumns, checkOptions } from './plot-checks.js';
-import { missingNotes } from './plot-notes.js';
+import { cumulativeRows } from './plot-cumulative.js';
+import { impliedMean, meanNotes, withSpread } from './plot-means.js';
+import { renamed, sorted } from './plot-names.js';
+import { cutOffNotes, missingNotes } from './plot-notes.js';
 import { channelOptions, type PlotOptions } from './plot-options.js';
+import { withShadeEnds } from './plot-shade.js';
 import { columnsByAnyName, type DataRow, type RowOfTable, type TableLike } from './rows.js';
 import { drawPlotSpec, emptyPlot } from './vega-lite.js';
 
@@ -33,30 +37,39 @@ async function drawPlot<T extends TableLike>(
   table: T | Promise<T>,
   options: PlotOptions<RowOfTable<T>>,
 ): Promise<Drawing> {
-  const columns = columnsByAnyName(await table);
-  const untyped = options as PlotOptions<DataRow>;
-  checkOptions(untyped);
+  const given = columnsByAnyName(await table);
+  const asked = options as PlotOptions<DataRow>;
+  checkOptions(asked);
   const { title = '', width } = options;
-  if ([...columns.values()].every(({ length }) => length === 0)) return emptyPlot(title);
-  checkColumns(untyped, columns);
+  if ([...given.values()].every(({ length }) => length === 0)) return emptyPlot(title);
+  checkColumns(asked, given);
+  const { columns, options: named } = renamed(given, asked);
+  const untyped = await impliedMean(columns, named);
   for (const name of ['x', 'y', 'color'] as const) {
     const { field, scale, aggregate } = channelOptions(untyped[name] ?? {});
-    if (field === undefined) continue;
-    const column = columns.get(field)!;
+    const column = field === undefined ? undefined : columns.get(field);
+    if (field === undefined || !column) continue;
     if (name !== 'color' && column.every(isMissing)) return emptyPlot(title, `no value in ${field}`);
-    if (scale === 'log' && !aggregate) requireLogValues(field, column);
+    if (scale === 'log' && (!aggregate || untyped.points)) requireLogValues(field, column);
   }
-  const rows = await drawnRows(columns, untyped);
+  const combined =
+    untyped.mark === 'ecdf' ? cumulativeRows(columns, untyped) : await drawnRows(columns, untyped);
+  const rows = sorted(withSpread(combined, columns, untyped), untyped);
   for (const channel of [rows.x, rows.y, rows.color]) {
     if (channel?.scale !== 'log' || !channel.aggregate) continue;
     const aggregates = rows.values.map((row) => row[channel.field]);
     requireLogValues(channel.field, aggregates);
   }
-  const { panel, values, notes } = panelOf(untyped, rows);
+  const { panel, values, notes } = panelOf(untyped, withShadeEnds(rows, columns, untyped));
   const vegaRows = values.map((row) =>
     Object.fromEntries(Object.entries(row).map(([name, value]) => [vegaName(name), value])),
   );
-  const allNotes = [...missingNotes(columns, untyped, rows), ...notes];
+  const allNotes = [
+    ...missingNotes(columns, untyped, rows),
+    ...meanNotes(rows, columns, untyped),
+    ...cutOffNotes(rows, untyped),
+    ...notes,
+  ];
   const spec = {
     ...withFacets(panel, untyped, values),
     ...(allNotes.length > 0 ? { title: noteBelow(allNotes) } : {}),

@@ -15,9 +15,11 @@ const SLOT_PX = 11;
 /** Marks side by side cannot be told apart with less room for each. */
 const MIN_SLOT_PX = 1.5;
 const MAX_HEIGHT_PX = 3000;
-const USUAL_HEIGHT_PX = 150;
+export const USUAL_HEIGHT_PX = 150;
 
 const [SLOT, FROM, TO] = ['(slot)', '(from)', '(to)'];
+/** The middle of a mark that was moved aside on an axis of numbers. */
+export const MIDDLE = '(middle)';
 
 /** What to add to the rows, and to the mark, the encoding and the height of the plot. */
 export interface Arrangement {
@@ -85,7 +87,12 @@ export function sideBySide(
   const placed = values.map((row) => {
     const middle = placeOf(row[channel.field]) + width * ((slots.get(row) ?? 0) - (count - 1) / 2);
     const half = isBar ? 0.425 * width : 0;
-    return { ...row, [FROM]: valueAt(middle - half), ...(isBar ? { [TO]: valueAt(middle + half) } : {}) };
+    return {
+      ...row,
+      [MIDDLE]: valueAt(middle),
+      [FROM]: valueAt(middle - half),
+      ...(isBar ? { [TO]: valueAt(middle + half) } : {}),
+    };
   });
   const [domainMin, domainMax] = [valueAt(places[0]! - step / 2), valueAt(places.at(-1)! + step / 2)];
   const encoded = encodeChannel(channel, values);
@@ -122,7 +129,7 @@ function slotsOf(
   channel: PlotChannel,
   color?: PlotChannel,
 ) {
-  const colours = color ? distinctValues(color.field, values) : [];
+  const colours = color ? [...(color.names ?? distinctValues(color.field, values))] : [];
   if (color && typeOf(color, values) !== 'nominal') colours.sort((a, b) => numberOf(a) - numberOf(b));
   const ranks = new Map(colours.map((colour, rank) => [colour, rank]));
   const rankOf = (row: DataRow) => (color ? ranks.get(row[color.field])! : 0);
@@ -145,7 +152,10 @@ function slotsOf(
 }
 
 /** Estimates the width of one plot in px, without its axes. */
-function panelWidth({ width = 'full', facet, columns = 3 }: PlotOptions<DataRow>, values: DataRow[]): number {
+export function panelWidth(
+  { width = 'full', facet, columns = 3 }: PlotOptions<DataRow>,
+  values: DataRow[],
+): number {
   const field = typeof facet === 'string' ? facet : facet?.column;
   const panels = field ? distinctValues(field, values).length : 1;
   return (0.85 * widthInPx(width)) / (typeof facet === 'string' ? Math.min(columns, panels) : panels);

@@ -46,7 +46,8 @@ export function geometricEstimate(values: readonly number[]): Estimate {
   return { value: Math.exp(value), low: expOrNull(low), high: expOrNull(high), trials };
 }
 
-function unclippedMean(values: readonly number[]): Estimate {
+/** Like `meanEstimate`, for values that may be negative, such as differences. */
+export function unclippedMean(values: readonly number[]): Estimate {
   const trials = values.length;
   const { mean, variance } = moments(values);
   if (trials < 2) return { value: mean, low: null, high: null, trials };

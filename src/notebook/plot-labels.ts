@@ -1,0 +1,123 @@
+/** The option `labels` of a plot: the text at each mark, and its place. */
+import { powersOfTen } from '../figures/parts/axis.js';
+import { placeLabels } from '../figures/parts/point-labels.js';
+import type { DrawnRows } from './drawn-rows.js';
+import {
+  drawnNumbers,
+  numberOf,
+  numbersOn,
+  type PlotChannel,
+  spreadFields,
+  typeOf,
+  vegaName,
+} from './encoding.js';
+import type { Encoding } from './plot-axes.js';
+import { equalIn, isCutOff } from './plot-notes.js';
+import { facetsOf, type PlotOptions } from './plot-options.js';
+import type { DataRow } from './rows.js';
+import { panelWidth, USUAL_HEIGHT_PX } from './side-by-side.js';
+
+type Options = PlotOptions<DataRow>;
+
+const [TEXT, END, DX, DY] = ['(label)', '(label at)', '(dx)', '(dy)'];
+
+/** To find room for more labels takes long, and few would get any. */
+const MAX_PLACED = 200;
+
+/** `centre` encodes the middle of each mark. Returns the layer, and the rows with the columns that it needs. */
+export function labelled(options: Options, rows: DrawnRows, centre: Encoding, valueAxis?: 'x' | 'y') {
+  const { labels, mark } = options;
+  const { x, y, color } = rows;
+  const isCell = mark === 'rect' || !valueAxis;
+  const measured = isCell ? (color ?? y) : rows[valueAxis];
+  const values = rows.values.map((row): DataRow => {
+    const text =
+      typeof labels === 'string' ? textOf(row[labels]) : textOf(row[measured.field], measured.isShare);
+    return { ...row, [TEXT]: text };
+  });
+  const result = (style: object, position: Encoding = {}, notes: string[] = []) => {
+    const encoding = { ...centre, ...position, text: { field: TEXT } };
+    const transform = [{ filter: `datum['${TEXT}']` }];
+    return { layer: { transform, mark: { type: 'text', clip: false, ...style }, encoding }, values, notes };
+  };
+  const isLength = mark === 'bar' || mark === 'rule';
+  // a bar that is cut off keeps its label, at the end of the axis
+  const placing = [x, y].filter((channel) => !isLength || channel !== measured);
+  for (const row of values) if (placing.some((channel) => isCutOff(channel, row))) row[TEXT] = '';
+
+  if (isCell) {
+    if (mark !== 'rect') return result({ dy: -9 });
+    const isLight = color ? `luminance(scale('color', datum['${vegaName(color.field)}'])) > 0.25` : 'false';
+    return result({ color: { expr: `${isLight} ? 'black' : 'white'` } });
+  }
+  const isScatter = !isLength && [x, y].every((channel) => typeOf(channel, values) !== 'nominal');
+  if (isScatter && values.length <= MAX_PLACED) {
+    const hidden = placeBesidePoints(options, { ...rows, values });
+    const offsets = { dx: { expr: `datum['${DX}']` }, dy: { expr: `datum['${DY}']` } };
+    return result(offsets, {}, hidden > 0 ? [`No room for ${hidden} of ${values.length} labels.`] : []);
+  }
+  const [min, max] = measured.domain ?? [isLength ? 0 : -Infinity, Infinity];
+  for (const row of values) {
+    const numbers = drawnNumbers(measured, row);
+    row[END] =
+      numbers.length > 0
+        ? Math.min(
+            max,
+            numbers.reduce((a, b) => Math.max(a, b), min),
+          )
+        : null;
+  }
+  const style = valueAxis === 'x' ? { align: 'left', dx: 5 } : { baseline: 'bottom', dy: -4 };
+  return result(style, { [valueAxis]: { ...centre[valueAxis], field: END } });
+}
+
+function textOf(value: unknown, isShare = false): string {
+  if (typeof value !== 'number') return String(value ?? '');
+  const [number, digits] = isShare ? [100 * value, 2] : [value, 3];
+  const rounding =
+    Math.abs(number) >= 100 ? { maximumFractionDigits: 0 } : { maximumSignificantDigits: digits };
+  return `${number.toLocaleString('en', rounding)}${isShare ? ' %' : ''}`;
+}
+
+/** Gives each row the offset of its label. Returns the number of labels that had no room, and were removed. */
+function placeBesidePoints(options: Options, { values, x, y }: DrawnRows): number {
+  const [width, height] = [panelWidth(options, values), options.height ?? USUAL_HEIGHT_PX];
+  const [across, up] = [shareOfAxis(x, values), shareOfAxis(y, values)];
+  const drawn = values.filter((row) => Number.isFinite(across(row) + up(row)));
+  const positionOf = (row: DataRow) => [width * across(row), height * (1 - up(row))] as const;
+  const errorBar = (row: DataRow, { field }: PlotChannel) => {
+    const { low, high } = spreadFields(field);
+    const end = (name: string) => positionOf({ ...row, [field]: row[name] ?? row[field] });
+    return { from: end(low), to: end(high), cost: 5 };
+  };
+  let hidden = 0;
+  for (const panel of equalIn(drawn, facetsOf(options))) {
+    const points = panel.map(positionOf);
+    const joined = options.mark === 'line' ? points.slice(1) : [];
+    const lines = joined.map((to, i) => ({ from: points[i]!, to, cost: 10 }));
+    if (options.interval) lines.push(...panel.flatMap((row) => [errorBar(row, x), errorBar(row, y)]));
+    const offsets = placeLabels(
+      panel.map((row) => String(row[TEXT])),
+      [{ width, height, points, lines }],
+    );
+    for (const [i, row] of panel.entries()) {
+      const offset = offsets[i];
+      if (!offset && row[TEXT]) hidden++;
+      Object.assign(row, offset ? { [DX]: offset[0], [DY]: offset[1] } : { [TEXT]: '' });
+    }
+  }
+  return hidden;
+}
+
+/** Estimates how far along its axis a row lies, from 0 to 1. Vega rounds the ends of a linear axis a little outwards. */
+function shareOfAxis(channel: PlotChannel, values: readonly DataRow[]): (row: DataRow) => number {
+  const isLog = channel.scale === 'log';
+  const place = (value: number) => (isLog ? Math.log10(value) : value);
+  const numbers = numbersOn(channel, values);
+  if (channel.zero !== false && typeOf(channel, values) === 'quantitative') numbers.push(0);
+  const places = (channel.domain ?? (isLog ? powersOfTen(numbers) : numbers))
+    .map(place)
+    .sort((a, b) => a - b);
+  const [min = 0, max = 0] = [places[0], places.at(-1)];
+  return (row) => (place(numberOf(row[channel.field])) - min) / (1.05 * (max - min) || 1);
+}

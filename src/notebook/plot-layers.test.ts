@@ -1,0 +1,174 @@
+import assert from 'node:assert/strict';
+import { test } from 'vitest';
+import { plot } from './plot.js';
+import type { PlotOptions } from './plot-options.js';
+import type { DataRow } from './rows.js';
+
+type Options = Partial<PlotOptions<DataRow>>;
+
+const trials = (fault: string, kind: string, rates: number[]) => rates.map((rate) => ({ fault, kind, rate }));
+const reads = [...trials('none', 'read', [90, 100, 110]), ...trials('hog', 'read', [45, 50, 55])];
+const writes = [...trials('none', 'write', [9, 10, 11]), ...trials('hog', 'write', [1, 2, 3])];
+const seconds = [0, 1, 2, 3, 4, 8, 9, 10].flatMap((second) => [5, 6].map((rate) => ({ second, rate })));
+const overTime = { mark: 'line', x: 'second', y: { field: 'rate', aggregate: 'mean' } } as const;
+
+// Student's t for two degrees of freedom is 4.303, and 4.303 × 10 / √3 is 24.84
+test('error bars span the 95 % interval of the mean, also below 0 if the values do', async () => {
+  assert.deepEqual(errorBars(await draw(reads, { interval: true })), [
+    [75.16, 124.84],
+    [37.58, 62.42],
+  ]);
+  assert.deepEqual(errorBars(await draw(trials('hog', 'read', [-10, 0, 10]), { interval: true })), [
+    [-24.84, 24.84],
+  ]);
+});
+
+test('an interval that reaches 0 begins where a logarithmic axis does', async () => {
+  const svg = await draw(trials('hog', 'read', [10, 20, 30]), {
+    x: { field: 'rate', scale: 'log' },
+    interval: true,
+  });
+  assert.deepEqual(errorBars(svg), [[10, 44.84]]);
+});
+
+test.for<Options>([{ color: 'kind' }, { facet: 'kind' }, { y: 'kind', color: 'fault' }])(
+  'reads and writes each have their own baseline: %j',
+  async (options) => {
+    const svg = await draw([...reads, ...writes], { ...options, baseline: 'none', labels: true });
+    assert.deepEqual(labels(svg), ['100 %', '50 %', '100 %', '20 %']);
+  },
+);
+
+test('a share that is the same in each block has no doubt, and its dots are shares too', async () => {
+  const blocks = reads.map((row, i) => ({ ...row, block: i % 3 }));
+  const svg = await draw(blocks, { baseline: 'none', interval: true, points: true });
+  assert.deepEqual(errorBars(svg), [[0.5, 0.5]]);
+  assert.deepEqual(numbersOf(svg, 'circle').flat(), [0.9, 1, 1.1, 0.45, 0.5, 0.55]);
+});
+
+test('a baseline with a colour of its own serves all colours', async () => {
+  const roles = reads.map((row) => ({ ...row, role: row.fault === 'none' ? 'nobody' : 'leader' }));
+  assert.deepEqual(labels(await draw(roles, { color: 'role', baseline: 'none', labels: true })), [
+    '100 %',
+    '50 %',
+  ]);
+});
+
+test('notes tell of mixed means, single trials, and values beyond an axis', async () => {
+  assert.match(await draw([...reads, ...writes], { interval: true }), /mix rows that differ in kind/);
+  assert.match(await draw(reads.slice(0, 4), { interval: true }), /No interval: 1 of 2/);
+  assert.match(
+    await draw(reads, { x: { field: 'rate', domain: [0, 95] } }),
+    /from 0 to 95".*Beyond the axes: 2 of 6/s,
+  );
+});
+
+test('a line and its band break at missing seconds, but not between 4 and 8 workers', async () => {
+  const pieces = (svg: string, role = 'line') =>
+    new RegExp(`"${role} mark"[^>]* d="([^"]+)`).exec(svg)?.[1]?.match(/M/g)?.length;
+  const svg = await draw(seconds, { ...overTime, interval: true });
+  assert.deepEqual([pieces(svg), pieces(svg, 'area')], [2, 2]);
+  assert.equal(pieces(await draw(seconds, { ...overTime, connect: true })), 1);
+  const dates = seconds.map(({ second, rate }) => ({ second: new Date(1.8e12 + 1000 * second), rate }));
+  assert.equal(pieces(await draw(dates, overTime)), 2);
+  const load = [1, 2, 3, 4, 8, 16].map((workers) => ({ workers, rate: 5 }));
+  assert.equal(pieces(await draw(load, { ...overTime, x: 'workers' })), 1);
+});
+
+test('each panel shades its own fault once, to the end if it was not lifted', async () => {
+  const runs = [
+    { from: 2, to: 4 },
+    { from: 5, to: null },
+    { from: null, to: null },
+  ];
+  const table = runs.flatMap((times, run) => seconds.map((row) => ({ ...row, ...times, run })));
+  const svg = await draw(table, { ...overTime, facet: 'run', shade: { from: 'from', to: 'to' } });
+  assert.deepEqual(numbersOf(svg, 'rect mark'), [
+    [2, 4],
+    [5, 10],
+  ]);
+});
+
+test('an axis makes room for its reference line', async () => {
+  const svg = await draw(reads, { x: { field: 'rate', scale: 'log', reference: 5000 } });
+  assert.deepEqual(numbersOf(svg, 'rule mark'), [[5000]]);
+  assert.match(svg, />10,000</);
+});
+
+test('a cumulative distribution counts ties together, and keeps the tail of many rows', async () => {
+  const steps = async (all: (number | null)[]) => {
+    const drawing = await plot(
+      all.map((ms) => ({ ms })),
+      { mark: 'ecdf', x: 'ms' },
+    );
+    return Object(drawing).spec.data.values.map(Object.values);
+  };
+  assert.deepEqual(await steps([10, 2, null, 2, 1]), [
+    [1, 0],
+    [1, 0.25],
+    [2, 0.75],
+    [10, 1],
+  ]);
+  const many = await steps(Array.from({ length: 10_000 }, (_, i) => i + 1));
+  assert.ok(many.length < 500);
+  assert.deepEqual(many.slice(-2), [
+    [9_999, 0.9999],
+    [10_000, 1],
+  ]);
+});
+
+test.for([['hog'], ['A hog'], 'ascending', 'x'].map((sort) => ({ sort })))(
+  'sorts and renames: $sort',
+  async ({ sort }) => {
+    const y = { field: 'fault', sort, rename: { none: 'Healthy', hog: 'A hog' } };
+    assert.match(await draw(reads, { y, baseline: 'none' } as Options), /2 values: A hog, Healthy"/);
+  },
+);
+
+test.for([0, 1, 7, 14, 16_500, 0.03])('small panels have three labelled ticks, up to %d', async (most) => {
+  const table = ['a', 'b', 'c'].flatMap((name) => [0, most].map((rate) => ({ name, rate })));
+  const svg = await draw(table, { mark: 'point', y: 'rate', facet: 'name', width: 'column', height: 50 });
+  const axes = svg.match(/role-axis-label.*?<\/g>/g) ?? [];
+  assert.equal(axes.length, 4);
+  for (const axis of axes) assert.ok(axis.split('opacity="1"').length > 3, axis);
+});
+
+test('a wrong use is refused with what there is', async () => {
+  const fails = (options: object, message: RegExp, table = reads) =>
+    assert.rejects(draw(table, options), message);
+  await fails({ baseline: 'healthy' }, /unknown baseline: healthy\nThere are: none, hog/);
+  await fails({ baseline: 'none', color: 'kind' }, /no baseline none for .*kind = write/, [
+    ...reads,
+    ...writes.slice(3),
+  ]);
+  await fails({ baseline: 'none' }, /no mean of rate above 0/, trials('none', 'read', [0]));
+  await fails({ y: { field: 'fault', sort: ['cpu'] } }, /y\.sort: cpu.*\nThere are: none, hog/);
+  await fails({ y: { field: 'fault', rename: { cpu: 'CPU' } } }, /y\.rename: cpu.*\nThere are: none, hog/);
+  await fails({ x: { field: 'rate', aggregate: 'median' }, interval: true }, /not a median/);
+  await fails({ mark: 'boxplot', interval: true }, /Marks with this option: bar, point, line/);
+  await fails({ interval: 'band' }, /only a line/);
+  await fails({ interval: true, stack: true }, /a stack has no/);
+  await fails({ labels: 'rates' }, /There are: fault, kind, rate/);
+  await fails({ shade: [1, 2] }, /Expected: \{ from/);
+  await fails({ y: { field: 'fault', reference: 1 } }, /fault is no axis of numbers/);
+  await fails({ x: { field: 'rate', scale: 'log', domain: [0, 5] } }, /must be above 0/);
+  await fails({ mark: 'ecdf' }, /takes its values from x/);
+});
+
+async function draw(table: DataRow[], options: Options): Promise<string> {
+  const drawn = await plot(table, { mark: 'bar', x: 'rate', y: 'fault', ...options });
+  assert.ok('svg' in drawn);
+  assert.equal(drawn.caption, undefined, 'Vega has no warning');
+  return drawn.svg;
+}
+
+/** The numbers with which Vega describes each mark of a kind to a screen reader. */
+function numbersOf(svg: string, role: string): number[][] {
+  const marks = svg.matchAll(new RegExp(`aria-label="([^"]*)"[^>]*roledescription="${role}"`, 'g'));
+  return [...marks].map(([, text = '']) =>
+    [...text.replaceAll('−', '-').matchAll(/: (-?[\d.]+)/g)].map(([, one]) => Number(Number(one).toFixed(2))),
+  );
+}
+
+const errorBars = (svg: string) => numbersOf(svg, 'rule mark').filter(({ length }) => length === 2);
+const labels = (svg: string) => [...svg.matchAll(/"text mark"[^>]*>([^<]*)/g)].map(([, text]) => text);
