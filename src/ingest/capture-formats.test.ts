@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { type TestContext, test } from 'vitest';
 import { CAPTURE_FORMAT } from '../../collect/capture/format.js';
 import { packagePath } from '../common/paths.js';
@@ -21,7 +21,7 @@ function captureOf(format: number): string {
 
 /** Copies a capture with one file changed by `edit`, and adapts its manifest. */
 function edited(t: TestContext, format: number, file: string, edit: (text: string) => string): string {
-  const folder = join(temporaryFolder(t), captureOf(format).split('/').at(-1)!);
+  const folder = join(temporaryFolder(t), basename(captureOf(format)));
   cpSync(captureOf(format), folder, { recursive: true });
   const text = edit(readFileSync(join(folder, file), 'utf8'));
   writeFileSync(join(folder, file), text);

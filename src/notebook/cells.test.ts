@@ -168,7 +168,9 @@ test('a stopped cell ends with its query, whenever it is stopped', {
     setTimeout(() => cells.interrupt(), ms);
     await fails(`await ${query}`);
   }
-  await fails(`${query}.catch(() => {}); process.kill(process.pid, 'SIGINT'); while (true);`);
+  // on Windows, this signal ends the process
+  if (process.platform !== 'win32')
+    await fails(`${query}.catch(() => {}); process.kill(process.pid, 'SIGINT'); while (true);`);
   await runs('await data.sql("select 1 as one")');
 });
 

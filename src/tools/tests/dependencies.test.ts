@@ -23,7 +23,7 @@ test('each imported package is declared in package.json', () => {
   const sources = ['src', 'collect', '.ci']
     .flatMap((folder) =>
       readdirSync(packagePath(folder), { recursive: true, encoding: 'utf8' }).map(
-        (file) => `${folder}/${file}`,
+        (file) => `${folder}/${file.replaceAll('\\', '/')}`,
       ),
     )
     .filter((file) => /\.(ts|[cm]js)$/.test(file) && !file.startsWith('collect/examples/'));
