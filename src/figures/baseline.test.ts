@@ -16,7 +16,7 @@ for (const width of ['column', 454, 'full'] as const)
     assert.equal(layout.points!.length, 16 + 15 + 16);
     for (const first of [0, 31])
       for (const workers of [1, 2, 4, 8, 16]) {
-        const point = layout.points![first + workers - 1]!;
+        const point = layout.points![placeOf(workers)]!;
         const isNear = ({ left, top }: typeof point) => Math.hypot(left - point.left, top - point.top) < 26;
         assert.ok(
           layout.texts.some((one) => one.text === String(workers) && isNear(one)),

@@ -54,7 +54,7 @@ for (const figure of figures.filter(({ name, drawnAs }) => !drawnAs && !NAMED_OT
       JSON.parse(answer, (name, value) => (name === 'database' ? database : value));
     for (const [database, named] of [
       ['etcd', /etcd/],
-      ['postgres-sync', /PostgreSQL, synchronous/],
+      ['postgres-sync', /PostgreSQL\W+synchronous/],
     ] as const) {
       assert.match(JSON.stringify(figure.spec(of(database))), named);
       assert.match(captionsOf(figure, of(database)).short, named);

@@ -1,4 +1,5 @@
 // The campaigns here are so regular that each drawn number can be worked out by hand.
+
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'vitest';
 import { axisOf, marksIn, notesIn, panelsIn } from '../tools/testing/drawn-marks.js';
@@ -6,6 +7,8 @@ import { assertTells } from '../tools/testing/facts.js';
 import { barsIn, captionOf, specOf } from '../tools/testing/five-plots.js';
 import type { MadeUpLoad } from '../tools/testing/made-up-client.js';
 import { openDatasetOfLoads } from '../tools/testing/open-client.js';
+import { figuresOf } from './index.js';
+import type { Queryable } from './parts/figure.js';
 
 type Run = NonNullable<MadeUpLoad['run']>;
 
@@ -303,4 +306,102 @@ test('2022 does not stand beside an open loop, whose throughput is only its rate
     barsIn(await specOf(data, 'leader-throughput')).map(({ title }) => title),
     ['dqlite, reads', 'dqlite, writes'],
   );
+});
+
+const cellsIn = (spec: object, panel = 0) =>
+  barsIn(spec)[panel]?.rows.map(({ label, text }) => `${label}: ${text}`);
+const quota = (role: 'leader' | 'follower', severity: number) =>
+  on(role, 'Quota', { severity, severity_unit: 'cpus' });
+const ETCD: Run = { database: 'etcd' };
+
+/** Two systems, and a fault whose smaller severities are the harder ones. */
+const openStudy = (t: TestContext) =>
+  openTrials(
+    t,
+    [NO_FAULT, reads(100, 2)],
+    [{ ...NO_FAULT, workers: 2 }, reads(40)],
+    [quota('follower', 0.05), reads(10, 8)],
+    [quota('follower', 0.5), reads(90, 3)],
+    [quota('leader', 0.5), reads(50, 4)],
+    [on('leader', 'Scan', { workers: 3 }), reads(30)],
+    [on('leader', 'Backup', { target_role: 'node' }), reads(70)],
+    [{ ...NO_FAULT, ...ETCD }, reads(200)],
+    [{ ...NO_FAULT, ...ETCD, workers: 2 }, reads(80)],
+    [{ ...quota('leader', 0.5), ...ETCD }, reads(40)],
+  );
+
+test('the data tells the hardest level of a user’s fault, and its levels have a plot', async (t) => {
+  const data = await openStudy(t);
+  assert.deepEqual(cellsIn(await specOf(data, 'follower-throughput')), [
+    'No fault: 100 %',
+    'Quota 0.05 CPU: 10 %',
+  ]);
+  assert.deepEqual(cellsIn(await specOf(data, 'quota-follower-levels')), [
+    'No fault: 100 %',
+    '0.5 CPU: 90 %',
+    '0.05 CPU: 10 %',
+  ]);
+  assert.ok(!(await figuresOf(data)).some(({ name }) => name === 'quota-leader-levels'));
+});
+
+test('systems stand side by side on one axis, each with shares of its own baseline', async (t) => {
+  const data = await openStudy(t);
+  const spec = await specOf(data, 'leader-throughput');
+  assert.deepEqual(cellsIn(spec, 0), ['No fault: 100 %', 'Quota 0.5 CPU: 50 %', 'Scan: no baseline']);
+  assert.deepEqual(textsIn(spec, 1), ['100 %', '20 %', 'not measured']);
+  assert.deepEqual(axisOf(panelsIn(spec)[0], 'x'), axisOf(panelsIn(spec)[1], 'x'));
+  assertTells(await captionOf(data, 'leader-throughput'), 'Quota', 'etcd', '20 %');
+  assert.deepEqual(
+    panelsIn(await specOf(data, 'baseline')).map(({ title }) => title?.text),
+    ['dqlite', 'etcd'],
+  );
+});
+
+test('a fault on another node is named, and has a plot of its own', async (t) => {
+  const data = await openStudy(t);
+  assertTells(notesIn(await specOf(data, 'leader-throughput')), 'Not drawn: Backup');
+  assert.deepEqual(cellsIn(await specOf(data, 'node-throughput')), ['No fault: 100 %', 'Backup: 70 %']);
+});
+
+test('a fault on the leader is paired with the same level on a follower of the same system', async (t) => {
+  assertTells(
+    await captionOf(await openStudy(t), 'leader-or-follower', 'long'),
+    '0.5 CPU',
+    '50 %',
+    '90 %',
+    'Not drawn',
+    'Scan',
+  );
+});
+
+test('a table with only one statistic gives the plots that it can', async (t) => {
+  const data = await openStudy(t);
+  const without = (...columns: string[]): Queryable => {
+    const nulls = `SELECT * REPLACE (${columns.map((name) => `NULL AS ${name}`)}) FROM performance`;
+    return {
+      query: <R extends object>(sql: string) => data.query<R>(sql.replace('FROM performance', nulls)),
+    };
+  };
+  const medians = without('throughput_per_s', 'mean_ms', 'p99_ms');
+  assertTells(await captionOf(medians, 'follower-latency'), '0.05 CPU', 'median latency', '4 times');
+  assert.deepEqual(textsIn(await specOf(medians, 'quota-follower-levels')), ['100 %', '150 %', '400 %']);
+  await assert.rejects(specOf(medians, 'follower-throughput'), /no throughput/);
+  const rates = without('mean_ms', 'p50_ms', 'p99_ms');
+  assert.deepEqual(
+    panelsIn(await specOf(rates, 'load-curve')).map((one) => marksIn(one, 'line', 'y')[1]),
+    [[100], [200]],
+  );
+});
+
+test('a crash before the load is a bar, and imported runs are not said to be of another machine', async (t) => {
+  const imported: Run = { ...AS_IN_2022, source: 'imported' };
+  const data = await openTrials(
+    t,
+    [{ ...NO_FAULT, ...imported }, reads(100)],
+    [{ ...memoryLimit(50), ...imported }, reads(80)],
+    [on('leader', 'crash', imported), reads(60)],
+  );
+  assert.equal(textsIn(await specOf(data, 'leader-throughput'), 1)?.at(-1), '60 %');
+  assert.doesNotMatch(await captionOf(data, 'leader-throughput', 'long'), /machine/);
+  assert.match(await captionOf(await openPartOf2022(t), 'leader-throughput', 'long'), /another machine/);
 });

@@ -158,7 +158,7 @@ function spec({ pairs, leftOut }: Pairs, widthPx = COLUMN_PX): Spec {
       type: 'quantitative',
       title: null,
       scale: { domainMin: round(-0.04 * axisEnd), domainMax: round(1.04 * axisEnd), nice: false },
-      axis: { values: ticks, labelOverlap: true, labelExpr: "datum.value + ' %'" },
+      axis: { values: ticks, labelOverlap: true, labelSeparation: 4, labelExpr: "datum.value + ' %'" },
     } as const;
     return {
       height: { step: rowHeight },

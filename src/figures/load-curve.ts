@@ -68,7 +68,7 @@ function finding(system: LoadCurve, plot: LoadPlot): string {
   const loadAt = (i: number) => `${loadWords(points.at(i)!.load)}${systemName && ` on ${systemName}`}`;
   const latencyFrom = (i: number) => {
     const factor = growth(points.slice(i));
-    const change = factor ? `changes by a factor of ${factor.toFixed(1)}` : 'is not measured';
+    const change = factor ? `gets ${factor.toFixed(1)} times as long` : 'is not measured';
     return `the ${statisticWords(plot.latency)} of ${name} ${change}`;
   };
   const perS = points.flatMap(({ throughput }) => throughput?.value ?? []);

@@ -124,7 +124,7 @@ function layersOf(
     const isAfter = pxOf(from) < neededPx && panelPx - pxOf(to) >= neededPx - TEXT_GAP_PX;
     const isAbove = pxOf(from) < neededPx && !isAfter;
     const dx = TEXT_GAP_PX + (isLog && isAfter ? 4 : 0);
-    return { ...cell, at: isAfter ? to : domain[0], dx, dy: isAbove ? -8 : 0 };
+    return { ...cell, at: isAfter ? to : domain[0], dx, dy: isAbove ? -6 : 0 };
   });
   return [
     {

@@ -82,7 +82,7 @@ function notesOf(parts: readonly Part[]): string[] {
     leftOut.length > MAX_NAMED_FAULTS ? `${leftOut.length} faults, see the long caption` : leftOut.join('; ');
   const about = [
     runsNote(marks.map(({ trials }) => trials.length)),
-    parts.some(({ has2022 }) => has2022) && `${PANEL_2022}: one run, on its own scale`,
+    parts.some(({ has2022 }) => has2022) && `${PANEL_2022}: one run, own scale`,
     names && `Not drawn: ${names}`,
   ];
   return [about.filter(Boolean).join('. '), signsNote(marks)].filter(Boolean);

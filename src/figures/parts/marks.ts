@@ -12,7 +12,7 @@ const SIGNS = [
   { start: NOTES.belowLimit, sign: '*', words: 'limit not reached' },
   { start: 'throughput ', sign: '†', words: 'trend within the runs' },
   { start: NOTES.disturbed, sign: '‡', words: 'disturbed' },
-  { start: NOTES.late, sign: '§', words: 'over 5 % later than 1 s' },
+  { start: NOTES.late, sign: '§', words: 'late successes' },
   { start: NOTES.idle, sign: '°', words: 'idle follower' },
 ];
 const OTHER = { sign: '#', words: 'see the long caption' };
@@ -40,8 +40,9 @@ export function signsOf(all: readonly Noted[]): string {
 /** Explains the signs in one note. Empty if there is none. */
 export function signsNote(all: readonly Noted[]): string {
   const explanations = usedSigns(all).map(({ sign, words, notes }) => {
-    const isOfSome = sign !== OTHER.sign && notes.some((note) => SOME_TRIALS.test(note));
-    return `${sign}\u00a0${words}${isOfSome ? ' in some runs' : ''}`;
+    const ofSome = sign === OTHER.sign ? 0 : notes.filter((note) => SOME_TRIALS.test(note)).length;
+    const extent = ofSome < notes.length ? ' in some or all runs' : ' in some runs';
+    return `${sign}\u00a0${words}${ofSome > 0 ? extent : ''}`;
   });
   return explanations.join('; ');
 }

@@ -25,7 +25,7 @@ import { groupBy } from '../../common/group.js';
 import { naturalOrder } from '../../common/natural-order.js';
 import { say } from '../../common/say.js';
 import type { Dataset } from '../../dataset/open.js';
-import { figures } from '../../figures/index.js';
+import { figuresOf } from '../../figures/index.js';
 import type { Figure } from '../../figures/parts/figure.js';
 import { orEmpty } from '../../results/core/query.js';
 import { isOwnLoad, isStated } from '../../results/core/setting.js';
@@ -60,7 +60,7 @@ export async function reportSections(data: Dataset, onBroken?: () => void): Prom
       return [];
     });
   const pageFigures: PageFigure[] = [];
-  for (const figure of figures.filter(({ drawnAs, name }) => !drawnAs && name !== 'overview'))
+  for (const figure of (await figuresOf(data)).filter(({ drawnAs, name }) => !drawnAs && name !== 'overview'))
     pageFigures.push(...(await prepareOrLeaveOut(figure)));
   const isMain = ({ name }: PageFigure) => FIVE_PLOTS.includes(name);
   const tableSection = async (id: keyof typeof FINDINGS_TABLES): Promise<Section> => {

@@ -21,7 +21,7 @@ test('every bar of 2022 has one of today beside it', async () => {
     const [then, today] = barsIn(await specOf(data, name));
     const labelsOf = (panel: typeof then) => panel!.rows.flatMap(({ label, value }) => (value ? label : []));
     assert.deepEqual(labelsOf(today), labelsOf(then));
-    assert.doesNotMatch(labelsOf(today).join(), /today/, 'the severity is another');
+    assert.doesNotMatch(labelsOf(today).join(), /2022/, 'the severity is another');
   }
 });
 
@@ -88,4 +88,12 @@ test('without options, the command ends with the way to the five plots, and advi
   assert.deepEqual(paths, [join(out, 'overview.pdf'), join(out, 'index.html')]);
   assert.ok(paths.every((path) => statSync(path).size > 0));
   assert.doesNotMatch(stdout, /add .*scenario/);
+});
+
+test('--only takes the levels of any fault, and suggests their names', async (t) => {
+  const out = temporaryFolder(t);
+  const draw = (name: string) => runCli(['figures', '--data', 'data/faults', '--only', name, '--out', out]);
+  await draw('slow-disk-follower-levels');
+  assert.match(readFileSync(join(out, 'slow-disk-follower-levels.svg'), 'utf8'), /20 ms/);
+  assert.match((await draw('slow-disk-folower-levels')).all, /slow-disk-follower-levels/);
 });

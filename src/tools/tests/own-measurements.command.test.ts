@@ -184,9 +184,9 @@ crash.csv,crash,crash,leader,5,`,
   const { captions, specs } = await drawn(data);
   assertTells(captions['baseline'], '80 requests a second', '8 workers');
   assertTells(captions['leader-throughput']!, 'Backup job', 'leader', 'throughput', '26 %');
-  assert.match(captions['leader-latency']!, /the slowest requests take 4 times as long/);
+  assert.match(captions['leader-latency']!, /the mean latency of requests is 4 times/);
   assert.match(captions['follower-throughput']!, /Backup job.*follower.*throughput\D*5[01] %/);
-  assert.match(captions['follower-latency']!, /the slowest requests take 2 times as long/);
+  assert.match(captions['follower-latency']!, /the mean latency of requests is 2 times/);
   assertTells(captions['every-request']!, 'Crash of the leader', 'as stated', 'down for 3.1 s', 'one run');
   assertTells(captions['outage-anatomy'], 'Crash of the leader', 'down for 3.1 s', 'one run');
   assert.deepEqual(
