@@ -214,7 +214,10 @@ test('a loss of the leader in another loop does not displace the bars, and the c
   assertTells(await captionOf(data, 'leader-throughput'), '50 %', '2.0 s', '2 trials');
 });
 
-const failing = (only?: 'write'): MadeUpLoad => ({ ...reads(50), failing: { fromS: 1, toS: 2, only } });
+const failing = (only?: 'read' | 'write'): MadeUpLoad => ({
+  ...reads(50),
+  failing: { fromS: 1, toS: 2, only },
+});
 
 test('a latency is no share of a baseline whose requests failed, and without any share the mean is drawn', async (t) => {
   const specWith = async (baseline: MadeUpLoad) =>
@@ -231,6 +234,17 @@ test('a latency is no share of a baseline whose requests failed, and without any
     ],
   );
   assert.equal(barsIn(await specWith(failing()))[0]?.axisTitle, 'Mean latency (ms)');
+});
+
+test('if reads fail with and without the fault, their panel has no axis, and the caption tells the writes', async (t) => {
+  const data = await openTrials(
+    t,
+    [NO_FAULT, failing('read')],
+    [on('leader', 'Backup'), { ...failing('read'), writeMs: 15 }],
+  );
+  const [panel] = barsIn(await specOf(data, 'leader-latency'));
+  assert.deepEqual([panel?.title, panel?.axisTitle], ['dqlite, reads', undefined]);
+  assertTells(await captionOf(data, 'leader-latency'), 'writes', '3 times');
 });
 
 test('the caption of latency tells the fault under which requests failed, and not a milder one', async (t) => {
