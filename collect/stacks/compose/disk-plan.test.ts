@@ -71,7 +71,7 @@ test('a folder in memory gets no disk', () => {
 });
 
 test('a mounted folder becomes a writable volume with a free name, and without the files of the image', () => {
-  const services = { db: { volumes: ['/home/me/files:/files'] } };
+  const services = { db: { volumes: [{ type: 'bind', source: '/home/me/files', target: '/files' }] } };
   const original = parseConfig(JSON.stringify({ services, volumes: { disk0: {} } }));
   assert.deepEqual(planDisks(original, { nodes: ['db'] }, new Map()).config.services['db']?.volumes, [
     { type: 'volume', source: 'disk1', target: '/files', read_only: false, volume: { nocopy: true } },
