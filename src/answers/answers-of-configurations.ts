@@ -1,3 +1,4 @@
+import { hasOnlyTotals } from '../results/performance/only-totals.js';
 import { textTable } from '../common/table.js';
 import { orEmpty, type Queryable } from '../results/core/query.js';
 import { impacts } from '../results/derived/impacts.js';
@@ -6,8 +7,11 @@ import { lostWritesWords } from './impact-words.js';
 import { faultLabels } from './labels.js';
 import { headingOf, NOT_MEASURED } from './measures.js';
 
+export const TOTALS_NOTE = `The dataset has only totals, so outages and lost writes are ${NOT_MEASURED}.`;
+
 /** Returns a table for the terminal, with both answers for each configuration. Empty if the dataset has no usable run. */
 export async function answersOfConfigurations(data: Queryable): Promise<string> {
+  if (await hasOnlyTotals(data)) return `${TOTALS_NOTE}\n`;
   const all = await orEmpty(impacts(data));
   if (all.length === 0) return '';
   const labelOf = faultLabels(all, true);

@@ -1,3 +1,4 @@
+import { counted } from '../common/counted.js';
 import { groupBy } from '../common/group.js';
 import { meanOf } from '../results/core/interval.js';
 import type { Configuration } from '../results/derived/configurations.js';
@@ -191,7 +192,7 @@ export function databaseLabels(all: readonly OfDatabase[]) {
 const TIE_BREAKERS = [
   ({ workload }: Configuration) => uncapitalize(RUN_WORKLOADS[workload].label),
   (one: Configuration) => (faultDurationS(one) === null ? 'to the end' : `for ${faultDurationS(one)} s`),
-  ({ workers }: Configuration) => (workers === null ? '' : `${workers} workers`),
+  ({ workers }: Configuration) => (workers === null ? '' : counted(workers, 'worker')),
   // a mix is a name, or the share of each kind of request
   ({ client_settings }: Configuration) =>
     JSON.stringify(JSON.parse(client_settings ?? '{}').mix ?? 'usual mix').replace(/["{}]/g, ''),

@@ -1,3 +1,4 @@
+import { hasOnlyTotals } from '../results/performance/only-totals.js';
 import { hasShares } from '../answers/tables/performance.js';
 import type { Queryable } from '../results/core/query.js';
 import { summary } from '../results/derived/summary.js';
@@ -15,7 +16,7 @@ export const FIVE_PLOTS = [
 /** Whether a dataset is a study of speed, and not of outages: most of its faults are bars, or it has only a load curve, or only totals. */
 export async function isAboutSpeed(data: Queryable): Promise<boolean> {
   const all = await performanceMeans(data);
-  if ((await summary(data)).length === 0) return all.length > 0;
+  if (await hasOnlyTotals(data)) return true;
   const faults = all.filter(({ fault }) => fault !== NO_FAULT);
   if (faults.length === 0) return new Set(all.map(({ workers, rate }) => `${workers} ${rate}`)).size > 1;
   return faults.filter(hasShares).length > faults.length / 2;

@@ -100,11 +100,11 @@ export const FINDINGS_TABLES = {
   writes: {
     title: 'Writes of the 2022 benchmark',
     about:
-      'After each run, the rows in the cluster were counted. Fewer rows than acknowledged writes prove a loss. An equal number does not exclude a loss, because the row of an unacknowledged write can hide it. The column “refused” counts the writes that dqlite rejected because another write was in progress. This benchmark does not try them again.',
+      'After each run, the rows in the cluster were counted. Fewer rows than acknowledged writes prove a loss. An equal number does not exclude a loss, because the row of an unacknowledged write can hide it. The column “refused” counts the writes that dqlite rejected because another write was in progress. The benchmark then goes on with another key.',
     rows: async (data) => {
-      const faults = new Map((await allRuns(data)).map(({ run_id, fault }) => [run_id, fault]));
+      const faults = new Map((await allRuns(data)).map((run) => [run.run_id, faultVariantWords(run)]));
       const runs = (await runWrites(data)).filter(({ tried }) => tried > 0);
-      return [...groupBy(runs, ({ run_id }) => faultWords(faults.get(run_id)!))]
+      return [...groupBy(runs, ({ run_id }) => faults.get(run_id)!)]
         .toSorted(([a], [b]) => naturalOrder(a, b))
         .map(([fault, same]) => {
           const runsWithCount = same.filter(({ rows_found }) => rows_found !== null);

@@ -11,10 +11,8 @@ import { NOT_MEASURED } from '../measures.js';
 import { commaList, faultWords, LATENCY_LABELS, number, shareWords } from '../words.js';
 import type { FindingsRow, FindingsTable } from './table.js';
 
-const LABELS = { ...LATENCY_LABELS, p50_ms: 'median latency' };
-
 const LATENCY_NOTE =
-  'Mean latency is of the requests that succeeded. A percentile counts the others as the slowest, and says “failed” if it falls on one of them.';
+  'Mean latency is of the requests that succeeded. A percentile counts the others as the slowest, and says “failed” if it falls on one of them. Imported totals are as their load tool counted them.';
 
 export const meansTable: FindingsTable = {
   title: 'Throughput and latency of each setting',
@@ -40,7 +38,7 @@ export const sharesTable: FindingsTable = {
       of: `${one.kind}s`,
       trials: one.rows.length,
       throughput: shareCell(one, 'throughput_per_s'),
-      ...Object.fromEntries(latencies.map((name) => [LABELS[name], shareCell(one, name)])),
+      ...Object.fromEntries(latencies.map((name) => [LATENCY_LABELS[name], shareCell(one, name)])),
       note: noteCell(one),
     }));
   },
@@ -62,7 +60,7 @@ export function meanCells(one: Mean): FindingsRow {
     trials: one.rows.length,
     'per second': cell('throughput_per_s'),
     'failed per second': cell('failed_per_s'),
-    ...Object.fromEntries(LATENCY_STATISTICS.map((name) => [`${LABELS[name]}, ms`, cell(name)])),
+    ...Object.fromEntries(LATENCY_STATISTICS.map((name) => [`${LATENCY_LABELS[name]}, ms`, cell(name)])),
   };
 }
 

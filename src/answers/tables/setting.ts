@@ -20,7 +20,7 @@ const lengthS = (run: Row<'runs'>): number =>
 export const settingTable: FindingsTable = {
   title: 'What was measured, and on what',
   about:
-    'The tables of the dataset are CSV and Parquet files in its folder. `datapackage.json` describes their columns. Some requests may be left out to save space. The tables in `results/` were computed from all requests.',
+    'The tables of the dataset are CSV and Parquet files in its folder. `datapackage.json` describes their columns. If requests were left out to save space, their results had been computed before.',
   rows: async (data) => {
     const runs = (await allRuns(data)).filter(({ repeated: wasReplaced }) => !wasReplaced);
     const distinct = (value: (run: Row<'runs'>) => string | number | null) =>
@@ -33,6 +33,7 @@ export const settingTable: FindingsTable = {
     const measured = runs.filter(({ source }) => source === 'measured');
     const hasStacks = measured.some(isStack);
     const hasOwnLoads = runs.some(isOwnLoad);
+    const lengths = runs.map(lengthS).filter((seconds) => seconds > 0); // totals may not tell theirs
     // nobody watched the machine of an imported run
     const ifMeasured = (value: number) => (measured.length > 0 ? value : NOT_MEASURED);
     return Object.entries({
@@ -67,9 +68,9 @@ export const settingTable: FindingsTable = {
       'Nodes ran in': distinct(({ runtime }) => (runtime === 'unknown' ? null : RUNTIMES[runtime].label)),
       Workload: distinct(({ workload }) => (workload === 'unknown' ? null : workload)),
       'Length of a run':
-        new Set(runs.map(lengthS)).size > MAX_LENGTHS
-          ? `${Math.min(...runs.map(lengthS))} to ${Math.max(...runs.map(lengthS))} s`
-          : distinct((run) => `${lengthS(run)} s`),
+        new Set(lengths).size > MAX_LENGTHS
+          ? `${Math.min(...lengths)} to ${Math.max(...lengths)} s`
+          : distinct((run) => (run.duration_s > 0 ? `${lengthS(run)} s` : null)),
       Host: distinct(({ host_cpus: cpus, host_cpu_model: model, host_memory_bytes: memory }) =>
         commaList(cpus && `${cpus} CPUs`, model, memory && `${(memory / 2 ** 30).toFixed(1)} GiB memory`),
       ),

@@ -9,7 +9,8 @@ export function withCitation(
   { contributors, title, version, created, id }: DataPackage,
 ): string {
   const authors = contributors.map((one) => one.title).join(', ');
-  const parts = [authors, `“${title}”`, `version ${version}`, created.slice(0, 4)].filter(Boolean);
+  const year = Date.parse(created) !== 0 && created.slice(0, 4); // runs without a date give the first moment of 1970
+  const parts = [authors, `“${title}”`, `version ${version}`, year].filter(Boolean);
   const line = `${START}${escapeMarkdown(parts.join(', '))}${id ? `, <${id}>` : ''}.`;
   const earlier = new RegExp(`^${START}.*$`, 'm');
   return earlier.test(page) ? page.replace(earlier, () => line) : `${page.trimEnd()}\n\n${line}\n`;

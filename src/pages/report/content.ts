@@ -1,3 +1,4 @@
+import { hasOnlyTotals } from '../../results/performance/only-totals.js';
 import { runOutageWords } from '../../answers/disruption-words.js';
 import { unreadableText } from '../../answers/impact-words.js';
 import {
@@ -107,6 +108,7 @@ async function runTableRows(data: Dataset): Promise<object[]> {
   const joinOrNull = (...parts: Parameters<typeof commaList>) => commaList(...parts) || null;
   const runs = await allRuns(data);
   const releaseOf = releaseLabels(runs);
+  const hasMeasures = !(await hasOnlyTotals(data));
   const leaderless = await leaderlessRuns(data);
   return runs
     .toSorted((a, b) => naturalOrder(a.run_id, b.run_id))
@@ -120,7 +122,7 @@ async function runTableRows(data: Dataset): Promise<object[]> {
         return reading ? new ShownNumber(reading.value, bareText(reading)) : missingCell(name, circumstances);
       };
       const cells = (names: readonly MeasureName[]) =>
-        Object.fromEntries(names.map((name) => [headingWithUnit(name), cellOf(name)]));
+        hasMeasures && Object.fromEntries(names.map((name) => [headingWithUnit(name), cellOf(name)]));
       return {
         run: run.run_id,
         scenario: run.scenario,

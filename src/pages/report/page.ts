@@ -1,3 +1,4 @@
+import { hasOnlyTotals } from '../../results/performance/only-totals.js';
 import type { Cell } from '../../answers/matrix/columns.js';
 import { cellsOf, downtimeMatrix } from '../../answers/matrix/matrix.js';
 import { Html, html, htmlPage } from '../../common/html.js';
@@ -58,8 +59,9 @@ export async function renderPage(data: Dataset, parts: PageParts): Promise<strin
   const title = (opensWithMatrix && questionOf(cells)) || reportTitle(runs, data.folder);
   const matrix = comparison ? matrixTable(comparison) : html``;
   const summary = html`<p class="note">${await summaryOfDataset(data)}</p>`;
+  const hidden = (await hasOnlyTotals(data)) ? html` hidden` : '';
   const viewer = (heading: Html) =>
-    html`<section id="viewer" tabindex="-1" aria-label="Single runs">${heading}<noscript><p>Single runs, figures and tables need JavaScript.</p></noscript><div id="view"></div></section>`;
+    html`<section id="viewer" tabindex="-1" aria-label="Single runs"${hidden}>${heading}<noscript><p>Single runs, figures and tables need JavaScript.</p></noscript><div id="view"></div></section>`;
   const answer = opensWithMatrix
     ? html`<section id="systems">${matrix}${summary}</section>\n${viewer(html`<h2>Every request</h2>`)}`
     : html`${viewer(opensWithPlots ? html`<h2>Single runs</h2>` : html`<p id="found">${await headline(data)}</p>`)}\n${comparison ? html`<section id="systems"><h2>The cost of each fault</h2>${matrix}</section>` : ''}`;

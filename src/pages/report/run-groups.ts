@@ -1,3 +1,4 @@
+import { performanceMeans } from '../../results/performance/means.js';
 import { shortRunOutage } from '../../answers/cell-words.js';
 import { meanDisruptionWords } from '../../answers/disruption-words.js';
 import { lostInTrialsText, someLostWords, trialsWords } from '../../answers/impact-words.js';
@@ -55,6 +56,7 @@ export async function runGroups(data: Queryable, cells: readonly Cell[]): Promis
   // a file of requests counts as a run without a fault unless its owner states one
   const isUnstated = (one: Impact) => one.source === 'imported' && isOwnLoad(one) && one.fault === NO_FAULT;
   const inCells = new Set(cells.map(({ trials }) => trials[0]!.run_id));
+  const otherShelf = cells.length > 0 ? 'Other runs' : 'Runs';
   const groups = [
     ...cells.map((one) => groupOf(one, [one.system, one.heading].filter(Boolean).join(' · '), one.heading)),
     ...all
@@ -63,11 +65,17 @@ export async function runGroups(data: Queryable, cells: readonly Cell[]): Promis
         groupOf(
           one,
           isUnstated(one) ? `${one.scenario}, no fault stated` : labelOf(one),
-          cells.length > 0 ? 'Other runs' : 'Runs',
+          otherShelf,
         ),
       ),
   ];
   const counted = new Set(groups.flatMap(({ runs }) => runs.map(({ id }) => id)));
+  // totals, and runs below their limit, are in the means of `performance` alone
+  for (const { setting, trials } of await performanceMeans(data)) {
+    const rest = trials.filter(({ run_id }) => !counted.has(run_id));
+    if (rest.length > 0) groups.push({ label: setting, shelf: otherShelf, summary: '', runs: entries(rest) });
+    for (const { run_id } of rest) counted.add(run_id);
+  }
   const others = (await allRuns(data)).filter(({ run_id }) => !counted.has(run_id));
   const leftOut = [...groupBy(others, ({ scenario }) => scenario)].map(([scenario, runs]) => ({
     label: `${scenario}, left out of the results`,

@@ -15,6 +15,7 @@ h1 { font-size: clamp(1.45rem, 4vw, 2.1rem); letter-spacing: -.01em; }
 :is(#opening, #sections) .drawing:empty { min-height: 14rem; }
 /* Vega places a selection beside the pointer if its chart is scaled */
 #overview svg { width: auto; max-width: 100%; }
+#faults td:not(:first-child, :last-child), #claims td:nth-child(n + 3) { white-space: nowrap; }
 #runs td:first-child { min-width: 14rem; }
 
 .matrix { overflow-x: auto; }

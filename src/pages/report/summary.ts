@@ -1,3 +1,5 @@
+import { hasOnlyTotals } from '../../results/performance/only-totals.js';
+import { TOTALS_NOTE } from '../../answers/answers-of-configurations.js';
 import { basename } from 'node:path';
 import { lostWritesWords } from '../../answers/impact-words.js';
 import { isDisturbed } from '../../answers/tables/setting.js';
@@ -28,7 +30,7 @@ export async function summaryOfDataset(data: Dataset): Promise<string> {
   const runs = await allRuns(data);
   const writes = summaryOfWrites([...(await impactByRun(data)).values()]);
   const verdicts = summaryOfVerdicts(runs);
-  return [summaryOfRuns(runs), writes, verdicts].filter(Boolean).join(' ');
+  return [summaryOfRuns(runs), (await hasOnlyTotals(data)) && TOTALS_NOTE, writes, verdicts].filter(Boolean).join(' ');
 }
 
 function summaryOfWrites(impacts: readonly RunImpact[]): string {

@@ -47,6 +47,9 @@ function toCell(value: unknown): unknown {
 /** Finds the rows about runs in what a figure's query returned. A run's row of `impact` is joined to its other rows. */
 export function findRunRows(queryResult: unknown): object[] {
   const all = innermostWithRun(queryResult);
+  // beside its rows of `performance`, a figure has its trials, whose rates are of the whole run
+  const ofPerformance = all.filter((row) => 'setting' in row && 'throughput_per_s' in row);
+  if (ofPerformance.length > 0) return ofPerformance;
   const isImpact = (row: object) => 'downtime_s' in row;
   const impacts = new Map(all.filter(isImpact).map((row) => [row.run_id, row]));
   const others = all.filter((row) => !isImpact(row));

@@ -32,7 +32,7 @@ export async function showPage(source: Source): Promise<void> {
 function sectionElement({ id, title, about = '', figures = [], table }: Section): HTMLElement {
   const note = about.split('`').map((part, i) => (i % 2 === 0 ? part : element('code', {}, part)));
   const content = table
-    ? dataTable(id, table, id === 'runs' ? { linkOf: runLink } : {})
+    ? dataTable(id, table, id === 'runs' && !byId('viewer').hidden ? { linkOf: runLink } : {})
     : element('div', { className: 'figures' }, ...figures.map(figureArticle));
   return element(
     'section',

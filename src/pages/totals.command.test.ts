@@ -1,0 +1,37 @@
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'vitest';
+import { withDataset } from '../compat/open.js';
+import { afterFile } from '../tools/testing/after-file.js';
+import { temporaryFolder } from '../tools/testing/made-up-runs.js';
+import { runCli } from '../tools/testing/run-cli.js';
+import { packedPage } from './readme/packed-page.js';
+import { reportSections } from './report/content.js';
+import { runGroups } from './report/run-groups.js';
+
+const folder = temporaryFolder(afterFile);
+const [file, data] = [join(folder, 'totals.csv'), join(folder, 'data')];
+writeFileSync(file, 'fault,target_role,workers,throughput_per_s,p99_ms\nnone,none,8,800,2\ncrash,leader,8,200,6\n');
+await runCli(['ingest', file, '--out', data]);
+
+test('the summary of totals has their shares, and says what they cannot show', async () => {
+  const { stdout } = await runCli(['summary', '--data', data]);
+  assert.match(stdout, /outages and lost writes are not measured/);
+  assert.match(stdout, /^Crash, leader .* 200 +not measured .* 6 +25 %/m);
+});
+
+test('their README invents no latency, length or year', async () => {
+  const page = await packedPage(data);
+  assert.ok(page.includes('| 25 % | not measured | 300 % |'));
+  assert.ok(page.includes('| Length of a run | not recorded |'));
+  assert.doesNotMatch(page, /1970/);
+});
+
+test('their page calls no run left out, and has the rows of performance below a plot', () =>
+  withDataset(data, async (dataset) => {
+    assert.deepEqual((await runGroups(dataset, [])).map(({ label }) => label), ['No fault', 'Crash, leader']);
+    const figures = (await reportSections(dataset)).flatMap((section) => section.figures ?? []);
+    const table = figures.find(({ name }) => name === 'leader-throughput')?.rows;
+    assert.deepEqual(table?.rows.map((row) => row[table.names.indexOf('throughput_per_s')]).sort(), [200, 800]);
+  }));

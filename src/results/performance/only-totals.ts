@@ -1,0 +1,8 @@
+import { cached } from '../core/query.js';
+import { ONLY_TOTALS } from '../core/setting.js';
+
+/** Whether all runs of a dataset came as totals, so that it tells nothing of single requests or of outages. */
+export const hasOnlyTotals = cached(async (data): Promise<boolean> => {
+  const others = await data.query(`SELECT run_id FROM runs WHERE NOT ${ONLY_TOTALS} LIMIT 1`);
+  return others.length === 0;
+});
