@@ -1,7 +1,7 @@
-import { hasOnlyTotals } from '../results/performance/only-totals.js';
 import { textTable } from '../common/table.js';
 import { orEmpty, type Queryable } from '../results/core/query.js';
 import { impacts } from '../results/derived/impacts.js';
+import { hasOnlyTotals } from '../results/performance/only-totals.js';
 import { meanDisruptionWords } from './disruption-words.js';
 import { lostWritesWords } from './impact-words.js';
 import { faultLabels } from './labels.js';

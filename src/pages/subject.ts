@@ -1,8 +1,7 @@
-import { hasOnlyTotals } from '../results/performance/only-totals.js';
 import { hasShares } from '../answers/tables/performance.js';
 import type { Queryable } from '../results/core/query.js';
-import { summary } from '../results/derived/summary.js';
 import { performanceMeans } from '../results/performance/means.js';
+import { hasOnlyTotals } from '../results/performance/only-totals.js';
 import { NO_FAULT } from '../vocabulary/faults.js';
 
 export const FIVE_PLOTS = [

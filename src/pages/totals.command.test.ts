@@ -12,7 +12,10 @@ import { runGroups } from './report/run-groups.js';
 
 const folder = temporaryFolder(afterFile);
 const [file, data] = [join(folder, 'totals.csv'), join(folder, 'data')];
-writeFileSync(file, 'fault,target_role,workers,throughput_per_s,p99_ms\nnone,none,8,800,2\ncrash,leader,8,200,6\n');
+writeFileSync(
+  file,
+  'fault,target_role,workers,throughput_per_s,p99_ms\nnone,none,8,800,2\ncrash,leader,8,200,6\n',
+);
 await runCli(['ingest', file, '--out', data]);
 
 test('the summary of totals has their shares, and says what they cannot show', async () => {
@@ -30,8 +33,14 @@ test('their README invents no latency, length or year', async () => {
 
 test('their page calls no run left out, and has the rows of performance below a plot', () =>
   withDataset(data, async (dataset) => {
-    assert.deepEqual((await runGroups(dataset, [])).map(({ label }) => label), ['No fault', 'Crash, leader']);
+    assert.deepEqual(
+      (await runGroups(dataset, [])).map(({ label }) => label),
+      ['No fault', 'Crash, leader'],
+    );
     const figures = (await reportSections(dataset)).flatMap((section) => section.figures ?? []);
     const table = figures.find(({ name }) => name === 'leader-throughput')?.rows;
-    assert.deepEqual(table?.rows.map((row) => row[table.names.indexOf('throughput_per_s')]).sort(), [200, 800]);
+    assert.deepEqual(
+      table?.rows.map((row) => row[table.names.indexOf('throughput_per_s')]).sort(),
+      [200, 800],
+    );
   }));

@@ -2,7 +2,7 @@ import { slopeWeights } from '../../results/core/block-fit.js';
 import { sumOf } from '../../results/core/interval.js';
 import { repeats2022 } from '../../results/core/setting.js';
 import { claims, measuredClaimParts } from '../../results/derived/claims.js';
-import type { Configuration } from '../../results/derived/configurations.js';
+import { type Configuration, sessionOf } from '../../results/derived/configurations.js';
 import { type Mean, performanceMeans, shareOf } from '../../results/performance/means.js';
 import type { Statistic } from '../../results/performance/table.js';
 import { allRuns } from '../../results/runs/run.js';
@@ -16,7 +16,7 @@ const STATISTIC_OF = { reads_per_s: 'throughput_per_s', read_mean_ms: 'mean_ms' 
 export const claimsTable: FindingsTable = {
   title: 'The claims of 2022',
   about:
-    'Each claim is tested by one or more shares, such as the throughput of reads with a fault, divided by that without it. For each share, we chose a limit (“holds if”). “in 2022” is what was published. “here” is from the table `performance`, with its 95 % interval. A claim holds if the data show that all of its shares meet their limits, and does not hold if they show that one misses its limit. The verdict comes from a test within blocks, which allows for testing many claims at once. So a claim can be undecided although its intervals meet the limits. It is “not tested” if runs are missing, or if the node never reached its limit. If we used another severity than the 2022 evaluation, the column “share” names it.',
+    'Each claim is tested by one or more shares, such as the throughput of reads with a fault, divided by that without it. For each share, we chose a limit (“holds if”). “in 2022” is what was published. “here” is from the table `performance`, with its 95 % interval. A claim holds if the data show that all of its shares meet their limits, and does not hold if they show that one misses its limit. If several sessions measured a share, it is of the largest. The verdict comes from a test within the blocks of all sessions, which allows for testing many claims at once. So a claim can be undecided although its intervals meet the limits. It is “not tested” if runs are missing, or if the node never reached its limit. If we used another severity than the 2022 evaluation, the column “share” names it.',
   rows: async (data) => {
     const judged = await claims(data);
     const runs = await allRuns(data);
@@ -41,14 +41,18 @@ export const claimsTable: FindingsTable = {
   },
 };
 
-/** Finds the setting of each configuration. A fault is compared with its own baseline, as in the plots. */
+/** Finds the setting of each configuration, all of one session if there is such a one. A fault has its own baseline, as in the plots. */
 function comparedMeans(configurations: readonly Configuration[], all: readonly Mean[]): Mean[] {
   const candidates = configurations.map(({ trials }) =>
     all
       .filter(({ rows }) => rows.some((row) => trials.some(({ run_id }) => run_id === row.run_id)))
       .sort((a, b) => b.rows.length - a.rows.length),
   );
-  const means = candidates.flatMap(([largest]) => largest ?? []);
+  const inSession = (session: string) =>
+    candidates.flatMap((some) => some.find(({ trials }) => trials.map(sessionOf).includes(session)) ?? []);
+  const sessions = new Set(candidates.at(-1)?.flatMap(({ trials }) => trials.map(sessionOf)));
+  const together = [...sessions].map(inSession).find(({ length }) => length === configurations.length);
+  const means = together ?? candidates.flatMap(([largest]) => largest ?? []);
   if (means.length < configurations.length) return [];
   return means.map((one) => (one.fault === NO_FAULT && means.at(-1)?.baseline) || one);
 }

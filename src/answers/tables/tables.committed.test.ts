@@ -30,3 +30,10 @@ test.for(['reference', 'shipped/2022'])(
     );
   },
 );
+
+test('a claim compares within a session, because the machine was twice as fast in some', async () => {
+  const rows = await withDataset(packagePath('data/reference'), FINDINGS_TABLES.claims.rows);
+  const row = rows.find(({ share }) => share === '16 workers, compared with the usual number');
+  const percent = Number.parseInt(String(row?.['here']), 10);
+  assert.ok(percent > 85 && percent < 115, `${percent} %`);
+});

@@ -1,4 +1,3 @@
-import { hasOnlyTotals } from '../../results/performance/only-totals.js';
 import { runOutageWords } from '../../answers/disruption-words.js';
 import { unreadableText } from '../../answers/impact-words.js';
 import {
@@ -34,6 +33,7 @@ import { evidenceByRun } from '../../results/derived/evidence.js';
 import { KINDS } from '../../results/derived/find-service-levels.js';
 import { impactByRun } from '../../results/derived/impacts.js';
 import { performanceMeans } from '../../results/performance/means.js';
+import { hasOnlyTotals } from '../../results/performance/only-totals.js';
 import type { PerformanceRow } from '../../results/performance/table.js';
 import { allRuns, leaderlessRuns } from '../../results/runs/run.js';
 import { releaseLabels } from '../../vocabulary/databases.js';

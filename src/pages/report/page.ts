@@ -1,4 +1,3 @@
-import { hasOnlyTotals } from '../../results/performance/only-totals.js';
 import type { Cell } from '../../answers/matrix/columns.js';
 import { cellsOf, downtimeMatrix } from '../../answers/matrix/matrix.js';
 import { Html, html, htmlPage } from '../../common/html.js';
@@ -9,6 +8,7 @@ import everyRequest from '../../figures/every-request.js';
 import { captionsOf } from '../../figures/parts/figure.js';
 import { orEmpty } from '../../results/core/query.js';
 import { losesLeaderOrPeer } from '../../results/derived/leader-losses.js';
+import { hasOnlyTotals } from '../../results/performance/only-totals.js';
 import { exampleRuns } from '../../results/runs/examples.js';
 import { allRuns } from '../../results/runs/run.js';
 import { databaseKey } from '../../vocabulary/databases.js';

@@ -1,4 +1,3 @@
-import { performanceMeans } from '../../results/performance/means.js';
 import { shortRunOutage } from '../../answers/cell-words.js';
 import { meanDisruptionWords } from '../../answers/disruption-words.js';
 import { lostInTrialsText, someLostWords, trialsWords } from '../../answers/impact-words.js';
@@ -13,6 +12,7 @@ import type { Row } from '../../dataset/schema.js';
 import { orEmpty, type Queryable } from '../../results/core/query.js';
 import { isOwnLoad } from '../../results/core/setting.js';
 import { type Impact, impactByRun, impacts } from '../../results/derived/impacts.js';
+import { performanceMeans } from '../../results/performance/means.js';
 import { allRuns } from '../../results/runs/run.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 
@@ -62,11 +62,7 @@ export async function runGroups(data: Queryable, cells: readonly Cell[]): Promis
     ...all
       .filter(({ trials }) => !inCells.has(trials[0]!.run_id))
       .map((one) =>
-        groupOf(
-          one,
-          isUnstated(one) ? `${one.scenario}, no fault stated` : labelOf(one),
-          otherShelf,
-        ),
+        groupOf(one, isUnstated(one) ? `${one.scenario}, no fault stated` : labelOf(one), otherShelf),
       ),
   ];
   const counted = new Set(groups.flatMap(({ runs }) => runs.map(({ id }) => id)));
