@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { afterAll, test } from 'vitest';
 import { isControl } from '../../results/derived/baseline.js';
 import { claims } from '../../results/derived/claims.js';
-import { ratioEstimates } from '../../results/derived/estimates.js';
+import { performanceMeans } from '../../results/performance/means.js';
 import { UNAVAILABILITY_FAULTS } from '../../vocabulary/faults.js';
 import {
   closeCommitted,
@@ -191,7 +191,7 @@ const NUMBERS: Readonly<Record<string, Parameters<typeof testNumbersOnPage>[2]>>
       return [QUOTED, QUOTED, QUOTED, QUOTED, QUOTED, `${first} s`, QUOTED];
     },
   },
-  'slow-follower': { 'They do not notice': QUOTED },
+  'slow-follower': { 'Hardly: all writes': QUOTED },
 };
 
 /** The median time of a read before the fault. */
@@ -222,9 +222,9 @@ for (const name of COMMITTED_DATASETS) {
 }
 
 test('what a slow follower costs writes', async () => {
-  const all = await ratioEstimates(await openCommitted('slow-follower'));
-  const writes = all.filter((one) => one.kind === 'write' && !isControl(one));
+  const all = await performanceMeans(await openCommitted('slow-follower'));
+  const writes = all.filter((one) => one.kind === 'write' && one.baseline && !isControl(one));
   assert.ok(writes.length > 0);
-  for (const { estimates } of writes) assert.ok(estimates.p99_ms!.high! <= 1.25);
+  for (const { shares } of writes) assert.ok(shares.p50_ms!.value < 1.11 && shares.p99_ms!.value <= 1.5);
   assert.equal((await ratesDuringFault('slow-follower', "kind = 'write'")).minShareInTime, 1);
 });
