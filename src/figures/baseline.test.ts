@@ -14,7 +14,11 @@ for (const width of ['column', 454, 'full'] as const)
     const layout = await layoutAt(baseline.spec(await baseline.query(data, {}), widthInPx(width)), width);
     assert.deepEqual(textProblems(layout), []);
     assert.equal(layout.points!.length, 16 + 15 + 16);
-    for (const first of [0, 31])
+    // points are in the order of their loads, so the two curves of 2022 alternate
+    for (const placeOf of [
+      (workers: number) => Math.max(0, 2 * workers - 3),
+      (workers: number) => 30 + workers,
+    ])
       for (const workers of [1, 2, 4, 8, 16]) {
         const point = layout.points![placeOf(workers)]!;
         const isNear = ({ left, top }: typeof point) => Math.hypot(left - point.left, top - point.top) < 26;
