@@ -4,6 +4,7 @@ import { UserError } from '../../common/errors.js';
 import { readText } from '../../common/read-text.js';
 import { type Fonts, registerFonts } from './fonts.js';
 import type { Spec } from './spec.js';
+import { vanishedWarning } from './vanished.js';
 
 interface Scale {
   (value: unknown): unknown;
@@ -31,7 +32,7 @@ export async function compileView(spec: Spec, config: Config, fonts?: Fonts) {
     view,
     widthSignals: typeof width === 'number' ? ['width'] : widths,
     fullConfig: vega.mergeConfig<Config>(config, spec.config ?? {}),
-    warnings: [sameStyleWarning(view, ordinalScales), ...log.warnings],
+    warnings: [vanishedWarning(view), sameStyleWarning(view, ordinalScales), ...log.warnings],
   };
 }
 
