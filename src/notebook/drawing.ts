@@ -2,6 +2,8 @@ import { UserError } from '../common/errors.js';
 import { captionsOf, type Figure, type FigureOptions, type Spec } from '../figures/parts/figure.js';
 import { type Rendered, type RenderOptions, renderAtWidth } from '../figures/render/render.js';
 import { MissingData, type Queryable } from '../results/core/query.js';
+import { figureTooltips } from './interactive/meanings.js';
+import type { Interaction } from './interactive/output.js';
 import { type Layout, saveDrawing } from './save.js';
 import { readStyle, type Style } from './style.js';
 
@@ -41,6 +43,8 @@ export interface RenderedDrawing extends Savable {
   pdf(title?: string): Promise<Uint8Array>;
   /** The Vega-Lite spec with its data. */
   readonly spec: Spec;
+  /** How it responds to the mouse in JupyterLab. Default: it is a picture. */
+  readonly interaction?: Interaction;
 }
 
 export interface MissingDrawing {
@@ -66,21 +70,27 @@ export async function drawFigure(data: Queryable, figure: Figure, options: Drawi
     };
     const rendered = await layout.render({ width: 'full', ...layout.options });
     const caption = captionsOf(figure, result).long;
-    return renderedDrawing({ name, title, question, claim: question, caption }, rendered, layout);
+    const tooltips = figureTooltips(name);
+    const interaction = tooltips && { tooltips, zooms: false };
+    return renderedDrawing(
+      { name, title, question, claim: question, caption, interaction },
+      rendered,
+      layout,
+    );
   } catch (error) {
     if (error instanceof MissingData) return missingDrawing({ name, title, missing: error.message });
     throw error;
   }
 }
 
-type Texts = Pick<RenderedDrawing, 'name' | 'title' | 'question' | 'claim' | 'caption'>;
+type About = Pick<RenderedDrawing, 'name' | 'title' | 'question' | 'claim' | 'caption' | 'interaction'>;
 
-export function renderedDrawing(texts: Texts, rendered: Rendered, layout: Layout): RenderedDrawing {
+export function renderedDrawing(about: About, rendered: Rendered, layout: Layout): RenderedDrawing {
   return {
-    ...texts,
+    ...about,
     ...rendered,
-    pdf: (title = texts.title) => rendered.pdf(title),
-    save: (path, style = {}) => saveDrawing(layout, texts.title, path, style),
+    pdf: (title = about.title) => rendered.pdf(title),
+    save: (path, style = {}) => saveDrawing(layout, about.title, path, style),
   };
 }
 

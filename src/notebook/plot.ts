@@ -5,6 +5,7 @@ import { isMissing } from '../frames/values.js';
 import { type Drawing, type PendingDrawing, pendingDrawing } from './drawing.js';
 import { drawnRows } from './drawn-rows.js';
 import { distinctValues, numberOf, vegaName } from './encoding.js';
+import { plotTooltips } from './interactive/meanings.js';
 import { panelOf } from './panel.js';
 import { checkColumns, checkOptions } from './plot-checks.js';
 import { cumulativeRows } from './plot-cumulative.js';
@@ -75,7 +76,7 @@ async function drawPlot<T extends TableLike>(
     ...(allNotes.length > 0 ? { title: noteBelow(allNotes) } : {}),
     data: { values: vegaRows },
   } as unknown as Spec;
-  return drawPlotSpec(spec, { width, title });
+  return drawPlotSpec(spec, { width, title }, plotTooltips(rows, untyped));
 }
 
 function withFacets(panel: object, { facet, columns = 3 }: PlotOptions<DataRow>, values: DataRow[]): object {

@@ -52,18 +52,22 @@ test('shows a plot so large that its letters match the text of Jupyter, which ha
   const sizes = [...drawn.svg.matchAll(/font-size="([\d.]+)px"/g)].map(([, px]) => Number(px));
   const shownSizes = new Set(sizes.map((px) => (px * shownWidth) / width));
   assert.deepEqual(shownSizes, new Set([13.5, 14.25, 12]), 'labels, titles and a footnote');
-  assert.deepEqual(Object.keys(bundle!), ['image/png', 'text/plain']);
+  assert.deepEqual(Object.keys(bundle!), ['image/png', 'application/vnd.vega.v5+json', 'text/plain']);
 });
 
-test('shows an interactive spec also as Vega-Lite', async () => {
+test('a spec of the user is only interactive if it asks for that', async () => {
   const encoding = { x: { field: 'latency_ms', type: 'quantitative' } };
   await show(vegaLite({ mark: { type: 'point', tooltip: true }, encoding }, rows));
-  const spec = shown[0]!['application/vnd.vegalite.v5+json'] as {
-    $schema: string;
-    data: { values: object[] };
-  };
-  assert.match(spec.$schema, /\/v5\.json$/);
-  assert.equal(spec.data.values.length, 2);
+  await show(vegaLite({ mark: 'point', encoding }, rows));
+  assert.match(JSON.stringify(shown[0]!['application/vnd.vega.v5+json']), /v5\.json.*raft2.*tooltip/);
+  assert.deepEqual(Object.keys(shown[1]!), ['image/png', 'text/plain']);
+});
+
+test('a plot of much data is only a picture', async () => {
+  const column = 'a long name '.repeat(10);
+  const many = Array.from({ length: 2000 }, (_, i) => ({ i, [column]: i }));
+  await show(plot(many, { mark: 'point', x: 'i', y: { field: column, title: null } }));
+  assert.deepEqual(Object.keys(shown[0]!), ['image/png', 'text/plain']);
 });
 
 test('a figure without data says what is missing', async () => {

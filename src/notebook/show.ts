@@ -8,19 +8,14 @@ import { widthInPx } from '../figures/render/width.js';
 import { isMissing } from '../frames/values.js';
 import { currentDisplay, type Display, type MimeBundle } from './display.js';
 import type { MissingDrawing, RenderedDrawing } from './drawing.js';
+import { interactiveSpec, VEGA_TYPE } from './interactive/output.js';
 import { isFrame, type TableLike, tableColumns, tableRows } from './rows.js';
-
-/** The newest version of Vega-Lite that JupyterLab and VS Code can draw. */
-const VEGA_LITE_5 = 'https://vega.github.io/schema/vega-lite/v5.json';
-
-/** A longer spec is left out of the output, because it would bloat the notebook file. The PNG is still shown. */
-const MAX_SPEC_LENGTH = 1_000_000;
 
 /** Pictures are made for print, with letters of 9 px. The text of Jupyter has 14 px, and its tables have 12 px. */
 const ZOOM = 1.5;
 
-/** A picture is not enlarged beyond this width, which is about that of a cell. */
-const MAX_ZOOMED_WIDTH_PX = ZOOM * widthInPx('full');
+/** An interactive plot is enlarged less, because it does not shrink to fit a narrow window. */
+const INTERACTIVE_ZOOM = 1.25;
 
 /**
  * Displays a figure, a plot or a table below the cell. A table may be the rows of a query, or a danfojs DataFrame or Series. Only its first
@@ -88,21 +83,24 @@ async function showDrawing(drawing: Drawing, display: Display): Promise<void> {
     display({ 'text/markdown': `*${escapeMarkdown(text)}*`, 'text/plain': text });
     return;
   }
-  const { title, caption, svg, spec, png } = drawing;
+  const { title, caption, svg, spec, png, interaction } = drawing;
   const [width, height] = svgSize(svg);
-  const zoom = Math.max(1, Math.min(ZOOM, MAX_ZOOMED_WIDTH_PX / width));
-  const json = JSON.stringify({ ...spec, $schema: VEGA_LITE_5 });
-  // JupyterLab and VS Code prefer a spec to the picture, and draw it at the size for print. That is only worth it for a user's interactive spec
-  const isInteractive = drawing.name === 'plot' && /"(params|tooltip)":/.test(json);
+  // a drawing that is wider than a page is enlarged less, so that it fits into a cell
+  const limited = (factor: number) => Math.max(1, factor * Math.min(1, widthInPx('full') / width));
+  const zoom = limited(ZOOM);
+  const interactive = interaction && (await interactiveSpec(spec, interaction, limited(INTERACTIVE_ZOOM)));
   display(
     {
       'image/png': Buffer.from(await png(2)).toString('base64'),
-      ...(isInteractive && json.length < MAX_SPEC_LENGTH
-        ? { 'application/vnd.vegalite.v5+json': JSON.parse(json) }
-        : {}),
+      ...(interactive && { [VEGA_TYPE]: interactive }),
       'text/plain': [title, caption].filter(Boolean).join('\n'),
     },
-    { 'image/png': { width: Math.round(zoom * width), height: Math.round(zoom * height) } },
+    {
+      'image/png': { width: Math.round(zoom * width), height: Math.round(zoom * height) },
+      ...(interactive && {
+        [VEGA_TYPE]: { embed_options: { renderer: 'svg', actions: interaction === 'own' } },
+      }),
+    },
   );
   if (caption) display(sentenceBundle(['', ''], [caption]));
 }

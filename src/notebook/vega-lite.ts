@@ -9,6 +9,7 @@ import {
   pendingDrawing,
   renderedDrawing,
 } from './drawing.js';
+import type { Tooltips } from './interactive/tooltips.js';
 import { bigintToNumber, type TableLike, tableRows, toVegaRow } from './rows.js';
 
 /**
@@ -45,15 +46,24 @@ async function drawOwnSpec(
   refuseUnknownFields(fullSpec, 'this spec');
   const rendered = await renderRaw(fullSpec, options).catch(throwVegaError);
   const render = (style: RenderOptions) => renderResized(fullSpec, style);
-  return renderedDrawing({ name: 'plot', title }, rendered, { options, render });
+  if (rendered.note) console.warn(`warning: ${rendered.note}`);
+  const interaction = /"(params|tooltip)":/.test(text) ? 'own' : undefined;
+  return renderedDrawing({ name: 'plot', title, interaction }, rendered, { options, render });
 }
 
 /** Draws the spec that `plot` made. */
-export async function drawPlotSpec(spec: Spec, options: RenderOptions): Promise<Drawing> {
+export async function drawPlotSpec(spec: Spec, options: RenderOptions, tooltips: Tooltips): Promise<Drawing> {
   const { title = '', width = 'full' } = options;
   const render = (style: RenderOptions) => renderSpec(spec, style);
   const rendered = await render({ ...options, width }).catch(throwVegaError);
-  return renderedDrawing({ name: 'plot', title, caption: rendered.note }, rendered, { options, render });
+  return renderedDrawing(
+    { name: 'plot', title, caption: rendered.note, interaction: { tooltips, zooms: true } },
+    rendered,
+    {
+      options,
+      render,
+    },
+  );
 }
 
 /** `show` displays this as “This plot: left out, since this dataset has no rows for it.” */

@@ -21,6 +21,16 @@ export const jupyter: Requirement = {
   },
 };
 
+/** Only JupyterLab has tooltips and zoom. */
+export const jupyterLab: Requirement = {
+  name: 'JupyterLab',
+  check: async (host) =>
+    which(host, 'jupyter-lab') ?? ((await ownJupyterWorks(host)) ? ownFolder(host) : null),
+  // without it, Debian's Python cannot make an environment
+  packages: async () => ['python3-venv'],
+  fixOrExplain: jupyter.fixOrExplain,
+};
+
 /** Returns the name of Jupyter's program, and the PATH that it needs. The requirement must be met. */
 export function jupyterCommand(host: Host): { program: string; path: string } {
   const program = usersJupyter(host);
@@ -42,7 +52,7 @@ function usersJupyter(host: Host): string | undefined {
   return ['jupyter-lab', 'jupyter-notebook'].find((program) => which(host, program));
 }
 
-function inOwnFolder(host: Host): Host {
+export function inOwnFolder(host: Host): Host {
   return { ...host, path: [...programFolders(ownFolder(host), host.platform), host.path].join(delimiter) };
 }
 

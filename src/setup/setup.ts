@@ -7,7 +7,7 @@ import { baseImage } from './base-image.js';
 import { chromium } from './chromium.js';
 import { compose, dockerEngine, reachableContainers, requireEngineForStacks } from './docker.js';
 import { thisHost } from './host.js';
-import { jupyter } from './jupyter.js';
+import { jupyter, jupyterLab } from './jupyter.js';
 import { pandas } from './pandas.js';
 import { benchmarkSource, dqlite, latex, multiMachineTools, ssh } from './programs.js';
 import { type Requirement, satisfy } from './satisfy.js';
@@ -19,9 +19,18 @@ const PURPOSES: Record<string, (releases: readonly string[]) => Requirement[]> =
   hosts: (releases) => [dockerEngine, ssh, ...releases.map(baseImage)],
   process: () => [dqlite, benchmarkSource],
   jupyter: () => [jupyter],
+  lab: () => [jupyterLab],
   chromium: () => [chromium],
   pandas: () => [pandas],
-  test: (releases) => [...PURPOSES['collect']!(releases), dqlite, benchmarkSource, jupyter, chromium, pandas],
+  test: (releases) => [
+    ...PURPOSES['collect']!(releases),
+    dqlite,
+    benchmarkSource,
+    jupyter,
+    jupyterLab,
+    chromium,
+    pandas,
+  ],
   long: (releases) => [...PURPOSES['test']!(releases), multiMachineTools, latex],
 };
 

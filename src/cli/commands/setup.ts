@@ -25,6 +25,7 @@ Purposes:
   process   campaigns without Docker (--runtime process)
   hosts     campaigns on several hosts (--runtime hosts)
   jupyter   notebooks
+  lab       the tests that use JupyterLab
   chromium  the tests that use a browser
   pandas    the tests that compare frames with pandas
   test      npm run test:all

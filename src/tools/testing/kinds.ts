@@ -17,7 +17,7 @@ export const TEST_KINDS = {
   command: { about: 'whole commands' },
   committed: { about: 'committed pages and notebooks' },
   browser: { about: 'pages in Chromium', needs: ['chromium'] },
-  kernel: { about: 'the kernel in Jupyter', needs: ['jupyter', 'pandas'] },
+  kernel: { about: 'the kernel in Jupyter', needs: ['jupyter', 'lab', 'chromium', 'pandas'] },
   pandas: { about: 'the same numbers as pandas', needs: ['pandas'] },
   attached: { about: 'failover on made-up clusters', alone: true },
   process: { about: 'dqlite as processes, built with Go', needs: ['process'], alone: true },

@@ -1,0 +1,35 @@
+/** Plots and figures draw some marks at other numbers than their values. Tooltips must show the values. */
+import type { DrawnRows } from '../drawn-rows.js';
+import { spreadFields, vegaName } from '../encoding.js';
+import type { PlotOptions } from '../plot-options.js';
+import type { DataRow } from '../rows.js';
+import type { Meaning, Tooltips } from './tooltips.js';
+
+export function plotTooltips(rows: DrawnRows, { interval, labels, order }: PlotOptions<DataRow>): Tooltips {
+  const meaningOf = (drawn: string, [axis]: string): Meaning | undefined => {
+    if (axis !== 'x' && axis !== 'y') return undefined;
+    const { aggregate, bins } = rows[axis];
+    const field = vegaName(rows[axis].field);
+    const { low, high, singles } = spreadFields(field);
+    if (drawn === singles) return { fields: [singles], remark: 'single value' };
+    if (interval && aggregate && [field, low].includes(drawn))
+      return { fields: [field], interval: { low, high } };
+    const isMovedAside = ['(from)', '(middle)', '(to)'].includes(drawn);
+    if (isMovedAside) return { fields: [field], remark: bins && 'middle of the bin' };
+    return undefined;
+  };
+  const columns = [labels, order].filter((name) => typeof name === 'string');
+  return { meaningOf, details: Object.fromEntries(columns.map((name) => [name, vegaName(name)])) };
+}
+
+/** The five plots and their relatives. Other figures draw marks at numbers that only serve their layout. */
+const WITH_TOOLTIPS = /^(overview|baseline|load-curve|(leader|follower)-(throughput|latency)|.*-levels)$/;
+
+export function figureTooltips(name: string): Tooltips | undefined {
+  if (!WITH_TOOLTIPS.test(name)) return undefined;
+  const estimate = { fields: ['value'], interval: { low: 'low', high: 'high' } };
+  return {
+    meaningOf: (drawn) => (['value', 'value_end', 'from'].includes(drawn) ? estimate : undefined),
+    details: name === 'load-curve' ? {} : { Load: 'load' },
+  };
+}
