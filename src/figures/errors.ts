@@ -11,6 +11,7 @@ import {
   type OutcomeShare,
 } from '../results/derived/find-service-levels.js';
 import { NO_FAULT, severityRank } from '../vocabulary/faults.js';
+import { FILLING_WORKLOAD } from '../vocabulary/workloads.js';
 import { minRowHeight, noteBelow, PERCENT_LABEL, plotHeading, rowAxis, styleEncoding } from './parts/axis.js';
 import { figure, MissingData, type Plot, type Queryable, type Spec } from './parts/figure.js';
 import { textsAtRight } from './parts/layers.js';
@@ -49,6 +50,8 @@ export default figure<Estimates[]>({
     );
     const versus =
       baseline && baseline !== worst ? `, compared with ${failedPercent(baseline)} without a fault` : '';
+    if (worst.workload === FILLING_WORKLOAD && worst.kind === 'write')
+      return `While the benchmark fills the store, its writes refuse each other: up to ${failedPercent(worst)} fail in runs with a fault${versus}.`;
     return `${faultOnRole(worst)}: ${failedPercent(worst)} of ${worst.kind}s fail${deadline}${versus}.`;
   },
 });
@@ -65,10 +68,15 @@ async function query(data: Queryable): Promise<Estimates[]> {
       one.debian_release === debian_release,
   );
   const groups = groupBy(candidates, (one) => [one.kind, faultVariantWords(one), one.target_role].join('\n'));
+  const hasLoadOfFault = ({ workers }: Estimates) =>
+    Number(candidates.some((one) => one.fault !== NO_FAULT && one.workers === workers));
   const hardest = [...groups.values()].map((group) =>
     group.reduce((a, b) => {
       const rankDifference = severityRank(b.fault, b.severity) - severityRank(a.fault, a.severity);
-      return (rankDifference || b.trials.length - a.trials.length) > 0 ? b : a;
+      return (rankDifference || hasLoadOfFault(b) - hasLoadOfFault(a) || b.trials.length - a.trials.length) >
+        0
+        ? b
+        : a;
     }),
   );
   const worstFirst = hardest

@@ -13,6 +13,7 @@ import { keepOneDatabase } from '../results/core/setting.js';
 import { KINDS, type Kind } from '../results/derived/find-service-levels.js';
 import { type Distribution, latencyDistributions } from '../results/derived/latency-distributions.js';
 import { NO_FAULT, severityRank, UNAVAILABILITY_FAULTS } from '../vocabulary/faults.js';
+import { FILLING_WORKLOAD } from '../vocabulary/workloads.js';
 import { DURATION_LABEL, noteBelow, powersOfTen, styleEncoding } from './parts/axis.js';
 import { figure, type Plot, type Queryable, type Spec } from './parts/figure.js';
 import { withoutRareWrites } from './parts/kinds.js';
@@ -41,7 +42,9 @@ export default figure<Distribution[]>({
     const slowest = all.reduce((a, b) => (p99(b) > p99(a) ? b : a));
     const isHarmlessOnFollower =
       !rolesToDraw(all).includes('follower') && slowdowns(all).some(({ role }) => role === 'follower');
-    return `${faultOnRole(slowest)}: ${tailWords(slowest)}.${isHarmlessOnFollower ? ' Even at its hardest, no fault on a follower makes the slowest requests take twice as long.' : ''}`;
+    const time =
+      slowest.workload === FILLING_WORKLOAD ? ', if the phase that fills the store counts too' : '';
+    return `${faultOnRole(slowest)}: ${tailWords(slowest)}${time}.${isHarmlessOnFollower ? ' Even at its hardest, no fault on a follower makes the slowest requests take twice as long.' : ''}`;
   },
 });
 

@@ -37,3 +37,11 @@ test('a claim compares within a session, because the machine was twice as fast i
   const percent = Number.parseInt(String(row?.['here']), 10);
   assert.ok(percent > 85 && percent < 115, `${percent} %`);
 });
+
+test('an old baseline counts with all three trials, although two are only stored in the windows of faults', async () => {
+  const rows = await withDataset(packagePath('data/reference'), FINDINGS_TABLES.performance.rows);
+  assert.equal(
+    rows.find(({ setting }) => String(setting).startsWith('No fault, kvreadwrite'))?.['trials'],
+    3,
+  );
+});

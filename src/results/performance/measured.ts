@@ -1,6 +1,7 @@
 // The numbers in a row of `performance`.
 
 import { groupBy } from '../../common/group.js';
+import { NO_FAULT } from '../../vocabulary/faults.js';
 import { cached } from '../core/query.js';
 import { WINDOW } from '../service-levels.js';
 import type { PerformanceRow, Statistic } from './table.js';
@@ -15,7 +16,10 @@ const ifTimed = (latency: string) => `if(contains(run_flags, 'no_latency'), NULL
 
 const FROM_REQUESTS = `
   WITH planned AS (
-    SELECT run_id, workload, duration_s, run_flags, ${WINDOW} FROM runs
+    SELECT run_id, workload, duration_s, run_flags, ${WINDOW} FROM runs WHERE fault <> '${NO_FAULT}'
+    UNION ALL -- the whole run; but of some baselines, the oldest datasets only kept the windows of their faults
+    SELECT run_id, workload, duration_s, run_flags, from_s, to_s FROM runs JOIN service_levels USING (run_id) WHERE fault = '${NO_FAULT}'
+    QUALIFY row_number() OVER (PARTITION BY run_id ORDER BY (from_s = 0 AND to_s = duration_s) DESC, to_s - from_s DESC, from_s) = 1
   ), cut_off AS ( -- the end of the 2022 benchmark cuts requests off, which is no failure
     SELECT run_id, kind, sum(n) AS cut FROM errors WHERE reason = 'run_ended' GROUP BY ALL
   )
