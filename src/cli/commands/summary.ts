@@ -1,14 +1,15 @@
-import { datasetToRead } from '../../dataset/places.js';
-import type { SummaryRow } from '../../results/derived/summary.js';
+import { chooseData, type DataOptions } from '../data-or-log.js';
+import { addLogOptions } from '../log-options.js';
 import { choice, type DefineCommand } from '../options.js';
 import { print, printAside } from '../terminal.js';
 
 export const summary: DefineCommand = (program) => {
-  program
+  const command = program
     .command('summary')
     .description('print the disruption, lost writes, throughput and latency of each setting')
-    .requiredOption('--data <dir>', 'folder of the dataset')
-    .addOption(choice('--format <format>', 'output format', ['table', 'csv', 'json'], 'table'))
+    .requiredOption('--data <dir>', 'folder of the dataset, or a file or folder as ingest takes it')
+    .addOption(choice('--format <format>', 'output format', ['table', 'csv', 'json'], 'table'));
+  addLogOptions(command, 'If --data is no dataset:')
     .addHelpText(
       'after',
       `
@@ -28,29 +29,34 @@ Example:
   npm run summary -- --data data/shipped/2022
 `,
     )
-    .action(async ({ data: dir, format }: { data: string; format: 'table' | 'csv' | 'json' }) => {
+    .action(async ({ format, ...options }: DataOptions & { format: 'table' | 'csv' | 'json' }) => {
       const { withDataset } = await import('../../compat/open.js');
       const { printChangesWarning } = await import('../../sharing/verify/checksums.js');
-      const { runsWithoutOperations, SUMMARY_SQL, summary } = await import(
+      const { runsWithoutOperations, SUMMARY_WITH_TOTALS_SQL: sql } = await import(
         '../../results/derived/summary.js'
       );
       const { spreadsheetCsv } = await import('../../common/csv.js');
       const { performanceText } = await import('../../answers/tables/performance-text.js');
       const { answersOfConfigurations } = await import('../../answers/answers-of-configurations.js');
-      const data = datasetToRead(dir);
+      using chosen = await chooseData(options);
+      const { data, database } = chosen;
       await printChangesWarning(data);
       if (format === 'table') {
-        const tables = await withDataset(data, (dataset) =>
-          Promise.all([answersOfConfigurations(dataset), performanceText(dataset)]),
+        const tables = await withDataset(
+          data,
+          (dataset) => Promise.all([answersOfConfigurations(dataset), performanceText(dataset)]),
+          database,
         );
         return print(tables.filter(Boolean).join('\n'));
       }
-      const [rows, columns, emptyRuns] = await withDataset(data, (dataset) =>
-        Promise.all([summary(dataset), dataset.columns(SUMMARY_SQL), runsWithoutOperations(dataset)]),
+      const [rows, columns, emptyRuns] = await withDataset(
+        data,
+        (dataset) => Promise.all([dataset.query(sql), dataset.columns(sql), runsWithoutOperations(dataset)]),
+        database,
       );
       for (const { run_id, status_reason } of emptyRuns)
         printAside(`note: ${run_id} has no requests: ${status_reason ?? 'none were recorded'}\n`);
-      const names = Object.keys(columns) as (keyof SummaryRow)[];
+      const names = Object.keys(columns);
       if (format === 'json') print(`${JSON.stringify(rows, null, 2)}\n`);
       else print(spreadsheetCsv(names, rows));
     });

@@ -59,20 +59,26 @@ export function hasTotals({ columns }: Table, told: Told): boolean {
   const statistics = results.filter(({ name }) => !isPlainLatency(name));
   const has = (role: 'due' | 'start' | 'end' | 'outcome') =>
     told.columns[role] !== undefined || findColumn(headings, role) >= 0;
-  const describesRuns = headings.some((one) => {
-    const isOfOneClient = findColumn([one], 'client') === 0;
-    return (
-      !isOfOneClient &&
-      /^(workers|fault|database)$/.test(descriptionIn(one)?.role ?? (/scenario/i.test(one) ? 'fault' : ''))
-    );
-  });
-  const hasTimes = has('due') || has('start') || has('end') || findVagueTime(headings) >= 0;
+  const settings = columns.filter(({ name }) => describesRun(name));
   const isShort = columns.every(({ examples }) => examples.length < MAX_DOUBTFUL_ROWS);
+  const hasTimes = has('due') || has('start') || has('end') || findVagueTime(headings) >= 0;
   if (!hasTimes)
-    return statistics.length > 0 || (results.length > 0 && describesRuns && isShort && !has('outcome'));
+    return statistics.length > 0 || (results.length > 0 && settings.length > 0 && isShort && !has('outcome'));
   const varying = statistics.filter(({ examples }) => new Set(examples).size > examples.length / 2);
-  if (varying.length > 1 && statistics.length === results.length) return true;
-  return varying.length > 0 && describesRuns && isShort && !has('outcome');
+  if (varying.length > 1 && statistics.length === results.length && !told.columns.latency) return true;
+  const isConstant = ({ examples }: Table['columns'][number]) => new Set(examples).size === 1;
+  // runs differ in their settings, or all last equally long
+  const looksLikeRuns =
+    !settings.every(isConstant) ||
+    columns.some((one) => measureIn(one.name)?.name === 'seconds' && isConstant(one));
+  return looksLikeRuns && (isShort && !has('outcome') ? varying.length > 0 : varying.length > 1);
+}
+
+/** `threads` is a number of clients, but `thread` is the client of a request. */
+function describesRun(heading: string): boolean {
+  const role = descriptionIn(heading)?.role;
+  if (role === 'workers') return findColumn([heading], 'client') < 0;
+  return role === 'fault' || role === 'database' || /scenario|experiment/i.test(heading);
 }
 
 /** A chosen limit. If the headings fit both, a longer table is one of requests. */
@@ -95,7 +101,10 @@ export function readGrid({ path, source, titleLines, columns }: Table): Grid {
     const line = skipped + info.lines;
     const cells = record.map(normalizeText).map((cell) => (MISSING.test(cell) ? '' : cell));
     const isComment = cells[0]?.startsWith('#') && cells.length !== names.length;
-    if (isComment || cells.every((cell, i) => cell === '' || (hasHeader && cell === names[i]))) return [];
+    // a file with a header may lie among files whose columns are told by their numbers
+    const isHeader = !hasHeader && line === 1 && cells.some(isResult) && !cells.some((cell) => Number(cell));
+    if (isComment || isHeader || cells.every((cell, i) => cell === '' || (hasHeader && cell === names[i])))
+      return [];
     if (cells.slice(names.length).some(Boolean))
       throw new UserError(
         `${path}, line ${line}: expected ${names.length} values, received ${cells.length}. Put a value with “${separator}” in quotes`,

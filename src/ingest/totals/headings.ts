@@ -72,8 +72,14 @@ const THROUGHPUT = whole(`(throughput|goodput|tput|thr|thpt|thrpt|thruput)(_(${R
 const COUNT = whole(`count|successes|(${REQUESTS}_)?(ok|succeeded)|(ok|successful)_${REQUESTS}`);
 const ERROR_COUNT = whole(`((${REQUESTS}|n|num)_)?${ERRORS}(_(count|${REQUESTS}))?`);
 
+/** Spells `p99Ms` as `p99_ms`, and `99%` as `99th`. */
+function wordsOf(heading: string): string {
+  const name = plainName(heading.replace(/(\d) ?%(ile)?/, '$1th').replace('%', ' percent'));
+  return name.replace(/(\d)(?=[mun]s|lat)/, '$1_');
+}
+
 export function measureIn(heading: string): Measure | undefined {
-  const all = plainName(heading.replace(/(\d) ?%/, '$1th').replace('%', ' percent')).split('_');
+  const all = wordsOf(heading).split('_');
   const kinds = all.flatMap((word) => kindNamed(word) ?? []);
   const kind = kinds.find((one) => one !== ANY_REQUEST) ?? ANY_REQUEST;
   const words = all.filter((word) => !kindNamed(word) && word !== 'in');
@@ -113,7 +119,7 @@ const RESULT_WORD = whole(
 
 /** Whether a column that is not used has, by its name, a further result or the time of a run. It then tells no settings apart. */
 export function isOtherResult(heading: string): boolean {
-  const name = plainName(heading.replace(/(\d) ?%/, '$1th'));
+  const name = wordsOf(heading);
   const isExtreme = /(^|_)(min|max)(_|$)/.test(name) && measureIn(name.replace(/min|max/, 'mean'));
   return (
     Boolean(isExtreme || measureIn(heading)) ||

@@ -28,9 +28,11 @@ const isHealthy = ({ row }: RunToIngest): boolean => row.fault === NO_FAULT;
  */
 export function tellApart(runs: readonly RunToIngest[], ignored: readonly string[]): string[] {
   const names = [...new Set(runs.flatMap(({ told }) => Object.keys(told?.facts ?? {})))];
+  const systems = [...groupBy(runs, ({ row }) => row.database).values()];
   const differing = names.filter(
     (name) =>
-      !ignored.some((one) => isSameName(one, name)) && new Set(runs.map((run) => factOf(run, name))).size > 1,
+      !ignored.some((one) => isSameName(one, name)) &&
+      systems.some((own) => new Set(own.map((run) => factOf(run, name))).size > 1),
   );
   const byUse = groupBy(differing, (name) => useOf(name, runs));
   for (const run of runs) {

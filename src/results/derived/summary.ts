@@ -31,6 +31,7 @@ export interface SummaryRow {
   max_ms: number | null;
 }
 
+const OP = `CASE kind WHEN 'read' THEN 'query' WHEN 'write' THEN 'exec' ELSE kind END AS op`;
 const countWhere = (condition: string) => `coalesce(sum(n) FILTER (${condition}), 0)`;
 
 export const SUMMARY_SQL = `
@@ -44,9 +45,15 @@ export const SUMMARY_SQL = `
       sum(wait_ns) / sum(n) FILTER (outcome = 'ok') / 1e6 AS mean_ms
     FROM errors GROUP BY run_id, kind -- despite its name, this table counts successful requests as well
   )
-  SELECT run_id, scenario, CASE kind WHEN 'read' THEN 'query' WHEN 'write' THEN 'exec' ELSE kind END AS op, n_ok, n_fail, n_indeterminate, n_censored, n_dropped,
+  SELECT run_id, scenario, ${OP}, n_ok, n_fail, n_indeterminate, n_censored, n_dropped,
     n_ok / duration_s AS throughput_per_s, mean_ms, ms[1] AS p50_ms, ms[2] AS p90_ms, ms[3] AS p99_ms, ms[4] AS p999_ms, ms[5] AS max_ms
   FROM totals LEFT JOIN percentile_lists USING (run_id, kind) JOIN runs USING (run_id)
+  ORDER BY run_id, op`;
+
+/** Also has the runs of which only totals are known. Their counts are null. */
+export const SUMMARY_WITH_TOTALS_SQL = `
+  (${SUMMARY_SQL}) UNION ALL BY NAME
+  SELECT run_id, scenario, ${OP}, throughput_per_s, mean_ms, p50_ms, p99_ms FROM run_totals JOIN runs USING (run_id)
   ORDER BY run_id, op`;
 
 /** Summarises the reads and the writes of each whole run, in the order of run_id. Failed runs are left out. */
@@ -54,9 +61,9 @@ export function summary(dataset: Queryable): Promise<SummaryRow[]> {
   return dataset.query<SummaryRow>(SUMMARY_SQL);
 }
 
-/** Returns the runs without any requests; `status_reason` may say why. The table `errors` counts all requests, successful ones too. */
+/** Returns the runs without any requests or totals; `status_reason` may say why. The table `errors` counts all requests, successful ones too. */
 export function runsWithoutOperations(dataset: Queryable) {
   return dataset.query<{ run_id: string; status_reason: string | null }>(
-    'SELECT run_id, status_reason FROM runs WHERE run_id NOT IN (SELECT run_id FROM errors) ORDER BY run_id',
+    'SELECT run_id, status_reason FROM runs WHERE run_id NOT IN (SELECT run_id FROM errors UNION SELECT run_id FROM run_totals) ORDER BY run_id',
   );
 }

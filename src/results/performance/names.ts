@@ -64,7 +64,9 @@ function setUpFacts(one: Setting): Facts {
   const nodes = Object.entries(JSON.parse(one.node_settings ?? '{}'));
   const ofNodes = Object.fromEntries(nodes.map(([name, value]) => [`nodes.${name}`, value]));
   const [, seed] = one.session.split('\n');
-  return { database_label, arrivals, ...client, ...ofNodes, runtime, node_address, campaign, seed };
+  const facts = { database_label, arrivals, ...client, ...ofNodes, runtime, node_address, campaign, seed };
+  // a table of totals may have its own column seed or campaign
+  return one.source === 'imported' ? { ...facts, ...client } : facts;
 }
 
 function scheduleFacts({ inject_at_s, lift_at_s, driver_role, scenario, trials }: Setting): Facts {

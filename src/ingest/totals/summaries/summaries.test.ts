@@ -1,0 +1,168 @@
+import assert from 'node:assert/strict';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type TestContext, test } from 'vitest';
+import { writeFiles } from '../../../tools/testing/logs.js';
+import { assertUserError } from '../../../tools/testing/rejects.js';
+import { discoverRuns } from '../../ingest.js';
+
+/** Each total is `run,workers,kind,throughput,failed,mean,p50,p99,note`. */
+async function read(context: TestContext, files: Record<string, string>): Promise<string[]> {
+  const { runs } = await discoverRuns({ paths: [writeFiles(context, files)], fault: 'none' });
+  return runs.flatMap(({ row, totals = [] }) =>
+    row.status === 'failed'
+      ? `${row.run_id} failed`
+      : totals.map(({ seconds, ...total }) => [row.run_id, row.workers, ...Object.values(total)].join()),
+  );
+}
+
+const ycsbOp = (name: string, count: number, us: number) =>
+  `[${name}], Operations, ${count}\n[${name}], AverageLatency(us), ${us}\n[${name}], 99thPercentileLatency(us), 9000\n`;
+const YCSB_START = '[OVERALL], RunTime(ms), 10000\n[OVERALL], Throughput(ops/sec), 100.0\n';
+
+test('YCSB: failures, cleaning up and the load phase are no throughput', async (context) => {
+  const run = [
+    YCSB_START,
+    ycsbOp('READ', 500, 700),
+    ycsbOp('READ-FAILED', 100, 5),
+    ycsbOp('Intended-READ', 500, 800),
+    ycsbOp('CLEANUP', 4, 1),
+    ycsbOp('UPDATE', 300, 1000),
+    ycsbOp('INSERT', 100, 5000),
+  ].join('');
+  const files = { a: YCSB_START + ycsbOp('INSERT', 1000, 1) + run, cut: 'YCSB Client 0.17.0\n', empty: '' };
+  assert.deepEqual(await read(context, files), [
+    'a,4,read,50,10,0.7,,9,',
+    'a,4,write,40,0,2,,,',
+    'cut failed',
+  ]);
+});
+
+const goLine = (name: string, seconds: number, count: number) =>
+  `${name} - Takes(s): ${seconds}, Count: ${count}, OPS: ${count / seconds}, Avg(us): 2000, Min(us): 9, Max(us): 9000, 99th(us): 5000, 99.9th(us): 8000\n`;
+const goRun = (rest: string, isRun = true) =>
+  `***** properties *****\n"threadcount"="8"\n"dotransactions"="${isRun}"\n${rest}`;
+
+test('go-ycsb: the last lines count, over the time of the whole run', async (context) => {
+  const [progress, end] = [goLine('UPDATE', 10, 900), 'Run finished, takes 1m40.0s\n'];
+  const files = {
+    a: goRun(
+      progress +
+        end +
+        goLine('TOTAL', 100, 5000) +
+        goLine('UPDATE', 100, 5000) +
+        goLine('UPDATE_ERROR', 2, 300),
+    ),
+    cut: goRun(`${progress}UPDATE - Takes(s): 20, Count: 1`),
+    late: goRun(end + goLine('READ', 50, 1000)),
+    load: goRun(end + goLine('INSERT', 100, 1), false),
+  };
+  assert.deepEqual(await read(context, files), [
+    'a,8,write,50,3,2,,5,',
+    'cut,8,write,90,0,2,,5,its file is cut off after 10 s',
+    'late,8,read,10,0,2,,5,',
+  ]);
+});
+
+test('memtier: the average of its runs counts, not the best', async (context) => {
+  const start = '4  Threads\n5  Connections per thread\n';
+  const old = (title: string, rate: number) =>
+    `${title}\nType  Ops/sec  Hits/sec  Latency\n---\nSets  ${rate}  ---  3.5\nGets  0.00  0.00  0.0\nTotals  ${rate}  0.00  3.5\n\nSET  2.0  40.00\nSET  3.0  98.00\nSET  8.0  100.00\n`;
+  const Gets = { 'Ops/sec': 70, 'Average Latency': 2, 'Percentile Latencies': { 'p50.00': 1, 'p99.00': 6 } };
+  const files = {
+    json: JSON.stringify(
+      { configuration: { threads: 4, clients: 5 }, 'ALL STATS': { Gets, Totals: Gets } },
+      null,
+      1,
+    ),
+    new: `${start}ALL STATS\nType  Ops/sec  Avg. Latency  p50 Latency  p99 Latency\nGets  70  2  1  6\nTotals  70  2  1  6\n`,
+    old: start + old('BEST RUN RESULTS', 90) + old('AGGREGATED AVERAGE RESULTS (3 runs)', 80),
+    short: start + old('BEST RUN RESULTS', 90),
+  };
+  assert.deepEqual(await read(context, files), [
+    'json,20,read,70,,2,1,6,',
+    'new,20,read,70,,2,1,6,',
+    'old,20,write,80,,3.5,3,8,',
+    'short failed',
+  ]);
+});
+
+const PGBENCH = `progress: 5.0 s, 7.0 tps, lat 1.0 ms stddev 0.1
+transaction type: <builtin: TPC-B (sort of)>
+number of clients: 6
+number of threads: 2
+duration: 10 s
+number of transactions actually processed: 2000
+number of failed transactions: 20 (0.990%)
+latency average = 30.000 ms
+tps = 200.000000 (without initial connection time)
+`;
+
+test('pgbench: each summary in a file is a run, and an aborted one says so', async (context) => {
+  const [whole, aborted = ''] = await read(context, { a: PGBENCH + PGBENCH.replace('2000', '400') });
+  assert.equal(whole, 'a/1,6,request,200,2,30,,,');
+  assert.match(aborted, /^a\/2,.*gave up early/);
+});
+
+test('pgbench: a sampled log is refused, and the summary beside it is read', async (context) => {
+  const log = Array.from({ length: 30 }, (_, i) => `0 ${10 * i + (i % 7)} 490 0 ${1800000000 + i} 0\n`).join(
+    '',
+  );
+  await assertUserError(read(context, { 'log.1': log }), /only a sample/);
+  assert.deepEqual(await read(context, { 'log.1': log, a: PGBENCH }), ['a,6,request,200,2,30,,,']);
+});
+
+test('sysbench: transactions count, and the 95th percentile is not the 99th', async (context) => {
+  const a = `Number of threads: 2
+[ 1s ] thds: 2 tps: 9.00
+SQL statistics:
+    transactions:    500    (50.00 per sec.)
+    queries:         10000  (1000.00 per sec.)
+    ignored errors:  5      (0.50 per sec.)
+    total time:              10.0000s
+    total number of events:  500
+Latency (ms):
+         avg:              40.00
+         95th percentile:  70.00
+`;
+  assert.deepEqual(await read(context, { a, b: a.replace('95th', '99th') }), [
+    'a,2,request,50,0.5,40,,,',
+    'b,2,request,50,0.5,40,,70,',
+  ]);
+});
+
+test('etcd: errors count, and txn-mixed is one run', async (context) => {
+  const summary =
+    '\nSummary:\n  Total:\t4.0000 secs.\n  Average:\t0.0050 secs.\n  Requests/sec:\t250.0000\n\nResponse time histogram:\n  0.0010 [7]\t|\n\nLatency distribution:\n  50% in 0.0040 secs.\n  99% in 0.0200 secs.\n';
+  const files = {
+    a: `${summary}\nError distribution:\n  [8]\tetcdserver: leader changed\n`,
+    b: `Total Read Ops: 1000\nDetails:${summary}Total Write Ops: 1000\nDetails:${summary}`,
+  };
+  assert.deepEqual(await read(context, files), [
+    'a,,request,250,2,5,4,20,',
+    'b,,read,250,0,5,4,20,',
+    'b,,write,250,0,5,4,20,',
+  ]);
+});
+
+test('a mapping is drafted from the files and their names, and never overwritten', async (context) => {
+  const names = ['no_fault.txt', 'faults/delay_leader_50ms_trial2.txt', 'exp3.txt'];
+  const folder = writeFiles(context, Object.fromEntries(names.map((name) => [name, PGBENCH])));
+  const [paths, mapping] = [[folder], join(folder, 'mapping.csv')];
+  await assertUserError(discoverRuns({ paths }), /Wrote .*mapping\.csv/);
+  assert.equal(
+    readFileSync(mapping, 'utf8'),
+    `folder,scenario,database,fault,target_role,severity,workers,variant
+exp3.txt,exp3,,unknown,,,6,
+faults/delay_leader_50ms_trial2.txt,faults/delay_leader_50ms,,network-delay,leader,50,6,
+no_fault.txt,no_fault,,none,,,6,
+`,
+  );
+  writeFileSync(mapping, 'folder,scenario,fault\nexp3.txt,a,freeze\nno_fault.txt,b,baseline\n');
+  await assertUserError(discoverRuns({ paths }), /exists, and was left as it is/);
+  const { runs } = await discoverRuns({ paths, mapping });
+  assert.deepEqual(
+    runs.map(({ row }) => row.fault),
+    ['pause', 'none'],
+  );
+});

@@ -1,0 +1,127 @@
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { type TestContext, test } from 'vitest';
+import { writeFiles } from '../../tools/testing/logs.js';
+import { assertUserError } from '../../tools/testing/rejects.js';
+import { discoverRuns, type IngestOptions } from '../ingest.js';
+
+/** `numbers` has the kind, the throughput, the mean, the median and the 99th percentile of each total. */
+async function read(context: TestContext, text: string, options: Partial<IngestOptions> = {}) {
+  const paths = [join(writeFiles(context, { 'a.csv': text }), 'a.csv')];
+  const { runs, notes } = await discoverRuns({ paths, ...options });
+  const totals = runs.flatMap((run) => run.totals ?? []);
+  return {
+    runs,
+    totals,
+    numbers: totals.map((one) =>
+      [one.kind, one.throughput_per_s, one.mean_ms, one.p50_ms, one.p99_ms].join(),
+    ),
+    faults: runs.map(({ row }) =>
+      [row.fault, row.target_role, row.severity, row.severity_unit].join(' ').trim(),
+    ),
+    settings: runs.map(({ row }) => `${row.scenario} ${row.client_settings ?? ''}`.trim()),
+    notes: notes.map(({ note }) => note).join('\n'),
+  };
+}
+
+test.for([
+  'workers,throughput_per_s,mean_ms,p99_ms\n8,1200.5,2,30\n',
+  'threads,ops_per_sec,avg_latency_us,p95_us,p99_us\n8,1200.5,2000,9000,30000\n',
+  'ClientCount\tRequests/sec\tAverage (s)\t99% (s)\n8\t1200.5\t0.002\t0.03\n',
+  'Throughput, by Ann\n\nClients;TPS;Latency (ms);99th percentile (µs)\r\n8;1.200,5;2,0;30.000\r\n;;;\r\nAverage;1;1;1\r\n',
+  '| threads | kops/s | mean | p99 |\n|---|---|---|---|\n| 8 | 1.2005 | 2 ms | 0.03s |\n',
+  'timestamp,clients,duration_s,qps,mean_ms,p99_ms\n2027-01-15T09:00:00,8,20,1200.5,2,30\n',
+  '[\n{"threads": 8, "throughput": 1200.5,\n"meanMs": 2, "p99Ms": 30}]',
+])('usual names, units and forms need no option: %j', async (text, context) => {
+  const { numbers, runs } = await read(context, text);
+  assert.deepEqual([numbers, runs[0]?.row.workers], [['request,1200.5,2,,30'], 8]);
+});
+
+test('--columns names other columns, and a unit is never guessed', async (context) => {
+  const named = await read(context, 'n,speed,tail\n4,50,900\n', {
+    columns: 'workers=n,throughput=speed,p99=tail:us',
+  });
+  const numbered = await read(context, 'a, 50, 900\n', { columns: 'throughput=2,p99=3:us' });
+  assert.deepEqual([...named.numbers, ...numbered.numbers], ['request,50,,,0.9', 'request,50,,,0.9']);
+  await assertUserError(read(context, 'tps,p99\n5,7\n'), /line 2, column p99: the unit.*p99=p99:UNIT/);
+  await assertUserError(
+    read(context, 'threads,tps\n1,-1\n'),
+    /line 2, column tps: expected a number of at least 0/,
+  );
+});
+
+test('what a table lacks is not measured', async (context) => {
+  const { numbers, totals } = await read(context, 'fault,median_ms\nnone,4\ncrash,N/A\n');
+  assert.deepEqual([numbers, totals[0]?.seconds, totals[0]?.failed_per_s], [['request,,,4,'], null, null]);
+});
+
+test('reads and writes are one run, in a wide table and in a long one', async (context) => {
+  for (const text of [
+    'duration_s,throughput,read_count,read_p99_ms,update_count,update_p99_ms\n10,40,300,2,100,9\n',
+    'op,throughput,p99_ms\nREAD,30,2\nUPDATE,10,9\nTOTAL,40,8\n',
+  ]) {
+    const { numbers, runs } = await read(context, text);
+    assert.deepEqual([runs.length, numbers], [1, ['read,30,,,2', 'write,10,,,9']]);
+  }
+});
+
+test('faults have either of their names, or the user’s', async (context) => {
+  const rows = [
+    'Baseline,',
+    'healthy,0',
+    ',',
+    'leader_freeze,',
+    'packet-loss (follower),8',
+    'Backup job on the primary,50 ms',
+  ];
+  const { faults } = await read(context, `scenario,level,tps\n${rows.map((row) => `${row},5\n`).join('')}`);
+  assert.deepEqual(faults, [
+    'none none',
+    'none none',
+    'none none',
+    'pause leader',
+    'network-loss follower 8 percent',
+    'Backup job leader 50 ms',
+  ]);
+  assert.deepEqual((await read(context, 'threads,tps\n1,5\n', { fault: 'freeze', role: 'leader' })).faults, [
+    'pause leader',
+  ]);
+});
+
+test('an unknown column tells settings or faults apart, unless it is a result', async (context) => {
+  const text =
+    'fault,nodes,quota,cpu,tps\nnone,3,,41.7,9\nnone,5,,43.9,8\nslow,3,10,12.3,2\nslow,3,20,22.4,4\n';
+  const { settings, notes } = await read(context, text);
+  assert.deepEqual(settings, [
+    'baseline {"nodes":3}',
+    'baseline {"nodes":5}',
+    'slow, quota 10 {"nodes":3}',
+    'slow, quota 20 {"nodes":3}',
+  ]);
+  assert.match(notes, /runs that differ in nodes.*faults that differ in quota.*not used.*: cpu/s);
+  const joined = await read(context, text, { columns: 'ignore=nodes+quota' });
+  assert.deepEqual(joined.settings, ['baseline', 'baseline', 'slow', 'slow']);
+});
+
+test('a log of requests with a rate or a running mean stays a log', async (context) => {
+  for (const column of ['qps', 'throughput', 'avg_ms', 'p99_ms']) {
+    const { runs } = await read(
+      context,
+      `sent_s,latency_ms,threads,${column}\n0,4,2,10\n1,5,2,11\n2,4,2,12\n`,
+    );
+    assert.deepEqual(
+      runs.map(({ log }) => log !== undefined),
+      [true],
+      column,
+    );
+  }
+});
+
+test('runs with a start and a latency are no requests', async (context) => {
+  const { numbers } = await read(context, 'start_s,latency_ms,threads,tps\n0,4,1,250\n60,5,2,400\n');
+  assert.deepEqual(numbers, ['request,250,4,,', 'request,400,5,,']);
+});
+
+test('the seconds of one run are no trials', async (context) => {
+  await assertUserError(read(context, 'second,tps\n1,9\n2,8\n3,9\n4,0\n5,7\n'), /each interval of a run/);
+});

@@ -1,0 +1,71 @@
+import assert from 'node:assert/strict';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'vitest';
+import { withDataset } from '../../compat/open.js';
+import { writeFiles } from '../testing/logs.js';
+import { runCli } from '../testing/run-cli.js';
+
+const TABLE = `fault,role,threads,seed,ops_per_sec,avg_us
+baseline,,8,1,700,1000
+baseline,,8,1,700,1000
+baseline,,8,1,1000,4000
+baseline,,8,2,100,1000
+freeze,leader,8,1,200,9000
+`;
+
+const BARS = [
+  'Freeze, leader, seed=1|No fault, seed=1|1|200|9',
+  'No fault, seed=1||3|800|2',
+  'No fault, seed=2||1|100|1',
+];
+
+async function barsOf(folder: string): Promise<string[]> {
+  const sql =
+    'SELECT setting, baseline, count(*), avg(throughput_per_s), avg(mean_ms) FROM performance GROUP BY ALL ORDER BY ALL';
+  const rows = await withDataset(folder, (data) => data.query(sql));
+  return rows.map((row) => Object.values(row).join('|'));
+}
+
+async function run(cwd: string, line: string, expectedCode = 0): Promise<string> {
+  const { exitCode, all } = await runCli(line.split(' '), { cwd });
+  assert.equal(exitCode, expectedCode, all);
+  return all;
+}
+
+test('totals keep their bars through subset, merge, upgrade and a package', async (context) => {
+  const cwd = writeFiles(context, { 'totals.csv': TABLE });
+  await run(cwd, 'ingest totals.csv --out all');
+  await run(cwd, 'dataset subset all --scenario baseline --out healthy');
+  await run(cwd, 'dataset subset all --scenario freeze-leader --out faulty');
+  await run(cwd, 'dataset merge healthy faulty --out merged');
+  await run(cwd, 'dataset upgrade merged');
+  await run(cwd, 'dataset pack merged sent.tar');
+  await run(cwd, 'dataset unpack sent.tar --out theirs');
+  await run(cwd, 'dataset verify theirs');
+  await run(cwd, 'ingest theirs/performance.csv --out again');
+  for (const name of ['all', 'theirs', 'again']) assert.deepEqual(await barsOf(join(cwd, name)), BARS, name);
+  assert.match(
+    await run(cwd, 'check --data all --max-disruption 5s', 1),
+    /cannot tell, because only its totals/,
+  );
+  assert.match(await run(cwd, 'dataset pack all old.tar --for 0.4.0', 1), /only totals/);
+});
+
+test('figures and summary take a table of totals', async (context) => {
+  const cwd = writeFiles(context, { 'totals.csv': TABLE });
+  assert.match(await run(cwd, 'figures --data totals.csv --out drawn'), /Not measured.*disruption/);
+  assert.ok(existsSync(join(cwd, 'drawn/leader-throughput.png')));
+  assert.match(
+    await run(cwd, 'summary --data totals.csv --format csv'),
+    /^line-6,pause-leader,request,,,,,,200,9,,,,,$/m,
+  );
+});
+
+test('a copy of a summary is no second trial', async (context) => {
+  const summary = (tps: number) =>
+    `transaction type: a.sql\nlatency average = 2 ms\ntps = ${tps} (excluding connections establishing)\n`;
+  const cwd = writeFiles(context, { 'logs/a': summary(10), 'logs/copy': summary(10), 'logs/b': summary(40) });
+  await run(cwd, 'ingest logs --fault none --out data');
+  assert.deepEqual(await barsOf(join(cwd, 'data')), ['No fault||2|25|2']);
+});
