@@ -34,7 +34,6 @@ const IS_KNOWN: Readonly<Record<string, Record<string, (value: string) => boolea
     target_role: (value) => value !== 'node',
     workers: (value) => value !== '',
   },
-  [TABLES.run_totals.file]: { kind: () => false },
   [TABLES.evidence.file]: { metric: (value) => !NEWER_METRICS.includes(value) },
 };
 

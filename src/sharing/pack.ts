@@ -10,6 +10,7 @@ import { move } from '../common/move.js';
 import { writeWithLock } from '../common/write-with-lock.js';
 import { ARCHIVE_EXTENSION } from '../dataset/archives.js';
 import { type Attachments, PACKAGE_FILE } from '../dataset/files.js';
+import { TABLES } from '../dataset/schema.js';
 import { copyForSharing } from './copy-for-sharing.js';
 import { attach } from './documents/attach.js';
 import { documentsOf, type Writer } from './documents/documents.js';
@@ -35,6 +36,10 @@ export async function pack(
   const pageFile = release === '0.2.0' && makePage && `${file.replace(ARCHIVE_EXTENSION, '')}.html`;
   for (const path of [file, pageFile])
     if (path && existsSync(path)) throw new UserError(`${path} exists already: choose another name`);
+  if (release && existsSync(join(folder, TABLES.run_totals.file)))
+    throw new UserError(
+      `${release} cannot read runs that have only totals: pack without --for, and ask the receiver to upgrade`,
+    );
   await requireValid(folder);
   const target = resolve(file);
   return writeWithLock(target, async (temporary) => {

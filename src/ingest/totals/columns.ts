@@ -29,6 +29,13 @@ export interface Columns {
   unused: string[];
 }
 
+/** These names only have our meaning beside another column of `performance`. A `block` may also be a size. */
+const COMPANIONS: Partial<Record<Description, Description>> = {
+  setting: 'baseline',
+  baseline: 'setting',
+  block: 'target_role',
+};
+
 /** @throws UserError if `--columns` names a column that the table lacks */
 export function columnsOf(grid: Grid, told: Told): Columns {
   const measures: MeasureColumn[] = [];
@@ -56,12 +63,13 @@ export function columnsOf(grid: Grid, told: Told): Columns {
     else for (const one of name.split('+')) take(one);
   }
   const rankOf = (heading: string) =>
-    descriptionIn(heading)?.rank ?? Number(isPlainLatency(heading) || /^(\w+_)?ops$/i.test(heading));
+    descriptionIn(heading)?.rank ?? Number(isPlainLatency(heading) || BARE_OPS.test(heading));
   for (const heading of [...free].sort((a, b) => rankOf(a) - rankOf(b))) {
     const measure = measureIn(heading);
+    if (measure && isCount(heading, grid)) measure.name = 'count';
     const role = descriptionIn(heading)?.role;
-    // `setting` and `baseline` only have our meaning together
-    if (role === 'setting' && !grid.headings.some((one) => isSameName(one, 'baseline'))) continue;
+    const companion = role && COMPANIONS[role];
+    if (companion && !grid.headings.some((one) => isSameName(one, companion))) continue;
     if (role) described[role] ??= take(heading);
     else if (measure && !measures.some(({ name, kind }) => name === measure.name && kind === measure.kind))
       measures.push({ ...measure, heading: take(heading) });
@@ -81,6 +89,15 @@ export function columnsOf(grid: Grid, told: Told): Columns {
   if (names && !described.fault && !described.workers && valuesIn(names).some((one) => /\p{L}{3}/u.test(one)))
     free.add(names);
   takeByValues('fault', namesFaults);
+  // a level in which baselines differ is not that of a fault
+  const { fault = '', severity = '' } = described;
+  const levels = grid.rows.flatMap(({ fields }) =>
+    meansNoFault(fields[fault] ?? '') ? (fields[severity] ?? '') : [],
+  );
+  if (new Set(levels.filter((one) => !meansNoFault(one))).size > 1 && !told.totalsColumns?.['severity']) {
+    free.add(severity);
+    delete described.severity;
+  }
   const isUnused = (heading: string) => isOtherResult(heading) || variesOverTrials(heading, grid, described);
   return {
     measures: measures.filter(({ heading }) => grid.headings.includes(heading)),
@@ -88,6 +105,18 @@ export function columnsOf(grid: Grid, told: Told): Columns {
     others: [...free].filter((one) => !isUnused(one)),
     unused: [...free].filter(isUnused),
   };
+}
+
+const BARE_OPS = /^((read|write|update|insert)s?[_ ])?ops$/i;
+
+/** `ops` may be a rate or a number of requests. Whole numbers beside a duration or a throughput are the latter. */
+function isCount(heading: string, { headings, rows }: Grid): boolean {
+  const isBeside = headings.some(
+    (one) => !BARE_OPS.test(one) && /seconds|throughput/.test(measureIn(one)?.name ?? ''),
+  );
+  return (
+    BARE_OPS.test(heading) && isBeside && rows.every(({ fields }) => /^\d*$/.test(fields[heading] ?? ''))
+  );
 }
 
 /** Where each setting numbers its own trials, what changes from one to the next is no setting. */

@@ -1,6 +1,7 @@
 // Finds the header of a table of totals, and reads its cells.
 
 import { basename, dirname } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
 import { parse } from 'csv-parse/sync';
 import { UserError } from '../../common/errors.js';
 import { normalizeText, type TableRow } from '../../common/read-table.js';
@@ -99,7 +100,9 @@ export function readGrid({ path, source, titleLines, columns }: Table): Grid {
     source.format === 'json' ? jsonRecordsIn(text, columns, path) : recordsIn(text, separator, path);
   const rows = records.flatMap(({ record, info }): GridRow[] => {
     const line = skipped + info.lines;
-    const cells = record.map(normalizeText).map((cell) => (MISSING.test(cell) ? '' : cell));
+    const cells = record
+      .map((cell) => normalizeText(stripVTControlCharacters(cell).replaceAll('\0', '')))
+      .map((cell) => (MISSING.test(cell) ? '' : cell));
     const isComment = cells[0]?.startsWith('#') && cells.length !== names.length;
     // a file with a header may lie among files whose columns are told by their numbers
     const isHeader = !hasHeader && line === 1 && cells.some(isResult) && !cells.some((cell) => Number(cell));

@@ -4,15 +4,14 @@ import { findName, positiveIn } from '../../common/read-table.js';
 import { TARGET_ROLES } from '../../dataset/schema.js';
 import { faultWords } from '../../vocabulary/fault-labels.js';
 import { faultDescription, NO_FAULT } from '../../vocabulary/faults.js';
-import { SEVERITY_UNITS } from '../../vocabulary/severity-units.js';
+import { SEVERITY_UNITS, type SeverityUnit } from '../../vocabulary/severity-units.js';
 import { RUN_WORKLOAD_NAMES } from '../../vocabulary/workloads.js';
-import { unitIn } from '../logs/column-names.js';
 import { databaseName, faultSettings, type RunSettings } from '../told-run.js';
 import type { Columns } from './columns.js';
 import { meansNoFault, roleNamed, splitRole, withoutTrial } from './fault-words.js';
 import type { GridRow } from './grid.js';
 import type { Description } from './headings.js';
-import type { NumberReader } from './numbers.js';
+import { type NumberReader, scale } from './numbers.js';
 
 export function textOf({ fields }: GridRow, { described }: Columns, role: Description): string {
   const heading = described[role];
@@ -74,24 +73,33 @@ function faultIn(row: GridRow, columns: Columns, read: NumberReader): RunSetting
   };
 }
 
-const UNIT_NAMES: Readonly<Record<string, string>> = {
-  '%': 'percent',
-  cpu: 'cpus',
-  core: 'cpus',
-  cores: 'cpus',
-  mib: 'MB',
-  hogs: 'burners',
-};
+/** Other spellings of the units of severities, and other units with their factors. */
+const OTHER_UNITS: readonly (readonly [RegExp, SeverityUnit, number])[] = [
+  [/^(%|pct)$/i, 'percent', 1],
+  [/^(cpu|cores?)$/i, 'cpus', 1],
+  [/^(cpu )?hogs?$/i, 'burners', 1],
+  [/^mib$/i, 'MB', 1],
+  [/^gi?b$/i, 'MB', 1024],
+  [/^(s|secs?)$/i, 'ms', 1000],
+  [/^[uµ]s$/i, 'ms', 0.001],
+];
+
+function unitNamed(word: string): { unit?: string; factor: number } {
+  const [, unit = findName(Object.keys(SEVERITY_UNITS), word), factor = 1] =
+    OTHER_UNITS.find(([pattern]) => pattern.test(word)) ?? [];
+  return { unit, factor };
+}
 
 /** Reads `50` or `50 ms`. A word such as `high` is no severity. */
 function severityIn(row: GridRow, columns: Columns, fault: string, read: NumberReader): RunSettings {
   const { severity: heading = '' } = columns.described;
   const [, amount, suffix] = /^([\d.,]+(?:e[-+]?\d+)?) ?(\D*)$/i.exec(textOf(row, columns, 'severity')) ?? [];
   if (amount === undefined) return {};
-  const word = suffix || textOf(row, columns, 'severity_unit') || unitIn(heading) || '';
-  const unit = findName(Object.keys(SEVERITY_UNITS), word) ?? UNIT_NAMES[word.toLowerCase()] ?? word;
+  const word = suffix || textOf(row, columns, 'severity_unit');
+  const [, ofHeading = ''] = /[^\p{L}](\p{L}+|%)\)?$/u.exec(heading) ?? [];
+  const { unit = word, factor } = unitNamed(word || ofHeading);
   return {
-    severity: read(row, heading, amount),
+    severity: scale(read(row, heading, amount), factor),
     severity_unit: unit || faultDescription(fault)?.unit || null,
   };
 }

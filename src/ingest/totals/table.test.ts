@@ -122,6 +122,28 @@ test('runs with a start and a latency are no requests', async (context) => {
   assert.deepEqual(numbers, ['request,250,4,,', 'request,400,5,,']);
 });
 
+test('a name with two meanings is read by its values', async (context) => {
+  const { numbers, settings } = await read(
+    context,
+    'fault,level,block,ops,seconds\nnone,strong,4,600,60\nnone,weak,8,1200,60\n',
+  );
+  assert.deepEqual(numbers, ['request,10,,,', 'request,20,,,']);
+  assert.deepEqual(settings, [
+    'baseline {"block":4,"level":"strong"}',
+    'baseline {"block":8,"level":"weak"}',
+  ]);
+});
+
+test('a column that grows with the workers does not break their curve', async (context) => {
+  const { settings } = await read(context, 'threads,requests,tps\n1,100,5\n1,100,6\n2,200,9\n2,200,8\n');
+  assert.deepEqual(new Set(settings), new Set(['baseline']));
+});
+
+test('severities get one unit', async (context) => {
+  const { faults } = await read(context, 'fault,role,level,tps\nswap,leader,512MB,5\nswap,leader,1 GB,6\n');
+  assert.deepEqual(faults, ['swap leader 512 MB', 'swap leader 1024 MB']);
+});
+
 test('the seconds of one run are no trials', async (context) => {
   await assertUserError(read(context, 'second,tps\n1,9\n2,8\n3,9\n4,0\n5,7\n'), /each interval of a run/);
 });

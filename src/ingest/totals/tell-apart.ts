@@ -8,13 +8,14 @@ import { isSameName } from '../logs/column-names.js';
 import type { RunToIngest } from '../run.js';
 import { meansNoFault } from './fault-words.js';
 
-type Use = 'setting' | 'fault' | 'result';
+type Use = 'setting' | 'fault' | 'result' | 'load';
 
 const NOTES: Record<Use, (names: string) => string> = {
   setting: (names) =>
     `runs that differ in ${names} are different settings. If they are trials of one, add --columns ignore=NAME+NAME`,
   fault: (names) =>
     `faults that differ in ${names} are different settings. If a column tells how hard they are, add --columns severity=NAME`,
+  load: (names) => `not used, because the workers tell as much: ${names}`,
   result: (names) =>
     `not used, because nearly every run has its own value: ${names}. If a column is a setting, add --columns variant=NAME`,
 };
@@ -94,6 +95,9 @@ function useOf(name: string, runs: readonly RunToIngest[]): Use {
     return 'setting';
   const valuesOf = (some: readonly RunToIngest[]) => new Set(some.map((run) => factOf(run, name)));
   const values = [...valuesOf(runs)];
+  const byWorkers = [...groupBy(runs, ({ row }) => row.workers).values()];
+  if (byWorkers.length === values.length && byWorkers.every((same) => valuesOf(same).size === 1))
+    return 'load';
   const alike = groupBy(runs, ({ row }) =>
     [row.database, row.fault, row.target_role, row.severity, row.workers].join('\n'),
   );
