@@ -4,6 +4,7 @@ import { UserError } from '../../common/errors.js';
 import { defineDataset } from '../../compat/open.js';
 import { ALL_TABLES } from '../../compat/tables.js';
 import { whyAbsent } from '../../dataset/absent.js';
+import { createTable } from '../../dataset/append.js';
 import { inspectCsv } from '../../dataset/csv-file.js';
 import { readDataPackage } from '../../dataset/datapackage.js';
 import { type Duck, literal, openDuck, readFilesSql } from '../../dataset/duck.js';
@@ -71,7 +72,7 @@ async function loadTable(
       `create ${kind} ${name} as select ${row} as _row, ${selectList(table, names)} ${from}`,
     );
   if (!existsSync(path)) {
-    await define('view', '0', [], 'where false');
+    await createTable(duck, { columns: [{ name: '_row', type: 'BIGINT' }, ...columns] }, name);
     return [];
   }
   try {

@@ -94,7 +94,10 @@ test('one command goes from a file to its answer and its picture', async (contex
   const svg = readFileSync(join(folder, 'figures/results/every-request.svg'), 'utf8');
   assert.match(svg, /the fault, as stated/);
   assert.doesNotMatch(svg, /reads|writes|unknown/);
-  assert.match((await cli(folder, 'figures', '--data', '.', ...fault)).stderr, /--fault describes a file/);
+  assert.match(
+    (await cli(folder, 'figures', '--data', 'data/shipped/example', ...fault)).stderr,
+    /--fault describes a file/,
+  );
 });
 
 test('the sample of the manual is what a file with failed writes gives, and summary leads with the same', async (context) => {
