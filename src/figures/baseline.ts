@@ -1,10 +1,18 @@
 import { systemAndLoadWords, systemLabels } from '../answers/labels.js';
 import { commaList, loadWords, number } from '../answers/words.js';
-import { type LoadCurve, type LoadPoint, loadCurves } from '../results/performance/load-curve.js';
+import { counted } from '../common/counted.js';
+import type { LoadCurve, LoadPoint } from '../results/performance/load-curve.js';
 import { baselinePart } from './parts/baseline-plot.js';
 import { COLUMN_PX, type FigureOptions, figure, MissingData, type Queryable } from './parts/figure.js';
 import { machineSentence, sentences, singleSpec } from './parts/five-plots.js';
-import { type LoadPlot, loadCsv, loadPlot, pointsOf, RECOMPUTED_SENTENCE } from './parts/load-plot.js';
+import {
+  type LoadPlot,
+  loadCsv,
+  loadPlot,
+  pointsOf,
+  RECOMPUTED_SENTENCE,
+  variantOf,
+} from './parts/load-plot.js';
 import { noteSentences } from './parts/marks.js';
 import { drawnMean, THROUGHPUT } from './parts/statistic.js';
 
@@ -23,7 +31,7 @@ export default figure<LoadPlot>({
 });
 
 export async function queryBaseline(data: Queryable, { without2022 }: FigureOptions): Promise<LoadPlot> {
-  const plot = loadPlot(await loadCurves(data), without2022);
+  const plot = await loadPlot(data, without2022);
   const hasBoth = (one: LoadPoint) => drawnMean(one, THROUGHPUT) && drawnMean(one, plot.latency);
   const systems = plot.systems.filter(({ points }) => points.some(hasBoth));
   if (systems.length === 0)
@@ -40,7 +48,9 @@ const peakOf = ({ points }: LoadCurve) => points.reduce((a, b) => (perS(b) > per
 
 /** Empty if the plot has only one system. */
 export function systemOf(point: LoadPoint, plot: LoadPlot): string {
-  return plot.systems.length > 1 ? systemLabels(pointsOf(plot))(point) : '';
+  return plot.systems.length > 1
+    ? commaList(systemLabels(pointsOf(plot))(point), variantOf(point, plot))
+    : '';
 }
 
 /** Tells the highest throughput of all systems. */
@@ -62,5 +72,13 @@ export function baselineDetails(plot: LoadPlot): string[] {
     notes: one.notes,
     label: commaList(systemOf(one, plot), `${one.kind}s`, loadWords(one.load)),
   }));
-  return [...noteSentences(marks), ...(plot.has2022 ? [RECOMPUTED_SENTENCE, machineSentence(points)] : [])];
+  const [example] = plot.leftOut;
+  const leftOut = example
+    ? `Not drawn: ${counted(plot.leftOut.length, 'more setting')} in the table performance, such as “${example}”.`
+    : '';
+  return [
+    ...noteSentences(marks),
+    leftOut,
+    ...(plot.has2022 ? [RECOMPUTED_SENTENCE, machineSentence(points)] : []),
+  ];
 }

@@ -108,34 +108,41 @@ test('the caption tells the lowest throughput and the longest latency', async (t
 
 test('the baseline has a point for each load, with both intervals and its number of workers', async (t) => {
   const panels = panelsIn(await specOf(await openThreeTrials(t), 'baseline'));
-  assert.equal(panels.length, 1);
-  const [panel] = panels;
+  assert.equal(panels.length, 2);
+  const [panel, ofWrites] = panels;
   const points = [
     [40, 1, 2],
     [100, 2, 8],
     [40, 5, 2],
     [100, 10, 8],
   ];
-  assert.deepEqual(marksIn(panel, 'line', 'x', 'y', 'order'), points);
   assert.deepEqual(
-    marksIn(panel, 'text', 'x', 'y', 'text').map((label) => label.map(Number)),
+    panels.flatMap((one) => marksIn(one, 'line', 'x', 'y', 'order')),
+    points,
+  );
+  assert.deepEqual(
+    panels.flatMap((one) => marksIn(one, 'text', 'x', 'y', 'text')).map((label) => label.map(Number)),
     points,
   );
   assert.deepEqual(marksIn(panel, 'rule', 'x', 'x2', 'y')[1], [75.16, 124.8, 2]);
-  assert.deepEqual(marksIn(panel, 'rule', 'x', 'y', 'y2')[3], [100, 8.758, 11.24]);
+  assert.deepEqual(marksIn(ofWrites, 'rule', 'x', 'y', 'y2')[1], [100, 8.758, 11.24]);
   const [x, y] = [axisOf(panel, 'x'), axisOf(panel, 'y')];
-  assert.deepEqual(
-    [x.title, x.from, y.title, y.type],
-    ['Requests/s', 0, '99th percentile (ms, logarithmic)', 'log'],
-  );
-  assertWithin(y.from, 0, 1);
+  assert.deepEqual([x.title, x.from, y.title, y.type], ['Reads/s', 0, '99th percentile (ms)', 'linear']);
+  assert.equal(y.from, 0);
 });
 
-test('a baseline with similar latencies has a linear axis from 0', async (t) => {
-  const data = await openTrials(t, [NO_FAULT, reads(100, 3)], [{ ...NO_FAULT, workers: 2 }, reads(40, 2)]);
-  const { to, ...axis } = axisOf(panelsIn(await specOf(data, 'baseline'))[0], 'y');
-  assert.deepEqual(axis, { title: '99th percentile (ms)', type: 'linear', from: 0 });
-  assertWithin(to, 15, 18);
+test('a baseline with distant latencies has a logarithmic axis, and tells of the settings that it lacks', async (t) => {
+  const data = await openTrials(
+    t,
+    [NO_FAULT, reads(100, 30)],
+    [{ ...NO_FAULT, workers: 2 }, reads(40, 2)],
+    [{ ...NO_FAULT, database: 'etcd' }, reads(40)],
+  );
+  const { from, to, ...axis } = axisOf(panelsIn(await specOf(data, 'baseline'))[0], 'y');
+  assert.deepEqual(axis, { title: '99th percentile (ms, log)', type: 'log' });
+  assertWithin(from, 0, 2);
+  assertWithin(to, 30, 36);
+  assertTells(await captionOf(data, 'baseline', 'long'), 'Not drawn', '1 more setting', 'etcd');
 });
 
 test('each fault is a share of the baseline with its own load, and stands below that', async (t) => {
@@ -367,7 +374,7 @@ test('systems stand side by side on one axis, each with shares of its own baseli
   assertTells(await captionOf(data, 'leader-throughput'), 'Quota', 'etcd', '20 %');
   assert.deepEqual(
     panelsIn(await specOf(data, 'baseline')).map(({ title }) => title?.text),
-    ['dqlite', 'etcd'],
+    ['dqlite, reads', 'dqlite, writes', 'etcd, reads', 'etcd, writes'],
   );
 });
 
@@ -418,4 +425,19 @@ test('a crash before the load is a bar, and imported runs are not said to be of 
   assert.equal(textsIn(await specOf(data, 'leader-throughput'), 1)?.at(-1), '60 %');
   assert.doesNotMatch(await captionOf(data, 'leader-throughput', 'long'), /machine/);
   assert.match(await captionOf(await openPartOf2022(t), 'leader-throughput', 'long'), /another machine/);
+});
+
+test('each variant of a user’s own load has a curve', async (t) => {
+  const own = (size: number, workers: number): [Run, MadeUpLoad] => [
+    { ...NO_FAULT, source: 'imported', workload: 'own', workers, client_settings: JSON.stringify({ size }) },
+    reads(20 * workers),
+  ];
+  const spec = await specOf(await openTrials(t, own(4, 1), own(4, 2), own(8, 1), own(8, 2)), 'baseline');
+  assertTells(
+    panelsIn(spec)
+      .map(({ title }) => title?.text)
+      .join(),
+    'size=4',
+    'size=8',
+  );
 });

@@ -1,6 +1,6 @@
 import { loadWords } from '../answers/words.js';
 import { meanOf } from '../results/core/interval.js';
-import { type LoadCurve, loadCurves } from '../results/performance/load-curve.js';
+import type { LoadCurve } from '../results/performance/load-curve.js';
 import { baselineDetails, systemOf } from './baseline.js';
 import { noteBelow, plotHeading } from './parts/axis.js';
 import { best, isLike2022 } from './parts/fault-choice.js';
@@ -28,7 +28,7 @@ export default figure<LoadPlot>({
   order: 12,
   title: 'What more load gives, and what it costs',
   question: 'At which load does throughput stop growing, and waiting begin?',
-  query: async (data, { without2022 }) => loadPlot(await loadCurves(data), without2022, 'mean_ms'),
+  query: async (data, { without2022 }) => loadPlot(data, without2022, 'mean_ms'),
   spec,
   tables: loadCsv,
   short: (plot) => sentences(...plot.systems.slice(0, 2).map((one) => finding(one, plot))),

@@ -1,8 +1,9 @@
-import { capitalize, number, round, uncapitalize } from '../../answers/words.js';
+import { capitalize, commaList, number, round, uncapitalize } from '../../answers/words.js';
 import { logTicks } from './axis.js';
 import type { Plot } from './figure.js';
 import {
   inLines,
+  kindTitle,
   PADDING_PX,
   PANEL_2022,
   PANEL_GAP_PX,
@@ -21,6 +22,7 @@ import {
   type LoadPlot,
   loadScale,
   pointsOf,
+  variantOf,
 } from './load-plot.js';
 import { placeLabels, type Scene } from './point-labels.js';
 import { scaleEstimate } from './scale-estimate.js';
@@ -54,13 +56,23 @@ const LEGEND_2022 = {
 const LEGEND_STRETCH = 1.25;
 
 /**
- * Draws latency against throughput, in a panel for 2022 and for each system.
+ * Draws latency against throughput, in a panel for 2022 and for each system and kind of request.
  * @param isFixed whether the panels state their width, because they share the picture with narrower ones
  */
 export function baselinePart(plot: LoadPlot, widthPx: number, isFixed = false): Part {
   const { systems, latency, has2022 } = plot;
   const titleOf = systemTitles(pointsOf(plot), has2022);
-  const measured = systems.map((one) => ({ title: titleOf(one.points[0]!), curves: curvesOf(one, latency) }));
+  const measured = systems.flatMap((system) => {
+    const first = system.points[0]!;
+    const name = commaList(titleOf(first), variantOf(first, plot));
+    const curves = curvesOf(system, latency).filter(({ points }) =>
+      points.some((one) => one.throughput && one.latency),
+    );
+    return curves.map((one) => ({
+      title: curves.length > 1 ? kindTitle(name, one.name) : name,
+      curves: [one],
+    }));
+  });
   const panels = has2022 ? [{ title: PANEL_2022, curves: curves2022() }, ...measured] : measured;
   const lines = inLines(panels, widthPx / MIN_PANEL_PX);
   const across = Math.max(...lines.map(({ length }) => length));
@@ -111,18 +123,13 @@ function curvePanel(
   const right = axisEnd(points.map((one) => one.throughput));
   const x = {
     type: 'quantitative',
-    title: `${is2022 ? 'Reads' : curves.length === 1 ? capitalize(curves[0]!.name) : 'Requests'}/s`,
+    title: `${is2022 ? 'Reads' : capitalize(curves[0]!.name)}/s`,
     scale: { domainMin: 0, domainMax: right, nice: false },
     axis: { tickCount: panelPx < 150 ? 2 : 4, format: ',~r', labelOverlap: true },
   } as const;
   const y = {
     type: 'quantitative',
-    title: hasYTitle
-      ? axisTitle(measure, 'request').replace(
-          ')',
-          isLog ? (panelPx < 180 ? ', log)' : ', logarithmic)') : ')',
-        )
-      : null,
+    title: hasYTitle ? axisTitle(measure, 'request').replace(')', isLog ? ', log)' : ')') : null,
     scale: { type: isLog ? 'log' : 'linear', domainMin: bottom, domainMax: top, nice: false },
     axis: { format: ',~r', ...(isLog ? { values: logTicks([bottom, top]) } : { tickCount: 4 }) },
   } as const;
@@ -153,10 +160,7 @@ function curvePanel(
   const position = { x: { ...x, field: 'per_s' }, y: { ...y, field: 'ms' } };
   const intervalsOf = (estimate: 'throughput' | 'latency') =>
     points.map((one, i) => ({ ...rows[i]!, ...one[estimate] }));
-  const styles =
-    curves.length > 1
-      ? curveStyles(curves, false, is2022 ? LEGEND_2022 : undefined)
-      : { color: { value: '$strong' } };
+  const styles = is2022 ? curveStyles(curves, false, LEGEND_2022) : { color: { value: '$strong' } };
   return {
     height: HEIGHT_PX,
     layer: layersWithRows([

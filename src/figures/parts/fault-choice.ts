@@ -15,7 +15,7 @@ import {
   type PublishedValue,
 } from '../../results/derived/published.js';
 import { bySystem, systemKey } from '../../results/derived/systems.js';
-import { levelRanks, mildness } from '../../results/performance/levels.js';
+import { levelRanks } from '../../results/performance/levels.js';
 import { type Mean, performanceMeans } from '../../results/performance/means.js';
 import { hasOutage } from '../../results/performance/notes.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
@@ -153,7 +153,10 @@ function chooseSettings(
     // only their scenarios may tell a user's faults apart, so all of them are drawn
     const chosen = kept.some(isOwnLoad)
       ? kept
-      : best(kept, [({ trials }) => trials.length, (one) => -mildness(one)]).slice(0, 1);
+      : best(kept, [
+          ({ trials }) => trials.length,
+          ({ sitting }) => all.filter((one) => one.sitting === sitting).length,
+        ]).slice(0, 1);
     return group.filter(({ setting }) => chosen.some((one) => one.setting === setting));
   });
 }

@@ -12,6 +12,7 @@ import { barsOf, type Row, rowsOf } from './fault-rows.js';
 import {
   FONT_PX,
   inLines,
+  kindTitle,
   PADDING_PX,
   PANEL_2022,
   PANEL_GAP_PX,
@@ -108,9 +109,8 @@ function panelsOf(
     const load =
       hasOneLoad(system) && !hasOneLoad(means) && first.workers && counted(first.workers, 'worker');
     const name = commaList(titleOf(first), load);
-    const kindWords = name ? `${kind}s` : `${capitalize(kind)}s`;
     return {
-      title: commaList(name, namesKind && kindWords),
+      title: namesKind ? kindTitle(name, `${kind}s`) : name,
       axisTitle: axisTitle(statistic, kind),
       colour: '$measured',
       scale: kind,

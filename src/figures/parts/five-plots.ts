@@ -1,6 +1,7 @@
 // What `baseline`, the four plots of faults and `overview` share, so that they look like one set.
 
 import { systemLabels } from '../../answers/labels.js';
+import { capitalize } from '../../common/capitalize.js';
 import type { Mean } from '../../results/performance/means.js';
 import { noteBelow } from './axis.js';
 import type { Plot, Spec } from './figure.js';
@@ -41,6 +42,10 @@ export function systemTitles(all: readonly Mean[], has2022: boolean): (one: Mean
   const labelOf = systemLabels(all);
   return (one) => `${labelOf(one)}${has2022 && one.source === 'imported' ? ', imported' : ''}`;
 }
+
+/** The title of a panel of reads, or of writes. The system may have no name. */
+export const kindTitle = (system: string, kinds: string): string =>
+  system ? `${system}, ${kinds}` : capitalize(kinds);
 
 /** Spreads panels evenly over as few lines as possible. */
 export function inLines<T>(panels: readonly T[], maxAcross: number): T[][] {

@@ -2,12 +2,14 @@ import { round } from '../../answers/words.js';
 import { type Estimate, meanEstimate } from '../../results/core/interval.js';
 import { KINDS } from '../../results/derived/find-service-levels.js';
 import { publishedCurve, recomputedCurve } from '../../results/derived/published.js';
-import type { LoadCurve, LoadPoint } from '../../results/performance/load-curve.js';
-import { shareOf } from '../../results/performance/means.js';
+import { systemKey } from '../../results/derived/systems.js';
+import { type LoadCurve, type LoadPoint, loadCurves } from '../../results/performance/load-curve.js';
+import { performanceMeans, shareOf } from '../../results/performance/means.js';
 import { LATENCY_STATISTICS } from '../../results/performance/table.js';
+import { NO_FAULT } from '../../vocabulary/faults.js';
 import { styleEncoding } from './axis.js';
 import { isLike2022 } from './fault-choice.js';
-import type { Plot } from './figure.js';
+import type { Plot, Queryable } from './figure.js';
 import { isNearlyAllReads } from './kinds.js';
 import { INTERVAL_MARK, intervalLayers, layersWithRows, withInterval } from './layers.js';
 import { signsOf } from './marks.js';
@@ -43,11 +45,17 @@ export interface LoadPlot {
   systems: LoadCurve[];
   latency: Statistic;
   has2022: boolean;
+  /** The names of the settings without a fault that are on no curve. */
+  leftOut: string[];
 }
 
 /** Takes the latency that most loads have: one at which over 1 % of the requests fail has no 99th percentile, but a mean. */
-export function loadPlot(all: readonly LoadCurve[], without2022 = false, preferred?: Statistic): LoadPlot {
-  const systems = all.map((curve) => {
+export async function loadPlot(
+  data: Queryable,
+  without2022 = false,
+  preferred?: Statistic,
+): Promise<LoadPlot> {
+  const systems = (await loadCurves(data)).map((curve) => {
     const onlyReads = curve.points.every((one) => isLike2022(one) || isNearlyAllReads(one));
     return { ...curve, points: curve.points.filter(({ kind }) => !onlyReads || kind !== 'write') };
   });
@@ -55,11 +63,26 @@ export function loadPlot(all: readonly LoadCurve[], without2022 = false, preferr
   const count = (statistic: Statistic) => points.filter((one) => drawnMean(one, statistic)).length;
   const statistics = [preferred ?? [], statisticsFor('latency', points)].flat();
   const latency = statistics.reduce((a, b) => (count(b) > count(a) ? b : a));
-  return { systems, latency, has2022: !without2022 && latency === 'mean_ms' && points.some(isLike2022) };
+  const others = (await performanceMeans(data)).filter(
+    ({ fault, setting }) => fault === NO_FAULT && !points.some((one) => one.setting === setting),
+  );
+  const leftOut = [...new Set(others.map(({ setting }) => setting))];
+  return {
+    systems,
+    latency,
+    leftOut,
+    has2022: !without2022 && latency === 'mean_ms' && points.some(isLike2022),
+  };
 }
 
 export const pointsOf = ({ systems }: Pick<LoadPlot, 'systems'>): LoadPoint[] =>
   systems.flatMap(({ points }) => points);
+
+/** What tells a point's curve from the others of its system. Null if there are none. */
+export function variantOf(point: LoadPoint, { systems }: LoadPlot): string | null {
+  const same = systems.filter(({ points }) => points.some((one) => systemKey(one) === systemKey(point)));
+  return same.length > 1 ? (point.variant ?? point.scenario) : null;
+}
 
 /** Returns a curve for each kind of request. */
 export function curvesOf({ points }: LoadCurve, latency: Statistic): Curve[] {

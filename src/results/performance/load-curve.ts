@@ -4,7 +4,7 @@ import { NO_FAULT } from '../../vocabulary/faults.js';
 import { CALIBRATION_SCENARIO } from '../../vocabulary/workloads.js';
 import { meanOf, sumOf } from '../core/interval.js';
 import { cached, MissingData, type Queryable } from '../core/query.js';
-import { campaignAdvice, NOT_REPLACED, repeats2022 } from '../core/setting.js';
+import { campaignAdvice, isOwnLoad, NOT_REPLACED, repeats2022 } from '../core/setting.js';
 import { loadCurveKey } from '../derived/baseline.js';
 import { bySystem } from '../derived/systems.js';
 import { type Mean, performanceMeans } from './means.js';
@@ -37,7 +37,7 @@ const countLoads = (all: readonly Mean[]) => new Set(all.map(loadLabel)).size;
 
 /**
  * Throughput and latency without a fault, by the number of workers or by the rate of an open loop: a curve for each system. Of several,
- * that with the workload of 2022 is taken, or else that with the most loads.
+ * that with the workload of 2022 is taken, or else that with the most loads. A user's own study keeps all of its curves.
  * @throws MissingData if no system has two loads
  */
 export const loadCurves = cached(async (data): Promise<[LoadCurve, ...LoadCurve[]]> => {
@@ -45,6 +45,7 @@ export const loadCurves = cached(async (data): Promise<[LoadCurve, ...LoadCurve[
   const rank = (curve: readonly Mean[]) => countLoads(curve) + (curve.some(repeats2022) ? 1000 : 0);
   const chosen = bySystem(all).flatMap((system) => {
     const curves = [...groupBy(system, loadCurveKey).values()].filter((one) => countLoads(one) >= 2);
+    if (system.every(isOwnLoad)) return curves;
     return curves.sort((a, b) => rank(b) - rank(a)).slice(0, 1);
   });
   const [first, ...others] = await Promise.all(chosen.map((one) => curveOf(data, oneForEachLoad(one))));
