@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { type BuildFailure, build, type Plugin } from 'esbuild';
+import type { BuildFailure, Plugin } from 'esbuild';
 import { UserError } from '../common/errors.js';
 import { isInside, packagePath } from '../common/paths.js';
 import { readText } from '../common/read-text.js';
@@ -28,6 +28,7 @@ export async function readOwnFigures(files: readonly string[]) {
 }
 
 async function importFigures(file: string): Promise<Figure[]> {
+  const { build } = await import('esbuild');
   const { outputFiles } = await build({
     entryPoints: [file],
     plugins: [importPlugin],
