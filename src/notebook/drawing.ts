@@ -4,7 +4,7 @@ import { type Rendered, type RenderOptions, renderAtWidth } from '../figures/ren
 import { MissingData, type Queryable } from '../results/core/query.js';
 import { figureTooltips } from './interactive/meanings.js';
 import type { Interaction } from './interactive/output.js';
-import { type Layout, saveDrawing } from './save.js';
+import { type Layout, saveDrawing, tracked } from './save.js';
 import { readStyle, type Style } from './style.js';
 
 /** A rendered figure, or a note on the data that the dataset lacks for it. */
@@ -90,7 +90,7 @@ export function renderedDrawing(about: About, rendered: Rendered, layout: Layout
     ...about,
     ...rendered,
     pdf: (title = about.title) => rendered.pdf(title),
-    save: (path, style = {}) => saveDrawing(layout, about.title, path, style),
+    save: (path, style = {}) => tracked(saveDrawing(layout, about.title, path, style)),
   };
 }
 
@@ -108,6 +108,6 @@ export function missingDrawing(drawing: MissingDrawing): Drawing {
 }
 
 export function pendingDrawing(drawing: Promise<Drawing>): PendingDrawing {
-  const save: Savable['save'] = async (path, style) => (await drawing).save(path, style);
+  const save: Savable['save'] = (path, style) => tracked(drawing.then((done) => done.save(path, style)));
   return Object.assign(drawing, { save });
 }

@@ -13,6 +13,7 @@ const CELL = `import { openDataset, plot, show } from 'dqlite-reliability';
 const rows = [0, 20, 40, 60, 80].map((second) => ({ second, reads: second === 40 ? 1234.5678 : 3000 }));
 const drawing = plot(rows, { mark: 'line', x: 'second', y: { field: 'reads', title: 'Reads/s' } });
 await drawing.save('reads.pdf');
+const { svg, spec, pdf: toPdf } = await drawing; // compiles without a check
 await show(drawing);
 const data = await openDataset('data/shipped/2022');
 await show(data.figure('leader-throughput'));`;

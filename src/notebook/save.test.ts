@@ -2,12 +2,13 @@ import assert from 'node:assert/strict';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, test } from 'vitest';
+import { afterEach, beforeEach, test, vi } from 'vitest';
 import { EXAMPLE } from '../dataset/places.js';
 import { smallestFontPx, svgSize } from '../figures/render/svg.js';
 import { openDataset } from './data.js';
 import type { Savable } from './drawing.js';
 import { plot } from './plot.js';
+import { waitForOutputs } from './show.js';
 import type { Style } from './style.js';
 import { vegaLite } from './vega-lite.js';
 
@@ -64,6 +65,19 @@ test('saves a figure, even after its dataset was closed', async () => {
   const data = await openDataset(EXAMPLE);
   const drawing = await data.figure('latency-distribution').finally(data.close);
   assert.equal(await savedWidth(drawing), 320);
+});
+
+test('a cell waits for its file, even without await', async () => {
+  bars().save(join(folder, 'x.pdf'));
+  await waitForOutputs();
+  assert.deepEqual(readdirSync(folder), ['x.pdf']);
+});
+
+test('vegaLite warns if all marks vanish', async () => {
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
+  const x = { ...points.encoding.x, scale: { type: 'log', domainMin: 0 } };
+  await vegaLite({ mark: 'bar', encoding: { x } }, rows);
+  assert.match(String(warn.mock.calls), /all bars .*vanish/);
 });
 
 test('a failure says why, and leaves the old file', async () => {

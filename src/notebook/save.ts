@@ -62,3 +62,11 @@ function checkStyle(style: Style): void {
   for (const name of typeof palette === 'string' ? [] : Object.keys(palette))
     if (!COLOUR_NAMES.includes(name)) throw unknownName('colour', name, COLOUR_NAMES);
 }
+
+/** A cell waits for these, even without `await`. Otherwise `npm run notebooks` could end before the file is written. */
+export const runningSaves = new Set<Promise<void>>();
+
+export function tracked(saving: Promise<void>): Promise<void> {
+  runningSaves.add(saving);
+  return saving.finally(() => runningSaves.delete(saving));
+}

@@ -10,6 +10,7 @@ import { currentDisplay, type Display, type MimeBundle } from './display.js';
 import type { MissingDrawing, RenderedDrawing } from './drawing.js';
 import { interactiveSpec, VEGA_TYPE } from './interactive/output.js';
 import { isFrame, type TableLike, tableColumns, tableRows } from './rows.js';
+import { runningSaves } from './save.js';
 
 /** Pictures are made for print, with letters of 9 px. The text of Jupyter has 14 px, and its tables have 12 px. */
 const ZOOM = 1.5;
@@ -126,8 +127,9 @@ export class OutputPromise extends Promise<void> {
   };
 }
 
-/** Waits for all outputs. @throws the first error of an output that the cell did not await */
+/** Waits for all outputs and saved files. @throws the first error of an output that the cell did not await */
 export async function waitForOutputs(): Promise<void> {
+  await Promise.allSettled(runningSaves);
   const unawaited: OutputPromise[] = [];
   for (let next = pendingOutputs.shift(); next; next = pendingOutputs.shift()) {
     if (!next.isAwaited) unawaited.push(next);
