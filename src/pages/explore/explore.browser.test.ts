@@ -66,7 +66,7 @@ test('a click shows everything again, and keeps the SQL', async () => {
   await dragSelection(page, 4);
   const mine = 'SELECT 1 AS one';
   await page.getByLabel('SQL').fill(mine);
-  await page.getByLabel('Kind').selectOption('read');
+  await page.locator('#filters').getByLabel('Kind').selectOption('read');
   await page.waitForFunction(
     (all) => !document.getElementById('count')!.textContent!.startsWith(all),
     data.operations.toLocaleString('en-US'),
@@ -77,7 +77,7 @@ test('a click shows everything again, and keeps the SQL', async () => {
     data.operations.toLocaleString('en-US'),
   );
   assert.equal(await page.getByLabel('SQL').inputValue(), mine);
-  assert.equal(await page.getByLabel('Kind').inputValue(), '');
+  assert.equal(await page.locator('#filters').getByLabel('Kind').inputValue(), '');
   assert.equal(await page.locator('#overview .chosen_brush path[d]:visible').count(), 0, 'no brush is left');
 });
 
@@ -99,7 +99,7 @@ test('long names on axes are not cut', async () => {
 
 test('a menu filters the operations', async () => {
   const all = numberIn(await waitForStableCount(page));
-  await page.getByLabel('Kind').selectOption('write');
+  await page.locator('#filters').getByLabel('Kind').selectOption('write');
   await page.waitForFunction(
     (before) => !document.getElementById('count')!.textContent!.startsWith(before),
     all.toLocaleString('en-US'),
@@ -109,7 +109,7 @@ test('a menu filters the operations', async () => {
 });
 
 test('the server has the page of the report, and sends a run with its figures when it is asked for', async () => {
-  assert.match((await page.locator('#found').textContent())!, /down for .* in one run/);
+  await page.locator('#opening #figures').waitFor();
   await page.locator('#run').selectOption('pause-leader-trixie-w9-t2');
   await page.getByText('Events and downloads of pause-leader-trixie-w9-t2').click();
   assert.match(page.url(), /\?token=.*#run=pause-leader-trixie-w9-t2$/);
