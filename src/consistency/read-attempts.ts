@@ -25,8 +25,10 @@ export interface RunWithAttempts {
 /** Returns the runs that have attempts with keys, or only `run` if it is given. Also defines the table that {@link readRunAttempts} queries. */
 export async function runsWithAttempts(duck: Duck, folder: string, run?: string): Promise<RunWithAttempts[]> {
   const path = join(folder, ATTEMPTS_FILE);
+  const ofTotals = await runsWithTotals(duck, folder);
+  if (run !== undefined && ofTotals.includes(run)) return [];
   // if the file is missing although the dataset lists it, go on: the query below then fails, and says how to fetch the file
-  if (!existsSync(path) && !(await whyAbsentFrom(folder, ATTEMPTS_FILE))) {
+  if (ofTotals.length === 0 && !existsSync(path) && !(await whyAbsentFrom(folder, ATTEMPTS_FILE))) {
     await readDataPackage(folder); // throws a better error if the folder is no dataset at all
     throw new UserError(
       `${folder} has no ${ATTEMPTS_FILE}, so its runs cannot be checked\nThe runs failed, or were made with the 2022 benchmark, which records no keys and values\nCollect other runs, for example with "npm run collect -- crash-leader --workloads registers,lists"`,
@@ -39,6 +41,13 @@ export async function runsWithAttempts(duck: Duck, folder: string, run?: string)
   if (matches.length > 0 || (await keylessRuns(duck)).includes(run)) return matches;
   const runIds = runs.map(({ run_id }) => run_id);
   throw unknownName('run with attempts', run, runIds);
+}
+
+async function runsWithTotals(duck: Duck, folder: string): Promise<string[]> {
+  if (!existsSync(join(folder, TABLES.run_totals.file))) return [];
+  await defineTable(duck, folder, TABLES.run_totals);
+  const rows = await runSql<{ run_id: string }>(duck, 'select distinct run_id from run_totals');
+  return rows.map(({ run_id }) => run_id);
 }
 
 /** Returns the runs that have keys in the table `attempts`. */

@@ -1,3 +1,5 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import type { Command } from 'commander';
 import { adaptCommands } from '../../common/adapt-commands.js';
 import { UserError } from '../../common/errors.js';
@@ -109,6 +111,7 @@ Examples:
       const { checkDataset } = await import('../../consistency/check-dataset.js');
       const { formatVerdict } = await import('../../consistency/show.js');
       const { verdictSummary } = await import('../../answers/verdict-summary.js');
+      const { TABLES } = await import('../../dataset/schema.js');
       const checkedRuns: CheckedRun[] = [];
       for await (const checked of checkDataset(options.data, options.run, { view: options.view })) {
         print(formatVerdict(checked));
@@ -123,7 +126,12 @@ Examples:
         throw new UserError(
           'nothing could be checked. For such runs, give a limit, such as --max-disruption 15s',
         );
-      if (checkedRuns.length + keyless.length === 0)
+      const hasTotals = existsSync(join(options.data, TABLES.run_totals.file));
+      if (hasTotals && checkedRuns.length === 0 && !hasLimits)
+        throw new UserError(
+          'nothing could be checked: totals show neither consistency nor lost writes. Record a row for each request',
+        );
+      if (checkedRuns.length + keyless.length === 0 && !hasTotals)
         printAside('note: nothing was checked, because this dataset has no requests\n');
       print(verdictSummary(checkedRuns));
       const isWithinLimits = !hasLimits || (await checkLimits(options));

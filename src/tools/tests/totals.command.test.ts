@@ -49,6 +49,7 @@ test('totals keep their bars through subset, merge, upgrade and a package', asyn
     await run(cwd, 'check --data all --max-disruption 5s', 1),
     /cannot tell, because only its totals/,
   );
+  assert.match(await run(cwd, 'check --data all', 1), /nothing could be checked: totals/);
   assert.match(await run(cwd, 'dataset pack all old.tar --for 0.4.0', 1), /only totals/);
 });
 
