@@ -1,6 +1,7 @@
 import { capitalize } from '../common/capitalize.js';
 import type { Row } from '../dataset/schema.js';
 import type { Queryable } from '../results/core/query.js';
+import { hasTotals } from '../results/core/setting.js';
 import { faultWindows } from '../results/derived/fault-windows.js';
 import { impactByRun, isNotBack, type RunImpact } from '../results/derived/impacts.js';
 import { allRuns } from '../results/runs/run.js';
@@ -32,7 +33,7 @@ export async function answersOfRuns(data: Queryable): Promise<string> {
     ];
     answers.push(`${run.run_id}${since}:\n`, ...sentences.map((sentence) => `  ${capitalize(sentence)}.\n`));
   }
-  if ((await data.query('FROM run_totals LIMIT 1')).length > 0)
+  if (await hasTotals(data))
     answers.push(
       `${capitalize(NOT_MEASURED)}, because only totals are known: disruption, failover time, lost writes, consistency.\n`,
     );

@@ -29,6 +29,8 @@ export const NOT_CALIBRATION = `scenario <> '${CALIBRATION_SCENARIO}'`;
 /** SQL for whether only the totals of a run are known. Such a run is in `performance`, and in no other result. */
 export const ONLY_TOTALS = '(run_id IN (SELECT run_id FROM run_totals))';
 
+export const hasTotals = cached(async (data) => (await data.query('FROM run_totals LIMIT 1')).length > 0);
+
 export const COUNTS_AS_TRIAL = `status = 'complete' AND NOT ${ONLY_TOTALS} AND ${NOT_REPLACED} AND ${CONFIRMED} AND ${NOT_CALIBRATION}`;
 
 const OF_MAIN_RUNTIME = `runtime = (SELECT runtime FROM runs WHERE ${COUNTS_AS_TRIAL} ORDER BY runtime = '${DEFAULT_RUNTIME}' DESC, runtime LIMIT 1)`;
