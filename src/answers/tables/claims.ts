@@ -1,3 +1,4 @@
+import { STATISTIC_NAMES } from '../../results/performance/beside-2022.js';
 import { slopeWeights } from '../../results/core/block-fit.js';
 import { sumOf } from '../../results/core/interval.js';
 import { repeats2022 } from '../../results/core/setting.js';
@@ -11,12 +12,10 @@ import { LATENCY_LABELS, severityWords, shareWords } from '../words.js';
 import { shareAndInterval } from './performance.js';
 import type { FindingsTable } from './table.js';
 
-const STATISTIC_OF = { reads_per_s: 'throughput_per_s', read_mean_ms: 'mean_ms' } as const;
-
 export const claimsTable: FindingsTable = {
   title: 'The claims of 2022',
   about:
-    'Each claim is tested by one or more shares, such as the throughput of reads with a fault, divided by that without it. For each share, we chose a limit (“holds if”). “in 2022” is what was published. “here” is from the table `performance`, with its 95 % interval. A claim holds if the data show that all of its shares meet their limits, and does not hold if they show that one misses its limit. If several sessions measured a share, it is of the largest. The verdict comes from a test within the blocks of all sessions, which allows for testing many claims at once. So a claim can be undecided although its intervals meet the limits. It is “not tested” if runs are missing, or if the node never reached its limit. If we used another severity than the 2022 evaluation, the column “share” names it.',
+    'Each claim is tested by one or more shares, such as the throughput of reads with a fault, divided by that without it. For each share, we chose a limit (“holds if”). “in 2022” is what was published; “recomputed” is from its raw files, without the phase that fills the store. “here” is from the table `performance`, with its 95 % interval. A claim holds if the data show that all of its shares meet their limits, and does not hold if they show that one misses its limit. If several sessions measured a share, it is of the largest. The verdict comes from a test within the blocks of all sessions, which allows for testing many claims at once. So a claim can be undecided although its intervals meet the limits. It is “an artefact” if these runs do not decide it, and the recomputed share misses its limit. It is “not tested” if runs are missing, or if the node never reached its limit. If we used another severity than the 2022 evaluation, the column “share” names it.',
   rows: async (data) => {
     const judged = await claims(data);
     const runs = await allRuns(data);
@@ -26,12 +25,12 @@ export const claimsTable: FindingsTable = {
     return judged.flatMap(({ claim, parts, verdict }) =>
       parts.map((part, i) => {
         const measured = measuredParts.find((one) => one.claim === `${claim} ${part.words}`);
-        const statistic = STATISTIC_OF[part.measure];
+        const statistic = STATISTIC_NAMES[part.measure];
         return {
           claim: i === 0 ? claim : '',
           share: [part.words, ...part.substitutes.map(severityWords)].join('; here '),
           of: statistic === 'mean_ms' ? LATENCY_LABELS.mean_ms : 'throughput',
-          'in 2022': shareWords(part.published),
+          'in 2022': [part.published, part.recomputed ?? []].flat().map(shareWords).join('; recomputed '),
           'holds if': `${part.direction} ${shareWords(part.bound)}`,
           here: shareCell(comparedMeans(measured?.configurations ?? [], reads), statistic),
           verdict: i === 0 ? verdict : '',

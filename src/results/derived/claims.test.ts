@@ -1,3 +1,5 @@
+import { packagePath } from '../../common/paths.js';
+import { withDataset } from '../../compat/open.js';
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { openSynthetic, type Plan } from '../../tools/testing/synthetic-dataset.js';
@@ -146,4 +148,11 @@ test('the cost of 8 CPU hogs, in place of 1, 2 and 3, does not show that each fu
   const { parts, verdict } = (await claims(data)).find(({ claim }) => claim.includes('each core'))!;
   assert.ok(parts[0]!.ours!.high! < 0.95, '8 CPU hogs cost reads');
   assert.equal(verdict, 'undecided');
+});
+
+test('that throughput falls with more workers is an artefact: the raw files of 2022 do not show it', async () => {
+  const [falls, ...others] = await withDataset(packagePath('data/shipped/2022'), claims);
+  assert.equal(falls!.verdict, 'an artefact');
+  assert.equal(falls!.parts[1]!.recomputed?.toFixed(3), (10_211 / 10_147).toFixed(3));
+  assert.ok(others.every(({ verdict }) => verdict !== 'an artefact'));
 });

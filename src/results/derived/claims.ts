@@ -1,5 +1,5 @@
 import { CLAIMS, type ClaimPart, type Selector } from '../../evaluation-2022/claims.js';
-import { severityRank } from '../../vocabulary/faults.js';
+import { NO_FAULT, severityRank } from '../../vocabulary/faults.js';
 import { slopeWeights } from '../core/block-fit.js';
 import { holm } from '../core/holm.js';
 import { type Ratio, sumOf } from '../core/interval.js';
@@ -7,7 +7,7 @@ import type { Queryable } from '../core/query.js';
 import { type Configuration, configurationsOrNone, usualWorkerCount } from './configurations.js';
 import { type EstimateRow, estimateOfRow } from './estimates.js';
 import { evidenceByRun } from './evidence.js';
-import { FAULT_WORKERS_2022, matchesPublished, published } from './published.js';
+import { FAULT_WORKERS_2022, matchesPublished, published, recomputedCurve } from './published.js';
 
 /**
  * Finds the configurations that each part of a claim of 2022 compares. Two configurations give the ratio of the second to the first; more
@@ -64,6 +64,19 @@ function publishedRatio({ selectors, measure }: ClaimPart): number {
   return Math.exp(sumOf(logs));
 }
 
+/** The ratio of two points of the load curve in the raw files of 2022, without their filling phase. Null for other parts. */
+function recomputedRatio({ selectors, measure }: ClaimPart): number | null {
+  const curve = recomputedCurve();
+  const [first, second] = selectors.map(({ fault, workers = FAULT_WORKERS_2022 }) =>
+    fault === NO_FAULT ? curve.find((point) => point.workers === workers) : undefined,
+  );
+  return first && second ? second[measure] / first[measure] : null;
+}
+
+function isWithin({ direction, bound }: Pick<ClaimPart, 'direction' | 'bound'>, ratio: number): boolean {
+  return direction === 'at most' ? ratio <= bound : ratio >= bound;
+}
+
 /** Judges the claims of 2022. For each part of a claim, `substitutes` has the configurations whose severity is harder than in 2022. */
 export async function claims(data: Queryable) {
   const measuredParts = await measuredClaimParts(data);
@@ -88,15 +101,23 @@ export async function claims(data: Queryable) {
         ours !== null && faultSign * weights[configurations.lastIndexOf(one)]! * (ours.value - bound) > 0;
       const storedPValue = row?.chance ?? null;
       const pValue = storedPValue !== null && substitutes.some(isBiased) ? 1 : storedPValue;
-      return { words, measure, direction, bound, published: publishedRatio(part), ours, pValue, substitutes };
+      const of2022 = { published: publishedRatio(part), recomputed: recomputedRatio(part) };
+      return { words, measure, direction, bound, ...of2022, ours, pValue, substitutes };
     }),
   }));
   const claimVerdicts = judgeClaims(claimResults.map(({ parts }) => parts));
-  return claimResults.map((one, i) => ({ ...one, verdict: claimVerdicts[i]! }));
+  return claimResults.map((one, i) => {
+    const isArtefact = one.parts.some((part) => part.recomputed !== null && !isWithin(part, part.recomputed));
+    const verdict: Verdict = isArtefact && claimVerdicts[i] === 'undecided' ? 'an artefact' : claimVerdicts[i]!;
+    return { ...one, verdict };
+  });
 }
 
-/** `not tested`: a part of the claim has no runs like those of 2022, or too few of these runs confirmed the fault. */
-type Verdict = 'holds' | 'does not hold' | 'undecided' | 'not tested';
+/**
+ * `not tested`: a part of the claim has no runs like those of 2022, or too few of these runs confirmed the fault.
+ * `an artefact`: our runs do not decide it, and the raw files of 2022 contradict it.
+ */
+type Verdict = 'holds' | 'does not hold' | 'undecided' | 'not tested' | 'an artefact';
 
 interface PartResult extends Pick<ClaimPart, 'direction' | 'bound'> {
   /** Our ratio; null if the part was not tested. */
@@ -112,8 +133,7 @@ interface PartResult extends Pick<ClaimPart, 'direction' | 'bound'> {
 export function judgeClaims(claims: readonly (readonly PartResult[])[]): Verdict[] {
   const tests = claims.map((parts) => {
     // the p-value of a part is evidence for the part if our ratio meets the bound, and against it otherwise
-    const meetsBound = ({ ours, direction, bound }: PartResult) =>
-      ours && (direction === 'at most' ? ours.value <= bound : ours.value >= bound);
+    const meetsBound = (part: PartResult) => part.ours && isWithin(part, part.ours.value);
     const pFor = parts.every(meetsBound) ? Math.max(...parts.map(({ pValue }) => pValue ?? 1)) : 1;
     const failingParts = parts.filter((part) => !meetsBound(part));
     const pAgainst = parts.length * Math.min(1, ...failingParts.map(({ pValue }) => pValue ?? 1));
