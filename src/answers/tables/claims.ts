@@ -1,9 +1,9 @@
-import { STATISTIC_NAMES } from '../../results/performance/beside-2022.js';
 import { slopeWeights } from '../../results/core/block-fit.js';
 import { sumOf } from '../../results/core/interval.js';
 import { repeats2022 } from '../../results/core/setting.js';
 import { claims, measuredClaimParts } from '../../results/derived/claims.js';
 import { type Configuration, sessionOf } from '../../results/derived/configurations.js';
+import { STATISTIC_NAMES } from '../../results/performance/beside-2022.js';
 import { type Mean, performanceMeans, shareOf } from '../../results/performance/means.js';
 import type { Statistic } from '../../results/performance/table.js';
 import { allRuns } from '../../results/runs/run.js';

@@ -108,7 +108,8 @@ export async function claims(data: Queryable) {
   const claimVerdicts = judgeClaims(claimResults.map(({ parts }) => parts));
   return claimResults.map((one, i) => {
     const isArtefact = one.parts.some((part) => part.recomputed !== null && !isWithin(part, part.recomputed));
-    const verdict: Verdict = isArtefact && claimVerdicts[i] === 'undecided' ? 'an artefact' : claimVerdicts[i]!;
+    const verdict: Verdict =
+      isArtefact && claimVerdicts[i] === 'undecided' ? 'an artefact' : claimVerdicts[i]!;
     return { ...one, verdict };
   });
 }

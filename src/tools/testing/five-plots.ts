@@ -55,10 +55,8 @@ export function barsIn(spec: object): DrawnPanel[] {
 
 const MEANS_SQL = `
   SELECT fault, fault_label, target_role, severity, severity_unit, workers, kind,
-    avg(served / seconds) AS per_s, avg(mean_ms) AS mean_ms, avg(p99_due_ms) AS p99_ms
-  FROM runs JOIN fault_labels USING (run_id) JOIN service_levels USING (run_id)
-  WHERE status = 'complete' AND repeated IS NOT TRUE AND from_s = coalesce(inject_at_s, 0) AND to_s = coalesce(lift_at_s, duration_s)
-  GROUP BY ALL`;
+    avg(throughput_per_s) AS per_s, avg(mean_ms) AS mean_ms, avg(p99_ms) AS p99_ms
+  FROM performance GROUP BY ALL`;
 
 type Means = Parameters<typeof severityWords>[0] &
   Record<'fault_label' | 'target_role' | 'kind', string> &

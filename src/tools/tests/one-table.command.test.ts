@@ -1,0 +1,240 @@
+// Reads the rates, latencies and shares from every output, and finds each by a plain `group by` over `performance`.
+
+import assert from 'node:assert/strict';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { parse } from 'csv-parse/sync';
+import { type TestContext, test } from 'vitest';
+import { packagePath } from '../../common/paths.js';
+import { openDataset } from '../../compat/open.js';
+import type { Dataset } from '../../dataset/open.js';
+import { severityWords } from '../../vocabulary/faults.js';
+import { openCampaign } from '../testing/campaign-shapes.js';
+import { assertMarksAreMeans, barsIn, FAULT_PLOTS, specOf, WHOLE_SET } from '../testing/five-plots.js';
+import { temporaryFolder } from '../testing/made-up-runs.js';
+import { runCli } from '../testing/run-cli.js';
+
+const GROUP_BY = `
+  SELECT setting, baseline, kind, fault, fault_label, target_role, severity, severity_unit, workers, list(run_id) AS runs,
+    avg(COLUMNS('_per_s$|_ms$'))
+  FROM performance GROUP BY ALL`;
+
+/** What tables, captions and the figures' CSV files call the columns. */
+const COLUMNS = {
+  throughput_per_s: /^(per second|throughput|served|answered|reads_per_s)/,
+  failed_per_s: /^failed per second/,
+  mean_ms: /^(mean latency|(read_)?mean_ms)/,
+  p50_ms: /^(median|p50)/,
+  p99_ms: /^(99th|p99)/,
+};
+type Column = keyof typeof COLUMNS;
+type Cells = Record<string, string>;
+type Group = Record<Column | 'severity' | 'workers', number> &
+  Record<
+    'setting' | 'baseline' | 'kind' | 'fault' | 'fault_label' | 'target_role' | 'severity_unit',
+    string
+  > & { runs: string[] };
+
+const columnNamed = (name = '') => (Object.keys(COLUMNS) as Column[]).find((one) => COLUMNS[one].test(name));
+const plain = (text: string) => text.replace(/[\u00a0~]/g, ' ').replaceAll('\\%', '%');
+const labelOf = (one: Group) => [one.fault_label, severityWords(one)].filter(Boolean).join(', ');
+
+function shareOf(one: Group, column: Column, all: Group[]): number {
+  return (
+    one[column] / all.find(({ setting, kind }) => setting === one.baseline && kind === one.kind)![column]
+  );
+}
+
+/** Asserts that a text begins with the value, as far as its digits go: `14,500`, `0.578`, `28 %` or `× 12`. */
+function assertSays(text: string, value: number, where: string): void {
+  const [, whole = '', decimals = '', percent] = /^(?:× )?([\d,]+)\.?(\d*)( %)?/.exec(plain(text)) ?? [];
+  const digits = whole.replaceAll(',', '');
+  const step = decimals ? 10 ** -decimals.length : 10 ** Math.max(0, digits.length - 3);
+  const error = Math.abs(Number(`${digits}.${decimals}`) - value * (percent ? 100 : 1));
+  assert.ok(error <= 0.5001 * step + 1e-5 * value, `${where}: ${text}, but the table gives ${value}`);
+}
+
+/** Checks the rows that name a setting, or a fault on a role. Returns the number of values. */
+function checkRows(rows: Cells[], all: Group[]): number {
+  const ofSpeed = rows.filter((row) => row['of'] && (row['setting'] || row['on the']));
+  return ofSpeed.flatMap((row) => {
+    const isFault = (one: Group) =>
+      one.target_role === row['on the'] && plain(row['fault']!).startsWith(labelOf(one));
+    const group = all.find(
+      (one) => `${one.kind}s` === row['of'] && (one.setting === row['setting'] || isFault(one)),
+    );
+    assert.ok(group, JSON.stringify(row));
+    const cells = Object.entries(row).filter(([name, text]) => columnNamed(name) && /^[\d×]/.test(text));
+    for (const [name, text] of cells) {
+      const column = columnNamed(name)!;
+      assertSays(
+        text,
+        /[%×]/.test(text) ? shareOf(group, column, all) : group[column],
+        `${group.setting}, ${name}`,
+      );
+    }
+    return cells;
+  }).length;
+}
+
+function checkCaptions(text: string, all: Group[]): number {
+  const shares = [
+    ...plain(text).matchAll(
+      /([A-Z][^:{}"\n]*?) (?:on|of) (?:the|a) (leader|follower): the ([\w ]+?) of (\w+)s is ([\d.,]+(?: %)?)/g,
+    ),
+  ];
+  for (const [sentence, fault, role, name, kind, value] of shares) {
+    const group = all.find(
+      (one) =>
+        one.kind === kind && one.target_role === role && fault!.replace(/,$/, '').endsWith(labelOf(one)),
+    );
+    assert.ok(group, sentence);
+    assertSays(value!, shareOf(group, columnNamed(name)!, all), sentence);
+  }
+  const peaks = [...plain(text).matchAll(/(?:peaks at|up to) ([\d.,]+) (\w+)s a second/g)];
+  for (const [sentence, value, kind] of peaks) {
+    const healthy = all.filter((one) => one.fault === 'none' && one.kind === kind);
+    assertSays(value!, Math.max(...healthy.map((one) => one.throughput_per_s)), sentence);
+  }
+  return shares.length + peaks.length;
+}
+
+/** A figure's CSV file names a setting by its first run. */
+function checkCsv(text: string, all: Group[]): number {
+  const rows = parse<Cells>(text, { columns: true, bom: true }).filter(
+    (row) => columnNamed(row['measure']) && row['value'],
+  );
+  for (const { configuration, baseline, kind, measure, value } of rows) {
+    const meanOf = (run = '') =>
+      all.find((one) => one.kind === kind && one.runs.includes(run))![columnNamed(measure)!];
+    assertSays(
+      value!,
+      meanOf(configuration) / (baseline ? meanOf(baseline) : 1),
+      `${configuration}, ${measure}`,
+    );
+  }
+  return rows.length;
+}
+
+const named = (names: string[], rows: unknown[][]): Cells[] =>
+  rows.map((row) => Object.fromEntries(names.map((name, i) => [name, plain(String(row[i] ?? ''))])));
+
+/** Reads the tables of a terminal or of Markdown. */
+function rowsInText(text: string, separator: RegExp): Cells[] {
+  return text.split('\n\n').flatMap((paragraph) => {
+    const lines = paragraph.split('\n').filter((line) => separator.test(line) && !line.includes('---'));
+    const [names = [], ...rows] = lines.map((line) => line.split(separator));
+    return named(names, rows);
+  });
+}
+
+async function assertOneTable(
+  context: TestContext,
+  folder: string,
+  plots: readonly string[],
+): Promise<Group[]> {
+  const cwd = temporaryFolder(context);
+  const read = (file: string) => readFileSync(join(cwd, file), 'utf8');
+  const run = async (...args: string[]) => {
+    const { exitCode, stdout, all } = await runCli(args, { cwd });
+    assert.equal(exitCode, 0, all);
+    return stdout;
+  };
+  const data = await openDataset(folder);
+  context.onTestFinished(() => data.close());
+  const all = await data.query<Group>(GROUP_BY);
+  const withCsv = [...WHOLE_SET, 'load-curve', 'leader-or-follower'];
+  await run('figures', '--data', folder, '--out', 'plots', '--only', ['overview', ...withCsv].join());
+  await run('dataset', 'pack', folder, 'sent.tar');
+  await run('dataset', 'unpack', 'sent.tar');
+  const packedSections = /id="block\/sections">([^<]*)/.exec(read('sent/index.html'))![1]!;
+  const page = gunzipSync(Buffer.from(packedSections, 'base64')).toString();
+  const sections: { table?: { names: string[]; rows: unknown[][] } }[] = JSON.parse(page);
+
+  const checked = {
+    marks: await assertMarksAreMeans(data, plots),
+    ...Object.fromEntries(withCsv.map((name) => [name, checkCsv(read(`plots/${name}.csv`), all)])),
+    captions: checkCaptions(read('plots/captions.tex'), all),
+    summary: checkRows(rowsInText(await run('summary', '--data', folder), / {2,}/), all),
+    readme: checkRows(rowsInText(read('sent/README.md'), / ?\| ?/), all),
+    readmeCaptions: checkCaptions(read('sent/README.md'), all),
+    page: checkRows(
+      sections.flatMap(({ table }) => (table ? named(table.names, table.rows) : [])),
+      all,
+    ),
+    pageCaptions: checkCaptions(page, all),
+  };
+  for (const [output, count] of Object.entries(checked))
+    assert.ok(count > 0, `no number was found in ${output}`);
+  assert.equal(checked.page, checked.readme);
+
+  const valuesIn = async (name: string) =>
+    barsIn(await specOf(data, name)).flatMap(({ rows }) => rows.flatMap(({ value }) => value ?? []));
+  assert.deepEqual(await valuesIn('overview'), (await Promise.all(FAULT_PLOTS.map(valuesIn))).flat());
+  const sent = await data.query<Group>(
+    GROUP_BY.replace('performance', `'${join(cwd, 'sent/performance.csv')}'`),
+  );
+  const means = (groups: Group[]) =>
+    groups
+      .map((one) => [one.setting, one.kind, one.throughput_per_s.toFixed(3), one.mean_ms?.toFixed(6)])
+      .sort();
+  assert.deepEqual(means(sent), means(all));
+  return all;
+}
+
+test('the data of the five plots', async (context) => {
+  const [folder, out] = [packagePath('data/shipped/2022'), temporaryFolder(context)];
+  const all = await assertOneTable(context, folder, WHOLE_SET);
+
+  await runCli(['figures', '--data', folder, '--out', out, '--only', 'published']);
+  const rows = parse<Cells>(readFileSync(join(out, 'published.csv')), { columns: true, bom: true });
+  const of2022 = parse<Cells>(readFileSync(packagePath('data/published-2022.csv')), { columns: true });
+  for (const [i, { fault, target_role, severity, workers }] of of2022.entries()) {
+    const { label, measure, measured, measured_ratio } = rows[i]!;
+    const group = all.find(
+      (one) =>
+        one.fault === fault &&
+        one.target_role === target_role &&
+        one.workers === Number(workers) &&
+        [null, Number(severity)].includes(one.severity),
+    )!;
+    assertSays(measured!, group[columnNamed(measure)!], label!);
+    if (group.baseline) assertSays(measured_ratio!, shareOf(group, columnNamed(measure)!, all), label!);
+  }
+});
+
+test('a made-up campaign of reads and writes, whose faults begin in the middle', async (context) => {
+  const data = await openCampaign(context, {
+    load: 'closed',
+    baselines: 2,
+    roles: ['leader', 'follower'],
+    faults: ['cpu-contention', 'memory-limit', 'crash'],
+    severities: 2,
+    trials: 2,
+    isLate: true,
+    isOld: false,
+  });
+  await assertOneTable(context, (data as Dataset).folder, WHOLE_SET.slice(1));
+});
+
+test('made-up totals, with unequal numbers of trials', async (context) => {
+  const folder = temporaryFolder(context);
+  const faults = ['cpu-contention,1', 'cpu-contention,3', 'memory-limit,50', 'memory-limit,30', 'crash,'];
+  const settings = [
+    '1,none,none,',
+    '9,none,none,',
+    ...['leader', 'follower'].flatMap((role) => faults.map((fault) => `9,${role},${fault}`)),
+  ];
+  const rows = settings.flatMap((setting, i) =>
+    [1, 1.07, 0.81]
+      .slice(i % 2)
+      .map((noise) => `${setting},read,${(9000 * noise) / (i || 3)},${(1 + i / 3) / noise}\n`),
+  );
+  writeFileSync(
+    join(folder, 'totals.csv'),
+    `workers,target_role,fault,severity,kind,throughput_per_s,mean_ms\n${rows.join('')}`,
+  );
+  await runCli(['ingest', 'totals.csv', '--out', 'data'], { cwd: folder });
+  await assertOneTable(context, join(folder, 'data'), WHOLE_SET);
+});
