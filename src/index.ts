@@ -22,7 +22,7 @@ export { type Figure, figure } from './figures/parts/figure.js';
 export { type IngestOptions, type IngestReport, ingest } from './ingest/ingest.js';
 export { restoredText } from './ingest/restore.js';
 export { type Data, defaultDataset, openDataset } from './notebook/data.js';
-export type { Drawing, PendingDrawing } from './notebook/drawing.js';
+export type { AnyDrawing as Drawing, PendingDrawing } from './notebook/drawing.js';
 export { type Frame, frame } from './notebook/frame.js';
 export { plot } from './notebook/plot.js';
 export type { Channel, PlotOptions } from './notebook/plot-options.js';

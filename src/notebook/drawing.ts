@@ -10,6 +10,9 @@ import { readStyle, type Style } from './style.js';
 /** A rendered figure, or a note on the data that the dataset lacks for it. */
 export type Drawing = RenderedDrawing | (MissingDrawing & Savable & Unchecked);
 
+/** What the library exports as `Drawing`. A program may also write one itself, which then cannot be saved. */
+export type AnyDrawing = (Omit<RenderedDrawing, 'save' | 'pdf'> | MissingDrawing) & Partial<Savable>;
+
 /** Lets `drawing.svg` compile without a check. Declaring `svg` itself would break the check `'svg' in drawing`. */
 export interface Unchecked {
   readonly [member: string]: never;

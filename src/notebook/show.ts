@@ -7,7 +7,7 @@ import { svgSize } from '../figures/render/svg.js';
 import { widthInPx } from '../figures/render/width.js';
 import { isMissing } from '../frames/values.js';
 import { currentDisplay, type Display, type MimeBundle } from './display.js';
-import type { MissingDrawing, RenderedDrawing } from './drawing.js';
+import type { AnyDrawing } from './drawing.js';
 import { interactiveSpec, VEGA_TYPE } from './interactive/output.js';
 import { isFrame, type TableLike, tableColumns, tableRows } from './rows.js';
 import { runningSaves } from './save.js';
@@ -44,11 +44,9 @@ export function show(content: Showable | Promise<Showable>): Promise<void> {
   return promise;
 }
 
-type Drawing = Omit<RenderedDrawing, 'save' | 'pdf'> | MissingDrawing;
+export type Showable = AnyDrawing | TableLike;
 
-export type Showable = Drawing | TableLike;
-
-export function isDrawing(value: unknown): value is Drawing {
+export function isDrawing(value: unknown): value is AnyDrawing {
   const drawing = Object(value);
   return 'title' in drawing && ('svg' in drawing || 'missing' in drawing);
 }
@@ -78,7 +76,7 @@ function escapeMarkdown(text: string): string {
   return escapeHtml(text.replace(/[\\`*_{}[\]()#+!|~$]/g, '\\$&'));
 }
 
-async function showDrawing(drawing: Drawing, display: Display): Promise<void> {
+async function showDrawing(drawing: AnyDrawing, display: Display): Promise<void> {
   if ('missing' in drawing) {
     const text = `${drawing.title}: left out, since this dataset has ${drawing.missing}.`;
     display({ 'text/markdown': `*${escapeMarkdown(text)}*`, 'text/plain': text });
