@@ -17,7 +17,7 @@ import { runCli } from '../testing/run-cli.js';
 
 const GROUP_BY = `
   SELECT setting, baseline, kind, fault, fault_label, target_role, severity, severity_unit, workers, list(run_id) AS runs,
-    avg(COLUMNS('_per_s$|_ms$'))
+    avg(COLUMNS('_per_s$|_ms$')::DOUBLE)
   FROM performance GROUP BY ALL`;
 
 /** What tables, captions and the figures' CSV files call the columns. */
