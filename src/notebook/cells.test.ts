@@ -35,6 +35,11 @@ afterAll(() => {
   Object.assign(console, { error, log });
 });
 
+test('a cell may begin with await before a parenthesis', async () => {
+  await runs('await (await Promise.resolve({ save: async () => 7 })).save()');
+  assert.deepEqual(printed, [7]);
+});
+
 test('rows or a frame in the last expression are shown as a table', async () => {
   await runs('[{ a: 1 }, { a: 2 }]');
   assert.match(String(shown[0]!['text/html']), /<th[^>]*>a</);

@@ -63,7 +63,8 @@ export function createCellExecutor(
         if (converted.diagnostics.length > 0 && !nodeTypes)
           converted = node.convert(withNodeTypes() + queryTypes, source);
         [script, newTypes] = [converted.output ?? '', converted.declOutput];
-        return converted;
+        // tslab misses an `await` before a parenthesis. If that is inside a function, it does no harm to run the cell asynchronously
+        return /\bawait \(/.test(script) ? { ...converted, hasToplevelAwait: true } : converted;
       },
       complete(_, source, position) {
         // Node's types take a second to load. After a dot or a quote, they are loaded only if there are no completions without them
