@@ -1,6 +1,6 @@
 /** The ends, ticks and labels of a plot's axes of numbers. */
 import { UserError } from '../common/errors.js';
-import { logTicks } from '../figures/parts/axis.js';
+import { logTicks, PERCENT_LABEL } from '../figures/parts/axis.js';
 import type { DrawnRows } from './drawn-rows.js';
 import { numbersOn } from './encoding.js';
 
@@ -45,7 +45,7 @@ export function withAxis(name: 'x' | 'y', rows: DrawnRows, channels: object): En
     if (!domain && new Set(numbers).size >= 3 && numbers.every(Number.isInteger) && !isShare)
       axis.tickMinStep ??= 1;
   }
-  if (isShare) axis.labelExpr = "format(100 * datum.value, ',~r') + ' %'";
+  if (isShare) Object.assign(axis, { format: '%', labelExpr: PERCENT_LABEL });
   else if (name === 'x' && !isLog)
     axis.labelExpr = `${length} < ${SHORT_AXIS_PX} && abs(datum.value) >= 1000 && datum.value % 100 == 0 ? format(datum.value, '.12~s') : datum.label`;
   return { ...encoding, [name]: { ...encoded, scale, axis } };

@@ -57,25 +57,24 @@ export function labelled(options: Options, rows: DrawnRows, centre: Encoding, va
     return result(offsets, {}, hidden > 0 ? [`No room for ${hidden} of ${values.length} labels.`] : []);
   }
   const [min, max] = measured.domain ?? [isLength ? 0 : -Infinity, Infinity];
+  const endOf = (numbers: readonly number[]) => numbers.reduce((a, b) => Math.max(a, b), min);
+  // beside the last dot of its bar, a label would be taken for the value of that dot
+  const commonEnd = isLength && options.points ? endOf(numbersOn(measured, values)) : undefined;
   for (const row of values) {
     const numbers = drawnNumbers(measured, row);
-    row[END] =
-      numbers.length > 0
-        ? Math.min(
-            max,
-            numbers.reduce((a, b) => Math.max(a, b), min),
-          )
-        : null;
+    row[END] = numbers.length > 0 ? Math.min(max, commonEnd ?? endOf(numbers)) : null;
   }
-  const style = valueAxis === 'x' ? { align: 'left', dx: 5 } : { baseline: 'bottom', dy: -4 };
+  const style = valueAxis === 'x' ? { align: 'left', dx: 7 } : { baseline: 'bottom', dy: -4 };
   return result(style, { [valueAxis]: { ...centre[valueAxis], field: END } });
 }
 
 function textOf(value: unknown, isShare = false): string {
   if (typeof value !== 'number') return String(value ?? '');
   const [number, digits] = isShare ? [100 * value, 2] : [value, 3];
-  const rounding =
-    Math.abs(number) >= 100 ? { maximumFractionDigits: 0 } : { maximumSignificantDigits: digits };
+  const isWhole = Math.abs(number) >= 100 || Number.isInteger(number);
+  const rounding = isWhole
+    ? { maximumFractionDigits: 0 }
+    : { minimumSignificantDigits: digits, maximumSignificantDigits: digits };
   return `${number.toLocaleString('en', rounding)}${isShare ? ' %' : ''}`;
 }
 

@@ -28,9 +28,11 @@ export function withLayers(main: Layer, options: Options, rows: DrawnRows, value
     : (main.encoding['color'] ?? { value: options.palette?.[0] ?? '$strong' });
   const coloured = { ...centre, color };
   const aggregated = AXES.filter((axis) => rows[axis].aggregate);
-  const intervals = options.interval
-    ? aggregated.map((axis) => intervalLayer(axis, main, coloured, options, rows))
-    : [];
+  const hasInterval = (axis: Axis) =>
+    rows.values.some((row) => row[spreadFields(rows[axis].field).low] != null);
+  const intervals = aggregated
+    .filter(hasInterval)
+    .map((axis) => intervalLayer(axis, main, coloured, options, rows));
   const labels = options.labels ? labelled(options, rows, centre, valueAxis) : undefined;
   const layers: Layer[] = [
     ...shadeLayers(options, centre['x'] ?? {}),
