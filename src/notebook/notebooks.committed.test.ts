@@ -8,5 +8,6 @@ for (const path of chooseNotebooks([])) {
   test(`the outputs in ${file} are what the data give (mend with: npm run notebooks -- --write)`, async () => {
     const run = await runNotebook(path, { check: true });
     assert.equal(run.problem, undefined);
+    assert.ok(!JSON.stringify(run.notebook).includes('left out, since'), 'a cell lacks its picture');
   });
 }

@@ -1,37 +1,89 @@
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
-import { afterAll, expect, test } from 'vitest';
+import { existsSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { expect, test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
-import { fixTextWidths } from '../../figures/render/text-widths.js';
-import { openDataset, plot } from '../../index.js';
+import { openDataset } from '../../index.js';
+import { readNotebook, sourceOf } from '../../notebook/ipynb.js';
+import { runNotebook } from '../../notebook/run.js';
+import { temporaryFolder } from '../testing/made-up-runs.js';
+import { writeTestNotebook } from '../testing/write-notebook.js';
 
 // The pictures of docs/notebooks.md are what its cells draw. To write them anew: npx vitest run notebook-plots -u
 
-const PAGE = readFileSync(packagePath('docs/notebooks.md'), 'utf8');
-const CELLS = [...PAGE.matchAll(/```ts\n([\s\S]*?)```\n\n!\[.*\]\((.*)\)/g)];
-const AsyncFunction = (async () => {}).constructor;
-
-const opened: { close(): unknown }[] = [];
-afterAll(() => Promise.all(opened.map((data) => data.close())));
-
-test('each cell of the guide draws the picture below it', async () => {
-  assert.equal(CELLS.length, PAGE.split('```ts').length - 1);
-  const drawings: ReturnType<typeof plot>[] = [];
-  const program = CELLS.map(([, cell]) => cell!.replace(/^import .*/, '')).join(';\n');
-  await AsyncFunction(
-    'openDataset',
-    'plot',
-    program,
-  )(
-    async (path: string) => {
-      opened.push(await openDataset(packagePath(path)));
-      return opened.at(-1);
-    },
-    (...args: Parameters<typeof plot>) => drawings.push(plot(...args)),
+test('the cells of the guide run in a notebook, and each draws the picture below it', async (context) => {
+  const page = readFileSync(packagePath('docs/notebooks.md'), 'utf8');
+  const cells = [...page.matchAll(/```ts\n([\s\S]*?)```\n\n(?:!\[.*\]\(plots\/(.*)\))?/g)];
+  const folder = await runCells(
+    temporaryFolder(context),
+    cells.map(([, source = '', picture]) => saving(source, picture)),
   );
-  for (const [i, [, , picture]] of CELLS.entries()) {
-    const drawing = await drawings[i]!;
-    assert.ok('svg' in drawing);
-    await expect(await fixTextWidths(drawing.svg)).toMatchFileSnapshot(packagePath('docs', picture!));
-  }
+  for (const picture of cells.flatMap(([, , name]) => name ?? []))
+    await expect(readFileSync(join(folder, picture), 'utf8')).toMatchFileSnapshot(
+      packagePath('docs/plots', picture),
+    );
+  assert.ok(existsSync(join(folder, 'hogs.pdf')));
 });
+
+test.for([
+  { notebook: '02-baseline', figures: ['baseline'], means: 2 * 16 },
+  { notebook: '03-leader', figures: ['leader-throughput', 'leader-latency'], means: 3 },
+  { notebook: '04-follower', figures: ['follower-throughput', 'follower-latency'], means: 4 },
+])(
+  'the cells of $notebook have the means and intervals of $figures',
+  async ({ notebook, figures, means }, context) => {
+    const code = readNotebook(packagePath('notebooks', `${notebook}.ipynb`)).cells.filter(
+      (cell) => cell.cell_type === 'code',
+    );
+    // the first cell asks for the rows, and the next ones draw the figures
+    const [query = '', ...plots] = code.map(sourceOf);
+    const folder = await runCells(temporaryFolder(context), [
+      query,
+      ...figures.map((name, i) => saving(plots[i] ?? '', `${name}.vl.json`)),
+    ]);
+    const data = await openDataset(packagePath('data/shipped/2022'));
+    context.onTestFinished(() => data.close());
+    for (const name of figures) {
+      const ofCell = estimatesIn(readFileSync(join(folder, `${name}.vl.json`), 'utf8'));
+      const figure = await data.figure(name);
+      assert.ok('spec' in figure);
+      const ofFigure = estimatesIn(JSON.stringify(figure.spec));
+      assert.equal(ofFigure.length, means);
+      expect(ofCell).toEqual(expect.arrayContaining(ofFigure));
+    }
+  },
+);
+
+/** Makes a cell save the drawing with which it ends. */
+function saving(source: string, file?: string): string {
+  if (!file) return source;
+  return source.replace(
+    /^(plot|vegaLite)\(.*/ms,
+    `const drawing = await $&;\nawait drawing.save('${file}', { width: 'full' });`,
+  );
+}
+
+/** Returns the folder of the notebook. */
+async function runCells(folder: string, cells: readonly string[]): Promise<string> {
+  const anywhere = cells.map((cell) =>
+    cell.replace(/'(data\/[^']*)'/g, (_, path) => JSON.stringify(packagePath(path))),
+  );
+  const path = await writeTestNotebook(folder, anywhere);
+  const { problem } = await runNotebook(path, {});
+  assert.equal(problem, undefined);
+  return dirname(path);
+}
+
+/** Returns each mean of a spec with its interval, to the six digits that a figure keeps. */
+function estimatesIn(spec: string): string[] {
+  const found = new Set<string>();
+  JSON.parse(spec, (_, row) => {
+    for (const low of Object.keys(Object(row)).filter((name) => /^low$| \(low\)$/.test(name))) {
+      const mean = low === 'low' ? 'value' : low.replace(' (low)', '');
+      const numbers = [row[mean], row[low], row[low.replace('low', 'high')]];
+      if (numbers.every(Number.isFinite)) found.add(numbers.map((one) => one.toPrecision(6)).join(' '));
+    }
+    return row;
+  });
+  return [...found];
+}
