@@ -187,7 +187,8 @@ crash.csv,crash,crash,leader,5,`,
   const { captions, specs } = await drawn(data);
   assertTells(captions['baseline'], '80 requests a second', '8 workers');
   assertTells(captions['leader-throughput']!, 'Backup job', 'leader', 'throughput', '26 %');
-  assert.match(captions['leader-latency']!, /the mean latency of requests is 4 times/);
+  // the mean also has the quick requests that were under way at the fault
+  assert.match(captions['leader-latency']!, /the mean latency of requests is 3\.9 times/);
   assert.match(captions['follower-throughput']!, /Backup job.*follower.*throughput\D*5[01] %/);
   assert.match(captions['follower-latency']!, /the mean latency of requests is 2 times/);
   assertTells(captions['every-request']!, 'Crash of the leader', 'as stated', 'down for 3.1 s', 'one run');
@@ -218,7 +219,7 @@ crash.csv,crash,crash,leader,5,`,
     page,
     /\| Crash, as stated \| leader \| 1 \| down for 3\.1 s \| not measured \| 3\.1 \| not measured \| not measured \|/,
   );
-  assert.match(page, /\| requests served \| requests: latency \|/);
+  assert.match(page, /\| Backup job \| leader \| requests \| 2 \| 26\s%/);
   const runs = (await reportSections(data)).find(({ id }) => id === 'runs')!.table!;
   const cell = (name: string) => runs.rows.find(([run]) => run === 'crash')![runs.names.indexOf(name)];
   assert.deepEqual(['fault took effect', 'consistency', 'acknowledged writes'].map(cell), [
@@ -250,7 +251,7 @@ test('open loops make a curve of their rates, and a fault is compared with its o
   );
   const { captions } = await drawn(data);
   assert.match(captions['baseline']!, /kept up with every load, up to (39|40)(\.\d)? requests a second/);
-  assert.match(captions['leader-throughput']!, /the throughput of requests is 50 % /);
+  assert.match(captions['leader-throughput']!, /the throughput of requests is 100 % .*took more than 1\ss/);
 });
 
 test('two datasets of closed loops are compared by their longest gaps', async (context) => {
