@@ -7,6 +7,7 @@ import { databaseDescription, databaseLabel, isBuiltIn, isStack } from '../vocab
 import { isClientWorkload, OWN_WORKLOAD } from '../vocabulary/workloads.js';
 import type { Contributor } from './contributors.js';
 import { COMMON_KEYWORDS, type DatasetMetadata } from './datapackage.js';
+import { NO_DATE } from './date.js';
 import { NOT_KNOWN, type Row, TABLES } from './schema.js';
 import { defaultTitle } from './title.js';
 
@@ -21,7 +22,7 @@ export function describeRuns(
     name: datasetNameOf(campaigns),
     title: overrides.title ?? defaultTitle(runs),
     description: `${describeContent(runs)}${runs.length > 0 && runs.every(({ source }) => source === 'imported') ? '' : ', what happened to the cluster in the meantime, and the resources that the nodes used'}.`,
-    created: String(distinct(runs, 'started_at').at(-1) ?? '1970-01-01T00:00:00.000Z'),
+    created: String(distinct(runs, 'started_at').at(-1) ?? NO_DATE),
     ...(runs.length > 0 &&
       !runs.some(speaksDqlite) && {
         keywords: [

@@ -1,4 +1,5 @@
 import type { DataPackage } from '../../dataset/datapackage.js';
+import { dayOf } from '../../dataset/date.js';
 import { escapeMarkdown } from './markdown.js';
 
 const START = 'To cite this dataset: ';
@@ -9,7 +10,7 @@ export function withCitation(
   { contributors, title, version, created, id }: DataPackage,
 ): string {
   const authors = contributors.map((one) => one.title).join(', ');
-  const year = Date.parse(created) !== 0 && created.slice(0, 4); // runs without a date give the first moment of 1970
+  const year = dayOf(created)?.slice(0, 4);
   const parts = [authors, `“${title}”`, `version ${version}`, year].filter(Boolean);
   const line = `${START}${escapeMarkdown(parts.join(', '))}${id ? `, <${id}>` : ''}.`;
   const earlier = new RegExp(`^${START}.*$`, 'm');

@@ -1,5 +1,6 @@
 import { PACKED_TABLES } from '../../compat/tables.js';
 import type { DataPackage } from '../../dataset/datapackage.js';
+import { dayOf } from '../../dataset/date.js';
 import { licenceAddress, licenceLabel } from '../../dataset/licence.js';
 import type { Column, SqlType, TableDef } from '../../dataset/schema.js';
 import { personOf } from './ro-crate.js';
@@ -22,7 +23,7 @@ export function croissant(dataPackage: DataPackage): string {
     alternateName: dataPackage.title,
     description: dataPackage.description,
     version: dataPackage.version,
-    datePublished: dataPackage.created.slice(0, 10),
+    datePublished: dayOf(dataPackage.created),
     license: licences.length > 1 ? licences : licences[0],
     keywords: dataPackage.keywords,
     creator: dataPackage.contributors.map(personOf),

@@ -25,6 +25,13 @@ test.for(['CC-BY-4.0', 'For internal use only', 'none'])(
   },
 );
 
+test('no document dates runs without a date to 1970', async (context) => {
+  const { data } = await madeUpDataset(context);
+  const undated = { ...(await readDataPackage(data)), created: '1970-01-01T00:00:00.000Z' };
+  for (const [name, text] of documentsOf(data, undated, ''))
+    assert.doesNotMatch(text, /1970-01|undefined/, name);
+});
+
 test('the validator finds errors in a crate', async (context) => {
   const { crate, names } = await sample(context);
   const broken = crate();

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { stringify } from 'yaml';
 import type { Contributor } from '../../dataset/contributors.js';
 import type { DataPackage } from '../../dataset/datapackage.js';
+import { dayOf } from '../../dataset/date.js';
 import { type Attachments, type DOCUMENTS, PACKAGE_FILE, PAGE_FILE } from '../../dataset/files.js';
 import { knownLicence, licenceAddress } from '../../dataset/licence.js';
 import { PERFORMANCE } from '../../results/performance/table.js';
@@ -65,7 +66,7 @@ function citation({ contributors, title, version, created, id, keywords, license
     type: 'dataset',
     title,
     version,
-    'date-released': created.slice(0, 10),
+    'date-released': dayOf(created),
     license: identifiers.length > 1 ? identifiers : identifiers[0],
     'license-url': others.map(licenceAddress).find(Boolean),
     ...(doi ? { doi } : { url: id }),

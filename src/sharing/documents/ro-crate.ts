@@ -1,6 +1,7 @@
 import { PACKED_TABLES } from '../../compat/tables.js';
 import type { Contributor } from '../../dataset/contributors.js';
 import type { DataPackage } from '../../dataset/datapackage.js';
+import { dayOf } from '../../dataset/date.js';
 import { PACKAGE_FILE } from '../../dataset/files.js';
 import { licenceAddress, licenceLabel } from '../../dataset/licence.js';
 import { NO_LICENCE } from './licence-file.js';
@@ -37,7 +38,7 @@ export function roCrate(dataPackage: DataPackage, documents: readonly string[]):
       name: dataPackage.title,
       description: dataPackage.description,
       version: dataPackage.version,
-      datePublished: dataPackage.created.slice(0, 10),
+      datePublished: dayOf(dataPackage.created),
       keywords: dataPackage.keywords.join(', '),
       license: terms.length > 1 ? terms : terms[0],
       author: people.map(reference),
