@@ -429,10 +429,13 @@ test('a crash before the load is a bar, and imported runs are not said to be of 
 
 test('each variant of a user’s own load has a curve', async (t) => {
   const own = (size: number, workers: number): [Run, MadeUpLoad] => [
-    { ...NO_FAULT, source: 'imported', workload: 'own', workers, client_settings: JSON.stringify({ size }) },
+    { ...NO_FAULT, workers, client_settings: JSON.stringify({ size }) },
     reads(20 * workers),
   ];
-  const spec = await specOf(await openTrials(t, own(4, 1), own(4, 2), own(8, 1), own(8, 2)), 'baseline');
+  const data = await openTrials(t, own(4, 1), own(4, 2), own(8, 1), own(8, 2));
+  const query = async <R extends object>(sql: string) =>
+    (await data.query<R>(sql)).map((row) => ({ ...row, workload: 'own' }));
+  const spec = await specOf({ query }, 'baseline');
   assertTells(
     panelsIn(spec)
       .map(({ title }) => title?.text)

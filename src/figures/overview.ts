@@ -56,5 +56,9 @@ function spec({ baseline, faults }: Overview, widthPx = COLUMN_PX): Spec {
   const pairs = [plots.slice(0, 2), plots.slice(2)].map(
     (hconcat) => ({ spacing: PAIR_GAP_PX, hconcat }) as Plot,
   );
-  return setSpec([partSpec(curve, widthPx), ...(isPaired ? pairs : plots)], [curve, ...parts], widthPx);
+  return setSpec(
+    [partSpec(curve, widthPx - labelPx), ...(isPaired ? pairs : plots)],
+    [curve, ...parts],
+    widthPx,
+  );
 }

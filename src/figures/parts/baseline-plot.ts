@@ -160,7 +160,9 @@ function curvePanel(
   const position = { x: { ...x, field: 'per_s' }, y: { ...y, field: 'ms' } };
   const intervalsOf = (estimate: 'throughput' | 'latency') =>
     points.map((one, i) => ({ ...rows[i]!, ...one[estimate] }));
-  const styles = is2022 ? curveStyles(curves, false, LEGEND_2022) : { color: { value: '$strong' } };
+  const legend =
+    panelPx >= MIN_TITLED_PX ? LEGEND_2022 : { ...LEGEND_2022, symbolSize: 30, labelOffset: 2, offset: 0 };
+  const styles = is2022 ? curveStyles(curves, false, legend) : { color: { value: '$strong' } };
   return {
     height: HEIGHT_PX,
     layer: layersWithRows([

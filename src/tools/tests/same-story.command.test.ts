@@ -134,16 +134,13 @@ for (const seed of [1, 2])
     const means = (await textsOf('outage-anatomy')).flatMap(({ text }) => /^\d\.\d s/.exec(text) ?? []);
     assert.deepEqual(means.sort(), cells.map(({ downtime }) => `${downtime.toFixed(1)} s`).sort());
 
-    // these figures can show only one database, and say which
-    const ofDqlite = cells.filter(({ database }) => database === 'dqlite');
     for (const name of ['leader-throughput', 'leader-latency', 'leader-or-follower']) {
-      const shown = ofDqlite.filter(({ fault }) => name !== 'leader-or-follower' || fault === 'pause');
+      const shown = cells.filter(({ fault }) => name !== 'leader-or-follower' || fault === 'pause');
       const { caption, spec } = figureOf(name);
       assert.deepEqual(toldIn(caption), truthOf(worstOf(shown)), name);
       const downtimes = toldIn(JSON.stringify(spec)).filter((words) => words.startsWith('down for'));
       assert.deepEqual(new Set(downtimes), new Set(shown.map(disruptionWords)), name);
-      assert.match(caption, /dqlite\)\.$|System: dqlite;/);
-      assert.match(JSON.stringify(spec), /Database: dqlite/);
+      assert.match(caption, new RegExp(`\\(${worstOf(shown).database}`, 'i'));
     }
 
     const page = await datasetPage(data);
