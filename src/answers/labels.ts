@@ -139,9 +139,13 @@ export function systemLabels(all: readonly Software[]): (one: Software) => strin
 }
 
 /** Names the system and the load of some runs in a sentence: `System: dqlite 1.18.1; load: 2022’s reads, 9 workers.` */
-export function systemAndLoadWords(all: readonly Configuration[]): string {
+export function systemAndLoadWords(
+  all: readonly Configuration[],
+  ownLabelOf?: (one: Configuration) => string | undefined,
+): string {
   const named = all.filter(({ database }) => database !== null && database !== NOT_KNOWN);
-  const systemOf = (one: Configuration) => versionWords(one) ?? shortDatabaseLabels(all)(one);
+  const systemOf = (one: Configuration) =>
+    (ownLabelOf?.(one) || versionWords(one)) ?? shortDatabaseLabels(all)(one);
   const systems = [...new Set(named.map(systemOf))].join(' and ');
   const [{ workload, arrivals }] = all as [Configuration];
   const rangeOf = (values: readonly (number | null)[], unit: string) => {

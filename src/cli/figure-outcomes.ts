@@ -1,10 +1,13 @@
 import { adaptCommands } from '../common/adapt-commands.js';
+import { counted } from '../common/counted.js';
+import { UserError } from '../common/errors.js';
 import { beyondPdflatex } from '../common/latex.js';
 import { CAMPAIGN_2022 } from '../dataset/places.js';
-import { figures } from '../figures/index.js';
+import { FIVE_PLOTS, figures } from '../figures/index.js';
 import type { FigureJob } from '../figures/output/figures.js';
 import { formerNamesOf, outdatedFigures } from '../figures/output/former-files.js';
 import type { FigureOutcome } from '../figures/output/pages.js';
+import { added } from '../figures/parts/added.js';
 import { groupByReason } from '../figures/parts/figure.js';
 import { STAND_INS } from '../figures/parts/former-figures.js';
 
@@ -32,19 +35,41 @@ export function describeLeftOut(
 export function describeFolder(job: FigureJob, outcomes: readonly FigureOutcome[]): string {
   const links = job.withFormerNames ? formerNamesOf(outcomes) : [];
   const outdated = outdatedFigures(job, outcomes);
-  const captions = outcomes.flatMap(({ figure, captions }) =>
-    captions ? [figure.title, captions.long] : [],
-  );
-  const characters = beyondPdflatex(captions.join(' '));
   return [
     ...links.flatMap(([name, drawn]) =>
       name in STAND_INS ? `note: ${name} would have no bar, so its files link to ${drawn.name}` : [],
     ),
     outdated.length > 0 &&
       `warning: these figures in ${job.out} are of earlier data, and were not drawn again: ${outdated.join(', ')}. Draw or delete them`,
-    characters.length > 0 &&
-      `warning: pdflatex cannot set ${characters.join(' ')} in captions.tex: use LuaLaTeX or XeLaTeX with a font that has them`,
   ]
     .flatMap((line) => (line ? `${line}\n` : []))
+    .concat(captionsWarning(outcomes))
     .join('');
+}
+
+export function captionsWarning(outcomes: readonly FigureOutcome[]): string {
+  const captions = outcomes.flatMap(({ figure, captions }) =>
+    captions ? [figure.title, captions.long] : [],
+  );
+  const characters = beyondPdflatex(captions.join(' '));
+  if (characters.length === 0) return '';
+  return `warning: pdflatex cannot set ${characters.join(' ')} in captions.tex: use LuaLaTeX or XeLaTeX with a font that has them\n`;
+}
+
+/** Among all figures, only the five plots, the user's own and those with a warning get a line each. */
+export function hasOwnLine({ figure, note }: FigureOutcome): boolean {
+  return Boolean(note) || [...FIVE_PLOTS, ...added.flat().map(({ name }) => name)].includes(figure.name);
+}
+
+export function describeOthers(drawn: readonly FigureOutcome[]): string {
+  const names = drawn.filter((one) => !hasOwnLine(one)).map(({ figure }) => figure.name);
+  if (names.length === 0) return '';
+  return `${counted(names.length, names.length < drawn.length ? 'more figure' : 'figure')}: ${names.join(', ')}\n`;
+}
+
+export function refuseDifferences(differences: readonly string[]): void {
+  if (differences.length > 0)
+    throw new UserError(
+      `these figures do not match the dataset:\n  ${differences.join('\n  ')}\nDraw the figures again without --check, look at the changes, and commit the figures.`,
+    );
 }

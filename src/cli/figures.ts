@@ -9,21 +9,32 @@ import type { Dataset } from '../dataset/open.js';
 import { CAMPAIGN_2022, EXAMPLE, figuresFolder, findDataset, REFERENCE } from '../dataset/places.js';
 import { sourceOf } from '../dataset/source.js';
 import { figures, figuresOf, isOfCampaign2022 } from '../figures/index.js';
+import { checkChoices, checkOptions } from '../figures/output/check-choices.js';
 import { checkFigures, chooseFigures, type FigureJob, renderFigures } from '../figures/output/figures.js';
 import type { FigureOutcome } from '../figures/output/pages.js';
 import { drawSpecFile } from '../figures/output/spec-file.js';
 import { added, compileErrors } from '../figures/parts/added.js';
+import { type Choices, choicesIn, givenChoices } from '../figures/parts/choices.js';
 import type { Figure } from '../figures/parts/figure.js';
 import { readFonts } from '../figures/render/fonts.js';
 import { readPalette } from '../figures/render/palette.js';
 import type { Width } from '../figures/render/width.js';
 import { type ChosenData, chooseData, isLog } from './data-or-log.js';
-import { describeFolder, describeLeftOut, describeOutcome, NAME_WIDTH } from './figure-outcomes.js';
+import {
+  describeFolder,
+  describeLeftOut,
+  describeOthers,
+  describeOutcome,
+  hasOwnLine,
+  NAME_WIDTH,
+  refuseDifferences,
+} from './figure-outcomes.js';
 import { reportBroken } from './figures-broken.js';
 import { readOwnFigures } from './own-figures.js';
 import { print, printAside } from './terminal.js';
 
-export interface FiguresOptions {
+export interface FiguresOptions extends Choices {
+  paper?: string;
   data?: string;
   database?: string;
   out?: string;
@@ -45,6 +56,13 @@ export interface FiguresOptions {
 export async function runFigures(files: readonly string[], options: FiguresOptions): Promise<void> {
   if (options.list) return listFigures();
   for (const flag of SHORT_PROCESS_V8_FLAGS) setFlagsFromString(flag);
+  if (options.paper) {
+    if (files.length > 0)
+      throw new UserError(`--paper draws only the figures of its file: leave out ${files[0]}`);
+    const { drawPaper } = await import('./figures-paper.js');
+    return drawPaper(options.paper, options);
+  }
+  checkOptions(choicesIn(options), []);
   const { width, theme, font, fontSize, palette } = options;
   if (fontSize && width === 'slide')
     throw new UserError('--font-size does not go with --width slide, whose letters are as large as fit');
@@ -113,6 +131,8 @@ function campaignBeside(data: string): string | undefined {
 async function drawInPackage(example: Drawing, options: FiguresOptions): Promise<void> {
   const { campaign2022, database = '' } = example;
   const out = join(figuresFolder(REFERENCE), database);
+  // faults and labels are chosen for one dataset, so no figure is drawn from both
+  if (givenChoices(options).length > 0) return draw({ ...example, out }, options);
   const chosen = example.chosen.filter(({ name }) => isOfCampaign2022(name));
   // a project that only keeps the figures of the example still passes --check
   const isWanted = chosen.some(({ name }) => !options.check || existsSync(join(out, `${name}.vl.json`)));
@@ -149,26 +169,25 @@ async function draw(drawing: Drawing, options: FiguresOptions): Promise<void> {
       else if (outcome.missing !== undefined) leftOut.push(outcome);
       else {
         drawn.push(outcome);
-        if (!isBrief)
+        if (!isBrief && (!job.hasAllFigures || hasOwnLine(outcome)))
           print(describeOutcome(outcome, folders.length > 1 ? folderOf(outcome.figure) : undefined));
       }
     },
   };
+  await checkChoices(chosen, job.open, options, options.only !== undefined);
   // check in the background whether the dataset was modified, and warn at the end
   const warning = import('../sharing/verify/checksums.js').then(({ changesWarning }) =>
     Promise.all(folders.map((folder) => changesWarning(folder))),
   );
   try {
-    const differences = options.check ? await checkFigures(job) : [];
-    if (differences.length > 0)
-      throw new UserError(
-        `these figures do not match the dataset:\n  ${differences.join('\n  ')}\nDraw the figures again without --check, look at the changes, and commit the figures.`,
-      );
+    if (options.check) refuseDifferences(await checkFigures(job));
     const outcomes = options.check ? [] : await renderFigures(job);
+    if (job.hasAllFigures && !isBrief) print(describeOthers(drawn));
     // which runs the shipped data lacks is of no use to a reader who has added no figure
     const isFirstLook = campaign2022 && job.hasAllFigures && added.length === 0 && !options.check;
+    const told = isFirstLook || isBrief ? leftOut.filter(({ lacksData }) => !lacksData) : leftOut;
     // a single file lacks the runs for most figures, and their reasons would bury the answer
-    if (answers === undefined) print(describeLeftOut(isFirstLook || isBrief ? [] : leftOut, loadErrors));
+    if (answers === undefined) print(describeLeftOut(told, loadErrors));
     else if (leftOut.length > 0)
       print(
         `${describeLeftOut([], loadErrors)}${counted(leftOut.length, 'figure')} left out: ${join(out, 'index.html')} tells why\n`,

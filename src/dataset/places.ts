@@ -59,7 +59,7 @@ export function refuseLeftOutOfPackage(folder: string): void {
 }
 
 /** The npm package has the page of every shipped dataset, even without its tables. */
-function isShippedName(folder: string): boolean {
+export function isShippedName(folder: string): boolean {
   const [first, second] = normalize(folder).split(sep);
   return first === 'data' && Boolean(second) && existsSync(packagePath(folder, 'README.md'));
 }

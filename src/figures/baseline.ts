@@ -1,10 +1,9 @@
-import { systemAndLoadWords, systemLabels } from '../answers/labels.js';
 import { commaList, loadWords, number } from '../answers/words.js';
 import { counted } from '../common/counted.js';
 import type { LoadCurve, LoadPoint } from '../results/performance/load-curve.js';
-import { baselinePart } from './parts/baseline-plot.js';
+import { baselineOffer, baselinePart } from './parts/baseline-plot.js';
 import { COLUMN_PX, type FigureOptions, figure, MissingData, type Queryable } from './parts/figure.js';
-import { machineSentence, sentences, singleSpec } from './parts/five-plots.js';
+import { machineSentence, sentences, singleSpec, withMovedWords } from './parts/five-plots.js';
 import {
   type LoadPlot,
   loadCsv,
@@ -14,6 +13,7 @@ import {
   variantOf,
 } from './parts/load-plot.js';
 import { noteSentences } from './parts/marks.js';
+import { settingSentence, systemLabel } from './parts/names.js';
 import { drawnMean, THROUGHPUT } from './parts/statistic.js';
 
 export default figure<LoadPlot>({
@@ -26,12 +26,13 @@ export default figure<LoadPlot>({
   isWide: ({ systems, has2022 }) => systems.length + Number(has2022) > 2,
   spec: (plot, widthPx = COLUMN_PX) => singleSpec(baselinePart(plot, widthPx), widthPx),
   tables: loadCsv,
-  short: findings,
-  caption: (plot) => sentences(findings(plot), ...baselineDetails(plot)),
+  offer: baselineOffer,
+  short: (plot) => captionOf(plot),
+  caption: (plot) => captionOf(plot, baselineDetails(plot)),
 });
 
-export async function queryBaseline(data: Queryable, { without2022 }: FigureOptions): Promise<LoadPlot> {
-  const plot = await loadPlot(data, without2022);
+export async function queryBaseline(data: Queryable, options: FigureOptions): Promise<LoadPlot> {
+  const plot = await loadPlot(data, options);
   const hasBoth = (one: LoadPoint) => drawnMean(one, THROUGHPUT) && drawnMean(one, plot.latency);
   const systems = plot.systems.filter(({ points }) => points.some(hasBoth));
   if (systems.length === 0)
@@ -39,8 +40,9 @@ export async function queryBaseline(data: Queryable, { without2022 }: FigureOpti
   return { ...plot, systems };
 }
 
-function findings(plot: LoadPlot): string {
-  return sentences(peakWords(plot), systemAndLoadWords(pointsOf(plot)));
+function captionOf(plot: LoadPlot, details: readonly string[] = []): string {
+  const caption = sentences(peakWords(plot), settingSentence(pointsOf(plot), plot.choices), ...details);
+  return withMovedWords(caption, plot.choices, () => [baselinePart(plot, COLUMN_PX)]);
 }
 
 const perS = ({ means }: LoadPoint) => means.throughput_per_s?.value ?? 0;
@@ -49,7 +51,7 @@ const peakOf = ({ points }: LoadCurve) => points.reduce((a, b) => (perS(b) > per
 /** Empty if the plot has only one system. */
 export function systemOf(point: LoadPoint, plot: LoadPlot): string {
   return plot.systems.length > 1
-    ? commaList(systemLabels(pointsOf(plot))(point), variantOf(point, plot))
+    ? commaList(systemLabel(point, pointsOf(plot), plot.choices), variantOf(point, plot))
     : '';
 }
 

@@ -3,8 +3,10 @@ import { campaignAdvice } from '../results/core/setting.js';
 import { published } from '../results/derived/published.js';
 import { LATENCY_STATISTICS } from '../results/performance/table.js';
 import { typedName } from '../vocabulary/fault-labels.js';
+import { type Choices, choicesIn, givenChoices, UnmetChoice } from './parts/choices.js';
 import { faultDetails, faultFindings } from './parts/fault-caption.js';
 import {
+  allFaultsOf,
   chooseFaults,
   type FaultPlot,
   type Faults,
@@ -12,7 +14,7 @@ import {
   type Role,
   roleOf,
 } from './parts/fault-choice.js';
-import { faultPart, isWidePlot } from './parts/fault-plot.js';
+import { faultOffer, faultPart, isWidePlot } from './parts/fault-plot.js';
 import {
   COLUMN_PX,
   type Figure,
@@ -21,9 +23,9 @@ import {
   MissingData,
   type Queryable,
 } from './parts/figure.js';
-import { sentences, singleSpec } from './parts/five-plots.js';
+import { sentences, singleSpec, withMovedWords } from './parts/five-plots.js';
 import { meansCsv } from './parts/means-csv.js';
-import { type Measure, THROUGHPUT } from './parts/statistic.js';
+import { type Measure, requireMeasured, THROUGHPUT } from './parts/statistic.js';
 
 interface Definition extends Pick<Figure, 'name' | 'order' | 'title' | 'question' | 'drawnAs'> {
   role: Role;
@@ -59,8 +61,8 @@ const LEVELS_OF_2022: readonly Definition[] = [
   {
     name: 'cpu-levels',
     order: 7,
-    title: 'Throughput while the leader is short of CPU time',
-    question: 'How much throughput is left as the leader gets less CPU time?',
+    title: 'Performance while the leader is short of CPU time',
+    question: 'How does the cluster perform as the leader gets less CPU time?',
     role: 'leader',
     measures: MEASURES,
     faults: ['cpu-contention', 'cpu-limit'],
@@ -68,8 +70,8 @@ const LEVELS_OF_2022: readonly Definition[] = [
   {
     name: 'memory-levels',
     order: 8,
-    title: 'Throughput by memory limit of the leader',
-    question: 'How much throughput is left at each memory limit of the leader?',
+    title: 'Performance by memory limit of the leader',
+    question: 'How does the cluster perform at each memory limit of the leader?',
     role: 'leader',
     measures: MEASURES,
     faults: ['memory-limit'],
@@ -114,19 +116,26 @@ function faultFigure(definition: Definition): Figure {
     query: (data, options) => queryFaults(data, definition, options),
     isWide: isWidePlot,
     spec: (plot, widthPx = COLUMN_PX) => singleSpec(faultPart(plot, widthPx), widthPx),
-    short: faultFindings,
-    caption: (plot) => sentences(faultFindings(plot), ...faultDetails(plot)),
+    offer: faultOffer,
+    short: (plot) => captionOf(plot),
+    caption: (plot) => captionOf(plot, faultDetails(plot)),
     tables: ({ means, outages, statistic }) =>
       meansCsv(means, statistic === THROUGHPUT ? ['served'] : LATENCY_STATISTICS, outages),
   });
+}
+
+function captionOf(plot: FaultPlot, details: readonly string[] = []): string {
+  const caption = sentences(faultFindings(plot), ...details);
+  return withMovedWords(caption, plot.choices, () => [faultPart(plot, COLUMN_PX)]);
 }
 
 function plotOf(
   all: Faults,
   { role, measures, faults }: Definition,
   of2022: FaultPlot['published'] = [],
+  choices: Choices = {},
 ): FaultPlot | undefined {
-  const question = { role, measures, published: of2022 };
+  const question = { role, measures, published: of2022, choices };
   if (!faults) return chooseFaults(all, question);
   return faults.map((levelsOf) => chooseFaults(all, { ...question, levelsOf })).find(Boolean);
 }
@@ -134,12 +143,33 @@ function plotOf(
 export async function queryFaults(
   data: Queryable,
   definition: Definition,
-  { without2022 }: FigureOptions,
+  options: FigureOptions,
 ): Promise<FaultPlot> {
   const of2022 = published().filter((one) => one.figure === definition.name);
-  const plot = plotOf(await faultsOf(data), definition, of2022);
-  if (!plot) throw new MissingData(await whyMissing(data, definition));
-  return without2022 ? { ...plot, published: [] } : plot;
+  const usual = plotOf(await faultsOf(data), definition, of2022);
+  if (!usual) throw new MissingData(await whyMissing(data, definition));
+  let plot: FaultPlot | undefined = usual;
+  if (givenChoices(options).length > 0) {
+    const choices = choicesIn(options);
+    if (!definition.measures.includes('latency')) delete choices.statistic;
+    const all = await (choices.kind ? allFaultsOf : faultsOf)(data);
+    requireMeasured(
+      all.means.filter((one) => roleOf(one) === definition.role),
+      choices,
+    );
+    const measures = choices.statistic ? (['latency'] as const) : definition.measures;
+    plot = plotOf(all, { ...definition, measures }, of2022, choices);
+  }
+  if (!plot) throw noBarError(usual, options);
+  if (options.shares && !plot.means.some(({ baseline }) => baseline))
+    throw new UnmetChoice('shares need runs without a fault, which the data lacks');
+  return options.without2022 ? { ...plot, published: [] } : plot;
+}
+
+function noBarError({ role, available }: FaultPlot, { faults = [], kind, statistic }: Choices): UnmetChoice {
+  const chosen = [...faults, kind, statistic].filter(Boolean).join(', ');
+  const labels = [...new Set(available.map(([label]) => label))];
+  return new UnmetChoice(`no bar ${onRole(role)} for ${chosen}. There are: ${labels.join('; ')}`);
 }
 
 async function whyMissing(data: Queryable, { role, measures, faults }: Definition): Promise<string> {

@@ -52,14 +52,18 @@ export async function figuresOf(data: Queryable): Promise<Figure[]> {
   );
 }
 
-/** Without a choice of dataset, these figures, and their former names, come from the campaign that repeats 2022. */
-const OF_2022: readonly FigureName[] = [
-  'overview',
+export const FIVE_PLOTS: readonly FigureName[] = [
   'baseline',
   'leader-throughput',
   'leader-latency',
   'follower-throughput',
   'follower-latency',
+];
+
+/** Without a choice of dataset, these figures, and their former names, come from the campaign that repeats 2022. */
+const OF_2022: readonly FigureName[] = [
+  'overview',
+  ...FIVE_PLOTS,
   'cpu-levels',
   'memory-levels',
   'published',

@@ -28,7 +28,7 @@ export default figure<LoadPlot>({
   order: 12,
   title: 'What more load gives, and what it costs',
   question: 'At which load does throughput stop growing, and waiting begin?',
-  query: async (data, { without2022 }) => loadPlot(data, without2022, 'mean_ms'),
+  query: async (data, { without2022 }) => loadPlot(data, { without2022 }, 'mean_ms'),
   spec,
   tables: loadCsv,
   short: (plot) => sentences(...plot.systems.slice(0, 2).map((one) => finding(one, plot))),

@@ -1,11 +1,11 @@
 import { baselineDetails, peakWords, queryBaseline } from './baseline.js';
 import { queryFaults, ROLE_FIGURES } from './faults.js';
-import { baselinePart } from './parts/baseline-plot.js';
+import { baselineOffer, baselinePart } from './parts/baseline-plot.js';
 import { faultDetails, settingWords, worstBarWords } from './parts/fault-caption.js';
 import type { FaultPlot } from './parts/fault-choice.js';
-import { faultPart, isWidePlot, labelWidthPx } from './parts/fault-plot.js';
+import { faultOffer, faultPart, isWidePlot, labelWidthPx } from './parts/fault-plot.js';
 import { COLUMN_PX, figure, type Plot, type Spec } from './parts/figure.js';
-import { PADDING_PX, partSpec, sentences, setSpec } from './parts/five-plots.js';
+import { PADDING_PX, partSpec, sentences, setSpec, withMovedWords } from './parts/five-plots.js';
 import type { LoadPlot } from './parts/load-plot.js';
 
 interface Overview {
@@ -32,8 +32,18 @@ export default figure<Overview>({
   namesDatabase: true,
   isWide: () => true,
   spec,
-  caption: ({ baseline, faults: [leader, , follower] }) =>
-    sentences(
+  offer: ({ baseline, faults }) => {
+    const offers = [baselineOffer(baseline), ...faults.map(faultOffer)];
+    return {
+      options: offers.flatMap((one) => one.options),
+      faults: offers.flatMap((one) => one.faults),
+      labels: offers.flatMap((one) => one.labels),
+    };
+  },
+  caption: (overview) => {
+    const { baseline, faults } = overview;
+    const [leader, , follower] = faults;
+    return captionOf(overview, [
       peakWords(baseline),
       worstBarWords(leader!),
       worstBarWords(follower!),
@@ -41,24 +51,33 @@ export default figure<Overview>({
       ...baselineDetails(baseline),
       ...faultDetails(leader!),
       ...faultDetails(follower!),
-    ),
-  short: ({ faults: [leader] }) => `${worstBarWords(leader!)} ${settingWords(leader!)}`.trim(),
+    ]);
+  },
+  short: (overview) => {
+    const [leader] = overview.faults;
+    return captionOf(overview, [worstBarWords(leader!), settingWords(leader!)]);
+  },
 });
+
+function captionOf({ baseline, faults }: Overview, findings: readonly string[]): string {
+  const partsOf = () => [
+    baselinePart(baseline, COLUMN_PX),
+    ...faults.map((one) => faultPart(one, COLUMN_PX)),
+  ];
+  return withMovedWords(sentences(...findings), baseline.choices, partsOf);
+}
 
 function spec({ baseline, faults }: Overview, widthPx = COLUMN_PX): Spec {
   const isPaired = widthPx >= MIN_PAIR_PX && !faults.some(isWidePlot);
   const partPx = isPaired ? (widthPx + PADDING_PX - PAIR_GAP_PX) / 2 : widthPx;
   const labelPx = Math.max(...faults.map((one) => labelWidthPx(one, partPx)));
   // Vega lets all rows begin where the labels of the bars end
-  const curve = baselinePart(baseline, widthPx - labelPx + (isPaired ? 24 : 0), true);
+  const curvePx = widthPx - labelPx + (isPaired ? 24 : 0);
+  const curve = baselinePart(baseline, curvePx, true);
   const parts = faults.map((one) => faultPart(one, partPx, labelPx));
   const plots = parts.map((one) => partSpec(one, partPx));
   const pairs = [plots.slice(0, 2), plots.slice(2)].map(
     (hconcat) => ({ spacing: PAIR_GAP_PX, hconcat }) as Plot,
   );
-  return setSpec(
-    [partSpec(curve, widthPx - labelPx), ...(isPaired ? pairs : plots)],
-    [curve, ...parts],
-    widthPx,
-  );
+  return setSpec([partSpec(curve, curvePx), ...(isPaired ? pairs : plots)], [curve, ...parts], widthPx);
 }

@@ -1,10 +1,11 @@
 import { UserError } from '../common/errors.js';
+import { checkChoices, checkOptions } from '../figures/output/check-choices.js';
 import { captionsOf, type Figure, type FigureOptions, type Spec } from '../figures/parts/figure.js';
 import { type Rendered, type RenderOptions, renderAtWidth } from '../figures/render/render.js';
 import { MissingData, type Queryable } from '../results/core/query.js';
 import { figureTooltips } from './interactive/meanings.js';
 import type { Interaction } from './interactive/output.js';
-import { type Layout, saveDrawing, tracked } from './save.js';
+import { checkStyle, type Layout, saveDrawing, tracked } from './save.js';
 import { readStyle, type Style } from './style.js';
 
 /** A rendered figure, or a note on the data that the dataset lacks for it. */
@@ -64,6 +65,9 @@ export interface DrawingOptions extends Style, Pick<RenderOptions, 'title' | 'fo
 
 export async function drawFigure(data: Queryable, figure: Figure, options: DrawingOptions): Promise<Drawing> {
   const { name, title, question } = figure;
+  checkOptions(options, ['title', 'fonts']);
+  checkStyle({ theme: options.theme, palette: options.palette });
+  await checkChoices([figure], async () => data, options);
   try {
     const result = await figure.query(data, options);
     const layout: Layout = {

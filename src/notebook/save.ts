@@ -48,7 +48,7 @@ export async function saveDrawing(layout: Layout, title: string, path: string, s
   }
 }
 
-function checkStyle(style: Style): void {
+export function checkStyle(style: Style): void {
   for (const name of Object.keys(style))
     if (!OPTION_NAMES.includes(name)) throw unknownName('option of save', name, OPTION_NAMES);
   const { width, theme = 'light', fontSize, palette = {} } = style;

@@ -1,3 +1,6 @@
+import { type Command, InvalidArgumentError, Option } from 'commander';
+import { CAMPAIGN_2022, REFERENCE } from '../../dataset/places.js';
+import { CHOICE_NAMES, CHOICE_VALUES } from '../../figures/parts/choices.js';
 import { parseFontSize, parseWidth } from '../../figures/render/width.js';
 import { addDataOptions } from '../data-or-log.js';
 import type { FiguresOptions } from '../figures.js';
@@ -8,7 +11,10 @@ export const figures: DefineCommand = (program) => {
     .command('figures')
     .description('draw the figures of a dataset, or of a file of requests, as SVG, PDF and PNG')
     .argument('[files...]', 'files that define your own figures, to draw instead of the built-in ones');
-  addDataOptions(command)
+  addDataOptions(
+    command,
+    `default: ${CAMPAIGN_2022} for the five plots, overview, the levels, published, load-curve and leader-or-follower; for the others ${REFERENCE} if it exists, else a small example`,
+  )
     .option(
       '--out <dir>',
       'output folder; default: figures/NAME for a dataset in a folder NAME, or for a file NAME.csv. Without --data, and for data/reference: figures/. With --database, a folder of that name in it',
@@ -35,19 +41,69 @@ export const figures: DefineCommand = (program) => {
       'use your own colours, from a JSON file such as {"measured": "#7fb3d9"}; the error for an unknown key lists the valid keys',
     )
     .option('--without-2022', 'leave out the values published in 2022')
-    .option(
-      '--spec <file>',
-      'draw a Vega-Lite file (.vl.json) that you edited, instead of a dataset. The pictures are written next to the file, or to --out',
+    .addOption(
+      new Option(
+        '--spec <file>',
+        'draw a Vega-Lite file (.vl.json) that you edited, instead of a dataset. The pictures are written next to the file, or to --out',
+      ).conflicts([...CHOICE_NAMES]),
     )
     .option('--check', 'draw nothing, but fail if a .vl.json file in --out does not match the dataset')
     .option('--watch', 'redraw whenever the dataset or the code of a figure changes')
     .option('--list', 'list the figures and the question that each answers')
     .addHelpText(
       'after',
-      '\nExamples:\n  npm run figures -- --only baseline,leader-latency --width full\n  npm run figures -- --data results.csv --fault crash --inject-at 20 --lift-at 40\n  npm run figures -- ./my-figure.ts --watch',
+      '\nExamples:\n  npm run figures -- --only baseline,leader-latency --width full\n  npm run figures -- --only leader-latency --statistic p99 --labels "No fault=Healthy"\n  npm run figures -- --paper paper.yml\n  npm run figures -- --data results.csv --fault crash --inject-at 20 --lift-at 40\n  npm run figures -- ./my-figure.ts --watch',
     )
     .action(async (files: string[], options: FiguresOptions) => {
       const { runFigures } = await import('../figures.js');
       await runFigures(files, options);
     });
+  addChoices(command);
+  const inFile = command.options
+    .map((one) => one.attributeName())
+    .filter((name) => name !== 'out' && name !== 'check');
+  command.addOption(
+    new Option(
+      '--paper <file>',
+      'draw the figures that a YAML file lists, each with its name, data and options',
+    ).conflicts(inFile),
+  );
 };
+
+function addChoices(command: Command): void {
+  const options = [
+    choice('--statistic <name>', 'the statistic of latency', CHOICE_VALUES.statistic),
+    choice('--kind <kind>', 'draw only this kind of request', CHOICE_VALUES.kind),
+    new Option('--shares', 'draw bars as percentages of “No fault”'),
+    choice('--scale <scale>', 'the axis of the bars, and of latency in baseline', CHOICE_VALUES.scale),
+    new Option(
+      '--faults <names>',
+      'the faults to draw, in this order, such as memory-limit,cpu-contention:2',
+    ).argParser(addFaults),
+    new Option(
+      '--labels <old=new>',
+      'rename a fault, system, heading or axis, such as "No fault=Healthy"; repeat it for more',
+    ).argParser(addLabels),
+    new Option('--without-title', 'move the heading into the caption'),
+    new Option('--without-notes', 'move the notes into the caption'),
+  ];
+  for (const option of options)
+    command.addOption(option.helpGroup('For the five plots, overview and the levels:'));
+}
+
+/** A comma before a space or inside a number is part of a label, as in `Network delay, 1,000 ms`. */
+function addFaults(text: string, earlier: string[] = []): string[] {
+  const names = text.split(/,(?! |(?<=\d,)\d{3})/);
+  if (names.includes(''))
+    throw new InvalidArgumentError('expected names with commas, but no spaces, between them.');
+  return [...earlier, ...names];
+}
+
+function addLabels(text: string, earlier: Record<string, string> = {}): Record<string, string> {
+  const pairs = text.split(/(?<==.*),(?=[^ =][^=]*=)/).map((pair) => {
+    const [, old, label = ''] = /^([^=]+)=(.*)$/.exec(pair) ?? [];
+    if (!old) throw new InvalidArgumentError('expected OLD=NEW, such as "No fault=Healthy".');
+    return [old.trim(), label.trim()];
+  });
+  return { ...earlier, ...Object.fromEntries(pairs) };
+}

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { UserError } from '../../common/errors.js';
+import { UnmetChoice } from '../parts/choices.js';
 import {
   type Captions,
   captionsOf,
@@ -58,13 +59,17 @@ export async function* drawFigures(
     yield { figure, drawn: await drawFigure(figure, answers[i]!, options) };
 }
 
-async function drawFigure(figure: Figure, query: Promise<unknown>, options: DrawOptions): Promise<Drawing> {
+export async function drawFigure(
+  figure: Figure,
+  query: Promise<unknown>,
+  options: DrawOptions,
+): Promise<Drawing> {
   let isQueryDone = false;
   try {
     const answer = await query;
     isQueryDone = true;
     const fullTitle = [figure.title, databaseToName(answer)].filter(Boolean).join(': ');
-    const title = options.width === 'slide' ? fullTitle : undefined;
+    const title = options.width === 'slide' && !options.withoutTitle ? fullTitle : undefined;
     const width = options.width ?? (figure.isWide?.(answer) ? 'full' : 'column');
     const specAt = (px: number) => {
       const spec = figure.spec(answer, px);
@@ -85,7 +90,8 @@ async function drawFigure(figure: Figure, query: Promise<unknown>, options: Draw
     };
   } catch (error) {
     if (error instanceof MissingData) return { missing: error.message, lacksData: true, files: {} };
-    if (error instanceof TooNarrow) return { missing: error.message, files: {} };
+    if (error instanceof TooNarrow || error instanceof UnmetChoice)
+      return { missing: error.message, files: {} };
     // a UserError from the query is about an option, such as an unknown name in --run, so it stops all figures
     if (error instanceof UserError && !isQueryDone) throw error;
     const missing = `could not be drawn: ${error instanceof Error ? error.message : error}`;

@@ -41,11 +41,8 @@ export async function checkFigures(job: FigureJob): Promise<string[]> {
   const outcomes = await renderFigures(
     { ...job, skipPictures: true, withFormerNames: false },
     async (path, content) => {
-      if (!path.endsWith(SPEC_EXTENSION)) return;
-      const difference = existsSync(path)
-        ? specDifference(parseJson(readText(path), path, z.unknown()), JSON.parse(String(content)))
-        : 'is missing';
-      if (difference) differences.push(`${path}: ${difference}`);
+      const difference = fileDifference(path, content);
+      if (difference) differences.push(difference);
     },
   );
   for (const { figure, missing } of outcomes) {
@@ -54,6 +51,15 @@ export async function checkFigures(job: FigureJob): Promise<string[]> {
       differences.push(`${spec}: exists, but the figure cannot be drawn from this dataset (${missing})`);
   }
   return differences;
+}
+
+/** Tells how a stored spec differs from `content`. Other files are not compared. */
+export function fileDifference(path: string, content: unknown): string | undefined {
+  if (!path.endsWith(SPEC_EXTENSION)) return undefined;
+  const difference = existsSync(path)
+    ? specDifference(parseJson(readText(path), path, z.unknown()), JSON.parse(String(content)))
+    : 'is missing';
+  return difference && `${path}: ${difference}`;
 }
 
 /** Draws the figures with their index page and captions, and passes each file to `write` as soon as it is ready. */

@@ -1,8 +1,9 @@
-import { round } from '../../answers/words.js';
-import { logTicks } from './axis.js';
+import { commaList, round } from '../../answers/words.js';
+import type { Choices } from './choices.js';
 import type { Layer, Plot } from './figure.js';
 import { FONT_PX, LINE_PX, panelTitle } from './five-plots.js';
 import { intervalLayers, layersWithRows } from './layers.js';
+import { horizontalAxis, MIN_LOG_RATIO, placeOn } from './ticks.js';
 import { labelLinesWithin, textPx } from './wrap.js';
 
 interface Mean {
@@ -32,13 +33,16 @@ interface Layout {
   labelPx: number | undefined;
   /** About how wide a panel will be. */
   panelPx: number;
-  mayBeLog: boolean;
+  /** Undefined if the values decide. */
+  scale: Choices['scale'];
 }
 
 /** If the largest value is more than this many times the smallest, the axis is logarithmic, and dots take the place of bars. */
 const MAX_LINEAR_RATIO = 20;
 /** To show intervals, an axis extends to at most this many times the largest value. Longer intervals end in an arrow. */
 const MAX_AXIS_STRETCH = 1.6;
+/** The last label of an axis may reach beyond its end, which makes the panel narrower. */
+const OVERHANG_PX = 10;
 const BAR_PX = 14;
 const TEXT_GAP_PX = 3;
 
@@ -97,25 +101,27 @@ function layersOf(
   { cells, axisTitle, colour }: Panel,
   onAxis: readonly Mean[],
   y: object,
-  { panelPx, mayBeLog }: Layout,
+  { panelPx, scale }: Layout,
 ): Layer[] {
-  const bars = cells.filter(hasBar);
+  // a logarithmic axis has no 0, so such a cell only has its text
+  const hasPlace = ({ value }: Mean) => scale !== 'log' || value > 0;
+  const bars = cells.filter(hasBar).filter(hasPlace);
   const text = { type: 'text', align: 'left', dx: TEXT_GAP_PX };
   const remarks = [{ stroke: '$paper', strokeWidth: 3 }, {}].map((halo) => ({
-    data: { values: cells.filter(({ value }) => value === undefined) },
+    data: { values: cells.filter((cell) => !hasBar(cell) || !hasPlace(cell)) },
     mark: { ...text, ...halo, lineBreak: '\n', lineHeight: LINE_PX, dy: centring('datum.text') },
     encoding: { x: { value: 0 }, y, text: { field: 'text' } },
   })) as Layer[];
   if (bars.length === 0) return remarks;
-  const { domain, isLog, pxOf } = scaleOf(onAxis, panelPx, mayBeLog);
-  const ticks = isLog
-    ? { format: ',~g', values: logTicks(domain) }
-    : { format: ',~r', tickCount: panelPx < 130 ? 2 : 4 };
+  const { domain, isLog } = scaleOf(onAxis.filter(hasPlace), scale);
+  const pxOf = (value: number) => panelPx * placeOn({ domain, isLog }, value);
+  const { axis, unit } = horizontalAxis({ domain, isLog }, panelPx - OVERHANG_PX);
+  const remark = commaList(unit, isLog && (unit ? 'log' : 'logarithmic'));
   const x = {
     type: 'quantitative',
-    title: isLog ? [axisTitle, 'logarithmic'] : axisTitle,
+    title: remark ? [axisTitle, remark] : axisTitle,
     scale: { type: isLog ? 'log' : 'linear', domainMin: domain[0], domainMax: domain[1], nice: false },
-    axis: { ...ticks, labelOverlap: true, labelSeparation: 4 },
+    axis,
   } as const;
   // a text stands before the interval if it has room there, or else after it, or above it
   const texts = bars.map(({ value, low, high, ...cell }) => {
@@ -144,13 +150,11 @@ function layersOf(
   ] as Layer[];
 }
 
-function scaleOf(bars: readonly Mean[], panelPx: number, mayBeLog: boolean) {
+function scaleOf(bars: readonly Mean[], scale: Layout['scale']) {
   const values = bars.map(({ value }) => value);
   const [min, max] = [Math.min(...values), Math.max(...values)];
-  const isLog = mayBeLog && min > 0 && max > MAX_LINEAR_RATIO * min;
+  const isLog = scale ? scale === 'log' : min > 0 && max > MAX_LINEAR_RATIO * min;
   const highest = Math.min(MAX_AXIS_STRETCH * max, Math.max(max, ...bars.map(({ high }) => high ?? 0)));
-  const domain = [isLog ? round(min / 2) : 0, round(highest * (isLog ? 1.5 : 1.03)) || 1] as const;
-  const pxOf = (value: number) =>
-    panelPx * (isLog ? Math.log(value / domain[0]) / Math.log(domain[1] / domain[0]) : value / domain[1]);
-  return { domain, isLog, pxOf };
+  const end = round(highest * (isLog ? 1.5 : 1.03)) || 1;
+  return { domain: [isLog ? round(Math.min(min / 2, end / MIN_LOG_RATIO)) : 0, end] as const, isLog };
 }

@@ -1,5 +1,5 @@
 import { capitalize, commaList, number, round, uncapitalize } from '../../answers/words.js';
-import { logTicks } from './axis.js';
+import { CHOICE_NAMES, labelFor, type Names, type Offer, relabel } from './choices.js';
 import type { Plot } from './figure.js';
 import {
   inLines,
@@ -24,9 +24,11 @@ import {
   pointsOf,
   variantOf,
 } from './load-plot.js';
+import { NO_FAULT_NAMES, systemNames } from './names.js';
 import { placeLabels, type Scene } from './point-labels.js';
 import { scaleEstimate } from './scale-estimate.js';
-import { axisTitle, type Statistic } from './statistic.js';
+import { axisTitle, THROUGHPUT } from './statistic.js';
+import { horizontalAxis, MIN_LOG_RATIO, verticalAxis } from './ticks.js';
 
 const HEIGHT_PX = 150;
 /** About the room that the labels of a y axis take. */
@@ -53,15 +55,15 @@ const LEGEND_2022 = {
   offset: 2,
 };
 /** The room above the curves of 2022 for their legend, as a factor. */
-const LEGEND_STRETCH = 1.25;
+const LEGEND_STRETCH = 1.4;
 
 /**
  * Draws latency against throughput, in a panel for 2022 and for each system and kind of request.
  * @param isFixed whether the panels state their width, because they share the picture with narrower ones
  */
 export function baselinePart(plot: LoadPlot, widthPx: number, isFixed = false): Part {
-  const { systems, latency, has2022 } = plot;
-  const titleOf = systemTitles(pointsOf(plot), has2022);
+  const { systems, latency, has2022, choices } = plot;
+  const titleOf = systemTitles(pointsOf(plot), has2022, choices);
   const measured = systems.flatMap((system) => {
     const first = system.points[0]!;
     const name = commaList(titleOf(first), variantOf(first, plot));
@@ -73,18 +75,20 @@ export function baselinePart(plot: LoadPlot, widthPx: number, isFixed = false): 
       curves: [one],
     }));
   });
-  const panels = has2022 ? [{ title: PANEL_2022, curves: curves2022() }, ...measured] : measured;
+  const panels = has2022
+    ? [{ title: relabel(choices, PANEL_2022), curves: curves2022() }, ...measured]
+    : measured;
   const lines = inLines(panels, widthPx / MIN_PANEL_PX);
   const across = Math.max(...lines.map(({ length }) => length));
   const panelPx = Math.floor((widthPx - PADDING_PX + PANEL_GAP_PX) / across - PANEL_GAP_PX - AXIS_PX);
   const panelOf = ({ title, curves }: (typeof panels)[number], i: number) => ({
     ...(title && { title: panelTitle(title, panelPx) }),
     ...(isFixed && { width: panelPx - FIXED_MARGIN_PX }),
-    ...curvePanel(curves, latency, panelPx, i === 0 || panelPx >= MIN_TITLED_PX),
+    ...curvePanel(curves, plot, panelPx, i === 0 || panelPx >= MIN_TITLED_PX),
   });
-  const loads = new Set(measured.map(({ curves }) => uncapitalize(loadScale(curves).title)));
   return {
-    heading: `No fault: latency against throughput, by ${[...loads].join(' or ')}`,
+    heading: labelFor(choices, [headingOf(plot)]) ?? headingOf(plot, labelFor(choices, NO_FAULT_NAMES)),
+    choices,
     lines: lines.map((line) => line.map(panelOf) as Plot[]),
     marks: pointsOf(plot),
     has2022,
@@ -92,10 +96,26 @@ export function baselinePart(plot: LoadPlot, widthPx: number, isFixed = false): 
   };
 }
 
+function headingOf({ systems, latency }: LoadPlot, subject = NO_FAULT_NAMES[0]): string {
+  const loads = new Set(systems.map((one) => uncapitalize(loadScale(curvesOf(one, latency)).title)));
+  return `${subject}: latency against throughput, by ${[...loads].join(' or ')}`;
+}
+
+export function baselineOffer(plot: LoadPlot): Offer {
+  const points = pointsOf(plot);
+  const axes = points.flatMap(({ kind }) => [axisTitle(THROUGHPUT, kind), axisTitle(plot.latency, kind)]);
+  const texts = [...(plot.has2022 ? [PANEL_2022] : []), headingOf(plot), ...axes];
+  return {
+    options: CHOICE_NAMES.filter((name) => name !== 'faults' && name !== 'shares'),
+    faults: [],
+    labels: [NO_FAULT_NAMES, ...points.map(systemNames(points)), ...texts.map((text): Names => [text])],
+  };
+}
+
 /** The points of a curve are joined in the order of their loads, and labelled with them. */
 function curvePanel(
   curves: readonly Curve[],
-  measure: Statistic,
+  { latency: measure, choices }: LoadPlot,
   panelPx: number,
   hasYTitle: boolean,
 ): object {
@@ -114,24 +134,28 @@ function curvePanel(
     }),
   );
   const latencies = points.map(({ latency }) => latency.value);
-  const isLog =
-    Math.min(...latencies) > 0 && Math.max(...latencies) > MAX_LINEAR_RATIO * Math.min(...latencies);
-  const [bottom, top] = [
-    isLog ? round(Math.min(...latencies) / 1.3) : 0,
-    round((is2022 ? LEGEND_STRETCH : isLog ? 1.1 : 1) * axisEnd(points.map((one) => one.latency))),
-  ];
+  const least = Math.min(...latencies);
+  const isSpread = Math.max(...latencies) > MAX_LINEAR_RATIO * least;
+  const isLog = least > 0 && (choices.scale ? choices.scale === 'log' : isSpread);
+  const stretch = is2022 ? LEGEND_STRETCH ** (isLog ? 2 : 1) : isLog ? 1.1 : 1;
+  const top = round(stretch * axisEnd(points.map((one) => one.latency)));
+  const bottom = isLog ? round(Math.min(least / 1.3, top / MIN_LOG_RATIO)) : 0;
   const right = axisEnd(points.map((one) => one.throughput));
+  const { axis, unit } = horizontalAxis({ domain: [0, right], isLog: false }, panelPx - FIXED_MARGIN_PX);
+  const xTitle = relabel(choices, `${is2022 ? 'Reads' : capitalize(curves[0]!.name)}/s`);
   const x = {
     type: 'quantitative',
-    title: `${is2022 ? 'Reads' : capitalize(curves[0]!.name)}/s`,
+    title: unit ? [xTitle, unit] : xTitle,
     scale: { domainMin: 0, domainMax: right, nice: false },
-    axis: { tickCount: panelPx < 150 ? 2 : 4, format: ',~r', labelOverlap: true },
+    axis,
   } as const;
   const y = {
     type: 'quantitative',
-    title: hasYTitle ? axisTitle(measure, 'request').replace(')', isLog ? ', log)' : ')') : null,
+    title: hasYTitle
+      ? relabel(choices, axisTitle(measure, 'request')).replace(')', isLog ? ', log)' : ')')
+      : null,
     scale: { type: isLog ? 'log' : 'linear', domainMin: bottom, domainMax: top, nice: false },
-    axis: { format: ',~r', ...(isLog ? { values: logTicks([bottom, top]) } : { tickCount: 4 }) },
+    axis: verticalAxis({ domain: [bottom, top], isLog }),
   } as const;
   const sceneAt = (width: number): Scene => {
     const height = (ms: number) =>

@@ -5,7 +5,6 @@ import {
   someLostWords,
   trialsWordsOf,
 } from '../../answers/impact-words.js';
-import { systemAndLoadWords, systemLabels } from '../../answers/labels.js';
 import { commaList, faultOnRole, isUnclear, number, onRole, round, shareWords } from '../../answers/words.js';
 import { counted } from '../../common/counted.js';
 import type { Configuration } from '../../results/derived/configurations.js';
@@ -13,9 +12,10 @@ import { isNotBack, worstFirst } from '../../results/derived/impacts.js';
 import { bySystem } from '../../results/derived/systems.js';
 import { BACK_FOR_S } from '../../vocabulary/back.js';
 import { best, type FaultPlot } from './fault-choice.js';
-import { barsOf, rowsOf } from './fault-rows.js';
+import { barsOf, rowsOf, settingsIn } from './fault-rows.js';
 import { machineSentence, sentences } from './five-plots.js';
 import { noteSentences } from './marks.js';
+import { settingSentence, systemLabel } from './names.js';
 import { drawnMean, drawnShare, failedWords, isUnbounded, statisticWords, THROUGHPUT } from './statistic.js';
 
 /** Describes the worst bar and the worst leader loss, and names the system and the load. Lost writes come first. */
@@ -28,16 +28,18 @@ export function faultFindings(plot: FaultPlot): string {
 }
 
 export const settingWords = (plot: FaultPlot): string =>
-  systemAndLoadWords([...barsOf(plot), ...plot.outages]);
+  settingSentence([...barsOf(plot), ...plot.outages], plot.choices);
 
 /** Empty if the plot has only one system. */
-function systemOf(one: Configuration, { means }: FaultPlot): string {
-  return bySystem(means).length > 1 ? systemLabels(means)(one) : '';
+function systemOf(one: Configuration, { means, choices }: FaultPlot): string {
+  return bySystem(means).length > 1 ? systemLabel(one, means, choices) : '';
 }
 
 function subject(one: Configuration, plot: FaultPlot): string {
   const system = systemOf(one, plot);
-  return `${faultOnRole(one)}${system && ` (${system})`}`;
+  const row = rowsOf(plot).find((each) => each.isRelabelled && settingsIn(each).includes(one));
+  const fault = row ? `${row.label} ${onRole(plot.role)}` : faultOnRole(one);
+  return `${fault}${system && ` (${system})`}`;
 }
 
 /** A fault under which requests failed has no percentile, and so no bar. It is worse than any that has one. */
@@ -56,17 +58,20 @@ export function worstBarWords(plot: FaultPlot): string {
   const [worst] = best(bars, [({ share }) => (statistic === THROUGHPUT ? -share.value : share.value)]);
   if (!worst) return `The ${name} with each fault ${onRole(role)} has no baseline to be compared with.`;
   if (bars.length === means.length && outages.length === 0 && bars.every(({ share }) => isUnclear(share))) {
-    const none = levelsOf
-      ? 'No level of this fault'
-      : leftOut.length > 0
-        ? 'None of these faults'
-        : 'No fault';
+    const none =
+      levelsOf && !plot.choices.faults
+        ? 'No level of this fault'
+        : leftOut.length > 0 || plot.choices.faults
+          ? 'None of these faults'
+          : 'No fault';
     return `${none} ${onRole(role)} has a clear effect on ${name}.`;
   }
   const { value } = worst.share;
   const factor = value < 2 ? value.toFixed(2) : number(round(value, 2));
   const amount = statistic === THROUGHPUT ? `${shareWords(value)} of` : `${factor} times`;
-  return `${subject(worst.mean, plot)}: the ${name} of ${worst.mean.kind}s is ${amount} its value without the fault.`;
+  const { baseline } = worst.mean;
+  const head = rowsOf(plot).find((row) => row.isRelabelled && row.means.some((one) => one === baseline));
+  return `${subject(worst.mean, plot)}: the ${name} of ${worst.mean.kind}s is ${amount} its value without the fault${head ? ` (${head.label})` : ''}.`;
 }
 
 /** The sentences for which the picture has no room. */

@@ -10,6 +10,7 @@ import { isControl } from '../../results/derived/baseline.js';
 import type { Configuration } from '../../results/derived/configurations.js';
 import { type LeaderOutage, leaderOutages, outageRank } from '../../results/derived/impacts.js';
 import {
+  published as allPublished,
   matchesFaultAndRole,
   matchesPublished,
   type PublishedValue,
@@ -19,7 +20,9 @@ import { levelRanks } from '../../results/performance/levels.js';
 import { type Mean, performanceMeans } from '../../results/performance/means.js';
 import { hasOutage } from '../../results/performance/notes.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
+import type { Choices, Names } from './choices.js';
 import { withoutRareWrites } from './kinds.js';
+import { allNames, faultsNamed } from './names.js';
 import { drawnMean, isUnbounded, type Measure, type Statistic, statisticsFor } from './statistic.js';
 
 /** `node` stands for all other targets, and for those that are not known. */
@@ -35,16 +38,23 @@ export interface Faults {
   outages: readonly LeaderOutage[];
 }
 
-export const faultsOf = cached(async (data): Promise<Faults> => {
+/** Also has the writes of loads that are nearly all reads. */
+export const allFaultsOf = cached(async (data): Promise<Faults> => {
   const outages = (await orEmpty(leaderOutages(data))).filter(hasOutage);
   const told = new Set(outages.flatMap(({ trials }) => trials.map(({ run_id }) => run_id)));
-  const means = withoutRareWrites(await performanceMeans(data)).filter(
+  const means = (await performanceMeans(data)).filter(
     (one) => one.fault !== NO_FAULT && !isControl(one) && !one.trials.some(({ run_id }) => told.has(run_id)),
   );
   return { means, outages };
 });
 
+export const faultsOf = cached(async (data): Promise<Faults> => {
+  const { means, outages } = await allFaultsOf(data);
+  return { means: withoutRareWrites(means), outages };
+});
+
 export interface Question {
+  choices: Choices;
   role: Role;
   /** The first that was measured is drawn. */
   measures: readonly Measure[];
@@ -60,23 +70,34 @@ export interface FaultPlot extends Faults, Omit<Question, 'measures'> {
   leftOut: { reason: string; faults: string[] }[];
   /** How many more settings the faults that have a row were measured with. */
   otherSettings: number;
+  /** The faults and levels that could be chosen. */
+  available: Names[];
 }
 
 /** Undefined if the plot would have nothing to compare. */
 export function chooseFaults(all: Faults, { measures, ...question }: Question): FaultPlot | undefined {
-  const { role, levelsOf } = question;
-  const isAsked = (one: Configuration) => roleOf(one) === role && (!levelsOf || one.fault === levelsOf);
-  const asked = all.means.filter(isAsked);
-  const candidates = ofMainLoad(asked, question);
-  const means = [...groupBy(candidates, faultVariantWords).values()].flatMap((same) =>
-    chooseSettings(same, candidates, question),
+  const { role, levelsOf, choices } = question;
+  const { faults, kind } = choices;
+  const available = [...all.means, ...all.outages].filter(
+    (one) => roleOf(one) === role && (!levelsOf || one.fault === levelsOf),
   );
+  const wishes = faults?.map((name) => faultsNamed(available, name)) ?? [available];
+  const wished = new Set(wishes.flat());
+  const asked = all.means.filter((one) => wished.has(one) && (!kind || one.kind === kind));
+  const candidates = ofMainLoad(asked, question);
+  const rivals = wishes.flatMap((wish) => [
+    ...groupBy(
+      candidates.filter((one) => wish.includes(one)),
+      faultVariantWords,
+    ).values(),
+  ]);
+  const means = [...new Set(rivals.flatMap((same) => chooseSettings(same, candidates, question)))];
   const statistic = measures
-    .flatMap((measure) => statisticsFor(measure, means))
+    .flatMap((measure) => statisticsFor(measure, means, choices))
     .find((one) => hasComparison(means, one));
-  if (!statistic || (levelsOf && countLevels(means) < 2)) return undefined;
+  if (!statistic || (levelsOf && !faults && countLevels(means) < 2)) return undefined;
 
-  const askedOutages = all.outages.filter(isAsked);
+  const askedOutages = all.outages.filter((one) => wished.has(one));
   const fitting = askedOutages.filter((one) =>
     means.some((other) => loadKey(other) === loadKey(one) && systemKey(other) === systemKey(one)),
   );
@@ -85,19 +106,49 @@ export function chooseFaults(all: Faults, { measures, ...question }: Question): 
   );
   const drawn = new Set([...means, ...outages].map(faultKey));
   const missing = [...asked, ...askedOutages].filter((one) => !drawn.has(faultKey(one)));
-  const elsewhere = role === 'node' || levelsOf ? [] : all.means.filter((one) => roleOf(one) === 'node');
+  const elsewhere =
+    role === 'node' || levelsOf || faults ? [] : all.means.filter((one) => roleOf(one) === 'node');
   const leftOut = [
     { reason: 'of another load or system', faults: namesOf(missing, [...means, ...outages]) },
     { reason: 'on other nodes', faults: namesOf(elsewhere, []) },
   ].filter(({ faults }) => faults.length > 0);
   const otherSettings = countSettings(asked.filter((one) => drawn.has(faultKey(one)))) - countSettings(means);
-  const has2022 =
-    (statistic === 'throughput_per_s' || statistic === 'mean_ms') &&
-    means.some(
-      (one) => isLike2022(one) && question.published.some((value) => matchesFaultAndRole(one, value)),
-    );
-  const published = has2022 ? question.published : [];
-  return { ...question, statistic, means, outages, published, leftOut, otherSettings };
+  const published = valuesOf2022(question, means, statistic);
+  return {
+    ...question,
+    statistic,
+    means,
+    outages,
+    published,
+    leftOut,
+    otherSettings,
+    available: available.map(allNames),
+  };
+}
+
+const MEASURES_2022: Partial<Record<Statistic, PublishedValue['measure']>> = {
+  throughput_per_s: 'reads_per_s',
+  mean_ms: 'read_mean_ms',
+};
+
+/** Empty if 2022 published nothing to compare with. It may have a chosen level in another of its figures. */
+function valuesOf2022(
+  { published, choices, levelsOf }: Omit<Question, 'measures'>,
+  means: readonly Mean[],
+  statistic: Statistic,
+): PublishedValue[] {
+  const hasMeasure = ({ measure }: PublishedValue) => measure === MEASURES_2022[statistic];
+  const values = published.filter(hasMeasure);
+  const ofSameFault = (one: Mean) => values.find((value) => matchesFaultAndRole(one, value));
+  const comparable = means.filter((one) => isLike2022(one) && ofSameFault(one));
+  if (comparable.length === 0 || choices.kind === 'write') return [];
+  if (!choices.faults) return values;
+  const known = [...values, ...allPublished().filter(hasMeasure)];
+  const chosen = comparable.flatMap((one) => {
+    const exact = known.find((value) => matchesPublished(one, value));
+    return exact ?? (levelsOf ? undefined : ofSameFault(one)) ?? [];
+  });
+  return [...values.filter(({ fault }) => fault === NO_FAULT), ...new Set(chosen)];
 }
 
 /** 2022 measured a closed loop on dqlite. */

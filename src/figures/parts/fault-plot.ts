@@ -7,8 +7,9 @@ import { KINDS, type Kind } from '../../results/derived/find-service-levels.js';
 import { bySystem, systemKey } from '../../results/derived/systems.js';
 import type { Mean } from '../../results/performance/means.js';
 import { barPanels, type Cell, type Panel } from './bar-panels.js';
+import { CHOICE_NAMES, isAmong, labelFor, type Names, type Offer, relabel } from './choices.js';
 import type { FaultPlot } from './fault-choice.js';
-import { barsOf, type Row, rowsOf } from './fault-rows.js';
+import { barsOf, type Row, rowsOf, settingsIn, shownLabel } from './fault-rows.js';
 import {
   FONT_PX,
   inLines,
@@ -20,16 +21,9 @@ import {
   systemTitles,
 } from './five-plots.js';
 import { signsOf } from './marks.js';
+import { allNames, NO_FAULT_NAMES, systemNames } from './names.js';
 import { scaleEstimate } from './scale-estimate.js';
-import {
-  axisTitle,
-  drawnMean,
-  drawnShare,
-  failedWords,
-  isUnbounded,
-  type Statistic,
-  THROUGHPUT,
-} from './statistic.js';
+import { axisTitle, drawnMean, drawnShare, failedWords, isUnbounded, THROUGHPUT } from './statistic.js';
 import { labelLinesWithin, textPx } from './wrap.js';
 
 /** Labels are wrapped so that they take at most this share of the width. */
@@ -37,11 +31,10 @@ const MAX_LABEL_SHARE = 0.32;
 /** The panels of systems that would get less room go on in another line. */
 const MIN_PANEL_PX = 85;
 
-/** Returns the lines of each row's label. Where the rows are severities of one fault, the heading names it. */
+/** Returns the lines of each row's label. */
 function labelsOf(plot: FaultPlot, widthPx: number): string[][] {
-  const prefix = plot.levelsOf ? `${faultWords(plot.levelsOf)}, ` : '';
   return rowsOf(plot).map(({ label }) =>
-    labelLinesWithin(label.replace(prefix, ''), FONT_PX, MAX_LABEL_SHARE * widthPx),
+    labelLinesWithin(shownLabel(label, plot), FONT_PX, MAX_LABEL_SHARE * widthPx),
   );
 }
 
@@ -60,17 +53,17 @@ export function isWidePlot({ means, published }: FaultPlot): boolean {
  * @param labelPx the room for labels, which plots below each other share
  */
 export function faultPart(plot: FaultPlot, widthPx: number, labelPx?: number): Part {
-  const { statistic, role, levelsOf, means, published, leftOut } = plot;
+  const { statistic, means, published, leftOut, choices } = plot;
   const rows = rowsOf(plot);
-  const kinds = KINDS.filter((kind) => means.some((one) => one.kind === kind));
+  const kinds = kindsOf(plot);
   const byKind = kinds.map((kind) => panelsOf(plot, rows, kind, kinds.length > 1));
   if (published.length > 0)
     byKind[0]?.unshift({
-      title: PANEL_2022,
-      axisTitle: axisTitle(statistic, 'read'),
+      title: relabel(choices, PANEL_2022),
+      axisTitle: axisOf(plot, 'read'),
       colour: '$ended',
-      scale: PANEL_2022,
-      cells: rows.map(cell2022),
+      scale: choices.shares ? 'read' : PANEL_2022,
+      cells: rows.map((row) => cell2022(row, plot)),
     });
   const roomPx = widthPx - PADDING_PX - (labelPx ?? labelWidthPx(plot, widthPx));
   const lines =
@@ -82,12 +75,11 @@ export function faultPart(plot: FaultPlot, widthPx: number, labelPx?: number): P
     groupStarts: rows.flatMap(({ startsGroup }, i) => (startsGroup ? i : [])),
     labelPx,
     panelPx: roomPx / Math.max(...lines.map(({ length }) => length)) - PANEL_GAP_PX + 4,
-    mayBeLog: statistic !== THROUGHPUT,
+    scale: choices.scale ?? (statistic === THROUGHPUT ? 'linear' : undefined),
   };
-  const measure =
-    statistic === THROUGHPUT ? 'throughput' : `latency${kinds.length === 1 ? ` of ${kinds[0]}s` : ''}`;
   return {
-    heading: `${levelsOf ? capitalize(faultWords(levelsOf)) : 'Faults'} ${onRole(role)}: ${measure}`,
+    heading: headingOf(plot),
+    choices,
     lines: lines.map((panels) => barPanels(panels, layout, lines.flat())),
     marks: barsOf(plot).filter((one) => drawnMean(one, statistic)),
     has2022: published.length > 0,
@@ -95,14 +87,48 @@ export function faultPart(plot: FaultPlot, widthPx: number, labelPx?: number): P
   };
 }
 
+const kindsOf = ({ means }: FaultPlot) => KINDS.filter((kind) => means.some((one) => one.kind === kind));
+
+function headingOf(plot: FaultPlot): string {
+  const { statistic, role, levelsOf, choices } = plot;
+  const kinds = kindsOf(plot);
+  const measure =
+    statistic === THROUGHPUT ? 'throughput' : `latency${kinds.length === 1 ? ` of ${kinds[0]}s` : ''}`;
+  const subject = levelsOf ? capitalize(faultWords(levelsOf)) : 'Faults';
+  const ownSubject = levelsOf && labelFor(choices, [subject, levelsOf]);
+  const rest = `${onRole(role)}: ${measure}`;
+  return labelFor(choices, [`${subject} ${rest}`]) ?? `${ownSubject ?? subject} ${rest}`;
+}
+
+function axisOf({ statistic, choices }: FaultPlot, kind: Kind): string {
+  const title = axisTitle(statistic, kind);
+  return relabel(choices, choices.shares ? `${title.replace(' (ms)', '')} (%)` : title);
+}
+
+export function faultOffer(chosen: FaultPlot): Offer {
+  const plot = { ...chosen, choices: { ...chosen.choices, labels: {} } };
+  const { means, published, statistic, available, choices } = plot;
+  const rows = rowsOf(plot).map(
+    (row): Names => [shownLabel(row.label, plot), row.label, ...settingsIn(row).flatMap(allNames)],
+  );
+  const texts = [
+    ...(published.length > 0 ? [PANEL_2022] : []),
+    headingOf(plot),
+    ...kindsOf(plot).map((kind) => axisOf(plot, kind)),
+  ];
+  // “No fault” is always the first row, so a list of faults may begin with it
+  const namesBaseline = isAmong(choices.faults?.[0] ?? '', NO_FAULT_NAMES);
+  return {
+    options: CHOICE_NAMES.filter((name) => name !== 'statistic' || statistic !== THROUGHPUT),
+    faults: namesBaseline ? [NO_FAULT_NAMES, ...available] : available,
+    labels: [...rows, ...means.map(systemNames(means)), ...texts.map((text): Names => [text])],
+  };
+}
+
 /** A panel for each system. Its title has the number of workers if the systems differ in it. */
-function panelsOf(
-  { means, statistic, published }: FaultPlot,
-  rows: readonly Row[],
-  kind: Kind,
-  namesKind: boolean,
-): Panel[] {
-  const titleOf = systemTitles(means, published.length > 0);
+function panelsOf(plot: FaultPlot, rows: readonly Row[], kind: Kind, namesKind: boolean): Panel[] {
+  const { means, published, choices } = plot;
+  const titleOf = systemTitles(means, published.length > 0, choices);
   const hasOneLoad = (all: readonly Mean[]) => new Set(all.map(({ workers }) => workers)).size === 1;
   return bySystem(means.filter((one) => one.kind === kind)).map((system) => {
     const [first] = system;
@@ -111,20 +137,28 @@ function panelsOf(
     const name = commaList(titleOf(first), load);
     return {
       title: namesKind ? kindTitle(name, `${kind}s`) : name,
-      axisTitle: axisTitle(statistic, kind),
+      axisTitle: axisOf(plot, kind),
       colour: '$measured',
       scale: kind,
-      cells: rows.map((row) => cellOf(row, systemKey(first), kind, statistic)),
+      cells: rows.map((row) => cellOf(row, systemKey(first), kind, plot)),
     };
   });
 }
 
-function cell2022({ published, isBaseline }: Row): Cell {
-  if (!published) return { text: isBaseline ? '' : NOT_MEASURED };
-  return { text: shareWords(published.ratio), value: round(published.value), low: null, high: null };
+function cell2022({ published, isBaseline }: Row, { choices }: FaultPlot): Cell {
+  // 2022 ran further levels, of which it published no latency
+  const absence = choices.faults ? 'not published' : NOT_MEASURED;
+  if (!published) return { text: isBaseline ? '' : absence };
+  const value = round(choices.shares ? 100 * published.ratio : published.value);
+  return { text: shareWords(published.ratio), value, low: null, high: null };
 }
 
-function cellOf({ means, outages, isBaseline }: Row, system: string, kind: Kind, statistic: Statistic): Cell {
+function cellOf(
+  { means, outages, isBaseline }: Row,
+  system: string,
+  kind: Kind,
+  { statistic, choices }: FaultPlot,
+): Cell {
   const outage = outages?.find((one) => systemKey(one) === system);
   if (outage)
     return {
@@ -134,7 +168,8 @@ function cellOf({ means, outages, isBaseline }: Row, system: string, kind: Kind,
   if (bar && isUnbounded(bar, statistic)) return { text: `${failedWords(statistic)} failed` };
   const mean = bar?.means[statistic];
   if (!mean) return { text: NOT_MEASURED };
-  const share = isBaseline ? 1 : drawnShare(bar, statistic)?.value;
-  const text = share === undefined ? 'no baseline' : shareWords(share);
-  return { text: `${text}${signsOf([bar])}`, ...scaleEstimate(mean) };
+  const share = isBaseline ? { value: 1, low: null, high: null } : drawnShare(bar, statistic);
+  const text = `${share ? shareWords(share.value) : 'no baseline'}${signsOf([bar])}`;
+  if (!choices.shares) return { text, ...scaleEstimate(mean) };
+  return share ? { text, ...scaleEstimate(share, 100) } : { text };
 }

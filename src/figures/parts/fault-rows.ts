@@ -1,7 +1,7 @@
 // The order and the labels of the rows in a plot of faults.
 
 import { faultLabels } from '../../answers/labels.js';
-import { commaList, faultVariantWords, severityWords } from '../../answers/words.js';
+import { commaList, faultVariantWords, faultWords, severityWords } from '../../answers/words.js';
 import { groupBy } from '../../common/group.js';
 import type { Configuration } from '../../results/derived/configurations.js';
 import type { LeaderOutage } from '../../results/derived/impacts.js';
@@ -14,10 +14,16 @@ import { bySystem } from '../../results/derived/systems.js';
 import { levelDirection, mildness } from '../../results/performance/levels.js';
 import type { Mean } from '../../results/performance/means.js';
 import { faultDescription, NO_FAULT } from '../../vocabulary/faults.js';
+import { isAmong, labelFor } from './choices.js';
 import { type FaultPlot, isLike2022 } from './fault-choice.js';
+import { faultNames, faultsNamed, levelNames } from './names.js';
 
 export interface Row {
   label: string;
+  /** Whether the user chose the label. */
+  isRelabelled?: boolean;
+  /** The level of 2022, if that was another. */
+  level2022?: string;
   isBaseline?: boolean;
   /** Whether the rows above it have another baseline. */
   startsGroup?: boolean;
@@ -27,8 +33,75 @@ export interface Row {
   published?: PublishedValue | undefined;
 }
 
-/** Returns the rows from top to bottom. Each baseline stands above its faults; then come the faults without one, and the outages. */
+/** Returns the rows from top to bottom, in the user's order and under the user's labels. */
 export function rowsOf(plot: FaultPlot): Row[] {
+  const rows = inChosenOrder(usualRows(plot), plot);
+  return rows.map((row) => {
+    const own = plot.choices.labels && ownLabel(row, rows, plot);
+    return { ...row, label: fullLabel(row, own), isRelabelled: own !== undefined };
+  });
+}
+
+export const settingsIn = ({ means, outages = [] }: Row): Configuration[] => [...means, ...outages];
+
+function fullLabel(row: Row, label = row.label): string {
+  return row.level2022 === undefined ? label : `${label} (2022: ${row.level2022})`;
+}
+
+/** Where the rows are levels of one fault, the heading names it. */
+export function shownLabel(label: string, { levelsOf, choices }: FaultPlot): string {
+  if (!levelsOf) return label;
+  const name = faultWords(levelsOf);
+  return label.replace(`${name}, `, '').replace(`${labelFor(choices, [name, levelsOf]) ?? name}, `, '');
+}
+
+/** A label for a fault replaces the whole label of its row. If the fault has several rows, each keeps what tells it apart. */
+function ownLabel(row: Row, rows: readonly Row[], plot: FaultPlot): string | undefined {
+  const [one] = settingsIn(row);
+  const names = [fullLabel(row), row.label, shownLabel(row.label, plot), ...(one ? levelNames(one) : [])];
+  const ofRow = labelFor(plot.choices, names);
+  if (ofRow !== undefined || !one) return ofRow;
+  const drawn = rows.flatMap(settingsIn);
+  const ofFault = labelFor(
+    plot.choices,
+    faultNames(one).filter((name) => faultsNamed(drawn, name).includes(one)),
+  );
+  if (ofFault === undefined) return undefined;
+  const name = faultVariantWords(one);
+  const hasTwin = rows.some(
+    (other) =>
+      other.label !== row.label && settingsIn(other).some((each) => faultVariantWords(each) === name),
+  );
+  return hasTwin || plot.levelsOf ? row.label.replace(name, () => ofFault) : ofFault;
+}
+
+/** A baseline is repeated if the order parts its faults. */
+function inChosenOrder(rows: Row[], { choices: { faults } }: FaultPlot): Row[] {
+  if (!faults) return rows;
+  const drawn = rows.flatMap(settingsIn);
+  const place = (row: Row) => {
+    const own = settingsIn(row);
+    const ofLevel = faults.findIndex((name) => isAmong(name, own.flatMap(levelNames)));
+    return ofLevel >= 0
+      ? ofLevel
+      : faults.findIndex((name) => faultsNamed(drawn, name).some((one) => own.includes(one)));
+  };
+  const headOf = (row: Row) =>
+    rows.slice(0, rows.indexOf(row) + 1).findLast((one) => one.isBaseline || one.startsGroup);
+  const sorted = rows.filter(({ isBaseline }) => !isBaseline).sort((a, b) => place(a) - place(b));
+  const bars = sorted.filter(({ outages }) => !outages);
+  let previous: Row | undefined;
+  return sorted.flatMap((row, i) => {
+    const head = row.outages ? (previous ?? headOf(bars[0] ?? row)) : headOf(row);
+    const isNew = head !== previous;
+    previous = head;
+    const group = isNew && head?.isBaseline ? [head, row] : [row];
+    return group.map((one, j) => ({ ...one, startsGroup: isNew && i > 0 && j === 0 }));
+  });
+}
+
+/** Each baseline stands above its faults; then come the faults without one, and the outages. */
+function usualRows(plot: FaultPlot): Row[] {
   const labelOf = rowLabels(plot);
   const inOrder = rowOrder(plot);
   const groups = [...groupBy(plot.means, ({ baseline }) => baseline && labelOf(baseline))]
@@ -88,12 +161,13 @@ function rowLabels(plot: FaultPlot): (one: Configuration) => string {
   return (one) => labels.get(one) ?? '';
 }
 
-function faultRow(label: string, means: Mean[], { published, levelsOf }: FaultPlot): Row {
+function faultRow(label: string, means: Mean[], { published, levelsOf, means: all }: FaultPlot): Row {
   const find = (matches: typeof matchesPublished) =>
     published.find((value) => means.some((one) => isLike2022(one) && matches(one, value)));
   const [exact, near] = [find(matchesPublished), find(matchesFaultAndRole)];
-  if (exact || levelsOf || !near) return { label, means, published: exact };
-  return { label: `${label} (2022: ${severity2022(near)})`, means, published: near };
+  const hasOwnRow = near && all.some((one) => isLike2022(one) && matchesPublished(one, near));
+  if (exact || levelsOf || !near || hasOwnRow) return { label, means, published: exact };
+  return { label, level2022: severity2022(near), means, published: near };
 }
 
 function row2022(published: PublishedValue): Row {

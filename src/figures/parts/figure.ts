@@ -8,6 +8,7 @@ import { databaseKey, isBuiltIn, type OfDatabase } from '../../vocabulary/databa
 import { NOT_KNOWN } from '../../vocabulary/not-known.js';
 import type { Spec } from '../render/spec.js';
 import { noteBelow } from './axis.js';
+import type { Choices, Offer } from './choices.js';
 
 export { MissingData, orEmpty, type Queryable, type Spec };
 
@@ -15,7 +16,7 @@ export { MissingData, orEmpty, type Queryable, type Spec };
 export const COLUMN_PX = 320;
 
 /** What a caller may choose for a figure, besides the dataset. */
-export interface FigureOptions {
+export interface FigureOptions extends Choices {
   /** The run to show, for figures of single runs. Default: the figure chooses. */
   run?: string;
   /** Whether to leave out the values published in 2022. Default: false. */
@@ -44,6 +45,8 @@ export interface Figure<A = unknown> {
   namesDatabase?: boolean;
   /** Queries the dataset. The other methods receive the result as `answer`. @throws MissingData if the dataset lacks the needed runs */
   query(data: Queryable, options: FigureOptions): Promise<A>;
+  /** Tells which `Choices` it follows. Default: none. */
+  offer?(answer: A): Offer;
   /** Whether it gets the width of a page instead of a column, if no width is chosen. Default: false. */
   isWide?(answer: A): boolean;
   /** Makes the spec. It must depend on nothing but its arguments. `widthPx` is the width of the picture. Default: `COLUMN_PX`. */

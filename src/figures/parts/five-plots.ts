@@ -1,11 +1,12 @@
 // What `baseline`, the four plots of faults and `overview` share, so that they look like one set.
 
-import { systemLabels } from '../../answers/labels.js';
 import { capitalize } from '../../common/capitalize.js';
 import type { Mean } from '../../results/performance/means.js';
 import { noteBelow } from './axis.js';
+import { type Choices, labelFor, relabel } from './choices.js';
 import type { Plot, Spec } from './figure.js';
-import { signsNote } from './marks.js';
+import { signsNote, signsOf } from './marks.js';
+import { systemNames } from './names.js';
 import { labelLinesWithin, wrapPx } from './wrap.js';
 
 /** All letters but those of headings. These are 7.5 pt, and still 7 pt if a narrow column shrinks the picture. */
@@ -23,6 +24,7 @@ const MAX_NAMED_FAULTS = 3;
 /** One plot of the set, with what the notes below it must tell. */
 export interface Part {
   heading: string;
+  choices: Choices;
   /** The panels of a line stand side by side. */
   lines: Plot[][];
   marks: readonly Mean[];
@@ -38,9 +40,15 @@ export function panelTitle(title: string, panelPx: number) {
 }
 
 /** Returns a function that gives the panel of a system its title. Imported runs beside 2022 may be its own, and have no release. */
-export function systemTitles(all: readonly Mean[], has2022: boolean): (one: Mean) => string {
-  const labelOf = systemLabels(all);
-  return (one) => `${labelOf(one)}${has2022 && one.source === 'imported' ? ', imported' : ''}`;
+export function systemTitles(
+  all: readonly Mean[],
+  has2022: boolean,
+  choices: Choices = {},
+): (one: Mean) => string {
+  const namesOf = systemNames(all);
+  return (one) =>
+    labelFor(choices, namesOf(one)) ??
+    `${namesOf(one)[0]}${has2022 && one.source === 'imported' ? ', imported' : ''}`;
 }
 
 /** The title of a panel of reads, or of writes. The system may have no name. */
@@ -54,12 +62,12 @@ export function inLines<T>(panels: readonly T[], maxAcross: number): T[][] {
   return Array.from({ length }, (_, i) => panels.slice(i * across, (i + 1) * across));
 }
 
-export function partSpec({ heading, lines }: Part, widthPx: number): Plot {
+export function partSpec({ heading, lines, choices }: Part, widthPx: number): Plot {
   const text = wrapPx(heading, FONT_PX + 2, widthPx - PADDING_PX);
   const resolve = { scale: { color: 'independent', strokeDash: 'independent' } };
   const vconcat = lines.map((hconcat) => ({ spacing: PANEL_GAP_PX, hconcat, resolve }));
   return {
-    title: { text, fontSize: FONT_PX + 1.5, offset: 5 },
+    ...(!choices.withoutTitle && { title: { text, fontSize: FONT_PX + 1.5, offset: 5 } }),
     ...(vconcat.length > 1 ? { spacing: 10, vconcat, resolve } : vconcat[0]),
   } as Plot;
 }
@@ -69,7 +77,7 @@ export const singleSpec = (part: Part, widthPx: number): Spec =>
 
 /** Puts plots below each other, and the notes of their parts below them. */
 export function setSpec(rows: readonly Plot[], parts: readonly Part[], widthPx: number): Spec {
-  const lines = notesOf(parts).flatMap((note) => wrapPx(note, FONT_PX, widthPx - PADDING_PX));
+  const lines = noteLines(parts, widthPx);
   const sizes = { labelFontSize: FONT_PX, titleFontSize: FONT_PX };
   return {
     ...(lines.length > 0 && { title: { ...noteBelow(lines), fontSize: FONT_PX, offset: 6 } }),
@@ -79,15 +87,42 @@ export function setSpec(rows: readonly Plot[], parts: readonly Part[], widthPx: 
   } as Spec;
 }
 
+/** Below several plots, notes that need more than two lines are cut short. The long caption has the rest. */
+function noteLines(parts: readonly Part[], widthPx: number): string[] {
+  if (parts.some(({ choices }) => choices.withoutNotes)) return [];
+  const notes = notesOf(parts).map((note) => wrapPx(note, FONT_PX, widthPx - PADDING_PX));
+  if (parts.length === 1 || notes.flat().length <= 2) return notes.flat();
+  const marks = parts.flatMap((part) => part.marks);
+  const brief = [
+    runsNote(marks.map(({ trials }) => trials.length)),
+    `${signsOf(marks)} see the long caption`,
+  ];
+  return notes.flatMap((lines, i) => (lines.length > 1 ? brief.slice(i, i + 1) : lines));
+}
+
+/** Adds to a caption the headings and notes that the user took off the picture. */
+export function withMovedWords(
+  caption: string,
+  { withoutTitle, withoutNotes }: Choices,
+  partsOf: () => Part[],
+): string {
+  if (!withoutTitle && !withoutNotes) return caption;
+  const parts = partsOf();
+  const headings = `${parts.length > 1 ? 'In reading order: ' : ''}${parts.map(({ heading }) => heading).join('; ')}.`;
+  const notes = withoutNotes ? notesOf(parts).map((note) => `${note}.`) : [];
+  return sentences(withoutTitle && headings, caption, ...notes);
+}
+
 /** At most two notes: what the marks are of, and what their signs mean. */
 function notesOf(parts: readonly Part[]): string[] {
   const marks = parts.flatMap((part) => part.marks);
   const leftOut = [...new Set(parts.flatMap((part) => part.leftOut))];
   const names =
     leftOut.length > MAX_NAMED_FAULTS ? `${leftOut.length} faults, see the long caption` : leftOut.join('; ');
+  const choices = parts.find(({ has2022 }) => has2022)?.choices;
   const about = [
     runsNote(marks.map(({ trials }) => trials.length)),
-    parts.some(({ has2022 }) => has2022) && `${PANEL_2022}: one run, own scale`,
+    choices && `${relabel(choices, PANEL_2022)}: one run${choices.shares ? '' : ', own scale'}`,
     names && `Not drawn: ${names}`,
   ];
   return [about.filter(Boolean).join('. '), signsNote(marks)].filter(Boolean);

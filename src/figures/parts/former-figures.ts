@@ -85,6 +85,7 @@ function firstWithData(all: readonly Figure[]): Figure {
       throw new MissingData('no figure to choose from');
     },
     spec: ({ chosen, answer }, widthPx) => chosen.spec(answer, widthPx),
+    offer: ({ chosen, answer }) => chosen.offer?.(answer) ?? { options: [], faults: [], labels: [] },
     isWide: ({ chosen, answer }) => chosen.isWide?.(answer) ?? false,
     short: ({ chosen, answer }) => (chosen.short ?? chosen.caption)(answer),
     caption: ({ chosen, answer }) => chosen.caption(answer),

@@ -8,14 +8,15 @@ import { performanceMeans, shareOf } from '../../results/performance/means.js';
 import { LATENCY_STATISTICS } from '../../results/performance/table.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { styleEncoding } from './axis.js';
+import { type Choices, choicesIn } from './choices.js';
 import { isLike2022 } from './fault-choice.js';
-import type { Plot, Queryable } from './figure.js';
+import type { FigureOptions, Plot, Queryable } from './figure.js';
 import { isNearlyAllReads } from './kinds.js';
 import { INTERVAL_MARK, intervalLayers, layersWithRows, withInterval } from './layers.js';
 import { signsOf } from './marks.js';
 import { meansCsv } from './means-csv.js';
 import { scaleEstimate } from './scale-estimate.js';
-import { drawnMean, type Statistic, statisticsFor, THROUGHPUT } from './statistic.js';
+import { drawnMean, requireMeasured, type Statistic, statisticsFor, THROUGHPUT } from './statistic.js';
 
 const CURVE_STYLES = {
   reads: { colour: '$strong', dash: [] },
@@ -43,6 +44,7 @@ export const isOf2022 = ({ name }: Curve): boolean => name.startsWith('2022');
 /** The load curves of all systems, as they are drawn. */
 export interface LoadPlot {
   systems: LoadCurve[];
+  choices: Choices;
   latency: Statistic;
   has2022: boolean;
   /** The names of the settings without a fault that are on no curve. */
@@ -52,16 +54,24 @@ export interface LoadPlot {
 /** Takes the latency that most loads have: one at which over 1 % of the requests fail has no 99th percentile, but a mean. */
 export async function loadPlot(
   data: Queryable,
-  without2022 = false,
+  options: FigureOptions,
   preferred?: Statistic,
 ): Promise<LoadPlot> {
-  const systems = (await loadCurves(data)).map((curve) => {
+  const choices = choicesIn(options);
+  const all = await loadCurves(data);
+  requireMeasured(pointsOf({ systems: all }), choices);
+  const systems = all.map((curve) => {
     const onlyReads = curve.points.every((one) => isLike2022(one) || isNearlyAllReads(one));
-    return { ...curve, points: curve.points.filter(({ kind }) => !onlyReads || kind !== 'write') };
+    return {
+      ...curve,
+      points: curve.points.filter(({ kind }) =>
+        choices.kind ? kind === choices.kind : !onlyReads || kind !== 'write',
+      ),
+    };
   });
   const points = pointsOf({ systems });
   const count = (statistic: Statistic) => points.filter((one) => drawnMean(one, statistic)).length;
-  const statistics = [preferred ?? [], statisticsFor('latency', points)].flat();
+  const statistics = [preferred ?? [], statisticsFor('latency', points, choices)].flat();
   const latency = statistics.reduce((a, b) => (count(b) > count(a) ? b : a));
   const others = (await performanceMeans(data)).filter(
     ({ fault, setting }) => fault === NO_FAULT && !points.some((one) => one.setting === setting),
@@ -71,7 +81,9 @@ export async function loadPlot(
     systems,
     latency,
     leftOut,
-    has2022: !without2022 && latency === 'mean_ms' && points.some(isLike2022),
+    choices,
+    has2022:
+      !options.without2022 && choices.kind !== 'write' && latency === 'mean_ms' && points.some(isLike2022),
   };
 }
 

@@ -30,9 +30,10 @@ export async function captionOf(
   data: Queryable,
   name: string,
   length: 'short' | 'long' = 'short',
+  options: FigureOptions = {},
 ): Promise<string> {
   const figure = (await figuresOf(data)).find((one) => one.name === name)!;
-  return captionsOf(figure, await figure.query(data, {}))[length].replace(/\s/g, ' ');
+  return captionsOf(figure, await figure.query(data, options))[length].replace(/\s/g, ' ');
 }
 
 /** Reads the bars from a spec, as a reader of the picture would. */

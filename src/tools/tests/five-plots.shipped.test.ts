@@ -88,6 +88,8 @@ test('without options, the command ends with the way to the five plots, and advi
   assert.deepEqual(paths, [join(out, 'overview.pdf'), join(out, 'index.html')]);
   assert.ok(paths.every((path) => statSync(path).size > 0));
   assert.doesNotMatch(stdout, /add .*scenario/);
+  assert.match(stdout, /^baseline .*\n((leader|follower)-.*\n){4}\d+ more figures: overview, .*errors/);
+  assert.ok(statSync(join(out, 'errors.pdf')).size > 0);
 });
 
 test('--only takes the levels of any fault, and suggests their names', async (t) => {

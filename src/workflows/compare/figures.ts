@@ -22,7 +22,7 @@ export function comparisonFigures(sides: readonly FigureData[]): Figure[] {
   // `figures` lists the figure `outage-anatomy` under the alias `recovery` as well. Use the alias, because users expect recovery.svg
   const answers: Record<string, unknown> = { recovery: losses.length > 0 && losses };
   for (const { name, role, measures } of ROLE_FIGURES)
-    answers[name] = chooseFaults(faults, { role, measures, published: [] });
+    answers[name] = chooseFaults(faults, { role, measures, published: [], choices: {} });
   return figures.flatMap((figure) => {
     const answer = answers[figure.name];
     return answer ? { ...figure, query: async () => answer } : [];

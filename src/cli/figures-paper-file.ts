@@ -1,0 +1,129 @@
+// Reads the YAML file that lists the figures of a paper.
+
+import { existsSync } from 'node:fs';
+import { dirname, isAbsolute, join, parse } from 'node:path';
+import { z } from '../common/bundled/zod.js';
+import { UserError, unknownName } from '../common/errors.js';
+import { fileErrorMessage } from '../common/file-errors.js';
+import { validateJson } from '../common/parse-json.js';
+import { parseYaml } from '../common/parse-yaml.js';
+import { readText } from '../common/read-text.js';
+import { datasetToRead, isShippedName } from '../dataset/places.js';
+import { checkOptions } from '../figures/output/check-choices.js';
+import type { FigureOptions } from '../figures/parts/figure.js';
+import type { Style } from '../notebook/style.js';
+
+export interface PaperOptions extends FigureOptions, Style {
+  figure?: string;
+  data?: string;
+  database?: string;
+}
+
+export interface Paper {
+  out: string;
+  defaults: PaperOptions;
+  figures: [name: string, options: PaperOptions][];
+}
+
+const ENTRY = z.record(z.string(), z.unknown(), 'expected options, such as { figure: baseline }').nullish();
+const FILE = z.looseObject(
+  {
+    out: z.string().optional(),
+    defaults: ENTRY,
+    figures: z.record(
+      z.string(),
+      ENTRY,
+      'expected a name for each figure, such as “tail: { figure: leader-latency }”',
+    ),
+  },
+  'expected the field figures',
+);
+const COLOURS = 'expected a file, or colours in quotes, such as { measured: "#7fb3d9" }';
+/** `checkOptions` and `checkStyle` check the others. */
+const OPTIONS = z
+  .looseObject({
+    figure: z.string(),
+    data: z.string(),
+    database: z.string(),
+    run: z.string(),
+    without2022: z.boolean(),
+    width: z.string('expected column, full, slide, or a length such as 84mm'),
+    font: z.union(
+      [z.string().transform((text) => text.split(/, */)), z.array(z.string())],
+      'expected one or two files',
+    ),
+    palette: z.union(
+      [z.string(), z.record(z.string(), z.string().regex(/^#[\da-f]{6}$/i, COLOURS))],
+      COLOURS,
+    ),
+  })
+  .partial();
+
+export async function readPaper(file: string): Promise<Paper> {
+  const content = validateJson(readYaml(file), file, FILE.partial());
+  const fields = Object.keys(FILE.shape);
+  const unknown = Object.keys(content).find((name) => !fields.includes(name));
+  if (unknown) throw new UserError(`${file}: ${unknownName('field', unknown, fields).message}`);
+  const figures: Paper['figures'] = [];
+  for (const [name, entry] of Object.entries(content.figures ?? {})) {
+    if (!/^\w[\w-]{0,99}$/.test(name))
+      throw new UserError(
+        `${file}: “${name}” cannot name a file for LaTeX\nExpected: letters, digits, - and _`,
+      );
+    if (figures.some(([other]) => other.toLowerCase() === name.toLowerCase()))
+      throw new UserError(
+        `${file}: ${name} differs from another name only in case, which some file systems ignore`,
+      );
+    figures.push([name, await readOptions(file, name, entry)]);
+  }
+  if (figures.length === 0)
+    throw new UserError(
+      `${file} has no figures\nExpected: “figures:”, and below it lines such as “tail: { figure: leader-latency }”`,
+    );
+  const out = beside(file, content.out ?? join('figures', parse(file).name));
+  return { out, defaults: await readOptions(file, 'defaults', content.defaults), figures };
+}
+
+function readYaml(file: string): unknown {
+  const text = readText(file);
+  try {
+    return parseYaml(text, { merge: true });
+  } catch (cause) {
+    throw new UserError(`${file}: ${(cause as Error).message}`, { cause });
+  }
+}
+
+const beside = (file: string, path: string) => (isAbsolute(path) ? path : join(dirname(file), path));
+
+/** An option may be spelt as on the command line, `font-size`, or as in a notebook, `fontSize`. */
+async function readOptions(file: string, name: string, entry: z.output<typeof ENTRY>): Promise<PaperOptions> {
+  const pairs = Object.entries(entry ?? {}).map(([key, value]) => [
+    key.replace(/-(.)/g, (_, letter) => letter.toUpperCase()),
+    value,
+  ]);
+  const options = validateJson(Object.fromEntries(pairs), file, OPTIONS, [name]);
+  return locateErrors(file, name, () => {
+    checkOptions(options as PaperOptions, ['figure', 'data']);
+    const { data, font, palette } = options;
+    if (data) options.data = dataPath(file, data);
+    if (font) options.font = font.map((one) => beside(file, one));
+    if (typeof palette === 'string') options.palette = beside(file, palette);
+    return options;
+  });
+}
+
+/** A shipped dataset, such as `data/faults`, need not be beside the file. */
+function dataPath(file: string, data: string): string {
+  const path = beside(file, data);
+  return !existsSync(path) && isShippedName(data) ? datasetToRead(data) : path;
+}
+
+/** Adds the file and the entry to the user's mistakes. */
+export async function locateErrors<T>(file: string, name: string, work: () => T | Promise<T>): Promise<T> {
+  try {
+    return await work();
+  } catch (cause) {
+    const message = cause instanceof UserError ? cause.message : fileErrorMessage(cause);
+    throw message ? new UserError(`${file}: ${name}: ${message}`, { cause }) : cause;
+  }
+}

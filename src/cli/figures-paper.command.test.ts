@@ -1,0 +1,60 @@
+import assert from 'node:assert/strict';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type TestContext, test } from 'vitest';
+import { packagePath } from '../common/paths.js';
+import { assertTells } from '../tools/testing/facts.js';
+import { temporaryFolder } from '../tools/testing/made-up-runs.js';
+import { runCli } from '../tools/testing/run-cli.js';
+
+const [, EXAMPLE = ''] =
+  /```yaml\n(.*?)```/s.exec(readFileSync(packagePath('docs/figures.md'), 'utf8')) ?? [];
+
+function paperIn(t: TestContext) {
+  const folder = temporaryFolder(t);
+  const draw = (text: string, ...options: string[]) => {
+    writeFileSync(join(folder, 'paper.yml'), text);
+    return runCli(['figures', '--paper', join(folder, 'paper.yml'), ...options]);
+  };
+  return { folder, draw, read: (file: string) => readFileSync(join(folder, file), 'utf8') };
+}
+
+test('the file of the guide draws what the same options draw on the command line', async (t) => {
+  const { folder, draw, read } = paperIn(t);
+  const { exitCode, all } = await draw(EXAMPLE);
+  assert.equal(exitCode, 0, all);
+  assertTells(read('figs/captions.tex'), '{baseline}', '{tail}', '{writes}', 'latency of writes');
+  await runCli([
+    ...'figures --only leader-latency --width 84mm --without-title --statistic p99'.split(' '),
+    ...[
+      '--faults',
+      'memory-limit,CPU contention, 2 CPU hogs',
+      '--labels',
+      'No fault=Healthy',
+      '--out',
+      folder,
+    ],
+  ]);
+  assert.equal(read('figs/tail.svg'), read('leader-latency.svg'));
+  const checked = await draw(EXAMPLE.replace('p99', 'p50'), '--check');
+  assert.deepEqual(checked.all.match(/\w+\.vl\.json/g), ['tail.vl.json']);
+});
+
+test('a table beside the file is read, and a statistic that it lacks is refused', async (t) => {
+  const { folder, draw } = paperIn(t);
+  writeFileSync(join(folder, 'runs.csv'), 'fault,target_role,mean_ms\nnone,,1\nflood,leader,3\n');
+  const { all } = await draw('figures: { leader-latency: { data: runs.csv, statistic: p99 } }');
+  assertTells(all, 'no statistic p99', 'There are: mean');
+});
+
+test.for([
+  ['figures: { baseline: , b: { figure: baseline, kind: write } }', /paper.yml: b: .*There are: read/],
+  ['figures: { baseline: { colour: red } }', /baseline: unknown option: colour.*palette/s],
+  ['defaults: { shares: true }\nfigures: { baseline: }', /defaults: the option shares changes none/],
+  ['figures: { ../a: { figure: baseline } }', /cannot name a file/],
+] as const)('%j is refused, and nothing is written', async ([text, message], t) => {
+  const { folder, draw } = paperIn(t);
+  const { exitCode, all } = await draw(text);
+  assert.match(all, message);
+  assert.deepEqual([exitCode, readdirSync(folder)], [1, ['paper.yml']]);
+});

@@ -1,0 +1,124 @@
+// Draws the figures of a paper's file. Nothing is written until all of them are drawn.
+
+import { join, parse } from 'node:path';
+import { UserError, unknownName } from '../common/errors.js';
+import { writeFileWhole } from '../common/files.js';
+import { openDataset } from '../compat/open.js';
+import type { Dataset } from '../dataset/open.js';
+import { CAMPAIGN_2022 } from '../dataset/places.js';
+import { figures, figuresOf, isOfCampaign2022 } from '../figures/index.js';
+import { refuseUnused } from '../figures/output/check-choices.js';
+import { drawFigure } from '../figures/output/draw.js';
+import { fileDifference } from '../figures/output/figures.js';
+import { captionsTex, type FigureOutcome } from '../figures/output/pages.js';
+import type { Offer } from '../figures/parts/choices.js';
+import { checkStyle } from '../notebook/save.js';
+import { readStyle } from '../notebook/style.js';
+import { changesWarning } from '../sharing/verify/checksums.js';
+import { type ChosenData, chooseData, type DataOptions } from './data-or-log.js';
+import { captionsWarning, describeOutcome, refuseDifferences } from './figure-outcomes.js';
+import { locateErrors, type PaperOptions, readPaper } from './figures-paper-file.js';
+import { print, printAside } from './terminal.js';
+
+interface Drawn extends FigureOutcome {
+  contents: Record<string, string | Uint8Array>;
+  offers: Offer[];
+}
+
+export async function drawPaper(file: string, options: { out?: string; check?: true }): Promise<void> {
+  const paper = await readPaper(file);
+  const { out = paper.out, check } = options;
+  using datasets = openedOnce();
+  const all: Drawn[] = [];
+  for (const [name, own] of paper.figures)
+    all.push(await locateErrors(file, name, () => drawEntry(name, own, paper.defaults, datasets.open)));
+  await locateErrors(file, 'defaults', () =>
+    refuseUnused(
+      paper.defaults,
+      all.flatMap(({ offers }) => offers),
+    ),
+  );
+
+  const contents = all.flatMap((one) => Object.entries(one.contents));
+  if (check) {
+    refuseDifferences(contents.flatMap(([name, content]) => fileDifference(join(out, name), content) ?? []));
+    return print('all figures match the dataset\n');
+  }
+  const entries = all.map(({ figure, captions, files }) => ({
+    ...figure,
+    short: captions?.short,
+    long: captions?.long,
+    files,
+  }));
+  contents.push(['captions.tex', captionsTex(entries, parse(file).name)]);
+  for (const [name, content] of contents) await writeFileWhole(join(out, name), content);
+  for (const one of all) print(describeOutcome(one));
+  print(`${captionsWarning(all)}figures and captions.tex are in ${out}\n`);
+}
+
+async function drawEntry(
+  name: string,
+  own: PaperOptions,
+  defaults: PaperOptions,
+  open: (options: DataOptions) => Promise<Dataset>,
+): Promise<Drawn> {
+  const labels = { ...defaults.labels, ...own.labels };
+  const {
+    figure: wanted = name,
+    data,
+    database,
+    width,
+    theme,
+    font,
+    fontSize,
+    palette,
+    ...options
+  } = { ...defaults, ...own, labels };
+  const style = { width, theme, font, fontSize, palette };
+  checkStyle(style);
+  const drawOptions = { ...options, ...(await readStyle(style)) };
+  const dataset = await open({
+    data: data ?? (isOfCampaign2022(wanted) ? CAMPAIGN_2022 : undefined),
+    database,
+  });
+  const known = figures.some((one) => one.name === wanted) ? figures : await figuresOf(dataset);
+  const found = known.find((one) => one.name === wanted);
+  if (!found)
+    throw unknownName(
+      'figure',
+      wanted,
+      known.map((one) => one.name),
+    );
+  if (own.run && !found.ofRun)
+    throw new UserError(`${wanted} does not draw single runs: leave out the option run`);
+  // without `ofRun`, the files have the user's name alone
+  const figure = { ...found, name, ofRun: false };
+  const answer = figure.query(dataset, options);
+  const { files: contents, ...notes } = await drawFigure(figure, answer, drawOptions);
+  if (notes.missing !== undefined) throw new UserError(notes.missing);
+  const offers = figure.offer ? [figure.offer(await answer)] : [];
+  refuseUnused(own, offers);
+  return { ...notes, figure, files: Object.keys(contents), contents, offers };
+}
+
+function openedOnce() {
+  const sources: ChosenData[] = [];
+  const opened = new Map<string, Dataset>();
+  return {
+    async open(options: DataOptions): Promise<Dataset> {
+      const key = JSON.stringify(options);
+      const known = opened.get(key);
+      if (known) return known;
+      const source = await chooseData(options);
+      sources.push(source);
+      const dataset = await openDataset(source.data, { threads: '1' }, source.database);
+      opened.set(key, dataset);
+      printAside((await changesWarning(source.data)) ?? '');
+      return dataset;
+    },
+    [Symbol.dispose]() {
+      for (const dataset of opened.values()) dataset.close();
+      for (const source of sources) source[Symbol.dispose]();
+    },
+  };
+}
