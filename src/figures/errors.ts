@@ -10,7 +10,7 @@ import {
   OUTCOME_SHARES,
   type OutcomeShare,
 } from '../results/derived/find-service-levels.js';
-import { NO_FAULT, severityRank } from '../vocabulary/faults.js';
+import { faultDescription, NO_FAULT, severityRank } from '../vocabulary/faults.js';
 import { FILLING_WORKLOAD } from '../vocabulary/workloads.js';
 import { minRowHeight, noteBelow, PERCENT_LABEL, plotHeading, rowAxis, styleEncoding } from './parts/axis.js';
 import { figure, MissingData, type Plot, type Queryable, type Spec } from './parts/figure.js';
@@ -70,15 +70,14 @@ async function query(data: Queryable): Promise<Estimates[]> {
   const groups = groupBy(candidates, (one) => [one.kind, faultVariantWords(one), one.target_role].join('\n'));
   const hasLoadOfFault = ({ workers }: Estimates) =>
     Number(candidates.some((one) => one.fault !== NO_FAULT && one.workers === workers));
-  const hardest = [...groups.values()].map((group) =>
-    group.reduce((a, b) => {
-      const rankDifference = severityRank(b.fault, b.severity) - severityRank(a.fault, a.severity);
-      return (rankDifference || hasLoadOfFault(b) - hasLoadOfFault(a) || b.trials.length - a.trials.length) >
-        0
-        ? b
-        : a;
-    }),
-  );
+  // of a user's own fault, only the data tells which level is the hardest
+  const rankOf = (one: Estimates) =>
+    faultDescription(one.fault) || one.severity === null
+      ? severityRank(one.fault, one.severity)
+      : -successShare(one);
+  const hardestFirst = (a: Estimates, b: Estimates) =>
+    rankOf(b) - rankOf(a) || hasLoadOfFault(b) - hasLoadOfFault(a) || b.trials.length - a.trials.length;
+  const hardest = [...groups.values()].flatMap((group) => group.toSorted(hardestFirst).slice(0, 1));
   const worstFirst = hardest
     .filter((one) => one.fault !== NO_FAULT && successShare(one) < MAX_SUCCESS_SHARE)
     .sort((a, b) => successShare(a) - successShare(b));

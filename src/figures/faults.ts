@@ -24,7 +24,7 @@ import {
   type Queryable,
 } from './parts/figure.js';
 import { sentences, singleSpec, withMovedWords } from './parts/five-plots.js';
-import { meansCsv } from './parts/means-csv.js';
+import { meansCsv, type WithOpenLoops, withOpenLoops } from './parts/means-csv.js';
 import { type Measure, requireMeasured, THROUGHPUT } from './parts/statistic.js';
 
 interface Definition extends Pick<Figure, 'name' | 'order' | 'title' | 'question' | 'drawnAs'> {
@@ -109,18 +109,18 @@ export async function furtherFigures(data: Queryable): Promise<Figure[]> {
 
 function faultFigure(definition: Definition): Figure {
   const { role, measures, faults, ...metadata } = definition;
-  return figure<FaultPlot>({
+  return figure<FaultPlot & WithOpenLoops>({
     ...metadata,
     file: 'faults',
     namesDatabase: true,
-    query: (data, options) => queryFaults(data, definition, options),
+    query: async (data, options) => withOpenLoops(data, await queryFaults(data, definition, options)),
     isWide: isWidePlot,
     spec: (plot, widthPx = COLUMN_PX) => singleSpec(faultPart(plot, widthPx), widthPx),
     offer: faultOffer,
     short: (plot) => captionOf(plot),
     caption: (plot) => captionOf(plot, faultDetails(plot)),
-    tables: ({ means, outages, statistic }) =>
-      meansCsv(means, statistic === THROUGHPUT ? ['served'] : LATENCY_STATISTICS, outages),
+    tables: ({ means, outages, statistic, openLoops }) =>
+      meansCsv(means, statistic === THROUGHPUT ? ['served'] : LATENCY_STATISTICS, outages, openLoops),
   });
 }
 

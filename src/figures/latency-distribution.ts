@@ -12,7 +12,7 @@ import { groupBy } from '../common/group.js';
 import { keepOneDatabase } from '../results/core/setting.js';
 import { KINDS, type Kind } from '../results/derived/find-service-levels.js';
 import { type Distribution, latencyDistributions } from '../results/derived/latency-distributions.js';
-import { NO_FAULT, severityRank, UNAVAILABILITY_FAULTS } from '../vocabulary/faults.js';
+import { faultDescription, NO_FAULT, severityRank, UNAVAILABILITY_FAULTS } from '../vocabulary/faults.js';
 import { FILLING_WORKLOAD } from '../vocabulary/workloads.js';
 import { DURATION_LABEL, noteBelow, powersOfTen, styleEncoding } from './parts/axis.js';
 import { figure, type Plot, type Queryable, type Spec } from './parts/figure.js';
@@ -51,7 +51,8 @@ export default figure<Distribution[]>({
 /** Returns for each role the runs without a fault, and each fault at its hardest severity. The faults with the longest waits come first. */
 async function query(data: Queryable): Promise<Distribution[]> {
   const all = withoutRareWrites(keepOneDatabase(await latencyDistributions(data)));
-  const rankOf = ({ fault, severity }: Distribution) => severityRank(fault, severity);
+  const rankOf = (one: Distribution) =>
+    faultDescription(one.fault) || one.severity === null ? severityRank(one.fault, one.severity) : p99(one);
   return (['leader', 'follower'] as const).flatMap((role) => {
     const withFault = all.filter((one) => one.role === role);
     const groups = groupBy(withFault, (one) => `${one.kind}\n${faultVariantWords(one)}`);

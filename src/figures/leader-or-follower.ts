@@ -18,7 +18,7 @@ import { COLUMN_PX, figure, MissingData, type Plot, type Queryable, type Spec } 
 import { PADDING_PX, sentences } from './parts/five-plots.js';
 import { dumbbells, layersWithRows } from './parts/layers.js';
 import { noteSentences, signsNote, signsOf } from './parts/marks.js';
-import { meansCsv } from './parts/means-csv.js';
+import { meansCsv, type WithOpenLoops, withOpenLoops } from './parts/means-csv.js';
 import { scaleEstimate } from './parts/scale-estimate.js';
 import { wrapLabel, wrapPx } from './parts/wrap.js';
 
@@ -42,7 +42,7 @@ interface Pair {
   follower: Mean[];
 }
 
-interface Pairs {
+interface Pairs extends WithOpenLoops {
   /** The costliest comes first. */
   pairs: [Pair, ...Pair[]];
   /** The names of the other faults. */
@@ -54,9 +54,9 @@ export default figure<Pairs>({
   order: 15,
   title: 'The same fault on the leader and on a follower',
   question: 'Does it matter whether a fault is on the leader or on a follower?',
-  query,
+  query: async (data) => withOpenLoops(data, await query(data)),
   spec,
-  tables: ({ pairs }) => meansCsv(pairs.flatMap(meansOf), ['served'], outagesOf(pairs)),
+  tables: ({ pairs, openLoops }) => meansCsv(pairs.flatMap(meansOf), ['served'], outagesOf(pairs), openLoops),
   short: finding,
   caption: (answer) => {
     const means = answer.pairs.flatMap(meansOf);

@@ -1,7 +1,15 @@
-import { type EstimateRow, estimatesCsv, type Measure } from '../../results/derived/estimates.js';
+import type { Queryable } from '../../results/core/query.js';
+import {
+  absoluteEstimates,
+  type EstimateRow,
+  type Estimates,
+  estimatesCsv,
+  type Measure,
+  ratioEstimates,
+} from '../../results/derived/estimates.js';
 import type { Impact } from '../../results/derived/impacts.js';
 import { estimateRow, round } from '../../results/derived/run-values.js';
-import type { Mean } from '../../results/performance/means.js';
+import { type Mean, performanceMeans } from '../../results/performance/means.js';
 import { drawnMean, drawnShare, isUnbounded, type Statistic, THROUGHPUT } from './statistic.js';
 
 /** The statistic behind each value of the column `measure`. */
@@ -15,16 +23,41 @@ const STATISTICS = {
 
 type Name = keyof typeof STATISTICS;
 
+/** In an open loop, `served` and `in_time` only count answers within 1 s. No figure here draws them, but users' programs read them. */
+export interface WithOpenLoops {
+  openLoops?: readonly Estimates[];
+}
+
+export async function withOpenLoops<Answer>(
+  data: Queryable,
+  answer: Answer,
+): Promise<Answer & WithOpenLoops> {
+  if (!(await performanceMeans(data)).some(isOpen)) return { ...answer, openLoops: [] };
+  const all = [...(await ratioEstimates(data)), ...(await absoluteEstimates(data))];
+  return { ...answer, openLoops: all.filter(isOpen) };
+}
+
+const isOpen = ({ arrivals }: Pick<Mean, 'arrivals'>) => arrivals === 'open';
+
 /** The numbers of a figure: shares, means and those of the baselines. Users' programs expect the columns of the table `estimates`. */
 export function meansCsv(
   means: readonly Mean[],
   names: readonly Name[],
   outages: readonly Impact[] = [],
+  openLoops: readonly Estimates[] = [],
 ): Record<string, string> {
-  const all = new Set(means.flatMap((one) => [one, one.baseline ?? one]));
-  const rows = [...all].flatMap((one) => names.flatMap((name) => rowsOf(one, name)));
+  const all = [...new Set(means.flatMap((one) => [one, one.baseline ?? one]))];
+  const rows = all.flatMap((one) =>
+    names.flatMap((name) => rowsOf(one, name === 'served' && isOpen(one) ? 'answered' : name)),
+  );
+  const isDrawn = ({ kind, trials }: Estimates) =>
+    all.some((one) => one.kind === kind && trials.some(({ run_id }) => run_id === one.trials[0]?.run_id));
+  const inTime = (names.includes('served') ? openLoops : [])
+    .filter(isDrawn)
+    .flatMap((one) => one.rows.filter(({ measure }) => measure === 'served' || measure === 'in_time'));
+  const measures = [...(names as Measure[]), 'answered', 'in_time'] as const;
   const ofOutages = ['disruption_s', 'downtime_s', 'longest_gap_s', 'lost_writes'] as const;
-  return estimatesCsv([{ rows }, ...outages], ...(names as Measure[]), ...ofOutages);
+  return estimatesCsv([{ rows }, { rows: inTime }, ...outages], ...measures, ...ofOutages);
 }
 
 function rowsOf(one: Mean, name: Name): EstimateRow[] {
