@@ -32,7 +32,7 @@ const [, README_EXAMPLE] = /```ts\n(?:import [^\n]*\n)+(.*?)```/s.exec(
   readFileSync(packagePath('docs/figures.md'), 'utf8'),
 )!;
 /** The example of docs/figures.md, with the import that works in any folder. */
-const OWN_FIGURE = `import { figure, type Trial, trials } from 'dqlite-reliability';\n${README_EXAMPLE}`;
+const OWN_FIGURE = `import { figure } from 'dqlite-reliability';\n${README_EXAMPLE}`;
 
 /** Checks that `figures` and `report` fall back to the example dataset if --data is missing, and that errors name `programName`. */
 export async function assertShowsExample(installation: Installation, programName: string): Promise<void> {
