@@ -18,7 +18,11 @@ const START_S = Number(START_NS / 1_000_000_000n);
 const linesOf = (fromS: number, toS: number, lineAt: (ms: number) => string) =>
   Array.from({ length: (toS - fromS) * 50 }, (_, i) => `${lineAt(1000 * fromS + 20 * i + 2)}\n`).join('');
 const pgbenchLog = (fromS: number, toS: number) =>
-  linesOf(fromS, toS, (ms) => `0 ${ms} 1000 0 ${START_S + Math.floor(ms / 1000)} ${1000 * (ms % 1000)} 50`);
+  linesOf(
+    fromS,
+    toS,
+    (ms) => `0 ${Math.ceil(ms / 20)} 1000 0 ${START_S + Math.floor(ms / 1000)} ${1000 * (ms % 1000)} 50`,
+  );
 
 /** Ingests the capture of an own load of 20 s, whose leader is killed at 2 s and replaced at 4 s. */
 async function measured(t: TestContext, results: Record<string, string>, load: object = {}) {
