@@ -15,7 +15,7 @@ export interface Scale {
 export const MIN_LOG_RATIO = 10.1;
 const [MIN_TICKS, MAX_TICKS] = [3, 6];
 /** The room between two labels: what looks good, and what will do. */
-const GAPS_PX = [14, 5];
+const GAPS_PX = [14, 5, 3];
 const LABELS = { format: ',~r', labelOverlap: false } as const;
 
 /** Where a value lies on its axis, from 0 to 1. */
@@ -63,7 +63,8 @@ function logSets(domain: Scale['domain']): number[][] {
   const powers = roundNumbers(domain, [1]);
   const fine = roundNumbers(domain, [1, 2, 5]);
   const endsAndMiddle = fine.filter((_, i) => [0, Math.floor(fine.length / 2), fine.length - 1].includes(i));
-  return [powers, powers.filter((_, i) => i % 2 === 0), fine, roundNumbers(domain, [1, 3]), endsAndMiddle];
+  const others = [[1, 3], [5], [2]].map((factors) => roundNumbers(domain, factors));
+  return [powers, powers.filter((_, i) => i % 2 === 0), fine, ...others, endsAndMiddle];
 }
 
 /** The products of a factor and a power of ten within a range. */

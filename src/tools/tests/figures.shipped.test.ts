@@ -7,13 +7,17 @@ import { openDataset } from '../../compat/open.js';
 import { figuresFolder } from '../../dataset/places.js';
 import { figures as all } from '../../figures/index.js';
 import { FORMER_NAMES } from '../../figures/parts/former-figures.js';
-import { renderSpec } from '../../figures/render/render.js';
+import { renderRaw, renderSpec } from '../../figures/render/render.js';
 import { widthInPx } from '../../figures/render/width.js';
 import { DATASETS_WITH_FIGURES } from '../pages/committed-datasets.js';
 import { openClientDataset, queryFigure, queryFigureInAny } from '../testing/open-client.js';
 import { runCli } from '../testing/run-cli.js';
 import { openSynthetic } from '../testing/synthetic-dataset.js';
 import { assertFits, textLayoutOf, textProblems } from '../testing/text-boxes.js';
+import { tickLabelsIn } from '../testing/tick-labels.js';
+
+/** Their small panels may have only two labelled ticks. */
+const WITH_SMALL_PANELS = /(databases|evidence|latency-distribution|leader-or-follower)\.vl/;
 
 for (const name of DATASETS_WITH_FIGURES) {
   const data = `data/${name}`;
@@ -26,6 +30,13 @@ for (const name of DATASETS_WITH_FIGURES) {
   test(`the figures in ${folder} are those of the data (mend with: npm run figures -- ${options.join(' ')})`, async () => {
     const { exitCode, all } = await runCli(['figures', ...options, '--check']);
     assert.equal(exitCode, 0, all);
+  });
+
+  test(`in ${folder} an axis has at least three labelled ticks`, async () => {
+    for (const spec of specs.filter((one) => !WITH_SMALL_PANELS.test(one))) {
+      const { svg } = await renderRaw(JSON.parse(readFileSync(packagePath(spec), 'utf8')));
+      assert.deepEqual([spec, ...tickLabelsIn(svg).filter(({ length }) => length < 3)], [spec]);
+    }
   });
 
   test(`in ${folder} numbers are written in one way: 10,000, neither 10000 nor 10k`, async () => {
