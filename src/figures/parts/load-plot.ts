@@ -214,7 +214,7 @@ export function loadSpec(
         },
         {
           data: { values: rows.filter(({ signs }) => signs) },
-          mark: { type: 'text', fontSize: 8, dy: -8 },
+          mark: { type: 'text', fontSize: 8, dy: 10 },
           encoding: { x, y: { ...y, field: 'value' }, text: { field: 'signs' } },
         },
       ]),
