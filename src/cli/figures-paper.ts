@@ -71,10 +71,11 @@ async function drawEntry(
     theme,
     font,
     fontSize,
+    dpi,
     palette,
     ...options
   } = { ...defaults, ...own, labels };
-  const style = { width, theme, font, fontSize, palette };
+  const style = { width, theme, font, fontSize, dpi, palette };
   checkStyle(style);
   const drawOptions = { ...options, ...(await readStyle(style)) };
   const dataset = await open({

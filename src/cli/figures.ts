@@ -16,9 +16,9 @@ import { drawSpecFile } from '../figures/output/spec-file.js';
 import { added, compileErrors } from '../figures/parts/added.js';
 import { type Choices, choicesIn, givenChoices } from '../figures/parts/choices.js';
 import type { Figure } from '../figures/parts/figure.js';
-import { readFonts } from '../figures/render/fonts.js';
-import { readPalette } from '../figures/render/palette.js';
+import type { Theme } from '../figures/render/theme.js';
 import type { Width } from '../figures/render/width.js';
+import { readStyle } from '../notebook/style.js';
 import { type ChosenData, chooseData, isLog } from './data-or-log.js';
 import {
   describeFolder,
@@ -41,7 +41,8 @@ export interface FiguresOptions extends Choices {
   only?: string[];
   run?: string;
   width?: Width | number;
-  theme: 'light' | 'dark';
+  theme: Theme;
+  dpi?: number;
   font?: string[];
   fontSize?: number;
   palette?: string;
@@ -63,11 +64,10 @@ export async function runFigures(files: readonly string[], options: FiguresOptio
     return drawPaper(options.paper, options);
   }
   checkOptions(choicesIn(options), []);
-  const { width, theme, font, fontSize, palette } = options;
+  const { width, fontSize } = options;
   if (fontSize && width === 'slide')
     throw new UserError('--font-size does not go with --width slide, whose letters are as large as fit');
-  const fonts = font && (await readFonts(font));
-  const style = { width, theme, fonts, fontSize, palette: palette ? readPalette(palette) : undefined };
+  const style = await readStyle(options);
   if (options.spec) {
     const paths = await drawSpecFile(options.spec, options.out, style);
     print(`${paths.join('\n')}\n`);
@@ -111,7 +111,7 @@ interface Drawing extends Pick<ChosenData, 'data' | 'database' | 'answers'> {
   chosen: readonly Figure[];
   loadErrors: readonly string[];
   /** What was read from the files that the options name. */
-  style: { fonts: FigureJob['fonts']; palette: FigureJob['palette'] };
+  style: Pick<FigureJob, 'fonts' | 'palette'>;
   /** The dataset of the five plots and their relatives. Default: `data`. */
   campaign2022: string | undefined;
   hasOwnFiles: boolean;
@@ -155,7 +155,8 @@ async function draw(drawing: Drawing, options: FiguresOptions): Promise<void> {
   const broken: FigureOutcome[] = [];
   const job: FigureJob = {
     ...options,
-    ...style,
+    fonts: style.fonts,
+    palette: style.palette,
     out,
     chosen,
     dataset: nameOf(data),

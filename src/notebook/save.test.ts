@@ -101,3 +101,16 @@ test('either member tells a drawing from one without data', async () => {
   assert.deepEqual(bySvg, ['<svg', 'no rows for it']);
   assert.deepEqual(byMissing, bySvg);
 });
+
+test('a PNG has the dots per inch that are asked for', async () => {
+  const png = await saved(bars(), 'x.png', { width: '3in', dpi: 600 });
+  assert.equal(Buffer.from(png, 'latin1').readUInt32BE(16), 1800);
+  await assert.rejects(saved(bars(), 'x.png', { dpi: 60_000 }), /dpi.*1200/s);
+});
+
+test('the grey theme has no colour', async () => {
+  const drawing = await plot(rows, { mark: 'bar', x: 'ms', y: 'node', color: 'node' });
+  const colour = /"#(?!(..)\1\1)[\da-f]{6}"/;
+  assert.match(await saved(drawing, 'x.svg'), colour);
+  assert.doesNotMatch(await saved(drawing, 'x.svg', { theme: 'grey' }), colour);
+});

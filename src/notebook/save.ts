@@ -4,7 +4,7 @@ import { fileErrorMessage } from '../common/file-errors.js';
 import { writeFileWhole } from '../common/files.js';
 import { type Rendered, type RenderOptions, TooNarrow } from '../figures/render/render.js';
 import { fixTextWidths } from '../figures/render/text-widths.js';
-import { COLOUR_NAMES } from '../figures/render/theme.js';
+import { COLOUR_NAMES, THEMES } from '../figures/render/theme.js';
 import { parseFontSize, parseWidth } from '../figures/render/width.js';
 import { invalidOption, readStyle, type Style } from './style.js';
 
@@ -25,7 +25,7 @@ const FORMATS: Record<string, Format> = {
   '.json': async ({ spec }) => `${JSON.stringify(spec, null, 1)}\n`,
 };
 
-const OPTION_NAMES: readonly string[] = ['width', 'theme', 'font', 'fontSize', 'palette'];
+const OPTION_NAMES: readonly string[] = ['width', 'theme', 'font', 'fontSize', 'dpi', 'palette'];
 
 export async function saveDrawing(layout: Layout, title: string, path: string, style: Style): Promise<void> {
   const format = FORMATS[extname(path).toLowerCase()];
@@ -54,7 +54,7 @@ export function checkStyle(style: Style): void {
   const { width, theme = 'light', fontSize, palette = {} } = style;
   if (typeof width === 'number' && !parseWidth(`${width}px`))
     throw invalidOption('width', width, "a number of px up to 48in, or a length such as '84mm'");
-  if (theme !== 'light' && theme !== 'dark') throw invalidOption('theme', theme, 'light or dark');
+  if (!THEMES.includes(theme)) throw invalidOption('theme', theme, 'light, dark or grey');
   if (fontSize !== undefined && parseFontSize(String(fontSize)) !== fontSize)
     throw invalidOption('fontSize', fontSize, 'a number of pt from 4 to 24, such as 9');
   if (fontSize && width === 'slide')

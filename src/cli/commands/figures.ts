@@ -4,7 +4,7 @@ import { CHOICE_NAMES, CHOICE_VALUES } from '../../figures/parts/choices.js';
 import { parseFontSize, parseWidth } from '../../figures/render/width.js';
 import { addDataOptions } from '../data-or-log.js';
 import type { FiguresOptions } from '../figures.js';
-import { choice, commaList, type DefineCommand, parser } from '../options.js';
+import { choice, commaList, type DefineCommand, parser, positiveInteger } from '../options.js';
 
 export const figures: DefineCommand = (program) => {
   const command = program
@@ -29,7 +29,15 @@ export const figures: DefineCommand = (program) => {
       'width of a figure: column (one column of a paper), full (both columns), slide, or a length such as 84mm or 252pt; default: column, but full for overview, and for a comparison of five or more databases',
       parser(parseWidth, 'column, full, slide, or a length up to 48in, such as 84mm or 240pt'),
     )
-    .addOption(choice('--theme <theme>', 'colours for paper or a dark screen', ['light', 'dark'], 'light'))
+    .addOption(
+      choice(
+        '--theme <theme>',
+        'colours for paper, a dark screen, or print without colour',
+        ['light', 'dark', 'grey'],
+        'light',
+      ),
+    )
+    .option('--dpi <n>', 'dots per inch of the PNG files; default: 300', positiveInteger)
     .option('--font <files>', 'use your own .ttf or .otf font: my.ttf, or my.ttf,my-semibold.ttf', commaList)
     .option(
       '--font-size <pt>',

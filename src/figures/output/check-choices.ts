@@ -24,6 +24,7 @@ const OPTION_NAMES = [
   'theme',
   'font',
   'fontSize',
+  'dpi',
   'palette',
 ];
 

@@ -24,6 +24,8 @@ export interface RenderOptions {
   palette?: Palette;
   /** The size of the smallest letters, in pt. All others keep their proportion to them. A slide ignores it. Default: as the spec has them. */
   fontSize?: number;
+  /** The dots per inch of a PNG. Default: 300. */
+  dpi?: number;
 }
 
 export interface Rendered {
@@ -33,7 +35,7 @@ export interface Rendered {
   /** A warning about the picture, for example that two series have the same colour. */
   note: string | undefined;
   pdf(title: string): Promise<Uint8Array>;
-  /** A px is 1/96 inch. The default, 3.125 dots per px, gives 300 dots per inch. */
+  /** A px is 1/96 inch. Default: as the option `dpi` says. */
   png(dotsPerPx?: number): Promise<Uint8Array>;
 }
 
@@ -64,7 +66,7 @@ export async function renderAtWidth(specAt: (px: number) => Spec, options: Rende
   return picture;
 }
 
-function drawSpec(spec: Spec, size: Size, options: RenderOptions): Promise<Rendered> {
+async function drawSpec(spec: Spec, size: Size, options: RenderOptions): Promise<Rendered> {
   const { theme = 'light', palette, fonts } = options;
   const config = themeConfig(theme, palette, fonts);
   // figures use the field `title` of their spec for footnotes. If `options.title` needs that field, the footnotes become the subtitle
@@ -72,7 +74,11 @@ function drawSpec(spec: Spec, size: Size, options: RenderOptions): Promise<Rende
   const title = { text: options.title, subtitle, subtitleFontSize: 8, subtitleColor: '$muted' };
   const titled = options.title ? { ...spec, title } : spec;
   const themed = resolveColours(timesInUtc(titled as Spec), theme, palette);
-  return fitLegends(themed, size, config, fonts);
+  return withDpi(await fitLegends(themed, size, config, fonts), options);
+}
+
+function withDpi(picture: Rendered, { dpi }: RenderOptions): Rendered {
+  return dpi ? { ...picture, png: (dotsPerPx = dpi / PX_PER_UNIT.in) => picture.png(dotsPerPx) } : picture;
 }
 
 /** Draws a user's spec with the sizes that it states. A single plot without a width gets `options.width`, or else the width of a page. */
@@ -82,7 +88,8 @@ export async function renderRaw(spec: Spec, options: RenderOptions = {}): Promis
   if (isSinglePlot && !('width' in spec)) return renderSpec(spec, { ...options, width });
   const themed = resolveColours(timesInUtc(spec), theme, palette);
   const { view, fullConfig, warnings } = await compileView(themed, themeConfig(theme, palette, fonts), fonts);
-  return { ...(await picturesOf(view, 1, warnings, fonts)), spec: { ...themed, config: fullConfig } as Spec };
+  const pictures = await picturesOf(view, 1, warnings, fonts);
+  return withDpi({ ...pictures, spec: { ...themed, config: fullConfig } as Spec }, options);
 }
 
 /** Draws a user's spec for a paper. The widths that it states only hold if `options` has neither a width nor a font size. */

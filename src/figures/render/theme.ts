@@ -5,7 +5,8 @@ import type { Spec } from './spec.js';
 /** Replaces colours of a theme. For example, `{ ink: '#000000' }` replaces `$ink` in `PALETTE`. */
 export type Palette = Readonly<Record<string, string>>;
 
-export type Theme = 'light' | 'dark';
+export const THEMES = ['light', 'dark', 'grey'] as const;
+export type Theme = (typeof THEMES)[number];
 
 /**
  * The colours, by their names in specs. In the light theme no two are equal, so that {@link restoreColourNames} can find their names.
@@ -58,8 +59,27 @@ export function restoreColourNames(spec: Spec): Spec {
 }
 
 function themeColours(theme: Theme, overrides: Palette): Readonly<Record<string, string>> {
-  const names = Object.entries(PALETTE);
-  return Object.fromEntries(names.map(([name, colour]) => [name, overrides[name.slice(1)] ?? colour[theme]]));
+  const colours = Object.entries(PALETTE).map(([name, colour]) => {
+    const ofTheme = theme === 'grey' ? (GREYS[name] ?? greyOf(colour.light)) : colour[theme];
+    return [name, overrides[name.slice(1)] ?? ofTheme];
+  });
+  return Object.fromEntries(colours);
+}
+
+/** The colours of series are about equally bright, so they need greys of their own. */
+const GREYS: Palette = {
+  $strong: '#111111',
+  $published: '#8a8a8a',
+  $third: '#c4c4c4',
+  $unknown: '#3c3c3c',
+  $second: '#a6a6a6',
+};
+
+/** The grey of the same brightness, by ITU-R BT.601. */
+function greyOf(colour: string): string {
+  const part = (at: number) => Number.parseInt(colour.slice(at, at + 2), 16);
+  const brightness = Math.round(0.299 * part(1) + 0.587 * part(3) + 0.114 * part(5));
+  return `#${brightness.toString(16).padStart(2, '0').repeat(3)}`;
 }
 
 export function themeConfig(theme: Theme, overrides: Palette = {}, fonts: Fonts = INTER): Config {
