@@ -29,7 +29,8 @@ export async function drawnRows(columns: Columns, options: PlotOptions<DataRow>)
   const binsByField = new Map<string, Bins>();
 
   const prepare = async (channel?: Channel<DataRow>): Promise<PlotChannel> => {
-    const { field, aggregate, bin, title, scale, zero, domain, reference } = channelOptions(channel);
+    const { field, aggregate, bin, title, scale, zero, domain, reference, ticks, format } =
+      channelOptions(channel);
     // the default title, such as `mean of latency_ms`, is also the name of an aggregate's column
     const prefix = aggregate ? `${aggregate} of ` : '';
     const defaultTitle = field === undefined ? 'Number of rows' : `${prefix}${field.replace(/\s+/g, ' ')}`;
@@ -40,6 +41,8 @@ export async function drawnRows(columns: Columns, options: PlotOptions<DataRow>)
       aggregate,
       domain,
       reference,
+      ticks,
+      format,
     };
     const rawColumn = columns.get(field ?? '') ?? first;
     const column = scale === 'time' && field ? convertInstants(rawColumn, toUnixMs) : rawColumn;

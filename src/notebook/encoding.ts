@@ -7,7 +7,10 @@ import type { DataRow } from './rows.js';
 
 /** A plot's x, y or colour, after binning and aggregating. The column `field` holds values, aggregates, or the midpoints of bins. */
 export interface PlotChannel
-  extends Pick<Exclude<Channel<DataRow>, string>, 'scale' | 'zero' | 'aggregate' | 'domain' | 'reference'> {
+  extends Pick<
+    Exclude<Channel<DataRow>, string>,
+    'scale' | 'zero' | 'aggregate' | 'domain' | 'reference' | 'ticks' | 'format'
+  > {
   readonly field: string;
   readonly title: string | null;
   readonly bins?: Bins;
@@ -73,14 +76,27 @@ export function encodeChannel(channel: PlotChannel, rows: readonly DataRow[]): R
   const edges = bins
     ? Object.values(edgeFields(field)).flatMap((name) => rows.map((row) => numberOf(row[name])))
     : [];
-  const powers = powersOfTen([...edges, ...numbersOn(channel, rows)]);
-  return { ...base, ...logAxis(powers[0]!, powers.at(-1)!) };
+  return { ...base, ...logAxis([...edges, ...numbersOn(channel, rows)]) };
 }
 
-/** A logarithmic axis between two powers of ten. */
-function logAxis(low: number, high: number) {
-  const domain = low === high ? [low / 10, high * 10] : [low, high];
-  return { scale: { type: 'log', domain }, axis: { values: logTicks(domain), format: ',~r' } };
+function logAxis(numbers: readonly number[]) {
+  const domain = logEnds(numbers);
+  return { scale: { type: 'log', domain }, axis: { values: ticksOfLogAxis(domain), format: ',~r' } };
+}
+
+/** Returns the nearest of 1, 2, 5, 10, 20 and so on that enclose the positive numbers. */
+export function logEnds(numbers: readonly number[]): [number, number] {
+  const positive = numbers.filter((one) => one > 0);
+  const steps = powersOfTen(positive).flatMap((power) => [power, 2 * power, 5 * power]);
+  const low = steps.findLast((step) => positive.every((one) => one >= step)) ?? steps[0] ?? 1;
+  const high = steps.find((step) => positive.every((one) => one <= step)) ?? low;
+  return low === high ? [low / 10, high * 10] : [low, high];
+}
+
+/** Returns at least three ticks. */
+export function ticksOfLogAxis([low, high]: readonly [number, number]): number[] {
+  const ticks = logTicks([low, high]);
+  return ticks.length >= 3 ? ticks : [low, (low + high) / 2, high];
 }
 
 /** Shows times of day as 14:30, as tables do. Days and months keep Vega's default format. */
@@ -107,6 +123,7 @@ export function encodePosition(name: 'x' | 'y', channel: PlotChannel, mark: stri
     });
   if (mark === 'boxplot' && encoded['type'] === 'nominal')
     Object.assign(encoded, namesInOrder(channel, values));
+  if (name === 'x' && encoded['type'] === 'nominal') encoded['axis'] = axisOfNames(channel, values);
   // hides labels that would overlap
   if (name === 'x' && /nominal|ordinal/.test(String(encoded['type'])))
     encoded['axis'] = { ...Object(encoded['axis']), labelOverlap: 'greedy' };
@@ -116,6 +133,21 @@ export function encodePosition(name: 'x' | 'y', channel: PlotChannel, mark: stri
     return { [name]: start, [`${name}2`]: { field: vegaName(to) } };
   }
   return { [name]: encoded };
+}
+
+/** About the width of a letter on an axis, with its share of the gap between two names. */
+const LETTER_PX = 5.2;
+
+/** Turns names only if two neighbours would collide. Vega decides, because `save` lays a plot out again for another width. */
+function axisOfNames({ field, names }: PlotChannel, values: DataRow[]) {
+  const widths = (names ?? distinctValues(field, values)).map((one) => LETTER_PX * String(one).length);
+  const step = widths.reduce((most, width, i) => Math.max(most, (width + (widths[i - 1] ?? 0)) / 2), 0);
+  const collide = `abs(span(range('x'))) < ${Math.ceil(step * widths.length)}`;
+  return {
+    labelAngle: { expr: `${collide} ? 270 : 0` },
+    labelAlign: { expr: `${collide} ? 'right' : 'center'` },
+    labelBaseline: { expr: `${collide} ? 'middle' : 'top'` },
+  };
 }
 
 /** On a logarithmic axis, the shortest bar stands for at least this many times the value at which the axis begins. */
@@ -130,8 +162,7 @@ export function encodeLength(channel: PlotChannel, values: DataRow[], isStacked:
   if (channel.scale !== 'log')
     return channel.zero === false ? { ...encoded, scale: { zero: false, padding: MIN_BAR_PX } } : encoded;
   const numbers = numbersOn(channel, values).filter((value) => value > 0);
-  const powers = powersOfTen(numbers.flatMap((value) => [value / MIN_LOG_BAR, value]));
-  return { ...encoded, ...logAxis(powers[0]!, powers.at(-1)!) };
+  return { ...encoded, ...logAxis(numbers.flatMap((value) => [value / MIN_LOG_BAR, value])) };
 }
 
 /** Tells apart categories that have to share a colour: points also differ in shape, and lines in dashes. Other marks have only colour. */
@@ -149,7 +180,8 @@ export function encodeColour(color: PlotChannel, mark: string, values: DataRow[]
   const base = encodeChannel(color, values);
   if (base['type'] !== 'nominal') {
     const { type } = (base['scale'] ?? {}) as { type?: string };
-    return { color: { ...base, axis: undefined, scale: type ? { type } : {} } };
+    const linear = mark === 'rect' && !color.bins ? divergingScale(numbersOn(color, values)) : {};
+    return { color: { ...base, axis: undefined, scale: type ? { type } : linear } };
   }
   const categories = distinctValues(color.field, values);
   if (mark === 'boxplot') return { color: { ...base, ...namesInOrder(color, values) } };
@@ -161,6 +193,13 @@ export function encodeColour(color: PlotChannel, mark: string, values: DataRow[]
     color: { ...base, legend },
     [channel]: { ...base, scale: { domain: color.names, range: styles }, legend },
   };
+}
+
+/** If there are numbers on both sides of 0, those below are red and those above blue, equally dark at the same distance. */
+function divergingScale(numbers: readonly number[]): object {
+  if (!numbers.some((one) => one < 0) || !numbers.some((one) => one > 0)) return {};
+  const end = numbers.reduce((most, one) => Math.max(most, Math.abs(one)), 0);
+  return { domain: [-end, end], range: ['#b2182b', '#f7f7f7', '#2166ac'], interpolate: 'lab' };
 }
 
 /** Keeps the order of the rows in a box plot, where Vega-Lite would begin with the names that have outliers. */

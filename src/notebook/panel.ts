@@ -9,7 +9,7 @@ import {
   typeOf,
   vegaName,
 } from './encoding.js';
-import { withAxis } from './plot-axes.js';
+import { withAxis, withLegend } from './plot-axes.js';
 import { withGaps } from './plot-gaps.js';
 import { withLayers } from './plot-layers.js';
 import { countCovered, coveredNote, equalIn } from './plot-notes.js';
@@ -26,6 +26,9 @@ const OUTLINE_PX = 0.6;
 
 /** The title of the y axis leaves this room for the label of the highest bar. */
 const LABEL_ROOM_PX = 16;
+
+/** A line with more points gets small dots. They still show a point between two gaps, and have its tooltip. */
+const MAX_LARGE_DOTS = 20;
 
 export function panelOf(
   options: Options,
@@ -45,7 +48,9 @@ export function panelOf(
   const arranged: Arrangement = standsInGroups
     ? sideBySide(options, rows, placeAxis, isStacked)
     : inOrder(options, rows);
-  const colours: { color?: object } = color ? encodeColour(color, mark, rows.values) : {};
+  const colours: { color?: object } = color
+    ? withLegend(encodeColour(color, mark, rows.values), options, rows)
+    : {};
   if (palette && colours.color)
     colours.color = { ...colours.color, scale: { ...Object(colours.color).scale, range: palette } };
   const isOriented = valueAxis !== undefined && !['point', 'tick', 'rect'].includes(mark);
@@ -68,7 +73,8 @@ export function panelOf(
     },
   };
   const notes = isStacked ? [] : overlapNotes(options, rows, valueAxis && rows[placeAxis]);
-  const encoding = withAxis('x', rows, withAxis('y', rows, main.encoding));
+  const hasDots = options.mark === 'line' || mark === 'point';
+  const encoding = withAxis('x', rows, withAxis('y', rows, main.encoding, hasDots), hasDots);
   if (options.labels && valueAxis === 'y')
     encoding['y'] = {
       ...encoding['y'],
@@ -116,9 +122,10 @@ function isStackedOn(
 }
 
 function styleOf(options: Options, { values, color }: DrawnRows, isStacked: boolean): object {
+  const series = () => equalIn(values, [...facetsOf(options), ...(color ? [color.field] : [])]);
   switch (options.mark) {
     case 'line':
-      return { point: true };
+      return { point: series().some((rows) => rows.length > MAX_LARGE_DOTS) ? { size: 7 } : true };
     case 'ecdf':
       return { interpolate: 'step-after' };
     case 'point':
@@ -135,11 +142,14 @@ function styleOf(options: Options, { values, color }: DrawnRows, isStacked: bool
       return { strokeWidth: 2, strokeCap: 'square' }; // the cap shows a rule of length 0
     case 'boxplot':
       // the default median is white, and would hide a narrow box
-      return { box: { opacity: 0.55 }, median: { color: '$ink' } };
+      return {
+        box: { opacity: 0.55 },
+        median: { color: '$ink' },
+        ...(options.points && { outliers: false }),
+      };
     case 'area': {
-      const series = equalIn(values, [...facetsOf(options), ...(color ? [color.field] : [])]);
       // an area of one point has no width
-      const point = series.some((rows) => rows.length === 1);
+      const point = series().some((rows) => rows.length === 1);
       return { point, line: true, ...(color && !isStacked ? { fillOpacity: 0.2 } : {}) };
     }
     default:

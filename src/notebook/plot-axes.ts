@@ -1,8 +1,10 @@
-/** The ends, ticks and labels of a plot's axes of numbers. */
+/** The ends, ticks and labels of a plot's axes of numbers, and its legend. */
 import { UserError } from '../common/errors.js';
-import { logTicks, PERCENT_LABEL } from '../figures/parts/axis.js';
+import { PERCENT_LABEL } from '../figures/parts/axis.js';
 import type { DrawnRows } from './drawn-rows.js';
-import { numbersOn } from './encoding.js';
+import { numbersOn, type PlotChannel, ticksOfLogAxis, typeOf } from './encoding.js';
+import type { PlotOptions } from './plot-options.js';
+import type { DataRow } from './rows.js';
 
 /** A Vega-Lite encoding: the definition of each channel. */
 export type Encoding = Record<string, Record<string, unknown> | undefined>;
@@ -12,8 +14,11 @@ const TICK_PX = { x: 60, y: 40 };
 /** A shorter x axis has 15k for 15,000, because Vega hides labels that overlap. */
 const SHORT_AXIS_PX = 220;
 
+/** Half of a dot, and its outline. */
+const DOT_ROOM_PX = 4;
+
 /** @throws UserError if an axis without numbers, or the colour, has a `domain` or a `reference` */
-export function withAxis(name: 'x' | 'y', rows: DrawnRows, channels: object): Encoding {
+export function withAxis(name: 'x' | 'y', rows: DrawnRows, channels: object, hasDots: boolean): Encoding {
   const encoding = channels as Encoding;
   const { [name]: channel, color, values } = rows;
   const encoded = encoding[name] ?? {};
@@ -23,16 +28,16 @@ export function withAxis(name: 'x' | 'y', rows: DrawnRows, channels: object): En
       throw new UserError(
         `${one.field} is no axis of numbers, so it has no "domain" or "reference"\nTo order names, use "sort"; to choose some, filter the rows`,
       );
-  if (!hasNumbers) return encoding;
+  const own = ownTicks(channel, values);
+  if (!hasNumbers)
+    return { ...encoding, [name]: { ...encoded, axis: { ...Object(encoded['axis']), ...own } } };
 
   const { domain, isShare, zero } = channel;
   const isLog = channel.scale === 'log';
   const axis = { ...Object(encoded['axis']) };
   let scale = encoded['scale'];
   if (domain) scale = { type: isLog ? 'log' : 'linear', domain, zero: false, nice: false, padding: 0 };
-  if (domain && isLog)
-    axis.values =
-      logTicks(domain).length >= 3 ? logTicks(domain) : [domain[0], (domain[0] + domain[1]) / 2, domain[1]];
+  if (domain && isLog) axis.values = ticksOfLogAxis(domain);
   const length = `abs(span(range('${name}')))`;
   if (!isLog && !encoded['bin']) {
     const numbers = numbersOn(channel, values);
@@ -48,5 +53,36 @@ export function withAxis(name: 'x' | 'y', rows: DrawnRows, channels: object): En
   if (isShare) Object.assign(axis, { format: '%', labelExpr: PERCENT_LABEL });
   else if (name === 'x' && !isLog)
     axis.labelExpr = `${length} < ${SHORT_AXIS_PX} && abs(datum.value) >= 1000 && datum.value % 100 == 0 ? format(datum.value, '.12~s') : datum.label`;
-  return { ...encoding, [name]: { ...encoded, scale, axis } };
+  if (channel.format) delete axis.labelExpr;
+  // Vega would round the labels, and thin out the ticks, to suit its own count
+  if (channel.ticks) Object.assign(axis, { tickCount: undefined, tickMinStep: undefined, format: ',.12~r' });
+  // the domain of the other axis cuts marks off on all four sides
+  if (hasDots && !domain && !channel.bins && (rows.x.domain || rows.y.domain))
+    scale = { ...Object(scale), nice: false, padding: DOT_ROOM_PX };
+  return { ...encoding, [name]: { ...encoded, scale, axis: { ...axis, ...own } } };
+}
+
+/** `channels` are the colour, and the shapes or dashes that share its legend. */
+export function withLegend(
+  channels: object,
+  { legend: orient }: PlotOptions<DataRow>,
+  { color, values }: DrawnRows,
+): Encoding {
+  const direction = orient === 'top' || orient === 'bottom' ? 'horizontal' : 'vertical';
+  const own = { ...(orient && { orient, direction }), ...(color && ownTicks(color, values)) };
+  return Object.fromEntries(
+    Object.entries(channels).map(([name, one]) => [
+      name,
+      { ...one, legend: orient === 'none' ? null : { ...one.legend, ...own } },
+    ]),
+  );
+}
+
+function ownTicks(channel: PlotChannel, values: DataRow[]): object {
+  const { field, ticks, format } = channel;
+  if ((ticks || format) && typeOf(channel, values) !== 'quantitative')
+    throw new UserError(
+      `${field} is not drawn as numbers, so it has no "ticks" or "format"\nTo change names, use "rename"`,
+    );
+  return { ...(ticks && { values: ticks }), ...(format && { format }) };
 }

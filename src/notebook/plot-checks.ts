@@ -6,6 +6,7 @@ import {
   AGGREGATES,
   channelOptions,
   facetsOf,
+  LEGENDS,
   MARKS,
   type PlotOptions,
   SCALES,
@@ -46,6 +47,8 @@ const PLOT_RULES: Record<keyof PlotOptions<DataRow>, Rule> = {
     accepts: (value) => typeof value === 'boolean' || value === 'bars' || value === 'band',
   },
   points: BOOLEAN,
+  legend: LEGENDS,
+  withoutNotes: BOOLEAN,
   baseline: { expected: "the name of a bar, colour or panel, such as 'No fault'", accepts: isName },
   labels: {
     expected: 'true, or the name of a column',
@@ -65,6 +68,9 @@ const PLOT_RULES: Record<keyof PlotOptions<DataRow>, Rule> = {
   height: { expected: 'a number of px', accepts: isPositive },
 };
 
+/** The notation of d3-format: fill and alignment, sign, symbol, width, comma, precision, trimming, type. */
+const NUMBER_FORMAT = /^(.?[<>=^])?[-+( ]?[$#]?\d*,?(\.\d+)?~?[bdefgnoprsxX%]?$/;
+
 const CHANNEL_RULES: Record<keyof ReturnType<typeof channelOptions>, Rule> = {
   field: COLUMN,
   title: TITLE,
@@ -79,6 +85,14 @@ const CHANNEL_RULES: Record<keyof ReturnType<typeof channelOptions>, Rule> = {
     expected: 'two numbers, the smaller first, such as [0, 100]',
     accepts: (value) =>
       isListOf(value, Number.isFinite) && value.length === 2 && Number(value[0]) < Number(value[1]),
+  },
+  ticks: {
+    expected: 'a list of numbers, such as [1, 2, 4, 8]',
+    accepts: (value) => isListOf(value, Number.isFinite),
+  },
+  format: {
+    expected: "a d3 format of numbers, such as '.1f', '+.0%' or '~s'",
+    accepts: (value) => isText(value) && NUMBER_FORMAT.test(value),
   },
   reference: { expected: 'a number', accepts: Number.isFinite },
   sort: {
@@ -116,6 +130,8 @@ export function checkOptions(options: PlotOptions<DataRow>): void {
     if (channel === undefined && (name === 'x' || (name === 'y' && mark !== 'ecdf')))
       throw new UserError(`${name} is missing\nExpected: ${CHANNEL.expected}`);
     if (typeof channel !== 'object') continue;
+    if ('legend' in channel)
+      throw new UserError(`"legend" is an option of the plot: write it beside "mark", not in ${name}`);
     checkRules(channel, CHANNEL_RULES, `${name}.`);
     if (channel.bin && channel.aggregate)
       throw new UserError(`${name} has both "bin" and "aggregate": bin one axis, and aggregate the other`);

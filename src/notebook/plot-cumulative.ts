@@ -17,7 +17,7 @@ export function cumulativeRows(columns: Columns, options: PlotOptions<DataRow>):
   const column = columns.get(field) ?? [];
   if (y.field || y.scale === 'log' || [x, y, color].some((one) => one.aggregate || one.bin))
     throw new UserError(
-      'an ecdf takes its values from x, without "bin" or "aggregate"\nIts y may have: title, domain, reference',
+      'an ecdf takes its values from x, without "bin" or "aggregate"\nIts y may have: title, domain, reference, ticks, format',
     );
   if (column.some((value) => !isMissing(value) && typeof value !== 'number'))
     throw new UserError(`an ecdf needs numbers, but ${field} has other values`);

@@ -1,9 +1,9 @@
 /** The option `labels` of a plot: the text at each mark, and its place. */
-import { powersOfTen } from '../figures/parts/axis.js';
 import { placeLabels } from '../figures/parts/point-labels.js';
 import type { DrawnRows } from './drawn-rows.js';
 import {
   drawnNumbers,
+  logEnds,
   numberOf,
   numbersOn,
   type PlotChannel,
@@ -35,8 +35,13 @@ export function labelled(options: Options, rows: DrawnRows, centre: Encoding, va
       typeof labels === 'string' ? textOf(row[labels]) : textOf(row[measured.field], measured.isShare);
     return { ...row, [TEXT]: text };
   });
+  const format = measured.format ?? (mark === 'rect' ? commonFormat(measured, values) : undefined);
+  const text =
+    format && (labels === true || labels === measured.field)
+      ? { value: { expr: `format(datum['${vegaName(measured.field)}'], ${JSON.stringify(format)})` } }
+      : { field: TEXT };
   const result = (style: object, position: Encoding = {}, notes: string[] = []) => {
-    const encoding = { ...centre, ...position, text: { field: TEXT } };
+    const encoding = { ...centre, ...position, text };
     const transform = [{ filter: `datum['${TEXT}']` }];
     return { layer: { transform, mark: { type: 'text', clip: false, ...style }, encoding }, values, notes };
   };
@@ -66,6 +71,18 @@ export function labelled(options: Options, rows: DrawnRows, centre: Encoding, va
   }
   const style = valueAxis === 'x' ? { align: 'left', dx: 7 } : { baseline: 'bottom', dy: -4 };
   return result(style, { [valueAxis]: { ...centre[valueAxis], field: END } });
+}
+
+/** Gives all cells of a heat map the same decimals: enough for three digits of the largest, and one of the median. */
+function commonFormat(channel: PlotChannel, values: readonly DataRow[]): string | undefined {
+  if (typeOf(channel, values) !== 'quantitative') return undefined;
+  const sizes = numbersOn(channel, values)
+    .filter((one) => one !== 0)
+    .map(Math.abs)
+    .sort((a, b) => a - b);
+  if (sizes.every(Number.isInteger)) return ',d';
+  const exponentAt = (i: number) => Math.floor(Math.log10(sizes.at(i) ?? 1));
+  return `,.${Math.max(0, 2 - exponentAt(-1), -exponentAt(Math.floor(sizes.length / 2)))}f`;
 }
 
 function textOf(value: unknown, isShare = false): string {
@@ -114,9 +131,7 @@ function shareOfAxis(channel: PlotChannel, values: readonly DataRow[]): (row: Da
   const place = (value: number) => (isLog ? Math.log10(value) : value);
   const numbers = numbersOn(channel, values);
   if (channel.zero !== false && typeOf(channel, values) === 'quantitative') numbers.push(0);
-  const places = (channel.domain ?? (isLog ? powersOfTen(numbers) : numbers))
-    .map(place)
-    .sort((a, b) => a - b);
+  const places = (channel.domain ?? (isLog ? logEnds(numbers) : numbers)).map(place).sort((a, b) => a - b);
   const [min = 0, max = 0] = [places[0], places.at(-1)];
   return (row) => (place(numberOf(row[channel.field])) - min) / (1.05 * (max - min) || 1);
 }

@@ -93,7 +93,7 @@ test('each panel shades its own fault once, to the end if it was not lifted', as
 test('an axis makes room for its reference line', async () => {
   const svg = await draw(reads, { x: { field: 'rate', scale: 'log', reference: 5000 } });
   assert.deepEqual(numbersOf(svg, 'rule mark'), [[5000]]);
-  assert.match(svg, />10,000</);
+  assert.equal(ticks(svg)[0]?.at(-1), '5,000');
 });
 
 test('a cumulative distribution counts ties together, and keeps the tail of many rows', async () => {
@@ -155,6 +155,98 @@ test('a wrong use is refused with what there is', async () => {
   await fails({ x: { field: 'rate', scale: 'log', domain: [0, 5] } }, /must be above 0/);
   await fails({ mark: 'ecdf' }, /takes its values from x/);
 });
+
+const doubling = [1, 2, 4, 8, 16].map((workers) => ({ workers, rate: workers / 8 }));
+const overWorkers = { mark: 'line', x: 'workers', y: 'rate' } as const;
+
+test('a logarithmic axis over 1 to 16 ends at 20', async () => {
+  const svg = await draw(doubling, { ...overWorkers, x: { field: 'workers', scale: 'log' } });
+  assert.deepEqual(ticks(svg)[0], ['1', '2', '5', '10', '20']);
+});
+
+test('an axis has the given ticks, and shares its format with the labels', async () => {
+  const svg = await draw(doubling, {
+    mark: 'line',
+    x: { field: 'workers', scale: 'log', ticks: [1, 2, 4, 8, 16] },
+    y: { field: 'rate', ticks: [0, 1.25], format: '.1%' },
+    labels: true,
+  });
+  assert.deepEqual(ticks(svg), [
+    ['1', '2', '4', '8', '16'],
+    ['0.0%', '125.0%'],
+  ]);
+  assert.deepEqual(labels(svg), ['12.5%', '25.0%', '50.0%', '100.0%', '200.0%']);
+  await assert.rejects(draw(reads, { x: { field: 'rate', format: '%.1f' } }), /a d3 format/);
+  await assert.rejects(draw(reads, { y: { field: 'fault', ticks: [1] } }), /not drawn as numbers/);
+});
+
+test('withoutNotes leaves out the notes', async () => {
+  const x = { field: 'rate', domain: [0, 60] } as const;
+  assert.match(await draw(reads, { x }), /Beyond the axes/);
+  assert.doesNotMatch(await draw(reads, { x, withoutNotes: true }), /Beyond the axes/);
+});
+
+test('a dot at 0 stays clear of the edge if only x is limited', async () => {
+  const svg = await draw([{ workers: 3, rate: 0 }, ...doubling], {
+    ...overWorkers,
+    x: { field: 'workers', domain: [0, 9] },
+    height: 100,
+  });
+  const [, y] = svg.match(/rate: 0"[^>]*"point" transform="translate\([\d.]+,([\d.]+)/) ?? [];
+  assert.ok(Number(y) <= 97, y);
+});
+
+test('the legend moves, or is left out', async () => {
+  const place = async (legend: Options['legend']) => {
+    const svg = await draw(reads, { color: 'fault', legend });
+    return svg.match(/role-legend".*?translate\((?<x>[^,]+),(?<y>[^)]+)/)?.groups;
+  };
+  assert.ok(Number((await place('top'))?.['y']) < 0);
+  assert.ok(Number((await place('right'))?.['x']) > 500);
+  assert.equal(await place('none'), undefined);
+});
+
+test('names on the x axis are only turned if they would collide', async () => {
+  const rows = [1, 2, 3, 4, 5].map((rate) => ({ rate, fault: `CPU contention ${rate}` }));
+  assert.match(
+    await draw(rows, { x: 'fault', y: 'rate' }),
+    /"middle" transform="translate\([^)]*\)"[^>]*>CPU/,
+  );
+  assert.match(await draw(rows, { x: 'fault', y: 'rate', width: 'column' }), /rotate\(270/);
+});
+
+test('a box is wide, and with points its outlier is drawn once', async () => {
+  const svg = await draw(trials('hog', 'read', [1, 2, 3, 4, 99]), {
+    mark: 'boxplot',
+    x: 'fault',
+    y: 'rate',
+    points: true,
+  });
+  assert.equal(numbersOf(svg, '(?:circle|point)').length, 5);
+  assert.match(svg, /h48v/);
+});
+
+test('a heat map is red below 0 and pale at 0, and its labels have the same decimals', async () => {
+  const rows = [-50, 0, 1.234].map((rate, i) => ({ rate, kind: 'read', fault: `f${i}` }));
+  const svg = await draw(rows, { mark: 'rect', x: 'kind', color: 'rate', labels: true });
+  assert.deepEqual(labels(svg), ['−50.0', '0.0', '1.2']);
+  assert.match(svg, /rate: −50"[^>]*fill="rgb\(178, 24, 43/);
+  assert.match(svg, /rate: 0"[^>]*fill="rgb\(247, 247, 247/);
+});
+
+test('a line with many points has smaller dots', async () => {
+  const radius = async (rows: DataRow[]) =>
+    Number((await draw(rows, overWorkers)).match(/"point"[^>]* d="M([\d.]+)/)?.[1]);
+  const many = Array.from({ length: 60 }, (_, workers) => ({ workers, rate: 1 }));
+  assert.ok((await radius(many)) < (await radius(doubling)) / 2);
+});
+
+/** The visible labels of each axis. */
+function ticks(svg: string) {
+  return [...svg.matchAll(/role-axis-label.*?<\/g>/g)].map(([axis]) =>
+    [...axis.matchAll(/opacity="1">([^<]+)/g)].map(([, text]) => text),
+  );
+}
 
 async function draw(table: DataRow[], options: Options): Promise<string> {
   const drawn = await plot(table, { mark: 'bar', x: 'rate', y: 'fault', ...options });

@@ -4,6 +4,17 @@ import type { DataRow } from './rows.js';
 export const MARKS = ['line', 'bar', 'point', 'area', 'tick', 'boxplot', 'rule', 'rect', 'ecdf'] as const;
 export const SCALES = ['linear', 'log', 'time', 'nominal'] as const;
 export const AGGREGATES = ['count', 'sum', 'mean', 'median', 'min', 'max', 'q1', 'q3', 'stdev'] as const;
+export const LEGENDS = [
+  'bottom',
+  'top',
+  'left',
+  'right',
+  'top-left',
+  'top-right',
+  'bottom-left',
+  'bottom-right',
+  'none',
+] as const;
 export const SORTS = ['ascending', 'descending', 'x', '-x', 'y', '-y'] as const;
 
 /** A value that names a bar, a colour or a panel. */
@@ -29,6 +40,10 @@ export type Channel<R> =
       readonly aggregate?: (typeof AGGREGATES)[number];
       /** The two ends of an axis of numbers. Marks beyond them are cut off. */
       readonly domain?: readonly [number, number];
+      /** The numbers that are written along an axis, or along a legend of numbers. */
+      readonly ticks?: readonly number[];
+      /** How ticks and `labels` are written, in the notation of d3-format, such as `.1f`, `+.0%` or `~s`. */
+      readonly format?: string;
       /** Draws a dashed line at this value of an axis of numbers. */
       readonly reference?: number;
       /** The order of names: a list of those that come first, the alphabet, or the values on an axis; `-x` begins with the largest. */
@@ -46,6 +61,10 @@ export interface PlotOptions<R> {
   readonly color?: Channel<R>;
   /** The colours of the names in `color`, in their order, as CSS writes them. */
   readonly palette?: readonly string[];
+  /** The place of the legend. Corners are inside the plot. Default: `bottom`. */
+  readonly legend?: (typeof LEGENDS)[number];
+  /** Leaves out the notes below the plot. */
+  readonly withoutNotes?: boolean;
   /** Draws means with their 95 % intervals (Student's t). `true` is a band for a line along an axis, and otherwise error bars. */
   readonly interval?: boolean | 'bars' | 'band';
   /** Draws each row as a dot over its mean, or over another aggregate. */

@@ -72,7 +72,7 @@ test('texts of small plots do not overlap, and a logarithmic axis has ticks at p
   const scene = await textLayoutOf(drawn.spec);
   assert.deepEqual(textProblems(scene), []);
   const labels = scene.texts.map(({ text }) => text).filter((text) => /^[\d,]+$|^0\.1$/.test(text));
-  assert.deepEqual([...new Set(labels)], ['0.1', '1', '10', '100', '1,000', '10,000']);
+  assert.deepEqual([...new Set(labels)], ['1', '10', '100', '1,000', '10,000']);
 });
 
 test('ranges of whole numbers all have the same width', async () => {

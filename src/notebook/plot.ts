@@ -73,18 +73,23 @@ async function drawPlot<T extends TableLike>(
   ];
   const spec = {
     ...withFacets(panel, untyped, values),
-    ...(allNotes.length > 0 ? { title: noteBelow(allNotes) } : {}),
+    ...(allNotes.length > 0 && !options.withoutNotes ? { title: noteBelow(allNotes) } : {}),
     data: { values: vegaRows },
   } as unknown as Spec;
   return drawPlotSpec(spec, { width, title }, plotTooltips(rows, untyped));
 }
 
-function withFacets(panel: object, { facet, columns = 3 }: PlotOptions<DataRow>, values: DataRow[]): object {
+function withFacets(
+  panel: object,
+  { facet, columns = 3, labels }: PlotOptions<DataRow>,
+  values: DataRow[],
+): object {
   if (!facet) return panel;
   const facetBy = (field: string) => {
     return { field: vegaName(field), title: field, type: 'nominal', sort: distinctValues(field, values) };
   };
-  const header = { labelPadding: FACET_LABEL_PADDING_PX };
+  // labels raise the title of the y axis
+  const header = { labelPadding: FACET_LABEL_PADDING_PX * (labels ? 1.6 : 1) };
   if (typeof facet === 'string') return { facet: { ...facetBy(facet), header }, columns, spec: panel };
   const { row, column } = facet;
   const grid = { row: row && facetBy(row), column: column && { ...facetBy(column), header } };

@@ -14,6 +14,8 @@ const BOX_PX = 14;
 const SLOT_PX = 11;
 /** Marks side by side cannot be told apart with less room for each. */
 const MIN_SLOT_PX = 1.5;
+/** An upright box over a name grows with its room, up to this width. */
+const WIDE_BOX_PX = 48;
 const MAX_HEIGHT_PX = 3000;
 export const USUAL_HEIGHT_PX = 150;
 
@@ -51,13 +53,19 @@ export function sideBySide(
   });
 
   if (typeOf(channel, values) === 'nominal') {
-    if (count === 1) return { values };
+    const room = count === 1 ? "0.6 * bandwidth('x')" : "bandwidth('xOffset')";
+    const wideBoxes =
+      options.mark === 'boxplot' && axis === 'x'
+        ? { mark: { size: { expr: `min(${WIDE_BOX_PX}, ${room})` } } }
+        : {};
+    if (count === 1) return { values, ...wideBoxes };
     const total = count * distinctValues(channel.field, values).length;
     const grows = axis === 'y' && options.height === undefined;
     const slotPx = grows ? Math.min(SLOT_PX, MAX_HEIGHT_PX / total) : (roomPx * GROUP_SHARE) / total;
     return {
       values: values.map((row) => ({ ...row, [SLOT]: slots.get(row) })),
       ...sized(slotPx),
+      ...wideBoxes,
       encoding: {
         [`${axis}Offset`]: {
           field: SLOT,

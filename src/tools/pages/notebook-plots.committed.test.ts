@@ -23,6 +23,10 @@ test('the cells of the guide run in a notebook, and each draws the picture below
       packagePath('docs/plots', picture),
     );
   assert.ok(existsSync(join(folder, 'hogs.pdf')));
+  assert.match(
+    readFileSync(join(folder, 'workers.tex'), 'utf8'),
+    /\\hline\n(\d+ & \d+ \\\\\n){15}16 & \d+\n\\end/,
+  );
 });
 
 test.for([
