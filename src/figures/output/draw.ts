@@ -55,14 +55,27 @@ export async function* drawFigures(
     return answer;
   });
   await vegaLoading;
-  for (const [i, figure] of figures.entries())
-    yield { figure, drawn: await drawFigure(figure, answers[i]!, options) };
+  // a figure is laid out while another thread compresses the PNG of the one before. Layouts take turns, as they share Vega's random numbers
+  let previous: { figure: Figure; drawing: Promise<Drawing> } | undefined;
+  for (const [i, figure] of figures.entries()) {
+    let onLaidOut = () => {};
+    const laidOut = new Promise<void>((resolve) => {
+      onLaidOut = resolve;
+    });
+    const drawing = drawFigure(figure, answers[i]!, options, onLaidOut);
+    drawing.then(onLaidOut, onLaidOut); // its error is thrown when its turn comes
+    await laidOut;
+    if (previous) yield { figure: previous.figure, drawn: await previous.drawing };
+    previous = { figure, drawing };
+  }
+  if (previous) yield { figure: previous.figure, drawn: await previous.drawing };
 }
 
 export async function drawFigure(
   figure: Figure,
   query: Promise<unknown>,
   options: DrawOptions,
+  onLaidOut?: () => void,
 ): Promise<Drawing> {
   let isQueryDone = false;
   try {
@@ -77,6 +90,7 @@ export async function drawFigure(
       return spec;
     };
     const rendered = await renderAtWidth(specAt, { ...options, width, title });
+    if (onLaidOut) setImmediate(onLaidOut); // by then, the compression below has begun
     const stem = fileStem(figure, options);
     const files = {
       ...(options.skipPictures ? {} : await renderPictures(rendered, figure.title, options.fonts)),
