@@ -6,7 +6,7 @@ import { type TestContext, test } from 'vitest';
 import { temporaryFolder } from '../../tools/testing/made-up-runs.js';
 import { copyableCharactersOf } from '../../tools/testing/pdf-letters.js';
 import { type Fonts, INTER, readFonts } from './fonts.js';
-import { renderSpec } from './render.js';
+import { renderAtWidth, renderSpec } from './render.js';
 import type { Spec } from './spec.js';
 
 const loss = {
@@ -76,3 +76,12 @@ function postscriptFont(familyName: string): Buffer {
   });
   return Buffer.from(font.toArrayBuffer());
 }
+
+test('a figure that comes out a tenth too wide in a user’s font is laid out for less width', async () => {
+  const specAt = (px: number) => ({ data: { values: [{}] }, mark: 'point', width: 1.1 * px }) as const;
+  const inRow = (px: number) => ({
+    vconcat: [specAt(px), { data: { values: [{}] }, mark: 'point' as const }],
+  });
+  await assert.rejects(renderAtWidth(inRow, { width: 300 }), /more width/);
+  assert.match((await renderAtWidth(inRow, { width: 300, fonts: INTER })).svg, /^<svg[^>]* width="300"/);
+});

@@ -12,6 +12,8 @@ import { PX_PER_UNIT, SLIDE, type Width, widthInPx } from './width.js';
 
 /** A narrower plot cannot be read. */
 const MIN_PLOT_WIDTH_PX = 30;
+/** Figures wrap their texts for Inter. A user's font may be this many times as wide. */
+const WIDE_FONT = 1.2;
 const SCHEMA = 'https://vega.github.io/schema/vega-lite/v6.json';
 
 export interface RenderOptions {
@@ -52,7 +54,14 @@ export async function renderAtWidth(specAt: (px: number) => Spec, options: Rende
   const px = widthInPx(width);
   if (width === 'slide')
     return fitSlide((wider, scale) => drawSpec(specAt(px), { width: wider, scale }, options));
-  let picture = await drawSpec(specAt(px), { width: px, scale: 1 }, options);
+  const drawAt = (scale: number) => {
+    const size = { width: px / scale, scale };
+    return drawSpec(specAt(size.width), size, options).catch((error: unknown) => {
+      if (!(error instanceof TooNarrow) || !options.fonts) throw error;
+      return drawSpec(specAt(size.width / WIDE_FONT), size, options);
+    });
+  };
+  let picture = await drawAt(1);
   // a figure may choose smaller letters for the narrower width, which a second round makes up for
   for (
     let round = 0, smallestPx = 0;
@@ -61,7 +70,7 @@ export async function renderAtWidth(specAt: (px: number) => Spec, options: Rende
   ) {
     smallestPx = smallestFontPx(picture.svg);
     const scale = (fontSize * PX_PER_UNIT.bp) / smallestPx;
-    picture = await drawSpec(specAt(px / scale), { width: px / scale, scale }, options);
+    picture = await drawAt(scale);
   }
   return picture;
 }
