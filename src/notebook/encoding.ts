@@ -81,7 +81,10 @@ export function encodeChannel(channel: PlotChannel, rows: readonly DataRow[]): R
 
 function logAxis(numbers: readonly number[]) {
   const domain = logEnds(numbers);
-  return { scale: { type: 'log', domain }, axis: { values: ticksOfLogAxis(domain), format: ',~r' } };
+  return {
+    scale: { type: 'log', domain, nice: false },
+    axis: { values: ticksOfLogAxis(domain), format: ',~r' },
+  };
 }
 
 /** Returns the nearest of 1, 2, 5, 10, 20 and so on that enclose the positive numbers. */
