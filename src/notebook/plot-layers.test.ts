@@ -274,3 +274,10 @@ test('a logarithmic axis ends near the data, also with intervals and ticks', asy
     /log scale with values from 1 to 20\b/,
   );
 });
+
+test('a histogram has its bins within its domain', async () => {
+  const waits = [0.5, 1.5, 1.6, 4.5, 10_000].map((ms) => ({ ms }));
+  const svg = await draw(waits, { x: { field: 'ms', bin: 5, domain: [0, 5] }, y: { aggregate: 'count' } });
+  assert.equal(svg.match(/aria-roledescription="bar"/g)?.length, 3);
+  assert.match(svg, /Beyond the axes: 1 of 5 rows/);
+});

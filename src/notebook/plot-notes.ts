@@ -5,7 +5,8 @@ import { numberOf, type PlotChannel, typeOf } from './encoding.js';
 import { channelOptions, type PlotOptions } from './plot-options.js';
 import type { Columns, DataRow } from './rows.js';
 
-const outOf = (part: number, all: number) => `${part.toLocaleString('en')} of ${all.toLocaleString('en')}`;
+export const outOf = (part: number, all: number) =>
+  `${part.toLocaleString('en')} of ${all.toLocaleString('en')}`;
 
 /** Vega leaves out a row without a number or a time. A missing name is drawn, as `null`. */
 export function missingNotes(columns: Columns, options: PlotOptions<DataRow>, rows: DrawnRows): string[] {

@@ -2,6 +2,7 @@ import { UserError } from '../common/errors.js';
 import { noteBelow } from '../figures/parts/axis.js';
 import type { Spec } from '../figures/parts/figure.js';
 import { isMissing } from '../frames/values.js';
+import { withinBinnedDomains } from './binned-domain.js';
 import { type Drawing, type PendingDrawing, pendingDrawing } from './drawing.js';
 import { drawnRows } from './drawn-rows.js';
 import { distinctValues, numberOf, vegaName } from './encoding.js';
@@ -44,7 +45,8 @@ async function drawPlot<T extends TableLike>(
   const { title = '', width } = options;
   if ([...given.values()].every(({ length }) => length === 0)) return emptyPlot(title);
   checkColumns(asked, given);
-  const { columns, options: named } = renamed(given, asked);
+  const within = withinBinnedDomains(given, asked);
+  const { columns, options: named } = renamed(within.columns, asked);
   const untyped = await impliedMean(columns, named);
   for (const name of ['x', 'y', 'color'] as const) {
     const { field, scale, aggregate } = channelOptions(untyped[name] ?? {});
@@ -68,6 +70,7 @@ async function drawPlot<T extends TableLike>(
   const allNotes = [
     ...missingNotes(columns, untyped, rows),
     ...meanNotes(rows, columns, untyped),
+    ...within.notes,
     ...cutOffNotes(rows, untyped),
     ...notes,
   ];
