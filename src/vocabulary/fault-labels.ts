@@ -47,3 +47,13 @@ export const typedName = (label: string): string => label.toLowerCase().replace(
 export function kindLabelled(text: string): FaultKind | undefined {
   return FAULT_KINDS.find((kind) => typedName(FAULTS[kind].label) === typedName(text.replaceAll('_', ' ')));
 }
+
+/** What other people call a fault in the names of their files. */
+export const FAULT_WORDS: readonly (readonly [FaultKind, RegExp])[] = [
+  ['crash', /^(crash(ed|ing)?|kill(ed)?)$/],
+  ['cpu-limit', /^(slow-?cpu|cpu-?(slow|quota|limit)|cpu)$/],
+  ['memory-limit', /^mem(ory)?-?(contention|limit|pressure)?$/],
+  ['network-delay', /^((net(work)?)?delay|slow-?net(work)?)$/],
+  ['network-loss', /^(packet)?loss$/],
+  ['network-cut', /^partition(ed)?$/],
+];

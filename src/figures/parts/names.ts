@@ -27,7 +27,7 @@ export function allNames(one: Configuration): Names {
   return [commaList(faultVariantWords(one), levelWords(one)), ...faultNames(one), ...levelNames(one)];
 }
 
-/** A label goes before a name: a host failure is a `crash` too, but is not meant if there is a row “Crash”. */
+/** A label goes before a name: a host failure is a crash too, but is not meant if there is a row “Crash”. */
 export function faultsNamed<T extends Configuration>(all: readonly T[], name: string): T[] {
   const labelled = all.filter((one) => isAmong(name, [faultVariantWords(one)]));
   return labelled.length > 0 ? labelled : all.filter((one) => isAmong(name, allNames(one)));

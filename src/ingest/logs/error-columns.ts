@@ -10,7 +10,7 @@ interface Column {
 
 /** Returns the columns that hold errors by their names. A program may have several keys for errors, each in some rows. */
 export function errorColumnsAmong<C extends Column>(columns: readonly C[], exampleRows: number): C[] {
-  // such as `crash` in each row of the column `failure`
+  // such as “crash” in each row of the column `failure`
   const isLabel = ({ name, examples }: Column) =>
     isVagueError(name) &&
     !isFlag(name) &&

@@ -27,7 +27,7 @@ export function splitRole(text: string): { name: string; role?: Role } {
 /** `trail` is a common slip. */
 const TRIAL = /(^|[-_./ ])(trial|trail|run|rep|iter|round)[-_ ]?\d+(?=$|[-_./ ])/gi;
 
-/** For `crash_trial2`, returns `crash`. */
+/** For `backup_trial2`, returns `backup`. */
 export function withoutTrial(name: string): string {
   const rest = name.replace(TRIAL, '');
   return rest === name ? name : rest.replace(/^[-_./ ]+/, '') || name.replace(/\d+/g, '');

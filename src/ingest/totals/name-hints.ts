@@ -1,19 +1,11 @@
 // What the path of a file suggests about its run. These are guesses, so they only go into a mapping that the user checks.
 
 import { NOT_KNOWN } from '../../dataset/schema.js';
-import { kindLabelled } from '../../vocabulary/fault-labels.js';
-import { FAULT_KINDS, type FaultKind, faultDescription, NO_FAULT } from '../../vocabulary/faults.js';
+import { FAULT_WORDS, kindLabelled } from '../../vocabulary/fault-labels.js';
+import { FAULT_KINDS, faultDescription, NO_FAULT } from '../../vocabulary/faults.js';
 import { plainName } from '../logs/column-names.js';
 import { meansNoFault, roleNamed, withoutTrial } from './fault-words.js';
 
-const FAULT_WORDS: readonly (readonly [FaultKind, RegExp])[] = [
-  ['crash', /^(crash(ed|ing)?|kill(ed)?)$/],
-  ['cpu-limit', /^(slow-?cpu|cpu-?(slow|quota|limit)|cpu)$/],
-  ['memory-limit', /^mem(ory)?-?(contention|limit|pressure)?$/],
-  ['network-delay', /^((net(work)?)?delay|slow-?net(work)?)$/],
-  ['network-loss', /^(packet)?loss$/],
-  ['network-cut', /^partition(ed)?$/],
-];
 const SYSTEM =
   /^([a-z]{2,}(db|sql)|etcd|tikv|redis(raft)?|valkey|postgres|cassandra|scylla|zookeeper|consul|[dr]qlite)$/;
 const WORKERS =
