@@ -19,7 +19,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        kind: [unit, frames, smoke, linux, command, kernel]
+        kind: [unit, frames, smoke, slow, linux, command, kernel]
         node: [20, 22, 24, 26]
     steps:
       - uses: actions/checkout@v7

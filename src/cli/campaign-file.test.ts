@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict';
-import { readdirSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'vitest';
 import { loadScenario } from '../../collect/reading/read-scenario.js';
 import { packagePath } from '../common/paths.js';
+import { filesBelow } from '../tools/testing/files-below.js';
 import { temporaryFolder } from '../tools/testing/made-up-runs.js';
 import { writeStackFiles } from '../tools/testing/made-up-stack.js';
 import { expandCampaignFile } from './campaign-file.js';
@@ -96,7 +97,7 @@ test('the campaign files of datasets name existing scenarios and options', () =>
   const known = newProgram()
     .commands.find((one) => one.name() === 'collect')!
     .options.map(({ long }) => long);
-  const files = readdirSync(packagePath('data'), { recursive: true, encoding: 'utf8' })
+  const files = filesBelow(packagePath('data'))
     .filter((name) => name.endsWith('.yml'))
     .map((name) => packagePath('data', name));
   assert.ok(files.length > 10);

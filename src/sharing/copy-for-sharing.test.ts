@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
-import { cpSync, readdirSync, readFileSync } from 'node:fs';
+import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
 import { packagePath } from '../common/paths.js';
 import { readTable } from '../common/read-table.js';
 import { readDataPackage } from '../dataset/datapackage.js';
 import { openDuck, readFilesSql, runSql } from '../dataset/duck.js';
+import { filesBelow } from '../tools/testing/files-below.js';
 import { ingestInto } from '../tools/testing/made-up-dataset.js';
 import { temporaryFolder, writeCapture } from '../tools/testing/made-up-runs.js';
 import { copyForSharing } from './copy-for-sharing.js';
@@ -15,7 +16,7 @@ const example = packagePath('data/shipped/example');
 test('a packed dataset has a table of requests, results under former names, and no empty table', async (context) => {
   const out = join(temporaryFolder(context), 'sent');
   await copyForSharing(example, out);
-  const files = readdirSync(out, { recursive: true, encoding: 'utf8' });
+  const files = filesBelow(out);
   for (const file of ['operations.parquet', 'results/outages.csv']) assert.ok(!files.includes(file), file);
   assert.ok(files.includes('results/service.parquet'));
   assert.deepEqual(

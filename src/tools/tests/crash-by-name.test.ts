@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
+import { filesBelow } from '../testing/files-below.js';
 
 test('only the vocabulary knows a fault such as crash by name', () => {
-  const naming = readdirSync(packagePath('src'), { recursive: true, encoding: 'utf8' })
+  const naming = filesBelow(packagePath('src'))
     .filter((file) => file.endsWith('.ts') && !/\.test\.ts$|^(vocabulary|evaluation-2022|tools)\//.test(file))
     .filter((file) => names(readFileSync(packagePath('src', file), 'utf8')));
   assert.deepEqual(naming, []);

@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import ts from 'typescript';
 import { test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
+import { filesBelow } from '../testing/files-below.js';
 
 const read = (file: string) => readFileSync(packagePath(file), 'utf8');
 
@@ -21,11 +22,7 @@ test('each imported package is declared in package.json', () => {
   const declared = new Set([name, ...Object.keys({ ...dependencies, ...devDependencies })]);
   // the examples have a package.json of their own
   const sources = ['src', 'collect', '.ci']
-    .flatMap((folder) =>
-      readdirSync(packagePath(folder), { recursive: true, encoding: 'utf8' }).map(
-        (file) => `${folder}/${file.replaceAll('\\', '/')}`,
-      ),
-    )
+    .flatMap((folder) => filesBelow(packagePath(folder)).map((file) => `${folder}/${file}`))
     .filter((file) => /\.(ts|[cm]js)$/.test(file) && !file.startsWith('collect/examples/'));
   const imports = [...sources, 'vitest.config.ts'].flatMap((file) =>
     packagesImportedBy(file).map((imported) => ({ file, imported })),

@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path/posix';
 import ts from 'typescript';
 import { test } from 'vitest';
 import { packagePath, packageRoot } from '../../common/paths.js';
 import { PACKED_TABLES, QUERY_TABLES } from '../../compat/tables.js';
+import { filesBelow } from '../testing/files-below.js';
 
 /**
  * What the files of a folder may import besides each other: folders, single files, or, after `type `, types alone.
@@ -238,8 +239,8 @@ test('processes are run with execa, and the package does not import itself by na
 
 /** The examples are a user's code, which imports the package by its name. */
 function sourcesIn(folder: string): string[] {
-  return readdirSync(packagePath(folder), { recursive: true, encoding: 'utf8' })
-    .map((file) => `${folder}/${file.replaceAll('\\', '/')}`)
+  return filesBelow(packagePath(folder))
+    .map((file) => `${folder}/${file}`)
     .filter((file) => file.endsWith('.ts') && !file.startsWith('collect/examples/'));
 }
 

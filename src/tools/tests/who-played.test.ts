@@ -1,18 +1,18 @@
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readFileSync } from 'node:fs';
 import { test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
+import { filesBelow } from '../testing/files-below.js';
 
 /** What 2022 published is of its own benchmark, which alone counts the rows that its writes left. */
-const MAY_ASK = ['src/results/derived/published.ts', 'src/results/derived/writes.ts'];
+const MAY_ASK = ['src/results/derived/writes.ts', 'src/results/performance/beside-2022.ts'];
 
 const FOLDERS = ['src/results', 'src/figures', 'src/answers', 'src/pages'];
 
 test('no result, figure or page asks whether the 2022 benchmark or the client played a run', () => {
   const asking = FOLDERS.flatMap((folder) =>
-    readdirSync(packagePath(folder), { recursive: true, encoding: 'utf8' })
-      .map((file) => join(folder, file))
+    filesBelow(packagePath(folder))
+      .map((file) => `${folder}/${file}`)
       .filter((file) => file.endsWith('.ts') && !file.endsWith('.test.ts'))
       .filter((file) => asks(readFileSync(packagePath(file), 'utf8'))),
   );
