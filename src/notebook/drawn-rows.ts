@@ -4,6 +4,7 @@ import { groupOperation } from '../frames/grouping.js';
 import { valuesAt } from '../frames/positions.js';
 import { groupEqualRows, isMissing } from '../frames/values.js';
 import { type Bins, binsOf, edgeFields } from './bins.js';
+import { columnTitle } from './column-titles.js';
 import type { PlotChannel } from './encoding.js';
 import { type Channel, channelOptions, facetsOf, type PlotOptions } from './plot-options.js';
 import { type Columns, type DataRow, toVegaRow } from './rows.js';
@@ -35,7 +36,7 @@ export async function drawnRows(columns: Columns, options: PlotOptions<DataRow>)
     const prefix = aggregate ? `${aggregate} of ` : '';
     const defaultTitle = field === undefined ? 'Number of rows' : `${prefix}${field.replace(/\s+/g, ' ')}`;
     const settings = {
-      title: title === undefined ? defaultTitle : title,
+      title: title === undefined ? (columnTitle(field, aggregate) ?? defaultTitle) : title,
       scale,
       zero,
       aggregate,

@@ -281,3 +281,15 @@ test('a histogram has its bins within its domain', async () => {
   assert.equal(svg.match(/aria-roledescription="bar"/g)?.length, 3);
   assert.match(svg, /Beyond the axes: 1 of 5 rows/);
 });
+
+test('a column of performance has a title with its unit', async () => {
+  const runs = [{ fault_label: 'Freeze', p99_ms: 3 }];
+  assert.match(
+    await draw(runs, { x: 'p99_ms', y: 'fault_label', interval: true }),
+    />99th percentile \(ms\)</,
+  );
+  assert.match(
+    await draw(runs, { x: { field: 'p99_ms', aggregate: 'max' }, y: 'fault_label' }),
+    />max of p99_ms</,
+  );
+});

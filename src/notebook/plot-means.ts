@@ -1,8 +1,10 @@
 /** The numbers behind the options `interval`, `points` and `baseline` of a plot. They are computed as those of the figures are. */
+
 import { UserError, unknownName } from '../common/errors.js';
 import { isMissing } from '../frames/values.js';
 import { type Estimate, meanEstimate, meanOf, unclippedMean } from '../results/core/interval.js';
 import { type BlockValue, shareOfMeans } from '../results/performance/share.js';
+import { columnTitle } from './column-titles.js';
 import { type DrawnRows, drawnRows } from './drawn-rows.js';
 import { numberOf, spreadFields } from './encoding.js';
 import { valueAxisOf } from './panel.js';
@@ -64,7 +66,8 @@ export function withSpread(rows: DrawnRows, columns: Columns, options: Options):
       if (options.interval) Object.assign(row, { [fields.low]: low, [fields.high]: high });
     }
     if (options.baseline === undefined) continue;
-    const shareTitle = title === undefined ? `${source}, as a share of ${options.baseline}` : title;
+    const withoutUnit = columnTitle(source)?.replace(/ \(.*/, '') ?? source;
+    const shareTitle = title === undefined ? `${withoutUnit}, as a share of ${options.baseline}` : title;
     result[axis] = { ...rows[axis], title: shareTitle, reference, isShare: true };
   }
   return result;
