@@ -43,7 +43,7 @@ async function tooltips(type: string, options: Options): Promise<string> {
 
 test('a bar, its error bar and a band tell the mean and its interval', async () => {
   // 10 ± 4.303 / √3
-  const expected = /^workers \| 1 \| Latency \| 10 \(95 % interval: 7\.516 to 12\.48\)/m;
+  const expected = /^Workers \| 1 \| Latency \| 10 \(95 % interval: 7\.516 to 12\.48\)/m;
   const options = { x: 'workers', y: mean, color: 'op', interval: true } as const;
   assert.match(await tooltips('rect', { mark: 'bar', ...options }), expected);
   assert.match(await tooltips('rule', { mark: 'bar', ...options }), expected);
@@ -69,7 +69,7 @@ test.for<[string, string, Options, string]>([
     'the top of a stack',
     'rect',
     { mark: 'bar', x: 'workers', y: mean, color: 'op', stack: true },
-    'workers | 1 | Latency | 10 | op | read',
+    'Workers | 1 | Latency | 10 | op | read',
   ],
 ])('the tooltip of %s', async ([, type, options, expected]) => {
   const texts = await tooltips(type, options);
