@@ -268,7 +268,7 @@ const labels = (svg: string) => [...svg.matchAll(/"text mark"[^>]*>([^<]*)/g)].m
 
 test('a logarithmic axis ends near the data, also with intervals and ticks', async () => {
   const load = [1, 4, 16].flatMap((workers) => [5, 6].map((rate) => ({ workers, rate })));
-  const x = { field: 'workers', scale: 'log', ticks: [1, 4, 16] };
+  const x = { field: 'workers', scale: 'log', ticks: [1, 4, 16] } as const;
   assert.match(
     await draw(load, { mark: 'line', x, y: 'rate', interval: 'bars' }),
     /log scale with values from 1 to 20\b/,

@@ -8,14 +8,17 @@ export const pandas: Requirement = {
   check: async () => (await findPython()) ?? null,
   packages: async () => ['python3-pandas', 'python3-scipy'],
   fixOrExplain: async (host) => {
-    const advice = host.isDebian ? 'sudo apt-get install python3-pandas python3-scipy' : 'python3 -m pip install pandas scipy';
+    const advice = host.isDebian
+      ? 'sudo apt-get install python3-pandas python3-scipy'
+      : 'python3 -m pip install pandas scipy';
     return `no pandas with scipy in ${pythons().join(' or ')}\n${advice}, or set PANDAS_PYTHON to a Python that has both`;
   },
 };
 
 export async function pythonWithPandas(): Promise<string> {
   const python = await findPython();
-  if (!python) throw new UserError('pandas or scipy was not found. To install them: npm run setup -- --for pandas');
+  if (!python)
+    throw new UserError('pandas or scipy was not found. To install them: npm run setup -- --for pandas');
   return python;
 }
 
@@ -27,7 +30,8 @@ function pythons(): string[] {
 
 async function findPython(): Promise<string | undefined> {
   // a package that was removed can leave a folder, which Python takes for an empty package without an origin
-  const hasPandas = 'import importlib.util as util; assert util.find_spec("pandas").origin and util.find_spec("scipy").origin';
+  const hasPandas =
+    'import importlib.util as util; assert util.find_spec("pandas").origin and util.find_spec("scipy").origin';
   for (const python of pythons())
     if (!(await execa(python, ['-c', hasPandas], { reject: false })).failed) return python;
   return undefined;
