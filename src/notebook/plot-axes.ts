@@ -62,6 +62,9 @@ export function withAxis(name: 'x' | 'y', rows: DrawnRows, channels: object, has
   return { ...encoding, [name]: { ...encoded, scale, axis: { ...axis, ...own } } };
 }
 
+/** The title of the y axis stands above the plot, so a legend on top must clear it. */
+const ABOVE_Y_TITLE_PX = 24;
+
 /** `channels` are the colour, and the shapes or dashes that share its legend. */
 export function withLegend(
   channels: object,
@@ -69,7 +72,8 @@ export function withLegend(
   { color, values }: DrawnRows,
 ): Encoding {
   const direction = orient === 'top' || orient === 'bottom' ? 'horizontal' : 'vertical';
-  const own = { ...(orient && { orient, direction }), ...(color && ownTicks(color, values)) };
+  const place = { orient, direction, ...(orient === 'top' && { offset: ABOVE_Y_TITLE_PX }) };
+  const own = { ...(orient && place), ...(color && ownTicks(color, values)) };
   return Object.fromEntries(
     Object.entries(channels).map(([name, one]) => [
       name,

@@ -201,7 +201,7 @@ test('the legend moves, or is left out', async () => {
     const svg = await draw(reads, { color: 'fault', legend });
     return svg.match(/role-legend".*?translate\((?<x>[^,]+),(?<y>[^)]+)/)?.groups;
   };
-  assert.ok(Number((await place('top'))?.['y']) < 0);
+  assert.ok(Number((await place('top'))?.['y']) < -40, 'above the title of the y axis');
   assert.ok(Number((await place('right'))?.['x']) > 500);
   assert.equal(await place('none'), undefined);
 });
