@@ -15,12 +15,12 @@ import {
   writeCampaign,
 } from './campaign/campaign.js';
 import { createCampaign } from './campaign/create-campaign.js';
-import { lockCampaign, wasKilled } from './campaign/lock.js';
 import type { CollectOptions } from './campaign/options.js';
 import { createProgressReporter, expectedDurationS } from './campaign/progress.js';
 import { whyNotResumable } from './campaign/resume.js';
 import { runCampaign } from './campaign/run-campaign.js';
 import { checkComposeFiles, findPlannedStacks, readStacks } from './campaign/stacks.js';
+import { lockCampaign, wasKilled } from './containers/campaign-lock.js';
 import { missingPlots } from './planning/missing-plots.js';
 import { describePlan } from './planning/plan.js';
 import { RUNTIME_KINDS } from './runtimes/index.js';

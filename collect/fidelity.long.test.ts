@@ -4,12 +4,12 @@ import { afterEach, beforeAll, beforeEach, test } from 'vitest';
 import { readIfThere } from '../src/common/read-if-there.js';
 import { DqliteClient } from './databases/dqlite/client.js';
 import { localEngine } from './docker/api.js';
+import type { Cluster } from './model/cluster.js';
 import { type CgroupFolders, cgroupOf, cgroupVersion } from './observe/cgroup.js';
 import { pollUntil } from './observe/clock.js';
 import { planCampaign } from './planning/plan.js';
 import { loadScenario } from './reading/read-scenario.js';
 import { composeRuntime } from './runtimes/compose.js';
-import type { Cluster } from './runtimes/parts/runtime.js';
 
 /** Checks the rows with ● in docs/reference/2022.md on a running cluster. */
 

@@ -8,7 +8,7 @@ export type {
   Reader,
   Stack,
   Writer,
-} from '../collect/stacks/stack.js';
+} from '../collect/model/stack.js';
 export { severityWords, waitWords } from './answers/words.js';
 export { counted } from './common/counted.js';
 export { UserError } from './common/errors.js';

@@ -3,8 +3,8 @@ import { counted } from '../../src/common/counted.js';
 import { groupBy } from '../../src/common/group.js';
 import { FAULTS, NO_EFFECT_SEEN, severityWords } from '../../src/vocabulary/faults.js';
 import { DEFAULT_RELEASE } from '../../src/vocabulary/releases.js';
-import { ownFaultOf, type PlannedFault, type PlannedRun } from '../planning/planned-run.js';
-import { systemOf } from '../planning/system.js';
+import { ownFaultOf, type PlannedFault, type PlannedRun } from '../model/planned-run.js';
+import { systemOf } from '../model/system.js';
 import type { Findings } from '../run/findings.js';
 
 /** Says in a few words what happened in a run: `leader raft1 killed, confirmed`. A run that needs a closer look is named. */

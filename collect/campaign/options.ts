@@ -1,8 +1,8 @@
+import type { Runtime, RuntimeOptions } from '../model/cluster.js';
 import type { Part } from '../planning/part.js';
 import type { Until } from '../planning/until.js';
 import type { Variation } from '../planning/variants.js';
 import type { RawClientSettings } from '../reading/read-scenario.js';
-import type { Runtime, RuntimeOptions } from '../runtimes/parts/runtime.js';
 import type { CampaignNeeds } from './campaign.js';
 import type { CampaignRunOptions } from './run-campaign.js';
 

@@ -1,10 +1,10 @@
 import { occasionOf } from '../../src/vocabulary/node-losses.js';
 import { OWN_WORKLOAD } from '../../src/vocabulary/workloads.js';
+import { ownFaultOf, type PlannedRun } from '../model/planned-run.js';
+import { systemOf } from '../model/system.js';
+import { faultColumns } from '../planning/fault-columns.js';
 import { partName } from '../planning/part.js';
-import { ownFaultOf, type PlannedRun } from '../planning/planned-run.js';
-import { systemOf } from '../planning/system.js';
 import type { Campaign } from './campaign.js';
-import { faultColumns } from './fault-columns.js';
 
 /** Returns the columns of the table `runs` that are known before a run begins. */
 export function plannedColumns(planned: PlannedRun, { name, seed, runtime, part }: Campaign) {

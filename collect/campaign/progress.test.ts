@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { afterEach, test, vi } from 'vitest';
-import type { PlannedRun } from '../planning/planned-run.js';
+import type { PlannedRun } from '../model/planned-run.js';
 import type { Findings } from '../run/findings.js';
 import { createProgressReporter } from './progress.js';
 

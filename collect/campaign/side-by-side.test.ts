@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { test } from 'vitest';
+import type { Cluster, ClusterSpec } from '../model/cluster.js';
 import { planCampaign } from '../planning/plan.js';
 import { loadScenario } from '../reading/read-scenario.js';
-import type { Cluster, ClusterSpec } from '../runtimes/parts/runtime.js';
 import { crowdedOf, machineJobs, mustRunAlone, sideBySide } from './side-by-side.js';
 
 test('no load begins until each cluster is up, or has failed to start', async () => {

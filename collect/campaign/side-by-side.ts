@@ -1,12 +1,12 @@
 import { availableParallelism, freemem } from 'node:os';
-import { rethrowBugs } from '../environment-error.js';
-import { shareOfCapacity } from '../load/settings.js';
+import { rethrowBugs } from '../../src/common/environment-error.js';
+import { shareOfCapacity } from '../model/client-settings.js';
+import type { Runtime } from '../model/cluster.js';
+import type { PlannedRun } from '../model/planned-run.js';
 import type { Sampler } from '../observe/sampler.js';
-import type { PlannedRun } from '../planning/planned-run.js';
 import type { Findings } from '../run/findings.js';
 import { KeptClusters } from '../run/kept-clusters.js';
 import type { RunOptions } from '../run/run.js';
-import type { Runtime } from '../runtimes/parts/runtime.js';
 
 type Job<T> = (
   clusters: KeptClusters,

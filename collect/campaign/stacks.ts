@@ -4,10 +4,10 @@ import { UserError } from '../../src/common/errors.js';
 import { RELEASE_NAMES } from '../../src/vocabulary/databases.js';
 import { DEFAULT_RUNTIME } from '../../src/vocabulary/runtimes.js';
 import { hasCompose } from '../docker/compose-command.js';
-import { systemOf } from '../planning/system.js';
+import type { StackFile } from '../model/stack.js';
+import { systemOf } from '../model/system.js';
 import { readCompose } from '../stacks/compose/read.js';
 import { describeStack, describeStacks, fingerprintOf } from '../stacks/describe.js';
-import type { StackFile } from '../stacks/stack.js';
 import type { Campaign } from './campaign.js';
 import type { CollectOptions } from './options.js';
 

@@ -13,7 +13,7 @@ var filler = func() []byte {
 	return bytes
 }()
 
-const maxPadding = 1 << 20 // the largest value_bytes, as in collect/load/settings.ts
+const maxPadding = 1 << 20 // the largest value_bytes, as in collect/model/client-settings.ts
 
 func padding(op *Operation) interface{} {
 	if op.Padding == 0 {

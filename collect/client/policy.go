@@ -77,7 +77,7 @@ var policies = map[string]Policy{
 }
 
 // legacyNames says what kine and lxd mean in the plans of older campaigns. Today, kine in a scenario means kine-2025.
-// New plans never have the short names, because collect/load/settings.ts replaces them by the full names.
+// New plans never have the short names, because collect/model/client-settings.ts replaces them by the full names.
 var legacyNames = map[string]string{"kine": "kine-2023", "lxd": "lxd-2022"}
 
 // UnmarshalJSON takes the preset with the given name. The other fields then replace values of this preset.

@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { json } from 'node:stream/consumers';
 import { type TestContext, test } from 'vitest';
 import { freePorts } from '../runtimes/parts/free-ports.js';
-import { connectTo } from './parts/connect.js';
+import { connectTo } from './connect.js';
 import type { NodeClient } from './parts/database.js';
 
 /** Answers each path with the JSON that a node of etcd sends. */

@@ -1,5 +1,5 @@
 import { execa } from 'execa';
-import type { NetworkShell, TraceShell } from '../runtimes/parts/runtime.js';
+import type { NetworkShell, TraceShell } from '../model/cluster.js';
 
 /**
  * Opens a shell in a container's network namespace. The shell runs in a second container, which has the network tools. All commands share

@@ -1,7 +1,7 @@
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { networkInterfaces } from 'node:os';
-import { requireSystemError } from '../environment-error.js';
+import { requireSystemError } from '../../src/common/environment-error.js';
 
 const VPN_ADVICE =
   'probably because of a VPN. Disconnect the VPN (or its exit node), choose another range with --network, or choose --runtime process';

@@ -1,4 +1,4 @@
-import { type Node, runningNodes } from '../runtimes/parts/runtime.js';
+import { type Node, runningNodes } from '../model/cluster.js';
 import type { Fault } from './parts/fault.js';
 
 /** Kills all nodes at once. Their hosts live on, so what they have written without a sync is kept. */

@@ -1,4 +1,4 @@
-import { type Node, type Nodes, runningNodes } from '../runtimes/parts/runtime.js';
+import { type Node, type Nodes, runningNodes } from '../model/cluster.js';
 import type { Fault } from './parts/fault.js';
 
 /** The fault is confirmed if writes take at least this share of the delay. */

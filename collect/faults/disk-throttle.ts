@@ -1,4 +1,4 @@
-import { type Node, runningNodes, usageOf } from '../runtimes/parts/runtime.js';
+import { type Node, runningNodes, usageOf } from '../model/cluster.js';
 import type { Fault } from './parts/fault.js';
 
 /** A rate over a shorter time would be unreliable, because a throttled disk pauses, and then writes a lot at once. */

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { FakeClock } from '../../src/tools/testing/fake-clock.js';
 import { ScriptedCluster } from '../../src/tools/testing/scripted-cluster.js';
-import { CLIENT, type ClusterSpec, type Node } from '../runtimes/parts/runtime.js';
+import { CLIENT, type ClusterSpec, type Node } from '../model/cluster.js';
 import { MECHANICS } from './index.js';
 import type { FaultContext } from './parts/fault.js';
 import { nextLeader } from './parts/members.js';

@@ -1,4 +1,4 @@
-import { usageOf } from '../runtimes/parts/runtime.js';
+import { usageOf } from '../model/cluster.js';
 import type { Fault } from './parts/fault.js';
 
 const MIB = 2 ** 20;

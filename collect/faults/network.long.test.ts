@@ -6,7 +6,7 @@ import { localEngine } from '../docker/api.js';
 import { openNetworkShell } from '../docker/network-shell.js';
 import { freeSubnets } from '../docker/subnet.js';
 import { buildImage, imageName } from '../image/build.js';
-import type { Cluster, Node } from '../runtimes/parts/runtime.js';
+import type { Cluster, Node } from '../model/cluster.js';
 import { MECHANICS } from './index.js';
 import type { FaultContext, Injection } from './parts/fault.js';
 

@@ -1,4 +1,4 @@
-import type { Cluster } from '../runtimes/parts/runtime.js';
+import type { Cluster } from '../model/cluster.js';
 import type { Fault, Injection } from './parts/fault.js';
 
 /** What a runtime with the capability `own-faults` starts. */

@@ -1,4 +1,4 @@
-import { type Node, usageOf } from '../runtimes/parts/runtime.js';
+import { type Node, usageOf } from '../model/cluster.js';
 import type { Fault } from './parts/fault.js';
 
 /** Freezes the node's processes. Connections stay open. After the lift, the node continues where it stopped. */

@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { test } from 'vitest';
 import { assertTells } from '../../src/tools/testing/facts.js';
 import { confirmsFault } from '../../src/vocabulary/evidence.js';
-import { type Disks, disksOver, TEST_BYTES, type TestBytes } from '../runtimes/parts/disks.js';
-import { type Nodes, nodeNamed, type Power } from '../runtimes/parts/runtime.js';
+import { type Disks, disksOver, TEST_BYTES, type TestBytes } from '../disks/disks.js';
+import { type Nodes, nodeNamed, type Power } from '../model/cluster.js';
 import type { FaultContext, Injection } from './parts/fault.js';
 import powerCut from './power-cut.js';
 

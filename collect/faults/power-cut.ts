@@ -1,9 +1,9 @@
+import { rethrowBugs } from '../../src/common/environment-error.js';
 import { readIfThere } from '../../src/common/read-if-there.js';
 import { confirmsFault } from '../../src/vocabulary/evidence.js';
 import { writeBackWords } from '../../src/vocabulary/restarts.js';
-import { rethrowBugs } from '../environment-error.js';
-import { TEST_BYTES, type TestBytes } from '../runtimes/parts/disks.js';
-import { type Node, runningNodes } from '../runtimes/parts/runtime.js';
+import { TEST_BYTES, type TestBytes } from '../disks/disks.js';
+import { type Node, runningNodes } from '../model/cluster.js';
 import type { Fault, Measurement } from './parts/fault.js';
 
 /**

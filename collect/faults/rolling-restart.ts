@@ -1,5 +1,5 @@
 import { signWords } from '../../src/vocabulary/restarts.js';
-import { type Node, runningNodes } from '../runtimes/parts/runtime.js';
+import { type Node, runningNodes } from '../model/cluster.js';
 import type { Fault } from './parts/fault.js';
 
 /**

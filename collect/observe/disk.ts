@@ -1,5 +1,5 @@
 import { accessSync, constants, existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { requireSystemError } from '../environment-error.js';
+import { requireSystemError } from '../../src/common/environment-error.js';
 import { cgroupVersion } from './cgroup.js';
 
 /** Returns the device number (major:minor) of the whole disk that holds a path, because a partition cannot be limited on its own. */

@@ -1,5 +1,5 @@
-import { rethrowBugs } from '../environment-error.js';
-import type { Cluster, NodeUsage } from '../runtimes/parts/runtime.js';
+import { rethrowBugs } from '../../src/common/environment-error.js';
+import type { Cluster, NodeUsage } from '../model/cluster.js';
 
 const SAMPLE_INTERVAL_MS = 250;
 

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { assertEachTells } from '../../src/tools/testing/facts.js';
+import type { Runtime } from '../model/cluster.js';
 import { loadScenario } from '../reading/read-scenario.js';
-import type { Runtime } from '../runtimes/parts/runtime.js';
 import { runtimeObstacles } from './capabilities.js';
 import { planCampaign } from './plan.js';
 

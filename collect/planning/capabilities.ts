@@ -1,8 +1,8 @@
 import { MECHANICS } from '../faults/index.js';
-import type { Capability, Runtime } from '../runtimes/parts/runtime.js';
+import type { Capability, Runtime } from '../model/cluster.js';
+import type { PlannedRun } from '../model/planned-run.js';
+import { systemOf } from '../model/system.js';
 import { obstaclesOf } from './obstacles.js';
-import type { PlannedRun } from './planned-run.js';
-import { systemOf } from './system.js';
 
 /** Returns why this runtime cannot make some of the runs on this machine: one line for each reason. */
 export async function runtimeObstacles(runs: readonly PlannedRun[], runtime: Runtime): Promise<string[]> {

@@ -1,6 +1,6 @@
-import { faultColumns } from '../campaign/fault-columns.js';
+import { isComparable, type PlannedRun } from '../model/planned-run.js';
+import { faultColumns } from './fault-columns.js';
 import { isLeaderLoss } from './plan-faults.js';
-import { isComparable, type PlannedRun } from './planned-run.js';
 
 /** Lists the main figures for which a campaign will have no data, each with the scenario to add. */
 export function missingPlots(runs: readonly PlannedRun[]): string[] {

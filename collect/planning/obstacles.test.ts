@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { FAULT_KINDS } from '../../src/vocabulary/faults.js';
+import type { StackDescription } from '../model/stack.js';
 import { loadScenario, parseScenario, SCENARIOS_LOST_LEADER } from '../reading/read-scenario.js';
 import type { Scenario } from '../reading/scenario.js';
-import type { StackDescription } from '../stacks/stack.js';
 import { faultObstaclesOf, obstaclesOf } from './obstacles.js';
 import { describePlan, planCampaign } from './plan.js';
 

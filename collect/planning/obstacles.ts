@@ -2,9 +2,9 @@ import { closestName } from '../../src/common/errors.js';
 import type { FaultKind } from '../../src/vocabulary/faults.js';
 import { nextRelease, RELEASES } from '../../src/vocabulary/releases.js';
 import { MECHANICS } from '../faults/index.js';
-import { type ClientSettings, clientSchema, shareOfCapacity } from '../load/settings.js';
-import type { Configuration, PlannedFault } from './planned-run.js';
-import { type Ability, type OfSystem, type System, systemOf } from './system.js';
+import { type ClientSettings, clientSchema, shareOfCapacity } from '../model/client-settings.js';
+import type { Configuration, PlannedFault } from '../model/planned-run.js';
+import { type Ability, type OfSystem, type System, systemOf } from '../model/system.js';
 
 /** Returns why a run is impossible on every machine, such as a fault that its system does not support. Each reason says what to do. */
 export function obstaclesOf(run: Configuration): string[] {

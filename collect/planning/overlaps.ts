@@ -1,6 +1,6 @@
 import { UserError } from '../../src/common/errors.js';
 import { FAULTS, type FaultKind } from '../../src/vocabulary/faults.js';
-import type { PlannedFault } from './planned-run.js';
+import type { PlannedFault } from '../model/planned-run.js';
 
 /** These faults need a running process, and so do all faults with `endsProcess`. */
 const FAULTS_NEEDING_PROCESS: readonly FaultKind[] = ['pause', 'transfer', 'upgrade'];

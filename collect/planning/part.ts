@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { UserError } from '../../src/common/errors.js';
-import type { PlannedRun } from './planned-run.js';
+import type { PlannedRun } from '../model/planned-run.js';
 
 /** One machine's share of a campaign. Blocks go to the parts in turn: part 3 of 8 has the blocks 3, 11, 19 and so on. */
 export interface Part {

@@ -1,12 +1,12 @@
+import { combinationsOf } from '../../src/common/combinations.js';
 import { UserError } from '../../src/common/errors.js';
 import { faultVariantWords, typedName } from '../../src/vocabulary/fault-labels.js';
 import { FAULTS, UNAVAILABILITY_FAULTS } from '../../src/vocabulary/faults.js';
 import { displayName } from '../../src/vocabulary/severity-units.js';
 import { isTargetName } from '../../src/vocabulary/targets.js';
+import type { PlannedFault, PlannedRun } from '../model/planned-run.js';
 import type { Scenario, ScenarioFault } from '../reading/scenario.js';
-import { combinationsOf } from './combinations.js';
 import { refuseOverlaps } from './overlaps.js';
-import type { PlannedFault, PlannedRun } from './planned-run.js';
 
 /** The minimum time that the workload continues after the last injection or lift. Applies only to runs in which a fault has `for`. */
 const MIN_AFTER_FAULT_S = 10;

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { assertTells } from '../../src/tools/testing/facts.js';
-import { faultColumns } from '../campaign/fault-columns.js';
 import { loadScenario, parseScenario, SCENARIOS_2022, scenarioNames } from '../reading/read-scenario.js';
 import type { Scenario } from '../reading/scenario.js';
+import { faultColumns } from './fault-columns.js';
 import { describePlan, planCampaign } from './plan.js';
 
 const options = { releases: ['trixie'], trials: 2, durationS: 10, seed: 7 };

@@ -1,3 +1,4 @@
+import { combinationsOf } from '../../src/common/combinations.js';
 import { UserError } from '../../src/common/errors.js';
 import { groupBy } from '../../src/common/group.js';
 import { createRandom, shuffled } from '../../src/common/random.js';
@@ -5,24 +6,23 @@ import { firstRepeated } from '../../src/common/repeated.js';
 import { DEFAULT_RELEASE } from '../../src/vocabulary/releases.js';
 import { isTargetName } from '../../src/vocabulary/targets.js';
 import { OWN_WORKLOAD } from '../../src/vocabulary/workloads.js';
-import { calibrationsOf } from '../load/calibration.js';
-import { nodeVariantsOf } from '../load/node-settings.js';
-import type { ClientSettings } from '../load/settings.js';
-import type { Scenario } from '../reading/scenario.js';
-import { clusterUseOf } from '../run/kept-clusters.js';
-import type { StackDescription } from '../stacks/stack.js';
-import { combinationsOf } from './combinations.js';
-import { describeFaults, isLeaderLoss, planFaults } from './plan-faults.js';
+import { calibrationsOf } from '../campaign/calibration.js';
+import type { ClientSettings } from '../model/client-settings.js';
+import { nodeVariantsOf } from '../model/node-settings.js';
 import {
   type EarlierRun,
   isComparable,
   type NamedConfiguration,
   ownFaultOf,
   type PlannedRun,
-} from './planned-run.js';
+} from '../model/planned-run.js';
+import type { StackDescription } from '../model/stack.js';
+import { type System, systemOf } from '../model/system.js';
+import type { Scenario } from '../reading/scenario.js';
+import { clusterUseOf } from '../run/kept-clusters.js';
+import { describeFaults, isLeaderLoss, planFaults } from './plan-faults.js';
 import { checkRunCount } from './run-count.js';
 import { lengthOf } from './run-length.js';
-import { type System, systemOf } from './system.js';
 
 interface CampaignOptions {
   scenarios: readonly Scenario[];

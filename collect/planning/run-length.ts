@@ -1,8 +1,8 @@
 import { BACK_FOR_S } from '../../src/vocabulary/back.js';
 import { FAULTS } from '../../src/vocabulary/faults.js';
+import type { PlannedRun } from '../model/planned-run.js';
+import type { System } from '../model/system.js';
 import { isLeaderLoss } from './plan-faults.js';
-import type { PlannedRun } from './planned-run.js';
-import type { System } from './system.js';
 
 /** In a rolling restart, a node gets the time in which its system recovers, but at least so long, and Docker's time to stop. */
 const RESTART_S = { min: 30, stop: 10 };

@@ -1,7 +1,7 @@
 import { UserError } from '../../src/common/errors.js';
 import { say } from '../../src/common/say.js';
+import type { PlannedRun } from '../model/planned-run.js';
 import { isLeaderLoss } from './plan-faults.js';
-import type { PlannedRun } from './planned-run.js';
 
 /** Decides when --until ends a campaign. The names of the fields are stored in campaign.json. */
 export interface Until {

@@ -1,6 +1,6 @@
 import { severityRank } from '../../src/vocabulary/faults.js';
 import type { WorkloadName } from '../../src/vocabulary/workloads.js';
-import type { ClientSettings } from '../load/settings.js';
+import type { ClientSettings } from '../model/client-settings.js';
 import { loadScenario, scenarioNames } from '../reading/read-scenario.js';
 import type { Scenario, ScenarioFault } from '../reading/scenario.js';
 import { planCampaign } from './plan.js';

@@ -4,7 +4,7 @@ import { UserError, unknownName } from '../../src/common/errors.js';
 import { parseYaml } from '../../src/common/parse-yaml.js';
 import { packagePath } from '../../src/common/paths.js';
 import { readText } from '../../src/common/read-text.js';
-import { scenarioClientSchema } from '../load/settings.js';
+import { scenarioClientSchema } from '../model/client-settings.js';
 import { refuseComposeFile } from './compose-file.js';
 import { normalizeInput } from './normalize-input.js';
 import { KNOWN_NAMES, type Scenario, scenarioSchema } from './scenario.js';

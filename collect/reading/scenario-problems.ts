@@ -3,8 +3,8 @@ import { FAULTS } from '../../src/vocabulary/faults.js';
 import { displayName, SEVERITY_LIMITS } from '../../src/vocabulary/severity-units.js';
 import { isTargetName, TARGET_NAMES } from '../../src/vocabulary/targets.js';
 import { isClientWorkload } from '../../src/vocabulary/workloads.js';
-import { nodeNames } from '../load/node-roles.js';
-import { nodeVariantsOf } from '../load/node-settings.js';
+import { nodeNames } from '../model/node-roles.js';
+import { nodeVariantsOf } from '../model/node-settings.js';
 import type { ScenarioFault, ScenarioFields } from './scenario.js';
 import { didYouMean } from './scenario-issue.js';
 

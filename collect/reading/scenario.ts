@@ -3,8 +3,8 @@ import { CLIENT_OPS } from '../../src/vocabulary/attempts.js';
 import { FAULT_KINDS } from '../../src/vocabulary/faults.js';
 import { MODELS } from '../../src/vocabulary/models.js';
 import { WORKLOAD_NAMES } from '../../src/vocabulary/workloads.js';
-import { nodeSettingsSchema, scenarioNodeSettingsSchema } from '../load/node-settings.js';
-import { clientSchema, PERCENT, scenarioClientSchema } from '../load/settings.js';
+import { clientSchema, PERCENT, scenarioClientSchema } from '../model/client-settings.js';
+import { nodeSettingsSchema, scenarioNodeSettingsSchema } from '../model/node-settings.js';
 
 /** Accepts a list, or a single value as a list of one. It does not use `z.union`, whose errors are less precise. */
 const oneOrMore = <T extends z.ZodType>(value: T) =>

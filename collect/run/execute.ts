@@ -1,11 +1,11 @@
 import { readdirSync } from 'node:fs';
-import { rethrowBugs } from '../environment-error.js';
+import { rethrowBugs } from '../../src/common/environment-error.js';
 import { MECHANICS } from '../faults/index.js';
 import type { Injection } from '../faults/parts/fault.js';
+import { type Cluster, type Node, nodeNamed } from '../model/cluster.js';
 import { pollUntil } from '../observe/clock.js';
-import { type Cluster, type Node, nodeNamed } from '../runtimes/parts/runtime.js';
 import { isMeasurable } from './fault-steps.js';
-import { type LoadContext, type LoadProgram, START_POLL_MS } from './loads/load.js';
+import { type LoadContext, type LoadProgram, START_POLL_MS } from './load.js';
 import { signsOf } from './signs.js';
 import type { Command, Observation, RunState } from './state.js';
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import type { Cluster, ClusterSpec } from '../runtimes/parts/runtime.js';
+import type { Cluster, ClusterSpec } from '../model/cluster.js';
 import { clusterUseOf, KeptClusters } from './kept-clusters.js';
 
 const client = (workers: number) => ({ workers, settings: {} });

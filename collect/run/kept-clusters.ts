@@ -1,10 +1,10 @@
+import { rethrowBugs } from '../../src/common/environment-error.js';
 import { WORKLOADS } from '../../src/vocabulary/workloads.js';
-import { rethrowBugs } from '../environment-error.js';
 import { MECHANICS } from '../faults/index.js';
-import { initialRolesOf } from '../load/node-roles.js';
-import type { Configuration } from '../planning/planned-run.js';
-import { systemOf } from '../planning/system.js';
-import type { Cluster, ClusterSpec, Runtime } from '../runtimes/parts/runtime.js';
+import type { Cluster, ClusterSpec, Runtime } from '../model/cluster.js';
+import { initialRolesOf } from '../model/node-roles.js';
+import type { Configuration } from '../model/planned-run.js';
+import { systemOf } from '../model/system.js';
 
 /**
  * How a run uses its cluster:

@@ -1,8 +1,8 @@
-import { rethrowBugs } from '../environment-error.js';
+import { rethrowBugs } from '../../src/common/environment-error.js';
 import type { Injection } from '../faults/parts/fault.js';
+import type { Cluster } from '../model/cluster.js';
 import { otherCpuShare } from '../observe/host-cpu.js';
 import type { Sampler } from '../observe/sampler.js';
-import type { Cluster } from '../runtimes/parts/runtime.js';
 import type { Surroundings } from './surroundings.js';
 
 /** Runs that are made side by side disturb each other if the host is busier than this. They then count as other programs. */

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
-import { rethrowBugs } from '../environment-error.js';
-import type { Cluster } from '../runtimes/parts/runtime.js';
+import { rethrowBugs } from '../../src/common/environment-error.js';
+import type { Cluster } from '../model/cluster.js';
 import { dueAt } from './due.js';
 import { awaitWorkloadStart, type CommandContext, execute } from './execute.js';
 import { stageOf } from './stage.js';

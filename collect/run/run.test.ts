@@ -10,9 +10,9 @@ import { HANDSHAKE_BYTES, messageSplitter } from '../../src/tools/testing/node-p
 import type { Script, ScriptedCluster } from '../../src/tools/testing/scripted-cluster.js';
 import { ScriptedRuntime } from '../../src/tools/testing/scripted-runtime.js';
 import { encodeRequest, encodeText, encodeWord, REQUEST, RESPONSE } from '../databases/dqlite/wire.js';
+import type { Node } from '../model/cluster.js';
+import type { PlannedRun } from '../model/planned-run.js';
 import { pollUntil, systemClock } from '../observe/clock.js';
-import type { PlannedRun } from '../planning/planned-run.js';
-import type { Node } from '../runtimes/parts/runtime.js';
 import { makeRun } from './run.js';
 
 /**

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import type { PlannedFault } from '../planning/planned-run.js';
+import type { PlannedFault } from '../model/planned-run.js';
 import { dueAt, LEADER_TIMEOUT_MS, NEXT_LEADER_TIMEOUT_MS } from './due.js';
 import { findingsOf } from './findings.js';
 import { type Command, initState, type Observation, type RunPlan, type RunState } from './state.js';

@@ -1,6 +1,6 @@
 import { SIGNS } from '../../src/vocabulary/restarts.js';
-import type { Signs } from '../runtimes/parts/runtime.js';
-import type { LoadContext } from './loads/load.js';
+import type { Signs } from '../model/cluster.js';
+import type { LoadContext } from './load.js';
 
 /** Returns the signs of a stack, or else those of a built-in database, whose nodes tell their leader and their members. */
 export function signsOf(context: Pick<LoadContext, 'plan' | 'cluster' | 'surroundings'>): Signs {

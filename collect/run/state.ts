@@ -2,7 +2,7 @@ import type { EventName } from '../../src/vocabulary/events.js';
 import type { Failure } from '../../src/vocabulary/failures.js';
 import type { MemberRole } from '../databases/parts/database.js';
 import type { Measurement } from '../faults/parts/fault.js';
-import type { PlannedFault } from '../planning/planned-run.js';
+import type { PlannedFault } from '../model/planned-run.js';
 
 interface FaultState {
   /** A fault goes through these stages in this order, and may skip some. */

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { LEADER_DETECTION_MS } from '../../src/vocabulary/events.js';
 import type { Measurement } from '../faults/parts/fault.js';
-import type { PlannedFault } from '../planning/planned-run.js';
+import type { PlannedFault } from '../model/planned-run.js';
 import { DRIVER_EXIT_TIMEOUT_MS, dueAt, LEADER_TIMEOUT_MS, START_TIMEOUT_MS } from './due.js';
 import { findingsOf } from './findings.js';
 import { type Command, initState, type Observation, type RunPlan, type RunState } from './state.js';

@@ -1,8 +1,8 @@
-import { membership } from '../databases/dqlite/membership.js';
-import * as clusterApi from '../databases/parts/cluster-api.js';
+import * as clusterApi from '../databases/cluster-api.js';
+import { watchLeader } from '../databases/leader-watch.js';
+import { membership } from '../databases/membership.js';
 import { systemClock } from '../observe/clock.js';
 import { hostCpu, ownCpuNs } from '../observe/host-cpu.js';
-import { watchLeader } from '../observe/leader-watch.js';
 
 /** What a run uses besides the methods of its `Cluster`. Tests replace these parts. */
 export const realSurroundings = {

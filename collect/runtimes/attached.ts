@@ -1,13 +1,13 @@
 import { UserError } from '../../src/common/errors.js';
 import { takeLock } from '../../src/common/lock.js';
 import { parsePackageVersions } from '../image/build.js';
+import type { RuntimeKind } from '../model/cluster.js';
 import { attach } from '../stacks/attached/cluster.js';
 import { clustersOf } from '../stacks/attached/consent.js';
-import { journalPath } from '../stacks/attached/journal.js';
 import { removeLeftovers } from '../stacks/attached/leftovers.js';
 import { openSession } from '../stacks/attached/session.js';
 import { bundleDriver, type Driver } from '../stacks/driver.js';
-import type { RuntimeKind } from './parts/runtime.js';
+import { journalPath } from '../stacks/parts/journal.js';
 
 /** Clusters that their owner runs. The functions of their stacks run in processes of this machine, which need neither Docker nor root. */
 export default {

@@ -4,7 +4,7 @@ import { execa } from 'execa';
 import { test } from 'vitest';
 import { localEngine } from '../docker/api.js';
 import { buildImage, imageName } from '../image/build.js';
-import { clientSchema } from '../load/settings.js';
+import { clientSchema } from '../model/client-settings.js';
 import { pollUntil } from '../observe/clock.js';
 import { composeRuntime } from './compose.js';
 

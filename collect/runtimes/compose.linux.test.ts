@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import { type TestContext, test } from 'vitest';
 import { fakeHost } from '../../src/tools/testing/fake-host.js';
 import { mockEngine } from '../../src/tools/testing/mock-engine.js';
-import type { Load } from '../load/config.js';
+import type { ClusterSpec, RuntimeOptions } from '../model/cluster.js';
+import type { Load } from '../model/load.js';
 import { composeRuntime } from './compose.js';
 import { composeFile } from './parts/compose-file.js';
-import type { ClusterSpec, RuntimeOptions } from './parts/runtime.js';
 
 const registers: ClusterSpec = {
   release: 'trixie',

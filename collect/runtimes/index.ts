@@ -1,8 +1,8 @@
 import type { RuntimeName } from '../../src/vocabulary/runtimes.js';
+import type { RuntimeKind } from '../model/cluster.js';
 import attached from './attached.js';
 import compose from './compose.js';
 import hosts from './hosts.js';
-import type { RuntimeKind } from './parts/runtime.js';
 import processes from './process.js';
 
 /** What nodes can run in. */

@@ -1,12 +1,13 @@
+import { rethrowBugs } from '../../src/common/environment-error.js';
+import { StartError } from '../capture/logs.js';
+import { containerDriver } from '../containers/container-driver.js';
+import { thisMachine } from '../containers/this-machine.js';
+import { makeVolumes, removeVolumes } from '../disks/volumes.js';
 import type { Engine } from '../docker/api.js';
 import { containerLog, createContainer, listContainers } from '../docker/containers.js';
-import { rethrowBugs } from '../environment-error.js';
-import { clientConfig } from '../load/config.js';
-import { StartError } from '../run/logs.js';
-import { containerDriver } from '../runtimes/parts/container-driver.js';
-import { CLIENT_NODE, type Cluster, type ClusterSpec } from '../runtimes/parts/runtime.js';
-import { thisMachine } from '../runtimes/parts/this-machine.js';
-import { makeVolumes, removeVolumes } from '../runtimes/parts/volumes.js';
+import { CLIENT_NODE, type Cluster, type ClusterSpec } from '../model/cluster.js';
+import { clientConfig } from '../model/load.js';
+import type { ReadKeys, TryResults } from '../model/stack.js';
 import { logsOfCopy, startCopy } from './compose/copy.js';
 import type { DiskPlan } from './compose/disk-plan.js';
 import type { StackCompose } from './compose/read.js';
@@ -16,9 +17,8 @@ import { stackNodes } from './nodes.js';
 import { awaitHealth } from './own-load/health.js';
 import { ownLoadProcess } from './own-load/process.js';
 import { TRIAL_ORDER, tryOwnLoad } from './own-load/trial.js';
-import { verifierOf } from './own-load/verify.js';
 import { planPower } from './power.js';
-import type { ReadKeys, TryResults } from './stack.js';
+import { verifierOf } from './verify-own-load.js';
 import { startWatcher } from './watcher.js';
 
 /** A stack whose images are built, and the place where its copies run. */

@@ -4,11 +4,11 @@ import { basename, dirname, join, parse, resolve } from 'node:path';
 import { UserError } from '../../src/common/errors.js';
 import { firstRepeated } from '../../src/common/repeated.js';
 import { DATABASES, RELEASE_NAMES } from '../../src/vocabulary/databases.js';
+import type { StackDescription, StackFile } from '../model/stack.js';
 import { composeFilesIn } from './compose/variables.js';
 import { evaluateStack } from './evaluate.js';
 import { FIELD_NAMES, readFields, scenarioOfFault } from './fields.js';
 import { bundleSources } from './sources.js';
-import type { StackDescription, StackFile } from './stack.js';
 
 const SOURCE_FILE = /\.[cm]?[jt]s$/;
 

@@ -1,10 +1,10 @@
 import { mkdtempSync, realpathSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { readIfThere } from '../../src/common/read-if-there.js';
+import type { StackFile } from '../model/stack.js';
 import type { LoadConfig } from './agent/config.js';
 import { AGENT_FILES, AGENT_FOLDER, type LocalTask, type Role, type Task } from './agent/protocol.js';
 import { ancestorsOf, bundleAgent, bundleStack, statOf } from './bundle.js';
-import type { StackFile } from './stack.js';
 
 /** A stack's file, ready to run. */
 export interface Driver {

@@ -7,8 +7,8 @@ import { EXPECTED_MODEL, MODELS } from '../../src/vocabulary/models.js';
 import { OCCASIONS } from '../../src/vocabulary/node-losses.js';
 import { NOT_KNOWN } from '../../src/vocabulary/not-known.js';
 import { CALIBRATION_SCENARIO } from '../../src/vocabulary/workloads.js';
+import type { AnyStack, ClusterStack } from '../model/stack.js';
 import { FUNCTION } from './evaluate.js';
-import type { AnyStack, ClusterStack } from './stack.js';
 import { STAND_IN_TEXT } from './stand-ins.js';
 
 /** The toolkit's own containers have these names, in a stack and in the tables. */

@@ -1,10 +1,10 @@
-import { rethrowBugs } from '../environment-error.js';
+import { rethrowBugs } from '../../src/common/environment-error.js';
+import { containerNodes, ownLimitsOf } from '../containers/container-nodes.js';
+import { Containers } from '../containers/containers.js';
+import type { Machine } from '../containers/machine.js';
+import type { Volume } from '../disks/volume.js';
 import { onEachDevice } from '../faults/parts/network.js';
-import { containerNodes, ownLimitsOf } from '../runtimes/parts/container-nodes.js';
-import { Containers } from '../runtimes/parts/containers.js';
-import type { Machine } from '../runtimes/parts/machine.js';
-import { addressOf, CLIENT, type NetworkShell, type Node, type Nodes } from '../runtimes/parts/runtime.js';
-import type { Volume } from '../runtimes/parts/volume.js';
+import { addressOf, CLIENT, type NetworkShell, type Node, type Nodes } from '../model/cluster.js';
 import type { Copy } from './compose/copy.js';
 import type { StackCompose } from './compose/read.js';
 import { stackPower } from './power.js';

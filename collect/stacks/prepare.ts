@@ -1,14 +1,14 @@
 import { join } from 'node:path';
 import { UserError } from '../../src/common/errors.js';
 import { DEFAULT_RELEASE } from '../../src/vocabulary/releases.js';
+import { StartError, writeLogs } from '../capture/logs.js';
 import { buildImage, imageName } from '../image/build.js';
-import { StartError, writeLogs } from '../run/logs.js';
+import type { StackFile } from '../model/stack.js';
 import { type PreparedStack, type TrialOptions, tryStack } from './cluster.js';
 import type { Builds } from './compose/build.js';
 import { prepareImages } from './compose/images.js';
 import { readCompose } from './compose/read.js';
 import { bundleDriver } from './driver.js';
-import type { StackFile } from './stack.js';
 
 interface PrepareOptions
   extends Pick<PreparedStack, 'engine' | 'campaign' | 'label' | 'readKeys'>,

@@ -1,7 +1,7 @@
+import type { Containers } from '../containers/containers.js';
 import { containerLog, createContainer } from '../docker/containers.js';
+import type { Node, Nodes, Signs } from '../model/cluster.js';
 import { pollUntil } from '../observe/clock.js';
-import type { Containers } from '../runtimes/parts/containers.js';
-import type { Node, Nodes, Signs } from '../runtimes/parts/runtime.js';
 import type { Order } from './agent/protocol.js';
 import type { Watcher } from './watcher.js';
 

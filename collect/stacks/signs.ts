@@ -1,8 +1,8 @@
 import { SIGNS } from '../../src/vocabulary/restarts.js';
-import { agreeOnLeader } from '../databases/parts/cluster-api.js';
-import type { Containers } from '../runtimes/parts/containers.js';
-import type { Node, Signs } from '../runtimes/parts/runtime.js';
-import type { StackDescription } from './stack.js';
+import type { Containers } from '../containers/containers.js';
+import { agreeOnLeader } from '../databases/cluster-api.js';
+import type { Node, Signs } from '../model/cluster.js';
+import type { StackDescription } from '../model/stack.js';
 import type { Watcher } from './watcher.js';
 
 /** Chooses the best signs that a stack has. `leader` and `setUp` come last, because they often answer before a node has caught up. */

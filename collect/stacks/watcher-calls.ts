@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net';
 import { UserError } from '../../src/common/errors.js';
+import type { StackFile } from '../model/stack.js';
 import type { FinalRead } from './agent/own-load-reads.js';
 import {
   type Answer,
@@ -11,7 +12,6 @@ import {
 } from './agent/protocol.js';
 import { LATE, within } from './agent/time.js';
 import { leaderQuestions } from './leader-questions.js';
-import type { StackFile } from './stack.js';
 
 const MAX_VERSION_MS = 10_000;
 const MAX_HAND_OVER_MS = 30_000;

@@ -1,4 +1,4 @@
-import type { CpuHogs } from '../../runtimes/parts/runtime.js';
+import type { CpuHogs } from '../../model/cluster.js';
 import type { Injection } from './fault.js';
 
 const MIN_CPU_S = 0.1;

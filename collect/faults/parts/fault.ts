@@ -1,7 +1,7 @@
 import type { EvidenceMetric } from '../../../src/vocabulary/evidence.js';
-import type { Membership } from '../../databases/dqlite/membership.js';
-import type { Ability } from '../../planning/system.js';
-import type { Capability, Node, Nodes, Signs } from '../../runtimes/parts/runtime.js';
+import type { Membership } from '../../databases/membership.js';
+import type { Capability, Node, Nodes, Signs } from '../../model/cluster.js';
+import type { Ability } from '../../model/system.js';
 
 /** How a kind of fault is injected, measured and lifted. Its description and its evidence are in `src/vocabulary/faults.ts`. */
 export interface Fault {

@@ -1,4 +1,4 @@
-import { type Node, runningNodes } from '../../runtimes/parts/runtime.js';
+import { type Node, runningNodes } from '../../model/cluster.js';
 import type { FaultContext, Measurement } from './fault.js';
 
 type Members = Pick<FaultContext, 'cluster' | 'membership'>;

@@ -1,4 +1,4 @@
-import { type NetworkShell, type Node, type Nodes, runningNodes } from '../../runtimes/parts/runtime.js';
+import { type NetworkShell, type Node, type Nodes, runningNodes } from '../../model/cluster.js';
 import type { FaultContext, Injection, Measurement } from './fault.js';
 
 interface NetworkFault {

@@ -1,4 +1,4 @@
-import { hostsOf, type Node } from '../../runtimes/parts/runtime.js';
+import { hostsOf, type Node } from '../../model/cluster.js';
 import type { Fault, Measurement } from './fault.js';
 import { onEachDevice, openShells, otherEnd } from './network.js';
 

@@ -1,4 +1,4 @@
-import { hostsOf, type Node, runningNodes } from '../../runtimes/parts/runtime.js';
+import { hostsOf, type Node, runningNodes } from '../../model/cluster.js';
 import type { Fault } from './fault.js';
 import { openShells } from './network.js';
 

@@ -1,4 +1,4 @@
-import type { EndingSignal } from '../../runtimes/parts/runtime.js';
+import type { EndingSignal } from '../../model/cluster.js';
 import type { Fault } from './fault.js';
 
 /** Defines a fault that sends a signal to make the node's process exit. Lifting the fault starts the node again. */

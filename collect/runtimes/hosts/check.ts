@@ -1,6 +1,6 @@
-import { rethrowBugs } from '../../environment-error.js';
+import { rethrowBugs } from '../../../src/common/environment-error.js';
+import type { EngineInfo } from '../../containers/machine.js';
 import { findImage, imageName } from '../../image/build.js';
-import type { EngineInfo } from '../parts/machine.js';
 import { openHelper } from './helper.js';
 import { measureOffset, preciseUnixNs } from './host-clock.js';
 import { openTunnels, type Tunnel } from './tunnel.js';

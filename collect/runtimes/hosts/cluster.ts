@@ -1,11 +1,11 @@
 import { WORKLOADS } from '../../../src/vocabulary/workloads.js';
 import { createContainer } from '../../docker/containers.js';
 import { imageName } from '../../image/build.js';
-import { nodeNames } from '../../load/node-roles.js';
+import { CLIENT, type Cluster, type ClusterSpec } from '../../model/cluster.js';
+import { nodeNames } from '../../model/node-roles.js';
 import { hostCpu } from '../../observe/host-cpu.js';
 import { containerCluster } from '../parts/container-cluster.js';
 import { nodeArguments } from '../parts/node-arguments.js';
-import { CLIENT, type Cluster, type ClusterSpec } from '../parts/runtime.js';
 import { NODE_PORT } from './firewall.js';
 import type { Helper } from './helper.js';
 import type { Tunnel } from './tunnel.js';

@@ -1,8 +1,8 @@
+import { cpuSettings, freezeSettings, pinSettings, type Setting } from '../../containers/cgroup-limits.js';
+import type { EngineInfo, Machine } from '../../containers/machine.js';
 import { openShell } from '../../docker/network-shell.js';
 import { imageName } from '../../image/build.js';
 import { type CgroupFolders, cgroupOf, cgroupUsage, networkUsage } from '../../observe/cgroup.js';
-import { cpuSettings, freezeSettings, pinSettings, type Setting } from '../parts/cgroup-limits.js';
-import type { EngineInfo, Machine } from '../parts/machine.js';
 import { CREATE_CHAINS, REMOVE_CHAINS, restrictToCluster } from './firewall.js';
 import { convertDriverTimes, HostClock, preciseUnixNs } from './host-clock.js';
 import { parsePrintedFiles, printFilesCommand } from './printed-files.js';

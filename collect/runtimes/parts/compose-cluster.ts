@@ -1,21 +1,21 @@
 import { execa } from 'execa';
 import { UserError } from '../../../src/common/errors.js';
 import { parseRelease } from '../../../src/vocabulary/databases.js';
+import { thisMachine } from '../../containers/this-machine.js';
+import type { Disks } from '../../disks/disks.js';
+import { makeLoopDisks } from '../../disks/loop-disks.js';
+import { makeVolumes, removeVolumes } from '../../disks/volumes.js';
 import type { Engine } from '../../docker/api.js';
 import { findCompose } from '../../docker/compose-command.js';
 import { listContainers, removeLabelled } from '../../docker/containers.js';
 import { whyNoRoute } from '../../docker/route.js';
 import { freeSubnets, NO_FREE_SUBNET_ADVICE } from '../../docker/subnet.js';
-import { nodeNames } from '../../load/node-roles.js';
+import type { Cluster, ClusterSpec } from '../../model/cluster.js';
+import { nodeNames } from '../../model/node-roles.js';
 import { CAMPAIGN_LABEL } from '../../stacks/compose/labels.js';
 import { removeCopy } from '../../stacks/compose/remove.js';
 import { CLIENT_HOLDER, type ComposeOptions, composeFile, holdersOf } from './compose-file.js';
 import { containerCluster } from './container-cluster.js';
-import type { Disks } from './disks.js';
-import { makeLoopDisks } from './loop-disks.js';
-import type { Cluster, ClusterSpec } from './runtime.js';
-import { thisMachine } from './this-machine.js';
-import { makeVolumes, removeVolumes } from './volumes.js';
 
 interface ComposePlace {
   readonly engine: Engine;

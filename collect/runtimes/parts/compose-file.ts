@@ -1,6 +1,6 @@
+import type { Volume } from '../../disks/volume.js';
+import { CLIENT, type ClusterSpec, losesAddress, type Node } from '../../model/cluster.js';
 import { NODE_DATA_FOLDER, nodeArguments } from './node-arguments.js';
-import { CLIENT, type ClusterSpec, losesAddress, type Node } from './runtime.js';
-import type { Volume } from './volume.js';
 
 export interface ComposeOptions {
   readonly nodes: readonly Node[];

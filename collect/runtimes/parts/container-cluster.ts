@@ -1,16 +1,16 @@
+import { CLIENT_OUTPUT, containerDriver } from '../../containers/container-driver.js';
+import { containerNodes } from '../../containers/container-nodes.js';
+import { type Container, Containers } from '../../containers/containers.js';
+import type { Machine } from '../../containers/machine.js';
+import type { Disks } from '../../disks/disks.js';
+import type { Volume } from '../../disks/volume.js';
 import { createContainer } from '../../docker/containers.js';
-import type { Load } from '../../load/config.js';
-import { voterCountOf } from '../../load/node-roles.js';
-import { CLIENT_OUTPUT, containerDriver } from './container-driver.js';
-import { containerNodes } from './container-nodes.js';
-import { type Container, Containers } from './containers.js';
-import type { Disks } from './disks.js';
-import type { Machine } from './machine.js';
+import { CLIENT_NODE, type Cluster, type ClusterSpec, losesAddress, type Node } from '../../model/cluster.js';
+import type { Load } from '../../model/load.js';
+import { voterCountOf } from '../../model/node-roles.js';
 import { clientConfigJson } from './node-arguments.js';
 import { replaceContainer } from './replace-container.js';
-import { CLIENT_NODE, type Cluster, type ClusterSpec, losesAddress, type Node } from './runtime.js';
 import { startInTurn } from './start-in-turn.js';
-import type { Volume } from './volume.js';
 
 interface ContainerClusterOptions {
   readonly nodes: readonly Node[];

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { requireSystemError } from '../../environment-error.js';
+import { requireSystemError } from '../../../src/common/environment-error.js';
 import { type CgroupFolders, cgroupVersion } from '../../observe/cgroup.js';
 
 const ROOT = '/sys/fs/cgroup';

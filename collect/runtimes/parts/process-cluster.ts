@@ -4,17 +4,10 @@ import { cp, readFile, rm } from 'node:fs/promises';
 import { constants } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
+import { cpuSettings, limitMemoryIn, writeSettings } from '../../containers/cgroup-limits.js';
+import { hostDisks, type Volume } from '../../disks/volume.js';
+import { removeVolumes } from '../../disks/volumes.js';
 import { openShell } from '../../docker/network-shell.js';
-import type { Load } from '../../load/config.js';
-import { voterCountOf } from '../../load/node-roles.js';
-import { type CgroupFolders, cgroupUsage } from '../../observe/cgroup.js';
-import { nowNs, pollUntil } from '../../observe/clock.js';
-import { diskLimitIn, diskOf, limitDiskIn } from '../../observe/disk.js';
-import { allowedCpus, isStopped, processUsage } from '../../observe/process.js';
-import { cpuSettings, limitMemoryIn, writeSettings } from './cgroup-limits.js';
-import { hostCpuHogs } from './host-cpu-hogs.js';
-import { clientConfigJson, nodeArguments } from './node-arguments.js';
-import { makeGroup, removeGroup, removeGroups, whyNoGroups } from './process-cgroup.js';
 import {
   addressOf,
   CLIENT,
@@ -24,10 +17,17 @@ import {
   type DriverProcess,
   type Node,
   type NodeUsage,
-} from './runtime.js';
+} from '../../model/cluster.js';
+import type { Load } from '../../model/load.js';
+import { voterCountOf } from '../../model/node-roles.js';
+import { type CgroupFolders, cgroupUsage } from '../../observe/cgroup.js';
+import { nowNs, pollUntil } from '../../observe/clock.js';
+import { diskLimitIn, diskOf, limitDiskIn } from '../../observe/disk.js';
+import { allowedCpus, isStopped, processUsage } from '../../observe/process.js';
+import { hostCpuHogs } from './host-cpu-hogs.js';
+import { clientConfigJson, nodeArguments } from './node-arguments.js';
+import { makeGroup, removeGroup, removeGroups, whyNoGroups } from './process-cgroup.js';
 import { startInTurn } from './start-in-turn.js';
-import { hostDisks, type Volume } from './volume.js';
-import { removeVolumes } from './volumes.js';
 
 /** A shell script that appends its output to the file $0, enters the cgroups listed before `--`, and executes the command after `--`. */
 const LAUNCH_SCRIPT =

@@ -1,11 +1,11 @@
 import { readdir, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import type { ContainerDetails } from '../../containers/containers.js';
+import type { Volume } from '../../disks/volume.js';
 import type { Engine } from '../../docker/api.js';
 import { imageName } from '../../image/build.js';
-import type { ContainerDetails } from './containers.js';
+import type { ClusterSpec, Node } from '../../model/cluster.js';
 import { NODE_DATA_FOLDER, nodeArguments } from './node-arguments.js';
-import type { ClusterSpec, Node } from './runtime.js';
-import type { Volume } from './volume.js';
 
 /**
  * Replaces a node's container, and returns the id of the new container. `mode` says how the new node starts:

@@ -1,4 +1,4 @@
-import type { Connection } from '../stack.js';
+import type { Connection } from '../../model/stack.js';
 import { LATE, sleep, within } from './time.js';
 import { errorText } from './values.js';
 

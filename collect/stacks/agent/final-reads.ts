@@ -1,4 +1,4 @@
-import type { AnyStack, Connection } from '../stack.js';
+import type { AnyStack, Connection } from '../../model/stack.js';
 import type { LoadConfig } from './config.js';
 import { connectUntil } from './connect-until.js';
 import type { Reply } from './recorder.js';

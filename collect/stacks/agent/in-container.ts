@@ -2,7 +2,7 @@
 // that the code or a variable names by a relative path.
 import { once } from 'node:events';
 import { createConnection } from 'node:net';
-import { redactor } from '../compose/redact.js';
+import { redactor } from '../parts/redact.js';
 import { runLoad } from './load.js';
 import {
   agentFile,

@@ -1,4 +1,4 @@
-import type { AnyStack } from '../stack.js';
+import type { AnyStack } from '../../model/stack.js';
 import { call, LONG_PATIENCE_MS, NotReady } from './calls.js';
 import type { NodeFinder } from './node-names.js';
 import { show } from './values.js';

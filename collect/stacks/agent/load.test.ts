@@ -4,7 +4,7 @@ import { parse } from 'csv-parse/sync';
 import { type TestContext, test } from 'vitest';
 import { temporaryFolder } from '../../../src/tools/testing/made-up-runs.js';
 import { loadConfig, memoryStack, never, runInProcess } from '../../../src/tools/testing/memory-stack.js';
-import type { Stack } from '../stack.js';
+import type { Stack } from '../../model/stack.js';
 import type { LoadConfig } from './config.js';
 import { Generator, schedule } from './generate.js';
 import type { LoadSurroundings } from './load.js';

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { AnyStack } from '../stack.js';
+import type { AnyStack } from '../../model/stack.js';
 import type { LoadConfig } from './config.js';
 import { connectUntil } from './connect-until.js';
 import { FINAL_STEP_MS, makeFinalReads } from './final-reads.js';

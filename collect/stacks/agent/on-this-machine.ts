@@ -3,7 +3,7 @@
 import { once } from 'node:events';
 import { rmSync } from 'node:fs';
 import { Socket } from 'node:net';
-import { environmentRedactor } from '../attached/secrets.js';
+import { environmentRedactor } from '../parts/secrets.js';
 import { runLoad } from './load.js';
 import { ownFaults } from './own-faults.js';
 import { withKeyPrefix } from './prefix.js';

@@ -1,6 +1,6 @@
 import { processIdentity } from '../../../src/common/lock.js';
-import { type Journal, readJournal, writeJournal } from '../attached/journal.js';
-import type { AnyStack } from '../stack.js';
+import type { AnyStack } from '../../model/stack.js';
+import { type Journal, readJournal, writeJournal } from '../parts/journal.js';
 import type { LocalTask } from './protocol.js';
 import { LATE, sleep, within } from './time.js';
 import { show } from './values.js';

@@ -1,4 +1,4 @@
-import type { AnyStack } from '../stack.js';
+import type { AnyStack } from '../../model/stack.js';
 import { FINAL_STEP_MS, makeFinalReads } from './final-reads.js';
 import type { Sender } from './sender.js';
 import { LATE, within } from './time.js';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import type { AnyStack } from '../stack.js';
+import type { AnyStack } from '../../model/stack.js';
 import { withKeyPrefix } from './prefix.js';
 import { survivorsOf } from './survivors.js';
 import { connect, connectToVerify } from './values.js';

@@ -1,4 +1,4 @@
-import type { AnyStack, Connection } from '../stack.js';
+import type { AnyStack, Connection } from '../../model/stack.js';
 import { survivorsOf } from './survivors.js';
 import { connect, connectToVerify } from './values.js';
 

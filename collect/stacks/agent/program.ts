@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { inspect } from 'node:util';
-import type { AnyStack } from '../stack.js';
+import type { AnyStack } from '../../model/stack.js';
 import { placeOf } from './calls.js';
 import { AGENT_FILES } from './protocol.js';
 import { errorText, Mistake, show } from './values.js';

@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import { createInterface } from 'node:readline';
-import type { Operator } from '../stack.js';
+import type { Operator } from '../../model/stack.js';
 import type { LoadConfig } from './config.js';
 
 /** A folder of the host is mounted here in the container. It has the following files. */

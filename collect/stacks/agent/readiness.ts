@@ -1,4 +1,4 @@
-import type { AnyStack } from '../stack.js';
+import type { AnyStack } from '../../model/stack.js';
 import { call, LONG_PATIENCE_MS, NotReady } from './calls.js';
 import type { Leaders } from './leaders.js';
 import { sleep } from './time.js';

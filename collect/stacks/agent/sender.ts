@@ -1,5 +1,5 @@
 import { ABANDONED } from '../../../src/vocabulary/abandoned.js';
-import type { Connection } from '../stack.js';
+import type { Connection } from '../../model/stack.js';
 import type { Operation } from './generate.js';
 import type { Attempt, Recorder, Reply } from './recorder.js';
 import { IN_TIME_MS } from './time.js';

@@ -1,4 +1,4 @@
-import type { AnyStack, Connection } from '../stack.js';
+import type { AnyStack, Connection } from '../../model/stack.js';
 import { keyNumber, Mistake, show, textOfRead } from './values.js';
 import type { WrittenKeys } from './written-keys.js';
 

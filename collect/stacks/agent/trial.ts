@@ -1,4 +1,4 @@
-import type { AnyStack, Writer } from '../stack.js';
+import type { AnyStack, Writer } from '../../model/stack.js';
 import { call } from './calls.js';
 import { survivorsOf } from './survivors.js';
 import { sleep } from './time.js';

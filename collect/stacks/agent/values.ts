@@ -1,6 +1,6 @@
 import { inspect } from 'node:util';
 import { createRandom } from '../../../src/common/random.js';
-import type { AnyStack, Connection } from '../stack.js';
+import type { AnyStack, Connection } from '../../model/stack.js';
 
 // The load numbers its keys and values. A database gets the key 17 as `k17`, and the value 42 as `42`. With `value_bytes`, an underscore
 // and random letters follow the value.

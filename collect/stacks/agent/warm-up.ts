@@ -1,5 +1,5 @@
 import { groupBy } from '../../../src/common/group.js';
-import type { Connection } from '../stack.js';
+import type { Connection } from '../../model/stack.js';
 import type { LoadConfig } from './config.js';
 import { IN_TIME_MS, LATE, sleep, within } from './time.js';
 import { errorText, textOfRead } from './values.js';

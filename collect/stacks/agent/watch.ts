@@ -1,6 +1,6 @@
 import { lookup } from 'node:dns/promises';
 import type { Socket } from 'node:net';
-import type { AnyStack } from '../stack.js';
+import type { AnyStack } from '../../model/stack.js';
 import { Leaders } from './leaders.js';
 import { nodeFinder } from './node-names.js';
 import { readOwnKeys } from './own-load-reads.js';

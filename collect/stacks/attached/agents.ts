@@ -5,8 +5,8 @@ import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { AGENT_FILES, COLLECTOR_FD, type LocalTask, type Role } from '../agent/protocol.js';
 import { type Driver, writeAgent } from '../driver.js';
-import { journalPath } from './journal.js';
-import { environmentRedactor } from './secrets.js';
+import { journalPath } from '../parts/journal.js';
+import { environmentRedactor } from '../parts/secrets.js';
 
 export type Agent = ReturnType<ReturnType<typeof localAgents>['start']>;
 

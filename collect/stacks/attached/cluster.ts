@@ -1,7 +1,7 @@
 import { SIGNS } from '../../../src/vocabulary/restarts.js';
 import type { ClusterWithFault } from '../../faults/own.js';
-import { clientConfig } from '../../load/config.js';
-import { CLIENT_NODE, type ClusterSpec } from '../../runtimes/parts/runtime.js';
+import { CLIENT_NODE, type ClusterSpec } from '../../model/cluster.js';
+import { clientConfig } from '../../model/load.js';
 import type { LoadConfig } from '../agent/config.js';
 import type { Driver } from '../driver.js';
 import { ownInjection } from './injection.js';

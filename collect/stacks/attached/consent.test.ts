@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import type { StackFile } from '../stack.js';
+import type { StackFile } from '../../model/stack.js';
 import { requireConsent } from './consent.js';
 
 const OF_COMPOSE = { description: {} } as StackFile;

@@ -1,5 +1,5 @@
 import { UserError } from '../../../src/common/errors.js';
-import type { StackFile } from '../stack.js';
+import type { StackFile } from '../../model/stack.js';
 
 export const clustersOf = (stacks: readonly StackFile[]): string[] => [
   ...new Set(stacks.flatMap(({ description }) => description.cluster?.name ?? [])),

@@ -1,9 +1,9 @@
-import { agreeOnLeader } from '../../databases/parts/cluster-api.js';
-import { rethrowBugs } from '../../environment-error.js';
-import { watchLeader } from '../../observe/leader-watch.js';
-import { addressOf, type Cluster, type Node, nodeNamed } from '../../runtimes/parts/runtime.js';
+import { rethrowBugs } from '../../../src/common/environment-error.js';
+import { agreeOnLeader } from '../../databases/cluster-api.js';
+import { watchLeader } from '../../databases/leader-watch.js';
+import { addressOf, type Cluster, type Node, nodeNamed } from '../../model/cluster.js';
+import type { StackDescription } from '../../model/stack.js';
 import { leaderQuestions } from '../leader-questions.js';
-import type { StackDescription } from '../stack.js';
 import type { WatcherCalls } from '../watcher-calls.js';
 
 /** A call of `primary` may start a program, so it gets this long before its answer is given up. */

@@ -5,9 +5,9 @@ import { pollUntil } from '../../observe/clock.js';
 import { MAX_STEP_MS } from '../agent/own-faults.js';
 import { LATE, within } from '../agent/time.js';
 import type { Driver } from '../driver.js';
+import { type Journal, journalPath, readJournal } from '../parts/journal.js';
+import { environmentRedactor } from '../parts/secrets.js';
 import { type Agent, localAgents } from './agents.js';
-import { type Journal, journalPath, readJournal } from './journal.js';
-import { environmentRedactor } from './secrets.js';
 
 const MAX_CLEAN_UP_MS = 4 * MAX_STEP_MS;
 

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
+import { rethrowBugs } from '../../../src/common/environment-error.js';
 import { UserError } from '../../../src/common/errors.js';
-import { rethrowBugs } from '../../environment-error.js';
-import { StartError } from '../../run/logs.js';
+import { StartError } from '../../capture/logs.js';
 import type { Driver } from '../driver.js';
 import { awaitWatcher } from '../watcher-calls.js';
 import { localAgents } from './agents.js';

@@ -1,15 +1,15 @@
 import { randomBytes } from 'node:crypto';
 import { UserError } from '../../../src/common/errors.js';
+import type { Disks } from '../../disks/disks.js';
+import { makeLoopDisks } from '../../disks/loop-disks.js';
 import type { Engine } from '../../docker/api.js';
 import { containerLog, listContainers } from '../../docker/containers.js';
-import type { Disks } from '../../runtimes/parts/disks.js';
-import { makeLoopDisks } from '../../runtimes/parts/loop-disks.js';
-import { type LoadOrder, withOrder } from '../own-load/service.js';
 import { secretVariables } from './build.js';
 import type { DiskPlan } from './disk-plan.js';
 import { networkName, startClientHolder } from './holder.js';
 import { type Disk, isolate, mountAt } from './isolate.js';
 import { HOLDER_LABEL, labelsOf, SERVICE_LABEL } from './labels.js';
+import { type LoadOrder, withOrder } from './load-service.js';
 import { planMounts } from './mounts.js';
 import { createNetwork } from './networks.js';
 import { requireIsolation, type StackCompose } from './read.js';

@@ -1,5 +1,5 @@
 import { statSync } from 'node:fs';
-import type { StackDescription } from '../stack.js';
+import type { StackDescription } from '../../model/stack.js';
 import { type Config, type Mount, type Service, withoutLastSlash } from './config.js';
 
 /** How all that a stack writes comes to stand on disks whose power can be cut. */

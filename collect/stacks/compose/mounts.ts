@@ -1,6 +1,6 @@
 import { closeSync, existsSync, lstatSync, openSync, readdirSync, readSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
-import type { StackDescription } from '../stack.js';
+import type { StackDescription } from '../../model/stack.js';
 import { type Config, withoutLastSlash } from './config.js';
 
 /** Mounts are copied for each run. More than this is hardly configuration. */

@@ -1,6 +1,6 @@
 import { basename, dirname, relative } from 'node:path';
 import { Document, type Node } from 'yaml';
-import type { StackFile } from '../stack.js';
+import type { StackFile } from '../../model/stack.js';
 import type { Config } from './config.js';
 import { neededBy } from './select.js';
 

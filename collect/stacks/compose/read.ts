@@ -1,13 +1,13 @@
 import { dirname, resolve } from 'node:path';
 import { UserError } from '../../../src/common/errors.js';
 import { findCompose } from '../../docker/compose-command.js';
-import { loadRefusals } from '../own-load/service.js';
-import type { StackFile } from '../stack.js';
+import type { StackFile } from '../../model/stack.js';
+import { redactor, secretValues } from '../parts/redact.js';
 import { type Config, filterKeys, parseConfig } from './config.js';
+import { loadRefusals } from './load-service.js';
 import { planMounts } from './mounts.js';
 import { subnetRefusals } from './networks.js';
 import { adviceOn } from './override.js';
-import { redactor, secretValues } from './redact.js';
 import { refusalsOf } from './refusals.js';
 import { lastLines, runCompose } from './run-compose.js';
 import { findUnknownName, selectServices } from './select.js';

@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { UserError } from '../../../src/common/errors.js';
-import { lockCampaign } from '../../campaign/lock.js';
+import { lockCampaign } from '../../containers/campaign-lock.js';
+import { removeVolumes } from '../../disks/volumes.js';
 import type { Engine } from '../../docker/api.js';
 import { labelFilter, listContainers, removeLabelled } from '../../docker/containers.js';
-import { removeVolumes } from '../../runtimes/parts/volumes.js';
 import { CAMPAIGN_LABEL, isGone, OWNER_LABEL } from './labels.js';
 import { listScratches, removeScratch } from './scratch.js';
 

@@ -1,5 +1,5 @@
 import { UserError, unknownName } from '../../../src/common/errors.js';
-import type { StackDescription } from '../stack.js';
+import type { StackDescription } from '../../model/stack.js';
 import { type Config, filterKeys, mapValues, type Service } from './config.js';
 
 type Selection = Pick<StackDescription, 'nodes' | 'proxies' | 'profiles' | 'load'>;

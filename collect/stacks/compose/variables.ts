@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { readIfThere } from '../../../src/common/read-if-there.js';
+import { passwordsIn, secretValues } from '../parts/redact.js';
 import { type Config, parseConfig } from './config.js';
-import { passwordsIn, secretValues } from './redact.js';
 import { runCompose } from './run-compose.js';
 
 type Setting = readonly [key: string, value: string];

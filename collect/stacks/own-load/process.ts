@@ -1,11 +1,11 @@
 import { readFile } from 'node:fs/promises';
+import type { Containers } from '../../containers/containers.js';
+import { CLIENT_NODE, type DriverProcess } from '../../model/cluster.js';
 import { MAX_EARLY_EXIT_MS } from '../../run/step.js';
-import type { Containers } from '../../runtimes/parts/containers.js';
-import { CLIENT_NODE, type DriverProcess } from '../../runtimes/parts/runtime.js';
 import type { StackCompose } from '../compose/read.js';
+import type { Verify } from '../verify-own-load.js';
 import { copyFiles } from './files.js';
 import { resultsRedactor } from './redact-results.js';
-import type { Verify } from './verify.js';
 
 /** The exit code after SIGKILL, which leaves a program no time to write what it has buffered. */
 export const KILLED = 137;

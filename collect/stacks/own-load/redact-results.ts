@@ -1,4 +1,4 @@
-import { redactor } from '../compose/redact.js';
+import { redactor } from '../parts/redact.js';
 
 /** The formats of load tools are made of these words. A variable may have one as its value, as in `PROTOCOL=http`. */
 const FORMAT_WORD =

@@ -1,18 +1,18 @@
 import { mkdtempSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { UserError } from '../../../src/common/errors.js';
+import type { ContainerDetails } from '../../containers/containers.js';
 import type { Engine } from '../../docker/api.js';
 import { containerLog } from '../../docker/containers.js';
+import type { TryResults } from '../../model/stack.js';
 import { pollUntil } from '../../observe/clock.js';
-import type { ContainerDetails } from '../../runtimes/parts/containers.js';
 import type { Copy } from '../compose/copy.js';
+import type { LoadOrder } from '../compose/load-service.js';
 import type { StackCompose } from '../compose/read.js';
-import type { TryResults } from '../stack.js';
+import { type Verify, whyNotVerified } from '../verify-own-load.js';
 import { copyFiles, listFiles } from './files.js';
 import { KILLED } from './process.js';
 import { resultsRedactor } from './redact-results.js';
-import type { LoadOrder } from './service.js';
-import { type Verify, whyNotVerified } from './verify.js';
 
 export const TRIAL_ORDER: LoadOrder = { durationS: 3, ratePerS: 20, workers: 2 };
 /** The time that a load gets beyond its duration, to start and to end. */

@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
 import type { CollectOptions } from '../../../collect/collect.js';
-import { rateSchema } from '../../../collect/load/settings.js';
+import { rateSchema } from '../../../collect/model/client-settings.js';
+import type { ReadKeys, TryResults } from '../../../collect/model/stack.js';
 import { parsePart } from '../../../collect/planning/part.js';
 import { confidenceLevelOf, type Until } from '../../../collect/planning/until.js';
-import type { ReadKeys, TryResults } from '../../../collect/stacks/stack.js';
 import { UserError, unknownName } from '../../common/errors.js';
 import { output } from '../../common/output.js';
 import { datasetToRead } from '../../dataset/places.js';
@@ -174,7 +174,7 @@ Examples:
       const runtime = options.runtime ?? (options.hosts && 'hosts');
       const { collect, planOnly } = await import('../../../collect/collect.js');
       if (options.listFaults) {
-        const { NO_CLOCK_FAULT_NOTE, listFaults } = await import('../../../collect/reading/list-faults.js');
+        const { NO_CLOCK_FAULT_NOTE, listFaults } = await import('../../../collect/campaign/list-faults.js');
         const { readStacks } = await import('../../../collect/campaign/stacks.js');
         const stacks = Object.values(await readStacks({ stack: options.stack, runtime }));
         const descriptions = stacks.map(({ description }) => description);

@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import type { StackDescription, StackFile } from '../../../collect/stacks/stack.js';
+import type { StackDescription, StackFile } from '../../../collect/model/stack.js';
 import type { Cleanup } from './made-up-runs.js';
 import { STORE } from './memory-stack.js';
 

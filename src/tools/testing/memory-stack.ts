@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { clientConfig, type Load } from '../../../collect/load/config.js';
-import { clientSchema } from '../../../collect/load/settings.js';
+import { clientSchema } from '../../../collect/model/client-settings.js';
+import { clientConfig, type Load } from '../../../collect/model/load.js';
+import type { Connection, Stack, StackFile } from '../../../collect/model/stack.js';
 import type { LoadConfig } from '../../../collect/stacks/agent/config.js';
 import { type LoadSurroundings, runLoad } from '../../../collect/stacks/agent/load.js';
-import type { Connection, Stack, StackFile } from '../../../collect/stacks/stack.js';
 import { writeOutputFiles } from './made-up-runs.js';
 
 const NODES = ['db1', 'db2'];

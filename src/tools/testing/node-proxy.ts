@@ -9,7 +9,7 @@ import {
   takeMessage,
 } from '../../../collect/databases/dqlite/wire.js';
 import type { Address } from '../../../collect/databases/parts/database.js';
-import type { Runtime } from '../../../collect/runtimes/parts/runtime.js';
+import type { Runtime } from '../../../collect/model/cluster.js';
 import { processRuntime } from '../../../collect/runtimes/process.js';
 import { addTo } from '../../common/group.js';
 

@@ -1,8 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { initialNodes, initialRolesOf, nodeNames, voterCountOf } from '../../../collect/load/node-roles.js';
-import type { PlannedRun } from '../../../collect/planning/planned-run.js';
-import { TEST_BYTES } from '../../../collect/runtimes/parts/disks.js';
+import { TEST_BYTES } from '../../../collect/disks/disks.js';
 import {
   CLIENT,
   CLIENT_NODE,
@@ -14,7 +12,9 @@ import {
   type Node,
   type NodeUsage,
   type Power,
-} from '../../../collect/runtimes/parts/runtime.js';
+} from '../../../collect/model/cluster.js';
+import { initialNodes, initialRolesOf, nodeNames, voterCountOf } from '../../../collect/model/node-roles.js';
+import type { PlannedRun } from '../../../collect/model/planned-run.js';
 import type { FakeClock } from './fake-clock.js';
 import { NET_COMMANDS, ScriptedNode } from './scripted-node.js';
 

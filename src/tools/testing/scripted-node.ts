@@ -1,5 +1,5 @@
+import type { NetworkShell, Node, NodeUsage, TraceShell } from '../../../collect/model/cluster.js';
 import type { Clock } from '../../../collect/observe/clock.js';
-import type { NetworkShell, Node, NodeUsage, TraceShell } from '../../../collect/runtimes/parts/runtime.js';
 import { scriptedVolume } from './scripted-volume.js';
 
 const BYTES_PER_S = 1_000_000;

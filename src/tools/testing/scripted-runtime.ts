@@ -1,6 +1,6 @@
 import { parsePackageVersions } from '../../../collect/image/build.js';
+import type { Cluster, ClusterSpec, Runtime } from '../../../collect/model/cluster.js';
 import type { Surroundings } from '../../../collect/run/surroundings.js';
-import type { Cluster, ClusterSpec, Runtime } from '../../../collect/runtimes/parts/runtime.js';
 import { FakeClock } from './fake-clock.js';
 import { type Script, ScriptedCluster } from './scripted-cluster.js';
 

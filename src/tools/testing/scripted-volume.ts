@@ -1,4 +1,4 @@
-import type { Volume } from '../../../collect/runtimes/parts/volume.js';
+import type { Volume } from '../../../collect/disks/volume.js';
 
 /** A scripted disk. If `node.effective` is false, faults leave the disk unchanged. */
 export function scriptedVolume(node: { readonly effective: boolean }) {

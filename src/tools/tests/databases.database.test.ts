@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, type TestContext, test } from 'vitest';
-import { folderNameOf } from '../../../collect/databases/parts/connect.js';
+import { folderNameOf } from '../../../collect/databases/connect.js';
 import { localEngine } from '../../../collect/docker/api.js';
 import { buildImage, CLIENT_FOLDER, dockerfileArgsOf } from '../../../collect/image/build.js';
 import { composeRuntime } from '../../../collect/runtimes/compose.js';

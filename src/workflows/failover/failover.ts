@@ -1,5 +1,5 @@
 import { CampaignStopped, campaignPaths } from '../../../collect/campaign/campaign.js';
-import type { ClientSettings } from '../../../collect/load/settings.js';
+import type { ClientSettings } from '../../../collect/model/client-settings.js';
 import { requireConsent } from '../../../collect/stacks/attached/consent.js';
 import { scenarioOf } from '../../answers/failover/losses.js';
 import type { Limits } from '../../answers/limits.js';

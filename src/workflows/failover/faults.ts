@@ -1,5 +1,5 @@
+import type { StackDescription } from '../../../collect/model/stack.js';
 import { scenarioOfFault } from '../../../collect/stacks/fields.js';
-import type { StackDescription } from '../../../collect/stacks/stack.js';
 import { LEADER_LOSSES, LOSS_NAMES, LOSS_OPTIONS, lossNamed } from '../../answers/failover/losses.js';
 import { counted } from '../../common/counted.js';
 import { unknownName } from '../../common/errors.js';

@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
+import type { StackFile } from '../../../collect/model/stack.js';
 import { planMounts } from '../../../collect/stacks/compose/mounts.js';
 import { readCompose } from '../../../collect/stacks/compose/read.js';
 import { fingerprintOf } from '../../../collect/stacks/describe.js';
 import { bundleDriver } from '../../../collect/stacks/driver.js';
-import type { StackFile } from '../../../collect/stacks/stack.js';
 
 /**
  * Returns a digest of what people change between two measurements: the TypeScript, the version of the client, the Compose file with its

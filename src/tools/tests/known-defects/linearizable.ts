@@ -1,4 +1,4 @@
-import type { Stack } from '../../../../collect/stacks/stack.js';
+import type { Stack } from '../../../../collect/model/stack.js';
 import store, { ask } from './store.js';
 
 export default {

@@ -1,4 +1,4 @@
-import type { Stack } from '../../../../collect/stacks/stack.js';
+import type { Stack } from '../../../../collect/model/stack.js';
 import { ask } from './store.js';
 
 export default {

@@ -1,6 +1,6 @@
 import { Agent, get } from 'node:http';
 import { text } from 'node:stream/consumers';
-import type { Connection, Stack } from '../../../../collect/stacks/stack.js';
+import type { Connection, Stack } from '../../../../collect/model/stack.js';
 
 const agent = new Agent({ keepAlive: true });
 

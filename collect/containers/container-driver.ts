@@ -1,0 +1,34 @@
+import { readdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import { copyOut } from '../docker/containers.js';
+import { addressOf, CLIENT_NODE, type DriverProcess, type Node } from '../model/cluster.js';
+import type { Containers } from './containers.js';
+
+/** Where a client writes its files, in its container. */
+export const CLIENT_OUTPUT = '/results';
+
+/**
+ * Returns the driver in the container of `node`: the client, or the node that runs the 2022 benchmark.
+ * @param breakdown rejects when the run cannot go on, as when a host is lost
+ */
+export function containerDriver(
+  containers: Containers,
+  node: Node,
+  breakdown?: Promise<never>,
+): DriverProcess {
+  const isClient = node === CLIENT_NODE;
+  const ownExit = containers.exitOf(node, isClient ? 'next-exit' : 'not-running');
+  const exit = breakdown ? Promise.race([ownExit, breakdown]) : ownExit;
+  exit.catch(() => {}); // avoids an unhandled rejection if the run has already failed
+  return {
+    node,
+    exit,
+    async copyOutput(folder) {
+      const { machine, id } = containers.of(node);
+      const output = isClient ? CLIENT_OUTPUT : `/tmp/dqlite-benchmark/${addressOf(node)}/results`;
+      await copyOut(machine.engine, id, output, folder);
+      const filesWithTimes = isClient ? ['client.json'] : await readdir(folder);
+      for (const name of filesWithTimes) await machine.convertTimes?.(join(folder, name));
+    },
+  };
+}

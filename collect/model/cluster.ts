@@ -1,0 +1,286 @@
+import type { Row } from '../../src/dataset/schema.js';
+import { databaseDescription } from '../../src/vocabulary/databases.js';
+import type { RuntimeName } from '../../src/vocabulary/runtimes.js';
+import type { WorkloadName } from '../../src/vocabulary/workloads.js';
+import type { Reachable } from '../databases/parts/database.js';
+import type { Disks } from '../disks/disks.js';
+import type { Volume } from '../disks/volume.js';
+import type { parsePackageVersions } from '../image/build.js';
+import type { OwnBuild } from '../image/own-build.js';
+import type { Load } from './load.js';
+import type { NodeSettings } from './node-settings.js';
+import type { ReadKeys, StackFile, TryResults } from './stack.js';
+
+/** A feature of a runtime that a fault or a setting of the nodes can require. */
+export type Capability =
+  | 'signals'
+  | 'members'
+  | 'releases'
+  | 'cpu-hogs'
+  | 'freezer'
+  | 'pinning'
+  | 'cpu-limit'
+  | 'memory-limit'
+  | 'disk-limit'
+  | 'network'
+  | 'delay'
+  | 'packet-queue'
+  | 'rate'
+  | 'volumes'
+  | 'power'
+  | 'tracing'
+  | 'own-address'
+  | 'tcp-settings'
+  | 'own-faults';
+
+/** A node, or the client. The address of the client is not used. */
+export interface Node extends Reachable {
+  readonly name: string;
+  /** The IP addresses of a node that is on several networks. Default: only that of `address`. */
+  readonly hosts?: readonly string[];
+}
+
+/** Whether a node takes dqlite's options and speaks its protocol. */
+export const speaksDqlite = ({ address: { database = 'dqlite' } }: Node): boolean =>
+  databaseDescription(database).speaksDqlite ?? false;
+
+export const addressOf = ({ address: { host, port } }: Node): string => `${host}:${port}`;
+
+/** Returns all IP addresses of some nodes, as iptables takes them. */
+export const hostsOf = (...nodes: readonly Node[]): string =>
+  nodes.flatMap(({ hosts, address }) => hosts ?? address.host).join(',');
+
+/** A node's resource usage at one moment: a row of the table `samples`, without run_id, time and node. */
+export type Usage = Omit<Row<'samples'>, 'run_id' | 'time_ns' | 'node'>;
+
+export type NodeUsage = Omit<Row<'samples'>, 'run_id'>;
+
+export interface ClusterSpec {
+  readonly release: string;
+  /** Names the fault, for a stack that has its own. */
+  readonly scenario?: string;
+  readonly workload: WorkloadName;
+  readonly workers: number;
+  readonly durationS: number;
+  /** {@link CLIENT}, or the name of the node that runs the workers: `raft1` (the first leader) or `raft2` (a follower). */
+  readonly driver: string;
+  /** Default: the database's own settings. */
+  readonly nodeSettings?: NodeSettings;
+  readonly load?: Load | null;
+  /** The addresses to which the client connects, in the order of the nodes. Default: the nodes' own addresses. */
+  readonly clientAddresses?: readonly string[];
+  /** Gives each node its own file system of this size in MiB. Default: none. */
+  readonly volumeMB?: number | null;
+  /** Whether the data must stand on disks whose power can be cut. Default: false. */
+  readonly cutsPower?: boolean;
+  /** Tells the clusters apart that run side by side. Default: 0. */
+  readonly job?: number;
+  /** Ends a start that takes long. */
+  readonly signal?: AbortSignal;
+}
+
+/** Whether a node's IP address disappears when the node exits. With the 2022 benchmark, it always does. */
+export function losesAddress({ load, nodeSettings }: Pick<ClusterSpec, 'load' | 'nodeSettings'>): boolean {
+  const hasClient = Boolean(load);
+  return !hasClient || nodeSettings?.address === 'goes';
+}
+
+/** Runs commands in a node's network namespace, and returns their output. */
+export interface NetworkShell {
+  run(command: string): Promise<string>;
+  close(): Promise<void>;
+  /** Whether the node has moved to a new network namespace since the shell was opened, out of the shell's reach. Default: false. */
+  isStale?(): boolean;
+}
+
+/** CPU hogs start out paused, so that `run` takes effect at once. */
+export interface CpuHogs {
+  run(): Promise<void>;
+  pause(): Promise<void>;
+  cpuNs(): Promise<readonly number[]>;
+  end(): Promise<void>;
+}
+
+/**
+ * SIGHUP shuts a node down cleanly. SIGUSR1 does the same, but the node first hands over its roles as leader and as voter.
+ * What SIGTERM does depends on the node's program. The client begins its final reads on SIGUSR1.
+ */
+export type EndingSignal = 'SIGKILL' | 'SIGTERM' | 'SIGHUP' | 'SIGUSR1';
+
+/** A shell that can trace the processes of a node. In a container, `close` also ends the shell's background commands. */
+export interface TraceShell extends NetworkShell {
+  /** Returns the id of the node's process, as the shell sees it. A restart of the node changes the id. */
+  pid(): Promise<number>;
+  /** A folder in which the shell can write. */
+  readonly folder: string;
+}
+
+/** What a power cut hits. */
+export interface Power {
+  readonly disks: readonly Disks[];
+  /** The services beside the nodes that use these disks, such as sentinels. Default: none. */
+  readonly services?: readonly Node[];
+  /** Names a file that was written since that time and is on none of the disks. Left out if there can be none. */
+  findSurvivor?(sinceMs: number): Promise<string | undefined>;
+}
+
+/** How to tell that nodes are back after their start, apart from the client of the load. */
+export interface Signs {
+  /** What `whyNotBack` waits for. */
+  readonly name: string;
+  /** Returns undefined once the next node may be taken away. */
+  whyNotBack(node: Node): Promise<string | undefined>;
+  areServersBack(): Promise<boolean>;
+}
+
+/** The nodes of a cluster, as faults see them. Most methods also accept the client. In methods such as `limitCpu`, null lifts the limit. */
+export interface Nodes {
+  readonly nodes: readonly Node[];
+  /** Other services that take part in choosing a leader, such as sentinels. Default: none. */
+  readonly peers?: readonly Node[];
+  /** Makes the leader hand its role to another node. Only for nodes that are told so by a client of their own, not by a signal. */
+  handOver?(leader: Node): Promise<void>;
+  /** Only a stack has its own. For all systems, use `signsOf`. */
+  readonly signs?: Signs;
+  /** Lets the engine restart a node that ends by itself, as the stack's Compose file says, until the next signal. */
+  restoreRestartPolicies?(): Promise<void>;
+  /** Does what an operator would do, if the system is still down. Returns whether it was. */
+  rescue?(): Promise<boolean>;
+  /** The exit code is null while the process is running. */
+  state(node: Node): Promise<{ running: boolean; exitCode: number | null; killedForMemory: boolean }>;
+  signal(node: Node, signal: EndingSignal): Promise<void>;
+  start(node: Node): Promise<void>;
+  /** Restarts a node that has ended: either `empty`, so that it joins again without data, or with its data and another `release`. */
+  restartWith?(node: Node, change: { empty: true } | { release: string }): Promise<void>;
+  freeze(node: Node, frozen: boolean): Promise<void>;
+  pin(node: Node, cpu: number | null): Promise<void>;
+  limitCpu(node: Node, cpus: number | null): Promise<void>;
+  limitMemory(node: Node, bytes: number | null): Promise<void>;
+  limitDisk(node: Node, bytesPerS: number | null): Promise<void>;
+  /** Reads the node's current limit from the kernel, in bytes per second; null if there is none. */
+  diskLimit(node: Node): Promise<number | null>;
+  /** Starts paused CPU hogs. If possible, each has the CPU weight of a node. With `cpu`, they are all pinned to that core. */
+  startCpuHogs(count: number, cpu?: number): Promise<CpuHogs>;
+  networkShell(node: Node): Promise<NetworkShell>;
+  traceShell(node: Node): Promise<TraceShell>;
+  /** Returns the node's own file system. Nodes have one only if the cluster's spec sets `volumeMB`. */
+  volume(node: Node): Volume;
+  /** It has disks only if the cluster's spec sets `cutsPower` or `volumeMB`. */
+  readonly power: Power;
+  /** Returns the usage of all running nodes and the client. It is called four times per second. */
+  usage(): Promise<readonly NodeUsage[]>;
+  log(node: Node): Promise<string>;
+}
+
+/** The process that makes the load. */
+export interface DriverProcess {
+  /** The client, or the node that runs the 2022 benchmark. */
+  readonly node: Node;
+  /** Resolves to the exit code when the process ends. */
+  readonly exit: Promise<number>;
+  copyOutput(folder: string): Promise<void>;
+  /** Only for a stack's own load, which does not tell when it begins, and may not know when to end. */
+  readonly own?: {
+    hasBegun(): Promise<boolean>;
+    /** How long it may go on after the workload, before it is stopped. */
+    readonly patienceMs: number;
+    /** Sends its stop signal, and SIGKILL after its grace period. */
+    stop(): Promise<void>;
+    /** Adds the final reads to the load's files in a folder. Only if the stack can make them. */
+    readonly verify?: ((folder: string) => Promise<unknown>) | undefined;
+  };
+}
+
+/** The nodes and the driver of one run. The client is not started yet. */
+export interface Cluster extends Nodes {
+  readonly driver: DriverProcess;
+  /** Prepares the same nodes for another run, with a new client. */
+  withLoad?(load: Load): Promise<Cluster>;
+  /** Replaces all nodes with new ones without data. A runtime leaves this out if it can start another cluster just as fast. */
+  renew?(): Promise<void>;
+  /** Calls `onChange` with each new leader, until the returned function is called. Default: `nodes` are asked. */
+  watchLeader?(
+    onChange: (leader: Node | null, isSilent?: boolean) => void,
+    onBug: (error: unknown) => void,
+  ): () => void;
+  /** Returns the logs of what is neither a node nor the driver, by name. */
+  otherLogs?(): Promise<ReadonlyMap<string, string>>;
+  /** Returns which host was lost, and why; undefined while all hosts answer. */
+  whyHostLost?(): string | undefined;
+  /**
+   * Returns how far the clock of each host is ahead of this machine's clock. Only a cluster on several hosts has this method. Callers need
+   * the offsets for times in logs; all other times are already converted to this machine's clock.
+   */
+  clocks?(): readonly { node: string; offsetNs: bigint; errorNs: bigint }[];
+  /** Returns the busy CPU time (`usedNs`) and the busy plus idle time (`totalNs`), each summed over all hosts. Absent on one machine. */
+  hostCpu?(): Promise<{ usedNs: number; totalNs: number }>;
+  /** Removes the cluster. `isReusable` says that the nodes are intact, so that the cluster can be kept for another run instead. */
+  down(isReusable?: boolean): Promise<void>;
+}
+
+/** The versions that a run records. */
+export type RuntimeProvenance = Pick<
+  Row<'runs'>,
+  keyof ReturnType<typeof parsePackageVersions> | 'image_id' | 'docker_version' | 'compose_version'
+>;
+
+export interface RuntimeOptions {
+  readonly hosts?: string | undefined;
+  readonly network?: string | undefined;
+  readonly builds?: Readonly<Record<string, OwnBuild>> | undefined;
+  /** The user's stacks, by release. */
+  readonly stacks?: Readonly<Record<string, StackFile>> | undefined;
+  /** Where to keep the logs of a stack that does not pass its trial start. */
+  readonly logFolder?: string | undefined;
+  /** Whether a run cuts the power. The trial start of a stack then finds out where it writes. Default: false. */
+  readonly cutsPower?: boolean | undefined;
+  /** Reads what a stack's own load writes in its trial start. */
+  readonly tryResults?: TryResults | undefined;
+  /** Reads the keys that a stack's own load has written, for the final reads. */
+  readonly readKeys?: ReadKeys | undefined;
+}
+
+/** A kind of runtime, such as containers. Its name is in `src/vocabulary/runtimes.ts`. */
+export interface RuntimeKind {
+  open(campaign: string, say: (text: string) => void, options?: RuntimeOptions): Runtime;
+  /** Returns the requested releases, or the default. @throws UserError for a release that this runtime cannot run */
+  releases(requested: readonly string[] | undefined): readonly string[];
+}
+
+export const CLIENT = 'client';
+
+/** Returns a node of which only the name is known. */
+export const nodeNamed = (name: string): Node => ({ name, address: { host: name, port: 0 } });
+
+export const CLIENT_NODE = nodeNamed(CLIENT);
+
+export async function usageOf(cluster: Pick<Nodes, 'usage'>, node: Node): Promise<NodeUsage | undefined> {
+  return (await cluster.usage()).find((usage) => usage.node === node.name);
+}
+
+export async function runningNodes(cluster: Pick<Nodes, 'nodes' | 'state'>): Promise<readonly Node[]> {
+  const states = await Promise.all(cluster.nodes.map((node) => cluster.state(node)));
+  return cluster.nodes.filter((_, i) => states[i]!.running);
+}
+
+export interface Runtime {
+  readonly name: RuntimeName;
+  /** Whether all runs hit the same nodes, so that none may follow a run that failed. Default: false, so such a run is repeated. */
+  readonly stopsAtFailure?: boolean;
+  prepare(
+    release: string,
+    workloads: ReadonlySet<ClusterSpec['workload']>,
+    signal?: AbortSignal,
+  ): Promise<RuntimeProvenance>;
+  /** Returns why a capability is unavailable on this machine; undefined if it is available. */
+  whyUnavailable(capability: Capability): Promise<string | undefined>;
+  /** Returns why a cluster cannot have this many nodes; undefined if it can. A runtime without a limit leaves this out. */
+  whyTooManyNodes?(count: number): string | undefined;
+  /** Whether clusters of a release can run side by side, each with its own `job`. Default: they cannot. */
+  allowsJobs?(release: string): boolean;
+  up(spec: ClusterSpec): Promise<Cluster>;
+  /** Removes what an earlier campaign of the same name has left behind. Returns what was removed, for example `process 123`. */
+  removeLeftovers(): Promise<string[]>;
+  /** Closes connections that are shared by all runs. */
+  close?(): Promise<void>;
+}

@@ -1,0 +1,72 @@
+import type { FaultKind } from '../../src/vocabulary/faults.js';
+import type { Model } from '../../src/vocabulary/models.js';
+import type { SeverityUnit } from '../../src/vocabulary/severity-units.js';
+import type { Target } from '../../src/vocabulary/targets.js';
+import type { Scenario } from '../reading/scenario.js';
+import type { ClientSettings } from './client-settings.js';
+import type { NodeSettings } from './node-settings.js';
+import type { StackDescription } from './stack.js';
+
+export interface PlannedRun {
+  run_id: string;
+  scenario: string;
+  release: string;
+  /** Set if the release is a user's stack. */
+  stack?: StackDescription;
+  workload: Scenario['workload'];
+  workers: number;
+  durationS: number;
+  /** If set, the workload ends so long after its fault has ended by itself, and `durationS` is only its limit. */
+  afterFaultS?: number;
+  driverRole: Scenario['driver'];
+  /** The client's settings; null or missing if the workload is run by the 2022 benchmark. */
+  client?: ClientSettings | null;
+  nodeSettings?: NodeSettings;
+  /** The weakest consistency model that counts as correct. Default: what the database promises, or else `EXPECTED_MODEL`. */
+  consistency?: Model;
+  /** Whether this run is a calibration: it measures the highest throughput, from which the request rates of its block are computed. */
+  calibrates?: boolean;
+  /** The faults of the run, which may overlap. The target `same` is the node that the previous fault in this list hits. */
+  faults: readonly PlannedFault[];
+  trial: number;
+  block: number;
+  /** The place of the run in the whole campaign, from 1. */
+  position: number;
+}
+
+/** Returns the fault of a run on a cluster that its owner runs. */
+export const ownFaultOf = ({ stack, scenario }: Pick<PlannedRun, 'stack' | 'scenario'>) =>
+  stack?.cluster?.faults.find((fault) => fault.scenario === scenario);
+
+export type EarlierRun = Pick<PlannedRun, 'run_id' | 'trial' | 'block'>;
+
+export interface PlannedFault {
+  kind: FaultKind;
+  target: Target;
+  /** The name of the node, for the target `node`. */
+  node?: string;
+  severity: number | null;
+  unit: SeverityUnit | null;
+  injectAtS: number;
+  liftAtS: number | null;
+}
+
+/** Whether two runs can be compared. Release, node settings and load must be equal. Faults, lengths and client time-outs may differ. */
+export function isComparable(one: Configuration, other: Configuration): boolean {
+  const comparisonKey = ({ release, workload, workers, client, nodeSettings }: Configuration) => {
+    // `final_reads` may differ too, because those reads come after the workload
+    const fields = Object.entries(client ?? {}).filter(([name]) => !/_timeout_s$|^final_reads$/.test(name));
+    const nodes = { address: 'stays', ...nodeSettings }; // a missing `address` equals its default
+    return JSON.stringify([release, workload, workers, fields.sort(), nodes]);
+  };
+  return comparisonKey(one) === comparisonKey(other);
+}
+
+export type Configuration = Omit<PlannedRun, 'run_id' | 'trial' | 'block' | 'position'>;
+
+export interface NamedConfiguration extends Configuration {
+  name: string;
+  perBlock: number;
+  /** Only the first so many blocks have this configuration. Default: all. */
+  maxBlocks?: number;
+}
