@@ -2,19 +2,13 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { UserError } from '../../src/common/errors.js';
 import { readIfThere } from '../../src/common/read-if-there.js';
-import { DEFAULT_RELEASE } from '../../src/vocabulary/releases.js';
-import { CALIBRATION_SCENARIO } from '../../src/vocabulary/workloads.js';
 import { CAPTURE } from '../capture/format.js';
 import { shareOfCapacity } from '../model/client-settings.js';
-import type { Configuration, NamedConfiguration, PlannedRun } from '../model/planned-run.js';
+import type { PlannedRun } from '../model/planned-run.js';
+import { DURATION_S, loadKey } from '../planning/calibrations.js';
 import type { Findings } from '../run/findings.js';
 import { RESUME_ADVICE } from './campaign.js';
 
-// A scenario can give its request rate as a percentage of the cluster's capacity, which is the highest number of requests per second that
-// the cluster can answer. A calibration is an extra run that measures this capacity.
-
-/** On a quiet machine, a calibration of this duration gives the capacity to within a few per cent. */
-const DURATION_S = 10;
 /** An uncertain calibration is repeated with twice the duration, up to this limit. */
 const MAX_DURATION_S = 40;
 /** A calibration is uncertain if its relative error, or the share of the CPU that other programs used, is larger than this. */
@@ -49,37 +43,6 @@ function relativeError(attemptsCsv: string): number {
   let squares = 0;
   for (let i = 1; i <= BATCHES; i++) squares += (countAfter(i) - countAfter(i - 1) - mean) ** 2;
   return (STUDENT_T * Math.sqrt(squares / (BATCHES - 1) / BATCHES)) / mean;
-}
-
-/** Plans a calibration for each load whose rate is a percentage of the capacity. A calibration is a closed loop without a fault. */
-export function calibrationsOf(configurations: readonly NamedConfiguration[]): NamedConfiguration[] {
-  const calibrations = new Map<string, NamedConfiguration>();
-  for (const configuration of configurations) {
-    const { client } = configuration;
-    if (!client || shareOfCapacity(client) === null) continue;
-    calibrations.set(loadKey(configuration), {
-      ...configuration,
-      scenario: CALIBRATION_SCENARIO,
-      durationS: DURATION_S,
-      faults: [],
-      // `final_reads` reads every key once more after the workload. It is turned off, because those reads would count towards the capacity
-      client: { ...client, arrivals: 'closed', final_reads: undefined },
-      calibrates: true,
-    });
-  }
-  return [...calibrations.values()].map((one, i) => {
-    const suffix = one.release === DEFAULT_RELEASE ? [] : [one.release];
-    const name = [CALIBRATION_SCENARIO, one.workload, ...(i > 0 ? [i + 1] : []), ...suffix].join('-');
-    return { ...one, name };
-  });
-}
-
-/** Returns a key for the settings that the capacity depends on. Time-outs that only expire during a fault are not among them. */
-function loadKey({ release, workload, workers, client, nodeSettings = {} }: Configuration): string {
-  const { count, voters, volume_MB, busy_timeout_ms } = nodeSettings;
-  const { mix, keys, zipf, value_bytes, policy, release: clientRelease = release } = client!;
-  const nodeKey = [release, count, voters, volume_MB, busy_timeout_ms];
-  return JSON.stringify([workload, workers, mix, keys, zipf, value_bytes, policy, clientRelease, ...nodeKey]);
 }
 
 /** Reads the capacity, in requests per second, from the calibration in the same block. Returns null if the run does not need it. */

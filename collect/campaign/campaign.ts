@@ -7,9 +7,8 @@ import { requireShallow } from '../../src/common/nesting.js';
 import { parseRelease } from '../../src/vocabulary/databases.js';
 import { DEFAULT_RELEASE, nextRelease } from '../../src/vocabulary/releases.js';
 import { LEGACY_NODE_ADDRESS } from '../../src/vocabulary/runtimes.js';
-import type { OwnBuild } from '../image/own-build.js';
-import type { Runtime } from '../model/cluster.js';
 import type { PlannedFault, PlannedRun } from '../model/planned-run.js';
+import type { OwnBuild, Runtime } from '../model/runtime.js';
 import type { Part } from '../planning/part.js';
 import type { Until } from '../planning/until.js';
 

@@ -1,4 +1,4 @@
-import type { Runtime, RuntimeOptions } from '../model/cluster.js';
+import type { Runtime, RuntimeOptions } from '../model/runtime.js';
 import type { Part } from '../planning/part.js';
 import type { Until } from '../planning/until.js';
 import type { Variation } from '../planning/variants.js';

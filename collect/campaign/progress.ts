@@ -1,8 +1,8 @@
 import type { Stream } from '../../src/common/output.js';
 import { isClientWorkload } from '../../src/vocabulary/workloads.js';
 import type { PlannedRun } from '../model/planned-run.js';
+import { clusterUseOf } from '../planning/cluster-use.js';
 import type { Findings } from '../run/findings.js';
-import { clusterUseOf } from '../run/kept-clusters.js';
 import { STARTING } from '../run/stage.js';
 import { describeRun } from './describe-run.js';
 

@@ -1,8 +1,8 @@
 import { availableParallelism, freemem } from 'node:os';
 import { rethrowBugs } from '../../src/common/environment-error.js';
 import { shareOfCapacity } from '../model/client-settings.js';
-import type { Runtime } from '../model/cluster.js';
 import type { PlannedRun } from '../model/planned-run.js';
+import type { Runtime } from '../model/runtime.js';
 import type { Sampler } from '../observe/sampler.js';
 import type { Findings } from '../run/findings.js';
 import { KeptClusters } from '../run/kept-clusters.js';

@@ -2,7 +2,8 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { rethrowBugs } from '../../src/common/environment-error.js';
 import { UserError } from '../../src/common/errors.js';
-import type { Cluster, Node } from '../model/cluster.js';
+import type { Cluster } from '../model/cluster.js';
+import type { Node } from '../model/node.js';
 
 /** The output of nodes, drivers and services, by name. */
 type Logs = ReadonlyMap<string, string>;

@@ -1,7 +1,8 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { copyOut } from '../docker/containers.js';
-import { addressOf, CLIENT_NODE, type DriverProcess, type Node } from '../model/cluster.js';
+import type { DriverProcess } from '../model/cluster.js';
+import { addressOf, CLIENT_NODE, type Node } from '../model/node.js';
 import type { Containers } from './containers.js';
 
 /** Where a client writes its files, in its container. */

@@ -1,7 +1,8 @@
-import type { Disks } from '../disks/disks.js';
-import { hostDisks, type Volume } from '../disks/volume.js';
+import { hostDisks } from '../disks/volume.js';
 import { openTraceShell } from '../docker/network-shell.js';
-import type { Node, Nodes } from '../model/cluster.js';
+import type { Nodes } from '../model/cluster.js';
+import type { Disks, Volume } from '../model/disks.js';
+import type { Node } from '../model/node.js';
 import type { CgroupFolders } from '../observe/cgroup.js';
 import { diskLimitIn, diskOf, limitDiskIn } from '../observe/disk.js';
 import { engineLimits } from './cgroup-limits.js';

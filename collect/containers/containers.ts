@@ -1,5 +1,5 @@
 import { containerLog } from '../docker/containers.js';
-import type { NodeUsage } from '../model/cluster.js';
+import type { NodeUsage } from '../model/node.js';
 import type { CgroupFolders } from '../observe/cgroup.js';
 import { pollUntil } from '../observe/clock.js';
 import type { Machine } from './machine.js';

@@ -1,5 +1,6 @@
 import type { Engine } from '../docker/api.js';
-import type { EndingSignal, NetworkShell, NodeUsage } from '../model/cluster.js';
+import type { EndingSignal, NetworkShell } from '../model/cluster.js';
+import type { NodeUsage } from '../model/node.js';
 import type { CgroupFolders } from '../observe/cgroup.js';
 
 export interface EngineInfo {

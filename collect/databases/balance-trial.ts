@@ -1,4 +1,4 @@
-import { addressOf, type Node } from '../model/cluster.js';
+import { addressOf, type Node } from '../model/node.js';
 import { type Clock, pollUntil } from '../observe/clock.js';
 import { connectTo } from './connect.js';
 import { postJson } from './parts/post-json.js';

@@ -1,7 +1,8 @@
-import { addressOf, type Cluster, type Node, runningNodes } from '../model/cluster.js';
+import { type Cluster, runningNodes } from '../model/cluster.js';
+import { addressOf, type Node } from '../model/node.js';
+import type { MemberRole } from '../model/node-roles.js';
 import { connectTo, leaderClientOf, tryRequest } from './connect.js';
 import { DqliteClient } from './dqlite/client.js';
-import type { MemberRole } from './parts/database.js';
 
 /** Whether the workload of the 2022 benchmark has written something. */
 export async function workloadHasBegun(leader: Node): Promise<boolean> {

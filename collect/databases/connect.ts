@@ -4,8 +4,9 @@ import {
   type DatabaseName,
   databaseDescription,
 } from '../../src/vocabulary/databases.js';
+import type { Address, LeaderClient, Reachable } from '../model/node.js';
 import { DATABASE_FOLDERS } from './index.js';
-import type { Address, Database, LeaderClient, NodeClient, Reachable } from './parts/database.js';
+import type { Database, NodeClient } from './parts/database.js';
 
 export function connectTo(address: Address, timeoutMs: number): NodeClient {
   return databaseByName(address.database ?? 'dqlite').connect(address, timeoutMs);

@@ -1,5 +1,5 @@
 import { rethrowBugs } from '../../src/common/environment-error.js';
-import { addressOf, type Node } from '../model/cluster.js';
+import { addressOf, type Node } from '../model/node.js';
 import { leaderClientOf } from './connect.js';
 
 /** A new leader is noticed after about one interval, and a lost leader after MAX_ANSWER_AGE_MS. */

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { type TestContext, test } from 'vitest';
 import { HANDSHAKE_BYTES } from '../../src/tools/testing/node-proxy.js';
-import { addressOf, type Node } from '../model/cluster.js';
+import { addressOf, type Node } from '../model/node.js';
 import { encodeRequest, encodeText, encodeWord, RESPONSE } from './dqlite/wire.js';
 import { membership } from './membership.js';
 

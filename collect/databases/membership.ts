@@ -1,4 +1,4 @@
-import { addressOf, type Node } from '../model/cluster.js';
+import { addressOf, type Node } from '../model/node.js';
 import { pollUntil } from '../observe/clock.js';
 import { knowsLeader } from './cluster-api.js';
 import { leaderClientOf, tryRequest } from './connect.js';

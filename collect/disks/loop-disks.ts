@@ -1,7 +1,8 @@
 import type { Engine } from '../docker/api.js';
 import { openShell } from '../docker/network-shell.js';
+import type { Disks } from '../model/disks.js';
 import { pollUntil } from '../observe/clock.js';
-import { type Disks, disksOver } from './disks.js';
+import { disksOver } from './disks.js';
 
 /** The file is sparse, so a disk takes only the space that is written. */
 const SIZE = '8G';

@@ -4,11 +4,9 @@ import { basename, join } from 'node:path';
 import { execa } from 'execa';
 import { requireSystemError } from '../../src/common/environment-error.js';
 import { readIfThere } from '../../src/common/read-if-there.js';
+import type { Disks, Volume } from '../model/disks.js';
 import { pollUntil } from '../observe/clock.js';
-import { type Disks, disksOver } from './disks.js';
-
-/** A file system that holds the data of one node and nothing else. */
-export type Volume = Omit<HostVolume, 'make' | 'unmount'>;
+import { disksOver } from './disks.js';
 
 const BALLAST_PREFIX = '.ballast';
 const BLOCK = Buffer.alloc(4096);

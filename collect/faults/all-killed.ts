@@ -1,4 +1,5 @@
-import { type Node, runningNodes } from '../model/cluster.js';
+import { runningNodes } from '../model/cluster.js';
+import type { Node } from '../model/node.js';
 import type { Fault } from './parts/fault.js';
 
 /** Kills all nodes at once. Their hosts live on, so what they have written without a sync is kept. */

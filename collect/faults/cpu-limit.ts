@@ -1,4 +1,5 @@
-import { type Node, usageOf } from '../model/cluster.js';
+import { usageOf } from '../model/cluster.js';
+import type { Node } from '../model/node.js';
 import type { Fault } from './parts/fault.js';
 
 /** The fault is confirmed if the node is throttled for this share of the time. Brief throttling, as at a node's start, is not enough. */

@@ -1,4 +1,4 @@
-import type { Node } from '../model/cluster.js';
+import type { Node } from '../model/node.js';
 import type { Fault } from './parts/fault.js';
 
 /** Kills all processes of PostgreSQL on a node. Patroni and its etcd go on, and Patroni starts the server again in its next round. */

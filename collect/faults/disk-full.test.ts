@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { scriptedVolume } from '../../src/tools/testing/scripted-volume.js';
-import type { Node, Nodes } from '../model/cluster.js';
+import type { Nodes } from '../model/cluster.js';
+import type { Node } from '../model/node.js';
 import diskFull from './disk-full.js';
 import diskReadOnly from './disk-read-only.js';
 

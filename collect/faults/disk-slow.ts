@@ -1,4 +1,5 @@
-import { type Node, type Nodes, runningNodes } from '../model/cluster.js';
+import { type Nodes, runningNodes } from '../model/cluster.js';
+import type { Node } from '../model/node.js';
 import type { Fault } from './parts/fault.js';
 
 /** The fault is confirmed if writes take at least this share of the delay. */

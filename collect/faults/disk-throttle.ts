@@ -1,4 +1,5 @@
-import { type Node, runningNodes, usageOf } from '../model/cluster.js';
+import { runningNodes, usageOf } from '../model/cluster.js';
+import type { Node } from '../model/node.js';
 import type { Fault } from './parts/fault.js';
 
 /** A rate over a shorter time would be unreliable, because a throttled disk pauses, and then writes a lot at once. */

@@ -1,4 +1,4 @@
-import { hostsOf } from '../model/cluster.js';
+import { hostsOf } from '../model/node.js';
 import type { Fault } from './parts/fault.js';
 import { packetDropFault } from './parts/packet-drop.js';
 

@@ -6,7 +6,8 @@ import { localEngine } from '../docker/api.js';
 import { openNetworkShell } from '../docker/network-shell.js';
 import { freeSubnets } from '../docker/subnet.js';
 import { buildImage, imageName } from '../image/build.js';
-import type { Cluster, Node } from '../model/cluster.js';
+import type { Cluster } from '../model/cluster.js';
+import type { Node } from '../model/node.js';
 import { MECHANICS } from './index.js';
 import type { FaultContext, Injection } from './parts/fault.js';
 

@@ -1,4 +1,5 @@
-import { type Node, usageOf } from '../model/cluster.js';
+import { usageOf } from '../model/cluster.js';
+import type { Node } from '../model/node.js';
 import type { Fault } from './parts/fault.js';
 
 /** Freezes the node's processes. Connections stay open. After the lift, the node continues where it stopped. */

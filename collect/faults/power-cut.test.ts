@@ -3,8 +3,10 @@ import { readFileSync } from 'node:fs';
 import { test } from 'vitest';
 import { assertTells } from '../../src/tools/testing/facts.js';
 import { confirmsFault } from '../../src/vocabulary/evidence.js';
-import { type Disks, disksOver, TEST_BYTES, type TestBytes } from '../disks/disks.js';
-import { type Nodes, nodeNamed, type Power } from '../model/cluster.js';
+import { disksOver } from '../disks/disks.js';
+import type { Nodes, Power } from '../model/cluster.js';
+import { type Disks, TEST_BYTES, type TestBytes } from '../model/disks.js';
+import { nodeNamed } from '../model/node.js';
 import type { FaultContext, Injection } from './parts/fault.js';
 import powerCut from './power-cut.js';
 

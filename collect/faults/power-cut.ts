@@ -2,8 +2,9 @@ import { rethrowBugs } from '../../src/common/environment-error.js';
 import { readIfThere } from '../../src/common/read-if-there.js';
 import { confirmsFault } from '../../src/vocabulary/evidence.js';
 import { writeBackWords } from '../../src/vocabulary/restarts.js';
-import { TEST_BYTES, type TestBytes } from '../disks/disks.js';
-import { type Node, runningNodes } from '../model/cluster.js';
+import { runningNodes } from '../model/cluster.js';
+import { TEST_BYTES, type TestBytes } from '../model/disks.js';
+import type { Node } from '../model/node.js';
 import type { Fault, Measurement } from './parts/fault.js';
 
 /**

@@ -1,5 +1,6 @@
 import { signWords } from '../../src/vocabulary/restarts.js';
-import { type Node, runningNodes } from '../model/cluster.js';
+import { runningNodes } from '../model/cluster.js';
+import type { Node } from '../model/node.js';
 import type { Fault } from './parts/fault.js';
 
 /**

@@ -1,4 +1,4 @@
-import type { Node } from '../model/cluster.js';
+import type { Node } from '../model/node.js';
 import type { Fault } from './parts/fault.js';
 import { backgroundHandOver } from './parts/hand-over.js';
 import { nextLeader } from './parts/members.js';

@@ -1,6 +1,6 @@
 import { rethrowBugs } from '../../src/common/environment-error.js';
 import { nextRelease } from '../../src/vocabulary/releases.js';
-import type { Node } from '../model/cluster.js';
+import type { Node } from '../model/node.js';
 import type { Fault } from './parts/fault.js';
 
 /** Restarts the node with the next Debian release. The evidence is that the node reports a newer version of dqlite. */

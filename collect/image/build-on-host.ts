@@ -6,8 +6,9 @@ import { basename, dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { UserError } from '../../src/common/errors.js';
 import { packagePath } from '../../src/common/paths.js';
+import type { OwnBuild } from '../model/runtime.js';
 import { buildLogTail, CLIENT_FOLDER, hashClientSources, type ImageTarget } from './build.js';
-import { type OwnBuild, packUnchangedBuild } from './own-build.js';
+import { packUnchangedBuild } from './own-build.js';
 
 /** Builds a program and returns its path. An earlier build is reused if the sources and the `version` of Debian's packages are the same. */
 export async function buildOnHost(program: ImageTarget, version: string, say: (text: string) => void) {

@@ -5,12 +5,7 @@ import { execa } from 'execa';
 import { UserError } from '../../src/common/errors.js';
 import { packagePath } from '../../src/common/paths.js';
 import type { RuntimeName } from '../../src/vocabulary/runtimes.js';
-
-/** The user's own dqlite: a source tree, or a folder with Debian packages. `content` is a digest of its files. */
-export interface OwnBuild {
-  readonly path: string;
-  readonly content: string;
-}
+import type { OwnBuild } from '../model/runtime.js';
 
 export async function readOwnBuild(folder: string): Promise<OwnBuild> {
   const path = resolve(folder);

@@ -1,59 +1,8 @@
-import type { Row } from '../../src/dataset/schema.js';
-import { databaseDescription } from '../../src/vocabulary/databases.js';
-import type { RuntimeName } from '../../src/vocabulary/runtimes.js';
 import type { WorkloadName } from '../../src/vocabulary/workloads.js';
-import type { Reachable } from '../databases/parts/database.js';
-import type { Disks } from '../disks/disks.js';
-import type { Volume } from '../disks/volume.js';
-import type { parsePackageVersions } from '../image/build.js';
-import type { OwnBuild } from '../image/own-build.js';
+import type { Disks, Volume } from './disks.js';
 import type { Load } from './load.js';
+import type { Node, NodeUsage } from './node.js';
 import type { NodeSettings } from './node-settings.js';
-import type { ReadKeys, StackFile, TryResults } from './stack.js';
-
-/** A feature of a runtime that a fault or a setting of the nodes can require. */
-export type Capability =
-  | 'signals'
-  | 'members'
-  | 'releases'
-  | 'cpu-hogs'
-  | 'freezer'
-  | 'pinning'
-  | 'cpu-limit'
-  | 'memory-limit'
-  | 'disk-limit'
-  | 'network'
-  | 'delay'
-  | 'packet-queue'
-  | 'rate'
-  | 'volumes'
-  | 'power'
-  | 'tracing'
-  | 'own-address'
-  | 'tcp-settings'
-  | 'own-faults';
-
-/** A node, or the client. The address of the client is not used. */
-export interface Node extends Reachable {
-  readonly name: string;
-  /** The IP addresses of a node that is on several networks. Default: only that of `address`. */
-  readonly hosts?: readonly string[];
-}
-
-/** Whether a node takes dqlite's options and speaks its protocol. */
-export const speaksDqlite = ({ address: { database = 'dqlite' } }: Node): boolean =>
-  databaseDescription(database).speaksDqlite ?? false;
-
-export const addressOf = ({ address: { host, port } }: Node): string => `${host}:${port}`;
-
-/** Returns all IP addresses of some nodes, as iptables takes them. */
-export const hostsOf = (...nodes: readonly Node[]): string =>
-  nodes.flatMap(({ hosts, address }) => hosts ?? address.host).join(',');
-
-/** A node's resource usage at one moment: a row of the table `samples`, without run_id, time and node. */
-export type Usage = Omit<Row<'samples'>, 'run_id' | 'time_ns' | 'node'>;
-
-export type NodeUsage = Omit<Row<'samples'>, 'run_id'>;
 
 export interface ClusterSpec {
   readonly release: string;
@@ -218,42 +167,6 @@ export interface Cluster extends Nodes {
   down(isReusable?: boolean): Promise<void>;
 }
 
-/** The versions that a run records. */
-export type RuntimeProvenance = Pick<
-  Row<'runs'>,
-  keyof ReturnType<typeof parsePackageVersions> | 'image_id' | 'docker_version' | 'compose_version'
->;
-
-export interface RuntimeOptions {
-  readonly hosts?: string | undefined;
-  readonly network?: string | undefined;
-  readonly builds?: Readonly<Record<string, OwnBuild>> | undefined;
-  /** The user's stacks, by release. */
-  readonly stacks?: Readonly<Record<string, StackFile>> | undefined;
-  /** Where to keep the logs of a stack that does not pass its trial start. */
-  readonly logFolder?: string | undefined;
-  /** Whether a run cuts the power. The trial start of a stack then finds out where it writes. Default: false. */
-  readonly cutsPower?: boolean | undefined;
-  /** Reads what a stack's own load writes in its trial start. */
-  readonly tryResults?: TryResults | undefined;
-  /** Reads the keys that a stack's own load has written, for the final reads. */
-  readonly readKeys?: ReadKeys | undefined;
-}
-
-/** A kind of runtime, such as containers. Its name is in `src/vocabulary/runtimes.ts`. */
-export interface RuntimeKind {
-  open(campaign: string, say: (text: string) => void, options?: RuntimeOptions): Runtime;
-  /** Returns the requested releases, or the default. @throws UserError for a release that this runtime cannot run */
-  releases(requested: readonly string[] | undefined): readonly string[];
-}
-
-export const CLIENT = 'client';
-
-/** Returns a node of which only the name is known. */
-export const nodeNamed = (name: string): Node => ({ name, address: { host: name, port: 0 } });
-
-export const CLIENT_NODE = nodeNamed(CLIENT);
-
 export async function usageOf(cluster: Pick<Nodes, 'usage'>, node: Node): Promise<NodeUsage | undefined> {
   return (await cluster.usage()).find((usage) => usage.node === node.name);
 }
@@ -263,24 +176,8 @@ export async function runningNodes(cluster: Pick<Nodes, 'nodes' | 'state'>): Pro
   return cluster.nodes.filter((_, i) => states[i]!.running);
 }
 
-export interface Runtime {
-  readonly name: RuntimeName;
-  /** Whether all runs hit the same nodes, so that none may follow a run that failed. Default: false, so such a run is repeated. */
-  readonly stopsAtFailure?: boolean;
-  prepare(
-    release: string,
-    workloads: ReadonlySet<ClusterSpec['workload']>,
-    signal?: AbortSignal,
-  ): Promise<RuntimeProvenance>;
-  /** Returns why a capability is unavailable on this machine; undefined if it is available. */
-  whyUnavailable(capability: Capability): Promise<string | undefined>;
-  /** Returns why a cluster cannot have this many nodes; undefined if it can. A runtime without a limit leaves this out. */
-  whyTooManyNodes?(count: number): string | undefined;
-  /** Whether clusters of a release can run side by side, each with its own `job`. Default: they cannot. */
-  allowsJobs?(release: string): boolean;
-  up(spec: ClusterSpec): Promise<Cluster>;
-  /** Removes what an earlier campaign of the same name has left behind. Returns what was removed, for example `process 123`. */
-  removeLeftovers(): Promise<string[]>;
-  /** Closes connections that are shared by all runs. */
-  close?(): Promise<void>;
-}
+/**
+ * How long before the planned end of the workload the driver may exit. The run loop notices the start of the workload with a delay, so
+ * the end time that the run loop computes is slightly later than the real end.
+ */
+export const MAX_EARLY_EXIT_MS = 2000;

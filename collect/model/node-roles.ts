@@ -1,4 +1,3 @@
-import type { MemberRole } from '../databases/parts/database.js';
 import type { NodeSettings } from './node-settings.js';
 
 /** Some faults need each node to have its own file system. This is its default size, in MiB. */
@@ -25,3 +24,9 @@ export function initialRolesOf(settings: NodeSettings = {}): MemberRole[] {
 export function voterCountOf({ count = 3, voters = 3, newcomers = 0 }: NodeSettings = {}): number {
   return Math.min(count - newcomers, voters);
 }
+
+/** A voter has a copy of the log, and votes. A standby has a copy but no vote, and can become a voter. A spare has neither. */
+export type MemberRole = (typeof MEMBER_ROLES)[number];
+
+/** The index of a role is dqlite's number for the role, so 0 is `voter`. */
+export const MEMBER_ROLES = ['voter', 'standby', 'spare'] as const;

@@ -2,7 +2,7 @@ import type { FaultKind } from '../../src/vocabulary/faults.js';
 import type { Model } from '../../src/vocabulary/models.js';
 import type { SeverityUnit } from '../../src/vocabulary/severity-units.js';
 import type { Target } from '../../src/vocabulary/targets.js';
-import type { Scenario } from '../reading/scenario.js';
+import type { WorkloadName } from '../../src/vocabulary/workloads.js';
 import type { ClientSettings } from './client-settings.js';
 import type { NodeSettings } from './node-settings.js';
 import type { StackDescription } from './stack.js';
@@ -13,12 +13,12 @@ export interface PlannedRun {
   release: string;
   /** Set if the release is a user's stack. */
   stack?: StackDescription;
-  workload: Scenario['workload'];
+  workload: WorkloadName;
   workers: number;
   durationS: number;
   /** If set, the workload ends so long after its fault has ended by itself, and `durationS` is only its limit. */
   afterFaultS?: number;
-  driverRole: Scenario['driver'];
+  driverRole: 'leader' | 'follower' | 'client';
   /** The client's settings; null or missing if the workload is run by the 2022 benchmark. */
   client?: ClientSettings | null;
   nodeSettings?: NodeSettings;

@@ -164,3 +164,6 @@ export interface StackFile {
   readonly path: string;
   readonly description: StackDescription;
 }
+
+/** How long the function `inject` of a stack may take. */
+export const MAX_INJECT_S = 600;

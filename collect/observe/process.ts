@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { requireSystemError } from '../../src/common/environment-error.js';
 import { readIfThere } from '../../src/common/read-if-there.js';
-import type { Usage } from '../model/cluster.js';
+import type { Usage } from '../model/node.js';
 import { numberField } from './cgroup.js';
 import { TICK_NS } from './host-cpu.js';
 

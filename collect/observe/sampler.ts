@@ -1,5 +1,6 @@
 import { rethrowBugs } from '../../src/common/environment-error.js';
-import type { Cluster, NodeUsage } from '../model/cluster.js';
+import type { Cluster } from '../model/cluster.js';
+import type { NodeUsage } from '../model/node.js';
 
 const SAMPLE_INTERVAL_MS = 250;
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { assertEachTells } from '../../src/tools/testing/facts.js';
-import type { Runtime } from '../model/cluster.js';
+import type { Runtime } from '../model/runtime.js';
 import { loadScenario } from '../reading/read-scenario.js';
 import { runtimeObstacles } from './capabilities.js';
 import { planCampaign } from './plan.js';

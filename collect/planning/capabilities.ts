@@ -1,6 +1,6 @@
 import { MECHANICS } from '../faults/index.js';
-import type { Capability, Runtime } from '../model/cluster.js';
 import type { PlannedRun } from '../model/planned-run.js';
+import type { Capability, Runtime } from '../model/runtime.js';
 import { systemOf } from '../model/system.js';
 import { obstaclesOf } from './obstacles.js';
 

@@ -6,7 +6,6 @@ import { firstRepeated } from '../../src/common/repeated.js';
 import { DEFAULT_RELEASE } from '../../src/vocabulary/releases.js';
 import { isTargetName } from '../../src/vocabulary/targets.js';
 import { OWN_WORKLOAD } from '../../src/vocabulary/workloads.js';
-import { calibrationsOf } from '../campaign/calibration.js';
 import type { ClientSettings } from '../model/client-settings.js';
 import { nodeVariantsOf } from '../model/node-settings.js';
 import {
@@ -19,7 +18,8 @@ import {
 import type { StackDescription } from '../model/stack.js';
 import { type System, systemOf } from '../model/system.js';
 import type { Scenario } from '../reading/scenario.js';
-import { clusterUseOf } from '../run/kept-clusters.js';
+import { calibrationsOf } from './calibrations.js';
+import { clusterUseOf } from './cluster-use.js';
 import { describeFaults, isLeaderLoss, planFaults } from './plan-faults.js';
 import { checkRunCount } from './run-count.js';
 import { lengthOf } from './run-length.js';

@@ -1,6 +1,7 @@
 import { BACK_FOR_S } from '../../src/vocabulary/back.js';
 import { FAULTS } from '../../src/vocabulary/faults.js';
 import type { PlannedRun } from '../model/planned-run.js';
+import { MAX_INJECT_S } from '../model/stack.js';
 import type { System } from '../model/system.js';
 import { isLeaderLoss } from './plan-faults.js';
 
@@ -8,9 +9,6 @@ import { isLeaderLoss } from './plan-faults.js';
 const RESTART_S = { min: 30, stop: 10 };
 /** The load goes on for at least so long after a rolling restart. */
 const MIN_AFTER_RESTART_S = 15;
-
-/** How long the function `inject` of a stack may take. */
-export const MAX_INJECT_S = 600;
 
 /** Lengthens a run, so that its system has the time to recover, and to show that service is back. */
 export function lengthOf(

@@ -5,6 +5,7 @@ import { MODELS } from '../../src/vocabulary/models.js';
 import { WORKLOAD_NAMES } from '../../src/vocabulary/workloads.js';
 import { clientSchema, PERCENT, scenarioClientSchema } from '../model/client-settings.js';
 import { nodeSettingsSchema, scenarioNodeSettingsSchema } from '../model/node-settings.js';
+import type { PlannedRun } from '../model/planned-run.js';
 
 /** Accepts a list, or a single value as a list of one. It does not use `z.union`, whose errors are less precise. */
 const oneOrMore = <T extends z.ZodType>(value: T) =>
@@ -77,6 +78,6 @@ export type ScenarioFields = z.infer<typeof scenarioSchema>;
 export type Scenario = Omit<ScenarioFields, 'driver' | 'fault' | 'faults'> & {
   /** The name that the user typed: `crash` runs crash.yml with all of its targets, and `crash-leader` only with the target `leader`. */
   name: string;
-  driver: 'leader' | 'follower' | 'client';
+  driver: PlannedRun['driverRole'];
   faults: ScenarioFault[];
 };

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import type { Cluster, ClusterSpec } from '../model/cluster.js';
-import { clusterUseOf, KeptClusters } from './kept-clusters.js';
+import { clusterUseOf } from '../planning/cluster-use.js';
+import { KeptClusters } from './kept-clusters.js';
 
 const client = (workers: number) => ({ workers, settings: {} });
 const registers = { release: 'trixie', workload: 'registers', load: client(1) } as ClusterSpec;

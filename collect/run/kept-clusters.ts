@@ -1,30 +1,8 @@
 import { rethrowBugs } from '../../src/common/environment-error.js';
 import { WORKLOADS } from '../../src/vocabulary/workloads.js';
-import { MECHANICS } from '../faults/index.js';
-import type { Cluster, ClusterSpec, Runtime } from '../model/cluster.js';
-import { initialRolesOf } from '../model/node-roles.js';
-import type { Configuration } from '../model/planned-run.js';
-import { systemOf } from '../model/system.js';
-
-/**
- * How a run uses its cluster:
- * - `shared`: the run may reuse the nodes of an earlier run. Later runs may reuse the nodes too.
- * - `renewed`: the run needs new nodes, but later runs may reuse them. This is for runs that limit memory, because reused nodes still
- *   hold memory from earlier runs.
- * - `exclusive`: the run needs new nodes, and later runs must not reuse them. The nodes might not recover from this run.
- */
-type ClusterUse = 'shared' | 'renewed' | 'exclusive';
-
-export function clusterUseOf({ faults, release, stack, nodeSettings }: Configuration): ClusterUse {
-  // a fault can permanently promote a standby or spare to voter, but the next run needs the planned roles
-  if (faults.length > 0 && initialRolesOf(nodeSettings).some((role) => role !== 'voter')) return 'exclusive';
-  // nodes of other databases may still be recovering when a run ends
-  if (!systemOf({ release, stack }).can('reuse')) return 'exclusive';
-  const needs = new Set(faults.flatMap(({ kind }) => MECHANICS[kind].needs));
-  if ((['members', 'releases', 'volumes', 'power'] as const).some((one) => needs.has(one)))
-    return 'exclusive';
-  return needs.has('memory-limit') ? 'renewed' : 'shared';
-}
+import type { Cluster, ClusterSpec } from '../model/cluster.js';
+import type { Runtime } from '../model/runtime.js';
+import type { ClusterUse } from '../planning/cluster-use.js';
 
 /** Starts a cluster for each run, or reuses the cluster of the previous run if it is intact and has the right nodes. */
 export class KeptClusters {

@@ -10,7 +10,7 @@ import { HANDSHAKE_BYTES, messageSplitter } from '../../src/tools/testing/node-p
 import type { Script, ScriptedCluster } from '../../src/tools/testing/scripted-cluster.js';
 import { ScriptedRuntime } from '../../src/tools/testing/scripted-runtime.js';
 import { encodeRequest, encodeText, encodeWord, REQUEST, RESPONSE } from '../databases/dqlite/wire.js';
-import type { Node } from '../model/cluster.js';
+import type { Node } from '../model/node.js';
 import type { PlannedRun } from '../model/planned-run.js';
 import { pollUntil, systemClock } from '../observe/clock.js';
 import { makeRun } from './run.js';

@@ -1,7 +1,7 @@
 import type { EventName } from '../../src/vocabulary/events.js';
 import type { Failure } from '../../src/vocabulary/failures.js';
-import type { MemberRole } from '../databases/parts/database.js';
 import type { Measurement } from '../faults/parts/fault.js';
+import type { MemberRole } from '../model/node-roles.js';
 import type { PlannedFault } from '../model/planned-run.js';
 
 interface FaultState {

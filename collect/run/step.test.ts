@@ -2,11 +2,12 @@ import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { LEADER_DETECTION_MS } from '../../src/vocabulary/events.js';
 import type { Measurement } from '../faults/parts/fault.js';
+import { MAX_EARLY_EXIT_MS } from '../model/cluster.js';
 import type { PlannedFault } from '../model/planned-run.js';
 import { DRIVER_EXIT_TIMEOUT_MS, dueAt, LEADER_TIMEOUT_MS, START_TIMEOUT_MS } from './due.js';
 import { findingsOf } from './findings.js';
 import { type Command, initState, type Observation, type RunPlan, type RunState } from './state.js';
-import { MAX_CLOCK_JUMP_MS, MAX_EARLY_EXIT_MS, step } from './step.js';
+import { MAX_CLOCK_JUMP_MS, step } from './step.js';
 
 const UP = 1000;
 const BEGAN = 2000;

@@ -1,6 +1,7 @@
 import { LEADER_DETECTION_MS, NO_LEADER, SILENT_LEADER } from '../../src/vocabulary/events.js';
 import type { Failure } from '../../src/vocabulary/failures.js';
 import { occasionOf } from '../../src/vocabulary/node-losses.js';
+import { MAX_EARLY_EXIT_MS } from '../model/cluster.js';
 import { driverExitTimeoutMs, dueAt, ENDING_TIMEOUT_MS, START_TIMEOUT_MS } from './due.js';
 import { commandEvents, lateStartOf, onFaultDone, onFaultTime, onMeasured } from './fault-steps.js';
 import {
@@ -15,12 +16,6 @@ import {
   type RunState,
 } from './state.js';
 import { eventAt, fail, goTo, isSameCommand, issue, type Transition, withEvents } from './transitions.js';
-
-/**
- * How long before the planned end of the workload the driver may exit. The run loop notices the start of the workload with a delay, so
- * the end time that the run loop computes is slightly later than the real end.
- */
-export const MAX_EARLY_EXIT_MS = 2000;
 /** A run fails if the system's clock is changed by more than this, because its timestamps are then useless. */
 export const MAX_CLOCK_JUMP_MS = 50;
 

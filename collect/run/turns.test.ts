@@ -11,7 +11,7 @@ import { ScriptedRuntime } from '../../src/tools/testing/scripted-runtime.js';
 import { describeClockOffset } from '../../src/vocabulary/clock-offset.js';
 import type { EventName } from '../../src/vocabulary/events.js';
 import { FAULT_KINDS, FAULTS, type FaultKind } from '../../src/vocabulary/faults.js';
-import type { Node } from '../model/cluster.js';
+import type { Node } from '../model/node.js';
 import { DEFAULT_VOLUME_MB } from '../model/node-roles.js';
 import type { PlannedFault, PlannedRun } from '../model/planned-run.js';
 import type { Findings } from './findings.js';

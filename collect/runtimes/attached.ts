@@ -1,7 +1,7 @@
 import { UserError } from '../../src/common/errors.js';
 import { takeLock } from '../../src/common/lock.js';
 import { parsePackageVersions } from '../image/build.js';
-import type { RuntimeKind } from '../model/cluster.js';
+import type { RuntimeKind } from '../model/runtime.js';
 import { attach } from '../stacks/attached/cluster.js';
 import { clustersOf } from '../stacks/attached/consent.js';
 import { removeLeftovers } from '../stacks/attached/leftovers.js';

@@ -2,8 +2,9 @@ import assert from 'node:assert/strict';
 import { type TestContext, test } from 'vitest';
 import { fakeHost } from '../../src/tools/testing/fake-host.js';
 import { mockEngine } from '../../src/tools/testing/mock-engine.js';
-import type { ClusterSpec, RuntimeOptions } from '../model/cluster.js';
+import type { ClusterSpec } from '../model/cluster.js';
 import type { Load } from '../model/load.js';
+import type { RuntimeOptions } from '../model/runtime.js';
 import { composeRuntime } from './compose.js';
 import { composeFile } from './parts/compose-file.js';
 

@@ -1,5 +1,5 @@
 import type { RuntimeName } from '../../src/vocabulary/runtimes.js';
-import type { RuntimeKind } from '../model/cluster.js';
+import type { RuntimeKind } from '../model/runtime.js';
 import attached from './attached.js';
 import compose from './compose.js';
 import hosts from './hosts.js';

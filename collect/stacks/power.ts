@@ -1,7 +1,8 @@
 import { statSync } from 'node:fs';
 import type { Containers } from '../containers/containers.js';
 import type { Engine } from '../docker/api.js';
-import type { Node, Power } from '../model/cluster.js';
+import type { Power } from '../model/cluster.js';
+import type { Node } from '../model/node.js';
 import type { Copy } from './compose/copy.js';
 import { type DiskPlan, planDisks } from './compose/disk-plan.js';
 import { filesInOwnLayer, isWithin } from './compose/own-layer.js';

@@ -1,6 +1,7 @@
 import type { Containers } from '../containers/containers.js';
 import { containerLog, createContainer } from '../docker/containers.js';
-import type { Node, Nodes, Signs } from '../model/cluster.js';
+import type { Nodes, Signs } from '../model/cluster.js';
+import type { Node } from '../model/node.js';
 import { pollUntil } from '../observe/clock.js';
 import type { Order } from './agent/protocol.js';
 import type { Watcher } from './watcher.js';

@@ -1,5 +1,5 @@
 import type { Containers } from '../containers/containers.js';
-import type { Node } from '../model/cluster.js';
+import type { Node } from '../model/node.js';
 
 /**
  * Switches the restart policies of some services off and on. A stack may need them to start, also after a power cut. At other times, they

@@ -1,7 +1,8 @@
 import { SIGNS } from '../../src/vocabulary/restarts.js';
 import type { Containers } from '../containers/containers.js';
 import { agreeOnLeader } from '../databases/cluster-api.js';
-import type { Node, Signs } from '../model/cluster.js';
+import type { Signs } from '../model/cluster.js';
+import type { Node } from '../model/node.js';
 import type { StackDescription } from '../model/stack.js';
 import type { Watcher } from './watcher.js';
 

@@ -1,5 +1,7 @@
 import { connect, type Socket } from 'node:net';
-import { type Address, MEMBER_ROLES, type MemberRole, type NodeClient } from '../parts/database.js';
+import type { Address } from '../../model/node.js';
+import { MEMBER_ROLES, type MemberRole } from '../../model/node-roles.js';
+import type { NodeClient } from '../parts/database.js';
 import {
   encodeRequest,
   encodeText,

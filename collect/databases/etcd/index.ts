@@ -1,4 +1,6 @@
-import type { Address, Database, MemberRole, NodeClient } from '../parts/database.js';
+import type { Address } from '../../model/node.js';
+import type { MemberRole } from '../../model/node-roles.js';
+import type { Database, NodeClient } from '../parts/database.js';
 import { postJson } from '../parts/post-json.js';
 
 interface Member {

@@ -1,4 +1,4 @@
-import type { Address } from './database.js';
+import type { Address } from '../../model/node.js';
 
 export function postJson<T>(address: Address, path: string, timeoutMs: number, body = {}): Promise<T> {
   return fetchJson(address, path, timeoutMs, { method: 'POST', body: JSON.stringify(body) });

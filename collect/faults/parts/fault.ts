@@ -1,6 +1,8 @@
 import type { EvidenceMetric } from '../../../src/vocabulary/evidence.js';
 import type { Membership } from '../../databases/membership.js';
-import type { Capability, Node, Nodes, Signs } from '../../model/cluster.js';
+import type { Nodes, Signs } from '../../model/cluster.js';
+import type { Node } from '../../model/node.js';
+import type { Capability } from '../../model/runtime.js';
 import type { Ability } from '../../model/system.js';
 
 /** How a kind of fault is injected, measured and lifted. Its description and its evidence are in `src/vocabulary/faults.ts`. */

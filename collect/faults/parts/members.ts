@@ -1,4 +1,5 @@
-import { type Node, runningNodes } from '../../model/cluster.js';
+import { runningNodes } from '../../model/cluster.js';
+import type { Node } from '../../model/node.js';
 import type { FaultContext, Measurement } from './fault.js';
 
 type Members = Pick<FaultContext, 'cluster' | 'membership'>;

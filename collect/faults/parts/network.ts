@@ -1,4 +1,5 @@
-import { type NetworkShell, type Node, type Nodes, runningNodes } from '../../model/cluster.js';
+import { type NetworkShell, type Nodes, runningNodes } from '../../model/cluster.js';
+import type { Node } from '../../model/node.js';
 import type { FaultContext, Injection, Measurement } from './fault.js';
 
 interface NetworkFault {

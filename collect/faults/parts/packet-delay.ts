@@ -1,4 +1,4 @@
-import { hostsOf, type Node } from '../../model/cluster.js';
+import { hostsOf, type Node } from '../../model/node.js';
 import type { Fault, Measurement } from './fault.js';
 import { onEachDevice, openShells, otherEnd } from './network.js';
 

@@ -1,4 +1,4 @@
-import type { Node } from '../../model/cluster.js';
+import type { Node } from '../../model/node.js';
 import type { Fault } from './fault.js';
 import { networkInjection } from './network.js';
 

@@ -1,4 +1,5 @@
-import { hostsOf, type Node, runningNodes } from '../../model/cluster.js';
+import { runningNodes } from '../../model/cluster.js';
+import { hostsOf, type Node } from '../../model/node.js';
 import type { Fault } from './fault.js';
 import { openShells } from './network.js';
 

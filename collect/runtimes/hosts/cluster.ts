@@ -1,7 +1,8 @@
 import { WORKLOADS } from '../../../src/vocabulary/workloads.js';
 import { createContainer } from '../../docker/containers.js';
 import { imageName } from '../../image/build.js';
-import { CLIENT, type Cluster, type ClusterSpec } from '../../model/cluster.js';
+import type { Cluster, ClusterSpec } from '../../model/cluster.js';
+import { CLIENT } from '../../model/node.js';
 import { nodeNames } from '../../model/node-roles.js';
 import { hostCpu } from '../../observe/host-cpu.js';
 import { containerCluster } from '../parts/container-cluster.js';

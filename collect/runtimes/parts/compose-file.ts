@@ -1,5 +1,6 @@
-import type { Volume } from '../../disks/volume.js';
-import { CLIENT, type ClusterSpec, losesAddress, type Node } from '../../model/cluster.js';
+import { type ClusterSpec, losesAddress } from '../../model/cluster.js';
+import type { Volume } from '../../model/disks.js';
+import { CLIENT, type Node } from '../../model/node.js';
 import { NODE_DATA_FOLDER, nodeArguments } from './node-arguments.js';
 
 export interface ComposeOptions {

@@ -2,11 +2,11 @@ import { CLIENT_OUTPUT, containerDriver } from '../../containers/container-drive
 import { containerNodes } from '../../containers/container-nodes.js';
 import { type Container, Containers } from '../../containers/containers.js';
 import type { Machine } from '../../containers/machine.js';
-import type { Disks } from '../../disks/disks.js';
-import type { Volume } from '../../disks/volume.js';
 import { createContainer } from '../../docker/containers.js';
-import { CLIENT_NODE, type Cluster, type ClusterSpec, losesAddress, type Node } from '../../model/cluster.js';
+import { type Cluster, type ClusterSpec, losesAddress } from '../../model/cluster.js';
+import type { Disks, Volume } from '../../model/disks.js';
 import type { Load } from '../../model/load.js';
+import { CLIENT_NODE, type Node } from '../../model/node.js';
 import { voterCountOf } from '../../model/node-roles.js';
 import { clientConfigJson } from './node-arguments.js';
 import { replaceContainer } from './replace-container.js';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { test } from 'vitest';
 import { fakeHost } from '../../../src/tools/testing/fake-host.js';
 import { temporaryFolder } from '../../../src/tools/testing/made-up-runs.js';
-import type { Volume } from '../../disks/volume.js';
+import type { Volume } from '../../model/disks.js';
 import { processCluster } from './process-cluster.js';
 
 test('the output of the 2022 benchmark is found if the driver has its own file system', async (t) => {

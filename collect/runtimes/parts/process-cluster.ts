@@ -5,20 +5,13 @@ import { constants } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { cpuSettings, limitMemoryIn, writeSettings } from '../../containers/cgroup-limits.js';
-import { hostDisks, type Volume } from '../../disks/volume.js';
+import { hostDisks } from '../../disks/volume.js';
 import { removeVolumes } from '../../disks/volumes.js';
 import { openShell } from '../../docker/network-shell.js';
-import {
-  addressOf,
-  CLIENT,
-  CLIENT_NODE,
-  type Cluster,
-  type ClusterSpec,
-  type DriverProcess,
-  type Node,
-  type NodeUsage,
-} from '../../model/cluster.js';
+import type { Cluster, ClusterSpec, DriverProcess } from '../../model/cluster.js';
+import type { Volume } from '../../model/disks.js';
 import type { Load } from '../../model/load.js';
+import { addressOf, CLIENT, CLIENT_NODE, type Node, type NodeUsage } from '../../model/node.js';
 import { voterCountOf } from '../../model/node-roles.js';
 import { type CgroupFolders, cgroupUsage } from '../../observe/cgroup.js';
 import { nowNs, pollUntil } from '../../observe/clock.js';

@@ -1,10 +1,11 @@
 import { readdir, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { ContainerDetails } from '../../containers/containers.js';
-import type { Volume } from '../../disks/volume.js';
 import type { Engine } from '../../docker/api.js';
 import { imageName } from '../../image/build.js';
-import type { ClusterSpec, Node } from '../../model/cluster.js';
+import type { ClusterSpec } from '../../model/cluster.js';
+import type { Volume } from '../../model/disks.js';
+import type { Node } from '../../model/node.js';
 import { NODE_DATA_FOLDER, nodeArguments } from './node-arguments.js';
 
 /**

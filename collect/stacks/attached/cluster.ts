@@ -1,7 +1,8 @@
 import { SIGNS } from '../../../src/vocabulary/restarts.js';
 import type { ClusterWithFault } from '../../faults/own.js';
-import { CLIENT_NODE, type ClusterSpec } from '../../model/cluster.js';
+import type { ClusterSpec } from '../../model/cluster.js';
 import { clientConfig } from '../../model/load.js';
+import { CLIENT_NODE } from '../../model/node.js';
 import type { LoadConfig } from '../agent/config.js';
 import type { Driver } from '../driver.js';
 import { ownInjection } from './injection.js';

@@ -3,9 +3,9 @@ import { test, vi } from 'vitest';
 import { FakeClock } from '../../../src/tools/testing/fake-clock.js';
 import { STORE } from '../../../src/tools/testing/memory-stack.js';
 import { confirmsFault } from '../../../src/vocabulary/evidence.js';
-import { nodeNamed } from '../../model/cluster.js';
+import { nodeNamed } from '../../model/node.js';
+import { MAX_INJECT_S } from '../../model/stack.js';
 import { systemClock } from '../../observe/clock.js';
-import { MAX_INJECT_S } from '../../planning/run-length.js';
 import type { WatcherCalls } from '../watcher-calls.js';
 import { ownInjection } from './injection.js';
 

@@ -1,8 +1,8 @@
 import { BACK_FOR_S } from '../../../src/vocabulary/back.js';
 import type { Injection, Measurement } from '../../faults/parts/fault.js';
 import type { ClusterDescription, StackDescription } from '../../model/stack.js';
+import { MAX_INJECT_S } from '../../model/stack.js';
 import { pollUntil, systemClock } from '../../observe/clock.js';
-import { MAX_INJECT_S } from '../../planning/run-length.js';
 import { LATE, within } from '../agent/time.js';
 import type { WatcherCalls } from '../watcher-calls.js';
 

@@ -1,7 +1,8 @@
 import { rethrowBugs } from '../../../src/common/environment-error.js';
 import { agreeOnLeader } from '../../databases/cluster-api.js';
 import { watchLeader } from '../../databases/leader-watch.js';
-import { addressOf, type Cluster, type Node, nodeNamed } from '../../model/cluster.js';
+import type { Cluster } from '../../model/cluster.js';
+import { addressOf, type Node, nodeNamed } from '../../model/node.js';
 import type { StackDescription } from '../../model/stack.js';
 import { leaderQuestions } from '../leader-questions.js';
 import type { WatcherCalls } from '../watcher-calls.js';

@@ -1,6 +1,7 @@
 import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
-import { CLIENT_NODE, type DriverProcess } from '../../model/cluster.js';
+import type { DriverProcess } from '../../model/cluster.js';
+import { CLIENT_NODE } from '../../model/node.js';
 import type { LoadConfig } from '../agent/config.js';
 import { exchange, type LoadNews } from '../agent/protocol.js';
 import type { Agent } from './agents.js';

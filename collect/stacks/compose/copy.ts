@@ -1,9 +1,9 @@
 import { randomBytes } from 'node:crypto';
 import { UserError } from '../../../src/common/errors.js';
-import type { Disks } from '../../disks/disks.js';
 import { makeLoopDisks } from '../../disks/loop-disks.js';
 import type { Engine } from '../../docker/api.js';
 import { containerLog, listContainers } from '../../docker/containers.js';
+import type { Disks } from '../../model/disks.js';
 import { secretVariables } from './build.js';
 import type { DiskPlan } from './disk-plan.js';
 import { networkName, startClientHolder } from './holder.js';

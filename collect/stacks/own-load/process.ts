@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Containers } from '../../containers/containers.js';
-import { CLIENT_NODE, type DriverProcess } from '../../model/cluster.js';
-import { MAX_EARLY_EXIT_MS } from '../../run/step.js';
+import { type DriverProcess, MAX_EARLY_EXIT_MS } from '../../model/cluster.js';
+import { CLIENT_NODE } from '../../model/node.js';
 import type { StackCompose } from '../compose/read.js';
 import type { Verify } from '../verify-own-load.js';
 import { copyFiles } from './files.js';

@@ -8,8 +8,8 @@ import {
   readText,
   takeMessage,
 } from '../../../collect/databases/dqlite/wire.js';
-import type { Address } from '../../../collect/databases/parts/database.js';
-import type { Runtime } from '../../../collect/model/cluster.js';
+import type { Address } from '../../../collect/model/node.js';
+import type { Runtime } from '../../../collect/model/runtime.js';
 import { processRuntime } from '../../../collect/runtimes/process.js';
 import { addTo } from '../../common/group.js';
 

@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { campaignPaths } from '../../../collect/campaign/campaign.js';
 import { runCampaign } from '../../../collect/campaign/run-campaign.js';
-import type { Runtime } from '../../../collect/model/cluster.js';
+import type { Runtime } from '../../../collect/model/runtime.js';
 import { planCampaign } from '../../../collect/planning/plan.js';
 import { parseScenario } from '../../../collect/reading/read-scenario.js';
 import { RUNTIME_KINDS } from '../../../collect/runtimes/index.js';

@@ -1,18 +1,15 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { TEST_BYTES } from '../../../collect/disks/disks.js';
-import {
-  CLIENT,
-  CLIENT_NODE,
-  type Cluster,
-  type ClusterSpec,
-  type CpuHogs,
-  type DriverProcess,
-  type EndingSignal,
-  type Node,
-  type NodeUsage,
-  type Power,
+import type {
+  Cluster,
+  ClusterSpec,
+  CpuHogs,
+  DriverProcess,
+  EndingSignal,
+  Power,
 } from '../../../collect/model/cluster.js';
+import { TEST_BYTES } from '../../../collect/model/disks.js';
+import { CLIENT, CLIENT_NODE, type Node, type NodeUsage } from '../../../collect/model/node.js';
 import { initialNodes, initialRolesOf, nodeNames, voterCountOf } from '../../../collect/model/node-roles.js';
 import type { PlannedRun } from '../../../collect/model/planned-run.js';
 import type { FakeClock } from './fake-clock.js';

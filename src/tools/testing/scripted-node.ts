@@ -1,4 +1,5 @@
-import type { NetworkShell, Node, NodeUsage, TraceShell } from '../../../collect/model/cluster.js';
+import type { NetworkShell, TraceShell } from '../../../collect/model/cluster.js';
+import type { Node, NodeUsage } from '../../../collect/model/node.js';
 import type { Clock } from '../../../collect/observe/clock.js';
 import { scriptedVolume } from './scripted-volume.js';
 

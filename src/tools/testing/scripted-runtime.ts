@@ -1,5 +1,6 @@
 import { parsePackageVersions } from '../../../collect/image/build.js';
-import type { Cluster, ClusterSpec, Runtime } from '../../../collect/model/cluster.js';
+import type { Cluster, ClusterSpec } from '../../../collect/model/cluster.js';
+import type { Runtime } from '../../../collect/model/runtime.js';
 import type { Surroundings } from '../../../collect/run/surroundings.js';
 import { FakeClock } from './fake-clock.js';
 import { type Script, ScriptedCluster } from './scripted-cluster.js';

@@ -1,4 +1,4 @@
-import type { Volume } from '../../../collect/disks/volume.js';
+import type { Volume } from '../../../collect/model/disks.js';
 
 /** A scripted disk. If `node.effective` is false, faults leave the disk unchanged. */
 export function scriptedVolume(node: { readonly effective: boolean }) {

@@ -1,0 +1,29 @@
+/** So many test bytes are written to each file system with a sync, and as many without. A true cut keeps only the former. */
+export const TEST_BYTES = 65_536;
+
+export interface TestBytes {
+  readonly synced: number;
+  readonly unsynced: number;
+}
+
+/** File systems whose power can be cut. */
+export interface Disks {
+  /** Writes the synced test bytes, and brings all that has been written to the disks. */
+  sync(): Promise<void>;
+  writeUnsynced(): Promise<void>;
+  /** Stops all writes at once. What is not on a disk is lost, including changes that the journal has not committed. */
+  cut(): Promise<void>;
+  /** Mounts the file systems anew, as a boot does, once their users have ended. Returns the test bytes that each has kept. */
+  remount(): Promise<TestBytes[]>;
+}
+
+/** A file system that holds the data of one node and nothing else. */
+export interface Volume {
+  readonly folder: string;
+  bytesLeft(): Promise<number>;
+  fill(): Promise<void>;
+  free(): Promise<void>;
+  tryWrite(): Promise<string | undefined>;
+  turnReadOnly(): Promise<void>;
+  repair(): Promise<void>;
+}
