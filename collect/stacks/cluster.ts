@@ -18,8 +18,8 @@ import { stackNodes } from './nodes.js';
 import { awaitHealth } from './own-load/health.js';
 import { ownLoadProcess } from './own-load/process.js';
 import { TRIAL_ORDER, tryOwnLoad } from './own-load/trial.js';
+import { verifierOf } from './own-load/verify.js';
 import { planPower } from './power.js';
-import { verifierOf } from './verify-own-load.js';
 import { startWatcher } from './watcher.js';
 
 /** A stack whose images are built, and the place where its copies run. */

@@ -9,9 +9,9 @@ import { localEngine } from '../docker/api.js';
 import { containerLog, copyOut, createContainer, removeLabelled } from '../docker/containers.js';
 import { buildImage } from '../image/build.js';
 import { pollUntil } from '../observe/clock.js';
+import { DriverError } from './agent/watcher-calls.js';
 import { bundleDriver, loadContainer } from './driver.js';
 import { startWatcher, type WatcherPlace } from './watcher.js';
-import { DriverError } from './watcher-calls.js';
 
 const engine = localEngine();
 const label = `dqlite-reliability.test=driver-${process.pid}`;

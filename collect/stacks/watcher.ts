@@ -5,8 +5,8 @@ import { UserError } from '../../src/common/errors.js';
 import type { Engine } from '../docker/api.js';
 import { containerLog, createContainer } from '../docker/containers.js';
 import { AGENT_FILES } from './agent/protocol.js';
+import { awaitWatcher, type WatcherCalls } from './agent/watcher-calls.js';
 import { type Driver, type DriverPlace, prepareAgent } from './driver.js';
-import { awaitWatcher, type WatcherCalls } from './watcher-calls.js';
 
 /** Calls a stack's functions in a container of its own, so that a busy load cannot delay them. It ends with this process. */
 export interface Watcher extends WatcherCalls {

@@ -6,7 +6,7 @@ import { confirmsFault } from '../../../src/vocabulary/evidence.js';
 import { nodeNamed } from '../../model/node.js';
 import { MAX_INJECT_S } from '../../model/stack.js';
 import { systemClock } from '../../observe/clock.js';
-import type { WatcherCalls } from '../watcher-calls.js';
+import type { WatcherCalls } from '../agent/watcher-calls.js';
 import { ownInjection } from './injection.js';
 
 const TARGET = nodeNamed('a');

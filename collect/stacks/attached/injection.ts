@@ -4,7 +4,7 @@ import type { ClusterDescription, StackDescription } from '../../model/stack.js'
 import { MAX_INJECT_S } from '../../model/stack.js';
 import { pollUntil, systemClock } from '../../observe/clock.js';
 import { LATE, within } from '../agent/time.js';
-import type { WatcherCalls } from '../watcher-calls.js';
+import type { WatcherCalls } from '../agent/watcher-calls.js';
 
 const MAX_CONFIRM_MS = 10_000;
 /** A call of `confirm` may start a program, which takes CPU time from the load. */

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { type TestContext, test } from 'vitest';
 import { STORE } from '../../../src/tools/testing/memory-stack.js';
 import { until } from '../../../src/tools/testing/own-cluster.js';
-import type { WatcherCalls } from '../watcher-calls.js';
+import type { WatcherCalls } from '../agent/watcher-calls.js';
 import { leadershipOf } from './leader.js';
 
 /** A stack has `primary` if its watcher answers `ask`, and `leader` if it answers that. */

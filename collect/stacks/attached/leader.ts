@@ -4,8 +4,8 @@ import { watchLeader } from '../../databases/leader-watch.js';
 import type { Cluster } from '../../model/cluster.js';
 import { addressOf, type Node, nodeNamed } from '../../model/node.js';
 import type { StackDescription } from '../../model/stack.js';
-import { leaderQuestions } from '../leader-questions.js';
-import type { WatcherCalls } from '../watcher-calls.js';
+import { leaderQuestions } from '../agent/leader-questions.js';
+import type { WatcherCalls } from '../agent/watcher-calls.js';
 
 /** A call of `primary` may start a program, so it gets this long before its answer is given up. */
 const PRIMARY_TIMEOUT_MS = 5000;

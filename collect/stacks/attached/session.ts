@@ -2,8 +2,8 @@ import { randomBytes } from 'node:crypto';
 import { rethrowBugs } from '../../../src/common/environment-error.js';
 import { UserError } from '../../../src/common/errors.js';
 import { StartError } from '../../capture/logs.js';
+import { awaitWatcher } from '../agent/watcher-calls.js';
 import type { Driver } from '../driver.js';
-import { awaitWatcher } from '../watcher-calls.js';
 import { localAgents } from './agents.js';
 import { awaitCleanUp } from './leftovers.js';
 

@@ -3,9 +3,9 @@ import type { Containers } from '../../containers/containers.js';
 import { type DriverProcess, MAX_EARLY_EXIT_MS } from '../../model/cluster.js';
 import { CLIENT_NODE } from '../../model/node.js';
 import type { StackCompose } from '../compose/read.js';
-import type { Verify } from '../verify-own-load.js';
 import { copyFiles } from './files.js';
 import { resultsRedactor } from './redact-results.js';
+import type { Verify } from './verify.js';
 
 /** The exit code after SIGKILL, which leaves a program no time to write what it has buffered. */
 export const KILLED = 137;

@@ -9,10 +9,10 @@ import { pollUntil } from '../../observe/clock.js';
 import type { Copy } from '../compose/copy.js';
 import type { LoadOrder } from '../compose/load-service.js';
 import type { StackCompose } from '../compose/read.js';
-import { type Verify, whyNotVerified } from '../verify-own-load.js';
 import { copyFiles, listFiles } from './files.js';
 import { KILLED } from './process.js';
 import { resultsRedactor } from './redact-results.js';
+import { type Verify, whyNotVerified } from './verify.js';
 
 export const TRIAL_ORDER: LoadOrder = { durationS: 3, ratePerS: 20, workers: 2 };
 /** The time that a load gets beyond its duration, to start and to end. */

@@ -1,4 +1,4 @@
-import { LATE, sleep, within } from './agent/time.js';
+import { LATE, sleep, within } from './time.js';
 
 /** A node is asked at most this often, because a question through a user's client can cost 1 ms of CPU time. */
 const MIN_INTERVAL_MS = 100;

@@ -1,13 +1,13 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { csv } from '../../src/common/csv.js';
-import { CAPTURE } from '../capture/format.js';
-import type { ReadKeys } from '../model/stack.js';
-import type { FinalRead } from './agent/own-load-reads.js';
-import type { StackCompose } from './compose/read.js';
-import { resultsRedactor } from './own-load/redact-results.js';
-import { MARK } from './parts/redact.js';
-import type { WatcherCalls } from './watcher-calls.js';
+import { csv } from '../../../src/common/csv.js';
+import { CAPTURE } from '../../capture/format.js';
+import type { ReadKeys } from '../../model/stack.js';
+import type { FinalRead } from '../agent/own-load-reads.js';
+import type { WatcherCalls } from '../agent/watcher-calls.js';
+import type { StackCompose } from '../compose/read.js';
+import { MARK } from '../parts/redact.js';
+import { resultsRedactor } from './redact-results.js';
 
 const COLUMNS = ['sent_ms', 'latency_ms', 'outcome', 'error', 'kind', 'key', 'value', 'final'];
 

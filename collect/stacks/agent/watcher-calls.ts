@@ -1,17 +1,10 @@
 import type { Socket } from 'node:net';
-import { UserError } from '../../src/common/errors.js';
-import type { StackFile } from '../model/stack.js';
-import type { FinalRead } from './agent/own-load-reads.js';
-import {
-  type Answer,
-  exchange,
-  type Message,
-  type Order,
-  type Question,
-  type Status,
-} from './agent/protocol.js';
-import { LATE, within } from './agent/time.js';
+import { UserError } from '../../../src/common/errors.js';
+import type { StackFile } from '../../model/stack.js';
 import { leaderQuestions } from './leader-questions.js';
+import type { FinalRead } from './own-load-reads.js';
+import { type Answer, exchange, type Message, type Order, type Question, type Status } from './protocol.js';
+import { LATE, within } from './time.js';
 
 const MAX_VERSION_MS = 10_000;
 const MAX_HAND_OVER_MS = 30_000;
