@@ -89,6 +89,26 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
   'src/': ['src/', 'collect/'],
 };
 
+/** The folders of `collect/`, from the bottom up. Each may import those before it. */
+const COLLECTOR_LAYERS = [
+  'model',
+  'capture',
+  'observe',
+  'docker',
+  'databases',
+  'image',
+  'disks',
+  'containers',
+  'faults',
+  'stacks',
+  'runtimes',
+  'reading',
+  'planning',
+  'run',
+  'campaign',
+  'collect.ts',
+];
+
 /** Where SQL may stand: a number that anybody sees comes from a result, and whoever shows it only formats it. */
 const SQL_STANDS_IN = [
   'src/compat/',
@@ -122,15 +142,26 @@ for (const folder of ['src', 'collect']) {
 }
 
 test('no imports go in a circle', () => {
-  const files = ['src', 'collect'].flatMap(sourcesIn);
-  const imported = (file: string) => importsOf(file, readFileSync(join(packageRoot, file), 'utf8'));
-  let left = files.map((file) => ({ file, targets: imported(file).map(({ target }) => target) }));
-  for (let before = 0; before !== left.length; ) {
-    before = left.length;
-    const there = new Set(left.map(({ file }) => file));
-    left = left.filter(({ targets }) => targets.some((target) => there.has(target)));
-  }
-  assert.deepEqual(left, [], 'these, or what they import');
+  const steps = ['src', 'collect'].flatMap(sourcesIn).flatMap(importsIn);
+  assert.deepEqual(circlesOf(steps), []);
+});
+
+test('the collector has one way down, and no folder of it imports one that imports it', () => {
+  const steps = sourcesIn('collect')
+    .filter((file) => !file.endsWith('.test.ts'))
+    .flatMap(importsIn)
+    .filter(({ to }) => to.startsWith('collect/'));
+  const heightOf = (path: string) => COLLECTOR_LAYERS.indexOf(path.split('/')[1] ?? '');
+  const upward = steps.filter(({ from, to }) => heightOf(to) < 0 || heightOf(to) > heightOf(from));
+  assert.deepEqual(upward, []);
+  const ofFolders = steps.map(({ from, to }) => ({ from: dirname(from), to: dirname(to) }));
+  assert.deepEqual(circlesOf(ofFolders.filter(({ from, to }) => from !== to)), []);
+});
+
+test('a circle is found, however long it is', () => {
+  const steps = ['ab', 'bc', 'ca', 'cd'].map(([from = '', to = '']) => ({ from, to }));
+  assert.deepEqual(circlesOf(steps), ['a', 'b', 'c']);
+  assert.deepEqual(circlesOf(steps.slice(1)), []);
 });
 
 for (const folder of ['src/answers', 'src/figures', 'src/pages', 'src/results'])
@@ -242,6 +273,18 @@ function sourcesIn(folder: string): string[] {
   return filesBelow(packagePath(folder))
     .map((file) => `${folder}/${file}`)
     .filter((file) => file.endsWith('.ts') && !file.startsWith('collect/examples/'));
+}
+
+function importsIn(from: string): { from: string; to: string }[] {
+  const text = readFileSync(join(packageRoot, from), 'utf8');
+  return importsOf(from, text).map(({ target }) => ({ from, to: target }));
+}
+
+/** Returns all that is part of a circle, or leads to one. */
+function circlesOf(steps: readonly { from: string; to: string }[]): string[] {
+  const starts = new Set(steps.map(({ from }) => from));
+  const onward = steps.filter(({ to }) => starts.has(to));
+  return onward.length === steps.length ? [...starts] : circlesOf(onward);
 }
 
 function complaint(file: string, { target, typeOnly }: Import): string | undefined {
