@@ -71,3 +71,14 @@ test('what only dqlite can do is refused for another database, which is named', 
     'lists',
   ]);
 });
+
+test('a power cut is refused without disks that can lose power, a freezer or signals, and under the 2022 benchmark', async () => {
+  const cut = loadScenario('power-cut');
+  const refused = (missing: string, scenario = cut) =>
+    runtimeObstacles(planCampaign({ ...options, scenarios: [scenario] }), without(missing));
+  assert.deepEqual(await refused('nothing'), []);
+  for (const missing of ['power', 'freezer', 'signals'])
+    assertEachTells(await refused(missing), ['power-cut', `needs ${missing}`]);
+  const benchmark = { ...loadScenario('2022/baseline'), faults: cut.faults };
+  assertEachTells(await refused('nothing', benchmark), ['power-cut', 'write100-then-read']);
+});

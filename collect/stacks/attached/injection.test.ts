@@ -60,6 +60,16 @@ test('a fault is confirmed from the first time that confirm() returns true', asy
   for (answer of [undefined, 'false']) assert.deepEqual(await evidence(), [['confirmed_by_stack', true]]);
 });
 
+test('the functions of a fault are called with the node, and the fault has ended after its lift', async () => {
+  const calls: string[] = [];
+  const ask: WatcherCalls['ask'] = async (...call) => void calls.push(call.join(' '));
+  const { injection, evidence } = await inject({ hasConfirm: true, ask });
+  await evidence();
+  await injection.lift(TARGET);
+  assert.deepEqual(calls, ['inject a', 'confirm a', 'lift a']);
+  assert.equal(await injection.hasEnded(TARGET), true);
+});
+
 test('a new leader confirms a fault, whatever confirm() returns', async () => {
   const { leaders, evidence } = await inject({ hasConfirm: true, ask: async () => 'false' });
   leaders.push('c');

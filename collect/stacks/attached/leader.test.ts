@@ -59,11 +59,8 @@ test('the watch of a cluster without a leader can be ended like any other', () =
 test('a cluster is settled if it has one leader, or needs none', async () => {
   const areSettled = (...watchers: Partial<WatcherCalls>[]) =>
     Promise.all(watchers.map((one) => leadershipWith(one).isSettled()));
-  assert.deepEqual(await areSettled({}, { ask: async () => 'a' }, { leader: async () => 'b' }), [
-    true,
-    true,
-    true,
-  ]);
+  const ask = async (name: string) => (name === 'primary' ? 'a' : undefined);
+  assert.deepEqual(await areSettled({}, { ask }, { leader: async () => 'b' }), [true, true, true]);
   assert.deepEqual(
     await areSettled({ ask: refuse }, { ask: async () => undefined }, { leader: async (node) => node }),
     [false, false, false],

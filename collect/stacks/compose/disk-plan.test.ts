@@ -77,3 +77,7 @@ test('a mounted folder becomes a writable volume with a free name, and without t
     { type: 'volume', source: 'disk1', target: '/files', read_only: false, volume: { nocopy: true } },
   ]);
 });
+
+test('the Compose file declares each new volume', () => {
+  assert.deepEqual(plan({ db: { volumes: ['/wal'] } }).config.volumes, { data: {}, disk0: {} });
+});

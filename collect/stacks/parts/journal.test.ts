@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { readdirSync } from 'node:fs';
+import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { test, vi } from 'vitest';
 import { temporaryFolder } from '../../../src/tools/testing/made-up-runs.js';
@@ -16,4 +16,13 @@ test('a journal stays in the folder of state until nothing is left to undo', (t)
   assert.deepEqual(readJournal(path), journal);
   writeJournal(path, { ...journal, prefixes: [] });
   assert.deepEqual([readJournal(path), readdirSync(folder)], [undefined, []]);
+});
+
+test('a journal is written again and again, only for its owner, and need not exist to be removed', (t) => {
+  const home = temporaryFolder(t);
+  vi.stubEnv('XDG_STATE_HOME', '').stubEnv('HOME', home);
+  const path = join(home, '.local/state/dqlite-reliability/staging.json');
+  assert.equal(journalPath('staging'), path);
+  for (const prefixes of [[], ['a_'], ['a_', 'b_']]) writeJournal(path, { file: 'db.ts', prefixes });
+  assert.deepEqual([readJournal(path)?.prefixes, statSync(path).mode & 0o777], [['a_', 'b_'], 0o600]);
 });
