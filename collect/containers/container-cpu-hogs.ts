@@ -10,7 +10,6 @@ export async function containerCpuHogs(
   { machine, image, label }: { machine: Machine; image: string; label: string },
 ): Promise<CpuHogs> {
   const { engine } = machine;
-  const post = (id: string, verb: string) => engine.call('POST', `/containers/${id}/${verb}`);
   const start = async () => {
     const id = await createContainer(engine, label, {
       Image: image,
@@ -18,18 +17,16 @@ export async function containerCpuHogs(
       // CPU hogs need no network of their own, and creating networks would double the time to start
       HostConfig: { NetworkMode: 'host', CpusetCpus: cpu?.toString() },
     });
-    await post(id, 'start');
-    await post(id, 'pause');
+    await engine.call('POST', `/containers/${id}/start`);
     const { State } = await engine.call<{ State: { Pid: number } }>('GET', `/containers/${id}/json`);
-    return { id, group: (await machine.groupOf(State.Pid))! };
+    const group = await machine.groupOf(State.Pid);
+    if (!group) throw new Error('a CPU hog has ended at its start');
+    await machine.cgroups.freeze(group, true);
+    return { id, group };
   };
   const hogs = await Promise.all(Array.from({ length: count }, start));
   const freeze = async (frozen: boolean) => {
-    await Promise.all(
-      hogs.map(async ({ id, group }) => {
-        if (!(await machine.freeze(group, frozen))) await post(id, frozen ? 'pause' : 'unpause');
-      }),
-    );
+    await Promise.all(hogs.map(({ group }) => machine.cgroups.freeze(group, frozen)));
   };
   return {
     run: () => freeze(false),

@@ -16,7 +16,14 @@ export interface Container {
 }
 
 export interface ContainerDetails {
-  State: { Running: boolean; Pid: number; ExitCode: number; OOMKilled: boolean; Health?: { Status: string } };
+  State: {
+    Running: boolean;
+    Pid: number;
+    ExitCode: number;
+    OOMKilled: boolean;
+    FinishedAt: string;
+    Health?: { Status: string };
+  };
   Config: {
     Image: string;
     Cmd: string[];

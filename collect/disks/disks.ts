@@ -1,29 +1,127 @@
-import type { Disks } from '../model/disks.js';
-import { TEST_BYTES } from '../model/disks.js';
+import { quoted, type Shell } from '../docker/network-shell.js';
+import type { Nodes } from '../model/cluster.js';
+import type { Disks, Volume } from '../model/disks.js';
+import { pollUntil } from '../observe/clock.js';
+import { powerOf } from './power.js';
+import { volumeOf } from './volume.js';
 
-const writeToEach = (name: string) =>
-  `for disk; do rm -f "$disk/${name}"; head -c ${TEST_BYTES} /dev/urandom >"$disk/${name}"; done`;
+/** The file of a disk is sparse, so it takes only the space that is written. */
+const DEFAULT_SIZE_MIB = 8192;
+const UNMOUNT_TIMEOUT_MS = 30_000;
 
-/** EXT4_IOC_SHUTDOWN with EXT4_GOING_FLAGS_NOLOGFLUSH. All are opened first, so that they stop within a millisecond of each other. */
-const SHUT_DOWN = `perl -e 'my @f = map { open my $f, "<", $_ or die "$_: $!"; $f } @ARGV; my $how = pack "L", 2;
-  for (@f) { defined ioctl $_, 0x8004587D, $how or die "shutdown: $!" }' "$@"`;
+/**
+ * Returns a script that makes an ext4 file system on a loop device, and prints the device. Nodes may run as root, so no blocks are reserved
+ * for root. Several databases refuse a folder that has lost+found. Another program may take the free device first, hence the tries. While
+ * `tail` has the device open, `losetup -d` only marks it. The kernel then frees it with its last user, so nothing is left behind even if the
+ * campaign is killed.
+ */
+export const makeDiskScript = (folder: string, sizeMiB = DEFAULT_SIZE_MIB): string => `(
+  set -e; image=$(mktemp -p ${quoted(folder)}); truncate -s ${sizeMiB}M "$image"
+  mkfs.ext4 -q -F -b 4096 -m 0 -e remount-ro -E lazy_journal_init=1 "$image"
+  debugfs -w -R 'rmdir lost+found' "$image" >/dev/null 2>&1
+  for try in $(seq 20); do
+    name=$(losetup -f | grep -o 'loop[0-9]*')
+    [ -b /dev/$name ] || mknod /dev/$name b $(tr : ' ' </sys/block/$name/dev)
+    losetup /dev/$name "$image" || continue
+    exec 9</dev/$name; tail -f -s 0.5 --pid $$ /dev/null <&9 >/dev/null 2>&1 &
+    losetup -d /dev/$name; rm "$image"; echo /dev/$name; exit
+  done
+  exit 1)`;
 
-const COUNT = `for disk; do
-  echo $(cat "$disk/.synced" 2>/dev/null | wc -c) $(cat "$disk/.unsynced" 2>/dev/null | wc -c); rm -f "$disk/.unsynced"; done`;
+/** e2fsck ends with 1 if it has corrected errors. It makes a new lost+found, which stays only if it has files. */
+const repairScript = (device: string) =>
+  `{ e2fsck -p ${device} || [ $? = 1 ]; } && debugfs -w -R 'rmdir lost+found' ${device}`;
 
-/** @param run runs a shell script as root, with the folders of the file systems as its arguments, and returns its output */
-export function disksOver(run: (script: string) => Promise<string>, remount: () => Promise<unknown>): Disks {
-  return {
-    sync: async () => void (await run(`${writeToEach('.synced')}; sync -f "$@"`)),
-    writeUnsynced: async () => void (await run(writeToEach('.unsynced'))),
-    cut: async () => void (await run(SHUT_DOWN)),
-    async remount() {
-      await remount();
-      const lines = (await run(COUNT)).trim().split('\n');
-      return lines.map((line) => {
-        const [synced, unsynced] = line.split(' ').map(Number);
-        return { synced: synced!, unsynced: unsynced! };
-      });
-    },
+export interface Disk {
+  readonly device: string;
+  /** What a node mounts or opens: a Docker volume, or a folder. */
+  readonly source: string;
+  /** Where the shell of `mount` sees it. */
+  readonly folder: string;
+}
+
+/** Who mounts the disks: Docker, or root on a machine without it. */
+export interface DiskPlace {
+  /** A shell of root. The devices last as long as it does. */
+  readonly keeper: Shell;
+  /** Where the keeper puts the files of the disks. */
+  readonly imageFolder: string;
+  /** Where the shell of `mount` sees /sys/fs/ext4. */
+  readonly ext4Folder: string;
+  add(name: string, device: string): Promise<Disk>;
+  /** Returns a shell of root in which the disks are mounted. */
+  mount(disks: readonly Disk[]): Promise<Shell>;
+  /** Lets go of these disks, as far as no node uses them. */
+  release(disks: readonly Disk[], shell: Shell): Promise<unknown>;
+}
+
+export interface NodeDisks {
+  readonly power: Disks;
+  /** By name. */
+  readonly volumes: ReadonlyMap<string, Volume>;
+}
+
+/** Makes a disk for each name. */
+export async function makeDisks(
+  place: DiskPlace,
+  names: readonly string[],
+  sizeMiB?: number,
+): Promise<NodeDisks> {
+  const { keeper } = place;
+  const byName = new Map<string, Disk>();
+  for (const name of names) {
+    const output = await keeper.run(makeDiskScript(place.imageFolder, sizeMiB));
+    byName.set(name, await place.add(name, output.trim().split('\n').at(-1) ?? ''));
+  }
+  const all = [...byName.values()];
+
+  // this shell is opened late, because Docker fills a volume from the image of the first container that uses it
+  let shell: Promise<Shell> | undefined;
+  const mounted = () => {
+    shell ??= place.mount(all);
+    return shell;
   };
+  const runOn = (disks: readonly Disk[]) => async (script: string) => {
+    const folders = disks.map(({ folder }) => quoted(folder)).join(' ');
+    return (await mounted()).run(`(set -e; export LC_ALL=C; set -- ${folders}; ${script})`);
+  };
+  /** Scripts wait for the new shell, so that none mounts a disk while it is being repaired. */
+  const remount = async (disks: readonly Disk[], repair?: string) => {
+    shell = mounted().then(async (old) => {
+      await unmount(place, disks, old);
+      if (repair) await keeper.run(repair);
+      return place.mount(all);
+    });
+    await shell;
+  };
+  const volumes = new Map<string, Volume>();
+  for (const [name, disk] of byName) {
+    const repair = () => remount([disk], repairScript(disk.device));
+    volumes.set(name, volumeOf(disk, place.ext4Folder, runOn([disk]), repair));
+  }
+  return { power: powerOf(runOn(all), () => remount(all)), volumes };
+}
+
+/** Returns what faults can do with the disks of a cluster, if it has any. */
+export function diskControls(disks: NodeDisks | undefined): Pick<Nodes, 'volume' | 'power'> {
+  return {
+    volume({ name }) {
+      const volume = disks?.volumes.get(name);
+      if (!volume) throw new Error(`${name} has no disk of its own`);
+      return volume;
+    },
+    power: { disks: disks ? [disks.power] : [] },
+  };
+}
+
+async function unmount(place: DiskPlace, disks: readonly Disk[], shell: Shell): Promise<void> {
+  const devices = disks.map(({ device }) => device).join(' ');
+  // a device cannot be opened exclusively while it is mounted
+  const openEach = `perl -MFcntl -e 'sysopen F, $_, O_RDONLY|O_EXCL or exit 1 for @ARGV' ${devices}`;
+  const areFree = async () => {
+    await place.release(disks, shell);
+    return (await place.keeper.run(`${openEach} && echo free || true`)).includes('free');
+  };
+  if (!(await pollUntil(areFree, { everyMs: 50, forMs: UNMOUNT_TIMEOUT_MS })))
+    throw new Error(`a disk is still in use ${UNMOUNT_TIMEOUT_MS / 1000} s after its node has ended`);
 }

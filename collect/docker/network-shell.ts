@@ -25,13 +25,22 @@ export async function openTraceShell(container: string, image: string, label: st
   };
 }
 
+export type Shell = Awaited<ReturnType<typeof openShell>>;
+
+/** Makes a text one word of a shell's command. */
+export const quoted = (text: string | number): string => `'${String(text).replaceAll("'", `'\\''`)}'`;
+
 /** Runs a command that starts a shell, and returns the shell. Concurrent calls of `run` and `runBuffered` are queued. */
 export async function openShell(
   command: string,
   args: readonly string[],
   options: { env?: Record<string, string>; detached?: boolean } = {},
 ) {
-  const shell = execa(command, args, { ...options, reject: false, buffer: false, stderr: 'ignore' });
+  const shell = execa(command, args, { ...options, reject: false, buffer: false });
+  let complaint = '';
+  shell.stderr.setEncoding('utf8').on('data', (text: string) => {
+    complaint = text.trim();
+  });
   let received = '';
   let onData = () => {};
   shell.stdout.setEncoding('utf8').on('data', (text: string) => {
@@ -41,7 +50,8 @@ export async function openShell(
   const runNow = (line: string, input: string) =>
     new Promise<string>((resolve, reject) => {
       received = '';
-      const onExit = () => reject(new Error(`the shell ended before it could run: ${line}`));
+      const onExit = () =>
+        reject(new Error(`the shell ended before it could run: ${line}${complaint && ` (${complaint})`}`));
       if (shell.exitCode !== null || shell.signalCode !== null) return onExit();
       shell.once('exit', onExit);
       onData = () => {

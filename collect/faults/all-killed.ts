@@ -9,14 +9,16 @@ export default {
   liftStartsNode: true,
   async prepare({ cluster }) {
     let hit: readonly Node[] = [];
+    let firstAtMs: number | undefined;
     const onEach = <T>(action: (node: Node) => Promise<T>) => Promise.all(hit.map(action));
     const countRunning = async () =>
       (await onEach((node) => cluster.state(node))).filter(({ running }) => running).length;
     return {
       async inject() {
         hit = await runningNodes(cluster);
-        await onEach((node) => cluster.signal(node, 'SIGKILL'));
+        [firstAtMs] = await onEach((node) => cluster.signal(node, 'SIGKILL'));
       },
+      injectedAtMs: () => firstAtMs,
       async measure({ name: node }) {
         const during = hit.length - (await countRunning());
         return [{ metric: 'processes_ended', node, before: null, during, threshold: hit.length }];

@@ -2,8 +2,7 @@ import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { test } from 'vitest';
 import { assertConfirmedAndEnded, runFault, TEST_CAMPAIGN } from '../../src/tools/testing/fault-trial.js';
-import { loopDevicesOf, mountsBelow } from '../disks/volume.js';
-import { volumesFolder } from '../disks/volumes.js';
+import { loopDevicesOf, mountsBelow, volumesFolder } from '../disks/host-disks.js';
 
 for (const runtime of ['process', 'compose'] as const) {
   test(`${runtime}: a full disk refuses writes until some of it is freed`, async () => {

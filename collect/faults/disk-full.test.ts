@@ -10,7 +10,11 @@ test('the lift also frees the space that a running measurement is filling', asyn
   const quick = scriptedVolume({ effective: true });
   const slowly = () => new Promise(setImmediate).then(quick.fill);
   const volume = { ...quick, fill: slowly };
-  const cluster = { volume: () => volume, state: async () => ({ running: true }) } as unknown as Nodes;
+  const cluster = {
+    nodes: [],
+    volume: () => volume,
+    state: async () => ({ running: true }),
+  } as unknown as Nodes;
   const fault = await diskFull.prepare({ cluster } as Parameters<typeof diskFull.prepare>[0]);
   const node = { name: 'raft1' } as Node;
   await fault.inject(node);
@@ -27,7 +31,7 @@ test('the lift also frees the space that a running measurement is filling', asyn
 test('a repeated fault needs evidence of its own', async () => {
   const volume = scriptedVolume({ effective: true });
   const cluster = {
-    ...{ volume: () => volume, state: async () => ({ running: true }) },
+    ...{ nodes: [], volume: () => volume, state: async () => ({ running: true }) },
     ...{ signal: async () => {}, start: async () => {} },
   } as unknown as Nodes;
   const node = { name: 'raft1' } as Node;

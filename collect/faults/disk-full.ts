@@ -1,4 +1,5 @@
 import type { Fault } from './parts/fault.js';
+import { mountDisks } from './parts/mount-disks.js';
 
 /** Fills the node's file system. Each measurement fills it again, because the node may have freed space. */
 export default {
@@ -7,6 +8,7 @@ export default {
   needsClientWorkload: true,
   liftStartsNode: true,
   async prepare({ cluster }) {
+    await mountDisks(cluster);
     let refusals = 0;
     let freeBytesBefore = 0;
     let pendingFill: Promise<void> | undefined;

@@ -1,4 +1,5 @@
 import type { Fault } from './parts/fault.js';
+import { mountDisks } from './parts/mount-disks.js';
 
 /** Makes the node's file system refuse all writes, as Linux does when a disk fails. */
 export default {
@@ -7,6 +8,7 @@ export default {
   needsClientWorkload: true,
   liftStartsNode: true,
   async prepare({ cluster }) {
+    await mountDisks(cluster);
     let refusals = 0;
     return {
       async inject(node) {
@@ -14,7 +16,9 @@ export default {
         await cluster.volume(node).turnReadOnly();
       },
       async measure(node) {
-        if ((await cluster.volume(node).tryWrite()) === 'EROFS') refusals += 1;
+        // some kernels, such as 6.12, shut the file system down instead of making it read-only
+        const error = await cluster.volume(node).tryWrite();
+        if (error === 'EROFS' || error === 'EIO') refusals += 1;
         return [{ metric: 'writes_refused', node: node.name, before: null, during: refusals, threshold: 1 }];
       },
       async lift(node) {

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'vitest';
 import { assertTells } from '../../src/tools/testing/facts.js';
 import { confirmsFault } from '../../src/vocabulary/evidence.js';
-import { disksOver } from '../disks/disks.js';
+import { powerOf } from '../disks/power.js';
 import type { Nodes, Power } from '../model/cluster.js';
 import { type Disks, TEST_BYTES, type TestBytes } from '../model/disks.js';
 import { nodeNamed } from '../model/node.js';
@@ -94,7 +94,7 @@ test('the test bytes of each file system are counted after it was mounted anew',
   const remount = async () => {
     counts = '65536 0\n512 4096\n';
   };
-  assert.deepEqual(await disksOver(async () => counts, remount).remount(), [
+  assert.deepEqual(await powerOf(async () => counts, remount).remount(), [
     CLEAN_CUT,
     { synced: 512, unsynced: 4096 },
   ]);
@@ -110,7 +110,7 @@ test.skipIf(process.platform !== 'linux')(
 );
 
 test('a script that fails on the disks fails its step of the cut', async () => {
-  const disks = disksOver(
+  const disks = powerOf(
     () => Promise.reject(new Error('no space left')),
     async () => {},
   );

@@ -82,6 +82,15 @@ export interface Signs {
   areServersBack(): Promise<boolean>;
 }
 
+export interface NodeState {
+  readonly running: boolean;
+  /** Null while the process is running. */
+  readonly exitCode: number | null;
+  readonly killedForMemory: boolean;
+  /** When the process died, as Unix time. Left out while it is running. */
+  readonly endedAtMs?: number | undefined;
+}
+
 /** The nodes of a cluster, as faults see them. Most methods also accept the client. In methods such as `limitCpu`, null lifts the limit. */
 export interface Nodes {
   readonly nodes: readonly Node[];
@@ -95,9 +104,12 @@ export interface Nodes {
   restoreRestartPolicies?(): Promise<void>;
   /** Does what an operator would do, if the system is still down. Returns whether it was. */
   rescue?(): Promise<boolean>;
-  /** The exit code is null while the process is running. */
-  state(node: Node): Promise<{ running: boolean; exitCode: number | null; killedForMemory: boolean }>;
-  signal(node: Node, signal: EndingSignal): Promise<void>;
+  state(node: Node): Promise<NodeState>;
+  /**
+   * After SIGKILL, the node does nothing more, although `state` may take a moment to tell.
+   * @returns when the signal was sent, as Unix time in ms, if that is known more exactly than by the return
+   */
+  signal(node: Node, signal: EndingSignal): Promise<number | undefined>;
   start(node: Node): Promise<void>;
   /** Restarts a node that has ended: either `empty`, so that it joins again without data, or with its data and another `release`. */
   restartWith?(node: Node, change: { empty: true } | { release: string }): Promise<void>;
@@ -112,7 +124,7 @@ export interface Nodes {
   startCpuHogs(count: number, cpu?: number): Promise<CpuHogs>;
   networkShell(node: Node): Promise<NetworkShell>;
   traceShell(node: Node): Promise<TraceShell>;
-  /** Returns the node's own file system. Nodes have one only if the cluster's spec sets `volumeMB`. */
+  /** Returns the node's own file system. Only `volumeMB` in the cluster's spec makes sure that it has one. */
   volume(node: Node): Volume;
   /** It has disks only if the cluster's spec sets `cutsPower` or `volumeMB`. */
   readonly power: Power;

@@ -19,11 +19,20 @@ export interface Disks {
 
 /** A file system that holds the data of one node and nothing else. */
 export interface Volume {
-  readonly folder: string;
+  /** What the node mounts or opens: a Docker volume, or a folder of this machine. */
+  readonly source: string;
+  /** Its loop device, such as /dev/loop3. */
+  readonly device: string;
   bytesLeft(): Promise<number>;
   fill(): Promise<void>;
+  /** Frees the space that `fill` has used. */
   free(): Promise<void>;
+  /** Removes all files. */
+  clear(): Promise<void>;
+  /** Writes a block and removes it again. Returns the error code if that fails, such as ENOSPC or EROFS. */
   tryWrite(): Promise<string | undefined>;
+  /** Simulates a failing disk: the file system detects an error, and then refuses all writes. */
   turnReadOnly(): Promise<void>;
+  /** Unmounts, checks and mounts the file system. Its node must have been killed. */
   repair(): Promise<void>;
 }

@@ -1,9 +1,9 @@
-import { accessSync, constants, existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { requireSystemError } from '../../src/common/environment-error.js';
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { basename } from 'node:path';
 import { cgroupVersion } from './cgroup.js';
 
 /** Returns the device number (major:minor) of the whole disk that holds a path, because a partition cannot be limited on its own. */
-export function diskOf(path: string): string {
+function diskOf(path: string): string {
   const { dev } = statSync(path);
   const major = (dev >> 8) & 0xfff;
   const minor = (dev & 0xff) | ((dev >> 12) & 0xfff00);
@@ -12,16 +12,10 @@ export function diskOf(path: string): string {
   return readFileSync(`${folder}/../dev`, 'utf8').trim();
 }
 
-/** Limits how fast the cgroup in `folder` reads and writes one disk; null removes the limit. */
-export function limitDiskIn(folder: string, disk: string, bytesPerS: number | null): void {
-  if (cgroupVersion === 2) {
-    const limit = bytesPerS ?? 'max';
-    writeFileSync(`${folder}/io.max`, `${disk} rbps=${limit} wbps=${limit}`);
-    return;
-  }
-  for (const direction of ['read', 'write']) {
-    writeFileSync(`${folder}/blkio.throttle.${direction}_bps_device`, `${disk} ${bytesPerS ?? 0}`);
-  }
+/** Returns the disk to which a node writes: its own, if it has one, and else that of `folder`. */
+export function diskOfNode(volume: { device: string } | undefined, folder: string): string {
+  if (!volume) return diskOf(folder);
+  return readFileSync(`/sys/block/${basename(volume.device)}/dev`, 'utf8').trim();
 }
 
 /** Returns the write limit of the cgroup in `folder` for one disk, in bytes per second; null if there is none. */
@@ -34,19 +28,15 @@ export function diskLimitIn(folder: string, disk: string): number | null {
 
 export function whyNoDiskLimit(path: string): string | undefined {
   const folder = cgroupVersion === 2 ? '/sys/fs/cgroup' : '/sys/fs/cgroup/blkio';
-  try {
-    accessSync(folder, constants.W_OK);
-  } catch (error) {
-    return requireSystemError(error).code === 'ENOENT'
-      ? `disks cannot be limited here, because ${folder} does not exist`
-      : `${folder} cannot be written: run as root, outside of a container`;
-  }
+  if (!existsSync(folder)) return `disks cannot be limited here, because ${folder} does not exist`;
   if (cgroupVersion === 1 && !existsSync(`${folder}/blkio.throttle.write_bps_device`)) {
     return 'disks cannot be limited here, because the control groups have no blkio.throttle';
   }
   if (cgroupVersion === 2 && !/\bio\b/.test(readFileSync(`${folder}/cgroup.controllers`, 'utf8'))) {
     return 'disks cannot be limited here, because the control groups have no controller io';
   }
+  if (!existsSync(path))
+    return `the disk of ${path} cannot be found, because this user may not enter the folder above it`;
   if (!existsSync(`/sys/dev/block/${diskOf(path)}`)) {
     return `the file system of ${path} (${diskOf(path)}) has no disk device of its own, as with tmpfs or overlay: move this folder to a disk`;
   }

@@ -41,7 +41,7 @@ export async function execute(command: Command, context: CommandContext): Promis
     case 'inject': {
       const injection = injections[command.fault]!;
       await injection.inject(node(command.node), leader());
-      return doneResult(true, { detail: injection.describeInjection?.() });
+      return doneResult(true, { detail: injection.describeInjection?.(), value: injection.injectedAtMs?.() });
     }
     case 'await_return':
       await injections[command.fault]!.awaitReturn!();
@@ -63,10 +63,9 @@ export async function execute(command: Command, context: CommandContext): Promis
       const { kind } = context.plan.faults[command.fault]!;
       const target = targetOf(command.fault);
       const isNodeDown = !MECHANICS[kind].liftStartsNode && !(await cluster.state(target)).running;
-      // Network faults and CPU hogs outlive the node's process, and Docker can apply a limit again when the node restarts. These faults
-      // would disturb later runs, so `lift` is called even if the node is down. The run then records no event for the lift.
-      const lastingCapabilities = ['network', 'cpu-hogs', 'cpu-limit', 'memory-limit'];
-      const outlivesNode = MECHANICS[kind].needs.some((one) => lastingCapabilities.includes(one));
+      // Network faults and CPU hogs outlive the node's process, and would disturb later runs. So `lift` is called even if the node is down.
+      // The run then records no event for the lift.
+      const outlivesNode = MECHANICS[kind].needs.some((one) => one === 'network' || one === 'cpu-hogs');
       if (!isNodeDown) await injections[command.fault]!.lift(target);
       else if (outlivesNode) await injections[command.fault]!.lift(target).catch(rethrowBugs);
       return doneResult(!isNodeDown);
@@ -78,10 +77,10 @@ export async function execute(command: Command, context: CommandContext): Promis
       return doneResult(true);
     case 'restart': {
       const target = node(command.node);
-      const detail = await crashReasonOf(cluster, target);
+      const crash = await crashOf(cluster, target);
       const { running } = await cluster.state(target);
       if (!running) await cluster.start(target);
-      return doneResult(!running, { detail });
+      return doneResult(!running, { detail: crash?.reason, value: crash?.atMs });
     }
     case 'rescue':
       // the run is kept if a rescue fails, because it still shows that the system did not come back
@@ -128,12 +127,15 @@ export async function awaitWorkloadStart(context: CommandContext): Promise<numbe
   }
 }
 
-/** Returns why a node crashed: a failed assertion, or else the exit code. Returns undefined if the node did not crash. */
-export async function crashReasonOf(cluster: Cluster, node: Node): Promise<string | undefined> {
-  const { running, exitCode } = await cluster.state(node);
+/** Returns when a node crashed, and why: a failed assertion, or else the exit code. Returns undefined if the node did not crash. */
+export async function crashOf(
+  cluster: Cluster,
+  node: Node,
+): Promise<{ reason: string; atMs: number | undefined } | undefined> {
+  const { running, exitCode, endedAtMs } = await cluster.state(node);
   if (running || !exitCode) return undefined; // the exit code is also 0 for a node that was to join later, but never started
   const log = await cluster.log(node).catch((error) => rethrowBugs(error).message);
-  return /Assertion .*/.exec(log)?.[0] ?? `it ended with ${exitCode}`;
+  return { reason: /Assertion .*/.exec(log)?.[0] ?? `it ended with ${exitCode}`, atMs: endedAtMs };
 }
 
 /**

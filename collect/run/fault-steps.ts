@@ -92,7 +92,8 @@ export function onMeasured(state: RunState, observation: Observed<'measured'>): 
   if (stage === 'confirmed' || !evidence) return issue(after, { do: 'measure', fault });
   const description = describeEvidence(evidence);
   const events = [eventAt(at, 'fault_confirmed', target, description, fault)];
-  if (evidence.metric === 'exit_code') events.push(eventAt(at, 'node_exited', target, description, fault));
+  if (evidence.metric === 'exit_code')
+    events.push(eventAt(evidence.endedAtMs ?? at, 'node_exited', target, description, fault));
   const confirmed = updateFault(after, fault, { stage: 'confirmed' });
   const { plan, beganAt, endAt } = state;
   if (plan.afterFaultS === undefined || hasOwnFault(plan))
@@ -150,10 +151,10 @@ export function onFaultDone(
 }
 
 export function commandEvents(state: RunState, observation: Observed<'done'>): RunEvent[] {
-  const { command, hadEffect, at, detail } = observation;
+  const { command, hadEffect, at, detail, value } = observation;
   if (!hadEffect) return [];
   if (command.do === 'restart') {
-    const crash = detail ? [eventAt(at, 'node_exited', command.node, detail)] : [];
+    const crash = detail ? [eventAt(value ?? at, 'node_exited', command.node, detail)] : [];
     return [...crash, eventAt(at, 'node_started', command.node)];
   }
   if (command.do === 'rescue') return [eventAt(at, 'rescued', null, detail)];
@@ -162,7 +163,7 @@ export function commandEvents(state: RunState, observation: Observed<'done'>): R
   const { target } = state.faults[fault]!;
   const { kind } = state.plan.faults[fault]!;
   if (command.do === 'inject')
-    return [eventAt(at, 'fault_injected', target, detail ? `${kind} ${detail}` : kind, fault)];
+    return [eventAt(value ?? at, 'fault_injected', target, detail ? `${kind} ${detail}` : kind, fault)];
   if (command.do === 'await_return') return [eventAt(at, 'inject_returned', target, null, fault)];
   if (command.do === 'await_service') return [];
   const signOfNode = state.plan.isLeaderless ? 'the fault has ended' : 'knows the leader';

@@ -15,7 +15,11 @@ export function findingsOf(
   const observedRole = firstLeader === plan.driver ? 'leader' : 'follower';
   const usesPlannedRole = firstLeader === null || plannedRole === 'client'; // without a known leader, no role can be observed
   const evidence = faults.flatMap(({ measurements }, i) =>
-    measurements.map((one) => ({ fault_no: i + 1, ...one, unit: EVIDENCE_METRICS[one.metric].unit })),
+    measurements.map(({ endedAtMs: _, ...one }) => ({
+      fault_no: i + 1,
+      ...one,
+      unit: EVIDENCE_METRICS[one.metric].unit,
+    })),
   );
   const columns = {
     target_node: nodesHit(state).join(';') || null,

@@ -65,8 +65,8 @@ test('a run asks its nodes for the start of the workload, the leader, a transfer
   assert.deepEqual(of(false), [
     'workload_started raft1',
     'fault_injected raft2',
-    'fault_confirmed raft2',
     'node_exited raft2',
+    'fault_confirmed raft2',
     'fault_lifted raft2',
     'recovered raft2',
     'workload_ended raft1',

@@ -21,7 +21,7 @@ import { clusterUseOf } from '../planning/cluster-use.js';
 import { benchmarkLoad } from './benchmark-load.js';
 import { attachedLoad, clientLoad, stackLoad } from './client-load.js';
 import { START_TIMEOUT_MS } from './due.js';
-import { crashReasonOf } from './execute.js';
+import { crashOf } from './execute.js';
 import { type Findings, findingsOf } from './findings.js';
 import type { KeptClusters } from './kept-clusters.js';
 import type { LoadProgram } from './load.js';
@@ -60,8 +60,7 @@ export async function makeRun(
   const needs = new Set(faults.flatMap(({ kind }) => MECHANICS[kind].needs));
   const cutsPower = needs.has('power');
   // a node that is replaced gets its data folder emptied from this machine
-  const needsVolumes = needs.has('volumes') || (cutsPower && (needs.has('members') || needs.has('releases')));
-  const volumeMB = settings.volume_MB ?? (needsVolumes ? DEFAULT_VOLUME_MB : null);
+  const volumeMB = settings.volume_MB ?? (needs.has('volumes') ? DEFAULT_VOLUME_MB : null);
   let cluster: Cluster;
   try {
     cluster = await clusters.up(
@@ -228,8 +227,12 @@ function runtimeFailure(
 /** Returns an event for each node that crashed by itself. The run has already restarted the nodes that a fault brought down. */
 async function unplannedExits(cluster: Cluster, at: number): Promise<RunEvent[]> {
   const others = cluster.nodes.filter((node) => node !== cluster.driver.node);
-  const reasons = await Promise.all(others.map((node) => crashReasonOf(cluster, node)));
-  return others.flatMap(({ name }, i) => (reasons[i] ? eventAt(at, 'node_exited', name, reasons[i]) : []));
+  const events: RunEvent[] = [];
+  for (const node of others) {
+    const crash = await crashOf(cluster, node);
+    if (crash) events.push(eventAt(crash.atMs ?? at, 'node_exited', node.name, crash.reason));
+  }
+  return events;
 }
 
 async function writeTables(

@@ -72,6 +72,7 @@ export type Observation = { at: number } & (
   | { type: 'clock_checked'; jumpMs: number }
   | { type: 'measured'; fault: number; measurements: readonly Measurement[]; measureError?: string }
   /** A command has returned, perhaps without effect, as after a time-out. `detail` says how a fault was injected or why a node crashed. */
+  /** For `inject` and `restart`, `value` is the time at which the fault began or the node died, if that was before `at`. */
   | { type: 'done'; command: Command; hadEffect: boolean; value?: number; detail?: string }
   | { type: 'failed'; command: Command; reason: string }
 );

@@ -693,11 +693,10 @@ test('a node has not recovered if its fault does not end, or if it does not know
 for (const seconds of [1, 3, 7, 9]) {
   test(`a target that dies ${seconds} s after the start is restarted before the rows are counted`, async (t) => {
     const script: Script = { at: [[seconds * SECOND, (cluster) => cluster.node('raft3').exit(139, false)]] };
-    const { findings, order, runtime } = await run(t, script, { fault: limit });
+    const { findings, order } = await run(t, script, { fault: limit });
     assert.equal(findings.status, 'complete', findings.status_reason ?? '');
     assert.ok(order.includes('node_started'));
     assert.equal(order.includes('fault_lifted'), seconds > 6, 'the limits of a dead node went with it');
-    assert.ok(runtime.cluster.calls.includes('limitCpu raft3 '), 'the engine might set the limit again');
     assert.equal(findings.rows_found, 100);
   });
 }
@@ -826,11 +825,23 @@ test('a fault of the network is lifted even if its node has ended, because the n
   assertNothingInForce(runtime);
 });
 
-for (const kind of ['cpu-limit', 'memory-limit'] as const) {
-  test(`${kind} is lifted even if its node has ended, because a restart would bring the limit back`, async (t) => {
-    const dies: Script = { at: [[3 * SECOND, (cluster) => cluster.node('raft3').exit(137, true)]] };
-    const { runtime, findings } = await run(t, dies, { fault: planned(kind, 'follower') });
-    assert.equal(findings.target_node, 'raft3');
-    assertNothingInForce(runtime);
+for (const fault of [planned('memory-limit', 'follower'), undefined])
+  test(`a node that dies ${fault ? 'of a memory limit' : 'by itself'} is dated at its death, not at the end of the run`, async (t) => {
+    let diedAtMs = 0;
+    const die = (cluster: ScriptedCluster) => {
+      cluster.node('raft2').exit(137, true);
+      diedAtMs = cluster.node('raft2').endedAtMs!;
+    };
+    const { events } = await run(t, { at: [[3 * SECOND, die]] }, { fault, driverRole: 'client' });
+    const timeOf = (name: EventName) =>
+      Number(BigInt(events.find(({ event }) => event === name)!.time_ns) / 1_000_000n);
+    assert.equal(timeOf('node_exited'), diedAtMs + 1);
+    assert.ok(timeOf('node_exited') < timeOf('workload_ended') - 5 * SECOND);
   });
-}
+
+test('a crashed node is dated at its death, not when that is noticed', async (t) => {
+  const { events } = await run(t, {}, { fault: crash });
+  const timeOf = (name: EventName) => BigInt(events.find(({ event }) => event === name)!.time_ns);
+  assert.equal(timeOf('node_exited'), timeOf('fault_injected'));
+  assert.ok(timeOf('node_exited') < timeOf('fault_confirmed'));
+});

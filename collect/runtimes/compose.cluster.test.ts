@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
 import { connect } from 'node:net';
 import { execa } from 'execa';
 import { test } from 'vitest';
@@ -23,7 +24,7 @@ test('a node that a killed campaign left frozen is removed by the next one', asy
   });
   await cluster.freeze(cluster.nodes[0]!, true);
   const removed = await runtime.removeLeftovers();
-  assert.equal(removed.length, 4, `expected three containers and their network, removed ${removed}`);
+  assert.equal(removed.length, 5, `expected three nodes, the helper and their network, removed ${removed}`);
   assert.deepEqual(await runtime.removeLeftovers(), []);
 });
 
@@ -43,7 +44,7 @@ test('the host of a killed node refuses connections at once, and the node comes 
     driver: 'client',
     load,
   } as const;
-  const { nodes, signal, start } = await runtime.up(spec);
+  const { nodes, signal, start, state } = await runtime.up(spec);
   const call = () =>
     new Promise((resolve) => {
       const socket = connect(nodes[0]!.address, () => resolve('connected'));
@@ -52,10 +53,18 @@ test('the host of a killed node refuses connections at once, and the node comes 
     });
   const answers = async () => (await call()) === 'connected' || undefined;
   assert.ok(await pollUntil(answers, { everyMs: 50, forMs: 10_000 }));
-  await signal(nodes[0]!, 'SIGKILL');
-  const killed = Date.now();
-  assert.equal(await call(), 'ECONNREFUSED');
-  assert.ok(Date.now() - killed < 1000);
+  const connection = connect(nodes[0]!.address).on('error', () => {});
+  await once(connection, 'connect');
+  const broken = new Promise<number>((resolve) => connection.resume().on('close', () => resolve(Date.now())));
+  const killed = (await signal(nodes[0]!, 'SIGKILL'))!;
+  assert.ok(killed <= (await broken), 'the crash is dated no later than the first connection that it breaks');
+  const isRefused = async () => (await call()) === 'ECONNREFUSED';
+  assert.ok(await pollUntil(isRefused, { everyMs: 5, forMs: 1000 }));
+  const endedAtMs = await pollUntil(async () => (await state(nodes[0]!)).endedAtMs, {
+    everyMs: 50,
+    forMs: 10_000,
+  });
+  assert.ok(endedAtMs! >= killed && endedAtMs! <= Date.now());
   await start(nodes[0]!);
   assert.ok(await pollUntil(answers, { everyMs: 50, forMs: 10_000 }));
 });

@@ -2,7 +2,6 @@ import { rethrowBugs } from '../../src/common/environment-error.js';
 import { StartError } from '../capture/logs.js';
 import { containerDriver } from '../containers/container-driver.js';
 import { thisMachine } from '../containers/this-machine.js';
-import { makeVolumes, removeVolumes } from '../disks/volumes.js';
 import type { Engine } from '../docker/api.js';
 import { containerLog, createContainer, listContainers } from '../docker/containers.js';
 import type { Cluster, ClusterSpec } from '../model/cluster.js';
@@ -54,10 +53,10 @@ export const fitsTrial = ({ load, nodeSettings, volumeMB, cutsPower }: StartSpec
 export const stackCluster = (stack: PreparedStack, spec: ClusterSpec, tried?: ReadyCopy): Promise<Cluster> =>
   removeIfItFails(stack, spec, async () => {
     const { compose, driver, engine, label, image } = stack;
-    const { copy, watcher, place, volumes } = tried ?? (await startReadyCopy(stack, spec));
-    const machine = await thisMachine(engine, image, label);
+    const { copy, watcher, place } = tried ?? (await startReadyCopy(stack, spec));
+    const machine = await thisMachine(engine, { helper: image, tools: image }, label);
     const losesAddress = spec.nodeSettings?.address === 'goes';
-    const parts = { compose, copy, watcher, machine, image, label, volumes, losesAddress };
+    const parts = { compose, copy, watcher, machine, image, label, losesAddress };
     const { nodes, containers, close } = await stackNodes(parts);
     const { nodes: names, load: ownLoad } = compose.stack.description;
     const id =
@@ -85,7 +84,7 @@ export const stackCluster = (stack: PreparedStack, spec: ClusterSpec, tried?: Re
         new Map([...(await logsOf(stack))].filter(([name]) => name !== ownLoad?.service)),
       async down() {
         await close();
-        await remove(stack, spec);
+        await remove(stack);
       },
     };
   });
@@ -119,7 +118,7 @@ export async function tryStack(stack: PreparedStack, { signal, tryResults, cutsP
     const diskPlan = cutsPower ? await planPower(compose, copy, engine) : undefined;
     return { version, loadEndsByItself, diskPlan, copy: copy.loadId === undefined ? ready : undefined };
   });
-  if (!found.copy) await remove(stack, {});
+  if (!found.copy) await remove(stack);
   return found;
 }
 
@@ -127,7 +126,6 @@ async function startReadyCopy(stack: PreparedStack, spec: StartSpec) {
   const { load, nodeSettings, volumeMB, cutsPower, signal } = spec;
   const { compose, driver, engine, campaign, label, image } = stack;
   const { nodes, data } = compose.stack.description;
-  const volumes = volumeMB ? await makeVolumes(campaign, nodes, volumeMB) : new Map<string, never>();
   const sysctls = (retries: number | undefined) =>
     retries === undefined ? undefined : { 'net.ipv4.tcp_retries2': String(retries) };
   const copy = await startCopy(compose, {
@@ -137,7 +135,7 @@ async function startReadyCopy(stack: PreparedStack, spec: StartSpec) {
     signal,
     holderImage: image,
     order: load ?? TRIAL_ORDER,
-    disks: new Map([...volumes].map(([node, { folder }]) => [node, { folder, target: data! }])),
+    nodeDisks: volumeMB && data ? { target: data, sizeMiB: volumeMB } : undefined,
     diskPlan: cutsPower ? stack.diskPlan : undefined,
     nodeSysctls: sysctls(nodeSettings?.tcp_retries2),
     clientSysctls: sysctls(load?.settings.tcp_retries2),
@@ -147,7 +145,7 @@ async function startReadyCopy(stack: PreparedStack, spec: StartSpec) {
   const addresses = Object.fromEntries(nodes.map((node) => [node, copy.services.get(node)!.addresses]));
   const watcher = await startWatcher(driver, { ...place, engine, label, addresses, signal });
   if (copy.loadId) await awaitHealth(compose, copy, engine, signal);
-  return { copy, watcher, place, volumes };
+  return { copy, watcher, place };
 }
 
 async function removeIfItFails<T>(
@@ -163,7 +161,7 @@ async function removeIfItFails<T>(
       // if the engine is gone, the logs cannot be read, and that error is thrown instead
       throw new StartError(stack.compose.redact(rethrowBugs(error).message), await logsOf(stack));
     } finally {
-      await remove(stack, spec);
+      await remove(stack);
     }
   }
 }
@@ -176,7 +174,6 @@ async function logsOf({ engine, label, compose }: PreparedStack): Promise<Map<st
   return logs;
 }
 
-async function remove({ engine, campaign, label }: PreparedStack, { volumeMB }: StartSpec): Promise<void> {
+async function remove({ engine, campaign, label }: PreparedStack): Promise<void> {
   await removeCopy(engine, campaign, label);
-  if (volumeMB) await removeVolumes(campaign);
 }

@@ -1,10 +1,9 @@
 import { rethrowBugs } from '../../src/common/environment-error.js';
-import { containerNodes, ownLimitsOf } from '../containers/container-nodes.js';
+import { containerNodes } from '../containers/container-nodes.js';
 import { Containers } from '../containers/containers.js';
 import type { Machine } from '../containers/machine.js';
 import { onEachDevice } from '../faults/parts/network.js';
 import type { NetworkShell, Nodes } from '../model/cluster.js';
-import type { Volume } from '../model/disks.js';
 import { addressOf, CLIENT, type Node } from '../model/node.js';
 import type { Copy } from './compose/copy.js';
 import type { StackCompose } from './compose/read.js';
@@ -21,14 +20,13 @@ interface StackNodesOptions {
   readonly machine: Machine;
   readonly image: string;
   readonly label: string;
-  readonly volumes: ReadonlyMap<string, Volume>;
   /** Whether a node's address falls silent when the node ends, as if its host had failed. */
   readonly losesAddress: boolean;
 }
 
 /** Takes over the nodes of a stack that is ready. `close` must be called before they are removed. */
 export async function stackNodes(options: StackNodesOptions) {
-  const { compose, copy, watcher, machine, image, label, volumes } = options;
+  const { compose, copy, watcher, machine, image, label } = options;
   const { nodes: names, proxies, canHandOver, canRescue } = compose.stack.description;
   const containers = new Containers(
     [...copy.services, ['watcher', watcher] as const].map(([name, { id }]) => [name, { machine, id }]),
@@ -49,14 +47,12 @@ export async function stackNodes(options: StackNodesOptions) {
     }),
   );
 
-  const ownLimits = new Map<string, ReturnType<typeof ownLimitsOf>>();
   const controls = containerNodes(containers, {
     nodes,
     toolsImage: image,
     hogImage: image,
     label,
-    volumes,
-    ownLimits,
+    disks: copy.nodeDisks,
   });
   const others = [...copy.services.keys()].filter((name) => !names.includes(name)).map(serviceOf);
   const power = await stackPower(controls.power, copy, containers, { nodes, others });
@@ -71,9 +67,8 @@ export async function stackNodes(options: StackNodesOptions) {
     .filter(([name]) => containers.of({ name }).pid)
     .map(([name]) => serviceOf(name));
   for (const node of nodes) {
-    const { State, HostConfig } = await containers.inspect(node);
+    const { State } = await containers.inspect(node);
     if (!State.Running) throw new Error(`the node ${node.name} has ended with exit code ${State.ExitCode}`);
-    ownLimits.set(node.name, ownLimitsOf(HostConfig));
   }
   const signs = await stackSigns(compose.stack.description, nodes, containers, watcher);
   // the holder keeps the network while its node is down
@@ -95,6 +90,7 @@ export async function stackNodes(options: StackNodesOptions) {
       if (signal !== 'SIGTERM') return controls.signal(node, signal);
       // as `docker stop` does it: with the image's own signal, and with SIGKILL after the grace period. The fault counts from now
       containers.post(node, 'stop').catch(rethrowBugs);
+      return undefined;
     },
     async start(node) {
       if (!hosts || !nodes.includes(node)) return controls.start(node);

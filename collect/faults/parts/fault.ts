@@ -36,6 +36,8 @@ export interface Measurement {
   readonly during: number;
   /** The value at which the fault is confirmed. */
   readonly threshold: number;
+  /** With `exit_code`: when the process died, as Unix time. */
+  readonly endedAtMs?: number | undefined;
 }
 
 /** A fault that is ready to be injected. `prepare` has already done all slow work, so that `inject` takes effect without delay. */
@@ -44,6 +46,8 @@ export interface Injection {
   onWorkloadStart?(): Promise<void>;
   /** @param leader the current leader, or null if it is unknown */
   inject(target: Node, leader: Node | null): Promise<void>;
+  /** Returns when the last injection took effect, as Unix time in ms. Default: when `inject` returned. */
+  injectedAtMs?(): number | undefined;
   /** Returns the words that follow the fault's name in its event, such as `by netem` or `of raft1-raft2`. Default: none. */
   describeInjection?(): string;
   /** Only for a stack's own fault, whose `inject` does not wait. Resolves when the user's function has returned. */

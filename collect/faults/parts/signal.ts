@@ -8,16 +8,31 @@ export function signalFault(signal: EndingSignal): Fault {
     needsClientWorkload: signal === 'SIGHUP' || signal === 'SIGUSR1',
     requires: signal === 'SIGHUP' ? ['close'] : signal === 'SIGUSR1' ? ['hand-over'] : [],
     liftStartsNode: true,
-    prepare: async ({ cluster }) => ({
-      inject: (node) => cluster.signal(node, signal),
-      async measure(node) {
-        const { running, exitCode } = await cluster.state(node);
-        if (running) return [];
-        return [{ metric: 'exit_code', node: node.name, before: null, during: exitCode ?? 0, threshold: 0 }];
-      },
-      lift: (node) => cluster.start(node),
-      // the fault is over when the node runs again
-      hasEnded: async (node) => (await cluster.state(node)).running,
-    }),
+    async prepare({ cluster }) {
+      let sentAtMs: number | undefined;
+      return {
+        async inject(node) {
+          sentAtMs = await cluster.signal(node, signal);
+        },
+        injectedAtMs: () => sentAtMs,
+        async measure(node) {
+          const { running, exitCode, endedAtMs } = await cluster.state(node);
+          if (running) return [];
+          return [
+            {
+              metric: 'exit_code',
+              node: node.name,
+              before: null,
+              during: exitCode ?? 0,
+              threshold: 0,
+              endedAtMs,
+            },
+          ];
+        },
+        lift: (node) => cluster.start(node),
+        // the fault is over when the node runs again
+        hasEnded: async (node) => (await cluster.state(node)).running,
+      };
+    },
   };
 }

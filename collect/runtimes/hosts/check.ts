@@ -43,12 +43,12 @@ async function checkFromInside(tunnel: Tunnel, tunnels: readonly Tunnel[], relea
     const ms = (ns: bigint) => (Number(ns) / 1e6).toFixed(1);
     const roundTrips: string[] = [];
     for (const { host } of tunnels.filter((one) => one !== tunnel)) {
-      const output = await helper.ask(`ping -n -c 3 -i 0.2 -W 1 ${host.address} || true`);
+      const output = await helper.run(`ping -n -c 3 -i 0.2 -W 1 ${host.address} || true`);
       const rtt = /= [\d.]+\/([\d.]+)\//.exec(output)?.[1];
       roundTrips.push(rtt ? `${host.name} ${rtt} ms` : `${host.name} does not answer`);
     }
     return {
-      disk: describeDisk(await helper.ask('df -P -k /')),
+      disk: describeDisk(await helper.run('df -P -k /')),
       clock: `${ms(offsetNs)} ± ${ms(errorNs)} ms ahead of this machine`,
       'round trips': roundTrips.join(', '),
     };

@@ -60,12 +60,11 @@ export async function hostsCluster(
     containers: new Map(containers),
     client: { machine: hosts.at(-1)!.helper, network: 'host' },
     toolsImage: imageName('network-tools', spec.release),
-    volumes: new Map(),
     multiHostMethods: {
       whyHostLost: () => lossReason,
       async hostCpu() {
         const cpuTimes = await Promise.all(
-          hosts.map(async ({ helper }) => hostCpu(await helper.ask('head -1 /proc/stat'))),
+          hosts.map(async ({ helper }) => hostCpu(await helper.run('head -1 /proc/stat'))),
         );
         const sum = (key: 'usedNs' | 'totalNs') => cpuTimes.reduce((total, one) => total + one[key], 0);
         return { usedNs: sum('usedNs'), totalNs: sum('totalNs') };

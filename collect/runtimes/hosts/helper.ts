@@ -1,4 +1,5 @@
-import { cpuSettings, freezeSettings, pinSettings, type Setting } from '../../containers/cgroup-limits.js';
+import { Cgroups } from '../../containers/cgroups.js';
+import { openHelperShell } from '../../containers/helper.js';
 import type { EngineInfo, Machine } from '../../containers/machine.js';
 import { openShell } from '../../docker/network-shell.js';
 import { imageName } from '../../image/build.js';
@@ -20,18 +21,11 @@ export async function openHelper(
   const clock = new HostClock();
   const engineOptions = ['-H', `unix://${socket}`];
   const name = `dqlite-reliability-${campaign}-helper`;
-  const namespaces = ['--network', 'host', '--pid', 'host', '--cgroupns', 'host', '--cap-add', 'NET_ADMIN'];
   const label = `dqlite-reliability.campaign=${campaign}`;
-  const options = ['-v', '/sys/fs/cgroup:/sys/fs/cgroup', '--label', label];
-  const run = ['run', '--rm', '-i', '--name', name, ...namespaces, ...options];
-  const command = [...engineOptions, ...run, imageName('network-tools', release), 'sh'];
-  const shell = await openShell('docker', command, { detached: true });
+  const options = ['--name', name, '--network', 'host', '--cap-add', 'NET_ADMIN'];
+  const shell = await openHelperShell(imageName('network-tools', release), label, options, engineOptions);
   // the firewall chains for faults are removed when the shell exits, which it also does if this program dies
   if (hasFirewall) await shell.run(`trap '${REMOVE_CHAINS}' EXIT; ${CREATE_CHAINS}`);
-  const succeeds = async (commands: string) =>
-    (await shell.runBuffered(`{ ${commands} && echo done; } 2>/dev/null || true`)).includes('done');
-  const writeSettings = (settings: readonly Setting[]) =>
-    succeeds(settings.map(([path, value]) => `echo '${value}' > '${path}'`).join(' && '));
   const machine: Machine = {
     engine,
     info,
@@ -53,31 +47,20 @@ export async function openHelper(
       const time_ns = clock.toLocalNs(BigInt(remoteNs));
       return { time_ns, node, ...usage, ...networkUsage(pid, (path) => files.get(path)) };
     },
-    signal(pid, container, signal) {
-      // check that the process is in the container, because the host may have given its id to another process
-      const sendSignal = `grep -q ${container} /proc/${pid}/cgroup && kill -s ${signal.slice('SIG'.length)} ${pid}`;
-      // a zombie counts as dead, because it only waits for the engine to reap it
-      const checkAlive = `grep -q '^State:.[^ZX]' /proc/${pid}/status`;
-      const waitForDeath = `for i in $(seq 200); do ${checkAlive} || break; sleep 0.005; done`;
-      return succeeds(signal === 'SIGKILL' ? `${sendSignal} && ${waitForDeath}` : sendSignal);
-    },
-    freeze: (group, frozen) => writeSettings(freezeSettings(group, frozen, version)),
-    pin: (group, cpus) => writeSettings(pinSettings(group, cpus)),
-    limitCpu: (group, cpus) => writeSettings(cpuSettings(group, cpus, version)),
-    // leave this limit to the engine, which knows whether the host's kernel can also limit swap
-    limitMemory: async () => false,
+    run: shell.runBuffered,
+    cgroups: new Cgroups(shell.runBuffered, version),
     async networkShell() {
       const args = [...engineOptions, 'exec', '-i', name, 'sh'];
       const ownShell = await openShell('docker', args, { detached: true });
       return { ...ownShell, run: (command) => ownShell.run(restrictToCluster(command)) };
     },
+    toLocalMs: (remoteMs) => Number(clock.toLocalNs(BigInt(remoteMs) * 1_000_000n) / 1_000_000n),
     convertTimes: (outputFile) => convertDriverTimes(outputFile, clock),
     forgetOldClockOffsets: () => void clock.offsets.splice(0, clock.offsets.length - 1),
   };
   return {
     ...machine,
     clock,
-    ask: shell.runBuffered,
     now: async () => BigInt(await shell.runBuffered('date +%s%N')),
     ended: shell.ended,
     close: shell.close,

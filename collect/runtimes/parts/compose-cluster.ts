@@ -2,15 +2,14 @@ import { execa } from 'execa';
 import { UserError } from '../../../src/common/errors.js';
 import { parseRelease } from '../../../src/vocabulary/databases.js';
 import { thisMachine } from '../../containers/this-machine.js';
-import { makeLoopDisks } from '../../disks/loop-disks.js';
-import { makeVolumes, removeVolumes } from '../../disks/volumes.js';
+import type { NodeDisks } from '../../disks/disks.js';
+import { makeDockerDisks } from '../../disks/docker-disks.js';
 import type { Engine } from '../../docker/api.js';
 import { findCompose } from '../../docker/compose-command.js';
-import { listContainers, removeLabelled } from '../../docker/containers.js';
+import { listContainers } from '../../docker/containers.js';
 import { whyNoRoute } from '../../docker/route.js';
 import { freeSubnets, NO_FREE_SUBNET_ADVICE } from '../../docker/subnet.js';
 import type { Cluster, ClusterSpec } from '../../model/cluster.js';
-import type { Disks } from '../../model/disks.js';
 import { nodeNames } from '../../model/node-roles.js';
 import { CAMPAIGN_LABEL } from '../../stacks/compose/labels.js';
 import { removeCopy } from '../../stacks/compose/remove.js';
@@ -32,32 +31,27 @@ export async function composeCluster(
   spec: ClusterSpec,
   { engine, campaign, label, network, toolsImage, imageOf }: ComposePlace,
 ): Promise<Cluster> {
-  const hasLoopDisks = spec.cutsPower && !spec.volumeMB;
-  const down = async () => {
-    await (hasLoopDisks ? removeCopy(engine, campaign, label) : removeLabelled(engine, label));
-    if (spec.volumeMB) await removeVolumes(campaign);
-  };
+  const down = async () => void (await removeCopy(engine, campaign, label));
   const names = nodeNames(spec.nodeSettings);
-  const volumes = spec.volumeMB ? await makeVolumes(campaign, names, spec.volumeMB) : new Map();
-  const dockerVolumes = new Map(
-    hasLoopDisks ? names.map((name) => [name, `dqlite-reliability-${campaign}-${name}`]) : [],
-  );
-  const place = { engine, image: toolsImage, label, labels: { [CAMPAIGN_LABEL]: campaign } };
-  let disks: Disks | undefined;
+  const place = { engine, image: toolsImage, labels: { [CAMPAIGN_LABEL]: campaign } };
+  const hasDisks = Boolean(spec.cutsPower || spec.volumeMB);
+  const prefix = `dqlite-reliability-${campaign}-`;
+  let disks: NodeDisks | undefined;
   const reset = async () => {
-    if (!hasLoopDisks) return void (await removeLabelled(engine, label));
-    await removeCopy(engine, campaign, label);
-    disks = await makeLoopDisks(place, [...dockerVolumes.values()]);
+    await down();
+    if (hasDisks) disks = await makeDockerDisks(place, prefix, names, spec.volumeMB ?? undefined);
   };
-  if (hasLoopDisks) await reset();
-  const options = { spec, image: imageOf(spec.release), campaign, volumes, dockerVolumes };
+  if (hasDisks) await reset();
+  const volumes = new Map(hasDisks ? names.map((name) => [name, `${prefix}${name}`]) : []);
+  const image = imageOf(spec.release);
+  const options = { spec, image, campaign, volumes };
   const { nodes, failure } = await createContainers(names, options, reset, network);
   if (failure) {
     await down();
     throw new UserError(`the cluster could not be created: ${failure}`);
   }
-  const machine = await thisMachine(engine, toolsImage, label);
   const containerList = await listContainers(engine, label);
+  const machine = await thisMachine(engine, { helper: image, tools: toolsImage }, label);
   const containers = new Map(
     containerList.map(({ Id: id, Labels }) => [Labels['dqlite-reliability.node'] ?? '', { machine, id }]),
   );
@@ -67,7 +61,6 @@ export async function composeCluster(
     containers,
     imageOf,
     toolsImage,
-    volumes,
     disks,
     label,
     down,

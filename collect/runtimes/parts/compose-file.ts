@@ -1,5 +1,4 @@
 import { type ClusterSpec, losesAddress } from '../../model/cluster.js';
-import type { Volume } from '../../model/disks.js';
 import { CLIENT, type Node } from '../../model/node.js';
 import { NODE_DATA_FOLDER, nodeArguments } from './node-arguments.js';
 
@@ -10,9 +9,8 @@ export interface ComposeOptions {
   /** The first three octets of the network's IPv4 addresses. */
   readonly subnet: string;
   readonly campaign: string;
-  readonly volumes: ReadonlyMap<string, Volume>;
-  /** The Docker volume of each node, in place of `volumes`. Default: none. */
-  readonly dockerVolumes?: ReadonlyMap<string, string>;
+  /** The Docker volume of each node. Empty if the nodes have none. */
+  readonly volumes: ReadonlyMap<string, string>;
 }
 
 /** Names a node's holder: an idle service whose network the node joins, so that the node's IP address stays when the node dies. */
@@ -27,15 +25,7 @@ export function holdersOf(nodes: readonly Node[], spec: ClusterSpec): string[] {
 
 /** Returns the Compose file of a cluster. dqlite has no authentication, so no port is published. */
 export function composeFile(options: ComposeOptions): object {
-  const {
-    nodes,
-    spec,
-    image,
-    subnet,
-    campaign,
-    volumes,
-    dockerVolumes = new Map<string, string>(),
-  } = options;
+  const { nodes, spec, image, subnet, campaign, volumes } = options;
   const label = { 'dqlite-reliability.campaign': campaign };
   const networkOf = (address: object, retries: number | undefined) => ({
     networks: { cluster: address },
@@ -44,7 +34,7 @@ export function composeFile(options: ComposeOptions): object {
   const holder = { image, entrypoint: ['sleep', 'infinity'], labels: label };
   const services: Record<string, object> = {};
   for (const node of nodes) {
-    const volume = volumes.get(node.name)?.folder ?? dockerVolumes.get(node.name);
+    const volume = volumes.get(node.name);
     const holderName = !losesAddress(spec) && holderOf(node);
     // the address is fixed, because dqlite binds to an IP address and not to a host name
     const network = networkOf({ ipv4_address: node.address.host }, spec.nodeSettings?.tcp_retries2);
@@ -65,7 +55,7 @@ export function composeFile(options: ComposeOptions): object {
   return {
     version: '2.4',
     services,
-    volumes: Object.fromEntries([...dockerVolumes.values()].map((name) => [name, { external: true }])),
+    volumes: Object.fromEntries([...volumes.values()].map((name) => [name, { external: true }])),
     networks: { cluster: { labels: label, ipam: { config: [{ subnet: `${subnet}.0/24` }] } } },
   };
 }

@@ -14,30 +14,8 @@ test('a node whose old process never exits does not count as restarted', async (
   const node = { name: 'raft1', address: { host: '127.0.0.1', port: 9001, database: 'etcd' as const } };
   const containers = new Map([[node.name, { machine: { engine, groupOf: () => undefined }, id: 'id' }]]);
   const options = { nodes: [node], spec: { driver: node.name }, containers, imageOf: () => 'image' };
-  const cluster = await containerCluster({ ...options, volumes: new Map() } as never);
+  const cluster = await containerCluster(options as never);
   let elapsedMs = 0;
   vi.spyOn(systemClock, 'elapsedMs').mockImplementation(() => (elapsedMs += 10_000));
   await assert.rejects(cluster.start(node), /raft1 cannot be restarted.* 30 s/);
-});
-
-test('a node that a memory limit has killed starts again without the limit', async () => {
-  const posts: [verb: string | undefined, body: unknown][] = [];
-  const State = { Running: false, Pid: 1, OOMKilled: false };
-  const engine = {
-    async call(method: string, path: string, body: unknown) {
-      if (method === 'POST') posts.push([path.split('/').at(-1), body]);
-      return { State };
-    },
-  };
-  const machine = { engine, groupOf: () => undefined, info: { MemTotal: 8000 } };
-  const node = { name: 'raft1', address: { host: '127.0.0.1', port: 9001, database: 'etcd' as const } };
-  const containers = new Map([[node.name, { machine, id: 'id' }]]);
-  const options = { nodes: [node], spec: { driver: node.name }, containers, imageOf: () => 'image' };
-  const cluster = await containerCluster({ ...options, volumes: new Map() } as never);
-  State.OOMKilled = true;
-  await cluster.start(node);
-  assert.deepEqual(posts.slice(-2), [
-    ['update', { Memory: 8000, MemorySwap: 16_000 }],
-    ['start', undefined],
-  ]);
 });

@@ -2,9 +2,9 @@ import { CLIENT_OUTPUT, containerDriver } from '../../containers/container-drive
 import { containerNodes } from '../../containers/container-nodes.js';
 import { type Container, Containers } from '../../containers/containers.js';
 import type { Machine } from '../../containers/machine.js';
+import type { NodeDisks } from '../../disks/disks.js';
 import { createContainer } from '../../docker/containers.js';
 import { type Cluster, type ClusterSpec, losesAddress } from '../../model/cluster.js';
-import type { Disks, Volume } from '../../model/disks.js';
 import type { Load } from '../../model/load.js';
 import { CLIENT_NODE, type Node } from '../../model/node.js';
 import { voterCountOf } from '../../model/node-roles.js';
@@ -22,8 +22,7 @@ interface ContainerClusterOptions {
   readonly client: { readonly machine: Machine; readonly network: string };
   /** The name of the image that has iptables, tc and strace. */
   readonly toolsImage: string;
-  readonly volumes: ReadonlyMap<string, Volume>;
-  readonly disks?: Disks | undefined;
+  readonly disks?: NodeDisks | undefined;
   readonly label: string;
   /** Rejects when a host is lost. Undefined for a cluster on one machine. */
   readonly hostLoss?: Promise<never>;
@@ -33,7 +32,7 @@ interface ContainerClusterOptions {
 
 /** Runs a built-in database in containers that the caller has created, on one machine or on several. */
 export async function containerCluster(options: ContainerClusterOptions): Promise<Cluster> {
-  const { nodes, spec, volumes, label, imageOf, hostLoss } = options;
+  const { nodes, spec, disks, label, imageOf, hostLoss } = options;
   const containers = new Containers(options.containers);
   const controls = containerNodes(containers, {
     ...options,
@@ -45,7 +44,7 @@ export async function containerCluster(options: ContainerClusterOptions): Promis
   const startVoters = () => startInTurn(nodes.slice(0, voterCountOf(spec.nodeSettings)), controls.start);
   const replace = async (node: Node, mode: Parameters<typeof replaceContainer>[2]) => {
     const { machine, id } = containers.of(node);
-    const place = { engine: machine.engine, spec, nodes, volumes };
+    const place = { engine: machine.engine, spec, nodes, volume: disks?.volumes.get(node.name) };
     containers.set(node, { machine, id: await replaceContainer(id, node, mode, place) });
   };
   const addClient = async (load: Load) => {

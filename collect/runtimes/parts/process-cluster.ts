@@ -4,18 +4,17 @@ import { cp, readFile, rm } from 'node:fs/promises';
 import { constants } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { cpuSettings, limitMemoryIn, writeSettings } from '../../containers/cgroup-limits.js';
-import { hostDisks } from '../../disks/volume.js';
-import { removeVolumes } from '../../disks/volumes.js';
+import { Cgroups } from '../../containers/cgroups.js';
+import { diskControls } from '../../disks/disks.js';
+import { makeHostDisks, removeHostDisks } from '../../disks/host-disks.js';
 import { openShell } from '../../docker/network-shell.js';
 import type { Cluster, ClusterSpec, DriverProcess } from '../../model/cluster.js';
-import type { Volume } from '../../model/disks.js';
 import type { Load } from '../../model/load.js';
 import { addressOf, CLIENT, CLIENT_NODE, type Node, type NodeUsage } from '../../model/node.js';
 import { voterCountOf } from '../../model/node-roles.js';
-import { type CgroupFolders, cgroupUsage } from '../../observe/cgroup.js';
+import { type CgroupFolders, cgroupUsage, cgroupVersion } from '../../observe/cgroup.js';
 import { nowNs, pollUntil } from '../../observe/clock.js';
-import { diskLimitIn, diskOf, limitDiskIn } from '../../observe/disk.js';
+import { diskLimitIn, diskOfNode } from '../../observe/disk.js';
 import { allowedCpus, isStopped, processUsage } from '../../observe/process.js';
 import { hostCpuHogs } from './host-cpu-hogs.js';
 import { clientConfigJson, nodeArguments } from './node-arguments.js';
@@ -35,8 +34,6 @@ interface ProcessClusterOptions {
   /** The folder for the data of the cluster. It is created and removed together with the cluster. */
   folder: string;
   env: Record<string, string>;
-  /** Each node's own file system, by the node's name. Empty if the nodes have none. */
-  volumes: ReadonlyMap<string, Volume>;
 }
 
 interface NodeProcess {
@@ -44,6 +41,7 @@ interface NodeProcess {
   folders: CgroupFolders | undefined;
   /** The exit code, or 128 + N after signal N, as in a shell. Null while the process is running. */
   exitCode: number | null;
+  endedAtMs?: number;
   exit: Promise<number>;
 }
 
@@ -51,18 +49,27 @@ interface NodeProcess {
 export async function processCluster(options: ProcessClusterOptions): Promise<Cluster> {
   const { campaign, program, nodes, spec, folder, env } = options;
   const hasGroups = !whyNoGroups(campaign);
+  // with `detached`, Ctrl-C reaches only this program. The shell ends when its input is closed
+  const shell = await openShell('sh', [], { detached: true, env });
+  const cgroups = new Cgroups(shell.runBuffered, cgroupVersion);
+  const names = nodes.map(({ name }) => name);
+  const hasDisks = Boolean(spec.volumeMB || spec.cutsPower);
+  const disks = hasDisks
+    ? await makeHostDisks(shell, campaign, names, spec.volumeMB ?? undefined)
+    : undefined;
   const client: Node | null = spec.load ? CLIENT_NODE : null;
   const driver = client ?? nodes.find(({ name }) => name === spec.driver)!;
   const processes = new Map<string, NodeProcess>();
   const starts = new EventEmitter();
   const processOf = (node: Node) => processes.get(node.name)!;
   const groupOf = (node: Node) => processOf(node).folders!;
+  const diskFor = (node: Node) => diskOfNode(disks?.volumes.get(node.name), folder);
   const logFileOf = (node: Node) => join(folder, `${node.name}.log`);
   const [unpinnedCpuList] = allowedCpus(process.pid); // such as `0-3`
 
   const clientConfig = join(folder, 'client.json');
   const clientOutput = join(folder, 'client-results');
-  const dataFolderOf = (node: Node) => join(options.volumes.get(node.name)?.folder ?? folder, node.name);
+  const dataFolderOf = (node: Node) => join(disks?.volumes.get(node.name)?.source ?? folder, node.name);
   const argumentsOf = (node: Node, nodesToJoin?: readonly Node[]) =>
     node === client
       ? ['load', '--config', clientConfig, '--out', clientOutput]
@@ -81,6 +88,7 @@ export async function processCluster(options: ProcessClusterOptions): Promise<Cl
     const state: NodeProcess = { pid: child.pid!, folders: group?.folders, exitCode: null, exit };
     exit.then((code) => {
       state.exitCode = code;
+      state.endedAtMs = Date.now();
     });
     processes.set(node.name, state);
     starts.emit(node.name);
@@ -91,7 +99,8 @@ export async function processCluster(options: ProcessClusterOptions): Promise<Cl
     await Promise.all([...processes.values()].map(({ exit }) => exit));
     if (hasGroups) removeGroups(campaign);
     await rm(folder, { recursive: true, force: true });
-    if (options.volumes.size > 0) await removeVolumes(campaign);
+    await shell.close();
+    if (disks) await removeHostDisks(campaign);
   };
 
   mkdirSync(folder, { mode: 0o700 });
@@ -118,13 +127,20 @@ export async function processCluster(options: ProcessClusterOptions): Promise<Cl
       },
     }),
     async state(node) {
-      const { exitCode, folders } = processes.get(node.name) ?? { exitCode: 0 };
+      const { exitCode, folders, endedAtMs } = processes.get(node.name) ?? { exitCode: 0 };
       const oomKills = (folders && cgroupUsage(folders)?.oom_kills) ?? 0;
-      return { running: exitCode === null, exitCode, killedForMemory: exitCode !== null && oomKills > 0 };
+      return {
+        running: exitCode === null,
+        exitCode,
+        killedForMemory: exitCode !== null && oomKills > 0,
+        endedAtMs,
+      };
     },
     async signal(node, signal) {
+      const sentAtMs = Date.now();
       process.kill(processOf(node).pid, signal);
-      if (signal === 'SIGKILL') await processOf(node).exit; // wait, because a node can answer requests until it is dead
+      if (signal === 'SIGKILL') await processOf(node).exit; // the caller may need its port and its files
+      return sentAtMs;
     },
     async start(node) {
       // a node that joins later has no earlier process
@@ -158,20 +174,19 @@ export async function processCluster(options: ProcessClusterOptions): Promise<Cl
       if (await pollUntil(tryPin, { everyMs: 1, forMs: REACTION_TIMEOUT_MS })) return;
       throw new Error(`${node.name} could not be bound to CPU ${cpuList}`);
     },
-    limitCpu: async (node, cpus) => writeSettings(cpuSettings(groupOf(node), cpus)),
-    limitMemory: async (node, bytes) => limitMemoryIn(groupOf(node), bytes),
-    limitDisk: async (node, bytesPerS) => limitDiskIn(groupOf(node)('blkio'), diskOf(folder), bytesPerS),
-    diskLimit: async (node) => diskLimitIn(groupOf(node)('blkio'), diskOf(folder)),
+    limitCpu: (node, cpus) => cgroups.limitCpu(groupOf(node), cpus),
+    limitMemory: (node, bytes) => cgroups.limitMemory(groupOf(node), bytes),
+    limitDisk: (node, bytesPerS) => cgroups.limitDisk(groupOf(node), diskFor(node), bytesPerS),
+    diskLimit: async (node) => diskLimitIn(groupOf(node)('blkio'), diskFor(node)),
     async networkShell(node) {
       throw new Error(`${node.name} has no network of its own`);
     },
     async traceShell(node) {
       // with `detached`, Ctrl-C reaches only this program. setpriv makes the shell exit when this program exits
-      const shell = await openShell('setpriv', ['--pdeathsig', 'TERM', 'sh'], { env, detached: true });
-      return { ...shell, folder, pid: async () => processOf(node).pid };
+      const tracer = await openShell('setpriv', ['--pdeathsig', 'TERM', 'sh'], { env, detached: true });
+      return { ...tracer, folder, pid: async () => processOf(node).pid };
     },
-    volume: (node) => options.volumes.get(node.name)!,
-    power: { disks: hostDisks([...options.volumes.values()]) },
+    ...diskControls(disks),
     async usage() {
       return [...processes].flatMap(([node, { pid, folders, exitCode }]): NodeUsage[] => {
         if (exitCode !== null) return [];

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { readdirSync, writeFileSync } from 'node:fs';
+import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
 import { temporaryFolder } from '../../../src/tools/testing/made-up-runs.js';
@@ -14,8 +14,8 @@ test('a reset leaves no data, even if the old node writes until it is killed', a
     },
   };
   const node = { name: 'raft1', address: { host: '127.0.0.1', port: 9001 } };
-  const volumes = new Map([[node.name, { folder }]]);
-  const place = { engine, spec: { workload: 'registers' }, nodes: [node], volumes };
+  const volume = { clear: async () => rmSync(join(folder, 'metadata1')) };
+  const place = { engine, spec: { workload: 'registers' }, nodes: [node], volume };
   assert.equal(await replaceContainer('old', node, 'reset', place as never), 'new');
   assert.deepEqual(readdirSync(folder), []);
 });

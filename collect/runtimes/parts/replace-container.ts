@@ -1,5 +1,4 @@
-import { readdir, rm } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { dirname } from 'node:path';
 import type { ContainerDetails } from '../../containers/containers.js';
 import type { Engine } from '../../docker/api.js';
 import { imageName } from '../../image/build.js';
@@ -18,9 +17,9 @@ export async function replaceContainer(
   oldId: string,
   node: Node,
   mode: { empty: true } | { release: string } | 'reset',
-  place: { engine: Engine; spec: ClusterSpec; nodes: readonly Node[]; volumes: ReadonlyMap<string, Volume> },
+  place: { engine: Engine; spec: ClusterSpec; nodes: readonly Node[]; volume: Volume | undefined },
 ): Promise<string> {
-  const { engine, spec, nodes, volumes } = place;
+  const { engine, spec, nodes, volume } = place;
   const details = await engine.call<ContainerDetails>('GET', `/containers/${oldId}/json`);
   const { Config, HostConfig, NetworkSettings } = details;
   const release = typeof mode === 'object' && 'release' in mode ? mode.release : undefined;
@@ -36,15 +35,12 @@ export async function replaceContainer(
       EndpointsConfig: Object.fromEntries(networks.map(([name, { IPAMConfig }]) => [name, { IPAMConfig }])),
     },
   });
-  const folder = volumes.get(node.name)?.folder;
-  if (release && !folder) {
+  if (release && !volume) {
     const data = await engine.bytes('GET', `/containers/${oldId}/archive?path=${NODE_DATA_FOLDER}`);
     await engine.bytes('PUT', `/containers/${Id}/archive?path=${dirname(NODE_DATA_FOLDER)}`, data);
   }
   await engine.call('DELETE', `/containers/${oldId}?force=1&v=1`);
   // the data is removed only now, because the old node could write until its container was deleted
-  if (!release && folder) {
-    for (const name of await readdir(folder)) await rm(join(folder, name), { recursive: true, force: true });
-  }
+  if (!release) await volume?.clear();
   return Id;
 }

@@ -57,7 +57,7 @@ export async function attach(
         onChange(leader, isSilent);
       }, onBug),
     start: async (node) => (node === CLIENT_NODE ? load.start() : beyondReach()),
-    signal: async (node, signal) => (node === CLIENT_NODE ? load.signal(signal) : beyondReach()),
+    signal: async (node, signal) => (node === CLIENT_NODE ? void (await load.signal(signal)) : beyondReach()),
     state: async () => ({ running: true, exitCode: null, killedForMemory: false }),
     usage: async () => [],
     // the CPU time of the nodes is not known, and so neither is that of other programs

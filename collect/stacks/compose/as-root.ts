@@ -16,7 +16,6 @@ interface Job {
   readonly script: string;
   readonly args?: readonly string[];
   readonly mounts: readonly { Type?: 'volume'; Source: string; Target: string; ReadOnly?: boolean }[];
-  readonly volumesFrom?: string;
 }
 
 /** Runs a script in a container without a network. There it can keep the owners of files, and remove those of root, whoever the user is. */
@@ -30,7 +29,6 @@ export async function runAsRoot({ engine, image, label, labels }: Place, job: Jo
     HostConfig: {
       NetworkMode: 'none',
       Mounts: job.mounts.map((mount) => ({ Type: 'bind', ...mount })),
-      VolumesFrom: job.volumesFrom ? [job.volumesFrom] : [],
       LogConfig: { Type: 'json-file' },
       SecurityOpt: ['label=disable'],
     },

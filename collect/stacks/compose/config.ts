@@ -19,6 +19,7 @@ const Mount = z.preprocess(
     target: z.string().transform(withoutLastSlash),
     read_only: z.boolean().optional(),
     bind: z.looseObject({ selinux: z.string().optional() }).optional(),
+    volume: z.looseObject({ nocopy: z.boolean().optional() }).optional(),
   }),
 );
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { chmodSync, existsSync, readdirSync, readFileSync } from 'node:fs';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
@@ -10,6 +10,7 @@ import { afterFile } from '../../../src/tools/testing/after-file.js';
 import { composeProject } from '../../../src/tools/testing/compose-project.js';
 import { assertUserError } from '../../../src/tools/testing/rejects.js';
 import { localEngine } from '../../docker/api.js';
+import { imageName } from '../../image/build.js';
 import { type Copy, logsOfCopy, startCopy } from './copy.js';
 import { prepareImages, type ServiceImage } from './images.js';
 import { readCompose, type StackCompose } from './read.js';
@@ -96,7 +97,6 @@ async function listen(answer: string, host: string) {
 }
 
 let folder: string;
-let disk: string;
 let port: number;
 let before: string;
 let compose: StackCompose;
@@ -142,17 +142,12 @@ beforeAll(async () => {
   before = await stateOfMine();
   compose = await readCompose(stack);
   images = await prepareImages(compose, engine, () => {});
-  disk = join(folder, 'disk');
-  mkdirSync(join(disk, 'lost+found'), { recursive: true });
   copy = await startCopy(compose, {
     ...options,
-    disks: new Map([['db2', { folder: disk, target: '/data' }]]),
+    holderImage: imageName('network-tools', 'trixie'),
+    nodeDisks: { target: '/data', sizeMiB: 64 },
     nodeSysctls: { 'net.ipv4.tcp_retries2': '5' },
     clientSysctls: { 'net.ipv4.tcp_retries2': '6' },
-  });
-  // the disk now belongs to the node's user
-  afterFile.onTestFinished(async () => {
-    await docker('run', '--rm', '--network=none', '-v', `${disk}:/disk`, DEBIAN, 'chmod', '777', '/disk');
   });
 });
 
@@ -181,7 +176,8 @@ test('a node has its settings, copies of its mounts, a new volume, and none of t
 });
 
 test('a disk gets the owner, mode and content of a new volume', async () => {
-  assert.deepEqual([statSync(disk).uid, statSync(disk).mode & 0o777], [999, 0o750]);
+  assert.equal(await inside(idOf('db2'), `stat -c '%u %a' /data`), '999 750');
+  assert.match(await inside(idOf('db2'), 'df --output=source /data'), /\/dev\/loop/);
   assert.equal(await inside(idOf('db2'), 'ls /data'), 'seed');
 });
 

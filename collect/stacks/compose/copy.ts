@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { UserError } from '../../../src/common/errors.js';
-import { makeLoopDisks } from '../../disks/loop-disks.js';
+import type { NodeDisks } from '../../disks/disks.js';
+import { makeDockerDisks } from '../../disks/docker-disks.js';
 import type { Engine } from '../../docker/api.js';
 import { containerLog, listContainers } from '../../docker/containers.js';
 import type { Disks } from '../../model/disks.js';
@@ -14,7 +15,7 @@ import { planMounts } from './mounts.js';
 import { createNetwork } from './networks.js';
 import { requireIsolation, type StackCompose } from './read.js';
 import { lastLines, runCompose } from './run-compose.js';
-import { copyMounts, fillDisk, fillVolume, makeScratch } from './scratch.js';
+import { copyMounts, fillVolume, makeScratch } from './scratch.js';
 
 export interface CopyOptions {
   readonly engine: Engine;
@@ -23,8 +24,8 @@ export interface CopyOptions {
   readonly label: string;
   /** An image of Debian: the copy needs its Perl, bash and tar. */
   readonly holderImage: string;
-  /** For some nodes, an empty folder of this machine to mount in place of the data folder. */
-  readonly disks?: ReadonlyMap<string, Disk>;
+  /** Gives each node a disk of this size, in place of its data folder at `target`. */
+  readonly nodeDisks?: { readonly target: string; readonly sizeMiB: number } | undefined;
   /** Set for a power cut. */
   readonly diskPlan?: DiskPlan | undefined;
   readonly nodeSysctls?: Record<string, string>;
@@ -50,6 +51,7 @@ export interface Copy {
   readonly loadId?: string;
   /** A container on all networks of the copy, whose network namespace the client joins. */
   readonly clientHolderId: string;
+  readonly nodeDisks?: NodeDisks | undefined;
   /** The volumes of `diskPlan`, with their names in Docker. */
   readonly loopDisks?: { readonly disks: Disks; readonly names: readonly string[] } | undefined;
   /** A private folder that is removed with the copy. */
@@ -67,7 +69,7 @@ interface Container {
 /** Starts an isolated copy of a stack, after `prepareImages`. If it fails, the containers stay for `logsOfCopy`, until `removeCopy`. */
 export async function startCopy(compose: StackCompose, options: CopyOptions): Promise<Copy> {
   const { engine, campaign, label, holderImage: image, signal } = options;
-  const { disks = new Map<string, Disk>(), nodeSysctls = {}, clientSysctls = {} } = options;
+  const { nodeSysctls = {}, clientSysctls = {} } = options;
   const { config, stack, imageIds } = compose;
   if (imageIds.size === 0) throw new Error('prepareImages must come before startCopy');
   // the files may have changed since they were read, as when the user has started the stack
@@ -80,13 +82,14 @@ export async function startCopy(compose: StackCompose, options: CopyOptions): Pr
   const place = { engine, image, label, labels };
   const folder = makeScratch(campaign, image);
   const copyOf = await copyMounts(place, plan, folder);
-  for (const [node, disk] of disks) {
-    const mount = mountAt(config, node, disk);
-    await fillDisk(
-      place,
-      disk,
-      mount?.type === 'bind' ? { copy: copyOf(mount.source!) } : { image: imageIds.get(node)! },
-    );
+  const { nodes, readyWithinS, load } = stack.description;
+  const { target = '', sizeMiB } = options.nodeDisks ?? {};
+  const nodeDisks = sizeMiB ? await makeDockerDisks(place, `${project}-`, nodes, sizeMiB) : undefined;
+  const disks = new Map<string, Disk>();
+  for (const [node, { source: volume }] of nodeDisks?.volumes ?? []) {
+    disks.set(node, { volume, target });
+    const { type, source } = mountAt(config, node, { volume, target }) ?? {};
+    if (type === 'bind' && source) await fillVolume(place, volume, copyOf(source));
   }
   for (const [name, network] of Object.entries(config.networks))
     await createNetwork(engine, networkName(project, name), network, labels);
@@ -98,11 +101,13 @@ export async function startCopy(compose: StackCompose, options: CopyOptions): Pr
   const client = await engine.call<Container>('GET', `/containers/${clientHolderId}/json`);
   signal?.throwIfAborted();
 
-  const { nodes, readyWithinS, load } = stack.description;
   const { diskPlan } = options;
   const nameOf = (volume: string) => `${project}_${volume}`;
-  const names = [...(diskPlan?.volumes.keys() ?? [])].map(nameOf);
-  const loopDisks = diskPlan && { names, disks: await makeLoopDisks(place, names) };
+  const planned = [...(diskPlan?.volumes.keys() ?? [])];
+  const loopDisks = diskPlan && {
+    names: planned.map(nameOf),
+    disks: (await makeDockerDisks(place, nameOf(''), planned)).power,
+  };
   const file = isolate(diskPlan?.config ?? config, {
     ...{
       project,
@@ -144,7 +149,14 @@ export async function startCopy(compose: StackCompose, options: CopyOptions): Pr
   });
   const loadId = services.find(([name]) => name === load?.service)?.[1].id;
   const running = services.filter(([, { id }]) => id !== loadId);
-  return { services: new Map(running), ...(loadId && { loadId }), clientHolderId, folder, loopDisks };
+  return {
+    services: new Map(running),
+    ...(loadId && { loadId }),
+    clientHolderId,
+    folder,
+    nodeDisks,
+    loopDisks,
+  };
 }
 
 /** Returns the log of each service, without secrets. */

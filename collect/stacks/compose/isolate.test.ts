@@ -122,10 +122,11 @@ test('a disk replaces the data folder of a node, also for a service that prepare
     services: { db: { volumes: ["data:/data/"] }, init: { volumes: ["data:/prepare"] } }
     volumes: { data: }`;
   const { db, init } = copyOf(file, {
-    disks: new Map([['db', { folder: '/disk', target: '/data' }]]),
+    disks: new Map([['db', { volume: 'disk', target: '/data' }]]),
   }).services;
-  assert.deepEqual(db!.volumes, [{ type: 'bind', source: '/disk', target: '/data' }]);
-  assert.deepEqual(init!.volumes, [{ type: 'bind', source: '/disk', target: '/prepare', read_only: false }]);
+  const disk = { type: 'volume', source: 'disk', read_only: false, volume: { nocopy: false } };
+  assert.deepEqual(db!.volumes, [{ ...disk, target: '/data' }]);
+  assert.deepEqual(init!.volumes, [{ ...disk, target: '/prepare' }]);
 });
 
 test('the client takes an address that no service asks for', () => {

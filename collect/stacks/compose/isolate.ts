@@ -5,9 +5,9 @@ import { HOLDER_LABEL, SERVICE_LABEL } from './labels.js';
 import { isKept } from './refusals.js';
 import { serviceIn } from './select.js';
 
-/** A folder of this machine that replaces the data folder of a node, which is at `target`. */
+/** A Docker volume that replaces the data folder of a node, which is at `target`. */
 export interface Disk {
-  readonly folder: string;
+  readonly volume: string;
   readonly target: string;
 }
 
@@ -33,7 +33,7 @@ const STARTED = { condition: 'service_started' };
 
 /** Returns the Compose file of a copy, which shares no name, port, network or data with the user's stack. Its networks must exist. */
 export function isolate(config: Config, options: IsolateOptions): Config {
-  const { project, nodes, labels, copyOf } = options;
+  const { project, nodes, labels, disks, copyOf } = options;
   const services: Record<string, Service> = {};
   for (const name of Object.keys(config.services)) {
     const service = isolateService(config, name, options);
@@ -45,7 +45,12 @@ export function isolate(config: Config, options: IsolateOptions): Config {
   return {
     services,
     networks: mapValues(config.networks, (_, name) => ({ external: true, name: networkName(project, name) })),
-    volumes: mapValues(config.volumes, () => ({ labels })),
+    volumes: {
+      ...mapValues(config.volumes, () => ({ labels })),
+      ...Object.fromEntries(
+        [...disks.values()].map(({ volume }) => [volume, { external: true, name: volume }]),
+      ),
+    },
     secrets: mapValues(config.secrets, copyFile),
     configs: mapValues(config.configs, copyFile),
   };
@@ -67,7 +72,9 @@ function isolateService(config: Config, name: string, options: IsolateOptions): 
     depends_on: { ...Object.fromEntries(linked.map((one) => [one, STARTED])), ...original.depends_on },
     volumes: [
       ...mounts.map((mount) => isolateMount(config, mount, options)),
-      ...(disk ? [{ type: 'bind', source: disk.folder, target: disk.target }] : []),
+      ...(disk
+        ? [diskMount(disk, mountAt(config, name, disk) ?? { type: 'volume', target: disk.target })]
+        : []),
     ],
     tmpfs: original.tmpfs?.filter((one) => !isReplaced(one.split(':')[0]!)),
     security_opt: security_opt.map((option) =>
@@ -93,9 +100,15 @@ function isolateMount(config: Config, mount: Mount, { disks, copyOf }: IsolateOp
   // a service that shares the data folder of a node, as to prepare it, gets the node's disk too
   const [, disk] =
     [...disks].find(([node, one]) => source && mountAt(config, node, one)?.source === source) ?? [];
-  if (disk) return { type: 'bind', source: disk.folder, ...use };
+  if (disk) return diskMount(disk, mount);
   // a read-only mount is copied too, because the user may change the file while the campaign runs
   return type === 'bind' ? { type, source: copyOf(source!), ...use } : mount;
+}
+
+/** Docker fills a disk from the image only if it would have filled what the disk replaces. */
+function diskMount({ volume }: Disk, { type, target, read_only = false, volume: options }: Mount): Mount {
+  const nocopy = type === 'bind' || Boolean(options?.nocopy);
+  return { type: 'volume', source: volume, target, read_only, volume: { nocopy } };
 }
 
 /** Returns the mount that a disk replaces. */

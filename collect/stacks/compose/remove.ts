@@ -1,7 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { UserError } from '../../../src/common/errors.js';
 import { lockCampaign } from '../../containers/campaign-lock.js';
-import { removeVolumes } from '../../disks/volumes.js';
 import type { Engine } from '../../docker/api.js';
 import { labelFilter, listContainers, removeLabelled } from '../../docker/containers.js';
 import { CAMPAIGN_LABEL, isGone, OWNER_LABEL } from './labels.js';
@@ -46,8 +45,6 @@ export async function removeAbandonedCopies(engine: Engine, names = /^[\w.-]+$/)
     if (!unlock) continue;
     try {
       removed.push(...(await removeCopy(engine, campaign, `${CAMPAIGN_LABEL}=${campaign}`)));
-      // only root makes disks, and only root can remove them
-      if (process.getuid?.() === 0) removed.push(...(await removeVolumes(campaign)));
     } finally {
       unlock();
     }

@@ -3,11 +3,9 @@ import { join } from 'node:path';
 import { z } from '../../../src/common/bundled/zod.js';
 import { UserError } from '../../../src/common/errors.js';
 import { readIfThere } from '../../../src/common/read-if-there.js';
-import { DISK_FOLDER } from '../../disks/volumes.js';
+import { DISK_FOLDER } from '../../disks/host-disks.js';
 import type { Engine } from '../../docker/api.js';
-import { createContainer } from '../../docker/containers.js';
 import { type Place, runAsRoot } from './as-root.js';
-import type { Disk } from './isolate.js';
 import { labelsOf, thisOwner } from './labels.js';
 import type { MountPlan } from './mounts.js';
 
@@ -90,32 +88,6 @@ export async function copyMounts(
     });
   }
   return (source) => join(copies, plan.realPaths.get(source)!);
-}
-
-/** Gives a disk the owner, mode and content of what it replaces: the copy of a mount, or a new volume for a node's image. */
-export async function fillDisk(
-  place: Place,
-  disk: Disk,
-  from: { copy: string } | { image: string },
-): Promise<void> {
-  // several databases refuse to set up a folder that has lost+found
-  const script = 'rmdir /disk-to-fill/lost+found 2>/dev/null || true; cp -a -- "$1/." /disk-to-fill';
-  const job = { purpose: `prepare the disk for ${disk.target}`, script };
-  const mount = { Source: disk.folder, Target: '/disk-to-fill' };
-  if ('copy' in from) {
-    const mounts = [mount, { Source: from.copy, Target: '/from', ReadOnly: true }];
-    return runAsRoot(place, { ...job, args: ['/from'], mounts });
-  }
-  // Docker fills a volume when it creates the container, which never has to run
-  const id = await createContainer(place.engine, place.label, {
-    Image: from.image,
-    Entrypoint: ['never-started'],
-    Labels: place.labels,
-    Volumes: { [disk.target]: {} },
-    HostConfig: { NetworkMode: 'none' },
-  });
-  await runAsRoot(place, { ...job, args: [disk.target], mounts: [mount], volumesFrom: id });
-  await place.engine.call('DELETE', `/containers/${id}?v=1`);
 }
 
 /** Gives a Docker volume the owner, mode and content of the copy of a mounted folder. */

@@ -150,18 +150,25 @@ export class ScriptedCluster implements Cluster {
 
   async state(node: Node) {
     this.recordCall('state');
-    const { running, exitCode, killedForMemory } = this.node(node.name);
-    return { running, exitCode, killedForMemory };
+    const { running, exitCode, killedForMemory, endedAtMs } = this.node(node.name);
+    return { running, exitCode, killedForMemory, endedAtMs };
   }
 
   async signal({ name }: Node, signal: EndingSignal) {
     this.recordCall('signal', name, signal);
-    const node = this.node(name);
+    const sentAtMs = this.clock.nowMs();
+    this.end(this.node(name), signal);
+    return sentAtMs;
+  }
+
+  private end(node: ScriptedNode, signal: EndingSignal): void {
     if (!node.effective) return;
     const code = signal === 'SIGKILL' ? 137 : 0;
-    if (node === this.driver.node) return this.endDriver(code);
-    node.exit(code, false);
-    this.replaceIfLeader(node);
+    if (node === this.driver.node) this.endDriver(code);
+    else {
+      node.exit(code, false);
+      this.replaceIfLeader(node);
+    }
   }
 
   async start({ name }: Node) {

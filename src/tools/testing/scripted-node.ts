@@ -20,6 +20,7 @@ export class ScriptedNode implements Node {
   running = true;
   exitCode: number | null = null;
   killedForMemory = false;
+  endedAtMs: number | undefined;
   /** Whether faults have an effect on this node. */
   effective = true;
   frozen = false;
@@ -60,7 +61,7 @@ export class ScriptedNode implements Node {
 
   exit(code: number, killedForMemory: boolean): void {
     this.accrueUsage();
-    Object.assign(this, { running: false, exitCode: code, killedForMemory });
+    Object.assign(this, { running: false, exitCode: code, killedForMemory, endedAtMs: this.clock.nowMs() });
   }
 
   restart(): void {
@@ -68,7 +69,14 @@ export class ScriptedNode implements Node {
     this.used = { cpu: 0, throttled: 0, memoryLimitHits: 0, written: 0, packets: 0 };
     this.accruedUntilMs = this.clock.elapsedMs();
     this.startedAt = this.accruedUntilMs;
-    Object.assign(this, { running: true, frozen: false, exitCode: null, killedForMemory: false });
+    Object.assign(this, { cpuLimit: null, memoryLimit: null }); // limits end with the control group
+    Object.assign(this, {
+      running: true,
+      frozen: false,
+      exitCode: null,
+      killedForMemory: false,
+      endedAtMs: undefined,
+    });
   }
 
   /** Returns the node's CPU time in ns. A restart does not reset this time. */
@@ -132,7 +140,7 @@ export class ScriptedNode implements Node {
         if (command.startsWith('pkill')) this.isTraced = false;
         if (command.startsWith('grep')) return `TracerPid:\t${this.isTraced ? 9 : 0}\n`;
         if (command.startsWith('tail')) return this.straceOutput();
-        return command.startsWith('ls') ? '7\n8\n' : '7 ep_poll\n';
+        return command.startsWith('ls') ? '7\n8\n' : '';
       },
     };
   }

@@ -7,10 +7,12 @@ export function scriptedVolume(node: { readonly effective: boolean }) {
     if (next === 'fine' || node.effective) state = next;
   };
   return {
-    folder: '/volume',
+    source: '/volume',
+    device: '/dev/loop0',
     bytesLeft: async () => (state === 'ENOSPC' ? 0 : 4096),
     fill: transitionTo('ENOSPC'),
     free: transitionTo('fine'),
+    clear: transitionTo('fine'),
     tryWrite: async () => (state === 'fine' ? undefined : state),
     turnReadOnly: transitionTo('EROFS'),
     repair: transitionTo('fine'),

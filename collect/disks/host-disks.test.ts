@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { test, vi } from 'vitest';
-import { loopDevicesOf } from './volume.js';
+import { loopDevicesOf } from './host-disks.js';
 
 test('a loop device is skipped if the kernel detaches it while the devices are listed', (t) => {
   vi.spyOn(fs, 'readdirSync').mockImplementation(() => ['loop-just-detached'] as never);
@@ -12,5 +12,5 @@ test('a loop device is skipped if the kernel detaches it while the devices are l
     vi.restoreAllMocks();
     syncBuiltinESMExports();
   });
-  assert.deepEqual(loopDevicesOf('/var/tmp/raft1.img'), []);
+  assert.deepEqual(loopDevicesOf('/var/tmp'), []);
 });

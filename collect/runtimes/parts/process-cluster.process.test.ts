@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { test } from 'vitest';
 import { fakeHost } from '../../../src/tools/testing/fake-host.js';
 import { temporaryFolder } from '../../../src/tools/testing/made-up-runs.js';
-import type { Volume } from '../../model/disks.js';
 import { processCluster } from './process-cluster.js';
 
 test('the output of the 2022 benchmark is found if the driver has its own file system', async (t) => {
@@ -14,10 +13,16 @@ test('the output of the 2022 benchmark is found if the driver has its own file s
     campaign: `test-output-${process.pid}`,
     program: join(host.path, 'benchmark'),
     nodes: [{ name: 'raft1', address: { host: '127.0.0.1', port: 9001 } }],
-    spec: { release: 'trixie', workload: 'kvreadwrite', workers: 1, durationS: 1, driver: 'raft1' },
+    spec: {
+      release: 'trixie',
+      workload: 'kvreadwrite',
+      workers: 1,
+      durationS: 1,
+      driver: 'raft1',
+      volumeMB: 64,
+    },
     folder: join(host.folder, 'cluster'),
     env: {},
-    volumes: new Map([['raft1', { folder: temporaryFolder(t) } as Volume]]),
   });
   t.onTestFinished(() => cluster.down());
   assert.equal(await cluster.driver.exit, 0);

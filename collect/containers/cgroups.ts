@@ -1,0 +1,124 @@
+import { dirname } from 'node:path';
+import { quoted } from '../docker/network-shell.js';
+import type { CgroupFolders } from '../observe/cgroup.js';
+
+/** A CPU limit is a quota of CPU time per period. This period is the kernel's default. */
+const PERIOD_US = 100_000;
+/** Each try to lower a limit on memory makes the kernel free some more. */
+const TRIES = 10;
+const REFUSED = 'refused';
+
+/** A file of a control group, its value during a fault, and its value without any limit. */
+type Setting = readonly [path: string, value: string | number, unlimited: string | number];
+
+/** Freezes and limits control groups. In methods such as `limitCpu`, null gives a group back the limit that it had before. */
+export class Cgroups {
+  private readonly formerValues = new Map<string, string>();
+
+  /** @param run runs a script in a subshell of root on the machine of the groups, and returns its output */
+  constructor(
+    private readonly run: (script: string) => Promise<string>,
+    private readonly version: 1 | 2,
+  ) {}
+
+  async freeze(group: CgroupFolders, frozen: boolean): Promise<void> {
+    const folder = group('freezer');
+    await this.write(
+      this.version === 2
+        ? [[`${folder}/cgroup.freeze`, frozen ? 1 : 0]]
+        : [[`${folder}/freezer.state`, frozen ? 'FROZEN' : 'THAWED']],
+    );
+  }
+
+  pin(group: CgroupFolders, cpu: number | null, cpuCount: number): Promise<void> {
+    return this.limit(cpu !== null, [[`${group('cpuset')}/cpuset.cpus`, cpu ?? 0, `0-${cpuCount - 1}`]]);
+  }
+
+  limitCpu(group: CgroupFolders, cpus: number | null): Promise<void> {
+    const folder = group('cpu');
+    const quota = Math.round((cpus ?? 0) * PERIOD_US);
+    return this.limit(
+      cpus !== null,
+      this.version === 2
+        ? [[`${folder}/cpu.max`, `${quota} ${PERIOD_US}`, `max ${PERIOD_US}`]]
+        : [
+            [`${folder}/cpu.cfs_period_us`, PERIOD_US, PERIOD_US],
+            [`${folder}/cpu.cfs_quota_us`, quota, -1],
+          ],
+    );
+  }
+
+  /** Limits memory to `bytes`, and memory and swap together to five times as much. */
+  async limitMemory(group: CgroupFolders, bytes: number | null): Promise<void> {
+    const folder = group('memory');
+    const memory = bytes ?? 0;
+    const settings: Setting[] =
+      this.version === 2
+        ? [
+            [`${folder}/memory.max`, memory, 'max'],
+            [`${folder}/memory.swap.max`, memory * 4, 'max'],
+          ]
+        : [
+            [`${folder}/memory.limit_in_bytes`, memory, -1],
+            [`${folder}/memory.memsw.limit_in_bytes`, memory * 5, -1],
+          ];
+    await this.limit(bytes !== null, settings).catch((cause: Error) => {
+      if (bytes === null || !(cause instanceof Refusal)) throw cause;
+      throw new Error(
+        `the kernel refused a memory limit of ${bytes} bytes, because the node uses more, and there is too little swap. To add some: npm run setup -- --swap 2048`,
+        { cause },
+      );
+    });
+  }
+
+  /** Limits how fast a group reads and writes one disk, which is given as major:minor. Null removes any limit. */
+  async limitDisk(group: CgroupFolders, disk: string, bytesPerS: number | null): Promise<void> {
+    const folder = group('blkio');
+    const rate = bytesPerS ?? 'max';
+    await this.write(
+      this.version === 2
+        ? [[`${folder}/io.max`, `${disk} rbps=${rate} wbps=${rate}`]]
+        : ['read', 'write'].map((way) => [
+            `${folder}/blkio.throttle.${way}_bps_device`,
+            `${disk} ${bytesPerS ?? 0}`,
+          ]),
+    );
+  }
+
+  private async limit(isLimited: boolean, settings: readonly Setting[]): Promise<void> {
+    const { formerValues } = this;
+    if (!isLimited) {
+      await this.write(settings.map(([path, , unlimited]) => [path, formerValues.get(path) || unlimited]));
+      for (const [path] of settings) formerValues.delete(path);
+      return;
+    }
+    const values = await this.write(settings.map(([path, value]) => [path, value]));
+    for (const [i, [path]] of settings.entries())
+      if (!formerValues.has(path)) formerValues.set(path, values[i] ?? '');
+  }
+
+  /**
+   * Writes files of one group, and returns the first line that each had before. Only the first file must exist: not every kernel can limit
+   * swap. The tries also find the order that cgroup v1 demands. A group that is gone needs nothing, because its limits ended with it.
+   */
+  private async write(
+    files: readonly (readonly [path: string, value: string | number])[],
+  ): Promise<string[]> {
+    const [[firstPath] = ['']] = files;
+    const reads = files.map(([path]) => `was=; read -r was <${quoted(path)}; echo "$was"`);
+    const writes = files.map(([path, value], i) => {
+      const isOptional = i > 0 ? `[ ! -e ${quoted(path)} ] || ` : '';
+      return `${isOptional}echo ${quoted(value)} >${quoted(path)} || failed=1`;
+    });
+    const output = await this.run(`exec 2>/dev/null; ${reads.join('; ')}
+      for try in ${'x '.repeat(TRIES)}; do failed=; ${writes.join('; ')}; [ "$failed" ] || exit 0; done
+      sleep 0.1; [ ! -d ${quoted(dirname(firstPath))} ] || echo ${REFUSED}`);
+    if (output.trimEnd().endsWith(REFUSED))
+      throw new Refusal(
+        `the kernel refused to set ${files.map(([path, value]) => `${path} to ${value}`).join(', and ')}`,
+      );
+    return output.split('\n');
+  }
+}
+
+class Refusal extends Error {}
