@@ -21,7 +21,8 @@ export async function hostCpuHogs(count: number, cpu: number | undefined, campai
   const names = Array.from({ length: count }, (_, i) => `cpu-hog${i + 1}`);
   const processes = names.map((name) => {
     const procsFiles = campaign === null ? [] : makeGroup(campaign, name).procsFiles;
-    return execa(command, [...args, ...procsFiles, '--'], { reject: false, stdin: 'ignore' });
+    // without control groups, Linux gives each session the same weight, and each node has a session of its own
+    return execa(command, [...args, ...procsFiles, '--'], { reject: false, stdin: 'ignore', detached: true });
   });
   const signalAll = async (name: 'SIGCONT' | 'SIGSTOP') => {
     for (const { pid } of processes) if (pid) process.kill(pid, name);
