@@ -9,12 +9,12 @@ const CORE = Number.parseInt([...allowedCpus(process.pid)][0] ?? '0', 10);
 export default {
   needs: ['cpu-hogs', 'pinning'],
   async prepare({ cluster, severity }) {
-    const hogs = cpuHogInjection(await cluster.startCpuHogs(severity, CORE));
+    const hogs = cpuHogInjection(cluster, await cluster.startCpuHogs(severity, CORE));
     return {
       ...hogs,
       async inject(node) {
         await cluster.pin(node, CORE);
-        await hogs.inject();
+        await hogs.inject(node);
       },
       async lift(node) {
         await hogs.lift();

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { FakeClock } from '../../src/tools/testing/fake-clock.js';
 import { ScriptedCluster } from '../../src/tools/testing/scripted-cluster.js';
+import { confirmsFault } from '../../src/vocabulary/evidence.js';
 import type { ClusterSpec } from '../model/cluster.js';
 import { CLIENT, type Node } from '../model/node.js';
 import { MECHANICS } from './index.js';
@@ -40,6 +41,41 @@ test('a memory limit is a whole number of pages, so that it is recognized until 
   assert.equal(await fault.hasEnded(node), false);
   await fault.lift(node);
   assert.equal(await fault.hasEnded(node), true);
+});
+
+test('a memory limit is confirmed if it pushes pages out, although the node never asks for more', async () => {
+  const confirmationsAt = async (usedMB: number) => {
+    const { cluster, prepare } = scripted();
+    const node = cluster.node('raft2');
+    const usage = node.usage();
+    const using = (MB: number) => () => ({ ...usage, memory_bytes: MB * 2 ** 20 });
+    const fault = await prepare('memory-limit', 6);
+    node.usage = using(usedMB);
+    await fault.inject(node, null);
+    node.usage = using(5.5);
+    return (await fault.measure(node)).filter(confirmsFault);
+  };
+  assert.deepEqual(await confirmationsAt(7), [
+    { metric: 'memory_used', node: 'raft2', before: 7, during: 5.5, threshold: 6 },
+  ]);
+  assert.deepEqual(await confirmationsAt(5.5), []);
+});
+
+test('the evidence of CPU hogs tells the CPU that the node had before, and had left', async () => {
+  const { cluster, prepare, wait } = scripted();
+  const node = cluster.node('raft2');
+  const fault = await prepare('cpu-contention', 1);
+  await fault.onWorkloadStart!();
+  await wait(2000);
+  await fault.inject(node, null);
+  assert.ok((await fault.measure(node)).every(({ metric }) => metric === 'burner_cpu_time'));
+  // a scripted node uses 0.3 cores, and here only for a third of the time
+  await wait(1000);
+  node.set('frozen', true);
+  await wait(2000);
+  const left = (await fault.measure(node)).at(-1)!;
+  assert.deepEqual(left, { metric: 'cpu_left', node: 'raft2', before: 0.3, during: 0.1, threshold: 0 });
+  assert.equal(confirmsFault(left), false);
 });
 
 test('a node that writes nothing gives no evidence of a throttled disk', async () => {

@@ -1,6 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { assertConfirmedAndEnded, increaseOf, runFaults } from '../../src/tools/testing/fault-trial.js';
+import {
+  assertConfirmedAndEnded,
+  increaseOf,
+  runFaults,
+  timeOf,
+} from '../../src/tools/testing/fault-trial.js';
 
 const [memory, cpu, pause, crash, hogs, cut, disk] = await runFaults('compose', [
   // injected at the start: the kernel refuses a limit below the memory in use, and the log grows up to it
@@ -19,7 +24,7 @@ test('a CPU limit holds the leader back until it is lifted', () => {
 });
 
 test('a memory limit refuses memory to the leader, or kills it if there is no swap', () => {
-  assertConfirmedAndEnded(memory, 'memory_limit_hits', 'memory_kills');
+  assertConfirmedAndEnded(memory, 'memory_limit_hits', 'memory_used', 'memory_kills');
   const limits = memory.samples
     .filter((row) => row.node === memory.run.target_node)
     .map((row) => Number(row.memory_limit_bytes) === 25 * 2 ** 20);
@@ -40,7 +45,14 @@ test('CPU hogs take CPU time until the lift', () => {
   assertConfirmedAndEnded(hogs, 'burner_cpu_time');
   assert.deepEqual(
     hogs.evidence.map((row) => row.node),
-    ['burner1', 'burner2'],
+    ['burner1', 'burner2', hogs.run.target_node],
+  );
+  const { before, during } = hogs.evidence.at(-1)!;
+  const usedNs = increaseOf(hogs, 'cpu_ns', 'fault_injected', 'fault_lifted');
+  const cores = usedNs / Number(timeOf(hogs, 'fault_lifted') - timeOf(hogs, 'fault_injected'));
+  assert.ok(
+    before !== null && during > cores / 2 && during < cores * 2,
+    `${during} cores, and ${cores} by the samples`,
   );
 });
 

@@ -139,7 +139,8 @@ export function round<V extends number | null>(value: V, digits = 6): V {
 
 /** Describes a measurement with its threshold: `raft1: packets dropped: 12 packets (the fault is confirmed by at least 5 packets)`. */
 export function evidenceWords(evidence: Evidence): string {
-  const { confirms = 'at least', unit } = EVIDENCE_METRICS[evidence.metric];
+  const { confirms = 'at least', unit, isOnlyTold } = EVIDENCE_METRICS[evidence.metric];
+  if (isOnlyTold) return describeEvidence(evidence);
   if (unit === 'code') return `${evidence.node} ended with exit code ${evidence.during}`;
   const threshold = formatEvidenceValue(evidence.metric, evidence.threshold);
   const condition = unit === 'flag' ? threshold : `${confirms} ${threshold}`;

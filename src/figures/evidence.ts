@@ -4,7 +4,7 @@ import { evidenceByRun, type NodeUse, nodeUse } from '../results/derived/evidenc
 import { trials } from '../results/derived/trials.js';
 import { type RunDetails, runByName, typicalRun } from '../results/runs/run.js';
 import { isStack } from '../vocabulary/databases.js';
-import { confirmsFault } from '../vocabulary/evidence.js';
+import { confirmsFault, EVIDENCE_METRICS } from '../vocabulary/evidence.js';
 import { FAULT_KINDS, faultDescription } from '../vocabulary/faults.js';
 import { PERCENT_LABEL, plotHeading, styleEncoding } from './parts/axis.js';
 import { figure, MissingData, orEmpty, type Plot, type Queryable, type Spec } from './parts/figure.js';
@@ -40,9 +40,9 @@ export default figure({
   spec: ({ run, use }) => spec(run, use),
   caption: ({ run, evidence }) => {
     const confirmation = run.fault_confirmed && evidence.find(confirmsFault);
-    return confirmation
-      ? `The fault took effect: ${evidenceWords(confirmation)}.`
-      : `What each node used in run ${run.run_id}.`;
+    if (!confirmation) return `What each node used in run ${run.run_id}.`;
+    const beside = evidence.filter(({ metric }) => EVIDENCE_METRICS[metric].isOnlyTold);
+    return `The fault took effect: ${[confirmation, ...beside].map(evidenceWords).join('; ')}.`;
   },
 });
 

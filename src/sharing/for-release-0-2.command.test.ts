@@ -53,6 +53,34 @@ test('a package for 0.2.0 has only files and columns that it knows, and its page
   assert.deepEqual(await runsOf(theirs), await runsOf(data));
 });
 
+test.for(['0.2.0', '0.4.0'] as const)(
+  'a package for %s leaves out the evidence that it does not know',
+  async (release, context) => {
+    const folder = temporaryFolder(context);
+    const evidence = `fault_no,metric,node,before,during,threshold,unit
+1,burner_cpu_time,burner1,,5,0.1,s
+1,cpu_left,raft1,1.5,0.5,0,cores
+`;
+    const run = {
+      fault: 'cpu-contention',
+      target_role: 'leader',
+      severity: 1,
+      severity_unit: 'burners',
+      inject_at_s: 0,
+    };
+    writeCapture(join(folder, 'in/hogs-1'), { run, evidence } as never);
+    await ingestInto(folder, join(folder, 'data'));
+    await pack(join(folder, 'data'), join(folder, 'a.tar'), async () => '# A dataset\n', undefined, release);
+    await unpack(join(folder, 'a.tar'), join(folder, 'theirs'));
+    const metricsOf = (name: string) =>
+      withDataset(join(folder, name), async (one) =>
+        (await one.query('SELECT metric FROM evidence')).flatMap(Object.values),
+      );
+    assert.deepEqual(await metricsOf('data'), ['burner_cpu_time', 'cpu_left']);
+    assert.deepEqual(await metricsOf('theirs'), ['burner_cpu_time']);
+  },
+);
+
 test('a run of a database that 0.2.0 does not know is refused', async (context) => {
   const folder = temporaryFolder(context);
   writeCapture(join(folder, 'in/baseline-1'), { run: { database: 'etcd-keepalive' } });

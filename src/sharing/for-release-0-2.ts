@@ -1,20 +1,14 @@
-import { readFile, rm, writeFile } from 'node:fs/promises';
+import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { parse } from 'csv-parse/sync';
-import { checksum } from '../common/checksum.js';
-import { csv } from '../common/csv.js';
 import { UserError } from '../common/errors.js';
 import { FORMER_RESULTS } from '../compat/former-results.js';
-import { type DataPackage, parseDataPackage } from '../dataset/datapackage.js';
-import { PACKAGE_FILE } from '../dataset/files.js';
+import type { DataPackage } from '../dataset/datapackage.js';
 import { TABLES } from '../dataset/schema.js';
 import { ESTIMATES } from '../results/derived/estimates.js';
 import { RESULTS } from '../results/index.js';
+import { type CsvRow, keepOnly, type Resource, readRows, replaceResources } from './edit-copy.js';
 
 // Release 0.2.0 refuses a package with a column or a value that it does not know.
-
-type Resource = DataPackage['resources'][number];
-type CsvRow = Record<string, string>;
 
 const NEWER_RUN_COLUMNS = [
   'store_leader',
@@ -48,14 +42,7 @@ export async function convertForRelease02(copy: string, { resources }: DataPacka
     if (leftOut.includes(resource.name)) await rm(join(copy, resource.path));
     else kept.push(resource.path === TABLES.runs.file ? await dropNewerColumns(copy, resource) : resource);
   }
-  const content = JSON.parse(await readFile(join(copy, PACKAGE_FILE), 'utf8'));
-  const text = JSON.stringify({ ...content, resources: kept }, null, 2);
-  await writeFile(join(copy, PACKAGE_FILE), `${text}\n`);
-  return parseDataPackage(text, PACKAGE_FILE);
-}
-
-async function readRows(path: string): Promise<CsvRow[]> {
-  return parse<CsvRow>(await readFile(path), { bom: true, columns: true });
+  return replaceResources(copy, kept);
 }
 
 function requireKnown(file: string, rows: readonly CsvRow[]): void {
@@ -69,17 +56,10 @@ function requireKnown(file: string, rows: readonly CsvRow[]): void {
 }
 
 async function dropNewerColumns(copy: string, resource: Resource): Promise<Resource> {
-  const path = join(copy, resource.path);
   const isKept = (name: string) => !NEWER_RUN_COLUMNS.includes(name);
-  const rows = await readRows(path);
-  const columns = Object.keys(rows[0]!).filter(isKept);
-  const byteOrderMark = (await readFile(path, 'utf8')).startsWith('\ufeff') ? '\ufeff' : '';
-  const withNulls = rows.map((row) => Object.fromEntries(columns.map((name) => [name, row[name] || null])));
-  await writeFile(path, byteOrderMark + csv(columns, withNulls));
-  const { bytes, sha256 } = await checksum(path);
   const schema = resource.schema && {
     ...resource.schema,
     fields: resource.schema.fields.filter(({ name }) => isKept(name)),
   };
-  return { ...resource, bytes, hash: `sha256:${sha256}`, schema };
+  return { ...(await keepOnly(copy, resource, { column: isKept })), schema };
 }

@@ -15,6 +15,7 @@ import { copyForSharing } from './copy-for-sharing.js';
 import { attach } from './documents/attach.js';
 import { documentsOf, type Writer } from './documents/documents.js';
 import { convertForRelease02 } from './for-release-0-2.js';
+import { convertForRelease04 } from './for-release-0-4.js';
 import { requireValid } from './verify/verify.js';
 
 export type EarlierRelease = '0.2.0' | '0.4.0';
@@ -45,7 +46,8 @@ export async function pack(
   return writeWithLock(target, async (temporary) => {
     const copy = join(temporary, 'copy');
     const copied = await copyForSharing(folder, copy);
-    const converted = release === '0.2.0' ? await convertForRelease02(copy, copied) : copied;
+    const for04 = release ? await convertForRelease04(copy, copied) : copied;
+    const converted = release === '0.2.0' ? await convertForRelease02(copy, for04) : for04;
     const attachments: Attachments = new Map();
     const readme = await makeReadme(folder, release ? undefined : attachments);
     const page = await makePage?.(folder);

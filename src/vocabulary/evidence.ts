@@ -6,10 +6,13 @@ interface MetricDescription {
   readonly unit: string;
   /** Whether the value must be at least or at most its threshold to confirm the fault. Default: at least. */
   readonly confirms?: 'at least' | 'at most';
+  /** Whether it only stands beside other evidence, and confirms nothing by itself. */
+  readonly isOnlyTold?: true;
 }
 
 const METRICS = {
   burner_cpu_time: { about: 'CPU time that the CPU hogs used', unit: 's' },
+  cpu_left: { about: 'CPU that the node had left beside the CPU hogs', unit: 'cores', isOnlyTold: true },
   throttled_share: {
     about: 'time for which the node was held back by its CPU limit, as a share of the fault’s length',
     unit: 'share',
@@ -17,6 +20,11 @@ const METRICS = {
   memory_limit_hits: {
     about: 'times that the node asked for more memory than its limit allows',
     unit: 'times',
+  },
+  memory_used: {
+    about: 'memory of a node that had more than its limit allows',
+    unit: 'MB',
+    confirms: 'at most',
   },
   memory_kills: { about: 'processes of the node killed for memory', unit: 'kills' },
   exit_code: { about: 'exit code of the node’s process, which has ended', unit: 'code' },
@@ -72,7 +80,9 @@ interface Measurement {
 }
 
 export function confirmsFault({ metric, during, threshold }: Omit<Measurement, 'node' | 'before'>): boolean {
-  return EVIDENCE_METRICS[metric].confirms === 'at most' ? during <= threshold : during >= threshold;
+  const { confirms, isOnlyTold } = EVIDENCE_METRICS[metric];
+  if (isOnlyTold) return false;
+  return confirms === 'at most' ? during <= threshold : during >= threshold;
 }
 
 /** Describes a measurement: `raft1: bytes a second that the node wrote: 120 kB/s, 1 MB/s before`. */

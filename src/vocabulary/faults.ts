@@ -40,14 +40,14 @@ const FAULT_ENTRIES = {
     done: 'beside %s',
     about: 'CPU hogs on the host use all the CPU time that they get',
     unit: 'burners',
-    evidence: ['burner_cpu_time'],
+    evidence: ['burner_cpu_time', 'cpu_left'],
   },
   'cpu-contention-pinned': {
     label: 'CPU contention, pinned',
     done: 'on one core with %s',
     about: 'the node is bound to one core, together with CPU hogs that use all the CPU time that they get',
     unit: 'burners',
-    evidence: ['burner_cpu_time'],
+    evidence: ['burner_cpu_time', 'cpu_left'],
   },
   'cpu-limit': {
     label: 'CPU limit',
@@ -64,7 +64,7 @@ const FAULT_ENTRIES = {
       'the node’s memory is limited to a given amount; memory plus swap is limited to five times that amount',
     unit: 'MB',
     worse: 'less',
-    evidence: ['memory_limit_hits', 'memory_kills'],
+    evidence: ['memory_limit_hits', 'memory_used', 'memory_kills'],
   },
   crash: {
     label: 'Crash',
