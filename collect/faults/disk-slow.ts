@@ -6,12 +6,10 @@ import type { Fault } from './parts/fault.js';
 const MIN_DELAY_SHARE = 0.9;
 /** How much of the end of the trace each measurement reads: about a hundred writes. */
 const TAIL_BYTES = 40_000;
-/** How many times the threads are inspected, to find those that wait for the network. */
-const INSPECTIONS = 20;
 
 /**
- * Makes each disk write slow with strace, which delays the return of `io_getevents`, the system call in which dqlite waits for a write to
- * complete. A severity close to 0 shows the overhead of strace itself.
+ * Stalls the node at each disk write with strace, which delays the return of `io_getevents`, the system call in which dqlite waits for a
+ * write to complete. Its event loop makes that call, so reads wait too. A severity close to 0 shows the overhead of strace itself.
  */
 export default {
   needs: ['volumes', 'tracing'],
@@ -19,8 +17,8 @@ export default {
   needsClientWorkload: true,
   async prepare({ cluster, severity }) {
     const nodes = await runningNodes(cluster);
-    const inspections = nodes.map(async (node) => [node, await inspectProcess(cluster, node)] as const);
-    const processes = new Map(await Promise.all(inspections));
+    const tracers = nodes.map(async (node) => [node, await openTracer(cluster, node)] as const);
+    const processes = new Map(await Promise.all(tracers));
     let target: Node;
     const shell = () => processes.get(target)!.shell;
     const traceFile = () => `${shell().folder}/${target.name}.trace`;
@@ -37,15 +35,13 @@ export default {
         const nodePid = await known?.shell.pid().catch(() => null);
         if (!known || nodePid !== known.pid) {
           await known?.shell.close();
-          processes.set(node, await inspectProcess(cluster, node));
+          processes.set(node, await openTracer(cluster, node));
         }
         target = node;
-        const { pid, networkThreads } = processes.get(node)!;
-        const threads = (await shell().run(`ls /proc/${pid}/task`)).trim().split(/\s+/).map(Number);
-        const threadsToDelay = threads.filter((thread) => !networkThreads.includes(thread));
+        const threads = (await shell().run(`ls /proc/${await shell().pid()}/task`)).trim().split(/\s+/);
         const straceOptions = `-e trace=io_submit,io_getevents,write -e inject=io_getevents:delay_exit=${Math.round(severity * 1000)}`;
         await shell().run(
-          `strace -q -ttt -s 8 -o ${traceFile()} ${straceOptions} ${threadsToDelay.map((thread) => `-p ${thread}`).join(' ')} </dev/null >/dev/null 2>&1 & sleep 0.05`,
+          `strace -q -ttt -s 8 -o ${traceFile()} ${straceOptions} ${threads.map((thread) => `-p ${thread}`).join(' ')} </dev/null >/dev/null 2>&1 & sleep 0.05`,
         );
       },
       async measure() {
@@ -66,14 +62,9 @@ export default {
   },
 } satisfies Fault;
 
-/** Opens a shell that can trace the node's process, and finds the threads that wait for the network, which the fault must not delay. */
-async function inspectProcess(cluster: Nodes, node: Node) {
+async function openTracer(cluster: Nodes, node: Node) {
   const shell = await cluster.traceShell(node);
-  const pid = await shell.pid();
-  const inspection = `for t in /proc/${pid}/task/*; do echo "\${t##*/} $(cat $t/wchan)"; done; sleep 0.01;`;
-  const output = await shell.run(`for i in $(seq ${INSPECTIONS}); do ${inspection} done`);
-  const networkThreads = [...output.matchAll(/^(\d+) \w*ep_poll/gm)].map(([, thread]) => Number(thread));
-  return { shell, pid, networkThreads };
+  return { shell, pid: await shell.pid() };
 }
 
 const TRACE_LINE = /^(\d+)\s+(\d+\.\d+)\s+(?:<\.\.\. )?(\w+)/;
