@@ -33,13 +33,27 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        kind: [committed, browser, pandas, attached, process, cluster, shipped, database]
+        kind: [committed, browser, pandas, attached, process, shipped]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
           node-version: 20
       - run: sudo --preserve-env=PATH npm test -- --kind ${{ matrix.kind }}
+  # the runner's user is in the group docker, which is all that a Compose cluster may need
+  docker-user:
+    runs-on: ubuntu-latest
+    timeout-minutes: 40
+    strategy:
+      fail-fast: false
+      matrix:
+        kind: [cluster, database]
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 20
+      - run: npm test -- --kind ${{ matrix.kind }}
   # the commands of the README, without root
   laptop:
     runs-on: ${{ matrix.os }}
@@ -73,7 +87,7 @@ jobs:
       - uses: actions/setup-node@v7
         with:
           node-version: 20
-      - run: sudo --preserve-env=PATH npm run reproduce
+      - run: npm run reproduce
       - run: node .ci/reproduced.mjs
       - uses: actions/upload-artifact@v7
         with:

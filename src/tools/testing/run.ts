@@ -1,8 +1,10 @@
 import { constants, setPriority } from 'node:os';
+import { join } from 'node:path';
 import { execa } from 'execa';
 import { Exit, print } from '../../cli/terminal.js';
 import { interruptible } from '../../common/interrupt.js';
-import { packagePath, packageRoot } from '../../common/paths.js';
+import { packageRoot } from '../../common/paths.js';
+import { asDockerUser, type Runner } from './docker-user.js';
 import { installFor } from './install.js';
 import { chooseKinds, describeKind, type Kind, notRunText, type TestOptions } from './kinds.js';
 
@@ -10,7 +12,10 @@ import { chooseKinds, describeKind, type Kind, notRunText, type TestOptions } fr
 export async function test(options: TestOptions, filters: readonly string[]): Promise<void> {
   const kinds = chooseKinds(options, filters.length > 0);
   // the log of a single kind names each test
-  if (options.kind) return requireAll(await vitest(kinds, ['--reporter=verbose', ...filters]));
+  if (options.kind) {
+    await installFor(options.kind);
+    return requireAll(allPassed(await runKinds(kinds, ['--reporter=verbose', ...filters])));
+  }
   if (filters.length > 0) return requireAll(await vitest(kinds, filters));
   const isTidy = options.rest || (await typesAndLint());
   const waiting = kinds.filter((kind) => describeKind(kind).alone && kind !== 'long');
@@ -27,13 +32,30 @@ async function sideBySide(waiting: readonly Kind[], computing: readonly Kind[]):
   if (waiting.length === 0) return vitest(computing, []);
   for (const kind of [...waiting, ...computing]) await installFor(kind); // apt serves one program at a time
   const [clusters, others] = await Promise.all([
-    run('vitest', vitestArgs(waiting), { isQuiet: true }),
+    runKinds(waiting, [], { isQuiet: true }),
     run('vitest', vitestArgs(computing), { priority: constants.priority.PRIORITY_LOW }).finally(() =>
       print('The tests with clusters report when they have all ended.\n'),
     ),
   ]);
-  print(`${clusters.all}\n`);
-  return !clusters.failed && !others.failed;
+  for (const { all } of clusters) print(`${all}\n`);
+  return allPassed([...clusters, others]);
+}
+
+/** The tests of Compose clusters come last, and never run as root. */
+async function runKinds(kinds: readonly Kind[], args: readonly string[], how: How = {}) {
+  const withDocker = kinds.filter((kind) => describeKind(kind).needs?.includes('collect'));
+  const others = kinds.filter((kind) => !withDocker.includes(kind));
+  const results = [];
+  if (others.length > 0) results.push(await run('vitest', [...vitestArgs(others), ...args], how));
+  if (withDocker.length > 0)
+    results.push(
+      await asDockerUser((runner) => run('vitest', [...vitestArgs(withDocker), ...args], { ...how, runner })),
+    );
+  return results;
+}
+
+function allPassed(results: readonly { failed: boolean }[]): boolean {
+  return results.every(({ failed }) => !failed);
 }
 
 function requireAll(...passed: readonly boolean[]): void {
@@ -78,12 +100,20 @@ async function passes(program: string, args: readonly string[]): Promise<boolean
   return !(await run(program, args)).failed;
 }
 
-/** A quiet program's output is returned as `all`. */
-function run(program: string, args: readonly string[], how: { isQuiet?: true; priority?: number } = {}) {
+interface How {
+  /** A quiet program's output is returned as `all`. */
+  readonly isQuiet?: true;
+  readonly priority?: number;
+  /** Default: this user, in this checkout. */
+  readonly runner?: Runner;
+}
+
+function run(program: string, args: readonly string[], how: How = {}) {
+  const { runner = { cwd: packageRoot } } = how;
   return interruptible(async (cancelSignal) => {
     const stdio = how.isQuiet ? 'pipe' : 'inherit';
-    const options = { cwd: packageRoot, stdio, all: true, cancelSignal, reject: false } as const;
-    const child = execa(packagePath('node_modules/.bin', program), args, options);
+    const options = { ...runner, stdio, all: true, cancelSignal, reject: false } as const;
+    const child = execa(join(runner.cwd, 'node_modules/.bin', program), args, options);
     if (how.priority !== undefined && child.pid) setPriority(child.pid, how.priority);
     return await child;
   });
