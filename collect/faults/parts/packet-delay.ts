@@ -36,9 +36,9 @@ let lastQueueNumber = 0;
 function queueCommands(minMs: number, spreadMs: number) {
   lastQueueNumber = (lastQueueNumber % 60_000) + 1;
   const number = lastQueueNumber;
-  // if nfq-delay does not run, packets bypass the queue, and the fault is not confirmed
+  // if nfq-delay does not run, packets bypass the queue, and the fault is not confirmed. Like netem, the rule spares the loopback
   const rule = (verb: string, from: Node | null) =>
-    `iptables -w -t mangle ${verb} INPUT ${from ? `-s ${hostsOf(from)} ` : ''}-j NFQUEUE --queue-num ${number} --queue-bypass`;
+    `iptables -w -t mangle ${verb} INPUT ! -i lo ${from ? `-s ${hostsOf(from)} ` : ''}-j NFQUEUE --queue-num ${number} --queue-bypass`;
   return {
     name: 'a queue',
     inject: (from: Node | null) =>
