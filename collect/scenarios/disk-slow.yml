@@ -1,5 +1,5 @@
-title: Slow writes of a node's disk
-question: How much longer do writes take when the disk of the leader or a follower is slow? The smallest delay shows the cost of the measurement itself.
+title: A node’s process stalls at each disk write
+question: How much longer do reads and writes take when the process of the leader or a follower stalls at each write of its log? The smallest delay shows the cost of the measurement itself.
 workload: registers
 workers: 8
 at_least_s: 20

@@ -89,7 +89,10 @@ test('a fault on all nodes has no role, although its run says “leader”', () 
 
 test('a severity without an effect is labelled as the control', () => {
   const slow = (severity: number) => group({ fault: 'disk-slow', severity, severity_unit: 'ms' });
-  assert.deepEqual(named([slow(0.001), slow(20)]), ['Slow disk, control', 'Slow disk, 20 ms']);
+  assert.deepEqual(named([slow(0.001), slow(20)]), [
+    'Process stall at disk writes, control',
+    'Process stall at disk writes, 20 ms',
+  ]);
 });
 
 test('a label says “client’s too” only after the setting of the nodes', () => {

@@ -2,7 +2,7 @@ import { capitalize, faultWords, onRole } from '../answers/words.js';
 import { campaignAdvice } from '../results/core/setting.js';
 import { published } from '../results/derived/published.js';
 import { LATENCY_STATISTICS } from '../results/performance/table.js';
-import { typedName } from '../vocabulary/fault-labels.js';
+import { formerFaultWords, typedName } from '../vocabulary/fault-labels.js';
 import { type Choices, choicesIn, givenChoices, UnmetChoice } from './parts/choices.js';
 import { faultDetails, faultFindings } from './parts/fault-caption.js';
 import {
@@ -85,7 +85,7 @@ export async function furtherFigures(data: Queryable): Promise<Figure[]> {
   const all = await faultsOf(data);
   const faults = [...new Set(all.means.map(({ fault }) => fault))].sort();
   const stems = faults.map(
-    (fault) => typedName(faultWords(fault)).slice(0, 80).replace(/^-|-$/g, '') || 'fault',
+    (fault) => typedName(formerFaultWords(fault)).slice(0, 80).replace(/^-|-$/g, '') || 'fault',
   );
   const levels = faults.flatMap((fault, i) => {
     const isUnique = stems.filter((other) => other === stems[i]).length === 1;

@@ -51,7 +51,10 @@ const METRICS = {
   round_trip_time: { about: 'time to another node and back', unit: 'ms' },
   round_trip_deviation: { about: 'standard deviation of the time to another node and back', unit: 'ms' },
   packets_delayed: { about: 'packets sent late', unit: 'packets' },
-  write_time: { about: 'median time that a write to the node’s log took', unit: 'ms' },
+  write_time: {
+    about: 'median time that the node’s process spent on a write to its log, with the stall',
+    unit: 'ms',
+  },
   writes_refused: { about: 'test writes that the node’s file system refused', unit: 'writes' },
   unsynced_bytes: {
     about: 'unsynced test bytes that survived the power cut (a real cut loses them)',

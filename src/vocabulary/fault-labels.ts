@@ -1,5 +1,5 @@
 import { uncapitalize } from '../common/capitalize.js';
-import { FAULT_KINDS, FAULTS, type FaultKind, faultDescription, NO_FAULT } from './faults.js';
+import { FAULT_KINDS, type FaultKind, faultDescription, NO_FAULT } from './faults.js';
 
 /** Returns the label of a fault, or of several that are joined by `+`. A kind of fault without a description keeps its name. */
 export function faultWords(fault: string): string {
@@ -10,6 +10,11 @@ export function faultWords(fault: string): string {
   if (!fault.split('+').every((kind) => faultDescription(kind) || /^[a-z][\w-]+$/.test(kind))) return fault;
   const [first = '', ...others] = fault.split('+').map((kind) => faultDescription(kind)?.label ?? kind);
   return [first, ...others.map(uncapitalize)].join(' and ');
+}
+
+/** Returns the words that a fault had before it got another label. For all other faults, these are their present words. */
+export function formerFaultWords(fault: string): string {
+  return faultDescription(fault)?.formerLabel ?? faultWords(fault);
 }
 
 /** A fault, with the details that change its name: whether it was lifted, and whether the node's address disappeared with its process. */
@@ -43,9 +48,13 @@ export function hostSuffix(variant: FaultVariant): string {
 /** Returns a label as it is typed in options and scenarios: `host-failure` for `Host failure`. */
 export const typedName = (label: string): string => label.toLowerCase().replace(/\W+/g, '-');
 
-/** Returns the kind that has this label, in any spelling: `pause` for `freeze`. */
+/** Returns a fault's label and its former label, as they are typed. */
+export const typedLabels = (fault: string): string[] =>
+  [faultWords(fault), formerFaultWords(fault)].map(typedName);
+
+/** Returns the kind that has or had this label, in any spelling: `pause` for `freeze`. */
 export function kindLabelled(text: string): FaultKind | undefined {
-  return FAULT_KINDS.find((kind) => typedName(FAULTS[kind].label) === typedName(text.replaceAll('_', ' ')));
+  return FAULT_KINDS.find((kind) => typedLabels(kind).includes(typedName(text.replaceAll('_', ' '))));
 }
 
 /** What other people call a fault in the names of their files. */

@@ -5,6 +5,8 @@ import type { SeverityUnit } from './severity-units.js';
 /** A kind of fault. The file of the same name in `collect/faults/` injects it, and lifts (ends) it. */
 interface FaultDescription {
   readonly label: string;
+  /** A label that the fault had in an earlier release. Input may still use it, and the files of figures are named after it. */
+  readonly formerLabel?: string;
   readonly about: string;
   /** What was done to a node, as in “leader raft1 killed”. `%s` stands for the severity. Default: “with” and the label. */
   readonly done?: string;
@@ -245,8 +247,11 @@ const FAULT_ENTRIES = {
     evidence: ['write_rate'],
   },
   'disk-slow': {
-    label: 'Slow disk',
-    about: 'each write of the node’s log takes a given time longer',
+    label: 'Process stall at disk writes',
+    formerLabel: 'Slow disk',
+    done: 'stalled at each disk write, %s',
+    about:
+      'the node’s process stalls for a given time at each write of its log, so reads wait too; for a slow device, use disk-throttle',
     unit: 'ms',
     usesCpu: true,
     controlSeverity: 0.001,

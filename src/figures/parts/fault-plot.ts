@@ -6,6 +6,7 @@ import { counted } from '../../common/counted.js';
 import { KINDS, type Kind } from '../../results/derived/find-service-levels.js';
 import { bySystem, systemKey } from '../../results/derived/systems.js';
 import type { Mean } from '../../results/performance/means.js';
+import { formerFaultWords } from '../../vocabulary/fault-labels.js';
 import { barPanels, type Cell, type Panel } from './bar-panels.js';
 import { CHOICE_NAMES, isAmong, labelFor, type Names, type Offer, relabel } from './choices.js';
 import type { FaultPlot } from './fault-choice.js';
@@ -95,7 +96,7 @@ function headingOf(plot: FaultPlot): string {
   const measure =
     statistic === THROUGHPUT ? 'throughput' : `latency${kinds.length === 1 ? ` of ${kinds[0]}s` : ''}`;
   const subject = levelsOf ? capitalize(faultWords(levelsOf)) : 'Faults';
-  const ownSubject = levelsOf && labelFor(choices, [subject, levelsOf]);
+  const ownSubject = levelsOf && labelFor(choices, [subject, levelsOf, formerFaultWords(levelsOf)]);
   const rest = `${onRole(role)}: ${measure}`;
   return labelFor(choices, [`${subject} ${rest}`]) ?? `${ownSubject ?? subject} ${rest}`;
 }

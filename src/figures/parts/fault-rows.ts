@@ -13,6 +13,7 @@ import {
 import { bySystem } from '../../results/derived/systems.js';
 import { levelDirection, mildness } from '../../results/performance/levels.js';
 import type { Mean } from '../../results/performance/means.js';
+import { formerFaultWords } from '../../vocabulary/fault-labels.js';
 import { faultDescription, NO_FAULT } from '../../vocabulary/faults.js';
 import { isAmong, labelFor } from './choices.js';
 import { type FaultPlot, isLike2022 } from './fault-choice.js';
@@ -52,7 +53,9 @@ function fullLabel(row: Row, label = row.label): string {
 export function shownLabel(label: string, { levelsOf, choices }: FaultPlot): string {
   if (!levelsOf) return label;
   const name = faultWords(levelsOf);
-  return label.replace(`${name}, `, '').replace(`${labelFor(choices, [name, levelsOf]) ?? name}, `, '');
+  return label
+    .replace(`${name}, `, '')
+    .replace(`${labelFor(choices, [name, levelsOf, formerFaultWords(levelsOf)]) ?? name}, `, '');
 }
 
 /** A label for a fault replaces the whole label of its row. If the fault has several rows, each keeps what tells it apart. */

@@ -3,6 +3,7 @@
 import { systemAndLoadWords, systemLabels } from '../../answers/labels.js';
 import { commaList, faultVariantWords, faultWords, levelWords } from '../../answers/words.js';
 import type { Configuration } from '../../results/derived/configurations.js';
+import { formerFaultWords } from '../../vocabulary/fault-labels.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { type Choices, isAmong, labelFor, type Names } from './choices.js';
 
@@ -10,7 +11,7 @@ export const NO_FAULT_NAMES: Names = [faultWords(NO_FAULT), NO_FAULT];
 
 /** The names of a fault at any level. */
 export function faultNames(one: Configuration): Names {
-  return [faultVariantWords(one), one.fault, faultWords(one.fault)];
+  return [faultVariantWords(one), one.fault, faultWords(one.fault), formerFaultWords(one.fault)];
 }
 
 /** The names of a fault at its level, or in its scenario. */

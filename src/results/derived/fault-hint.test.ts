@@ -3,6 +3,7 @@ import { test } from 'vitest';
 import { afterFile } from '../../tools/testing/after-file.js';
 import { assertTells } from '../../tools/testing/facts.js';
 import { openDatasetOfLoads } from '../../tools/testing/open-client.js';
+import { SLOW_DISK } from '../../tools/testing/slow-disk.js';
 import { faultHint } from './fault-hint.js';
 
 const hit = (scenario: string, fault: string, toS: number, node_address: 'stays' | 'goes' = 'stays') => ({
@@ -14,6 +15,7 @@ const data = await openDatasetOfLoads(afterFile, {
   b: hit('host-gone', 'crash', 11, 'goes'),
   c: hit('frozen', 'pause', 14),
 });
+const stalled = await openDatasetOfLoads(afterFile, SLOW_DISK);
 
 test('grouped by the label, a crash and a host failure keep their own lengths', async () => {
   const rows = await data.query(`select fault_label, round(avg(disruption_s)) as s
@@ -35,6 +37,11 @@ test.for([
   ['select fault, count(*) from runs group by fault', ['Crash and Host failure']],
 ] as const)('%s', async ([sql, facts]) => {
   assertTells((await faultHint(data, sql))!, ...facts);
+});
+
+test('a former label leads to the present one', async () => {
+  const hint = await faultHint(stalled, "from fault_labels where fault_label = 'Slow disk'");
+  assertTells(hint!, "fault_label = 'Process stall at disk writes'", "'disk-slow'");
 });
 
 test('a query that names one fault rightly gets no hint', async () => {

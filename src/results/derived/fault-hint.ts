@@ -1,5 +1,5 @@
 import { groupBy } from '../../common/group.js';
-import { typedName } from '../../vocabulary/fault-labels.js';
+import { kindLabelled, typedName } from '../../vocabulary/fault-labels.js';
 import type { Queryable } from '../core/query.js';
 
 const COMPARES_FAULT = /\b(fault|fault_label)"?\s*(?:==?|in\s*\()\s*('[^']*'(?:\s*,\s*'[^']*')*)/gi;
@@ -21,7 +21,9 @@ export async function faultHint(data: Queryable, sql: string): Promise<string | 
   const unknown = asked.find(({ column, name }) => !known.some((one) => one[column] === name));
   if (unknown) {
     const { column, name } = unknown;
-    const meant = known.find((one) => Object.values(one).map(typedName).includes(typedName(name)));
+    const meant =
+      known.find((one) => Object.values(one).map(typedName).includes(typedName(name))) ??
+      known.find(({ fault }) => fault === kindLabelled(name));
     const all = [...new Set(known.map((one) => `'${one[column]}'`))].join(', ');
     const advice = meant
       ? `Write fault_label = '${meant['fault_label']}' after "${JOIN}". In runs, its fault is '${meant['fault']}'`

@@ -2,7 +2,7 @@ import { unknownName } from '../../common/errors.js';
 import { describeRuns } from '../../dataset/describe-runs.js';
 import { licensingOf } from '../../dataset/licence.js';
 import type { Row } from '../../dataset/schema.js';
-import { faultWords, typedName } from '../../vocabulary/fault-labels.js';
+import { typedLabels } from '../../vocabulary/fault-labels.js';
 import { rewrite, type Source } from './rewrite.js';
 
 /** A run is copied if it matches each of the lists `run`, `scenario` and `status` that is given. */
@@ -46,10 +46,11 @@ export function subset(folder: string, out: string, options: SubsetOptions): Pro
 function scenariosNamed(name: string, runs: readonly Row<'runs'>[]): string[] {
   const known = [...new Set(runs.map(({ scenario }) => scenario))];
   if (known.includes(name)) return [name];
-  const found = runs.filter(({ scenario, fault }) => {
-    const label = typedName(faultWords(fault));
-    return [scenario.replace(fault, label), scenario.replace(label, fault)].includes(name);
-  });
+  const found = runs.filter(({ scenario, fault }) =>
+    typedLabels(fault).some((label) =>
+      [scenario.replace(fault, label), scenario.replace(label, fault)].includes(name),
+    ),
+  );
   if (found.length === 0) throw unknownName('scenario', name, known);
   return found.map(({ scenario }) => scenario);
 }

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
@@ -98,4 +98,43 @@ test('--only takes the levels of any fault, and suggests their names', async (t)
   await draw('slow-disk-follower-levels');
   assert.match(readFileSync(join(out, 'slow-disk-follower-levels.svg'), 'utf8'), /20 ms/);
   assert.match((await draw('slow-disk-folower-levels')).all, /slow-disk-follower-levels/);
+});
+
+test('a stored dataset shows the present label of a fault, and its former label still names it', async (t) => {
+  const out = temporaryFolder(t);
+  const draw = async (figure: string, ...more: string[]) => {
+    const { exitCode, all } = await runCli([
+      'figures',
+      '--data',
+      'data/faults',
+      '--only',
+      figure,
+      '--out',
+      out,
+      ...more,
+    ]);
+    assert.equal(exitCode, 0, all);
+    return readFileSync(join(out, `${figure}.svg`), 'utf8');
+  };
+  const chosen = await draw('leader-throughput', '--faults', 'slow-disk:20');
+  assert.match(chosen, /Process stall.*20 ms/s);
+  assert.doesNotMatch(chosen, /Slow disk|Network delay/);
+  const renamed = await draw('slow-disk-leader-levels', '--labels', 'Slow disk=Traced');
+  assert.match(renamed, /Traced on the leader/);
+  assert.doesNotMatch(renamed, /Process stall/);
+});
+
+test('a scenario is found by the former label of its fault', async (t) => {
+  const out = join(temporaryFolder(t), 'part');
+  const { all } = await runCli([
+    'dataset',
+    'subset',
+    'data/releases',
+    '--scenario',
+    'slow-disk-leader',
+    '--out',
+    out,
+  ]);
+  assert.ok(existsSync(join(out, 'runs.csv')), all);
+  assert.match(readFileSync(join(out, 'runs.csv'), 'utf8'), /disk-slow-leader/);
 });
