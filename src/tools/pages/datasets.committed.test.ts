@@ -86,6 +86,18 @@ const NUMBERS: Readonly<Record<string, Parameters<typeof testNumbersOnPage>[2]>>
         (await writes('faults', 'disk-slow', 100)).served,
       ];
     },
+    'A stall is not a slow disk': async () => {
+      const p90 = (where: string) =>
+        rangeOf(
+          'faults',
+          'since_sent_ns / 1e6',
+          'latencies',
+          `kind = 'read' AND share = 0.9 AND target_role = 'leader' AND ${where}`,
+        );
+      const throttled = await p90("fault = 'disk-throttle' AND latencies.part IN ('before', 'during')");
+      const stalled = await p90("fault = 'disk-slow' AND severity = 100 AND latencies.part = 'during'");
+      return ['100 ms', 90, `${stalled} ms`, `${throttled} ms`];
+    },
   },
   sweeps: {
     'already hurts': async () => [
@@ -119,7 +131,7 @@ const NUMBERS: Readonly<Record<string, Parameters<typeof testNumbersOnPage>[2]>>
         "fault = 'memory-limit' AND run_id IN (SELECT run_id FROM evidence WHERE metric = 'memory_kills')",
       ),
     ],
-    'to the leader’s disk': async () => {
+    'stalls for 100 ms': async () => {
       const servedBy = async (releases: string) => {
         const slow = `fault = 'disk-slow' AND kind = 'write' AND debian_release IN (${releases})`;
         return (await ratesDuringFault('releases', slow)).served;
@@ -227,4 +239,16 @@ test('what a slow follower costs writes', async () => {
   assert.ok(writes.length > 0);
   for (const { shares } of writes) assert.ok(shares.p50_ms!.value < 1.11 && shares.p99_ms!.value <= 1.5);
   assert.equal((await ratesDuringFault('slow-follower', "kind = 'write'")).minShareInTime, 1);
+});
+
+test('where a delay also hit loopback, three voters of dqlite served a client outside them', async () => {
+  const delayed = "regexp_matches(fault, 'network-(delay|jitter)($|\\+)')";
+  const plain =
+    "database = 'dqlite' AND driver_role = 'client' AND runtime = 'compose' AND node_settings IS NULL";
+  let count = 0;
+  for (const name of COMMITTED_DATASETS) {
+    count += await countRuns(name, delayed);
+    assert.equal(await countRuns(name, `${delayed} AND (${plain}) IS NOT TRUE`), 0, name);
+  }
+  assert.ok(count > 0);
 });

@@ -42,12 +42,22 @@ test.each([
   assert.equal(await countRuns('verdicts', `${judged} AND consistency <> 'valid'`), wrong);
 });
 
+test('with a throttled disk on the leader, most requests stay in time', async () => {
+  for (const name of ['faults', 'sweeps']) {
+    const { minShareInTime } = await ratesDuringFault(
+      name,
+      "fault = 'disk-throttle' AND target_role = 'leader'",
+    );
+    assert.ok(minShareInTime > 0.75, name);
+  }
+});
+
 test('faults that the page calls harmless cost nothing', async () => {
   const spared = {
     faults: "target_role = 'follower' AND fault = 'network-delay'",
     sweeps:
       "target_role = 'follower' AND kind = 'write' OR kind = 'read' AND fault = 'cpu-limit' AND severity = 0.05",
-    releases: `scenario = 'network-cut-link-out-leader' OR kind = 'read' AND fault = 'disk-slow'`,
+    releases: "scenario = 'network-cut-link-out-leader'",
   };
   for (const [name, where] of Object.entries(spared))
     assert.equal((await ratesDuringFault(name, `(${where})`)).minShareInTime, 1, name);
