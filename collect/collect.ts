@@ -44,8 +44,10 @@ export async function planOnly(options: CollectOptions): Promise<string> {
   return `${describePlan(campaign.runs)}\n${totals}\n${jobsNote}${figuresNote}`;
 }
 
-/** Plans a campaign, or continues one, and runs it. Returns the folder of the captures. */
-export async function collect(options: CollectOptions): Promise<string> {
+/** Plans a campaign, or continues one, and runs it. Returns the folder of the captures. Runs from before a resume count for `hasOnlyFailed`. */
+export async function collect(
+  options: CollectOptions,
+): Promise<{ captures: string; hasOnlyFailed: boolean }> {
   const { campaign, stacks, isComposeChecked } = await openCampaign(options);
   requireConsent(Object.values(stacks), options.hit);
   const folder = resolve(options.out);
@@ -99,12 +101,13 @@ export async function collect(options: CollectOptions): Promise<string> {
       return runCampaign(campaign, folder, runOptions);
     });
     printSummary(summary);
+    const { made, skipped, failed } = summary;
+    return { captures, hasOnlyFailed: failed.length > 0 && failed.length === made + skipped };
   } finally {
     progress.end();
     await runtime.close?.();
     unlock();
   }
-  return captures;
 }
 
 /** Plans a campaign, or reads the one that is resumed. */

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { campaignPaths } from '../../collect/campaign/campaign.js';
 import { type CollectOptions, collect, planOnly } from '../../collect/collect.js';
+import { UserError } from '../common/errors.js';
 import { requireReplaceable } from '../dataset/create.js';
 import { type IngestReport, ingest } from '../ingest/ingest.js';
 import { writtenKeys } from '../ingest/logs/written-keys.js';
@@ -26,9 +27,9 @@ export function hasBegun({ campaign }: Folders): boolean {
 }
 
 /** Runs a campaign, or the rest of one that `claim` continues, and makes a dataset of its captures. */
-export async function measure(plan: Plan, folders: Folders, claim: Claim): Promise<IngestReport> {
+export async function measure(plan: Plan, folders: Folders, claim: Claim) {
   const resume = claim.isContinued && hasBegun(folders);
-  const captures = await collect({
+  const { captures, hasOnlyFailed } = await collect({
     tryResults,
     ...plan,
     ...COMMON,
@@ -36,12 +37,13 @@ export async function measure(plan: Plan, folders: Folders, claim: Claim): Promi
     resume,
     makeRoom: claim.makeRoom,
   });
-  return ingest({ paths: [captures], out: folders.dataset });
+  return { report: await ingest({ paths: [captures], out: folders.dataset }), hasOnlyFailed };
 }
 
 /**
  * Measures into two folders that stand among other datasets. Unless `fresh` is set, a finished campaign is used as it is. Earlier results
  * move to `DATASET-earlier`.
+ * @throws UserError if every run failed
  */
 export async function measureOnce(plan: Plan, folders: Folders, fresh = false): Promise<IngestReport> {
   const { campaign, dataset } = folders;
@@ -51,8 +53,12 @@ export async function measureOnce(plan: Plan, folders: Folders, fresh = false): 
   await requireReplaceable(dataset);
   const continues = isBegun && !fresh ? 'stopped or finished' : 'none';
   using claim = await claimPlace(place, { continues, mayLackRecord: true });
-  const report = await measure(plan, folders, claim);
+  const { report, hasOnlyFailed } = await measure(plan, folders, claim);
   await claim.finish();
+  if (hasOnlyFailed)
+    throw new UserError(
+      `every run failed. Their logs are in ${campaignPaths(campaign).captures}\nFix the problem, remove ${campaign}, and run your command again`,
+    );
   return report;
 }
 

@@ -159,6 +159,8 @@ In the scenarios of the 2022 evaluation, the 2022 benchmark makes the load. Thes
 --until needs at least two scenarios: one with a fault, and one without (such as baseline). The precision is first checked after
 3 trials, or after --trials if that is more, and then after every further trial.
 
+The exit status is 1 if every run of the campaign failed. With --resume, the earlier runs count too.
+
 Examples:
   npm run collect -- lost-leader/killed --databases dqlite,etcd,postgres --out data/killed
   npm run collect -- crash-leader pause-leader --trials 5 --out data/outages
@@ -210,8 +212,12 @@ Examples:
         builds: options.build,
         setUp: setUpCampaign,
       };
-      if (options.dryRun) print(await planOnly(chosen));
-      else await collect(chosen);
+      if (options.dryRun) return print(await planOnly(chosen));
+      const { captures, hasOnlyFailed } = await collect(chosen);
+      if (hasOnlyFailed)
+        throw new UserError(
+          `every run failed. Their logs are in ${captures}\nFix the problem, and choose another --out: --resume does not repeat failed runs`,
+        );
     });
 };
 
