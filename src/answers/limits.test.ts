@@ -140,6 +140,7 @@ test.for<[string, Partial<LimitedRun>, Limits]>([
 
 test.for<[RegExp, Partial<LimitedRun>]>([
   [/incomplete: killed$/, { status: 'partial', status_reason: 'killed\nby a signal' }],
+  [/only its totals/, { only_totals: true }],
   [/incomplete$/, { status: 'partial', status_reason: null }],
   [/not confirmed.*confirm\(\)/, { ...PAUSED, fault_confirmed: null }],
   [/not confirmed$/, { ...PAUSED, fault_confirmed: false }],

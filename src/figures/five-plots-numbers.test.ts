@@ -444,3 +444,77 @@ test('each variant of a user’s own load has a curve', async (t) => {
     'size=8',
   );
 });
+
+test('as shares, bars and intervals are percentages, and a fault without a baseline has no bar', async (t) => {
+  const firstPanelOf = async (data: Queryable) =>
+    panelsIn(await specOf(data, 'leader-throughput', { shares: true }))[0];
+  const panel = await firstPanelOf(await openThreeTrials(t));
+  assert.deepEqual(marksIn(panel, 'bar', 'x').flat(), [100, 50, 80]);
+  // the backup's trials lie 1, 0 and -1 reads a second from half of their baseline
+  assert.deepEqual(marksIn(panel, 'rule', 'y', 'x', 'x2')[0], ['Backup', 47.52, 52.48]);
+  const ofStudy = await firstPanelOf(await openStudy(t));
+  assert.deepEqual(marksIn(ofStudy, 'bar', 'x').flat(), [100, 50]);
+  assert.deepEqual(marksIn(ofStudy, 'text', 'text').at(-1), ['no baseline']);
+  const of2022 = await firstPanelOf(await openPartOf2022(t));
+  assert.deepEqual(
+    marksIn(of2022, 'bar', 'x').map(([value]) => `${Math.round(Number(value))} %`),
+    marksIn(of2022, 'text', 'text')
+      .flat()
+      .filter((text) => String(text).endsWith('%')),
+  );
+});
+
+test('the user chooses the statistic, and the scale of the baseline', async (t) => {
+  const data = await openThreeTrials(t);
+  const [panel] = barsIn(await specOf(data, 'leader-latency', { statistic: 'p50' }));
+  assertTells(panel?.axisTitle, 'Median');
+  const scales = [{}, { scale: 'linear' }, { scale: 'log' }] as const;
+  const specs = await Promise.all(scales.map((options) => specOf(data, 'baseline', options)));
+  assert.deepEqual(
+    specs.map((spec) => axisOf(panelsIn(spec)[1], 'y').type),
+    ['linear', 'linear', 'log'],
+  );
+});
+
+/** Under one fault, and with three workers, no request succeeds. Only dqlite loses its leader. */
+function openWithGaps(t: TestContext) {
+  const refused: MadeUpLoad = { ...reads(50), failing: { fromS: 0, toS: 5 } };
+  return openTrials(
+    t,
+    [NO_FAULT, reads(100)],
+    [{ ...NO_FAULT, workers: 2 }, reads(40)],
+    [{ ...NO_FAULT, workers: 3 }, refused],
+    [on('leader', 'Backup'), refused],
+    [
+      on('leader', 'crash', { inject_at_s: 4 }),
+      { ...reads(30), durationS: 12, outage: { fromS: 4, toS: 6 } },
+    ],
+    [{ ...NO_FAULT, ...ETCD }, reads(200)],
+    [on('leader', 'Backup', ETCD), reads(40)],
+  );
+}
+
+test('a throughput of 0 is a bar, but on a logarithmic axis only a text', async (t) => {
+  const data = await openWithGaps(t);
+  const [linear] = panelsIn(await specOf(data, 'leader-throughput'));
+  assert.deepEqual(marksIn(linear, 'bar', 'x').flat(), [100, 0]);
+  const log = await specOf(data, 'leader-throughput', { scale: 'log' });
+  assert.deepEqual(marksIn(panelsIn(log)[0], 'point', 'x').flat(), [100]);
+  assert.equal(textsIn(log)?.[1], '0 %');
+});
+
+test('a system does not get the outage of another, and a load without a latency has no point', async (t) => {
+  const data = await openWithGaps(t);
+  const spec = await specOf(data, 'leader-throughput');
+  assert.deepEqual([textsIn(spec, 0)?.at(-1), textsIn(spec, 1)?.at(-1)], ['down for 2.0 s', 'not measured']);
+  assert.deepEqual(marksIn(panelsIn(await specOf(data, 'baseline'))[0], 'line', 'x').flat(), [40, 100]);
+});
+
+test('a user’s faults without a baseline have bars, and the caption tells no share', async (t) => {
+  const data = await openTrials(t, [on('leader', 'Backup'), reads(50)], [on('leader', 'Scan'), reads(80)]);
+  const query = async <R extends object>(sql: string) =>
+    (await data.query<R>(sql)).map((row) => ({ ...row, workload: 'own' }));
+  const [panel] = panelsIn(await specOf({ query }, 'leader-throughput'));
+  assert.deepEqual(marksIn(panel, 'bar', 'x').flat(), [50, 80]);
+  assertTells(await captionOf({ query }, 'leader-throughput'), 'no baseline');
+});

@@ -33,3 +33,14 @@ test.for([6, 9])('about 95 in 100 intervals have the true share, with 6 trials a
   const coverage = shares.filter(({ low, high }) => low! <= 0.3 && high! >= 0.3).length / shares.length;
   assert.ok(Math.abs(coverage - 0.95) < 0.015, `${coverage}`);
 });
+
+test('trials of a single block get Welch’s interval', () => {
+  const inOneBlock = (...values: number[]) => values.map((value) => ({ block: 'a', value }));
+  // both sides add a variance of 1, so there are two degrees of freedom: 0.5 + 4.303 × √2 ÷ 10
+  assert.equal(shareOfMeans(inOneBlock(4, 6), inOneBlock(8, 12)).high?.toFixed(3), '1.108');
+});
+
+test('each trial has the same weight, although only some blocks have the mean number of them', () => {
+  const oneTwoThree = [...inBlocks(10, 10, 70), ...inBlocks(0, 10, 70).slice(1), { block: '2', value: 70 }];
+  assert.equal(shareOfMeans(oneTwoThree, inBlocks(100, 100, 100)).value, 0.4);
+});

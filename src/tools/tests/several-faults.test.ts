@@ -4,6 +4,7 @@ import { answersOfRuns } from '../../answers/answers-of-runs.js';
 import { judgeLimits } from '../../answers/limits.js';
 import { withDataset } from '../../compat/open.js';
 import { statedTimes } from '../../ingest/stated-time.js';
+import type { Queryable } from '../../results/core/query.js';
 import { faultWindows } from '../../results/derived/fault-windows.js';
 import { assertEachTells } from '../testing/facts.js';
 import { ingestLogs, readLog } from '../testing/logs.js';
@@ -44,6 +45,14 @@ test('each of several faults gets its own answer, and the limit to itself', asyn
     assert.deepEqual((await judgeLimits(data, { maxDisruptionS: 4 })).problems, [
       'a: fault 2, at 40 s: down for 5.0 s, expected at most 4 s',
     ]);
+    const lackingSecond: Queryable = {
+      query: async <R extends object>(...query: Parameters<Queryable['query']>) =>
+        (await data.query<R>(...query)).map((row) =>
+          'fault_no' in row && row.fault_no === 2 ? { ...row, disruption_s: null } : row,
+        ),
+    };
+    // a fault without a disruption of its own shows nothing, so the run is judged as a whole
+    assertEachTells((await judgeLimits(lackingSecond, { maxDisruptionS: 6 })).problems, ['8.0 s', '6 s']);
   });
 });
 
