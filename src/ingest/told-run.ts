@@ -2,7 +2,7 @@ import { UserError } from '../common/errors.js';
 import { findName, normalizeText } from '../common/read-table.js';
 import { NOT_KNOWN, type Row } from '../dataset/schema.js';
 import { DATABASES } from '../vocabulary/databases.js';
-import { kindLabelled } from '../vocabulary/fault-labels.js';
+import { kindLabelledToday } from '../vocabulary/fault-labels.js';
 import { FAULT_KINDS, NO_FAULT } from '../vocabulary/faults.js';
 import { asOneTime, type StatedTimes, statedTimes } from './stated-time.js';
 
@@ -86,7 +86,7 @@ export function faultSettings(
 ): RunSettings & { fault: string } {
   const text =
     normalizeText(name ?? '') || (stated.inject || (role && role !== 'none') ? NOT_KNOWN : NO_FAULT);
-  const fault = findName([NO_FAULT, ...FAULT_KINDS], text) ?? kindLabelled(text) ?? text;
+  const fault = findName([NO_FAULT, ...FAULT_KINDS], text) ?? kindLabelledToday(text) ?? text;
   if (stated.lift && !stated.inject)
     throw new UserError(
       `${stated.lift[0]!.place}: tells when the fault went, but not when it came: give both times`,

@@ -57,6 +57,12 @@ export function kindLabelled(text: string): FaultKind | undefined {
   return FAULT_KINDS.find((kind) => typedLabels(kind).includes(typedName(text.replaceAll('_', ' '))));
 }
 
+/** For a fault that somebody else has injected. A former label was not true of our fault, but may be of theirs, as with a slow disk. */
+export function kindLabelledToday(text: string): FaultKind | undefined {
+  const kind = kindLabelled(text);
+  return kind && typedName(faultWords(kind)) === typedName(text.replaceAll('_', ' ')) ? kind : undefined;
+}
+
 /** What other people call a fault in the names of their files. */
 export const FAULT_WORDS: readonly (readonly [FaultKind, RegExp])[] = [
   ['crash', /^(crash(ed|ing)?|kill(ed)?)$/],

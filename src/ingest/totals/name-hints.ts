@@ -1,7 +1,7 @@
 // What the path of a file suggests about its run. These are guesses, so they only go into a mapping that the user checks.
 
 import { NOT_KNOWN } from '../../dataset/schema.js';
-import { FAULT_WORDS, kindLabelled } from '../../vocabulary/fault-labels.js';
+import { FAULT_WORDS, kindLabelledToday } from '../../vocabulary/fault-labels.js';
 import { FAULT_KINDS, faultDescription, NO_FAULT } from '../../vocabulary/faults.js';
 import { plainName } from '../logs/column-names.js';
 import { meansNoFault, roleNamed, withoutTrial } from './fault-words.js';
@@ -54,7 +54,7 @@ function faultIn(part: string): string | undefined {
   if (phrases.some((one) => !/^(no|false)$/.test(one) && meansNoFault(one))) return NO_FAULT;
   const kindOf = (phrase: string) =>
     FAULT_KINDS.find((kind) => kind === phrase) ??
-    kindLabelled(phrase) ??
+    kindLabelledToday(phrase) ??
     FAULT_WORDS.find(([, pattern]) => pattern.test(phrase))?.[0];
   return phrases.map(kindOf).find(Boolean);
 }

@@ -88,6 +88,11 @@ test('faults have either of their names, or the user’s', async (context) => {
   ]);
 });
 
+test('a user’s slow disk is not taken for the stall that once had this label', async (context) => {
+  const { faults } = await read(context, 'threads,tps\n1,5\n', { fault: 'slow-disk', role: 'leader' });
+  assert.deepEqual(faults, ['slow-disk leader']);
+});
+
 test('an unknown column tells settings or faults apart, unless it is a result', async (context) => {
   const text =
     'fault,nodes,quota,cpu,tps\nnone,3,,41.7,9\nnone,5,,43.9,8\nslow,3,10,12.3,2\nslow,3,20,22.4,4\n';
