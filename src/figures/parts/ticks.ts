@@ -16,7 +16,8 @@ export const MIN_LOG_RATIO = 10.1;
 const [MIN_TICKS, MAX_TICKS] = [3, 6];
 /** The room between two labels: what looks good, and what will do. */
 const GAPS_PX = [14, 5, 3];
-const LABELS = { format: ',~r', labelOverlap: false } as const;
+/** Without a precision, Vega rounds labels to the step that it would have chosen: 12,000 becomes 10,000. */
+const LABELS = { format: ',.6~r', labelOverlap: false } as const;
 
 /** Where a value lies on its axis, from 0 to 1. */
 export function placeOn({ domain: [min, max], isLog }: Scale, value: number): number {
