@@ -146,7 +146,7 @@ export function systemAndLoadWords(
   const named = all.filter(({ database }) => database !== null && database !== NOT_KNOWN);
   const systemOf = (one: Configuration) =>
     (ownLabelOf?.(one) || versionWords(one)) ?? shortDatabaseLabels(all)(one);
-  const systems = [...new Set(named.map(systemOf))].join(' and ');
+  const systems = new Intl.ListFormat('en-GB').format(new Set(named.map(systemOf)));
   const [{ workload, arrivals }] = all as [Configuration];
   const rangeOf = (values: readonly (number | null)[], unit: string) => {
     const known = values.filter((value) => value !== null);
@@ -205,6 +205,7 @@ const TIE_BREAKERS = [
     return keys ? `${number(keys)} keys` : '';
   },
   ({ node_settings }: Configuration) => `${JSON.parse(node_settings ?? '{}').voters ?? 3} voters`,
+  ({ client_settings }: Configuration) => String(JSON.parse(client_settings ?? '{}').variant ?? ''),
   ({ scenario }: Configuration) => scenario,
   ({ campaign }: Configuration) => `campaign ${campaign}`,
   ({ driver_role }: Configuration) => `load from the ${driver_role}`,

@@ -1,8 +1,9 @@
 // Which of the settings in the table `performance` a plot of faults shows.
 
 import { systemLabels } from '../../answers/labels.js';
-import { faultVariantWords } from '../../answers/words.js';
+import { faultVariantWords, levelWords } from '../../answers/words.js';
 import { groupBy } from '../../common/group.js';
+import { naturalOrder } from '../../common/natural-order.js';
 import { sumOf } from '../../results/core/interval.js';
 import { cached, orEmpty } from '../../results/core/query.js';
 import { isOwnLoad, repeats2022 } from '../../results/core/setting.js';
@@ -16,9 +17,11 @@ import {
   type PublishedValue,
 } from '../../results/derived/published.js';
 import { bySystem, systemKey } from '../../results/derived/systems.js';
+import type { Trial } from '../../results/derived/trials.js';
 import { levelRanks } from '../../results/performance/levels.js';
 import { type Mean, performanceMeans } from '../../results/performance/means.js';
 import { hasOutage } from '../../results/performance/notes.js';
+import { uncountedRuns } from '../../results/performance/settings.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import type { Choices, Names } from './choices.js';
 import { withoutRareWrites } from './kinds.js';
@@ -36,6 +39,8 @@ export interface Faults {
   means: readonly Mean[];
   /** Leaders that were lost under load. A bar would only tell how long their runs were. */
   outages: readonly LeaderOutage[];
+  /** The runs of faults that failed, or were not confirmed. */
+  uncounted?: readonly Trial[];
 }
 
 /** Also has the writes of loads that are nearly all reads. */
@@ -45,12 +50,13 @@ export const allFaultsOf = cached(async (data): Promise<Faults> => {
   const means = (await performanceMeans(data)).filter(
     (one) => one.fault !== NO_FAULT && !isControl(one) && !one.trials.some(({ run_id }) => told.has(run_id)),
   );
-  return { means, outages };
+  const uncounted = (await uncountedRuns(data)).filter((run) => run.fault !== NO_FAULT && !isControl(run));
+  return { means, outages, uncounted };
 });
 
 export const faultsOf = cached(async (data): Promise<Faults> => {
-  const { means, outages } = await allFaultsOf(data);
-  return { means: withoutRareWrites(means), outages };
+  const all = await allFaultsOf(data);
+  return { ...all, means: withoutRareWrites(all.means) };
 });
 
 export interface Question {
@@ -111,6 +117,7 @@ export function chooseFaults(all: Faults, { measures, ...question }: Question): 
   const leftOut = [
     { reason: 'of another load or system', faults: namesOf(missing, [...means, ...outages]) },
     { reason: 'on other nodes', faults: namesOf(elsewhere, []) },
+    { reason: 'without runs that count', faults: faults ? [] : uncountedNames(all, available, question) },
   ].filter(({ faults }) => faults.length > 0);
   const otherSettings = countSettings(asked.filter((one) => drawn.has(faultKey(one)))) - countSettings(means);
   const published = valuesOf2022(question, means, statistic);
@@ -233,4 +240,16 @@ function namesOf(missing: readonly Configuration[], drawn: readonly Configuratio
     return drawnNames.has(name) ? `${name} (${systemOf(one)})` : name;
   });
   return [...new Set(names)];
+}
+
+/** Names the faults, or in a plot of levels the levels, that were tried and have no mean. */
+function uncountedNames(
+  { uncounted = [] }: Faults,
+  measured: readonly Configuration[],
+  { role, levelsOf }: Pick<Question, 'role' | 'levelsOf'>,
+): string[] {
+  const nameOf = levelsOf ? levelWords : faultVariantWords;
+  const known = new Set(measured.map(nameOf));
+  const tried = uncounted.filter((run) => roleOf(run) === role && (!levelsOf || run.fault === levelsOf));
+  return [...new Set(tried.map(nameOf))].filter((name) => name && !known.has(name)).sort(naturalOrder);
 }

@@ -10,7 +10,7 @@ import {
   matchesPublished,
   type PublishedValue,
 } from '../../results/derived/published.js';
-import { bySystem } from '../../results/derived/systems.js';
+import { bySystem, systemKey } from '../../results/derived/systems.js';
 import { levelDirection, mildness } from '../../results/performance/levels.js';
 import type { Mean } from '../../results/performance/means.js';
 import { formerFaultWords } from '../../vocabulary/fault-labels.js';
@@ -107,7 +107,17 @@ function inChosenOrder(rows: Row[], { choices: { faults } }: FaultPlot): Row[] {
 function usualRows(plot: FaultPlot): Row[] {
   const labelOf = rowLabels(plot);
   const inOrder = rowOrder(plot);
-  const groups = [...groupBy(plot.means, ({ baseline }) => baseline && labelOf(baseline))]
+  // without a baseline, a fault joins the row that it has in the other systems
+  const baselineFor = (one: Mean) => {
+    const namesakes = plot.means.filter((other) => other.baseline && labelOf(other) === labelOf(one));
+    const hasRoom = namesakes.every((other) => systemKey(other) !== systemKey(one));
+    return one.baseline ?? (hasRoom ? namesakes[0]?.baseline : null);
+  };
+  const headOf = (one: Mean) => {
+    const baseline = baselineFor(one);
+    return baseline ? labelOf(baseline) : null;
+  };
+  const groups = [...groupBy(plot.means, headOf)]
     .map(([label, means]) => ({
       label,
       baselines: [...new Set(means.flatMap(({ baseline }) => baseline ?? []))],

@@ -93,7 +93,7 @@ export const pointsOf = ({ systems }: Pick<LoadPlot, 'systems'>): LoadPoint[] =>
 /** What tells a point's curve from the others of its system. Null if there are none. */
 export function variantOf(point: LoadPoint, { systems }: LoadPlot): string | null {
   const same = systems.filter(({ points }) => points.some((one) => systemKey(one) === systemKey(point)));
-  return same.length > 1 ? (point.variant ?? point.scenario) : null;
+  return same.length > 1 ? (point.variant?.replace(/^variant=/, '') ?? point.scenario) : null;
 }
 
 /** Returns a curve for each kind of request. */

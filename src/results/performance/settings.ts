@@ -39,6 +39,13 @@ export const settings = cached(async (data): Promise<Setting[]> => {
   );
 });
 
+/** The runs of the settings that have no row, because they failed or their fault was not confirmed. */
+export const uncountedRuns = cached(async (data): Promise<Trial[]> => {
+  const counted = new Set((await settings(data)).map(configurationKey));
+  const runs = await queryTrials(data, `${NOT_REPLACED} AND ${NOT_CALIBRATION}`);
+  return runs.filter((run) => !counted.has(configurationKey(run)));
+});
+
 export function isBelowLimit({ fault, fault_confirmed }: Trial): boolean {
   return isLimit(fault) && fault_confirmed === false;
 }
