@@ -20,6 +20,7 @@ const SAVED: Record<string, string | Buffer> = {
   compressed: gzipSync(TABLE),
   'with semicolons and decimal commas': TABLE.replaceAll(',', ';').replace('.', ','),
   'with a line that tells the separator': `sep=;\n${TABLE.replaceAll(',', ';')}`,
+  'with a title above the header': `My places\n\n${TABLE}`,
   'with line ends of Windows': TABLE.replaceAll('\n', '\r\n'),
   'with line ends of an old Mac': TABLE.replaceAll('\n', '\r'),
   'with quotes and blanks': '"place", "length_s"\n"Théâtre", "1.5"\n"b", "20"\n',
@@ -65,10 +66,6 @@ const REFUSED: Record<string, [content: string | Buffer, said: RegExp]> = {
   'colours of a terminal': [
     TABLE.replace('b,', '\u001b[32mb\u001b[0m,'),
     /line 3, column place: expected printable text/,
-  ],
-  'a title above the header': [
-    `My places\n\n${TABLE}`,
-    /line 1: no column place, length_s: expected .* received "My places"/,
   ],
   'a row that is too long': [`${TABLE}a,1,2\n`, /not a CSV file: .*line 4/],
   'a workbook': [Buffer.from('PK\x03\x04…'), /a workbook or an archive, not text/],

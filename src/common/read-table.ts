@@ -12,9 +12,9 @@ export interface TableRow {
 /** Reads a CSV file from any spreadsheet: with commas, semicolons or tabs, and columns in any order and letter case. */
 export function readTable(path: string, required: readonly string[]): TableRow[] {
   const text = readText(path);
-  // a first line such as `sep=;` is skipped: it is not the header, but tells Excel the separator
-  const headerIndex = /^"?sep=.*\n/i.exec(text) ? 1 : 0;
-  const header = text.split('\n', headerIndex + 1)[headerIndex] ?? '';
+  const lines = text.split('\n', MAX_TITLE_LINES + 1);
+  const headerIndex = headerIndexIn(lines, required);
+  const header = lines[headerIndex] ?? '';
   const separator = separatorOf(header, required);
   const columns = namesIn(header, separator);
   const missing = required.filter((name) => !columns.includes(name));
@@ -44,6 +44,16 @@ export function readTable(path: string, required: readonly string[]): TableRow[]
     });
     return { fields: Object.fromEntries(fields), separator, place };
   });
+}
+
+const MAX_TITLE_LINES = 10;
+
+/** Skips a title, and a line such as `sep=;`, which tells Excel the separator. */
+function headerIndexIn(lines: readonly string[], required: readonly string[]): number {
+  const first = /^"?sep=/i.test(lines[0] ?? '') ? 1 : 0;
+  const hasAll = (line: string) =>
+    required.every((name) => namesIn(line, separatorOf(line, required)).includes(name));
+  return Math.max(first, lines.findIndex(hasAll));
 }
 
 /** Control characters, except tabs and line breaks. */

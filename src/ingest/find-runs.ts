@@ -1,4 +1,4 @@
-import { type Dirent, existsSync, readdirSync, statSync } from 'node:fs';
+import { type Dirent, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, extname, join, posix, relative, resolve, sep } from 'node:path';
 import { CAPTURE } from '../../collect/capture/format.js';
 import { UserError } from '../common/errors.js';
@@ -7,6 +7,7 @@ import { normalizeText } from '../common/read-table.js';
 import type { Op } from '../vocabulary/outcomes.js';
 import { type FoundHistory, historiesAmong, isHistory, runsOfHistories } from './histories/find.js';
 import { type FoundLog, logsAmong, logsOfFile, runsOfLogs } from './logs/find.js';
+import { objectIn } from './logs/head.js';
 import type { Log } from './logs/log.js';
 import { type LogOptions, parseLogOptions } from './logs/options.js';
 import {
@@ -143,7 +144,7 @@ function walk(root: string, folder: string, locations: RunLocation[], ignored: s
   const entries = readdirSync(folder, { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1));
   // file names on a Mac have é as two characters, and `normalize` joins them
   const name = (relative(root, folder).split(sep).join('/') || basename(root)).normalize();
-  if (entries.some((entry) => entry.name === CAPTURE.manifest && isFile(entry))) {
+  if (entries.some((entry) => entry.name === CAPTURE.manifest && isFile(entry)) && isCapture(folder)) {
     locations.push({ kind: 'capture', folder, name });
     return;
   }
@@ -162,6 +163,12 @@ function walk(root: string, folder: string, locations: RunLocation[], ignored: s
   // skips unfinished captures, which have names such as `a-t1.4242.tmp`
   const folders = entries.filter((entry) => entry.isDirectory() && !/\.\d+\.tmp$/.test(entry.name));
   for (const entry of folders) walk(root, join(folder, entry.name), locations, ignored);
+}
+
+/** Other programs write a manifest.json too. One that is damaged may be ours, so reading it must tell the error. */
+function isCapture(folder: string): boolean {
+  const manifest = objectIn(readFileSync(join(folder, CAPTURE.manifest), 'utf8'));
+  return !manifest || 'format' in manifest || existsSync(join(folder, CAPTURE.events));
 }
 
 /** Whether an entry is a file, or a link to one. Links to folders are not followed, because a link such as `latest` would repeat a run. */

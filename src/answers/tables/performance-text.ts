@@ -2,6 +2,7 @@ import { counted } from '../../common/counted.js';
 import { groupBy } from '../../common/group.js';
 import { textTable } from '../../common/table.js';
 import type { Row } from '../../dataset/schema.js';
+import { copiedRuns } from '../../results/core/copies.js';
 import type { Queryable } from '../../results/core/query.js';
 import { type Mean, performanceMeans } from '../../results/performance/means.js';
 import { allRuns } from '../../results/runs/run.js';
@@ -23,7 +24,7 @@ export async function performanceText(data: Queryable): Promise<string> {
     };
   });
   const table = rows.length > 0 ? textTable<FindingsRow>(filledColumns(rows), rows) : '';
-  return [table, lines, leftOutLines(await allRuns(data), all)].filter(Boolean).join('\n');
+  return [table, lines, await leftOutLines(data, all)].filter(Boolean).join('\n');
 }
 
 /** Numbers the notes of some rows, because they are too long for a line of a table. */
@@ -36,10 +37,11 @@ export function footnotes(all: readonly Pick<Mean, 'notes'>[]) {
   };
 }
 
-function leftOutLines(runs: readonly Row<'runs'>[], all: readonly Mean[]): string {
+async function leftOutLines(data: Queryable, all: readonly Mean[]): Promise<string> {
+  const copies = await copiedRuns(data);
   const inMeans = new Set(all.flatMap(({ rows }) => rows.map(({ run_id }) => run_id)));
-  const leftOut = runs.filter(({ run_id }) => !inMeans.has(run_id));
-  return [...groupBy(leftOut, whyLeftOut)]
+  const leftOut = (await allRuns(data)).filter(({ run_id }) => !inMeans.has(run_id));
+  return [...groupBy(leftOut, (run) => (copies.has(run.run_id) ? 'a copy of another run' : whyLeftOut(run)))]
     .map(
       ([why, same]) =>
         `Left out, ${counted(same.length, 'run')} (${why}): ${same.map(({ run_id }) => run_id).join(', ')}\n`,

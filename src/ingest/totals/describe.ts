@@ -53,6 +53,7 @@ export function describeTotals(
   const runs = locations
     .filter((one) => mapping.size === 0 || !untold.has(one))
     .map((one) => describeRun(one, mapping, options));
+  spellAlike(runs);
   notes.push(
     ...tellApart(
       runs.filter(({ row }) => row.status !== 'failed'),
@@ -64,6 +65,13 @@ export function describeTotals(
       'it is not known whether some faults hit the leader or a follower: add a column target_role, or --role',
     );
   return { runs, notes };
+}
+
+/** Names that differ only in their capitals get the spelling of the first run. */
+function spellAlike(runs: readonly RunToIngest[]): void {
+  for (const column of ['database', 'fault'] as const)
+    for (const [first, ...others] of groupBy(runs, ({ row }) => row[column]?.toLowerCase()).values())
+      for (const { row } of others) Object.assign(row, { [column]: first?.row[column] });
 }
 
 /** A mapping counts before the run's file, and the file before the options. */

@@ -152,3 +152,36 @@ test('severities get one unit', async (context) => {
 test('the seconds of one run are no trials', async (context) => {
   await assertUserError(read(context, 'second,tps\n1,9\n2,8\n3,9\n4,0\n5,7\n'), /each interval of a run/);
 });
+
+test('connections that follow the clients do not break their curve', async (context) => {
+  const { settings } = await read(context, 'clients,connections,tps\n1,1,5\n100,10,6\n1000,10,9\n');
+  assert.deepEqual(new Set(settings), new Set(['baseline']));
+});
+
+test('the names of runs do not part a fault from its baseline', async (context) => {
+  const rows = ['3,none,exp0_s3', '5,none,exp0_s5', '3,crash,exp1_s3', '5,crash,exp1_s5'];
+  const trials = rows.flatMap((row) => [`${row}_trial1,9\n`, `${row}_trial2,8\n`]);
+  const { runs, notes } = await read(context, `nodes,fault,file,tps\n${trials.join('')}`);
+  assert.deepEqual(
+    new Set(runs.map(({ row }) => row.client_settings)),
+    new Set(['{"nodes":3}', '{"nodes":5}']),
+  );
+  assert.doesNotMatch(notes, /no baseline/);
+});
+
+test('capitals make no second system or fault', async (context) => {
+  const { runs } = await read(context, 'db,fault,tps\nTiKV,Backup job,5\ntikv,backup job,6\n');
+  assert.deepEqual(
+    runs.map(({ row }) => `${row.database}: ${row.fault}`),
+    ['TiKV: Backup job', 'TiKV: Backup job'],
+  );
+});
+
+test('another program’s manifest.json does not make its folder a capture', async (context) => {
+  const files = { 'manifest.json': '{"system": "etcd"}', 'totals.csv': 'threads,tps\n4,50\n' };
+  const { runs } = await discoverRuns({ paths: [writeFiles(context, files)] });
+  assert.deepEqual(
+    runs.map(({ totals }) => totals?.[0]?.throughput_per_s),
+    [50],
+  );
+});

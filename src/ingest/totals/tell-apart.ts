@@ -7,8 +7,9 @@ import { NO_FAULT } from '../../vocabulary/faults.js';
 import { isSameName } from '../logs/column-names.js';
 import type { RunToIngest } from '../run.js';
 import { meansNoFault } from './fault-words.js';
+import { descriptionIn } from './headings.js';
 
-type Use = 'setting' | 'fault' | 'result' | 'load';
+type Use = 'setting' | 'fault' | 'result' | 'load' | 'name';
 
 const NOTES: Record<Use, (names: string) => string> = {
   setting: (names) =>
@@ -16,6 +17,7 @@ const NOTES: Record<Use, (names: string) => string> = {
   fault: (names) =>
     `faults that differ in ${names} are different settings. If a column tells how hard they are, add --columns severity=NAME`,
   load: (names) => `not used, because the workers tell as much: ${names}`,
+  name: (names) => `not used, because they only name what other columns tell: ${names}`,
   result: (names) =>
     `not used, because nearly every run has its own value: ${names}. If a column is a setting, add --columns variant=NAME`,
 };
@@ -35,7 +37,7 @@ export function tellApart(runs: readonly RunToIngest[], ignored: readonly string
       !ignored.some((one) => isSameName(one, name)) &&
       systems.some((own) => new Set(own.map((run) => factOf(run, name))).size > 1),
   );
-  const byUse = groupBy(differing, (name) => useOf(name, runs));
+  const byUse = groupBy(differing, (name) => useOf(name, runs, differing));
   for (const run of runs) {
     const { row, told } = run;
     const factsOf = (some: readonly string[] = []) =>
@@ -73,21 +75,21 @@ function missingBaselineNotes(runs: readonly RunToIngest[]): string[] {
 
 /** Without a fault, a scenario does not tell settings apart. */
 function joinedBaselineNotes(runs: readonly RunToIngest[]): string[] {
-  const rows = runs
-    .filter(isHealthy)
-    .map(({ row }) => row)
-    .filter(({ workers, arrivals }) => workers !== null && arrivals !== 'open');
-  const groups = groupBy(rows, loadOf);
+  const closed = runs.filter(isHealthy).filter(({ row }) => row.workers !== null && row.arrivals !== 'open');
+  const groups = groupBy(closed, ({ row }) => loadOf(row));
   const notes = [...groups.values()].flatMap((same) => {
-    const names = [...new Set(same.map(({ scenario }) => scenario))];
-    return names.length > 1
-      ? `${names.join(', ')} have no fault and as many workers, so they are trials of one setting. If not, tell them apart in a column variant`
-      : [];
+    const names = [...new Set(same.map(({ row }) => row.scenario))];
+    if (names.length < 2) return [];
+    // equal rows of a table can be trials
+    const areSummaries = same.every(({ row }) => row.client_version);
+    if (areSummaries && new Set(same.map(({ totals }) => JSON.stringify(totals))).size === 1)
+      return `${names.join(', ')} have the same totals, and a copy is no second trial`;
+    return `${names.join(', ')} have no fault and as many workers, so they are trials of one setting. If not, tell them apart in a column variant`;
   });
   return [...new Set(notes)];
 }
 
-function useOf(name: string, runs: readonly RunToIngest[]): Use {
+function useOf(name: string, runs: readonly RunToIngest[], allNames: readonly string[]): Use {
   if (
     /^(rate|workload|variant|op)$/.test(name) ||
     runs.some(({ told }) => told?.knownSettings?.includes(name))
@@ -96,12 +98,18 @@ function useOf(name: string, runs: readonly RunToIngest[]): Use {
   const valuesOf = (some: readonly RunToIngest[]) => new Set(some.map((run) => factOf(run, name)));
   const values = [...valuesOf(runs)];
   const byWorkers = [...groupBy(runs, ({ row }) => row.workers).values()];
-  if (byWorkers.length === values.length && byWorkers.every((same) => valuesOf(same).size === 1))
-    return 'load';
-  const alike = groupBy(runs, ({ row }) =>
-    [row.database, row.fault, row.target_role, row.severity, row.workers].join('\n'),
-  );
-  const splitsTrials = [...alike.values()].some((same) => valuesOf(same).size > 1);
+  const mayBeLoad = byWorkers.length === values.length || descriptionIn(name)?.role === 'workers';
+  if (mayBeLoad && byWorkers.every((same) => valuesOf(same).size === 1)) return 'load';
+  const splitsRunsAlikeIn = (facts: readonly string[]) => {
+    const alike = groupBy(runs, (run) => {
+      const { database, fault, target_role, severity, workers } = run.row;
+      return [database, fault, target_role, severity, workers, ...facts.map((one) => factOf(run, one))].join(
+        '\n',
+      );
+    });
+    return [...alike.values()].some((same) => valuesOf(same).size > 1);
+  };
+  const splitsTrials = splitsRunsAlikeIn([]);
   // people choose round numbers
   const measured = values.filter(
     (one) => /^\d+[.,]\d*[1-9]0*$/.test(one) && one.replace(/^[0.,]+|\D|0+$/g, '').length >= 3,
@@ -109,7 +117,12 @@ function useOf(name: string, runs: readonly RunToIngest[]): Use {
   const isOwnOfEach = values.length > Math.max(2, 0.8 * runs.length);
   if (isOwnOfEach && (!splitsTrials || measured.length > values.length / 2)) return 'result';
   const [ofBaseline, ...others] = valuesOf(runs.filter(isHealthy));
-  if (ofBaseline === undefined || others.length > 0) return 'setting';
+  if (ofBaseline === undefined) return 'setting';
+  if (others.length > 0) {
+    const ofFaults = valuesOf(runs.filter((run) => !isHealthy(run)));
+    const partsAll = ofFaults.size > 0 && ![ofBaseline, ...others].some((one) => ofFaults.has(one));
+    return partsAll && !splitsRunsAlikeIn(allNames.filter((one) => one !== name)) ? 'name' : 'setting';
+  }
   const isShared = runs.some((run) => !isHealthy(run) && factOf(run, name) === ofBaseline);
   return meansNoFault(ofBaseline) || !isShared ? 'fault' : 'setting';
 }

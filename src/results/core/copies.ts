@@ -1,4 +1,5 @@
 import { NO_FAULT } from '../../vocabulary/faults.js';
+import type { Queryable } from './query.js';
 
 /**
  * SQL for the imported runs that are a copy of another trial: they have the same files, byte for byte. Runs that were split from one
@@ -18,3 +19,8 @@ export const COPIES_SQL = `
       if(fault = '${NO_FAULT}' AND arrivals IS DISTINCT FROM 'open' AND workers IS NOT NULL, '', scenario)
     ORDER BY run_id
   ) > 1`;
+
+export async function copiedRuns(data: Queryable): Promise<Set<string>> {
+  const rows = await data.query<{ run_id: string }>(COPIES_SQL);
+  return new Set(rows.map(({ run_id }) => run_id));
+}

@@ -166,3 +166,13 @@ no_fault.txt,no_fault,,none,,,6,
     ['pause', 'none'],
   );
 });
+
+test('a copy of a baseline is not called its trial', async (context) => {
+  const mapping = 'folder,scenario,fault\nsweep-6,sweep,none\nnofault,nofault,none\n';
+  const folder = writeFiles(context, { 'sweep-6': PGBENCH, nofault: PGBENCH, 'mapping.csv': mapping });
+  const { notes } = await discoverRuns({ paths: [folder], mapping: join(folder, 'mapping.csv') });
+  assert.deepEqual(
+    notes.map(({ note }) => note),
+    ['nofault, sweep have the same totals, and a copy is no second trial'],
+  );
+});
