@@ -9,6 +9,7 @@ import { type TestContext, test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
 import { openDataset } from '../../compat/open.js';
 import type { Dataset } from '../../dataset/open.js';
+import type { PerformanceRow } from '../../results/performance/table.js';
 import { severityWords } from '../../vocabulary/faults.js';
 import { openCampaign } from '../testing/campaign-shapes.js';
 import { assertMarksAreMeans, barsIn, FAULT_PLOTS, specOf, WHOLE_SET } from '../testing/five-plots.js';
@@ -117,6 +118,16 @@ function checkCsv(text: string, all: Group[]): number {
   return rows.length;
 }
 
+/** Checks the table “Every run” of a page against the rows themselves. */
+function checkRuns(shown: Cells[], rows: readonly PerformanceRow[]): number {
+  for (const { run_id, kind, throughput_per_s, mean_ms } of rows) {
+    const cells = shown.find(({ run }) => run === run_id) ?? {};
+    assertSays(cells[`${kind}s a second`] ?? '', throughput_per_s ?? Number.NaN, run_id);
+    if (mean_ms !== null) assertSays(cells[`${kind}s: mean latency, ms`] ?? '', mean_ms, run_id);
+  }
+  return rows.length;
+}
+
 const named = (names: string[], rows: unknown[][]): Cells[] =>
   rows.map((row) => Object.fromEntries(names.map((name, i) => [name, plain(String(row[i] ?? ''))])));
 
@@ -133,7 +144,7 @@ async function assertOneTable(
   context: TestContext,
   folder: string,
   plots: readonly string[],
-): Promise<Group[]> {
+): Promise<{ all: Group[]; readme: Cells[] }> {
   const cwd = temporaryFolder(context);
   const read = (file: string) => readFileSync(join(cwd, file), 'utf8');
   const run = async (...args: string[]) => {
@@ -151,18 +162,18 @@ async function assertOneTable(
   const packedSections = /id="block\/sections">([^<]*)/.exec(read('sent/index.html'))![1]!;
   const page = gunzipSync(Buffer.from(packedSections, 'base64')).toString();
   const sections: { table?: { names: string[]; rows: unknown[][] } }[] = JSON.parse(page);
+  const onPage = sections.flatMap(({ table }) => (table ? named(table.names, table.rows) : []));
+  const readme = rowsInText(read('sent/README.md'), / ?\| ?/);
 
   const checked = {
     marks: await assertMarksAreMeans(data, plots),
     ...Object.fromEntries(withCsv.map((name) => [name, checkCsv(read(`plots/${name}.csv`), all)])),
     captions: checkCaptions(read('plots/captions.tex'), all),
     summary: checkRows(rowsInText(await run('summary', '--data', folder), / {2,}/), all),
-    readme: checkRows(rowsInText(read('sent/README.md'), / ?\| ?/), all),
+    readme: checkRows(readme, all),
     readmeCaptions: checkCaptions(read('sent/README.md'), all),
-    page: checkRows(
-      sections.flatMap(({ table }) => (table ? named(table.names, table.rows) : [])),
-      all,
-    ),
+    page: checkRows(onPage, all),
+    pageRuns: checkRuns(onPage, await data.query<PerformanceRow>('FROM performance')),
     pageCaptions: checkCaptions(page, all),
   };
   for (const [output, count] of Object.entries(checked))
@@ -180,12 +191,31 @@ async function assertOneTable(
       .map((one) => [one.setting, one.kind, one.throughput_per_s.toFixed(3), one.mean_ms?.toFixed(6)])
       .sort();
   assert.deepEqual(means(sent), means(all));
-  return all;
+  return { all, readme };
 }
 
 test('the data of the five plots', async (context) => {
   const [folder, out] = [packagePath('data/shipped/2022'), temporaryFolder(context)];
-  const all = await assertOneTable(context, folder, WHOLE_SET);
+  const { all, readme } = await assertOneTable(context, folder, WHOLE_SET);
+
+  const meanOf = (setting: string, column: Column) =>
+    all.find((one) => one.setting.startsWith(setting))?.[column] ?? Number.NaN;
+  const usual = 'No fault, 9 workers';
+  for (const [share, of, setting, baseline = usual] of [
+    ['the usual number of workers, compared with 1', 'throughput', usual, 'No fault, 1 worker'],
+    ['16 workers, compared with the usual number', 'throughput', 'No fault, 16'],
+    ['16 workers, compared with 1', 'mean latency', 'No fault, 16', 'No fault, 1 worker'],
+    ['3 CPU hogs', 'throughput', 'CPU contention, leader, 3'],
+    ['3 CPU hogs', 'mean latency', 'CPU contention, leader, 3'],
+    ['50 MB', 'throughput', 'Memory limit, leader, 50'],
+    ['30 MB, compared with 50', 'throughput', 'Memory limit, leader, 30', 'Memory limit, leader, 50'],
+    ['a quarter of a CPU', 'throughput', 'CPU limit, follower'],
+    ['crash', 'throughput', 'Host failure, follower'],
+  ] as const) {
+    const column = of === 'throughput' ? 'throughput_per_s' : 'mean_ms';
+    const claim = readme.find((row) => row['share'] === share && row['of'] === of);
+    assertSays(claim?.['here'] ?? '', meanOf(setting, column) / meanOf(baseline, column), share);
+  }
 
   await runCli(['figures', '--data', folder, '--out', out, '--only', 'published']);
   const rows = parse<Cells>(readFileSync(join(out, 'published.csv')), { columns: true, bom: true });
