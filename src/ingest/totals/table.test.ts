@@ -154,7 +154,7 @@ test('the seconds of one run are no trials', async (context) => {
 });
 
 test('connections that follow the clients do not break their curve', async (context) => {
-  const { settings } = await read(context, 'clients,connections,tps\n1,1,5\n100,10,6\n1000,10,9\n');
+  const { settings } = await read(context, 'ClientCount,ConnectionCount,tps\n1,1,5\n100,10,6\n1000,10,9\n');
   assert.deepEqual(new Set(settings), new Set(['baseline']));
 });
 

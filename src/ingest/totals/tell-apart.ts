@@ -7,7 +7,6 @@ import { NO_FAULT } from '../../vocabulary/faults.js';
 import { isSameName } from '../logs/column-names.js';
 import type { RunToIngest } from '../run.js';
 import { meansNoFault } from './fault-words.js';
-import { descriptionIn } from './headings.js';
 
 type Use = 'setting' | 'fault' | 'result' | 'load' | 'name';
 
@@ -98,7 +97,7 @@ function useOf(name: string, runs: readonly RunToIngest[], allNames: readonly st
   const valuesOf = (some: readonly RunToIngest[]) => new Set(some.map((run) => factOf(run, name)));
   const values = [...valuesOf(runs)];
   const byWorkers = [...groupBy(runs, ({ row }) => row.workers).values()];
-  const mayBeLoad = byWorkers.length === values.length || descriptionIn(name)?.role === 'workers';
+  const mayBeLoad = byWorkers.length === values.length || /conn|thread|client/i.test(name);
   if (mayBeLoad && byWorkers.every((same) => valuesOf(same).size === 1)) return 'load';
   const splitsRunsAlikeIn = (facts: readonly string[]) => {
     const alike = groupBy(runs, (run) => {
