@@ -93,6 +93,8 @@ function readYaml(file: string): unknown {
   }
 }
 
+export const isFigureFile = (figure: string) => /\.[cm]?[jt]s$/.test(figure);
+
 const beside = (file: string, path: string) => (isAbsolute(path) ? path : join(dirname(file), path));
 
 /** An option may be spelt as on the command line, `font-size`, or as in a notebook, `fontSize`. */
@@ -104,7 +106,8 @@ async function readOptions(file: string, name: string, entry: z.output<typeof EN
   const options = validateJson(Object.fromEntries(pairs), file, OPTIONS, [name]);
   return locateErrors(file, name, () => {
     checkOptions(options as PaperOptions, ['figure', 'data']);
-    const { data, font, palette } = options;
+    const { figure, data, font, palette } = options;
+    if (figure && isFigureFile(figure)) options.figure = beside(file, figure);
     if (data) options.data = dataPath(file, data);
     if (font) options.font = font.map((one) => beside(file, one));
     if (typeof palette === 'string') options.palette = beside(file, palette);

@@ -58,3 +58,22 @@ test.for([
   assert.match(all, message);
   assert.deepEqual([exitCode, readdirSync(folder)], [1, ['paper.yml']]);
 });
+
+test('a paper draws a figure of the user, from a file beside it', async (t) => {
+  const { folder, draw, read } = paperIn(t);
+  writeFileSync(
+    join(folder, 'runs.ts'),
+    `export default {
+      name: 'runs', title: 'Runs', query: (data) => data.query('select count(*) as n from runs'),
+      spec: (values) => ({ data: { values }, mark: 'bar', encoding: { x: { field: 'n', type: 'quantitative' } } }),
+      caption: ([{ n }]) => 'There are ' + n + ' runs.',
+    };`,
+  );
+  const { exitCode, all } = await draw('figures: { mine: { figure: runs.ts, data: data/shipped/2022 } }');
+  assert.equal(exitCode, 0, all);
+  assertTells(read('figures/paper/captions.tex'), '{mine}', 'There are 252 runs');
+  assert.match(
+    (await draw('figures: { mine: { figure: gone.ts } }')).all,
+    /mine: there is no file .*gone\.ts\n/,
+  );
+});

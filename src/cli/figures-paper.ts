@@ -1,5 +1,6 @@
 // Draws the figures of a paper's file. Nothing is written until all of them are drawn.
 
+import { existsSync } from 'node:fs';
 import { join, parse } from 'node:path';
 import { UserError, unknownName } from '../common/errors.js';
 import { writeFileWhole } from '../common/files.js';
@@ -12,12 +13,14 @@ import { drawFigure } from '../figures/output/draw.js';
 import { fileDifference } from '../figures/output/figures.js';
 import { captionsTex, type FigureOutcome } from '../figures/output/pages.js';
 import type { Offer } from '../figures/parts/choices.js';
+import type { Figure } from '../figures/parts/figure.js';
 import { checkStyle } from '../notebook/save.js';
 import { readStyle } from '../notebook/style.js';
 import { changesWarning } from '../sharing/verify/checksums.js';
 import { type ChosenData, chooseData, type DataOptions } from './data-or-log.js';
 import { captionsWarning, describeOutcome, refuseDifferences } from './figure-outcomes.js';
-import { locateErrors, type PaperOptions, readPaper } from './figures-paper-file.js';
+import { isFigureFile, locateErrors, type PaperOptions, readPaper } from './figures-paper-file.js';
+import { readOwnFigures } from './own-figures.js';
 import { print, printAside } from './terminal.js';
 
 interface Drawn extends FigureOutcome {
@@ -82,14 +85,7 @@ async function drawEntry(
     data: data ?? (isOfCampaign2022(wanted) ? CAMPAIGN_2022 : undefined),
     database,
   });
-  const known = figures.some((one) => one.name === wanted) ? figures : await figuresOf(dataset);
-  const found = known.find((one) => one.name === wanted);
-  if (!found)
-    throw unknownName(
-      'figure',
-      wanted,
-      known.map((one) => one.name),
-    );
+  const found = await (isFigureFile(wanted) ? figureInFile(wanted) : figureByName(wanted, dataset));
   if (own.run && !found.ofRun)
     throw new UserError(`${wanted} does not draw single runs: leave out the option run`);
   // without `ofRun`, the files have the user's name alone
@@ -100,6 +96,25 @@ async function drawEntry(
   const offers = figure.offer ? [figure.offer(await answer)] : [];
   refuseUnused(own, offers);
   return { ...notes, figure, files: Object.keys(contents), contents, offers };
+}
+
+async function figureByName(name: string, dataset: Dataset): Promise<Figure> {
+  const known = figures.some((one) => one.name === name) ? figures : await figuresOf(dataset);
+  const found = known.find((one) => one.name === name);
+  const names = known.map((one) => one.name);
+  if (!found) throw unknownName('figure', name, names);
+  return found;
+}
+
+async function figureInFile(path: string): Promise<Figure> {
+  if (!existsSync(path))
+    throw new UserError(`there is no file ${path}\nExpected: a path that begins at the paper's file`);
+  const { userFigures } = await readOwnFigures([path]);
+  const [figure, second] = userFigures;
+  if (figure && !second) return figure;
+  throw new UserError(
+    `${path} has ${userFigures.length} figures\nExpected: one; give each a file of its own`,
+  );
 }
 
 function openedOnce() {
