@@ -10,6 +10,7 @@ import { PERCENT_LABEL, plotHeading, styleEncoding } from './parts/axis.js';
 import { figure, MissingData, orEmpty, type Plot, type Queryable, type Spec } from './parts/figure.js';
 import { layersWithRows } from './parts/layers.js';
 import { faultWindowLayer, secondsAxis } from './parts/run.js';
+import { fewestTicks } from './parts/ticks.js';
 
 /** Bytes per MB of memory: 2^20, as in the memory limits of the 2022 evaluation. */
 const MB = 2 ** 20;
@@ -94,8 +95,14 @@ function spec(run: RunDetails, use: readonly NodeUse[]): Spec {
   const styles = Object.values(groups).filter(({ name }) => values.some(({ who }) => who === name));
   // a line through one sample is invisible
   const hasNoLine = new Set(use.map(({ node }) => node)).size === use.length;
-  const plot = (field: string, title: string, axis: object, atBottom: boolean): Plot => {
+  const plot = (
+    field: 'cpu' | 'throttled' | 'memory',
+    title: string,
+    axis: object,
+    atBottom: boolean,
+  ): Plot => {
     const x = { ...secondsAxis(run, atBottom), field: 'time' };
+    const top = values.reduce((most, row) => Math.max(most, row[field] ?? 0), 0) || 1;
     return {
       height: 40,
       layer: layersWithRows([
@@ -114,8 +121,8 @@ function spec(run: RunDetails, use: readonly NodeUse[]): Spec {
               field,
               type: 'quantitative',
               title,
-              axis: { tickCount: 2, ...axis },
-              scale: { domainMin: 0 },
+              axis: { values: fewestTicks({ domain: [0, top], isLog: false }), ...axis },
+              scale: { domainMin: 0, domainMax: top, nice: false },
             },
             detail: { field: 'node' },
             color: styleEncoding('who', styles, 'colour'),
@@ -129,12 +136,12 @@ function spec(run: RunDetails, use: readonly NodeUse[]): Spec {
     title: plotHeading(`${roleAndFaultWords(run)}${run.window ? ' (shaded)' : ''}`),
     spacing: 8,
     vconcat: [
-      plot('cpu', 'CPU used (cores)', { format: '~g' }, false),
+      plot('cpu', 'CPU used (cores)', { format: '.6~r' }, false),
       // the plot of throttling would be empty without a CPU limit
       ...(use.some(({ throttled }) => throttled)
         ? [plot('throttled', 'Held back by a CPU limit (share of time)', { labelExpr: PERCENT_LABEL }, false)]
         : []),
-      plot('memory', 'Memory (MB)', { format: ',~r' }, true),
+      plot('memory', 'Memory (MB)', { format: ',.6~r' }, true),
     ],
     resolve: { scale: { x: 'shared', color: 'shared' } },
   };

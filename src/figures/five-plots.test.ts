@@ -218,6 +218,9 @@ test('the caption tells no effect if every interval includes the value without a
   const own = await openWith(t, ['memory-follower'], ({ fault, trial }) => ({
     reads_per_s: fault === 'none' ? 9000 : 6000 + 1400 * trial,
   }));
-  assert.match(await captionOf(own, 'follower-throughput'), /^No fault on a follower has a clear effect/);
+  assert.match(
+    await captionOf(own, 'follower-throughput'),
+    /^None of the faults on a follower has a clear effect/,
+  );
   assert.match(await captionOf(data, 'follower-throughput'), /9\d %/);
 });

@@ -14,12 +14,14 @@ import { KINDS, type Kind } from '../results/derived/find-service-levels.js';
 import { type Distribution, latencyDistributions } from '../results/derived/latency-distributions.js';
 import { faultDescription, NO_FAULT, severityRank, UNAVAILABILITY_FAULTS } from '../vocabulary/faults.js';
 import { FILLING_WORKLOAD } from '../vocabulary/workloads.js';
-import { DURATION_LABEL, noteBelow, powersOfTen, styleEncoding } from './parts/axis.js';
-import { figure, type Plot, type Queryable, type Spec } from './parts/figure.js';
+import { DURATION_LABEL, logTicks, noteBelow, powersOfTen, styleEncoding } from './parts/axis.js';
+import { COLUMN_PX, figure, type Plot, type Queryable, type Spec } from './parts/figure.js';
 import { withoutRareWrites } from './parts/kinds.js';
 
 /** More lines in one plot would be hard to tell apart. */
 const MAX_FAULTS = 2;
+/** The room for a label of latency, with its share of the margins. */
+const MIN_PX_PER_TICK = 45;
 /** The plots for the leader, or for a follower, are drawn only if a fault there raises the 99th percentile by more than this factor. */
 const MIN_SLOWDOWN = 2;
 /** The y axis shows percentiles by their number of nines: 2 is the 99th percentile (`1 in 100`), and 4 is the 99.99th. */
@@ -99,7 +101,7 @@ function rolesToDraw(all: readonly Distribution[]): Distribution['role'][] {
   return [...new Set((slower.length > 0 ? slower : all.slice(0, 1)).map(({ role }) => role))];
 }
 
-function spec(all: readonly Distribution[]): Spec {
+function spec(all: readonly Distribution[], widthPx = COLUMN_PX): Spec {
   const limited = all.filter((one) => {
     const ofRole = all.filter(({ role, fault }) => role === one.role && fault !== NO_FAULT);
     // a fault with another baseline than the one that is drawn would be misjudged, so it is left out
@@ -126,6 +128,12 @@ function spec(all: readonly Distribution[]): Spec {
   );
   const ticksOf = (kind: Kind) => powersOfTen(rows.filter((row) => row.kind === kind).map(({ ms }) => ms));
   const kinds = KINDS.filter((kind) => rows.some((row) => row.kind === kind));
+  // of more labels than fit, Vega would keep only two
+  const labelledTicksOf = (kind: Kind) => {
+    const ticks = logTicks(ticksOf(kind));
+    if (ticks.length * MIN_PX_PER_TICK <= widthPx / kinds.length) return ticks;
+    return ticks.filter((_, i) => [0, Math.floor(ticks.length / 2), ticks.length - 1].includes(i));
+  };
   const plot = (role: string, kind: Kind): Plot => ({
     height: roles.length > 1 ? 60 : 90,
     title: {
@@ -142,7 +150,7 @@ function spec(all: readonly Distribution[]): Spec {
         title: role === roles.at(-1) ? 'Latency' : null,
         scale: { type: 'log', domain: [ticksOf(kind)[0]!, ticksOf(kind).at(-1)!], nice: false },
         axis: {
-          values: ticksOf(kind),
+          values: labelledTicksOf(kind),
           labelExpr: DURATION_LABEL,
           labelOverlap: true,
           labelSeparation: 4,

@@ -149,6 +149,8 @@ function spec({ pairs, leftOut }: Pairs, widthPx = COLUMN_PX): Spec {
   const axisEnd = Math.min(MAX_AXIS_STRETCH * largest, intervalEnd);
   const step = axisEnd > 300 ? 100 : kinds.length > 1 || axisEnd > 130 ? 50 : 25;
   const ticks = Array.from({ length: Math.floor(axisEnd / step) + 1 }, (_, i) => i * step);
+  // two panels in a column have no room for a unit at each tick
+  const isNarrow = kinds.length > 1 && widthPx <= COLUMN_PX;
   const rowHeight = Math.max(dots.some(({ text }) => text) ? 24 : 15, minRowHeight(labels) + 2);
   const plot = (kind: Kind, i: number): Plot => {
     const ownDots = dots.filter((dot) => dot.kind === kind);
@@ -156,9 +158,14 @@ function spec({ pairs, leftOut }: Pairs, widthPx = COLUMN_PX): Spec {
     const y = rowAxis(labels, i === 0);
     const x = {
       type: 'quantitative',
-      title: null,
+      title: isNarrow ? '%' : null,
       scale: { domainMin: round(-0.04 * axisEnd), domainMax: round(1.04 * axisEnd), nice: false },
-      axis: { values: ticks, labelOverlap: true, labelSeparation: 4, labelExpr: "datum.value + ' %'" },
+      axis: {
+        values: ticks,
+        labelOverlap: true,
+        labelSeparation: 4,
+        ...(!isNarrow && { labelExpr: "datum.value + ' %'" }),
+      },
     } as const;
     return {
       height: { step: rowHeight },

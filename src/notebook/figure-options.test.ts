@@ -129,3 +129,17 @@ test.for([
   assert.deepEqual(textProblems(await textLayoutOf(spec)), []);
   if (name === 'overview') assert.equal((spec.title as { text: string[] }).text.length, 2, 'lines of notes');
 });
+
+test('in a narrow column, notes break between their parts', async () => {
+  const { spec } = await data.figure('leader-throughput', { width: '80mm' });
+  assert.deepEqual((spec.title as { text: string[] }).text, [
+    'Mean of 6 to 12 runs, with 95\u00a0% interval',
+    '2022: one run, own scale',
+    '† trend within the runs',
+  ]);
+});
+
+test('with letters of 10 pt, a plot beside 2022 fits a column', async () => {
+  const { svg } = await data.figure('leader-latency', { width: 'column', fontSize: 10 });
+  assert.match(svg, /^<svg[^>]* width="320".*>2022<.*>dqlite/s);
+});

@@ -76,7 +76,7 @@ export async function renderFigures(job: FigureJob, write = writeFileWhole): Pro
   }
   if (outcomes.every(({ missing }) => missing !== undefined)) {
     const reasons = outcomes.map(({ figure, missing }) => `  ${figure.name}: ${missing}`);
-    throw new UserError(`no figure could be rendered from this dataset:\n${reasons.join('\n')}`);
+    throw new UserError(`no figure could be rendered:\n${reasons.join('\n')}`);
   }
   if (job.withFormerNames) await linkFormerNames(job.out, outcomes, job.exceptNames);
   await writeAll(pagesOf(job, outcomes));

@@ -127,7 +127,7 @@ function curvePanel(
       if (!throughput || !latency) return [];
       // at low loads, the two curves of 2022 lie on each other
       const isStep = curve !== '2022, recomputed' && Number.isInteger(Math.log2(i + 1));
-      const isLabelled = points.length <= MAX_LABELS || i === points.length - 1 || isStep;
+      const isLabelled = points.length <= MAX_LABELS || i === points.length - 1 || isStep || signs !== '';
       const load = round(loadOf(one));
       const estimates = { throughput: scaleEstimate(throughput), latency: scaleEstimate(latency) };
       return { curve, load, text: `${isLabelled ? number(load) : ''}${signs}`, ...estimates };
@@ -162,9 +162,14 @@ function curvePanel(
       isLog ? Math.log(Math.max(ms, bottom) / bottom) / Math.log(top / bottom) : ms / top;
     const at = (perS: number, ms: number) => [(width * perS) / right, HEIGHT_PX * (1 - height(ms))] as const;
     const positions = points.map(({ throughput, latency }) => at(throughput.value, latency.value));
-    const lines = points.flatMap(({ curve, throughput: { low, high }, latency }, i) => [
+    const lines = points.flatMap(({ curve, throughput: { value, low, high }, latency }, i) => [
       ...(points[i - 1]?.curve === curve ? [{ from: positions[i - 1]!, to: positions[i]!, cost: 30 }] : []),
-      ...(low === null ? [] : [{ from: at(low, latency.value), to: at(high!, latency.value), cost: 3 }]),
+      { from: at(low ?? value, latency.value), to: at(high ?? value, latency.value), cost: 3 },
+      {
+        from: at(value, latency.low ?? latency.value),
+        to: at(value, latency.high ?? latency.value),
+        cost: 6,
+      },
     ]);
     return { width, height: HEIGHT_PX, points: positions, lines };
   };

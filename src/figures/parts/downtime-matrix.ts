@@ -16,6 +16,8 @@ const FAMILY_GAP_PX = 7;
 const BOX_PADDING_PX = 2;
 /** The room that a label of the time axis needs. */
 const MIN_PX_PER_TICK = 26;
+/** In a narrower cell, only the last label has its unit. */
+const MIN_PX_FOR_UNITS = 55;
 
 const lineHeight = (fontPx: number) => Math.ceil(1.1 * fontPx);
 
@@ -132,7 +134,7 @@ function blockSpec({ rows, columns }: Block, layout: Layout, endS: number): obje
       labelFlush: true,
       labelOverlap: true,
       labelSeparation: 3,
-      labelExpr: "format(datum.value, ',~g') + ' s'",
+      labelExpr: `format(datum.value, ',~g') + ${cellPx < MIN_PX_FOR_UNITS ? "(datum.index == 1 ? ' s' : '')" : "' s'"}`,
     },
   });
   const y = { field: 'y', type: 'quantitative', scale: { domain: [height, 0], nice: false }, axis: null };

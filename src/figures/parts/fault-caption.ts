@@ -63,7 +63,7 @@ export function worstBarWords(plot: FaultPlot): string {
         ? 'No level of this fault'
         : leftOut.length > 0 || plot.choices.faults
           ? 'None of these faults'
-          : 'No fault';
+          : 'None of the faults';
     return `${none} ${onRole(role)} has a clear effect on ${name}.`;
   }
   const { value } = worst.share;

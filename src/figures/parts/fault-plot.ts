@@ -31,6 +31,8 @@ import { labelLinesWithin, textPx } from './wrap.js';
 const MAX_LABEL_SHARE = 0.32;
 /** The panels of systems that would get less room go on in another line. */
 const MIN_PANEL_PX = 85;
+/** In a narrower picture, as a column is for letters of 10 pt, panels stand below each other. */
+const MIN_TWO_PANELS_PX = 250;
 
 /** Returns the lines of each row's label. */
 function labelsOf(plot: FaultPlot, widthPx: number): string[][] {
@@ -67,10 +69,11 @@ export function faultPart(plot: FaultPlot, widthPx: number, labelPx?: number): P
       cells: rows.map((row) => cell2022(row, plot)),
     });
   const roomPx = widthPx - PADDING_PX - (labelPx ?? labelWidthPx(plot, widthPx));
-  const lines =
+  const sideBySide =
     bySystem(means).length > 1
       ? byKind.flatMap((panels) => inLines(panels, roomPx / MIN_PANEL_PX))
       : [byKind.flat()];
+  const lines = widthPx < MIN_TWO_PANELS_PX ? byKind.flat().map((panel) => [panel]) : sideBySide;
   const layout = {
     labels: labelsOf(plot, widthPx),
     groupStarts: rows.flatMap(({ startsGroup }, i) => (startsGroup ? i : [])),

@@ -7,7 +7,7 @@ import { type Choices, labelFor, relabel } from './choices.js';
 import type { Plot, Spec } from './figure.js';
 import { signsNote, signsOf } from './marks.js';
 import { systemNames } from './names.js';
-import { labelLinesWithin, wrapPx } from './wrap.js';
+import { fillLines, labelLinesWithin, wrapPx } from './wrap.js';
 
 /** All letters but those of headings. These are 7.5 pt, and still 7 pt if a narrow column shrinks the picture. */
 export const FONT_PX = 10;
@@ -90,7 +90,7 @@ export function setSpec(rows: readonly Plot[], parts: readonly Part[], widthPx: 
 /** Below several plots, notes that need more than two lines are cut short. The long caption has the rest. */
 function noteLines(parts: readonly Part[], widthPx: number): string[] {
   if (parts.some(({ choices }) => choices.withoutNotes)) return [];
-  const notes = notesOf(parts).map((note) => wrapPx(note, FONT_PX, widthPx - PADDING_PX));
+  const notes = notesOf(parts).map((note) => wrapNote(note, widthPx - PADDING_PX));
   if (parts.length === 1 || notes.flat().length <= 2) return notes.flat();
   const marks = parts.flatMap((part) => part.marks);
   const brief = [
@@ -98,6 +98,12 @@ function noteLines(parts: readonly Part[], widthPx: number): string[] {
     `${signsOf(marks)} see the long caption`,
   ];
   return notes.flatMap((lines, i) => (lines.length > 1 ? brief.slice(i, i + 1) : lines));
+}
+
+/** Breaks between the parts of a note, and only within a part that is too long. */
+function wrapNote(note: string, maxPx: number): string[] {
+  const lines = fillLines(note.split(/(?<=[.;]) /), FONT_PX, maxPx);
+  return lines.flatMap((line) => wrapPx(line.replace(/\.$/, ''), FONT_PX, maxPx));
 }
 
 /** Adds to a caption the headings and notes that the user took off the picture. */

@@ -26,6 +26,8 @@ export function placeOn({ domain: [min, max], isLog }: Scale, value: number): nu
 
 export const verticalAxis = (scale: Scale) => ({ ...LABELS, values: tickSets(scale)[0] });
 
+export const fewestTicks = (scale: Scale) => tickSets(scale).at(-1);
+
 /** Where even three labels have no room, they count thousands, which `unit` tells, or else stand upright. */
 export function horizontalAxis(scale: Scale, widthPx: number): { axis: object; unit?: string } {
   const sets = tickSets(scale);

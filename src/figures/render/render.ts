@@ -80,11 +80,13 @@ async function drawSpec(spec: Spec, size: Size, options: RenderOptions): Promise
   const config = themeConfig(theme, palette, fonts);
   // figures use the field `title` of their spec for footnotes. If `options.title` needs that field, the footnotes become the subtitle
   const { text: subtitle } = Object(spec.title);
-  const title = { text: options.title, subtitle, subtitleFontSize: 8, subtitleColor: '$muted' };
+  const title = { text: titleLines(options.title), subtitle, subtitleFontSize: 8, subtitleColor: '$muted' };
   const titled = options.title ? { ...spec, title } : spec;
   const themed = resolveColours(timesInUtc(titled as Spec), theme, palette);
   return withDpi(await fitLegends(themed, size, config, fonts), options);
 }
+
+const titleLines = (title?: string) => (title?.includes('\n') ? title.split('\n') : title);
 
 function withDpi(picture: Rendered, { dpi }: RenderOptions): Rendered {
   return dpi ? { ...picture, png: (dotsPerPx = dpi / PX_PER_UNIT.in) => picture.png(dotsPerPx) } : picture;

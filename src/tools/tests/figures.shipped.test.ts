@@ -16,9 +16,6 @@ import { openSynthetic } from '../testing/synthetic-dataset.js';
 import { assertFits, textLayoutOf, textProblems } from '../testing/text-boxes.js';
 import { tickLabelsIn } from '../testing/tick-labels.js';
 
-/** Their small panels may have only two labelled ticks. */
-const WITH_SMALL_PANELS = /(databases|evidence|latency-distribution|leader-or-follower)\.vl/;
-
 for (const name of DATASETS_WITH_FIGURES) {
   const data = `data/${name}`;
   const folder = figuresFolder(data);
@@ -33,7 +30,7 @@ for (const name of DATASETS_WITH_FIGURES) {
   });
 
   test(`in ${folder} an axis has at least three labelled ticks`, async () => {
-    for (const spec of specs.filter((one) => !WITH_SMALL_PANELS.test(one))) {
+    for (const spec of specs) {
       const { svg } = await renderRaw(JSON.parse(readFileSync(packagePath(spec), 'utf8')));
       assert.deepEqual([spec, ...tickLabelsIn(svg).filter(({ length }) => length < 3)], [spec]);
     }
