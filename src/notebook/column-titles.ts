@@ -1,4 +1,4 @@
-/** The default titles of the columns of `performance`. */
+/** The default titles of the main columns of a dataset. */
 const TITLES = new Map([
   ['throughput_per_s', 'Throughput (requests/s)'],
   ['failed_per_s', 'Failed requests/s'],
@@ -9,6 +9,15 @@ const TITLES = new Map([
   ['target_role', 'Fault on'],
   ['setting', 'Setting'],
   ['workers', 'Workers'],
+  ['latency_ms', 'Latency (ms)'],
+  ['database', 'Database'],
+  ['second', 'Time (s)'],
+  ['due_s', 'Time (s)'],
+  ['served', 'Served (requests/s)'],
+  ['disruption_s', 'Disruption (s)'],
+  ['longest_gap_s', 'Longest gap (s)'],
+  ['failover_s', 'Failover time (s)'],
+  ['lost_writes', 'Lost writes'],
 ]);
 
 /** Undefined for other columns, and for other aggregates than the mean, which is what the figures draw under these titles. */

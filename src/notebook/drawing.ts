@@ -22,6 +22,7 @@ export interface Unchecked {
 export interface Savable {
   /**
    * Writes a .pdf, .svg, .png or .vl.json file, laid out again for a paper. It is one column wide, unless the drawing or `style` has a width.
+   * A .csv file has the numbers that are drawn.
    *
    * @throws UserError if there is nothing to draw, or if the file cannot be written. An existing file then stays as it was
    * @example await drawing.save('latency.pdf', { width: '84mm', fontSize: 9 })
@@ -74,6 +75,7 @@ export async function drawFigure(data: Queryable, figure: Figure, options: Drawi
       options: { title: options.title, fonts: options.fonts, ...(await readStyle(options)) },
       render: ({ width = figure.isWide?.(result) ? 'full' : 'column', ...style }) =>
         renderAtWidth((px) => figure.spec(result, px), { ...style, width }),
+      csv: () => figure.tables?.(result)['csv'],
     };
     const rendered = await layout.render({ width: 'full', ...layout.options });
     const caption = captionsOf(figure, result).long;

@@ -21,6 +21,11 @@ export interface DrawnRows {
   color?: PlotChannel | undefined;
 }
 
+/** A frame keeps Unix times in ns as text, because a number lacks the digits. */
+const hasTimesAsText = (field = '', column: readonly unknown[]) =>
+  field.endsWith('_ns') &&
+  column.every((one) => isMissing(one) || (typeof one === 'string' && /^\d{19}$/.test(one)));
+
 /** Bins and aggregates the columns, and returns only the values that the plot shows. Other values would bloat the notebook file. */
 export async function drawnRows(columns: Columns, options: PlotOptions<DataRow>): Promise<DrawnRows> {
   const [first = []] = columns.values();
@@ -30,8 +35,10 @@ export async function drawnRows(columns: Columns, options: PlotOptions<DataRow>)
   const binsByField = new Map<string, Bins>();
 
   const prepare = async (channel?: Channel<DataRow>): Promise<PlotChannel> => {
-    const { field, aggregate, bin, title, scale, zero, domain, reference, ticks, format } =
-      channelOptions(channel);
+    const given = channelOptions(channel);
+    const { field, aggregate, bin, title, zero, domain, reference, ticks, format } = given;
+    const rawColumn = columns.get(field ?? '') ?? first;
+    const scale = given.scale ?? (!aggregate && hasTimesAsText(field, rawColumn) ? 'time' : undefined);
     // the default title, such as `mean of latency_ms`, is also the name of an aggregate's column
     const prefix = aggregate ? `${aggregate} of ` : '';
     const defaultTitle = field === undefined ? 'Number of rows' : `${prefix}${field.replace(/\s+/g, ' ')}`;
@@ -45,7 +52,6 @@ export async function drawnRows(columns: Columns, options: PlotOptions<DataRow>)
       ticks,
       format,
     };
-    const rawColumn = columns.get(field ?? '') ?? first;
     const column = scale === 'time' && field ? convertInstants(rawColumn, toUnixMs) : rawColumn;
     if (aggregate || field === undefined) {
       const name = aggregate ?? 'count';

@@ -2,7 +2,7 @@ import { isInstant, toUnixMs } from '../common/instants.js';
 import { logTicks, powersOfTen } from '../figures/parts/axis.js';
 import { SERIES_COLOURS } from '../figures/render/theme.js';
 import { type Bins, edgeFields } from './bins.js';
-import type { Channel } from './plot-options.js';
+import { type Channel, referenceAt } from './plot-options.js';
 import type { DataRow } from './rows.js';
 
 /** A plot's x, y or colour, after binning and aggregating. The column `field` holds values, aggregates, or the midpoints of bins. */
@@ -38,7 +38,7 @@ export function drawnNumbers({ field }: PlotChannel, row: DataRow): number[] {
 
 /** Returns all numbers for which an axis needs room. */
 export function numbersOn(channel: PlotChannel, rows: readonly DataRow[]): number[] {
-  return rows.flatMap((row) => drawnNumbers(channel, row)).concat(channel.reference ?? []);
+  return rows.flatMap((row) => drawnNumbers(channel, row)).concat(referenceAt(channel) ?? []);
 }
 
 /** Returns what Vega-Lite calls the type of a channel: names, numbers or times. */
@@ -168,18 +168,18 @@ export function encodeLength(channel: PlotChannel, values: DataRow[], isStacked:
   return { ...encoded, ...logAxis(numbers.flatMap((value) => [value / MIN_LOG_BAR, value])) };
 }
 
-/** Tells apart categories that have to share a colour: points also differ in shape, and lines in dashes. Other marks have only colour. */
+/** Tells apart categories that share a colour, or are printed in grey: points also differ in shape, and lines in dashes. Other marks have only colour. */
 const SECOND_CHANNEL: Record<string, { channel: string; range: readonly unknown[]; legend?: object }> = {
   point: { channel: 'shape', range: ['circle', 'square', 'triangle-up', 'diamond', 'cross'] },
   line: {
     channel: 'strokeDash',
-    range: ['1 0', '6 2', '2 2'].map((dash) => dash.split(' ').map(Number)),
+    range: ['1 0', '6 2', '2 2', '8 2 2 2'].map((dash) => dash.split(' ').map(Number)),
     legend: { symbolType: 'stroke', symbolSize: 300 },
   },
 };
 
 /** Returns the Vega-Lite encoding of colours. Names get distinct colours. Numbers get shades of one colour. */
-export function encodeColour(color: PlotChannel, mark: string, values: DataRow[]): object {
+export function encodeColour(color: PlotChannel, mark: string, values: DataRow[], isGrey: boolean): object {
   const base = encodeChannel(color, values);
   if (base['type'] !== 'nominal') {
     const { type } = (base['scale'] ?? {}) as { type?: string };
@@ -189,9 +189,10 @@ export function encodeColour(color: PlotChannel, mark: string, values: DataRow[]
   const categories = distinctValues(color.field, values);
   if (mark === 'boxplot') return { color: { ...base, ...namesInOrder(color, values) } };
   const second = SECOND_CHANNEL[mark];
-  if (!second || categories.length <= SERIES_COLOURS.length) return { color: base };
+  const perStyle = isGrey ? 1 : SERIES_COLOURS.length;
+  if (!second || categories.length <= perStyle) return { color: base };
   const { channel, range, legend = {} } = second;
-  const styles = categories.map((_, i) => range[Math.floor(i / SERIES_COLOURS.length) % range.length]);
+  const styles = categories.map((_, i) => range[Math.floor(i / perStyle) % range.length]);
   return {
     color: { ...base, legend },
     [channel]: { ...base, scale: { domain: color.names, range: styles }, legend },

@@ -40,7 +40,7 @@ test('in JupyterLab, a plot has tooltips and zooms, and a cell saves a PDF', {
   const bar = drawings.nth(1).locator('.role-mark.mark-rect path').first();
   assert.match(await tooltipAt(bar), /No fault\s+Reads\/s:?\s+9,382/);
   const point = drawings.first().locator('.role-mark.mark-symbol').last().locator('path').nth(2);
-  assert.match(await tooltipAt(point), /second:?\s+40\s+Reads\/s:?\s+1,235/);
+  assert.match(await tooltipAt(point), /Time \(s\):?\s+40\s+Reads\/s:?\s+1,235/);
 
   const labels = drawings.first().locator('.role-axis-label').first().locator('text');
   const secondsShown = async () => {

@@ -12,7 +12,7 @@ import {
 import { withAxis, withLegend } from './plot-axes.js';
 import { withGaps } from './plot-gaps.js';
 import { withLayers } from './plot-layers.js';
-import { countCovered, coveredNote, equalIn } from './plot-notes.js';
+import { coveredNote, coveredRows, equalIn } from './plot-notes.js';
 import { facetsOf, type PlotOptions } from './plot-options.js';
 import type { DataRow } from './rows.js';
 import { type Arrangement, sideBySide } from './side-by-side.js';
@@ -33,6 +33,7 @@ const MAX_LARGE_DOTS = 20;
 export function panelOf(
   options: Options,
   rows: DrawnRows,
+  isGrey: boolean,
 ): { panel: object; values: DataRow[]; notes: string[] } {
   const { height, palette } = options;
   const mark = options.mark === 'ecdf' ? 'line' : options.mark;
@@ -49,7 +50,7 @@ export function panelOf(
     ? sideBySide(options, rows, placeAxis, isStacked)
     : inOrder(options, rows);
   const colours: { color?: object } = color
-    ? withLegend(encodeColour(color, mark, rows.values), options, rows)
+    ? withLegend(encodeColour(color, mark, rows.values, isGrey), options, rows)
     : {};
   if (palette && colours.color)
     colours.color = { ...colours.color, scale: { ...Object(colours.color).scale, range: palette } };
@@ -75,6 +76,9 @@ export function panelOf(
   const notes = isStacked ? [] : overlapNotes(options, rows, valueAxis && rows[placeAxis]);
   const hasDots = options.mark === 'line' || mark === 'point';
   const encoding = withAxis('x', rows, withAxis('y', rows, main.encoding, hasDots), hasDots);
+  // a shade that ends before the axis does would tell that the fault was lifted
+  if (options.shade)
+    encoding['x'] = { ...encoding['x'], scale: { ...Object(encoding['x']?.['scale']), nice: false } };
   if (options.labels && valueAxis === 'y')
     encoding['y'] = {
       ...encoding['y'],
@@ -127,7 +131,7 @@ function styleOf(options: Options, { values, color }: DrawnRows, isStacked: bool
     case 'line':
       return { point: series().some((rows) => rows.length > MAX_LARGE_DOTS) ? { size: 7 } : true };
     case 'ecdf':
-      return { interpolate: 'step-after' };
+      return { interpolate: 'step-after', strokeJoin: 'round' };
     case 'point':
       return options.interval || options.points ? { filled: true, opacity: 1 } : {};
     case 'bar':
@@ -186,7 +190,11 @@ function overlapNotes(
       notes.push(`Several rows have the same ${place.field}, and each is drawn.`);
   }
   if (place && ['bar', 'rule', 'boxplot'].includes(mark)) return notes;
-  const covered = countCovered(values, [x.field, y.field, ...facets], color);
+  const hidden = new Set(coveredRows(values, [x.field, y.field, ...facets], color));
+  // lines may meet: one is only lost if most of its points are
+  const isLost = (line: DataRow[]) => line.filter((row) => hidden.has(row)).length > line.length / 2;
+  if (mark === 'line' && color && !equalIn(values, [color.field, ...facets]).some(isLost)) return notes;
+  const covered = hidden.size;
   if (covered > 0 && (mark === 'rect' || mark === 'bar'))
     throw new UserError(
       `rows with the same x and y differ in ${color!.field}, so one would hide the other: give color an aggregate such as 'mean', or use facet`,

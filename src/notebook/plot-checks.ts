@@ -9,6 +9,7 @@ import {
   LEGENDS,
   MARKS,
   type PlotOptions,
+  referenceAt,
   SCALES,
   SORTS,
 } from './plot-options.js';
@@ -62,8 +63,8 @@ const PLOT_RULES: Record<keyof PlotOptions<DataRow>, Rule> = {
   columns: { expected: 'a whole number above 0', accepts: isCount },
   title: TITLE,
   width: {
-    expected: "'full', 'column', 'slide', or a number of px",
-    accepts: (value) => isPositive(value) || (isText(value) && parseWidth(value) === value),
+    expected: "'full', 'column', 'slide', a length such as '84mm', or a number of px",
+    accepts: (value) => isPositive(value) || (isText(value) && parseWidth(value) !== undefined),
   },
   height: { expected: 'a number of px', accepts: isPositive },
 };
@@ -94,7 +95,13 @@ const CHANNEL_RULES: Record<keyof ReturnType<typeof channelOptions>, Rule> = {
     expected: "a d3 format of numbers, such as '.1f', '+.0%' or '~s'",
     accepts: (value) => isText(value) && NUMBER_FORMAT.test(value),
   },
-  reference: { expected: 'a number', accepts: Number.isFinite },
+  reference: {
+    expected: "a number, or { at: 5, label: 'Limit' }",
+    accepts: (value) => {
+      const { at = value, label = '', ...others } = isObject(value) ? Object(value) : {};
+      return Number.isFinite(at) && isText(label) && Object.keys(others).length === 0;
+    },
+  },
   sort: {
     expected: `a list of names, or one of ${SORTS.join(', ')}`,
     accepts: (value) => isListOf(value, isName) || SORTS.some((one) => one === value),
@@ -135,8 +142,8 @@ export function checkOptions(options: PlotOptions<DataRow>): void {
     checkRules(channel, CHANNEL_RULES, `${name}.`);
     if (channel.bin && channel.aggregate)
       throw new UserError(`${name} has both "bin" and "aggregate": bin one axis, and aggregate the other`);
-    const { scale, domain = [], reference = 1 } = channel;
-    if (scale === 'log' && Math.min(...domain, reference) <= 0)
+    const { scale, domain = [] } = channel;
+    if (scale === 'log' && Math.min(...domain, referenceAt(channel) ?? 1) <= 0)
       throw new UserError(`${name} is logarithmic, so its "domain" and "reference" must be above 0`);
   }
   for (const [name, marks] of Object.entries(MARKS_WITH)) {

@@ -1,5 +1,6 @@
 import { UserError } from '../common/errors.js';
 import { groupEqualRows, isMissing } from '../frames/values.js';
+import { columnTitle } from './column-titles.js';
 import type { DrawnRows } from './drawn-rows.js';
 import { channelOptions, facetsOf, type PlotOptions } from './plot-options.js';
 import { type Columns, type DataRow, toVegaRow } from './rows.js';
@@ -15,7 +16,9 @@ export function cumulativeRows(columns: Columns, options: PlotOptions<DataRow>):
   const [x, y, color] = [channelOptions(options.x), channelOptions(options.y), channelOptions(options.color)];
   const { field = '' } = x;
   const column = columns.get(field) ?? [];
-  if (y.field || y.scale === 'log' || [x, y, color].some((one) => one.aggregate || one.bin))
+  if (y.scale === 'log')
+    throw new UserError('an ecdf has no logarithmic y\nTo see its tail, write y: { domain: [0.9, 1] }');
+  if (y.field || [x, y, color].some((one) => one.aggregate || one.bin))
     throw new UserError(
       'an ecdf takes its values from x, without "bin" or "aggregate"\nIts y may have: title, domain, reference, ticks, format',
     );
@@ -34,9 +37,11 @@ export function cumulativeRows(columns: Columns, options: PlotOptions<DataRow>):
   return {
     values: steps.map(({ row, share }) => toVegaRow({ ...cellsOf(row), [SHARE]: share })),
     groups: steps.map(({ row }) => [row]),
-    x: { title: field, ...x, field },
+    x: { title: columnTitle(field) ?? field, ...x, field },
     y: { title: SHARE, ...y, field: SHARE, isShare: true },
-    color: color.field ? { title: color.field, scale: 'nominal', ...color, field: color.field } : undefined,
+    color: color.field
+      ? { title: columnTitle(color.field) ?? color.field, scale: 'nominal', ...color, field: color.field }
+      : undefined,
   };
 }
 

@@ -293,3 +293,57 @@ test('a column of performance has a title with its unit', async () => {
     />max of p99_ms</,
   );
 });
+
+test('a reference line has its label, on either axis', async () => {
+  const x = { field: 'second', reference: { at: 3, label: 'Deploy' } };
+  const y = { field: 'rate', reference: { at: 9, label: "Our 'limit'" } };
+  const svg = await draw(seconds, { mark: 'point', x, y });
+  assert.deepEqual(labels(svg), ['Deploy', "Our 'limit'"]);
+  assert.deepEqual(numbersOf(svg, 'rule mark'), [[3], [9]]);
+  const wrong = { field: 'rate', reference: { value: 9 } as never };
+  await assert.rejects(draw(reads, { x: wrong }), /x\.reference is .*at: /s);
+});
+
+test('lines that only meet hide nothing, but one that lies on another does', async () => {
+  const line = (run: string, rates: number[]) => rates.map((rate, second) => ({ run, second, rate }));
+  const options = { mark: 'line', x: 'second', y: 'rate', color: 'run' } as const;
+  const first = line('a', [5, 0, 0, 6, 7]);
+  assert.doesNotMatch(await draw([...first, ...line('b', [4, 0, 0, 3, 2])], options), /Hidden/);
+  assert.match(await draw([...first, ...line('b', [5, 0, 0, 6, 7])], options), /Hidden.*5 of 10/);
+});
+
+test('a distribution of latencies has a title with its unit', async () => {
+  const requests = [1, 2].map((latency_ms) => ({ latency_ms }));
+  assert.match(await draw(requests, { mark: 'ecdf', x: 'latency_ms', y: undefined }), />Latency \(ms\)</);
+});
+
+test('settings lose the ending that all have, and are known by either name', async () => {
+  const table = reads.map(({ fault, rate }) => ({ setting: `${fault}, 9 workers`, rate }));
+  for (const ending of ['', ', 9 workers']) {
+    const y = { field: 'setting', rename: { [`hog${ending}`]: 'Busy' } };
+    const svg = await draw(table, { y, color: 'setting', baseline: `none${ending}`, labels: true });
+    assert.deepEqual(ticks(svg).at(-1), ['none', 'Busy']);
+    assert.deepEqual(labels(svg), ['100 %', '50 %']);
+    assert.match(svg, />9 workers</);
+  }
+});
+
+test('a shade without an end reaches the end of the axis', async () => {
+  const table = [0, 29].map((second) => ({ second, rate: 1 }));
+  assert.match(await draw(table, { ...overTime, shade: { from: 7 } }), /values from 0 to 29"/);
+});
+
+test('a line has no note for the times beyond its domain', async () => {
+  assert.doesNotMatch(await draw(seconds, { ...overTime, x: { field: 'second', domain: [1, 3] } }), /Beyond/);
+});
+
+test('bars at numbers fill most of their room', async () => {
+  const table = [0, 1, 2, 3].map((hogs) => ({ hogs, rate: 5 }));
+  const svg = await draw(table, { x: 'hogs', y: 'rate', width: 'column' });
+  assert.ok(Number(/"bar" d="M[^h]*h([\d.]+)/.exec(svg)?.[1]) > 40);
+});
+
+test('Unix times in ns, which a frame has as text, are times', async () => {
+  const table = ['1798367805964000000', '1798367810976000000'].map((time_ns) => ({ time_ns, rate: 1 }));
+  assert.match(await draw(table, { mark: 'line', x: 'time_ns', y: 'rate' }), /for a utc scale/);
+});

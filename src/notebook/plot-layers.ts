@@ -4,7 +4,7 @@ import type { DrawnRows } from './drawn-rows.js';
 import { spreadFields, vegaName } from './encoding.js';
 import type { Encoding } from './plot-axes.js';
 import { labelled } from './plot-labels.js';
-import type { PlotOptions } from './plot-options.js';
+import { type PlotOptions, referenceAt } from './plot-options.js';
 import { shadeLayers } from './plot-shade.js';
 import type { DataRow } from './rows.js';
 import { MIDDLE } from './side-by-side.js';
@@ -92,13 +92,21 @@ function singlesLayer(aggregated: readonly Axis[], centre: Encoding, rows: Drawn
 }
 
 function referenceLayers(axis: Axis, centre: Encoding, rows: DrawnRows): Layer[] {
-  const { reference } = rows[axis];
-  if (reference === undefined) return [];
+  const at = referenceAt(rows[axis]);
+  if (at === undefined) return [];
   // the count leaves one row in each panel
   const transform = [
     { aggregate: [{ op: 'count', as: 'rows' }] },
-    { calculate: String(reference), as: 'reference' },
+    { calculate: String(at), as: 'reference' },
   ];
   const mark = { type: 'rule', color: '$muted', strokeDash: [3, 3] };
-  return [{ transform, mark, encoding: { [axis]: { ...centre[axis], field: 'reference' } } }];
+  const encoding = { [axis]: { ...centre[axis], field: 'reference' } };
+  const { label } = Object(rows[axis].reference);
+  if (!label) return [{ transform, mark, encoding }];
+  const text = { type: 'text', text: label, color: '$muted', clip: false };
+  const place =
+    axis === 'x'
+      ? { y: 3, dx: 3, align: 'left', baseline: 'top' }
+      : { x: 'width', dy: -2, align: 'right', baseline: 'bottom' };
+  return [mark, { ...text, ...place }].map((one) => ({ transform, mark: one, encoding }));
 }

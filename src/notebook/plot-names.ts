@@ -18,20 +18,39 @@ export function renamed(table: Columns, asked: Options): { columns: Columns; opt
   for (const name of CHANNELS) {
     const channel = channelOptions(asked[name]);
     const { field = '', rename, sort, aggregate, bin, scale = 'nominal' } = channel;
-    if (!rename && !sort) continue;
     const column = table.get(field);
+    const shared = field === 'setting' && column && !aggregate ? sharedEnding(column) : '';
+    if (!rename && !sort && !shared) continue;
     if (!column || aggregate || bin || scale !== 'nominal')
       throw new UserError(
         `${name} has no names: give "sort" and "rename" to the axis or colour that has them`,
       );
-    const newNames = new Map(Object.entries(rename ?? {}));
-    requireNames([...newNames.keys()], column, `${name}.rename`);
+    const ownNames = new Map(Object.entries(rename ?? {}));
+    const shortNames = new Map(
+      shared ? [...new Set(column.map(String))].map((one) => [one, one.slice(0, -`, ${shared}`.length)]) : [],
+    );
+    requireNames([...ownNames.keys()], [...shortNames.values()].concat(column.map(String)), `${name}.rename`);
+    const newNames = new Map([...shortNames].map(([long, short]) => [long, ownNames.get(short) ?? short]));
+    for (const [old, own] of ownNames) newNames.set(old, own);
     const newName = <T>(value: T) => newNames.get(String(value)) ?? value;
-    if (rename) columns.set(field, column.map(newName));
-    options[name] = { ...channel, scale, sort: typeof sort === 'object' ? sort.map(newName) : sort };
+    // x and the colour may show the same column
+    if (rename || columns.get(field) === column) columns.set(field, column.map(newName));
+    options[name] = {
+      ...(shared && { title: shared }),
+      ...channel,
+      scale,
+      sort: typeof sort === 'object' ? sort.map(newName) : sort,
+    };
     options.baseline = newName(options.baseline);
   }
   return { columns, options };
+}
+
+/** Returns the last part of the names of settings, such as `9 workers`, if all have the same. It then stands once, as their title. */
+function sharedEnding(column: readonly unknown[]): string {
+  const names = [...new Set(column.map(String))];
+  const [, ending = ''] = /.*, (.+)/.exec(names[0] ?? '') ?? [];
+  return names.length > 1 && names.every((one) => one.endsWith(`, ${ending}`)) ? ending : '';
 }
 
 export function sorted(rows: DrawnRows, options: Options): DrawnRows {

@@ -26,8 +26,10 @@ export function missingNotes(columns: Columns, options: PlotOptions<DataRow>, ro
 }
 
 export function cutOffNotes({ values, x, y }: DrawnRows, { mark }: PlotOptions<DataRow>): string[] {
-  const count = values.filter((row) => isCutOff(x, row) || isCutOff(y, row)).length;
-  return count === 0 || mark === 'ecdf' ? [] : [`Beyond the axes: ${outOf(count, values.length)} values.`];
+  // a line is seen to go on beyond the part of x that was chosen
+  const shown = mark === 'line' && !x.aggregate ? values.filter((row) => !isCutOff(x, row)) : values;
+  const count = shown.filter((row) => isCutOff(x, row) || isCutOff(y, row)).length;
+  return count === 0 || mark === 'ecdf' ? [] : [`Beyond the axes: ${outOf(count, shown.length)} values.`];
 }
 
 export function isCutOff({ field, domain }: PlotChannel, row: DataRow): boolean {
@@ -39,17 +41,17 @@ export function equalIn(values: readonly DataRow[], fields: readonly string[]): 
   return [...groupBy(values, (row) => JSON.stringify(fields.map((field) => row[field]))).values()];
 }
 
-/** Returns the number of rows that lie exactly below a row with another colour. `place` names the fields of both axes and the facets. */
-export function countCovered(
+/** Returns the rows that lie exactly below a row with another colour. `place` names the fields of both axes and the facets. */
+export function coveredRows(
   values: readonly DataRow[],
   place: readonly string[],
   color?: PlotChannel,
-): number {
-  if (!color) return 0;
+): DataRow[] {
+  if (!color) return [];
   const present = values.filter((row) => place.every((field) => row[field] !== null));
   return equalIn(present, place).flatMap((rows) =>
     rows.filter((row) => row[color.field] !== rows.at(-1)![color.field]),
-  ).length;
+  );
 }
 
 export function coveredNote(count: number, all: number): string {

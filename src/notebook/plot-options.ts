@@ -1,4 +1,4 @@
-import type { Width } from '../figures/render/width.js';
+import { parseWidth, type Width } from '../figures/render/width.js';
 import type { DataRow } from './rows.js';
 
 export const MARKS = ['line', 'bar', 'point', 'area', 'tick', 'boxplot', 'rule', 'rect', 'ecdf'] as const;
@@ -44,8 +44,8 @@ export type Channel<R> =
       readonly ticks?: readonly number[];
       /** How ticks and `labels` are written, in the notation of d3-format, such as `.1f`, `+.0%` or `~s`. */
       readonly format?: string;
-      /** Draws a dashed line at this value of an axis of numbers. */
-      readonly reference?: number;
+      /** Draws a dashed line at this value of an axis of numbers, with a text if it has a `label`. */
+      readonly reference?: number | { readonly at: number; readonly label?: string };
       /** The order of names: a list of those that come first, the alphabet, or the values on an axis; `-x` begins with the largest. */
       readonly sort?: readonly Name[] | (typeof SORTS)[number];
       /** Shows other names, such as `{ none: 'Healthy' }`. */
@@ -98,14 +98,22 @@ export interface PlotOptions<R> {
   /** If `facet` is the name of a column: how many small plots are side by side. Default: 3. */
   readonly columns?: number;
   readonly title?: string;
-  /** The width of the whole picture: `full` (a page, the default), `column` (a text column of a paper), `slide`, or a number of px. */
-  readonly width?: Width | number;
+  /** The width of the whole picture: `full` (a page, the default), `column` (a text column of a paper), `slide`, `84mm`, or px. */
+  readonly width?: Width | number | (string & {});
   /** The height of each plot in px. Default: enough for the names on the y axis or, if it has no names, the usual height of a figure. */
   readonly height?: number;
 }
 
 export function channelOptions(channel: Channel<DataRow> = {}): Exclude<Channel<DataRow>, string> {
   return typeof channel === 'string' ? { field: channel } : channel;
+}
+
+export function plotWidth({ width }: PlotOptions<DataRow>): Width | number | undefined {
+  return typeof width === 'string' ? parseWidth(width) : width;
+}
+
+export function referenceAt({ reference }: Pick<ReturnType<typeof channelOptions>, 'reference'>) {
+  return typeof reference === 'object' ? reference.at : reference;
 }
 
 export function facetsOf({ facet }: PlotOptions<DataRow>): string[] {

@@ -34,13 +34,13 @@ test('counts values in ranges, and aggregates them', async () => {
   const means = svgOf(
     await plot(rows, { mark: 'bar', x: { field: 'latency_ms', aggregate: 'mean' }, y: 'node' }),
   );
-  assert.ok(means.includes('mean of latency_ms: 4; node: raft2'));
+  assert.ok(means.includes('Latency (ms): 4; node: raft2'));
 });
 
 test('points keep their positions if the colour has bins of the same column', async () => {
   const color = { field: 'latency_ms', bin: 2 } as const;
   const svg = svgOf(await plot(rows, { mark: 'point', x: 'latency_ms', y: 'node', color }));
-  assert.match(svg, /latency_ms: 1\.25; node: raft1/);
+  assert.match(svg, /Latency \(ms\): 1\.25; node: raft1/);
 });
 
 test('draws a danfojs frame like rows, in the given width', async () => {

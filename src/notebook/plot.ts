@@ -1,25 +1,40 @@
 import { UserError } from '../common/errors.js';
 import { noteBelow } from '../figures/parts/axis.js';
 import type { Spec } from '../figures/parts/figure.js';
+import type { Theme } from '../figures/render/theme.js';
 import { isMissing } from '../frames/values.js';
 import { withinBinnedDomains } from './binned-domain.js';
+import { columnTitle } from './column-titles.js';
 import { type Drawing, type PendingDrawing, pendingDrawing } from './drawing.js';
 import { drawnRows } from './drawn-rows.js';
 import { distinctValues, numberOf, vegaName } from './encoding.js';
 import { plotTooltips } from './interactive/meanings.js';
+import type { Tooltips } from './interactive/tooltips.js';
 import { panelOf } from './panel.js';
 import { checkColumns, checkOptions } from './plot-checks.js';
+import { plotCsv } from './plot-csv.js';
 import { cumulativeRows } from './plot-cumulative.js';
 import { impliedMean, meanNotes, withSpread } from './plot-means.js';
 import { renamed, sorted } from './plot-names.js';
 import { cutOffNotes, missingNotes } from './plot-notes.js';
-import { channelOptions, type PlotOptions } from './plot-options.js';
+import { channelOptions, type PlotOptions, plotWidth } from './plot-options.js';
 import { withShadeEnds } from './plot-shade.js';
 import { columnsByAnyName, type DataRow, type RowOfTable, type TableLike } from './rows.js';
 import { drawPlotSpec, emptyPlot } from './vega-lite.js';
 
 /** The gap in px below the title of each panel in a faceted plot. Our style puts the title of the y axis above a panel, into this gap. */
 const FACET_LABEL_PADDING_PX = 18;
+
+/** What `panels` needs to draw a plot again. */
+export interface PlotSource {
+  options: PlotOptions<DataRow>;
+  /** The spec has neither the title nor the notes. */
+  specFor(theme?: Theme): object;
+  notes: string[];
+  tooltips: Tooltips;
+}
+
+export const plotSources = new WeakMap<Drawing, PlotSource>();
 
 /**
  * Draws rows, or a danfojs DataFrame or Series, in the style of the figures. `show` displays the drawing, or says that there are no values.
@@ -42,7 +57,7 @@ async function drawPlot<T extends TableLike>(
   const given = columnsByAnyName(await table);
   const asked = options as PlotOptions<DataRow>;
   checkOptions(asked);
-  const { title = '', width } = options;
+  const { title = '' } = options;
   if ([...given.values()].every(({ length }) => length === 0)) return emptyPlot(title);
   checkColumns(asked, given);
   const within = withinBinnedDomains(given, asked);
@@ -63,23 +78,32 @@ async function drawPlot<T extends TableLike>(
     const aggregates = rows.values.map((row) => row[channel.field]);
     requireLogValues(channel.field, aggregates);
   }
-  const { panel, values, notes } = panelOf(untyped, withShadeEnds(rows, columns, untyped));
-  const vegaRows = values.map((row) =>
-    Object.fromEntries(Object.entries(row).map(([name, value]) => [vegaName(name), value])),
-  );
+  const shaded = withShadeEnds(rows, columns, untyped);
+  const inColour = panelOf(untyped, shaded, false);
+  const specFor = (theme?: Theme) => {
+    const { panel, values } = theme === 'grey' ? panelOf(untyped, shaded, true) : inColour;
+    const vegaRows = values.map((row) =>
+      Object.fromEntries(Object.entries(row).map(([name, value]) => [vegaName(name), value])),
+    );
+    return { ...withFacets(panel, untyped, values), data: { values: vegaRows } };
+  };
   const allNotes = [
     ...missingNotes(columns, untyped, rows),
     ...meanNotes(rows, columns, untyped),
     ...within.notes,
     ...cutOffNotes(rows, untyped),
-    ...notes,
+    ...inColour.notes,
   ];
-  const spec = {
-    ...withFacets(panel, untyped, values),
-    ...(allNotes.length > 0 && !options.withoutNotes ? { title: noteBelow(allNotes) } : {}),
-    data: { values: vegaRows },
-  } as unknown as Spec;
-  return drawPlotSpec(spec, { width, title }, plotTooltips(rows, untyped));
+  const notes = options.withoutNotes ? [] : allNotes;
+  const tooltips = plotTooltips(rows, untyped);
+  const drawing = await drawPlotSpec(
+    (theme) => ({ ...specFor(theme), ...(notes.length > 0 && { title: noteBelow(notes) }) }) as Spec,
+    { width: plotWidth(asked), title },
+    { tooltips, zooms: true },
+    () => plotCsv(rows),
+  );
+  plotSources.set(drawing, { options: untyped, specFor, notes, tooltips });
+  return drawing;
 }
 
 function withFacets(
@@ -89,7 +113,8 @@ function withFacets(
 ): object {
   if (!facet) return panel;
   const facetBy = (field: string) => {
-    return { field: vegaName(field), title: field, type: 'nominal', sort: distinctValues(field, values) };
+    const title = columnTitle(field) ?? field;
+    return { field: vegaName(field), title, type: 'nominal', sort: distinctValues(field, values) };
   };
   // labels raise the title of the y axis
   const header = { labelPadding: FACET_LABEL_PADDING_PX * (labels ? 1.6 : 1) };

@@ -114,3 +114,55 @@ test('the grey theme has no colour', async () => {
   assert.match(await saved(drawing, 'x.svg'), colour);
   assert.doesNotMatch(await saved(drawing, 'x.svg', { theme: 'grey' }), colour);
 });
+
+test('in the grey theme, lines differ in dashes, and points in shape', async () => {
+  const two = rows.flatMap((row) => [1, 2].map((second) => ({ ...row, second })));
+  const styles = async (mark: 'line' | 'point', pattern: RegExp, style?: Style) => {
+    const svg = await saved(plot(two, { mark, x: 'second', y: 'ms', color: 'node' }), 'x.svg', style);
+    return new Set([...svg.matchAll(pattern)].map(([, one]) => one)).size;
+  };
+  const [dashes, shapes] = [/"line mark"[^>]* stroke-dasharray="(.*?)"/g, /"point"[^>]* d="(.*?)"/g];
+  assert.equal(await styles('line', dashes), 0);
+  assert.equal(await styles('line', dashes, { theme: 'grey' }), 2);
+  assert.equal(await styles('point', shapes), 1);
+  assert.equal(await styles('point', shapes, { theme: 'grey' }), 2);
+});
+
+test('a plot takes the lengths that save takes', async () => {
+  assert.equal(await savedWidth(plot(rows, { mark: 'bar', x: 'ms', y: 'node', width: '4in' })), 384);
+});
+
+// Student's t for two degrees of freedom is 4.303, and 4.303 × 10 / √3 is 24.84
+test('a CSV file has the numbers that are drawn', async () => {
+  const runs = [90, 100, 110].flatMap((rate, block) => [
+    { fault: 'none', rate, block },
+    { fault: 'hog, big', rate: rate / 2, block },
+  ]);
+  const options = { mark: 'bar', x: 'rate', y: 'fault', interval: true, points: true } as const;
+  assert.match(
+    await saved(plot(runs, options), 'x.csv'),
+    /^fault,mean of rate,mean of rate \(low\),mean of rate \(high\)\nnone,100,75\.15\d*,124\.84\d*\n"hog, big",50,/,
+  );
+  assert.equal(
+    await saved(plot(runs, { ...options, interval: false, baseline: 'none' }), 'x.csv'),
+    'fault,share of rate\nnone,1\n"hog, big",0.5\n',
+  );
+  await assert.rejects(saved(vegaLite(points, rows), 'y.csv'), /y\.csv.*toCSV/s);
+});
+
+test('a figure saves its numbers, after its dataset was closed', async () => {
+  const data = await openDataset(EXAMPLE);
+  const [{ mean }] = await data.sql(
+    `select avg(throughput_per_s) as mean from performance where kind = 'read' and run_id like 'load-reads-w01-%'`,
+  );
+  const drawing = await data.figure('baseline').finally(data.close);
+  assert.match(
+    await saved(drawing, 'x.csv'),
+    new RegExp(`^configuration,.*,read,answered,${mean.toFixed(1)}`, 's'),
+  );
+});
+
+test('a long title is wrapped, so that the plot still fits a column', async () => {
+  const title = 'The tail of the latency of reads under each of the faults that we tried';
+  assert.equal(await savedWidth(plot(rows, { mark: 'bar', x: 'ms', y: 'node', title })), 320);
+});

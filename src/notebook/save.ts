@@ -14,6 +14,8 @@ export interface Layout {
   options: RenderOptions;
   /** Without a width, it takes that of a column, unless the drawing has a better one. */
   render(options: RenderOptions): Promise<Rendered>;
+  /** The numbers that are drawn. */
+  csv?(): string | undefined;
 }
 
 type Format = (picture: Rendered, title: string, options: RenderOptions) => Promise<string | Uint8Array>;
@@ -28,12 +30,16 @@ const FORMATS: Record<string, Format> = {
 const OPTION_NAMES: readonly string[] = ['width', 'theme', 'font', 'fontSize', 'dpi', 'palette'];
 
 export async function saveDrawing(layout: Layout, title: string, path: string, style: Style): Promise<void> {
-  const format = FORMATS[extname(path).toLowerCase()];
-  if (!format)
-    throw new UserError(`cannot save ${path}\nExpected: a name that ends in .pdf, .svg, .png or .vl.json`);
+  const extension = extname(path).toLowerCase();
+  const format = FORMATS[extension];
+  if (!format && extension !== '.csv')
+    throw new UserError(
+      `cannot save ${path}\nExpected: a name that ends in .pdf, .svg, .png, .vl.json or .csv`,
+    );
   checkStyle(style);
   const options = { ...layout.options, ...(await readStyle(style)) };
   try {
+    if (!format) return await writeFileWhole(path, csvOf(layout));
     const picture = await layout.render(options).catch(async (error: unknown) => {
       if (!(error instanceof TooNarrow) || options.width !== undefined) throw error;
       const wide = await layout.render({ ...options, width: 'full' });
@@ -46,6 +52,14 @@ export async function saveDrawing(layout: Layout, title: string, path: string, s
     const reason = fileErrorMessage(cause) ?? (cause as Error).message;
     throw new UserError(`cannot save ${path}: ${reason}`, { cause });
   }
+}
+
+function csvOf(layout: Layout): string {
+  const csv = layout.csv?.();
+  if (csv !== undefined) return csv;
+  throw new UserError(
+    'this drawing has no table of numbers\nSave each single plot, or write your rows with toCSV of a frame',
+  );
 }
 
 export function checkStyle(style: Style): void {

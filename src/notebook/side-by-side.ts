@@ -2,13 +2,11 @@
 import { widthInPx } from '../figures/render/width.js';
 import { distinctValues, encodeChannel, numberOf, type PlotChannel, typeOf, vegaName } from './encoding.js';
 import { equalIn } from './plot-notes.js';
-import { facetsOf, type PlotOptions } from './plot-options.js';
+import { facetsOf, type PlotOptions, plotWidth } from './plot-options.js';
 import type { DataRow } from './rows.js';
 
 /** The marks at one place take this share of the distance to the next place. */
 const GROUP_SHARE = 0.8;
-/** The width of a bar on an axis of numbers in Vega-Lite. */
-const BAR_PX = 5;
 const BOX_PX = 14;
 /** The height for each bar or box of a group, if the groups are below each other. */
 const SLOT_PX = 11;
@@ -89,7 +87,7 @@ export function sideBySide(
     ? placeOf(bin.to) - placeOf(bin.from)
     : gaps.reduce((a, b) => Math.min(a, b), gaps[0] ?? 1);
   const stepPx = (roomPx * step) / (places.at(-1)! - places[0]! + step);
-  if (count === 1 && (bin || options.mark !== 'bar' || stepPx > BAR_PX + 1)) return { values };
+  if (count === 1 && (bin || options.mark !== 'bar')) return { values };
   const width = (step * GROUP_SHARE) / count;
   const isBar = options.mark === 'bar';
   const placed = values.map((row) => {
@@ -160,10 +158,9 @@ function slotsOf(
 }
 
 /** Estimates the width of one plot in px, without its axes. */
-export function panelWidth(
-  { width = 'full', facet, columns = 3 }: PlotOptions<DataRow>,
-  values: DataRow[],
-): number {
+export function panelWidth(options: PlotOptions<DataRow>, values: DataRow[]): number {
+  const { facet, columns = 3 } = options;
+  const width = plotWidth(options) ?? 'full';
   const field = typeof facet === 'string' ? facet : facet?.column;
   const panels = field ? distinctValues(field, values).length : 1;
   return (0.85 * widthInPx(width)) / (typeof facet === 'string' ? Math.min(columns, panels) : panels);

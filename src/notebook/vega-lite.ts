@@ -1,7 +1,10 @@
 import { UserError } from '../common/errors.js';
 import type { Spec } from '../figures/parts/figure.js';
+import { wrapPx } from '../figures/parts/wrap.js';
 import { refuseUnknownFields } from '../figures/render/fields.js';
 import { type RenderOptions, renderRaw, renderResized, renderSpec } from '../figures/render/render.js';
+import type { Theme } from '../figures/render/theme.js';
+import { PX_PER_UNIT, widthInPx } from '../figures/render/width.js';
 import {
   type Drawing,
   missingDrawing,
@@ -9,7 +12,7 @@ import {
   pendingDrawing,
   renderedDrawing,
 } from './drawing.js';
-import type { Tooltips } from './interactive/tooltips.js';
+import type { Interaction } from './interactive/output.js';
 import { bigintToNumber, type TableLike, tableRows, toVegaRow } from './rows.js';
 
 /**
@@ -51,19 +54,27 @@ async function drawOwnSpec(
   return renderedDrawing({ name: 'plot', title, interaction }, rendered, { options, render });
 }
 
-/** Draws the spec that `plot` made. */
-export async function drawPlotSpec(spec: Spec, options: RenderOptions, tooltips: Tooltips): Promise<Drawing> {
+/** Draws the spec that `plot` or `panels` made. */
+export async function drawPlotSpec(
+  specFor: (theme?: Theme) => Spec,
+  options: RenderOptions,
+  interaction: Interaction,
+  csv?: () => string,
+): Promise<Drawing> {
   const { title = '', width = 'full' } = options;
-  const render = (style: RenderOptions) => renderSpec(spec, style);
+  const render = (style: RenderOptions) =>
+    renderSpec(specFor(style.theme), { ...style, title: wrappedTitle(style) });
   const rendered = await render({ ...options, width }).catch(throwVegaError);
-  return renderedDrawing(
-    { name: 'plot', title, caption: rendered.note, interaction: { tooltips, zooms: true } },
-    rendered,
-    {
-      options,
-      render,
-    },
-  );
+  const about = { name: 'plot', title, caption: rendered.note, interaction };
+  return renderedDrawing(about, rendered, { options, render, csv });
+}
+
+/** The letters of a title, and the smallest ones of a plot. */
+const [TITLE_PX, SMALLEST_PX] = [12, 8];
+
+function wrappedTitle({ title = '', width = 'column', fontSize }: RenderOptions): string {
+  const enlargement = fontSize ? (fontSize * PX_PER_UNIT.bp) / SMALLEST_PX : 1;
+  return wrapPx(title, TITLE_PX, (0.95 * widthInPx(width)) / enlargement).join('\n');
 }
 
 /** `show` displays this as “This plot: left out, since this dataset has no rows for it.” */

@@ -61,9 +61,9 @@ test.for<[string, string, Options, string]>([
     'a labelled point',
     'symbol',
     { mark: 'point', x: 'second', y: 'ms', labels: 'op' },
-    'op | read | second | 1 | ms | 9',
+    'op | read | Time (s) | 1 | ms | 9',
   ],
-  ['a shade', 'rect', { mark: 'line', x: 'second', y: mean, shade: { from: 1.5 } }, 'second | 1.5 to 2'],
+  ['a shade', 'rect', { mark: 'line', x: 'second', y: mean, shade: { from: 1.5 } }, 'Time (s) | 1.5 to 2'],
   ['a share', 'symbol', { mark: 'ecdf', x: 'ms' }, 'ms | 10 | Cumulative share | 33.33 %'],
   [
     'the top of a stack',

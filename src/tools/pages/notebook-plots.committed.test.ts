@@ -62,7 +62,7 @@ test.for([
 function saving(source: string, file?: string): string {
   if (!file) return source;
   return source.replace(
-    /^(plot|vegaLite)\(.*/ms,
+    /^(plot|panels|vegaLite)\(.*/ms,
     `const drawing = await $&;\nawait drawing.save('${file}', { width: 'full' });`,
   );
 }
