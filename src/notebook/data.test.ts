@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { relative } from 'node:path';
 import { afterAll, test } from 'vitest';
+import { listDatasets } from '../dataset/places.js';
 import { afterFile } from '../tools/testing/after-file.js';
 import { madeUpDataset } from '../tools/testing/made-up-dataset.js';
 import { assertUserError } from '../tools/testing/rejects.js';
@@ -10,6 +11,12 @@ const { data: folder } = await madeUpDataset(afterFile);
 // the path in a notebook beside it
 const data = await openDataset(relative('.', folder));
 afterAll(() => data.close());
+
+test('listDatasets names the shipped datasets as openDataset takes them', () => {
+  const paths = listDatasets();
+  for (const path of ['data/faults', 'data/shipped/2022']) assert.ok(paths.includes(path), path);
+  assert.ok(!paths.includes('data/shipped'));
+});
 
 test('errors of a query name its columns and parameters', async () => {
   await assertUserError(data.sql(' -- runs'), /the query is empty/);

@@ -135,7 +135,7 @@ test('in a narrow column, notes break between their parts', async () => {
   assert.deepEqual((spec.title as { text: string[] }).text, [
     'Mean of 6 to 12 runs, with 95\u00a0% interval',
     '2022: one run, own scale',
-    '† trend within the runs',
+    '†\u00a0trend within the runs',
   ]);
 });
 
