@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
-import { setUp } from '../../src/setup/setup.js';
-import { watchedCluster } from '../../src/tools/testing/side-effects.js';
-import { localEngine } from '../docker/api.js';
-import { buildImage } from '../image/build.js';
+import { localEngine } from '../../../collect/docker/api.js';
+import { buildImage } from '../../../collect/image/build.js';
+import { setUp } from '../../setup/setup.js';
+import { watchedCluster } from '../testing/side-effects.js';
 
 test('upgrade changes only the process of its node', async (t) => {
   await setUp('collect', ['sid']);
