@@ -111,7 +111,7 @@ async function makeBaseImage(host: Host, release: string, image: string): Promis
 }
 
 /** Returns the Debian mirror that this machine's apt uses; undefined if there is none, so that mmdebstrap chooses one. */
-async function debianMirror(host: Host): Promise<string | undefined> {
+export async function debianMirror(host: Host): Promise<string | undefined> {
   if (!which(host, 'apt-get')) return undefined;
   const format = ['--format', '$(REPO_URI)'];
   const output = await run(host, 'apt-get', ['indextargets', ...format, 'Origin: Debian', 'Label: Debian']);
@@ -120,7 +120,7 @@ async function debianMirror(host: Host): Promise<string | undefined> {
 }
 
 /** Returns this machine's apt settings that turn off the date checks of package lists. They are needed if its mirror is a snapshot. */
-async function dateCheckOverrides(host: Host): Promise<string[]> {
+export async function dateCheckOverrides(host: Host): Promise<string[]> {
   if (!which(host, 'apt-config')) return [];
   const settings = await run(host, 'apt-config', ['dump']);
   return settings.split('\n').filter((line) => /^Acquire::Check-(Valid-Until|Date) /.test(line));

@@ -68,6 +68,18 @@ export const multiMachineTools = programs(
   'install openssh, rsync, parallel, slurm, munge and iproute2',
 );
 
+/** For a test that runs the collector in an emulated machine. */
+export const emulator = programs(
+  'qemu, mmdebstrap',
+  {
+    'qemu-system-x86_64': 'qemu-system-x86',
+    mmdebstrap: 'mmdebstrap',
+    '/usr/share/keyrings/debian-archive-keyring.gpg': 'debian-archive-keyring',
+    'mkfs.ext4': 'e2fsprogs',
+  },
+  'install qemu, mmdebstrap, Debian’s keyring and e2fsprogs',
+);
+
 /** For a test that puts the figures and their captions into a PDF. */
 export const latex = programs(
   'LaTeX',

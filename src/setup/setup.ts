@@ -9,7 +9,7 @@ import { compose, dockerEngine, reachableContainers, requireEngineForStacks } fr
 import { thisHost } from './host.js';
 import { jupyter, jupyterLab } from './jupyter.js';
 import { pandas } from './pandas.js';
-import { benchmarkSource, dqlite, latex, multiMachineTools, ssh } from './programs.js';
+import { benchmarkSource, dqlite, emulator, latex, multiMachineTools, ssh } from './programs.js';
 import { type Requirement, satisfy } from './satisfy.js';
 import { addSwap, removeSwap } from './swap.js';
 
@@ -31,7 +31,7 @@ const PURPOSES: Record<string, (releases: readonly string[]) => Requirement[]> =
     chromium,
     pandas,
   ],
-  long: (releases) => [...PURPOSES['test']!(releases), multiMachineTools, latex],
+  long: (releases) => [...PURPOSES['test']!(releases), multiMachineTools, latex, emulator],
 };
 
 export async function setUp(purpose: string, releases: readonly string[] = [DEFAULT_RELEASE]) {
