@@ -17,7 +17,7 @@ export function choice(flags: string, help: string, choices: readonly string[], 
 
 export const DATABASE_OPTION = [
   '--database <name>',
-  'show only the runs of this database, such as etcd; default: all, and a figure that can show only one names it',
+  'show only the runs of this database, such as etcd, or of several: etcd,postgres; default: all, and a figure that can show only one names it',
 ] as const;
 
 export function commaList(text: string): string[] {

@@ -10,15 +10,18 @@ export const databasesOf = cached((data) =>
 );
 
 /**
- * Hides the runs of all other databases. Outputs find their runs in the table `runs`, so they then show only this database.
+ * Hides the runs of all other databases. Outputs find their runs in the table `runs`, so they then show only this database, or those of a list with commas.
  * @throws UserError if no run has this database
  */
 export async function restrictToDatabase(duck: Duck, database: string): Promise<void> {
   const names = (await runSql<{ name: string }>(duck, DATABASES_SQL)).map(({ name }) => name);
-  if (!names.includes(database))
-    throw new UserError(`unknown database: ${database}\nThe dataset has runs of: ${names.join(', ')}`);
+  // the name of a user's system may have a comma
+  const chosen = names.includes(database) ? [database] : database.split(',').map((name) => name.trim());
+  const unknown = chosen.find((name) => !names.includes(name));
+  if (unknown !== undefined)
+    throw new UserError(`unknown database: ${unknown}\nThe dataset has runs of: ${names.join(', ')}`);
   // DuckDB looks for a name among the temporary tables first
   await duck.connection.run(
-    `CREATE TEMP TABLE runs AS FROM runs WHERE coalesce(database, 'dqlite') = ${literal(database)}`,
+    `CREATE TEMP TABLE runs AS FROM runs WHERE coalesce(database, 'dqlite') IN (${chosen.map((name) => literal(name)).join(', ')})`,
   );
 }

@@ -164,8 +164,14 @@ test('a chosen database hides the others, and an unknown one is refused', async 
     const truth = truthOf(worstOf(runs.filter((run) => run.database === database)));
     assert.deepEqual(toldIn(captionsOf(everyRequest, answer).long), truth);
   }
+  const ofTwo = await withDataset(
+    folder,
+    (data) => data.query('SELECT DISTINCT database FROM runs ORDER BY ALL'),
+    'postgres, etcd',
+  );
+  assert.deepEqual(ofTwo, [{ database: 'etcd' }, { database: 'postgres' }]);
   await assertUserError(
-    withDataset(folder, async () => {}, 'mysql'),
+    withDataset(folder, async () => {}, 'etcd,mysql'),
     /unknown database: mysql\nThe dataset has runs of: dqlite, etcd, postgres/,
   );
 });
