@@ -262,8 +262,12 @@ test('the caption of latency tells the fault under which requests failed, and no
     [on('leader', 'Scan'), failing('write'), failing('write')],
     [on('follower', 'Backup'), reads(50, 0.9), reads(50, 1.2)],
   );
-  assertTells(await captionOf(data, 'follower-latency'), 'No fault', 'effect on 99th-percentile latency');
-  assertTells(await captionOf(data, 'follower-throughput'), 'No fault', 'effect on throughput');
+  assertTells(
+    await captionOf(data, 'follower-latency'),
+    'None of the faults',
+    'effect on 99th-percentile latency',
+  );
+  assertTells(await captionOf(data, 'follower-throughput'), 'None of the faults', 'effect on throughput');
   assertTells(await captionOf(data, 'leader-latency'), 'Scan', 'over 1 %', 'writes failed');
 });
 
