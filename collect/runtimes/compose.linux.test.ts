@@ -66,7 +66,11 @@ async function runtimeWith(t: TestContext, up: string, place: RuntimeOptions = {
     process.env['PATH'] = usual;
   });
   process.env['PATH'] = path;
-  const { engine } = await mockEngine(t, { '/containers/json': [], '/networks': [] });
+  const { engine } = await mockEngine(t, {
+    '/containers/json': [],
+    '/networks': [],
+    '/volumes': { Volumes: [] },
+  });
   return composeRuntime('a', () => {}, place, engine);
 }
 
