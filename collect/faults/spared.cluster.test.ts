@@ -7,7 +7,7 @@ const ALL_LINKS = ['target - client', 'target - leader', 'target - other'];
 const PROCESS = ['target: process'];
 const ALL_PROCESSES = ['leader: process', 'other: process', 'target: process'];
 
-type Effect = [changes: string[], severity?: number | 'memory in use', role?: 'leader' | 'newcomer'];
+type Effect = [changes: string[], severity?: number | 'memory in use', role?: 'newcomer'];
 
 /**
  * All that each fault changes. The rest must stay as it was, on each node: its process, cores, limits on CPU, memory and disk, its disk,

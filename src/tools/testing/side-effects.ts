@@ -65,24 +65,24 @@ export async function watchedCluster(release = 'trixie') {
     async changesBy(
       kind: FaultKind,
       level: number | 'memory in use' = 0,
-      role: 'leader' | 'follower' | 'newcomer' = 'follower',
+      role: 'follower' | 'newcomer' = 'follower',
     ) {
       await until('the cluster is whole', isWhole);
       const leader = await leaderOf(voters);
       const [follower, other] = voters.filter((node) => node !== leader);
       assert.ok(follower && other);
       const roles = role === 'follower' ? { target: follower, leader, other } : { leader, follower, other };
-      const target = { leader, follower, newcomer: cluster.nodes[3] ?? follower }[role];
-      const usedMB = ((await usageOf(cluster, target))?.memory_bytes ?? 0) / 2 ** 20;
-      // without swap, the kernel refuses a limit that is much lower
-      const severity = level === 'memory in use' ? usedMB : level;
+      const target = (role === 'newcomer' && cluster.nodes[3]) || follower;
       const look = () => viewOf(cluster, campaign, roles, shellOf);
+      const before = await look();
+      // without swap, the kernel refuses a limit below what the node has at that moment
+      const usedMB = ((await usageOf(cluster, target))?.memory_bytes ?? 0) / 2 ** 20;
+      const severity = level === 'memory in use' ? usedMB : level;
       const whyNotBack = async () => ((await isWhole()) ? undefined : 'it is not whole');
       const signs = { name: 'members', areServersBack: isWhole, whyNotBack };
       const injection = await MECHANICS[kind].prepare({ cluster, membership, signs, release, severity });
       try {
         await injection.onWorkloadStart?.();
-        const before = await look();
         // this fault compares with the second before it
         if (kind === 'disk-throttle') await sleep(1500);
         await injection.inject(target, leader);
