@@ -52,6 +52,14 @@ test('a cgroup that is gone has no usage', () => {
   for (const version of [1, 2] as const) assert.equal(usageFrom(version, '0::/node\n', {}), undefined);
 });
 
+test('a process that is exiting has no cgroup, although cgroup v1 lists it in that of the whole machine', () => {
+  const membership = '6:freezer:/\n4:memory:/\n0::/docker/0123\n';
+  assert.equal(
+    cgroupOf(7, () => membership, 1),
+    undefined,
+  );
+});
+
 test('the traffic of a node leaves out the loopback device', () => {
   const listing =
     '    lo: 900 9 0 0 0 0 0 0 900 9 0 0 0 0 0 0\n  eth0: 100 1 0 0 0 0 0 0 200 2 0 0 0 0 0 0\n';

@@ -11,6 +11,7 @@ export type CgroupFolders = (
 /** Reads a file in /proc or /sys; undefined if it does not exist. It is a parameter, so that tests and remote hosts can supply files. */
 type ReadFile = (path: string) => string | undefined;
 
+/** Returns the cgroup of a container's process; undefined if the process has ended, or is exiting. */
 export function cgroupOf(
   pid: number,
   read = readIfThere,
@@ -23,6 +24,8 @@ export function cgroupOf(
     const [, controllers = '', path = ''] = /^\d+:([^:]*):(.*)$/.exec(line) ?? [];
     for (const controller of controllers.split(',')) paths.set(controller, path);
   }
+  // cgroup v1 lists an exiting process in the root groups, which have the whole machine (proc_cgroup_show in the kernel)
+  if (version === 1 && paths.get('freezer') === '/') return undefined;
   return version === 2
     ? () => `/sys/fs/cgroup${paths.get('') ?? ''}`
     : (controller) => `/sys/fs/cgroup/${controller}${paths.get(controller) ?? ''}`;
