@@ -79,6 +79,16 @@ func (g *Generator) Next(intended func() int64) *Operation {
 	return op
 }
 
+// Only makes all further operations writes of registers, or else reads.
+func (g *Generator) Only(writes bool) {
+	mix := MixConfig{Read: 1}
+	if writes {
+		mix = MixConfig{Write: 1}
+	}
+	shares := mix.shares()
+	g.kinds = newChooser(shares[:])
+}
+
 func (g *Generator) step() Step {
 	slot := g.keys.choose(g.random)
 	if g.random.Float64() >= g.config.Transaction.AppendShare {

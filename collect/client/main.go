@@ -52,7 +52,7 @@ func load(arguments []string) error {
 		return err
 	}
 	clock := StartClock()
-	signals := Signals{Stop: closedBy(syscall.SIGTERM, syscall.SIGINT), Settled: closedBy(syscall.SIGUSR1)}
+	signals := Signals{Stop: closedBy(syscall.SIGTERM, syscall.SIGINT), Settled: closedBy(syscall.SIGUSR1), Slices: os.Stdin}
 	return RunLoad(config, clock, func(c Config) Target { return NewCluster(c, clock) }, *out, os.Stdout, signals)
 }
 

@@ -22,7 +22,7 @@ func (c *Config) Validate() error {
 		checkBetween("final_wait_ms", float64(c.FinalWaitMs), 0, math.MaxInt32),
 		checkBetween("final_timeout_ms", float64(c.FinalTimeoutMs), 0, math.MaxInt32),
 		checkBetween("setup.timeout_ms", float64(c.Setup.TimeoutMs), 1, math.MaxInt32),
-		oneOf("arrivals.kind", c.Arrivals.Kind, "open", "closed"),
+		oneOf("arrivals.kind", c.Arrivals.Kind, "open", "closed", "slices"),
 		checkBetween("connections", float64(c.Connections), 1, 10_000),
 		// later values then stay below 2^53, so that any JSON parser reads them exactly
 		checkBetween("first_value", float64(c.FirstValue), 1, 1<<52),
@@ -47,7 +47,7 @@ func (c *Config) Validate() error {
 			checkBetween("arrivals.rate_per_s", c.Arrivals.RatePerS, 0.001, 1_000_000),
 			oneOf("arrivals.spacing", c.Arrivals.Spacing, "uniform", "poisson"),
 			checkBetween("arrivals.in_flight", float64(c.Arrivals.InFlight), 1, 1_000_000))
-	} else {
+	} else if c.Arrivals.Kind == "closed" {
 		checks = append(checks, checkBetween("arrivals.workers", float64(c.Arrivals.Workers), 1, 10_000))
 	}
 	return firstError(checks)

@@ -1,5 +1,6 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import { execa } from 'execa';
 import { copyOut } from '../docker/containers.js';
 import type { DriverProcess } from '../model/cluster.js';
 import { addressOf, CLIENT_NODE, type Node } from '../model/node.js';
@@ -7,6 +8,9 @@ import type { Containers } from './containers.js';
 
 /** Where a client writes its files, in its container. */
 export const CLIENT_OUTPUT = '/results';
+
+/** The settings of a container whose load reads slices. Its input ends when the collector's does. */
+export const WITH_INPUT = { OpenStdin: true, StdinOnce: true };
 
 /**
  * Returns the driver in the container of `node`: the client, or the node that runs the 2022 benchmark.
@@ -24,6 +28,11 @@ export function containerDriver(
   return {
     node,
     exit,
+    attach() {
+      // with `detached`, Ctrl-C reaches only this program. If the container is gone, `exit` tells
+      const options = { detached: true, reject: false, buffer: false, stderr: 'ignore' } as const;
+      return execa('docker', ['attach', '--sig-proxy=false', containers.of(node).id], options);
+    },
     async copyOutput(folder) {
       const { machine, id } = containers.of(node);
       const output = isClient ? CLIENT_OUTPUT : `/tmp/dqlite-benchmark/${addressOf(node)}/results`;

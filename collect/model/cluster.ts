@@ -1,3 +1,4 @@
+import type { Readable, Writable } from 'node:stream';
 import type { WorkloadName } from '../../src/vocabulary/workloads.js';
 import type { Disks, Volume } from './disks.js';
 import type { Load } from './load.js';
@@ -140,6 +141,8 @@ export interface DriverProcess {
   /** Resolves to the exit code when the process ends. */
   readonly exit: Promise<number>;
   copyOutput(folder: string): Promise<void>;
+  /** Only for a load in slices that has been started: its input, and its output from now on. */
+  attach?(): { readonly stdin: Writable; readonly stdout: Readable };
   /** Only for a stack's own load, which does not tell when it begins, and may not know when to end. */
   readonly own?: {
     hasBegun(): Promise<boolean>;

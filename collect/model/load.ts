@@ -10,6 +10,26 @@ export interface Load {
   /** Requests per second; null in a closed loop. */
   readonly ratePerS: number | null;
   readonly seed: number;
+  /** Whether the load stores its keys, and then runs the slices that it is told. It has no duration of its own. Default: false. */
+  readonly isSliced?: boolean;
+}
+
+/** A short closed loop of only reads or only writes. */
+export interface SliceOrder {
+  readonly kind: 'read' | 'write';
+  readonly workers: number;
+  readonly ms: number;
+}
+
+/** What a load tells when a slice has its last answer. Times are on the load's own clock. */
+export interface SliceReport {
+  readonly start_ns: number;
+  readonly end_ns: number;
+  readonly first_operation: number;
+  readonly operations: number;
+  readonly ok: number;
+  /** The reads that succeeded, and found no value. */
+  readonly empty_reads: number;
 }
 
 /** How long the client waits for missing answers after the workload, in s. Requests that are still unanswered then count as unknown. */
@@ -41,7 +61,7 @@ export function clientConfig(load: Load, addresses: readonly string[]): object {
     remember_leader: settings.remember_leader,
     arrivals:
       ratePerS === null
-        ? { kind: 'closed', workers }
+        ? { kind: load.isSliced ? 'slices' : 'closed', workers }
         : { kind: 'open', rate_per_s: ratePerS, spacing: settings.spacing, in_flight: MAX_IN_FLIGHT },
     keys: { count: settings.keys, ...distribution, ...(settings.fresh_keys && { fresh: true }) },
     mix: typeof mix === 'string' ? mixShares(mix, workload) : mix,

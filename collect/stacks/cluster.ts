@@ -1,6 +1,6 @@
 import { rethrowBugs } from '../../src/common/environment-error.js';
 import { StartError } from '../capture/logs.js';
-import { containerDriver } from '../containers/container-driver.js';
+import { containerDriver, WITH_INPUT } from '../containers/container-driver.js';
 import { thisMachine } from '../containers/this-machine.js';
 import type { Engine } from '../docker/api.js';
 import { containerLog, createContainer, listContainers } from '../docker/containers.js';
@@ -43,7 +43,7 @@ export type ReadyCopy = Awaited<ReturnType<typeof startReadyCopy>>;
 
 /** Whether a run needs its copy to be started as that of the trial was. */
 export const fitsTrial = ({ load, nodeSettings, volumeMB, cutsPower }: StartSpec): boolean =>
-  !volumeMB && !cutsPower && !nodeSettings?.tcp_retries2 && !load?.settings.tcp_retries2;
+  !volumeMB && !cutsPower && !nodeSettings?.tcp_retries2 && !load?.settings.tcp_retries2 && !load?.isSliced;
 
 /**
  * Starts a copy of a stack, and waits until it is ready and its driver works.
@@ -61,7 +61,10 @@ export const stackCluster = (stack: PreparedStack, spec: ClusterSpec, tried?: Re
     const { nodes: names, load: ownLoad } = compose.stack.description;
     const id =
       copy.loadId ??
-      (await createContainer(engine, label, loadContainer(driver, place, clientConfig(spec.load!, names))));
+      (await createContainer(engine, label, {
+        ...loadContainer(driver, place, clientConfig(spec.load!, names)),
+        ...(spec.load?.isSliced && WITH_INPUT),
+      }));
     containers.set(CLIENT_NODE, { machine, id });
     // without its watcher, a run would record that there is no leader
     const watcherLoss = containers.exitOf({ name: 'watcher' }).then((code): never => {
@@ -135,6 +138,7 @@ async function startReadyCopy(stack: PreparedStack, spec: StartSpec) {
     signal,
     holderImage: image,
     order: load ?? TRIAL_ORDER,
+    isQuiet: load?.isSliced,
     nodeDisks: volumeMB && data ? { target: data, sizeMiB: volumeMB } : undefined,
     diskPlan: cutsPower ? stack.diskPlan : undefined,
     nodeSysctls: sysctls(nodeSettings?.tcp_retries2),

@@ -1,4 +1,4 @@
-import { CLIENT_OUTPUT, containerDriver } from '../../containers/container-driver.js';
+import { CLIENT_OUTPUT, containerDriver, WITH_INPUT } from '../../containers/container-driver.js';
 import { containerNodes } from '../../containers/container-nodes.js';
 import { type Container, Containers } from '../../containers/containers.js';
 import type { Machine } from '../../containers/machine.js';
@@ -57,6 +57,7 @@ export async function containerCluster(options: ContainerClusterOptions): Promis
       Cmd: [
         `printf %s "$CONFIG" >/config.json && exec dqlite-client load --config /config.json --out ${CLIENT_OUTPUT}`,
       ],
+      ...(load.isSliced && WITH_INPUT),
       HostConfig: { NetworkMode: network, Init: true },
     });
     containers.set(CLIENT_NODE, { machine, id });

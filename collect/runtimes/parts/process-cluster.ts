@@ -3,6 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { cp, readFile, rm } from 'node:fs/promises';
 import { constants } from 'node:os';
 import { join } from 'node:path';
+import { PassThrough } from 'node:stream';
 import { execa } from 'execa';
 import { Cgroups } from '../../containers/cgroups.js';
 import { diskControls } from '../../disks/disks.js';
@@ -21,9 +22,9 @@ import { clientConfigJson, nodeArguments } from './node-arguments.js';
 import { makeGroup, removeGroup, removeGroups, whyNoGroups } from './process-cgroup.js';
 import { startInTurn } from './start-in-turn.js';
 
-/** A shell script that appends its output to the file $0, enters the cgroups listed before `--`, and executes the command after `--`. */
+/** A shell script that appends its errors to the file $0, enters the cgroups listed before `--`, and executes the command after `--`. */
 const LAUNCH_SCRIPT =
-  'exec >>"$0" 2>&1; while [ "$1" != -- ]; do echo $$ >"$1" || exit 125; shift; done; shift; exec "$@"';
+  'exec 2>>"$0"; while [ "$1" != -- ]; do echo $$ >"$1" || exit 125; shift; done; shift; exec "$@"';
 const REACTION_TIMEOUT_MS = 2000;
 
 interface ProcessClusterOptions {
@@ -75,15 +76,29 @@ export async function processCluster(options: ProcessClusterOptions): Promise<Cl
       ? ['load', '--config', clientConfig, '--out', clientOutput]
       : nodeArguments(node, nodes, spec, dataFolderOf(node), nodesToJoin);
 
+  /** Set if the load runs in slices. */
+  let clientPipes: Record<'stdin' | 'stdout', PassThrough> | undefined;
+
   const launch = (node: Node, nodesToJoin?: readonly Node[]) => {
     if (hasGroups) removeGroup(campaign, node.name); // in a new group, the counters of a restarted node begin at 0
     const group = hasGroups ? makeGroup(campaign, node.name) : undefined;
     const command = [program, ...argumentsOf(node, nodesToJoin)];
-    const args = ['-c', LAUNCH_SCRIPT, logFileOf(node), ...(group?.procsFiles ?? []), '--', ...command];
+    const pipes = node === client ? clientPipes : undefined;
+    const script = pipes ? LAUNCH_SCRIPT : `exec >>"$0"; ${LAUNCH_SCRIPT}`;
+    const args = ['-c', script, logFileOf(node), ...(group?.procsFiles ?? []), '--', ...command];
     // create the log now, because it can be read before the process has opened it
     writeFileSync(logFileOf(node), '', { flag: 'a' });
     // with `detached`, Ctrl-C reaches only this program, which then stops the cluster
-    const child = execa('sh', args, { detached: true, reject: false, stdio: 'ignore', env });
+    const stream = pipes ? 'pipe' : 'ignore';
+    const child = execa('sh', args, {
+      detached: true,
+      reject: false,
+      buffer: false,
+      stdio: [stream, stream, 'ignore'],
+      env,
+    });
+    if (child.stdin) pipes?.stdin.pipe(child.stdin);
+    if (pipes) child.stdout?.pipe(pipes.stdout);
     const exit = child.then(({ exitCode, signal }) => exitCode ?? 128 + constants.signals[signal!]);
     const state: NodeProcess = { pid: child.pid!, folders: group?.folders, exitCode: null, exit };
     exit.then((code) => {
@@ -112,7 +127,10 @@ export async function processCluster(options: ProcessClusterOptions): Promise<Cl
   const addClient = (load: Load): DriverProcess => {
     mkdirSync(clientOutput, { recursive: true });
     writeFileSync(clientConfig, clientConfigJson(nodes, { ...spec, load }));
-    return { node: driver, exit: once(starts, CLIENT).then(() => processOf(driver).exit), copyOutput };
+    const pipes = load.isSliced ? { stdin: new PassThrough(), stdout: new PassThrough() } : undefined;
+    clientPipes = pipes;
+    const exit = once(starts, CLIENT).then(() => processOf(driver).exit);
+    return { node: driver, exit, copyOutput, ...(pipes && { attach: () => pipes }) };
   };
 
   const cluster: Cluster = {

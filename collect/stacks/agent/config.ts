@@ -13,7 +13,10 @@ export interface LoadConfig {
   /** The number of final reads at a time. */
   readonly connections: number;
   readonly setup?: { readonly timeout_ms: number };
-  readonly arrivals: OpenLoop | { readonly kind: 'closed'; readonly workers: number };
+  readonly arrivals:
+    | OpenLoop
+    | { readonly kind: 'closed'; readonly workers: number }
+    | { readonly kind: 'slices' };
   readonly keys: {
     readonly count: number;
     readonly distribution: 'uniform' | 'zipf';

@@ -34,8 +34,7 @@ export class Generator {
     this.nextFreshKey = 2 * config.keys.count;
   }
 
-  next(): Operation {
-    const isWrite = this.random() < this.writeShare;
+  next(isWrite = this.random() < this.writeShare): Operation {
     const slot = this.chooseSlot(this.random());
     if (!isWrite) return { key: this.latest.get(slot) ?? slot };
     const { min, max } = this.config.value_bytes;

@@ -9,6 +9,7 @@ import { Generator, schedule } from './generate.js';
 import { runClosedLoop, runOpenLoop, sleepUntil } from './loops.js';
 import { Recorder } from './recorder.js';
 import { Sender } from './sender.js';
+import { fill, runSlices } from './slices.js';
 import { readAnchor, sleep, toNs, within } from './time.js';
 import { connect } from './values.js';
 import { warmUp } from './warm-up.js';
@@ -25,7 +26,9 @@ export interface LoadSurroundings {
   readonly stop: AbortSignal;
   /** Resolves when the cluster is ready for the final reads. */
   readonly settled: Promise<unknown>;
-  /** Is told that the load has started, and that it has ended. */
+  /** Has a line of JSON for each slice of a load in slices, which ends with them. Default: the standard input. */
+  readonly slices?: NodeJS.ReadableStream;
+  /** Is told that the load has started, and that it or a slice has ended. */
   readonly announce: (event: object) => void;
   /** Is told, many times a second, for how long all requests have succeeded in time. */
   readonly onServed?: (ms: number) => void;
@@ -50,6 +53,7 @@ export async function runLoad(
       mayHaveErrors: !Reflect.get(stack, 'cluster'),
     });
   if (!connection || stop.aborted) throw new Error('stopped by a signal before the load began');
+  if (arrivals.kind === 'slices' && !stack.survivors) await fill(connection, config);
 
   mkdirSync(folder, { recursive: true });
   const recorder = new Recorder(join(folder, 'attempts.csv'), redact);
@@ -84,7 +88,13 @@ export async function runLoad(
   const period = { start, end: start + config.duration_ms, stop };
   const lag = await (arrivals.kind === 'open'
     ? runOpenLoop(period, schedule(arrivals, config.seed), begin)
-    : runClosedLoop(period, arrivals.workers, begin));
+    : arrivals.kind === 'closed'
+      ? runClosedLoop(period, arrivals.workers, begin)
+      : runSlices(
+          { connection, generator, sender, recorder },
+          surroundings.slices ?? process.stdin,
+          announce,
+        ));
   const drainDeadline = performance.now() + config.drain_ms;
   while (!sender.isIdle && performance.now() < drainDeadline) await sleep(5);
   sender.endWaiting();

@@ -13,6 +13,7 @@ import { HOLDER_LABEL, labelsOf, SERVICE_LABEL } from './labels.js';
 import { type LoadOrder, withOrder } from './load-service.js';
 import { planMounts } from './mounts.js';
 import { createNetwork } from './networks.js';
+import { withQuietHealthChecks } from './quiet.js';
 import { requireIsolation, type StackCompose } from './read.js';
 import { lastLines, runCompose } from './run-compose.js';
 import { copyMounts, fillVolume, makeScratch } from './scratch.js';
@@ -32,6 +33,8 @@ export interface CopyOptions {
   readonly clientSysctls?: Record<string, string>;
   /** What to ask of the stack's own load, if it has one. */
   readonly order?: LoadOrder;
+  /** Whether health checks must take as little CPU time as possible. Default: false, so they are as the file says. */
+  readonly isQuiet?: boolean | undefined;
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -127,6 +130,7 @@ export async function startCopy(compose: StackCompose, options: CopyOptions): Pr
     if (replaced) await fillVolume(place, nameOf(volume), copyOf(replaced));
   }
   if (load) file.services[load.service] = withOrder(file.services[load.service]!, options.order!);
+  if (options.isQuiet) Object.assign(file.services, withQuietHealthChecks(file.services));
   const run = { cwd: folder, file, env: secretVariables(compose), timeoutMs: readyWithinS * 1000, signal };
   const up = (...args: string[]) => runCompose(['-p', project, 'up', '--no-build', ...args], run);
   const others = load ? Object.keys(file.services).filter((name) => name !== load.service) : [];

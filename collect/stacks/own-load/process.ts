@@ -26,7 +26,10 @@ interface Options {
 }
 
 /** Returns the driver for a stack's own load, whose container has the name of the client, and is not started yet. */
-export function ownLoadProcess(containers: Containers, options: Options): Required<DriverProcess> {
+export function ownLoadProcess(
+  containers: Containers,
+  options: Options,
+): DriverProcess & Required<Pick<DriverProcess, 'own'>> {
   const { compose, durationS, endsByItself, verify, breakdown } = options;
   const { machine, id } = containers.of(CLIENT_NODE);
   let beganAt: number | undefined;
