@@ -126,6 +126,8 @@ async function openCampaign(options: CollectOptions) {
     : await readStacks(options);
   const isComposeChecked = await checkComposeFiles(stacks);
   const campaign = resumed ?? (await createCampaign(options, stacks));
+  if (resumed?.study && options.study)
+    resumed.study.trials = Math.max(resumed.study.trials, options.study.trials);
   return { campaign, stacks, isComposeChecked };
 }
 

@@ -11,6 +11,7 @@ import type { PlannedFault, PlannedRun } from '../model/planned-run.js';
 import type { OwnBuild, Runtime } from '../model/runtime.js';
 import type { Part } from '../planning/part.js';
 import type { Until } from '../planning/until.js';
+import type { Study } from '../study/settings.js';
 
 export interface Campaign {
   name: string;
@@ -25,6 +26,8 @@ export interface Campaign {
   part?: Part;
   /** Set if --until may end the campaign early. `runs` then has the runs of all blocks up to --max-trials. */
   until?: Until;
+  /** Set if the systems of `runs` are also measured with settings that take turns. */
+  study?: Study;
   runs: PlannedRun[];
 }
 

@@ -97,6 +97,7 @@ export async function createCampaign(options: CollectOptions, stacks: Stacks): P
     ...(Object.keys(builds).length > 0 && { builds }),
     ...(descriptions.length > 0 && { stacks: await recordStacks(stacks) }),
     ...(until && { until }),
+    ...(options.study && { study: options.study }),
     ...(part ? takePart(runs, part, { name, seed, runtime }) : { runs }),
   };
 }

@@ -3,6 +3,7 @@ import type { Part } from '../planning/part.js';
 import type { Until } from '../planning/until.js';
 import type { Variation } from '../planning/variants.js';
 import type { RawClientSettings } from '../reading/read-scenario.js';
+import type { Study } from '../study/settings.js';
 import type { CampaignNeeds } from './campaign.js';
 import type { CampaignRunOptions } from './run-campaign.js';
 
@@ -31,6 +32,8 @@ export interface CollectOptions
   /** Folders with earlier runs of the campaign: datasets, or folders that `collect` wrote. New runs are numbered after the earlier runs. */
   after?: readonly string[];
   part?: Pick<Part, 'number' | 'of'>;
+  /** Also measures each system with settings that take turns. With `resume`, it can only add trials. Default: no study. */
+  study?: Study;
   durationS: number;
   faultWorkers?: number;
   seed: number;

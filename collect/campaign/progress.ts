@@ -112,5 +112,5 @@ export function createProgressReporter(stream: Stream) {
   };
 }
 
-const formatDuration = (seconds: number) =>
+export const formatDuration = (seconds: number) =>
   seconds < 90 ? `${Math.round(seconds)} s` : `${Math.round(seconds / 60)} min`;

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { mkdir, readdir, readFile, rm, statfs } from 'node:fs/promises';
+import { mkdir, readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { rethrowBugs } from '../../src/common/environment-error.js';
 import { UserError } from '../../src/common/errors.js';
@@ -18,12 +18,12 @@ import { KeptClusters } from '../run/kept-clusters.js';
 import { makeRun, type RunOptions } from '../run/run.js';
 import { planForTry, readCapacity, whyUncertain } from './calibration.js';
 import { type Campaign, CampaignStopped, campaignPaths, needsOf, RESUME_ADVICE } from './campaign.js';
+import { requireFreeSpace } from './free-space.js';
 import { hostFacts } from './host-facts.js';
 import { plannedColumns } from './planned-columns.js';
 import type { Progress } from './progress.js';
+import { runStudy } from './run-study.js';
 import { crowdedOf, machineJobs, mustRunAlone, sideBySide } from './side-by-side.js';
-
-const MIN_FREE_BYTES = 500e6;
 
 export interface CampaignRunOptions {
   runtime: Runtime;
@@ -76,6 +76,9 @@ export async function runCampaign(campaign: Campaign, folder: string, options: C
   await mkdir(captures, { recursive: true });
   const unfinished = (await readdir(captures)).filter((name) => name.endsWith('.tmp'));
   for (const name of unfinished) await rm(join(captures, name), { recursive: true });
+
+  const provenanceOf = ({ release, workload }: PlannedRun) => provenance.get(`${release} ${workload}`)!;
+  if (campaign.study) await runStudy(campaign, campaign.study, folder, { ...options, provenanceOf });
 
   const host = hostFacts();
   const capturedRuns: CapturedRun[] = [];
@@ -138,7 +141,7 @@ export async function runCampaign(campaign: Campaign, folder: string, options: C
       const uncertainty = run.calibrates && !findings.failure ? whyUncertain(findings, tmpFolder) : undefined;
       const { evidence: _, ...findingColumns } = findings;
       const row: CapturedRun = {
-        ...provenance.get(`${planned.release} ${planned.workload}`)!,
+        ...provenanceOf(planned),
         ...plannedColumns(run, campaign),
         ...findingColumns,
         status_reason: findingColumns.status_reason ?? uncertainty ?? null,
@@ -243,12 +246,4 @@ function retryReasonOf(run: CapturedRun, repeatDisturbed: boolean): string | und
   if (failure) return failure === 'killed_for_memory' ? undefined : status_reason!;
   if (!repeatDisturbed || !isDisturbed(run)) return undefined;
   return `other programs used ${((fraction ?? 0) * 100).toFixed(0)} % of the host's CPU`;
-}
-
-async function requireFreeSpace(folder: string): Promise<void> {
-  const { bavail, bsize } = await statfs(folder);
-  if (bavail * bsize >= MIN_FREE_BYTES) return;
-  throw new UserError(
-    `less than ${MIN_FREE_BYTES / 1e6} MB are free on the disk of ${folder}. All finished runs are kept. Free some space first. ${RESUME_ADVICE}`,
-  );
 }

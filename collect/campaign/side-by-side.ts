@@ -1,4 +1,5 @@
 import { availableParallelism, freemem } from 'node:os';
+import { allOrFirstError } from '../../src/common/all-or-first-error.js';
 import { rethrowBugs } from '../../src/common/environment-error.js';
 import { shareOfCapacity } from '../model/client-settings.js';
 import type { PlannedRun } from '../model/planned-run.js';
@@ -15,7 +16,7 @@ type Job<T> = (
 
 /** Under the light load of `failover`, five copies of Valkey's example keep two cores 60 % busy. */
 const JOBS_PER_CPU = 2.5;
-const BYTES_PER_JOB = 2e9;
+export const BYTES_PER_JOB = 2e9;
 const MAX_JOBS = 8;
 /** The share of other programs, which on a busy host include the runs beside it, from which the machine was too busy. */
 const CROWDED_SHARE = 0.4;
@@ -72,6 +73,5 @@ export async function sideBySide<T>(runtime: Pick<Runtime, 'up'>, jobs: readonly
       await clusters.end().catch(rethrowBugs);
     }
   });
-  await Promise.allSettled(runs); // after an interrupt, each run must remove its cluster
-  return Promise.all(runs);
+  return allOrFirstError(runs); // after an interrupt, each run must remove its cluster
 }

@@ -13,6 +13,8 @@ import { type Column, type Row, TABLES } from '../../src/dataset/schema.js';
  *     events.csv      rows of `events` without run_id and time_s
  *     evidence.csv    rows of `evidence` without run_id
  *     samples.csv     rows of `samples` without run_id; an empty field is null
+ *     slices.csv      only for a run that took turns with others: `SLICE_COLUMNS`. Its attempts.csv has the requests of these slices, and
+ *                     its client.json is that of the whole load, which other runs shared
  *     logs/           the output of each node
  *
  * `ingest` computes the rest of a dataset from these files.
@@ -26,11 +28,33 @@ export const CAPTURE = {
   events: 'events.csv',
   evidence: 'evidence.csv',
   samples: 'samples.csv',
+  slices: 'slices.csv',
   logs: 'logs',
 } as const;
 
 /** The version of this layout. Raise the version only if older readers would misread the files, not for a new optional column. */
 export const CAPTURE_FORMAT = 2;
+
+/** The columns of the table `slices` that need no requests. */
+export const SLICE_FACTS = [
+  'kind',
+  'round',
+  'start_ns',
+  'severity_share',
+  'load_cores',
+  'server_cores',
+  'leader_cores',
+  'target_cores',
+  'memory_bytes',
+  'major_faults',
+] as const;
+/** The requests that begin from `from_ns` on count. None begins after `to_ns`, and all have ended by `end_ns`. */
+export const SLICE_BOUNDS = ['first_operation', 'operations', 'from_ns', 'to_ns', 'end_ns'] as const;
+export const SLICE_COLUMNS = [...SLICE_FACTS, ...SLICE_BOUNDS];
+
+export type CapturedSlice = Pick<Row<'slices'>, (typeof SLICE_FACTS)[number]> &
+  Record<'first_operation' | 'operations', number> &
+  Record<'from_ns' | 'to_ns' | 'end_ns', bigint>;
 
 export const COLUMNS_FROM_INGEST = [
   'acknowledged_writes',

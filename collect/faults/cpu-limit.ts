@@ -3,7 +3,7 @@ import type { Node } from '../model/node.js';
 import type { Fault } from './parts/fault.js';
 
 /** The fault is confirmed if the node is throttled for this share of the time. Brief throttling, as at a node's start, is not enough. */
-const MIN_SHARE = 0.05;
+export const MIN_THROTTLED_SHARE = 0.05;
 
 export default {
   needs: ['cpu-limit'],
@@ -25,7 +25,15 @@ export default {
         earlier ??= now;
         if (!now || !earlier || now.timeNs <= earlier.timeNs) return [];
         const during = Number(now.throttledNs - earlier.throttledNs) / Number(now.timeNs - earlier.timeNs);
-        return [{ metric: 'throttled_share', node: node.name, before: null, during, threshold: MIN_SHARE }];
+        return [
+          {
+            metric: 'throttled_share',
+            node: node.name,
+            before: null,
+            during,
+            threshold: MIN_THROTTLED_SHARE,
+          },
+        ];
       },
       async lift(node) {
         await cluster.limitCpu(node, null);

@@ -54,16 +54,6 @@ const onEachRole = (...names: string[]) => names.flatMap((name) => ROLES.map((ro
 /** The scenarios of the 2022 evaluation, in which the 2022 benchmark makes the load. */
 export const SCENARIOS_2022 = ['2022/baseline', ...onEachRole('2022/slow-cpu', '2022/crash', '2022/memory')];
 
-/** Scenarios that repeat the 2022 evaluation in seven minutes, in short runs of the client. `requests-…` are three longer runs for `every-request`. */
-export const SCENARIOS_QUICK = [
-  'reproduce/load',
-  ...onEachRole('reproduce/slow-cpu'),
-  'reproduce/memory-baseline',
-  ...onEachRole('reproduce/memory', 'reproduce/crash'),
-  'reproduce/requests-delay',
-  'reproduce/requests-crash',
-];
-
 /** Scenarios that repeat the 2022 evaluation with the client in an open loop. */
 export const SCENARIOS_OPEN_LOOP = [
   'baseline',

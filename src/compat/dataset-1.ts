@@ -11,7 +11,14 @@ import { evidence1 } from './evidence-1.js';
  * the evidence in an English sentence. Its columns `fault_proven` and `flags` are now `fault_confirmed` and `run_flags`.
  */
 export async function defineTables1(duck: Duck, folder: string): Promise<void> {
-  for (const table of [TABLES.operations, TABLES.attempts, TABLES.samples, TABLES.sources, TABLES.run_totals])
+  for (const table of [
+    TABLES.operations,
+    TABLES.attempts,
+    TABLES.samples,
+    TABLES.sources,
+    TABLES.run_totals,
+    TABLES.slices,
+  ])
     await defineTable(duck, folder, table);
   await defineTable(duck, folder, RUNS_1, 'runs_1');
   await defineTable(duck, folder, TABLES.events, 'events_1');

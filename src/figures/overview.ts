@@ -3,7 +3,7 @@ import { queryFaults, ROLE_FIGURES } from './faults.js';
 import { baselineOffer, baselinePart } from './parts/baseline-plot.js';
 import { faultDetails, settingWords, worstBarWords } from './parts/fault-caption.js';
 import type { FaultPlot } from './parts/fault-choice.js';
-import { faultOffer, faultPart, isWidePlot, labelWidthPx } from './parts/fault-plot.js';
+import { faultOffer, faultPart, hasKindsSideBySide, isWidePlot, labelWidthPx } from './parts/fault-plot.js';
 import { COLUMN_PX, figure, type Plot, type Spec } from './parts/figure.js';
 import { PADDING_PX, partSpec, sentences, setSpec, withMovedWords } from './parts/five-plots.js';
 import type { LoadPlot } from './parts/load-plot.js';
@@ -68,7 +68,8 @@ function captionOf({ baseline, faults }: Overview, findings: readonly string[]):
 }
 
 function spec({ baseline, faults }: Overview, widthPx = COLUMN_PX): Spec {
-  const isPaired = widthPx >= MIN_PAIR_PX && !faults.some(isWidePlot);
+  const isPaired =
+    widthPx >= MIN_PAIR_PX && !faults.some((one) => isWidePlot(one) || hasKindsSideBySide(one));
   const partPx = isPaired ? (widthPx + PADDING_PX - PAIR_GAP_PX) / 2 : widthPx;
   const labelPx = Math.max(...faults.map((one) => labelWidthPx(one, partPx)));
   // Vega lets all rows begin where the labels of the bars end

@@ -22,7 +22,7 @@ import { changedFileError, type RunToIngest, sourceRowOf } from './run.js';
 export const ATTEMPTS_FILE = 'attempts.csv';
 
 /** How `program` in client.json begins if the load of a stack wrote it, such as `node v20.19.2`. */
-const STACK_PROGRAM = 'node ';
+export const STACK_PROGRAM = 'node ';
 
 const clientSchema = z.object({
   format: z.literal(1),
@@ -38,7 +38,7 @@ const clientSchema = z.object({
     .optional(),
 });
 
-function readClientFile(path: string) {
+export function readClientFile(path: string) {
   // puts Unix time in quotes, because JSON.parse would round numbers above 2^53
   const text = readFileSync(path, 'utf8').replace(/("unix_ns":\s*)(\d+)/g, '$1"$2"');
   return parseJson(text, path, clientSchema);
@@ -109,15 +109,17 @@ const SELECT_LIST = COLUMNS.map((name) => {
     : `"${name}"`;
 });
 
+export function attemptsCsvSql(paths: readonly string[]): string {
+  return readCsvSql(paths, COLUMNS, TABLES.attempts, `, comment = '${COMMENT_PREFIX}', filename = true`);
+}
+
 /** Writes the attempts of all runs with one query. An intermediate table would be slower, and hold all attempts in memory. */
 async function writeParquet(duck: Duck, clientRuns: readonly ClientRun[], outPath: string): Promise<void> {
   const clients = clientRuns.map(({ run, path, client: { anchor, config, program } }) => {
     const addresses = config.addresses.map(literal).join(', ');
     return `(${literal(path)}, ${literal(run.row.run_id)}, ${anchor.unix_ns - BigInt(anchor.reading_ns)}, [${addresses}], ${program.startsWith(STACK_PROGRAM)})`;
   });
-  const paths = clientRuns.map(({ path }) => path);
-  const csvOptions = `, comment = '${COMMENT_PREFIX}', filename = true`;
-  const rows = readCsvSql(paths, COLUMNS, TABLES.attempts, csvOptions);
+  const rows = attemptsCsvSql(clientRuns.map(({ path }) => path));
   const attempts =
     clientRuns.length > 0
       ? `SELECT run_id, ${SELECT_LIST.join(', ')} FROM ${rows}

@@ -28,6 +28,7 @@ import { findSettings, type Mapping, pathSuffixes, readMapping } from './mapping
 import { checkParts } from './parts.js';
 import { readRequests } from './read-requests.js';
 import type { RunToIngest } from './run.js';
+import { readSlices } from './slices.js';
 import { thinSamples } from './thin-samples.js';
 import { type RunOptions, settingsOfOptions } from './told-run.js';
 import { describeTotals, totalsRows, totalsSources } from './totals/describe.js';
@@ -76,11 +77,12 @@ export async function ingest(options: IngestOptions): Promise<IngestReport> {
     using duck = await openDuck({ temp_directory: join(folder, 'spilled') });
     const { sources, notes: requestNotes } = await readRequests(duck, runs, folder, options.signal);
     notes.push(...requestNotes);
+    const { slices, sources: ofSlices } = await readSlices(duck, runs, options.signal);
     numberTrials(runs);
     // reading the requests may have revealed more problems, such as a truncated file, so the runs are marked again
     markIncomplete(runs, options.partial);
     notes.push(...duplicateRunNotes(sources));
-    sources.push(...(await totalsSources(runs)));
+    sources.push(...ofSlices, ...(await totalsSources(runs.filter(({ isSliced }) => !isSliced))));
     const rows = runs.map(({ row }) => row);
     const events = runs.flatMap((run) => run.events);
     const evidence = runs.flatMap((run) => run.evidence);
@@ -90,6 +92,7 @@ export async function ingest(options: IngestOptions): Promise<IngestReport> {
     await write('sources', sources);
     const totals = totalsRows(runs);
     if (totals.length > 0) await write('run_totals', totals);
+    if (slices.length > 0) await write('slices', slices);
     await write('events', events);
     await write('evidence', evidence);
     const { sampleEvery } = options;
@@ -119,7 +122,7 @@ export async function ingest(options: IngestOptions): Promise<IngestReport> {
     );
     await copyUserFiles(options.out, folder);
     if (!kept) await removeLicenceFromReadme(folder);
-    const onlyTotals = runs.flatMap((run) => (run.totals ? run.row.run_id : []));
+    const onlyTotals = runs.flatMap((run) => (run.totals && !run.isSliced ? run.row.run_id : []));
     return { runs: rows, sources, ignored, notes, ...(onlyTotals.length > 0 && { onlyTotals }) };
   });
 }

@@ -20,7 +20,7 @@ export function readRequests(duck: Duck, runs: readonly RunToIngest[], folder: s
     const facts = new Map([...attempts.facts, ...logs.facts, ...histories.facts]);
     const benchmarkSources = await readOperations(
       duck,
-      runs.filter(({ totals }) => !totals),
+      runs.filter(({ totals, isSliced }) => !totals && !isSliced),
       operationsFile,
       facts,
       signal,

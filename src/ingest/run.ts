@@ -21,6 +21,8 @@ export interface RunToIngest {
   /** Only for a run without single requests: its totals, and all that its file and the user tell about it. */
   totals?: Total[];
   told?: RunSettings;
+  /** Whether the run took turns with others. Its totals then come from the requests in its capture. */
+  isSliced?: true;
   /** When the fault came and went, if the user told. */
   stated?: StatedTimes;
   /** The folder with `client.json` and `attempts.csv`. Null if the run lacks one of these files. */

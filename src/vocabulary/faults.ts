@@ -360,13 +360,21 @@ interface FaultSeverity {
   readonly fault: string;
   readonly severity: number | null;
   readonly severity_unit: string | null;
+  /** The share that a limit is of what the node used. */
+  readonly severity_share?: number | null | undefined;
 }
 
 /**
  * Returns a severity in words, such as `3 CPU hogs`, or an empty string if the fault has no severity. Returns `control` for the severity
  * of a control experiment, in which the tool that injects the fault runs but has no effect.
  */
-export function severityWords({ fault, severity, severity_unit: unit }: FaultSeverity): string {
+export function severityWords({
+  fault,
+  severity,
+  severity_unit: unit,
+  severity_share: share,
+}: FaultSeverity): string {
+  if (share != null) return `${100 * share} % = ${severityWords({ fault, severity, severity_unit: unit })}`;
   if (severity === null || unit === null || faultDescription(fault)?.unit === null) return '';
   if (severity === faultDescription(fault)?.controlSeverity) return 'control';
   const amount = severity.toLocaleString('en-US', { maximumSignificantDigits: 15 });

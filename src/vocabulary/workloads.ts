@@ -60,7 +60,17 @@ export const FILLING_WORKLOAD = 'write100-then-read';
 /** The workload of a load tool's file, of a history, and of a stack that brings its load. */
 export const OWN_WORKLOAD = 'own';
 
-const IMPORTED_WORKLOADS = {
+/** The workload of the runs that `reproduce` lets take turns. */
+export const SLICED_WORKLOAD = 'slices';
+
+/** No scenario can choose these. */
+const OTHER_WORKLOADS = {
+  [SLICED_WORKLOAD]: {
+    about:
+      'a client outside of the cluster only reads, or only writes, stored keys, in short slices between those of other runs',
+    label: 'Stored keys',
+    ...CLIENT_WORKLOAD,
+  },
   [OWN_WORKLOAD]: { about: 'a load that this project did not make', label: 'Own load' },
   kvwrite: { about: 'only writes, which is the default of dqlite-benchmark', label: 'Writes' },
   unknown: {
@@ -69,14 +79,14 @@ const IMPORTED_WORKLOADS = {
   },
 } as const;
 
-export const RUN_WORKLOADS = { ...WORKLOADS, ...IMPORTED_WORKLOADS };
+export const RUN_WORKLOADS = { ...WORKLOADS, ...OTHER_WORKLOADS };
 
 type RunWorkload = keyof typeof RUN_WORKLOADS;
 
 export const RUN_WORKLOAD_NAMES = Object.keys(RUN_WORKLOADS) as RunWorkload[];
 
 /** The workloads that repeat what 2022 measured. Figures that can show only one workload prefer these. */
-export const WORKLOADS_OF_2022: readonly RunWorkload[] = ['write100-then-read', 'reads'];
+export const WORKLOADS_OF_2022: readonly RunWorkload[] = ['write100-then-read', 'reads', SLICED_WORKLOAD];
 
 /** Whether the client makes the load. The client records every attempt, and is not a node of the cluster. */
 export function isClientWorkload(workload: RunWorkload): boolean {

@@ -43,16 +43,22 @@ export async function measure(plan: Plan, folders: Folders, claim: Claim) {
 /**
  * Measures into two folders that stand among other datasets. Unless `fresh` is set, a finished campaign is used as it is. Earlier results
  * move to `DATASET-earlier`.
+ * @param request what is measured. A campaign of another request is not continued
  * @throws UserError if every run failed
  */
-export async function measureOnce(plan: Plan, folders: Folders, fresh = false): Promise<IngestReport> {
+export async function measureOnce(
+  plan: Plan,
+  folders: Folders,
+  fresh = false,
+  request?: object,
+): Promise<IngestReport> {
   const { campaign, dataset } = folders;
   const isBegun = hasBegun(folders);
   const results = isBegun ? [dataset, campaign] : [dataset];
   const place = { name: dataset, results, record: `${campaign}.json`, earlier: `${dataset}-earlier` };
   await requireReplaceable(dataset);
   const continues = isBegun && !fresh ? 'stopped or finished' : 'none';
-  using claim = await claimPlace(place, { continues, mayLackRecord: true });
+  using claim = await claimPlace(place, { request, continues, mayLackRecord: true });
   const { report, hasOnlyFailed } = await measure(plan, folders, claim);
   await claim.finish();
   if (hasOnlyFailed)

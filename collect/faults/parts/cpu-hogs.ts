@@ -32,16 +32,7 @@ export function cpuHogInjection(cluster: Nodes, hogs: CpuHogs) {
       await hogs.run();
     },
     async measure(node: Node) {
-      const rows = (await usedSeconds()).map(
-        // "burner" is the name of a CPU hog in datasets
-        (during, i): Measurement => ({
-          metric: 'burner_cpu_time',
-          node: `burner${i + 1}`,
-          before: null,
-          during,
-          threshold: MIN_CPU_S,
-        }),
-      );
+      const rows = hogMeasurements(await usedSeconds());
       const during = coresBetween(atInjection, await usageOf(cluster, node), 1);
       // a program that holds each row against its threshold must not take this one for a confirmation
       if (during !== null && rows.some(confirmsFault))
@@ -61,6 +52,17 @@ export function cpuHogInjection(cluster: Nodes, hogs: CpuHogs) {
     cleanUp: () => hogs.end(),
     cpuNs: async () => (await hogs.cpuNs()).reduce((sum, ns) => sum + ns, 0),
   } satisfies Injection;
+}
+
+/** "burner" is the name of a CPU hog in datasets. */
+export function hogMeasurements(usedSeconds: readonly number[]): Measurement[] {
+  return usedSeconds.map((during, i) => ({
+    metric: 'burner_cpu_time',
+    node: `burner${i + 1}`,
+    before: null,
+    during,
+    threshold: MIN_CPU_S,
+  }));
 }
 
 /** Returns null if a sample is missing, or the node has restarted between them. */

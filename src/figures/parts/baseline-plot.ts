@@ -127,10 +127,11 @@ function curvePanel(
       if (!throughput || !latency) return [];
       // at low loads, the two curves of 2022 lie on each other
       const isStep = curve !== '2022, recomputed' && Number.isInteger(Math.log2(i + 1));
-      const isLabelled = points.length <= MAX_LABELS || i === points.length - 1 || isStep || signs !== '';
+      const standsOut = signs !== '' && points.some((other) => other.signs !== signs);
+      const isLabelled = points.length <= MAX_LABELS || i === points.length - 1 || isStep || standsOut;
       const load = round(loadOf(one));
       const estimates = { throughput: scaleEstimate(throughput), latency: scaleEstimate(latency) };
-      return { curve, load, text: `${isLabelled ? number(load) : ''}${signs}`, ...estimates };
+      return { curve, load, text: isLabelled ? `${number(load)}${signs}` : '', ...estimates };
     }),
   );
   const latencies = points.map(({ latency }) => latency.value);

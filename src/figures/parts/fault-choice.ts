@@ -23,6 +23,7 @@ import { type Mean, performanceMeans } from '../../results/performance/means.js'
 import { hasOutage } from '../../results/performance/notes.js';
 import { uncountedRuns } from '../../results/performance/settings.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
+import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
 import type { Choices, Names } from './choices.js';
 import { withoutRareWrites } from './kinds.js';
 import { allNames, faultsNamed } from './names.js';
@@ -90,7 +91,10 @@ export function chooseFaults(all: Faults, { measures, ...question }: Question): 
   const wishes = faults?.map((name) => faultsNamed(available, name)) ?? [available];
   const wished = new Set(wishes.flat());
   const asked = all.means.filter((one) => wished.has(one) && (!kind || one.kind === kind));
-  const candidates = ofMainLoad(asked, question);
+  const ofLoad = ofMainLoad(asked, question);
+  // the leader's plots of dqlite show reads, as in 2022. Those of a follower need the writes, because only they give it work
+  const showsReads = !kind && role === 'leader' && ofLoad.every(isLike2022);
+  const candidates = showsReads ? ofLoad.filter((one) => one.kind === 'read') : ofLoad;
   const rivals = wishes.flatMap((wish) => [
     ...groupBy(
       candidates.filter((one) => wish.includes(one)),
@@ -105,7 +109,7 @@ export function chooseFaults(all: Faults, { measures, ...question }: Question): 
 
   const askedOutages = all.outages.filter((one) => wished.has(one));
   const fitting = askedOutages.filter((one) =>
-    means.some((other) => loadKey(other) === loadKey(one) && systemKey(other) === systemKey(one)),
+    means.some((other) => standsBeside(one, other) && systemKey(other) === systemKey(one)),
   );
   const outages = [...groupBy(fitting, faultKey).values()].flatMap((same) =>
     best(same, [({ trials }) => trials.length, outageRank]).slice(0, 1),
@@ -162,6 +166,9 @@ function valuesOf2022(
 export const isLike2022 = (one: Configuration): boolean => repeats2022(one) && one.arrivals !== 'open';
 
 const loadKey = ({ workload, arrivals }: Configuration) => `${workload} ${arrivals === 'open'}`;
+/** An outage cannot be measured in slices, so their campaign has whole runs for it, with another load. */
+const standsBeside = (outage: Configuration, bar: Configuration) =>
+  bar.workload === SLICED_WORKLOAD ? bar.campaign === outage.campaign : loadKey(bar) === loadKey(outage);
 const faultKey = (one: Configuration) => `${systemKey(one)}\n${faultVariantWords(one)}`;
 const countSettings = (all: readonly Mean[]) => new Set(all.map(({ setting }) => setting)).size;
 const countLevels = (all: readonly Mean[]) =>

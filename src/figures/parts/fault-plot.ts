@@ -51,8 +51,13 @@ export function isWidePlot({ means, published }: FaultPlot): boolean {
   return bySystem(means).length + Number(published.length > 0) > 2;
 }
 
+/** Two such plots have no room beside each other. */
+export function hasKindsSideBySide(plot: FaultPlot): boolean {
+  return kindsOf(plot).length > 1 && plot.published.length === 0 && bySystem(plot.means).length === 1;
+}
+
 /**
- * Draws a bar for the baseline and for each fault. Reads and writes stand side by side. If systems do, each kind has a line of panels.
+ * Draws a bar for the baseline and for each fault. Reads and writes stand side by side. If systems or 2022 do, each kind has a line of panels.
  * @param labelPx the room for labels, which plots below each other share
  */
 export function faultPart(plot: FaultPlot, widthPx: number, labelPx?: number): Part {
@@ -70,7 +75,7 @@ export function faultPart(plot: FaultPlot, widthPx: number, labelPx?: number): P
     });
   const roomPx = widthPx - PADDING_PX - (labelPx ?? labelWidthPx(plot, widthPx));
   const sideBySide =
-    bySystem(means).length > 1
+    bySystem(means).length > 1 || published.length > 0
       ? byKind.flatMap((panels) => inLines(panels, roomPx / MIN_PANEL_PX))
       : [byKind.flat()];
   const lines = widthPx < MIN_TWO_PANELS_PX ? byKind.flat().map((panel) => [panel]) : sideBySide;

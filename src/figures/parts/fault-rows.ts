@@ -15,6 +15,7 @@ import { levelDirection, mildness } from '../../results/performance/levels.js';
 import type { Mean } from '../../results/performance/means.js';
 import { formerFaultWords } from '../../vocabulary/fault-labels.js';
 import { faultDescription, NO_FAULT } from '../../vocabulary/faults.js';
+import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
 import { isAmong, labelFor } from './choices.js';
 import { type FaultPlot, isLike2022 } from './fault-choice.js';
 import { faultNames, faultsNamed, levelNames } from './names.js';
@@ -163,7 +164,12 @@ function rowOrder({ levelsOf, means, published }: FaultPlot): (a: Row, b: Row) =
 /** A label tells a setting from the others of its system, so that the systems share their rows. */
 function rowLabels(plot: FaultPlot): (one: Configuration) => string {
   const labels = new Map<Configuration, string>();
-  for (const system of bySystem<Mean | LeaderOutage>([...barsOf(plot), ...plot.outages]))
+  const [bars, outages] = [barsOf(plot), plot.outages];
+  // the outages beside slices always have a load of their own, which is no news on each bar
+  const groups = bars.some(({ workload }) => workload === SLICED_WORKLOAD)
+    ? [bars, outages]
+    : [[...bars, ...outages]];
+  for (const system of groups.flatMap((all) => bySystem<Mean | LeaderOutage>(all)))
     for (const [label, tied] of groupBy(system, faultLabels(system))) {
       // only their names in the table tell the settings of two sessions apart
       const partsOf = (one: Mean | LeaderOutage) => ('setting' in one ? one.setting.split(', ') : []);
@@ -171,7 +177,16 @@ function rowLabels(plot: FaultPlot): (one: Configuration) => string {
       for (const one of tied)
         labels.set(one, commaList(label, ...partsOf(one).filter((part) => !isShared(part))));
     }
-  return (one) => labels.get(one) ?? '';
+  return (one) => (labels.get(one) ?? '').replace(severityWords(one), sharedSeverityWords(one, plot));
+}
+
+/** The same share is another amount in each system. Their row names all amounts, in the order of the panels. */
+function sharedSeverityWords(one: Configuration, { means }: FaultPlot): string {
+  const isSame = ({ fault, severity_share }: Mean) =>
+    fault === one.fault && severity_share === one.severity_share;
+  const amounts = bySystem(means.filter(isSame)).map(([{ severity }]) => severity);
+  if (one.severity_share == null || amounts.length < 2) return severityWords(one);
+  return severityWords(one).replace(/= \S+/, `= ${amounts.join(' / ')}`);
 }
 
 function faultRow(label: string, means: Mean[], { published, levelsOf, means: all }: FaultPlot): Row {

@@ -3,7 +3,7 @@
 import { capitalize } from '../../common/capitalize.js';
 import { groupBy } from '../../common/group.js';
 import type { Mean } from '../../results/performance/means.js';
-import { NOTES } from '../../results/performance/notes.js';
+import { NOTES } from '../../vocabulary/notes.js';
 
 type Noted = Pick<Mean, 'notes'>;
 
@@ -14,6 +14,7 @@ const SIGNS = [
   { start: NOTES.disturbed, sign: '‡', words: 'disturbed' },
   { start: NOTES.late, sign: '§', words: 'late successes' },
   { start: NOTES.idle, sign: '°', words: 'idle follower' },
+  { start: NOTES.loadIsLimit, sign: '¶', words: 'the load is the limit' },
 ];
 const OTHER = { sign: '#', words: 'see the long caption' };
 

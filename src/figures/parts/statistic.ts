@@ -6,6 +6,7 @@ import type { Estimate } from '../../results/core/interval.js';
 import { isOwnLoad, repeats2022 } from '../../results/core/setting.js';
 import { countUnbounded, type Mean } from '../../results/performance/means.js';
 import { LATENCY_STATISTICS, type LatencyStatistic } from '../../results/performance/table.js';
+import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
 import { CHOICE_VALUES, type Choices, UnmetChoice } from './choices.js';
 
 export const THROUGHPUT = 'throughput_per_s';
@@ -21,7 +22,9 @@ export function statisticsFor(
 ): readonly Statistic[] {
   if (measure === 'throughput') return [THROUGHPUT];
   if (statistic) return [`${statistic}_ms`];
-  const prefersMean = means.some((one) => repeats2022(one) || isOwnLoad(one));
+  const prefersMean = means.some(
+    (one) => repeats2022(one) || isOwnLoad(one) || one.workload === SLICED_WORKLOAD,
+  );
   return prefersMean ? LATENCY_STATISTICS : ['p99_ms', 'mean_ms', 'p50_ms'];
 }
 

@@ -37,6 +37,8 @@ const COLUMNS = [
 export interface Trial extends Pick<Row<'runs'>, (typeof COLUMNS)[number]> {
   /** A number, or null if the file of an own load does not tell. */
   workers: Workers;
+  /** For a limit in a run that took turns: its share of what the node used without a fault. */
+  severity_share?: number | null;
   /** Whether the fault was planned to be lifted before the end of the workload. */
   lifted: boolean;
   /** Whether the fault hit a node of a system that has no leader, and so no failover time. */
@@ -103,8 +105,9 @@ export function queryTrials(data: Queryable, condition: string): Promise<Trial[]
      -- the file of an own load does not tell its rate, so its requests are counted
      SELECT usable.* REPLACE (coalesce(offered_per_s, if(workload = '${OWN_WORKLOAD}' AND arrivals = 'open', offered / duration_s, NULL)) AS offered_per_s),
        if(has_no_kinds OR ${ONLY_TOTALS}, 'NaN', coalesce(reads, 0) / duration_s) AS reads_per_s, wait_ms / reads AS read_mean_ms,
-       if(has_no_kinds OR ${ONLY_TOTALS}, 'NaN', coalesce(writes, 0) / duration_s) AS writes_per_s, steady_reads_per_s, steady_read_mean_ms
+       if(has_no_kinds OR ${ONLY_TOTALS}, 'NaN', coalesce(writes, 0) / duration_s) AS writes_per_s, steady_reads_per_s, steady_read_mean_ms, severity_share
      FROM usable LEFT JOIN succeeded USING (run_id) LEFT JOIN whole_run USING (run_id, duration_s)
+       LEFT JOIN (SELECT run_id, max(severity_share) AS severity_share FROM slices GROUP BY run_id) USING (run_id)
        LEFT JOIN (SELECT run_id, sum(n)::DOUBLE AS offered FROM errors GROUP BY run_id) USING (run_id) ORDER BY run_id`,
   );
 }

@@ -1,12 +1,13 @@
 // What every output shows of throughput and latency: plain means over the rows of `performance`, and their shares.
 
 import { groupBy } from '../../common/group.js';
+import { NOTE_SEPARATOR } from '../../vocabulary/notes.js';
 import { type Estimate, meanEstimate } from '../core/interval.js';
 import { cached } from '../core/query.js';
 import type { Configuration } from '../derived/configurations.js';
 import { completeRuns } from './settings.js';
 import { type BlockValue, shareOfMeans } from './share.js';
-import { NOTE_SEPARATOR, type PerformanceRow, STATISTICS, type Statistic } from './table.js';
+import { type PerformanceRow, STATISTICS, type Statistic } from './table.js';
 
 /** Null if no row has the statistic. */
 type Estimates = Record<Statistic, Estimate | null>;

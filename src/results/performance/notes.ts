@@ -1,21 +1,12 @@
 // The column `note` of `performance`.
 
 import { hasFlag } from '../../vocabulary/flags.js';
+import { NOTES } from '../../vocabulary/notes.js';
 import { FILLING_WORKLOAD } from '../../vocabulary/workloads.js';
 import { causesLeaderLoss } from '../derived/leader-losses.js';
 import type { Trial } from '../derived/trials.js';
 import type { Measured } from './measured.js';
 import { isBelowLimit } from './settings.js';
-
-export const NOTES = {
-  belowLimit: 'the node never reached this limit',
-  idle: 'no writes, so the follower had nothing to replicate',
-  outage: 'includes the outage, so it depends on the length of the run',
-  late: 'over 5 % of the successes took more than 1 s',
-  disturbed: 'disturbed by other programs',
-  behind: 'the load fell behind its schedule',
-  otherSession: 'the baseline is of another session',
-} as const;
 
 const MAX_LATE = 0.05;
 

@@ -4,9 +4,9 @@ import { packagePath } from '../../common/paths.js';
 import { withDataset } from '../../compat/open.js';
 import type { MadeUpLoad } from '../../tools/testing/made-up-client.js';
 import { openDatasetOfLoads } from '../../tools/testing/open-client.js';
+import { NOTES } from '../../vocabulary/notes.js';
 import type { Queryable } from '../core/query.js';
 import { countUnbounded, performanceMeans } from './means.js';
-import { NOTES } from './notes.js';
 import type { PerformanceRow } from './table.js';
 
 const on = (target_role: 'leader' | 'follower', fault: string, more: object = {}) => ({

@@ -1,9 +1,10 @@
+import { NOTE_SEPARATOR, NOTES } from '../../vocabulary/notes.js';
 import type { Queryable } from '../core/query.js';
 import { measuredByRun } from './measured.js';
 import { settingNames } from './names.js';
-import { hasOutage, NOTES, notesOfRun, trendNote } from './notes.js';
+import { hasOutage, notesOfRun, trendNote } from './notes.js';
 import { baselineAmong, settings } from './settings.js';
-import { NOTE_SEPARATOR, type PerformanceRow } from './table.js';
+import type { PerformanceRow } from './table.js';
 import { trendFinder } from './trend.js';
 
 /** Computes the table `performance`. The rows of a setting stand together, and those without a fault come first. */

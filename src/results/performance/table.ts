@@ -64,5 +64,3 @@ export const STATISTICS = ['throughput_per_s', 'failed_per_s', ...LATENCY_STATIS
 
 export type LatencyStatistic = (typeof LATENCY_STATISTICS)[number];
 export type Statistic = (typeof STATISTICS)[number];
-
-export const NOTE_SEPARATOR = '; ';

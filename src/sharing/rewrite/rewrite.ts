@@ -85,6 +85,8 @@ export async function rewrite(folders: readonly string[], out: string, options: 
       const totals = await copyRows('run_totals', chosen);
       if (totals.length > 0)
         await writeFile(join(folder, TABLES.run_totals.file), toCsv('run_totals', totals));
+      const slices = await copyRows('slices', chosen);
+      if (slices.length > 0) await writeFile(join(folder, TABLES.slices.file), toCsv('slices', slices));
       const copiedResults = await Promise.all(datasets.map((one) => runsWithCopiedResults(chosen, one)));
       await storeResults(duck, folder, copiedResults);
       if (updateVerdicts) await updateVerdicts(duck, runs).then(writeRuns);

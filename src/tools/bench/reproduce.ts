@@ -3,17 +3,19 @@ import { join } from 'node:path';
 import { packagePath } from '../../common/paths.js';
 import { textTable } from '../../common/table.js';
 import { withDataset } from '../../compat/open.js';
-import { meanOf, type Ratio } from '../../results/core/interval.js';
+import { meanOf } from '../../results/core/interval.js';
 import { comparePublished } from '../../results/performance/beside-2022.js';
 import { loadCurves } from '../../results/performance/load-curve.js';
 import { measureCommand, ownCommand, reportMetric } from './measure-commands.js';
+import { compareWithItself, formatShare, measureWholeRuns, printBesideWholeRuns } from './slices.js';
 
 const MAX_ROUGHNESS = 0.1;
-const MAX_MINUTES = 10;
+const MAX_MINUTES = 8;
 
 /**
  * Measures how long `npm run reproduce` takes, and how rough its load curve is. Then prints the effect of each fault, as
- * measured three times: by the 2022 evaluation, by this reproduction, and in `data/shipped/2022`.
+ * measured three times: by the 2022 evaluation, by this reproduction, and in `data/shipped/2022`. Last come the checks of the
+ * slices, which take half an hour: a setting against itself, and each fault against whole runs.
  */
 export async function run(folder: string): Promise<void> {
   const { s } = await measureCommand(ownCommand('reproduce', '--fresh'), { cwd: folder, stdio: 'inherit' });
@@ -33,20 +35,16 @@ export async function run(folder: string): Promise<void> {
     figure,
     label,
     in_2022: ratio,
-    here: formatRatio(oursRatio),
-    reference: formatRatio(reference![i]!.oursRatio),
+    here: formatShare(oursRatio),
+    reference: formatShare(reference![i]!.oursRatio),
   }));
   console.log(textTable(['figure', 'label', 'in_2022', 'here', 'reference'], rows, 2));
+  await compareWithItself(folder);
+  await printBesideWholeRuns(dataset, await measureWholeRuns(folder, `${dataset}-captures`));
 }
 
 /** Returns the mean absolute second difference of a curve, divided by the curve's mean. For a straight line, this is 0. */
 function roughness(values: readonly number[]): number {
   const bends = values.slice(2).map((value, i) => Math.abs(value - 2 * values[i + 1]! + values[i]!));
   return meanOf(bends) / meanOf(values);
-}
-
-function formatRatio(ratio: Ratio | null | undefined): string {
-  if (!ratio) return '–';
-  const [low, value, high] = [ratio.low, ratio.value, ratio.high].map((one) => one?.toFixed(2) ?? '?');
-  return `${value} (${low} to ${high})`;
 }

@@ -1,10 +1,12 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { hasShares } from '../../answers/tables/performance.js';
 import { withDataset } from '../../compat/open.js';
 import { EXAMPLE } from '../../dataset/places.js';
-import { ratioEstimates } from '../../results/derived/estimates.js';
+import { repeats2022 } from '../../results/core/setting.js';
 import { published } from '../../results/derived/published.js';
-import { NO_FAULT } from '../../vocabulary/faults.js';
+import { performanceMeans } from '../../results/performance/means.js';
+import { isLimit } from '../../vocabulary/faults.js';
 
 /** Ratios may be this many times larger or smaller than in the example, because machines differ. */
 const MAX_FACTOR = 4;
@@ -23,14 +25,16 @@ export async function reproductionProblems(dataset: string, pictures: string): P
   return [...missing.map((plot) => `${plot} is missing`), ...deviations];
 }
 
-/** For each fault, returns the rate of successful requests with the fault, divided by the rate without a fault. */
+/** For each fault, returns the share of reads. The example has other limits than a study, so those are left out. */
 async function throughputRatiosOf(dataset: string): Promise<Map<string, number>> {
-  const rows = await withDataset(dataset, ratioEstimates);
+  const means = await withDataset(dataset, performanceMeans);
+  const compared = means.filter(
+    (one) => one.kind === 'read' && hasShares(one) && repeats2022(one) && !isLimit(one.fault),
+  );
   return new Map(
-    rows.flatMap(({ scenario, fault, severity, kind, estimates }) =>
-      fault === NO_FAULT || !estimates.answered
-        ? []
-        : [[[scenario, severity, kind].filter((part) => part !== null).join(' '), estimates.answered.value]],
-    ),
+    compared.map(({ scenario, severity, kind, shares }) => [
+      [scenario, severity, kind].filter((part) => part !== null).join(' '),
+      shares.throughput_per_s?.value ?? 0,
+    ]),
   );
 }

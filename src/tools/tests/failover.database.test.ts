@@ -7,7 +7,7 @@ import { describeStack } from '../../../collect/stacks/describe.js';
 import { packagePath } from '../../common/paths.js';
 import { withDataset } from '../../compat/open.js';
 import { impactByRun } from '../../results/derived/impacts.js';
-import { setupFingerprintOf } from '../../workflows/failover/fingerprint.js';
+import { setupFingerprintOf } from '../../workflows/fingerprint.js';
 import { runInstalled } from '../testing/installed.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
 

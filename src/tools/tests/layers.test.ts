@@ -105,6 +105,7 @@ const COLLECTOR_LAYERS = [
   'reading',
   'planning',
   'run',
+  'study',
   'campaign',
   'collect.ts',
 ];

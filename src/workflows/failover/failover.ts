@@ -11,17 +11,15 @@ import type { FigureOutcome } from '../../figures/output/pages.js';
 import { ingest } from '../../ingest/ingest.js';
 import { tryResults } from '../../ingest/try-results.js';
 import { writeReport } from '../../pages/report/write.js';
-import { setUpCampaign } from '../../setup/setup.js';
 import { ALL_NODES } from '../../vocabulary/node-losses.js';
-import { DEFAULT_RELEASE } from '../../vocabulary/releases.js';
 import { drawDataset } from '../draw.js';
+import { setupFingerprints } from '../fingerprint.js';
 import { describePlan, measure, type Plan } from '../measure.js';
 import { claimPlace } from '../place.js';
+import { readSystems } from '../systems.js';
 import { type Answer, answerOf } from './answer.js';
 import { chosenLosses, chosenOwnFaults, type FaultChoice, intentWords } from './faults.js';
-import { setupFingerprintOf } from './fingerprint.js';
 import { defaultFolder, placeOf, type ResultPaths, resultPaths } from './folder.js';
-import { readSystems } from './systems.js';
 
 export interface FailoverOptions {
   out?: string;
@@ -59,17 +57,7 @@ export async function failover(
   const paths = resultPaths(folder);
   if (intent) say(intent);
   requireConsent(Object.values(stacks), options.hit);
-  // Compose reads the stacks' files, so it must be installed first
-  if (Object.keys(stacks).length > 0 && !intent)
-    await setUpCampaign({
-      runtime: 'compose',
-      releases: [DEFAULT_RELEASE],
-      workloads: new Set(['registers']),
-      hasStacks: true,
-    });
-  const fingerprints: Record<string, string> = {};
-  for (const system of Object.keys(stacks).sort())
-    fingerprints[system] = await setupFingerprintOf(stacks[system]!);
+  const fingerprints = await setupFingerprints(stacks);
   const { trials, rate, name } = plan;
   const request = { systems: names, fingerprints, faults, trials, rate, name };
   using claim = await claimPlace(placeOf(folder), { request });

@@ -1,8 +1,6 @@
-import {
-  SCENARIOS_2022,
-  SCENARIOS_OPEN_LOOP,
-  SCENARIOS_QUICK,
-} from '../../../collect/reading/read-scenario.js';
+import { readCampaign } from '../../../collect/campaign/campaign.js';
+import { SCENARIOS_2022, SCENARIOS_OPEN_LOOP } from '../../../collect/reading/read-scenario.js';
+import { UserError } from '../../common/errors.js';
 import { say } from '../../common/say.js';
 import { withDataset } from '../../compat/open.js';
 import type { FigureOutcome } from '../../figures/output/pages.js';
@@ -10,15 +8,14 @@ import { describeIngest } from '../../ingest/report.js';
 import { setUpSwap } from '../../setup/setup.js';
 import { DEFAULT_RUNTIME, type StartingRuntime } from '../../vocabulary/runtimes.js';
 import { drawDataset } from '../draw.js';
+import { setupFingerprints } from '../fingerprint.js';
 import { hasBegun, measureOnce } from '../measure.js';
+import { readSystems } from '../systems.js';
 import { addSwapIfNeeded, setUpRuntime } from './set-up.js';
+import { isOnlyDqlite, limitsOfStacks, studyPlan, studyScenarios, systemsName } from './study.js';
 import { summarise } from './summary.js';
 
-/**
- * A run lasts `durationS`, or longer if its scenario has a larger `at_least_s`. The speed of a virtual machine changes every few
- * seconds. Short blocks follow these changes, so many short trials give narrower intervals than a few long ones in the same time.
- */
-const QUICK = { scenarios: SCENARIOS_QUICK, durationS: 1, trials: 10 };
+/** A run lasts `durationS`, or longer if its scenario has a larger `at_least_s`. */
 const FULL = { scenarios: SCENARIOS_2022, durationS: 60, trials: 3 };
 const OPEN_LOOP = { scenarios: SCENARIOS_OPEN_LOOP, durationS: 10, trials: 1 };
 
@@ -27,6 +24,8 @@ export interface ReproduceOptions {
   /** Whether to replace the load of 2022 with reads and writes that are sent on a fixed schedule (open loop). */
   today?: boolean;
   fresh?: boolean;
+  /** Without `full` and `today`, more trials are added to a finished study. */
+  trials?: number;
   runtime?: StartingRuntime;
   network?: string;
 }
@@ -43,37 +42,65 @@ export interface Reproduction {
 /**
  * Sets the machine up, runs a campaign, and makes a dataset, figures and a summary. If the load is that of 2022, the summary also has the
  * results of 2022. Unless `fresh` is set, a stopped campaign is resumed, and a finished one is reused.
+ * @param args stacks' files and names of built-in databases. Default: dqlite
  */
-export async function reproduce(options: ReproduceOptions): Promise<Reproduction> {
+export async function reproduce(args: readonly string[], options: ReproduceOptions): Promise<Reproduction> {
+  const systems = await readSystems(args);
+  // the option --today asks for today's method of measuring: an open loop
+  const wholeRuns = options.today
+    ? { ...OPEN_LOOP, ...(options.full && { durationS: FULL.durationS, trials: FULL.trials }) }
+    : options.full && FULL;
+  const isDqlite = isOnlyDqlite(systems);
+  if (wholeRuns && !isDqlite)
+    throw new UserError(
+      `--${options.full ? 'full' : 'today'} only works with dqlite: leave it out. For narrower intervals, raise --trials`,
+    );
+  if (options.runtime === 'process' && !isDqlite)
+    throw new UserError('--runtime process only works with dqlite: leave it out');
+  for (const limit of limitsOfStacks(systems)) say(`Note: ${limit}`);
+
   sayPhase('set-up');
-  const isOpenLoop = options.today; // the option --today asks for today's method of measuring: an open loop
-  const plan = isOpenLoop ? OPEN_LOOP : options.full ? FULL : QUICK;
-  const { durationS, trials } = options.full ? FULL : plan;
-  const setup = await setUpRuntime(plan.scenarios, options.runtime);
+  const setup = await setUpRuntime(
+    wholeRuns ? wholeRuns.scenarios : studyScenarios(systems),
+    isDqlite ? options.runtime : DEFAULT_RUNTIME,
+  );
   if (setup.notice) say(setup.notice);
+  const fingerprints = await setupFingerprints(systems.stacks);
 
   const name = [
     options.full ? 'full' : 'quick',
-    ...(isOpenLoop ? ['today'] : []),
-    ...(setup.runtime === DEFAULT_RUNTIME ? [] : [setup.runtime]),
-  ].join('-');
+    options.today && 'today',
+    systemsName(systems),
+    setup.runtime !== DEFAULT_RUNTIME && setup.runtime,
+  ]
+    .filter(Boolean)
+    .join('-');
   const folders = { campaign: `data/${name}-captures`, dataset: `data/${name}` };
   const figuresFolder = `figures/${name}`;
 
   sayPhase('campaign');
-  const isResumed = !options.fresh && hasBegun(folders);
-  if (isResumed) say(`using the runs in ${folders.campaign}; to measure again, add --fresh`);
+  const begun = !options.fresh && hasBegun(folders) ? await readCampaign(folders.campaign) : undefined;
+  if (begun) say(`using the runs in ${folders.campaign}; to measure again, add --fresh`);
+  if (begun && !begun.study && options.trials)
+    throw new UserError(
+      `--trials cannot add to the campaign in ${folders.campaign}: leave it out, or add --fresh`,
+    );
   const { scenarios, hasAddedSwap, swapNotice } = await addSwapIfNeeded(setup.scenarios);
+  if (swapNotice) say(swapNotice);
+  const plan = wholeRuns
+    ? { ...wholeRuns, trials: options.trials ?? wholeRuns.trials, scenarios }
+    : studyPlan(systems, scenarios, options.trials ?? begun?.study?.trials);
   const campaign = {
-    durationS,
+    ...plan,
     // a campaign that has begun goes on with its own plan, which an earlier release may have made
-    ...(isResumed ? { trials: 1, scenarios: [] } : { trials, scenarios }),
+    ...(begun && isDqlite && { trials: 1, scenarios: [] }),
     name,
     runtime: setup.runtime,
     seed: 2022,
     network: options.network,
   };
-  const report = await measureOnce(campaign, folders, options.fresh).finally(
+  const request = isDqlite ? undefined : { systems: systems.names, fingerprints };
+  const report = await measureOnce(campaign, folders, options.fresh, request).finally(
     () => hasAddedSwap && setUpSwap(null),
   );
 

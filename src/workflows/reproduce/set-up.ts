@@ -51,8 +51,8 @@ async function selectScenarios(names: readonly string[], runtime: StartingRuntim
   };
 }
 
-/** The size of the temporary swap file. The nodes use less memory than this. */
-const SWAP_MB = 512;
+/** The size of the temporary swap file. It holds what the limits push out of two nodes of 1 GB. */
+const SWAP_MB = 1024;
 
 /**
  * Creates a swap file if a scenario limits memory, because without swap the limit would kill the node. If that fails, leaves out those

@@ -1,11 +1,30 @@
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import type { StackFile } from '../../../collect/model/stack.js';
-import { planMounts } from '../../../collect/stacks/compose/mounts.js';
-import { readCompose } from '../../../collect/stacks/compose/read.js';
-import { fingerprintOf } from '../../../collect/stacks/describe.js';
-import { bundleDriver } from '../../../collect/stacks/driver.js';
+import type { StackFile } from '../../collect/model/stack.js';
+import { planMounts } from '../../collect/stacks/compose/mounts.js';
+import { readCompose } from '../../collect/stacks/compose/read.js';
+import { fingerprintOf } from '../../collect/stacks/describe.js';
+import { bundleDriver } from '../../collect/stacks/driver.js';
+import { setUpCampaign } from '../setup/setup.js';
+import { DEFAULT_RELEASE } from '../vocabulary/releases.js';
+
+/** Returns the fingerprint of each stack. Compose reads their files, so it is installed first. */
+export async function setupFingerprints(
+  stacks: Readonly<Record<string, StackFile>>,
+): Promise<Record<string, string>> {
+  const sorted = Object.entries(stacks).sort(([a], [b]) => (a < b ? -1 : 1));
+  if (sorted.some(([, { description }]) => !description.cluster))
+    await setUpCampaign({
+      runtime: 'compose',
+      releases: [DEFAULT_RELEASE],
+      workloads: new Set(['registers']),
+      hasStacks: true,
+    });
+  const fingerprints: Record<string, string> = {};
+  for (const [system, stack] of sorted) fingerprints[system] = await setupFingerprintOf(stack);
+  return fingerprints;
+}
 
 /**
  * Returns a digest of what people change between two measurements: the TypeScript, the version of the client, the Compose file with its

@@ -1,9 +1,9 @@
 import { existsSync, statSync } from 'node:fs';
-import { readStacks } from '../../../collect/campaign/stacks.js';
-import { UserError, unknownName } from '../../common/errors.js';
-import { firstRepeated } from '../../common/repeated.js';
-import { releaseOfDatabase } from '../../vocabulary/database-names.js';
-import { DATABASES, RELEASE_NAMES } from '../../vocabulary/databases.js';
+import { readStacks } from '../../collect/campaign/stacks.js';
+import { UserError, unknownName } from '../common/errors.js';
+import { firstRepeated } from '../common/repeated.js';
+import { releaseOfDatabase } from '../vocabulary/database-names.js';
+import { DATABASES, RELEASE_NAMES } from '../vocabulary/databases.js';
 
 /** Sorts the arguments of the command into built-in databases and stacks' files, and reads the stacks. */
 export async function readSystems(args: readonly string[]) {

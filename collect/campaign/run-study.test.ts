@@ -1,0 +1,139 @@
+import assert from 'node:assert/strict';
+import { cpSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { PassThrough } from 'node:stream';
+import { test } from 'vitest';
+import { temporaryFolder } from '../../src/tools/testing/made-up-runs.js';
+import type { ClusterSpec } from '../model/cluster.js';
+import { clientConfig } from '../model/load.js';
+import { CLIENT_NODE, type Node, nodeNamed } from '../model/node.js';
+import type { LoadConfig } from '../stacks/agent/config.js';
+import { runLoad } from '../stacks/agent/load.js';
+import { withFault, withoutFault } from '../study/settings.js';
+import { runStudy } from './run-study.js';
+
+const STACK = {
+  database: 'memory',
+  label: 'Memory',
+  nodes: ['a', 'b'],
+  hasLeader: false,
+  promises: 'none',
+  mayLoseWrites: false,
+};
+
+/** A cluster in this process, with the real load of a stack. It forgets its values when a node is killed, or from the start. */
+function memoryCluster(spec: ClusterSpec, folder: string, isForgetful: boolean) {
+  const values = new Map();
+  const killed = new Set();
+  const stack = {
+    nodes: STACK.nodes,
+    connect: async () => ({
+      read: async (key: string) => (isForgetful && key.startsWith('k') ? null : values.get(key)),
+      write: async (key: string, value: string) => killed.size === 0 && values.set(key, value),
+    }),
+  };
+  const [stdin, stdout] = [new PassThrough(), new PassThrough()];
+  const config = {
+    ...(clientConfig(spec.load!, []) as LoadConfig),
+    warm_up: { healthy_ms: 0, timeout_ms: 0 },
+  };
+  const announce = (event: object) => stdout.write(`${JSON.stringify(event)}\n`);
+  const load = runLoad(stack, config, {
+    folder,
+    stop: spec.signal!,
+    settled: Promise.resolve(),
+    slices: stdin,
+    announce,
+    redact: String,
+  });
+  return {
+    nodes: STACK.nodes.map(nodeNamed),
+    driver: {
+      node: CLIENT_NODE,
+      exit: load.then(() => 0),
+      attach: () => ({ stdin, stdout }),
+      copyOutput: async (to: string) => cpSync(folder, to, { recursive: true }),
+    },
+    start: async () => {},
+    async signal({ name }: Node) {
+      killed.add(name);
+      values.clear();
+    },
+    state: async ({ name }: Node) => ({ running: !killed.has(name), exitCode: 137, killedForMemory: false }),
+    usage: async () => [],
+    log: async () => '',
+    down: async () => {},
+  };
+}
+
+function studyIn(folder: string, { isForgetful = false, allowsJobs = true, disturbedClusters = 0 } = {}) {
+  const settings = [withoutFault(9), withFault({ kind: 'crash', role: 'node' })].map((one) => ({
+    ...one,
+    turns: { read: 1, write: 0 },
+  }));
+  const study = { trials: 1, seconds: { read: 0, write: 0 }, without: [], settings, usual: { memory: {} } };
+  const runs = [
+    { run_id: 'whole', release: 'memory', stack: STACK, workload: 'registers', durationS: 1, faults: [] },
+  ];
+  const campaign = { name: 'test', seed: 1, runtime: 'compose', runs, study };
+  const jobs: unknown[] = [];
+  const notes: string[] = [];
+  const runtime = {
+    allowsJobs: () => allowsJobs,
+    removeLeftovers: async () => [],
+    async up(spec: ClusterSpec) {
+      const number = jobs.push(spec.job);
+      let totalNs = 0;
+      const hostCpu = async () => {
+        totalNs += 1e15;
+        return { totalNs, usedNs: number <= disturbedClusters ? totalNs / 2 : 0 };
+      };
+      return { ...memoryCluster(spec, join(folder, `load${number}`), isForgetful), hostCpu };
+    },
+  };
+  mkdirSync(join(folder, 'captures'));
+  const options = {
+    runtime,
+    retries: 0,
+    progress: { note: (text: string) => notes.push(text) },
+    signal: new AbortController().signal,
+    provenanceOf: () => ({}),
+  };
+  return {
+    jobs,
+    notes,
+    run: (trials: number) => runStudy(campaign as never, { ...study, trials }, folder, options as never),
+  };
+}
+
+test('a lasting fault has a cluster of its own, and a read that finds no value fails its run', async (context) => {
+  const folder = temporaryFolder(context);
+  const { run, jobs, notes } = studyIn(folder);
+  await run(1);
+  assert.equal(jobs.length, 2);
+  const runOf = (name: string) =>
+    JSON.parse(
+      readFileSync(join(folder, `captures/turns-memory-t1/${name}-w09-memory-t1/manifest.json`), 'utf8'),
+    ).run;
+  assert.equal(runOf('no-fault').status, 'complete');
+  assert.match(runOf('crash-node').status_reason, /^\d+ reads found no value/);
+  assert.match(notes.join('\n'), /trial 1 of 1: .* left\)[\s\S]*FAILED crash-node/);
+  await run(1);
+  assert.equal(jobs.length, 2, 'a finished trial is kept');
+});
+
+test('a store that fails without a fault leaves no capture, and one cluster at a time is told', async (context) => {
+  const folder = temporaryFolder(context);
+  const { run, jobs, notes } = studyIn(folder, { isForgetful: true, allowsJobs: false });
+  await assert.rejects(run(1), /trial 1 failed .*without a fault, \d+ reads found no value/);
+  assert.deepEqual(jobs, [0]);
+  assert.match(notes[0]!, /only 1 of its 2 clusters/);
+  assert.deepEqual(readdirSync(join(folder, 'captures')), []);
+});
+
+test('a trial that other programs disturbed much is made again', async (context) => {
+  const { run, jobs, notes } = studyIn(temporaryFolder(context), { disturbedClusters: 2 });
+  await run(1);
+  assert.equal(jobs.length, 4);
+  assert.match(notes.join(), /trial 1 again: other programs/);
+});

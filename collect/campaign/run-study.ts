@@ -1,0 +1,177 @@
+import { existsSync } from 'node:fs';
+import { mkdir, rename, rm } from 'node:fs/promises';
+import { freemem } from 'node:os';
+import { join } from 'node:path';
+import { counted } from '../../src/common/counted.js';
+import { rethrowBugs } from '../../src/common/environment-error.js';
+import { UserError } from '../../src/common/errors.js';
+import { createRandom } from '../../src/common/random.js';
+import type { PlannedRun } from '../model/planned-run.js';
+import type { Runtime, RuntimeProvenance } from '../model/runtime.js';
+import { systemOf } from '../model/system.js';
+import { writeCaptures } from '../study/capture.js';
+import { type Study, settingsOf } from '../study/settings.js';
+import { makeTrial, Places } from '../study/trial.js';
+import { type Campaign, campaignPaths, RESUME_ADVICE, writeCampaign } from './campaign.js';
+import { requireFreeSpace } from './free-space.js';
+import { expectedDurationS, formatDuration, type Progress } from './progress.js';
+import { BYTES_PER_JOB, machineJobs } from './side-by-side.js';
+import { studyColumns } from './study-columns.js';
+
+/** The typical time of a trial beside its slices. The time left goes by it until a trial has been made. */
+const OVERHEAD_S = 40;
+/** A trial is made again if other programs took more of the CPU, for they change what a fault costs. A machine that is always so busy would only lose time. */
+const MAX_OTHER_CPU = 0.2;
+const MAX_REPEATS = 2;
+
+interface StudyRunOptions {
+  readonly runtime: Runtime;
+  readonly retries: number;
+  readonly progress: Pick<Progress, 'note'>;
+  readonly signal: AbortSignal;
+  provenanceOf(run: PlannedRun): RuntimeProvenance;
+}
+
+interface Context extends StudyRunOptions {
+  readonly campaign: Campaign;
+  readonly study: Study;
+  readonly folder: string;
+  readonly places: Places;
+  /** How many more trials may be repeated because they were disturbed. */
+  repeatsLeft: number;
+}
+
+interface PlannedTrial {
+  /** Any whole run of its system. */
+  readonly system: PlannedRun;
+  readonly trial: number;
+  /** How many clusters run at a time. */
+  readonly jobs: number;
+  /** The folder of its captures, which appears when they are all there. */
+  readonly path: string;
+}
+
+/** Makes the trials that a campaign's study still lacks, for each system of its runs. */
+export async function runStudy(
+  campaign: Campaign,
+  study: Study,
+  folder: string,
+  options: StudyRunOptions,
+): Promise<void> {
+  const { captures } = campaignPaths(folder);
+  const context = {
+    ...options,
+    campaign,
+    study,
+    folder,
+    places: new Places(options.runtime),
+    repeatsLeft: MAX_REPEATS,
+  };
+  const systems = [...new Map(campaign.runs.map((run) => [run.release, run])).values()];
+  const missing = systems
+    .flatMap((system) => missingTrials(system, context))
+    .sort((a, b) => a.trial - b.trial);
+  const wholeRuns = campaign.runs.filter(({ run_id }) => !existsSync(join(captures, run_id)));
+  const wholeRunsS =
+    expectedDurationS(wholeRuns) / Math.min(machineJobs(), campaign.runs.length / systems.length);
+  const lastS = new Map<PlannedRun, number>();
+  const expectedS = ({ system }: PlannedTrial) =>
+    lastS.get(system) ?? study.seconds.read + study.seconds.write + OVERHEAD_S;
+  try {
+    for (const [i, planned] of missing.entries()) {
+      const startedAt = Date.now();
+      const elapsedS = () => (Date.now() - startedAt) / 1000;
+      const laterS = missing.slice(i + 1).reduce((sum, one) => sum + expectedS(one), wholeRunsS);
+      const timeLeft = () => formatDuration(laterS + Math.max(0, expectedS(planned) - elapsedS()));
+      const label = `${systemOf(planned.system).label}, trial ${planned.trial} of ${study.trials}`;
+      await makeWithRetries(planned, context, (stage) =>
+        options.progress.note(`${label}: ${stage} (${timeLeft()} left)`),
+      );
+      lastS.set(planned.system, elapsedS());
+    }
+  } finally {
+    await context.places.end();
+  }
+}
+
+function missingTrials(system: PlannedRun, { study, folder, runtime, progress }: Context): PlannedTrial[] {
+  const { release } = system;
+  const canRunTwice = runtime.allowsJobs?.(release);
+  const jobs = canRunTwice ? Math.max(1, Math.floor(freemem() / BYTES_PER_JOB)) : 1;
+  const missing = Array.from({ length: study.trials }, (_, i) => ({
+    system,
+    trial: i + 1,
+    jobs,
+    path: join(campaignPaths(folder).captures, `turns-${release}-t${i + 1}`),
+  })).filter(({ path }) => !existsSync(path));
+  const clusters = new Set(settingsOf(systemOf(system), study).map(({ cluster }) => cluster)).size;
+  if (missing.length > 0 && jobs < clusters)
+    progress.note(
+      `Note: ${systemOf(system).label} can run only ${jobs} of its ${clusters} clusters at a time, because of ${canRunTwice ? 'the free memory' : 'their fixed addresses'}. The others follow, so the shares of their faults have wider intervals`,
+    );
+  return missing;
+}
+
+async function makeWithRetries(
+  planned: PlannedTrial,
+  context: Context,
+  onStage: (stage: string) => void,
+): Promise<void> {
+  const { folder, runtime, retries, progress, places, signal } = context;
+  const logs = join(campaignPaths(folder).logs, planned.system.release);
+  for (let tryNumber = 1; ; tryNumber++) {
+    await requireFreeSpace(folder);
+    try {
+      return await makeAndStore(planned, context, logs, onStage);
+    } catch (error) {
+      signal.throwIfAborted();
+      const { message } = rethrowBugs(error);
+      if (tryNumber > retries)
+        throw new UserError(
+          `${systemOf(planned.system).label}: trial ${planned.trial} failed ${counted(tryNumber, 'time')}: ${message}\n${existsSync(logs) ? `Its logs are in ${logs}. ` : ''}All finished trials are kept. ${RESUME_ADVICE}`,
+          { cause: error },
+        );
+      progress.note(`trying trial ${planned.trial} again: ${message}`);
+      await places.end();
+      await runtime.removeLeftovers();
+    }
+  }
+}
+
+async function makeAndStore(
+  { system, trial, jobs, path }: PlannedTrial,
+  context: Context,
+  logFolder: string,
+  onStage: (stage: string) => void,
+): Promise<void> {
+  const { campaign, study, folder, places, signal, progress, provenanceOf } = context;
+  const scratch = `${path}.tmp`;
+  const ofClusters = join(scratch, 'clusters');
+  const seed = campaign.seed + trial;
+  await mkdir(scratch);
+  try {
+    const options = { study, places, jobs, seed, random: createRandom(seed), signal, onStage, logFolder };
+    let outcomes = await makeTrial(system, { ...options, folder: ofClusters });
+    if (
+      context.repeatsLeft > 0 &&
+      outcomes.some(({ otherCpuFraction }) => (otherCpuFraction ?? 0) > MAX_OTHER_CPU)
+    ) {
+      context.repeatsLeft--;
+      progress.note(
+        `trying trial ${trial} again: other programs used over ${100 * MAX_OTHER_CPU} % of the host's CPU`,
+      );
+      await rm(ofClusters, { recursive: true });
+      outcomes = await makeTrial(system, { ...options, folder: ofClusters });
+    }
+    const rows = await writeCaptures(outcomes, scratch, (one) =>
+      studyColumns(one, { ...system, trial }, campaign, provenanceOf(system)),
+    );
+    await rm(ofClusters, { recursive: true });
+    await writeCampaign(campaign, folder); // it now has the amounts of the limits
+    await rename(scratch, path);
+    for (const { run_id, failure, status_reason } of rows)
+      if (failure) progress.note(`  FAILED ${run_id}: ${status_reason}`);
+  } finally {
+    await rm(scratch, { recursive: true, force: true });
+  }
+}

@@ -1,0 +1,132 @@
+import { join } from 'node:path';
+import { CAPTURE, SLICE_COLUMNS, SLICE_FACTS } from '../../collect/capture/format.js';
+import { checksum } from '../common/checksum.js';
+import { groupBy } from '../common/group.js';
+import { type Duck, literal, runSql } from '../dataset/duck.js';
+import { CLIENT_REQUESTS_SQL } from '../dataset/requests.js';
+import { bigint, type Row, TABLES } from '../dataset/schema.js';
+import { readCsvSql } from '../dataset/views.js';
+import { isDisturbed } from '../vocabulary/flags.js';
+import { NOTE_SEPARATOR, NOTES } from '../vocabulary/notes.js';
+import { ATTEMPTS_FILE, attemptsCsvSql, readClientFile, STACK_PROGRAM } from './attempts.js';
+import { changedFileError, type RunToIngest, sourceRowOf } from './run.js';
+import type { Total } from './totals/run.js';
+
+/** With this share of a core, the one thread of a stack's load is what limits the rate. The Go client must also use twice what the nodes do. */
+const BUSY_CORES = 0.8;
+
+const CAPTURED_SLICES = {
+  columns: [...TABLES.slices.columns, ...SLICE_COLUMNS.map((name) => bigint(name, ''))],
+};
+
+/**
+ * Sums up the slices of runs that took turns, into their totals. Their requests stay in the captures: every result that follows a run
+ * through time would take the slices of the other runs for an outage.
+ */
+export async function readSlices(duck: Duck, all: readonly RunToIngest[], signal?: AbortSignal) {
+  const slices: Row<'slices'>[] = [];
+  const sources: Row<'sources'>[] = [];
+  for (const run of all.filter(
+    ({ isSliced, row, problems }) => isSliced && row.status !== 'failed' && problems.length === 0,
+  )) {
+    signal?.throwIfAborted();
+    const path = join(run.folder, CAPTURE.results, ATTEMPTS_FILE);
+    const { bytes, sha256 } = await checksum(path);
+    if (run.checksums.get(ATTEMPTS_FILE) !== sha256) throw changedFileError(path, run.folder);
+    const { anchor, program } = readClientFile(join(run.folder, CAPTURE.results, 'client.json'));
+    await duck.connection.run(requestsSql(run, path, anchor.unix_ns - BigInt(anchor.reading_ns)));
+    const own = await runSql<Row<'slices'>>(duck, slicesSql(run.row.workers ?? 1));
+    const latencies = await runSql<Latencies>(duck, LATENCIES_SQL);
+    run.totals = [...groupBy(own, ({ kind }) => kind)].map(([kind, same]) =>
+      totalOf(
+        run.row,
+        same,
+        latencies.find((one) => one.kind === kind),
+        program.startsWith(STACK_PROGRAM),
+      ),
+    );
+    if (isDisturbed(run.row)) run.row.run_flags = 'other_cpu';
+    slices.push(...own);
+    const [{ lines = 0 } = {}] = await runSql<{ lines: number }>(
+      duck,
+      'SELECT sum(attempts)::DOUBLE AS lines FROM sliced',
+    );
+    const counts = { lines: lines + 1, lines_kept: lines, lines_layout: 1, lines_cut: 0 };
+    sources.push(sourceRowOf(run, { worker: null, op: null, file: ATTEMPTS_FILE, bytes, sha256, ...counts }));
+  }
+  return { slices, sources };
+}
+
+/** A request that timed out has no end of its own, but had ended when its slice did. */
+function requestsSql({ folder, row }: RunToIngest, path: string, offsetNs: bigint): string {
+  return `
+    CREATE OR REPLACE TABLE captured_slices AS
+      SELECT ${literal(row.run_id)} AS run_id, * FROM ${readCsvSql(join(folder, CAPTURE.slices), SLICE_COLUMNS, CAPTURED_SLICES)};
+    CREATE OR REPLACE TABLE sliced AS
+      WITH attempts AS MATERIALIZED (
+        SELECT '' AS run_id, client, operation, attempt, op, intended_ns, sent_ns, done_ns, outcome, reason, final FROM ${attemptsCsvSql([path])}
+      )
+      SELECT s.kind, start_ns, from_ns, to_ns, attempts, outcome = 'ok' AS is_ok, due_ns + ${offsetNs} AS due, due >= from_ns AS counts,
+        coalesce(done_ns + ${offsetNs}, end_ns) AS done
+      FROM (${CLIENT_REQUESTS_SQL}) request ASOF JOIN captured_slices s ON number >= first_operation`;
+}
+
+/**
+ * A worker's time runs from its first request that counts to the answer of its last. So a stall is counted whole, however short the slice,
+ * and the workers that have finished do not wait for the others.
+ */
+function slicesSql(workers: number): string {
+  const overhang = (bound: string) =>
+    `coalesce(sum(done - ${bound}) FILTER (due < ${bound} AND done > ${bound}), 0)`;
+  return `
+    WITH sums AS (
+      SELECT start_ns, ${overhang('to_ns')} - ${overhang('from_ns')} AS overhang_ns,
+        count(*) FILTER (counts AND is_ok) AS ok, count(*) FILTER (counts AND NOT is_ok) AS failed
+      FROM sliced GROUP BY start_ns
+    )
+    SELECT run_id, ${SLICE_FACTS.map((name) => (/bytes|faults/.test(name) ? `${name}::DOUBLE AS ${name}` : name)).join(', ')},
+      coalesce(ok, 0)::DOUBLE AS ok, coalesce(failed, 0)::DOUBLE AS failed,
+      round(greatest(0, to_ns - from_ns + coalesce(overhang_ns, 0) / ${workers}) / 1e9, 6) AS seconds
+    FROM captured_slices LEFT JOIN sums USING (start_ns) ORDER BY start_ns`;
+}
+
+type Latencies = Pick<Total, 'kind' | 'mean_ms' | 'p50_ms' | 'p99_ms'>;
+
+/** Requests that did not succeed count as the slowest. */
+const percentileSql = (share: number) =>
+  `nullif(quantile_disc(if(is_ok, (done - due) / 1e6, 'Infinity'), ${share}), 'Infinity')`;
+
+const LATENCIES_SQL = `
+  SELECT kind, sum(done - due) FILTER (is_ok) / count(*) FILTER (is_ok) / 1e6 AS mean_ms, ${percentileSql(0.5)} AS p50_ms, ${percentileSql(0.99)} AS p99_ms
+  FROM sliced WHERE counts GROUP BY kind`;
+
+function totalOf(
+  run: Row<'runs'>,
+  slices: readonly Row<'slices'>[],
+  latencies: Latencies | undefined,
+  hasOneThread: boolean,
+): Total {
+  const sum = (name: 'seconds' | 'ok' | 'failed' | 'load_cores' | 'server_cores') =>
+    slices.reduce((total, one) => total + (one[name] ?? 0), 0);
+  const kind = slices[0]?.kind ?? 'read';
+  const seconds = sum('seconds');
+  const isLoadBusy =
+    sum('load_cores') >= BUSY_CORES * slices.length &&
+    (hasOneThread || sum('load_cores') > 2 * sum('server_cores'));
+  const notes = [
+    isLoadBusy && NOTES.loadIsLimit,
+    run.target_role === 'follower' && kind === 'read' && NOTES.idle,
+    isDisturbed(run) && NOTES.disturbed,
+  ];
+  return {
+    mean_ms: null,
+    p50_ms: null,
+    p99_ms: null,
+    ...latencies,
+    kind,
+    seconds,
+    throughput_per_s: seconds > 0 ? sum('ok') / seconds : 0,
+    failed_per_s: seconds > 0 ? sum('failed') / seconds : null,
+    note: notes.filter(Boolean).join(NOTE_SEPARATOR) || null,
+  };
+}

@@ -1,0 +1,117 @@
+// Checks of the method by which `reproduce` lets settings take turns.
+
+import { join } from 'node:path';
+import { readCampaign } from '../../../collect/campaign/campaign.js';
+import { systemOf } from '../../../collect/model/system.js';
+import {
+  FAULT_WORKERS,
+  HEALTHY,
+  type Setting,
+  type Study,
+  settingsOf,
+  withoutFault,
+} from '../../../collect/study/settings.js';
+import { groupBy } from '../../common/group.js';
+import { textTable } from '../../common/table.js';
+import { withDataset } from '../../compat/open.js';
+import { type Estimate, meanOf } from '../../results/core/interval.js';
+import { performanceMeans } from '../../results/performance/means.js';
+import { pairedShare } from '../../results/performance/share.js';
+import { setUpSwap } from '../../setup/setup.js';
+import { DEFAULT_RELEASE } from '../../vocabulary/releases.js';
+import { measureOnce } from '../../workflows/measure.js';
+
+const COMPARISONS = 40;
+const TWINS = 4;
+const WHOLE_RUN_MS = 30_000;
+
+/** Compares a setting with itself, on one cluster and on two, and prints how many of the intervals include 1. */
+export async function compareWithItself(folder: string, trials = 4): Promise<void> {
+  const copy = (name: string, cluster: string): Setting => ({
+    ...withoutFault(FAULT_WORKERS),
+    name,
+    scenario: name,
+    cluster,
+    turns: { read: 1, write: 0 },
+  });
+  const pairs = Array.from({ length: COMPARISONS }, (_, i) => {
+    const cluster = i % 2 === 0 ? HEALTHY : `twin${(i >> 1) % TWINS}`;
+    return { own: copy(`own${i}`, cluster), baseline: copy(`baseline${i}`, HEALTHY) };
+  });
+  const settings = pairs.flatMap(({ own, baseline }) => [baseline, own]);
+  const dataset = await measureStudy(folder, 'itself', { trials, seconds: { read: 0, write: 0 }, settings });
+  const rows = await withDataset(dataset, (data) =>
+    data.query<{ scenario: string; rate: number }>(
+      'SELECT scenario, throughput_per_s AS rate FROM run_totals JOIN runs USING (run_id) ORDER BY trial',
+    ),
+  );
+  const byScenario = groupBy(rows, ({ scenario }) => scenario);
+  const ratesOf = ({ scenario }: Setting) => (byScenario.get(scenario) ?? []).map(({ rate }) => rate);
+  const meansOf = (all: readonly Setting[]) =>
+    Array.from({ length: trials }, (_, i) => meanOf(all.map((one) => ratesOf(one)[i] ?? Number.NaN)));
+  const groups = groupBy(pairs, ({ own }) => (own.cluster === HEALTHY ? 'one cluster' : 'two clusters'));
+  const table = [...groups].map(([on, same]) => {
+    const shares = same.map(({ own, baseline }) => pairedShare(ratesOf(own), ratesOf(baseline)));
+    return {
+      on,
+      comparisons: shares.length,
+      'include 1': shares.filter(({ low, high }) => (low ?? 2) <= 1 && 1 <= (high ?? 0)).length,
+      'all together': formatShare(
+        pairedShare(meansOf(same.map(({ own }) => own)), meansOf(same.map(({ baseline }) => baseline))),
+      ),
+    };
+  });
+  console.log(textTable(['on', 'comparisons', 'include 1', 'all together'], table));
+}
+
+/** Measures each fault in whole runs of 30 s, with the limits of a campaign of `reproduce`, and returns the dataset. */
+export async function measureWholeRuns(folder: string, campaign: string, trials = 3): Promise<string> {
+  const usual = (await readCampaign(campaign)).study?.usual;
+  const settings = settingsOf(systemOf({ release: DEFAULT_RELEASE }), { without: [] }).filter(
+    ({ workers, turns }) => workers === FAULT_WORKERS && turns.write > 0,
+  );
+  return measureStudy(folder, 'whole', {
+    trials,
+    seconds: { read: 0, write: 0 },
+    settings,
+    usual,
+    sliceMs: WHOLE_RUN_MS,
+  });
+}
+
+/** Prints the share of each fault in slices, beside that in whole runs. */
+export async function printBesideWholeRuns(ofSlices: string, ofWholeRuns: string): Promise<void> {
+  const [sliced, whole] = [await sharesIn(ofSlices), await sharesIn(ofWholeRuns)];
+  const rows = [...whole].map(([setting, share]) => ({
+    setting,
+    slices: formatShare(sliced.get(setting)),
+    'whole runs': formatShare(share),
+  }));
+  console.log(textTable(['setting', 'slices', 'whole runs'], rows));
+}
+
+async function sharesIn(dataset: string): Promise<Map<string, Estimate | null>> {
+  const means = await withDataset(dataset, performanceMeans);
+  const nameOf = ({ fault, target_role, severity, severity_share, kind }: (typeof means)[number]) =>
+    [fault, target_role, severity_share ?? severity, `${kind}s`].filter(Boolean).join(', ');
+  return new Map(
+    means.filter(({ baseline }) => baseline).map((one) => [nameOf(one), one.shares.throughput_per_s]),
+  );
+}
+
+async function measureStudy(folder: string, name: string, study: Omit<Study, 'without'>): Promise<string> {
+  const folders = { campaign: join(folder, `${name}-captures`), dataset: join(folder, name) };
+  const hasAddedSwap = await setUpSwap(1024);
+  // a campaign takes its systems from its whole runs, so it has a short one
+  const plan = { name, scenarios: ['reproduce/memory-baseline'], trials: 1, durationS: 1, seed: 2022 };
+  await measureOnce({ ...plan, study: { ...study, without: [] } }, folders).finally(
+    () => hasAddedSwap && setUpSwap(null),
+  );
+  return folders.dataset;
+}
+
+export function formatShare(share: Omit<Estimate, 'trials'> | null | undefined): string {
+  if (!share) return '–';
+  const [low, value, high] = [share.low, share.value, share.high].map((one) => one?.toFixed(2) ?? '?');
+  return `${value} (${low} to ${high})`;
+}

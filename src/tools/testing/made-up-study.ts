@@ -1,0 +1,110 @@
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { writeCaptures } from '../../../collect/study/capture.js';
+import type { Kind, Setting } from '../../../collect/study/settings.js';
+import type { Outcome } from '../../../collect/study/sitting.js';
+import { packagePath } from '../../common/paths.js';
+import { FAULTS, NO_FAULT } from '../../vocabulary/faults.js';
+
+export interface MadeUpSetting {
+  readonly setting: Setting;
+  readonly severity?: number;
+  /** How long a request takes that begins so many ms into a slice of that round. Null: it gets no answer within a second. */
+  latencyMs(kind: Kind, atMs: number, round: number): number | null;
+  readonly loadCores?: number;
+}
+
+const SLICE_MS = 100;
+const ROUNDS = 3;
+/** Longer than any outage that results would ignore. */
+const PAUSE_MS = 5000;
+const MANIFEST = 'src/tools/testing/fixtures/small-campaign/load-registers-20s-w02-bookworm-t1/manifest.json';
+const HEADER =
+  'operation,attempt,client,op,key,argument,result,intended_ns,sent_ns,done_ns,outcome,reason,error,node,final';
+
+/** Writes the captures of a trial whose settings took turns, into `folder/captures`. */
+export async function writeStudyTrial(
+  folder: string,
+  all: readonly MadeUpSetting[],
+  columns: Record<string, unknown> & { trial: number },
+): Promise<void> {
+  const { database = 'dqlite', trial } = columns;
+  const source = join(folder, 'clusters', `${database}-${trial}`);
+  for (const name of ['results', 'logs']) mkdirSync(join(source, name), { recursive: true });
+  const lines = [HEADER];
+  const [leader, follower] = ['raft1', 'raft3'].map((name) => ({ name, address: { host: name, port: 1 } }));
+  const turns = all.map((): Outcome['turns'][number][] => []);
+  let nowMs = 0;
+  for (const kind of ['read', 'write'] as const)
+    for (let round = 1; round <= ROUNDS; round++)
+      for (const [i, { setting, latencyMs, loadCores = 0.1 }] of all.entries()) {
+        const first_operation = lines.length - 1;
+        let endMs = 0;
+        for (let worker = 0; worker < setting.workers; worker++)
+          for (let atMs = 0; atMs < SLICE_MS; ) {
+            const ms = latencyMs(kind, atMs, round);
+            const sent = Math.round((nowMs + atMs) * 1e6);
+            const ending = ms === null ? ',unknown,lost,timeout' : `${Math.round(sent + ms * 1e6)},ok,,`;
+            lines.push(`${lines.length - 1},1,${worker},${kind},1,,,${sent},${sent},${ending},,1`);
+            atMs += ms ?? 1000;
+            endMs = Math.max(endMs, atMs);
+          }
+        const operations = lines.length - 1 - first_operation;
+        const use = {
+          coresOf: () => loadCores,
+          memoryOf: () => 1e6,
+          majorFaultsOf: () => 0,
+          serverCores: 0.3,
+        };
+        const times = { start_ns: nowMs * 1e6, end_ns: (nowMs + endMs) * 1e6 };
+        turns[i]?.push({
+          kind,
+          round,
+          ms: SLICE_MS,
+          report: { ...times, first_operation, operations, ok: 0, empty_reads: 0, use },
+        });
+        nowMs += PAUSE_MS;
+      }
+  writeFileSync(join(source, 'results/attempts.csv'), `${lines.join('\n')}\n`);
+  const anchor = `{ "reading_ns": 0, "unix_ns": ${1_800_000_000 + 1000 * trial}000000001 }`;
+  writeFileSync(
+    join(source, 'results/client.json'),
+    `{ "format": 1, "config": { "addresses": [] }, "anchor": ${anchor}, "started_ns": 0 }`,
+  );
+  const outcomes = all.map(({ setting, severity = null }, i): Outcome => {
+    const target = setting.fault && (setting.fault.role === 'leader' ? leader : follower);
+    const evidence = target
+      ? [{ metric: 'exit_code', node: target.name, before: null, during: 137, threshold: 0 } as const]
+      : [];
+    return {
+      setting,
+      severity,
+      roles: { leader, follower },
+      target,
+      turns: turns[i] ?? [],
+      evidence,
+      otherCpuFraction: 0,
+      folder: source,
+    };
+  });
+  const { run } = JSON.parse(readFileSync(packagePath(MANIFEST), 'utf8'));
+  await writeCaptures(
+    outcomes,
+    join(folder, 'captures'),
+    ({ setting: { name, scenario, workers, fault }, severity }) => ({
+      ...run,
+      ...columns,
+      run_id: `${name}-w${workers}-${database}-t${trial}`,
+      scenario,
+      workers,
+      block: trial,
+      arrivals: 'closed',
+      offered_per_s: null,
+      fault: fault?.kind ?? NO_FAULT,
+      target_role: fault?.role ?? 'none',
+      severity,
+      severity_unit: fault ? FAULTS[fault.kind].unit : null,
+      inject_at_s: fault ? 0 : null,
+    }),
+  );
+}

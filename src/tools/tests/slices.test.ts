@@ -1,0 +1,133 @@
+import assert from 'node:assert/strict';
+import { appendFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'vitest';
+import { withFault, withoutFault } from '../../../collect/study/settings.js';
+import { openDataset } from '../../compat/open.js';
+import { ingest } from '../../ingest/ingest.js';
+import { performanceMeans } from '../../results/performance/means.js';
+import { summarise } from '../../workflows/reproduce/summary.js';
+import { afterFile } from '../testing/after-file.js';
+import { barsIn, specOf } from '../testing/five-plots.js';
+import { temporaryFolder } from '../testing/made-up-runs.js';
+import { type MadeUpSetting, writeStudyTrial } from '../testing/made-up-study.js';
+import { runCli } from '../testing/run-cli.js';
+
+const studyOf = (memoryMB: number): MadeUpSetting[] => [
+  { setting: withoutFault(1), latencyMs: () => 4, loadCores: 0.9 },
+  // the first fifth of a slice is cold
+  { setting: withoutFault(9), latencyMs: (_, atMs) => (atMs < 20 ? 20 : 9) },
+  { setting: withFault({ kind: 'crash', role: 'follower' }), latencyMs: () => 10 },
+  {
+    setting: withFault({ kind: 'memory-limit', role: 'leader', share: 0.5 }),
+    severity: memoryMB,
+    latencyMs: (_, atMs, round) => (round === 2 && atMs === 90 ? 770 : 10),
+  },
+  {
+    setting: withFault({ kind: 'cpu-limit', role: 'follower', share: 0.25 }),
+    severity: 0.1,
+    latencyMs: (kind, atMs) => (kind === 'write' && atMs === 60 ? null : 10),
+  },
+];
+
+async function open(columnsOfSystems: readonly ({ memoryMB: number } & Record<string, unknown>)[]) {
+  const folder = temporaryFolder(afterFile);
+  for (const { memoryMB, ...columns } of columnsOfSystems)
+    for (const trial of [1, 2]) await writeStudyTrial(folder, studyOf(memoryMB), { ...columns, trial });
+  await ingest({ paths: [join(folder, 'captures')], out: join(folder, 'data') });
+  const data = await openDataset(join(folder, 'data'));
+  afterFile.onTestFinished(() => data.close());
+  return data;
+}
+
+const data = await open([{ memoryMB: 24 }]);
+const means = await performanceMeans(data);
+const meanOf = (fault: string, kind = 'read', workers = 9) =>
+  means.find((one) => one.fault === fault && one.kind === kind && one.workers === workers)!;
+const assertNear = (actual: number, expected: number) =>
+  assert.ok(Math.abs(actual / expected - 1) < 1e-4, `${actual}, expected ${expected}`);
+
+test('a store that is slowed by 10 % is measured so, without the start of its slices', () => {
+  assertNear(meanOf('none').means.throughput_per_s!.value, 1000);
+  assertNear(meanOf('none').means.mean_ms!.value, 9);
+  assertNear(meanOf('crash').shares.throughput_per_s!.value, 0.9);
+  assert.equal(meanOf('crash').rows.length, 2);
+});
+
+test('a stall that outlasts its slice counts whole', () => {
+  // each worker has 24 requests that count: 23 of 10 ms, and one of 770 ms
+  assertNear(meanOf('memory-limit').means.throughput_per_s!.value, 9 * 24);
+  assertNear(meanOf('memory-limit').means.p99_ms!.value, 770);
+});
+
+test('a request without an answer costs its time, and counts as the slowest', () => {
+  const { throughput_per_s, failed_per_s, p50_ms, p99_ms } = meanOf('cpu-limit', 'write').means;
+  assertNear(throughput_per_s!.value, (9 * 4) / 1.04);
+  assertNear(failed_per_s!.value, 9 / 1.04);
+  assert.deepEqual([p50_ms!.value, p99_ms], [10, null]);
+});
+
+test('notes tell of a busy load, and of a follower without work', () => {
+  assert.match(meanOf('none', 'read', 1).notes.join(), /load’s own process/);
+  assert.match(meanOf('crash').notes.join(), /nothing to replicate/);
+  assert.deepEqual([meanOf('none').notes, meanOf('crash', 'write').notes], [[], []]);
+});
+
+test('slices keep their true times, and the pauses between them are no outage', async () => {
+  const starts = await data.query(
+    `SELECT start_ns FROM slices WHERE run_id = 'no-fault-w1-dqlite-t1' ORDER BY 1 LIMIT 2`,
+  );
+  assert.deepEqual(starts, [
+    { start_ns: 1_800_001_000_000_000_001n },
+    { start_ns: 1_800_001_025_000_000_001n },
+  ]);
+  for (const table of ['impact', 'seconds', 'requests'])
+    assert.deepEqual(await data.query(`FROM ${table}`), []);
+  assert.doesNotMatch(await summarise(data), /down|not back/);
+});
+
+test('beside 2022, the leader has its reads, and a follower its writes too', async () => {
+  const titlesOf = async (name: string) =>
+    barsIn(await specOf(data, name)).map(({ title }) => [title].flat().join(' '));
+  assert.equal((await titlesOf('leader-throughput')).length, 2);
+  assert.match((await titlesOf('follower-throughput')).join(';'), /^2022;.*reads;.*writes$/);
+  assert.match(await summarise(data), /^Leader: memory limit, 50 % = 24 MB .* 22 % .* 22 %/m);
+});
+
+test('systems share the row of a limit, which names the amount of each', async () => {
+  const both = await open([
+    { memoryMB: 24, database: 'etcd', database_label: null },
+    { memoryMB: 110, database: 'postgres', database_label: null },
+  ]);
+  const { rows } = barsIn(await specOf(both, 'leader-throughput'))[0]!;
+  assert.deepEqual(
+    rows.map(({ label }) => label.replace(/\s/g, ' ').replace(',', '')),
+    ['No fault', 'Memory limit 50 % = 24 / 110 MB'],
+  );
+  assert.match(await summarise(both), /^etcd[\s\S]*24 MB[\s\S]*^PostgreSQL[\s\S]*110 MB/m);
+});
+
+test('a part of a study keeps its slices, and is a valid dataset', async (context) => {
+  const out = join(temporaryFolder(context), 'part');
+  await runCli(['dataset', 'subset', data.folder, '--scenario', 'memory-leader', '--out', out]);
+  const { exitCode, all } = await runCli(['dataset', 'verify', out]);
+  assert.equal(exitCode, 0, all);
+  const part = await openDataset(out);
+  context.onTestFinished(() => part.close());
+  assert.deepEqual(await part.query('SELECT DISTINCT setting FROM performance'), [
+    { setting: 'Memory limit, leader, 50 % = 24 MB' },
+  ]);
+});
+
+test.for(['slices.csv', 'results/attempts.csv'])(
+  'a capture whose %s was changed is refused',
+  async (file, context) => {
+    const folder = temporaryFolder(context);
+    await writeStudyTrial(folder, studyOf(24).slice(0, 1), { trial: 1 });
+    appendFileSync(join(folder, 'captures/no-fault-w1-dqlite-t1', file), '\n');
+    await assert.rejects(
+      ingest({ paths: [join(folder, 'captures')], out: join(folder, 'data') }),
+      /was changed/,
+    );
+  },
+);
