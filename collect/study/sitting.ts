@@ -35,6 +35,8 @@ export interface SittingOptions {
   readonly study: Study;
   readonly system: System;
   readonly release: string;
+  /** The share of a trial's time that these clusters get. */
+  readonly timeShare: number;
   readonly folder: string;
   readonly random: () => number;
   readonly signal: AbortSignal;
@@ -90,7 +92,12 @@ export async function measureTogether(
       onStage(`${kind}s take turns`);
       const players = seats.filter(({ failure }) => !failure);
       turnsByKind.push(
-        await takeTurns(players, { kind, seconds: study.seconds[kind], random, sliceMs: study.sliceMs }),
+        await takeTurns(players, {
+          kind,
+          seconds: options.timeShare * study.seconds[kind],
+          random,
+          sliceMs: study.sliceMs,
+        }),
       );
     }
     const after = await readCpu();

@@ -11,7 +11,7 @@ import type { Runtime } from '../model/runtime.js';
 import { systemOf } from '../model/system.js';
 import { KeptClusters } from '../run/kept-clusters.js';
 import { awaitMembers } from './members.js';
-import { clientSettingsOf, MAX_WORKERS, settingsOf } from './settings.js';
+import { clientSettingsOf, MAX_WORKERS, type Setting, settingsOf } from './settings.js';
 import { measureTogether, type Outcome, type SittingOptions } from './sitting.js';
 
 /** The places of clusters that run side by side. A trial gets new nodes, but may use the network of the trial before it. */
@@ -30,7 +30,7 @@ export class Places {
   }
 }
 
-interface TrialOptions extends Omit<SittingOptions, 'system' | 'release'> {
+interface TrialOptions extends Omit<SittingOptions, 'system' | 'release' | 'timeShare'> {
   readonly places: Places;
   /** How many clusters can run at a time. */
   readonly jobs: number;
@@ -52,21 +52,24 @@ export async function makeTrial(
   const system = systemOf(ofSystem);
   const work = { workload: 'reads', workers: MAX_WORKERS, durationS: 1 } as const;
   const load = { ...work, settings: clientSettingsOf(system), ratePerS: null, seed, isSliced: true };
-  const waiting = [...groupBy(settingsOf(system, study), ({ cluster }) => cluster)];
+  const all = settingsOf(system, study);
+  const waiting = [...groupBy(all, ({ cluster }) => cluster)];
   const outcomes: Outcome[] = [];
   while (waiting.length > 0) {
     onStage('starting');
     const started: Cluster[] = [];
     let isIntact = false;
     try {
-      const starts = waiting.splice(0, jobs).map(async ([name, settings], job) => {
+      const batch = waiting.splice(0, jobs);
+      const timeShare = turnsOf(batch.flatMap(([, settings]) => settings)) / turnsOf(all);
+      const starts = batch.map(async ([name, settings], job) => {
         const cluster = await places.up(job, { ...work, release, driver: CLIENT, load, signal });
         started.push(cluster);
         if (!stack) await awaitMembers(cluster, signal);
         return { name, cluster, settings };
       });
       outcomes.push(
-        ...(await measureTogether(await allOrFirstError(starts), { ...options, system, release })),
+        ...(await measureTogether(await allOrFirstError(starts), { ...options, system, release, timeShare })),
       );
       const { failure } = outcomes.find(({ setting, failure }) => failure && !setting.fault) ?? {};
       if (failure) throw new UserError(`without a fault, ${failure.reason}`);
@@ -82,3 +85,6 @@ export async function makeTrial(
   }
   return outcomes;
 }
+
+const turnsOf = (all: readonly Setting[]) =>
+  all.reduce((sum, { turns }) => sum + turns.read + turns.write, 0);

@@ -10,7 +10,7 @@ export const reproduce: DefineCommand = (program) => {
   program
     .command('reproduce')
     .description(
-      'measure the five plots on a real cluster: of dqlite (8 minutes), another database, or your own',
+      'measure the five plots on a real cluster: of dqlite (9 minutes), another database, or your own',
     )
     .argument(
       '[system...]',

@@ -1,5 +1,4 @@
 import { readCampaign } from '../../../collect/campaign/campaign.js';
-import { SCENARIOS_2022, SCENARIOS_OPEN_LOOP } from '../../../collect/reading/read-scenario.js';
 import { UserError } from '../../common/errors.js';
 import { say } from '../../common/say.js';
 import { withDataset } from '../../compat/open.js';
@@ -11,21 +10,13 @@ import { drawDataset } from '../draw.js';
 import { setupFingerprints } from '../fingerprint.js';
 import { hasBegun, measureOnce } from '../measure.js';
 import { readSystems } from '../systems.js';
+import { type Method, planOf, scenariosOf } from './plan.js';
 import { addSwapIfNeeded, setUpRuntime } from './set-up.js';
-import { isOnlyDqlite, limitsOfStacks, studyPlan, studyScenarios, systemsName } from './study.js';
+import { isOnlyDqlite, limitsOfStacks, systemsName } from './study.js';
 import { summarise } from './summary.js';
 
-/** A run lasts `durationS`, or longer if its scenario has a larger `at_least_s`. */
-const FULL = { scenarios: SCENARIOS_2022, durationS: 60, trials: 3 };
-const OPEN_LOOP = { scenarios: SCENARIOS_OPEN_LOOP, durationS: 10, trials: 1 };
-
-export interface ReproduceOptions {
-  full?: boolean;
-  /** Whether to replace the load of 2022 with reads and writes that are sent on a fixed schedule (open loop). */
-  today?: boolean;
+export interface ReproduceOptions extends Method {
   fresh?: boolean;
-  /** Without `full` and `today`, more trials are added to a finished study. */
-  trials?: number;
   runtime?: StartingRuntime;
   network?: string;
 }
@@ -46,12 +37,8 @@ export interface Reproduction {
  */
 export async function reproduce(args: readonly string[], options: ReproduceOptions): Promise<Reproduction> {
   const systems = await readSystems(args);
-  // the option --today asks for today's method of measuring: an open loop
-  const wholeRuns = options.today
-    ? { ...OPEN_LOOP, ...(options.full && { durationS: FULL.durationS, trials: FULL.trials }) }
-    : options.full && FULL;
   const isDqlite = isOnlyDqlite(systems);
-  if (wholeRuns && !isDqlite)
+  if ((options.full || options.today) && !isDqlite)
     throw new UserError(
       `--${options.full ? 'full' : 'today'} only works with dqlite: leave it out. For narrower intervals, raise --trials`,
     );
@@ -61,7 +48,7 @@ export async function reproduce(args: readonly string[], options: ReproduceOptio
 
   sayPhase('set-up');
   const setup = await setUpRuntime(
-    wholeRuns ? wholeRuns.scenarios : studyScenarios(systems),
+    scenariosOf(systems, options),
     isDqlite ? options.runtime : DEFAULT_RUNTIME,
   );
   if (setup.notice) say(setup.notice);
@@ -80,20 +67,12 @@ export async function reproduce(args: readonly string[], options: ReproduceOptio
 
   sayPhase('campaign');
   const begun = !options.fresh && hasBegun(folders) ? await readCampaign(folders.campaign) : undefined;
-  if (begun) say(`using the runs in ${folders.campaign}; to measure again, add --fresh`);
-  if (begun && !begun.study && options.trials)
-    throw new UserError(
-      `--trials cannot add to the campaign in ${folders.campaign}: leave it out, or add --fresh`,
-    );
+  const condition = systems.files.length > 0 ? ', unless a stack has changed' : '';
+  if (begun) say(`using the runs in ${folders.campaign}${condition}; to measure again, add --fresh`);
   const { scenarios, hasAddedSwap, swapNotice } = await addSwapIfNeeded(setup.scenarios);
   if (swapNotice) say(swapNotice);
-  const plan = wholeRuns
-    ? { ...wholeRuns, trials: options.trials ?? wholeRuns.trials, scenarios }
-    : studyPlan(systems, scenarios, options.trials ?? begun?.study?.trials);
   const campaign = {
-    ...plan,
-    // a campaign that has begun goes on with its own plan, which an earlier release may have made
-    ...(begun && isDqlite && { trials: 1, scenarios: [] }),
+    ...planOf(systems, options, scenarios, begun),
     name,
     runtime: setup.runtime,
     seed: 2022,
