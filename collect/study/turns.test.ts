@@ -25,6 +25,7 @@ async function play(
         operations,
         ok: latencyMs ? operations : 0,
         empty_reads: 0,
+        previous: order.at(-2),
       };
     },
   }));
@@ -77,7 +78,9 @@ test('a setting that is compared follows neither CPU hogs nor a slice on its own
   };
   const { order, turns } = await play({ b: 1, t: 1, h: 1, c: 1 }, { changes });
   const afterFirstSlices = order.slice(4).join('');
-  assert.doesNotMatch(afterFirstSlices, /[bch]b/);
+  const before = (name: string) =>
+    [...new Set(turns[name]!.slice(1).map(({ report }) => report.previous))].sort();
+  assert.deepEqual([before('b'), before('t')], [['t'], ['b', 'c']]);
   // the twin has fewer turns, so it also plays slices that do not count
   assert.ok(afterFirstSlices.match(/t/g)!.length > 2 * turns['t']!.length);
   assert.equal(turns['b']!.length, 3 * turns['t']!.length);
