@@ -55,6 +55,8 @@ export async function watchedCluster(release = 'trixie') {
   const voters = cluster.nodes.slice(0, 3);
   const isWhole = async () =>
     (await agreeOnLeader(voters)) && (await haveJoined(voters, ['voter', 'voter', 'voter']));
+  // a campaign, too, tries again if its nodes do not form a cluster
+  if (!(await pollUntil(isWhole, PATIENCE))) await cluster.renew?.();
   await until('the cluster has formed', isWhole);
   await cluster.start(CLIENT_NODE);
   const shells = await Promise.all([...voters, CLIENT_NODE].map((node) => cluster.networkShell(node)));

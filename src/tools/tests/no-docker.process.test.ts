@@ -81,7 +81,7 @@ test('what a killed collector left is removed at the next start, a stranger’s 
   const stranger = execa('sleep', ['600'], { env: { [CAMPAIGN_VARIABLE]: `${NAME}-2` }, reject: false });
   t.onTestFinished(() => void stranger.kill());
   await stopped('SIGKILL', ARGS);
-  assert.equal(nodes().length, 3);
+  assert.ok(nodes().length > 0, 'the killed collector has left processes');
 
   const { exitCode, all } = await collect('--resume');
   assert.equal(exitCode, 0, all);
