@@ -105,9 +105,10 @@ function missingTrials(system: PlannedRun, { study, folder, runtime, progress }:
     path: join(campaignPaths(folder).captures, `turns-${release}-t${i + 1}`),
   })).filter(({ path }) => !existsSync(path));
   const clusters = new Set(settingsOf(systemOf(system), study).map(({ cluster }) => cluster)).size;
+  const whyOnlyOne = system.stack ? 'their fixed addresses' : `the runtime ${runtime.name}`;
   if (missing.length > 0 && jobs < clusters)
     progress.note(
-      `Note: ${systemOf(system).label} can run only ${jobs} of its ${clusters} clusters at a time, because of ${canRunTwice ? 'the free memory' : 'their fixed addresses'}. The others follow, so the shares of their faults have wider intervals`,
+      `Note: ${systemOf(system).label} can run only ${jobs} of its ${clusters} clusters at a time, because of ${canRunTwice ? 'the free memory' : whyOnlyOne}. The others follow, so the shares of their faults have wider intervals`,
     );
   return missing;
 }
