@@ -137,3 +137,16 @@ test('a trial that other programs disturbed much is made again', async (context)
   assert.equal(jobs.length, 4);
   assert.match(notes.join(), /trial 1 again: other programs/);
 });
+
+test('a runtime that allows only one cluster at a time is named', async (context) => {
+  const folder = temporaryFolder(context);
+  mkdirSync(join(folder, 'captures'));
+  const notes: string[] = [];
+  const campaign = { runs: [{ run_id: 'whole', release: 'trixie', workload: 'registers', faults: [] }] };
+  const study = { trials: 1, seconds: { read: 0, write: 0 }, without: [] };
+  const signal = AbortSignal.abort();
+  const runtime = { name: 'process', up: async () => signal.throwIfAborted() };
+  const options = { runtime, signal, progress: { note: (text: string) => notes.push(text) } };
+  await assert.rejects(runStudy(campaign as never, study, folder, options as never));
+  assert.match(notes[0]!, /only 1 of its 5 clusters at a time, because of the runtime process/);
+});
