@@ -64,6 +64,8 @@ export const clientSchema = z.strictObject({
   attempt_timeout_s: seconds.optional(),
   /** The time-out for a request with all its attempts, counted from the time when the request is due. */
   operation_timeout_s: deadline.default(10),
+  /** A stack's load only begins, and on a cluster of your own only ends, once requests succeed within this time. Default: 1. */
+  late_after_s: seconds.optional(),
   /** Whether to read every written key once more after the workload, to detect lost writes. Default: false. */
   final_reads: z.boolean().optional(),
   /** The kernel's net.ipv4.tcp_retries2 for the client's connections. Default: the kernel's own setting. */

@@ -81,6 +81,8 @@ export interface Signs {
   /** Returns undefined once the next node may be taken away. */
   whyNotBack(node: Node): Promise<string | undefined>;
   areServersBack(): Promise<boolean>;
+  /** After a lift, a node may take so long to return, although the others already answer. */
+  readonly returnMs?: number;
 }
 
 export interface NodeState {

@@ -1,3 +1,4 @@
+import { LATE_AFTER_S } from '../../src/vocabulary/back.js';
 import { WORKLOADS, type WorkloadName } from '../../src/vocabulary/workloads.js';
 import { type ClientSettings, MIXES, shareOfCapacity } from './client-settings.js';
 
@@ -36,8 +37,10 @@ export interface SliceReport {
 const DRAIN_S = 15;
 /** How long the client waits to be told to begin its final reads, in s. A run tells it sooner, or fails. */
 const FINAL_WAIT_S = 180;
-/** How long the client tries to make its final reads, in s. */
+/** How long the client tries to make its final reads, in s. For a stack, this counts from the last one that succeeded. */
 const FINAL_READS_S = 30;
+/** The final reads of a stack may take so many times as long as its load, as they do if each takes a second. */
+export const FINAL_READS_PER_LOAD = 15;
 /** At most this many requests wait for an answer at once. Beyond that, the client records requests as dropped instead of sending them. */
 const MAX_IN_FLIGHT = 10_000;
 
@@ -75,6 +78,15 @@ export function clientConfig(load: Load, addresses: readonly string[]): object {
       attempt_ms: ms(settings.attempt_timeout_s),
       operation_ms: settings.operation_timeout_s === 'none' ? 0 : ms(settings.operation_timeout_s),
     },
+  };
+}
+
+/** The load of a stack takes the client's configuration, and two more fields. */
+export function stackLoadConfig(load: Load, addresses: readonly string[]): object {
+  return {
+    ...clientConfig(load, addresses),
+    late_after_ms: 1000 * (load.settings.late_after_s ?? LATE_AFTER_S),
+    final_limit_ms: 1000 * (FINAL_READS_S + FINAL_READS_PER_LOAD * load.durationS),
   };
 }
 

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { stackLoadConfig } from '../model/load.js';
 import { loadScenario, parseScenario } from '../reading/read-scenario.js';
 import { planCampaign } from './plan.js';
 import { everyFaultScenarios, variantsOf } from './variants.js';
@@ -16,6 +17,13 @@ const scenario = parseScenario(
   }),
   'two.yml',
 );
+
+test('the time after which a request is late reaches the load of a stack', () => {
+  const scenarios = variantsOf(loadScenario('lost-leader/killed'), { lateAfterS: 3 });
+  const [run] = planCampaign({ releases: ['trixie'], trials: 1, durationS: 1, seed: 1, scenarios });
+  const load = { ...(run ?? assert.fail()), settings: run?.client ?? assert.fail(), ratePerS: 1, seed: 1 };
+  assert.equal(Reflect.get(stackLoadConfig(load, []), 'late_after_ms'), 3000);
+});
 
 test('a scenario runs with each workload at one rate, and only its own workload keeps its mix', () => {
   const variants = variantsOf(scenario, { workloads: ['registers', 'lists'], rate: 100, withinS: 10 });

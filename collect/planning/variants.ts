@@ -10,6 +10,8 @@ export interface Variation {
   readonly workloads?: readonly WorkloadName[];
   /** The rate of every open loop: requests per second, or a percentage of the cluster's highest throughput. Default: the scenario's. */
   readonly rate?: ClientSettings['rate'];
+  /** The client's `late_after_s`. Default: the scenario's. */
+  readonly lateAfterS?: number;
   /**
    * The duration of each run in seconds. If set, --duration is ignored. If a scenario's `at_least_s` exceeds `withinS`, the times of the
    * scenario's faults are scaled down to fit.
@@ -20,7 +22,8 @@ export interface Variation {
 }
 
 /** Returns one variant of a scenario per workload, with the options applied. Scenarios without a client ignore `workloads` and `rate`. */
-export function variantsOf(scenario: Scenario, { workloads, rate, withinS, hardest }: Variation): Scenario[] {
+export function variantsOf(scenario: Scenario, variation: Variation): Scenario[] {
+  const { workloads, rate, lateAfterS, withinS, hardest } = variation;
   const selected = hardest ? { ...scenario, faults: scenario.faults.map(withHardestSeverity) } : scenario;
   const variant = withinS === undefined ? selected : scaleFaultTimes(selected, withinS);
   const { client } = variant;
@@ -28,7 +31,8 @@ export function variantsOf(scenario: Scenario, { workloads, rate, withinS, harde
   const { mix, ...rest } = client;
   return (workloads ?? [variant.workload]).map((workload) => {
     const keepsMix = workload === variant.workload && mix !== undefined;
-    return { ...variant, workload, client: { ...rest, ...(keepsMix && { mix }), ...(rate && { rate }) } };
+    const chosen = { ...(rate && { rate }), ...(lateAfterS && { late_after_s: lateAfterS }) };
+    return { ...variant, workload, client: { ...rest, ...(keepsMix && { mix }), ...chosen } };
   });
 }
 

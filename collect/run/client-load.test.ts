@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
 import { ScriptedRuntime } from '../../src/tools/testing/scripted-runtime.js';
-import { AGREEMENT_TIMEOUT_MS, CATCH_UP_MS, clientLoad } from './client-load.js';
+import { AGREEMENT_TIMEOUT_MS, attachedLoad, CATCH_UP_MS, clientLoad } from './client-load.js';
 import type { LoadContext } from './load.js';
 
 test.for([
@@ -25,4 +25,18 @@ test.for([
   );
   assert.deepEqual(signals, ['client SIGUSR1']);
   assert.ok(Math.abs(clock.elapsedMs() - expectedMs) < 500, `after ${clock.elapsedMs()} ms`);
+});
+
+test('on a cluster that its owner runs, final reads wait for a lifted node, although the others answer', async () => {
+  const { clock, surroundings } = new ScriptedRuntime([{}]);
+  const toldAtMs: number[] = [];
+  const cluster = {
+    driver: { node: { name: 'client' } },
+    signs: { returnMs: 5000, areServersBack: async () => true },
+    signal: async () => toldAtMs.push(clock.elapsedMs()),
+  };
+  await clock.advanceUntilDone(
+    attachedLoad.startFinalReads!({ cluster, surroundings } as unknown as LoadContext),
+  );
+  assert.deepEqual(toldAtMs, [5000]);
 });

@@ -33,6 +33,8 @@ export const stackLoad: LoadProgram = {
 export const attachedLoad: LoadProgram = {
   ...stackLoad,
   async startFinalReads({ cluster, surroundings: { clock }, closing: signal }) {
+    // `lift` may return long before its node does, which may then replace the data of its successor
+    await clock.sleep(cluster.signs?.returnMs ?? 0, signal);
     const options = { everyMs: SERVERS_POLL_MS, forMs: AGREEMENT_TIMEOUT_MS, signal, clock };
     await pollUntil(cluster.signs!.areServersBack, options);
     await cluster.signal(cluster.driver.node, 'SIGUSR1');

@@ -1,4 +1,5 @@
 import { MECHANICS } from '../faults/index.js';
+import { FINAL_READS_PER_LOAD } from '../model/load.js';
 import { isActive, type RunPlan, type RunState } from './state.js';
 
 /** How long a run waits for its workload to start. */
@@ -12,9 +13,9 @@ export const DRIVER_EXIT_TIMEOUT_MS = 60_000;
 /** How long a run waits for its last steps, such as lifting a fault, counted from the planned end of the workload. */
 export const ENDING_TIMEOUT_MS = 180_000;
 
-/** Final reads come after the last steps, so a client that makes them gets as much time as those. */
-export const driverExitTimeoutMs = ({ hasFinalReads }: RunPlan): number =>
-  hasFinalReads ? ENDING_TIMEOUT_MS : DRIVER_EXIT_TIMEOUT_MS;
+/** Final reads come after the last steps, so a client that makes them gets the time of both. */
+export const driverExitTimeoutMs = ({ hasFinalReads, durationS }: RunPlan): number =>
+  hasFinalReads ? ENDING_TIMEOUT_MS + 1000 * FINAL_READS_PER_LOAD * durationS : DRIVER_EXIT_TIMEOUT_MS;
 
 /** Returns the Unix time in ms at which a timer must next wake the run's state machine; infinity if the run is over. */
 export function dueAt(state: RunState): number {

@@ -5,7 +5,7 @@ import { thisMachine } from '../containers/this-machine.js';
 import type { Engine } from '../docker/api.js';
 import { containerLog, createContainer, listContainers } from '../docker/containers.js';
 import type { Cluster, ClusterSpec } from '../model/cluster.js';
-import { clientConfig } from '../model/load.js';
+import { stackLoadConfig } from '../model/load.js';
 import { CLIENT_NODE } from '../model/node.js';
 import type { ReadKeys, TryResults } from '../model/stack.js';
 import { logsOfCopy, startCopy } from './compose/copy.js';
@@ -62,7 +62,7 @@ export const stackCluster = (stack: PreparedStack, spec: ClusterSpec, tried?: Re
     const id =
       copy.loadId ??
       (await createContainer(engine, label, {
-        ...loadContainer(driver, place, clientConfig(spec.load!, names)),
+        ...loadContainer(driver, place, stackLoadConfig(spec.load!, names)),
         ...(spec.load?.isSliced && WITH_INPUT),
       }));
     containers.set(CLIENT_NODE, { machine, id });

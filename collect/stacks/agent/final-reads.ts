@@ -17,11 +17,14 @@ const CATCH_UP_MS = 5000;
 const CATCH_UP_SHARES = [0.05, 0.15, 0.3, 0.5];
 
 type Answer = Extract<Reply, { found: unknown }>;
-type Settings = Pick<LoadConfig, 'final_timeout_ms' | 'drain_ms' | 'final_catch_up_ms' | 'connections'>;
+type Settings = Pick<
+  LoadConfig,
+  'final_timeout_ms' | 'final_limit_ms' | 'drain_ms' | 'final_catch_up_ms' | 'connections'
+>;
 
 /**
- * Makes the reads that find lost writes, and repeats each as a new operation until it succeeds or the time is up. It connects anew, because
- * the connection of the load may lead to a deposed leader, which still shows the writes that it lost.
+ * Makes the reads that find lost writes, and repeats each as a new operation until it succeeds. It goes on for as long as reads succeed.
+ * It connects anew, because the connection of the load may lead to a deposed leader, which still shows the writes that it lost.
  */
 export async function makeFinalReads(
   stack: AnyStack,
@@ -29,7 +32,10 @@ export async function makeFinalReads(
   sender: Pick<Sender, 'send'>,
   written: Pick<WrittenKeys, 'takeUnread' | 'isMissing' | 'lastSent'>,
 ): Promise<void> {
-  let deadline = performance.now() + (config.final_timeout_ms || config.drain_ms);
+  const limit = performance.now() + config.final_limit_ms;
+  const nextDeadline = () =>
+    Math.min(limit, performance.now() + (config.final_timeout_ms || config.drain_ms));
+  let deadline = nextDeadline();
   const timeLeft = () => deadline - performance.now();
   let connection: Promise<Connection | Error> | undefined;
   let workedAt = 0;
@@ -56,6 +62,7 @@ export async function makeFinalReads(
         const reply = await read(current, key);
         if (reply.error === undefined) {
           workedAt = Math.max(workedAt, performance.now());
+          if (timeLeft() > 0) deadline = nextDeadline();
           if (written.isMissing(key, reply.found)) missing.push(key);
           continue;
         }
@@ -65,8 +72,12 @@ export async function makeFinalReads(
       }
     };
     const workers = Promise.all(Array.from({ length: config.connections }, work));
-    // a timer may fire a little early, and no read must be sent after the last row
-    if ((await within(timeLeft(), workers)) === LATE) deadline = 0;
+    for (let awaited = deadline; (await within(timeLeft(), workers)) === LATE; awaited = deadline) {
+      if (deadline > awaited) continue;
+      // a timer may fire a little early, and no read must be sent after the last row
+      deadline = 0;
+      break;
+    }
     // only a read can bring the error of `connect` into the dataset
     const last = await connection;
     if (last instanceof Error) await read(refusing(last), queue[next - 1]!);

@@ -273,6 +273,27 @@ test('final reads end when their time is up', async (t) => {
   assert.equal(rows.length, 104);
 });
 
+test('final reads go on while they succeed, up to their limit', async (t) => {
+  const far = () =>
+    memoryStack((store, connection) =>
+      connection === 1 ? {} : { read: (key) => sleep(40).then(() => store.get(key)) },
+    );
+  // four readers need a second for the 100 keys
+  const config = { ...loadConfig({ settings: VERIFY }), final_timeout_ms: 500 };
+  const succeeded = async (limits: object) =>
+    (await load(t, far(), { ...config, ...limits })).finalRows.filter(({ outcome }) => outcome === 'ok')
+      .length;
+  assert.equal(await succeeded({}), 100);
+  assert.ok((await succeeded({ final_limit_ms: 600 })) <= 60);
+});
+
+test('a load begins on a slow system only if such answers are not late', async (t) => {
+  const slow = () => memoryStack((store) => ({ read: (key) => sleep(60).then(() => store.get(key)) }));
+  const config = { ...loadConfig(), warm_up: { healthy_ms: 50, timeout_ms: 200 } };
+  await assert.rejects(load(t, slow(), { ...config, late_after_ms: 30 }), /within 0\.03 s.*--late-after/);
+  assert.equal((await load(t, slow(), { ...config, late_after_ms: 5000 })).rows.length, 100);
+});
+
 test('if the final reads cannot connect, a failed read tells why', async (t) => {
   const stack = { ...memoryStack(), connectToVerify: () => Promise.reject(new Error('stream not found')) };
   const { finalRows } = await load(t, stack, { ...loadConfig({ settings: VERIFY }), final_timeout_ms: 300 });

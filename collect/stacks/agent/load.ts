@@ -59,6 +59,7 @@ export async function runLoad(
   const recorder = new Recorder(join(folder, 'attempts.csv'), redact);
   const sender = new Sender(recorder, {
     timeoutMs: config.timeouts.operation_ms,
+    lateAfterMs: config.late_after_ms,
     onLateWrite: (operation) => generator.update(operation, true),
   });
   let finalSender: Sender | undefined;
@@ -104,7 +105,7 @@ export async function runLoad(
     await sleepUntil((firstDue ?? start) + config.duration_ms, stop);
     await within(config.final_wait_ms ?? 0, settled);
     finalSender = new Sender(recorder, {
-      timeoutMs: stack.survivors ? 0 : FINAL_STEP_MS,
+      timeoutMs: stack.survivors ? 0 : Math.max(FINAL_STEP_MS, config.late_after_ms),
       firstClient: sender.unusedClient,
     });
     await makeFinalReads(stack, config, finalSender, generator.written);

@@ -4,7 +4,8 @@ import type { Sender } from './sender.js';
 import { LATE, within } from './time.js';
 import { errorText, textOfRead } from './values.js';
 
-const SETTINGS = { final_timeout_ms: 30_000, drain_ms: 0, connections: 8 };
+/** The run gives its last steps 180 s, and the wait for a leader may take a third of that. */
+const SETTINGS = { final_timeout_ms: 30_000, final_limit_ms: 90_000, drain_ms: 0, connections: 8 };
 
 /** A final read, as a row of a table of requests. */
 export interface FinalRead {

@@ -2,7 +2,6 @@ import { ABANDONED } from '../../../src/vocabulary/abandoned.js';
 import type { Connection } from '../../model/stack.js';
 import type { Operation } from './generate.js';
 import type { Attempt, Recorder, Reply } from './recorder.js';
-import { IN_TIME_MS } from './time.js';
 import { errorText, keyText, parseValue, textOfRead } from './values.js';
 
 const TIMED_OUT = { error: ABANDONED };
@@ -14,6 +13,8 @@ interface Request extends Attempt {
 interface SenderOptions {
   /** Counts from the time when an operation is due; 0 means no time-out. */
   readonly timeoutMs: number;
+  /** Default: no request is late. */
+  readonly lateAfterMs?: number;
   readonly firstClient?: number;
   /** Is told of a write that is acknowledged after its sender has stopped waiting. */
   readonly onLateWrite?: (operation: Operation) => void;
@@ -51,7 +52,7 @@ export class Sender {
   get servedMs(): number {
     const now = performance.now();
     const [oldest] = this.waiting;
-    return oldest && now - oldest.due > IN_TIME_MS ? 0 : now - this.troubleAt;
+    return oldest && this.isLate(oldest, now) ? 0 : now - this.troubleAt;
   }
 
   /** The lowest client number that no request has had. */
@@ -80,7 +81,7 @@ export class Sender {
       reply = { done: performance.now(), error: errorText(error) };
     }
     this.freeClients.push(client);
-    if (this.waiting.has(request) && (reply.error !== undefined || reply.done - due > IN_TIME_MS))
+    if (this.waiting.has(request) && (reply.error !== undefined || this.isLate(request, reply.done)))
       this.troubleAt = reply.done!;
     if (this.isOverdue(request, reply.done!)) this.stopWaiting(request, TIMED_OUT);
     if (this.waiting.delete(request)) {
@@ -113,6 +114,10 @@ export class Sender {
     for (const request of this.lateWrites)
       this.recorder.record(request, { error: 'not answered by the end of the run' });
     this.lateWrites.clear();
+  }
+
+  private isLate({ due }: Request, now: number): boolean {
+    return now - due > (this.options.lateAfterMs ?? Infinity);
   }
 
   private isOverdue({ due }: Request, now: number): boolean {

@@ -3,9 +3,6 @@ export const sleep = (ms: number) => new Promise<void>((resolve) => setTimeout(r
 /** Lets timers and answers in. An awaited promise alone would not. */
 export const yieldToEvents = () => new Promise<void>((resolve) => setImmediate(resolve));
 
-/** The results count a request as late after this time. */
-export const IN_TIME_MS = 1000;
-
 /** Stands for the result of a call that has not returned in time. */
 export const LATE = Symbol('late');
 

@@ -1,12 +1,11 @@
 import { groupBy } from '../../../src/common/group.js';
 import type { Connection } from '../../model/stack.js';
 import type { LoadConfig } from './config.js';
-import { IN_TIME_MS, LATE, sleep, within } from './time.js';
+import { LATE, sleep, within } from './time.js';
 import { errorText, textOfRead } from './values.js';
 
 const DEFAULTS = { healthy_ms: 1000, timeout_ms: 20_000 };
 const PAUSE_MS = 50;
-const TOO_LATE = `not answered within ${IN_TIME_MS / 1000} s`;
 
 /**
  * Writes and reads until all has succeeded in time for a second, so that no fault hits a system that is not serving. Nothing is recorded,
@@ -21,6 +20,7 @@ export async function warmUp(
   { canRead, mayHaveErrors }: { canRead: boolean; mayHaveErrors: boolean },
 ): Promise<void> {
   const { healthy_ms, timeout_ms } = config.warm_up ?? DEFAULTS;
+  const tooLate = `not answered within ${config.late_after_ms / 1000} s`;
   const errors: string[] = [];
   let requests = 0;
   let healthySince = performance.now();
@@ -28,8 +28,8 @@ export async function warmUp(
   const send = async (request: () => Promise<unknown>): Promise<void> => {
     requests++;
     try {
-      if ((await within(IN_TIME_MS, request())) !== LATE) return;
-      errors.push(TOO_LATE);
+      if ((await within(config.late_after_ms, request())) !== LATE) return;
+      errors.push(tooLate);
     } catch (error) {
       errors.push(errorText(error));
     }
@@ -44,7 +44,7 @@ export async function warmUp(
     hasServed = errors.length === errorsBefore;
     if (!hasServed && performance.now() > deadline) {
       // the results tell of steady errors. Late answers may come from a busy machine, so such a run is not measured
-      if (mayHaveErrors && errors.length < requests / 2 && !errors.includes(TOO_LATE)) return;
+      if (mayHaveErrors && errors.length < requests / 2 && !errors.includes(tooLate)) return;
       throw neverHealthy(errors, requests, timeout_ms);
     }
     await sleep(PAUSE_MS);
@@ -55,6 +55,6 @@ export async function warmUp(
 function neverHealthy(errors: readonly string[], requests: number, timeoutMs: number): Error {
   const [commonest] = [...groupBy(errors, (text) => text).values()].sort((a, b) => b.length - a.length);
   return new Error(
-    `no fault was injected, because service was not healthy for one second in ${timeoutMs / 1000} s: ${errors.length} of ${requests} requests failed, most often with "${commonest![0]}". Check connect(), make setUp() throw until the stack serves, or use a quieter machine`,
+    `no fault was injected, because service was not healthy for one second in ${timeoutMs / 1000} s: ${errors.length} of ${requests} requests failed, most often with "${commonest![0]}". Check connect(), make setUp() throw until the stack serves, or use a quieter machine. If it is always that slow, give failover a longer --late-after`,
   );
 }

@@ -6,7 +6,7 @@ import { type TestContext, test, vi } from 'vitest';
 import { assertEachTells, assertTells } from '../../../src/tools/testing/facts.js';
 import { ownCluster, until } from '../../../src/tools/testing/own-cluster.js';
 import { clientSchema } from '../../model/client-settings.js';
-import { clientConfig, type Load } from '../../model/load.js';
+import { type Load, stackLoadConfig } from '../../model/load.js';
 import { CLIENT, CLIENT_NODE, nodeNamed } from '../../model/node.js';
 import type { LoadConfig } from '../agent/config.js';
 import { describeStack } from '../describe.js';
@@ -96,7 +96,7 @@ test('the load tells its start, ends at a signal, and leaves its requests', asyn
 
 test('the load tells for how long it has been served', async (t) => {
   const session = await (await staging(t)).open();
-  const load = localLoad(session, clientConfig(LOAD, []) as LoadConfig);
+  const load = localLoad(session, stackLoadConfig(LOAD, []) as LoadConfig);
   t.onTestFinished(() => load.kill().then(session.close));
   load.signal('SIGTERM');
   assert.deepEqual([load.servedMs(), load.log()], [0, '']);

@@ -1,7 +1,7 @@
 import { SIGNS } from '../../../src/vocabulary/restarts.js';
 import type { ClusterWithFault } from '../../faults/own.js';
 import type { ClusterSpec } from '../../model/cluster.js';
-import { clientConfig } from '../../model/load.js';
+import { stackLoadConfig } from '../../model/load.js';
 import { CLIENT_NODE } from '../../model/node.js';
 import type { LoadConfig } from '../agent/config.js';
 import type { Driver } from '../driver.js';
@@ -9,6 +9,9 @@ import { ownInjection } from './injection.js';
 import { leadershipOf } from './leader.js';
 import { localLoad } from './load.js';
 import { openSession } from './session.js';
+
+/** The final reads must begin before the run's time for its last steps is over. */
+const MAX_RETURN_S = 60;
 
 const beyondReach = (): never => {
   throw new TypeError('the nodes of a cluster that its owner runs cannot be controlled');
@@ -39,7 +42,7 @@ export async function attach(
   const fault = stack.cluster!.faults.find(({ scenario }) => scenario === spec.scenario)!;
   const session = await openSession(driver, { fault: fault.label, signal: spec.signal, say });
   const { watcher } = session;
-  const load = localLoad(session, clientConfig(spec.load!, []) as LoadConfig);
+  const load = localLoad(session, stackLoadConfig(spec.load!, []) as LoadConfig);
   const leadership = leadershipOf(stack, watcher);
   const leaders: string[] = [];
   const whyNotBack = async () =>
@@ -50,7 +53,12 @@ export async function attach(
     nodes: [],
     driver: load.driver,
     ownFault: ownInjection({ stack, fault, watcher, leaders, servedMs: load.servedMs }),
-    signs: { name: SIGNS.cluster, whyNotBack, areServersBack: async () => !(await whyNotBack()) },
+    signs: {
+      name: SIGNS.cluster,
+      whyNotBack,
+      areServersBack: async () => !(await whyNotBack()),
+      returnMs: fault.hasLift ? 1000 * Math.min(stack.recoversWithinS, MAX_RETURN_S) : 0,
+    },
     watchLeader: (onChange, onBug) =>
       leadership.watch((leader, isSilent) => {
         if (leader) leaders.push(leader.name);

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { clientSchema } from '../../../collect/model/client-settings.js';
-import { clientConfig, type Load } from '../../../collect/model/load.js';
+import { type Load, stackLoadConfig } from '../../../collect/model/load.js';
 import type { Connection, Stack, StackFile } from '../../../collect/model/stack.js';
 import type { LoadConfig } from '../../../collect/stacks/agent/config.js';
 import { type LoadSurroundings, runLoad } from '../../../collect/stacks/agent/load.js';
@@ -31,7 +31,7 @@ export function loadConfig({
   ...load
 }: Partial<Omit<Load, 'settings'>> & { settings?: object } = {}): LoadConfig {
   const defaults = { workload: 'registers', workers: 4, durationS: 0.1, ratePerS: 1000, seed: 1 } as const;
-  const config = clientConfig(
+  const config = stackLoadConfig(
     { ...defaults, ...load, settings: clientSchema.parse({ spacing: 'uniform', ...settings }) },
     NODES,
   ) as LoadConfig;
