@@ -5,7 +5,7 @@ import { PassThrough } from 'node:stream';
 import { test } from 'vitest';
 import { temporaryFolder } from '../../src/tools/testing/made-up-runs.js';
 import type { ClusterSpec } from '../model/cluster.js';
-import { clientConfig } from '../model/load.js';
+import { stackLoadConfig } from '../model/load.js';
 import { CLIENT_NODE, type Node, nodeNamed } from '../model/node.js';
 import type { LoadConfig } from '../stacks/agent/config.js';
 import { runLoad } from '../stacks/agent/load.js';
@@ -34,7 +34,7 @@ function memoryCluster(spec: ClusterSpec, folder: string, isForgetful: boolean) 
   };
   const [stdin, stdout] = [new PassThrough(), new PassThrough()];
   const config = {
-    ...(clientConfig(spec.load!, []) as LoadConfig),
+    ...(stackLoadConfig(spec.load!, []) as LoadConfig),
     warm_up: { healthy_ms: 0, timeout_ms: 0 },
   };
   const announce = (event: object) => stdout.write(`${JSON.stringify(event)}\n`);
@@ -75,8 +75,9 @@ function studyIn(folder: string, { isForgetful = false, allowsJobs = true, distu
   const runs = [
     { run_id: 'whole', release: 'memory', stack: STACK, workload: 'registers', durationS: 1, faults: [] },
   ];
-  const campaign = { name: 'test', seed: 1, runtime: 'compose', runs, study };
+  const campaign = { name: 'test', seed: 5, runtime: 'compose', runs, study };
   const jobs: unknown[] = [];
+  const crashedJobs: unknown[] = [];
   const notes: string[] = [];
   const runtime = {
     allowsJobs: () => allowsJobs,
@@ -88,7 +89,12 @@ function studyIn(folder: string, { isForgetful = false, allowsJobs = true, distu
         totalNs += 1e15;
         return { totalNs, usedNs: number <= disturbedClusters ? totalNs / 2 : 0 };
       };
-      return { ...memoryCluster(spec, join(folder, `load${number}`), isForgetful), hostCpu };
+      const cluster = memoryCluster(spec, join(folder, `load${number}`), isForgetful);
+      const signal: typeof cluster.signal = (...args) => {
+        crashedJobs.push(spec.job);
+        return cluster.signal(...args);
+      };
+      return { ...cluster, signal, hostCpu };
     },
   };
   mkdirSync(join(folder, 'captures'));
@@ -101,6 +107,7 @@ function studyIn(folder: string, { isForgetful = false, allowsJobs = true, distu
   };
   return {
     jobs,
+    crashedJobs,
     notes,
     run: (trials: number) => runStudy(campaign as never, { ...study, trials }, folder, options as never),
   };
@@ -120,6 +127,12 @@ test('a lasting fault has a cluster of its own, and a read that finds no value f
   assert.match(notes.join('\n'), /trial 1 of 1: .* left\)[\s\S]*FAILED crash-node/);
   await run(1);
   assert.equal(jobs.length, 2, 'a finished trial is kept');
+});
+
+test('a setting does not keep its place from trial to trial', async (context) => {
+  const { run, crashedJobs } = studyIn(temporaryFolder(context));
+  await run(2);
+  assert.deepEqual(new Set(crashedJobs), new Set([0, 1]));
 });
 
 test('a store that fails without a fault leaves no capture, and one cluster at a time is told', async (context) => {

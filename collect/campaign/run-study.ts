@@ -10,7 +10,7 @@ import type { PlannedRun } from '../model/planned-run.js';
 import type { Runtime, RuntimeProvenance } from '../model/runtime.js';
 import { systemOf } from '../model/system.js';
 import { writeCaptures } from '../study/capture.js';
-import { type Study, settingsOf } from '../study/settings.js';
+import { countClusters, type Study, settingsOf } from '../study/settings.js';
 import { makeTrial, Places } from '../study/trial.js';
 import { type Campaign, campaignPaths, RESUME_ADVICE, writeCampaign } from './campaign.js';
 import { requireFreeSpace } from './free-space.js';
@@ -104,7 +104,7 @@ function missingTrials(system: PlannedRun, { study, folder, runtime, progress }:
     jobs,
     path: join(campaignPaths(folder).captures, `turns-${release}-t${i + 1}`),
   })).filter(({ path }) => !existsSync(path));
-  const clusters = new Set(settingsOf(systemOf(system), study).map(({ cluster }) => cluster)).size;
+  const clusters = countClusters(settingsOf(systemOf(system), study, jobs));
   const whyOnlyOne = system.stack ? 'their fixed addresses' : `the runtime ${runtime.name}`;
   if (missing.length > 0 && jobs < clusters)
     progress.note(

@@ -42,7 +42,10 @@ export interface Setting {
   readonly turns: Record<Kind, number>;
 }
 
+/** The cluster of the baseline, and of the faults that can be switched. */
 export const HEALTHY = 'healthy';
+/** The other numbers of workers would make that cluster far busier than those with a lasting fault, which it is compared with. */
+const CURVE = 'curve';
 /** As in 2022, and so is the size of a value. */
 export const FAULT_WORKERS = 9;
 export const MAX_WORKERS = 16;
@@ -51,7 +54,11 @@ const STORED = { keys: 10_000, value_bytes: 1024 };
 /** Writes take longer to measure, so their curve has fewer points. */
 const WORKERS_OF_WRITES = [1, 2, 4, FAULT_WORKERS, MAX_WORKERS];
 /** The shares are made of these settings, so they get more time than the other points of the curve. */
-const TURNS = { read: 4, write: 1 };
+const TURNS = {
+  baseline: { read: 5, write: 2 },
+  switched: { read: 3, write: 1 },
+  lasting: { read: 6, write: 1 },
+};
 
 /** 2022 also published dqlite's reads at several levels. */
 const MILDER_LEVELS: readonly StudyFault[] = [
@@ -65,9 +72,25 @@ export function clientSettingsOf({ can, clientDefaults }: System) {
   return clientSchema.parse({ ...clientDefaults, ...STORED, arrivals: 'closed', policy });
 }
 
-/** Returns what a system is measured with. The crash of a leader is not among it: that is an outage, and needs a whole run. */
-export function settingsOf(system: System, study: Pick<Study, 'without' | 'settings'>): readonly Setting[] {
+export const countClusters = (all: readonly Setting[]): number =>
+  new Set(all.map(({ cluster }) => cluster)).size;
+
+/**
+ * Returns what a system is measured with. The crash of a leader is not among it: that is an outage, and needs a whole run.
+ * @param jobs how many clusters can run at a time. The curve only gets its own if all fit
+ */
+export function settingsOf(
+  system: System,
+  study: Pick<Study, 'without' | 'settings'>,
+  jobs = Infinity,
+): readonly Setting[] {
   if (study.settings) return study.settings;
+  const all = usualSettings(system, study);
+  if (countClusters(all) <= jobs) return all;
+  return all.map((one) => (one.cluster === CURVE ? { ...one, cluster: HEALTHY } : one));
+}
+
+function usualSettings(system: System, study: Pick<Study, 'without'>): Setting[] {
   const curve = Array.from({ length: MAX_WORKERS }, (_, i) => withoutFault(i + 1));
   const faults = faultsOf(system).filter(({ kind }) => !study.without.includes(kind));
   const levels = system.can('benchmark-2022')
@@ -76,18 +99,20 @@ export function settingsOf(system: System, study: Pick<Study, 'without' | 'setti
   const all = [
     ...curve,
     ...faults.map(withFault),
-    ...levels.map((one) => ({ ...withFault(one), turns: { read: 2, write: 0 } })),
+    ...levels.map((one) => ({ ...withFault(one), turns: { read: isSwitched(one) ? 2 : 4, write: 0 } })),
   ];
   if (system.can('reads')) return all;
   return all.flatMap((one) => (one.turns.write > 0 ? { ...one, turns: { ...one.turns, read: 0 } } : []));
 }
 
 export function withoutFault(workers: number): Setting {
-  const turns =
-    workers === FAULT_WORKERS
-      ? { read: 1.5 * TURNS.read, write: 2 * TURNS.write }
-      : { read: 1, write: Number(WORKERS_OF_WRITES.includes(workers)) };
-  return { name: 'no-fault', scenario: 'no-fault', workers, cluster: HEALTHY, turns };
+  const setting = { name: 'no-fault', scenario: 'no-fault', workers };
+  if (workers === FAULT_WORKERS) return { ...setting, cluster: HEALTHY, turns: TURNS.baseline };
+  return {
+    ...setting,
+    cluster: CURVE,
+    turns: { read: 1, write: Number(WORKERS_OF_WRITES.includes(workers)) },
+  };
 }
 
 export function withFault(fault: StudyFault): Setting {
@@ -106,7 +131,7 @@ export function withFault(fault: StudyFault): Setting {
     workers: FAULT_WORKERS,
     fault,
     cluster: isSwitched(fault) ? HEALTHY : name,
-    turns: TURNS,
+    turns: isSwitched(fault) ? TURNS.switched : TURNS.lasting,
   };
 }
 

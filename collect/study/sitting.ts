@@ -68,7 +68,7 @@ export async function measureTogether(
   onStage('storing the keys');
   const loaded = await allOrFirstError(clusters.map((one) => startLoad(one, options)));
   const warmUpKind = options.system.can('reads') ? 'read' : 'write';
-  const used = await warmUpBeforeFaults(loaded, warmUpKind);
+  const used = await warmUpBeforeFaults(loaded, warmUpKind, !study.usual?.[release]);
   // all trials have the limits of the first, so that they are trials of one setting
   const usual = study.usual?.[release] ?? used;
   study.usual = { ...study.usual, [release]: usual };

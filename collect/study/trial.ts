@@ -3,6 +3,7 @@ import { allOrFirstError } from '../../src/common/all-or-first-error.js';
 import { rethrowBugs } from '../../src/common/environment-error.js';
 import { UserError } from '../../src/common/errors.js';
 import { groupBy } from '../../src/common/group.js';
+import { shuffled } from '../../src/common/random.js';
 import { readLogs, StartError, writeLogs } from '../capture/logs.js';
 import type { Cluster, ClusterSpec } from '../model/cluster.js';
 import { CLIENT } from '../model/node.js';
@@ -52,7 +53,7 @@ export async function makeTrial(
   const system = systemOf(ofSystem);
   const work = { workload: 'reads', workers: MAX_WORKERS, durationS: 1 } as const;
   const load = { ...work, settings: clientSettingsOf(system), ratePerS: null, seed, isSliced: true };
-  const all = settingsOf(system, study);
+  const all = settingsOf(system, study, jobs);
   const waiting = [...groupBy(all, ({ cluster }) => cluster)];
   const outcomes: Outcome[] = [];
   while (waiting.length > 0) {
@@ -60,7 +61,8 @@ export async function makeTrial(
     const started: Cluster[] = [];
     let isIntact = false;
     try {
-      const batch = waiting.splice(0, jobs);
+      // a place keeps its network and its position in the firewall's rules, so a setting must not keep its place
+      const batch = shuffled(waiting.splice(0, jobs), options.random);
       const timeShare = turnsOf(batch.flatMap(([, settings]) => settings)) / turnsOf(all);
       const starts = batch.map(async ([name, settings], job) => {
         const cluster = await places.up(job, { ...work, release, driver: CLIENT, load, signal });

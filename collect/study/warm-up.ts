@@ -3,7 +3,7 @@ import type { Cluster } from '../model/cluster.js';
 import type { Roles } from './members.js';
 import { FAULT_WORKERS, type Kind, MAX_WORKERS, type UsualUse } from './settings.js';
 import type { SlicedLoad } from './sliced-load.js';
-import { withUse } from './usage.js';
+import { type MeasuredSlice, withUse } from './usage.js';
 
 // A new cluster is a fifth slower in its first second of reads, and its past writes change its reads. So all clusters get the same before
 // anything is measured.
@@ -11,6 +11,8 @@ import { withUse } from './usage.js';
 const WRITES_MS = 600;
 /** For each cluster, because they share the machine meanwhile. */
 const READS_MS = { beforeFaults: 500, withFaults: 900 };
+/** A node's memory grows until its caches are full. A limit that is a share of less would differ from campaign to campaign. */
+const READS_BEFORE_LIMITS_MS = 2000;
 const MIB = 2 ** 20;
 
 export interface LoadedCluster {
@@ -19,19 +21,30 @@ export interface LoadedCluster {
   readonly roles: Roles;
 }
 
-/** Returns what the nodes of the first cluster used: their CPU time under writes, and their memory at the end. */
-export async function warmUpBeforeFaults(all: readonly LoadedCluster[], kind: Kind): Promise<UsualUse> {
-  const ofWrites = [];
+/**
+ * Returns what the nodes used, in the mean of the clusters: their CPU time under writes, and their memory at the end.
+ * @param setsLimits whether the limits will be shares of that
+ */
+export async function warmUpBeforeFaults(
+  all: readonly LoadedCluster[],
+  kind: Kind,
+  setsLimits: boolean,
+): Promise<UsualUse> {
+  const ofWrites: MeasuredSlice[] = [];
   for (const { cluster, load } of all)
     ofWrites.push(
       await withUse(cluster, () => load.run({ kind: 'write', workers: FAULT_WORKERS, ms: WRITES_MS })),
     );
-  const [atEnd] = await together(all, kind, READS_MS.beforeFaults);
+  const atEnd = await together(all, kind, setsLimits ? READS_BEFORE_LIMITS_MS : READS_MS.beforeFaults);
+  const meanOver = (amountOf: (roles: Roles, i: number) => number | null | undefined) =>
+    all.reduce((sum, { roles }, i) => sum + (amountOf(roles, i) ?? 0), 0) / all.length;
   const usual: UsualUse = {};
   for (const role of ['leader', 'follower', 'node'] as const) {
-    const node = all[0]?.roles[role];
-    if (node)
-      usual[role] = { cpus: ofWrites[0]?.use.coresOf(node) ?? 0, MB: (atEnd?.use.memoryOf(node) ?? 0) / MIB };
+    if (!all[0]?.roles[role]) continue;
+    usual[role] = {
+      cpus: meanOver((roles, i) => ofWrites[i]?.use.coresOf(roles[role])),
+      MB: meanOver((roles, i) => atEnd[i]?.use.memoryOf(roles[role])) / MIB,
+    };
   }
   return usual;
 }
