@@ -1,9 +1,11 @@
 import { counted } from '../common/counted.js';
 import { isOwnLoad } from '../results/core/setting.js';
 import type { LimitedRun } from '../results/derived/limits.js';
+import { LATE_AFTER_S } from '../vocabulary/back.js';
 import { NO_EFFECT_SEEN, NO_FAULT } from '../vocabulary/faults.js';
 import { NOT_HEALTHY } from './disruption-words.js';
 import { MEASURES } from './measures.js';
+import { SHORT_SECONDS, withUnit } from './units.js';
 
 export const CANNOT_TELL = 'cannot tell';
 
@@ -37,6 +39,25 @@ export const EVIDENCE = {
 /** Returns why a run that did not fail cannot show that it keeps a limit. */
 export function doubtsOf(run: LimitedRun): string[] {
   return Object.values<Condition>(EVIDENCE).flatMap((condition) => condition(run) || []);
+}
+
+/**
+ * Returns why plain counts disagree with the disruption of a run that seems to be back.
+ * @param unseenS a pause up to this length need not count as a disruption
+ */
+export function doubtOfLength(run: LimitedRun, unseenS = LATE_AFTER_S): string | undefined {
+  const { disruption_s: lengthS, recovered, counted_kind, counted_gap_s, downtime_s, longest_gap_s } = run;
+  if (lengthS === null || !recovered) return undefined;
+  const exceeds = (leastS: number | null | undefined) => (leastS ?? 0) > lengthS;
+  const time = (s: number | null | undefined) => withUnit(SHORT_SECONDS, Number((s ?? 0).toFixed(2)));
+  const [count] = [
+    exceeds(run.least_by_gap_s) && `no ${counted_kind} succeeded in time for ${time(counted_gap_s)}`,
+    exceeds(run.least_by_downtime_s) && `its downtime is ${time(downtime_s)}`,
+    exceeds((run.least_by_silence_s ?? 0) - unseenS) && `nothing was answered for ${time(longest_gap_s)}`,
+  ].filter(Boolean);
+  return count
+    ? `${count}, which a disruption of ${time(lengthS)} does not explain: look at its requests with npm run explore`
+    : undefined;
 }
 
 /** Returns why the lost writes of a run may be more than were counted, unless `doubtsOf` tells it. */

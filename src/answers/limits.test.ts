@@ -95,6 +95,20 @@ test('a run that failed, or whose fault was not confirmed, keeps no limit', asyn
   await assertJudged('missed', { maxDowntimeS: 60, maxLost: 0 }, /not confirmed/);
 });
 
+test('a campaign that stopped at a failed run does not pass, until that run is made again', async (context) => {
+  const tried = {
+    ...short,
+    run: { ...of('a'), status: 'failed', status_reason: 'no node', repeated: true },
+  } as const;
+  const good = { ...short, verify: {}, run: of('a') };
+  const judged = async (loads: Parameters<typeof openDatasetOfLoads>[1]) =>
+    (await judgeLimits(await openDatasetOfLoads(context, loads), { maxLost: 0 })).problems;
+  assert.deepEqual(await judged({ 'a-t1': good, 'a-t2-a1': tried }), [
+    'a-t2-a1: cannot tell, because the run failed',
+  ]);
+  assert.deepEqual(await judged({ 'a-t2': good, 'a-t2-a1': tried }), []);
+});
+
 test('of all runs, each one that exceeds a limit is named', async () => {
   const { passed, problems } = await judgeLimits(data, { maxDowntimeS: 10 });
   assert.deepEqual(

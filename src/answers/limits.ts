@@ -1,8 +1,10 @@
+import { isUsual, type Lateness, latenessFor } from '../results/core/lateness.js';
 import type { Queryable } from '../results/core/query.js';
 import { type FaultWindow, faultWindows } from '../results/derived/fault-windows.js';
 import { type LimitedRun, limitedRuns } from '../results/derived/limits.js';
+import { LATE_AFTER_S } from '../vocabulary/back.js';
 import { runDisruptionWords, windowWords } from './disruption-words.js';
-import { CANNOT_TELL, doubtOfWrites, doubtsOf } from './doubts.js';
+import { CANNOT_TELL, doubtOfLength, doubtOfWrites, doubtsOf } from './doubts.js';
 import { MEASURES, type MeasureName } from './measures.js';
 import { labelledText, type Reading, runReading } from './readings.js';
 import { withUnit } from './units.js';
@@ -11,6 +13,31 @@ export interface Limits {
   readonly maxDisruptionS?: number | undefined;
   readonly maxDowntimeS?: number | undefined;
   readonly maxLost?: number | undefined;
+  /** Is no limit itself: it says which requests count for the limits of time. Default: 1. */
+  readonly lateAfterS?: number | undefined;
+}
+
+const hasLimits = ({ maxDisruptionS, maxDowntimeS, maxLost }: Limits): boolean =>
+  (maxDisruptionS ?? maxDowntimeS ?? maxLost) !== undefined;
+
+const shortestLimitS = ({ maxDisruptionS, maxDowntimeS }: Limits): number =>
+  Math.min(maxDisruptionS ?? Infinity, maxDowntimeS ?? Infinity);
+
+/** A dataset must be opened with this to be judged by these limits. */
+export function latenessOf(limits: Limits): Lateness {
+  return latenessFor(limits.lateAfterS ?? LATE_AFTER_S, shortestLimitS(limits));
+}
+
+/** Tells when requests count as late, unless that is as in the stored results. */
+export function latenessNote(limits: Limits): string {
+  const lateness = latenessOf(limits);
+  if (isUsual(lateness)) return '';
+  const { afterS, beyondUsualS } = lateness;
+  const sooner =
+    beyondUsualS === undefined
+      ? ''
+      : `, or if it takes ${beyondUsualS} s longer than usual, since a limit is shorter than that`;
+  return `\nHere, a request is late after ${afterS} s${sooner}. The dataset and its figures count by ${LATE_AFTER_S} s.\n`;
 }
 
 export interface LimitsVerdict {
@@ -26,8 +53,7 @@ export interface LimitsVerdict {
  * cannot show that it keeps a limit does not pass.
  */
 export async function judgeLimits(data: Queryable, limits: Limits, run?: string): Promise<LimitsVerdict> {
-  if (Object.values(limits).every((limit) => limit === undefined))
-    return { passed: true, problems: [], text: '' };
+  if (!hasLimits(limits)) return { passed: true, problems: [], text: '' };
   const windows = await faultWindows(data);
   const problems = (await limitedRuns(data, run)).flatMap((one) =>
     [...problemsOf(one, limits, windows.get(one.run_id))].map((problem) => `${one.run_id}: ${problem}`),
@@ -51,7 +77,13 @@ function* problemsOf(
   const losesTooMany = lost && maxLost !== undefined && lost.value > maxLost;
   if (losesTooMany) yield excessWords(lost, maxLost);
   if (run.repeated) return;
+  if (run.failed === null && !isUsual(latenessOf(limits)))
+    return yield cannotTell(
+      `its requests are not stored, and its results only tell which were late after ${LATE_AFTER_S} s`,
+    );
   const doubts = doubtsOf(run);
+  const unseenS = Math.min(limits.lateAfterS ?? LATE_AFTER_S, shortestLimitS(limits));
+  doubts.push(...listOf(doubtOfLength(run, unseenS)));
   if (maxDisruptionS !== undefined) {
     const told = runDisruptionWords(run, maxDisruptionS);
     // each of several stated faults has the limit to itself, if service was back between them
@@ -69,7 +101,7 @@ function* problemsOf(
     if (!downtime) doubts.push(whyMissing('downtime_s', run));
     else if (downtime.value > maxDowntimeS) yield excessWords(downtime, maxDowntimeS);
   }
-  if (maxLost !== undefined && !losesTooMany) doubts.push(...[doubtOfWrites(run) ?? []].flat());
+  if (maxLost !== undefined && !losesTooMany) doubts.push(...listOf(doubtOfWrites(run)));
   yield* doubts.map(cannotTell);
 }
 
@@ -78,6 +110,8 @@ function downtimeOf(run: LimitedRun): Reading | undefined {
   const gaps = (['longest_gap_s', 'longest_down_s'] as const).flatMap((name) => runReading(run, name) ?? []);
   return runReading(run, 'downtime_s') ?? gaps.toSorted((a, b) => b.value - a.value)[0];
 }
+
+const listOf = (doubt: string | undefined): string[] => (doubt ? [doubt] : []);
 
 const cannotTell = (why: string): string => `${CANNOT_TELL}, because ${why}`;
 

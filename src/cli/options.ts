@@ -69,6 +69,15 @@ export const MAX_DOWNTIME = [
   seconds,
 ] as const;
 
+export const LATE_AFTER = [
+  '--late-after <time>',
+  'a request that has not succeeded this long after it was due counts as late, such as 250ms; default: 1s',
+  (text: string): number => {
+    if (seconds(text) > 0) return seconds(text);
+    throw new InvalidArgumentError('expected a time above 0, such as 250ms.');
+  },
+] as const;
+
 export const MAX_LOST = [
   '--max-lost <n>',
   'end with 1 if a run lost more acknowledged writes, even if its database allows that',
@@ -80,10 +89,11 @@ export interface LimitOptions {
   maxDisruption?: number;
   maxDowntime?: number;
   maxLost?: number;
+  lateAfter?: number;
 }
 
-export function limitsOf({ maxDisruption, maxDowntime, maxLost }: LimitOptions): Limits {
-  return { maxDisruptionS: maxDisruption, maxDowntimeS: maxDowntime, maxLost };
+export function limitsOf({ maxDisruption, maxDowntime, maxLost, lateAfter }: LimitOptions): Limits {
+  return { maxDisruptionS: maxDisruption, maxDowntimeS: maxDowntime, maxLost, lateAfterS: lateAfter };
 }
 
 function addBuild(text: string, builds: Record<string, string> = {}): Record<string, string> {

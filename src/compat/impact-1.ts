@@ -5,6 +5,7 @@ import { runId } from '../dataset/schema.js';
 import { DISRUPTION, disruptionOf } from '../results/disruption/disruption.js';
 import type { Cell, Load } from '../results/disruption/load.js';
 import { MET_LOCKS } from '../results/impact.js';
+import { LATE_AFTER_S } from '../vocabulary/back.js';
 import { FILLING_WORKLOAD, OWN_WORKLOAD } from '../vocabulary/workloads.js';
 
 /** These columns of `impact` take requests to compute, and have been stored since its first version. */
@@ -45,7 +46,7 @@ export function declareDisruptionOfSeconds(catalog: Catalog): void {
   catalog.declareHelper('disruption_of_seconds', async (earlier) => {
     const runs = await earlier.query<RunFacts>(
       `SELECT run_id, duration_s::DOUBLE AS "durationS", (fault_ns - start_ns) / 1e9 AS "faultS", (lift_ns - start_ns) / 1e9 AS "liftS",
-         arrivals IS NOT DISTINCT FROM 'open' AS "isOpen", workload = '${OWN_WORKLOAD}' AS "isOwn", workers::INTEGER AS workers,
+         ${LATE_AFTER_S}::DOUBLE AS "lateAfterS", arrivals IS NOT DISTINCT FROM 'open' AS "isOpen", workload = '${OWN_WORKLOAD}' AS "isOwn", workers::INTEGER AS workers,
          workload = '${FILLING_WORKLOAD}' AS "fillsStore", coalesce(longest_gap_s, 0) AS gap_s
        FROM runs JOIN load_times USING (run_id) LEFT JOIN recovery USING (run_id) ANTI JOIN ${DISRUPTION.name} USING (run_id)`,
     );

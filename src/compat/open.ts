@@ -4,6 +4,7 @@ import type { Duck } from '../dataset/duck.js';
 import { declareFaultLabels } from '../dataset/fault-labels.js';
 import { type Dataset, type Definitions, openTables } from '../dataset/open.js';
 import { declareRequests } from '../dataset/requests.js';
+import { isUsual, type Lateness, USUAL_LATENESS } from '../results/core/lateness.js';
 import { restrictToDatabase } from '../results/core/one-database.js';
 import { declareDigests } from '../results/store/digests.js';
 import { hideInternalTables } from '../results/store/table-list.js';
@@ -33,19 +34,32 @@ export async function withDataset<T>(
   return use(data).finally(() => data.close());
 }
 
+/** Opens a dataset whose `seconds`, `impact` and `estimates` count by this lateness. Runs without stored requests then have no such numbers. */
+export async function withLateness<T>(
+  folder: string,
+  lateness: Lateness,
+  use: (data: Dataset) => Promise<T>,
+): Promise<T> {
+  const data = await openTables(folder, (duck, path, format) =>
+    defineDataset(duck, path, format, undefined, lateness),
+  );
+  return use(data).finally(() => data.close());
+}
+
 /** Presents a dataset of any format as the current tables and results, and also under their former names. @internal */
 export async function defineDataset(
   duck: Duck,
   folder: string,
   format: number,
   database?: string,
+  lateness = USUAL_LATENESS,
 ): Promise<Definitions> {
   await (format === 1 ? defineTables1 : defineTables)(duck, folder);
   const catalog = createCatalog(duck);
   declareRequests(catalog);
   declareFaultLabels(catalog);
-  declareDigests(catalog);
-  declareStoredResults(catalog, folder, format);
+  declareDigests(catalog, lateness);
+  declareStoredResults(catalog, folder, format, !isUsual(lateness));
   await defineOldNames(catalog);
   const rewrite = await hideInternalTables(catalog);
   if (database !== undefined) await restrictToDatabase(duck, database);

@@ -24,8 +24,19 @@ import { storedSql, TRANSLATED_VERSION, translatedSql } from './translated.js';
 const RUNS_WITHOUT_REQUESTS = `memory.main.runs WHERE status <> 'failed'
   AND run_id NOT IN (SELECT run_id FROM operations UNION SELECT run_id FROM attempts UNION SELECT run_id FROM run_totals)`;
 
-/** Declares the results of a dataset. Their rows are stored, or computed from requests, or converted from the tables of older datasets. */
-export function declareStoredResults(catalog: Catalog, folder: string, format: number): void {
+/** These count late requests. */
+const OF_LATENESS: readonly Result[] = [RESULTS.seconds, RESULTS.impact];
+
+/**
+ * Declares the results of a dataset. Their rows are stored, or computed from requests, or converted from the tables of older datasets.
+ * @param hasOwnLateness whether requests are late after another time than in the stored results
+ */
+export function declareStoredResults(
+  catalog: Catalog,
+  folder: string,
+  format: number,
+  hasOwnLateness = false,
+): void {
   const { duck } = catalog;
   for (const result of [...RESULT_TABLES, ...Object.values(FORMER_RESULTS)]) {
     const view = `stored_${result.name}`;
@@ -40,6 +51,7 @@ export function declareStoredResults(catalog: Catalog, folder: string, format: n
   const lacksRequests = untilSuccess(() => hasRows(catalog, RUNS_WITHOUT_REQUESTS));
 
   const sourceOf = async (result: Result): Promise<string> => {
+    if (hasOwnLateness && OF_LATENESS.includes(result)) return rowsSql(result);
     const { name, from, mayMixVersions } = result;
     const isUpToDate = !(await hasRows(catalog, `stored_${name} WHERE NOT ${isCurrentSql(result)}`));
     const stored = isUpToDate ? `FROM stored_${name}` : storedSql(result);
@@ -66,7 +78,8 @@ export function declareStoredResults(catalog: Catalog, folder: string, format: n
   }
   declareFormerResults(catalog, async (result) => !hasNewTables && isStored(result) && lacksRequests());
   catalog.declare(PERFORMANCE.name, createPerformance);
-  declareEstimates(catalog, folder);
+  if (hasOwnLateness) catalog.declare(ESTIMATES.name, createEstimates);
+  else declareEstimates(catalog, folder);
 }
 
 function declareEstimates(catalog: Catalog, folder: string): void {

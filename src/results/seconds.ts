@@ -23,7 +23,7 @@ export const SECONDS: Digest = {
     name,
     type: name === 'kind' ? 'VARCHAR' : 'BIGINT',
   })),
-  rowsOf: ({ kinds }) => kinds.flatMap(countSeconds),
+  rowsOf: ({ kinds, lateAfterNs }) => kinds.flatMap((one) => countSeconds(one, lateAfterNs)),
 };
 
 /** A log of years with few requests would get too many rows of zeros. */
@@ -70,7 +70,10 @@ export function withSilentSeconds(rows: string): string {
     FROM (FROM counted UNION ALL BY NAME FROM silent) ORDER BY run_id, second, kind`;
 }
 
-function countSeconds({ kind, length, outcome, attempts, due, done }: RequestArrays): object[] {
+function countSeconds(
+  { kind, length, outcome, attempts, due, done }: RequestArrays,
+  lateAfterNs: number,
+): object[] {
   const rows = new NumberedRows((second) => emptySecond(second, kind));
   for (let i = 0; i < length; i++) {
     const row = rows.get(spanOf(due[i]!, 1e9));
@@ -83,7 +86,7 @@ function countSeconds({ kind, length, outcome, attempts, due, done }: RequestArr
     row.ok++;
     const waitNs = done[i]! - due[i]!;
     if (waitNs <= 1e8) row.within_100ms++;
-    if (waitNs <= 1e9) row.within_1s++;
+    if (waitNs <= lateAfterNs) row.within_1s++;
     if (!Number.isNaN(waitNs)) rows.get(spanOf(done[i]!, 1e9)).served++;
   }
   return rows.all();

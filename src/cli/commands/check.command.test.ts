@@ -136,6 +136,21 @@ test('a loss that the database allows is told, and the limits make a gate of it'
   );
 });
 
+test('the last line tells of an invalid run, although all runs are within the limits', async (context) => {
+  const { folder } = await openDatasetOfLoads(context, { lossy: { verify: { lost: { fromS: 4, toS: 5 } } } });
+  const { exitCode, stdout } = await check(
+    '--data',
+    folder,
+    '--max-disruption',
+    '5s',
+    '--late-after',
+    '250ms',
+  );
+  assert.equal(exitCode, 1);
+  assert.match(stdout, /late after 0\.25 s\..*within the limits\.\n\nNot passed: 1 run is invalid\.$/s);
+  assert.match((await check('--data', folder, '--late-after', '2s')).stderr, /only matters to a limit/);
+});
+
 test('judges Jepsen histories, draws the witness, and goes on after a file that it refuses', async (context) => {
   const folder = temporaryFolder(context);
   const [history, bank] = [join(folder, 'history.edn'), join(folder, 'bank.edn')];

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
 import { adaptCommands } from '../../common/adapt-commands.js';
+import { counted } from '../../common/counted.js';
 import { UserError } from '../../common/errors.js';
 import type { CheckedRun } from '../../consistency/check-dataset.js';
 import { datasetToRead } from '../../dataset/places.js';
@@ -11,6 +12,7 @@ import {
   BUILD,
   choice,
   type DefineCommand,
+  LATE_AFTER,
   type LimitOptions,
   limitsOf,
   MAX_DISRUPTION,
@@ -35,6 +37,7 @@ export const check: DefineCommand = (program) => {
     .option(...MAX_DISRUPTION)
     .option(...MAX_DOWNTIME)
     .option(...MAX_LOST)
+    .option(...LATE_AFTER)
     .addOption(
       choice(
         '--view <view>',
@@ -48,6 +51,7 @@ export const check: DefineCommand = (program) => {
         'maxDisruption',
         'maxDowntime',
         'maxLost',
+        'lateAfter',
         'reduce',
         'view',
       ]),
@@ -102,6 +106,9 @@ Examples:
         );
       if (extra !== undefined)
         program.error(`unexpected argument ${extra}: with --data, expected at most one folder`);
+      const hasLimits = (options.maxDisruption ?? options.maxDowntime ?? options.maxLost) !== undefined;
+      if (options.lateAfter !== undefined && !hasLimits)
+        program.error('--late-after only matters to a limit: add one, such as --max-disruption 15s');
       const { printChangesWarning } = await import('../../sharing/verify/checksums.js');
       await printChangesWarning(options.data);
       if (options.export !== undefined) return exportHistories(options, dir);
@@ -121,7 +128,6 @@ Examples:
       const keyless = await runsWithoutKeys(options.data, options.run);
       for (const run of keyless)
         print(`${run}  consistency and lost writes not measured: its requests have no keys\n`);
-      const hasLimits = Object.values(limitsOf(options)).some((limit) => limit !== undefined);
       if (checkedRuns.length === 0 && keyless.length > 0 && !hasLimits)
         throw new UserError(
           'nothing could be checked. For such runs, give a limit, such as --max-disruption 15s',
@@ -135,7 +141,11 @@ Examples:
         printAside('note: nothing was checked, because this dataset has no requests\n');
       print(verdictSummary(checkedRuns));
       const isWithinLimits = !hasLimits || (await checkLimits(options));
-      if (!isWithinLimits || checkedRuns.some(({ verdict }) => verdict === 'invalid')) throw new Exit(1);
+      const invalid = checkedRuns.filter(({ verdict }) => verdict === 'invalid');
+      // without limits, the summary of the verdicts is the last line
+      if (hasLimits && invalid.length > 0)
+        print(`\nNot passed: ${counted(invalid.length, 'run is', 'runs are')} invalid.\n`);
+      if (!isWithinLimits || invalid.length > 0) throw new Exit(1);
     });
 };
 
@@ -152,12 +162,13 @@ interface CheckOptions extends LimitOptions {
 }
 
 async function checkLimits(options: CheckOptions): Promise<boolean> {
-  const { withDataset } = await import('../../compat/open.js');
-  const { judgeLimits } = await import('../../answers/limits.js');
-  const { passed, text } = await withDataset(options.data, (data) =>
-    judgeLimits(data, limitsOf(options), options.run),
+  const { withLateness } = await import('../../compat/open.js');
+  const { judgeLimits, latenessNote, latenessOf } = await import('../../answers/limits.js');
+  const limits = limitsOf(options);
+  const { passed, text } = await withLateness(options.data, latenessOf(limits), (data) =>
+    judgeLimits(data, limits, options.run),
   );
-  print(text);
+  print(latenessNote(limits) + text);
   return passed;
 }
 

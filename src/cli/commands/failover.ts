@@ -8,6 +8,7 @@ import { reportBroken } from '../figures-broken.js';
 import {
   commaList,
   type DefineCommand,
+  LATE_AFTER,
   type LimitOptions,
   limitsOf,
   MAX_DISRUPTION,
@@ -59,6 +60,7 @@ export const failover: DefineCommand = (program) => {
     .option(...MAX_DISRUPTION)
     .option(...MAX_DOWNTIME)
     .option(...MAX_LOST)
+    .option(...LATE_AFTER)
     .option('--dry-run', 'print the planned runs and how long they take, without starting them')
     .option(
       '--name <name>',

@@ -9,6 +9,8 @@ export interface RunRequests
   readonly endNs: number;
   readonly faultNs: number | null;
   readonly liftNs: number | null;
+  /** A request is late if it has not succeeded this long after it was due. */
+  readonly lateAfterNs: number;
   /** Only the kinds of which the run has a request. */
   readonly kinds: readonly RequestArrays[];
   /** Has a place for each request, and may be overwritten at will. */

@@ -21,11 +21,11 @@ export interface Before {
   tells(kind: string): boolean;
 }
 
-export function beforeFault({ cells, faultS }: Load): Before {
+export function beforeFault({ cells, faultS, lateAfterS }: Load): Before {
   // A request that was due just before the fault can be hit by it, and a stated fault may have come a little earlier. So the second before
   // that of the fault counts with it, unless it is the only one. It also counts as one before the fault if it is good
   const faultSecond = Math.floor(faultS ?? 0);
-  const fromSecond = Math.max(faultSecond - 1, Math.min(faultSecond, 1), 0);
+  const fromSecond = Math.max(faultSecond - Math.ceil(lateAfterS), Math.min(faultSecond, 1), 0);
   const earlier = cells.filter(({ second, offered }) => offered > 0 && second + 1 <= (faultS ?? 0) + EARLY_S);
   const seconds = [...groupBy(earlier, ({ second }) => second)]
     .filter(([second, all]) => second < fromSecond || shareOf(tallyOf(all)) <= HEALTHY.maxLateShare)

@@ -5,7 +5,7 @@ import { gapsOf } from '../core/gaps.js';
 import { sumOf } from '../core/interval.js';
 import { type Before, beforeFault } from './before.js';
 import { type Cell, cellsOf, type Load } from './load.js';
-import { BACK_FOR_S, IN_TIME_S, isAroundLift, isTooLate, MAX_LATE_SHARE, tallyOf } from './rules.js';
+import { BACK_FOR_S, isAroundLift, isTooLate, MAX_LATE_SHARE, tallyOf } from './rules.js';
 import { type Span, spansOf } from './spans.js';
 import { stretchesOf } from './stretches.js';
 
@@ -26,12 +26,14 @@ export const DISRUPTION: Digest<{ workers: number | null }> = {
   inputs: 'SELECT run_id, workers::INTEGER AS workers FROM runs',
   rowsOf(run, [input]) {
     const toS = (ns: number | null) => (ns === null ? null : ns / 1e9);
-    const cells = cellsOf(run.kinds, run.endNs / 1e9);
+    const lateAfterS = run.lateAfterNs / 1e9;
+    const cells = cellsOf(run.kinds, run.endNs / 1e9, lateAfterS);
     if (cells.length === 0) return [];
     const load: Load = {
       durationS: run.endNs / 1e9,
       faultS: toS(run.faultNs),
       liftS: toS(run.liftNs),
+      lateAfterS,
       isOpen: run.arrivals === 'open',
       isOwn: run.workload === OWN_WORKLOAD,
       fillsStore: run.workload === FILLING_WORKLOAD,
@@ -69,7 +71,7 @@ export function disruptionOf(load: Load): object {
   };
   // whole seconds tell that a load was silent. Its longest gap tells exactly for how long
   const gapS = spans.some(({ waits }) => waits.length > 0) ? load.longestGapS() : 0;
-  const lengthS = Math.max(sumOf(spans.map(lengthOf)), gapS > IN_TIME_S ? gapS : 0);
+  const lengthS = Math.max(sumOf(spans.map(lengthOf)), gapS > load.lateAfterS ? gapS : 0);
   const recovered = isBack(load, since, before, spans);
   const backS = Math.max(0, (spans.at(-1)?.toS ?? 0) - (load.faultS ?? 0));
   return {

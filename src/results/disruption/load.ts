@@ -1,6 +1,5 @@
 import { OK, REQUEST_OUTCOMES, type RequestArrays } from '../../dataset/request-arrays.js';
 import { NumberedRows, spanOf } from '../core/digest.js';
-import { IN_TIME_S } from './rules.js';
 
 /** The reads, or the writes, that were due in one second. Times are in s from the start of the load. */
 export interface Cell {
@@ -24,6 +23,8 @@ export interface Load {
   readonly durationS: number;
   readonly faultS: number | null;
   readonly liftS: number | null;
+  /** A request is late if it has not succeeded this long after it was due. */
+  readonly lateAfterS: number;
   readonly isOpen: boolean;
   /** Whether a tool made it, whose file has no rows for a time in which the tool had stopped. */
   readonly isOwn: boolean;
@@ -37,17 +38,17 @@ export interface Load {
   longestGapS(): number;
 }
 
-export function isInTime({ outcome, due, done }: RequestArrays, i: number): boolean {
-  return outcome[i] === OK && !(done[i]! - due[i]! > IN_TIME_S * 1e9);
+export function isInTime({ outcome, due, done }: RequestArrays, i: number, lateAfterS: number): boolean {
+  return outcome[i] === OK && !(done[i]! - due[i]! > lateAfterS * 1e9);
 }
 
-export function cellsOf(requests: readonly RequestArrays[], durationS: number): Cell[] {
+export function cellsOf(requests: readonly RequestArrays[], durationS: number, lateAfterS: number): Cell[] {
   const cells = requests.flatMap((arrays) => {
     const { kind, length, outcome, due, done, cause, causes } = arrays;
     const rows = new NumberedRows((second): Cell => ({ second, kind, offered: 0, late: 0, refused: 0 }));
     for (let i = 0; i < length; i++) {
       const cell = rows.get(spanOf(due[i]!, 1e9));
-      if (isInTime(arrays, i)) {
+      if (isInTime(arrays, i, lateAfterS)) {
         cell.offered++;
         continue;
       }
@@ -56,17 +57,17 @@ export function cellsOf(requests: readonly RequestArrays[], durationS: number): 
       // The writers of the 2022 benchmark meet each other's locks, and try again at once. Only its requests have an error class
       if (reason === 'busy' && error_class !== null) continue;
       // the end of the load came before this request could be late
-      if (reason === 'run_ended' && dueS > durationS - IN_TIME_S) continue;
+      if (reason === 'run_ended' && dueS > durationS - lateAfterS) continue;
       cell.offered++;
       cell.late++;
       cell.firstS = Math.min(cell.firstS ?? dueS, dueS);
       cell.lastS = Math.max(cell.lastS ?? dueS, dueS);
-      const troubleS = doneS < dueS + IN_TIME_S ? doneS : dueS + IN_TIME_S;
+      const troubleS = doneS < dueS + lateAfterS ? doneS : dueS + lateAfterS;
       cell.troubleS = Math.min(cell.troubleS ?? troubleS, troubleS);
       if (REQUEST_OUTCOMES[outcome[i]!] === 'fail') cell.refused++;
       if (outcome[i] !== OK) continue;
-      if (doneS - dueS < 2 * IN_TIME_S)
-        cell.queuedUntilS = Math.max(cell.queuedUntilS ?? 0, dueS + IN_TIME_S);
+      if (doneS - dueS < 2 * lateAfterS)
+        cell.queuedUntilS = Math.max(cell.queuedUntilS ?? 0, dueS + lateAfterS);
       rows.get(Math.floor(doneS));
     }
     return rows.all();

@@ -2,8 +2,6 @@
 
 export { BACK_FOR_S } from '../../vocabulary/back.js';
 
-/** A request is late if it has not succeeded this long after it was due. The table `seconds` counts by the same time. */
-export const IN_TIME_S = 1;
 /** A second is bad if more than this share of its reads, or of its writes, is late, above the share before the fault. */
 export const MAX_LATE_SHARE = 0.05;
 /** Service was healthy if at most this share of the reads, and of the writes, was late in so many seconds before the fault. */

@@ -75,7 +75,7 @@ function lateRangeOf(stretch: Stretch, hasErrors: boolean): Counts | undefined {
 }
 
 function countRequests(
-  { requests }: Load,
+  { requests, lateAfterS }: Load,
   stretches: readonly Stretch[],
   all: readonly (Counts | undefined)[],
 ): void {
@@ -94,10 +94,10 @@ function countRequests(
       if (dueS <= counts.lastS) {
         const tally = counts.byKind.get(kind)!;
         tally.offered++;
-        if (!isInTime(arrays, i)) tally.late++;
+        if (!isInTime(arrays, i, lateAfterS)) tally.late++;
       } else if (
         kind === counts.lastKind &&
-        isInTime(arrays, i) &&
+        isInTime(arrays, i, lateAfterS) &&
         done[i]! / 1e9 < (counts.resumedS ?? Infinity)
       )
         counts.resumedS = done[i]! / 1e9;

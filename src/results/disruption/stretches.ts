@@ -25,9 +25,9 @@ export function stretchesOf(load: Load, since: readonly Cell[], before: Before):
   const [cells, waits] = [bySecond(since), bySecond(waitsOf(load, since, before.fromSecond))];
   const tooLate = new Set(since.filter((cell) => isTooLate(cell, before.usual(cell.kind), 2.5)));
   // the few requests that began a wait do not make their second bad, but tell when it began
-  const bad = bySecond(
-    since.filter((cell) => tooLate.has(cell) || (cell.late > 0 && waits.has(cell.second + 1))),
-  );
+  const beginsWait = ({ late, second, lastS = second }: Cell) =>
+    late > 0 && waits.has(Math.floor(lastS + load.lateAfterS));
+  const bad = bySecond(since.filter((cell) => tooLate.has(cell) || beginsWait(cell)));
   const within = <T>(all: ReadonlyMap<number, T[]>, first: number, last: number) =>
     Array.from({ length: Math.max(0, last - first + 1) }, (_, i) => all.get(first + i) ?? []).flat();
 

@@ -1,7 +1,7 @@
 import { groupBy } from '../../common/group.js';
 import { MIN_MISSING } from '../core/late-seconds.js';
 import type { Cell, Load } from './load.js';
-import { IN_TIME_S, MAX_LATE_SHARE, tallyOf } from './rules.js';
+import { MAX_LATE_SHARE, tallyOf } from './rules.js';
 
 /** A second in which requests are missing, because the load waited or had stopped. */
 export interface Wait {
@@ -27,12 +27,12 @@ function secondsIn(from: number, to: number): number[] {
 }
 
 /** A worker of a closed loop sends nothing while it waits for a late answer, so it counts for its share of the workers. */
-function waitingWorkers({ requests, workers, durationS }: Load, fromSecond: number): Wait[] {
+function waitingWorkers({ requests, workers, durationS, lateAfterS }: Load, fromSecond: number): Wait[] {
   if (!workers) return [];
   return requests.flatMap(({ kind, length, due, done }) => {
     const waiting = new Map<number, { count: number; untilS: number }>();
     for (let i = 0; i < length; i++) {
-      if (!(done[i]! - due[i]! > IN_TIME_S * 1e9) || due[i]! < fromSecond * 1e9) continue;
+      if (!(done[i]! - due[i]! > lateAfterS * 1e9) || due[i]! < fromSecond * 1e9) continue;
       const doneS = done[i]! / 1e9;
       for (const second of secondsIn(Math.floor(due[i]! / 1e9), Math.min(doneS, durationS))) {
         const { count, untilS } = waiting.get(second) ?? { count: 0, untilS: 0 };

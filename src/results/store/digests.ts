@@ -6,6 +6,7 @@ import { KEYED_ATTEMPTS, writeCountsSql } from '../../dataset/checked-writes.js'
 import { readRequestArrays } from '../../dataset/request-arrays.js';
 import { runId } from '../../dataset/schema.js';
 import type { Digest, RunRequests } from '../core/digest.js';
+import { type Lateness, lateAfterNsOf, USUAL_LATENESS } from '../core/lateness.js';
 import { LEADER_CHANGES_SQL } from '../core/leaders.js';
 import { EACH_FAULT } from '../disruption/each-fault.js';
 import { RESULT_TABLES } from './tables.js';
@@ -13,24 +14,28 @@ import { RESULT_TABLES } from './tables.js';
 const DIGESTS: readonly Digest<object>[] = [...new Set(RESULT_TABLES.flatMap(({ digests = [] }) => digests))];
 
 /** Declares the tables that the SQL of results reads in place of the requests. */
-export function declareDigests(catalog: Catalog): void {
-  const createAll = untilSuccess(() => createDigests(catalog, DIGESTS));
+export function declareDigests(catalog: Catalog, lateness = USUAL_LATENESS): void {
+  const createAll = untilSuccess(() => createDigests(catalog, DIGESTS, lateness));
   for (const { name } of DIGESTS) catalog.declareHelper(name, createAll);
-  catalog.declareHelper(EACH_FAULT.name, () => createDigests(catalog, [EACH_FAULT]));
+  catalog.declareHelper(EACH_FAULT.name, () => createDigests(catalog, [EACH_FAULT], lateness));
   catalog.declareHelper('digest_writes', createWriteCounts);
   catalog.declareHelper('digest_leaders', (earlier) =>
     earlier.query(`CREATE TABLE digest_leaders AS ${LEADER_CHANGES_SQL}`),
   );
 }
 
-type RunFacts = Omit<RunRequests, 'kinds' | 'scratch'> & { run_id: string; end_ns: bigint };
+type RunFacts = Omit<RunRequests, 'kinds' | 'scratch' | 'lateAfterNs'> & { run_id: string; end_ns: bigint };
 
 const RUN_FACTS_SQL = `
   SELECT run_id, workload, arrivals, fault, status, duration_s, start_ns, end_ns, (end_ns - start_ns)::DOUBLE AS "endNs",
     (fault_ns - start_ns)::DOUBLE AS "faultNs", (lift_ns - start_ns)::DOUBLE AS "liftNs"
   FROM runs JOIN load_times USING (run_id)`;
 
-async function createDigests(catalog: Catalog, digests: readonly Digest<object>[]): Promise<void> {
+async function createDigests(
+  catalog: Catalog,
+  digests: readonly Digest<object>[],
+  lateness: Lateness,
+): Promise<void> {
   const { duck } = catalog;
   const tables = [];
   for (const digest of digests) {
@@ -48,11 +53,15 @@ async function createDigests(catalog: Catalog, digests: readonly Digest<object>[
     if (runs.length === 0) continue;
     const kinds = await readRequestArrays(duck, runs, filter);
     const scratch = new Float64Array(runs.reduce((most, { capacity }) => Math.max(most, capacity), 0));
+    const withRequests = runs.map(({ capacity, ...facts }, i) => {
+      const own = kinds[i] ?? [];
+      const lateAfterNs = lateAfterNsOf(lateness, own, facts.faultNs);
+      return { ...facts, lateAfterNs, kinds: own, scratch: scratch.subarray(0, capacity) };
+    });
     for (const { digest, columns, inputs } of tables) {
-      const digestRows = runs.flatMap(({ run_id, capacity, ...facts }, i) => {
-        const run = { ...facts, kinds: kinds[i]!, scratch: scratch.subarray(0, capacity) };
-        return digest.rowsOf(run, inputs.get(run_id) ?? []).map((row) => Object.assign(row, { run_id }));
-      });
+      const digestRows = withRequests.flatMap(({ run_id, ...run }) =>
+        digest.rowsOf(run, inputs.get(run_id) ?? []).map((row) => Object.assign(row, { run_id })),
+      );
       await appendRows(duck, { columns }, digest.name, digestRows);
     }
   }

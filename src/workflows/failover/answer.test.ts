@@ -204,6 +204,12 @@ test('an answer that fails without limits ends with the reason', async (context)
   assert.match(text, /\nNot passed.*\n {2}sick: .*before the fault.*\n$/);
 });
 
+test('a broken promise has the last word, although all runs are within the limits', async (context) => {
+  const { passed, text } = await gate(context, { lossy: killed({}, LOSS) }, { maxDisruptionS: 60 });
+  assert.equal(passed, false);
+  assert.match(text, /within the limits\.\n\nNot passed, because these runs break a promise:\n {2}lossy\n$/);
+});
+
 test('the answer explains disruption and downtime below the table', async (context) => {
   assert.match((await gate(context, VALKEY, {})).text, /^crash .*^Disruption: .*Downtime: /ms);
 });
@@ -226,7 +232,7 @@ test('one system without a usable run fails the answer for all', async (context)
   const etcd = fiveLosses({ etcd: {} })['killed-etcd'] ?? assert.fail();
   const { passed, text } = await gate(context, { etcd, missed: killed({ fault_confirmed: false }) }, {});
   assert.equal(passed, false);
-  assert.doesNotMatch(text, /Not passed/);
+  assert.match(text, /\nNot passed, because these systems have no usable run:\n {2}Valkey\n$/);
 });
 
 const UNREAD = { verify: { unread: 7 } };

@@ -1,20 +1,21 @@
 import { CANNOT_TELL, doubtOfWrites, EVIDENCE } from '../../answers/doubts.js';
+import { systemWords } from '../../answers/failover/system-words.js';
 import { failoverTables } from '../../answers/failover/table.js';
-import { judgeLimits, type Limits } from '../../answers/limits.js';
+import { judgeLimits, type Limits, latenessNote } from '../../answers/limits.js';
 import type { Queryable } from '../../results/core/query.js';
 import { isOwnLoad } from '../../results/core/setting.js';
 import { runsBySystem, type SystemRun } from '../../results/derived/system-runs.js';
 import { adviceOn } from './advice.js';
 
 export interface Answer {
-  /** A table for each system, and what the limits say. */
+  /** A table for each system, and what the limits say. If it has not passed, it ends with a reason. */
   readonly text: string;
   /** False if a run breaks a promise, cannot show that it keeps it, or is not within the limits, or if a system has no usable run. */
   readonly passed: boolean;
 }
 
 const LEGEND =
-  '\nDisruption: for how long requests failed, or took over a second. Downtime: each second counts by the share that did.\n' +
+  '\nDisruption: for how long requests failed, or were late (by default, after 1 s). Downtime: each second counts by the share that did.\n' +
   'Failover time: until another node led. Verified: acknowledged writes that were read back.\n';
 
 /**
@@ -29,8 +30,10 @@ export async function answerOf(
 ): Promise<Answer> {
   const systems = await runsBySystem(data);
   const runs = systems.flatMap((one) => one.runs);
-  const isInvalid = runs.some(({ consistency }) => consistency === 'invalid');
-  const isMeasured = systems.every(({ impacts }) => impacts.length > 0);
+  const invalid = runs.filter(({ consistency }) => consistency === 'invalid');
+  const unmeasured = systems
+    .filter(({ impacts }) => impacts.length === 0)
+    .flatMap(({ runs }) => runs.slice(0, 1));
   const unproven = runs.flatMap(unprovenWords);
   const { passed, text } = await judgeLimits(data, limits);
   const untold = unproven.filter((line) => !text.includes(line));
@@ -39,12 +42,18 @@ export async function answerOf(
     text:
       (await failoverTables(data)) +
       LEGEND +
+      latenessNote(limits) +
       section('What to try', advice) +
       lastLine +
-      section('Not passed, because these runs lack evidence', untold) +
       (stop && passed ? '' : text) +
+      section('Not passed, because these runs lack evidence', untold) +
+      section('Not passed, because these systems have no usable run', unmeasured.map(systemWords)) +
+      section(
+        'Not passed, because these runs break a promise',
+        invalid.map(({ run_id }) => run_id),
+      ) +
       (stop ? `\n${stop}\n` : ''),
-    passed: !stop && passed && isMeasured && !isInvalid && unproven.length === 0,
+    passed: !stop && passed && unmeasured.length + invalid.length + unproven.length === 0,
   };
 }
 

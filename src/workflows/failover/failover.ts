@@ -2,15 +2,16 @@ import { CampaignStopped, campaignPaths } from '../../../collect/campaign/campai
 import type { ClientSettings } from '../../../collect/model/client-settings.js';
 import { requireConsent } from '../../../collect/stacks/attached/consent.js';
 import { scenarioOf } from '../../answers/failover/losses.js';
-import type { Limits } from '../../answers/limits.js';
+import { type Limits, latenessOf } from '../../answers/limits.js';
 import { UserError } from '../../common/errors.js';
 import { writeFileWhole } from '../../common/files.js';
 import { say } from '../../common/say.js';
-import { withDataset } from '../../compat/open.js';
+import { withLateness } from '../../compat/open.js';
 import type { FigureOutcome } from '../../figures/output/pages.js';
 import { ingest } from '../../ingest/ingest.js';
 import { tryResults } from '../../ingest/try-results.js';
 import { writeReport } from '../../pages/report/write.js';
+import { LATE_AFTER_S } from '../../vocabulary/back.js';
 import { ALL_NODES } from '../../vocabulary/node-losses.js';
 import { drawDataset } from '../draw.js';
 import { setupFingerprints } from '../fingerprint.js';
@@ -58,8 +59,8 @@ export async function failover(
   if (intent) say(intent);
   requireConsent(Object.values(stacks), options.hit);
   const fingerprints = await setupFingerprints(stacks);
-  const { trials, rate, name } = plan;
-  const request = { systems: names, fingerprints, faults, trials, rate, name };
+  const { trials, rate, lateAfterS, name } = plan;
+  const request = { systems: names, fingerprints, faults, trials, rate, lateAfterS, name };
   using claim = await claimPlace(placeOf(folder), { request });
   let stop: CampaignStopped | undefined;
   await measure(plan, paths, claim).catch((error) => {
@@ -70,7 +71,7 @@ export async function failover(
   });
   const lastLine =
     options.faults || intent ? '' : `\nNot tried: ${ALL_NODES.join(', ')}. Add --faults all for these too.\n`;
-  const answer = await withDataset(paths.dataset, (data) =>
+  const answer = await withLateness(paths.dataset, latenessOf(options.limits), (data) =>
     answerOf(data, options.limits, lastLine, stop?.message),
   );
   await writeFileWhole(paths.table, answer.text);
@@ -119,6 +120,8 @@ async function prepare(args: readonly string[], options: FailoverOptions) {
     seed: 2022,
     trials,
     rate,
+    // a stricter rule only judges the results, and must not keep a run from starting
+    lateAfterS: (limits.lateAfterS ?? 0) > LATE_AFTER_S ? limits.lateAfterS : undefined,
     name,
     network,
   };

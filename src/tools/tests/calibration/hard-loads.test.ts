@@ -1,0 +1,103 @@
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { test } from 'vitest';
+import { judgeLimits, type Limits, latenessOf } from '../../../answers/limits.js';
+import { withLateness } from '../../../compat/open.js';
+import { ingest } from '../../../ingest/ingest.js';
+import { subset } from '../../../sharing/rewrite/subset.js';
+import { afterFile } from '../../testing/after-file.js';
+import { writeFiles } from '../../testing/logs.js';
+
+// Loads of 50 s with a fault at 20 s, for which a rule that looks at single seconds is not enough.
+
+type Answer = { ms: number; outcome?: string } | undefined;
+const OK = { ms: 2 };
+const FAIL = { ms: 2, outcome: 'fail' };
+const during = (s: number, from: number, to: number) => s >= from && s < to;
+const heldUntil = (s: number, end: number, usualMs = 2) => ({
+  ms: usualMs + (during(s, 20, end) ? 1000 * (end - s) : 0),
+});
+const row = (s: number, got: Answer, kind: string) =>
+  got ? `${s.toFixed(3)},${got.ms.toFixed(1)},${got.outcome ?? 'ok'},${kind}\n` : '';
+
+/** 100 requests a second. One without an answer has no row. */
+function openLoop(answer: (s: number, kind: string) => Answer): string {
+  const rows = Array.from({ length: 5000 }, (_, i) => {
+    const kind = i % 2 ? 'write' : 'read';
+    return row(i / 100, answer(i / 100, kind), kind);
+  });
+  return `due_s,latency_ms,outcome,kind\n${rows.join('')}`;
+}
+
+/** Two writers and two readers, whom the table does not name. */
+function closedLoop(answer: (s: number, kind: string) => { ms: number }): string {
+  const rows: string[] = [];
+  for (const kind of ['write', 'write', 'read', 'read'])
+    for (let s = 0; s < 50; s += 0.03 + answer(s, kind).ms / 1000) rows.push(row(s, answer(s, kind), kind));
+  return `sent_s,latency_ms,outcome,kind\n${rows.join('')}`;
+}
+
+const folder = writeFiles(afterFile, {
+  'calm.csv': openLoop(() => OK),
+  'writers-wait.csv': closedLoop((s, kind) => (kind === 'write' && s > 20.5 ? heldUntil(s, 41) : OK)),
+  'writes-vanish.csv': openLoop((s, kind) => (kind === 'write' && during(s, 20, 40) ? undefined : OK)),
+  'writes-in-batches.csv': openLoop((s, kind) => (kind === 'write' && s % 9 >= 1 ? undefined : OK)),
+  'early-errors.csv': openLoop((s, kind) => (kind === 'write' && !during(s, 12, 20) ? FAIL : OK)),
+  'early-errors-excuse-a-third.csv': openLoop((s, kind) =>
+    kind === 'write' && !during(s, 15, 20) && Math.round(100 * s) % 3 < (s < 20 ? 2 : 1) ? FAIL : OK,
+  ),
+  'held.csv': openLoop((s) => heldUntil(s, 20.9)),
+  'held-closed.csv': closedLoop((s) => heldUntil(s, 20.6)),
+  'held-briefly.csv': openLoop((s) => heldUntil(s, 20.15)),
+  'refused-briefly.csv': openLoop((s) => (during(s, 20, 20.2) ? FAIL : OK)),
+  'tool-stopped.csv': openLoop((s) => (during(s, 20.1, 20.9) ? undefined : OK)),
+  'far.csv': openLoop(() => ({ ms: 450 })),
+  'very-far.csv': openLoop((s) => (during(s, 20, 22) ? FAIL : { ms: 1500 })),
+  'slower.csv': openLoop((s) => ({ ms: during(s, 20, 30) ? 400 : 2 })),
+});
+const data = join(folder, '../data');
+await ingest({ paths: [folder], out: data, fault: 'crash', injectAt: 20, duration: 50 });
+
+async function judge(run: string, limits: Limits, of = data): Promise<string> {
+  const { passed, problems } = await withLateness(of, latenessOf(limits), (one) =>
+    judgeLimits(one, limits, run),
+  );
+  return passed ? 'passes' : problems.join('\n');
+}
+
+test.for<[string, RegExp]>([
+  ['calm', /^passes$/],
+  ['writes-in-batches', /^passes$/],
+  ['writers-wait', /cannot tell, because no write succeeded in time for 20 s/],
+  ['writes-vanish', /cannot tell, because no write succeeded in time for 20 s/],
+  ['early-errors', /cannot tell, because no write succeeded in time for 30 s/],
+  ['early-errors-excuse-a-third', /cannot tell, because its downtime is 5(\.\d+)? s/],
+])('plain counts check the disruption of “%s”', async ([run, verdict]) => {
+  assert.match(await judge(run, { maxDisruptionS: 5 }), verdict);
+});
+
+test.for<[string, RegExp]>([
+  ['held', /^held: down for 0\.9 s, expected at most 0\.3 s$/],
+  ['held-closed', /^held-closed: down for 0\.6 s, expected at most 0\.3 s$/],
+  ['tool-stopped', /cannot tell, because nothing was answered for 0\.81 s/],
+  ['held-briefly', /^passes$/],
+  ['refused-briefly', /^passes$/],
+  ['far', /^passes$/],
+])('a limit below a second sees the pauses of “%s”', async ([run, verdict]) => {
+  assert.match(await judge(run, { maxDisruptionS: 0.3 }), verdict);
+});
+
+test('the user says what is late', async () => {
+  assert.equal(await judge('slower', { maxDisruptionS: 5 }), 'passes');
+  assert.match(await judge('slower', { maxDisruptionS: 5, lateAfterS: 0.25 }), /for 10 s, expected/);
+  assert.match(await judge('slower', { maxDowntimeS: 5, lateAfterS: 0.25 }), /downtime 10 s, expected/);
+  assert.match(await judge('very-far', { maxDisruptionS: 5 }), /before the fault/);
+  assert.equal(await judge('very-far', { maxDisruptionS: 5, lateAfterS: 2 }), 'passes');
+});
+
+test('without its requests, a run can only be judged by the usual second', async () => {
+  const trimmed = join(folder, '../trimmed');
+  await subset(data, trimmed, { operationsOfTrials: 0 });
+  assert.equal(await judge('held', { maxDisruptionS: 1 }, trimmed), 'passes');
+  assert.match(await judge('held', { maxDisruptionS: 0.3 }, trimmed), /cannot tell.*requests are not stored/);
+});
