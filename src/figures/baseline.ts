@@ -72,6 +72,7 @@ export function baselineDetails(plot: LoadPlot): string[] {
   const points = pointsOf(plot);
   const marks = points.map((one) => ({
     notes: one.notes,
+    workload: one.workload,
     label: commaList(systemOf(one, plot), `${one.kind}s`, loadWords(one.load)),
   }));
   const [example] = plot.leftOut;

@@ -63,7 +63,7 @@ export default figure<Pairs>({
     const labelOf = faultLabels(means, true);
     return sentences(
       finding(answer),
-      ...noteSentences(means.map((one) => ({ notes: one.notes, label: `${labelOf(one)}, ${one.kind}s` }))),
+      ...noteSentences(means.map((one) => ({ ...one, label: `${labelOf(one)}, ${one.kind}s` }))),
       answer.leftOut.length > 0 &&
         `Not drawn, as they lack a share on both roles under this load: ${answer.leftOut.join('; ')}.`,
     );

@@ -11,6 +11,7 @@ import type { Configuration } from '../../results/derived/configurations.js';
 import { isNotBack, worstFirst } from '../../results/derived/impacts.js';
 import { bySystem } from '../../results/derived/systems.js';
 import { BACK_FOR_S } from '../../vocabulary/back.js';
+import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
 import { best, type FaultPlot } from './fault-choice.js';
 import { barsOf, rowsOf, settingsIn } from './fault-rows.js';
 import { machineSentence, sentences } from './five-plots.js';
@@ -27,8 +28,12 @@ export function faultFindings(plot: FaultPlot): string {
   return sentences(...findings, settingWords(plot));
 }
 
-export const settingWords = (plot: FaultPlot): string =>
-  settingSentence([...barsOf(plot), ...plot.outages], plot.choices);
+export function settingWords(plot: FaultPlot): string {
+  const bars = barsOf(plot);
+  // the outages beside slices have a load of their own
+  const isSliced = bars.some(({ workload }) => workload === SLICED_WORKLOAD);
+  return settingSentence(isSliced ? bars : [...bars, ...plot.outages], plot.choices);
+}
 
 /** Empty if the plot has only one system. */
 function systemOf(one: Configuration, { means, choices }: FaultPlot): string {
@@ -81,6 +86,7 @@ export function faultDetails(plot: FaultPlot): string[] {
   const marks = rowsOf(plot).flatMap((row) =>
     row.means.map((one) => ({
       notes: one.notes,
+      workload: one.workload,
       label: commaList(row.label, !row.isBaseline && role, systemOf(one, plot), hasKinds && `${one.kind}s`),
     })),
   );

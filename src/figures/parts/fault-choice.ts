@@ -211,6 +211,7 @@ function chooseSettings(
     const kept = best(group, [
       ({ baseline }) => baseline !== null,
       (one) => isLike2022(one) && published.some((value) => matchesPublished(one, value)),
+      (one) => nearness2022(one, published),
       levelRanks(same),
       ({ baseline }) => countSettings(peers.get(baseline?.setting) ?? []),
       ({ workers }) => workers ?? 0,
@@ -224,6 +225,13 @@ function chooseSettings(
         ]).slice(0, 1);
     return group.filter(({ setting }) => chosen.some((one) => one.setting === setting));
   });
+}
+
+/** A level that is a share has another amount in each campaign. It only meets that of 2022 by chance, so the nearest one stands in. */
+function nearness2022(one: Mean, published: readonly PublishedValue[]): number {
+  const then = published.find((value) => matchesFaultAndRole(one, value))?.severity;
+  if (one.severity_share == null || !isLike2022(one) || !then || !one.severity) return 0;
+  return -Math.abs(Math.log(one.severity / then));
 }
 
 /** A bar needs another one beside it. A campaign without a baseline is about outages, but a user's study may compare faults alone. */

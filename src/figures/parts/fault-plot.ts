@@ -10,7 +10,7 @@ import { formerFaultWords } from '../../vocabulary/fault-labels.js';
 import { barPanels, type Cell, type Panel } from './bar-panels.js';
 import { CHOICE_NAMES, isAmong, labelFor, type Names, type Offer, relabel } from './choices.js';
 import type { FaultPlot } from './fault-choice.js';
-import { barsOf, type Row, rowsOf, settingsIn, shownLabel } from './fault-rows.js';
+import { barsOf, namesShare, type Row, rowsOf, settingsIn, shownLabel } from './fault-rows.js';
 import {
   FONT_PX,
   inLines,
@@ -154,12 +154,14 @@ function panelsOf(plot: FaultPlot, rows: readonly Row[], kind: Kind, namesKind: 
   });
 }
 
-function cell2022({ published, isBaseline }: Row, { choices }: FaultPlot): Cell {
+function cell2022(row: Row, { choices }: FaultPlot): Cell {
+  const { published, isBaseline, level2022 } = row;
   // 2022 ran further levels, of which it published no latency
   const absence = choices.faults ? 'not published' : NOT_MEASURED;
   if (!published) return { text: isBaseline ? '' : absence };
   const value = round(choices.shares ? 100 * published.ratio : published.value);
-  return { text: shareWords(published.ratio), value, low: null, high: null };
+  const text = commaList(shareWords(published.ratio), namesShare(row) && level2022);
+  return { text, value, low: null, high: null };
 }
 
 function cellOf(

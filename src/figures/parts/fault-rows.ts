@@ -46,8 +46,11 @@ export function rowsOf(plot: FaultPlot): Row[] {
 
 export const settingsIn = ({ means, outages = [] }: Row): Configuration[] => [...means, ...outages];
 
+/** A label with a share and its amount has no room for the level of 2022, which then stands on that year's bar. */
+export const namesShare = ({ means }: Row): boolean => means.some((one) => one.severity_share != null);
+
 function fullLabel(row: Row, label = row.label): string {
-  return row.level2022 === undefined ? label : `${label} (2022: ${row.level2022})`;
+  return row.level2022 === undefined || namesShare(row) ? label : `${label} (2022: ${row.level2022})`;
 }
 
 /** Where the rows are levels of one fault, the heading names it. */

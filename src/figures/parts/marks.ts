@@ -4,8 +4,9 @@ import { capitalize } from '../../common/capitalize.js';
 import { groupBy } from '../../common/group.js';
 import type { Mean } from '../../results/performance/means.js';
 import { NOTES } from '../../vocabulary/notes.js';
+import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
 
-type Noted = Pick<Mean, 'notes'>;
+type Noted = Pick<Mean, 'notes'> & Partial<Pick<Mean, 'workload'>>;
 
 /** A note has the first sign whose `start` it begins with. */
 const SIGNS = [
@@ -21,11 +22,13 @@ const OTHER = { sign: '#', words: 'see the long caption' };
 const signOf = (note: string) => SIGNS.find(({ start }) => note.startsWith(start)) ?? OTHER;
 const SOME_TRIALS = / in \d+ of \d+ trials$/;
 
+/** Settings that take turns are all disturbed alike, so a sign would stand at every mark. Such a note is only told once. */
+const sharedNotes = ({ notes, workload }: Noted): string[] =>
+  notes.filter((note) => workload === SLICED_WORKLOAD && note.startsWith(NOTES.disturbed));
+const ownNotes = (one: Noted): string[] => one.notes.filter((note) => !sharedNotes(one).includes(note));
+
 function usedSigns(all: readonly Noted[]) {
-  const bySign = groupBy(
-    all.flatMap(({ notes }) => notes),
-    signOf,
-  );
+  const bySign = groupBy(all.flatMap(ownNotes), signOf);
   return [...SIGNS, OTHER].flatMap((one) => {
     const notes = bySign.get(one);
     return notes ? { ...one, notes } : [];
@@ -45,7 +48,7 @@ export function signsNote(all: readonly Noted[]): string {
     const extent = ofSome < notes.length ? ' in some or all runs' : ' in some runs';
     return `${sign}\u00a0${words}${ofSome > 0 ? extent : ''}`;
   });
-  return explanations.join('; ');
+  return [...explanations, ...new Set(all.flatMap(sharedNotes))].join('; ');
 }
 
 /** A note of more marks is told without their names. */
@@ -53,14 +56,15 @@ const MAX_NAMED = 3;
 
 /** Returns a sentence for each note, with the marks that have it. */
 export function noteSentences(all: readonly (Noted & { label: string })[]): string[] {
-  const each = all.flatMap(({ label, notes }) =>
-    notes.map((note) => ({
+  const each = all.flatMap((one) =>
+    ownNotes(one).map((note) => ({
       text: note.replace(SOME_TRIALS, ''),
-      where: `${label}${SOME_TRIALS.exec(note)?.[0].replace(' ', ', ') ?? ''}`,
+      where: `${one.label}${SOME_TRIALS.exec(note)?.[0].replace(' ', ', ') ?? ''}`,
     })),
   );
-  return [...groupBy(each, ({ text }) => text)].map(([text, same]) => {
+  const ofMarks = [...groupBy(each, ({ text }) => text)].map(([text, same]) => {
     const places = [...new Set(same.map(({ where }) => where))];
     return `${capitalize(text)} (${places.length > MAX_NAMED ? `marked ${signOf(text).sign}` : places.join('; ')}).`;
   });
+  return [...ofMarks, ...new Set(all.flatMap(sharedNotes).map((note) => `${capitalize(note)}.`))];
 }

@@ -3,7 +3,7 @@ import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
 import { withFault, withoutFault } from '../../../collect/study/settings.js';
-import { openDataset } from '../../compat/open.js';
+import { openDataset, withDataset } from '../../compat/open.js';
 import { ingest } from '../../ingest/ingest.js';
 import { performanceMeans } from '../../results/performance/means.js';
 import { summarise } from '../../workflows/reproduce/summary.js';
@@ -92,6 +92,22 @@ test('beside 2022, the leader has its reads, and a follower its writes too', asy
   assert.equal((await titlesOf('leader-throughput')).length, 2);
   assert.match((await titlesOf('follower-throughput')).join(';'), /^2022;.*reads;.*writes$/);
   assert.match(await summarise(data), /^Leader: memory limit, 50 % = 24 MB .* 22 % .* 22 %/m);
+});
+
+test('of two memory limits, the one nearer to that of 2022 stands beside it, which names its own', async (context) => {
+  const folder = temporaryFolder(context);
+  const milder = withFault({ kind: 'memory-limit', role: 'leader', share: 0.75 });
+  const settings = [...studyOf(32), { setting: milder, severity: 48, latencyMs: () => 10 }];
+  await writeStudyTrial(folder, settings, { trial: 1 });
+  await ingest({ paths: [join(folder, 'captures')], out: join(folder, 'data') });
+  const [then, today] = await withDataset(join(folder, 'data'), async (one) =>
+    barsIn(await specOf(one, 'leader-throughput')).map(({ rows }) =>
+      rows.find(({ label }) => /Memory/.test(label)),
+    ),
+  );
+  assert.deepEqual([today?.label, today?.text], ['Memory limit 75 % = 48 MB', '90 %']);
+  assert.equal(then?.text, '88 %, 50 MB');
+  assert.match(await withDataset(join(folder, 'data'), summarise), /= 48 MB +88 % at 50 MB/);
 });
 
 test('systems share the row of a limit, which names the amount of each', async () => {

@@ -20,11 +20,16 @@ import type { Estimate } from '../../results/core/interval.js';
 import { repeats2022 } from '../../results/core/setting.js';
 import type { Configuration } from '../../results/derived/configurations.js';
 import { type Impact, impacts } from '../../results/derived/impacts.js';
-import { matchesFaultAndRole, matchesPublished, published } from '../../results/derived/published.js';
+import {
+  matchesFaultAndRole,
+  matchesPublished,
+  type PublishedValue,
+  published,
+} from '../../results/derived/published.js';
 import { bySystem, systemKey } from '../../results/derived/systems.js';
 import { type Mean, performanceMeans } from '../../results/performance/means.js';
 import { hasOutage } from '../../results/performance/notes.js';
-import { faultDescription, NO_FAULT, severityRank } from '../../vocabulary/faults.js';
+import { faultDescription, NO_FAULT } from '../../vocabulary/faults.js';
 import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
 
 /** Returns, for each system, a line for each fault, with 2022's share if the load was that of 2022, and a line about the load curve. */
@@ -89,17 +94,19 @@ export function effectWords(share: Omit<Estimate, 'trials'>): string {
   return commaList(shareAndInterval(share), isUnclear(share) && 'no clear effect');
 }
 
-/** If 2022 had the fault only at other severities, returns the share of its hardest, and names that severity. */
+/** If 2022 had the fault only at other severities, returns the share of the nearest, and names that severity. */
 function publishedShareWords(one: Configuration): string {
+  const distance = ({ severity }: PublishedValue) =>
+    Math.abs(Math.log((severity ?? 1) / (one.severity ?? 1)));
   const values = published()
     .filter((value) => value.measure === 'reads_per_s' && matchesFaultAndRole(one, value))
-    .sort((a, b) => severityRank(b.fault, b.severity) - severityRank(a.fault, a.severity));
+    .sort((a, b) => distance(a) - distance(b));
   const same = values.find((value) => matchesPublished(one, value));
   if (same) return shareWords(same.ratio);
-  const [hardest] = values;
-  if (!hardest) return 'not measured';
-  const severity = severityWords({ ...hardest, severity_unit: faultDescription(one.fault)!.unit });
-  return `${shareWords(hardest.ratio)} at ${severity}`;
+  const [nearest] = values;
+  if (!nearest) return 'not measured';
+  const severity = severityWords({ ...nearest, severity_unit: faultDescription(one.fault)!.unit });
+  return `${shareWords(nearest.ratio)} at ${severity}`;
 }
 
 function describePeak(means: readonly Mean[]): string {
