@@ -2,7 +2,7 @@ import { adaptCommands } from '../common/adapt-commands.js';
 import { counted } from '../common/counted.js';
 import { UserError } from '../common/errors.js';
 import { beyondPdflatex } from '../common/latex.js';
-import { CAMPAIGN_2022 } from '../dataset/places.js';
+import { STUDY } from '../dataset/places.js';
 import { FIVE_PLOTS, figures } from '../figures/index.js';
 import type { FigureJob } from '../figures/output/figures.js';
 import { formerNamesOf, outdatedFigures } from '../figures/output/former-files.js';
@@ -16,7 +16,7 @@ export const NAME_WIDTH = Math.max(...figures.map((one) => one.name.length));
 export function describeOutcome({ figure, files, note }: FigureOutcome, dataset?: string): string {
   const name = figure.name.padEnd(NAME_WIDTH);
   const extensions = files.map((file) => /(vl\.)?[^.]+$/.exec(file)![0]).join(', ');
-  const origin = dataset ? `${dataset.padEnd(CAMPAIGN_2022.length)}  ` : '';
+  const origin = dataset ? `${dataset.padEnd(STUDY.length)}  ` : '';
   return `${name}  ${origin}${extensions}${note ? ` (${adaptCommands(note)})` : ''}\n`;
 }
 

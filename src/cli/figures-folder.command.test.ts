@@ -76,8 +76,9 @@ test('captions of the five plots are filed under their dataset, and keep their f
   for (const name of ['baseline', 'errors']) await runCli(['figures', '--only', name, '--out', out]);
   assertTells(
     readFileSync(join(out, 'captions.tex'), 'utf8'),
-    '\\dqfigadd{2022}{baseline}',
-    '\\dqfigalias{reference/baseline}{2022/baseline}',
+    '\\dqfigadd{study}{baseline}',
+    '\\dqfigalias{reference/baseline}{study/baseline}',
+    '\\dqfigalias{2022/baseline}{study/baseline}',
     '\\dqfigadd{reference}{errors}',
   );
 });

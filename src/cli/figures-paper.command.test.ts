@@ -48,7 +48,10 @@ test('a table beside the file is read, and a statistic that it lacks is refused'
 });
 
 test.for([
-  ['figures: { baseline: , b: { figure: baseline, kind: write } }', /paper.yml: b: .*There are: read/],
+  [
+    'figures: { baseline: , b: { figure: baseline, kind: write, data: data/shipped/2022 } }',
+    /paper.yml: b: .*There are: read/,
+  ],
   ['figures: { baseline: { colour: red } }', /baseline: unknown option: colour.*palette/s],
   ['defaults: { shares: true }\nfigures: { baseline: }', /defaults: the option shares changes none/],
   ['figures: { ../a: { figure: baseline } }', /cannot name a file/],

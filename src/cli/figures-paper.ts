@@ -6,8 +6,7 @@ import { UserError, unknownName } from '../common/errors.js';
 import { writeFileWhole } from '../common/files.js';
 import { openDataset } from '../compat/open.js';
 import type { Dataset } from '../dataset/open.js';
-import { CAMPAIGN_2022 } from '../dataset/places.js';
-import { figures, figuresOf, isOfCampaign2022 } from '../figures/index.js';
+import { figures, figuresOf, shippedDataOf } from '../figures/index.js';
 import { refuseUnused } from '../figures/output/check-choices.js';
 import { drawFigure } from '../figures/output/draw.js';
 import { fileDifference } from '../figures/output/figures.js';
@@ -82,7 +81,7 @@ async function drawEntry(
   checkStyle(style);
   const drawOptions = { ...options, ...(await readStyle(style)) };
   const dataset = await open({
-    data: data ?? (isOfCampaign2022(wanted) ? CAMPAIGN_2022 : undefined),
+    data: data ?? shippedDataOf(wanted),
     database,
   });
   const found = await (isFigureFile(wanted) ? figureInFile(wanted) : figureByName(wanted, dataset));

@@ -6,9 +6,9 @@ import { UserError } from '../common/errors.js';
 import { isCheckout, packagePath } from '../common/paths.js';
 import { SHORT_PROCESS_V8_FLAGS } from '../common/v8-flags.js';
 import type { Dataset } from '../dataset/open.js';
-import { CAMPAIGN_2022, EXAMPLE, figuresFolder, findDataset, REFERENCE } from '../dataset/places.js';
+import { EXAMPLE, figuresFolder, findDataset, REFERENCE, STUDY } from '../dataset/places.js';
 import { sourceOf } from '../dataset/source.js';
-import { figures, figuresOf, isOfCampaign2022 } from '../figures/index.js';
+import { figures, figuresOf, shippedDataOf } from '../figures/index.js';
 import { checkChoices, checkOptions } from '../figures/output/check-choices.js';
 import { checkFigures, chooseFigures, type FigureJob, renderFigures } from '../figures/output/figures.js';
 import type { FigureOutcome } from '../figures/output/pages.js';
@@ -90,15 +90,15 @@ export async function runFigures(files: readonly string[], options: FiguresOptio
     return watchFigures(data, files);
   }
   const out = options.out ?? join(figuresFolder(data), database ?? '');
-  const campaign2022 = options.data === undefined && files.length === 0 ? campaignBeside(data) : undefined;
+  const study = options.data === undefined && files.length === 0 ? studyBeside(data) : undefined;
   await using datasets = datasetsFor(database);
   const drawing: Drawing = {
     ...source,
-    ...(await selectFigures(files, options, () => datasets.open(campaign2022 ?? data))),
+    ...(await selectFigures(files, options, () => datasets.open(study ?? data))),
     open: datasets.open,
     style,
     out,
-    campaign2022,
+    study,
     hasOwnFiles: files.length > 0,
   };
   await (isBareInPackage ? drawInPackage : draw)(drawing, options);
@@ -112,42 +112,46 @@ interface Drawing extends Pick<ChosenData, 'data' | 'database' | 'answers'> {
   loadErrors: readonly string[];
   /** What was read from the files that the options name. */
   style: Pick<FigureJob, 'fonts' | 'palette'>;
-  /** The dataset of the five plots and their relatives. Default: `data`. */
-  campaign2022: string | undefined;
+  /** The dataset of the five plots. If it is set, figures that have shipped data of their own are not drawn from `data`. */
+  study: string | undefined;
   hasOwnFiles: boolean;
   /** Whether to print only notes and warnings. */
   isBrief?: boolean;
 }
 
 /** Returns the dataset of the five plots. That of an installed package does not displace a data/reference of the user. */
-function campaignBeside(data: string): string | undefined {
-  const found = findDataset(CAMPAIGN_2022);
-  const isOfPackage = !isCheckout && found === packagePath(CAMPAIGN_2022);
-  if (!found || (isOfPackage && data !== EXAMPLE)) return undefined;
-  return relative('.', found) || '.';
+function studyBeside(data: string): string | undefined {
+  const isOfPackage = !isCheckout && findDataset(STUDY) === packagePath(STUDY);
+  return isOfPackage && data !== EXAMPLE ? undefined : pathOf(STUDY);
+}
+
+function pathOf(shipped: string): string | undefined {
+  const found = findDataset(shipped);
+  return found && (relative('.', found) || '.');
 }
 
 /** Draws the five plots where a clone has them, and then the example into its own folder, where papers may include its figures. */
 async function drawInPackage(example: Drawing, options: FiguresOptions): Promise<void> {
-  const { campaign2022, database = '' } = example;
+  const { study, database = '' } = example;
   const out = join(figuresFolder(REFERENCE), database);
   // faults and labels are chosen for one dataset, so no figure is drawn from both
   if (givenChoices(options).length > 0) return draw({ ...example, out }, options);
-  const chosen = example.chosen.filter(({ name }) => isOfCampaign2022(name));
+  const chosen = example.chosen.filter(({ name }) => shippedDataOf(name));
   // a project that only keeps the figures of the example still passes --check
   const isWanted = chosen.some(({ name }) => !options.check || existsSync(join(out, `${name}.vl.json`)));
-  if (campaign2022 && isWanted) await draw({ ...example, data: campaign2022, out, chosen }, options);
+  if (study && isWanted) await draw({ ...example, data: study, out, chosen }, options);
   printAside(
     `note: ${example.out} is drawn from a small example of short runs. To use your own dataset, add --data DIR.\n`,
   );
-  await draw({ ...example, campaign2022: undefined, isBrief: !options.only }, options);
+  await draw({ ...example, study: undefined, isBrief: !options.only }, options);
 }
 
 async function draw(drawing: Drawing, options: FiguresOptions): Promise<void> {
-  const { data, database, answers, out, chosen, loadErrors, style, campaign2022, hasOwnFiles, isBrief } =
-    drawing;
-  const folderOf = ({ name }: Pick<Figure, 'name'>) =>
-    campaign2022 && isOfCampaign2022(name) ? campaign2022 : data;
+  const { data, database, answers, out, chosen, loadErrors, style, study, hasOwnFiles, isBrief } = drawing;
+  const folderOf = ({ name }: Pick<Figure, 'name'>) => {
+    const shipped = study && shippedDataOf(name);
+    return shipped ? (pathOf(shipped) ?? data) : data;
+  };
   const nameOf = (folder: string) => [basename(resolve(folder)), database ?? []].flat().join('/');
   const folders = [...new Set(chosen.map(folderOf))];
   const leftOut: FigureOutcome[] = [];
@@ -185,7 +189,7 @@ async function draw(drawing: Drawing, options: FiguresOptions): Promise<void> {
     const outcomes = options.check ? [] : await renderFigures(job);
     if (job.hasAllFigures && !isBrief) print(describeOthers(drawn));
     // which runs the shipped data lacks is of no use to a reader who has added no figure
-    const isFirstLook = campaign2022 && job.hasAllFigures && added.length === 0 && !options.check;
+    const isFirstLook = study && job.hasAllFigures && added.length === 0 && !options.check;
     const told = isFirstLook || isBrief ? leftOut.filter(({ lacksData }) => !lacksData) : leftOut;
     // a single file lacks the runs for most figures, and their reasons would bury the answer
     if (answers === undefined) print(describeLeftOut(told, loadErrors));

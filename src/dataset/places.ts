@@ -11,7 +11,10 @@ export const EXAMPLE = packagePath('data/shipped/example');
 
 export const REFERENCE = 'data/reference';
 
-/** The campaign that repeats the plots of 2022. */
+/** What `reproduce` measures, with more trials: the data of the five plots. */
+export const STUDY = 'data/shipped/study';
+
+/** The campaign that repeats the plots of 2022 with that year's own program. */
 export const CAMPAIGN_2022 = 'data/shipped/2022';
 
 export function figuresFolder(data: string): string {

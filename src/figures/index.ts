@@ -1,3 +1,4 @@
+import { CAMPAIGN_2022, STUDY } from '../dataset/places.js';
 import atAGlance from './at-a-glance.js';
 import baseline from './baseline.js';
 import closedLoop from './closed-loop.js';
@@ -60,22 +61,23 @@ export const FIVE_PLOTS: readonly FigureName[] = [
   'follower-latency',
 ];
 
-/** Without a choice of dataset, these figures, and their former names, come from the campaign that repeats 2022. */
-const OF_2022: readonly FigureName[] = [
+const OF_STUDY: readonly FigureName[] = [
   'overview',
   ...FIVE_PLOTS,
   'cpu-levels',
   'memory-levels',
-  'published',
   'load-curve',
-  'leader-or-follower',
 ];
+/** These need the severities of 2022, which are the same on the leader and on a follower. */
+const OF_2022: readonly FigureName[] = ['published', 'leader-or-follower'];
 
-export function isOfCampaign2022(name: string): boolean {
+/** Returns the shipped dataset that a figure comes from if none is chosen. Undefined for those of the reference. */
+export function shippedDataOf(name: string): string | undefined {
   const figure = figures.find((one) => one.name === name);
-  if (!figure) return name.endsWith('-levels');
+  if (!figure) return name.endsWith('-levels') ? STUDY : undefined;
   const drawnName = figure.drawnAs ?? name;
-  return OF_2022.some((one) => one === drawnName);
+  if (OF_2022.some((one) => one === drawnName)) return CAMPAIGN_2022;
+  return OF_STUDY.some((one) => one === drawnName) ? STUDY : undefined;
 }
 
 /** The names of the built-in figures. */

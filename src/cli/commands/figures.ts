@@ -1,5 +1,5 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { CAMPAIGN_2022, REFERENCE } from '../../dataset/places.js';
+import { CAMPAIGN_2022, REFERENCE, STUDY } from '../../dataset/places.js';
 import { CHOICE_NAMES, CHOICE_VALUES } from '../../figures/parts/choices.js';
 import { parseFontSize, parseWidth } from '../../figures/render/width.js';
 import { addDataOptions } from '../data-or-log.js';
@@ -13,7 +13,7 @@ export const figures: DefineCommand = (program) => {
     .argument('[files...]', 'files that define your own figures, to draw instead of the built-in ones');
   addDataOptions(
     command,
-    `default: ${CAMPAIGN_2022} for the five plots, overview, the levels, published, load-curve and leader-or-follower; for the others ${REFERENCE} if it exists, else a small example`,
+    `default: ${STUDY} for the five plots, overview, the levels and load-curve; ${CAMPAIGN_2022} for published and leader-or-follower; for the others ${REFERENCE} if it exists, else a small example`,
   )
     .option(
       '--out <dir>',

@@ -26,7 +26,7 @@ CSV and JSON have other numbers: a row for the reads, or the writes, of each who
   p50_ms … p999_ms  percentiles of the latency, from 50 to 99.9 % (nearest rank)
 
 Example:
-  npm run summary -- --data data/shipped/2022
+  npm run summary -- --data data/shipped/study
 `,
     )
     .action(async ({ format, ...options }: DataOptions & { format: 'table' | 'csv' | 'json' }) => {

@@ -123,8 +123,10 @@ export function captionsTex(entries: readonly Entry[], dataset: string): string 
     const { name, title, short, long } = entry;
     const texts = [title, short, long].map((text) => `{${escapeLatex(text)}}`);
     const line = `\\dqfigadd{${folderOf(entry)}}{${name}}%\n${texts.join('%\n')}`;
-    // earlier releases filed all figures of a folder under one dataset, and papers use those names
-    return entry.dataset ? `${line}\n\\dqfigalias{${folderOf()}/${name}}{${folderOf(entry)}/${name}}` : line;
+    // earlier releases filed all figures of a folder under one dataset, and then the five plots under 2022. Papers use those names
+    const formerFolders = entry.dataset ? [folderOf(), ...(entry.dataset === 'study' ? ['2022'] : [])] : [];
+    const aliases = formerFolders.map((one) => `\\dqfigalias{${one}/${name}}{${folderOf(entry)}/${name}}`);
+    return [line, ...aliases].join('\n');
   });
   const example = drawn[0]?.name ?? 'name';
   return `% This file was written together with the figures.
@@ -140,7 +142,8 @@ export function captionsTex(entries: readonly Entry[], dataset: string): string 
   \\else\\errmessage{No figure is called '#1'; there are: \\dqfignames}\\fi}
 \\providecommand*{\\dqfignames}{}
 \\def\\dqfigadd#1#2#3#4#5{%
-  \\ifcsname dqfig@#1/#2@title\\endcsname\\else
+  \\ifcsname dqfig@#1/#2@added\\endcsname\\else
+    \\expandafter\\def\\csname dqfig@#1/#2@added\\endcsname{}%
     \\dqfigset{#1/#2}{#3}{#4}{#5}%
     \\ifcsname dqfig@#2@title\\endcsname\\dqfiglist{#1/#2}\\else\\dqfigset{#2}{#3}{#4}{#5}\\dqfiglist{#2}\\fi
   \\fi}

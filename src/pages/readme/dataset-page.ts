@@ -12,8 +12,8 @@ import { withDataset } from '../../compat/open.js';
 import { README_FILE, readDataPackage } from '../../dataset/datapackage.js';
 import { LICENCE_LINE } from '../../dataset/licence-in-readme.js';
 import type { Dataset } from '../../dataset/open.js';
-import { CAMPAIGN_2022, figuresFolder, REFERENCE } from '../../dataset/places.js';
-import { figures } from '../../figures/index.js';
+import { figuresFolder, REFERENCE } from '../../dataset/places.js';
+import { figures, shippedDataOf } from '../../figures/index.js';
 import { captionsOf, type Figure } from '../../figures/parts/figure.js';
 import { sumOf } from '../../results/core/interval.js';
 import { orEmpty } from '../../results/core/query.js';
@@ -118,7 +118,8 @@ async function figureSection(name: string, data: Dataset): Promise<string | unde
   const figure = figures.find((one) => one.name === name);
   if (!figure) return undefined;
   // `npm run figures` draws the five plots beside the figures of the reference
-  const drawnWith = resolve(data.folder) === resolve(CAMPAIGN_2022) ? REFERENCE : data.folder;
+  const shipped = shippedDataOf(name);
+  const drawnWith = shipped && resolve(data.folder) === resolve(shipped) ? REFERENCE : data.folder;
   const file = join(figuresFolder(drawnWith), `${name}.png`);
   if (!existsSync(file)) return '';
   return pictureWithCaption(figure, await figure.query(data, {}), relativeWithSlashes(data.folder, file));

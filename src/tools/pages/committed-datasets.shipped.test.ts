@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'vitest';
+import { doubtOfLength } from '../../answers/doubts.js';
 import { packagePath } from '../../common/paths.js';
 import { withDataset } from '../../compat/open.js';
 import { isCurrentSql } from '../../results/core/result.js';
+import { limitedRuns } from '../../results/derived/limits.js';
 import { RESULT_TABLES } from '../../results/store/tables.js';
 import { verify } from '../../sharing/verify/verify.js';
 import { COMMITTED_DATASETS } from './committed-datasets.js';
@@ -11,6 +13,12 @@ for (const name of COMMITTED_DATASETS) {
   const data = `data/${name}`;
   test(`who receives ${data} finds it sound`, async () => {
     assert.deepEqual(await verify(packagePath(data)), []);
+  });
+
+  test(`plain counts agree with each disruption in ${data}`, async () => {
+    const runs = await withDataset(packagePath(data), limitedRuns);
+    const doubts = runs.flatMap((run) => (doubtOfLength(run) ? `${run.run_id}: ${doubtOfLength(run)}` : []));
+    assert.deepEqual(doubts, []);
   });
 }
 
@@ -22,6 +30,7 @@ for (const name of [
   'shipped/example',
   'shipped/failover',
   'shipped/restarts',
+  'shipped/study',
 ]) {
   const data = `data/${name}`;
   test(`the results in ${data} are current, so that they are compared`, async () => {

@@ -1,4 +1,4 @@
-/** The datasets whose figures are committed, as paths relative to `data/`. The five plots of `shipped/2022` stand among those of `reference`. */
+/** The datasets whose figures are committed, as paths relative to `data/`. The five plots of `shipped/study` stand among those of `reference`. */
 export const DATASETS_WITH_FIGURES: readonly string[] = [
   'reference',
   'leader-lost',
@@ -15,7 +15,7 @@ export const DATASETS_WITH_FIGURES: readonly string[] = [
   'shipped/failover',
 ];
 
-/** All datasets in the repository. The npm package contains only `shipped/2022` and `shipped/example`; the others in `shipped/` are left out despite their path. */
+/** All datasets in the repository. The npm package contains only `shipped/study`, `shipped/2022` and `shipped/example`; the others in `shipped/` are left out despite their path. */
 export const COMMITTED_DATASETS: readonly string[] = [
   ...DATASETS_WITH_FIGURES,
   'verdicts',
@@ -23,5 +23,6 @@ export const COMMITTED_DATASETS: readonly string[] = [
   'known-bugs',
   'shipped/example',
   'shipped/2022',
+  'shipped/study',
   'shipped/restarts',
 ];

@@ -15,6 +15,7 @@ import {
   rangeOf,
   ratesDuringFault,
   recoveryRange,
+  studyMean,
 } from '../testing/committed-datasets.js';
 import { passagesOf, QUOTED, testNumbersOnPage } from '../testing/pages.js';
 import { COMMITTED_DATASETS } from './committed-datasets.js';
@@ -32,8 +33,33 @@ const writes = (name: string, fault: string, severity: number) =>
     `kind = 'write' AND target_role = 'leader' AND fault = '${fault}' AND severity = ${severity}`,
   );
 
+const cores = async (name: string, column: string, kind = 'read') =>
+  (await studyMean(name, `avg(${column})`, kind)).toFixed(2);
+const pageFaults = async (name: string, kind = 'read') =>
+  Math.round(await studyMean(name, 'avg(major_faults)', kind)).toLocaleString('en-US');
+
 /** The expected numbers, by dataset and by a text that occurs in only one paragraph or list item of its page. */
 const NUMBERS: Readonly<Record<string, Parameters<typeof testNumbersOnPage>[2]>> = {
+  'shipped/study': {
+    '**Without a fault': async () => [
+      await cores('no-fault-w09', 'leader_cores'),
+      await cores('no-fault-w09', 'load_cores'),
+    ],
+    '**CPU hogs': () =>
+      Promise.all([1, 2, 3].map((hogs) => cores(`slow-cpu-leader-${hogs}hogs`, 'leader_cores'))),
+    "**The leader's memory": async () => [
+      `${Math.round((await studyMean('no-fault-w09', 'avg(memory_bytes)')) / 2 ** 20)} MB`,
+      await pageFaults('memory-leader-75pct'),
+      await pageFaults('memory-leader-50pct'),
+    ],
+    '**Reads do not need': async () => [await cores('no-fault-w09', 'server_cores - leader_cores')],
+    '**Writes are faster': async () => [
+      await cores('no-fault-w09', 'server_cores', 'write'),
+      await cores('cpu-limit-follower', 'server_cores', 'write'),
+      await cores('crash-follower', 'server_cores', 'write'),
+    ],
+    '**A follower with little': async () => [await pageFaults('memory-follower', 'write')],
+  },
   'leader-lost': {
     'six ways': async () => [
       '20 s',

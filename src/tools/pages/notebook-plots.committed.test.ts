@@ -45,11 +45,11 @@ test.for([
       query,
       ...figures.map((name, i) => saving(plots[i] ?? '', `${name}.vl.json`)),
     ]);
-    const data = await openDataset(packagePath('data/shipped/2022'));
+    const data = await openDataset(packagePath('data/shipped/study'));
     context.onTestFinished(() => data.close());
     for (const name of figures) {
       const ofCell = estimatesIn(readFileSync(join(folder, `${name}.vl.json`), 'utf8'));
-      const figure = await data.figure(name);
+      const figure = await data.figure(name, { kind: 'read' });
       assert.ok('spec' in figure);
       const ofFigure = estimatesIn(JSON.stringify(figure.spec));
       assert.equal(ofFigure.length, means);

@@ -4,7 +4,13 @@ import { afterAll, test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
 import { USABLE } from '../../results/core/setting.js';
 import { claims } from '../../results/derived/claims.js';
-import { closeCommitted, openCommitted, rangeOf, recoveryRange } from '../testing/committed-datasets.js';
+import {
+  closeCommitted,
+  openCommitted,
+  rangeOf,
+  recoveryRange,
+  studyShare,
+} from '../testing/committed-datasets.js';
 import { passagesOf, testNumbersOnPage } from '../testing/pages.js';
 
 // Compares the numbers in README.md with the data.
@@ -25,17 +31,6 @@ async function meanDisruptions(scenario: string): Promise<string[]> {
   });
 }
 
-/** The reads of the faults of 2022, in per cent of those without a fault. */
-async function sharesOfReads(where: string): Promise<number[]> {
-  const rows = await (await openCommitted('shipped/2022')).query<{ share: number }>(
-    `WITH means AS (
-       SELECT fault, target_role, severity, avg(served / seconds) AS per_s FROM runs JOIN service_levels USING (run_id)
-       WHERE workers = 9 AND kind = 'read' AND repeated IS NOT TRUE AND from_s = coalesce(inject_at_s, 0) AND to_s = duration_s GROUP BY ALL
-     ) SELECT round(100 * per_s / (SELECT per_s FROM means WHERE fault = 'none')) AS share FROM means WHERE ${where} ORDER BY share`,
-  );
-  return rows.map(({ share }) => share);
-}
-
 const FIRST_SCREEN = passagesOf('README.md', 'dqlite-reliability').filter((one) =>
   one.includes('**What slows'),
 );
@@ -43,10 +38,9 @@ const FINDINGS = passagesOf('README.md', 'Findings').filter((one) => one.startsW
 
 testNumbersOnPage('README.md', [...FIRST_SCREEN, ...FINDINGS], {
   '**What slows': async () => {
-    const [cpu] = await sharesOfReads("fault = 'cpu-contention' AND severity = 3");
-    const [memory] = await sharesOfReads("target_role = 'leader' AND severity = 50");
-    const follower = await sharesOfReads("target_role = 'follower'");
-    return ['3 CPU', `${cpu} %`, '50 MB', `${memory} %`, `${follower[0]} to ${follower.at(-1)} %`];
+    const ofLeader = ['slow-cpu-leader-3hogs', 'memory-leader-75pct', 'memory-leader-50pct'];
+    const settings = [...ofLeader, 'cpu-limit-follower', 'crash-follower'];
+    return ['3 CPU', ...(await Promise.all(settings.map((one) => studyShare(one))))];
   },
   '**A killed leader**': () => meanDisruptions('killed'),
   '**A frozen leader**': () => meanDisruptions('frozen'),

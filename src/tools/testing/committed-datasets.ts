@@ -90,3 +90,18 @@ function formatRange(values: readonly number[], digits = 0): string {
   const [min, max] = [Math.min(...values).toFixed(digits), Math.max(...values).toFixed(digits)];
   return min === max ? min : `${min} to ${max}`;
 }
+
+/** The throughput of a setting of the shipped study in per cent of “No fault”, from its slices. @param name the start of its runs' names */
+export async function studyShare(name: string, kind = 'read'): Promise<string> {
+  const rateOf = (start: string) => studyMean(start, 'sum(ok) / sum(seconds)', kind);
+  return `${Math.round((100 * (await rateOf(name))) / (await rateOf('no-fault-w09')))} %`;
+}
+
+/** The mean over the trials of a setting of the shipped study. @param ofTrial SQL that sums up the slices of a trial */
+export async function studyMean(name: string, ofTrial: string, kind = 'read'): Promise<number> {
+  const [row] = await (await openCommitted('shipped/study')).query<{ mean: number }>(
+    `SELECT avg(value) AS mean FROM (SELECT ${ofTrial} AS value FROM slices WHERE starts_with(run_id, $name) AND kind = $kind GROUP BY run_id)`,
+    { name, kind },
+  );
+  return row?.mean ?? Number.NaN;
+}

@@ -61,6 +61,7 @@ test('no text of a wide figure is cut or lies on another', async (t) => {
 for (const [name, widths] of [
   ['reference', ['column', ...WIDE]],
   ['shipped/2022', ['column', ...WIDE]],
+  ['shipped/study', ['column', ...WIDE]],
   ['verdicts', WIDE],
 ] as const) {
   const data = `data/${name}`;

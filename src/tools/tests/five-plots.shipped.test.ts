@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
 import type { Entry } from '../../figures/output/pages.js';
-import { closeCommitted, openCommitted } from '../testing/committed-datasets.js';
+import { closeCommitted, openCommitted, studyMean } from '../testing/committed-datasets.js';
 import { assertMarksAreMeans, barsIn, specOf, WHOLE_SET } from '../testing/five-plots.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
 import { runCli } from '../testing/run-cli.js';
@@ -59,21 +59,49 @@ test('the campaign has whole blocks of one plan on one machine, in at most 5 MB'
     blocks.map(({ runs }) => runs),
     [2 * 16 + 10],
   );
-  const files = readdirSync(data.folder, { recursive: true, encoding: 'utf8' });
-  assert.ok(files.reduce((sum, file) => sum + statSync(join(data.folder, file)).size, 0) < 5e6);
+  assert.ok(bytesOf(data.folder) < 5e6);
+});
+
+function bytesOf(folder: string): number {
+  const files = readdirSync(folder, { recursive: true, encoding: 'utf8' });
+  return files.reduce((sum, file) => sum + statSync(join(folder, file)).size, 0);
+}
+
+test('the study has the same settings in each trial, its bars are the means of its slices, and it takes at most 5 MB', async () => {
+  const study = await openCommitted('shipped/study');
+  const trials = await study.query(
+    `SELECT DISTINCT count(*)::INTEGER AS runs FROM runs WHERE workload = 'slices' AND status = 'complete' GROUP BY trial`,
+  );
+  assert.deepEqual(trials, [{ runs: 16 + 8 }]);
+  const [, reads, writes] = barsIn(await specOf(study, 'follower-throughput'));
+  for (const [panel, kind] of [
+    [reads, 'read'],
+    [writes, 'write'],
+  ] as const) {
+    const { value = 0 } = panel?.rows.find(({ label }) => label === 'Crash') ?? {};
+    const mean = await studyMean('crash-follower', 'sum(ok) / sum(seconds)', kind);
+    assert.ok(Math.abs(value / mean - 1) < 1e-4, `${kind}s: drawn at ${value}, measured ${mean}`);
+  }
+  assert.ok(bytesOf(study.folder) < 5e6);
 });
 
 test('without --data, the five plots lead, and each figure names its dataset', async (t) => {
   const out = temporaryFolder(t);
-  const { stdout } = await runCli(['figures', '--only', 'evidence,baseline,overview', '--out', out]);
+  const { stdout } = await runCli([
+    'figures',
+    '--only',
+    'evidence,published,baseline,overview',
+    '--out',
+    out,
+  ]);
   assert.match(
     stdout,
-    /^overview +data\/shipped\/2022 .*\nbaseline +data\/shipped\/2022 .*\nevidence +data\/reference /,
+    /^overview +data\/shipped\/study .*\nbaseline +data\/shipped\/study .*\npublished +data\/shipped\/2022 .*\nevidence +data\/reference /,
   );
   const entries: Entry[] = JSON.parse(readFileSync(join(out, 'captions.json'), 'utf8'));
   assert.deepEqual(
     entries.map(({ source }) => packagePath(source!.name)),
-    [data.folder, data.folder, packagePath('data/reference')],
+    ['shipped/study', 'shipped/study', 'shipped/2022', 'reference'].map((name) => packagePath('data', name)),
   );
 });
 

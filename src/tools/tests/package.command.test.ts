@@ -119,7 +119,7 @@ test('the five plots are of the user’s data/reference, if there is one', async
 test('the README’s `pack` works, and no command changes a shipped dataset', async () => {
   const [, args] = /^npm run dataset -- (pack \S+ \S+)/m.exec(README) ?? [];
   assertTells(await run(`dataset ${args} --title Borrowed`), 'licence: CC-BY-4.0');
-  assert.ok((await readFile(join(installed.folder, '2022.tar'))).includes('title: "Borrowed"'));
+  assert.ok((await readFile(join(installed.folder, 'study.tar'))).includes('title: "Borrowed"'));
   for (const command of ['describe --title Borrowed', 'upgrade', 'page'])
     assertTells(await run(`dataset ${command} data/shipped/2022`, 1), 'copy', '--out');
   assert.doesNotMatch(read('node_modules/dqlite-reliability/data/shipped/2022/datapackage.json'), /Borrowed/);
