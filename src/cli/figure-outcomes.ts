@@ -2,7 +2,6 @@ import { adaptCommands } from '../common/adapt-commands.js';
 import { counted } from '../common/counted.js';
 import { UserError } from '../common/errors.js';
 import { beyondPdflatex } from '../common/latex.js';
-import { STUDY } from '../dataset/places.js';
 import { FIVE_PLOTS, figures } from '../figures/index.js';
 import type { FigureJob } from '../figures/output/figures.js';
 import { formerNamesOf, outdatedFigures } from '../figures/output/former-files.js';
@@ -10,6 +9,7 @@ import type { FigureOutcome } from '../figures/output/pages.js';
 import { added } from '../figures/parts/added.js';
 import { groupByReason } from '../figures/parts/figure.js';
 import { STAND_INS } from '../figures/parts/former-figures.js';
+import { STUDY } from '../vocabulary/shipped-data.js';
 
 export const NAME_WIDTH = Math.max(...figures.map((one) => one.name.length));
 

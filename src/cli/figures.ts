@@ -6,7 +6,7 @@ import { UserError } from '../common/errors.js';
 import { isCheckout, packagePath } from '../common/paths.js';
 import { SHORT_PROCESS_V8_FLAGS } from '../common/v8-flags.js';
 import type { Dataset } from '../dataset/open.js';
-import { EXAMPLE, figuresFolder, findDataset, REFERENCE, STUDY } from '../dataset/places.js';
+import { EXAMPLE, figuresFolder, findDataset, REFERENCE } from '../dataset/places.js';
 import { sourceOf } from '../dataset/source.js';
 import { figures, figuresOf, shippedDataOf } from '../figures/index.js';
 import { checkChoices, checkOptions } from '../figures/output/check-choices.js';
@@ -19,6 +19,7 @@ import type { Figure } from '../figures/parts/figure.js';
 import type { Theme } from '../figures/render/theme.js';
 import type { Width } from '../figures/render/width.js';
 import { readStyle } from '../notebook/style.js';
+import { STUDY } from '../vocabulary/shipped-data.js';
 import { type ChosenData, chooseData, isLog } from './data-or-log.js';
 import {
   describeFolder,

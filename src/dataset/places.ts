@@ -11,12 +11,6 @@ export const EXAMPLE = packagePath('data/shipped/example');
 
 export const REFERENCE = 'data/reference';
 
-/** What `reproduce` measures, with more trials: the data of the five plots. */
-export const STUDY = 'data/shipped/study';
-
-/** The campaign that repeats the plots of 2022 with that year's own program. */
-export const CAMPAIGN_2022 = 'data/shipped/2022';
-
 export function figuresFolder(data: string): string {
   const path = resolve(data);
   return path === resolve(REFERENCE) ? 'figures' : join('figures', basename(path));

@@ -1,4 +1,4 @@
-import { CAMPAIGN_2022, STUDY } from '../dataset/places.js';
+import { CAMPAIGN_2022, STUDY } from '../vocabulary/shipped-data.js';
 import atAGlance from './at-a-glance.js';
 import baseline from './baseline.js';
 import closedLoop from './closed-loop.js';

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { afterAll, test } from 'vitest';
 import { packagePath } from '../common/paths.js';
-import { CAMPAIGN_2022 } from '../dataset/places.js';
 import type { FigureOptions } from '../figures/parts/figure.js';
 import { assertTells } from '../tools/testing/facts.js';
 import { barsIn, captionOf, specOf } from '../tools/testing/five-plots.js';
@@ -9,7 +8,7 @@ import { layoutAt, textLayoutOf, textProblems } from '../tools/testing/text-boxe
 import { tickLabelsIn } from '../tools/testing/tick-labels.js';
 import { openDataset } from './data.js';
 
-const data = await openDataset(packagePath(CAMPAIGN_2022));
+const data = await openDataset(packagePath('data/shipped/2022'));
 afterAll(() => data.close());
 
 const rowsOf = async (name: string, options: FigureOptions) =>

@@ -1,7 +1,8 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { CAMPAIGN_2022, REFERENCE, STUDY } from '../../dataset/places.js';
+import { REFERENCE } from '../../dataset/places.js';
 import { CHOICE_NAMES, CHOICE_VALUES } from '../../figures/parts/choices.js';
 import { parseFontSize, parseWidth } from '../../figures/render/width.js';
+import { CAMPAIGN_2022, STUDY } from '../../vocabulary/shipped-data.js';
 import { addDataOptions } from '../data-or-log.js';
 import type { FiguresOptions } from '../figures.js';
 import { choice, commaList, type DefineCommand, parser, positiveInteger } from '../options.js';
