@@ -27,7 +27,7 @@ test.runIf(existsSync(packagePath('.git')))('all links of the repository’s pag
 
 test.for([
   ['leader-lost', ['figure-outage-anatomy.png', 'campaign.yml']],
-  ['shipped/2022', ['campaign.yml', 'scenarios/baseline.yml']],
+  ['shipped/2022', ['figure-overview.png', 'campaign.yml', 'scenarios/baseline.yml']],
   ['shipped/study', ['figure-overview.png']],
 ] as const)('all links and pictures in the package of data/%s resolve', async ([name, named], context) => {
   const folder = temporaryFolder(context);
