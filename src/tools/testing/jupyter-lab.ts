@@ -23,8 +23,11 @@ export async function openInJupyterLab(folder: string, notebook: string): Promis
   // JupyterLab only draws the cells that are in sight
   const page = await browser.newPage({ viewport: { width: 1300, height: 1800 } });
   page.setDefaultTimeout(PATIENCE.timeout);
-  await page.goto(`${url}lab/tree/${notebook}?token=${token}`);
-  await page.getByText(`TypeScript (${KERNEL}) | Idle`).waitFor();
+  // on a busy machine, a page has been seen never to show its kernel as idle, so it is loaded again
+  await vi.waitFor(async () => {
+    await page.goto(`${url}lab/tree/${notebook}?token=${token}`);
+    await page.getByText(`TypeScript (${KERNEL}) | Idle`).waitFor({ timeout: PATIENCE.timeout / 3 });
+  }, PATIENCE);
   return page;
 }
 
