@@ -12,6 +12,8 @@ export type Progress = ReturnType<typeof createProgressReporter>;
 const STACK_OVERHEAD_S = 30;
 /** The typical time until a rolling restart is over. */
 const RESTART_S = 15;
+/** The typical time from the lift of a fault under load until the load ends. */
+const RETURN_S = 15;
 /** A log only gets the stages of runs that are expected to take so long. */
 const MIN_LONG_RUN_S = 20;
 
@@ -20,8 +22,10 @@ export function expectedDurationS(runs: readonly PlannedRun[]): number {
   const reusesNodes = (run: PlannedRun) => isClientWorkload(run.workload) && clusterUseOf(run) === 'shared';
   const overheadS = (run: PlannedRun) =>
     run.stack && !run.stack.cluster ? STACK_OVERHEAD_S : reusesNodes(run) ? 1 : 5;
-  const loadS = ({ durationS, afterFaultS }: PlannedRun) =>
-    afterFaultS ? RESTART_S + afterFaultS : durationS;
+  const loadS = ({ durationS, afterFaultS, nodeReturn }: PlannedRun) => {
+    const faultS = afterFaultS ? RESTART_S + afterFaultS : durationS;
+    return nodeReturn?.endsWhenWhole ? (nodeReturn.atS ?? faultS) + RETURN_S : faultS;
+  };
   return runs.reduce((sum, run) => sum + loadS(run) + overheadS(run), 0);
 }
 

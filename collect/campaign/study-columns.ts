@@ -39,6 +39,7 @@ export function studyColumns(
     ...plannedColumns(planned, campaign),
     ...hostFacts(),
     position: null,
+    return_at_s: null,
     offered_per_s: null,
     capacity_per_s: null,
     node_address: 'stays',

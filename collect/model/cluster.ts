@@ -81,7 +81,7 @@ export interface Signs {
   /** Returns undefined once the next node may be taken away. */
   whyNotBack(node: Node): Promise<string | undefined>;
   areServersBack(): Promise<boolean>;
-  /** After a lift, a node may take so long to return, although the others already answer. */
+  /** Set if the nodes cannot be seen. After a lift, one may take so long to return, although the others already answer. */
   readonly returnMs?: number;
 }
 

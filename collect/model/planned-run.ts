@@ -18,6 +18,8 @@ export interface PlannedRun {
   durationS: number;
   /** If set, the workload ends so long after its fault has ended by itself, and `durationS` is only its limit. */
   afterFaultS?: number;
+  /** If set, the only fault is lifted under load. */
+  nodeReturn?: NodeReturn;
   driverRole: 'leader' | 'follower' | 'client';
   /** The client's settings; null or missing if the workload is run by the 2022 benchmark. */
   client?: ClientSettings | null;
@@ -33,6 +35,23 @@ export interface PlannedRun {
   /** The place of the run in the whole campaign, from 1. */
   position: number;
 }
+
+/** The last part of a run, in which its node returns. */
+export interface NodeReturn {
+  /** When it begins. Missing for a stack's own fault, where it begins once service is back. */
+  readonly atS?: number;
+  /** If another node comes to lead in this part, the load goes on for at least so long. */
+  readonly afterElectionS: number;
+  /** Whether the load ends once the cluster is whole, so that the run's `durationS` is only its limit. */
+  readonly endsWhenWhole: boolean;
+}
+
+/** A request that is under way at the lift can be hit by it. So the return begins this long before the lift. */
+export const LIFT_AFTER_S = 1;
+/** After a lift, a run waits at most so long for a node to start, and as long again for the cluster to be whole. */
+export const MAX_RETURN_S = 60;
+/** A cluster must then stay whole for so long, because a node may only disturb it when it has caught up. */
+export const STEADY_S = 10;
 
 /** Returns the fault of a run on a cluster that its owner runs. */
 export const ownFaultOf = ({ stack, scenario }: Pick<PlannedRun, 'stack' | 'scenario'>) =>

@@ -435,15 +435,18 @@ test('a database that takes longer to recover is watched for longer, and its bas
   const scenarios = [loadScenario('lost-leader/baseline'), loadScenario('lost-leader/killed')];
   const runs = planCampaign({ ...options, trials: 1, releases: ['trixie', 'etcd', 'postgres'], scenarios });
   const lengths = Object.fromEntries(
-    runs.map(({ release, scenario, durationS }) => [`${release} ${scenario}`, durationS]),
+    runs.map(({ release, scenario, durationS, nodeReturn }) => [
+      `${release} ${scenario}`,
+      nodeReturn?.atS ?? durationS,
+    ]),
   );
   assert.deepEqual(lengths, {
-    'trixie baseline': 24,
-    'trixie killed': 20,
-    'etcd baseline': 24,
-    'etcd killed': 20,
-    'postgres baseline': 47,
-    'postgres killed': 47,
+    'trixie baseline': 28,
+    'trixie killed': 28,
+    'etcd baseline': 28,
+    'etcd killed': 28,
+    'postgres baseline': 55,
+    'postgres killed': 55,
   });
 });
 

@@ -52,7 +52,7 @@ export function planCampaign(options: CampaignOptions): PlannedRun[] {
   );
   for (const withoutFault of configurations.filter(({ faults }) => faults.length === 0)) {
     const comparable = configurations.filter((one) => isComparable(one, withoutFault) && !hasNoBaseline(one));
-    withoutFault.durationS = Math.max(...comparable.map(({ durationS }) => durationS));
+    withoutFault.durationS = Math.max(...comparable.map((one) => one.nodeReturn?.atS ?? one.durationS));
   }
   const clash = firstRepeated(configurations.map(({ name }) => name));
   if (clash)
@@ -115,7 +115,9 @@ function rotateToNewNodes(block: readonly NamedConfiguration[]): NamedConfigurat
 function configurationsOf(scenario: Scenario, release: string, options: CampaignOptions) {
   const { workload, driver: driverRole, consistency, per_block: perBlock, max_blocks: maxBlocks } = scenario;
   const stack = options.stacks?.find(({ database }) => database === release);
-  if (stack?.cluster && !stack.cluster.faults.some((fault) => fault.scenario === scenario.name)) return [];
+  const ownFault = ownFaultOf({ stack, scenario: scenario.name });
+  if (stack?.cluster && !ownFault) return [];
+  const watchesReturn = scenario.watch_return && ownFault?.hasLift !== false;
   const system = systemOf({ release, stack });
   const { nodes, can } = system;
   // only the go-dqlite of sid has this setting. The user's own builds lack it, because they use the go-dqlite of the default release
@@ -145,7 +147,7 @@ function configurationsOf(scenario: Scenario, release: string, options: Campaign
       workload,
       workers,
       driverRole,
-      ...lengthOf(faultPlan, system),
+      ...lengthOf(faultPlan, system, watchesReturn),
       client: clientVariant.client,
       ...(Object.keys(nodeVariant.nodes).length > 0 && { nodeSettings: nodeVariant.nodes }),
       ...(consistency && { consistency }),
@@ -210,8 +212,9 @@ export function describePlan(runs: readonly PlannedRun[]): string {
     const own = ownFaultOf(run);
     const words = own
       ? `${load}, “${own.label}” from ${run.faults[0]!.injectAtS} s until at least ${run.afterFaultS} s after inject has returned`
-      : `${run.afterFaultS ? 'at most ' : ''}${run.durationS} s, ${load}, ${describeFaults(run)}`;
-    return `${String(run.position).padStart(4)}  ${run.run_id.padEnd(width)}  ${words}`;
+      : `${run.afterFaultS ? 'at most ' : ''}${run.nodeReturn?.atS ?? run.durationS} s, ${load}, ${describeFaults(run)}`;
+    const andThen = run.nodeReturn ? '; then the fault is lifted under load' : '';
+    return `${String(run.position).padStart(4)}  ${run.run_id.padEnd(width)}  ${words}${andThen}`;
   });
   return lines.join('\n');
 }

@@ -22,7 +22,18 @@ export function scenarioProblems(
     ...workloadProblems(fields),
     ...faults.flatMap((fault, i) => [...faultProblems(fault, faultPaths[i]!, i === 0, fields.driver)]),
     ...newcomerProblems(fields, newcomerPaths),
+    ...(fields.watch_return ? returnProblems(fields, faults) : []),
   ];
+}
+
+function* returnProblems({ workload }: ScenarioFields, faults: readonly ScenarioFault[]): Generator<string> {
+  const [fault, ...others] = faults;
+  const lastsToTheEnd =
+    fault && (fault.lift_at ?? fault.for) === undefined && !FAULTS[fault.kind].endsByItself;
+  if (!lastsToTheEnd || others.length > 0 || fault.target.includes('all'))
+    yield 'watch_return: expected one fault on one node, without lift_at or for: change the fault, or leave this field out';
+  if (!isClientWorkload(workload))
+    yield `watch_return: the workload ${workload} uses the 2022 benchmark, which cannot be ended early: leave this field out`;
 }
 
 /** Finds targets that are neither a role nor a node. Planning checks that each system of the campaign has the node. */

@@ -54,6 +54,8 @@ export const scenarioSchema = z.strictObject({
   nodes: scenarioNodeSettingsSchema.optional(),
   /** The minimum duration of the workload: a shorter one cannot answer the scenario's question. */
   at_least_s: z.number().positive().optional(),
+  /** Whether the load goes on after its time, while the fault is lifted and the cluster becomes whole again. */
+  watch_return: z.boolean().optional(),
   /** How many runs of each configuration a block has. Several runs are useful for a baseline that many configurations share. */
   per_block: z.int().min(1).max(100).default(1),
   /** Only the first so many blocks of a campaign have this scenario. For long runs beside short ones that need many trials. */

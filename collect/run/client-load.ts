@@ -1,15 +1,7 @@
-import { runningNodes } from '../model/cluster.js';
-import { pollUntil } from '../observe/clock.js';
-import { type LoadContext, type LoadProgram, START_POLL_MS } from './load.js';
+import { type LoadProgram, START_POLL_MS } from './load.js';
 import { endsEarly } from './state.js';
+import { awaitServers, awaitSettling } from './whole.js';
 
-const AGREEMENT_POLL_MS = 200;
-/** Each question to the servers may leave a connection open. */
-const SERVERS_POLL_MS = 1000;
-/** How long the final reads wait for the nodes to agree on a leader. Patroni can take more than 30 s to choose one. */
-export const AGREEMENT_TIMEOUT_MS = 60_000;
-/** Without a leader, nothing shows that a node has caught up. The final reads wait this long for it. */
-export const CATCH_UP_MS = 10_000;
 /** A dataset takes a read for a final one if it is due after the duration, which it counts from the first request. */
 const END_MARGIN_MS = 500;
 
@@ -32,21 +24,11 @@ export const stackLoad: LoadProgram = {
 /** The load on a cluster that its owner runs. Only its stack can tell when that has recovered. */
 export const attachedLoad: LoadProgram = {
   ...stackLoad,
-  async startFinalReads({ cluster, surroundings: { clock }, closing: signal }) {
-    // `lift` may return long before its node does, which may then replace the data of its successor
-    await clock.sleep(cluster.signs?.returnMs ?? 0, signal);
-    const options = { everyMs: SERVERS_POLL_MS, forMs: AGREEMENT_TIMEOUT_MS, signal, clock };
-    await pollUntil(cluster.signs!.areServersBack, options);
-    await cluster.signal(cluster.driver.node, 'SIGUSR1');
+  async startFinalReads(context) {
+    await awaitServers(context);
+    await context.cluster.signal(context.cluster.driver.node, 'SIGUSR1');
   },
 };
-
-/** Waits until the final reads can begin. */
-export async function awaitSettling(context: LoadContext): Promise<void> {
-  const { plan, surroundings, closing } = context;
-  if (!plan.isLeaderless) await awaitAgreement(context);
-  else if (plan.faults.length > 0) await surroundings.clock.sleep(CATCH_UP_MS, closing);
-}
 
 /** The Go client of a built-in database. It is told and heard like a stack's load, but must first wait for the members. */
 export const clientLoad: LoadProgram = {
@@ -64,13 +46,3 @@ export const clientLoad: LoadProgram = {
     await cluster.start(cluster.driver.node);
   },
 };
-
-/** Waits until all running nodes name one leader, or until that has taken too long. */
-async function awaitAgreement({ plan, cluster, surroundings, closing }: LoadContext): Promise<void> {
-  const { clock, clusterApi } = surroundings;
-  // a spare gets no messages from the leader, so it knows none
-  const nodes = cluster.nodes.filter((_, i) => plan.roles[i] !== 'spare');
-  const agree = async () =>
-    clusterApi.agreeOnLeader(await runningNodes({ nodes, state: (node) => cluster.state(node) }));
-  await pollUntil(agree, { everyMs: AGREEMENT_POLL_MS, forMs: AGREEMENT_TIMEOUT_MS, signal: closing, clock });
-}

@@ -1,5 +1,6 @@
 import { MECHANICS } from '../faults/index.js';
 import { FINAL_READS_PER_LOAD } from '../model/load.js';
+import { LIFT_AFTER_S } from '../model/planned-run.js';
 import { isActive, type RunPlan, type RunState } from './state.js';
 
 /** How long a run waits for its workload to start. */
@@ -35,12 +36,15 @@ export function dueAt(state: RunState): number {
 }
 
 /** Returns the Unix time in ms of a fault's next injection or lift; null while one is in progress, or if none is left. */
-export function faultDueAt({ plan, faults, beganAt, pending }: RunState, fault: number): number | null {
+export function faultDueAt(state: RunState, fault: number): number | null {
+  const { plan, faults, beganAt, pending, returning } = state;
   const { kind, injectAtS, liftAtS } = plan.faults[fault]!;
   const isInProgress = pending.some((one) => one.do !== 'measure' && 'fault' in one && one.fault === fault);
   if (isInProgress) return null;
   if (faults[fault]!.stage === 'planned') return beganAt! + injectAtS * 1000;
   const { measurements, measureError } = faults[fault]!;
   if (MECHANICS[kind].liftWaitsForEvidence && measurements.length === 0 && measureError === null) return null;
-  return isActive(faults[fault]!) && liftAtS !== null ? beganAt! + liftAtS * 1000 : null;
+  if (!isActive(faults[fault]!)) return null;
+  if (returning) return returning.fromAt + LIFT_AFTER_S * 1000;
+  return liftAtS === null ? null : beganAt! + liftAtS * 1000;
 }

@@ -9,6 +9,7 @@ import { isMeasurable } from './fault-steps.js';
 import { type LoadContext, type LoadProgram, START_POLL_MS } from './load.js';
 import { signsOf } from './signs.js';
 import type { Command, Observation, RunState } from './state.js';
+import { awaitWhole } from './whole.js';
 
 // the pauses between two queries to the cluster
 const FIRST_MEASURE_PAUSE_MS = 20;
@@ -72,6 +73,9 @@ export async function execute(command: Command, context: CommandContext): Promis
     }
     case 'recover':
       return doneResult(await awaitRecovery(command.fault, targetOf(command.fault), context));
+    case 'await_whole':
+      await awaitWhole(context, node(command.node));
+      return doneResult(true);
     case 'end_load':
       await load.end?.(context);
       return doneResult(true);

@@ -3,6 +3,7 @@ import type { Failure } from '../../src/vocabulary/failures.js';
 import { FAULTS } from '../../src/vocabulary/faults.js';
 import { SERVERS_BACK } from '../../src/vocabulary/restarts.js';
 import { faultDueAt, LEADER_TIMEOUT_MS, NEXT_LEADER_TIMEOUT_MS } from './due.js';
+import { withReturnAt } from './return-steps.js';
 import {
   type Command,
   hasOwnFault,
@@ -11,8 +12,18 @@ import {
   type Observed,
   type RunEvent,
   type RunState,
+  wholeSecondAfter,
 } from './state.js';
-import { eventAt, fail, goTo, isPending, issue, type Transition, withEvents } from './transitions.js';
+import {
+  andThen,
+  eventAt,
+  fail,
+  goTo,
+  isPending,
+  issue,
+  type Transition,
+  withEvents,
+} from './transitions.js';
 
 export function onFaultTime(state: RunState, fault: number, at: number): Transition {
   const due = faultDueAt(state, fault);
@@ -136,13 +147,12 @@ export function onFaultDone(
   if (command.do === 'inject') {
     const measuring = issue(updateFault(state, fault, { stage: 'injected' }), { do: 'measure', fault });
     if (!hasOwnFault(state.plan)) return measuring;
-    const waiting = issue(measuring.state, { do: 'await_return', fault });
-    return { ...waiting, commands: [...measuring.commands, ...waiting.commands] };
+    return andThen(measuring, (next) => issue(next, { do: 'await_return', fault }));
   }
   if (command.do === 'await_return') return issue(state, { do: 'await_service', fault });
   if (command.do === 'await_service') {
-    const { beganAt, endAt } = state;
-    return goTo({ ...state, endAt: Math.min(endAt!, beganAt! + 1000 * Math.ceil((at - beganAt!) / 1000)) });
+    const faultEndAt = Math.min(state.endAt!, wholeSecondAfter(state.beganAt!, at));
+    return goTo(state.plan.nodeReturn ? withReturnAt(state, faultEndAt) : { ...state, endAt: faultEndAt });
   }
   if (command.do === 'recover' && hadEffect) return goTo(updateFault(state, fault, { stage: 'recovered' }));
   const lifted = updateFault(state, fault, { stage: 'lifted' });

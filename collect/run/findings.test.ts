@@ -28,7 +28,7 @@ test('the findings of a run that ended early have null for what is not known', (
       started_at: null,
     },
     ...{ status: 'complete', status_reason: null, failure: null, fault_confirmed: false },
-    ...{ rows_found: null, other_cpu_fraction: null, evidence: [] },
+    ...{ return_at_s: null, rows_found: null, other_cpu_fraction: null, evidence: [] },
   });
 });
 

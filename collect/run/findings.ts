@@ -11,7 +11,7 @@ export function findingsOf(
   otherCpuFraction: number | null,
   storeLeader: string | null = null,
 ) {
-  const { plan, faults, failure, beganAt, firstLeader } = state;
+  const { plan, faults, failure, beganAt, firstLeader, returning } = state;
   const observedRole = firstLeader === plan.driver ? 'leader' : 'follower';
   const usesPlannedRole = firstLeader === null || plannedRole === 'client'; // without a known leader, no role can be observed
   const evidence = faults.flatMap(({ measurements }, i) =>
@@ -28,6 +28,7 @@ export function findingsOf(
     driver_role: usesPlannedRole ? plannedRole : observedRole,
     started_at: beganAt === null ? null : new Date(beganAt).toISOString(),
     ...(endsEarly(state) && { duration_s: (state.endAt! - beganAt!) / 1000 }),
+    return_at_s: returning && (returning.fromAt - beganAt!) / 1000,
     status: failure ? 'failed' : 'complete',
     status_reason: failure?.reason ?? whyUnconfirmed(state),
     failure: failure?.kind ?? null,

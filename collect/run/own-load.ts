@@ -1,6 +1,6 @@
 import { rethrowBugs } from '../../src/common/environment-error.js';
-import { awaitSettling } from './client-load.js';
 import type { LoadProgram } from './load.js';
+import { awaitSettling } from './whole.js';
 
 /** A service of a stack, such as pgbench. It knows nothing of the run but its variables. */
 export const ownLoad: LoadProgram = {

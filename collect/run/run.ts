@@ -99,7 +99,7 @@ export async function makeRun(
 }
 
 function runPlanOf(
-  { nodeSettings, stack, driverRole, durationS, afterFaultS, faults }: PlannedRun,
+  { nodeSettings, stack, driverRole, durationS, afterFaultS, nodeReturn, faults }: PlannedRun,
   load: Load | null,
 ): RunPlan {
   const nodes = stack?.nodes ?? nodeNames(nodeSettings);
@@ -109,6 +109,7 @@ function runPlanOf(
     driver: { leader: nodes[0]!, follower: nodes[1]!, client: CLIENT }[driverRole],
     durationS,
     afterFaultS,
+    nodeReturn,
     canRescue: stack?.canRescue,
     faults,
     hasFinalReads: load?.settings.final_reads ?? false,

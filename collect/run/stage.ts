@@ -8,7 +8,8 @@ export function stageOf({ phase, plan, faults, remaining }: RunState): string {
   if (phase === 'prepared') return STARTING;
   if (phase === 'workload') {
     if (faults.some(isActive)) return 'fault injected';
-    return faults.some(({ stage }) => stage !== 'planned') ? 'fault lifted' : 'ready, load begun';
+    if (faults.every(({ stage }) => stage === 'planned')) return 'ready, load begun';
+    return plan.nodeReturn ? 'fault lifted, the node returns' : 'fault lifted';
   }
   const next = phase === 'ending' ? remaining[0]?.do : undefined;
   if (next === 'rescue') return 'fault lifted, rescue if needed';

@@ -2,7 +2,7 @@ import type { EventName } from '../../src/vocabulary/events.js';
 import type { Failure } from '../../src/vocabulary/failures.js';
 import type { Measurement } from '../faults/parts/fault.js';
 import type { MemberRole } from '../model/node-roles.js';
-import type { PlannedFault } from '../model/planned-run.js';
+import type { NodeReturn, PlannedFault } from '../model/planned-run.js';
 
 interface FaultState {
   /** A fault goes through these stages in this order, and may skip some. */
@@ -23,6 +23,7 @@ export interface RunPlan {
   readonly durationS: number;
   /** If set, the only fault is lifted once it is confirmed, and the workload ends so long after that, if `durationS` allows. */
   readonly afterFaultS?: number | undefined;
+  readonly nodeReturn?: NodeReturn | undefined;
   /** Whether the system can be rescued after a fault on all nodes. Default: false. */
   readonly canRescue?: boolean | undefined;
   /** Whether the client waits after the workload until it is told to make its final reads. Default: false. */
@@ -46,6 +47,8 @@ export interface RunState {
   /** The leader at the start of the workload, or else the first leader that is seen within `LEADER_DETECTION_MS`. */
   readonly firstLeader: string | null;
   readonly faults: readonly FaultState[];
+  /** Set once it is known when the plan's `nodeReturn` begins. */
+  readonly returning: Returning | null;
   /** The commands that have been started, and have not returned yet. */
   readonly pending: readonly Command[];
   readonly driverEnd: DriverEnd | null;
@@ -54,6 +57,16 @@ export interface RunState {
   /** The writes that the database held after the run; null unless the load has counted them. */
   readonly rowCount: number | null;
   readonly failure: { readonly kind: Failure; readonly reason: string } | null;
+}
+
+export interface Returning {
+  readonly fromAt: number;
+  /** The last node that was seen to lead. */
+  readonly leader: string | null;
+  /** The load does not end before this. */
+  readonly minEndAt: number;
+  /** Whether the wait for a whole cluster is over. */
+  readonly isOver: boolean;
 }
 
 interface DriverEnd {
@@ -89,6 +102,8 @@ export type Command =
   | { readonly do: 'lift'; readonly fault: number }
   /** Waits until the fault has ended and its node knows the leader. `hadEffect` is false after a time-out. */
   | { readonly do: 'recover'; readonly fault: number }
+  /** Waits under load until the cluster is whole again, or until that has taken too long. */
+  | { readonly do: 'await_whole'; readonly node: string }
   /** Tells the load that its time is over. */
   | { readonly do: 'end_load' }
   /** Starts a node that a fault has hit, if it is not running, so that there is a quorum. */
@@ -123,6 +138,7 @@ export function initState(plan: RunPlan, upAt: number): RunState {
     leader: null,
     firstLeader: null,
     faults: plan.faults.map(() => ({ stage: 'planned', target: null, measurements: [], measureError: null })),
+    returning: null,
     pending: [],
     driverEnd: null,
     remaining: [],
@@ -147,6 +163,10 @@ export function nodesHit({ plan, faults }: RunState): string[] {
 export function endsEarly({ plan, beganAt, endAt }: RunState): boolean {
   return beganAt !== null && endAt! < beganAt + plan.durationS * 1000;
 }
+
+/** Returns the first whole second of the workload from `at` on. */
+export const wholeSecondAfter = (beganAt: number, at: number): number =>
+  beganAt + 1000 * Math.ceil((at - beganAt) / 1000);
 
 export function isOver({ phase }: RunState): boolean {
   return phase === 'complete' || phase === 'failed';

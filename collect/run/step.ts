@@ -4,6 +4,7 @@ import { occasionOf } from '../../src/vocabulary/node-losses.js';
 import { MAX_EARLY_EXIT_MS } from '../model/cluster.js';
 import { driverExitTimeoutMs, dueAt, ENDING_TIMEOUT_MS, START_TIMEOUT_MS } from './due.js';
 import { commandEvents, lateStartOf, onFaultDone, onFaultTime, onMeasured } from './fault-steps.js';
+import { continueReturn, withLeaderSeen, withReturnAt } from './return-steps.js';
 import {
   type Command,
   endsEarly,
@@ -15,7 +16,16 @@ import {
   type Observed,
   type RunState,
 } from './state.js';
-import { eventAt, fail, goTo, isSameCommand, issue, type Transition, withEvents } from './transitions.js';
+import {
+  andThen,
+  eventAt,
+  fail,
+  goTo,
+  isSameCommand,
+  issue,
+  type Transition,
+  withEvents,
+} from './transitions.js';
 /** A run fails if the system's clock is changed by more than this, because its timestamps are then useless. */
 export const MAX_CLOCK_JUMP_MS = 50;
 
@@ -55,8 +65,7 @@ function onTime(state: RunState, at: number): Transition {
   if (at >= state.endAt!) return beginEnding(state, at);
   let combined = goTo(state);
   for (const fault of state.faults.keys()) {
-    const next = withEvents(onFaultTime(combined.state, fault, at), combined.events);
-    combined = { ...next, commands: [...combined.commands, ...next.commands] };
+    combined = andThen(combined, (next) => onFaultTime(next, fault, at));
     if (isOver(combined.state)) break;
   }
   return combined;
@@ -65,7 +74,9 @@ function onTime(state: RunState, at: number): Transition {
 function onBegin(state: RunState, at: number): Transition {
   const { plan, leader: firstLeader } = state;
   const endAt = at + plan.durationS * 1000;
-  const after: RunState = { ...state, phase: 'workload', beganAt: at, endAt, firstLeader };
+  const begun: RunState = { ...state, phase: 'workload', beganAt: at, endAt, firstLeader };
+  const returnAtS = plan.nodeReturn?.atS;
+  const after = returnAtS === undefined ? begun : withReturnAt(begun, at + 1000 * returnAtS);
   return withEvents(goTo(after), [eventAt(at, 'workload_started', plan.driver)]);
 }
 
@@ -74,7 +85,8 @@ function onLeader(state: RunState, { node, isSilent, at }: Observed<'leader'>): 
   const firstLeader = state.firstLeader ?? (isNearStart ? node : null);
   const whyNone = isSilent ? SILENT_LEADER : NO_LEADER;
   const event = eventAt(at, 'leader_changed', node, node ? null : whyNone);
-  return withEvents(goTo({ ...state, leader: node, firstLeader }), [event]);
+  const after = { ...state, leader: node, firstLeader };
+  return withEvents(goTo(node ? withLeaderSeen(after, node, at) : after), [event]);
 }
 
 function onDriverEnd(state: RunState, at: number): Transition {
@@ -100,8 +112,8 @@ function onDone(state: RunState, observation: Extract<Observation, { type: 'done
   const lateStart = lateStartOf(state, observation);
   if (lateStart) return withEvents(fail(state, 'lift_failed', lateStart), events);
   if (state.phase === 'ending') return withEvents(finishCommand(state, command, at), events);
-  // during the workload, every command is for a fault
-  return 'fault' in command ? withEvents(onFaultDone(state, command, hadEffect, at), events) : goTo(state);
+  const ofFault = 'fault' in command ? onFaultDone(state, command, hadEffect, at) : goTo(state);
+  return andThen(withEvents(ofFault, events), (next) => continueReturn(next, command, at));
 }
 
 /** Enters the phase after the workload. The run waits for injections and recoveries in progress, and lifts all faults. */

@@ -31,6 +31,12 @@ export function fail(state: RunState, kind: Failure, reason: string): Transition
   return goTo({ ...state, phase: 'failed', failure: { kind, reason } });
 }
 
+/** Goes on from where `first` has led. */
+export function andThen(first: Transition, next: (state: RunState) => Transition): Transition {
+  const { state, commands, events } = next(first.state);
+  return { state, commands: [...first.commands, ...commands], events: [...first.events, ...events] };
+}
+
 export function withEvents(transition: Transition, events: readonly RunEvent[]): Transition {
   return { ...transition, events: [...events, ...transition.events] };
 }

@@ -50,6 +50,7 @@ interface Setting {
   signal?: AbortSignal;
   nodeSettings?: PlannedRun['nodeSettings'];
   afterFaultS?: number;
+  nodeReturn?: PlannedRun['nodeReturn'];
 }
 
 interface Made {
@@ -74,8 +75,9 @@ async function run(t: TestContext, script: Script | Error, setting: Setting = {}
     release: 'trixie',
     workload: setting.driverRole === 'client' ? 'registers' : 'kvreadwrite',
     workers: 2,
-    durationS: 10,
+    durationS: setting.nodeReturn ? 100 : 10,
     afterFaultS: setting.afterFaultS,
+    nodeReturn: setting.nodeReturn,
     driverRole: setting.driverRole ?? 'follower',
     faults,
     ...(faults.some(({ target }) => target === 'newcomer') && { nodeSettings: { count: 4, newcomers: 1 } }),
@@ -244,6 +246,24 @@ test('a rolling restart goes no further than a node that does not come back', as
     ['signal raft2 SIGUSR1'],
   );
 });
+
+test.for([true, false])(
+  'a node returns under load; the load ends when all is whole: %s',
+  async (endsWhenWhole, t) => {
+    const nodeReturn = { atS: 20, afterElectionS: 30, endsWhenWhole };
+    const made = await run(
+      t,
+      {},
+      { fault: planned('crash', 'leader', null), driverRole: 'client', nodeReturn },
+    );
+    const { status, return_at_s, duration_s = 100 } = made.findings;
+    assert.deepEqual(
+      [status, return_at_s, Math.round(secondsOf(made, 'fault_lifted'))],
+      ['complete', 20, 21],
+    );
+    assert.ok(endsWhenWhole ? duration_s >= 31 && duration_s <= 34 : duration_s === 100, `${duration_s} s`);
+  },
+);
 
 test('a repeated fault has one injection, and several records', async (t) => {
   const flap = (target: PlannedFault['target'], at: number) => ({

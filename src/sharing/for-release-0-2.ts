@@ -16,6 +16,7 @@ const NEWER_RUN_COLUMNS = [
   'load_lag_ms',
   'database_label',
   'client_version',
+  'return_at_s',
 ];
 const NEWER_METRICS = ['processes_ended', 'synced_bytes', 'nodes_restarted'];
 const DATABASES = ['', 'dqlite', 'cowsql', 'etcd', 'postgres', 'postgres-sync'];

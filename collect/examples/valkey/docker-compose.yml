@@ -2,7 +2,7 @@
 x-server: &server
   build: .
   restart: unless-stopped
-  healthcheck: { test: [CMD, valkey-cli, ping], interval: 2s, retries: 15 }
+  healthcheck: { test: [CMD, valkey-cli, ping], interval: 5s, retries: 6 }
 
 x-sentinel: &sentinel
   build: .

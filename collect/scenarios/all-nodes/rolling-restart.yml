@@ -3,5 +3,5 @@ question: What do clients notice when each node is stopped and started, as soon 
 workload: registers
 workers: 8
 client: { rate: 50, fresh_keys: true, final_reads: true }
-at_least_s: 10
-fault: { kind: rolling-restart, target: all, inject_at: 2 }
+at_least_s: 18
+fault: { kind: rolling-restart, target: all, inject_at: 10 }

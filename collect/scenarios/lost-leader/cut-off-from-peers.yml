@@ -6,5 +6,6 @@ expect: >-
 workload: registers
 workers: 8
 client: { rate: 50, fresh_keys: true, final_reads: true }
-at_least_s: 60
-fault: { kind: network-cut-peers, target: leader, inject_at: 2 }
+at_least_s: 68
+watch_return: true
+fault: { kind: network-cut-peers, target: leader, inject_at: 10 }

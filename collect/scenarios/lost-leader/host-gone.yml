@@ -4,5 +4,6 @@ workload: registers
 workers: 8
 nodes: { address: goes }
 client: { rate: 50, fresh_keys: true, final_reads: true }
-at_least_s: 40
-fault: { kind: crash, target: leader, inject_at: 2 }
+at_least_s: 48
+watch_return: true
+fault: { kind: crash, target: leader, inject_at: 10 }

@@ -3,5 +3,6 @@ question: For how long do clients wait when the leader’s program is killed on 
 workload: registers
 workers: 8
 client: { rate: 50, fresh_keys: true, final_reads: true }
-at_least_s: 20
-fault: { kind: crash, target: leader, inject_at: 2 }
+at_least_s: 28
+watch_return: true
+fault: { kind: crash, target: leader, inject_at: 10 }

@@ -315,9 +315,33 @@ test.for(['garbage', '1', '999'])(
       ...loadConfig({ settings: VERIFY }),
       final_catch_up_ms: 10,
     });
-    assert.deepEqual([finalRows.length, finalRows.at(-1)!.result], [101, '50']);
+    assert.deepEqual([finalRows.length, finalRows.at(-1)!.result], [112, '50']);
   },
 );
+
+test.for([
+  { lagMs: Number.POSITIVE_INFINITY, missing: 23 },
+  { lagMs: 40, missing: 0 },
+])('the last reads show what one replica of three lacks for good: %o', async ({ lagMs, missing }, t) => {
+  // the third replica lacks the values up to 23. It gets one of them each `lagMs`, which takes longer than the time for catching up
+  const reads = new Map<string, number>();
+  let firstReadAt = 0;
+  const stack = memoryStack((store) => ({
+    async read(key) {
+      if (!store.has(key)) return undefined;
+      firstReadAt ||= performance.now();
+      const count = (reads.get(key) ?? 0) + 1;
+      reads.set(key, count);
+      const value = Number(store.get(key));
+      const isLacking = value <= 23 && value * lagMs > performance.now() - firstReadAt;
+      return count % 3 === 1 && isLacking ? undefined : store.get(key);
+    },
+  }));
+  const config = { ...loadConfig({ settings: VERIFY }), final_catch_up_ms: 300 };
+  const { finalRows } = await load(t, stack, config);
+  const lastResults = new Map(finalRows.map(({ key, result }) => [key, result]));
+  assert.equal([...lastResults.values()].filter((result) => result === 'null').length, missing);
+});
 
 test('a load that cannot connect, or that is to make lists, says so', async (t) => {
   const refusing = { nodes: [], connect: () => Promise.reject(new Error('wrong password')) };

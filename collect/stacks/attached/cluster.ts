@@ -3,15 +3,13 @@ import type { ClusterWithFault } from '../../faults/own.js';
 import type { ClusterSpec } from '../../model/cluster.js';
 import { stackLoadConfig } from '../../model/load.js';
 import { CLIENT_NODE } from '../../model/node.js';
+import { MAX_RETURN_S } from '../../model/planned-run.js';
 import type { LoadConfig } from '../agent/config.js';
 import type { Driver } from '../driver.js';
 import { ownInjection } from './injection.js';
 import { leadershipOf } from './leader.js';
 import { localLoad } from './load.js';
 import { openSession } from './session.js';
-
-/** The final reads must begin before the run's time for its last steps is over. */
-const MAX_RETURN_S = 60;
 
 const beyondReach = (): never => {
   throw new TypeError('the nodes of a cluster that its owner runs cannot be controlled');
@@ -57,7 +55,7 @@ export async function attach(
       name: SIGNS.cluster,
       whyNotBack,
       areServersBack: async () => !(await whyNotBack()),
-      returnMs: fault.hasLift ? 1000 * Math.min(stack.recoversWithinS, MAX_RETURN_S) : 0,
+      returnMs: 1000 * Math.min(stack.recoversWithinS, MAX_RETURN_S),
     },
     watchLeader: (onChange, onBug) =>
       leadership.watch((leader, isSilent) => {
