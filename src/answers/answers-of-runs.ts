@@ -7,6 +7,7 @@ import { impactByRun, isNotBack, type RunImpact } from '../results/derived/impac
 import { allRuns } from '../results/runs/run.js';
 import { commonestErrorWords } from './causes.js';
 import { runDisruptionWords, runOutageWords, sicknessWords, windowWords } from './disruption-words.js';
+import { returnWords, slowerWords, stillWorseWords, whyNotShownBack } from './ending-words.js';
 import { lostWritesWords } from './impact-words.js';
 import { COUNTS, MEASURE_NAMES, MEASURES, type MeasureName, NOT_MEASURED, TIMES } from './measures.js';
 import { costReading, labelledText, outageMeasureOf, phraseOf } from './readings.js';
@@ -52,11 +53,14 @@ function sentencesOf(run: Row<'runs'>, impact: RunImpact, error: string | undefi
     const { text, advice } = MEASURES[name].missing(run);
     return text === NOT_MEASURED ? `${MEASURES[name].label}${advice ? ` (${advice})` : ''}` : [];
   });
+  const returned = returnWords(impact);
   const missing = commaList(...unmeasured, run.consistency === null && 'consistency');
   return [
     runOutageWords(impact),
     sicknessWords(impact),
-    isNotBack(impact) && `the load ${MEASURES[outage].bound?.why}`,
+    isNotBack(impact) && (stillWorseWords(impact) ?? whyNotShownBack(impact)),
+    slowerWords(impact),
+    returned && `the return of its node: ${returned}`,
     commaList(...readings(TIMES.filter((name) => name !== outage)).map((one) => labelledText(one))),
     ...counts.map(phraseOf),
     error && `most common error, ${error}`,

@@ -1,7 +1,7 @@
 import { LAST_UNTIL_BACK } from '../results/derived/estimates.js';
 import { endsWithLift, type Impact, isNotBack, wasDownBefore } from '../results/derived/impacts.js';
 import { FLAGS, type Flag } from '../vocabulary/flags.js';
-import { depthOf, disruptedRuns, NOT_BACK } from './disruption-words.js';
+import { depthOf, disruptedRuns, NOT_BACK, wereOnlySlow } from './disruption-words.js';
 import { type MeasureName, NOT_MEASURED, type RunValues } from './measures.js';
 import {
   costReading,
@@ -13,6 +13,7 @@ import {
   rangeText,
   valueText,
 } from './readings.js';
+import { rounded, SECONDS } from './units.js';
 
 /** The first answer, in parts that are short enough for a picture. */
 export interface ShortOutage {
@@ -34,18 +35,25 @@ export function shortRunOutage(run: RunValues): string {
   return isNotBack(run) ? NOT_BACK : valueText(length);
 }
 
+/** The mean of the trials that came back must not lead if they are the fewer, or if it looks as if nothing had happened. */
+export function leadsWithNotBack(one: Impact): boolean {
+  const mean = meanOutage(one);
+  const { length } = one.runs.filter(isNotBack);
+  return length > 0 && (2 * length > one.runs.length || !mean || rounded(SECONDS, mean) === 0);
+}
+
 export function shortOutage(one: Impact): ShortOutage {
   const { runs } = one;
-  const [mean, notBack] = [meanOutage(one), runs.filter(isNotBack)];
+  const [ofOthers, notBack] = [meanOutage(one), runs.filter(isNotBack)];
+  const mean = leadsWithNotBack(one) ? undefined : ofOthers;
   const told = mean ? disruptedRuns(runs) : notBack;
   const inSome = (words: string, { length }: readonly RunValues[]) =>
     length > 0 && length < runs.length && `${words} in ${length} of ${runs.length}`;
-  const remarks = [
-    depthRemark(told),
-    endsWithLift(one) && 'until lifted',
-    inSome(NOT_BACK, notBack),
-    inSome(NOT_HEALTHY, runs.filter(wasDownBefore)),
-  ];
+  const remarks =
+    ofOthers && !mean
+      ? [`in ${notBack.length} of ${runs.length}`, `otherwise ${valueText(ofOthers)}`]
+      : [depthRemark(told), endsWithLift(one) && 'until lifted', inSome(NOT_BACK, notBack)];
+  remarks.push(inSome(NOT_HEALTHY, runs.filter(wasDownBefore)));
   return {
     mean: mean ? valueText(mean) : shortRunOutage(notBack[0] ?? runs[0]!) || NOT_MEASURED,
     range: mean ? rangeText(mean).replace(' to ', '–') : '',
@@ -61,7 +69,7 @@ export function outageCell(one: Impact): string {
 
 function depthRemark(runs: readonly RunValues[]): string | false {
   const { of, share } = depthOf(runs);
-  if (of === 'requests') return share !== undefined && `${share} failed`;
+  if (of === 'requests') return share !== undefined && `${share} ${wereOnlySlow(runs) ? 'slow' : 'failed'}`;
   return share ? `${share} of ${of}` : `only ${of}`;
 }
 
@@ -75,6 +83,8 @@ export function timeCell(
   textOf: (time: Reading) => string = valueText,
 ): string | undefined {
   const mean = meanReading(one, name);
+  if (mean && LAST_UNTIL_BACK.includes(name) && leadsWithNotBack(one))
+    return `${NOT_BACK} in ${mean.allTrials - mean.trials} of ${mean.allTrials} trials, otherwise ${textOf(mean)}`;
   if (mean) return meanCell(mean, textOf);
   const [bound] = one.runs.flatMap((run) => costReading(run, name) ?? []);
   if (!bound || !LAST_UNTIL_BACK.includes(name)) return undefined;

@@ -39,7 +39,10 @@ test('the phrase and the cell tell the length and the depth apart', () => {
   const told = (name: string) => [meanDisruptionWords(of(name)), outageCell(of(name))];
   assert.deepEqual(told('cut-off'), ['writes down for 10 s', '10 s, only writes']);
   assert.deepEqual(told('cut-off-from-peers'), ['no disruption', '0.0 s']);
-  assert.match(told('frozen').join('; '), /^a third of the requests failed for 12 s.*; 12 s, a third failed/);
+  assert.match(
+    told('frozen').join('; '),
+    /^a third of the requests were slow for 12 s.*; 12 s, a third slow/,
+  );
   assert.deepEqual(told('host-gone'), ['already down before the fault', 'down before']);
 });
 
@@ -57,7 +60,7 @@ test('a trial that was not back is counted, and is in no mean of any time', () =
 
 test('if no trial was back, no time is told, but the depth is', () => {
   const one = of('never');
-  assert.equal(meanDisruptionWords(one), 'not back in 2 of 2 trials: a third of the requests failed');
+  assert.equal(meanDisruptionWords(one), 'not back in 2 of 2 trials: a third of the requests were slow');
   assert.deepEqual([timeCell(one, 'downtime_s'), meanTrialsWords([one])], ['not back', '']);
 });
 

@@ -14,6 +14,7 @@ import { commaList } from './words.js';
 
 export const NO_DISRUPTION = 'no disruption';
 export const NOT_BACK = 'not back';
+const NOT_SHOWN_BACK = 'not shown to be back';
 export const DOWN_BEFORE = 'already down before the fault';
 export const NOT_HEALTHY = 'requests failed even before the fault';
 const UNTIL_LIFT = 'until the fault was lifted';
@@ -65,12 +66,22 @@ export function depthOf(runs: readonly RunValues[]): Depth {
 }
 
 const DOWN = 'down';
+/** If nothing is answered for longer than this, and for most of the disruption, service is down even if the requests succeed in the end. */
+const MAX_SLOW_GAP_S = 2;
 
-/** Tells how deep the disruption of some runs was: `down`, `writes down`, or `a third of the requests failed`. */
+export const wereOnlySlow = (runs: readonly RunValues[]): boolean =>
+  runs.length > 0 && runs.every(wasOnlySlow);
+
+function wasOnlySlow({ failed, longest_gap_s: gapS, disruption_s: lengthS }: RunValues): boolean {
+  return failed === 0 && gapS != null && (gapS <= MAX_SLOW_GAP_S || gapS < (lengthS ?? 0) / 2);
+}
+
+/** Tells how deep the disruption of some runs was: `down`, `writes down`, `slow`, or `a third of the requests failed`. */
 export function depthWords(runs: readonly RunValues[]): string {
   const { of, share } = depthOf(runs);
-  if (share) return `${share} of the ${of} failed`;
-  return of === 'requests' ? DOWN : `${of} ${DOWN}`;
+  const isSlow = wereOnlySlow(runs);
+  if (share) return `${share} of the ${of} ${isSlow ? 'were slow' : 'failed'}`;
+  return `${of === 'requests' ? '' : `${of} `}${isSlow ? 'slow' : DOWN}`;
 }
 
 /**
@@ -81,9 +92,9 @@ export function depthWords(runs: readonly RunValues[]): string {
 export function runDisruptionWords(run: RunValues, limit?: number): string | undefined {
   const length = runReading(run, 'disruption_s');
   if (!length) return wasDownBefore(run) ? DOWN_BEFORE : undefined;
-  if (length.value === 0) return run.recovered === false ? 'not shown to be back' : NO_DISRUPTION;
+  if (length.value === 0) return run.recovered === false ? NOT_SHOWN_BACK : NO_DISRUPTION;
   const told = `${depthWords([run])} for ${valueText(length, limit)}`;
-  if (run.recovered === false) return `${NOT_BACK}: ${told}`;
+  if (run.recovered === false) return `${run.ending === 'unclear' ? NOT_SHOWN_BACK : NOT_BACK}: ${told}`;
   return run.until_lift ? `${told}, ${UNTIL_LIFT}` : told;
 }
 
@@ -133,7 +144,8 @@ export function meanDisruptionWords(
     outageMeasureOf(one.runs) === 'disruption_s'
       ? depthAndLengthWords(disruptedRuns(one.runs), lengthWords(valueText))
       : lengthWords(phraseOf);
-  if (isShort) return commaList(length, endsWithLift(one) && 'until lifted', unfinished);
+  if (isShort && length !== NO_DISRUPTION)
+    return commaList(length, endsWithLift(one) && 'until lifted', unfinished);
   const told = commaList(length, endsWithLift(one) && UNTIL_LIFT);
   return unfinished ? `${unfinished}, otherwise ${told}` : told;
 }

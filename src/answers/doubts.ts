@@ -4,6 +4,7 @@ import type { LimitedRun } from '../results/derived/limits.js';
 import { LATE_AFTER_S } from '../vocabulary/back.js';
 import { NO_EFFECT_SEEN, NO_FAULT } from '../vocabulary/faults.js';
 import { NOT_HEALTHY } from './disruption-words.js';
+import { whyNotShownBack } from './ending-words.js';
 import { MEASURES } from './measures.js';
 import { SHORT_SECONDS, withUnit } from './units.js';
 
@@ -26,10 +27,11 @@ export const EVIDENCE = {
     fault !== NO_FAULT &&
     !(fault_confirmed ?? source === 'imported') &&
     `its fault was not confirmed${fault_confirmed === null && source === 'measured' ? ` (${NO_EFFECT_SEEN}): give the fault confirm(), or the stack primary()` : ''}`,
-  'back at the end': ({ recovered, disruption_s, healthy_before }) =>
-    recovered !== true &&
-    (disruption_s !== null || healthy_before !== false) &&
-    `the run ${MEASURES.disruption_s.bound?.why}`,
+  'back at the end': (run) =>
+    run.recovered !== true &&
+    run.ending !== 'worse' &&
+    (run.disruption_s !== null || run.healthy_before !== false) &&
+    whyNotShownBack(run),
   'writes read back': ({ unreadable_writes, consistency_reason }) =>
     unreadable_writes! > 0 &&
     (/[^;]*\bunreadable\b.*/.exec(consistency_reason ?? '')?.[0].trim() ??

@@ -2,6 +2,7 @@ import { capitalize } from '../common/capitalize.js';
 import { counted } from '../common/counted.js';
 import type { Impact, RunImpact } from '../results/derived/impacts.js';
 import { meanDisruptionWords, runOutageWords, sicknessWords } from './disruption-words.js';
+import { returnWords } from './ending-words.js';
 import type { RunValues } from './measures.js';
 import { bareText, meanOutage, meanReading, phraseOf, runReading, sumReading } from './readings.js';
 import { countText } from './units.js';
@@ -11,7 +12,9 @@ import { commaList } from './words.js';
 export function runOutcomeWords(run: RunImpact): string {
   const failover = runReading(run, 'failover_s');
   const times = commaList(runOutageWords(run), failover && phraseOf(failover));
-  return capitalize([times, sicknessWords(run), lostWritesWords([run])].filter(Boolean).join('; '));
+  const returned = returnWords(run);
+  const ofReturn = returned && `at the return of its node, ${returned}`;
+  return capitalize([times, ofReturn, sicknessWords(run), lostWritesWords([run])].filter(Boolean).join('; '));
 }
 
 /** Says what a number is of: `one run` or `mean of 10 trials`. */

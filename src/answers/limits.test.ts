@@ -37,7 +37,7 @@ test('a run passes a limit only if it shows that it keeps it', async () => {
   const judged = (run: string) => judgeLimits(data, { maxDowntimeS: 20, maxLost: 0 }, run);
   for (const run of ['calm', 'down']) assert.equal((await judged(run)).passed, true, run);
   for (const [run, why] of Object.entries({
-    endless: /cannot tell.*before service was back/,
+    endless: /still worse when the load ended: 80 % .* 0 % before the fault/,
     unread: /cannot tell.* 7 acknowledged writes are unreadable.*read: timeout/,
     closed: /cannot tell.*no read could verify/,
   })) {
@@ -70,7 +70,7 @@ test('each limit is checked by itself, and a run may reach it', async () => {
   await assertJudged('lossy', { maxDowntimeS: 1.9 }, /^lossy: downtime 2\.0 s.* 1\.9 s/);
   await assertJudged('lossy', { maxLost: 10 }, 'passes');
   await assertJudged('lossy', { maxLost: 9 }, /^lossy: 10 lost writes.* 9/);
-  await assertJudged('endless', { maxLost: 0 }, /before service was back/);
+  await assertJudged('endless', { maxLost: 0 }, /still worse/);
   await assertJudged('unread', { maxDowntimeS: 20 }, /7 .*unreadable/);
   await assertJudged('lossy', { maxDisruptionS: 3.1 }, 'passes');
   await assertJudged('lossy', { maxDisruptionS: 2.9 }, /^lossy: down for 3\.0 s.* 2\.9 s/);

@@ -5,6 +5,7 @@ import { type LimitedRun, limitedRuns } from '../results/derived/limits.js';
 import { LATE_AFTER_S } from '../vocabulary/back.js';
 import { runDisruptionWords, windowWords } from './disruption-words.js';
 import { CANNOT_TELL, doubtOfLength, doubtOfWrites, doubtsOf } from './doubts.js';
+import { returnWords, stillWorseWords } from './ending-words.js';
 import { MEASURES, type MeasureName } from './measures.js';
 import { labelledText, type Reading, runReading } from './readings.js';
 import { withUnit } from './units.js';
@@ -102,7 +103,24 @@ function* problemsOf(
     else if (downtime.value > maxDowntimeS) yield excessWords(downtime, maxDowntimeS);
   }
   if (maxLost !== undefined && !losesTooMany) doubts.push(...listOf(doubtOfWrites(run)));
+  yield* listOf(stillWorseWords(run));
+  yield* problemsOfReturn(run, limits);
   yield* doubts.map(cannotTell);
+}
+
+/** The return of a node has each limit of time to itself, and service must be back after it. */
+function* problemsOfReturn(run: LimitedRun, limits: Limits): Generator<string> {
+  if (run.return_ending == null) return;
+  const { maxDisruptionS = Infinity, maxDowntimeS = Infinity } = limits;
+  const told = `the return of its node: ${returnWords(run, maxDisruptionS)}`;
+  if ((run.return_disruption_s ?? 0) > maxDisruptionS) yield `${told}, expected at most ${maxDisruptionS} s`;
+  else if (run.return_ending === 'unclear')
+    yield `${told}, because its errors may be chance: measure at a higher rate`;
+  else if (run.return_ending !== 'back') yield told;
+  // as for the fault, the disruption stands in for the downtime of a closed loop
+  const value = run.return_downtime_s ?? run.return_disruption_s ?? 0;
+  const downtime = { measure: MEASURES.downtime_s, value, isBound: run.return_ending !== 'back' };
+  if (value > maxDowntimeS) yield `the return of its node: ${excessWords(downtime, maxDowntimeS)}`;
 }
 
 /** A closed loop has no downtime. Its longest gap stands in: that of all requests, or that of its reads or its writes. */

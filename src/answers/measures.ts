@@ -42,14 +42,18 @@ export interface Measure {
 /** A new column of the table `impact` does not compile until it is declared here. */
 export type MeasureName = Exclude<keyof RunImpact, 'run_id' | 'definition' | Qualifier>;
 
-/** These columns only say more of a measure: how deep a disruption was, how it ended, and whether a number can be trusted. */
+/** These columns only say more of a measure: how deep a disruption was, how it ended, what the return of a node added, and whether a number can be trusted. */
 type Qualifier =
   | `${'reads' | 'writes' | 'requests'}_hit`
   | 'back_s'
   | 'recovered'
   | 'until_lift'
   | 'healthy_before'
-  | 'abandoned_writes';
+  | 'abandoned_writes'
+  | 'ending'
+  | `share_${'before' | 'after'}`
+  | `latency_${'before' | 'after'}_ms`
+  | `return_${'disruption_s' | 'downtime_s' | 'ending'}`;
 
 const UNTIL_BACK = {
   holdsFor: ({ recovered }: RunValues) => recovered === false,

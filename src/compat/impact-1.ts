@@ -4,39 +4,46 @@ import type { Catalog } from '../dataset/catalog.js';
 import { runId } from '../dataset/schema.js';
 import { DISRUPTION, disruptionOf } from '../results/disruption/disruption.js';
 import type { Cell, Load } from '../results/disruption/load.js';
-import { MET_LOCKS } from '../results/impact.js';
 import { LATE_AFTER_S } from '../vocabulary/back.js';
 import { FILLING_WORKLOAD, OWN_WORKLOAD } from '../vocabulary/workloads.js';
 
-/** These columns of `impact` take requests to compute, and have been stored since its first version. */
-const KEPT = ['longest_gap_s', 'lost_writes', 'unverified_writes', 'verified_writes'];
+/** These columns of `impact` take requests to compute, and have not changed since they were first stored. */
+const KEPT = [
+  'longest_gap_s',
+  ...['lost', 'unverified', 'verified', 'unreadable', 'abandoned'].map((name) => `${name}_writes`),
+];
+const OF_LENGTH = ['disruption_s', 'reads_hit', 'writes_hit', 'requests_hit', 'longest_down_s'];
+const OF_END = ['recovered', 'back_s', 'until_lift'];
 
-/** Returns SQL for `impact` by today's rules. Runs whose requests are not stored get what their other results tell. */
+/** SQL for the runs in which the writers of the 2022 benchmark met each other's locks. Version 2 took that for a disruption. */
+const MET_LOCKS = `run_id IN (SELECT run_id FROM errors WHERE reason = 'busy' AND error_class <> 'none')`;
+
+/**
+ * Returns SQL for `impact` by today's rules. A run whose requests are not stored gets what its seconds tell, but keeps a stored disruption
+ * that they do not contradict, because that is more exact. They cannot contradict that of a closed loop, whose waits they do not show,
+ * and a doubt about the end may only come from their roughness.
+ */
 export function completedImpactSql(computed: string): string {
+  const sourceOf = (name: string) => {
+    if (OF_LENGTH.includes(name)) return `if(keeps_length, s.${name}, d.${name})`;
+    if (OF_END.includes(name)) return `if(keeps_end, s.${name}, d.${name})`;
+    if (name === 'healthy_before') return `if(counted_locks, d.${name}, coalesce(s.${name}, d.${name}))`;
+    return `if(keeps_end AND s.recovered <> d.recovered, NULL, d.${name})`;
+  };
   const columns = [
     ...KEPT.map((name) => `coalesce(c.${name}, s.${name}) AS ${name}`),
-    ...DISRUPTION.columns.map(({ name }) => `coalesce(d.${name}, c.${name}) AS ${name}`),
+    ...DISRUPTION.columns.map(({ name }) => `if(d.run_id IS NULL, c.${name}, ${sourceOf(name)}) AS ${name}`),
   ];
-  return `SELECT c.* REPLACE (${columns.join(', ')})
-    FROM (${computed}) c LEFT JOIN stored_impact s USING (run_id) LEFT JOIN disruption_of_seconds d USING (run_id)`;
-}
-
-/** SQL for the stored rows that count locks as failures. The oldest datasets have no `seconds`, and so no disruption to correct. */
-export const IMPACT_WITH_LOCKS = `stored_impact WHERE definition = 2 AND ${MET_LOCKS}
-  AND (disruption_s IS NOT NULL OR healthy_before IS NOT NULL)`;
-
-/** Returns SQL for the stored `impact` with these rows corrected. A disruption that hit no write stays: whole seconds tell it less exactly. */
-export function correctedImpactSql(): string {
-  const wasRight = 'is_rough AND s.disruption_s > 0 AND coalesce(s.writes_hit, 0) = 0';
-  const columns = DISRUPTION.columns.map(({ name }) =>
-    name === 'healthy_before' ? `d.${name} AS ${name}` : `if(${wasRight}, s.${name}, d.${name}) AS ${name}`,
-  );
-  return `WITH corrected AS (
-      SELECT s.* REPLACE (${columns.join(', ')}, 3 AS definition) FROM (FROM ${IMPACT_WITH_LOCKS}) s JOIN (
-        SELECT *, false AS is_rough FROM ${DISRUPTION.name} UNION ALL BY NAME SELECT *, true AS is_rough FROM disruption_of_seconds
-      ) d USING (run_id)
+  return `WITH judged AS (
+      SELECT run_id, s.definition = 2 AND met_locks AS counted_locks, arrivals IS DISTINCT FROM 'open' AS is_closed,
+        if(counted_locks, s.disruption_s > 0 AND coalesce(s.writes_hit, 0) = 0,
+          s.disruption_s IS NOT NULL AND (is_closed OR abs(s.disruption_s - d.disruption_s) <= 2 + 0.1 * s.disruption_s)) AS keeps_length,
+        keeps_length AND (is_closed OR s.recovered = d.recovered OR d.ending IN ('unclear', 'too short')) AS keeps_end
+      FROM stored_impact s JOIN disruption_of_seconds d USING (run_id)
+        JOIN (SELECT run_id, arrivals, ${MET_LOCKS} AS met_locks FROM runs) USING (run_id)
     )
-    FROM corrected UNION ALL BY NAME FROM stored_impact ANTI JOIN corrected USING (run_id) ORDER BY run_id`;
+    SELECT c.* REPLACE (${columns.join(', ')}) FROM (${computed}) c LEFT JOIN stored_impact s ON s.run_id = c.run_id
+      LEFT JOIN disruption_of_seconds d ON d.run_id = c.run_id LEFT JOIN judged ON judged.run_id = c.run_id`;
 }
 
 type RunFacts = Omit<Load, 'cells' | 'requests' | 'longestGapS'> & { run_id: string; gap_s: number };
@@ -53,7 +60,7 @@ export function declareDisruptionOfSeconds(catalog: Catalog): void {
     const cells = await earlier.query<Cell & { run_id: string }>(
       // the seconds do not tell why writes were refused, so all refusals of such a run count as locks
       `SELECT run_id, second, kind, (offered - locked)::INTEGER AS offered, (s.offered - within_1s - locked)::INTEGER AS late,
-         (fail - locked)::INTEGER AS refused
+         (fail - locked)::INTEGER AS refused, (ok - within_1s)::INTEGER AS slow
        FROM (SELECT *, if(kind = 'write' AND ${MET_LOCKS}, fail, 0) AS locked FROM seconds WHERE offered > 0 OR served > 0) s
          JOIN runs USING (run_id) ANTI JOIN ${DISRUPTION.name} USING (run_id)
        WHERE second < duration_s ORDER BY run_id, second, kind`,

@@ -11,12 +11,7 @@ import { withSilentSeconds } from '../results/seconds.js';
 import { createEstimates, createPerformance } from '../results/store/derived-tables.js';
 import { RESULT_TABLES } from '../results/store/tables.js';
 import { declareFormerResults, FORMER_RESULTS } from './former-results.js';
-import {
-  completedImpactSql,
-  correctedImpactSql,
-  declareDisruptionOfSeconds,
-  IMPACT_WITH_LOCKS,
-} from './impact-1.js';
+import { completedImpactSql, declareDisruptionOfSeconds } from './impact-1.js';
 import { defineResultsOfFormat1 } from './results-1.js';
 import { storedSql, TRANSLATED_VERSION, translatedSql } from './translated.js';
 
@@ -63,7 +58,6 @@ export function declareStoredResults(
     if (isStored(result) && mayMixVersions && !(hasNewTables && isCurrent))
       return `${computed} UNION ALL BY NAME ${stored} WHERE run_id NOT IN (SELECT run_id FROM requests)`;
     if (result === RESULTS.impact && !isCurrent) return completedImpactSql(computed);
-    if (result === RESULTS.impact && (await hasRows(catalog, IMPACT_WITH_LOCKS))) return correctedImpactSql();
     if (isCurrent || (isStored(result) && from === 'requests' && (await lacksRequests()))) return stored;
     if (from === 'samples' || !(await lacksRequests())) return computed;
     // in format 1, `translated` only has the runs whose requests were left out of the dataset, so the other runs are computed
@@ -86,9 +80,10 @@ function declareEstimates(catalog: Catalog, folder: string): void {
   catalog.declare('stored_estimates', ({ duck }) => defineTable(duck, folder, ESTIMATES, 'stored_estimates'));
   catalog.declare(ESTIMATES.name, async (earlier) => {
     const currentRows = `stored_estimates WHERE definition = ${ESTIMATES_VERSION}`;
-    // up to release 0.4.0, estimates counted locks as failures, and copies as trials
+    // up to release 0.4.0, estimates rested on other rules for the impact, and counted copies as trials
     const mayBeWrong =
-      (await hasRows(earlier, IMPACT_WITH_LOCKS)) || (await hasRows(earlier, `(${COPIES_SQL})`));
+      (await hasRows(earlier, `stored_impact WHERE NOT ${isCurrentSql(RESULTS.impact)}`)) ||
+      (await hasRows(earlier, `(${COPIES_SQL})`));
     if (!mayBeWrong && (await hasRows(earlier, currentRows)))
       await earlier.query(`CREATE VIEW estimates AS FROM ${currentRows}`);
     else await createEstimates(earlier);

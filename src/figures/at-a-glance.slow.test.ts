@@ -27,13 +27,13 @@ test('the system that is back soonest after a crash comes first, and “not back
   assert.deepEqual(rowOf('Valkey with Sentinel').slice(-2), ['not back', 'not back']);
 });
 
-test('lost writes are a share of those in the worst fault, and “none” needs every write to be read back', async (t) => {
+test('lost writes are seconds of writes in the worst fault, and “none” needs every write to be read back', async (t) => {
   const { verify: _, ...unread } = THREE['frozen-valkey']!;
   const shown = await glance(t, { ...THREE, 'frozen-valkey': unread });
   // the writes of 20 s are acknowledged, if late, and those of 1 s are lost
   assert.deepEqual(
     shown.systems.map((system) => lostOf(shown, system).lost),
-    ['none', '5 %', 'cannot tell'],
+    ['none', '1.0 s', 'cannot tell'],
   );
 });
 
@@ -49,6 +49,21 @@ test('a cell has the mean of the trials that came back, unless most did not', as
     cells.map(({ text, marks }) => text + marks),
     ['3.0 s+', 'not back'],
   );
+});
+
+test('no cell leads with 0.0 s if a trial never came back', async (t) => {
+  const load = THREE['killed-etcd']!;
+  const trials = [2, 2, 30].map((toS, i) => [
+    `t${i}`,
+    { ...load, outage: { fromS: 2, toS }, run: { ...load.run, trial: i + 1 } },
+  ]);
+  const { cells } = await glance(t, Object.fromEntries(trials));
+  assert.equal(cells[0]!.text, 'not back');
+});
+
+test('a row names its client, and how PostgreSQL is run', async (t) => {
+  const { cells } = await glance(t);
+  assert.equal(cells.find(({ system }) => system === 'PostgreSQL')?.setup, 'Patroni, asynchronous; pgx');
 });
 
 test('a cell is marked if only its runs are flagged', async (t) => {
@@ -85,9 +100,7 @@ test('the notes say how much of a power cut’s time is the fault’s own', asyn
 
 test('the notes say for how long a system was not back', async (t) => {
   assert.ok(
-    glanceNotes(await glance(t)).includes(
-      'not back: still failing when most trials ended, 18 s after the fault',
-    ),
+    glanceNotes(await glance(t)).includes('not back: still failing when trials ended, 18 s after the fault'),
   );
 });
 
@@ -111,14 +124,14 @@ test('two releases of a database have a row each', async (t) => {
   assert.deepEqual(systems.toSorted(), ['dqlite 1.11.1', 'dqlite 1.18.1']);
 });
 
-test('the cell of the fault that lost writes has their share', async (t) => {
+test('the cell of the fault that lost writes has their time', async (t) => {
   const { texts } = await layoutAt(atAGlance.spec(await glance(t), 400), 400);
-  assert.equal(texts.filter(({ text }) => text.includes('lost 5 %')).length, 1);
+  assert.equal(texts.filter(({ text }) => text.includes('lost 1.0 s')).length, 1);
 });
 
-test('a cell that is too narrow for the share still says that it lost data', async (t) => {
+test('a cell that is too narrow for the time still says that it lost data', async (t) => {
   const shown = await glance(t);
-  const cells = shown.cells.map((one) => (one.lostShare > 0 ? { ...one, lost: '≥ 0.007 %' } : one));
+  const cells = shown.cells.map((one) => (one.lostS > 0 ? { ...one, lost: '≥ 0.007 s' } : one));
   const { texts } = await layoutAt(atAGlance.spec({ ...shown, cells }, 320), 320);
   assert.equal(texts.filter(({ text }) => text.includes('lost data')).length, 1);
 });

@@ -47,7 +47,7 @@ function soonestSentence({ systems, faults: [fault], cells }: Glance): string {
 }
 
 function lossSentence({ systems, cells }: Glance): string {
-  const losing = systems.filter((system) => cells.some((one) => one.system === system && one.lostShare > 0));
+  const losing = systems.filter((system) => cells.some((one) => one.system === system && one.lostS > 0));
   if (losing.length > 0) return `Acknowledged writes were lost by ${losing.join('; ')}.`;
   return cells.every(({ lost }) => lost === NONE_LOST)
     ? 'No acknowledged write was lost in these faults.'

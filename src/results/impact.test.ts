@@ -58,7 +58,7 @@ test('service is not back if only the end of the run brought it back', () => {
   assert.equal(byRun.get('endless')!.recovered, false);
 });
 
-test('service is not back if one of its last five seconds is bad', () => {
+test('service is not back if a bad second follows the outage soon, and few good ones follow that', () => {
   assert.equal(byRun.get('hiccup')!.recovered, false);
 });
 

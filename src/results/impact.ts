@@ -1,18 +1,18 @@
-import { boolean, double } from '../dataset/schema.js';
+import { boolean, double, legendOf, varchar } from '../dataset/schema.js';
+import { ENDINGS } from '../vocabulary/back.js';
 import { GAPS } from './core/gaps.js';
 import { LATE_SECONDS_SQL } from './core/late-seconds.js';
 import { amount, count, result } from './core/result.js';
 import { DISRUPTION } from './disruption/disruption.js';
+import { NODE_RETURN } from './disruption/node-return.js';
 
-/** SQL for the runs in which the writers of the 2022 benchmark met each other's locks. Version 2 took that for a disruption. */
-export const MET_LOCKS = `run_id IN (SELECT run_id FROM errors WHERE reason = 'busy' AND error_class <> 'none')`;
+const ENDING = { oneOf: Object.keys(ENDINGS) };
 
 /** How long clients were without service, and what they lost. Where requests are not stored, it does with the other results. */
 export const impact = result({
   name: 'impact',
-  version: 3,
-  minVersion: 2,
-  row: 'a run that did not fail. Times count from its first fault, or from its start, and end with its load; what cannot be known is null',
+  version: 4,
+  row: 'a run that did not fail. Times count from its first fault, or from its start, and end with its load, or at runs.return_at_s; what cannot be known is null',
   key: [],
   worksWithoutRequests: true,
   columns: [
@@ -31,7 +31,7 @@ export const impact = result({
       's',
       'Until another node led; null if none did, or if nobody watched, as in an imported run',
     ),
-    boolean('recovered?', 'False unless the last 5 s of the load were good. The times are then lower bounds'),
+    boolean('recovered?', 'Whether ending is back. Otherwise the times are lower bounds'),
     count('failed?', 'Requests that did not succeed'),
     count(
       'in_doubt?',
@@ -77,23 +77,45 @@ export const impact = result({
       'abandoned_writes?',
       'Writes that may have been acknowledged after their deadline, which the load of a stack did not record up to release 0.3.0',
     ),
+    varchar(
+      'ending?',
+      `The time after the outage, beside the time before the fault. ${legendOf(ENDINGS)}`,
+      ENDING,
+    ),
+    double('share_before?', 'The share of the requests that were late or failed before the fault'),
+    double('share_after?', 'The same after the outage, or in the last 5 s if it left no time'),
+    amount(
+      'latency_before_ms?',
+      'ms',
+      'The mean latency of the requests in time, in the median second before the fault',
+    ),
+    amount('latency_after_ms?', 'ms', 'The same after the outage'),
+    amount(
+      'return_disruption_s?',
+      's',
+      'The disruption from runs.return_at_s on: what the return of the node cost',
+    ),
+    amount('return_downtime_s?', 's', 'The downtime of the same time'),
+    varchar('return_ending?', 'Like ending, for the same time', ENDING),
   ],
-  digests: [GAPS, DISRUPTION],
+  digests: [GAPS, DISRUPTION, NODE_RETURN],
   perRun: `
     WITH late AS (
-      SELECT run_id, sum(late_share * length_s) AS downtime_s, sum(offered - ok) AS failed,
+      SELECT run_id, sum(late_share * length_s) FILTER (NOT is_return) AS downtime_s,
+        sum(late_share * length_s) FILTER (is_return) AS return_downtime_s, sum(offered - ok) AS failed,
         if(sum(unknown_requests) > 0, NULL, coalesce(sum(unknown_writes), 0)) AS in_doubt
       FROM (${LATE_SECONDS_SQL}) GROUP BY run_id
     ), without_fault AS (
       SELECT run_id, longest_ns FROM digest_gaps JOIN load_times USING (run_id) WHERE fault_ns IS NULL
     )
     -- the rounding makes the sum the same in whichever order it is taken
-    SELECT run_id, if(arrivals = 'open', round(downtime_s, 6), NULL) AS downtime_s, coalesce(longest_gap_s, longest_ns / 1e9) AS longest_gap_s,
+    SELECT run_id, if(arrivals = 'open', round(downtime_s, 6), NULL) AS downtime_s, coalesce(fault_gap_s, longest_gap_s, longest_ns / 1e9) AS longest_gap_s,
       failover_s, failed, in_doubt, lost_writes, unverified_writes, verified_writes, unreadable_writes, abandoned_writes,
-      if(${MET_LOCKS}, 3, 2) AS definition,
+      return_disruption_s, if(arrivals = 'open', round(return_downtime_s, 6), NULL) AS return_downtime_s, return_ending,
       -- the oldest datasets have no \`seconds\`, and only tell whether the outage ended
       disruption.* EXCLUDE (run_id) REPLACE (coalesce(disruption.recovered, recovery.recovered) AS recovered)
     FROM runs LEFT JOIN late USING (run_id) LEFT JOIN recovery USING (run_id) LEFT JOIN digest_disruption disruption USING (run_id)
       LEFT JOIN without_fault USING (run_id) LEFT JOIN digest_leaders USING (run_id) LEFT JOIN digest_writes USING (run_id)
+      LEFT JOIN digest_return USING (run_id)
     WHERE status <> 'failed'`,
 });

@@ -3,7 +3,7 @@ import { NO_FAULT } from '../vocabulary/faults.js';
 import { OWN_WORKLOAD } from '../vocabulary/workloads.js';
 import { SECONDS_FROM_FAULT, WAITS_AFTER_FAULT } from './core/after-fault.js';
 import { GAPS } from './core/gaps.js';
-import { STOPPED_SECONDS_SQL } from './core/late-seconds.js';
+import { stoppedSecondsSql } from './core/late-seconds.js';
 import { amount, count, result } from './core/result.js';
 import { SECONDS } from './seconds.js';
 
@@ -63,7 +63,7 @@ export const recovery = result({
     ), without_rows AS (
       -- a second in which an own load had stopped served nothing
       SELECT run_id, second, 1 AS offered, 0 AS in_time FROM (
-        SELECT run_id, second - (from_ns - start_ns) // 1000000000 AS second, from_ns, end_ns FROM (${STOPPED_SECONDS_SQL}) JOIN faulty USING (run_id)
+        SELECT run_id, second - (from_ns - start_ns) // 1000000000 AS second, from_ns, end_ns FROM (${stoppedSecondsSql()}) JOIN faulty USING (run_id)
       ) ANTI JOIN digest_fault_seconds USING (run_id, second) WHERE second >= 0 AND from_ns + (second + 1) * 1000000000 <= end_ns
     ), degradation AS (
       SELECT run_id, max(second) AS last_second, max(second) FILTER (in_time < ${MIN_SERVED_SHARE} * offered) AS last_degraded,

@@ -14,7 +14,7 @@ const percentile = <const N extends string>(name: N, percent: number, since: str
 
 /** SQL for the window of a run: the planned time of its fault, or the whole run if there is none. */
 export const WINDOW =
-  'coalesce(inject_at_s, 0) AS from_s, least(coalesce(lift_at_s, duration_s), duration_s) AS to_s';
+  'coalesce(inject_at_s, 0) AS from_s, least(coalesce(lift_at_s, return_at_s, duration_s), duration_s) AS to_s';
 
 export const TRIALS_WITH_WINDOW = `SELECT *, ${WINDOW} FROM runs WHERE ${COUNTS_AS_TRIAL}`;
 

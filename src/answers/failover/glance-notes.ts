@@ -2,7 +2,7 @@ import { capitalize } from '../../common/capitalize.js';
 import { FLAGGED, flagWords } from '../cell-words.js';
 import { NOT_BACK } from '../disruption-words.js';
 import { trialsWords } from '../impact-words.js';
-import { commonFlags, type Glance, type GlanceCell, MARKS } from './glance.js';
+import { ALL_LOST, commonFlags, type Glance, type GlanceCell, MARKS } from './glance.js';
 
 /** Returns what a reader must know beside the cells: their trials, what was hit, and the meaning of each mark that is used. */
 export function glanceNotes({ cells }: Glance): string[] {
@@ -13,12 +13,15 @@ export function glanceNotes({ cells }: Glance): string[] {
     trialsNote(cells),
     targetNote(cells),
     ...new Set(cells.flatMap(({ fault, meaning }) => (meaning ? `${fault}: ${meaning}.` : []))),
+    cells.some(({ setup }) => setup.includes('Patroni')) &&
+      'A node of PostgreSQL includes its Patroni and etcd, which each fault hits too.',
     ...new Set(cells.filter(({ target }) => target === 'all').map(allNodesNote)),
     ...marks.map(([mark, meaning]) => `${mark} ${meaning}`),
     flags.length > 0 && `${FLAGGED} in some trials, ${flags.map(flagWords).join(', or ')}`,
     notBackNote(cells),
-    cells.some(({ lostShare }) => lostShare > 0) &&
-      'lost: share of all acknowledged writes of the runs; the last column has the worst fault',
+    cells.some(({ lostS }) => lostS > 0) &&
+      'lost: so many seconds of writes; the last column has the worst fault',
+    cells.some(({ lost }) => lost === ALL_LOST) && `${ALL_LOST}: every write for as long as the fault lasted`,
   ].flatMap((note) => note || []);
 }
 
@@ -32,7 +35,7 @@ function notBackNote(cells: readonly GlanceCell[]): string | false {
   const waitedS = cells.flatMap((one) => (one.text === NOT_BACK ? one.waitedS : []));
   if (waitedS.length === 0) return false;
   const range = new Set([Math.min(...waitedS), Math.max(...waitedS)].map(Math.round));
-  return `${NOT_BACK}: still failing when most trials ended, ${[...range].join(' to ')} s after the fault`;
+  return `${NOT_BACK}: still failing when trials ended, ${[...range].join(' to ')} s after the fault`;
 }
 
 function allNodesNote({ fault, allDownS }: GlanceCell): string {

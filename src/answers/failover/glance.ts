@@ -1,22 +1,24 @@
 import { capitalize } from '../../common/capitalize.js';
+import { meanOf, sumOf } from '../../results/core/interval.js';
 import { MissingData, type Queryable } from '../../results/core/query.js';
 import { isStated } from '../../results/core/setting.js';
 import { hasOutage, type Impact, isNotBack } from '../../results/derived/impacts.js';
 import { runsBySystem, type SystemRun, type SystemRuns } from '../../results/derived/system-runs.js';
-import { faultDurationS } from '../../results/derived/trials.js';
+import { faultDurationS, watchedS } from '../../results/derived/trials.js';
+import { writeRates } from '../../results/derived/writes.js';
 import { faultDescription, NO_EFFECT_SEEN } from '../../vocabulary/faults.js';
 import { FLAGS, type Flag, hasFlag } from '../../vocabulary/flags.js';
-import { FLAGGED, shortOutage } from '../cell-words.js';
+import { FLAGGED, leadsWithNotBack, shortOutage } from '../cell-words.js';
 import { depthOf, disruptedRuns, NOT_BACK } from '../disruption-words.js';
 import { CANNOT_TELL } from '../doubts.js';
 import { totalWrites } from '../impact-words.js';
 import { shortDatabaseLabels } from '../labels.js';
 import { NOT_MEASURED } from '../measures.js';
 import { meanOutage, sumReading } from '../readings.js';
-import { BOUND_SIGN } from '../units.js';
+import { numberText, SHORT_SECONDS, withUnit } from '../units.js';
 import { LOSSES, type Loss, MEANINGS } from './losses.js';
 import { faultRowsOf } from './rows.js';
-import { systemWords } from './system-words.js';
+import { setupWords, systemWords } from './system-words.js';
 
 /** What may stand beside the number of a cell. */
 export const MARKS = {
@@ -28,6 +30,8 @@ export const MARKS = {
 /** One fault on one system. */
 export interface GlanceCell {
   system: string;
+  /** The client of the system, and what else decides its times. */
+  setup: string;
   fault: string;
   /** What the fault does, if its name does not tell. */
   meaning: string | undefined;
@@ -45,9 +49,9 @@ export interface GlanceCell {
   /** The flags that any of its trials has. */
   flags: Flag[];
   trials: number;
-  /** The share of the acknowledged writes that were lost. */
-  lostShare: number;
-  /** `97 %`, `none`, `cannot tell` or `not measured`. */
+  /** The time in which the load makes as many writes as a trial lost, in the mean. */
+  lostS: number;
+  /** `14 s`, `all in fault`, `none`, `cannot tell` or `not measured`. */
   lost: string;
 }
 
@@ -62,6 +66,9 @@ export interface Glance {
 }
 
 export const NONE_LOST = 'none';
+export const ALL_LOST = 'all in fault';
+/** From this share of a time on, its lost writes only tell how long that time was. */
+const MIN_WHOLE_SHARE = 0.9;
 /** With more systems than this, only those with their usual settings have a row. */
 const MAX_WITH_VARIANTS = 8;
 
@@ -79,7 +86,10 @@ export async function glanceOf(data: Queryable): Promise<Glance> {
     (one) =>
       all.length > MAX_WITH_VARIANTS && all.some((usual) => nameOf(one)?.startsWith(`${nameOf(usual)}-`)),
   );
-  const cells = all.filter((one) => !variants.includes(one)).flatMap((one) => cellsOf(one, label(one)));
+  const rates = await writeRates(data);
+  const cells = all
+    .filter((one) => !variants.includes(one))
+    .flatMap((one) => cellsOf(one, label(one), rates));
   if (cells.length === 0) throw new MissingData('no run of a fault that `failover` makes');
   return arrangeGlance(cells, variants.map(label));
 }
@@ -105,15 +115,19 @@ export const commonFlags = (cells: readonly GlanceCell[]): Flag[] =>
   (Object.keys(FLAGS) as Flag[]).filter((flag) => cells.every(({ flags }) => flags.includes(flag)));
 
 /** Tells the lost writes of a system under its worst fault. It only has `none` if every fault shows that. */
-export function lostOf({ cells }: Glance, system: string): Pick<GlanceCell, 'lost' | 'lostShare'> {
+export function lostOf({ cells }: Glance, system: string): Pick<GlanceCell, 'lost' | 'lostS'> {
   const own = cells.filter((one) => one.system === system);
   const [worst] = own.toSorted(
-    (a, b) => b.lostShare - a.lostShare || Number(a.lost === NONE_LOST) - Number(b.lost === NONE_LOST),
+    (a, b) => b.lostS - a.lostS || Number(a.lost === NONE_LOST) - Number(b.lost === NONE_LOST),
   );
   return worst!;
 }
 
-function cellsOf({ runs, impacts }: SystemRuns, system: string): GlanceCell[] {
+function cellsOf(
+  { runs, impacts }: SystemRuns,
+  system: string,
+  rates: ReadonlyMap<string, number>,
+): GlanceCell[] {
   return [...faultRowsOf(runs)].flatMap(([scenario, fault]) => {
     const [one, other] = impacts.filter((each) => each.scenario === scenario && hasOutage(each));
     if (other) throw new MissingData('a fault of `failover` was measured with several loads or settings');
@@ -123,15 +137,14 @@ function cellsOf({ runs, impacts }: SystemRuns, system: string): GlanceCell[] {
     const allDownS = target === 'all' ? faultDurationS(one) : null;
     // the owner of a cluster names its faults, and may mean something else by them
     const meaning = one.runtime === 'attached' ? undefined : MEANINGS[scenario as Loss];
-    const what = { system, fault: capitalize(fault), meaning, target, allDownS };
-    return { ...what, ...outageOf(one, own), ...writesOf(one) };
+    const what = { system, setup: setupWords(own[0]!), fault: capitalize(fault), meaning, target, allDownS };
+    return { ...what, ...outageOf(one, own), ...writesOf(one, rates) };
   });
 }
 
 function outageOf(one: Impact, runs: readonly SystemRun[]) {
   const notBack = one.runs.filter(isNotBack);
-  const isMostlyNotBack = 2 * notBack.length > one.runs.length;
-  const mean = isMostlyNotBack ? undefined : meanOutage(one);
+  const mean = leadsWithNotBack(one) ? undefined : meanOutage(one);
   const told = mean ? disruptedRuns(one.runs) : notBack;
   const { of, share } = depthOf(told);
   const marks = [
@@ -140,24 +153,27 @@ function outageOf(one: Impact, runs: readonly SystemRun[]) {
     one.trials.some(isStated) && '?',
   ];
   return {
-    text: isMostlyNotBack ? NOT_BACK : shortOutage(one).mean,
+    text: shortOutage(one).mean,
     seconds: mean?.value ?? null,
-    waitedS: runs.filter(isNotBack).map((run) => run.duration_s! - (run.inject_at_s ?? 0)),
+    waitedS: runs.filter(isNotBack).map(watchedS),
     marks: marks.filter(Boolean).join(''),
     flags: (Object.keys(FLAGS) as Flag[]).filter((flag) => runs.some((run) => hasFlag(run, flag))),
     trials: one.trials.length,
   };
 }
 
-function writesOf({ runs }: Impact): Pick<GlanceCell, 'lost' | 'lostShare'> {
+function writesOf(one: Impact, rates: ReadonlyMap<string, number>): Pick<GlanceCell, 'lost' | 'lostS'> {
+  const { runs, trials } = one;
   const { lost, verified, acknowledged } = totalWrites(runs);
   if (lost === 0) {
-    if (acknowledged === 0) return { lost: NOT_MEASURED, lostShare: 0 };
-    return { lost: verified === acknowledged ? NONE_LOST : CANNOT_TELL, lostShare: 0 };
+    if (acknowledged === 0) return { lost: NOT_MEASURED, lostS: 0 };
+    return { lost: verified === acknowledged ? NONE_LOST : CANNOT_TELL, lostS: 0 };
   }
-  const percent = (100 * lost) / acknowledged;
-  // a bound is rounded down, and a small share must not become 0
-  const { isBound } = sumReading(runs, 'lost_writes');
-  const text = percent < 1 ? percent.toPrecision(1) : (isBound ? Math.floor : Math.round)(percent);
-  return { lost: `${isBound ? `${BOUND_SIGN} ` : ''}${text} %`, lostShare: lost / acknowledged };
+  const lostS = lost / sumOf(runs.map(({ run_id }) => rates.get(run_id) ?? 0));
+  const hitsAll = faultDescription(one.fault)?.hitsAll;
+  if (!hitsAll && lostS >= MIN_WHOLE_SHARE * meanOf(trials.map(watchedS))) return { lost: ALL_LOST, lostS };
+  // a load that had begun earlier might have lost more
+  const reachesStart = hitsAll && lostS >= MIN_WHOLE_SHARE * (one.inject_at_s ?? 0);
+  const isBound = reachesStart || sumReading(runs, 'lost_writes').isBound;
+  return { lost: withUnit(SHORT_SECONDS, numberText(SHORT_SECONDS, { value: lostS, isBound })), lostS };
 }

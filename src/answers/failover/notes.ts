@@ -4,6 +4,7 @@ import type { SystemRun, SystemRuns } from '../../results/derived/system-runs.js
 import { FLAGS, type Flag, hasFlag } from '../../vocabulary/flags.js';
 import { NOT_BACK, NOT_HEALTHY } from '../disruption-words.js';
 import { EVIDENCE } from '../doubts.js';
+import { slowerWords, stillWorseWords, whyNotShownBack } from '../ending-words.js';
 import { MEASURES } from '../measures.js';
 import { labelledText, runReading, sumReading } from '../readings.js';
 
@@ -26,6 +27,7 @@ export function notesOn({ runs, impacts }: SystemRuns): string[] {
     ...shown
       .filter((run) => run.healthy_before === false)
       .map(({ run_id }) => `In ${run_id}, ${NOT_HEALTHY}.`),
+    ...shown.flatMap((run) => endingNotes(run).map((note) => `In ${run.run_id}, ${note}.`)),
     // the reason of the verdict `unknown` tells it already
     ...shown
       .filter((run) => run.unreadable_writes && run.consistency !== 'unknown')
@@ -48,6 +50,17 @@ export function notesOn({ runs, impacts }: SystemRuns): string[] {
         : `Flagged, ${length} of ${counted(shown.length, 'run')}: ${meaning.split(';')[0]}`;
     }),
   ];
+}
+
+/** A run that was down until its end needs no shares. */
+function endingNotes(run: SystemRun): string[] {
+  const isPartial = (run.share_after ?? 1) < 0.5;
+  const notes = [
+    isPartial && stillWorseWords(run),
+    run.ending === 'unclear' && whyNotShownBack(run),
+    slowerWords(run),
+  ];
+  return notes.flatMap((note) => note || []);
 }
 
 const firstLine = (text: string | null) => text?.split('\n')[0] ?? 'no reason is recorded';

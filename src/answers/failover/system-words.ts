@@ -1,5 +1,11 @@
 import type { Row } from '../../dataset/schema.js';
-import { databaseLabel, isStack } from '../../vocabulary/databases.js';
+import {
+  DATABASES,
+  type DatabaseName,
+  databaseLabel,
+  isStack,
+  upstreamVersion,
+} from '../../vocabulary/databases.js';
 import { OWN_WORKLOAD } from '../../vocabulary/workloads.js';
 
 type SystemRun = Pick<
@@ -26,4 +32,13 @@ export function clientWords(run: SystemRun): string {
   if (database === 'dqlite' && go_dqlite_version) return `go-dqlite ${go_dqlite_version}`;
   if (run.workload === OWN_WORKLOAD) return 'its own load';
   return isStack(run) ? 'its driver' : 'its Go client';
+}
+
+/** Names in a few words what a row of a picture was measured with: `ioredis 6.2.0` or `Patroni, asynchronous; pgx`. */
+export function setupWords(run: SystemRun): string {
+  const [firstPackage = ''] = clientWords(run).split(', ');
+  if (isStack(run) || !Object.hasOwn(DATABASES, run.database ?? '')) return firstPackage;
+  const { client, servers }: { client: string; servers?: string } = DATABASES[run.database as DatabaseName];
+  const version = run.database === 'dqlite' && run.go_dqlite_version;
+  return `${servers ? `${servers}; ` : ''}${client}${version ? ` ${upstreamVersion(version)}` : ''}`;
 }

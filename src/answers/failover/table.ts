@@ -13,11 +13,13 @@ import { OWN_WORKLOAD } from '../../vocabulary/workloads.js';
 import { timeCell } from '../cell-words.js';
 import { meanDisruptionWords } from '../disruption-words.js';
 import { CANNOT_TELL } from '../doubts.js';
+import { returnCell } from '../ending-words.js';
 import { lostOfAllText, totalWrites, unreadableText } from '../impact-words.js';
 import { type Circumstances, headingOf, MEASURES, type MeasureName, NOT_MEASURED } from '../measures.js';
 import { meanAndRangeText, meanReading } from '../readings.js';
 import { countText } from '../units.js';
 import { clientErrors } from './client-errors.js';
+import { disagreementNotes } from './disagreements.js';
 import { LEADER_LOSSES } from './losses.js';
 import { notesOn } from './notes.js';
 import { backByItselfText, restartNotes } from './returns.js';
@@ -29,7 +31,12 @@ export async function failoverTables(data: Queryable): Promise<string> {
   const tables: string[] = [];
   const returns = await returnsByRun(data);
   for (const system of await runsBySystem(data))
-    tables.push(systemTables(system, returns, await clientErrors(data, system)));
+    tables.push(
+      systemTables(system, returns, [
+        ...(await clientErrors(data, system)),
+        ...(await disagreementNotes(data, system)),
+      ]),
+    );
   return tables.join('\n');
 }
 
@@ -54,6 +61,7 @@ function systemTables(
   const isAttached = run.runtime === 'attached';
   const labels = faultRowsOf(runs);
   const hasTrials = runs.some(({ trial }) => trial > 1);
+  const hasReturns = runs.some(({ return_ending }) => return_ending !== null);
   const timeCells = (impact: Impact | undefined, name: MeasureName) => ({
     [headingOf(name)]: timeText(impact, name, circumstances),
   });
@@ -76,6 +84,7 @@ function systemTables(
           [headingOf('lost_writes')]: lostCell(impact, losses === ALL_NODES),
           ...(hasKeys && { verified: verifiedCell(impact) }),
           ...(hasTrials && { trials: impact?.trials.length ?? 0 }),
+          ...(hasReturns && losses !== ALL_NODES && { return: returnCell(impact?.runs ?? []) }),
         };
       });
     return rows.length === 0 ? [] : ['', textTable(Object.keys(rows[0]!), rows).trimEnd()];

@@ -3,6 +3,7 @@ import { cellsOf, isCell, type Matrix, type MatrixRow } from '../../answers/matr
 import { matrixHeading, matrixNotes } from '../../answers/matrix/words.js';
 import { commaList, round } from '../../answers/words.js';
 import { counted } from '../../common/counted.js';
+import { watchedS } from '../../results/derived/trials.js';
 import { noteBelow, plotHeading } from './axis.js';
 import type { Spec } from './figure.js';
 import { axisEndS } from './matrix-axis.js';
@@ -34,7 +35,7 @@ export function matrixSpec(matrix: Matrix, widthPx: number): Spec {
   const endS = round(axisEndS(cellsOf(drawn)), 4);
   const notes = [
     ...matrixNotes(drawn),
-    cellsOf(drawn).some((one) => watchedS(one) < endS) && 'Grey: until the runs ended',
+    cellsOf(drawn).some((one) => longestWatchS(one) < endS) && 'Grey: until the runs ended',
     otherClients.length === 0 && client && `Client: ${client}`,
     notDrawn && `Not drawn: ${notDrawn}`,
   ].flatMap((note) => (note ? wrapPx(note, sizes.note, layout.widthPx) : []));
@@ -50,8 +51,8 @@ export function matrixSpec(matrix: Matrix, widthPx: number): Spec {
 }
 
 /** For how long the runs of a cell went on after the fault. */
-function watchedS({ trials }: Cell): number {
-  return Math.max(...trials.map(({ duration_s, inject_at_s }) => duration_s - (inject_at_s ?? 0)));
+function longestWatchS({ trials }: Cell): number {
+  return Math.max(...trials.map(watchedS));
 }
 
 /** Returns the data of a row's marks, and where its label and each cell end. `y` and `y2` are px from the top of the block, so that rows can differ in height. */
@@ -77,7 +78,12 @@ function rowMarks(row: MatrixRow, top: number, faults: readonly string[], layout
     const boxPx = Math.max(0, ...lost.map((line) => textPx(line, sizes.lost))) + 3 * BOX_PADDING_PX;
     return [
       { ...place, mean, range, meanPx: round(textPx(`${mean} `, sizes.mean), 3), y: textY },
-      { ...place, watchedS: round(Math.min(endS, watchedS(one)), 4), y: floorY - sizes.area, y2: floorY },
+      {
+        ...place,
+        watchedS: round(Math.min(endS, longestWatchS(one)), 4),
+        y: floorY - sizes.area,
+        y2: floorY,
+      },
       ...one.curve.map(({ s, share }) => ({ ...place, s: round(s, 4), share: round(share, 3), y2: floorY })),
       ...(remarks.length > 0 ? [{ ...place, remarks, y: floorY + sizes.small }] : []),
       ...(lost.length > 0

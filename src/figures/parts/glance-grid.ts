@@ -30,7 +30,10 @@ export function glanceSpec(
   const scale = Math.min(MAX_SCALE, width / (SIZES.label + (faults.length + 1) * SIZES.cell));
   const px = (name: keyof typeof SIZES) => round(scale * SIZES[name], 3);
   const labelPx = Math.min(
-    Math.max(...systems.map((system) => textPx(system, px('name')))) + 4 * px('gap'),
+    Math.max(
+      ...cells.flatMap(({ system, setup }) => [textPx(system, px('name')), textPx(setup, px('note'))]),
+    ) +
+      4 * px('gap'),
     width - (faults.length + 1) * px('cell'),
   );
   const cellPx = (width - labelPx) / (faults.length + 1);
@@ -38,8 +41,14 @@ export function glanceSpec(
   const linesOf = (text: string, maxPx: number) => labelLinesWithin(text, px('name'), maxPx);
   const headings = [...faults, 'Writes lost'].map((text) => linesOf(text, cellPx));
   const names = systems.map((system) => linesOf(system, labelPx - 2 * px('gap')));
+  const setups = systems.map((system) =>
+    wrapPx(cells.find((one) => one.system === system)?.setup ?? '', px('note'), labelPx - 2 * px('gap')),
+  );
   const top = Math.max(...headings.map(({ length }) => length)) * lineHeight + 2 * px('gap');
-  const rowPx = Math.max(px('row'), ...names.map(({ length }) => length * lineHeight + px('gap')));
+  const rowPx = Math.max(
+    px('row'),
+    ...names.map(({ length }, row) => (length + setups[row]!.length) * lineHeight + 2 * px('gap')),
+  );
   const left = (column: number) => labelPx + column * cellPx;
 
   /** A text whose lines have their middle at `y`. */
@@ -65,18 +74,20 @@ export function glanceSpec(
       const one = cells.find((each) => each.system === system && each.fault === fault);
       if (!one) return remark(row, column, NOT_MEASURED);
       const words = `${one.text}${one.marks}`;
-      if (one.lostShare > 0)
-        return cellMarks(row, column, [words, lossWords(one)], 'lossy', { isLossy: true });
+      if (one.lostS > 0) return cellMarks(row, column, [words, lossWords(one)], 'lossy', { isLossy: true });
       return cellMarks(row, column, wrapped(words), one.seconds === null ? 'onDark' : 'number', {
         shade: shadeOf(one),
       });
     });
-    const { lost, lostShare } = lostOf(glance, system);
+    const { lost, lostS } = lostOf(glance, system);
+    const [name, setup] = [names[row]!, setups[row]!];
+    const [right, middle] = [labelPx - 2 * px('gap'), top + (row + 0.5) * rowPx - px('gap') / 2];
     return [
-      text(names[row]!, labelPx - 2 * px('gap'), top + (row + 0.5) * rowPx - px('gap') / 2, 'name'),
+      text(name, right, middle - (setup.length * lineHeight) / 2, 'name'),
+      text(setup, right, middle + (name.length * lineHeight) / 2, 'setup'),
       ...ofFaults,
-      ...(lostShare > 0
-        ? cellMarks(row, faults.length, [lost], 'onDark', { isLossy: true })
+      ...(lostS > 0
+        ? cellMarks(row, faults.length, wrapped(lost), 'onDark', { isLossy: true })
         : remark(row, faults.length, lost)),
     ];
   });
@@ -117,6 +128,7 @@ export function glanceSpec(
       boxes('datum.isLossy', { color: '$ink' }),
       texts('heading', px('name')),
       texts('name', px('name'), { align: 'right', fontWeight: 600 }),
+      texts('setup', px('note'), { align: 'right', color: '$muted' }),
       texts('number', px('number'), { fontWeight: 600 }),
       texts('onDark', px('number'), { fontWeight: 600, color: '$paper' }),
       texts('lossy', px('note'), { fontWeight: 600, color: '$paper' }),

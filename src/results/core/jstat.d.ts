@@ -1,6 +1,8 @@
 declare module 'jstat' {
   const jstat: {
     median(values: readonly number[]): number;
+    /** The regularized incomplete beta function. */
+    ibeta(x: number, a: number, b: number): number;
     /** Student's t distribution. The degrees of freedom may be a fraction. */
     studentt: { inv(p: number, freedom: number): number; cdf(t: number, freedom: number): number };
   };

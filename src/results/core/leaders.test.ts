@@ -11,7 +11,7 @@ async function lostAt(fault: string, ...changes: string[]) {
   );
   await duck.connection.run(`
     CREATE TABLE events AS SELECT 'run' AS run_id, 'leader_changed' AS event, * FROM (VALUES ${events}) AS _(time_ns, node, detail);
-    CREATE TABLE runs AS SELECT 'run' AS run_id, '${fault}' AS fault, 'leader' AS target_role;
+    CREATE TABLE runs AS SELECT 'run' AS run_id, '${fault}' AS fault, 'leader' AS target_role, NULL::DOUBLE AS return_at_s;
     CREATE TABLE load_times AS SELECT 'run' AS run_id, 0 AS start_ns, 0 AS fault_ns, 60e9 AS end_ns`);
   return (await runSql<{ leader_lost_s: number | null }>(duck, LEADER_CHANGES_SQL))[0]!.leader_lost_s;
 }

@@ -8,7 +8,7 @@ const SLOWING_FAULTS = FAULT_KINDS.filter((kind) => FAULTS[kind].unit !== null).
 export const LEADERLESS = `(target_role = 'node' AND source = 'measured' AND status <> 'failed' AND run_id NOT IN (SELECT run_id FROM events WHERE event = 'leader_changed'))`;
 
 /**
- * SQL that tells from the events what became of the leader during the load. Times count from the first fault, or from the start:
+ * SQL that tells from the events what became of the leader during the load, up to `return_at_s`. Times count from the first fault, or from the start:
  *
  * - `new_leader_s`: until another node than the old leader led. The old leader, seen again after a late answer, is no new leader.
  * - `failover_s`: the same, but 0 if the leader that was hit had handed over before its fault was recorded.
@@ -18,8 +18,9 @@ export const LEADERLESS = `(target_role = 'node' AND source = 'measured' AND sta
  */
 export const LEADER_CHANGES_SQL = `
   WITH changes AS (
-    SELECT run_id, node, detail, time_ns, coalesce(fault_ns, start_ns) AS from_ns FROM events JOIN load_times USING (run_id)
-    WHERE event = 'leader_changed' AND time_ns <= end_ns
+    SELECT run_id, node, detail, time_ns, coalesce(fault_ns, start_ns) AS from_ns
+    FROM events JOIN load_times USING (run_id) JOIN runs USING (run_id)
+    WHERE event = 'leader_changed' AND time_ns <= coalesce(start_ns + (return_at_s * 1e9)::BIGINT, end_ns)
   ), hit AS (
     SELECT run_id, arg_min(node, time_ns) AS hit_node FROM events JOIN runs USING (run_id)
     WHERE event = 'fault_injected' AND target_role = 'leader' GROUP BY run_id

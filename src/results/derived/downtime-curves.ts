@@ -13,7 +13,7 @@ export interface Step {
 const lateSecondsByRun = cached(async (data) => {
   const rows = await data.query<Step & { run_id: string; length_s: number }>(
     `SELECT run_id, second - floor(fault_s) AS s, length_s, late_share AS share FROM (${LATE_SECONDS_SQL})
-     WHERE late_share > 0 ORDER BY run_id, s`,
+     WHERE late_share > 0 AND NOT is_return ORDER BY run_id, s`,
   );
   return groupBy(rows, ({ run_id }) => run_id);
 });

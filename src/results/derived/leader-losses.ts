@@ -99,7 +99,7 @@ export const leaderLosses = cached(async (data): Promise<LeaderLoss[]> => {
      )
      SELECT run_id, coalesce(lift_s, until_s, if(recovered, NULL, outage_s)) AS fault_end_s, leader_lost_s,
        failover_s, ${firstSuccessSql('write')}, ${firstSuccessSql('read')},
-       if(disruption_s IS NULL, NULL, coalesce(back_s, until_s)) AS back_s, back_s IS NOT NULL AS is_back, has_writes, coalesce(leader_lost_s, 0) AS leader_survived_s,
+       if(disruption_s IS NULL, NULL, coalesce(back_s, return_at_s - inject_at_s, until_s)) AS back_s, back_s IS NOT NULL AS is_back, has_writes, coalesce(leader_lost_s, 0) AS leader_survived_s,
        if(has_old_writes, greatest(0, least(failover_s, coalesce(writes_served_s, if(disruption_s = 0, failover_s, back_s - disruption_s), 0))), NULL) AS old_leader_wrote_s
      -- if the leader was lost after the lift, the fault did not cause the loss
      FROM (

@@ -18,7 +18,7 @@ export function livingLeaders(data: Queryable): Promise<LivingLeader[]> {
     `SELECT run_id, scenario, database, failover_s IS NOT NULL AS replaced,
        sum(offered) FILTER (kind = 'write')::INTEGER AS writes, sum(within_1s) FILTER (kind = 'write')::INTEGER AS writes_in_time
      FROM runs JOIN service_levels USING (run_id) JOIN (SELECT run_id, failover_s FROM impact) USING (run_id)
-     WHERE ${USABLE} AND from_s = coalesce(inject_at_s, 0) AND to_s = coalesce(lift_at_s, duration_s)
+     WHERE ${USABLE} AND from_s = coalesce(inject_at_s, 0) AND to_s = coalesce(lift_at_s, return_at_s, duration_s)
      GROUP BY ALL`,
   );
 }

@@ -19,18 +19,19 @@ export interface PlainCounts {
 const EDGES_S = 2;
 /** A kind of request must have worked in these last seconds before the fault. */
 const RECENT_S = 4;
+const END_S = 'coalesce(return_at_s, runs.duration_s)';
 
 /** SQL for `run_id` and `PlainCounts`. A load also pauses by chance or by design, so each bound allows for its rate and for its pauses before the fault. */
 export const PLAIN_COUNTS_SQL = `
   WITH counted AS (
-    SELECT run_id, kind, second, offered, within_1s AS in_time, duration_s, (coalesce(fault_ns, start_ns) - start_ns) / 1e9 AS fault_s
+    SELECT run_id, kind, second, offered, within_1s AS in_time, ${END_S} AS duration_s, (coalesce(fault_ns, start_ns) - start_ns) / 1e9 AS fault_s
     FROM seconds JOIN runs USING (run_id) JOIN load_times USING (run_id)
     -- the writes of the 2022 benchmark end when the store is full
-    WHERE second < duration_s AND NOT (workload = '${FILLING_WORKLOAD}' AND kind = 'write')
+    WHERE second < ${END_S} AND NOT (workload = '${FILLING_WORKLOAD}' AND kind = 'write')
   ), kinds AS (
     SELECT run_id, kind, sum(offered) / any_value(duration_s) AS per_s, any_value(duration_s - fault_s) AS after_s,
-      sum(in_time) FILTER (is_recent) / nullif(sum(offered) FILTER (is_recent), 0) AS share_before
-    FROM (SELECT *, second + 1 <= fault_s AND second >= fault_s - ${RECENT_S} AS is_recent FROM counted) GROUP BY ALL HAVING share_before > 0
+      sum(in_time) FILTER (is_recent) / nullif(sum(offered) FILTER (is_recent), 0) AS in_time_before
+    FROM (SELECT *, second + 1 <= fault_s AND second >= fault_s - ${RECENT_S} AS is_recent FROM counted) GROUP BY ALL HAVING in_time_before > 0
   ), gaps AS (
     SELECT run_id, kind, coalesce(max(next_s - second - 1) FILTER (next_s > fault_s), 0) AS gap_s,
       coalesce(max(next_s - second - 1) FILTER (next_s <= fault_s AND was_idle), 0) AS pause_s
@@ -43,6 +44,6 @@ export const PLAIN_COUNTS_SQL = `
     SELECT *, gap_s - pause_s - ${EDGES_S} - ${MIN_MISSING} / per_s AS least_s FROM kinds JOIN gaps USING (run_id, kind)
   )
   SELECT run_id, arg_max(gap_s, least_s)::DOUBLE AS counted_gap_s, arg_max(kind, least_s) AS counted_kind, max(least_s)::DOUBLE AS least_by_gap_s,
-    (any_value(downtime_s) - (1 - min(share_before) + ${MAX_LATE_SHARE}) * max(after_s) - ${EDGES_S})::DOUBLE AS least_by_downtime_s,
+    (any_value(downtime_s) - (1 - min(in_time_before) + ${MAX_LATE_SHARE}) * max(after_s) - ${EDGES_S})::DOUBLE AS least_by_downtime_s,
     (any_value(longest_gap_s) - min(if(pause_s > 0, pause_s + ${EDGES_S}, 0)) - 2 * ${MIN_MISSING} / sum(per_s))::DOUBLE AS least_by_silence_s
   FROM bounds JOIN impact USING (run_id) GROUP BY run_id`;

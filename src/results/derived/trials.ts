@@ -22,6 +22,7 @@ const COLUMNS = [
   'duration_s',
   'inject_at_s',
   'lift_at_s',
+  'return_at_s',
   'block',
   'dqlite_version',
   'database_version',
@@ -115,6 +116,11 @@ export function queryTrials(data: Queryable, condition: string): Promise<Trial[]
 /** The length that two faults must share to be shown side by side. Stated times are too rough for that, so they are all alike. */
 export function comparableDurationS(one: Pick<Trial, 'source' | 'inject_at_s' | 'lift_at_s'>): number | null {
   return one.source === 'imported' ? null : faultDurationS(one);
+}
+
+/** For how long a run showed what its fault costs: until its node returned, or else until its load ended. */
+export function watchedS(one: Pick<Trial, 'inject_at_s' | 'return_at_s' | 'duration_s'>): number {
+  return (one.return_at_s ?? one.duration_s) - (one.inject_at_s ?? 0);
 }
 
 /** The planned length of a fault in s; null if it was not lifted. */

@@ -1,6 +1,7 @@
 import { groupBy } from '../../common/group.js';
 import type { Cell, Load } from './load.js';
 import { HEALTHY, NONE, shareOf, type Tally, tallyOf } from './rules.js';
+import { steadyEnd, withoutBurst } from './steady.js';
 
 /** So many requests are needed to call a second good, or lost. */
 const MIN_REQUESTS = 5;
@@ -15,6 +16,8 @@ export interface Before {
   readonly isHealthy: boolean | null;
   /** Whether most requests of every kind failed. */
   readonly wasDown: boolean;
+  /** The baseline: the last time before the fault in which the share of late requests was steady. */
+  readonly cells: readonly Cell[];
   /** The requests of a kind that show how many are late without the fault. */
   usual(kind: string): Tally;
   /** Requests that mostly failed even before the fault, such as the writes of the 2022 benchmark, tell nothing of it. */
@@ -30,9 +33,10 @@ export function beforeFault({ cells, faultS, lateAfterS }: Load): Before {
   const seconds = [...groupBy(earlier, ({ second }) => second)]
     .filter(([second, all]) => second < fromSecond || shareOf(tallyOf(all)) <= HEALTHY.maxLateShare)
     .map(([, all]) => all);
-  const byKind = (some: readonly Cell[][]) => groupBy(some.flat(), ({ kind }) => kind);
+  const byKind = (some: readonly (readonly Cell[])[]) => groupBy(some.flat(), ({ kind }) => kind);
   const isOrdinary = (second: Cell[]) => !isLost(tallyOf(second)) && !isCaught(second, faultS ?? 0);
-  const [all, ordinary] = [byKind(seconds), byKind(seconds.filter(isOrdinary))];
+  const baseline = steadyEnd(withoutBurst(seconds.filter(isOrdinary).flat()), HEALTHY.seconds);
+  const [all, ordinary] = [byKind(seconds), byKind([baseline])];
   const usual = new Map([...all].map(([kind, ofKind]) => [kind, tallyOf(ordinary.get(kind) ?? ofKind)]));
   const tells = (kind: string) => shareOf(usual.get(kind) ?? NONE) <= 0.5;
   const recent = seconds.slice(-HEALTHY.seconds);
@@ -46,9 +50,17 @@ export function beforeFault({ cells, faultS, lateAfterS }: Load): Before {
     fromSecond,
     isHealthy: seconds.length === 0 ? null : !isSick && shareOf(tallyOf(recent.flat())) < 1,
     wasDown: usual.size > 0 && ![...usual.keys()].some(tells),
+    cells: baseline,
     usual: (kind) => usual.get(kind) ?? NONE,
     tells,
   };
+}
+
+/** Errors that go on as before the fault show the usual share better than the short time before it can. */
+export function withUsualErrors(before: Before, after: readonly Cell[]): Before {
+  const byKind = groupBy(after, ({ kind }) => kind);
+  const usual = new Map([...byKind].map(([kind, cells]) => [kind, tallyOf([before.usual(kind), ...cells])]));
+  return { ...before, usual: (kind) => usual.get(kind) ?? before.usual(kind) };
 }
 
 function isLost(second: Tally): boolean {

@@ -1,16 +1,18 @@
+import jstat from 'jstat';
 import { groupBy } from '../../common/group.js';
-import { FILLING_WORKLOAD, OWN_WORKLOAD } from '../../vocabulary/workloads.js';
+import { BACK_FOR_S, type Ending } from '../../vocabulary/back.js';
 import { type Digest, digestColumns } from '../core/digest.js';
-import { gapsOf } from '../core/gaps.js';
 import { sumOf } from '../core/interval.js';
-import { type Before, beforeFault } from './before.js';
-import { type Cell, cellsOf, type Load } from './load.js';
-import { BACK_FOR_S, isAroundLift, isTooLate, MAX_LATE_SHARE, tallyOf } from './rules.js';
-import { type Span, spansOf } from './spans.js';
-import { stretchesOf } from './stretches.js';
+import { compareEnd, MAX_STRAYS } from './back.js';
+import { type Before, beforeFault, withUsualErrors } from './before.js';
+import { type Cell, type Load, loadOf } from './load.js';
+import { isAroundLift, MAX_LATE_SHARE, shareOf, tallyOf } from './rules.js';
+import { lengthOf, type Span, spansOf } from './spans.js';
+import { stretchesOf, withLastingErrors } from './stretches.js';
+import { windowOf } from './window.js';
 
-/** The columns of `impact` that tell for how long a run was disrupted, and how deeply. */
-export const DISRUPTION: Digest<{ workers: number | null }> = {
+/** The columns of `impact` that tell for how long a run was disrupted, how deeply, and how that ended. */
+export const DISRUPTION: Digest<{ workers: number | null; return_at_s?: number | null }> = {
   name: 'digest_disruption',
   columns: digestColumns({
     disruption_s: 'DOUBLE',
@@ -22,38 +24,77 @@ export const DISRUPTION: Digest<{ workers: number | null }> = {
     recovered: 'BOOLEAN',
     healthy_before: 'BOOLEAN',
     until_lift: 'BOOLEAN',
+    ending: 'VARCHAR',
+    share_before: 'DOUBLE',
+    share_after: 'DOUBLE',
+    latency_before_ms: 'DOUBLE',
+    latency_after_ms: 'DOUBLE',
   }),
-  inputs: 'SELECT run_id, workers::INTEGER AS workers FROM runs',
+  inputs: 'SELECT run_id, workers::INTEGER AS workers, return_at_s FROM runs',
   rowsOf(run, [input]) {
-    const toS = (ns: number | null) => (ns === null ? null : ns / 1e9);
-    const lateAfterS = run.lateAfterNs / 1e9;
-    const cells = cellsOf(run.kinds, run.endNs / 1e9, lateAfterS);
-    if (cells.length === 0) return [];
-    const load: Load = {
-      durationS: run.endNs / 1e9,
-      faultS: toS(run.faultNs),
-      liftS: toS(run.liftNs),
-      lateAfterS,
-      isOpen: run.arrivals === 'open',
-      isOwn: run.workload === OWN_WORKLOAD,
-      fillsStore: run.workload === FILLING_WORKLOAD,
-      workers: input?.workers ?? null,
-      cells,
-      requests: run.kinds,
-      longestGapS: () => gapsOf(run).longestNs / 1e9,
-    };
-    return [disruptionOf(load)];
+    const returnS = input?.return_at_s;
+    const ofFault = returnS ? { ...windowOf(run, 0, returnS * 1e9), liftNs: null } : run;
+    const load = loadOf(ofFault, input?.workers ?? null);
+    return load.cells.length === 0 ? [] : [disruptionOf(load)];
   },
 };
 
-/** Returns a row with the columns of `DISRUPTION`. What it lacks is not known. */
-export function disruptionOf(load: Load): object {
-  const before = beforeFault(load);
+/** A row with the columns of `DISRUPTION`. What it lacks is not known. */
+type Disruption = { disruption_s?: number; ending?: Ending } & Record<string, unknown>;
+
+export function disruptionOf(load: Load, before: Before = beforeFault(load)): Disruption {
   if (before.wasDown) return { recovered: false, healthy_before: false };
-  const cellsByKind = [...groupBy(load.cells, ({ kind }) => kind)].filter(([kind]) => before.tells(kind));
   const since = load.cells.filter(({ second, kind }) => second >= before.fromSecond && before.tells(kind));
-  const hasErrors = cellsByKind.some(([kind]) => before.usual(kind).late > 0);
-  const spans = spansOf(load, stretchesOf(load, since, before), hasErrors);
+  const { spans, ending, after } = judge(load, since, before);
+  // whole seconds tell that a load was silent. Its longest gap tells exactly for how long
+  const gapS = spans.some(({ waits }) => waits.length > 0) ? load.longestGapS() : 0;
+  const lengthS = Math.max(sumOf(spans.map(lengthOf)), gapS > load.lateAfterS ? gapS : 0);
+  const recovered = ending === 'back';
+  const backS = Math.max(0, (spans.at(-1)?.toS ?? 0) - (load.faultS ?? 0));
+  const baseline = before.cells.filter(({ kind }) => before.tells(kind));
+  const end = after.length > 0 ? after : since.filter(({ second }) => second >= load.durationS - BACK_FOR_S);
+  return {
+    disruption_s: round(lengthS),
+    ...depthOf(load, before, spans),
+    back_s: recovered ? round(backS) : null,
+    recovered,
+    healthy_before: before.isHealthy,
+    until_lift: recovered && lastsUntilLift(load, backS, lengthS),
+    ending,
+    share_before: lateShareOf(baseline),
+    share_after: lateShareOf(end),
+    latency_before_ms: latencyMsOf(baseline),
+    latency_after_ms: latencyMsOf(after),
+  };
+}
+
+/** Finds the spans, compares the time after them with the baseline, and corrects them by what that shows. */
+function judge(load: Load, since: readonly Cell[], before: Before) {
+  const hasErrors = since.some(({ kind }) => before.usual(kind).late > 0);
+  const stretches = stretchesOf(load, since, before);
+  const spans = spansOf(load, stretches, hasErrors);
+  const { ending, after } = compareEnd(load, since, before, spans);
+  if (ending === 'worse' && after.length > 0)
+    return { ending, after, spans: spansOf(load, withLastingErrors(stretches, since, after), hasErrors) };
+  if (ending === 'back' && before.cells.length > 0 && hasScatteredErrors(after))
+    return {
+      ending,
+      after,
+      spans: spansOf(load, stretchesOf(load, since, withUsualErrors(before, after)), true),
+    };
+  return { ending, after, spans };
+}
+
+/** Whether errors are so rare that a baseline can miss them. Those that only came soon after the fault are the fault's. */
+function hasScatteredErrors(cells: readonly Cell[]): boolean {
+  if (shareOf(tallyOf(cells)) > MAX_LATE_SHARE) return false;
+  const seconds = [...groupBy(cells, ({ second }) => second).values()];
+  const withErrors = seconds.flatMap((ofSecond, i) => (tallyOf(ofSecond).late > 0 ? i : []));
+  return withErrors.length > MAX_STRAYS && withErrors.some((i) => i >= seconds.length / 3);
+}
+
+function depthOf(load: Load, before: Before, spans: readonly Span[]): object {
+  const cellsByKind = [...groupBy(load.cells, ({ kind }) => kind)].filter(([kind]) => before.tells(kind));
   const hits = cellsByKind.flatMap(([kind, cells]) => {
     const weight = tallyOf(cells).offered;
     return spans.flatMap((span) => {
@@ -69,49 +110,30 @@ export function disruptionOf(load: Load): object {
     const total = sumOf(some.map(({ weight }) => weight));
     return total > 0 ? round(sumOf(some.map(({ share, weight }) => share * weight)) / total) : null;
   };
-  // whole seconds tell that a load was silent. Its longest gap tells exactly for how long
-  const gapS = spans.some(({ waits }) => waits.length > 0) ? load.longestGapS() : 0;
-  const lengthS = Math.max(sumOf(spans.map(lengthOf)), gapS > load.lateAfterS ? gapS : 0);
-  const recovered = isBack(load, since, before, spans);
-  const backS = Math.max(0, (spans.at(-1)?.toS ?? 0) - (load.faultS ?? 0));
   return {
-    disruption_s: round(lengthS),
     reads_hit: meanHit(hits.filter(({ kind }) => kind === 'read')),
     writes_hit: meanHit(hits.filter(({ kind }) => kind === 'write')),
     requests_hit: meanHit(hits),
     longest_down_s: round(hits.reduce((most, one) => Math.max(most, one.share > 0.5 ? one.lengthS : 0), 0)),
-    back_s: recovered ? round(backS) : null,
-    recovered,
-    healthy_before: before.isHealthy,
-    until_lift: recovered && lastsUntilLift(load, backS, lengthS),
   };
 }
 
-const lengthOf = ({ fromS, toS }: Span): number => toS - fromS;
-
 const round = (value: number): number => Number(value.toFixed(6));
 
-/**
- * The one rule for “service is back”: the last seconds of the load are good, taken together, and enough requests have passed since the last
- * disruption to show that it is over.
- */
-function isBack(load: Load, since: readonly Cell[], before: Before, spans: readonly Span[]): boolean {
-  const { durationS, faultS } = load;
-  // a tool may end with its server. If its file ends with the fault, nothing shows that service was back
-  if (load.isOwn && faultS !== null && durationS - faultS < 1) return false;
-  const lastSeconds = since.filter(({ second }) => second >= Math.ceil(durationS) - BACK_FOR_S);
-  const endsBadly = [...groupBy(lastSeconds, ({ kind }) => kind)].some(([kind, cells]) => {
-    const [tally, usual] = [tallyOf(cells), before.usual(kind)];
-    // a stray error is no disruption
-    return tally.late > (usual.late > 0 ? 2 : 1) && isTooLate(tally, usual, 4);
-  });
-  const waitsLate = spans.some(
-    ({ waits, toS }) => waits.length > 0 && toS > durationS - BACK_FOR_S * (1 - MAX_LATE_SHARE),
-  );
-  const last = spans.at(-1);
-  const goesOn =
-    last !== undefined && (!last.isOver || (last.toS >= durationS && tallyOf(last.bad).late > 1));
-  return !endsBadly && !waitsLate && !goesOn;
+function lateShareOf(cells: readonly Cell[]): number | null {
+  const tally = tallyOf(cells);
+  return tally.offered > 0 ? round(shareOf(tally)) : null;
+}
+
+/** The median of the seconds' means, which a queue that drains in one of them does not move. */
+function latencyMsOf(cells: readonly Cell[]): number | null {
+  const means = [...groupBy(cells, ({ second }) => second).values()]
+    .map((ofSecond) => {
+      const { offered, late } = tallyOf(ofSecond);
+      return sumOf(ofSecond.map(({ waitNs = 0 }) => waitNs)) / (offered - late) / 1e6;
+    })
+    .filter((ms) => ms > 0);
+  return means.length > 0 ? Number(jstat.median(means).toPrecision(3)) : null;
 }
 
 function lastsUntilLift({ faultS, liftS }: Load, backS: number, lengthS: number): boolean {

@@ -1,7 +1,7 @@
-import type { RequestArrays } from '../../dataset/request-arrays.js';
-import { type Digest, digestColumns, type RunRequests } from '../core/digest.js';
+import { type Digest, digestColumns } from '../core/digest.js';
 import { DISRUPTION } from './disruption.js';
 import { HEALTHY } from './rules.js';
+import { windowOf } from './window.js';
 
 interface Fault {
   inject_at_s: number;
@@ -20,34 +20,10 @@ export const EACH_FAULT: Digest<{ workers: number | null; faults: string }> = {
       const fromS = last ? Math.floor(Math.max(last.inject_at_s, inject_at_s - HEALTHY.seconds - 1)) : 0;
       // a request that was due just before a fault can be hit by it, so that second belongs to the next window
       const toS = next ? Math.max(inject_at_s, Math.floor(next.inject_at_s) - 1) : run.endNs / 1e9;
-      const [fromNs, toNs] = [fromS * 1e9, toS * 1e9];
-      const window: RunRequests = {
-        ...run,
-        start_ns: run.start_ns + BigInt(fromNs),
-        endNs: toNs - fromNs,
-        faultNs: Math.round(inject_at_s * 1e9) - fromNs,
-        liftNs: lift_at_s === null ? null : Math.round(lift_at_s * 1e9) - fromNs,
-        kinds: run.kinds.map((kind) => dueBetween(kind, fromNs, toNs)).filter(({ length }) => length > 0),
-      };
+      const faultNs = Math.round(inject_at_s * 1e9);
+      const liftNs = lift_at_s === null ? null : Math.round(lift_at_s * 1e9);
+      const window = windowOf({ ...run, faultNs, liftNs }, fromS * 1e9, toS * 1e9);
       return { fault_no: i + 1, inject_at_s, ...DISRUPTION.rowsOf(window, inputs)[0] };
     });
   },
 };
-
-/** Returns the requests that were due in a time, with times that count from its start. */
-function dueBetween(all: RequestArrays, fromNs: number, toNs: number): RequestArrays {
-  const isKept = (_: number, i: number) => i < all.length && all.due[i]! >= fromNs && all.due[i]! < toNs;
-  const times = (name: 'due' | 'sent' | 'done') => all[name].filter(isKept).map((ns) => ns - fromNs);
-  const due = times('due');
-  return {
-    ...all,
-    length: due.length,
-    due,
-    sent: times('sent'),
-    done: times('done'),
-    client: all.client.filter(isKept),
-    attempts: all.attempts.filter(isKept),
-    outcome: all.outcome.filter(isKept),
-    cause: all.cause.filter(isKept),
-  };
-}

@@ -1,5 +1,7 @@
 import { OK, REQUEST_OUTCOMES, type RequestArrays } from '../../dataset/request-arrays.js';
-import { NumberedRows, spanOf } from '../core/digest.js';
+import { FILLING_WORKLOAD, OWN_WORKLOAD } from '../../vocabulary/workloads.js';
+import { NumberedRows, type RunRequests, spanOf } from '../core/digest.js';
+import { gapsOf } from '../core/gaps.js';
 
 /** The reads, or the writes, that were due in one second. Times are in s from the start of the load. */
 export interface Cell {
@@ -9,6 +11,12 @@ export interface Cell {
   late: number;
   /** Among the late requests, those that were refused. */
   refused: number;
+  /** Among the late requests, those that succeeded. */
+  slow: number;
+  /** The sum of the latencies of the requests in time. Missing if the requests are not stored. */
+  waitNs?: number;
+  /** When the last of the late requests ended. */
+  endedS?: number;
   /** When the first and the last late request were due. Missing if the requests are not stored. */
   firstS?: number;
   lastS?: number;
@@ -16,6 +24,17 @@ export interface Cell {
   troubleS?: number;
   /** A request that was only just late waited in a queue. Those behind it were in time, and yet waited until this time. */
   queuedUntilS?: number;
+}
+
+/** A second in which requests are missing, because the load waited or had stopped. */
+export interface Wait {
+  readonly second: number;
+  /** Undefined if all kinds are missing. */
+  readonly kind: string | undefined;
+  /** The share of the load that is missing. */
+  readonly share: number;
+  /** When the answer came. Undefined if only the silence of the whole second is known. */
+  readonly untilS?: number;
 }
 
 /** What the disruption of a run is told from. */
@@ -38,34 +57,61 @@ export interface Load {
   longestGapS(): number;
 }
 
+export function loadOf(run: RunRequests, workers: number | null): Load {
+  const toS = (ns: number | null) => (ns === null ? null : ns / 1e9);
+  const [durationS, lateAfterS] = [run.endNs / 1e9, run.lateAfterNs / 1e9];
+  return {
+    durationS,
+    faultS: toS(run.faultNs),
+    liftS: toS(run.liftNs),
+    lateAfterS,
+    isOpen: run.arrivals === 'open',
+    isOwn: run.workload === OWN_WORKLOAD,
+    fillsStore: run.workload === FILLING_WORKLOAD,
+    workers,
+    cells: cellsOf(run, durationS, lateAfterS),
+    requests: run.kinds,
+    longestGapS: () => gapsOf(run).longestNs / 1e9,
+  };
+}
+
 export function isInTime({ outcome, due, done }: RequestArrays, i: number, lateAfterS: number): boolean {
   return outcome[i] === OK && !(done[i]! - due[i]! > lateAfterS * 1e9);
 }
 
-export function cellsOf(requests: readonly RequestArrays[], durationS: number, lateAfterS: number): Cell[] {
-  const cells = requests.flatMap((arrays) => {
+/** A tool that cancels its last requests records them as errors, which end with the load. */
+const CANCELLED_WITHIN_S = 0.01;
+
+function cellsOf({ kinds, workload }: RunRequests, durationS: number, lateAfterS: number): Cell[] {
+  const cells = kinds.flatMap((arrays) => {
     const { kind, length, outcome, due, done, cause, causes } = arrays;
-    const rows = new NumberedRows((second): Cell => ({ second, kind, offered: 0, late: 0, refused: 0 }));
+    const rows = new NumberedRows(
+      (second): Cell => ({ second, kind, offered: 0, late: 0, refused: 0, slow: 0 }),
+    );
     for (let i = 0; i < length; i++) {
       const cell = rows.get(spanOf(due[i]!, 1e9));
       if (isInTime(arrays, i, lateAfterS)) {
         cell.offered++;
+        cell.waitNs = (cell.waitNs ?? 0) + (done[i]! - due[i]!);
         continue;
       }
       const [dueS, doneS] = [due[i]! / 1e9, done[i]! / 1e9];
       const { reason, error_class } = causes[cause[i]!]!;
       // The writers of the 2022 benchmark meet each other's locks, and try again at once. Only its requests have an error class
       if (reason === 'busy' && error_class !== null) continue;
+      const wasCancelled = workload === OWN_WORKLOAD && Math.abs(doneS - durationS) < CANCELLED_WITHIN_S;
       // the end of the load came before this request could be late
-      if (reason === 'run_ended' && dueS > durationS - lateAfterS) continue;
+      if ((reason === 'run_ended' || wasCancelled) && dueS > durationS - lateAfterS) continue;
       cell.offered++;
       cell.late++;
       cell.firstS = Math.min(cell.firstS ?? dueS, dueS);
       cell.lastS = Math.max(cell.lastS ?? dueS, dueS);
+      if (doneS > (cell.endedS ?? 0)) cell.endedS = doneS;
       const troubleS = doneS < dueS + lateAfterS ? doneS : dueS + lateAfterS;
       cell.troubleS = Math.min(cell.troubleS ?? troubleS, troubleS);
       if (REQUEST_OUTCOMES[outcome[i]!] === 'fail') cell.refused++;
       if (outcome[i] !== OK) continue;
+      cell.slow++;
       if (doneS - dueS < 2 * lateAfterS)
         cell.queuedUntilS = Math.max(cell.queuedUntilS ?? 0, dueS + lateAfterS);
       rows.get(Math.floor(doneS));

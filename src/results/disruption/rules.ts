@@ -1,7 +1,5 @@
 // The rules by which a run is disrupted, healthy and back. docs/method.md tells them, and a test holds them against made-up truths.
 
-export { BACK_FOR_S } from '../../vocabulary/back.js';
-
 /** A second is bad if more than this share of its reads, or of its writes, is late, above the share before the fault. */
 export const MAX_LATE_SHARE = 0.05;
 /** Service was healthy if at most this share of the reads, and of the writes, was late in so many seconds before the fault. */

@@ -12,6 +12,8 @@ export interface Span extends Stretch {
   hit(kind: string): number | undefined;
 }
 
+export const lengthOf = ({ fromS, toS }: Span): number => toS - fromS;
+
 /** The requests of a stretch from its first late one to its last, and when the next one of that kind was answered in time. */
 interface Counts {
   readonly firstS: number;

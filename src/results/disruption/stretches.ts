@@ -1,8 +1,8 @@
 import { groupBy } from '../../common/group.js';
 import type { Before } from './before.js';
-import type { Cell, Load } from './load.js';
+import type { Cell, Load, Wait } from './load.js';
 import { isTooLate, MAX_CHANCE, MAX_LATE_SHARE, shareOf, tallyOf, usualLate } from './rules.js';
-import { type Wait, waitsOf } from './waits.js';
+import { waitsOf } from './waits.js';
 
 /** Bad seconds that belong together. */
 export interface Stretch {
@@ -22,7 +22,7 @@ const MIN_LATE_FOR_DEPTH = 5;
 /** Finds the bad seconds from the fault on. They join across one good second, and across good seconds that prove nothing. */
 export function stretchesOf(load: Load, since: readonly Cell[], before: Before): Stretch[] {
   const bySecond = <T extends { second: number }>(all: readonly T[]) => groupBy(all, ({ second }) => second);
-  const [cells, waits] = [bySecond(since), bySecond(waitsOf(load, since, before.fromSecond))];
+  const [cells, waits] = [bySecond(since), bySecond(waitsOf(load, since, before))];
   const tooLate = new Set(since.filter((cell) => isTooLate(cell, before.usual(cell.kind), 2.5)));
   // the few requests that began a wait do not make their second bad, but tell when it began
   const beginsWait = ({ late, second, lastS = second }: Cell) =>
@@ -60,6 +60,29 @@ export function stretchesOf(load: Load, since: readonly Cell[], before: Before):
       }),
     )
     .filter((stretch) => stretch.waits.length > 0 || isBeyondChance(stretch, before));
+}
+
+/** Errors that last may be too few to make a second bad. They are one stretch, together with all that they overlap. */
+export function withLastingErrors(
+  stretches: readonly Stretch[],
+  since: readonly Cell[],
+  after: readonly Cell[],
+): readonly Stretch[] {
+  const errors = after.filter(({ late }) => late > 0);
+  const [first, last] = [errors[0], errors.at(-1)];
+  if (!first || !last) return stretches;
+  const joined = stretches.filter(({ lastSecond }) => lastSecond >= first.second - 2);
+  const firstSecond = Math.min(first.second, joined[0]?.firstSecond ?? Infinity);
+  const lastSecond = Math.max(last.second, joined.at(-1)?.lastSecond ?? 0);
+  const lasting: Stretch = {
+    firstSecond,
+    lastSecond,
+    cells: since.filter(({ second }) => second >= firstSecond && second <= lastSecond),
+    bad: [...new Set([...joined.flatMap(({ bad }) => bad), ...errors])],
+    waits: joined.flatMap(({ waits }) => waits),
+    isOver: false,
+  };
+  return [...stretches.slice(0, stretches.length - joined.length), lasting];
 }
 
 /** Among errors that also came before the fault, a few bad seconds are chance. */

@@ -1,23 +1,19 @@
 import { groupBy } from '../../common/group.js';
-import { MIN_MISSING } from '../core/late-seconds.js';
-import type { Cell, Load } from './load.js';
+import { MIN_HABIT, MIN_MISSING } from '../core/late-seconds.js';
+import type { Before } from './before.js';
+import { idleWorkers } from './idle-workers.js';
+import type { Cell, Load, Wait } from './load.js';
 import { MAX_LATE_SHARE, tallyOf } from './rules.js';
 
-/** A second in which requests are missing, because the load waited or had stopped. */
-export interface Wait {
-  readonly second: number;
-  /** Undefined if all kinds are missing. */
-  readonly kind: string | undefined;
-  /** The share of the load that is missing. */
-  readonly share: number;
-  /** When the answer came. Undefined if only the silence of the whole second is known. */
-  readonly untilS?: number;
-}
+/** A closed loop also sends less by chance. Only so large a share of its requests counts as missing. */
+const MIN_MISSING_SHARE = 1 / 3;
 
-/** @param since the cells from `fromSecond` on */
-export function waitsOf(load: Load, since: readonly Cell[], fromSecond: number): Wait[] {
+/** @param since the cells from the fault on */
+export function waitsOf(load: Load, since: readonly Cell[], before: Before): Wait[] {
+  const { fromSecond } = before;
+  const waiting = () => (load.workers ? waitingWorkers(load, fromSecond) : thinnedKinds(load, since, before));
   return [
-    ...(load.isOpen ? [] : [...waitingWorkers(load, fromSecond), ...stalledKinds(load, since)]),
+    ...(load.isOpen ? [] : [...waiting(), ...stalledKinds(load, since), ...idleWorkers(load)]),
     ...(load.isOpen && !load.isOwn ? [] : silences(load, fromSecond)),
   ];
 }
@@ -45,14 +41,31 @@ function waitingWorkers({ requests, workers, durationS, lateAfterS }: Load, from
   });
 }
 
+/** If the workers are not known, those that wait show in the requests that are missing while a late one is under way. */
+function thinnedKinds({ durationS }: Load, since: readonly Cell[], before: Before): Wait[] {
+  const seconds = new Set(before.cells.map(({ second }) => second)).size;
+  return [...groupBy(since, ({ kind }) => kind)].flatMap(([kind, cells]) => {
+    const usual = tallyOf(before.cells.filter((cell) => cell.kind === kind)).offered / Math.max(1, seconds);
+    let untilS = 0;
+    return cells.flatMap(({ second, offered, endedS = 0 }): Wait[] => {
+      const share = 1 - offered / usual;
+      const isWaiting = second + 1 <= Math.min(untilS, durationS) && usual - offered >= MIN_MISSING;
+      const wait = { second, kind, share, untilS };
+      untilS = Math.max(untilS, endedS);
+      return isWaiting && share >= MIN_MISSING_SHARE ? [wait] : [];
+    });
+  });
+}
+
 /** A closed loop has sent nothing of a kind since a late request. At its end, a refused request does not count: the load may be done with that kind. */
 function stalledKinds({ durationS }: Load, since: readonly Cell[]): Wait[] {
   return [...groupBy(since, ({ kind }) => kind)].flatMap(([kind, cells]) =>
-    cells.flatMap(({ second, offered, late, refused, firstS }, i) => {
+    cells.flatMap(({ second, offered, late, refused, firstS, endedS = 0 }, i) => {
       const next = cells[i + 1];
       const isStalled = next ? late > 0 && (firstS === undefined || late === offered) : late > refused;
-      const silent = isStalled ? secondsIn(second + 1, next?.second ?? durationS) : [];
-      return silent.map((one) => ({ second: one, kind, share: 1 }));
+      // even if other requests of its second were in time, the kind is stalled for as long as the late one waits
+      const toS = Math.min(next?.second ?? durationS, isStalled ? Infinity : Math.floor(endedS));
+      return secondsIn(second + 1, toS).map((one) => ({ second: one, kind, share: 1 }));
     }),
   );
 }
@@ -63,9 +76,13 @@ function silences({ cells, durationS, faultS }: Load, fromSecond: number): Wait[
   const perS = tallyOf(cells).offered / ((busy.at(-1) ?? 0) + 1);
   // a load that is still connecting when the fault comes has no row before its silence
   const marks = faultS === null ? busy : [-1, ...busy];
+  const pausesS = busy
+    .filter((second) => second <= (faultS ?? -1))
+    .map((second, i) => second - (busy[i - 1] ?? second) - 1);
+  const habitS = pausesS.sort((a, b) => b - a)[MIN_HABIT - 1] ?? 0;
   return marks.flatMap((second, i) => {
     const next = marks[i + 1] ?? Math.floor(durationS);
-    if (next - second - 1 < Math.max(1, MIN_MISSING / perS)) return [];
+    if (next - second - 1 < Math.max(habitS + 1, 1, MIN_MISSING / perS)) return [];
     return secondsIn(Math.max(second + 1, fromSecond), next).map((one) => ({
       second: one,
       kind: undefined,

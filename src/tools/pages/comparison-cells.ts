@@ -14,13 +14,15 @@ export interface Comparison {
   matrix: Matrix;
   onAllNodes: Cell[];
   returns: ReadonlyMap<string, Return>;
-  /** The README's picture. */
+  /** The first picture. */
   glance: Glance;
   datasetOf(cell: Impact): 'failover' | 'restarts';
 }
 
-/** `glanceOf` knows a variant by its name, which does not tell that MongoDB's default is `majority`. */
-const UNUSUAL_SETTING = 'MongoDB, w=1';
+/** Its load fell behind in most runs that lost the leader, so only the page has its rows, with their flags. */
+const NOT_AT_A_GLANCE = 'MongoDB';
+/** What the example stacks have set on their servers, which a dataset does not record. */
+const TUNED: Readonly<Record<string, string>> = { 'Valkey with Sentinel': 'tuned to 5 s' };
 
 export async function readComparison(): Promise<Comparison> {
   const failover = await withDataset(packagePath('data/shipped/failover'), answersOf);
@@ -65,7 +67,11 @@ function joinGlances(base: Glance, preferred: Glance): Glance {
     [...base.cells, ...preferred.cells].map((one) => [`${one.system}\n${one.fault}`, one]),
   );
   const cells = [...byPlace.values()].filter(
-    ({ system, fault }) => system !== UNUSUAL_SETTING && fault !== FAULTS['rolling-restart'].label,
+    ({ system, fault }) => !system.startsWith(NOT_AT_A_GLANCE) && fault !== FAULTS['rolling-restart'].label,
   );
-  return arrangeGlance(cells, []);
+  const withTuning = cells.map((one) => ({
+    ...one,
+    setup: [TUNED[one.system], one.setup].filter(Boolean).join('; '),
+  }));
+  return arrangeGlance(withTuning, []);
 }

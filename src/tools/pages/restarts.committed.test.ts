@@ -67,7 +67,7 @@ test('the comparison takes a cell from here wherever there is one, and its first
   );
   assert.equal(glance.cells.length, glance.systems.length * glance.faults.length);
   assert.deepEqual(
-    glance.systems.filter((system) => lostOf(glance, system).lostShare > 0),
+    glance.systems.filter((system) => lostOf(glance, system).lostS > 0),
     ['NATS JetStream', 'Valkey with Sentinel', 'PostgreSQL'],
   );
 });

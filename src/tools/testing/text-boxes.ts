@@ -30,7 +30,7 @@ export async function assertFits(figure: Figure, data: unknown, width: Width): P
   assert.equal(note, undefined);
   const expected = width === 'slide' ? SLIDE.width : widthInPx(width);
   const [actual, height] = svgSize(svg);
-  assert.ok(actual <= expected && actual > expected - 8, `${actual} px wide, not ${expected}`);
+  assert.ok(actual <= expected + 1e-6 && actual > expected - 8, `${actual} px wide, not ${expected}`);
   if (width === 'slide') assert.ok(height <= SLIDE.height, `the slide is ${height} px high`);
   const layout = await textLayoutOf(spec);
   assert.ok(layout.texts.length >= 4, 'fewer than four texts');

@@ -72,7 +72,8 @@ test('seconds that an earlier release stored get their zeros when they are opene
 test('a filling phase that 0.4.0 stored as an outage is corrected without the requests', async (context) => {
   const copy = temporaryFolder(context);
   cpSync(packagePath('data/shipped/2022'), copy, { recursive: true });
-  const [header] = readFileSync(join(copy, 'results/impact.csv'), 'utf8').split('\n');
+  const [today = ''] = readFileSync(join(copy, 'results/impact.csv'), 'utf8').split('\n');
+  const header = today.replace(/,ending,.*,definition/, ',definition');
   const stored = [
     'baseline-w16-t2,,0.047446709,,false,45628,0,,,,6.821056,0.0,0.966408,0.572803,6.821056,,false,,,,2',
     'crash-follower-w09-t2,,0.031390923,,false,3708,0,,,,,,,,,,,false,,,2',

@@ -6,6 +6,7 @@ import { test } from 'vitest';
 import { describeStack } from '../../../collect/stacks/describe.js';
 import { packagePath } from '../../common/paths.js';
 import { withDataset } from '../../compat/open.js';
+import { checkedWritesSql } from '../../dataset/checked-writes.js';
 import { impactByRun } from '../../results/derived/impacts.js';
 import { setupFingerprintOf } from '../../workflows/fingerprint.js';
 import { runInstalled } from '../testing/installed.js';
@@ -40,8 +41,18 @@ test('a copy of Valkey’s example loses writes, and Valkey itself has the other
   const logs = join(out, 'campaign/captures', impact!.run_id, 'logs');
   const log = readFileSync(join(logs, readdirSync(logs).find((name) => name.startsWith('valkey1'))!), 'utf8');
   const keys = Number([...log.matchAll(/keys loaded: (\d+)/g)].at(-1)?.[1]) - TRIAL_KEYS;
-  const kept = acknowledged - lost;
-  assert.ok(kept <= keys && keys <= kept + impact!.in_doubt!, `Valkey has ${keys} keys, expected ${kept}`);
+  const [kept] = await withDataset(join(out, 'dataset'), (data) =>
+    data.query<{ before: number; all: number }>(
+      `SELECT (count(*) FILTER (done_ns - start_ns < return_at_s * 1e9))::INTEGER AS before, count(*)::INTEGER AS "all"
+       FROM (${checkedWritesSql()}) w JOIN load_times USING (run_id) JOIN runs USING (run_id) WHERE w.status = 'kept'`,
+    ),
+  );
+  assert.equal(kept!.all, acknowledged - lost);
+  // it does so when it returns, after which the load writes for over 5 s
+  assert.ok(
+    kept!.before <= keys && keys < kept!.all - 100,
+    `Valkey has ${keys} keys: ${JSON.stringify(kept)}`,
+  );
 
   // a stopped command would not continue with another configuration
   const stack = await describeStack(join(folder, 'valkey.ts'));

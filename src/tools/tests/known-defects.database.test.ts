@@ -21,9 +21,10 @@ const MAX_TRIES = 2;
 
 interface Truth {
   readonly disruptionS: number;
-  /** `all` stands for the writes that the store's log calls acknowledged. */
-  readonly lost?: number | 'all';
-  readonly unreadable?: 'all';
+  readonly returnS?: number;
+  /** A word stands for the writes that the store's log calls so. */
+  readonly lost?: number | 'wiped';
+  readonly unreadable?: 'acknowledged';
   readonly file?: string;
 }
 
@@ -37,8 +38,9 @@ const TRUTHS: Record<string, Truth | null> = {
   'driver-hangs': { disruptionS: UNTIL_END_S },
   'wrong-values': { disruptionS: 2, lost: 7 },
   'late-then-lost': { disruptionS: 2.5, lost: 5 },
-  'lost-at-restart': { disruptionS: 2, lost: 'all' },
-  unreadable: { disruptionS: 2, unreadable: 'all' },
+  'lost-at-restart': { disruptionS: 2, lost: 'wiped' },
+  'slow-return': { disruptionS: 2, returnS: 8 },
+  unreadable: { disruptionS: 2, returnS: Number.POSITIVE_INFINITY, unreadable: 'acknowledged' },
   'stale-read': { disruptionS: 2, file: 'linearizable.ts' },
   'never-worked': null,
 };
@@ -73,23 +75,29 @@ test.concurrent.for(ROWS.toReversed())(
     for (const phrase of phrases) assert.ok(tells(all, phrase), `expected “${phrase}” in:\n${all}`);
     if (!truth) return assert.doesNotMatch(all, /, fault injected/);
 
-    assert.match(all, /starting\n.*ready.*\n.*fault injected\n(.*\n)*.*fault lifted.*\n.*final reads\n/);
+    assert.match(
+      all,
+      /starting\n.*ready.*\n.*fault injected\n(.*\n)*.*fault lifted.*\n(.*\n)*.*final reads\n/,
+    );
     const impacts = await withDataset(join(out, 'dataset'), impactByRun);
     const impact = [...impacts.values()].find(({ run_id }) => !/-a\d$/.test(run_id))!;
     const facts = `${JSON.stringify(impact)}\n${all}`;
     assert.ok(Math.abs(impact.disruption_s! - truth.disruptionS) <= MAX_ERROR_S, facts);
     assert.equal(impact.recovered, truth.disruptionS < UNTIL_END_S, facts);
-    const acknowledged = acknowledgedIn(join(out, 'campaign/captures', impact.run_id, 'logs'));
+    if (truth.returnS === Number.POSITIVE_INFINITY) assert.equal(impact.return_ending, 'worse', facts);
+    else if (impact.recovered)
+      assert.ok(Math.abs(impact.return_disruption_s! - (truth.returnS ?? 0)) <= MAX_ERROR_S, facts);
+    const logged = (word: string) => writesIn(join(out, 'campaign/captures', impact.run_id, 'logs'), word);
     const counts = [
       [impact.lost_writes, truth.lost ?? 0],
       [impact.unreadable_writes, truth.unreadable ?? 0],
-      [impact.lost_writes! + impact.unreadable_writes! + impact.verified_writes!, 'all'],
+      [impact.lost_writes! + impact.unreadable_writes! + impact.verified_writes!, 'acknowledged'],
     ] as const;
     // the node may be killed between its log and its answer
     for (const [count, expected] of counts)
       assert.ok(
-        expected === 'all' ? [0, 1].includes(acknowledged - count!) : count === expected,
-        `expected ${expected} of ${acknowledged} writes, received ${count}: ${facts}`,
+        typeof expected === 'string' ? [0, 1].includes(logged(expected) - count!) : count === expected,
+        `expected ${expected} of ${logged('acknowledged')} writes, received ${count}: ${facts}`,
       );
   },
 );
@@ -121,7 +129,7 @@ function tells(text: string, phrase: string): boolean {
   );
 }
 
-function acknowledgedIn(logs: string): number {
+function writesIn(logs: string, word: string): number {
   const text = readdirSync(logs).map((name) => readFileSync(join(logs, name), 'utf8'));
-  return new Set(text.join('\n').match(/acknowledged k\d+/g)).size;
+  return new Set(text.join('\n').match(new RegExp(`${word} k\\d+`, 'g'))).size;
 }

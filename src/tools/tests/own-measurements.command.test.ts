@@ -158,7 +158,7 @@ test('a log that stops is an outage that did not end, and a light load is none',
   assertEachTells(
     (await judgeLimits(data, { maxDowntimeS: 60 })).problems,
     ['ends', 'cannot tell', 'before service was back'],
-    ['stops', 'cannot tell', 'before service was back'],
+    ['stops', 'still worse'],
   );
 });
 

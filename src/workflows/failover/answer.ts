@@ -16,7 +16,8 @@ export interface Answer {
 
 const LEGEND =
   '\nDisruption: for how long requests failed, or were late (by default, after 1 s). Downtime: each second counts by the share that did.\n' +
-  'Failover time: until another node led. Verified: acknowledged writes that were read back.\n';
+  'Failover time: until another node led. Verified: acknowledged writes that were read back.\n' +
+  'Return: the disruption once the fault was lifted, under load. The other times end before that.\n';
 
 /**
  * @param lastLine ends the tables

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'vitest';
+import { answersOfRuns } from '../../../answers/answers-of-runs.js';
 import { judgeLimits, type Limits, latenessOf } from '../../../answers/limits.js';
-import { withLateness } from '../../../compat/open.js';
+import { withDataset, withLateness } from '../../../compat/open.js';
 import { ingest } from '../../../ingest/ingest.js';
 import { subset } from '../../../sharing/rewrite/subset.js';
 import { afterFile } from '../../testing/after-file.js';
@@ -14,6 +15,7 @@ type Answer = { ms: number; outcome?: string } | undefined;
 const OK = { ms: 2 };
 const FAIL = { ms: 2, outcome: 'fail' };
 const during = (s: number, from: number, to: number) => s >= from && s < to;
+const isEvery = (n: number, s: number) => Math.round(100 * s) % n === 0;
 const heldUntil = (s: number, end: number, usualMs = 2) => ({
   ms: usualMs + (during(s, 20, end) ? 1000 * (end - s) : 0),
 });
@@ -30,10 +32,11 @@ function openLoop(answer: (s: number, kind: string) => Answer): string {
 }
 
 /** Two writers and two readers, whom the table does not name. */
-function closedLoop(answer: (s: number, kind: string) => { ms: number }): string {
+function closedLoop(answer: (s: number, kind: string, worker: number) => { ms: number }): string {
   const rows: string[] = [];
-  for (const kind of ['write', 'write', 'read', 'read'])
-    for (let s = 0; s < 50; s += 0.03 + answer(s, kind).ms / 1000) rows.push(row(s, answer(s, kind), kind));
+  for (const [worker, kind] of ['write', 'write', 'read', 'read'].entries())
+    for (let s = 0; s < 50; s += 0.03 + answer(s, kind, worker).ms / 1000)
+      rows.push(row(s, answer(s, kind, worker), kind));
   return `sent_s,latency_ms,outcome,kind\n${rows.join('')}`;
 }
 
@@ -46,6 +49,17 @@ const folder = writeFiles(afterFile, {
   'early-errors-excuse-a-third.csv': openLoop((s, kind) =>
     kind === 'write' && !during(s, 15, 20) && Math.round(100 * s) % 3 < (s < 20 ? 2 : 1) ? FAIL : OK,
   ),
+  'one-writer-waits.csv': closedLoop((s, _, worker) => (worker === 0 && s > 20.5 ? heldUntil(s, 41) : OK)),
+  'steady-errors.csv': openLoop((s) => (isEvery(97, s) ? FAIL : OK)),
+  'dead-shard.csv': openLoop((s) => (s >= 20 && (s < 22 || isEvery(31, s)) ? FAIL : OK)),
+  'dead-shard-after-a-blip.csv': openLoop((s) =>
+    during(s, 15, 15.4) || (s >= 20 && isEvery(31, s)) ? FAIL : OK,
+  ),
+  'dies-late.csv': openLoop((s) => (s >= 44 && isEvery(23, s) ? FAIL : OK)),
+  'slow-last-second.csv': openLoop((s) => (during(s, 20, 22) ? FAIL : { ms: s < 49 ? 2 : 1300 })),
+  'fails-in-last-second.csv': openLoop((s) => (during(s, 20, 22) || s >= 49 ? FAIL : OK)),
+  'flaps.csv': openLoop((s) => (s >= 20 && s % 4 < 0.4 ? FAIL : OK)),
+  'stays-slow.csv': openLoop((s) => ({ ms: s < 20 ? 2 : 800 })),
   'held.csv': openLoop((s) => heldUntil(s, 20.9)),
   'held-closed.csv': closedLoop((s) => heldUntil(s, 20.6)),
   'held-briefly.csv': openLoop((s) => heldUntil(s, 20.15)),
@@ -68,17 +82,38 @@ async function judge(run: string, limits: Limits, of = data): Promise<string> {
 test.for<[string, RegExp]>([
   ['calm', /^passes$/],
   ['writes-in-batches', /^passes$/],
-  ['writers-wait', /cannot tell, because no write succeeded in time for 20 s/],
+  ['writers-wait', /^writers-wait: writes slow for 2[01] s, expected at most 5 s$/],
+  ['one-writer-waits', /^one-writer-waits: half of the writes were slow for 2[01] s, expected/],
   ['writes-vanish', /cannot tell, because no write succeeded in time for 20 s/],
-  ['early-errors', /cannot tell, because no write succeeded in time for 30 s/],
-  ['early-errors-excuse-a-third', /cannot tell, because its downtime is 5(\.\d+)? s/],
-])('plain counts check the disruption of “%s”', async ([run, verdict]) => {
+  ['early-errors', /not back: writes down for ≥ 29 s.*\n.*still worse.*: 50 % .* at the end, and 0 % before/],
+  ['early-errors-excuse-a-third', /not back: a third of the writes failed for ≥ 29 s/],
+  ['steady-errors', /^passes$/],
+  [
+    'dead-shard',
+    /still worse.*: 3\.\d % of the requests failed or were late at the end, and 0 % before the fault/,
+  ],
+  ['dead-shard-after-a-blip', /still worse.*: 3\.\d % .* and 0 % before the fault/],
+  ['dies-late', /still worse/],
+  ['slow-last-second', /^passes$/],
+  ['fails-in-last-second', /cannot tell, because .* let the load go on for 5 s after the outage/],
+  ['flaps', /not back|still worse|cannot tell/],
+])('the gate on “%s”', async ([run, verdict]) => {
   assert.match(await judge(run, { maxDisruptionS: 5 }), verdict);
 });
 
+test('latency that stays much higher is told', async () => {
+  const answers = (await withDataset(data, answersOfRuns)).split(/^(?=\S)/m);
+  assert.deepEqual(
+    answers
+      .filter((text) => /Requests took/.test(text))
+      .map((text) => text.match(/^[\w-]+|Requests took.*/gm)),
+    [['stays-slow', 'Requests took 800 ms at the end, and 2 ms before the fault.']],
+  );
+});
+
 test.for<[string, RegExp]>([
-  ['held', /^held: down for 0\.9 s, expected at most 0\.3 s$/],
-  ['held-closed', /^held-closed: down for 0\.6 s, expected at most 0\.3 s$/],
+  ['held', /^held: slow for 0\.9 s, expected at most 0\.3 s$/],
+  ['held-closed', /^held-closed: slow for 0\.6 s, expected at most 0\.3 s$/],
   ['tool-stopped', /cannot tell, because nothing was answered for 0\.81 s/],
   ['held-briefly', /^passes$/],
   ['refused-briefly', /^passes$/],

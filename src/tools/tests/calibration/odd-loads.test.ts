@@ -67,6 +67,16 @@ const LOADS: Record<string, [file: string, lengthS: number, reads: number, write
 
 const folder = writeFiles(afterFile, {
   ...Object.fromEntries(Object.entries(LOADS).map(([name, [file]]) => [`${name}.csv`, file])),
+  'two-hang-for-good.csv': closedLoop((s, worker) => (worker >= 4 && s > 10.3 ? undefined : OK)),
+  'two-leave-later.csv': closedLoop((s, worker) => (worker >= 4 && s > 30 ? undefined : OK)),
+  'two-back-off.csv': closedLoop((s, worker) => {
+    if (worker < 4 || !during(s, 10.3, 30)) return OK;
+    return s % 5 < 0.4 ? FAIL : undefined;
+  }),
+  'batches.csv': openLoop(100, (s) => (s % 2 >= 1 ? undefined : during(s, 12, 13) ? FAIL : OK)),
+  'cancelled.csv': openLoop(200, (s) =>
+    s > 39.9 ? { ms: 1000 * (40 - s), outcome: 'unknown' } : { ms: 100 },
+  ),
   'probe.csv': openLoop(0.5, (s) => (during(s, 10, 20) ? FAIL : OK)),
   'slow-probe.csv': openLoop(0.25, (s) => (during(s, 12, 24) ? FAIL : OK)),
   'strays.csv': openLoop(20, (s) => (s === 12.5 || s === 17 ? FAIL : OK)),
@@ -97,6 +107,26 @@ test.for(Object.entries(LOADS))('the length and the depth of “%s”', ([name, 
   assertNear(run.reads_hit, reads, 0.1);
   assertNear(run.writes_hit, writes, 0.1);
   assert.deepEqual([run.healthy_before, run.recovered], [true, true]);
+});
+
+test('workers that end with the fault are not back, unlike those that leave later', () => {
+  const [hung, left] = [impacts.get('two-hang-for-good')!, impacts.get('two-leave-later')!];
+  assertNear(hung.disruption_s, 29.7, 1.5);
+  assertNear(hung.reads_hit, 1 / 3, 0.02);
+  assert.deepEqual([hung.ending, left.ending, left.disruption_s], ['worse', 'back', 0]);
+});
+
+test('workers that back off are missing until they are served again', () => {
+  assertNear(impacts.get('two-back-off')!.disruption_s, 19.7, 0.5);
+});
+
+test('the pauses between batches are no outage, and nor are requests that the end of the load cancels', () => {
+  const { disruption_s, downtime_s, ending } = impacts.get('batches')!;
+  assert.ok(
+    disruption_s! <= 2 && downtime_s! <= 2 && ending === 'back',
+    `${disruption_s} ${downtime_s} ${ending}`,
+  );
+  assert.deepEqual([impacts.get('cancelled')!.disruption_s, impacts.get('cancelled')!.ending], [0, 'back']);
 });
 
 test('a probe every two seconds shows its outage, and its pauses are none', () => {

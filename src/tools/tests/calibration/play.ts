@@ -1,8 +1,7 @@
 import { createRandom } from '../../../common/random.js';
 import { type MadeUpCapture, START_NS, toNs } from '../../testing/made-up-runs.js';
-import type { Truth } from './truths.js';
+import { HICCUP_S, SHARDS, STOP_S, type Truth } from './truths.js';
 
-const LATENCY_S = 0.002;
 /** A late write is acknowledged after the client's deadline of 10 s. */
 const LATE_S = 11;
 
@@ -16,7 +15,8 @@ interface Request {
 
 /** Returns the capture that a client would have recorded, and how many writes its defect concerns. */
 export function play(truth: Truth): { capture: MadeUpCapture; writes: number } {
-  const { defect, durationS, faultS, perS, workers } = truth;
+  const { defect, faultS, perS, workers, returnS } = truth;
+  const durationS = truth.durationS + returnS;
   const requests = requestsOf(truth);
   const isLate = defect === 'late and lost' || defect === 'late and kept';
   const isChosen = ({ kind, isOk, dueS }: Request) =>
@@ -59,6 +59,7 @@ export function play(truth: Truth): { capture: MadeUpCapture; writes: number } {
       consistency_expected: 'none',
       workers: workers ?? 8,
       duration_s: durationS,
+      return_at_s: returnS > 0 ? truth.durationS : null,
       arrivals: workers ? 'closed' : 'open',
       offered_per_s: workers ? null : perS,
       client_settings: JSON.stringify({ final_reads: defect !== 'not read back' }),
@@ -81,30 +82,34 @@ export function play(truth: Truth): { capture: MadeUpCapture; writes: number } {
 }
 
 function requestsOf(truth: Truth): Request[] {
-  const { perS, workers, durationS, faultS, defect } = truth;
+  const { perS, workers, durationS, faultS, defect, earlier, hiccupS } = truth;
   const random = createRandom(truth.seed);
   const pause = (meanS: number) => -Math.log(1 - random()) * meanS;
+  const latencyS = truth.latencyS * (workers ? Math.min(1, (200 * workers) / perS) : 1);
   const send = (dueS: number, client: number): Request => {
-    const kind = random() < 0.5 ? 'read' : 'write';
-    const outage = truth.outages.find(({ fromS, toS }) => dueS >= fromS && dueS < toS);
+    const isIn = (fromS: number, toS: number) => dueS >= fromS && dueS < toS;
+    const kind = (truth.hasWriters ? client % 2 === 0 : random() < 0.5) ? 'read' : 'write';
+    const outage = truth.outages.find(({ fromS, toS }) => isIn(fromS, toS));
     const isSpared = !outage || (truth.hasBursts && (dueS - outage.fromS) % 0.5 >= 0.25);
     const isHit = !isSpared && [kind, 'both'].includes(truth.hits) && random() < truth.share;
-    const isSick =
-      defect === 'never worked' || (defect === 'sick before' && dueS < faultS && kind === 'write');
-    const isOk = !isSick && random() >= truth.background && (!isHit || truth.queues);
-    return {
-      kind,
-      client,
-      dueS,
-      isOk,
-      doneS:
-        (isHit && isOk ? outage.toS : dueS) + LATENCY_S * (workers ? Math.min(1, (200 * workers) / perS) : 1),
-    };
+    const isRefused = [
+      isHit && !truth.queues,
+      random() < truth.background,
+      defect === 'never worked',
+      defect === 'sick before' && kind === 'write' && dueS < faultS,
+      defect === 'a shard stays dead' && isIn(faultS, durationS) && random() < 1 / SHARDS,
+      defect === 'the return stops service' && isIn(durationS + 3, durationS + 3 + STOP_S),
+      earlier === 'a blip' && isIn(faultS / 2, faultS / 2 + 0.2),
+      earlier === 'failing writes' && kind === 'write' && dueS < 2,
+    ].includes(true);
+    const hiccupEndS = hiccupS && isIn(hiccupS, hiccupS + HICCUP_S) ? hiccupS + HICCUP_S : dueS;
+    const servedS = isRefused ? dueS : isHit ? outage.toS : hiccupEndS;
+    return { kind, client, dueS, isOk: !isRefused, doneS: servedS + latencyS };
   };
   const requests: Request[] = [];
   for (let client = 0; client < (workers ?? 1); client++) {
     // a dataset counts its time from the first request
-    for (let dueS = client / perS; dueS < durationS; ) {
+    for (let dueS = client / perS; dueS < durationS + truth.returnS; ) {
       const request = send(dueS, client);
       requests.push(request);
       const waitS = request.doneS - dueS;

@@ -15,6 +15,7 @@ const values = new Map();
 /** @type {string | undefined} */
 let leader = self === 'second' ? 'first' : undefined;
 let tookOverAt = -Infinity;
+let returnedAt = -Infinity;
 let isPeerBack = false;
 /** The requests, and among them the writes, that this node has got since it took over. */
 const seen = { requests: 0, writes: 0 };
@@ -55,6 +56,7 @@ async function serve(key, value) {
   if (defect === 'never-worked' && !key.startsWith('trial')) throw new Error('quota exceeded');
   if (defect === 'failing-share' && self === 'second' && !isPeerBack && ++seen.requests % 3 === 0)
     throw new Error('a shard is missing');
+  if (defect === 'slow-return' && performance.now() < returnedAt + DEFECT_MS) throw new Error('resyncing');
   if (defect === 'slow-answers' && isDefective()) await sleep(1500);
   return value === undefined ? read(key) : write(key, value);
 }
@@ -62,8 +64,12 @@ async function serve(key, value) {
 /** Tells `first` who leads, when it has started. */
 function welcome() {
   isPeerBack = leader === self;
+  if (isPeerBack) returnedAt = performance.now();
   // as a replica does whose primary comes back empty
-  if (isPeerBack && defect === 'lost-at-restart') values.clear();
+  if (isPeerBack && defect === 'lost-at-restart') {
+    for (const key of values.keys()) console.log(`wiped ${key}`);
+    values.clear();
+  }
   return leader ?? '';
 }
 
