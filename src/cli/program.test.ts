@@ -13,7 +13,7 @@ function firstGroup(help: string, heading: string): string[] {
 
 test('the help leads with what most people need', () => {
   assert.deepEqual(firstGroup(program.helpInformation(), 'Commands:'), [
-    ...['failover', 'reproduce', 'collect', 'ingest', 'report', 'figures', 'explore', 'jupyter'],
+    ...['jupyter', 'figures', 'dataset', 'reproduce', 'failover', 'collect', 'ingest'],
   ]);
   assert.deepEqual(firstGroup(helpOf('collect'), 'Options:'), [
     ...['--list', '--databases', '--stack', '--trials', '--out', '--dry-run'],

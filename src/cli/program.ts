@@ -7,10 +7,10 @@ import { COMMANDS } from './commands/index.js';
 import { commandsHeading, type DefineCommand } from './options.js';
 import { Exit, print, printAside } from './terminal.js';
 
-/** The commands under their headings. Those that most people need come first. */
+/** The commands under their headings. The first are in the order of the README. */
 export const GROUPS: Readonly<Record<string, readonly string[]>> = {
-  '': ['failover', 'reproduce', 'collect', 'ingest', 'report', 'figures', 'explore', 'jupyter'],
-  'More to do with a dataset:': ['check', 'compare', 'summary', 'dataset'],
+  '': ['jupyter', 'figures', 'dataset', 'reproduce', 'failover', 'collect', 'ingest'],
+  'More to do with a dataset:': ['report', 'explore', 'summary', 'check', 'compare'],
   'Rarely needed:': ['setup', 'hosts', 'known', 'notebooks', 'kernel'],
   'Develop dqlite-reliability:': ['test', 'bench', 'readme'],
 };

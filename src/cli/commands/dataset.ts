@@ -23,7 +23,7 @@ const FORCE_OPTION = [
 export const dataset: DefineCommand = (program) => {
   const group = program
     .command('dataset')
-    .description('describe, share, merge, upgrade and verify datasets, and copy parts of them')
+    .description('share a dataset, or describe, merge, subset, upgrade or verify one')
     .addHelpText('after', '\nExample:\n  npm run dataset -- info data/reference');
   const command = (name: string, example: string): Command =>
     group.command(name).addHelpText('after', `\nExample:\n  npm run dataset -- ${example}`);

@@ -10,7 +10,7 @@ import { choice, commaList, type DefineCommand, parser, positiveInteger } from '
 export const figures: DefineCommand = (program) => {
   const command = program
     .command('figures')
-    .description('draw the figures of a dataset, or of a file of requests, as SVG, PDF and PNG')
+    .description('draw figures for a paper, or plot your own results, as PDF, SVG and PNG')
     .argument('[files...]', 'files that define your own figures, to draw instead of the built-in ones');
   addDataOptions(
     command,

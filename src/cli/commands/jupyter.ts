@@ -7,7 +7,7 @@ const STOP_WITHIN_MS = 30_000;
 export const jupyter: DefineCommand = (program) => {
   program
     .command('jupyter')
-    .description('open the notebooks in Jupyter, and install Jupyter if it is missing')
+    .description('explore the data in Jupyter, which is installed if it is missing')
     .option('--data <dir>', 'dataset to use; default: $DATASET if set, else each notebook’s own default')
     .option('--port <number>', 'port for Jupyter')
     .option('--no-browser', 'only print the address, to connect from VS Code or another machine')

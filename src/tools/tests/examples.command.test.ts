@@ -96,9 +96,11 @@ test('the commands on pages can be parsed', async () => {
   const manual = readdirSync(packagePath('docs'), { recursive: true, encoding: 'utf8' });
   const pages = ['README.md', ...manual.filter((file) => file.endsWith('.md')).map((file) => `docs/${file}`)];
   const readme = pages.map((page) => readFileSync(packagePath(page), 'utf8')).join('\n');
-  const blocks = [...readme.matchAll(/```sh\n(.*?)```/gs)].flatMap(([, block]) => block!.split('\n'));
+  const blocks = [...readme.matchAll(/```(?:sh|console)\n(.*?)```/gs)].flatMap(([, block]) =>
+    block!.split('\n'),
+  );
   const inline = [...readme.matchAll(/`(npm run [^`]* -- [^`]*)`/g)].map(([, line]) => line!);
-  const lines = [...blocks, ...inline].map((line) => line.replace(/\s+#.*/, '').trim());
+  const lines = [...blocks, ...inline].map((line) => line.replace(/^\$ |\s+#.*/g, '').trim());
   const typed = lines.filter((line) => /^npm (?!install )/.test(line));
   assert.ok(typed.length > 10);
   for (const line of typed) await type(line, true);

@@ -117,7 +117,7 @@ test('the five plots are of the user’s data/reference, if there is one', async
 });
 
 test('the README’s `pack` works, and no command changes a shipped dataset', async () => {
-  const [, args] = /^npm run dataset -- (pack \S+ \S+)/m.exec(README) ?? [];
+  const [, args] = /^\$ npm run dataset -- (pack \S+ \S+)/m.exec(README) ?? [];
   assertTells(await run(`dataset ${args} --title Borrowed`), 'licence: CC-BY-4.0');
   assert.ok((await readFile(join(installed.folder, 'study.tar'))).includes('title: "Borrowed"'));
   for (const command of ['describe --title Borrowed', 'upgrade', 'page'])
@@ -129,11 +129,28 @@ test('the README’s cell runs', async () => {
   const [, cell = ''] = /```ts\n(import \{ openDataset.*?)```/s.exec(README) ?? [];
   await writeFile(
     join(installed.folder, 'cell.mjs'),
-    cell.replace(/^plot\(.*/m, 'console.log((await $&).svg)'),
+    cell.replace(/^bars$/m, 'console.log(bars.svg)'),
   );
   const { stdout, stderr } = await execa(process.execPath, ['cell.mjs'], { cwd: installed.folder });
   assert.match(stdout, /<svg/);
   assert.equal(stderr, '');
+  assert.match(read('reads.pdf'), /^%PDF/);
+});
+
+test('the README’s commands print what it shows', async () => {
+  const [, table = ''] = /```csv\n(.*?)```/s.exec(README) ?? [];
+  const folder = join(installed.folder, 'readme');
+  await mkdir(folder);
+  await writeFile(join(folder, 'results.csv'), table);
+  const examples = [...README.matchAll(/```console\n\$ npm run (\w+) -- (.*?)\n(.*?)```/gs)];
+  // `failover` needs a cluster, and measures other numbers each time
+  const repeatable = examples.filter(([, script]) => script !== 'failover');
+  assert.equal(repeatable.length, 3);
+  const withoutSizes = (text: string) => text.replace(/\d+ bytes/g, 'SIZE');
+  for (const [, script, args, shown = ''] of repeatable) {
+    const printed = withoutSizes(await run(`${script} ${args}`, 0, folder));
+    for (const part of shown.split('…')) assert.ok(printed.includes(withoutSizes(part).trim()), `${part}\n${printed}`);
+  }
 });
 
 test.for(['summary --data', 'check --data', 'dataset info', 'dataset verify'])(
