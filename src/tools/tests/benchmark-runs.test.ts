@@ -81,7 +81,11 @@ test('a filling phase that 0.4.0 stored as an outage is corrected without the re
   ];
   writeFileSync(join(copy, 'results/impact.csv'), `${[header, ...stored].join('\n')}\n`);
   assert.deepEqual(
-    await withDataset(copy, (old) => old.query('SELECT disruption_s, recovered, healthy_before FROM impact')),
+    await withDataset(copy, (old) =>
+      old.query(
+        'SELECT disruption_s, recovered, healthy_before FROM impact SEMI JOIN stored_impact USING (run_id) ORDER BY run_id',
+      ),
+    ),
     [
       { disruption_s: 0, recovered: true, healthy_before: null },
       { disruption_s: 0, recovered: true, healthy_before: true },

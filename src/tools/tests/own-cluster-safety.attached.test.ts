@@ -40,18 +40,15 @@ describe.concurrent('a cluster that its owner runs', () => {
     // each trial forgets every second key that it has written, so the second trial would find those of the first
     const inject = `async () => {
       const old = new Set(readFileSync('old', 'utf8').split('\\n'));
-      const gone = keys().filter((key) => !old.has(key) && /k\\d*[02468]$/.test(key));
+      const prefixOf = (key) => key.replace(/k\\d+$/, '');
+      const gone = keys().filter((key) => !old.has(prefixOf(key)) && /k\\d*[02468]$/.test(key));
+      writeFileSync('old', keys().map(prefixOf).join('\\n'));
       gone.forEach(remove);
       appendFileSync('gone', gone.length + ' ');
     }`;
-    const setUp = `async setUp() { if (!existsSync('busy')) writeFileSync('old', keys().join('\\n')); writeFileSync('busy', ''); }`;
-    const lift = `async () => rmSync('busy', { force: true })`;
-    const cluster = ownCluster(
-      t,
-      `${setUp}, faults: { forgets: { inject: ${inject}, lift: ${lift}, confirm: async () => true } }`,
-    );
+    const cluster = ownCluster(t, `faults: { forgets: { inject: ${inject}, confirm: async () => true } }`);
     for (const key of ['k0', 'trial1a']) writeFileSync(join(cluster.folder, 'keys', key), 'mine');
-    writeFileSync(join(cluster.folder, 'old'), 'k0');
+    writeFileSync(join(cluster.folder, 'old'), ''); // the prefix of the owner's key
     const { all, exitCode } = await cluster.run('failover db.ts --hit staging --trials 2 --rate 20');
     const rows = await withDataset(join(cluster.folder, 'failover/db/dataset'), (data) =>
       data.query<{ lost: number }>('SELECT lost_writes::INTEGER AS lost FROM impact ORDER BY run_id'),
