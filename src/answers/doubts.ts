@@ -1,6 +1,7 @@
 import { counted } from '../common/counted.js';
 import { isOwnLoad } from '../results/core/setting.js';
 import type { LimitedRun } from '../results/derived/limits.js';
+import { EDGES_S } from '../results/derived/plain-counts.js';
 import { LATE_AFTER_S } from '../vocabulary/back.js';
 import { NO_EFFECT_SEEN, NO_FAULT } from '../vocabulary/faults.js';
 import { NOT_HEALTHY } from './disruption-words.js';
@@ -56,6 +57,7 @@ export function doubtOfLength(run: LimitedRun, unseenS = LATE_AFTER_S): string |
     exceeds(run.least_by_gap_s) && `no ${counted_kind} succeeded in time for ${time(counted_gap_s)}`,
     exceeds(run.least_by_downtime_s) && `its downtime is ${time(downtime_s)}`,
     exceeds((run.least_by_silence_s ?? 0) - unseenS) && `nothing was answered for ${time(longest_gap_s)}`,
+    exceeds((run.thin_s ?? 0) - EDGES_S) && `its file lacks many requests for ${time(run.thin_s)}`,
   ].filter(Boolean);
   return count
     ? `${count}, which a disruption of ${time(lengthS)} does not explain: look at its requests with npm run explore`

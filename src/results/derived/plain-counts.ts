@@ -1,4 +1,4 @@
-import { FILLING_WORKLOAD } from '../../vocabulary/workloads.js';
+import { FILLING_WORKLOAD, OWN_WORKLOAD } from '../../vocabulary/workloads.js';
 import { MIN_MISSING } from '../core/late-seconds.js';
 import { MAX_LATE_SHARE } from '../disruption/rules.js';
 
@@ -13,10 +13,12 @@ export interface PlainCounts {
   least_by_downtime_s: number | null;
   /** The same for `longest_gap_s`, which also shows pauses of less than a second. The time after which a request is late is not yet subtracted. */
   least_by_silence_s: number | null;
+  /** For how long after the fault the file of an open loop lacks a third of its rows, as if its tool had only recorded the answered requests. */
+  thin_s: number | null;
 }
 
 /** Whole seconds are off by up to one at each edge. */
-const EDGES_S = 2;
+export const EDGES_S = 2;
 /** A kind of request must have worked in these last seconds before the fault. */
 const RECENT_S = 4;
 const END_S = 'coalesce(return_at_s, runs.duration_s)';
@@ -40,10 +42,20 @@ export const PLAIN_COUNTS_SQL = `
       FROM (SELECT *, sum(offered) OVER (PARTITION BY run_id, kind ORDER BY second) - offered AS sent_before FROM counted)
       WHERE in_time > 0 WINDOW own AS (PARTITION BY run_id, kind ORDER BY second)
     ) GROUP BY ALL
+  ), rates AS (
+    SELECT run_id, second, fault_s, duration_s, sum(offered) AS due,
+      min(due) FILTER (second + 1 <= fault_s AND second >= fault_s - 2 * ${RECENT_S}) OVER (PARTITION BY run_id) AS least_due
+    FROM counted SEMI JOIN (FROM runs WHERE workload = '${OWN_WORKLOAD}' AND arrivals = 'open') USING (run_id) GROUP BY run_id, second, fault_s, duration_s
+  ), thinned AS (
+    SELECT run_id, coalesce(min(second) FILTER (second > from_s AND NOT is_thin), any_value(duration_s)) - from_s AS thin_s FROM (
+      SELECT *, due < least_due * 2 / 3 AS is_thin, min(second) FILTER (due < least_due * 2 / 3) OVER (PARTITION BY run_id) AS from_s
+      FROM rates WHERE second + 1 > fault_s AND least_due >= 2 * ${MIN_MISSING}
+    ) WHERE from_s <= fault_s + ${RECENT_S} GROUP BY run_id, from_s
   ), bounds AS (
     SELECT *, gap_s - pause_s - ${EDGES_S} - ${MIN_MISSING} / per_s AS least_s FROM kinds JOIN gaps USING (run_id, kind)
   )
   SELECT run_id, arg_max(gap_s, least_s)::DOUBLE AS counted_gap_s, arg_max(kind, least_s) AS counted_kind, max(least_s)::DOUBLE AS least_by_gap_s,
     (any_value(downtime_s) - (1 - min(in_time_before) + ${MAX_LATE_SHARE}) * max(after_s) - ${EDGES_S})::DOUBLE AS least_by_downtime_s,
-    (any_value(longest_gap_s) - min(if(pause_s > 0, pause_s + ${EDGES_S}, 0)) - 2 * ${MIN_MISSING} / sum(per_s))::DOUBLE AS least_by_silence_s
-  FROM bounds JOIN impact USING (run_id) GROUP BY run_id`;
+    (any_value(longest_gap_s) - min(if(pause_s > 0, pause_s + ${EDGES_S}, 0)) - 2 * ${MIN_MISSING} / sum(per_s))::DOUBLE AS least_by_silence_s,
+    any_value(thin_s)::DOUBLE AS thin_s
+  FROM bounds JOIN impact USING (run_id) LEFT JOIN thinned USING (run_id) GROUP BY run_id`;

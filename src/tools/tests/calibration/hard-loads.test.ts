@@ -50,6 +50,8 @@ const folder = writeFiles(afterFile, {
     kind === 'write' && !during(s, 15, 20) && Math.round(100 * s) % 3 < (s < 20 ? 2 : 1) ? FAIL : OK,
   ),
   'one-writer-waits.csv': closedLoop((s, _, worker) => (worker === 0 && s > 20.5 ? heldUntil(s, 41) : OK)),
+  'only-answers.csv': openLoop((s) => (during(s, 20, 40) && !isEvery(3, s) ? undefined : OK)),
+  'ramps-down.csv': openLoop((s) => (s >= 35 && !isEvery(3, s) ? undefined : OK)),
   'steady-errors.csv': openLoop((s) => (isEvery(97, s) ? FAIL : OK)),
   'dead-shard.csv': openLoop((s) => (s >= 20 && (s < 22 || isEvery(31, s)) ? FAIL : OK)),
   'dead-shard-after-a-blip.csv': openLoop((s) =>
@@ -87,6 +89,8 @@ test.for<[string, RegExp]>([
   ['writes-vanish', /cannot tell, because no write succeeded in time for 20 s/],
   ['early-errors', /not back: writes down for ≥ 29 s.*\n.*still worse.*: 50 % .* at the end, and 0 % before/],
   ['early-errors-excuse-a-third', /not back: a third of the writes failed for ≥ 29 s/],
+  ['only-answers', /cannot tell, because its file lacks many requests for 20 s/],
+  ['ramps-down', /^passes$/],
   ['steady-errors', /^passes$/],
   [
     'dead-shard',
