@@ -21,9 +21,7 @@ export function notesOn({ runs, impacts }: SystemRuns): string[] {
   const withVerdict = (verdict: SystemRun['consistency'], some: readonly SystemRun[]) =>
     some.filter(({ consistency }) => consistency === verdict);
   return [
-    ...(shown.some(isNotBack)
-      ? [`“${NOT_BACK}”: the run ${MEASURES.disruption_s.bound?.why}, so it cannot tell how long that takes.`]
-      : []),
+    ...new Set(shown.filter(isNotBack).map(notBackNote)),
     ...shown
       .filter((run) => run.healthy_before === false)
       .map(({ run_id }) => `In ${run_id}, ${NOT_HEALTHY}.`),
@@ -50,6 +48,14 @@ export function notesOn({ runs, impacts }: SystemRuns): string[] {
         : `Flagged, ${length} of ${counted(shown.length, 'run')}: ${meaning.split(';')[0]}`;
     }),
   ];
+}
+
+function notBackNote({ return_at_s }: SystemRun): string {
+  const why =
+    return_at_s === null
+      ? `the run ${MEASURES.disruption_s.bound?.why}, so it cannot tell`
+      : 'the fault was lifted before service was back, so the run cannot tell';
+  return `“${NOT_BACK}”: ${why} how long that takes.`;
 }
 
 /** A run that was down until its end needs no shares. */
