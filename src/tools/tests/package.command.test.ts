@@ -127,10 +127,7 @@ test('the README’s `pack` works, and no command changes a shipped dataset', as
 
 test('the README’s cell runs', async () => {
   const [, cell = ''] = /```ts\n(import \{ openDataset.*?)```/s.exec(README) ?? [];
-  await writeFile(
-    join(installed.folder, 'cell.mjs'),
-    cell.replace(/^bars$/m, 'console.log(bars.svg)'),
-  );
+  await writeFile(join(installed.folder, 'cell.mjs'), cell.replace(/^bars$/m, 'console.log(bars.svg)'));
   const { stdout, stderr } = await execa(process.execPath, ['cell.mjs'], { cwd: installed.folder });
   assert.match(stdout, /<svg/);
   assert.equal(stderr, '');
@@ -149,7 +146,8 @@ test('the README’s commands print what it shows', async () => {
   const withoutSizes = (text: string) => text.replace(/\d+ bytes/g, 'SIZE');
   for (const [, script, args, shown = ''] of repeatable) {
     const printed = withoutSizes(await run(`${script} ${args}`, 0, folder));
-    for (const part of shown.split('…')) assert.ok(printed.includes(withoutSizes(part).trim()), `${part}\n${printed}`);
+    for (const part of shown.split('…'))
+      assert.ok(printed.includes(withoutSizes(part).trim()), `${part}\n${printed}`);
   }
 });
 
