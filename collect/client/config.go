@@ -19,6 +19,7 @@ type Config struct {
 	FinalReads     bool              `json:"final_reads"`
 	FinalWaitMs    int64             `json:"final_wait_ms"`
 	FinalTimeoutMs int64             `json:"final_timeout_ms"`
+	FinalLimitMs   int64             `json:"final_limit_ms"`
 	Setup          SetupConfig       `json:"setup"`
 	Arrivals       ArrivalsConfig    `json:"arrivals"`
 	Connections    int               `json:"connections"`

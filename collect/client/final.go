@@ -27,16 +27,22 @@ func finalConfig(config Config) Config {
 	if config.FinalTimeoutMs == 0 {
 		config.FinalTimeoutMs = config.DrainMs
 	}
+	if config.FinalLimitMs == 0 {
+		config.FinalLimitMs = config.FinalTimeoutMs
+	}
 	return config
 }
 
-// runFinal makes the reads that find lost writes, and repeats each until it succeeds or the time is up. It connects
-// anew, because the connections of the load may lead to a deposed leader, which still shows the writes that it lost.
+// runFinal makes the reads that find lost writes, and repeats each until it succeeds. It gives up once none has
+// succeeded for final_timeout_ms, or after final_limit_ms in all. It connects anew, because the connections of the load
+// may lead to a deposed leader, which still shows the writes that it lost.
 func runFinal(load Config, clock *Clock, newTarget func(Config) Target, recorder *Recorder, reads []Operation) {
 	config := finalConfig(load)
 	timeout := time.Duration(config.FinalTimeoutMs) * time.Millisecond
-	ctx, end := context.WithTimeout(context.Background(), timeout)
+	ctx, end := context.WithTimeout(context.Background(), time.Duration(config.FinalLimitMs)*time.Millisecond)
 	defer end()
+	stalled := time.AfterFunc(timeout, end)
+	defer stalled.Stop()
 	target := newTarget(config)
 	pool := Open(target, config.Connections)
 	defer pool.Close()
@@ -60,12 +66,17 @@ func runFinal(load Config, clock *Clock, newTarget func(Config) Target, recorder
 			for op := next(); op != nil; op = next() {
 				recorder.CountOffered()
 				// starts above the load's client numbers, whose unanswered operations may still take effect
-				executor.Run(op, config.Arrivals.InFlight+config.Arrivals.Workers+worker)
+				if executor.Run(op, config.Arrivals.InFlight+config.Arrivals.Workers+worker).outcome() == OK {
+					stalled.Reset(timeout)
+				}
 			}
 		}(worker)
 	}
-	drain(running, timeout)
-	end()
+	go func() {
+		running.Wait()
+		end()
+	}()
+	<-ctx.Done()
 	target.Cut()
 	running.Wait()
 }

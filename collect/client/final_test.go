@@ -114,3 +114,21 @@ func TestFinalReadsEndWhenTheirTimeIsUp(t *testing.T) {
 		t.Fatalf("expected reads without an answer, received %v", reads)
 	}
 }
+
+func TestFinalReadsGoOnWhileTheySucceed(t *testing.T) {
+	unread := func(service time.Duration, limitMs int64) int {
+		load, reads := verified(t, &stub{service: service}, Signals{}, func(c *Config) {
+			c.Keys.Fresh, c.Connections, c.FinalTimeoutMs, c.FinalLimitMs = true, 1, 500, limitMs
+		})
+		return len(successes(load, Write)) - len(successes(reads, Read))
+	}
+	if n := unread(40*time.Millisecond, 3_600_000); n > 0 {
+		t.Errorf("%d keys are unread, although reads kept succeeding", n)
+	}
+	if unread(40*time.Millisecond, 0) <= 0 {
+		t.Error("without a limit of their own, expected the reads to end after final_timeout_ms")
+	}
+	if unread(time.Hour, 3_600_000) <= 0 {
+		t.Error("expected reads that hang to end after final_timeout_ms")
+	}
+}

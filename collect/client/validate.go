@@ -21,6 +21,7 @@ func (c *Config) Validate() error {
 		checkBetween("drain_ms", float64(c.DrainMs), 0, math.MaxInt32),
 		checkBetween("final_wait_ms", float64(c.FinalWaitMs), 0, math.MaxInt32),
 		checkBetween("final_timeout_ms", float64(c.FinalTimeoutMs), 0, math.MaxInt32),
+		checkBetween("final_limit_ms", float64(c.FinalLimitMs), 0, 1e12),
 		checkBetween("setup.timeout_ms", float64(c.Setup.TimeoutMs), 1, math.MaxInt32),
 		oneOf("arrivals.kind", c.Arrivals.Kind, "open", "closed", "slices"),
 		checkBetween("connections", float64(c.Connections), 1, 10_000),

@@ -37,9 +37,9 @@ export interface SliceReport {
 const DRAIN_S = 15;
 /** How long the client waits to be told to begin its final reads, in s. A run tells it sooner, or fails. */
 const FINAL_WAIT_S = 180;
-/** How long the client tries to make its final reads, in s. For a stack, this counts from the last one that succeeded. */
+/** How long the client tries to make its final reads, in s. This counts from the last one that succeeded. */
 const FINAL_READS_S = 30;
-/** The final reads of a stack may take so many times as long as its load, as they do if each takes a second. */
+/** The final reads may take so many times as long as its load, as they do if each takes a second. */
 export const FINAL_READS_PER_LOAD = 15;
 /** At most this many requests wait for an answer at once. Beyond that, the client records requests as dropped instead of sending them. */
 const MAX_IN_FLIGHT = 10_000;
@@ -59,6 +59,7 @@ export function clientConfig(load: Load, addresses: readonly string[]): object {
       final_reads: true,
       final_wait_ms: ms(FINAL_WAIT_S),
       final_timeout_ms: ms(FINAL_READS_S),
+      final_limit_ms: ms(FINAL_READS_S + FINAL_READS_PER_LOAD * durationS),
     }),
     connections: workers,
     remember_leader: settings.remember_leader,
@@ -81,12 +82,11 @@ export function clientConfig(load: Load, addresses: readonly string[]): object {
   };
 }
 
-/** The load of a stack takes the client's configuration, and two more fields. */
+/** The load of a stack takes the client's configuration, and one more field. */
 export function stackLoadConfig(load: Load, addresses: readonly string[]): object {
   return {
     ...clientConfig(load, addresses),
     late_after_ms: 1000 * (load.settings.late_after_s ?? LATE_AFTER_S),
-    final_limit_ms: 1000 * (FINAL_READS_S + FINAL_READS_PER_LOAD * load.durationS),
   };
 }
 

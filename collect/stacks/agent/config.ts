@@ -10,7 +10,7 @@ export interface LoadConfig {
   readonly final_limit_ms: number;
   /** A request that takes longer shows that service is not healthy. */
   readonly late_after_ms: number;
-  /** How long the final reads wait in all for values that are missing. The Go client lacks this field, and the two before it. */
+  /** How long the final reads wait in all for values that are missing. The Go client lacks this field, and the one before it. */
   readonly final_catch_up_ms?: number;
   /** For how long all requests must succeed before the load begins, and how long it waits for that. Nor does the Go client have this one. */
   readonly warm_up?: { readonly healthy_ms: number; readonly timeout_ms: number };
