@@ -19,6 +19,8 @@ const CATCH_UP_SHARES = [0.05, 0.15, 0.3, 0.5];
 const MIN_PROGRESS = 0.1;
 /** A value that one read has missed must be found so often in a row. If one replica of three lacks it, that happens once in 130 tries. */
 const FINDS_IN_A_ROW = 12;
+/** Where reads may be stale, each key is read so often, since a read may reach any of the replicas. */
+const READS_OF_REPLICAS = 3;
 
 type Answer = Extract<Reply, { found: unknown }>;
 type Settings = Pick<
@@ -104,27 +106,27 @@ export async function makeFinalReads(
     await sleep(PAUSE_AFTER_FAILED_LIST_MS);
     return readList(failed);
   };
-  const readAll = stack.survivors ? readList : readEach;
 
   /** The next read may reach another replica, so one find does not show that all have the value. */
-  const readAgain = async (keys: readonly number[]) => {
+  const readAll = async (keys: readonly number[], times: number) => {
     if (stack.survivors) return readList(keys);
     const missing = new Set<number>();
-    for (let finds = 0; finds < FINDS_IN_A_ROW && missing.size < keys.length; finds++)
+    for (let finds = 0; finds < times && missing.size < keys.length && timeLeft() > 0; finds++)
       for (const key of await readEach(keys.filter((one) => !missing.has(one)))) missing.add(key);
     return [...missing];
   };
 
   /** A replica may still be catching up. A write only counts as lost if the last read of its key lacks it. */
   const verify = async (keys: readonly number[]) => {
-    let missing = await readAll(keys);
+    const asksReplicas = stack.promises === 'none' && !stack.connectToVerify;
+    let missing = await readAll(keys, asksReplicas ? READS_OF_REPLICAS : 1);
     for (let earlier = Infinity; missing.length <= (1 - MIN_PROGRESS) * earlier; ) {
       earlier = missing.length;
       for (const share of CATCH_UP_SHARES) {
         const pauseMs = share * (config.final_catch_up_ms ?? CATCH_UP_MS);
         if (missing.length === 0 || pauseMs >= timeLeft()) return;
         await sleep(pauseMs);
-        missing = await readAgain(missing);
+        missing = await readAll(missing, FINDS_IN_A_ROW);
       }
     }
   };

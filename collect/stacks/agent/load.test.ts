@@ -343,6 +343,24 @@ test.for([
   assert.equal([...lastResults.values()].filter((result) => result === 'null').length, missing);
 });
 
+test('where reads may be stale, a value that only the third read of its key lacks is missing', async (t) => {
+  const reads = new Map<string, number>();
+  const stack = memoryStack((store) => ({
+    async read(key) {
+      if (store.get(key) !== '7') return store.get(key);
+      reads.set(key, (reads.get(key) ?? 0) + 1);
+      return reads.get(key)! % 3 === 0 ? undefined : '7';
+    },
+  }));
+  const config = { ...loadConfig({ settings: { ...VERIFY, mix: { write: 1 } } }), final_catch_up_ms: 10 };
+  const missed = async (promises?: 'none') => {
+    reads.clear();
+    const { finalRows } = await load(t, withKeyPrefix({ ...stack, promises }, 'a_'), config);
+    return finalRows.at(-1)!.result === 'null';
+  };
+  assert.deepEqual([await missed('none'), await missed()], [true, false]);
+});
+
 test('a load that cannot connect, or that is to make lists, says so', async (t) => {
   const refusing = { nodes: [], connect: () => Promise.reject(new Error('wrong password')) };
   await assert.rejects(

@@ -10,7 +10,7 @@ export function withKeyPrefix(stack: AnyStack, prefix: string): AnyStack {
   });
   const changed: Partial<AnyStack> = {
     connect: () => connect(stack).then(prefixed),
-    connectToVerify: () => connectToVerify(stack).then(prefixed),
+    ...(stack.connectToVerify && { connectToVerify: () => connectToVerify(stack).then(prefixed) }),
     ...(stack.survivors && {
       async *survivors() {
         for await (const key of survivorsOf(stack))
