@@ -13,7 +13,7 @@ export interface PlainCounts {
   least_by_downtime_s: number | null;
   /** The same for `longest_gap_s`, which also shows pauses of less than a second. The time after which a request is late is not yet subtracted. */
   least_by_silence_s: number | null;
-  /** For how long after the fault the file of an open loop lacks a third of its rows, as if its tool had only recorded the answered requests. */
+  /** For how long after the fault the file of an own load lacks a third of its rows, as if its tool had only recorded the answered requests. */
   thin_s: number | null;
 }
 
@@ -23,7 +23,7 @@ export const EDGES_S = 2;
 const RECENT_S = 4;
 const END_S = 'coalesce(return_at_s, runs.duration_s)';
 
-/** SQL for `run_id` and `PlainCounts`. A load also pauses by chance or by design, so each bound allows for its rate and for its pauses before the fault. */
+/** SQL for `run_id` and `PlainCounts`. A load also pauses by chance or by design, so each bound allows for its rate and for a pause as before the fault on each side. */
 export const PLAIN_COUNTS_SQL = `
   WITH counted AS (
     SELECT run_id, kind, second, offered, within_1s AS in_time, ${END_S} AS duration_s, (coalesce(fault_ns, start_ns) - start_ns) / 1e9 AS fault_s
@@ -42,20 +42,29 @@ export const PLAIN_COUNTS_SQL = `
       FROM (SELECT *, sum(offered) OVER (PARTITION BY run_id, kind ORDER BY second) - offered AS sent_before FROM counted)
       WHERE in_time > 0 WINDOW own AS (PARTITION BY run_id, kind ORDER BY second)
     ) GROUP BY ALL
+  ), own AS (
+    SELECT run_id, arrivals FROM runs WHERE workload = '${OWN_WORKLOAD}'
+  ), latency AS (
+    SELECT run_id, floor(time_s) AS second, min(p50_ms) AS usual_ms, max(p99_ms) AS high_ms
+    FROM timelines JOIN own USING (run_id) WHERE arrivals = 'closed' GROUP BY ALL
   ), rates AS (
-    SELECT run_id, second, fault_s, duration_s, sum(offered) AS due,
-      min(due) FILTER (second + 1 <= fault_s AND second >= fault_s - 2 * ${RECENT_S}) OVER (PARTITION BY run_id) AS least_due
-    FROM counted SEMI JOIN (FROM runs WHERE workload = '${OWN_WORKLOAD}' AND arrivals = 'open') USING (run_id) GROUP BY run_id, second, fault_s, duration_s
+    SELECT run_id, second, fault_s, duration_s, due, min(due) FILTER (is_before) OVER run AS least_due,
+      -- a closed loop sends less if its answers are slower, but by no more than they are
+      greatest(1, high_ms / (min(usual_ms) FILTER (is_before) OVER run + 1e-6)) AS slower
+    FROM (
+      SELECT run_id, second, fault_s, duration_s, sum(offered) AS due, second + 1 <= fault_s AND second >= fault_s - 2 * ${RECENT_S} AS is_before
+      FROM counted SEMI JOIN own USING (run_id) GROUP BY ALL
+    ) LEFT JOIN latency USING (run_id, second) WINDOW run AS (PARTITION BY run_id)
   ), thinned AS (
     SELECT run_id, coalesce(min(second) FILTER (second > from_s AND NOT is_thin), any_value(duration_s)) - from_s AS thin_s FROM (
-      SELECT *, due < least_due * 2 / 3 AS is_thin, min(second) FILTER (due < least_due * 2 / 3) OVER (PARTITION BY run_id) AS from_s
+      SELECT *, due * slower < least_due * 2 / 3 AS is_thin, min(second) FILTER (is_thin) OVER (PARTITION BY run_id) AS from_s
       FROM rates WHERE second + 1 > fault_s AND least_due >= 2 * ${MIN_MISSING}
     ) WHERE from_s <= fault_s + ${RECENT_S} GROUP BY run_id, from_s
   ), bounds AS (
-    SELECT *, gap_s - pause_s - ${EDGES_S} - ${MIN_MISSING} / per_s AS least_s FROM kinds JOIN gaps USING (run_id, kind)
+    SELECT *, gap_s - 2 * pause_s - ${EDGES_S} - ${MIN_MISSING} / per_s AS least_s FROM kinds JOIN gaps USING (run_id, kind)
   )
   SELECT run_id, arg_max(gap_s, least_s)::DOUBLE AS counted_gap_s, arg_max(kind, least_s) AS counted_kind, max(least_s)::DOUBLE AS least_by_gap_s,
     (any_value(downtime_s) - (1 - min(in_time_before) + ${MAX_LATE_SHARE}) * max(after_s) - ${EDGES_S})::DOUBLE AS least_by_downtime_s,
-    (any_value(longest_gap_s) - min(if(pause_s > 0, pause_s + ${EDGES_S}, 0)) - 2 * ${MIN_MISSING} / sum(per_s))::DOUBLE AS least_by_silence_s,
+    (any_value(longest_gap_s) - min(if(pause_s > 0, 2 * pause_s + ${EDGES_S}, 0)) - 2 * ${MIN_MISSING} / sum(per_s))::DOUBLE AS least_by_silence_s,
     any_value(thin_s)::DOUBLE AS thin_s
   FROM bounds JOIN impact USING (run_id) LEFT JOIN thinned USING (run_id) GROUP BY run_id`;

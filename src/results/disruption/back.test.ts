@@ -3,15 +3,15 @@ import { test } from 'vitest';
 import type { RunRequests } from '../core/digest.js';
 import { DISRUPTION } from './disruption.js';
 import { NODE_RETURN } from './node-return.js';
-import { chanceOf } from './steady.js';
 
-/** Requests that are due in this time fail: all, or `count` of them at even distances. With `takesS`, they succeed after so long. */
+/** Requests that are due in this time fail: all, or `count` of them at even distances. With `takesS`, they succeed after so long. With `isSilent`, they have no rows. */
 interface Trouble {
   from: number;
   to: number;
   count?: number;
   only?: 'read' | 'write';
   takesS?: number;
+  isSilent?: boolean;
 }
 
 interface Options {
@@ -28,8 +28,10 @@ function runOf(
   { perS = 100, endS = 32, faultS = 10, workload = 'registers', liftS }: Options = {},
 ) {
   const requests = Array.from({ length: perS * endS }, (_, i) => ({
-    ...{ dueS: i / perS, kind: i % 2 ? 'write' : 'read' },
-    ...{ outcome: 0, takesS: 0.002 },
+    dueS: i / perS,
+    kind: i % 2 ? 'write' : 'read',
+    outcome: 0,
+    takesS: 0.002,
   }));
   for (const { from, to, count, only, takesS } of troubles) {
     const due = requests.filter(({ dueS, kind }) => dueS >= from && dueS < to && (only ?? kind) === kind);
@@ -41,7 +43,8 @@ function runOf(
       );
   }
   const kinds = ['read', 'write'].map((kind) => {
-    const own = requests.filter((one) => one.kind === kind);
+    const hasRow = (s: number) => !troubles.some(({ from, to, isSilent }) => isSilent && s >= from && s < to);
+    const own = requests.filter((one) => one.kind === kind && hasRow(one.dueS));
     const due = Float64Array.from(own, ({ dueS }) => Math.round(dueS * 1e9));
     return {
       ...{ kind, length: own.length, due, sent: due, causes: [{ reason: null, error_class: null }] },
@@ -74,12 +77,6 @@ const resultOf = (troubles: Trouble[], options?: Options) =>
 const OUTAGE = { from: 10, to: 12 };
 const before = (count: number, only?: Trouble['only']) => ({ from: 0, to: 10, count, only });
 const after = (count: number, only?: Trouble['only'], to = 32) => ({ from: 12, to, count, only });
-
-test('the chance of a rise is the tail of the binomial distribution', () => {
-  // of 4 late requests, 3 or 4 fall into a quarter of all: 4 × 3 + 1 of 256 ways
-  const chance = chanceOf({ offered: 100, late: 3 }, { offered: 300, late: 1 });
-  assert.ok(Math.abs(chance - 13 / 256) < 1e-6, String(chance));
-});
 
 // with 1,000 requests before and 2,000 after, k errors all come after with the chance (2/3)^k: 0.026, 0.017, 0.00102 and 0.0007 below
 test.for<[string, Trouble[], string, Options?]>([
@@ -127,6 +124,17 @@ test.for<[string, Trouble[], string, Options?]>([
     { perS: 40 },
   ],
   ['6 % after 5 % of many requests', [before(101), after(241)], 'back', { perS: 200 }],
+  // the rise is 0.8 ± 2.09 points, and then 1.0 ± 2.10
+  [
+    '8.8 % after 8 %',
+    [before(40, 'read'), before(40, 'write'), after(88, 'read'), after(88, 'write')],
+    'back',
+  ],
+  [
+    '9 % after 8 %',
+    [before(40, 'read'), before(40, 'write'), after(90, 'read'), after(90, 'write')],
+    'unclear',
+  ],
   ['errors that end', [{ from: 12, to: 22, count: 31 }], 'back'],
   ['errors that end 5 s before the load', [{ from: 12, to: 27, count: 61 }], 'back'],
   ['errors that end 3 s before the load', [{ from: 12, to: 29, count: 69 }], 'worse'],
@@ -200,6 +208,16 @@ test.for<[string, Trouble[], string, Options?]>([
     'back',
     { faultS: 1, perS: 50 },
   ],
+  [
+    '1.5 % of errors of both kinds after 2 % in a baseline of 50 requests',
+    [
+      { from: 0, to: 1, count: 1, only: 'read' },
+      { from: 4, to: 32, count: 12, only: 'read' },
+      { from: 4.5, to: 32, count: 11, only: 'write' },
+    ],
+    'back',
+    { faultS: 1, perS: 50 },
+  ],
   ['two slow last seconds', [OUTAGE, { from: 30, to: 32, takesS: 1.3 }], 'too short'],
   ['a hiccup that the lift begins', [{ from: 28, to: 29 }], 'too short', { liftS: 27.5 }],
   ['a hiccup without an outage', [{ from: 29, to: 30 }], 'back'],
@@ -212,6 +230,18 @@ test.for<[string, Trouble[], string, Options?]>([
   ],
   ['a shallow hiccup', [OUTAGE, { from: 29, to: 30, count: 31 }], 'back'],
   ['a slow last second', [OUTAGE, { from: 31, to: 32, takesS: 1.3 }], 'back'],
+  [
+    'stray errors, and then a slow last second',
+    [OUTAGE, { from: 29, to: 30, count: 3, only: 'write' }, { from: 31, to: 32, takesS: 1.3 }],
+    'back',
+    { perS: 50 },
+  ],
+  [
+    'a third that fails, and then a slow last second',
+    [OUTAGE, { from: 29, to: 31, count: 33 }, { from: 31, to: 32, takesS: 1.3 }],
+    'too short',
+    { perS: 50 },
+  ],
   ['a last second that takes 10 s', [OUTAGE, { from: 31, to: 32, takesS: 10 }], 'too short'],
   [
     'a slow last second with a failure',
@@ -226,6 +256,99 @@ test.for<[string, Trouble[], string, Options?]>([
   ['the client, with a fault at its end', [], 'back', { faultS: 31.5 }],
 ])('%s', ([, troubles, ending, options]) => {
   assert.equal(resultOf(troubles, options)['ending'], ending);
+});
+
+const down = (from: number, to: number, only?: Trouble['only']) => ({ from, to, only });
+const silence = (from: number, to: number) => ({ from, to, isSilent: true });
+const slow = (from: number, to: number, takesS = 1.3) => ({ from, to, takesS });
+
+test.for<[string, Trouble[], string, Options?]>([
+  ['a silence of 3 s', [silence(28, 31)], 'back'],
+  ['a silence of 3 s after 7 quiet seconds', [down(10, 20), silence(27, 30)], 'too short'],
+  ['a silent last second', [silence(31, 32)], 'too short'],
+  ['a silence that goes on', [silence(25, 32)], 'worse'],
+  ['a silence that the lift ends', [silence(29.8, 31)], 'too short', { liftS: 31 }],
+  ['a silence that ends 1 s before the lift', [silence(29, 31)], 'too short', { liftS: 32 }],
+  ['a silence that begins 1 s after the lift', [silence(29, 31)], 'too short', { liftS: 28 }],
+  ['a silence, and then slow answers', [silence(25, 26.5), slow(26.5, 28, 10)], 'too short'],
+  ['a silence that ends 1 s before the load', [down(10, 27.5), silence(29, 31)], 'too short'],
+  ['an outage with a silence that leaves 4.8 s', [down(10, 27.2), silence(12, 15)], 'back'],
+  [
+    'an outage with a silence that leaves 4.7 s',
+    [down(10, 27.2), silence(12, 15)],
+    'too short',
+    { perS: 20 },
+  ],
+  ['a file of half a second without a fault', [], 'back', { faultS: null, endS: 0.5 }],
+])('a load of your own has %s', ([, troubles, ending, options]) => {
+  assert.equal(resultOf(troubles, { workload: 'own', ...options })['ending'], ending);
+});
+
+test.for<[string, Trouble[], string, Options?]>([
+  [
+    'a stray error that joins the outage',
+    [down(10, 26.5), { from: 28.5, to: 29, count: 1 }],
+    'back',
+    { perS: 10 },
+  ],
+  ['most of one kind fails at the end', [{ from: 30.5, to: 32, count: 6 }], 'too short', { perS: 10 }],
+  ['half of each kind fails in the last second', [{ from: 31, to: 32, count: 4 }], 'unclear', { perS: 10 }],
+  ['two writes fail in the last moment', [down(31.8, 32, 'write')], 'back', { perS: 20 }],
+  [
+    'two stray errors, twice',
+    [OUTAGE, down(26.2, 26.45, 'read'), { from: 30.2, to: 32, count: 2, only: 'read' }],
+    'unclear',
+    { perS: 10 },
+  ],
+  ['a quarter of a second is slow after 7 quiet seconds', [down(10, 22), slow(29, 29.25)], 'back'],
+  ['a relapse of 1.5 s after 9 quiet seconds', [down(10, 18), down(27, 28.5)], 'too short'],
+  [
+    'a hiccup after exactly 10 quiet seconds',
+    [silence(10, 19), silence(29, 30)],
+    'back',
+    { workload: 'own' },
+  ],
+  ['a hiccup whose answers take until 5 s after its start', [OUTAGE, slow(31, 32, 4.01)], 'back'],
+  ['5 % of the last 5 s belong to the outage', [down(24, 27.2)], 'back', { perS: 20 }],
+  ['exactly 5 % of the last writes and reads do', [down(24, 27.25)], 'back', { perS: 40 }],
+  [
+    'a tenth fails, and then the last second is slow',
+    [OUTAGE, { from: 30, to: 31, count: 5, only: 'write' }, slow(31, 32)],
+    'back',
+    { perS: 50 },
+  ],
+  ['a slow last 1.5 s', [OUTAGE, slow(30.5, 32)], 'back'],
+  ['the reads fail in the first of the last 5 s', [down(10, 20), down(27, 28, 'read')], 'too short'],
+  ['8 % of the last reads belong to the outage', [down(24, 27.4, 'read')], 'too short'],
+  [
+    'exactly 5 % of errors without a fault',
+    [
+      { from: 0, to: 32, count: 80, only: 'read' },
+      { from: 0, to: 32, count: 80, only: 'write' },
+    ],
+    'back',
+    { faultS: null },
+  ],
+])('%s', ([, troubles, ending, options]) => {
+  assert.equal(resultOf(troubles, options)['ending'], ending);
+});
+
+test('if an outage leaves no time to compare, the share is that of the last 5 s, and there is no latency', () => {
+  const ends = [resultOf([down(28, 32)]), resultOf([down(31, 31.5)], { workload: 'own', faultS: 31.5 })];
+  assert.deepEqual(
+    ends.map((row) => [row['share_after'], row['latency_after_ms']]),
+    [
+      [0.8, null],
+      [0.25, null],
+    ],
+  );
+});
+
+test('the time after leaves out a hiccup and the second on each side of it', () => {
+  const strays = { from: 20, to: 21, count: 2 };
+  // of the seconds 12 to 31, 17 are left. Without a fault, 29 of all 32 are
+  assertNear(resultOf([OUTAGE, strays, down(27, 28)])['share_after'], 2 / 1700, 1e-6);
+  assertNear(resultOf([strays, down(27, 28)], { faultS: null })['share_after'], 2 / 2900, 1e-6);
 });
 
 function assertNear(actual: unknown, expected: number, error: number): void {
@@ -254,6 +377,56 @@ test('errors that the short baseline did not show, and that go on, are no disrup
 
 test('a few errors that only follow the fault are its disruption', () => {
   assert.ok(Number(resultOf([{ from: 10, to: 16, count: 5 }], { perS: 20, endS: 50 })['disruption_s']) > 4);
+});
+
+test.for<[string, Trouble[], number, Options?]>([
+  ['two stray errors', [{ from: 31, to: 31.5, count: 2 }], 0.4, { perS: 10 }],
+  ['errors that may be chance', [down(10, 20), { from: 24, to: 32, count: 6 }], 17, { perS: 10 }],
+  ['errors in only two seconds', [{ from: 28, to: 32, count: 2 }], 2.1, { perS: 20 }],
+  [
+    'a few errors in the first third of the time after',
+    [{ from: 12, to: 15.2, count: 4, only: 'read' }],
+    0.8,
+    { perS: 50 },
+  ],
+  ['none of a few errors that only come late', [{ from: 24, to: 32, count: 6 }], 0, { perS: 20 }],
+  ['errors in the last second, once', [{ from: 31, to: 32, count: 10 }], 0.9, { perS: 50 }],
+  [
+    'lasting errors, and the outage two seconds before them',
+    [down(10, 21), { from: 22, to: 32, count: 301 }],
+    22,
+    { perS: 1000 },
+  ],
+  [
+    'errors without a fault, which no baseline excuses',
+    [{ from: 2, to: 32, count: 4 }],
+    0.4,
+    { perS: 20, faultS: null },
+  ],
+])('the disruption has %s', ([, troubles, lengthS, options]) => {
+  assertNear(resultOf(troubles, options)['disruption_s'], lengthS, 0.1);
+});
+
+test.for<[string, Trouble[]]>([
+  ['in the baseline', [before(11, 'read')]],
+  ['only after the outage', [{ from: 20, to: 32, count: 4 }]],
+])('with usual errors %s, a stray one does not move the start of an outage', ([, usual]) => {
+  // these 4 of the 50 reads make their second bad, and the outage begins 0.9 s later
+  const strays = { from: 10, to: 10.1, count: 4, only: 'read' } as const;
+  assertNear(resultOf([...usual, strays, down(10.9, 14)])['disruption_s'], 3.2, 0.15);
+});
+
+test('a second without a success has no latency', () => {
+  const troubles = [down(20, 21), { from: 26, to: 27, count: 6, only: 'write' } as const, slow(28, 29, 10)];
+  assert.equal(resultOf(troubles, { perS: 50 })['latency_after_ms'], 2);
+});
+
+test('a run without a baseline has no share before its fault', () => {
+  assert.equal(resultOf([], { faultS: null })['share_before'], null);
+});
+
+test('latency is that of the successes, also in seconds with errors', () => {
+  assert.equal(resultOf([before(81)])['latency_before_ms'], 2);
 });
 
 test('a hiccup counts for the disruption, and not for the share after the outage', () => {

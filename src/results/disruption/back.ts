@@ -4,7 +4,7 @@ import { BACK_FOR_S, type Ending } from '../../vocabulary/back.js';
 import { sumOf } from '../core/interval.js';
 import type { Before } from './before.js';
 import type { Cell, Load } from './load.js';
-import { MAX_CHANCE, MAX_LATE_SHARE, shareOf, type Tally, tallyOf } from './rules.js';
+import { HEALTHY, MAX_CHANCE, MAX_LATE_SHARE, shareOf, type Tally, tallyOf } from './rules.js';
 import { lengthOf, type Span } from './spans.js';
 import { chanceOf, steadyEnd } from './steady.js';
 
@@ -38,8 +38,9 @@ export function compareEnd(
   // a tool may end with its server. If its file ends with the fault, nothing shows that service was back
   if (load.isOwn && faultS !== null && durationS - faultS < 1) return { ending: 'too short', after: [] };
   const outages = spans.filter((span) => isOutage(span, durationS));
-  const hiccup = spans.findLast((span) => span.waits.length > 0 || tallyOf(span.bad).late > MAX_STRAYS);
-  const earlier = outages.findLast((span) => span !== hiccup);
+  const latest = spans.findLast((span) => span.waits.length > 0 || tallyOf(span.bad).late > MAX_STRAYS);
+  const earlier = outages.findLast((span) => span !== latest);
+  const hiccup = latest && withoutEarlyStrays(latest);
   const isForgiven = hiccup !== undefined && isHiccup(hiccup, earlier?.toS ?? faultS ?? 0, load);
   const outage = isForgiven ? earlier : outages.at(-1);
   const firstOfLast = Math.ceil(durationS) - BACK_FOR_S;
@@ -69,6 +70,22 @@ function isOutage(span: Span, durationS: number): boolean {
 }
 
 const isOver = (span: Span, durationS: number): boolean => span.isOver && span.toS < durationS;
+
+/** Stray errors just before slow answers join their span. They are no part of a hiccup, and are left to the comparison. */
+function withoutEarlyStrays(span: Span): Span {
+  const slow = span.bad.find((cell) => cell.slow > 0);
+  if (slow?.firstS === undefined || span.waits.length > 0) return span;
+  const isEarly = ({ second }: Cell) => second < slow.second;
+  if (shareOf(tallyOf(span.cells.filter(isEarly))) > HEALTHY.maxLateShare) return span;
+  const later = (cells: readonly Cell[]) => cells.filter((cell) => !isEarly(cell));
+  return {
+    ...span,
+    firstSecond: slow.second,
+    fromS: slow.firstS,
+    cells: later(span.cells),
+    bad: later(span.bad),
+  };
+}
 
 /** Whether a span came long after service was back, and is known to have been short. It counts for the disruption all the same. */
 function isHiccup(span: Span, quietFromS: number, { durationS, liftS }: Load): boolean {

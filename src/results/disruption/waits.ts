@@ -64,7 +64,7 @@ function stalledKinds({ durationS }: Load, since: readonly Cell[]): Wait[] {
       const next = cells[i + 1];
       const isStalled = next ? late > 0 && (firstS === undefined || late === offered) : late > refused;
       // even if other requests of its second were in time, the kind is stalled for as long as the late one waits
-      const toS = Math.min(next?.second ?? durationS, isStalled ? Infinity : Math.floor(endedS));
+      const toS = Math.min(next?.second ?? Math.floor(durationS), isStalled ? Infinity : Math.floor(endedS));
       return secondsIn(second + 1, toS).map((one) => ({ second: one, kind, share: 1 }));
     }),
   );

@@ -118,6 +118,7 @@ function testBatch(first: number, hasDefaults: boolean, judged: Judged[]): void 
           (kind) => Math.abs(run[`${kind}s_hit`]! - depthOf(one, kind)) <= MAX_DEPTH_ERROR,
         ),
       health: (one, run) => run.healthy_before === (one.defect === 'no time before' ? null : wasHealthy(one)),
+      worse: (one, run) => !wasHealthy(one) || one.faultS === 0 || !isBack(one) || run.ending !== 'worse',
       lost: (one, run) => run.lost_writes === lostIn(one),
       unreadable: (one, run) => run.unreadable_writes === (one.defect === 'unreadable' ? one.writes : 0),
       return: (one, run) =>
@@ -130,12 +131,6 @@ function testBatch(first: number, hasDefaults: boolean, judged: Judged[]): void 
         .map((one) => `${name}: ${JSON.stringify([one, impacts.get(one.id)])}`);
     const misses = Object.entries(expectations).flatMap(([name, holds]) => missesOf(name, holds));
     assert.deepEqual(misses, []);
-    // a stray error just before a hiccup can make that too long to be forgiven
-    const worse = missesOf(
-      'worse',
-      (one, run) => !wasHealthy(one) || one.faultS === 0 || !isBack(one) || run.ending !== 'worse',
-    );
-    assert.ok(worse.length <= 1, worse.join('\n'));
     const lengths = missesOf(
       'length',
       (one, run) => !hasLength(one, run) || Math.abs(run.disruption_s! - lengthOf(one)) <= statedErrorS(one),

@@ -32,10 +32,10 @@ function openLoop(answer: (s: number, kind: string) => Answer): string {
 }
 
 /** Two writers and two readers, whom the table does not name. */
-function closedLoop(answer: (s: number, kind: string, worker: number) => { ms: number }): string {
+function closedLoop(answer: (s: number, kind: string, worker: number) => Answer): string {
   const rows: string[] = [];
   for (const [worker, kind] of ['write', 'write', 'read', 'read'].entries())
-    for (let s = 0; s < 50; s += 0.03 + answer(s, kind, worker).ms / 1000)
+    for (let s = 0; s < 50; s += 0.03 + (answer(s, kind, worker)?.ms ?? 0) / 1000)
       rows.push(row(s, answer(s, kind, worker), kind));
   return `sent_s,latency_ms,outcome,kind\n${rows.join('')}`;
 }
@@ -51,6 +51,9 @@ const folder = writeFiles(afterFile, {
   ),
   'one-writer-waits.csv': closedLoop((s, _, worker) => (worker === 0 && s > 20.5 ? heldUntil(s, 41) : OK)),
   'only-answers.csv': openLoop((s) => (during(s, 20, 40) && !isEvery(3, s) ? undefined : OK)),
+  'only-answers-closed.csv': closedLoop((s, _, worker) => (during(s, 20, 40) && worker % 2 ? undefined : OK)),
+  'closed-and-slower.csv': closedLoop((s) => ({ ms: s < 20 ? 2 : 200 })),
+  'a-batch-fails.csv': openLoop((s) => (s % 5 >= 0.5 ? undefined : during(s, 20, 21) ? FAIL : OK)),
   'ramps-down.csv': openLoop((s) => (s >= 35 && !isEvery(3, s) ? undefined : OK)),
   'steady-errors.csv': openLoop((s) => (isEvery(97, s) ? FAIL : OK)),
   'dead-shard.csv': openLoop((s) => (s >= 20 && (s < 22 || isEvery(31, s)) ? FAIL : OK)),
@@ -90,6 +93,9 @@ test.for<[string, RegExp]>([
   ['early-errors', /not back: writes down for ≥ 29 s.*\n.*still worse.*: 50 % .* at the end, and 0 % before/],
   ['early-errors-excuse-a-third', /not back: a third of the writes failed for ≥ 29 s/],
   ['only-answers', /cannot tell, because its file lacks many requests for 20 s/],
+  ['only-answers-closed', /cannot tell, because its file lacks many requests for 20 s/],
+  ['closed-and-slower', /^passes$/],
+  ['a-batch-fails', /^passes$/],
   ['ramps-down', /^passes$/],
   ['steady-errors', /^passes$/],
   [
@@ -111,7 +117,10 @@ test('latency that stays much higher is told', async () => {
     answers
       .filter((text) => /Requests took/.test(text))
       .map((text) => text.match(/^[\w-]+|Requests took.*/gm)),
-    [['stays-slow', 'Requests took 800 ms at the end, and 2 ms before the fault.']],
+    [
+      ['closed-and-slower', 'Requests took 200 ms at the end, and 2 ms before the fault.'],
+      ['stays-slow', 'Requests took 800 ms at the end, and 2 ms before the fault.'],
+    ],
   );
 });
 

@@ -88,6 +88,7 @@ const folder = writeFiles(afterFile, {
     if (during(s, 9.95, 12)) return { ms: 100, outcome: 'fail' };
     return kind === 'write' && s > 12 && s < 34 && s % 5 < 0.3 ? FAIL : OK;
   }),
+  'shard.csv': openLoop(200, (s) => (s >= 20 && Math.round(200 * s) % 25 === 0 ? FAIL : OK)),
   'down-since-6.csv': openLoop(50, (s) => (during(s, 6, 12) ? FAIL : OK)),
 });
 const [data, trimmed] = [join(folder, '../data'), join(folder, '../trimmed')];
@@ -127,6 +128,16 @@ test('the pauses between batches are no outage, and nor are requests that the en
     `${disruption_s} ${downtime_s} ${ending}`,
   );
   assert.deepEqual([impacts.get('cancelled')!.disruption_s, impacts.get('cancelled')!.ending], [0, 'back']);
+});
+
+test('an error in the last whole second of a closed loop does not stall the moment after it', async (context) => {
+  const file = closedLoop((s, worker) =>
+    worker === 0 && during(s, 39.5, 39.52) ? { ms: 2, outcome: 'unknown' } : OK,
+  );
+  const paths = [writeFiles(context, { 'a.csv': `${file}39.99,20,ok,read,5\n` })];
+  const out = join(paths[0]!, '../data');
+  await ingest({ paths, out, fault: 'crash', injectAt: 10 });
+  assert.equal((await withDataset(out, impactByRun)).get('a')!.ending, 'back');
 });
 
 test('a probe every two seconds shows its outage, and its pauses are none', () => {
@@ -179,4 +190,5 @@ test('an older dataset without requests tells the length from its seconds', asyn
   }))
     assertNear(fromSeconds.get(name)!.disruption_s, LOADS[name]![1], error);
   assertNear(fromSeconds.get('writes')!.writes_hit, 1, 0.05);
+  assertNear(fromSeconds.get('shard')!.requests_hit, 1 / 25, 0.001);
 });
