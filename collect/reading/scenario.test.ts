@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { test } from 'vitest';
 import { packagePath } from '../../src/common/paths.js';
 import { temporaryFolder } from '../../src/tools/testing/made-up-runs.js';
-import { loadScenario } from './read-scenario.js';
+import { loadScenario, parseScenario } from './read-scenario.js';
 import { KNOWN_NAMES } from './scenario.js';
 
 test('the page about scenarios explains every field, and no other', () => {
@@ -41,3 +41,26 @@ test('a scenario with several targets also has a name for each of them', () => {
   assert.deepEqual([name, faults[0]!.target], ['pause-follower', ['follower']]);
   assert.throws(() => loadScenario('baseline-leader'), /unknown scenario: baseline-leader/);
 });
+
+test.for<[string, RegExp]>([
+  ['fault: { kind: crash, target: leader, inject_at: 5, lift_at: 9 }', /watch_return: expected one fault/],
+  ['fault: { kind: crash, target: leader, inject_at: 5, for: 4 }', /watch_return: expected one fault/],
+  ['fault: { kind: all-killed, target: all, inject_at: 5 }', /watch_return: expected one fault/],
+  ['', /watch_return: expected one fault/],
+  [
+    'faults: [{ kind: crash, target: leader, inject_at: 5 }, { kind: pause, target: follower, inject_at: 7 }]',
+    /watch_return: expected one fault/,
+  ],
+])('the return of a node cannot be watched with “%s”', ([fault, why]) => {
+  assert.throws(() => parseScenario(watching('registers', fault), 'mine.yml'), why);
+});
+
+test('the return of a node can be watched under the client’s load, but not under that of 2022', () => {
+  const crash = 'fault: { kind: crash, target: leader, inject_at: 5 }';
+  assert.doesNotThrow(() => parseScenario(watching('registers', crash), 'mine.yml'));
+  assert.throws(() => parseScenario(watching('kvreadwrite', crash), 'mine.yml'), /watch_return: .* 2022/);
+});
+
+function watching(workload: string, fault: string): string {
+  return `title: Mine\nquestion: Why?\nworkers: 8\nworkload: ${workload}\nwatch_return: true\n${fault}\n`;
+}

@@ -169,3 +169,31 @@ test.for<[RegExp, Partial<LimitedRun>]>([
 ])('a run that lost no write still fails for the one reason %s', ([why, measures]) =>
   assertJudged('calm', NO_LOSS, why, calmWith(measures)),
 );
+
+test('the return of a node has each limit of time to itself', async () => {
+  const returned = calmWith({ return_disruption_s: 8, return_downtime_s: 4, return_ending: 'back' });
+  await assertJudged('calm', { maxDisruptionS: 8, maxDowntimeS: 4 }, 'passes', returned);
+  await assertJudged(
+    'calm',
+    { maxDisruptionS: 7 },
+    /return .* disrupted for 8\.0 s, expected at most 7 s/,
+    returned,
+  );
+  await assertJudged(
+    'calm',
+    { maxDowntimeS: 3 },
+    /return .* downtime 4\.0 s, expected at most 3 s/,
+    returned,
+  );
+  const closedLoop = calmWith({ return_disruption_s: 8, return_downtime_s: null, return_ending: 'back' });
+  await assertJudged('calm', { maxDowntimeS: 7 }, /return .* 8\.0 s, expected at most 7 s/, closedLoop);
+});
+
+test.for<[string, RegExp]>([
+  ['worse', /return of its node: not back$/],
+  ['too short', /return of its node: not shown to be back$/],
+  ['unclear', /return of its node: not shown to be back, because .* higher rate/],
+])('a return whose ending is “%s” keeps no limit', async ([ending, why]) => {
+  const measures = { return_disruption_s: 0, return_ending: ending } as Partial<LimitedRun>;
+  await assertJudged('calm', { maxLost: 0 }, why, calmWith(measures));
+});
