@@ -63,7 +63,7 @@ test('no cell leads with 0.0 s if a trial never came back', async (t) => {
 
 test('a row names its client, and how PostgreSQL is run', async (t) => {
   const { cells } = await glance(t);
-  assert.equal(cells.find(({ system }) => system === 'PostgreSQL')?.setup, 'Patroni, asynchronous; pgx');
+  assert.equal(cells.find(({ system }) => system === 'PostgreSQL')?.setup, 'pgx; Patroni, asynchronous');
 });
 
 test('a cell is marked if only its runs are flagged', async (t) => {

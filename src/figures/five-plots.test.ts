@@ -132,7 +132,7 @@ test('a limit counts with all of its runs, and the figure says where it was not 
     today!.rows.map(({ text }) => text.includes('*')),
     [false, true, true, false],
   );
-  assertTells(await textsOf(own, 'follower-throughput'), 'limit not reached', 'nothing to replicate');
+  assertTells(await textsOf(own, 'follower-throughput'), 'limit not reached', 'no writes to replicate');
   assertTells(await captionOf(own, 'follower-throughput', 'long'), 'never reached', '50 MB', '2 of 3');
   assertTells(await textsOf(own, 'published'), 'Follower: CPU limit, 0.25 CPU*');
 });

@@ -1,11 +1,5 @@
 import type { Row } from '../../dataset/schema.js';
-import {
-  DATABASES,
-  type DatabaseName,
-  databaseLabel,
-  isStack,
-  upstreamVersion,
-} from '../../vocabulary/databases.js';
+import { databaseLabel, isStack, setupLabel } from '../../vocabulary/databases.js';
 import { OWN_WORKLOAD } from '../../vocabulary/workloads.js';
 
 type SystemRun = Pick<
@@ -34,11 +28,8 @@ export function clientWords(run: SystemRun): string {
   return isStack(run) ? 'its driver' : 'its Go client';
 }
 
-/** Names in a few words what a row of a picture was measured with: `ioredis 6.2.0` or `Patroni, asynchronous; pgx`. */
+/** Names in a few words what a row of a picture was measured with. Of a stack's packages, that is only the first. */
 export function setupWords(run: SystemRun): string {
   const [firstPackage = ''] = clientWords(run).split(', ');
-  if (isStack(run) || !Object.hasOwn(DATABASES, run.database ?? '')) return firstPackage;
-  const { client, servers }: { client: string; servers?: string } = DATABASES[run.database as DatabaseName];
-  const version = run.database === 'dqlite' && run.go_dqlite_version;
-  return `${servers ? `${servers}; ` : ''}${client}${version ? ` ${upstreamVersion(version)}` : ''}`;
+  return (!isStack(run) && setupLabel(run)) || firstPackage;
 }

@@ -1,7 +1,7 @@
 import { databasesOf } from '../../results/core/one-database.js';
 import type { Queryable } from '../../results/core/query.js';
 import { allRuns } from '../../results/runs/run.js';
-import { clientLabel, databaseKey } from '../../vocabulary/databases.js';
+import { databaseKey, setupLabel } from '../../vocabulary/databases.js';
 import { NO_LEADER } from '../../vocabulary/events.js';
 import { isHandover } from '../../vocabulary/node-losses.js';
 import { shortDatabaseLabels } from '../labels.js';
@@ -53,7 +53,7 @@ export async function downtimeMatrix(data: Queryable): Promise<Matrix> {
   const runs = new Map((await allRuns(data)).map((run) => [run.run_id, run]));
   const rows = comparedSystems(columns.flat()).flatMap((system): MatrixRow[] => {
     const cells = faults.flat().filter((one) => one.system === system);
-    const clients = cells.flatMap(({ trials }) => trials.map(({ run_id }) => clientLabel(runs.get(run_id)!)));
+    const clients = cells.flatMap(({ trials }) => trials.map(({ run_id }) => setupLabel(runs.get(run_id)!)));
     const row = {
       system,
       client: [...new Set(clients)].filter(Boolean).join(' or '),

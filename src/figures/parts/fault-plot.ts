@@ -91,6 +91,7 @@ export function faultPart(plot: FaultPlot, widthPx: number, labelPx?: number): P
     choices,
     lines: lines.map((panels) => barPanels(panels, layout, lines.flat())),
     marks: barsOf(plot).filter((one) => drawnMean(one, statistic)),
+    outageTrials: plot.outages.map(({ runs }) => runs.length),
     has2022: published.length > 0,
     leftOut: leftOut.flatMap(({ faults }) => faults),
   };

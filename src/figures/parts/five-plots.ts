@@ -28,6 +28,8 @@ export interface Part {
   /** The panels of a line stand side by side. */
   lines: Plot[][];
   marks: readonly Mean[];
+  /** The number of trials of each outage that stands in the place of a bar. */
+  outageTrials?: readonly number[];
   has2022: boolean;
   /** The names of faults. */
   leftOut: readonly string[];
@@ -93,10 +95,7 @@ function noteLines(parts: readonly Part[], widthPx: number): string[] {
   const notes = notesOf(parts).map((note) => wrapNote(note, widthPx - PADDING_PX));
   if (parts.length === 1 || notes.flat().length <= 2) return notes.flat();
   const marks = parts.flatMap((part) => part.marks);
-  const brief = [
-    runsNote(marks.map(({ trials }) => trials.length)),
-    `${signsOf(marks)} see the long caption`,
-  ];
+  const brief = [runsNote(parts), `${signsOf(marks)} see the long caption`];
   return notes.flatMap((lines, i) => (lines.length > 1 ? brief.slice(i, i + 1) : lines));
 }
 
@@ -127,17 +126,25 @@ function notesOf(parts: readonly Part[]): string[] {
     leftOut.length > MAX_NAMED_FAULTS ? `${leftOut.length} faults, see the long caption` : leftOut.join('; ');
   const choices = parts.find(({ has2022 }) => has2022)?.choices;
   const about = [
-    runsNote(marks.map(({ trials }) => trials.length)),
+    runsNote(parts),
     choices && `${relabel(choices, PANEL_2022)}: one run${choices.shares ? '' : ', own scale'}`,
     names && `Not drawn: ${names}`,
   ];
   return [about.filter(Boolean).join('. '), signsNote(marks)].filter(Boolean);
 }
 
-function runsNote(trials: readonly number[]): string {
+function runsNote(parts: readonly Part[]): string {
+  const trials = parts.flatMap(({ marks }) => marks.map((mark) => mark.trials.length));
   const [least, most] = [Math.min(...trials), Math.max(...trials)];
-  if (most === 1) return 'One run each';
-  return `Mean of ${least === most ? most : `${least} to ${most}`} runs, with 95\u00a0% interval`;
+  const ofOutages = parts.flatMap(({ outageTrials = [] }) => outageTrials);
+  const differs = ofOutages.some((count) => count < least || count > most);
+  const aside = differs ? ` (outage: ${rangeWords(ofOutages)})` : '';
+  if (most === 1) return `One run each${aside}`;
+  return `Mean of ${rangeWords(trials)} runs${aside}, with 95\u00a0% interval`;
+}
+
+function rangeWords(counts: readonly number[]): string {
+  return [...new Set([Math.min(...counts), Math.max(...counts)])].join(' to ');
 }
 
 /** Empty for imported runs, which may be those of 2022. */

@@ -13,6 +13,9 @@ test('a disturbed run gets a sign', () => {
 test('settings that took turns were disturbed alike, which is told once and marks none', () => {
   const marks = ['a', 'b'].map((label) => ({ label, notes, workload: SLICED_WORKLOAD }) as const);
   assert.equal(signsOf(marks), '°');
-  assert.equal(signsNote(marks), '°\u00a0nothing to replicate; disturbed by other programs in 2 of 5 trials');
+  assert.equal(
+    signsNote(marks),
+    '°\u00a0no writes to replicate; disturbed by other programs in 2 of 5 trials',
+  );
   assert.deepEqual(noteSentences(marks).slice(1), ['Disturbed by other programs in 2 of 5 trials.']);
 });

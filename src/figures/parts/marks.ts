@@ -14,7 +14,7 @@ const SIGNS = [
   { start: 'throughput ', sign: '†', words: 'trend within the runs' },
   { start: NOTES.disturbed, sign: '‡', words: 'disturbed' },
   { start: NOTES.late, sign: '§', words: 'late successes' },
-  { start: NOTES.idle, sign: '°', words: 'nothing to replicate' },
+  { start: NOTES.idle, sign: '°', words: 'no writes to replicate' },
   { start: NOTES.loadIsLimit, sign: '¶', words: 'the load is the limit' },
 ];
 const OTHER = { sign: '#', words: 'see the long caption' };
