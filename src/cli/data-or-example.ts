@@ -1,5 +1,6 @@
 import { relative } from 'node:path';
 import { datasetToRead, EXAMPLE, findDataset, REFERENCE } from '../dataset/places.js';
+import { STUDY } from '../vocabulary/shipped-data.js';
 import { printAside } from './terminal.js';
 
 export const DEFAULT_DATA_HELP = `default: ${REFERENCE} if it exists, else a small example`;
@@ -8,9 +9,9 @@ export const DEFAULT_DATA_HELP = `default: ${REFERENCE} if it exists, else a sma
 export function dataOrExample(dataOption: string | undefined): string {
   if (dataOption) return datasetToRead(dataOption);
   const reference = findDataset(REFERENCE);
-  if (reference) return relative('.', reference) || '.';
-  printAside(
-    `note: there is no ${REFERENCE} here, so the command uses the example ${EXAMPLE}. To use your own dataset, add --data DIR.\n`,
-  );
-  return EXAMPLE;
+  const choice = reference
+    ? `the command uses ${REFERENCE}`
+    : `there is no ${REFERENCE} here, so the command uses the example ${EXAMPLE}`;
+  printAside(`note: ${choice}. For another dataset, such as ${STUDY}, add --data DIR.\n`);
+  return reference ? relative('.', reference) || '.' : EXAMPLE;
 }

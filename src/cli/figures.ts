@@ -83,7 +83,10 @@ export async function runFigures(files: readonly string[], options: FiguresOptio
     !options.run &&
     files.length === 0 &&
     !findDataset(REFERENCE);
-  using source = await chooseData(isBareInPackage ? { ...options, data: EXAMPLE } : options);
+  // beside the five plots, each figure names its own dataset, so no note tells of the default
+  const isMixed = files.length === 0 && !options.watch && studyBeside(REFERENCE) !== undefined;
+  const unnamed = isBareInPackage ? EXAMPLE : isMixed ? pathOf(REFERENCE) : undefined;
+  using source = await chooseData({ ...options, data: options.data ?? unnamed });
   const { data, database } = source;
   if (options.watch) {
     (await openForDrawing(data, database)).close(); // fail now if the dataset cannot be opened

@@ -7,6 +7,7 @@ import { EXAMPLE, findDataset, listDatasets, REFERENCE, refuseLeftOutOfPackage }
 import { type FigureName, figures, figuresOf } from '../figures/index.js';
 import { faultHint } from '../results/derived/fault-hint.js';
 import { leftOutWarning } from '../results/derived/left-out.js';
+import { STUDY } from '../vocabulary/shipped-data.js';
 import type { Rows } from './declarations.js';
 import {
   type Drawing,
@@ -56,8 +57,8 @@ export function defaultDataset(fallback = REFERENCE): string {
  *   else the example that comes with the package
  * @throws UserError if there is no dataset
  */
-export async function openDataset(folder: string = defaultDataset()): Promise<Data> {
-  const dataset = await open(resolveDataset(folder));
+export async function openDataset(folder?: string): Promise<Data> {
+  const dataset = await open(resolveDataset(folder ?? announcedDefault()));
   openDatasets.add(dataset);
   let hasWarned = false;
   const answer = async <A>(result: Promise<A>, text: string, parameters?: QueryParameters): Promise<A> => {
@@ -86,6 +87,14 @@ export async function openDataset(folder: string = defaultDataset()): Promise<Da
     frame: ((text, parameters) => answer(dataset.frame(text, parameters), text, parameters)) as Data['frame'],
     figure: (name, options = {}) => pendingDrawing(drawByName(dataset, name, options)),
   };
+}
+
+function announcedDefault(): string {
+  const folder = defaultDataset();
+  const name = folder === EXAMPLE ? 'the small example' : REFERENCE;
+  if (!process.env['DATASET'])
+    console.warn(`note: this is ${name}. For the data of the five plots, write openDataset('${STUDY}')`);
+  return folder;
 }
 
 async function drawByName(dataset: Dataset, name: string, options: DrawingOptions): Promise<Drawing> {

@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, test } from 'vitest';
+import { afterAll, test, vi } from 'vitest';
 import { packagePath } from '../../common/paths.js';
 import type { Entry } from '../../figures/output/pages.js';
+import { openDataset as openInCell } from '../../index.js';
 import { closeCommitted, openCommitted, studyMean } from '../testing/committed-datasets.js';
 import { assertMarksAreMeans, barsIn, specOf, WHOLE_SET } from '../testing/five-plots.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
@@ -105,9 +106,24 @@ test('without --data, the five plots lead, and each figure names its dataset', a
   );
 });
 
+test('another call without a dataset says which one it takes', async () => {
+  assert.match((await runCli(['summary'])).stderr, /^note: the command uses data\/reference\./);
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
+  for (const folder of [undefined, 'data/reference']) (await openInCell(folder)).close();
+  assert.equal(warn.mock.calls.length, 1);
+  assert.match(warn.mock.calls[0]![0], /this is data\/reference/);
+});
+
+test('the note tells that the outage is of fewer runs than the bars', async (t) => {
+  const out = temporaryFolder(t);
+  await runCli(['figures', '--only', 'leader-throughput', '--out', out]);
+  assert.match(readFileSync(join(out, 'leader-throughput.svg'), 'utf8'), /Mean of 18 runs \(outage: 3\)/);
+});
+
 test('without options, the command ends with the way to the five plots, and advises no campaign', async (t) => {
   const out = temporaryFolder(t);
-  const { stdout } = await runCli(['figures', '--out', out]);
+  const { stdout, stderr } = await runCli(['figures', '--out', out]);
+  assert.doesNotMatch(stderr, /uses data\/reference/);
   const paths = stdout
     .trimEnd()
     .split('\n')
