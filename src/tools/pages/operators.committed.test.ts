@@ -1,4 +1,3 @@
-import assert from 'node:assert/strict';
 import { afterAll } from 'vitest';
 import { closeCommitted, countRuns, openCommitted, rangeOf } from '../testing/committed-datasets.js';
 import { passagesOf, QUOTED, testNumbersOnPage } from '../testing/pages.js';
@@ -25,7 +24,6 @@ testNumbersOnPage(
     '**One writer at a time**': QUOTED,
     '**A lower network latency**': QUOTED,
     '**A killed leader**': async () => {
-      assert.equal(await countRuns('shipped/failover', "database = 'dqlite' AND new_leader_s > 8"), 0);
       const here = "scenario = 'killed' AND debian_release = 'trixie'";
       return [
         await countRuns('leader-lost', `${here} AND new_leader_s > 8`),

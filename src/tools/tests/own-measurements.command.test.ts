@@ -106,7 +106,7 @@ test('the sample of the manual is what a file with failed writes gives, and summ
     const isRefused = i % 2 === 0 && i >= 200 && i < 400;
     return `${i / 20},3,${i % 2 === 0 ? 'write' : 'read'},${isRefused ? 'fail,read-only replica' : 'ok,'}\n`;
   });
-  const file = write(folder, 'results.csv', `due_s,latency_ms,kind,outcome,error\n${rows.join('')}`);
+  const file = write(folder, 'requests.csv', `due_s,latency_ms,kind,outcome,error\n${rows.join('')}`);
   const out = join(folder, 'mine');
   await ingest({ paths: [file], out, fault: 'crash', injectAt: 10 });
   const answers = await withDataset(out, answersOfRuns);

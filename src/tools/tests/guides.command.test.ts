@@ -1,0 +1,129 @@
+import assert from 'node:assert/strict';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { execa } from 'execa';
+import { type TestContext, test } from 'vitest';
+import { packagePath } from '../../common/paths.js';
+import { openDataset } from '../../index.js';
+import { temporaryFolder, writeOutputFiles } from '../testing/made-up-runs.js';
+
+// Types the commands of a guide from top to bottom, in a folder with the files that it speaks of. The README is tried in
+// package.command.test.ts, and the cells of the guide to notebooks in notebook-plots.committed.test.ts.
+
+const guide = (name: string) => readFileSync(packagePath('docs', `${name}.md`), 'utf8');
+
+function blocksOf(name: string, language: string): string[] {
+  return [...guide(name).matchAll(new RegExp(`\`\`\`${language}\n(.*?)\`\`\``, 'gs'))].map(
+    ([, text]) => text!,
+  );
+}
+
+/** The commands in blocks and in sentences, without their comments. */
+function commandsOf(name: string): string[] {
+  const found = guide(name).matchAll(/^npm run (.*?) *(?:#.*)?$|`npm run (\w+ -- [^`]*)`/gm);
+  return [...found].map(([, inBlock, inSentence]) => (inBlock ?? inSentence)!);
+}
+
+/** Returns what the command printed. */
+async function type(command: string, cwd: string, status = 0): Promise<string> {
+  const words = [...command.matchAll(/"([^"]*)"|(\S+)/g)].map(([, quoted, bare]) => quoted ?? bare!);
+  const args = [packagePath('dist/src/cli/main.js'), ...words.filter((word) => word !== '--')];
+  const { exitCode, all } = await execa(process.execPath, args, { cwd, all: true, reject: false });
+  assert.equal(exitCode, status, `npm run ${command}\n${all}`);
+  return all;
+}
+
+function folderWith(context: TestContext, files: Record<string, string>): string {
+  const folder = temporaryFolder(context);
+  writeOutputFiles(folder, files);
+  return folder;
+}
+
+/** Runs a cell as a module that imports the built toolkit. */
+async function runCell(cell: string, cwd: string): Promise<void> {
+  const toolkit = JSON.stringify(pathToFileURL(packagePath('dist/src/index.js')));
+  await execa(
+    process.execPath,
+    ['--input-type=module', '-e', `import { openDataset } from ${toolkit};\n${cell}`],
+    { cwd },
+  );
+}
+
+test('the guide to figures', async (context) => {
+  const [paper = ''] = blocksOf('figures', 'yaml');
+  const [own = ''] = blocksOf('figures', 'ts');
+  const cwd = folderWith(context, {
+    'paper.yml': paper,
+    'reads-by-fault.ts': own.replace('./parts/figure.js', 'dqlite-reliability'),
+  });
+  // five-plots.shipped.test.ts has the bare command, and watch.command.test.ts one that never ends
+  const commands = commandsOf('figures').filter((one) => one !== 'figures' && !one.includes('--watch'));
+  for (const command of commands) await type(command, cwd);
+  for (const cell of blocksOf('figures', 'js')) await runCell(cell, cwd);
+  for (const file of [
+    'my-figures/leader-latency',
+    'figs/tail',
+    'figures/example/baseline',
+    'figures/study/reads-by-fault',
+    'tail',
+  ])
+    assert.ok(existsSync(join(cwd, `${file}.pdf`)), file);
+});
+
+test('the guide to datasets', async (context) => {
+  const cwd = temporaryFolder(context);
+  for (const command of commandsOf('datasets')) await type(command, cwd);
+  assert.ok(existsSync(join(cwd, 'data/both/README.md')));
+  const data = await openDataset(join(cwd, 'data/theirs'));
+  context.onTestFinished(() => data.close());
+  for (const query of blocksOf('datasets', 'sql'))
+    assert.notDeepEqual(await data.sql(query.replace("'data/", `'${packagePath('data')}/`)), [], query);
+});
+
+/** 20 requests a second for 30 s. From 10 to 20 s, the writes may fail. */
+function requests(failing: boolean, latencyMs = 3): string {
+  const rows = Array.from({ length: 600 }, (_, i) => {
+    const isRefused = failing && i % 2 === 0 && i >= 200 && i < 400;
+    return `${i / 20},${latencyMs},${i % 2 ? 'read' : 'write'},${isRefused ? 'fail,read-only replica' : 'ok,'}\n`;
+  });
+  return `due_s,latency_ms,kind,outcome,error\n${rows.join('')}`;
+}
+
+const ycsb = (perS: number) =>
+  `[OVERALL], RunTime(ms), 10000\n[OVERALL], Throughput(ops/sec), ${perS}\n[READ], Operations, ${10 * perS}\n[READ], AverageLatency(us), 900\n[READ], Return=OK, ${10 * perS}\n`;
+
+const HISTORY = ['invoke', 'ok']
+  .map((type, i) => `{:process 0, :type :${type}, :f :write, :value 1, :time ${i * 1e6}}\n`)
+  .join('');
+
+test('the guide to measurements', async (context) => {
+  const [lost = '', mapping = '', totals = ''] = blocksOf('measurements', 'csv');
+  const runs = ['base-4', 'base-16', 'backup-1', 'backup-2'].map((name, i) => [
+    `runs/${name}.csv`,
+    requests(false, 3 + i),
+  ]);
+  const cwd = folderWith(context, {
+    ...Object.fromEntries(runs),
+    'requests.csv': requests(true),
+    'lost.csv': lost,
+    'mapping.csv': mapping,
+    'totals.csv': totals,
+    'logs/baseline-8-threads.txt': ycsb(4000),
+    'logs/leader-crash-8-threads.txt': ycsb(2000),
+    'store/latest/history.edn': HISTORY,
+    'store/my-test/history.edn': HISTORY,
+  });
+  // the outage is over the limit, and the first command on summaries only drafts their mapping
+  const fails = /--max-disruption|--data logs$/;
+  const printed = [];
+  for (const command of commandsOf('measurements'))
+    printed.push(await type(command, cwd, Number(fails.test(command))));
+  const [, sample = ''] = /```\n\n```\n(.*?)```/s.exec(guide('measurements')) ?? [];
+  for (const line of sample.trim().split('\n'))
+    assert.ok(printed[0]!.includes(line), `${line}\n${printed[0]}`);
+  for (const name of ['backups', 'totals', 'logs'])
+    assert.ok(existsSync(join(cwd, 'figures', name, 'leader-throughput.pdf')), name);
+  await type('ingest lost.csv --out data/lost', cwd);
+  assert.match(await type('check --data data/lost --max-lost 0', cwd, 1), /1 lost write/);
+});
