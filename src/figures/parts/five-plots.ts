@@ -138,7 +138,7 @@ function runsNote(parts: readonly Part[]): string {
   const [least, most] = [Math.min(...trials), Math.max(...trials)];
   const ofOutages = parts.flatMap(({ outageTrials = [] }) => outageTrials);
   const differs = ofOutages.some((count) => count < least || count > most);
-  const aside = differs ? ` (outage: ${rangeWords(ofOutages)})` : '';
+  const aside = differs ? ` (${rangeWords(ofOutages)} for an outage)` : '';
   if (most === 1) return `One run each${aside}`;
   return `Mean of ${rangeWords(trials)} runs${aside}, with 95\u00a0% interval`;
 }

@@ -5,6 +5,7 @@ import { groupBy } from '../../common/group.js';
 import { faultVariantWords } from '../../vocabulary/fault-labels.js';
 import { faultDescription, NO_FAULT, severityWords } from '../../vocabulary/faults.js';
 import { NOT_KNOWN } from '../../vocabulary/not-known.js';
+import { SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
 import type { Setting } from './settings.js';
 import type { PerformanceRow } from './table.js';
 
@@ -18,7 +19,8 @@ const join = (...words: (string | false | null)[]) => words.filter(Boolean).join
 const LOAD_WORDS: readonly Naming[] = [
   ({ database }) => database ?? '',
   ({ debian_release }) => debian_release ?? '',
-  ({ workload }) => workload,
+  // only the few outages of a study have another load than slices, so only they name it
+  ({ workload }) => (workload === SLICED_WORKLOAD ? '' : workload),
   ({ workers }) => (workers === null ? '' : counted(workers, 'worker')),
   (one) => (rateOf(one) === null ? '' : `rate ${rateOf(one)}`),
 ];

@@ -29,6 +29,19 @@ test('the cells of the guide run in a notebook, and each draws the picture below
   );
 });
 
+test('the study has the values that the guide gives as examples', async (context) => {
+  const page = readFileSync(packagePath('docs/notebooks.md'), 'utf8');
+  const data = await openDataset(packagePath('data/shipped/study'));
+  context.onTestFinished(() => data.close());
+  for (const column of ['setting', 'baseline', 'kind', 'fault', 'fault_label', 'target_role']) {
+    const row = page.split('\n').find((line) => line.startsWith(`| \`${column}\` |`))!;
+    const examples = [...row.split('|')[3]!.matchAll(/`(.*?)`/g)].map(([, value]) => value);
+    const rows = await data.query<{ value: string }>(`select distinct ${column} as value from performance`);
+    assert.notDeepEqual(examples, []);
+    expect(rows.map(({ value }) => value)).toEqual(expect.arrayContaining(examples));
+  }
+});
+
 test.for([
   { notebook: '02-baseline', figures: ['baseline'], means: 2 * 16 },
   { notebook: '03-leader', figures: ['leader-throughput', 'leader-latency'], means: 3 },

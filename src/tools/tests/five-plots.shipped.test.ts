@@ -117,7 +117,10 @@ test('another call without a dataset says which one it takes', async () => {
 test('the note tells that the outage is of fewer runs than the bars', async (t) => {
   const out = temporaryFolder(t);
   await runCli(['figures', '--only', 'leader-throughput', '--out', out]);
-  assert.match(readFileSync(join(out, 'leader-throughput.svg'), 'utf8'), /Mean of 18 runs \(outage: 3\)/);
+  assert.match(
+    readFileSync(join(out, 'leader-throughput.svg'), 'utf8'),
+    /Mean of 18 runs \(3 for an outage\)/,
+  );
 });
 
 test('without options, the command ends with the way to the five plots, and advises no campaign', async (t) => {
