@@ -60,6 +60,7 @@ test('sorts releases, and leaves out runs without a history', () => {
     run({ debian_release: 'bookworm', workload: 'lists' }),
     run({ debian_release: 'bookworm' }),
     run({ workload: 'kvreadwrite', consistency: null, consistency_expected: null }),
+    run({ workload: 'slices', consistency: null }),
   ]);
   assert.deepEqual(
     counts.map(({ release, workload }) => [release, workload]),

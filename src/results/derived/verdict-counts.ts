@@ -4,7 +4,7 @@ import type { Row } from '../../dataset/schema.js';
 import { databaseLabel, type OfDatabase, releaseLabels } from '../../vocabulary/databases.js';
 import { EXPECTED_MODEL } from '../../vocabulary/models.js';
 import { releaseRank } from '../../vocabulary/releases.js';
-import { RUN_WORKLOAD_NAMES } from '../../vocabulary/workloads.js';
+import { RUN_WORKLOAD_NAMES, SLICED_WORKLOAD } from '../../vocabulary/workloads.js';
 import { sumOf } from '../core/interval.js';
 import { isOwnLoad } from '../core/setting.js';
 
@@ -15,6 +15,8 @@ export type RunCategory = ReturnType<typeof categoryOf>;
 
 /** Whether a run was meant to record a history: it has a verdict, or a consistency model was expected of it, even if the run failed. */
 export function hasHistory(run: JudgedRun): boolean {
+  // a dataset only has the totals of slices
+  if (run.workload === SLICED_WORKLOAD) return false;
   return run.consistency !== null || (run.consistency_expected !== null && !isOwnLoad(run));
 }
 
