@@ -128,6 +128,7 @@ function notesOf(parts: readonly Part[]): string[] {
   const about = [
     runsNote(parts),
     choices && `${relabel(choices, PANEL_2022)}: one run${choices.shares ? '' : ', own scale'}`,
+    marks.some(({ severity_share }) => severity_share != null) && 'Limits: % of usual use',
     names && `Not drawn: ${names}`,
   ];
   return [about.filter(Boolean).join('. '), signsNote(marks)].filter(Boolean);

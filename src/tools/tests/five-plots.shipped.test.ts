@@ -114,12 +114,12 @@ test('another call without a dataset says which one it takes', async () => {
   assert.match(warn.mock.calls[0]![0], /this is data\/reference/);
 });
 
-test('the note tells that the outage is of fewer runs than the bars', async (t) => {
+test('the note tells that the outage is of fewer runs than the bars, and what a limit is a share of', async (t) => {
   const out = temporaryFolder(t);
   await runCli(['figures', '--only', 'leader-throughput', '--out', out]);
   assert.match(
     readFileSync(join(out, 'leader-throughput.svg'), 'utf8'),
-    /Mean of 18 runs \(3 for an outage\)/,
+    /Mean of 18 runs \(3 for an outage\).*% of usual use/s,
   );
 });
 
