@@ -7,7 +7,6 @@ import { EXAMPLE, findDataset, listDatasets, REFERENCE, refuseLeftOutOfPackage }
 import { type FigureName, figures, figuresOf } from '../figures/index.js';
 import { faultHint } from '../results/derived/fault-hint.js';
 import { leftOutWarning } from '../results/derived/left-out.js';
-import { STUDY } from '../vocabulary/shipped-data.js';
 import type { Rows } from './declarations.js';
 import {
   type Drawing,
@@ -93,7 +92,7 @@ function announcedDefault(): string {
   const folder = defaultDataset();
   const name = folder === EXAMPLE ? 'the small example' : REFERENCE;
   if (!process.env['DATASET'])
-    console.warn(`note: this is ${name}. For the data of the five plots, write openDataset('${STUDY}')`);
+    console.warn(`note: this is ${name}. For another dataset, pass its folder; listDatasets() names them`);
   return folder;
 }
 

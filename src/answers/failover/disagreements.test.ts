@@ -1,10 +1,8 @@
 import assert from 'node:assert/strict';
-import { join } from 'node:path';
 import { test } from 'vitest';
 import { withDataset } from '../../compat/open.js';
-import { ingest } from '../../ingest/ingest.js';
 import type { SystemRuns } from '../../results/derived/system-runs.js';
-import { writeFiles } from '../../tools/testing/logs.js';
+import { ingestLogs } from '../../tools/testing/logs.js';
 import { disagreementNotes } from './disagreements.js';
 
 /** Writes the keys a and b. Each final read is a key and what it found. */
@@ -15,13 +13,11 @@ function fileOf(finalReads: string[]): string {
 }
 
 test('final reads that disagree are told, with what the last of them found', async (context) => {
-  const folder = writeFiles(context, {
+  const out = await ingestLogs(context, {
     'agree.csv': fileOf(['a,1', 'a,1', 'b,']),
     'late.csv': fileOf(['a,', 'b,', 'a,1', 'b,2']),
     'lacks.csv': fileOf(['a,1', 'b,2', 'a,']),
   });
-  const out = join(folder, '../data');
-  await ingest({ paths: [folder], out });
   const system = { runs: ['agree', 'late', 'lacks'].map((run_id) => ({ run_id })) } as unknown as SystemRuns;
   const [late = '', lacks = '', ...others] = await withDataset(out, (data) =>
     disagreementNotes(data, system),

@@ -2,9 +2,8 @@ import { groupBy } from '../../common/group.js';
 import { NO_FAULT } from '../../vocabulary/faults.js';
 import { type Estimate, geometricEstimate } from '../core/interval.js';
 import { cached, MissingData, type Queryable } from '../core/query.js';
-import { campaignAdvice, keepOneDatabase } from '../core/setting.js';
+import { campaignAdvice, hasTotals, keepOneDatabase } from '../core/setting.js';
 import { CURVE_SHARES, NAMED_SHARES } from '../latencies.js';
-import { hasOnlyTotals } from '../performance/only-totals.js';
 import { baselineOf } from './baseline.js';
 import {
   type Configuration,
@@ -92,8 +91,8 @@ export const latencyDistributions = cached(async (data): Promise<Distribution[]>
     });
   });
   const measured = candidates.filter(({ points }) => points.length > 0);
-  if (measured.length === 0 && (await hasOnlyTotals(data)))
-    throw new MissingData('only totals, and no latencies of single requests');
+  if (measured.length === 0 && (await hasTotals(data)))
+    throw new MissingData('no latencies of single requests under a fault, only totals');
   if (measured.length === 0)
     throw new MissingData(
       'no usable run with a fault on the leader or a follower, or no run without a fault to compare with',

@@ -27,7 +27,7 @@ const FINDINGS = passagesOf('README.md', 'Findings').filter((one) => one.startsW
 testNumbersOnPage('README.md', FINDINGS, {
   '**A busy machine': async () => [3, await studyShare('slow-cpu-leader-3hogs')],
   '**A leader crash': () => meanDisruptions('killed'),
-  '**Clients need a deadline': async () => [
+  '**Requests need a time-out': async () => [
     (await recoveryRange('silent-loss', 'downtime_s / 60', LONG)).replace(' s', ' minutes'),
   ],
   '**dqlite lost no writes': async () => {

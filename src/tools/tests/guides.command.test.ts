@@ -124,7 +124,10 @@ test('the guide to measurements', async (context) => {
     assert.ok(printed[0]!.includes(line), `${line}\n${printed[0]}`);
   for (const name of ['backups', 'totals', 'logs'])
     assert.ok(existsSync(join(cwd, 'figures', name, 'leader-throughput.pdf')), name);
-  assert.match(readFileSync(join(cwd, 'figures/totals/index.html'), 'utf8'), /only totals, and no latencies/);
+  assert.match(
+    readFileSync(join(cwd, 'figures/totals/index.html'), 'utf8'),
+    /no latencies of single requests/,
+  );
   await type('ingest lost.csv --out data/lost', cwd);
   assert.match(await type('check --data data/lost --max-lost 0', cwd, 1), /1 lost write/);
 });
