@@ -53,7 +53,7 @@ const folder = writeFiles(afterFile, {
   'only-answers.csv': openLoop((s) => (during(s, 20, 40) && !isEvery(3, s) ? undefined : OK)),
   'only-answers-closed.csv': closedLoop((s, _, worker) => (during(s, 20, 40) && worker % 2 ? undefined : OK)),
   'closed-and-slower.csv': closedLoop((s) => ({ ms: s < 20 ? 2 : 200 })),
-  'a-batch-fails.csv': openLoop((s) => (s % 5 >= 0.5 ? undefined : during(s, 20, 21) ? FAIL : OK)),
+  'a-batch-fails.csv': openLoop((s) => (s % 4 >= 1 ? undefined : during(s, 20, 21) ? FAIL : OK)),
   'ramps-down.csv': openLoop((s) => (s >= 35 && !isEvery(3, s) ? undefined : OK)),
   'steady-errors.csv': openLoop((s) => (isEvery(97, s) ? FAIL : OK)),
   'dead-shard.csv': openLoop((s) => (s >= 20 && (s < 22 || isEvery(31, s)) ? FAIL : OK)),
