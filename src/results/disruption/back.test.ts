@@ -421,6 +421,21 @@ test('a second without a success has no latency', () => {
   assert.equal(resultOf(troubles, { perS: 50 })['latency_after_ms'], 2);
 });
 
+test('seconds in which most requests failed are no part of the baseline', () => {
+  assert.equal(resultOf([down(2, 9), OUTAGE])['share_before'], 0);
+});
+
+test('a run has no disruption if over half of its requests failed even before the fault', () => {
+  assert.deepEqual(resultOf([down(0, 22)]), { recovered: false, healthy_before: false });
+  const half = [before(250, 'read'), before(250, 'write')];
+  assert.equal(typeof resultOf(half)['disruption_s'], 'number');
+});
+
+test('among usual errors, a bad second that chance explains adds nothing to the outage', () => {
+  const errors = [after(4, 'write', 22), { from: 30.8, to: 32, takesS: 2.5, count: 2 }];
+  assertNear(resultOf([OUTAGE, ...errors], { perS: 20 })['disruption_s'], 2, 0.1);
+});
+
 test('a run without a baseline has no share before its fault', () => {
   assert.equal(resultOf([], { faultS: null })['share_before'], null);
 });
