@@ -1,4 +1,3 @@
-import type { Matrix } from '../../answers/matrix/matrix.js';
 import { packagePath } from '../../common/paths.js';
 import { readIfThere } from '../../common/read-if-there.js';
 import atAGlance from '../../figures/at-a-glance.js';
@@ -7,19 +6,9 @@ import { renderSpec } from '../../figures/render/render.js';
 import { fixTextWidths } from '../../figures/render/text-widths.js';
 import { widthInPx } from '../../figures/render/width.js';
 import type { PageUpdate } from '../../pages/readme/dataset-page.js';
-import { DATABASES } from '../../vocabulary/databases.js';
 import type { Comparison } from './comparison-cells.js';
 
 const PHONE_PX = 400;
-
-/** A picture is passed on without its page, so it must tell which PostgreSQL it shows. */
-function withPatroni(matrix: Matrix): Matrix {
-  const { label, servers } = DATABASES.postgres;
-  const rows = matrix.rows.map((row) =>
-    row.system === label ? { ...row, system: `${label}, ${servers}` } : row,
-  );
-  return { ...matrix, rows };
-}
 
 /** Draws the figures `at-a-glance` and `databases` with the cells of both datasets, for light and for dark pages. */
 export async function comparisonPictures({ glance, matrix }: Comparison): Promise<PageUpdate[]> {
@@ -28,7 +17,7 @@ export async function comparisonPictures({ glance, matrix }: Comparison): Promis
     {
       name: databases.name,
       width: widthInPx('full'),
-      spec: databases.spec(withPatroni(matrix), widthInPx('full')),
+      spec: databases.spec(matrix, widthInPx('full')),
     },
   ];
   const pictures: PageUpdate[] = [];
