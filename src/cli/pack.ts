@@ -2,6 +2,7 @@ import { cp } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
 import { scratchFolder } from '../common/files.js';
 import { say } from '../common/say.js';
+import type { EarlierRelease } from '../compat/earlier-releases.js';
 import { type DataPackage, readDataPackage } from '../dataset/datapackage.js';
 import { isFormerDefault, licenceWords } from '../dataset/licence.js';
 import { datasetToRead } from '../dataset/places.js';
@@ -9,11 +10,12 @@ import { packedPage } from '../pages/readme/packed-page.js';
 import { pageForPackage } from '../pages/report/write.js';
 import { changeDescription, type DescribeOptions } from '../sharing/describe.js';
 import { refreshDocuments } from '../sharing/documents/refresh.js';
-import { type EarlierRelease, pack } from '../sharing/pack.js';
+import { checkFolderName, pack } from '../sharing/pack.js';
 import { print } from './terminal.js';
 
 export interface PackOptions extends Pick<DescribeOptions, 'title' | 'by' | 'license'> {
   for?: EarlierRelease;
+  name?: string;
 }
 
 export async function runDescribe(folder: string, options: DescribeOptions): Promise<void> {
@@ -22,7 +24,8 @@ export async function runDescribe(folder: string, options: DescribeOptions): Pro
 }
 
 export async function runPack(dir: string, file: string | undefined, options: PackOptions): Promise<void> {
-  const { for: release, ...changes } = options;
+  const { for: release, name: folderName, ...changes } = options;
+  checkFolderName(folderName);
   const name = basename(resolve(dir));
   const hasChanges = Object.keys(changes).length > 0;
   const found = datasetToRead(dir);
@@ -32,11 +35,15 @@ export async function runPack(dir: string, file: string | undefined, options: Pa
   if (scratch) await cp(found, folder, { recursive: true }).then(() => changeDescription(folder, changes));
   else if (hasChanges) await runDescribe(folder, changes);
   const target = file ?? `${name}.tar`;
-  const { files, bytes, pageFile } = await pack(folder, target, packedPage, pageForPackage, release);
+  const { files, bytes, pageFile, rootFolder } = await pack(folder, target, packedPage, pageForPackage, {
+    release,
+    name: folderName,
+  });
   const dataPackage = await readDataPackage(folder);
   print(`${target}: ${files} files, ${bytes} bytes\n`);
   if (pageFile) print(`${pageFile}: the page of the dataset, to send with it\n`);
   print(`licence: ${licenceWords(dataPackage)}\n`);
+  print(`tar -xf unpacks it into ${rootFolder}/${folderName ? '' : ' (--name chooses another folder)'}\n`);
   sayWhatToDescribe(dir, dataPackage);
 }
 

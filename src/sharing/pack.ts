@@ -8,28 +8,39 @@ import { UserError } from '../common/errors.js';
 import { writeFileWhole } from '../common/files.js';
 import { move } from '../common/move.js';
 import { writeWithLock } from '../common/write-with-lock.js';
+import { type EarlierRelease, isUpTo } from '../compat/earlier-releases.js';
 import { ARCHIVE_EXTENSION } from '../dataset/archives.js';
 import { type Attachments, PACKAGE_FILE } from '../dataset/files.js';
-import { TABLES } from '../dataset/schema.js';
 import { copyForSharing } from './copy-for-sharing.js';
 import { attach } from './documents/attach.js';
 import { documentsOf, type Writer } from './documents/documents.js';
-import { convertForRelease02 } from './for-release-0-2.js';
-import { convertForRelease04 } from './for-release-0-4.js';
+import { convertFor, requireReadableBy } from './for-release.js';
 import { requireValid } from './verify/verify.js';
 
-export type EarlierRelease = '0.2.0' | '0.4.0';
+export interface PackageOptions {
+  /** An earlier release that must be able to unpack it. Up to 0.4.0, they refuse attachments. 0.2.0 also refuses the page, which is put beside the package. */
+  release?: EarlierRelease;
+  /** The folder that `tar -xf` makes. Default: the name of the dataset. */
+  name?: string;
+}
 
-/**
- * Packs a dataset into a tar file. The same dataset gives the same bytes.
- * @param release an earlier release that must be able to unpack it. These refuse attachments. 0.2.0 also refuses the page, which is put beside the package
- */
+/** A name that every file system takes, and that `tar` does not read as an option. */
+const FOLDER_NAME = /^[\p{L}\d]([\p{L}\d._-]{0,78}[\p{L}\d])?$/u;
+
+export function checkFolderName(name: string | undefined): void {
+  if (name !== undefined && !FOLDER_NAME.test(name))
+    throw new UserError(
+      `--name ${JSON.stringify(name)}: expected up to 80 letters and digits, with . _ or - between them, such as lab-a`,
+    );
+}
+
+/** Packs a dataset into a tar file. The same dataset gives the same bytes. */
 export async function pack(
   folder: string,
   file: string,
   makeReadme: Writer,
   makePage?: Writer,
-  release?: EarlierRelease,
+  { release, name: folderName }: PackageOptions = {},
 ) {
   const isCompressed = /\.(tar\.gz|tgz)$/i.test(file);
   if (!isCompressed && /\.(zip|gz|xz|bz2|zst|7z|rar)$/i.test(file))
@@ -37,19 +48,15 @@ export async function pack(
   const pageFile = release === '0.2.0' && makePage && `${file.replace(ARCHIVE_EXTENSION, '')}.html`;
   for (const path of [file, pageFile])
     if (path && existsSync(path)) throw new UserError(`${path} exists already: choose another name`);
-  if (release && existsSync(join(folder, TABLES.run_totals.file)))
-    throw new UserError(
-      `${release} cannot read runs that have only totals: pack without --for, and ask the receiver to upgrade`,
-    );
   await requireValid(folder);
+  if (release) await requireReadableBy(release, folder);
   const target = resolve(file);
   return writeWithLock(target, async (temporary) => {
     const copy = join(temporary, 'copy');
     const copied = await copyForSharing(folder, copy);
-    const for04 = release ? await convertForRelease04(copy, copied) : copied;
-    const converted = release === '0.2.0' ? await convertForRelease02(copy, for04) : for04;
+    const converted = release ? await convertFor(release, copy) : copied;
     const attachments: Attachments = new Map();
-    const readme = await makeReadme(folder, release ? undefined : attachments);
+    const readme = await makeReadme(folder, isUpTo(release, '0.4.0') ? undefined : attachments);
     const page = await makePage?.(folder);
     const dataPackage = await attach(copy, converted, attachments);
     const files = [
@@ -58,7 +65,8 @@ export async function pack(
       ...(dataPackage.attachments ?? []),
     ];
     const documents = documentsOf(copy, dataPackage, readme, pageFile ? undefined : page);
-    const rootFolder = /^[a-z0-9][a-z0-9._-]*$/.test(dataPackage.name) ? dataPackage.name : 'dataset';
+    const usualName = /^[a-z0-9][a-z0-9._-]*$/.test(dataPackage.name) ? dataPackage.name : 'dataset';
+    const rootFolder = folderName ?? usualName;
     // people may repack the files as .zip, which has no dates before 1980
     const mtime = new Date(Math.max(Date.parse(dataPackage.created) || 0, Date.UTC(1980, 0, 2)));
     const header = (name: string, size: number) => ({ name: `${rootFolder}/${name}`, size, mtime });
@@ -80,6 +88,7 @@ export async function pack(
       files: files.length + documents.size,
       bytes: statSync(target).size,
       pageFile,
+      rootFolder,
     };
   });
 }

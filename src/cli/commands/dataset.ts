@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import { counted } from '../../common/counted.js';
+import { EARLIER_RELEASES } from '../../compat/earlier-releases.js';
 import { ARCHIVE_EXTENSION } from '../../dataset/archives.js';
 import { datasetToChange, datasetToRead } from '../../dataset/places.js';
 import type { DescribeOptions } from '../../sharing/describe.js';
@@ -58,10 +59,11 @@ export const dataset: DefineCommand = (program) => {
   commandOnDataset('pack', 'pack data/reference reference.tar')
     .description('pack a dataset into one file, to send or publish')
     .argument('[file]', '.tar or .tar.gz file to write; default: <name of the dataset’s folder>.tar')
+    .option('--name <folder>', 'the folder that tar -xf unpacks it into; default: the name of the dataset')
     .option('--title <title>', 'first set the title of the dataset, as describe does')
     .option('--by <people...>', 'first set its authors, each as "Name" or "Name <ORCID iD>"')
     .option(...LICENSE_OPTION)
-    .addOption(choice('--for <release>', 'make a package that this release can unpack', ['0.2.0', '0.4.0']))
+    .addOption(choice('--for <release>', 'make a package that this release can unpack', EARLIER_RELEASES))
     .action(async (dir: string, file: string | undefined, options: PackOptions) => {
       const { runPack } = await import('../pack.js');
       await runPack(dir, file, options);

@@ -87,7 +87,7 @@ test('what is made from a package has no stale performance.csv, and its own pack
 });
 
 test('a package for 0.4.0, which refuses pictures and plans, has none, and no links to them', async () => {
-  await pack(at('theirs'), at('old.tar'), packedPage, undefined, '0.4.0');
+  await pack(at('theirs'), at('old.tar'), packedPage, undefined, { release: '0.4.0' });
   await unpack(at('old.tar'), at('old'));
   assert.deepEqual(
     filesIn('old').filter((name) => /\.(png|yml|txt)$/.test(name)),

@@ -2,18 +2,16 @@ import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
-import { packagePath } from '../common/paths.js';
+import { EARLIER_RELEASES } from '../compat/earlier-releases.js';
 import { withDataset } from '../compat/open.js';
 import { ingestInto, madeUpDataset } from '../tools/testing/made-up-dataset.js';
 import { temporaryFolder, writeCapture } from '../tools/testing/made-up-runs.js';
 import { assertUserError } from '../tools/testing/rejects.js';
+import { releasedColumns } from '../tools/testing/released-columns.js';
 import { pack } from './pack.js';
 import { unpack } from './unpack.js';
 
-/** The tables of release 0.2.0 with their columns, and the files that it allows beside the resources. */
-const COLUMNS: Record<string, string> = JSON.parse(
-  readFileSync(packagePath('src/tools/testing/fixtures/columns-0.2.0.json'), 'utf8'),
-);
+/** The files that 0.2.0 allows beside the resources. */
 const OTHER_FILES =
   'CITATION.cff DICTIONARY.md LICENSE README.md SHA256SUMS croissant.json datapackage.json results ro-crate-metadata.json';
 
@@ -23,10 +21,10 @@ const packFor020 = (data: string, file: string) =>
     file,
     async () => '# A dataset\n',
     async () => '<!doctype html>',
-    '0.2.0',
+    { release: '0.2.0' },
   );
 
-test('a package for 0.2.0 has only files and columns that it knows, and its page lies beside it', async (context) => {
+test('a package for 0.2.0 has only files that it knows, and its page lies beside it', async (context) => {
   const { folder, data } = await madeUpDataset(context);
   const theirs = join(folder, 'theirs');
   await packFor020(data, join(folder, 'a.tar.gz'));
@@ -37,21 +35,35 @@ test('a package for 0.2.0 has only files and columns that it knows, and its page
   const unlisted = readdirSync(theirs).filter((file) => !resources.some(({ path }) => path === file));
   assert.equal(unlisted.sort().join(' '), OTHER_FILES);
   assert.doesNotMatch(readFileSync(join(theirs, 'README.md'), 'utf8'), /index\.html/);
-  // 0.2.0 only compares the checksum of a table that it does not know
-  for (const { name, path, schema } of resources.filter(({ name }) => name in COLUMNS)) {
-    assert.equal(schema!.fields.map((field) => field.name).join(' '), COLUMNS[name], name);
-    if (path.endsWith('.csv'))
-      assert.equal(
-        readFileSync(join(theirs, path), 'utf8').split('\n')[0]!.replaceAll(',', ' '),
-        COLUMNS[name],
-      );
-  }
-  const runsOf = (path: string) =>
-    withDataset(path, (one) =>
-      one.query(`SELECT "${COLUMNS['runs']!.replaceAll(' ', '", "')}" FROM runs ORDER BY run_id`),
-    );
-  assert.deepEqual(await runsOf(theirs), await runsOf(data));
 });
+
+test.for(EARLIER_RELEASES)(
+  'a package for %s has exactly its columns, and still has the same results',
+  async (release, context) => {
+    const { folder, data } = await madeUpDataset(context);
+    const theirs = join(folder, 'theirs');
+    await pack(data, join(folder, 'a.tar'), async () => '# A dataset\n', undefined, { release });
+    const { resources, format } = await unpack(join(folder, 'a.tar'), theirs);
+    assert.equal(format, 2);
+    const columnsOf = (path: string) => [...(releasedColumns(release, path)?.keys() ?? [])];
+    for (const { path, schema } of resources.filter(({ path }) => releasedColumns(release, path))) {
+      assert.deepEqual(
+        schema?.fields.map(({ name }) => name),
+        columnsOf(path),
+        path,
+      );
+      if (path.endsWith('.csv'))
+        assert.equal(readFileSync(join(theirs, path), 'utf8').split('\n')[0], columnsOf(path).join());
+    }
+    const rowsOf = (path: string) =>
+      withDataset(path, (dataset) =>
+        dataset.query(
+          `FROM (SELECT "${columnsOf('runs.csv').join('", "')}" FROM runs) JOIN impact USING (run_id) ORDER BY run_id`,
+        ),
+      );
+    assert.deepEqual(await rowsOf(theirs), await rowsOf(data));
+  },
+);
 
 test.for(['0.2.0', '0.4.0'] as const)(
   'a package for %s leaves out the evidence that it does not know',
@@ -70,7 +82,9 @@ test.for(['0.2.0', '0.4.0'] as const)(
     };
     writeCapture(join(folder, 'in/hogs-1'), { run, evidence } as never);
     await ingestInto(folder, join(folder, 'data'));
-    await pack(join(folder, 'data'), join(folder, 'a.tar'), async () => '# A dataset\n', undefined, release);
+    await pack(join(folder, 'data'), join(folder, 'a.tar'), async () => '# A dataset\n', undefined, {
+      release,
+    });
     await unpack(join(folder, 'a.tar'), join(folder, 'theirs'));
     const metricsOf = (name: string) =>
       withDataset(join(folder, name), async (one) =>

@@ -1,0 +1,98 @@
+// Converts the copy of a dataset, so that an earlier release unpacks it.
+
+import { readFile, rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { parse } from 'csv-parse/sync';
+import { checksum } from '../common/checksum.js';
+import { csv } from '../common/csv.js';
+import { UserError } from '../common/errors.js';
+import { say } from '../common/say.js';
+import { type EarlierRelease, isUpTo, unknownTo } from '../compat/earlier-releases.js';
+import { FORMER_RESULTS } from '../compat/former-results.js';
+import {
+  type DataPackage,
+  dataPackageText,
+  parseDataPackage,
+  readDataPackage,
+} from '../dataset/datapackage.js';
+import { PACKAGE_FILE } from '../dataset/files.js';
+import { RESULTS } from '../results/index.js';
+
+type Resource = DataPackage['resources'][number];
+type CsvRow = Record<string, string>;
+
+/** No release takes this version of `impact` for its own, so each computes the missing columns, and none compares the others. */
+const PARTIAL_IMPACT_VERSION = 3;
+
+/** @throws UserError if the dataset has runs that the release cannot read */
+export async function requireReadableBy(release: EarlierRelease, folder: string): Promise<void> {
+  const unknown = unknownTo(release);
+  const { resources } = await readDataPackage(folder);
+  const advice = 'pack without --for, and ask the receiver to upgrade';
+  if (resources.some(({ name }) => unknown.table(name)))
+    throw new UserError(`${release} cannot read runs that have only totals or slices: ${advice}`);
+  for (const { name, path } of resources.filter(({ name }) => name === 'runs' || name === 'events'))
+    for (const row of parseRows(await readFile(join(folder, path), 'utf8'))) {
+      const [column, value] = Object.entries(row).find((cell) => unknown.value(name, ...cell)) ?? [];
+      if (column)
+        throw new UserError(
+          `${release} cannot read the run ${row['run_id']}: its ${column} in ${path} is ${value || 'missing'}\nLeave out such runs with "npm run dataset -- subset", or ${advice}`,
+        );
+    }
+}
+
+/** Removes what the release does not know from the folder that `copyForSharing` made, and says what that was. */
+export async function convertFor(release: EarlierRelease, copy: string): Promise<DataPackage> {
+  const content: DataPackage = JSON.parse(await readFile(join(copy, PACKAGE_FILE), 'utf8'));
+  const recomputed = tablesRecomputedBy(release, content.resources);
+  const resources: Resource[] = [];
+  for (const resource of content.resources) {
+    if (recomputed.includes(resource.name)) await rm(join(copy, resource.path));
+    else resources.push(await withoutUnknown(release, copy, resource));
+  }
+  const text = dataPackageText({ ...content, ...(content.format > 2 && { format: 2 }), resources });
+  await writeFile(join(copy, PACKAGE_FILE), text);
+  return parseDataPackage(text, PACKAGE_FILE);
+}
+
+/** The release would refuse today's rows of these tables, and computes its own if they are missing. */
+function tablesRecomputedBy(release: EarlierRelease, resources: readonly Resource[]): string[] {
+  const hasCurrentResults = resources.some(({ name }) => name === RESULTS.service_levels.name);
+  return [
+    ...(isUpTo(release, '0.3.0') ? ['estimates'] : []),
+    ...(release === '0.2.0' && hasCurrentResults ? Object.keys(FORMER_RESULTS) : []),
+  ];
+}
+
+async function withoutUnknown(release: EarlierRelease, copy: string, resource: Resource): Promise<Resource> {
+  const { name: table, schema } = resource;
+  const unknown = unknownTo(release);
+  const isKept = (column: string) => !unknown.column(table, column);
+  if (table !== 'evidence' && schema?.fields.every(({ name }) => isKept(name))) return resource;
+  if (!resource.path.endsWith('.csv')) return resource;
+  const path = join(copy, resource.path);
+  const text = await readFile(path, 'utf8');
+  const rows = parseRows(text);
+  const columns = Object.keys(rows[0] ?? {});
+  // without a row of evidence, `runs` still tells whether the fault was confirmed
+  const isKeptRow = ({ metric = '' }: CsvRow) => !unknown.value(table, 'metric', metric);
+  if (columns.every(isKept) && rows.every(isKeptRow)) return resource;
+  const leftOut = new Set([
+    ...columns.filter((column) => !isKept(column) && rows.some((row) => row[column])),
+    ...rows.filter((row) => !isKeptRow(row)).map(({ metric }) => metric),
+  ]);
+  if (leftOut.size > 0) say(`note: left out of ${resource.path} for ${release}: ${[...leftOut].join(', ')}`);
+  const keptRows = rows.filter(isKeptRow).map((row) => ({
+    ...Object.fromEntries(columns.map((column) => [column, row[column] || null])),
+    ...(table === 'impact' && { definition: Math.min(Number(row['definition']), PARTIAL_IMPACT_VERSION) }),
+  }));
+  const byteOrderMark = text.startsWith('\ufeff') ? '\ufeff' : '';
+  await writeFile(path, byteOrderMark + csv(columns.filter(isKept), keptRows));
+  const { bytes, sha256 } = await checksum(path);
+  const keptSchema = schema && { ...schema, fields: schema.fields.filter(({ name }) => isKept(name)) };
+  return { ...resource, bytes, hash: `sha256:${sha256}`, schema: keptSchema };
+}
+
+function parseRows(text: string): CsvRow[] {
+  return parse<CsvRow>(text, { bom: true, columns: true });
+}

@@ -1,0 +1,19 @@
+import { readFileSync } from 'node:fs';
+import { packagePath } from '../../common/paths.js';
+import type { EarlierRelease } from '../../compat/earlier-releases.js';
+
+/** `ALL_TABLES` of each release, by file. A column is `name`, with `?` if it is optional, and `=a|b` if it has fixed values. */
+const TABLES: Record<EarlierRelease, Record<string, string>> = JSON.parse(
+  readFileSync(packagePath('src/tools/testing/fixtures/released-columns.json'), 'utf8'),
+);
+
+/** Returns the columns that a release accepts in a file. Undefined if it does not know the file, and so only compares its checksum. */
+export function releasedColumns(release: EarlierRelease, file: string) {
+  const columns = TABLES[release][file]?.split(',').map((text) => {
+    const [name = '', values] = text.split('=');
+    const accepts = (value: string) =>
+      value === '' ? name.endsWith('?') : (values?.split('|').includes(value) ?? true);
+    return [name.replace('?', ''), { accepts }] as const;
+  });
+  return columns && new Map(columns);
+}
