@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Catalog, hasRows, untilSuccess } from '../dataset/catalog.js';
 import { defineTable } from '../dataset/views.js';
-import { COPIES_SQL } from '../results/core/copies.js';
+import { copiedRuns } from '../results/core/copies.js';
 import { isCurrentSql, type Result, rowsSql } from '../results/core/result.js';
 import { ESTIMATES, ESTIMATES_VERSION } from '../results/derived/estimates.js';
 import { RESULTS } from '../results/index.js';
@@ -83,7 +83,7 @@ function declareEstimates(catalog: Catalog, folder: string): void {
     // up to release 0.4.0, estimates rested on other rules for the impact, and counted copies as trials
     const mayBeWrong =
       (await hasRows(earlier, `stored_impact WHERE NOT ${isCurrentSql(RESULTS.impact)}`)) ||
-      (await hasRows(earlier, `(${COPIES_SQL})`));
+      (await copiedRuns(earlier)).size > 0;
     if (!mayBeWrong && (await hasRows(earlier, currentRows)))
       await earlier.query(`CREATE VIEW estimates AS FROM ${currentRows}`);
     else await createEstimates(earlier);

@@ -1,5 +1,6 @@
 import { groupBy } from '../common/group.js';
 import type { WriteCounts } from '../dataset/checked-writes.js';
+import { settingsForDatasets } from '../dataset/define-tables.js';
 import { type Duck, literal, openDuck, runSql } from '../dataset/duck.js';
 import { LOAD_TIMES_SQL } from '../dataset/requests.js';
 import { type Row, TABLES } from '../dataset/schema.js';
@@ -19,7 +20,7 @@ export interface CheckedRun extends RunVerdict {
 
 /** Yields the verdict on each run of a dataset. If `run` is given, only that run is checked. */
 export async function* checkDataset(folder: string, run?: string, options: JudgeOptions = {}) {
-  using duck = await openDuck();
+  using duck = await openDuck(settingsForDatasets(folder));
   const runs = await runsWithAttempts(duck, folder, run);
   for (const table of [TABLES.runs, TABLES.events, TABLES.operations]) await defineTable(duck, folder, table);
   await duck.connection.run(`CREATE VIEW load_times AS ${LOAD_TIMES_SQL}`);

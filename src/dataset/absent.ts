@@ -1,5 +1,6 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
+import { readText } from '../common/read-text.js';
 import { readDataPackage } from './datapackage.js';
 import { PACKAGE_FILE } from './files.js';
 
@@ -20,6 +21,8 @@ export async function whyAbsentFrom(folder: string, file: string): Promise<strin
   const reason = whyAbsent(join(folder, file));
   if (!reason || existsSync(join(folder, file))) return reason;
   if (!existsSync(join(folder, PACKAGE_FILE))) return undefined;
+  // most missing files were never part of the dataset, which is quick to see
+  if (!readText(join(folder, PACKAGE_FILE)).includes(basename(file))) return undefined;
   const { resources } = await readDataPackage(folder);
   return resources.some(({ path }) => path === file) ? reason : undefined;
 }

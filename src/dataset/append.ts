@@ -1,4 +1,4 @@
-import type { JS } from '@duckdb/node-api';
+import type { DuckDBAppender, JS } from '@duckdb/node-api';
 import { duckdb } from '../common/bundled/duckdb.js';
 import type { Duck } from './duck.js';
 import type { Column } from './schema.js';
@@ -17,7 +17,7 @@ export async function createTable(
 ): Promise<void> {
   const columns = table.columns.map((column) => `"${column.name}" ${column.type}`).join(', ');
   await duck.connection.run(`create or replace table ${name} (${columns})`);
-  if (rows.length > 0) await appendRows(duck, table, name, rows);
+  await appendRows(duck, table, name, rows);
 }
 
 export async function appendRows(
@@ -26,6 +26,7 @@ export async function appendRows(
   name: string,
   rows: readonly object[],
 ): Promise<void> {
+  if (rows.length === 0) return;
   const appender = await duck.connection.createAppender(name);
   const writer = DuckDBDataChunkWriter.forAppender(appender, { converter: JSToDuckDBValueConverter });
   for (const row of rows as readonly Record<string, JS>[])
@@ -46,8 +47,7 @@ interface NumberVector {
 const MAX_CHUNK_ROWS = 2048;
 
 /** Appends columns of numbers, in the table's order. A column can be INTEGER, UINTEGER or DOUBLE, but not BIGINT. */
-export async function appendNumbers(duck: Duck, name: string, columns: readonly Numbers[]): Promise<void> {
-  const appender = await duck.connection.createAppender(name);
+export function appendNumbers(appender: DuckDBAppender, columns: readonly Numbers[]): void {
   // one chunk is reused for all rows, because Node is slow to free the memory of old chunks
   const chunk = DuckDBDataChunk.create(columns.map((_, i) => appender.columnType(i)));
   for (let from = 0; from < columns[0]!.length; from += MAX_CHUNK_ROWS) {
@@ -60,5 +60,4 @@ export async function appendNumbers(duck: Duck, name: string, columns: readonly 
     }
     appender.appendDataChunk(chunk);
   }
-  appender.closeSync();
 }

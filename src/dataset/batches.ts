@@ -12,14 +12,14 @@ export interface Batch {
 }
 
 /** Divides the runs in a table into batches. A batch ends with the run that fills it. */
-export async function batchesOf(catalog: Catalog, from: string): Promise<Batch[]> {
+export async function batchesOf(catalog: Catalog, from: string, batchRows = BATCH_ROWS): Promise<Batch[]> {
   const runs = await catalog.query<{ run_id: string; n: number }>(
     `SELECT run_id, count(*)::DOUBLE AS n FROM ${from} GROUP BY run_id ORDER BY run_id`,
   );
   const batches: Map<string, number>[] = [];
-  let size = BATCH_ROWS;
+  let size = batchRows;
   for (const { run_id, n } of runs) {
-    if (size >= BATCH_ROWS) {
+    if (size >= batchRows) {
       batches.push(new Map());
       size = 0;
     }

@@ -20,8 +20,9 @@ export const KEYED_ATTEMPTS = `(FROM attempts WHERE key IS NOT NULL UNION ALL FR
  * run's last leader answered it, after the fault and after its election. The reads after the load always count: they are there for this.
  * Only they can prove the loss of a write that this leader acknowledged itself. Until then, a read that lacks it may just be stale.
  * @param runFilter SQL that selects runs by `run_id`
+ * @param hasLists false if no request appends to a list, which makes the query much quicker to plan
  */
-export const checkedWritesSql = (runFilter = 'true'): string => `
+export const checkedWritesSql = (runFilter = 'true', hasLists = true): string => `
   WITH leaders AS (
     SELECT run_id, node, time_ns, arg_max(node, time_ns) OVER (PARTITION BY run_id) AS last_leader,
       arg_max(node, time_ns) FILTER (time_ns <= coalesce(fault_ns, start_ns)) OVER (PARTITION BY run_id) AS first_leader
@@ -53,8 +54,8 @@ export const checkedWritesSql = (runFilter = 'true'): string => `
       UNION ALL SELECT run_id, (unnest(argument -> '$[*]') ->> 1)::INTEGER FROM writes WHERE op = 'txn'
     ) SEMI JOIN (FROM runs WHERE (client_settings ->> 'final_reads') = 'true') USING (run_id)
     ANTI JOIN (FROM late_reads WHERE is_final) USING (run_id, key)
-  ), ${REGISTERS_SQL}, ${LISTS_SQL}
-  FROM checked_registers UNION ALL FROM checked_lists`;
+  ), ${REGISTERS_SQL}
+  ${hasLists ? `, ${LISTS_SQL} FROM checked_registers UNION ALL FROM checked_lists` : 'FROM checked_registers'}`;
 
 const IS_OF_LAST_LEADER =
   'sent_ns >= greatest(fault_ns, elected_ns, 0) AND coalesce(node = last_leader, true)';
@@ -107,13 +108,13 @@ export type WriteCounts = Record<
 >;
 
 /** Returns SQL with the `WriteCounts` of each run that has attempts with keys. */
-export const writeCountsSql = (runFilter = 'true'): string => `
+export const writeCountsSql = (runFilter = 'true', hasLists = true): string => `
   SELECT run_id, (count(*) FILTER (status = 'kept'))::INTEGER AS verified_writes, (count(*) FILTER (status = 'lost'))::INTEGER AS lost_writes,
     (count(*) FILTER (status IN ('unverified', 'unreadable')))::INTEGER AS unverified_writes,
     (count(*) FILTER (status = 'unreadable'))::INTEGER AS unreadable_writes, any_value(abandoned)::INTEGER AS abandoned_writes
   FROM (
     SELECT run_id, count(*) FILTER (op = 'write' AND error = ${literal(ABANDONED)}) AS abandoned FROM ${KEYED_ATTEMPTS} WHERE ${runFilter} GROUP BY run_id
-  ) LEFT JOIN (${checkedWritesSql(runFilter)}) USING (run_id) GROUP BY run_id`;
+  ) LEFT JOIN (${checkedWritesSql(runFilter, hasLists)}) USING (run_id) GROUP BY run_id`;
 
 /** Returns the `WriteCounts` in the rows of a query, by run. Runs without counts are left out. */
 export async function readWriteCounts(duck: Duck, query: string): Promise<Map<string, WriteCounts>> {

@@ -1,13 +1,23 @@
+import { existsSync, statSync } from 'node:fs';
 import type { DuckDBConnection } from '@duckdb/node-api';
 import { duckdb } from '../common/bundled/duckdb.js';
 
 export interface Duck extends Disposable {
   connection: DuckDBConnection;
+  /** The settings that differ from DuckDB's defaults. */
+  settings: Settings;
   close(): void;
 }
 
+const SESSION_SETTINGS: Settings = {
+  // without this cache, each query reads the footers of its Parquet files again, and large files have long footers
+  parquet_metadata_cache: 'true',
+  // by default, results would depend on the machine's time zone
+  TimeZone: 'UTC',
+};
+
 /** Opens an in-memory DuckDB. It neither downloads nor loads extensions. `using duck = …` closes it at the end of the block. */
-export async function openDuck(options: Record<string, string> = {}): Promise<Duck> {
+export async function openDuck(options: Settings = {}): Promise<Duck> {
   const instance = await duckdb.DuckDBInstance.create(':memory:', {
     autoinstall_known_extensions: 'false',
     autoload_known_extensions: 'false',
@@ -15,15 +25,12 @@ export async function openDuck(options: Record<string, string> = {}): Promise<Du
     ...options,
   });
   const connection = await instance.connect();
-  // without this cache, each query reads the footers of its Parquet files again, and large files have long footers
-  await connection.run('SET parquet_metadata_cache = true');
-  // by default, results would depend on the machine's time zone
-  await connection.run("SET TimeZone = 'UTC'");
+  await connection.run(setSql(Object.keys(SESSION_SETTINGS), SESSION_SETTINGS));
   const close = () => {
     connection.closeSync();
     instance.closeSync();
   };
-  return { connection, close, [Symbol.dispose]: close };
+  return { connection, settings: { ...options, ...SESSION_SETTINGS }, close, [Symbol.dispose]: close };
 }
 
 type Settings = Readonly<Record<string, string>>;
@@ -31,20 +38,36 @@ type Settings = Readonly<Record<string, string>>;
 /** With one thread, the same rows always give the same bytes. */
 export const SAME_BYTES: Settings = { threads: '1' };
 
-/** Does some work with other settings, and then puts back the earlier ones. After an error, the DuckDB is only good for closing. */
+/** Below this size, DuckDB's threads spend more time waiting for each other than they save. */
+const MIN_PARALLEL_BYTES = 4e6;
+
+/** Returns the settings for work on these files. */
+export function settingsFor(paths: readonly string[]): Settings {
+  const bytes = paths.reduce((sum, path) => sum + (existsSync(path) ? statSync(path).size : 0), 0);
+  return bytes < MIN_PARALLEL_BYTES ? { threads: '1' } : {};
+}
+
+/**
+ * Does some work with other settings, and then puts back the earlier ones. A DuckDB with one thread never gets more. After an error, the
+ * DuckDB is only good for closing.
+ */
 export async function withSettings<T>(duck: Duck, settings: Settings, work: () => Promise<T>): Promise<T> {
-  const apply = (values: Settings) =>
-    duck.connection.run(
-      Object.entries(values)
-        .map(([name, value]) => `SET ${name} = ${literal(value)}`)
-        .join('; '),
-    );
-  const columns = Object.keys(settings).map((name) => `current_setting('${name}')::VARCHAR AS ${name}`);
-  const [earlier] = await runSql<Settings>(duck, `SELECT ${columns.join(', ')}`);
-  await apply(settings);
+  const earlier = duck.settings;
+  const wanted: Settings = { ...earlier, ...settings, ...(earlier['threads'] === '1' && { threads: '1' }) };
+  const changed = Object.keys(settings).filter((name) => wanted[name] !== earlier[name]);
+  if (changed.length === 0) return work();
+  const columns = changed.map((name) => `current_setting('${name}')::VARCHAR AS ${name}`);
+  const [values = {}] = await runSql<Settings>(duck, `SELECT ${columns.join(', ')}`);
+  await duck.connection.run(setSql(changed, wanted));
+  duck.settings = wanted;
   const result = await work();
-  await apply(earlier!);
+  await duck.connection.run(setSql(changed, values));
+  duck.settings = earlier;
   return result;
+}
+
+function setSql(names: readonly string[], values: Settings): string {
+  return names.map((name) => `SET ${name} = ${literal(values[name] ?? '')}`).join('; ');
 }
 
 /** Options for COPY. PARQUET_VERSION is left at its default of 1, because some readers, such as fastparquet, silently misread version 2. */

@@ -49,25 +49,34 @@ export interface RunToRead {
   readonly capacity: number;
 }
 
-/** Reads the table `requests` for some runs, in one pass. Returns the kinds that each run has. `filter` is SQL that selects the runs. */
-export async function readRequestArrays(
+/**
+ * Starts to read the table `requests` for some runs, in one pass. `filter` is SQL that selects the runs. DuckDB reads ahead on its own
+ * threads. The returned function gives the kinds that each run has, and must be called before any other query.
+ */
+export async function startReadingRequests(
   { connection }: Duck,
   runs: readonly RunToRead[],
   filter: string,
-): Promise<RequestArrays[][]> {
-  const arrays: RequestArrays[][] = runs.map(() => []);
-  const sql = requestsSql(runs, filter);
-  const result = await connection.stream(sql);
-  for (let chunk = await result.fetchChunk(); chunk?.rowCount; chunk = await result.fetchChunk()) {
-    addChunk(chunk, runs, arrays);
-    chunk.reset(); // Node is slow to free the memory of old chunks
-  }
-  // if a query fails after its first rows, the stream ends without an error. Running it again without streaming throws the error
-  if (result.returnType === INVALID_RESULT) {
-    await connection.run(sql);
-    throw new Error('the query was interrupted');
-  }
-  return arrays.map((kinds) => kinds.filter(Boolean));
+): Promise<() => Promise<RequestArrays[][]>> {
+  const statement = await connection.prepare(requestsSql(runs, filter));
+  const streaming = statement.stream();
+  streaming.catch(() => {}); // thrown below
+  return async () => {
+    try {
+      const arrays: RequestArrays[][] = runs.map(() => []);
+      const result = await streaming;
+      for (let chunk = await result.fetchChunk(); chunk?.rowCount; chunk = await result.fetchChunk()) {
+        addChunk(chunk, runs, arrays);
+        chunk.reset(); // Node is slow to free the memory of old chunks
+      }
+      if (result.returnType !== INVALID_RESULT) return arrays.map((kinds) => kinds.filter(Boolean));
+      // if a query fails after its first rows, the stream ends without an error. Running it again without streaming throws the error
+      await statement.run();
+      throw new Error('the query was interrupted');
+    } finally {
+      statement.destroySync();
+    }
+  };
 }
 
 /** Looks the times of a run up in lists, because a join by the names of runs takes longer than to read the requests. */

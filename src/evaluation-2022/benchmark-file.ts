@@ -1,5 +1,5 @@
 import { isUtf8 } from 'node:buffer';
-import { hash } from 'node:crypto';
+import { subtle } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import { UserError } from '../common/errors.js';
 import { decodeText } from '../common/read-text.js';
@@ -22,7 +22,8 @@ export interface BenchmarkOutput {
   /** False if the end of the file is cut off. */
   isComplete: boolean;
   bytes: number;
-  sha256: string;
+  /** Another thread computes it, while the next file is parsed. */
+  sha256: Promise<string>;
 }
 
 const [NEWLINE, RETURN, SPACE, POINT, ZERO] = [10, 13, 32, 46, 48];
@@ -147,7 +148,9 @@ export function parseBenchmarkFile(path: string, bytes: Buffer): BenchmarkOutput
     lines_layout: line - lines_kept,
     lines_cut,
     bytes: bytes.length,
-    sha256: hash('sha256', bytes),
+    sha256: subtle
+      .digest('SHA-256', bytes as Buffer<ArrayBuffer>)
+      .then((digest) => Buffer.from(digest).toString('hex')),
   };
 }
 

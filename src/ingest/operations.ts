@@ -1,6 +1,6 @@
-import { appendNumbers, createTable } from '../dataset/append.js';
+import { appendNumbers } from '../dataset/append.js';
 import { type Duck, literal, REQUESTS_PARQUET_OPTIONS, withSettings } from '../dataset/duck.js';
-import { integer, type Row, TABLES } from '../dataset/schema.js';
+import type { Row } from '../dataset/schema.js';
 import { type BenchmarkOutput, readBenchmarkFile } from '../evaluation-2022/benchmark-file.js';
 import { classifyError, outcomeOfError } from '../evaluation-2022/classify.js';
 import type { Flag } from '../vocabulary/flags.js';
@@ -10,18 +10,34 @@ import { changedFileError, type RunToIngest, sourceRowOf } from './run.js';
 
 type Operation = Row<'operations'>;
 
-const operationColumns = (...names: (keyof Operation)[]) =>
-  TABLES.operations.columns.filter(({ name }) => names.includes(name));
+/** To save memory, an operation holds only the index of its file, and that of its ending: an outcome with its error. */
+type StagedFile = Pick<Operation, 'run_id' | 'worker' | 'op'> & { firstRow: number };
+type Ending = Pick<Operation, 'outcome' | 'error' | 'error_class'>;
 
-/** Lookup tables for files and for endings (an outcome with its error). To save memory, an operation holds only an index into each. */
-const FILES = { columns: [...operationColumns('run_id', 'worker', 'op'), integer('first_row', 'Row')] };
-const ENDINGS = { columns: operationColumns('outcome', 'error', 'error_class') };
-
-/** Builds the table `operations`. It reads the lookup tables as lists, by position, because a join would reorder the rows. */
-const OPERATIONS_SQL = `
-  SELECT f.run_id, f.worker, f.op, (row - f.first_row)::INTEGER AS seq, seconds::BIGINT * 1000000000 + nanoseconds AS start_ns,
-    if(ending = 0, latency::BIGINT, NULL) AS latency_ns, e.outcome, e.error, e.error_class
-  FROM (SELECT *, rowid AS row, getvariable('files')[file + 1] AS f, getvariable('endings')[ending + 1] AS e FROM raw_operations)`;
+/** Builds the table `operations`. It looks files and endings up in lists, because a join would reorder the rows. */
+function operationsSql(files: readonly StagedFile[], endings: readonly Ending[]): string {
+  const lookUp = (values: (string | number | null)[], type: string, index: string) =>
+    `([${values.map((value) => (typeof value === 'string' ? literal(value) : String(value)))}]::${type}[])[${index} + 1]`;
+  const ofFile = (name: keyof StagedFile, type: string) =>
+    lookUp(
+      files.map((file) => file[name]),
+      type,
+      'file',
+    );
+  // most operations succeed, and need no look-up
+  const ofEnding = (name: keyof Ending, ifOk: string) =>
+    `if(ending = 0, ${ifOk}, ${lookUp(
+      endings.map((ending) => ending[name]),
+      'VARCHAR',
+      'ending',
+    )}) AS ${name}`;
+  return `
+    SELECT ${ofFile('run_id', 'VARCHAR')} AS run_id, ${ofFile('worker', 'INTEGER')} AS worker, ${ofFile('op', 'VARCHAR')} AS op,
+      (rowid - ${ofFile('firstRow', 'BIGINT')})::INTEGER AS seq, seconds::BIGINT * 1000000000 + nanoseconds AS start_ns,
+      if(ending = 0, latency::BIGINT, NULL) AS latency_ns,
+      ${ofEnding('outcome', "'ok'")}, ${ofEnding('error', 'NULL')}, ${ofEnding('error_class', 'NULL')}
+    FROM raw_operations`;
+}
 
 /**
  * Converts the output files of the 2022 benchmark into one Parquet file at `path`. Also updates each element of `runs` with what its
@@ -35,10 +51,8 @@ export async function readOperations(
   signal?: AbortSignal,
 ): Promise<Row<'sources'>[]> {
   const sources: Row<'sources'>[] = [];
-  const files: object[] = [];
-  const endings: Pick<Operation, 'outcome' | 'error' | 'error_class'>[] = [
-    { outcome: 'ok', error: null, error_class: null },
-  ];
+  const files: StagedFile[] = [];
+  const endings: Ending[] = [{ outcome: 'ok', error: null, error_class: null }];
   const endingIndexes = new Map<string, number>();
   const endingIndexOf = (error: string, isLastOfWorker: boolean): number => {
     const key = `${isLastOfWorker} ${error}`;
@@ -50,43 +64,48 @@ export async function readOperations(
     return endingIndexes.get(key)!;
   };
   let firstRow = 0;
-  await withSettings(duck, { memory_limit: '300MB' }, async () => {
+  await withSettings(duck, { memory_limit: '400MB' }, async () => {
     await duck.connection.run(
       'CREATE TABLE raw_operations (file INTEGER, seconds UINTEGER, nanoseconds UINTEGER, latency DOUBLE, ending INTEGER)',
     );
-    await duck.connection.run('BEGIN'); // a commit for each file would copy its rows once more
-    for (const run of runs) {
-      signal?.throwIfAborted();
-      const runFiles = readRun(run, clientFacts.get(run.row.run_id));
-      for (const { file, content } of runFiles) {
-        const { seconds, nanoseconds, latencies, errors, isComplete: _, ...stats } = content;
-        sources.push(sourceRowOf(run, { worker: file.worker, op: file.op, file: file.name, ...stats }));
-        if (run.row.status === 'failed') continue;
-        const rows = seconds.length;
-        const lastStartNs = lastStartOf(runFiles.filter((other) => other.file.worker === file.worker));
-        const ending = new Int32Array(rows);
-        for (const [i, message] of errors.entries()) {
-          const row = rows - errors.length + i; // a file lists its failed operations after the successful ones
-          ending[row] = endingIndexOf(message, startAt(content, row) === lastStartNs);
+    await duck.connection.run('BEGIN'); // a commit for each flush would copy its rows once more
+    const appender = await duck.connection.createAppender('raw_operations');
+    try {
+      for (const run of runs) {
+        signal?.throwIfAborted();
+        const runFiles = await readRun(run, clientFacts.get(run.row.run_id));
+        for (const { file, content } of runFiles) {
+          const { seconds, nanoseconds, latencies, errors, isComplete: _, ...stats } = content;
+          sources.push(
+            sourceRowOf(run, {
+              worker: file.worker,
+              op: file.op,
+              file: file.name,
+              ...stats,
+              sha256: await stats.sha256,
+            }),
+          );
+          if (run.row.status === 'failed') continue;
+          const rows = seconds.length;
+          const lastStartNs = lastStartOf(runFiles.filter((other) => other.file.worker === file.worker));
+          const ending = new Int32Array(rows);
+          for (const [i, message] of errors.entries()) {
+            const row = rows - errors.length + i; // a file lists its failed operations after the successful ones
+            ending[row] = endingIndexOf(message, startAt(content, row) === lastStartNs);
+          }
+          const fileNumbers = new Int32Array(rows).fill(files.length);
+          appendNumbers(appender, [fileNumbers, seconds, nanoseconds, latencies, ending]);
+          files.push({ ...file, run_id: run.row.run_id, firstRow });
+          firstRow += rows;
         }
-        const fileNumbers = new Int32Array(rows).fill(files.length);
-        await appendNumbers(duck, 'raw_operations', [fileNumbers, seconds, nanoseconds, latencies, ending]);
-        files.push({ ...file, run_id: run.row.run_id, first_row: firstRow });
-        firstRow += rows;
       }
+    } finally {
+      appender.closeSync();
     }
     await duck.connection.run('COMMIT');
-    for (const [name, table, rows] of [
-      ['files', FILES, files],
-      ['endings', ENDINGS, endings],
-    ] as const) {
-      await createTable(duck, table, name, rows);
-      // coalesce is needed because list() of no rows is a null without a type
-      await duck.connection.run(
-        `SET VARIABLE ${name} = (SELECT coalesce(list(${name} ORDER BY rowid), []) FROM ${name})`,
-      );
-    }
-    await duck.connection.run(`COPY (${OPERATIONS_SQL}) TO ${literal(path)} (${REQUESTS_PARQUET_OPTIONS})`);
+    await duck.connection.run(
+      `COPY (${operationsSql(files, endings)}) TO ${literal(path)} (${REQUESTS_PARQUET_OPTIONS})`,
+    );
     await duck.connection.run('DROP TABLE raw_operations');
   });
   return sources;
@@ -116,13 +135,13 @@ interface ParsedFile {
 }
 
 /** Reads the benchmark's output files of a run, if it has any, and completes the run's row and events. */
-function readRun(run: RunToIngest, clientFacts?: RequestFacts): ParsedFile[] {
+async function readRun(run: RunToIngest, clientFacts?: RequestFacts): Promise<ParsedFile[]> {
   const files = run.benchmarkFiles.map((file) => ({ file, content: readBenchmarkFile(file.path) }));
   const facts = { firstStartNs: null, acknowledgedWrites: 0, uncertainWrites: 0, ...clientFacts };
   let lastNs: bigint | null = null;
   for (const { file, content } of files) {
     const times = startTimesOf(content);
-    checkFile(run, file, content, times?.setBackNs ?? 0);
+    await checkFile(run, file, content, times?.setBackNs ?? 0);
     if (times && (facts.firstStartNs === null || times.firstNs < facts.firstStartNs))
       facts.firstStartNs = times.firstNs;
     if (times && (lastNs === null || times.lastNs > lastNs)) lastNs = times.lastNs;
@@ -161,9 +180,14 @@ function startTimesOf({ seconds, nanoseconds, errors }: BenchmarkOutput) {
 }
 
 /** Throws if a file differs from its checksum. Records a problem if the file is cut off, or the clock was set back too far. */
-function checkFile(run: RunToIngest, file: BenchmarkFile, content: BenchmarkOutput, setBackNs: number): void {
+async function checkFile(
+  run: RunToIngest,
+  file: BenchmarkFile,
+  content: BenchmarkOutput,
+  setBackNs: number,
+): Promise<void> {
   const checksum = run.checksums.get(file.name);
-  if (checksum && checksum !== content.sha256) throw changedFileError(file.path, run.folder);
+  if (checksum && checksum !== (await content.sha256)) throw changedFileError(file.path, run.folder);
   if (run.row.status === 'failed') return;
   if (!content.isComplete) run.problems.push(`${file.name} is cut off after line ${content.lines}`);
   if (setBackNs > MAX_SET_BACK_NS)

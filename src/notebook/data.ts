@@ -1,3 +1,4 @@
+import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
 import { closestName, UserError, unknownName } from '../common/errors.js';
 import { openDataset as open, withDataset } from '../compat/open.js';
@@ -57,7 +58,10 @@ export function defaultDataset(fallback = REFERENCE): string {
  * @throws UserError if there is no dataset
  */
 export async function openDataset(folder?: string): Promise<Data> {
-  const dataset = await open(resolveDataset(folder ?? announcedDefault()));
+  // even beside a small dataset, a cell may query large files
+  const dataset = await open(resolveDataset(folder ?? announcedDefault()), {
+    threads: String(availableParallelism()),
+  });
   openDatasets.add(dataset);
   let hasWarned = false;
   const answer = async <A>(result: Promise<A>, text: string, parameters?: QueryParameters): Promise<A> => {

@@ -1,11 +1,11 @@
 import { NO_FAULT } from '../../vocabulary/faults.js';
-import type { Queryable } from './query.js';
+import { cached } from './query.js';
 
 /**
  * SQL for the imported runs that are a copy of another trial: they have the same files, byte for byte. Runs that were split from one
  * file differ in their start or their requests.
  */
-export const COPIES_SQL = `
+const COPIES_SQL = `
   SELECT run_id FROM runs
     JOIN (SELECT run_id, list(sha256 ORDER BY sha256) AS files FROM sources GROUP BY run_id) USING (run_id)
     JOIN (
@@ -20,7 +20,11 @@ export const COPIES_SQL = `
     ORDER BY run_id
   ) > 1`;
 
-export async function copiedRuns(data: Queryable): Promise<Set<string>> {
-  const rows = await data.query<{ run_id: string }>(COPIES_SQL);
+export const copiedRuns = cached(async (data): Promise<ReadonlySet<string>> => {
+  // most datasets have no file twice, which is much quicker to see
+  const repeated = await data.query(
+    `SELECT 1 FROM sources JOIN runs USING (run_id) WHERE source = 'imported' GROUP BY sha256 HAVING count(*) > 1 LIMIT 1`,
+  );
+  const rows = repeated.length > 0 ? await data.query<{ run_id: string }>(COPIES_SQL) : [];
   return new Set(rows.map(({ run_id }) => run_id));
-}
+});

@@ -1,5 +1,5 @@
 import type { Row } from '../../dataset/schema.js';
-import type { Queryable } from '../core/query.js';
+import { cached, type Queryable } from '../core/query.js';
 import { NOT_CALIBRATION, NOT_REPLACED, ONLY_TOTALS } from '../core/setting.js';
 import type { RunImpact } from './impacts.js';
 import { PLAIN_COUNTS_SQL, type PlainCounts } from './plain-counts.js';
@@ -23,12 +23,15 @@ export type LimitedRun = RunImpact &
 const IS_STOP = `status = 'failed' AND regexp_replace(run_id, '-a\\d+$', '') NOT IN (SELECT run_id FROM runs WHERE ${NOT_REPLACED})`;
 
 /** Returns the runs that must keep the limits, or only `run`. Writes that were lost in a run that was then repeated count all the same. */
-export function limitedRuns(data: Queryable, run?: string): Promise<LimitedRun[]> {
-  return data.query<LimitedRun>(
+export async function limitedRuns(data: Queryable, run?: string): Promise<LimitedRun[]> {
+  return (await allLimitedRuns(data)).filter(({ run_id }) => run_id === (run ?? run_id));
+}
+
+const allLimitedRuns = cached((data) =>
+  data.query<LimitedRun>(
     `SELECT status, status_reason, repeated, fault, fault_confirmed, consistency, consistency_reason, source, workload, ${ONLY_TOTALS} AS only_totals, run_id,
        impact.* EXCLUDE (run_id), counts.* EXCLUDE (run_id)
      FROM runs LEFT JOIN impact USING (run_id) LEFT JOIN (${PLAIN_COUNTS_SQL}) counts USING (run_id)
-     WHERE ((${NOT_REPLACED} OR ${IS_STOP}) AND ${NOT_CALIBRATION} OR lost_writes > 0) AND run_id = coalesce($run, run_id) ORDER BY run_id`,
-    { run: run ?? null },
-  );
-}
+     WHERE ((${NOT_REPLACED} OR ${IS_STOP}) AND ${NOT_CALIBRATION} OR lost_writes > 0) ORDER BY run_id`,
+  ),
+);

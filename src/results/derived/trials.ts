@@ -1,7 +1,7 @@
 import type { Row, Workers } from '../../dataset/schema.js';
 import { ANY_REQUEST } from '../../vocabulary/attempts.js';
 import { OWN_WORKLOAD } from '../../vocabulary/workloads.js';
-import { COPIES_SQL } from '../core/copies.js';
+import { copiedRuns } from '../core/copies.js';
 import { LEADERLESS } from '../core/leaders.js';
 import { cached, type Queryable } from '../core/query.js';
 import { ONLY_TOTALS, SETTING_COLUMNS, USABLE } from '../core/setting.js';
@@ -88,30 +88,38 @@ export const BLOCKS_SQL = `(
 /** All trials, in the order of run_id. */
 export const trials = cached((data) => queryTrials(data, USABLE));
 
-export function queryTrials(data: Queryable, condition: string): Promise<Trial[]> {
-  return data.query<Trial>(
+/** @param condition SQL on the columns of `runs` */
+export async function queryTrials(data: Queryable, condition: string): Promise<Trial[]> {
+  const rows = await data.query<{ run_id: string }>(`SELECT run_id FROM runs WHERE ${condition}`);
+  if (rows.length === 0) return [];
+  const [chosen, copies] = [new Set(rows.map(({ run_id }) => run_id)), await copiedRuns(data)];
+  return (await allRuns(data)).filter(({ run_id }) => chosen.has(run_id) && !copies.has(run_id));
+}
+
+const allRuns = cached((data) =>
+  data.query<Trial>(
     `WITH usable AS (
        SELECT ${COLUMNS.join(', ')}, coalesce(lift_at_s < duration_s, false) AS lifted, ${LEADERLESS} AS leaderless,
          ${WINDOW}, in_block, sitting
-       FROM runs JOIN ${BLOCKS_SQL} USING (run_id) WHERE ${condition} AND run_id NOT IN (${COPIES_SQL})
+       FROM runs JOIN ${BLOCKS_SQL} USING (run_id)
      ), succeeded AS (
        SELECT run_id, sum(n) FILTER (kind = 'read')::DOUBLE AS reads, sum(n) FILTER (kind = 'write')::DOUBLE AS writes,
          sum(wait_ns) FILTER (kind = 'read')::DOUBLE / 1e6 AS wait_ms,
          bool_and(kind = '${ANY_REQUEST}') AS has_no_kinds
-       FROM errors WHERE outcome = 'ok' GROUP BY run_id -- despite its name, this table counts requests of every outcome
+       FROM errors WHERE outcome = 'ok' GROUP BY run_id -- despite its name, this table counts every outcome
      ), whole_run AS (
        SELECT run_id, s.to_s AS duration_s, served / seconds AS steady_reads_per_s, mean_ms AS steady_read_mean_ms
        FROM service_levels s WHERE kind = 'read' AND s.from_s = 0
      )
-     -- the file of an own load does not tell its rate, so its requests are counted
+     -- the file of an own load does not tell its rate, so its rows are counted
      SELECT usable.* REPLACE (coalesce(offered_per_s, if(workload = '${OWN_WORKLOAD}' AND arrivals = 'open', offered / duration_s, NULL)) AS offered_per_s),
        if(has_no_kinds OR ${ONLY_TOTALS}, 'NaN', coalesce(reads, 0) / duration_s) AS reads_per_s, wait_ms / reads AS read_mean_ms,
        if(has_no_kinds OR ${ONLY_TOTALS}, 'NaN', coalesce(writes, 0) / duration_s) AS writes_per_s, steady_reads_per_s, steady_read_mean_ms, severity_share
      FROM usable LEFT JOIN succeeded USING (run_id) LEFT JOIN whole_run USING (run_id, duration_s)
        LEFT JOIN (SELECT run_id, max(severity_share) AS severity_share FROM slices GROUP BY run_id) USING (run_id)
        LEFT JOIN (SELECT run_id, sum(n)::DOUBLE AS offered FROM errors GROUP BY run_id) USING (run_id) ORDER BY run_id`,
-  );
-}
+  ),
+);
 
 /** The length that two faults must share to be shown side by side. Stated times are too rough for that, so they are all alike. */
 export function comparableDurationS(one: Pick<Trial, 'source' | 'inject_at_s' | 'lift_at_s'>): number | null {

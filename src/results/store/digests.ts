@@ -1,9 +1,9 @@
 import { groupBy } from '../../common/group.js';
 import { appendRows, createTable } from '../../dataset/append.js';
 import { batchesOf } from '../../dataset/batches.js';
-import { type Catalog, untilSuccess } from '../../dataset/catalog.js';
+import { type Catalog, hasRows, untilSuccess } from '../../dataset/catalog.js';
 import { KEYED_ATTEMPTS, writeCountsSql } from '../../dataset/checked-writes.js';
-import { readRequestArrays } from '../../dataset/request-arrays.js';
+import { type RequestArrays, startReadingRequests } from '../../dataset/request-arrays.js';
 import { runId } from '../../dataset/schema.js';
 import type { Digest, RunRequests } from '../core/digest.js';
 import { type Lateness, lateAfterNsOf, USUAL_LATENESS } from '../core/lateness.js';
@@ -31,6 +31,9 @@ const RUN_FACTS_SQL = `
     (fault_ns - start_ns)::DOUBLE AS "faultNs", (lift_ns - start_ns)::DOUBLE AS "liftNs"
   FROM runs JOIN load_times USING (run_id)`;
 
+/** About so many requests fit into the buffer that `makeResults` gives a query. */
+const DIGEST_BATCH_ROWS = 800_000;
+
 async function createDigests(
   catalog: Catalog,
   digests: readonly Digest<object>[],
@@ -46,31 +49,53 @@ async function createDigests(
   }
   const allRuns = await catalog.query<RunFacts>(RUN_FACTS_SQL);
   const sources = '(SELECT run_id FROM operations UNION ALL SELECT run_id FROM attempts)';
-  for (const { rows, filter } of await batchesOf(catalog, sources)) {
+  const batches = (await batchesOf(catalog, sources, DIGEST_BATCH_ROWS)).flatMap(({ rows, filter }) => {
     const runs = allRuns
       .filter(({ run_id }) => rows.has(run_id))
-      .map((run) => ({ ...run, capacity: rows.get(run.run_id)! }));
-    if (runs.length === 0) continue;
-    const kinds = await readRequestArrays(duck, runs, filter);
-    const scratch = new Float64Array(runs.reduce((most, { capacity }) => Math.max(most, capacity), 0));
-    const withRequests = runs.map(({ capacity, ...facts }, i) => {
-      const own = kinds[i] ?? [];
-      const lateAfterNs = lateAfterNsOf(lateness, own, facts.faultNs);
-      return { ...facts, lateAfterNs, kinds: own, scratch: scratch.subarray(0, capacity) };
-    });
-    for (const { digest, columns, inputs } of tables) {
-      const digestRows = withRequests.flatMap(({ run_id, ...run }) =>
-        digest.rowsOf(run, inputs.get(run_id) ?? []).map((row) => Object.assign(row, { run_id })),
-      );
-      await appendRows(duck, { columns }, digest.name, digestRows);
-    }
+      .map((run) => ({ ...run, capacity: rows.get(run.run_id) ?? 0 }));
+    return runs.length > 0 ? { runs, filter } : [];
+  });
+  // each batch is summed up while DuckDB reads the next
+  let previous: ReadRun[] = [];
+  for (const batch of [...batches, undefined]) {
+    const finishReading = batch && (await startReadingRequests(duck, batch.runs, batch.filter));
+    const summed = tables.map((table) => ({ ...table, rows: digestRows(table, previous) }));
+    previous = []; // frees its memory
+    if (batch && finishReading) previous = withRequests(batch.runs, await finishReading(), lateness);
+    for (const { digest, columns, rows } of summed) await appendRows(duck, { columns }, digest.name, rows);
   }
+}
+
+type ReadRun = RunRequests & { run_id: string };
+
+function withRequests(
+  runs: readonly (RunFacts & { capacity: number })[],
+  requests: readonly RequestArrays[][],
+  lateness: Lateness,
+): ReadRun[] {
+  const scratch = new Float64Array(runs.reduce((most, { capacity }) => Math.max(most, capacity), 0));
+  return runs.map(({ capacity, ...facts }, i) => {
+    const kinds = requests[i] ?? [];
+    const lateAfterNs = lateAfterNsOf(lateness, kinds, facts.faultNs);
+    return { ...facts, lateAfterNs, kinds, scratch: scratch.subarray(0, capacity) };
+  });
+}
+
+function digestRows(
+  { digest, inputs }: { digest: Digest<object>; inputs: ReadonlyMap<string, object[]> },
+  runs: readonly ReadRun[],
+): object[] {
+  return runs.flatMap(({ run_id, ...run }) =>
+    digest.rowsOf(run, inputs.get(run_id) ?? []).map((row) => Object.assign(row, { run_id })),
+  );
 }
 
 async function createWriteCounts(catalog: Catalog): Promise<void> {
   await catalog.query(
     'CREATE OR REPLACE TABLE digest_writes (run_id VARCHAR, verified_writes INTEGER, lost_writes INTEGER, unverified_writes INTEGER, unreadable_writes INTEGER, abandoned_writes INTEGER)',
   );
-  for (const { filter } of await batchesOf(catalog, KEYED_ATTEMPTS))
-    await catalog.query(`INSERT INTO digest_writes BY NAME ${writeCountsSql(filter)}`);
+  for (const { filter } of await batchesOf(catalog, KEYED_ATTEMPTS)) {
+    const hasLists = await hasRows(catalog, `attempts WHERE op IN ('append', 'txn') AND ${filter}`);
+    await catalog.query(`INSERT INTO digest_writes BY NAME ${writeCountsSql(filter, hasLists)}`);
+  }
 }

@@ -65,6 +65,7 @@ const SETTINGS = {
   // disabled, it loads the right-hand side, which is the smaller one in all of our queries.
   disabled_optimizers: 'build_side_probe_side',
   preserve_insertion_order: 'false', // to keep the order, DuckDB would hold rows back in memory
+  streaming_buffer_size: '96MB', // lets DuckDB read the next batch of requests ahead
   threads: '2', // each thread needs memory of its own
 };
 

@@ -9,6 +9,8 @@ import type { Check } from './problem.js';
 /** Returns the checks of a table's values, references, unique key and row order. `readable` names the tables that could be loaded. */
 export async function tableChecks(duck: Duck, table: TableDef, readable: ReadonlySet<string>) {
   const { name, file, key, columns, sortedBy } = table;
+  const [count] = await runSql<{ n: bigint }>(duck, `select count(*) as n from ${name}`).catch(() => []);
+  if (count?.n === 0n) return [];
   const rules = [...columns.flatMap((column) => columnRules(column, readable)), ...(TABLE_RULES[name] ?? [])];
   // one query for all rules is enough in the usual case that none is broken. If it finds a row or fails, each rule gets its own query
   const anyViolation = `select 1 from ${name} where ${rules.map(([, condition]) => condition).join(' or ')} limit 1`;

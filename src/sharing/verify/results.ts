@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { declareFormerResults, FORMER_RESULTS } from '../../compat/former-results.js';
 import { TRANSLATED_VERSION } from '../../compat/translated.js';
 import { hasRows } from '../../dataset/catalog.js';
+import { settingsForDatasets } from '../../dataset/define-tables.js';
 import { openDuck } from '../../dataset/duck.js';
 import { defineTable } from '../../dataset/views.js';
 import { isCurrentSql, type Result } from '../../results/core/result.js';
@@ -13,7 +14,7 @@ import type { Problem } from './problem.js';
 
 /** Computes the results again, and compares them with the stored ones. Skips stored results of an older definition or format. */
 export async function checkResults(folder: string): Promise<Problem[]> {
-  using duck = await openDuck();
+  using duck = await openDuck(settingsForDatasets(folder));
   const problems: Problem[] = [];
   const catalog = await makeResults(duck, folder);
   declareFormerResults(catalog);

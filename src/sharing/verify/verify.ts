@@ -7,6 +7,7 @@ import { whyAbsent } from '../../dataset/absent.js';
 import { createTable } from '../../dataset/append.js';
 import { inspectCsv } from '../../dataset/csv-file.js';
 import { readDataPackage } from '../../dataset/datapackage.js';
+import { settingsForDatasets } from '../../dataset/define-tables.js';
 import { type Duck, literal, openDuck, readFilesSql } from '../../dataset/duck.js';
 import type { TableDef } from '../../dataset/schema.js';
 import { readColumnTypes, readCsvSql, selectList } from '../../dataset/views.js';
@@ -22,7 +23,7 @@ export async function verify(folder: string): Promise<Problem[]> {
   const problems = await checkChecksums(path, description);
   if (description.format === 1) {
     if (problems.length > 0) return problems;
-    using duck = await openDuck();
+    using duck = await openDuck(settingsForDatasets(folder));
     const { catalog } = await defineDataset(duck, path, description.format);
     await catalog.defineAll();
     return problems;
@@ -39,7 +40,7 @@ export async function requireValid(folder: string): Promise<void> {
 }
 
 async function checkTables(folder: string, changed: ReadonlySet<string>): Promise<Problem[]> {
-  using duck = await openDuck();
+  using duck = await openDuck(settingsForDatasets(folder));
   const problems: Problem[] = [];
   const readable: TableDef[] = [];
   for (const table of ALL_TABLES) {

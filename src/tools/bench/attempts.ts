@@ -7,7 +7,7 @@ const RUNS = 90;
 const MAX_RATIO_TO_PANDAS = 2.5;
 const MAX_MB = 900;
 
-const PANDAS_SCRIPT = `
+export const READ_ATTEMPTS_SCRIPT = `
 import pathlib, sys
 import pandas as pd
 print(len(pd.concat([pd.read_csv(path, comment='#', low_memory=False) for path in pathlib.Path(sys.argv[1]).rglob('attempts.csv')])))`;
@@ -17,7 +17,7 @@ export async function run(folder: string): Promise<void> {
   const captures = join(folder, 'captures');
   const load = madeUpClient({ durationS: 1.6, perS: 27_000, arrivals: 'closed', writeMs: 0.15 });
   for (let i = 0; i < RUNS; i++) writeCapture(join(captures, `run-${i}`), load);
-  await compareWithPandas(captures, PANDAS_SCRIPT, MAX_RATIO_TO_PANDAS);
+  await compareWithPandas(captures, READ_ATTEMPTS_SCRIPT, MAX_RATIO_TO_PANDAS);
 }
 
 /** Times `ingest` against a pandas script that reads the same folder, and checks the peak memory of `ingest`. `options` are for `ingest`. */

@@ -1,7 +1,12 @@
 import { join } from 'node:path';
-import { madeUpOutput, writeOutputFiles } from '../testing/made-up-runs.js';
+import { mock } from 'node:test';
+import { duckdb } from '../../common/bundled/duckdb.js';
+import { ingest } from '../../ingest/ingest.js';
+import { madeUpClient } from '../testing/made-up-client.js';
+import { madeUpOutput, writeCapture, writeOutputFiles } from '../testing/made-up-runs.js';
 import { formatOutputFile } from '../testing/output-file.js';
-import { run as benchAttempts, compareWithPandas } from './attempts.js';
+import { run as benchAttempts, compareWithPandas, READ_ATTEMPTS_SCRIPT } from './attempts.js';
+import { reportMetric } from './measure-commands.js';
 
 const RUNS = 50;
 const WORKERS = 9;
@@ -19,7 +24,7 @@ def read(path):
     return pd.concat([ok, pd.DataFrame({'start_ns': [int(l[:19]) for l in lines], 'error': [l[20:] for l in lines]})]).assign(file=str(path))
 print(len(pd.concat([read(path) for path in pathlib.Path(sys.argv[1]).glob('*/*')])))`;
 
-/** Measures `ingest` on output files with as many operations as the 2022 evaluation had. Then runs the benchmark `attempts` too. */
+/** Measures `ingest` on output files with as many operations as the 2022 evaluation had. Then on many captures, and on a small one. */
 export async function run(folder: string): Promise<void> {
   const outputFolder = join(folder, 'results');
   const [reads, writes] = [madeUpFileText(OPERATIONS / RUNS / WORKERS - 1000), madeUpFileText(1000)];
@@ -32,6 +37,30 @@ export async function run(folder: string): Promise<void> {
   }
   await compareWithPandas(outputFolder, PANDAS_SCRIPT, MAX_RATIO_TO_PANDAS);
   await benchAttempts(folder);
+  await benchSmallRun(folder);
+}
+
+/** One small run shows the fixed cost of an ingest, which every test and every `figures --data FILE` pays. */
+async function benchSmallRun(folder: string): Promise<void> {
+  const captures = join(folder, 'small');
+  const crash = { fault: 'crash', target_role: 'leader' } as const;
+  writeCapture(join(captures, 'run'), madeUpClient({ outage: { fromS: 5, toS: 9 }, verify: {}, run: crash }));
+  console.log('One small run:');
+  await compareWithPandas(captures, READ_ATTEMPTS_SCRIPT);
+  reportMetric(
+    'calls of DuckDB',
+    await countStatements(() => ingest({ paths: [captures], out: `${captures}-data` })),
+    'statements',
+  );
+}
+
+async function countStatements(work: () => Promise<unknown>): Promise<number> {
+  const { prototype } = duckdb.DuckDBConnection;
+  const spies = (['run', 'stream', 'prepare'] as const).map((name) => mock.method(prototype, name));
+  await work();
+  const count = spies.reduce((sum, spy) => sum + spy.mock.callCount(), 0);
+  mock.reset();
+  return count;
 }
 
 function madeUpFileText(operations: number): string {
