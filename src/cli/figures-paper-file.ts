@@ -5,9 +5,9 @@ import { dirname, isAbsolute, join, parse } from 'node:path';
 import { z } from '../common/bundled/zod.js';
 import { UserError, unknownName } from '../common/errors.js';
 import { fileErrorMessage } from '../common/file-errors.js';
+import { readInput } from '../common/inputs.js';
 import { validateJson } from '../common/parse-json.js';
 import { parseYaml } from '../common/parse-yaml.js';
-import { readText } from '../common/read-text.js';
 import { datasetToRead, isShippedName } from '../dataset/places.js';
 import { checkOptions } from '../figures/output/check-choices.js';
 import type { FigureOptions } from '../figures/parts/figure.js';
@@ -85,7 +85,7 @@ export async function readPaper(file: string): Promise<Paper> {
 }
 
 function readYaml(file: string): unknown {
-  const text = readText(file);
+  const text = readInput(file);
   try {
     return parseYaml(text, { merge: true });
   } catch (cause) {

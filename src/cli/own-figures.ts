@@ -3,8 +3,8 @@ import { relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { BuildFailure, Plugin } from 'esbuild';
 import { UserError } from '../common/errors.js';
+import { readInput } from '../common/inputs.js';
 import { isInside, packagePath } from '../common/paths.js';
-import { readText } from '../common/read-text.js';
 import { indent } from '../common/say.js';
 import type { Figure } from '../figures/parts/figure.js';
 
@@ -65,7 +65,7 @@ const importPlugin: Plugin = {
     // read the files here, because esbuild would take UTF-16 for UTF-8
     onLoad({ filter: /\.([cm]?[jt]s|json)$/ }, ({ path }) => {
       try {
-        return { contents: readText(path), loader: 'default' };
+        return { contents: readInput(path), loader: 'default' };
       } catch (error) {
         return { errors: [{ text: (error as Error).message }] };
       }

@@ -2,6 +2,7 @@ import { inspect } from 'node:util';
 import { type Command, CommanderError } from 'commander';
 import { UserError } from '../common/errors.js';
 import { fileErrorMessage } from '../common/file-errors.js';
+import { withOwnInputs } from '../common/inputs.js';
 import { Interrupted } from '../common/interrupt.js';
 import { type Output, withOutput } from '../common/output.js';
 import { expandCampaignFile } from './campaign-file.js';
@@ -12,9 +13,8 @@ export function runCommand(program: Command, args: readonly string[], output: Ou
   return withOutput(output, async () => {
     try {
       const [command, ...rest] = args;
-      await program.parseAsync(command === 'collect' ? [command, ...expandCampaignFile(rest)] : args, {
-        from: 'user',
-      });
+      const expanded = command === 'collect' ? [command, ...expandCampaignFile(rest)] : args;
+      await withOwnInputs(() => program.parseAsync(expanded, { from: 'user' }));
       return 0;
     } catch (error) {
       if (error instanceof Exit) return error.status;

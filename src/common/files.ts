@@ -4,14 +4,22 @@ import { copyFile, link, mkdir, readdir, rm, stat, writeFile } from 'node:fs/pro
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { UserError } from './errors.js';
+import { refuseOverwrite, registerOutput } from './inputs.js';
 import { makeParent } from './make-parent.js';
 import { move } from './move.js';
 
-/** Writes a file completely or not at all. Also removes temporary files that killed processes left behind for the same path. */
+/** Writes a file completely or not at all. @throws UserError if it is an input */
 export async function writeFileWhole(path: string, content: string | Uint8Array): Promise<void> {
-  makeParent(path);
   if ((await stat(path).catch(() => undefined))?.isDirectory())
     throw new UserError(`${path} is a folder: expected the name of a file`);
+  refuseOverwrite([path]);
+  await replaceFile(path, content);
+  registerOutput(path);
+}
+
+/** Like {@link writeFileWhole}, for a file that is edited on purpose. Also removes temporary files that killed processes left beside it. */
+export async function replaceFile(path: string, content: string | Uint8Array): Promise<void> {
+  makeParent(path);
   for (const file of await temporariesBeside(path)) if (isAbandoned(file)) await rm(file, { force: true });
   const temporary = temporaryBeside(path);
   try {

@@ -53,7 +53,7 @@ async function evidenceOfRuns(duck: Duck): Promise<Row<'evidence'>[]> {
   );
 }
 
-const RUNS_1: TableDef = {
+export const RUNS_1: TableDef = {
   ...TABLES.runs,
   columns: [
     ...TABLES.runs.columns.filter(({ name }) => !['failure', 'fault_confirmed', 'run_flags'].includes(name)),

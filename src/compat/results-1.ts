@@ -6,7 +6,7 @@ import { defineTable } from '../dataset/views.js';
 import type { Result } from '../results/core/result.js';
 
 /** The file of each result in format 1. These files hold only the runs whose requests are not in the dataset. */
-const FILES: Readonly<Record<string, string>> = {
+export const RESULT_FILES_1: Readonly<Record<string, string>> = {
   outcomes: 'tallies.csv',
   percentiles: 'percentiles.csv',
   windows: 'windows.csv',
@@ -38,7 +38,7 @@ export async function defineResultsOfFormat1(
   result: Result,
   view: string,
 ): Promise<boolean> {
-  const file = FILES[result.name];
+  const file = RESULT_FILES_1[result.name];
   if (!file || !existsSync(join(folder, file))) return false;
   const columns = result.columns.map((column) => ({ ...column, ...COLUMN_OVERRIDES[column.name] }));
   await catalog.defineNamed('load_times');

@@ -9,6 +9,7 @@ import { writeWithLock } from '../common/write-with-lock.js';
 import { backupOf, backupsOf, realFolder, restoreBackup } from './backup.js';
 import { README_FILE, readDataPackage } from './datapackage.js';
 import { PACKAGE_FILE } from './files.js';
+import type { TableDef } from './schema.js';
 
 /** Creates or replaces the dataset `target`. `fill` writes the files into a temporary folder, so an error leaves `target` unchanged. */
 export async function createDataset<T>(target: string, fill: (folder: string) => Promise<T>): Promise<T> {
@@ -24,16 +25,30 @@ export async function createDataset<T>(target: string, fill: (folder: string) =>
   });
 }
 
-/** Copies the user's own files, such as a README.md with notes, from the dataset `target` into the `folder` that will replace it. */
-export async function copyUserFiles(target: string, folder: string): Promise<void> {
+/**
+ * Returns the files of the dataset `target` that are not the user's own.
+ * @param usualTables stand in for the list in datapackage.json, if that cannot be read
+ */
+export async function generatedFiles(target: string, usualTables: readonly TableDef[]): Promise<Set<string>> {
   const old = await readDataPackage(target).catch(() => undefined);
-  if (!old) return;
-  const generated = new Set<string>([PACKAGE_FILE, 'SHA256SUMS', ...old.resources.map(({ path }) => path)]);
+  const tables = old?.resources.map(({ path }) => path) ?? usualTables.map(({ file }) => file);
+  const generated = new Set<string>([PACKAGE_FILE, 'SHA256SUMS', ...tables]);
   // a packed dataset also has generated documents, listed in SHA256SUMS. They describe the old data, so only README.md and its files are kept
   const checksumsPath = join(target, 'SHA256SUMS');
   const checksums = existsSync(checksumsPath) ? readFileSync(checksumsPath, 'utf8') : '';
   for (const [, name] of checksums.matchAll(/^[0-9a-f]{64} {2}(.+)$/gm)) generated.add(name!);
-  for (const name of [README_FILE, ...(old.attachments ?? [])]) generated.delete(name);
+  for (const name of [README_FILE, ...(old?.attachments ?? [])]) generated.delete(name);
+  return generated;
+}
+
+/** Copies the user's own files, such as a README.md with notes, from the dataset `target` into the `folder` that will replace it. */
+export async function copyUserFiles(
+  target: string,
+  folder: string,
+  usualTables: readonly TableDef[],
+): Promise<void> {
+  if (!existsSync(target)) return;
+  const generated = await generatedFiles(target, usualTables);
   // the trailing slash makes `cp` follow `target` if it is a symbolic link
   await cp(`${target}/`, folder, {
     recursive: true,

@@ -3,14 +3,15 @@ import { basename, join, resolve } from 'node:path';
 import { z } from '../common/bundled/zod.js';
 import { checksum } from '../common/checksum.js';
 import { UserError } from '../common/errors.js';
-import { writeFileWhole } from '../common/files.js';
+import { replaceFile } from '../common/files.js';
+import { registerInputs } from '../common/inputs.js';
 import { parseJson, parseLenientJson } from '../common/parse-json.js';
 import { readText } from '../common/read-text.js';
 import { refuseArchive } from './archives.js';
 import { restoreIfHidden } from './backup.js';
 import type { Contributor } from './contributors.js';
 import { ATTACHMENT_NAME, PACKAGE_FILE } from './files.js';
-import { FORMAT, requireKnownFormat } from './format.js';
+import { FORMAT, formatFor, requireKnownFormat } from './format.js';
 import { type Licensing, licencesSchema } from './licence.js';
 import type { Column, SqlType, TableDef } from './schema.js';
 import { titleInFolder, UNNAMED_CAMPAIGNS } from './title.js';
@@ -97,6 +98,7 @@ export async function readDataPackage(folder: string): Promise<DataPackage> {
   if (!existsSync(path))
     throw new UserError(`no dataset in ${folder}: expected a folder that "npm run ingest" made`);
   const parsed = parseDataPackage(readText(path), path);
+  registerInputs([path, ...parsed.resources.map((resource) => join(folder, resource.path))]);
   return UNNAMED_CAMPAIGNS.includes(parsed.name) ? withFolderName(basename(resolve(folder)), parsed) : parsed;
 }
 
@@ -126,7 +128,7 @@ export async function updateDataPackage(
   await readDataPackage(folder); // throws if the folder has no valid dataset
   const path = join(folder, PACKAGE_FILE);
   const content = parseLenientJson(readText(path)) as object;
-  await writeFileWhole(path, dataPackageText({ ...content, ...changes }));
+  await replaceFile(path, dataPackageText({ ...content, ...changes }));
 }
 
 export async function writeDataPackage(
@@ -141,10 +143,10 @@ export async function writeDataPackage(
     version: FIRST_VERSION,
     keywords: KEYWORDS,
     ...metadata,
-    format: FORMAT,
+    format: formatFor(tablesWithFiles),
     resources,
   };
-  await writeFileWhole(join(folder, PACKAGE_FILE), dataPackageText(content));
+  await replaceFile(join(folder, PACKAGE_FILE), dataPackageText(content));
 }
 
 export async function resourceOf(folder: string, table: TableDef): Promise<object> {

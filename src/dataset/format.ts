@@ -1,10 +1,18 @@
 import { UserError } from '../common/errors.js';
 
 /**
- * The format of new datasets. Raise the number if older versions of this program would misread new datasets. An optional column needs no
- * new format. `src/compat` reads older formats.
+ * The newest format of datasets. Raise the number if older versions of this program would misread or damage new datasets. An optional
+ * column needs no new format. `src/compat` reads older formats.
  */
-export const FORMAT = 2;
+export const FORMAT = 3;
+
+/** 0.4.0 does not know these tables, and deletes them when it upgrades a dataset of format 2. */
+const TABLES_OF_FORMAT_3 = ['run_totals', 'slices'];
+
+/** Returns the oldest format that can hold these tables, so that as many releases as possible open the dataset. */
+export function formatFor(tables: readonly { name: string }[]): number {
+  return tables.some(({ name }) => TABLES_OF_FORMAT_3.includes(name)) ? 3 : 2;
+}
 
 /** Throws unless `format` is between 1 and `newest`. `place` names the file in the error. */
 export function requireKnownFormat(format: number, newest: number, place: string): void {

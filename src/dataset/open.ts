@@ -2,9 +2,11 @@ import { resolve } from 'node:path';
 import type { DuckDBValue } from '@duckdb/node-api';
 import type { DataFrame } from 'danfojs-node';
 import { UserError } from '../common/errors.js';
+import { registerInputs } from '../common/inputs.js';
 import type { Catalog } from './catalog.js';
 import { readColumns } from './columns.js';
 import { readDataPackage } from './datapackage.js';
+import { settingsForDatasets } from './define-tables.js';
 import { type Duck, openDuck } from './duck.js';
 
 /** A query parameter. The object type stands for DuckDB's value classes; importing those would make every notebook load 160 files. */
@@ -64,6 +66,9 @@ export interface Definitions {
 const READS_CATALOG =
   /\b(show|pragma|export|information_schema|pg_\w+|sqlite_\w+|duckdb_\w+|pragma_\w+|query_table)\b|\bquery\s*\(|^\s*describe\s*;?\s*$/i;
 
+/** A file that a query reads, as in `from 'results.csv'`. */
+const QUOTED_FILE = /(?<=['"])[^'"]+\.(csv|json)(?=['"])/gi;
+
 /** DuckDB's `ResultReturnType.INVALID`: the query ended with an error. */
 export const INVALID_RESULT = 0;
 
@@ -83,7 +88,7 @@ export async function openTables(
 ): Promise<Dataset> {
   const path = resolve(folder);
   const { format } = await readDataPackage(path);
-  const duck = await openDuck(duckSettings);
+  const duck = await openDuck({ ...settingsForDatasets(path), ...duckSettings });
   const queue = createQueryQueue(duck);
   const { catalog, rewrite } = await define(duck, path, format, queue).catch((error) => {
     duck.close();
@@ -91,6 +96,7 @@ export async function openTables(
   });
   /** Creates the tables that a query needs, and then starts it. */
   const withTables = async <T>(text: string, start: (sql: string) => Promise<T>): Promise<T> => {
+    registerInputs(text.match(QUOTED_FILE) ?? []);
     const sql = rewrite(text);
     if (sql === text) await (READS_CATALOG.test(sql) ? catalog.defineAll() : catalog.defineNamed(sql));
     return start(expandTableName(sql)).catch(async (error: Error) => {

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { csvLine } from '../common/csv.js';
 import { UserError } from '../common/errors.js';
-import { readText } from '../common/read-text.js';
+import { readInput } from '../common/inputs.js';
 import { fromContent } from './cells.js';
 import { checkOptions } from './options.js';
 import { type Danfo, isMissing, normalizeColumn } from './values.js';
@@ -46,7 +46,7 @@ export function csvReader({ DataFrame }: Danfo, { parse }: Papa): Danfo['readCSV
     };
     if (/^https?:/.test(path))
       throw new UserError(`expected a file, received the URL ${path}: download it first`);
-    const text = readText(resolve(path)).replace(/\n$/, '');
+    const text = readInput(resolve(path)).replace(/\n$/, '');
     const options = { delimiter: ',', ...papaOptions };
     const [first = []] = parse(text, { ...options, header: false, preview: 1 }).data;
     // empty lines are skipped, unless the file has a single column: there, an empty line is a missing value

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { UserError } from '../common/errors.js';
-import { readText } from '../common/read-text.js';
+import { readInput } from '../common/inputs.js';
 import { checkOptions } from './options.js';
 import type { Danfo } from './values.js';
 
@@ -35,7 +35,7 @@ export function jsonFunctions({
 
 async function readData(reader: string, path: string, options: ReadOptions = {}): Promise<object> {
   checkOptions(reader, options, ['method', 'headers', 'frameConfig', 'url', 'uri']);
-  const text = /^https?:/.test(path) ? await download(path, options) : readText(resolve(path));
+  const text = /^https?:/.test(path) ? await download(path, options) : readInput(resolve(path));
   const data = parseJsonOrLines(text, path);
   if (typeof data !== 'object' || data === null)
     throw new UserError(`${path}: expected rows or columns, received ${data}`);

@@ -37,6 +37,15 @@ export type RunLocation = {
   | TotalsLocation
 );
 
+/** Returns the files that a run is read from. */
+export function filesOf(location: RunLocation): string[] {
+  const { folder } = location;
+  if (location.kind === 'capture')
+    return readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((path) => join(folder, path));
+  if (location.kind === 'benchmark') return location.files.map(({ path }) => path);
+  return location.kind === 'log' ? location.log.files.map(({ path }) => path) : [folder];
+}
+
 /**
  * Returns the paths by which a mapping (`ingest --mapping`) can name a run, the most specific first. Runs without a capture may share a
  * folder, so they can also be named with the time of their files, as in `a/1651335699`. A log is named by its file, or by a folder above it.

@@ -3,15 +3,16 @@ import { join, resolve } from 'node:path';
 import { UserError } from '../common/errors.js';
 import { removeAbandonedScratch } from '../common/files.js';
 import { groupBy } from '../common/group.js';
+import { refuseOverwrite, registerInputs } from '../common/inputs.js';
 import { ALL_TABLES } from '../compat/tables.js';
 import { isShipped, writeFormerResults } from '../compat/write-former-results.js';
 import { judgeRuns } from '../consistency/judge-runs.js';
 import { type Contributor, parseContributor } from '../dataset/contributors.js';
-import { copyUserFiles, createDataset } from '../dataset/create.js';
+import { copyUserFiles, createDataset, generatedFiles } from '../dataset/create.js';
 import { toCsv } from '../dataset/csv.js';
 import { writeDataPackage } from '../dataset/datapackage.js';
 import { describeRuns, descriptionWithTotals } from '../dataset/describe-runs.js';
-import { openDuck } from '../dataset/duck.js';
+import { openDuck, settingsFor } from '../dataset/duck.js';
 import { parseLicences } from '../dataset/licence.js';
 import { removeLicenceFromReadme } from '../dataset/licence-in-readme.js';
 import { NOT_KNOWN, type Row, TABLES, type TableName } from '../dataset/schema.js';
@@ -19,7 +20,7 @@ import { parseTitle } from '../dataset/title.js';
 import { writeRows } from '../dataset/write-table.js';
 import { storeResults } from '../results/store/store.js';
 import { readCapture } from './capture.js';
-import { findRuns, mappingPathsOf, type RunLocation } from './find-runs.js';
+import { filesOf, findRuns, mappingPathsOf, type RunLocation } from './find-runs.js';
 import { describeImportedRun, numberTrials } from './imported.js';
 import { keptLicence } from './kept-licence.js';
 import type { LogOptions } from './logs/index.js';
@@ -72,9 +73,18 @@ export async function ingest(options: IngestOptions): Promise<IngestReport> {
   const title = parseTitle(options.title);
   const licenses = options.license === undefined ? undefined : parseLicences(options.license);
   await removeAbandonedScratch();
-  const { runs, ignored, notes } = await discoverRuns(options);
+  const { runs, files, ignored, notes } = await discoverRuns(options);
+  registerInputs(files);
+  const replaced = [
+    ...(await generatedFiles(options.out, ALL_TABLES)),
+    ...ALL_TABLES.map(({ file }) => file),
+  ];
+  refuseOverwrite(
+    replaced.map((file) => join(options.out, file)),
+    files,
+  );
   return createDataset(options.out, async (folder) => {
-    using duck = await openDuck({ temp_directory: join(folder, 'spilled') });
+    using duck = await openDuck({ ...settingsFor(files), temp_directory: join(folder, 'spilled') });
     const { sources, notes: requestNotes } = await readRequests(duck, runs, folder, options.signal);
     notes.push(...requestNotes);
     const { slices, sources: ofSlices } = await readSlices(duck, runs, options.signal);
@@ -120,7 +130,7 @@ export async function ingest(options: IngestOptions): Promise<IngestReport> {
       },
       ALL_TABLES,
     );
-    await copyUserFiles(options.out, folder);
+    await copyUserFiles(options.out, folder, ALL_TABLES);
     if (!kept) await removeLicenceFromReadme(folder);
     const onlyTotals = runs.flatMap((run) => (run.totals && !run.isSliced ? run.row.run_id : []));
     return { runs: rows, sources, ignored, notes, ...(onlyTotals.length > 0 && { onlyTotals }) };
@@ -173,6 +183,7 @@ export async function discoverRuns(options: Omit<IngestOptions, 'out'>) {
   const mappingPath = options.mapping && resolve(options.mapping);
   return {
     runs,
+    files: [...new Set(locations.flatMap(filesOf)), ...(mappingPath ? [mappingPath] : [])],
     ignored: ignored.filter((path) => path !== mappingPath),
     notes: notes.filter(({ about, note }) => about !== mappingPath || !note.startsWith('left out')),
   };

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, test, vi } from 'vitest';
 import { EXAMPLE } from '../dataset/places.js';
 import { smallestFontPx, svgSize } from '../figures/render/svg.js';
+import { danfojs } from '../frames/danfo.js';
 import { openDataset } from './data.js';
 import type { Savable } from './drawing.js';
 import { plot } from './plot.js';
@@ -165,4 +166,19 @@ test('a figure saves its numbers, after its dataset was closed', async () => {
 test('a long title is wrapped, so that the plot still fits a column', async () => {
   const title = 'The tail of the latency of reads under each of the faults that we tried';
   assert.equal(await savedWidth(plot(rows, { mark: 'bar', x: 'ms', y: 'node', title })), 320);
+});
+
+test('a plot is not saved over a file that a frame or a query has read, unless it was saved here first', async () => {
+  const table = 'node,ms\nraft1,2\n';
+  for (const name of ['frame.csv', 'query.csv']) writeFileSync(join(folder, name), table);
+  await danfojs().readCSV(join(folder, 'frame.csv'));
+  const data = await openDataset(EXAMPLE);
+  await data.sql(`from '${join(folder, 'query.csv')}'`).finally(data.close);
+  for (const name of ['frame.csv', 'query.csv']) {
+    await assert.rejects(saved(bars(), name), /would destroy the input/);
+    assert.equal(readFileSync(join(folder, name), 'utf8'), table);
+  }
+  const own = await saved(bars(), 'own.csv');
+  await danfojs().readCSV(join(folder, 'own.csv'));
+  assert.equal(await saved(bars(), 'own.csv'), own);
 });

@@ -19,6 +19,7 @@ import {
 import { type Duck, openDuck, readFilesSql, runSql } from '../dataset/duck.js';
 import { FAULT_LABELS } from '../dataset/fault-labels.js';
 import { PACKAGE_FILE } from '../dataset/files.js';
+import { formatFor } from '../dataset/format.js';
 import { PACKED_REQUESTS, PACKED_REQUESTS_SQL } from '../dataset/requests.js';
 import { type Row, TABLES, type TableDef } from '../dataset/schema.js';
 import { writeTable } from '../dataset/write-table.js';
@@ -72,7 +73,9 @@ export async function copyForSharing(folder: string, out: string): Promise<DataP
   }
   const resources: Resource[] = [];
   for (const resource of newResources) resources.push(await withEscapedFormulas(out, resource as Resource));
-  const text = dataPackageText({ ...content, name, title, resources });
+  // 0.5.0 stored totals as format 2
+  const newFormat = format > 1 && { format: formatFor(resources) };
+  const text = dataPackageText({ ...content, name, title, ...newFormat, resources });
   await writeFile(join(out, PACKAGE_FILE), text);
   return parseDataPackage(text, PACKAGE_FILE);
 }

@@ -1,5 +1,5 @@
 import { UserError } from '../../common/errors.js';
-import { readText } from '../../common/read-text.js';
+import { readInput } from '../../common/inputs.js';
 import type { AttemptRow, Key } from '../history.js';
 import { excerpt } from './edn.js';
 import { type HistoryEvent, isOfNemesis, readEvents } from './events.js';
@@ -36,7 +36,7 @@ const OUTCOMES = { ok: 'ok', fail: 'fail', info: 'unknown', invoke: 'unknown' } 
 
 /** Reads a Jepsen history of registers or lists. @throws UserError if it is damaged, or has another workload */
 export function readJepsenHistory(path: string): JepsenHistory {
-  const text = readText(path);
+  const text = readInput(path);
   const { events, cutLine } = readEvents(text, path);
   const clientEvents = events.filter((event) => !isOfNemesis(event));
   const { name: workload, requestOf } = workloadOf(clientEvents, path);

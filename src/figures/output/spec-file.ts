@@ -2,8 +2,8 @@ import { basename, dirname, join } from 'node:path';
 import { z } from '../../common/bundled/zod.js';
 import { UserError } from '../../common/errors.js';
 import { writeFileWhole } from '../../common/files.js';
+import { readInput, refuseOverwrite } from '../../common/inputs.js';
 import { parseJson } from '../../common/parse-json.js';
-import { readText } from '../../common/read-text.js';
 import { say } from '../../common/say.js';
 import type { Spec } from '../parts/figure.js';
 import { refuseUnknownFields } from '../render/fields.js';
@@ -14,7 +14,7 @@ import { renderPictures } from './draw.js';
 
 /** Draws a spec that the user edited, such as the `.vl.json` of a figure. Returns the paths of the pictures. */
 export async function drawSpecFile(file: string, out = dirname(file), options: RenderOptions = {}) {
-  const json = parseJson(readText(file), file, z.looseObject({ config: z.looseObject({}).optional() }));
+  const json = parseJson(readInput(file), file, z.looseObject({ config: z.looseObject({}).optional() }));
   const { fonts } = options;
   const spec = { ...json, config: { ...json.config, font: fontStack(fonts ?? INTER) } } as unknown as Spec;
   refuseUnknownFields(spec, file);
@@ -23,11 +23,9 @@ export async function drawSpecFile(file: string, out = dirname(file), options: R
   });
   if (rendered.note) say(`warning: ${file}: ${rendered.note}`);
   const name = basename(file).replace(/(\.vl)?\.json$/i, '');
-  const paths: string[] = [];
-  for (const [extension, content] of Object.entries(await renderPictures(rendered, name, fonts))) {
-    const path = join(out, `${name}.${extension}`);
-    await writeFileWhole(path, content);
-    paths.push(path);
-  }
-  return paths;
+  const pictures = Object.entries(await renderPictures(rendered, name, fonts));
+  const files = new Map(pictures.map(([extension, content]) => [join(out, `${name}.${extension}`), content]));
+  refuseOverwrite([...files.keys()]);
+  for (const [path, content] of files) await writeFileWhole(path, content);
+  return [...files.keys()];
 }

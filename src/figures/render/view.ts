@@ -1,7 +1,7 @@
 import type { View } from 'vega';
 import type { Config } from 'vega-lite';
 import { UserError } from '../../common/errors.js';
-import { readText } from '../../common/read-text.js';
+import { readInput } from '../../common/inputs.js';
 import { type Fonts, registerFonts } from './fonts.js';
 import type { Spec } from './spec.js';
 import { vanishedWarning } from './vanished.js';
@@ -17,7 +17,7 @@ export async function compileView(spec: Spec, config: Config, fonts?: Fonts) {
   vega.setRandom(vega.randomLCG(2022));
   const { logger, log, loadFailure } = createLogger(vega);
   const compiled = withShortErrors(() => vega.compile(spec, { config, logger }).spec);
-  const loader = Object.assign(vega.loader(), { file: async (path: string) => readText(path) });
+  const loader = Object.assign(vega.loader(), { file: async (path: string) => readInput(path) });
   const parsed = vega.parse(compiled, undefined, { ast: false });
   const view = new vega.View(parsed, { renderer: 'none', logger, loader });
   view.finalize(); // stops the timers and listeners of an interactive spec. The view can still be resized and drawn

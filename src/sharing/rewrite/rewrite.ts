@@ -2,10 +2,12 @@ import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
 import { UserError } from '../../common/errors.js';
+import { refuseOverwrite } from '../../common/inputs.js';
 import { openDataset } from '../../compat/open.js';
 import { ALL_TABLES } from '../../compat/tables.js';
 import { TRANSLATED_VERSION } from '../../compat/translated.js';
 import { isShipped, writeFormerResults } from '../../compat/write-former-results.js';
+import { realFolder } from '../../dataset/backup.js';
 import { createDataset } from '../../dataset/create.js';
 import { toCsv } from '../../dataset/csv.js';
 import {
@@ -14,6 +16,7 @@ import {
   readDataPackage,
   writeDataPackage,
 } from '../../dataset/datapackage.js';
+import { settingsForDatasets } from '../../dataset/define-tables.js';
 import { descriptionWithTotals } from '../../dataset/describe-runs.js';
 import { type Duck, literal, openDuck, SAME_BYTES, withSettings } from '../../dataset/duck.js';
 import type { Dataset } from '../../dataset/open.js';
@@ -24,6 +27,7 @@ import { defineTable } from '../../dataset/views.js';
 import { writeTable } from '../../dataset/write-table.js';
 import { type KeptRuns, storeResults } from '../../results/store/store.js';
 import { requireUnchanged } from '../verify/checksums.js';
+import { requireKnownContent } from './known-content.js';
 import { withUniqueRunIds } from './run-ids.js';
 
 interface ChosenRun {
@@ -59,9 +63,15 @@ export interface RewriteOptions {
 /** Makes a dataset from the runs of other datasets, which may have older formats. Returns the number of its runs. */
 export async function rewrite(folders: readonly string[], out: string, options: RewriteOptions) {
   const { describe, updateVerdicts, replace, copyOtherFiles } = options;
+  // a dataset is only rewritten in place on request, and never takes another input with it
+  const otherFolders = folders.filter((folder) => realFolder(folder) !== realFolder(out));
+  refuseOverwrite([out], otherFolders);
   if (!replace && isDataset(out))
     throw new UserError(`${out} has a dataset already: use a new folder, or add --force to replace it`);
-  for (const folder of new Set(folders)) await requireUnchanged(folder);
+  for (const folder of new Set(folders)) {
+    await requireUnchanged(folder);
+    await requireKnownContent(folder);
+  }
   const packages = await Promise.all(folders.map(readDataPackage));
   const datasets = await Promise.all(folders.map((folder) => openDataset(folder)));
   try {
@@ -71,7 +81,7 @@ export async function rewrite(folders: readonly string[], out: string, options: 
       throw new UserError('no run matches all options, so the dataset would be empty: use fewer options');
     await createDataset(out, async (folder) => {
       const withRequests = chosen.filter(({ hasRequests }) => hasRequests);
-      using duck = await openDuck();
+      using duck = await openDuck(settingsForDatasets(...folders));
       await withSettings(duck, SAME_BYTES, async () => {
         await writeParquet(duck, folder, TABLES.operations, withRequests, datasets);
         await writeParquet(duck, folder, TABLES.attempts, withRequests, datasets);

@@ -1,4 +1,5 @@
 import { resolve } from 'node:path';
+import { ALL_TABLES } from '../../compat/tables.js';
 import { judgeRuns } from '../../consistency/judge-runs.js';
 import { copyUserFiles } from '../../dataset/create.js';
 import { describeRuns } from '../../dataset/describe-runs.js';
@@ -23,6 +24,6 @@ export async function upgrade(folder: string, out = folder, overwritesOut = fals
         id,
       };
     },
-    copyOtherFiles: (newFolder) => copyUserFiles(folder, newFolder),
+    copyOtherFiles: (newFolder) => copyUserFiles(folder, newFolder, ALL_TABLES),
   });
 }
