@@ -67,6 +67,11 @@ export function describeOthers(drawn: readonly FigureOutcome[]): string {
   return `${counted(names.length, names.length < drawn.length ? 'more figure' : 'figure')}: ${names.join(', ')}\n`;
 }
 
+export function describeUnchanged(drawn: readonly FigureOutcome[]): string {
+  const count = drawn.filter(({ isUnchanged }) => isUnchanged).length;
+  return count > 0 ? `up to date, so not drawn again: ${counted(count, 'figure')}\n` : '';
+}
+
 export function refuseDifferences(differences: readonly string[]): void {
   if (differences.length > 0)
     throw new UserError(

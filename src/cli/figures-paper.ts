@@ -4,20 +4,24 @@ import { existsSync } from 'node:fs';
 import { join, parse } from 'node:path';
 import { UserError, unknownName } from '../common/errors.js';
 import { writeFileWhole } from '../common/files.js';
+import { refuseOverwrite } from '../common/inputs.js';
 import { openDataset } from '../compat/open.js';
 import type { Dataset } from '../dataset/open.js';
+import { contentChecksum } from '../dataset/source.js';
 import { figures, figuresOf, shippedDataOf } from '../figures/index.js';
+import { cacheKey, type FigureCache, openCache } from '../figures/output/cache.js';
 import { refuseUnused } from '../figures/output/check-choices.js';
 import { drawFigure } from '../figures/output/draw.js';
 import { fileDifference } from '../figures/output/figures.js';
 import { captionsTex, type FigureOutcome } from '../figures/output/pages.js';
+import { added } from '../figures/parts/added.js';
 import type { Offer } from '../figures/parts/choices.js';
 import type { Figure } from '../figures/parts/figure.js';
 import { checkStyle } from '../notebook/save.js';
 import { readStyle } from '../notebook/style.js';
 import { changesWarning } from '../sharing/verify/checksums.js';
 import { type ChosenData, chooseData, type DataOptions } from './data-or-log.js';
-import { captionsWarning, describeOutcome, refuseDifferences } from './figure-outcomes.js';
+import { captionsWarning, describeOutcome, describeUnchanged, refuseDifferences } from './figure-outcomes.js';
 import { isFigureFile, locateErrors, type PaperOptions, readPaper } from './figures-paper-file.js';
 import { readOwnFigures } from './own-figures.js';
 import { print, printAside } from './terminal.js';
@@ -31,9 +35,12 @@ export async function drawPaper(file: string, options: { out?: string; check?: t
   const paper = await readPaper(file);
   const { out = paper.out, check } = options;
   using datasets = openedOnce();
+  const cache = check ? undefined : openCache(out);
   const all: Drawn[] = [];
   for (const [name, own] of paper.figures)
-    all.push(await locateErrors(file, name, () => drawEntry(name, own, paper.defaults, datasets.open)));
+    all.push(
+      await locateErrors(file, name, () => drawEntry(name, own, paper.defaults, datasets.open, cache)),
+    );
   await locateErrors(file, 'defaults', () =>
     refuseUnused(
       paper.defaults,
@@ -53,9 +60,14 @@ export async function drawPaper(file: string, options: { out?: string; check?: t
     files,
   }));
   contents.push(['captions.tex', captionsTex(entries, parse(file).name)]);
-  for (const [name, content] of contents) await writeFileWhole(join(out, name), content);
+  refuseOverwrite(contents.map(([name]) => join(out, name)));
+  const unchanged = all.flatMap(({ isUnchanged, files }) => (isUnchanged ? files : []));
+  for (const [name, content] of contents)
+    if (!unchanged.includes(name)) await writeFileWhole(join(out, name), content);
+  await cache?.save();
   for (const one of all) print(describeOutcome(one));
   print(`${captionsWarning(all)}figures and captions.tex are in ${out}\n`);
+  printAside(describeUnchanged(all));
 }
 
 async function drawEntry(
@@ -63,6 +75,7 @@ async function drawEntry(
   own: PaperOptions,
   defaults: PaperOptions,
   open: (options: DataOptions) => Promise<Dataset>,
+  cache: FigureCache | undefined,
 ): Promise<Drawn> {
   const labels = { ...defaults.labels, ...own.labels };
   const {
@@ -89,10 +102,17 @@ async function drawEntry(
     throw new UserError(`${wanted} does not draw single runs: leave out the option run`);
   // without `ofRun`, the files have the user's name alone
   const figure = { ...found, name, ofRun: false };
+  const isOwn = isFigureFile(wanted) || added.flat().includes(found);
+  const key = isOwn
+    ? undefined
+    : cacheKey(['paper', wanted, database, await contentChecksum(dataset.folder)], drawOptions);
   const answer = figure.query(dataset, options);
-  const { files: contents, ...notes } = await drawFigure(figure, answer, drawOptions);
+  const drawing = cache?.get(name, key) ?? (await drawFigure(figure, answer, drawOptions));
+  const { files: contents, ...notes } = drawing;
   if (notes.missing !== undefined) throw new UserError(notes.missing);
-  const offers = figure.offer ? [figure.offer(await answer)] : [];
+  cache?.set(name, key, drawing);
+  const queried = await answer;
+  const offers = figure.offer ? [figure.offer(queried)] : [];
   refuseUnused(own, offers);
   return { ...notes, figure, files: Object.keys(contents), contents, offers };
 }

@@ -7,8 +7,9 @@ import { isCheckout, packagePath } from '../common/paths.js';
 import { SHORT_PROCESS_V8_FLAGS } from '../common/v8-flags.js';
 import type { Dataset } from '../dataset/open.js';
 import { EXAMPLE, figuresFolder, findDataset, REFERENCE } from '../dataset/places.js';
-import { sourceOf } from '../dataset/source.js';
-import { figures, figuresOf, shippedDataOf } from '../figures/index.js';
+import { contentChecksum, sourceOf } from '../dataset/source.js';
+import { FIVE_PLOTS, figures, figuresOf, shippedDataOf } from '../figures/index.js';
+import { cacheKey } from '../figures/output/cache.js';
 import { checkChoices, checkOptions } from '../figures/output/check-choices.js';
 import { checkFigures, chooseFigures, type FigureJob, renderFigures } from '../figures/output/figures.js';
 import type { FigureOutcome } from '../figures/output/pages.js';
@@ -26,6 +27,7 @@ import {
   describeLeftOut,
   describeOthers,
   describeOutcome,
+  describeUnchanged,
   hasOwnLine,
   NAME_WIDTH,
   refuseDifferences,
@@ -161,6 +163,11 @@ async function draw(drawing: Drawing, options: FiguresOptions): Promise<void> {
   const leftOut: FigureOutcome[] = [];
   const drawn: FigureOutcome[] = [];
   const broken: FigureOutcome[] = [];
+  const hasAllFigures = !hasOwnFiles && !options.only && !options.run;
+  const isFirstLook = study && hasAllFigures && added.length === 0 && !options.check;
+  const checksums = new Map<string, string>();
+  for (const folder of folders) checksums.set(folder, await contentChecksum(folder));
+  const { only: _only, out: _out, palette: _palette, ...drawOptions } = options;
   const job: FigureJob = {
     ...options,
     fonts: style.fonts,
@@ -169,10 +176,15 @@ async function draw(drawing: Drawing, options: FiguresOptions): Promise<void> {
     chosen,
     dataset: nameOf(data),
     otherDatasetOf: (figure) => (folderOf(figure) === data ? undefined : nameOf(folderOf(figure))),
-    hasAllFigures: !hasOwnFiles && !options.only && !options.run,
+    hasAllFigures,
     withFormerNames: !hasOwnFiles && !options.only,
     sourceOf: (figure) => sourceOf(folderOf(figure), answers === undefined ? undefined : options.data),
     open: (figure) => drawing.open(folderOf(figure)),
+    cacheKeyOf(figure) {
+      // the user's own code may read anything
+      if (hasOwnFiles || added.flat().includes(figure)) return undefined;
+      return cacheKey([figure.name, checksums.get(folderOf(figure))], { ...drawOptions, ...style });
+    },
     onOutcome(outcome) {
       if (outcome.threw) broken.push(outcome);
       else if (outcome.missing !== undefined) leftOut.push(outcome);
@@ -180,6 +192,8 @@ async function draw(drawing: Drawing, options: FiguresOptions): Promise<void> {
         drawn.push(outcome);
         if (!isBrief && (!job.hasAllFigures || hasOwnLine(outcome)))
           print(describeOutcome(outcome, folders.length > 1 ? folderOf(outcome.figure) : undefined));
+        if (isFirstLook && outcome.figure.name === FIVE_PLOTS.at(-1))
+          print(`${join(out, 'overview.pdf')} is ready; the other figures follow\n`);
       }
     },
   };
@@ -192,8 +206,8 @@ async function draw(drawing: Drawing, options: FiguresOptions): Promise<void> {
     if (options.check) refuseDifferences(await checkFigures(job));
     const outcomes = options.check ? [] : await renderFigures(job);
     if (job.hasAllFigures && !isBrief) print(describeOthers(drawn));
+    printAside(describeUnchanged(drawn));
     // which runs the shipped data lacks is of no use to a reader who has added no figure
-    const isFirstLook = study && job.hasAllFigures && added.length === 0 && !options.check;
     const told = isFirstLook || isBrief ? leftOut.filter(({ lacksData }) => !lacksData) : leftOut;
     // a single file lacks the runs for most figures, and their reasons would bury the answer
     if (answers === undefined) print(describeLeftOut(told, loadErrors));

@@ -28,9 +28,11 @@ export interface FigureNotes {
   threw?: true;
   /** A warning about a figure that was drawn. */
   note?: string;
+  /** Set if its files were up to date, so that it was not drawn again. */
+  isUnchanged?: true;
 }
 
-interface Drawing extends FigureNotes {
+export interface Drawing extends FigureNotes {
   files: Record<string, string | Uint8Array>;
 }
 

@@ -3,13 +3,15 @@ import { join } from 'node:path';
 import { z } from '../../common/bundled/zod.js';
 import { UserError, unknownName } from '../../common/errors.js';
 import { writeFileWhole } from '../../common/files.js';
+import { containsInput, refuseOverwrite } from '../../common/inputs.js';
 import { parseJson } from '../../common/parse-json.js';
 import { readText } from '../../common/read-text.js';
 import type { Figure, Queryable } from '../parts/figure.js';
 import { STAND_INS } from '../parts/former-figures.js';
-import { drawFigures, fileStem } from './draw.js';
-import { linkFormerNames } from './former-files.js';
-import { type FigureOutcome, type PagesJob, pagesOf } from './pages.js';
+import { type FigureCache, openCache } from './cache.js';
+import { type Drawing, drawFigures, fileStem } from './draw.js';
+import { formerFilesOf, linkFormerNames } from './former-files.js';
+import { type FigureOutcome, PAGE_FILES, type PagesJob, pagesOf } from './pages.js';
 
 const SPEC_EXTENSION = '.vl.json';
 
@@ -22,6 +24,8 @@ export interface FigureJob extends PagesJob {
   withFormerNames?: boolean;
   /** Former names that get no link. */
   exceptNames?: readonly string[];
+  /** A figure is skipped if `out` has its files from a job with the same key. Without a key, it is always drawn. */
+  cacheKeyOf?(figure: Figure): string | undefined;
   onOutcome?(outcome: FigureOutcome): void;
 }
 
@@ -39,7 +43,7 @@ export function chooseFigures(all: readonly Figure[], names: readonly string[], 
 export async function checkFigures(job: FigureJob): Promise<string[]> {
   const differences: string[] = [];
   const outcomes = await renderFigures(
-    { ...job, skipPictures: true, withFormerNames: false },
+    { ...job, skipPictures: true, withFormerNames: false, cacheKeyOf: undefined },
     async (path, content) => {
       const difference = fileDifference(path, content);
       if (difference) differences.push(difference);
@@ -67,10 +71,12 @@ export async function renderFigures(job: FigureJob, write = writeFileWhole): Pro
   const outcomes: FigureOutcome[] = [];
   const writeAll = (files: Files) =>
     Promise.all(Object.entries(files).map(([name, content]) => write(join(job.out, name), content)));
-  for await (const { figure, drawn } of drawFigures(job.open, job.chosen, job)) {
-    const { files, ...notes } = drawn;
-    await writeAll(files);
-    const outcome = { figure, files: Object.keys(files), ...notes };
+  const cache = openCache(job.out);
+  const drawings = drawChanged(job, cache);
+  const mayHitInput = write === writeFileWhole && containsInput(job.out);
+  for await (const { figure, drawn } of mayHitInput ? await checkedFirst(job, drawings) : drawings) {
+    if (!drawn.isUnchanged) await writeAll(drawn.files);
+    const outcome = outcomeOf({ figure, drawn });
     outcomes.push(outcome);
     job.onOutcome?.(outcome);
   }
@@ -80,7 +86,43 @@ export async function renderFigures(job: FigureJob, write = writeFileWhole): Pro
   }
   if (job.withFormerNames) await linkFormerNames(job.out, outcomes, job.exceptNames);
   await writeAll(pagesOf(job, outcomes));
+  await cache.save();
   return outcomes;
+}
+
+interface DrawnFigure {
+  figure: Figure;
+  drawn: Drawing;
+}
+
+function outcomeOf({ figure, drawn }: DrawnFigure): FigureOutcome {
+  return { ...drawn, figure, files: Object.keys(drawn.files) };
+}
+
+/** Yields all chosen figures in their order, but only draws those that the cache lacks. */
+async function* drawChanged(job: FigureJob, cache: FigureCache): AsyncGenerator<DrawnFigure> {
+  const plans = job.chosen.map((figure) => {
+    const [name, key] = [fileStem(figure, job), job.cacheKeyOf?.(figure)];
+    return { figure, name, key, cached: cache.get(name, key) };
+  });
+  const changed = plans.filter(({ cached }) => !cached).map(({ figure }) => figure);
+  const drawings = drawFigures(job.open, changed, job);
+  for (const { figure, name, key, cached } of plans) {
+    const drawn: Drawing = cached ?? (await drawings.next()).value.drawn;
+    cache.set(name, key, drawn);
+    yield { figure, drawn };
+  }
+}
+
+/** Draws all figures before any is written, because only then are their files known. @throws UserError if one would replace an input */
+async function checkedFirst(job: FigureJob, drawings: AsyncIterable<DrawnFigure>): Promise<DrawnFigure[]> {
+  const all: DrawnFigure[] = [];
+  for await (const drawing of drawings) all.push(drawing);
+  const outcomes = all.map(outcomeOf);
+  const links = job.withFormerNames ? formerFilesOf(outcomes, job.exceptNames) : [];
+  const names = [...outcomes.flatMap(({ files }) => files), ...links.map(({ link }) => link), ...PAGE_FILES];
+  refuseOverwrite(names.map((name) => join(job.out, name)));
+  return all;
 }
 
 /** Numbers this close count as equal, because a floating-point sum depends on the order of its terms. Above 1, the limit is relative. */

@@ -15,14 +15,23 @@ export function formerNamesOf(outcomes: readonly FigureOutcome[]) {
   );
 }
 
+/** Returns the files that have former names, each with the drawn file that it links to. */
+export function formerFilesOf(outcomes: readonly FigureOutcome[], except: readonly string[] = []) {
+  return formerNamesOf(outcomes)
+    .filter(([former]) => !except.includes(former))
+    .flatMap(([former, { name, files }]) =>
+      files.map((target) => ({ link: former + target.slice(name.length), target })),
+    );
+}
+
 export async function linkFormerNames(
   out: string,
   outcomes: readonly FigureOutcome[],
-  except: readonly string[] = [],
+  except?: readonly string[],
 ): Promise<void> {
-  for (const [former, { name, files }] of formerNamesOf(outcomes))
-    if (!except.includes(former))
-      await Promise.all(files.map((file) => linkBeside(join(out, former + file.slice(name.length)), file)));
+  await Promise.all(
+    formerFilesOf(outcomes, except).map(({ link, target }) => linkBeside(join(out, link), target)),
+  );
 }
 
 /** Returns the names of the figures in the folder that are not of today's data. */

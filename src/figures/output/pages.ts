@@ -27,6 +27,7 @@ export interface Source {
 }
 
 const CAPTIONS_FILE = 'captions.json';
+export const PAGE_FILES = ['index.html', 'captions.tex', CAPTIONS_FILE] as const;
 
 export interface PagesJob extends DrawOptions {
   /** The name of the dataset's folder. With it, a LaTeX document can tell apart figures of the same name from several datasets. */
@@ -46,7 +47,10 @@ export interface FigureOutcome extends FigureNotes {
 }
 
 /** Returns the contents of index.html, captions.tex and captions.json. A figure that was drawn earlier stays listed if its files exist. */
-export function pagesOf(job: PagesJob, outcomes: readonly FigureOutcome[]): Record<string, string> {
+export function pagesOf(
+  job: PagesJob,
+  outcomes: readonly FigureOutcome[],
+): Record<(typeof PAGE_FILES)[number], string> {
   const newEntries = outcomes.map(({ figure, files, captions, missing, lacksData }): Entry => {
     const { order, title, question } = figure;
     const name = fileStem(figure, job);

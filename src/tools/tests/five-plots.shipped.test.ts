@@ -136,7 +136,10 @@ test('without options, the command ends with the way to the five plots, and advi
   assert.deepEqual(paths, [join(out, 'overview.pdf'), join(out, 'index.html')]);
   assert.ok(paths.every((path) => statSync(path).size > 0));
   assert.doesNotMatch(stdout, /add .*scenario/);
-  assert.match(stdout, /^baseline .*\n((leader|follower)-.*\n){4}\d+ more figures: overview, .*errors/);
+  assert.match(
+    stdout,
+    /^baseline .*\n((leader|follower)-.*\n){4}.*overview\.pdf is ready.*\n\d+ more figures: overview, .*errors/,
+  );
   assert.ok(statSync(join(out, 'errors.pdf')).size > 0);
 });
 
