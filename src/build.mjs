@@ -1,16 +1,14 @@
 // Builds dist/ from the sources. It is plain JavaScript, because it runs before the TypeScript is compiled.
+
 import { spawnSync } from 'node:child_process';
-import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { fail, hasStamp, root, say } from './checkout.mjs';
 import { copyDanfoTypes, DANFO_BUNDLE } from './frames/danfojs/build.mjs';
 import { pathsBelow } from './portable.mjs';
 
-export const root = dirname(dirname(fileURLToPath(import.meta.url)));
-
+const DRAWING_STAMP = 'dist/.built-for-drawing';
 const BUNDLED = 'src/common/bundled';
-const INSTALL_STAMP = 'node_modules/.dqlite-reliability';
 
 export function isBuilt() {
   return hasStamp('dist/.built', sourcesStamp());
@@ -23,11 +21,33 @@ export async function build() {
   say('building …');
   // a failed build can leave dist/ incomplete, which must not count as built, even if the user then deletes the file that broke it
   rmSync(join(root, 'dist/.built'), { force: true });
+  rmSync(join(root, DRAWING_STAMP), { force: true });
   removeStaleOutputs(stamp);
   compile();
-  await bundle();
+  await bundle(DANFO_BUNDLE.entryPoints);
   copyDanfoTypes(root);
   writeFileSync(join(root, 'dist/.built'), stamp);
+}
+
+export function isBuiltForDrawing() {
+  return hasStamp(DRAWING_STAMP, sourcesStamp());
+}
+
+/** Builds what `figures` needs. It strips the types without checking them, and leaves out danfojs. */
+export async function buildForDrawing() {
+  if (isBuiltForDrawing()) return;
+  const stamp = sourcesStamp();
+  say('building …');
+  // otherwise the compiler would take these files for its own
+  for (const file of ['dist/.built', 'dist/.tsbuildinfo']) rmSync(join(root, file), { force: true });
+  const { build } = await import('esbuild');
+  const entryPoints = compiledFiles().filter((file) => !/\.d\.ts$|^src\/tools\//.test(file));
+  await build({ absWorkingDir: root, entryPoints, outbase: '.', outdir: 'dist', target: 'node20.19' }).catch(
+    () => fail('the build failed: see the messages above'),
+  );
+  await bundle([]);
+  writeAddedFigures([], []);
+  writeFileSync(join(root, DRAWING_STAMP), stamp);
 }
 
 /** Compiles the sources. An error in a figure of the user must not break the build, so such a figure is left out. */
@@ -63,7 +83,7 @@ function compile() {
 }
 
 /** Returns the files that a user has put into src/figures/, which are those that its index does not import. */
-function addedFigures() {
+export function addedFigures() {
   const index = readFileSync(join(root, 'src/figures/index.ts'), 'utf8');
   return typescriptFiles('src/figures').filter(
     (file) =>
@@ -86,64 +106,14 @@ function writeAddedFigures(files, errors) {
   writeFileSync(join(root, 'dist/src/figures/parts/added.js'), imports.join('') + exports);
 }
 
-/** Whether the installed packages are those of the lock file. */
-export function isInstalled() {
-  return hasStamp(INSTALL_STAMP, hashOfLock());
-}
-
-export function installPackages() {
-  if (isInstalled()) return;
-  say('installing npm packages …');
-  // The npm that started this script hands its own flags, such as --global or --omit=dev, down to `npm ci` in environment variables.
-  // Cancel those that would keep the packages from being installed here.
-  const overrides = ['--no-global', '--no-dry-run', '--include=dev'];
-  const quietFlags = ['--no-audit', '--no-fund', '--loglevel=error'];
-  const { status } = spawnSync(['npm', 'ci', ...overrides, ...quietFlags].join(' '), {
-    shell: true, // on Windows, npm is a batch file
-    cwd: root,
-    stdio: ['ignore', 2, 2],
-  });
-  if (status !== 0) fail('npm ci failed: see its message above');
-  markInstalled();
-}
-
-export function markInstalled() {
-  writeFileSync(join(root, INSTALL_STAMP), hashOfLock());
-}
-
-/** @param {string} message */
-export function say(message) {
-  process.stderr.write(`${message}\n`);
-}
-
-/**
- * @param {string} message
- * @returns {never}
- */
-export function fail(message) {
-  say(`error: ${message}`);
-  process.exit(1);
-}
-
-/**
- * @param {string} path
- * @param {string} stamp
- */
-function hasStamp(path, stamp) {
-  const file = join(root, path);
-  return existsSync(file) && readFileSync(file, 'utf8') === stamp;
-}
-
-function hashOfLock() {
-  const lock = readFileSync(join(root, 'package-lock.json'));
-  return createHash('sha256').update(lock).digest('hex');
+function compiledFiles() {
+  return ['src', 'collect'].flatMap(typescriptFiles).filter((file) => !file.startsWith('collect/examples/'));
 }
 
 /** Lists the sources with their modification times. */
 function sourcesStamp() {
   const sources = [
-    ...typescriptFiles('src'),
-    ...typescriptFiles('collect').filter((file) => !file.startsWith('collect/examples/')),
+    ...compiledFiles(),
     'src/build.mjs',
     'src/portable.mjs',
     'src/frames/danfojs/build.mjs',
@@ -155,8 +125,11 @@ function sourcesStamp() {
   return sources.map((file) => `${file} ${statSync(join(root, file)).mtimeMs}`).join('\n');
 }
 
-/** Bundles packages that consist of hundreds of files, because a bundle loads several times as fast. */
-async function bundle() {
+/**
+ * Bundles packages that consist of hundreds of files, because a bundle loads several times as fast.
+ * @param {string[]} moreEntryPoints
+ */
+async function bundle(moreEntryPoints) {
   const { build } = await import('esbuild');
   const { metafile } = await build({
     absWorkingDir: root,
@@ -166,7 +139,7 @@ async function bundle() {
     logLevel: 'warning',
     metafile: true,
     ...DANFO_BUNDLE,
-    entryPoints: [...typescriptFiles(BUNDLED), ...DANFO_BUNDLE.entryPoints],
+    entryPoints: [...typescriptFiles(BUNDLED), ...moreEntryPoints],
     external: ['canvas', '@duckdb/node-bindings', ...DANFO_BUNDLE.external],
     outbase: '.',
     outdir: 'dist',

@@ -4,22 +4,43 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
-import { build, fail, installPackages, isBuilt, isInstalled, markInstalled, root, say } from './build.mjs';
+import { addedFigures, build, buildForDrawing, isBuilt, isBuiltForDrawing } from './build.mjs';
+import { fail, root, say } from './checkout.mjs';
+import {
+  installForDrawing,
+  installPackages,
+  isInstalled,
+  isInstalledForDrawing,
+  lacksDevelopmentTools,
+  markInstalled,
+} from './install.mjs';
 
-const [command = ''] = process.argv.slice(2);
+const [command = '', ...args] = process.argv.slice(2);
 // `prepare` must not wait for the lock: npm runs it at the end of `installPackages`, whose caller already holds the lock
 if (command === 'prepare') {
   markInstalled();
   await build();
 } else {
-  if (!isInstalled() || !isBuilt()) {
-    await withBuildLock(async () => {
-      installPackages();
-      await build();
-    });
-  }
+  const isReady = onlyDraws() ? isInstalledForDrawing() && isBuiltForDrawing() : isInstalled() && isBuilt();
+  if (!isReady) await withBuildLock(installAndBuild);
   const program = ['test', 'bench', 'readme'].includes(command) ? 'tools' : 'cli';
   if (command !== 'build') await import(pathToFileURL(join(root, `dist/src/${program}/main.js`)).href);
+}
+
+/** Whether the packages for drawing are enough. A user's own figure may need data frames, and the compiler's messages. */
+function onlyDraws() {
+  const mayRunOwnCode = args.some((arg) => /^--(paper|watch)\b|\.[cm]?[jt]sx?$/.test(arg));
+  return command === 'figures' && !mayRunOwnCode && lacksDevelopmentTools() && addedFigures().length === 0;
+}
+
+async function installAndBuild() {
+  if (onlyDraws()) {
+    installForDrawing();
+    await buildForDrawing();
+  } else {
+    installPackages();
+    await build();
+  }
 }
 
 /**

@@ -1,5 +1,7 @@
+import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import type { DataFrame } from 'danfojs-node';
+import { UserError } from '../common/errors.js';
 import { packagePath } from '../common/paths.js';
 import {
   checkArguments,
@@ -30,7 +32,10 @@ let danfo: Danfo | undefined;
 /** Returns danfojs with this project's patches. It is loaded at the first call, because loading is slow. */
 export function danfojs(): Danfo {
   if (!danfo) {
-    const bundled = createRequire(import.meta.url)(packagePath('dist/src/frames/danfojs/bundle.js'));
+    const bundlePath = packagePath('dist/src/frames/danfojs/bundle.js');
+    if (!existsSync(bundlePath))
+      throw new UserError(`data frames are not built yet: type npm run build in ${packagePath()}`);
+    const bundled = createRequire(import.meta.url)(bundlePath);
     danfo = patchDanfo(bundled.danfo, bundled.Papa);
   }
   return danfo;

@@ -1,0 +1,39 @@
+import assert from 'node:assert/strict';
+import { cpSync, existsSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { test } from 'vitest';
+import { packagePath } from '../../common/paths.js';
+import { temporaryFolder } from '../testing/made-up-runs.js';
+
+const SOURCES = [
+  'src',
+  'collect',
+  'package.json',
+  'package-lock.json',
+  'tsconfig.json',
+  'tsconfig.build.json',
+];
+
+test('a new clone draws without the development tools, and draws again when its code changes', async (context) => {
+  const cwd = temporaryFolder(context);
+  for (const name of SOURCES) cpSync(packagePath(name), join(cwd, name), { recursive: true });
+  symlinkSync(packagePath('data'), join(cwd, 'data'));
+  const draw = () =>
+    execa('npm', ['run', 'figures', '--prefer-offline', '--', '--only', 'baseline'], { cwd });
+  const read = (file: string) => readFileSync(join(cwd, file), 'utf8');
+
+  await draw();
+  assert.equal(
+    read('figures/baseline.vl.json'),
+    readFileSync(packagePath('figures/baseline.vl.json'), 'utf8'),
+  );
+  const isInstalled = (name: string) => existsSync(join(cwd, 'node_modules', name));
+  assert.deepEqual(['vega', 'vitest', 'tslab', 'typescript'].filter(isInstalled), ['vega']);
+  assert.match((await draw()).stderr, /^up to date.* 1 figure$/);
+
+  const source = 'src/figures/baseline.ts';
+  writeFileSync(join(cwd, source), read(source).replace("title: '", "title: 'Edited: "));
+  assert.equal((await draw()).stderr, 'building …');
+  assert.match(read('figures/captions.tex'), /Edited: /);
+});
