@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { cpSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { PassThrough } from 'node:stream';
+import { PassThrough, Transform } from 'node:stream';
 import { test } from 'vitest';
 import { temporaryFolder } from '../../src/tools/testing/made-up-runs.js';
 import type { ClusterSpec } from '../model/cluster.js';
@@ -15,7 +15,7 @@ import { runStudy } from './run-study.js';
 const STACK = {
   database: 'memory',
   label: 'Memory',
-  nodes: ['a', 'b'],
+  nodes: ['a', 'b', 'c'],
   hasLeader: false,
   promises: 'none',
   mayLoseWrites: false,
@@ -32,7 +32,10 @@ function memoryCluster(spec: ClusterSpec, folder: string, isForgetful: boolean) 
       write: async (key: string, value: string) => killed.size === 0 && values.set(key, value),
     }),
   };
-  const [stdin, stdout] = [new PassThrough(), new PassThrough()];
+  // a store in memory needs no warm-up, so each slice ends after 20 ms
+  const shorten = (order: string) => order.replace(/(?<="ms":)[1-9][\d.]*/g, '20');
+  const stdin = new Transform({ transform: (order, _, done) => done(null, shorten(String(order))) });
+  const stdout = new PassThrough();
   const config = {
     ...(stackLoadConfig(spec.load!, []) as LoadConfig),
     warm_up: { healthy_ms: 0, timeout_ms: 0 },
@@ -66,14 +69,21 @@ function memoryCluster(spec: ClusterSpec, folder: string, isForgetful: boolean) 
   };
 }
 
-function studyIn(folder: string, { isForgetful = false, allowsJobs = true, disturbedClusters = 0 } = {}) {
-  const settings = [withoutFault(9), withFault({ kind: 'crash', role: 'node' })].map((one) => ({
+function studyIn(
+  folder: string,
+  { isForgetful = false, allowsJobs = true, disturbedClusters = 0, losesLeader = false } = {},
+) {
+  const stack = { ...STACK, hasLeader: losesLeader };
+  const settings = [
+    withoutFault(9),
+    withFault({ kind: 'crash', role: losesLeader ? 'follower' : 'node' }),
+  ].map((one) => ({
     ...one,
     turns: { read: 1, write: 0 },
   }));
   const study = { trials: 1, seconds: { read: 0, write: 0 }, without: [], settings, usual: { memory: {} } };
   const runs = [
-    { run_id: 'whole', release: 'memory', stack: STACK, workload: 'registers', durationS: 1, faults: [] },
+    { run_id: 'whole', release: 'memory', stack, workload: 'registers', durationS: 1, faults: [] },
   ];
   const campaign = { name: 'test', seed: 5, runtime: 'compose', runs, study };
   const jobs: unknown[] = [];
@@ -94,7 +104,11 @@ function studyIn(folder: string, { isForgetful = false, allowsJobs = true, distu
         crashedJobs.push(spec.job);
         return cluster.signal(...args);
       };
-      return { ...cluster, signal, hostCpu };
+      const watchLeader = (onLeader: (leader: Node) => void) => {
+        onLeader(nodeNamed(crashedJobs.includes(spec.job) ? 'b' : 'a'));
+        return () => {};
+      };
+      return { ...cluster, signal, hostCpu, watchLeader };
     },
   };
   mkdirSync(join(folder, 'captures'));
@@ -127,6 +141,12 @@ test('a lasting fault has a cluster of its own, and a read that finds no value f
   assert.match(notes.join('\n'), /trial 1 of 1: .* left\)[\s\S]*FAILED crash-node/);
   await run(1);
   assert.equal(jobs.length, 2, 'a finished trial is kept');
+});
+
+test('a run fails if another node leads at its end', async (context) => {
+  const { run, notes } = studyIn(temporaryFolder(context), { losesLeader: true });
+  await run(1);
+  assert.match(notes.join('\n'), /FAILED crash-follower.*a led at the start, and b at the end/);
 });
 
 test('a setting does not keep its place from trial to trial', async (context) => {

@@ -80,3 +80,18 @@ test('a paper draws a figure of the user, from a file beside it', async (t) => {
     /mine: there is no file .*gone\.ts\n/,
   );
 });
+
+test('each entry has its own database, and its labels win over the defaults', async (t) => {
+  const { folder, draw, read } = paperIn(t);
+  const rows = ['a,none,,100', 'a,flood,leader,50', 'b,none,,100', 'b,flood,leader,20'];
+  writeFileSync(join(folder, 'runs.csv'), `database,fault,target_role,throughput\n${rows.join('\n')}\n`);
+  await runCli(['ingest', join(folder, 'runs.csv'), '--out', join(folder, 'both')]);
+  const { exitCode, all } = await draw(`out: figs
+defaults: { figure: leader-throughput, data: both, labels: { No fault: Healthy } }
+figures:
+  first: { database: a }
+  second: { database: b, labels: { No fault: Calm } }`);
+  assert.equal(exitCode, 0, all);
+  assert.match(read('figs/first.svg'), /Healthy.*>50\s%/s);
+  assert.match(read('figs/second.svg'), /Calm.*>20\s%/s);
+});

@@ -185,3 +185,8 @@ test('another program’s manifest.json does not make its folder a capture', asy
     [50],
   );
 });
+
+test('a count of errors becomes a rate', async (context) => {
+  const { totals } = await read(context, 'workers,duration_s,throughput,errors\n8,20,100,50\n');
+  assert.equal(totals[0]?.failed_per_s, 2.5);
+});
