@@ -28,6 +28,7 @@ function timeoutMs(kind: Kind): number {
 export default defineConfig({
   test: {
     globalSetup: SET_UP,
+    reporters: ['./src/tools/testing/quiet-reporter.ts'],
     coverage: {
       include: ['{src,collect}/**/*.ts'],
       exclude: ['src/tools/**', '**/fixtures/**', '**/*.d.ts'],
@@ -38,8 +39,8 @@ export default defineConfig({
         ...filesOf(name),
         globalSetup: SET_UP,
         setupFiles: 'src/tools/testing/each-file.ts',
-        // Loading the modules anew for each file takes a third of the time. But the sources and the build would both patch danfojs
-        isolate: name === 'frames',
+        // loading the modules anew for each file would take a third of the time
+        isolate: false,
         // by default, vitest leaves one core idle. Kinds that run alone come after the others, one after another
         maxWorkers: describeKind(name).alone ? 1 : availableParallelism(),
         sequence: { groupOrder: describeKind(name).alone ? 1 + KINDS.indexOf(name) : 0 },

@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
-import { type TestContext, test } from 'vitest';
+import { type TestContext, test, vi } from 'vitest';
 import { HANDSHAKE_BYTES } from '../../src/tools/testing/node-proxy.js';
 import { addressOf, type Node } from '../model/node.js';
+import { systemClock } from '../observe/clock.js';
 import { encodeRequest, encodeText, encodeWord, RESPONSE } from './dqlite/wire.js';
 import { membership } from './membership.js';
 
@@ -25,5 +26,7 @@ test('if the node to be removed leads, the error names the nodes of which one sh
   const nodes: Node[] = [];
   for (const name of ['raft1', 'raft2', 'raft3']) nodes.push(await startNode(t, name, () => nodes[0]!));
   assert.equal(await membership.leaderOf(nodes), nodes[0]);
+  let elapsedMs = 0;
+  vi.spyOn(systemClock, 'elapsedMs').mockImplementation(() => (elapsedMs += 1000));
   await assert.rejects(membership.remove(nodes, nodes[0]!), /no leader was found among raft2, raft3/);
 });

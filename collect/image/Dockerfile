@@ -17,7 +17,9 @@ RUN apt-get update && apt-get install -y --no-install-recommends go-dqlite && rm
 ENTRYPOINT ["dqlite-benchmark"]
 
 FROM debian AS go
-RUN apt-get update && apt-get install -y --no-install-recommends golang-go gcc libc6-dev libdqlite-dev libsqlite3-dev \
+# The next step is the same in databases/Dockerfile, so Docker makes it only once.
+RUN apt-get update && apt-get install -y --no-install-recommends golang-go gcc libc6-dev
+RUN apt-get update && apt-get install -y --no-install-recommends libdqlite-dev libsqlite3-dev \
       golang-github-canonical-go-dqlite-dev golang-github-pkg-errors-dev golang-github-spf13-cobra-dev
 
 # This project's client, which is also the program of the nodes that it talks to.

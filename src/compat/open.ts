@@ -35,14 +35,16 @@ export async function withDataset<T>(
 }
 
 /** Opens a dataset whose `seconds`, `impact` and `estimates` count by this lateness. Runs without stored requests then have no such numbers. */
+export function openWithLateness(folder: string, lateness: Lateness): Promise<Dataset> {
+  return openTables(folder, (duck, path, format) => defineDataset(duck, path, format, undefined, lateness));
+}
+
 export async function withLateness<T>(
   folder: string,
   lateness: Lateness,
   use: (data: Dataset) => Promise<T>,
 ): Promise<T> {
-  const data = await openTables(folder, (duck, path, format) =>
-    defineDataset(duck, path, format, undefined, lateness),
-  );
+  const data = await openWithLateness(folder, lateness);
   return use(data).finally(() => data.close());
 }
 

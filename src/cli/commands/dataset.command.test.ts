@@ -4,9 +4,11 @@ import { join } from 'node:path';
 import { test } from 'vitest';
 import { readDataPackage } from '../../dataset/datapackage.js';
 import { madeUpDataset } from '../../tools/testing/made-up-dataset.js';
+import { recording } from '../../tools/testing/run-cli.js';
 import { newProgram } from '../program.js';
 
-const dataset = (...args: string[]) => newProgram().parseAsync(['dataset', ...args], { from: 'user' });
+const dataset = (...args: string[]) =>
+  recording(() => newProgram().parseAsync(['dataset', ...args], { from: 'user' }));
 const titleOf = async (folder: string) => (await readDataPackage(folder)).title;
 
 test('the title and the author of a package are in its documents, even beside a README by hand', async (context) => {

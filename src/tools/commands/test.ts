@@ -1,11 +1,11 @@
 import { Option } from 'commander';
 import { choice, type DefineCommand, positiveInteger } from '../../cli/options.js';
-import { KINDS, type TestOptions } from '../testing/kinds.js';
+import { describeKind, KINDS, type TestOptions } from '../testing/kinds.js';
 
 export const test: DefineCommand = (program) => {
   program
     .command('test')
-    .description('check types, lint, and run the tests that need only Node')
+    .description('check links, types and lint, and run the tests that need only Node')
     .argument('[parts...]', 'run only the tests whose path contains one of these, such as src/ingest')
     .option('--unit', 'run only the unit tests')
     .addOption(
@@ -26,7 +26,9 @@ export const test: DefineCommand = (program) => {
     )
     .addOption(new Option('--long', 'run all tests, also the long ones').conflicts('unit'))
     .addOption(choice('--kind <name>', 'run only the tests of this kind', KINDS).conflicts(['unit', 'long']))
-    .addOption(new Option('--lint', 'check types and lint, but run no tests').conflicts(['unit', 'long']))
+    .addOption(
+      new Option('--lint', 'check links, types and lint, but run no tests').conflicts(['unit', 'long']),
+    )
     .addOption(
       new Option(
         '--stress <n>',
@@ -34,6 +36,10 @@ export const test: DefineCommand = (program) => {
       )
         .argParser(positiveInteger)
         .conflicts(['unit', 'long', 'lint']),
+    )
+    .addHelpText(
+      'after',
+      `\nKinds:${KINDS.map((kind) => `\n  ${kind.padEnd(10)} ${describeKind(kind).about}`).join('')}`,
     )
     .addHelpText(
       'after',

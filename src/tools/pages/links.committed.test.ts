@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { test } from 'vitest';
@@ -9,21 +9,7 @@ import { pack } from '../../sharing/pack.js';
 import { brokenLinks } from '../testing/links.js';
 import { temporaryFolder } from '../testing/made-up-runs.js';
 
-// package.command.test.ts follows the links in the npm package.
-
-// only git knows which pictures a clone has: `npm run figures` draws many more
-test.runIf(existsSync(packagePath('.git')))('all links of the repository’s pages resolve', async () => {
-  const args = ['ls-files', '-z', '--cached', '--others', '--exclude-standard'];
-  const files = (await execa('git', args, { cwd: packagePath() })).stdout.split('\0');
-  assert.ok(files.includes('README.md'));
-  assert.deepEqual(
-    brokenLinks(
-      packagePath(),
-      files.filter((file) => existsSync(packagePath(file))),
-    ),
-    [],
-  );
-});
+// `npm run lint` follows the links of the repository, and package.command.test.ts those in the npm package.
 
 test.for([
   ['leader-lost', ['figure-outage-anatomy.png', 'campaign.yml']],

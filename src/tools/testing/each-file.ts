@@ -6,3 +6,10 @@ import { cleanUpAfterFile } from './after-file.js';
 afterAll(cleanUpAfterFile);
 // vitest does this before each test, which is too late for what the next file imports
 afterAll(() => void vi.unstubAllGlobals().unstubAllEnvs());
+
+// vitest holds back what passing tests write to the console, but not the notes that the library writes to stderr
+const { error } = console;
+process.stderr.write = (text: string | Uint8Array) => {
+  error(String(text).trimEnd());
+  return true;
+};

@@ -19,3 +19,9 @@ export async function buildPrograms(): Promise<void> {
   const workloads = new Set(Object.keys(WORKLOADS) as WorkloadName[]);
   await processRuntime(`test-build-${process.pid}`, say).prepare(hostRelease(), workloads);
 }
+
+/** Builds the images of the other databases, one after another, so that each finds the steps that they share in the cache. */
+export async function buildDatabaseImages(): Promise<void> {
+  for (const database of ['cowsql', 'etcd', 'postgres-sync', 'postgres'])
+    await buildImage(localEngine(), 'client', database, say);
+}

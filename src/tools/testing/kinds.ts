@@ -64,9 +64,8 @@ export function notRunText(ran: readonly Kind[]): string {
   const others = KINDS.filter((kind) => !ran.includes(kind));
   if (others.length === 0) return '';
   return [
-    'These kinds of tests were not run:',
-    ...others.map((kind) => `  ${kind.padEnd(10)} ${describeKind(kind).about}`),
-    `To run one kind: npm test -- --kind ${others[0]}`,
+    `Not run: ${others.join(', ')}`,
+    `To run one kind: npm test -- --kind ${others[0]} (--help describes them)`,
     'To run all but long: npm run test:all (on Linux; as root, it installs what they need)\n',
   ].join('\n');
 }

@@ -1,5 +1,8 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
+import { execa } from 'execa';
+import { packagePath } from '../../common/paths.js';
+import { say } from '../../common/say.js';
 
 const CODE_BLOCK = /^ *```[\s\S]*?^ *```/gm;
 const CODE = /(`+)[\s\S]*?\1/g;
@@ -34,5 +37,18 @@ function anchorsOf(page: string): string[] {
       .toLowerCase()
       .replace(/[^\p{L}\p{N} _-]/gu, '')
       .replaceAll(' ', '-'),
+  );
+}
+
+/** Only git knows which pictures a clone has, because `npm run figures` draws many more. So a copy without git is not checked. */
+export async function brokenLinksOfRepository(): Promise<string[]> {
+  if (!existsSync(packagePath('.git'))) return [];
+  const args = ['ls-files', '-z', '--cached', '--others', '--exclude-standard'];
+  const { stdout, stderr, failed } = await execa('git', args, { cwd: packagePath(), reject: false });
+  if (failed) say(`note: links are not checked, because git cannot list the files. ${stderr ?? ''}`);
+  const files = failed ? [] : stdout.split('\0');
+  return brokenLinks(
+    packagePath(),
+    files.filter((file) => existsSync(packagePath(file))),
   );
 }

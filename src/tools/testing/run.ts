@@ -1,4 +1,3 @@
-import { constants, setPriority } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { Exit, print } from '../../cli/terminal.js';
@@ -7,55 +6,56 @@ import { packageRoot } from '../../common/paths.js';
 import { asDockerUser, type Runner } from './docker-user.js';
 import { installFor } from './install.js';
 import { chooseKinds, describeKind, type Kind, notRunText, type TestOptions } from './kinds.js';
+import { brokenLinksOfRepository } from './links.js';
 
-/** `filters` are substrings of file paths. Without filters or a kind, types and lint come first. */
+/** `filters` are substrings of file paths. Without filters or a kind, links, types and lint come first. */
 export async function test(options: TestOptions, filters: readonly string[]): Promise<void> {
   const kinds = chooseKinds(options, filters.length > 0);
   // the log of a single kind names each test
   if (options.kind) {
     await installFor(options.kind);
-    return requireAll(allPassed(await runKinds(kinds, ['--reporter=verbose', ...filters])));
+    return requireAll(await runKind(options.kind, ['--reporter=verbose', ...filters]));
   }
   if (filters.length > 0) return requireAll(await vitest(kinds, filters));
-  const isTidy = options.rest || (await typesAndLint());
-  const waiting = kinds.filter((kind) => describeKind(kind).alone && kind !== 'long');
-  const computing = kinds.filter((kind) => !describeKind(kind).alone);
-  const passed = [await sideBySide(waiting, computing)];
-  if (kinds.includes('long')) passed.push(await vitest(['long'], []));
-  if (!isTidy) print('Types or lint failed: see the first lines, or npm run lint\n');
+  const passed = options.rest ? [] : [await stage('links, types and lint', staticChecks)];
+  for (const kind of kinds) await installFor(kind);
+  const untimed = kinds.filter((kind) => !describeKind(kind).alone);
+  const timed = kinds.filter((kind) => describeKind(kind).alone);
+  passed.push(
+    ...(await Promise.all([
+      stage(untimed.join(', '), () => vitest(untimed, [])),
+      timed.length === 0 || stage('images and programs', buildForClusters),
+    ])),
+  );
+  // busy cores would stall the nodes and their load, so nothing runs beside these
+  for (const kind of timed) passed.push(await stage(kind, () => runKind(kind, [])));
   if (!options.rest) print(notRunText(kinds));
-  requireAll(isTidy, ...passed);
+  if (!passed.every(Boolean)) print('A stage has FAILED: see above.\n');
+  requireAll(...passed);
 }
 
-/** Tests of clusters mostly wait. The others use the cores meanwhile, with the lowest priority, so that they delay no node. */
-async function sideBySide(waiting: readonly Kind[], computing: readonly Kind[]): Promise<boolean> {
-  if (waiting.length === 0) return vitest(computing, []);
-  for (const kind of [...waiting, ...computing]) await installFor(kind); // apt serves one program at a time
-  const [clusters, others] = await Promise.all([
-    runKinds(waiting, [], { isQuiet: true }),
-    run('vitest', vitestArgs(computing), { priority: constants.priority.PRIORITY_LOW }).finally(() =>
-      print('The tests with clusters report when they have all ended.\n'),
-    ),
-  ]);
-  for (const { all } of clusters) print(`${all}\n`);
-  return allPassed([...clusters, others]);
+async function stage(name: string, work: () => Promise<boolean>): Promise<boolean> {
+  const start = performance.now();
+  const passed = await work();
+  print(`${passed ? 'passed' : 'FAILED'} in ${Math.round((performance.now() - start) / 1000)} s: ${name}\n`);
+  return passed;
 }
 
-/** The tests of Compose clusters come last, and never run as root. */
-async function runKinds(kinds: readonly Kind[], args: readonly string[], how: How = {}) {
-  const withDocker = kinds.filter((kind) => describeKind(kind).needs?.includes('collect'));
-  const others = kinds.filter((kind) => !withDocker.includes(kind));
-  const results = [];
-  if (others.length > 0) results.push(await run('vitest', [...vitestArgs(others), ...args], how));
-  if (withDocker.length > 0)
-    results.push(
-      await asDockerUser((runner) => run('vitest', [...vitestArgs(withDocker), ...args], { ...how, runner })),
-    );
-  return results;
+async function buildForClusters(): Promise<boolean> {
+  const { buildDatabaseImages, buildImages, buildPrograms } = await import('./first-builds.js');
+  try {
+    for (const build of [buildImages, buildDatabaseImages, buildPrograms]) await build();
+    return true;
+  } catch (error) {
+    print(`${(error as Error).message}\n`);
+    return false;
+  }
 }
 
-function allPassed(results: readonly { failed: boolean }[]): boolean {
-  return results.every(({ failed }) => !failed);
+/** The tests of Compose clusters never run as root. */
+function runKind(kind: Kind, args: readonly string[]): Promise<boolean> {
+  const needsDocker = describeKind(kind).needs?.includes('collect');
+  return needsDocker ? asDockerUser((runner) => vitest([kind], args, runner)) : vitest([kind], args);
 }
 
 function requireAll(...passed: readonly boolean[]): void {
@@ -80,41 +80,30 @@ export async function stress(rounds: number, filters: readonly string[]): Promis
 }
 
 export async function lint(): Promise<void> {
-  requireAll(await typesAndLint());
+  requireAll(await staticChecks());
 }
 
-async function typesAndLint(): Promise<boolean> {
-  const hasRightTypes = await passes('tsc', ['--noEmit']);
-  return (await passes('biome', ['check', '--error-on-warnings', '.'])) && hasRightTypes;
+async function staticChecks(): Promise<boolean> {
+  const links = await brokenLinksOfRepository();
+  for (const link of links) print(`broken link in ${link}\n`);
+  const passed = await Promise.all([
+    passes('tsc', ['--noEmit', '--incremental', '--tsBuildInfoFile', 'dist/.lint.tsbuildinfo']),
+    passes('biome', ['check', '--error-on-warnings', '.']),
+  ]);
+  return links.length === 0 && passed.every(Boolean);
 }
 
-function vitestArgs(kinds: readonly Kind[]): string[] {
-  return ['run', ...kinds.map((kind) => `--project=${kind}`)];
+function vitest(kinds: readonly Kind[], args: readonly string[], runner?: Runner): Promise<boolean> {
+  return passes('vitest', ['run', ...kinds.map((kind) => `--project=${kind}`), ...args], runner);
 }
 
-function vitest(kinds: readonly Kind[], args: readonly string[]): Promise<boolean> {
-  return passes('vitest', [...vitestArgs(kinds), ...args]);
-}
-
-async function passes(program: string, args: readonly string[]): Promise<boolean> {
-  return !(await run(program, args)).failed;
-}
-
-interface How {
-  /** A quiet program's output is returned as `all`. */
-  readonly isQuiet?: true;
-  readonly priority?: number;
-  /** Default: this user, in this checkout. */
-  readonly runner?: Runner;
-}
-
-function run(program: string, args: readonly string[], how: How = {}) {
-  const { runner = { cwd: packageRoot } } = how;
+function passes(
+  program: string,
+  args: readonly string[],
+  runner: Runner = { cwd: packageRoot },
+): Promise<boolean> {
   return interruptible(async (cancelSignal) => {
-    const stdio = how.isQuiet ? 'pipe' : 'inherit';
-    const options = { ...runner, stdio, all: true, cancelSignal, reject: false } as const;
-    const child = execa(join(runner.cwd, 'node_modules/.bin', program), args, options);
-    if (how.priority !== undefined && child.pid) setPriority(child.pid, how.priority);
-    return await child;
+    const options = { ...runner, stdio: 'inherit', cancelSignal, reject: false } as const;
+    return !(await execa(join(runner.cwd, 'node_modules/.bin', program), args, options)).failed;
   });
 }

@@ -42,7 +42,7 @@ export async function layoutAt(spec: Spec, width: Width | number = 'column'): Pr
   return textLayoutOf((await renderSpec(spec, { width })).spec);
 }
 
-export async function textLayoutOf(spec: Spec): Promise<TextLayout> {
+export async function textLayoutOf(spec: Spec): Promise<TextLayout & { svg: string }> {
   const { config, ...rest } = spec as Spec & { config: object };
   const { view } = await compileView(rest as Spec, config);
   const svg = await view.toSVG();
@@ -66,7 +66,7 @@ export async function textLayoutOf(spec: Spec): Promise<TextLayout> {
   };
   visit((view.scenegraph() as unknown as { root: Mark }).root, origin[1]!, origin[2]!);
   view.finalize();
-  return { width: width!, height: height!, texts, points };
+  return { width: width!, height: height!, texts, points, svg };
 }
 
 export function textProblems({ width, height, texts, points = [] }: TextLayout): string[] {

@@ -5,8 +5,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, type TestContext, test } from 'vitest';
 import { folderNameOf } from '../../../collect/databases/connect.js';
-import { localEngine } from '../../../collect/docker/api.js';
-import { buildImage, CLIENT_FOLDER, dockerfileArgsOf } from '../../../collect/image/build.js';
+import { CLIENT_FOLDER, dockerfileArgsOf } from '../../../collect/image/build.js';
 import { composeRuntime } from '../../../collect/runtimes/compose.js';
 import { packagePath } from '../../common/paths.js';
 import { say } from '../../common/say.js';
@@ -15,6 +14,7 @@ import { checkDataset } from '../../consistency/check-dataset.js';
 import type { Row } from '../../dataset/schema.js';
 import { impactByRun } from '../../results/derived/impacts.js';
 import type { DatabaseName } from '../../vocabulary/databases.js';
+import { buildDatabaseImages } from '../testing/first-builds.js';
 import { type RecordedRun, runScenarios } from '../testing/run-scenarios.js';
 
 // The databases share a file, so that their clusters run side by side: most of the time goes into waiting for elections.
@@ -34,13 +34,7 @@ async function buildStageOf(database: DatabaseName): Promise<string> {
     .stdout;
 }
 
-beforeAll(async () => {
-  const build = (database: DatabaseName) => buildImage(localEngine(), 'client', database, say);
-  // The smallest image makes the steps that all share. Builds that begin together would each make them, and then miss the cache.
-  await build('cowsql');
-  await Promise.all(CASES.map(({ database }) => build(database)));
-  await build('postgres');
-}, BUILD_TIMEOUT_MS);
+beforeAll(buildDatabaseImages, BUILD_TIMEOUT_MS);
 
 describe('Go', () => {
   test.concurrent.for(CASES)(

@@ -13,6 +13,7 @@ import { ingest } from '../../ingest/ingest.js';
 import { TOOLS } from '../commands/index.js';
 import { madeUpClient } from '../testing/made-up-client.js';
 import { writeCapture, writeOutputFiles } from '../testing/made-up-runs.js';
+import { recording } from '../testing/run-cli.js';
 
 // Runs the commands that help texts and README show, in a folder with small datasets of the same names.
 
@@ -134,7 +135,7 @@ async function type(line: string, onlyRead = false): Promise<void> {
     if (onlyRead || words.some((word, i) => ONLY_READ.includes(word) && (i < 2 || word.startsWith('--'))))
       command.action(() => {});
   }
-  await program.parseAsync(words, { from: 'user' }).catch((error) => {
+  await recording(() => program.parseAsync(words, { from: 'user' })).catch((error) => {
     if (error instanceof Exit && line.includes('--max-')) return; // the made-up runs need not keep the limits
     assert.fail(`${line}: ${error instanceof Error ? error.message : error}`);
   });

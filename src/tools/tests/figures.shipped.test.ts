@@ -7,7 +7,7 @@ import { openDataset } from '../../compat/open.js';
 import { figuresFolder } from '../../dataset/places.js';
 import { figures as all } from '../../figures/index.js';
 import { FORMER_NAMES } from '../../figures/parts/former-figures.js';
-import { renderRaw, renderSpec } from '../../figures/render/render.js';
+import { renderSpec } from '../../figures/render/render.js';
 import { widthInPx } from '../../figures/render/width.js';
 import { DATASETS_WITH_FIGURES } from '../pages/committed-datasets.js';
 import { openClientDataset, queryFigure, queryFigureInAny } from '../testing/open-client.js';
@@ -29,16 +29,10 @@ for (const name of DATASETS_WITH_FIGURES) {
     assert.equal(exitCode, 0, all);
   });
 
-  test(`in ${folder} an axis has at least three labelled ticks`, async () => {
+  test(`in ${folder} an axis has at least three labelled ticks, and numbers read 10,000, not 10000 or 10k`, async () => {
     for (const spec of specs) {
-      const { svg } = await renderRaw(JSON.parse(readFileSync(packagePath(spec), 'utf8')));
+      const { svg, texts } = await textLayoutOf(JSON.parse(readFileSync(packagePath(spec), 'utf8')));
       assert.deepEqual([spec, ...tickLabelsIn(svg).filter(({ length }) => length < 3)], [spec]);
-    }
-  });
-
-  test(`in ${folder} numbers are written in one way: 10,000, neither 10000 nor 10k`, async () => {
-    for (const spec of specs) {
-      const { texts } = await textLayoutOf(JSON.parse(readFileSync(packagePath(spec), 'utf8')));
       const otherwise = texts.filter(({ text }) => /^(?!2022$)−?\d{4,}( |$)|^−?[\d.]+[kMG]$/.test(text));
       assert.deepEqual([spec, ...otherwise], [spec]);
     }

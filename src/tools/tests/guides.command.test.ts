@@ -7,6 +7,7 @@ import { type TestContext, test } from 'vitest';
 import { packagePath } from '../../common/paths.js';
 import { openDataset } from '../../index.js';
 import { temporaryFolder, writeOutputFiles } from '../testing/made-up-runs.js';
+import { runCli } from '../testing/run-cli.js';
 
 // Types the commands of a guide from top to bottom, in a folder with the files that it speaks of. The README is tried in
 // package.command.test.ts, and the cells of the guide to notebooks in notebook-plots.committed.test.ts.
@@ -28,8 +29,10 @@ function commandsOf(name: string): string[] {
 /** Returns what the command printed. */
 async function type(command: string, cwd: string, status = 0): Promise<string> {
   const words = [...command.matchAll(/"([^"]*)"|(\S+)/g)].map(([, quoted, bare]) => quoted ?? bare!);
-  const args = [packagePath('dist/src/cli/main.js'), ...words.filter((word) => word !== '--')];
-  const { exitCode, all } = await execa(process.execPath, args, { cwd, all: true, reject: false });
+  const { exitCode, all } = await runCli(
+    words.filter((word) => word !== '--'),
+    { cwd },
+  );
   assert.equal(exitCode, status, `npm run ${command}\n${all}`);
   return all;
 }

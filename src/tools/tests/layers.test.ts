@@ -315,7 +315,10 @@ function layerOf(file: string): string | undefined {
 }
 
 function importsOf(file: string, text: string): Import[] {
+  const known = importsBySource.get(file + text);
+  if (known) return known;
   const imports: Import[] = [];
+  importsBySource.set(file + text, imports);
   const add = (specifier: ts.Node | undefined, typeOnly: boolean) => {
     if (!specifier || !ts.isStringLiteralLike(specifier)) return;
     const name = specifier.text;
@@ -336,10 +339,16 @@ function importsOf(file: string, text: string): Import[] {
   return imports;
 }
 
+const importsBySource = new Map<string, Import[]>();
 const sources = new Map<string, ts.SourceFile>();
 
 function parsed(text: string): ts.SourceFile {
-  const source = sources.get(text) ?? ts.createSourceFile('a.ts', text, ts.ScriptTarget.Latest, true);
+  const source =
+    sources.get(text) ??
+    ts.createSourceFile('a.ts', text, {
+      languageVersion: ts.ScriptTarget.Latest,
+      jsDocParsingMode: ts.JSDocParsingMode.ParseNone,
+    });
   sources.set(text, source);
   return source;
 }
@@ -356,7 +365,7 @@ function queriesIn(text: string): string[] {
   const found: string[] = [];
   const visit = (node: ts.Node): void => {
     const literal = ts.isStringLiteralLike(node) || ts.isTemplateExpression(node);
-    if (literal && query.test(node.getText())) found.push(node.getText());
+    if (literal && query.test(node.getText(parsed(text)))) found.push(node.getText(parsed(text)));
     ts.forEachChild(node, visit);
   };
   visit(parsed(text));

@@ -11,6 +11,19 @@ const ONCE = 'failover db.ts --hit staging --trials 1 --rate 20';
 const STOPPED = `removeKeys, faults: { stopped: { inject: async () => stop(), lift: async () => start(), confirm: async () => isDown() } }`;
 
 describe.concurrent('a cluster that its owner runs', () => {
+  // this test waits for two minutes, so it starts first
+  test('gets no second fault if it has not recovered, and a tunnel that has ended is suspected', async (t) => {
+    const inject = `async () => stop('connect ECONNREFUSED 127.0.0.1:5432')`;
+    const { run, calls } = ownCluster(
+      t,
+      `readyWithinS: 15, faults: { broken: { inject: ${inject}, confirm: async () => isDown() } }`,
+    );
+    const { all, stdout, exitCode } = await run('failover db.ts --hit staging --rate 20');
+    assert.match(stdout, /^broken +not back/m, all);
+    assertTells(stdout, 'port-forward', 'Stopped at', 'not ready');
+    assert.deepEqual([exitCode, calls()], [1, ['inject']]);
+  });
+
   test('is only touched if its name is typed', async (t) => {
     const { run, read, keys } = ownCluster(t, STOPPED);
     const untold = await run('failover db.ts');
@@ -112,18 +125,6 @@ describe.concurrent('a cluster that its owner runs', () => {
     const next = await run(ONCE);
     assertTells(next.all, 'NOT LIFTED', 'forbidden');
     assert.deepEqual([next.exitCode, calls(), existsSync(join(folder, 'down'))], [1, ['inject'], true]);
-  });
-
-  test('gets no second fault if it has not recovered, and a tunnel that has ended is suspected', async (t) => {
-    const inject = `async () => stop('connect ECONNREFUSED 127.0.0.1:5432')`;
-    const { run, calls } = ownCluster(
-      t,
-      `readyWithinS: 15, faults: { broken: { inject: ${inject}, confirm: async () => isDown() } }`,
-    );
-    const { all, stdout, exitCode } = await run('failover db.ts --hit staging --rate 20');
-    assert.match(stdout, /^broken +not back/m, all);
-    assertTells(stdout, 'port-forward', 'Stopped at', 'not ready');
-    assert.deepEqual([exitCode, calls()], [1, ['inject']]);
   });
 
   test('keeps the values of the environment out of messages and files, and stops at an inject that throws', async (t) => {

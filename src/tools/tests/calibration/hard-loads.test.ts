@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import { test } from 'vitest';
 import { answersOfRuns } from '../../../answers/answers-of-runs.js';
 import { judgeLimits, type Limits, latenessOf } from '../../../answers/limits.js';
-import { withDataset, withLateness } from '../../../compat/open.js';
+import { openWithLateness, withDataset } from '../../../compat/open.js';
+import type { Dataset } from '../../../dataset/open.js';
 import { ingest } from '../../../ingest/ingest.js';
 import { subset } from '../../../sharing/rewrite/subset.js';
 import { afterFile } from '../../testing/after-file.js';
@@ -77,10 +78,14 @@ const folder = writeFiles(afterFile, {
 const data = join(folder, '../data');
 await ingest({ paths: [folder], out: data, fault: 'crash', injectAt: 20, duration: 50 });
 
+const opened = new Map<string, Dataset>();
+
 async function judge(run: string, limits: Limits, of = data): Promise<string> {
-  const { passed, problems } = await withLateness(of, latenessOf(limits), (one) =>
-    judgeLimits(one, limits, run),
-  );
+  const key = JSON.stringify([of, latenessOf(limits)]);
+  const dataset = opened.get(key) ?? (await openWithLateness(of, latenessOf(limits)));
+  opened.set(key, dataset);
+  afterFile.onTestFinished(() => dataset.close());
+  const { passed, problems } = await judgeLimits(dataset, limits, run);
   return passed ? 'passes' : problems.join('\n');
 }
 
