@@ -8,7 +8,6 @@ import { chromiumPath } from '../../setup/chromium.js';
 import { thisHost } from '../../setup/host.js';
 import { inOwnFolder } from '../../setup/jupyter.js';
 
-/** On a busy machine, a test with the lowest priority can stand still for minutes. */
 export const PATIENCE = { timeout: 300_000, interval: 500 };
 
 /** Opens a notebook of `folder` in JupyterLab in Chromium, without a network. Both end with the test. */
@@ -23,11 +22,8 @@ export async function openInJupyterLab(folder: string, notebook: string): Promis
   // JupyterLab only draws the cells that are in sight
   const page = await browser.newPage({ viewport: { width: 1300, height: 1800 } });
   page.setDefaultTimeout(PATIENCE.timeout);
-  // on a busy machine, a page has been seen never to show its kernel as idle, so it is loaded again
-  await vi.waitFor(async () => {
-    await page.goto(`${url}lab/tree/${notebook}?token=${token}`);
-    await page.getByText(`TypeScript (${KERNEL}) | Idle`).waitFor({ timeout: PATIENCE.timeout / 3 });
-  }, PATIENCE);
+  await page.goto(`${url}lab/tree/${notebook}?token=${token}`);
+  await page.getByText(`TypeScript (${KERNEL}) | Idle`).waitFor();
   return page;
 }
 

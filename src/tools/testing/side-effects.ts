@@ -55,9 +55,11 @@ export async function watchedCluster(release = 'trixie') {
   const voters = cluster.nodes.slice(0, 3);
   const isWhole = async () =>
     (await agreeOnLeader(voters)) && (await haveJoined(voters, ['voter', 'voter', 'voter']));
-  // a campaign, too, tries again if its nodes do not form a cluster
-  if (!(await pollUntil(isWhole, PATIENCE))) await cluster.renew?.();
-  await until('the cluster has formed', isWhole);
+  if (!(await pollUntil(isWhole, PATIENCE))) {
+    const logs = await Promise.all(voters.map((node) => cluster.log(node)));
+    await runtime.removeLeftovers();
+    assert.fail(`the cluster did not form:\n${logs.map((log) => log.slice(-3000)).join('\n\n')}`);
+  }
   await cluster.start(CLIENT_NODE);
   const shells = await Promise.all([...voters, CLIENT_NODE].map((node) => cluster.networkShell(node)));
   const shellOf = (node: Node) => shells[voters.indexOf(node)] ?? (shells[3] as NetworkShell);

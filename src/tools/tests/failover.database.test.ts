@@ -41,16 +41,22 @@ test('a copy of Valkey’s example loses writes, and Valkey itself has the other
   const logs = join(out, 'campaign/captures', impact!.run_id, 'logs');
   const log = readFileSync(join(logs, readdirSync(logs).find((name) => name.startsWith('valkey1'))!), 'utf8');
   const keys = Number([...log.matchAll(/keys loaded: (\d+)/g)].at(-1)?.[1]) - TRIAL_KEYS;
-  const [kept] = await withDataset(join(out, 'dataset'), (data) =>
-    data.query<{ before: number; all: number }>(
-      `SELECT (count(*) FILTER (done_ns - start_ns < return_at_s * 1e9))::INTEGER AS before, count(*)::INTEGER AS "all"
-       FROM (${checkedWritesSql()}) w JOIN load_times USING (run_id) JOIN runs USING (run_id) WHERE w.status = 'kept'`,
+  // the load goes on meanwhile. The successor announces its snapshot just as it takes it
+  const secondsAt = (message: string) => {
+    const [, time] =
+      [...log.matchAll(new RegExp(`(\\d+ \\w+ \\d{4} [\\d:.]+) . .*${message}`, 'g'))].at(-1) ?? [];
+    return Date.parse(`${time ?? assert.fail(log)} UTC`) / 1000;
+  };
+  const [kept = assert.fail()] = await withDataset(join(out, 'dataset'), (data) =>
+    data.query<{ least: number; most: number; all: number }>(
+      `SELECT count(*) FILTER (done_ns / 1e9 < ${secondsAt('Full resync from') - 0.5}) AS "least",
+         count(*) FILTER (due_ns / 1e9 < ${secondsAt('keys loaded') + 0.01}) AS most, count(*) AS "all"
+       FROM (${checkedWritesSql()}) WHERE status = 'kept'`,
     ),
   );
-  assert.equal(kept!.all, acknowledged - lost);
-  // it does so when it returns, after which the load writes for over 5 s
+  assert.equal(kept.all, acknowledged - lost);
   assert.ok(
-    kept!.before <= keys && keys < kept!.all - 100,
+    kept.least <= keys && keys <= kept.most + impact!.in_doubt!,
     `Valkey has ${keys} keys: ${JSON.stringify(kept)}`,
   );
 

@@ -9,6 +9,7 @@ import { pollUntil } from '../../../collect/observe/clock.js';
 import { processesWith } from '../../../collect/observe/process.js';
 import { CAMPAIGN_VARIABLE, hostRelease, processFolder } from '../../../collect/runtimes/process.js';
 import { packagePath } from '../../common/paths.js';
+import { readIfThere } from '../../common/read-if-there.js';
 import { openDataset } from '../../compat/open.js';
 import { ingest } from '../../ingest/ingest.js';
 import { buildPrograms } from '../testing/first-builds.js';
@@ -38,7 +39,9 @@ function collect(...args: string[]) {
   return execa(process.execPath, [CLI, ...all], { reject: false, all: true, forceKillAfterDelay: false });
 }
 
-const nodes = () => processesWith(CAMPAIGN_VARIABLE, NAME);
+const processes = () => processesWith(CAMPAIGN_VARIABLE, NAME);
+/** The collector's helper shell has the variable too, and ends with the collector. */
+const nodes = () => processes().filter((pid) => readIfThere(`/proc/${pid}/cmdline`)?.includes('--db'));
 
 /** Starts a campaign and ends its collector with a signal as soon as its three nodes run. */
 async function stopped(signal: 'SIGINT' | 'SIGKILL', args: string[]) {
@@ -49,7 +52,7 @@ async function stopped(signal: 'SIGINT' | 'SIGKILL', args: string[]) {
 }
 
 function assertNothingLeft(): void {
-  assert.deepEqual(nodes(), []);
+  assert.deepEqual(processes(), []);
   assert.equal(existsSync(processFolder(NAME)), false);
   for (const tree of ['', 'cpu', 'cpuacct', 'memory', 'blkio']) {
     assert.equal(existsSync(join('/sys/fs/cgroup', tree, `dqlite-reliability-${NAME}`)), false);
@@ -81,7 +84,7 @@ test('what a killed collector left is removed at the next start, a stranger’s 
   const stranger = execa('sleep', ['600'], { env: { [CAMPAIGN_VARIABLE]: `${NAME}-2` }, reject: false });
   t.onTestFinished(() => void stranger.kill());
   await stopped('SIGKILL', ARGS);
-  assert.ok(nodes().length > 0, 'the killed collector has left processes');
+  assert.equal(nodes().length, 3);
 
   const { exitCode, all } = await collect('--resume');
   assert.equal(exitCode, 0, all);

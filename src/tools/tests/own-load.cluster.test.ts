@@ -84,10 +84,7 @@ async function collect(t: TestContext, command: string, file: string) {
   return { ...result, folder, captures: join(folder, 'out', 'captures') };
 }
 
-// other tests run beside this one, and can stall the load for seconds
-test('the load of a stack is started, stopped and read, and its file has no password', {
-  retry: 1,
-}, async (t) => {
+test('the load of a stack is started, stopped and read, and its file has no password', async (t) => {
   const { exitCode, all, folder, captures } = await collect(t, 'node /files/load.cjs', '/tmp/requests.*');
   assert.equal(exitCode, 0, all);
   const read = (name: string) => readFileSync(join(captures, readdirSync(captures).sort()[0]!, name), 'utf8');

@@ -30,18 +30,24 @@ const SETS = [
     count: CASES,
     maxBadPassing: 0,
     maxGoodNotPassing: 0.01,
+    misjudgedSeeds: [],
   },
-  { name: 'other loads', hasDefaults: false, count: CASES / 5, maxBadPassing: 0.03, maxGoodNotPassing: 0.1 },
+  {
+    name: 'other loads',
+    hasDefaults: false,
+    count: CASES / 5,
+    maxBadPassing: 0.03,
+    maxGoodNotPassing: 0.1,
+    misjudgedSeeds: ['62 cannot tell'],
+  },
 ];
-/** Requests are hit at random. So in a few runs, so many in a row are spared that the length misses its stated error. */
-const MAX_MISSED_LENGTHS = 0.02 * BATCH;
 
 type Case = Truth & { id: string };
 
 const lostIn = ({ defect, writes }: Truth) => (/lost|damaged/.test(defect ?? '') ? writes : 0);
 const isBad = (one: Truth) => classOf(one) === 'bad';
 
-for (const { name, hasDefaults, count, maxBadPassing, maxGoodNotPassing } of SETS)
+for (const { name, hasDefaults, count, maxBadPassing, maxGoodNotPassing, misjudgedSeeds } of SETS)
   describe(name, () => {
     const judged: Judged[] = [];
     for (let first = 1; first <= count; first += BATCH)
@@ -58,6 +64,12 @@ for (const { name, hasDefaults, count, maxBadPassing, maxGoodNotPassing } of SET
           [...groupBy(some, ({ verdict }) => verdict)].map(([verdict, { length }]) => `${verdict} ${length}`);
         if (CASES > BATCH) console.log(`${name}. Good: ${counts(good)}. Bad: ${counts(bad)}\n${wrong}`);
         assert.ok(good.length > judged.length / 20);
+        // the seeds are fixed, so in the first batch no run may take the place of a known miss
+        const misjudged = [...badPassing, ...goodNotPassing].filter(({ one }) => one.seed <= BATCH);
+        assert.deepEqual(
+          misjudged.map(({ one, verdict }) => `${one.seed} ${verdict}`),
+          misjudgedSeeds,
+        );
         assert.ok(badPassing.length <= maxBadPassing * bad.length, wrong);
         assert.ok(goodNotPassing.length <= Math.ceil(maxGoodNotPassing * good.length), wrong);
       });
@@ -118,6 +130,8 @@ function testBatch(first: number, hasDefaults: boolean, judged: Judged[]): void 
           (kind) => Math.abs(run[`${kind}s_hit`]! - depthOf(one, kind)) <= MAX_DEPTH_ERROR,
         ),
       health: (one, run) => run.healthy_before === (one.defect === 'no time before' ? null : wasHealthy(one)),
+      length: (one, run) =>
+        !hasLength(one, run) || Math.abs(run.disruption_s! - lengthOf(one)) <= statedErrorS(one),
       worse: (one, run) => !wasHealthy(one) || one.faultS === 0 || !isBack(one) || run.ending !== 'worse',
       lost: (one, run) => run.lost_writes === lostIn(one),
       unreadable: (one, run) => run.unreadable_writes === (one.defect === 'unreadable' ? one.writes : 0),
@@ -131,11 +145,6 @@ function testBatch(first: number, hasDefaults: boolean, judged: Judged[]): void 
         .map((one) => `${name}: ${JSON.stringify([one, impacts.get(one.id)])}`);
     const misses = Object.entries(expectations).flatMap(([name, holds]) => missesOf(name, holds));
     assert.deepEqual(misses, []);
-    const lengths = missesOf(
-      'length',
-      (one, run) => !hasLength(one, run) || Math.abs(run.disruption_s! - lengthOf(one)) <= statedErrorS(one),
-    );
-    assert.ok(lengths.length <= MAX_MISSED_LENGTHS, lengths.join('\n'));
   });
 
   test.runIf(first === 1 && !hasDefaults)('the terminal, the page and the figure tell it', async () => {
