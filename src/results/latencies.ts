@@ -88,7 +88,8 @@ function percentilesOfParts(
   const parts = [0, 1, 2].map((part) => {
     const start = end;
     let next = start;
-    for (let i = 0; i < length; i++) {
+    const isEmpty = part > 0 && faultNs === null;
+    for (let i = 0; i < length && !isEmpty; i++) {
       if (outcome[i] !== OK || part !== (done[i]! < fromNs ? 0 : due[i]! < toNs ? 1 : 2)) continue;
       const waitNs = done[i]! - since[i]!;
       if (!Number.isNaN(waitNs)) scratch[next++] = waitNs;
