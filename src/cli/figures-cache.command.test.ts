@@ -51,3 +51,12 @@ test.for([
   }
   assert.equal(await draws(), false);
 });
+
+test('new data gets the figures that are named after its faults', async (context) => {
+  const cwd = temporaryFolder(context);
+  writeFileSync(join(cwd, 'runs.csv'), 'fault,role,severity,throughput\nnone,,,100\nflood,leader,1,80\n');
+  const draw = async () => (await runCli(['figures', '--data', 'runs.csv'], { cwd })).stdout;
+  assert.doesNotMatch(await draw(), /flood-leader-levels/);
+  appendFileSync(join(cwd, 'runs.csv'), 'flood,leader,2,40\n');
+  for (const time of ['first', 'second']) assert.match(await draw(), /flood-leader-levels/, time);
+});

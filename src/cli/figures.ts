@@ -9,7 +9,7 @@ import type { Dataset } from '../dataset/open.js';
 import { EXAMPLE, figuresFolder, findDataset, REFERENCE } from '../dataset/places.js';
 import { contentChecksum, sourceOf } from '../dataset/source.js';
 import { FIVE_PLOTS, figures, figuresOf, shippedDataOf } from '../figures/index.js';
-import { cacheKey } from '../figures/output/cache.js';
+import { cacheKey, lacksFurtherFigures, rememberNoFurtherFigures } from '../figures/output/cache.js';
 import { checkChoices, checkOptions } from '../figures/output/check-choices.js';
 import { checkFigures, chooseFigures, type FigureJob, renderFigures } from '../figures/output/figures.js';
 import type { FigureOutcome } from '../figures/output/pages.js';
@@ -98,9 +98,14 @@ export async function runFigures(files: readonly string[], options: FiguresOptio
   const out = options.out ?? join(figuresFolder(data), database ?? '');
   const study = options.data === undefined && files.length === 0 ? studyBeside(data) : undefined;
   await using datasets = datasetsFor(database);
+  const drawsAll = files.length === 0 && !options.only && !options.run && !options.check;
+  const dataKey = drawsAll && cacheKey([await datasets.checksum(study ?? data), database], {});
+  const figuresOfData = async () =>
+    dataKey && lacksFurtherFigures(out, dataKey) ? figures : figuresOf(await datasets.open(study ?? data));
   const drawing: Drawing = {
     ...source,
-    ...(await selectFigures(files, options, () => datasets.open(study ?? data))),
+    ...(await selectFigures(files, options, figuresOfData)),
+    checksum: datasets.checksum,
     open: datasets.open,
     style,
     out,
@@ -108,12 +113,15 @@ export async function runFigures(files: readonly string[], options: FiguresOptio
     hasOwnFiles: files.length > 0,
   };
   await (isBareInPackage ? drawInPackage : draw)(drawing, options);
+  if (dataKey && existsSync(out) && drawing.chosen.every((figure) => figures.includes(figure)))
+    await rememberNoFurtherFigures(out, dataKey);
 }
 
 /** The figures of one folder. */
 interface Drawing extends Pick<ChosenData, 'data' | 'database' | 'answers'> {
   out: string;
   open(folder: string): Promise<Dataset>;
+  checksum(folder: string): Promise<string>;
   chosen: readonly Figure[];
   loadErrors: readonly string[];
   /** What was read from the files that the options name. */
@@ -166,7 +174,7 @@ async function draw(drawing: Drawing, options: FiguresOptions): Promise<void> {
   const hasAllFigures = !hasOwnFiles && !options.only && !options.run;
   const isFirstLook = study && hasAllFigures && added.length === 0 && !options.check;
   const checksums = new Map<string, string>();
-  for (const folder of folders) checksums.set(folder, await contentChecksum(folder));
+  for (const folder of folders) checksums.set(folder, await drawing.checksum(folder));
   const { only: _only, out: _out, palette: _palette, ...drawOptions } = options;
   const job: FigureJob = {
     ...options,
@@ -232,13 +240,13 @@ async function draw(drawing: Drawing, options: FiguresOptions): Promise<void> {
 async function selectFigures(
   files: readonly string[],
   { only = [], run }: FiguresOptions,
-  open: () => Promise<Dataset>,
+  figuresOfData: () => Promise<readonly Figure[]>,
 ) {
   const { userFigures, errors } = await readOwnFigures(files);
   const loadErrors = [...compileErrors, ...errors];
   const isListed = (name: string) => [...figures, ...userFigures].some((one) => one.name === name);
   const needsData = only.length > 0 ? !only.every(isListed) : !run && userFigures.length === 0;
-  const ours = needsData ? await figuresOf(await open()) : figures;
+  const ours = needsData ? await figuresOfData() : figures;
   // a figure of the user replaces the built-in figure of the same name
   const builtIn = ours.filter((one) => !userFigures.some(({ name }) => name === one.name));
   const available = [...builtIn, ...userFigures];
@@ -258,10 +266,16 @@ async function selectFigures(
   return { chosen, loadErrors };
 }
 
-/** Opens each dataset once, when it is first needed. */
+/** Opens and hashes each dataset once, when it is first needed. */
 function datasetsFor(database: string | undefined) {
   const opened = new Map<string, Promise<Dataset>>();
+  const checksums = new Map<string, Promise<string>>();
   return {
+    checksum(folder: string): Promise<string> {
+      const checksum = checksums.get(folder) ?? contentChecksum(folder);
+      checksums.set(folder, checksum);
+      return checksum;
+    },
     open(folder: string): Promise<Dataset> {
       const dataset = opened.get(folder) ?? openForDrawing(folder, database);
       opened.set(folder, dataset);

@@ -30,6 +30,7 @@ export async function readOwnFigures(files: readonly string[]) {
 async function importFigures(file: string): Promise<Figure[]> {
   const { build } = await import('esbuild');
   const { outputFiles } = await build({
+    absWorkingDir: process.cwd(), // by default, the folder in which esbuild was loaded
     entryPoints: [file],
     plugins: [importPlugin],
     bundle: true,

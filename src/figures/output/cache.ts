@@ -53,6 +53,20 @@ export function cacheKey(subject: readonly unknown[], options: DrawOptions): str
   return hash('sha256', JSON.stringify([subject, options, fontFiles, codeChecksum, process.version]));
 }
 
+/** Stands for the figures that are named after a dataset's faults. To find out that it has none takes longer than all other checks. */
+const FURTHER_FIGURES = '(further figures)';
+
+export function lacksFurtherFigures(folder: string, dataKey: string): boolean {
+  return openCache(folder).get(FURTHER_FIGURES, dataKey) !== undefined;
+}
+
+export async function rememberNoFurtherFigures(folder: string, dataKey: string): Promise<void> {
+  if (lacksFurtherFigures(folder, dataKey)) return;
+  const cache = openCache(folder);
+  cache.set(FURTHER_FIGURES, dataKey, { files: {}, lacksData: true });
+  await cache.save();
+}
+
 let codeChecksum: string | undefined;
 
 /** package.json pins the libraries. The CSV files have the results of 2022. */
