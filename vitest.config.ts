@@ -5,6 +5,8 @@ import { describeKind, KINDS, type Kind, UNIT_KINDS } from './src/tools/testing/
 
 const MINUTE_MS = 60_000;
 const SET_UP = 'src/tools/testing/set-up.ts';
+/** With more room for new objects, a worker collects garbage less often. */
+const YOUNG_HEAP_FLAGS = ['--min-semi-space-size=64', '--max-semi-space-size=64'];
 const FRAME_FOLDERS = 'src/{frames,notebook}/**';
 /** The collector does not run on Windows. */
 const UNIT_FOLDERS = process.platform === 'win32' ? 'src' : '{src,collect}';
@@ -49,7 +51,7 @@ export default defineConfig({
         restoreMocks: true,
         unstubEnvs: true,
         unstubGlobals: true,
-        execArgv: [...SHORT_PROCESS_V8_FLAGS],
+        execArgv: [...SHORT_PROCESS_V8_FLAGS, ...(UNIT_KINDS.includes(name) ? YOUNG_HEAP_FLAGS : [])],
         env: { TZ: 'Asia/Kathmandu' }, // an unusual time zone exposes code that depends on the time zone
       },
     })),

@@ -2,10 +2,12 @@
 
 import assert from 'node:assert/strict';
 import { type TestContext, test } from 'vitest';
+import { afterFile } from '../tools/testing/after-file.js';
 import { axisOf, marksIn, notesIn, panelsIn } from '../tools/testing/drawn-marks.js';
 import { assertTells } from '../tools/testing/facts.js';
 import { barsIn, captionOf, specOf } from '../tools/testing/five-plots.js';
 import type { MadeUpLoad } from '../tools/testing/made-up-client.js';
+import type { Cleanup } from '../tools/testing/made-up-runs.js';
 import { openDatasetOfLoads } from '../tools/testing/open-client.js';
 import { figuresOf } from './index.js';
 import type { Queryable } from './parts/figure.js';
@@ -26,7 +28,7 @@ const on = (target_role: 'leader' | 'follower', fault: string, more: Run = {}): 
 const reads = (perS: number, ms = 1): MadeUpLoad => ({ perS: 2 * perS, writeMs: 5 * ms });
 
 /** Opens a campaign of closed loops. Each configuration is followed by its trials, one for each block. */
-function openTrials(t: TestContext, ...configurations: [Run, ...MadeUpLoad[]][]) {
+function openTrials(t: Cleanup, ...configurations: [Run, ...MadeUpLoad[]][]) {
   const runs = configurations.flatMap(([run, ...trials], n) =>
     trials.map((load, i) => [
       `block-${i + 1}-run-${n}`,
@@ -37,23 +39,22 @@ function openTrials(t: TestContext, ...configurations: [Run, ...MadeUpLoad[]][])
 }
 
 /** Three trials that lie d apart have the interval ± 2.484 d: Student's t for two degrees of freedom is 4.303, divided by √3. */
-const openThreeTrials = (t: TestContext) =>
-  openTrials(
-    t,
-    [NO_FAULT, reads(90, 1.9), reads(100, 2), reads(110, 2.1)],
-    [{ ...NO_FAULT, workers: 2 }, reads(38, 0.9), reads(40, 1), reads(42, 1.1)],
-    [on('leader', 'Backup'), reads(46, 2.3), reads(50, 2.5), reads(54, 2.7)],
-    [on('leader', 'Scan'), reads(72, 2.9), reads(80, 3.1), reads(88, 3.3)],
-    [on('follower', 'Backup'), reads(80, 40), reads(100, 100), reads(120, 160)],
-    [on('follower', 'Scan'), reads(45, 2), reads(50, 2)],
-  );
+const threeTrials = await openTrials(
+  afterFile,
+  [NO_FAULT, reads(90, 1.9), reads(100, 2), reads(110, 2.1)],
+  [{ ...NO_FAULT, workers: 2 }, reads(38, 0.9), reads(40, 1), reads(42, 1.1)],
+  [on('leader', 'Backup'), reads(46, 2.3), reads(50, 2.5), reads(54, 2.7)],
+  [on('leader', 'Scan'), reads(72, 2.9), reads(80, 3.1), reads(88, 3.3)],
+  [on('follower', 'Backup'), reads(80, 40), reads(100, 100), reads(120, 160)],
+  [on('follower', 'Scan'), reads(45, 2), reads(50, 2)],
+);
 
 function assertWithin(value: number, least: number, most: number): void {
   assert.ok(least < value && value < most, `${value} is not between ${least} and ${most}`);
 }
 
-test('a bar begins at 0 and ends at the mean, and a line on it spans the 95 % interval', async (t) => {
-  const spec = await specOf(await openThreeTrials(t), 'leader-throughput');
+test('a bar begins at 0 and ends at the mean, and a line on it spans the 95 % interval', async () => {
+  const spec = await specOf(threeTrials, 'leader-throughput');
   const [panel] = panelsIn(spec);
   assert.deepEqual(marksIn(panel, 'bar', 'y', 'x'), [
     ['No fault', 100],
@@ -76,8 +77,8 @@ test('a bar begins at 0 and ends at the mean, and a line on it spans the 95 % in
   assert.equal(notesIn(spec), 'Mean of 3 runs, with 95 % interval');
 });
 
-test('reads and writes each have their own latency', async (t) => {
-  const panels = panelsIn(await specOf(await openThreeTrials(t), 'leader-latency'));
+test('reads and writes each have their own latency', async () => {
+  const panels = panelsIn(await specOf(threeTrials, 'leader-latency'));
   assert.deepEqual(
     panels.map((one) => marksIn(one, 'bar', 'x').flat()),
     [
@@ -87,8 +88,8 @@ test('reads and writes each have their own latency', async (t) => {
   );
 });
 
-test('latencies that lie far apart are dots on a logarithmic axis, and a long interval ends in arrows', async (t) => {
-  const spec = await specOf(await openThreeTrials(t), 'follower-latency');
+test('latencies that lie far apart are dots on a logarithmic axis, and a long interval ends in arrows', async () => {
+  const spec = await specOf(threeTrials, 'follower-latency');
   const [panel] = panelsIn(spec);
   const { type, title, from, to } = axisOf(panel, 'x');
   assert.deepEqual([type, title], ['log', '99th percentile (ms), logarithmic']);
@@ -98,16 +99,20 @@ test('latencies that lie far apart are dots on a logarithmic axis, and a long in
   assertTells(notesIn(spec), '2 to 3 runs');
 });
 
-test('the caption tells the lowest throughput and the longest latency', async (t) => {
-  const data = await openThreeTrials(t);
-  assertTells(await captionOf(data, 'leader-throughput'), 'Backup', 'throughput of reads', '50 %');
-  assertTells(await captionOf(data, 'leader-latency'), 'Scan', '99th-percentile latency', '1.55 times');
+test('the caption tells the lowest throughput and the longest latency', async () => {
+  assertTells(await captionOf(threeTrials, 'leader-throughput'), 'Backup', 'throughput of reads', '50 %');
+  assertTells(
+    await captionOf(threeTrials, 'leader-latency'),
+    'Scan',
+    '99th-percentile latency',
+    '1.55 times',
+  );
   // one clear effect is enough, although the backup has none
-  assertTells(await captionOf(data, 'follower-throughput'), 'Scan', '48 %');
+  assertTells(await captionOf(threeTrials, 'follower-throughput'), 'Scan', '48 %');
 });
 
-test('the baseline has a point for each load, with both intervals and its number of workers', async (t) => {
-  const panels = panelsIn(await specOf(await openThreeTrials(t), 'baseline'));
+test('the baseline has a point for each load, with both intervals and its number of workers', async () => {
+  const panels = panelsIn(await specOf(threeTrials, 'baseline'));
   assert.equal(panels.length, 2);
   const [panel, ofWrites] = panels;
   const points = [
@@ -276,23 +281,22 @@ const memoryLimit = (severity: number) =>
   on('leader', 'memory-limit', { ...AS_IN_2022, severity, severity_unit: 'MB' });
 
 /** Repeats a part of 2022, and has more trials of a fault under another workload. */
-const openPartOf2022 = (t: TestContext) =>
-  openTrials(
-    t,
-    ...[1, 2, 3, 4, 5, 6, 7, 8, 9].map((workers): [Run, MadeUpLoad] => [
-      { ...NO_FAULT, ...AS_IN_2022, workers },
-      reads(10 + 10 * workers),
-    ]),
-    [memoryLimit(200), reads(90)],
-    [memoryLimit(50), reads(60, 2)],
-    [memoryLimit(10), reads(20)],
-    [on('leader', 'Scan', { ...AS_IN_2022, workers: 4 }), reads(40)],
-    [NO_FAULT, reads(100), reads(100)],
-    [on('leader', 'Backup'), reads(50), reads(50)],
-  );
+const partOf2022 = await openTrials(
+  afterFile,
+  ...[1, 2, 3, 4, 5, 6, 7, 8, 9].map((workers): [Run, MadeUpLoad] => [
+    { ...NO_FAULT, ...AS_IN_2022, workers },
+    reads(10 + 10 * workers),
+  ]),
+  [memoryLimit(200), reads(90)],
+  [memoryLimit(50), reads(60, 2)],
+  [memoryLimit(10), reads(20)],
+  [on('leader', 'Scan', { ...AS_IN_2022, workers: 4 }), reads(40)],
+  [NO_FAULT, reads(100), reads(100)],
+  [on('leader', 'Backup'), reads(50), reads(50)],
+);
 
-test('the levels of 2022 and of today are in one order, each with the values that it has', async (t) => {
-  const [then, today] = panelsIn(await specOf(await openPartOf2022(t), 'memory-levels'));
+test('the levels of 2022 and of today are in one order, each with the values that it has', async () => {
+  const [then, today] = panelsIn(await specOf(partOf2022, 'memory-levels'));
   assert.deepEqual(marksIn(then, 'bar', 'y', 'x'), [
     ['No fault', 9382],
     ['100 MB', 9339],
@@ -302,18 +306,17 @@ test('the levels of 2022 and of today are in one order, each with the values tha
   assert.deepEqual(textsIn(today ?? {}), ['100 %', '90 %', 'not measured', '60 %', 'not measured', '20 %']);
 });
 
-test('the workload of 2022 is preferred, and each published value is drawn once beside two baselines', async (t) => {
-  const data = await openPartOf2022(t);
-  const [then, today] = panelsIn(await specOf(data, 'leader-throughput'));
+test('the workload of 2022 is preferred, and each published value is drawn once beside two baselines', async () => {
+  const [then, today] = panelsIn(await specOf(partOf2022, 'leader-throughput'));
   assert.deepEqual(marksIn(then, 'bar', 'x').flat(), [9382, 1096, 8297]);
   assert.deepEqual(marksIn(today, 'bar', 'x').flat(), [100, 60, 50, 40]);
   const labels = marksIn(today, 'bar', 'y').flat();
   assert.equal(new Set(labels).size, 4, 'bars with one label would cover each other');
-  assertTells(await captionOf(data, 'leader-latency'), 'mean latency of reads is 2 times');
+  assertTells(await captionOf(partOf2022, 'leader-latency'), 'mean latency of reads is 2 times');
 });
 
-test('the curves of 2022 and of today each stand under their name, with a label at the last load', async (t) => {
-  const panels = panelsIn(await specOf(await openPartOf2022(t), 'baseline'));
+test('the curves of 2022 and of today each stand under their name, with a label at the last load', async () => {
+  const panels = panelsIn(await specOf(partOf2022, 'baseline'));
   assert.deepEqual(
     panels.map((one) => [one.title?.text === '2022', marksIn(one, 'line', 'x', 'y')[0]]),
     [
@@ -340,57 +343,53 @@ const quota = (role: 'leader' | 'follower', severity: number) =>
 const ETCD: Run = { database: 'etcd' };
 
 /** Two systems, and a fault whose smaller severities are the harder ones. */
-const openStudy = (t: TestContext) =>
-  openTrials(
-    t,
-    [NO_FAULT, reads(100, 2)],
-    [{ ...NO_FAULT, workers: 2 }, reads(40)],
-    [quota('follower', 0.05), reads(10, 8)],
-    [quota('follower', 0.5), reads(90, 3)],
-    [quota('leader', 0.5), reads(50, 4)],
-    [on('leader', 'Scan', { workers: 3 }), reads(30)],
-    [on('leader', 'Backup', { target_role: 'node' }), reads(70)],
-    [{ ...NO_FAULT, ...ETCD }, reads(200)],
-    [{ ...NO_FAULT, ...ETCD, workers: 2 }, reads(80)],
-    [{ ...quota('leader', 0.5), ...ETCD }, reads(40)],
-  );
+const twoSystems = await openTrials(
+  afterFile,
+  [NO_FAULT, reads(100, 2)],
+  [{ ...NO_FAULT, workers: 2 }, reads(40)],
+  [quota('follower', 0.05), reads(10, 8)],
+  [quota('follower', 0.5), reads(90, 3)],
+  [quota('leader', 0.5), reads(50, 4)],
+  [on('leader', 'Scan', { workers: 3 }), reads(30)],
+  [on('leader', 'Backup', { target_role: 'node' }), reads(70)],
+  [{ ...NO_FAULT, ...ETCD }, reads(200)],
+  [{ ...NO_FAULT, ...ETCD, workers: 2 }, reads(80)],
+  [{ ...quota('leader', 0.5), ...ETCD }, reads(40)],
+);
 
-test('the data tells the hardest level of a user’s fault, and its levels have a plot', async (t) => {
-  const data = await openStudy(t);
-  assert.deepEqual(cellsIn(await specOf(data, 'follower-throughput')), [
+test('the data tells the hardest level of a user’s fault, and its levels have a plot', async () => {
+  assert.deepEqual(cellsIn(await specOf(twoSystems, 'follower-throughput')), [
     'No fault: 100 %',
     'Quota 0.05 CPU: 10 %',
   ]);
-  assert.deepEqual(cellsIn(await specOf(data, 'quota-follower-levels')), [
+  assert.deepEqual(cellsIn(await specOf(twoSystems, 'quota-follower-levels')), [
     'No fault: 100 %',
     '0.5 CPU: 90 %',
     '0.05 CPU: 10 %',
   ]);
-  assert.ok(!(await figuresOf(data)).some(({ name }) => name === 'quota-leader-levels'));
+  assert.ok(!(await figuresOf(twoSystems)).some(({ name }) => name === 'quota-leader-levels'));
 });
 
-test('systems stand side by side on one axis, each with shares of its own baseline', async (t) => {
-  const data = await openStudy(t);
-  const spec = await specOf(data, 'leader-throughput');
+test('systems stand side by side on one axis, each with shares of its own baseline', async () => {
+  const spec = await specOf(twoSystems, 'leader-throughput');
   assert.deepEqual(cellsIn(spec, 0), ['No fault: 100 %', 'Quota 0.5 CPU: 50 %', 'Scan: no baseline']);
   assert.deepEqual(textsIn(spec, 1), ['100 %', '20 %', 'not measured']);
   assert.deepEqual(axisOf(panelsIn(spec)[0], 'x'), axisOf(panelsIn(spec)[1], 'x'));
-  assertTells(await captionOf(data, 'leader-throughput'), 'Quota', 'etcd', '20 %');
+  assertTells(await captionOf(twoSystems, 'leader-throughput'), 'Quota', 'etcd', '20 %');
   assert.deepEqual(
-    panelsIn(await specOf(data, 'baseline')).map(({ title }) => title?.text),
+    panelsIn(await specOf(twoSystems, 'baseline')).map(({ title }) => title?.text),
     ['dqlite, reads', 'dqlite, writes', 'etcd, reads', 'etcd, writes'],
   );
 });
 
-test('a fault on another node is named, and has a plot of its own', async (t) => {
-  const data = await openStudy(t);
-  assertTells(notesIn(await specOf(data, 'leader-throughput')), 'Not drawn: Backup');
-  assert.deepEqual(cellsIn(await specOf(data, 'node-throughput')), ['No fault: 100 %', 'Backup: 70 %']);
+test('a fault on another node is named, and has a plot of its own', async () => {
+  assertTells(notesIn(await specOf(twoSystems, 'leader-throughput')), 'Not drawn: Backup');
+  assert.deepEqual(cellsIn(await specOf(twoSystems, 'node-throughput')), ['No fault: 100 %', 'Backup: 70 %']);
 });
 
-test('a fault on the leader is paired with the same level on a follower of the same system', async (t) => {
+test('a fault on the leader is paired with the same level on a follower of the same system', async () => {
   assertTells(
-    await captionOf(await openStudy(t), 'leader-or-follower', 'long'),
+    await captionOf(twoSystems, 'leader-or-follower', 'long'),
     '0.5 CPU',
     '50 %',
     '90 %',
@@ -399,12 +398,11 @@ test('a fault on the leader is paired with the same level on a follower of the s
   );
 });
 
-test('a table with only one statistic gives the plots that it can', async (t) => {
-  const data = await openStudy(t);
+test('a table with only one statistic gives the plots that it can', async () => {
   const without = (...columns: string[]): Queryable => {
     const nulls = `SELECT * REPLACE (${columns.map((name) => `NULL AS ${name}`)}) FROM performance`;
     return {
-      query: <R extends object>(sql: string) => data.query<R>(sql.replace('FROM performance', nulls)),
+      query: <R extends object>(sql: string) => twoSystems.query<R>(sql.replace('FROM performance', nulls)),
     };
   };
   const medians = without('throughput_per_s', 'mean_ms', 'p99_ms');
@@ -428,7 +426,7 @@ test('a crash before the load is a bar, and imported runs are not said to be of 
   );
   assert.equal(textsIn(await specOf(data, 'leader-throughput'), 1)?.at(-1), '60 %');
   assert.doesNotMatch(await captionOf(data, 'leader-throughput', 'long'), /machine/);
-  assert.match(await captionOf(await openPartOf2022(t), 'leader-throughput', 'long'), /another machine/);
+  assert.match(await captionOf(partOf2022, 'leader-throughput', 'long'), /another machine/);
 });
 
 test('each variant of a user’s own load has a curve', async (t) => {
@@ -449,17 +447,17 @@ test('each variant of a user’s own load has a curve', async (t) => {
   );
 });
 
-test('as shares, bars and intervals are percentages, and a fault without a baseline has no bar', async (t) => {
+test('as shares, bars and intervals are percentages, and a fault without a baseline has no bar', async () => {
   const firstPanelOf = async (data: Queryable) =>
     panelsIn(await specOf(data, 'leader-throughput', { shares: true }))[0];
-  const panel = await firstPanelOf(await openThreeTrials(t));
+  const panel = await firstPanelOf(threeTrials);
   assert.deepEqual(marksIn(panel, 'bar', 'x').flat(), [100, 50, 80]);
   // the backup's trials lie 1, 0 and -1 reads a second from half of their baseline
   assert.deepEqual(marksIn(panel, 'rule', 'y', 'x', 'x2')[0], ['Backup', 47.52, 52.48]);
-  const ofStudy = await firstPanelOf(await openStudy(t));
+  const ofStudy = await firstPanelOf(twoSystems);
   assert.deepEqual(marksIn(ofStudy, 'bar', 'x').flat(), [100, 50]);
   assert.deepEqual(marksIn(ofStudy, 'text', 'text').at(-1), ['no baseline']);
-  const of2022 = await firstPanelOf(await openPartOf2022(t));
+  const of2022 = await firstPanelOf(partOf2022);
   assert.deepEqual(
     marksIn(of2022, 'bar', 'x').map(([value]) => `${Math.round(Number(value))} %`),
     marksIn(of2022, 'text', 'text')
@@ -468,12 +466,11 @@ test('as shares, bars and intervals are percentages, and a fault without a basel
   );
 });
 
-test('the user chooses the statistic, and the scale of the baseline', async (t) => {
-  const data = await openThreeTrials(t);
-  const [panel] = barsIn(await specOf(data, 'leader-latency', { statistic: 'p50' }));
+test('the user chooses the statistic, and the scale of the baseline', async () => {
+  const [panel] = barsIn(await specOf(threeTrials, 'leader-latency', { statistic: 'p50' }));
   assertTells(panel?.axisTitle, 'Median');
   const scales = [{}, { scale: 'linear' }, { scale: 'log' }] as const;
-  const specs = await Promise.all(scales.map((options) => specOf(data, 'baseline', options)));
+  const specs = await Promise.all(scales.map((options) => specOf(threeTrials, 'baseline', options)));
   assert.deepEqual(
     specs.map((spec) => axisOf(panelsIn(spec)[1], 'y').type),
     ['linear', 'linear', 'log'],

@@ -1,8 +1,9 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { openDuck, readFilesSql, runSql } from '../../dataset/duck.js';
+import { type Duck, openDuck, readFilesSql, runSql } from '../../dataset/duck.js';
 import { discoverRuns, type IngestOptions, ingest } from '../../ingest/ingest.js';
 import { readLogs } from '../../ingest/logs/index.js';
+import { afterFile } from './after-file.js';
 import { temporaryFolder } from './made-up-runs.js';
 
 type Context = Parameters<typeof temporaryFolder>[0];
@@ -27,6 +28,9 @@ export async function ingestLogs(
   await ingest({ paths: [folder], out, ...options });
   return out;
 }
+
+/** To open a DuckDB takes a third as long as to read a small log. */
+const idleDucks: Duck[] = [];
 
 interface ReadAttempt {
   text: string;
@@ -59,8 +63,11 @@ export async function readLog(
 export async function readRuns(context: Context, options: Omit<IngestOptions, 'out'>) {
   const { runs, notes } = await discoverRuns(options);
   const path = join(temporaryFolder(context), 'attempts.parquet');
-  using duck = await openDuck({ threads: '1' });
-  const read = await readLogs(duck, runs, path);
+  const duck = idleDucks.pop() ?? (await openDuck({ threads: '1' }));
+  const read = await readLogs(duck, runs, path).catch((error) => {
+    duck.close();
+    throw error;
+  });
   const rows = await runSql<ReadAttempt>(
     duck,
     `SELECT op || ' ' || outcome || ' ' || concat_ws('-', round((intended_ns - first_ns) / 1e6)::BIGINT, round((done_ns - first_ns) / 1e6)::BIGINT) AS text,
@@ -68,6 +75,8 @@ export async function readRuns(context: Context, options: Omit<IngestOptions, 'o
        (sent_ns - intended_ns) / 1e6 AS "lagMs", (done_ns - intended_ns) / 1e6 AS "latencyMs"
      FROM (SELECT *, min(intended_ns) OVER (PARTITION BY run_id) AS first_ns FROM ${readFilesSql(path)}) ORDER BY run_id, operation`,
   );
+  idleDucks.push(duck);
+  afterFile.onTestFinished(() => idleDucks.pop()?.close());
   return {
     requests: rows.map(({ text }) => text),
     column: <N extends keyof ReadAttempt>(name: N) => rows.map((row) => row[name]),

@@ -41,3 +41,11 @@ test('what could not be made up is left nowhere, and is made the next time', asy
   assert.deepEqual(readdirSync(dirname(folder)), ['numbers']);
   await stopSharing();
 });
+
+test('a test that shares its own datasets does not end the sharing of later tests', async (context) => {
+  context.onTestFinished(await shareDatasets());
+  const folder = await makeSharedFolder(context, 'empty', async () => {});
+  const stopInner = await shareDatasets();
+  await stopInner();
+  assert.equal(await makeSharedFolder(context, 'empty', async () => {}), folder);
+});

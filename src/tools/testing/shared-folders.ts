@@ -10,9 +10,11 @@ const SHARED_FOLDER_ENV = 'DQLITE_RELIABILITY_MADE_UP';
 /** Lets the processes that are started from now on share their made-up datasets. Returns a function that deletes the datasets. */
 export async function shareDatasets(): Promise<() => Promise<void>> {
   const sharedRoot = await mkdtemp(join(tmpdir(), 'made-up-'));
+  const earlierRoot = process.env[SHARED_FOLDER_ENV];
   process.env[SHARED_FOLDER_ENV] = sharedRoot;
   return async () => {
-    delete process.env[SHARED_FOLDER_ENV];
+    if (earlierRoot) process.env[SHARED_FOLDER_ENV] = earlierRoot;
+    else delete process.env[SHARED_FOLDER_ENV];
     await rm(sharedRoot, { recursive: true, force: true });
   };
 }

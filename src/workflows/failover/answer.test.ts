@@ -132,18 +132,24 @@ test('a fault on all nodes tells who came back by itself: all, the servers alone
   const serversBack = { events: [{ atS: 3.8, event: 'recovered', detail: SERVERS_BACK }] };
   const stuck = { failing: { fromS: 2, toS: 20 } };
   const rescued = { ...stuck, events: [{ atS: 19.9, event: 'rescued' }] };
-  const cells = async (loads: Record<string, MadeUpLoad>) =>
-    cellsOf(await tableOf(context, loads), 'power cut').slice(2, 4);
-  assert.deepEqual(await cells({ a: cut(serversBack) }), ['after 0.8 s', '0 of 200']);
-  assert.equal(
-    (await cells({ a: cut({ ...serversBack, ...stuck }) }))[0],
-    'servers after 0.8 s, the client not',
-  );
-  assert.deepEqual(await cells({ a: cut({ ...stuck, verify: { unread: 200 } }) }), ['no', 'cannot tell']);
-  assert.equal(
-    (await cells({ a: cut(serversBack), b: cut(rescued, 2) }))[0],
-    'after 0.8 s (1 of 2 trials); needed a rescue (1 of 2 trials)',
-  );
+  const of = (database: string, load: MadeUpLoad) => ({
+    ...load,
+    run: { ...load.run, database, database_label: `System ${database}` },
+  });
+  const tables = await tableOf(context, {
+    all: of('a', cut(serversBack)),
+    servers: of('b', cut({ ...serversBack, ...stuck })),
+    nobody: of('c', cut({ ...stuck, verify: { unread: 200 } })),
+    once: of('d', cut(serversBack)),
+    rescued: of('d', cut(rescued, 2)),
+  });
+  const [all, servers, nobody, once] = tables
+    .split(/^(?=System \w, through)/m)
+    .map((table) => cellsOf(table, 'power cut').slice(2, 4));
+  assert.deepEqual(all, ['after 0.8 s', '0 of 200']);
+  assert.equal(servers?.[0], 'servers after 0.8 s, the client not');
+  assert.deepEqual(nobody, ['no', 'cannot tell']);
+  assert.equal(once?.[0], 'after 0.8 s (1 of 2 trials); needed a rescue (1 of 2 trials)');
 });
 
 test('a rescue that fails is told', async (context) => {
