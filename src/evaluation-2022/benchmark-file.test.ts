@@ -78,12 +78,13 @@ const SAVED: Record<string, string | Buffer> = {
   'gzip around it': gzipSync(GOOD),
 };
 
-test('a results file that another program saved is read like the original', (context) => {
+test('a results file that another program saved is read like the original', async (context) => {
+  const withChecksum = async (output: BenchmarkOutput) => ({ ...output, sha256: await output.sha256 });
   const file = join(temporaryFolder(context), '0-exec-1700000060');
-  const expected = parseBenchmarkFile(file, Buffer.from(GOOD));
+  const expected = await withChecksum(parseBenchmarkFile(file, Buffer.from(GOOD)));
   for (const [how, content] of Object.entries(SAVED)) {
     writeFileSync(file, content);
-    assert.deepEqual(readBenchmarkFile(file), expected, how);
+    assert.deepEqual(await withChecksum(readBenchmarkFile(file)), expected, how);
   }
   writeFileSync(file, GOOD.slice(0, 200).replaceAll('\n', '\r\n'));
   assert.equal(readBenchmarkFile(file).isComplete, false);
