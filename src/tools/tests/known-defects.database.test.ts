@@ -17,7 +17,6 @@ const OPTIONS = '--faults crash --rate 20 --max-disruption 5s --max-lost 0'.spli
 const MAX_ERROR_S = 1.5;
 /** The scenario's load goes on for so long after the fault. */
 const UNTIL_END_S = 18;
-const MAX_TRIES = 2;
 
 interface Truth {
   readonly disruptionS: number;
@@ -55,7 +54,7 @@ const ROWS = [...section.matchAll(/^\| `([\w-]+)` \|.*\| (.*) \| (\d) \|$/gm)].m
 );
 
 // the runs mostly wait, but starting them and drawing their figures takes CPU time from the others
-vi.setConfig({ maxConcurrency: 3 * availableParallelism(), testTimeout: 20 * 60_000 });
+vi.setConfig({ maxConcurrency: 2 * availableParallelism(), testTimeout: 20 * 60_000 });
 await buildImage(localEngine(), 'driver', DEFAULT_RELEASE, () => {});
 
 test('the manual has a row for each defect', () => {
@@ -102,7 +101,6 @@ test.concurrent.for(ROWS.toReversed())(
   },
 );
 
-/** Measures again if the machine was so busy that the run is flagged for its load, because the truth is then another. */
 async function runFailover(t: TestContext, defect: string, file: string) {
   const command = [process.execPath, packagePath('dist/src/cli/main.js')];
   const installation = {
@@ -112,11 +110,8 @@ async function runFailover(t: TestContext, defect: string, file: string) {
   };
   const stack = packagePath(`src/tools/tests/known-defects/${file}`);
   const options = [...OPTIONS, '--name', `${defect}-${process.pid}`, '--out', 'out'];
-  for (let tries = 1; ; tries++) {
-    const { exitCode, all } = await runInstalled(installation, 'failover', stack, ...options);
-    if (tries === MAX_TRIES || !all.includes('fell behind its schedule'))
-      return { exitCode, all, out: join(installation.folder, 'out') };
-  }
+  const { exitCode, all } = await runInstalled(installation, 'failover', stack, ...options);
+  return { exitCode, all, out: join(installation.folder, 'out') };
 }
 
 /** Whether a text has a phrase of the manual. There, a time may be off by the allowed error, and … stands for anything. */
